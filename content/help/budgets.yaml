@@ -169,11 +169,11 @@ share-slo:
 deploy:
   title: Deploys and your policy
   answer: >-
-    `/slo deploy` says whether your budgets allow a deploy, but I can't block one.
+    `/slo deploy` says whether your budgets allow a deploy, but only your pipeline can block one.
     Save your own rule with `/slo policy Below 25% of the budget left, only fixes ship.`
   buttons: ["Can we deploy?": /slo deploy]
   asked: [can you block deploys when the budget is gone, how do I set our error budget policy, can you gate our ci pipeline,
-    how do you decide whether we can deploy, can you enforce a release freeze, do you do anything when the budget hits zero,
+    how do you decide whether we can deploy, do you do anything when the budget hits zero,
     what do you do when we run out of budget, is it safe to release, are we ok to ship, what do we do if we miss our slo]
 
 weekly:
@@ -274,6 +274,24 @@ systems:
     `/availability lb 99.99 > (app 99.9 x3 need 2)` works out a system from its parts, and `/availability 99.999 from 99.5` how many copies you need.
     There's also `/availability 99.95 with 6 critical dependencies` and `/availability repair mtbf 1000h mttr 1h`.
   asked: [can you calculate composite availability, do you handle dependencies between services, can you model our architecture]
+
+freeze:
+  title: Freeze deploys
+  answer: >-
+    `/slo freeze checkout until Monday 09:00 the launch` closes the gate until then, and `/slo freeze off` ends that.
+    An admin or an approver can add teams=all.
+  keywords: [freeze]
+  asked: [can you enforce a release freeze, how do I set a code freeze, how do I freeze deploys over the holidays,
+    how do I lift a freeze, can I schedule a change freeze for all teams]
+
+approvers:
+  title: Approvers
+  answer: >-
+    An admin names them with `/slo policy approvers=me teams=all`, or with their mentions.
+    An exclusion, a looser SLO and any other change that gives budget back then waits for one of them.
+  keywords: [approver, approvers, approval]
+  asked: [how do I require approval for exclusions, can I stop teams from lowering their own target, who can approve a change,
+    how do I set up approvers, can teams just exclude their own outages]
 
 override:
   title: Ship on a spent budget

@@ -11,19 +11,18 @@ import { createRunner, type RunnerOptions } from '../core/run/runner.ts'
 import { withTeamTerms } from '../features/concepts/definitions.ts'
 import { storedTerms } from '../features/concepts/queries.ts'
 import { createTermCache } from '../features/concepts/term-cache.ts'
-import { noticesOf } from '../features/incidents/notices.ts'
 import { commands as ALL_COMMANDS } from '../features/index.ts'
+import { weigh } from '../features/slo-command/decisions/weigh.ts'
 import { homePage } from '../features/slo-command/home.ts'
+import { noticesOf } from '../features/slo-command/notices.ts'
 import { createOpening } from '../features/slo-command/open-outages.ts'
-import { settingNotices } from '../features/slo-command/setting-notices.ts'
 import { createLostMessages, type LostMessages } from '../features/slos/lost-messages.ts'
-import { policyNotices } from '../features/slos/policy-notices.ts'
 import { within } from '../lib/runtime/timeout.ts'
 import { route } from '../router.ts'
 import { STORE_TIMEOUT_MS } from '../store/lazy-store.ts'
 import { isFromMemory } from './skips-queue.ts'
 
-export type BotOptions = Omit<RunnerOptions, 'commands' | 'route' | 'meantBy' | 'termCache' | 'noticesOf'> &
+export type BotOptions = Omit<RunnerOptions, 'commands' | 'route' | 'meantBy' | 'termCache' | 'noticesOf' | 'weigh'> &
   Partial<Pick<RunnerOptions, 'commands'>> & { readonly lost?: LostMessages }
 
 export function createBot(options: BotOptions): Bot {
@@ -34,11 +33,8 @@ export function createBot(options: BotOptions): Bot {
     route,
     keep: keepExchange,
     isLengthy: asksToCatchUp,
-    noticesOf: async (change, context) => [
-      ...(await noticesOf(change, context, options.poster)),
-      ...(options.poster ? await policyNotices(change, context, options.poster) : []),
-      ...(options.poster ? await settingNotices(change, context, options.poster) : []),
-    ],
+    weigh,
+    noticesOf: (change, context) => noticesOf(change, context, options.poster),
     termCache: createTermCache(async (workspace) =>
       store.isEmpty?.() ? [] : (await store()).use(storedTerms).ofWorkspace(workspace),
     ),

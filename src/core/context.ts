@@ -1,6 +1,6 @@
 // The context: what a command may use besides its arguments.
 
-import type { Change, Edit } from '../store/record.ts'
+import type { Change, Edit, Entry } from '../store/record.ts'
 import type { SloRow } from '../store/schema.ts'
 import type { OpenStore } from '../store/store.ts'
 import type { Clock } from '../values/types.ts'
@@ -51,6 +51,8 @@ export interface Context extends Services {
   readonly model?: Model | undefined
   /** Sees each change to the record before it's saved, and resolves to the edits to save. It rejects to stop the change. */
   readonly screen?: ((change: ScreenedChange) => Promise<readonly Edit[]>) | undefined
+  /** Checks each change to the record before it's saved. It resolves to undefined unless the change gives budget back. */
+  readonly weigh?: ((entries: readonly Entry[]) => Promise<Weight | undefined>) | undefined
   /** Hears of each change to the record once it's saved, and tells the channels that it concerns. It never rejects. */
   readonly onSaved?: ((change: Change) => Promise<void>) | undefined
   /** Tells what any channel of the workspace is like. Undefined if the platform can't. */
@@ -95,6 +97,14 @@ export interface ScreenedChange {
   readonly summary: string
   /** Its command would have asked this first. */
   readonly question?: string | undefined
+}
+
+/** What follows from a change that gives budget back. */
+export interface Weight {
+  /** The channel that has set the workspace's policy, unless the change is none of its business. */
+  readonly heardIn?: string | undefined
+  /** What to tell the asker, if the change has to wait for an approver. */
+  readonly request?: string | undefined
 }
 
 export interface TextFile {

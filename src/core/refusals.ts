@@ -16,6 +16,7 @@ export const offersOf = (refusal: Refusal): Offers => refusal as Offers
 
 /** Refusals that get no example line, because the problem is the channel, the person or the time, and not what was typed. */
 const WITHOUT_EXAMPLE = new Set([
+  'approval',
   'bad-button',
   'barred',
   'edited',

@@ -41,7 +41,7 @@ const AUTHORS = {
 
 /** Where people's own words are kept. */
 const WITH_MENTIONS = {
-  policies: ['text'],
+  policies: ['text', 'approvers'],
   threads: ['question'],
   messages: ['text', 'reply'],
   reviewCards: ['lastChange'],

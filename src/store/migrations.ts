@@ -2,6 +2,7 @@
 
 import { type CreateTableBuilder, type RawBuilder, sql } from 'kysely'
 import { company } from './migrate-company.ts'
+import { decisions } from './migrate-decisions.ts'
 import { oneKindOfDoubt } from './migrate-doubts.ts'
 import { oneRowForEachOutage } from './migrate-outages.ts'
 import { owedWork } from './migrate-owed-work.ts'
@@ -51,6 +52,7 @@ export const STEPS: readonly Step[] = [
   sloService,
   formerSharers,
   oneKindOfDoubt,
+  decisions,
 ]
 
 /** The version of the schema that this program reads and writes. */

@@ -34,6 +34,7 @@ const NAMING = {
   lines: ['setBy', 'author', 'owner', 'text', 'reading'],
   postmortems: ['setBy', 'text'],
   overrides: ['person', 'reason'],
+  freezes: ['person', 'reason'],
 } as const
 
 export const ERASED_LINE = { text: '', owner: null, ticket: null, author: null, link: null, reading: null } as const
@@ -109,6 +110,7 @@ async function removeFromLog(db: Db, workspace: string, person: string): Promise
   await rewriteEntries(db, naming, (row) => withoutPerson(row, person))
   const log = record.updateTable('changes').where('workspace', '=', workspace)
   await log.set({ person: '', reason: '' }).where('person', '=', person).execute()
+  await log.set({ approver: '' }).where('approver', '=', person).execute()
   await log
     .set({ reason: sql`replace(reason, ${them}, ${SOMEBODY})` })
     .where(contains('reason', them))

@@ -103,6 +103,7 @@ async function removeRest(db: Db, workspace: string, place: string): Promise<voi
     postmortems: sql`${wasWrittenIn(place)} and shared_with is null`,
     holds: sql`place = ${place} or only_in = ${place}`,
     overrides: sql`place = ${place}`,
+    freezes: sql`place = ${place} and slo is not null`,
     changes: sql`place = ${place} or (made_in = ${place} and (is_waiting = 1 or kind in ('review', 'line', 'postmortem', 'hold')))`,
     reviews: sql`${beganHere} and ${IS_EMPTY_REVIEW}`,
   }
@@ -111,6 +112,8 @@ async function removeRest(db: Db, workspace: string, place: string): Promise<voi
   await deleteOrphanedPostmortems(db, workspace)
   await keepQuotes(db, workspace, wasWrittenIn(place))
   await sql`update reviews set link = null where workspace = ${workspace} and ${beganHere}`.execute(db)
+  // Deleting a channel mustn't lift its freeze for all teams.
+  await sql`update freezes set reason = '' where workspace = ${workspace} and place = ${place}`.execute(db)
   await sql`update changes set reason = '' where workspace = ${workspace} and made_in = ${place}`.execute(db)
 }
 

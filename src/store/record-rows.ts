@@ -1,7 +1,7 @@
 // The record's rows as its tables hold them, for deletion and expiry, which work on all of them and log nothing.
 
 import { type Kysely, type RawBuilder, sql } from 'kysely'
-import type { BadNews, Entry, Hold, Incident, Line, Override, Postmortem, Review } from './record.ts'
+import type { BadNews, Entry, Freeze, Hold, Incident, Line, Override, Postmortem, Review } from './record.ts'
 import type { Db } from './schema.ts'
 import { inBatches, updateRows } from './update-rows.ts'
 
@@ -22,6 +22,7 @@ export interface RecordTables {
   readonly postmortems: Encoded<Postmortem>
   readonly holds: Encoded<Hold>
   readonly overrides: Encoded<Override>
+  readonly freezes: Encoded<Freeze>
   readonly changes: Encoded<Entry>
 }
 
@@ -33,6 +34,7 @@ export const RECORD_TABLES = [
   'postmortems',
   'holds',
   'overrides',
+  'freezes',
   'changes',
 ] as const
 

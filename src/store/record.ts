@@ -235,8 +235,24 @@ export interface Override extends InPlace {
   readonly since: Ms
   readonly until: Ms
   readonly known: readonly Known[]
+  /** Until when it passes each freeze that was in force then, by that one's id. */
+  readonly passes?: Readonly<Record<string, Ms>> | null | undefined
   readonly person: string
   readonly reason: string
+}
+
+/** A No for a time. Its `place` is the channel that has ordered it. */
+export interface Freeze extends InPlace {
+  readonly id: string
+  /** Null if it's for all teams. */
+  readonly slo: string | null
+  readonly since: Ms
+  /** Null if it lasts until somebody ends it. */
+  readonly until: Ms | null
+  readonly person: string
+  readonly reason: string
+  /** Its channel has heard that it has begun. No change records this. */
+  readonly isAnnounced: boolean
 }
 
 /** The rows that a change can write, by the kind of each. */
@@ -248,6 +264,7 @@ export interface Rows {
   readonly postmortem: Postmortem
   readonly hold: Hold
   readonly override: Override
+  readonly freeze: Freeze
   readonly slo: SloRow
   readonly policy: PolicyRow
   readonly tracker: TrackerRow
@@ -302,6 +319,16 @@ export interface Change {
   readonly isUndo: boolean
   /** A postmortem was published with it, for the first time. It may have no edits then. */
   readonly published?: { readonly review: string; readonly document: string } | undefined
+  /** Set if it gives budget back, or takes such a change back. It has no edits while it waits for an approver, or if one has declined. */
+  readonly decision?: Decision | undefined
+}
+
+/** What has become of a change that gives budget back. */
+export interface Decision {
+  readonly state: 'made' | 'waiting' | 'approved' | 'declined' | 'undone'
+  readonly entries: readonly Entry[]
+  /** The channels that hear of it. */
+  readonly places: readonly string[]
 }
 
 /** One edit as the log holds it. Its `place` is that of its row, and the entries of one change have the same `change`. */
@@ -316,6 +343,10 @@ export interface Entry extends InPlace {
   readonly at: Ms
   /** Empty once that person's data is deleted. */
   readonly person: string
+  /** Its change gives budget back. If that waits, it's for an approver. */
+  readonly isDecision: boolean
+  /** Who has approved it, if it has waited for that. Empty once their data is deleted. */
+  readonly approver: string | null
   /** The channel or private thread where the change was made. */
   readonly madeIn: string
   readonly act: string

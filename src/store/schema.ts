@@ -250,6 +250,8 @@ export interface PolicyRow extends InPlace {
   readonly setBy: string
   /** The channel that has set it, if it's the workspace's. */
   readonly setIn?: string | null | undefined
+  /** Only the workspace's has them. Their mentions, with spaces between. */
+  readonly approvers?: string | null | undefined
 }
 
 export interface TrackerRow extends InPlace {

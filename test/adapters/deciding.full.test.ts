@@ -1,4 +1,4 @@
-// The form that lifts a freeze and the buttons of a report and the setup, through Slack's and Discord's SDKs.
+// The buttons of freezes, approvers, a report and the setup, through Slack's and Discord's SDKs.
 
 import { describe, expect, test } from 'vitest'
 import { officeOnDiscord } from './discord/office.ts'
@@ -19,7 +19,7 @@ describe.each([
     return office
   }
 
-  test("Don't count opens a form if it lifts a freeze", async () => {
+  test("Don't count opens a form if it gives the budget back", async () => {
     const office = await withSlos()
     await office.say(inThread('a'), '/slo tell name=checkout when="2027-05-04 10:00-10:50" share=100%')
     const refused = await office.say(inThread('b'), '/slo deploy checkout')
@@ -27,6 +27,38 @@ describe.each([
 
     expect(textOf(await office.fill(form, { reason: 'it was staging' }))).toContain('it was staging')
     expect(textOf(await office.say(inThread('b'), '/slo deploy checkout'))).toContain('Yes, you can deploy.')
+  })
+
+  test('a freeze is set by a sentence, made longer, and ended', async () => {
+    const office = await withSlos()
+    const asked = await office.say(inThread('a'), 'freeze checkout deploys until tomorrow 9am')
+    expect(textOf(await pressLabel(office, asked, 'Yes'))).toContain('has frozen deploys for checkout')
+    const set = await office.say(inThread('b'), '/slo freeze login until Monday')
+    expect(textOf(await pressLabel(office, set, 'Include'))).toContain('Tue 11 May')
+
+    expect(textOf(await office.tick('05-07T09:01'))).toContain('The freeze for checkout has ended')
+    expect(textOf(await office.say(inThread('c'), '/slo deploy login'))).toContain('No, hold releases.')
+  })
+
+  test("an approver declines, approves and takes back a team's change in the policy's channel", async () => {
+    const office = await withSlos()
+    await office.say(inThread('a'), '/slo log checkout 2027-05-04 10:00-10:05')
+    const inLeads = (shown: readonly Shown[]) => shown.filter(({ spot }) => spot.place === 'other')
+    const offer = await office.say({ place: 'other', who: 'ada' }, `/slo policy approvers=${office.mention('bob')}`)
+    office.makeAdmin()
+    expect(textOf(await pressLabel(office, offer, 'Set it for all teams'))).toContain('waits for')
+
+    const first = await office.say(inThread('a'), '/slo exclude 1 the CDN')
+    expect(textOf(await pressLabel(office, inLeads(first), 'Decline', 'bob'))).toContain('has declined')
+    const second = await office.say(inThread('a'), '/slo exclude 1 really the CDN')
+    const approved = await pressLabel(office, inLeads(second), 'Approve', 'bob')
+    expect(
+      approved
+        .filter(({ text }) => text.includes('approved that'))
+        .map(({ spot }) => spot.place)
+        .sort(),
+    ).toEqual(['other', 'team'])
+    expect(textOf(await pressLabel(office, inLeads(approved), 'Undo', 'bob'))).toContain('stopped excluding #1')
   })
 
   test("a report's Join them joins the reviews", async () => {

@@ -18,7 +18,14 @@ const REFUSED: Readonly<Record<string, string>> = {
   'disconnect checkout from Prometheus': 'not-connected',
   'how often does this happen?': 'missing',
   'is there a runbook for this?': 'missing',
-  'freeze deploys for 2 hours': 'not-known',
+  'mute checkout for 2 hours': 'not-known',
+  'block deploys below 25%': 'confirm',
+  'set the freeze threshold to 10%': 'confirm',
+  'freeze deploys until Monday': 'confirm',
+  'we have a code freeze on checkout until 15 Jan': 'confirm',
+  'freeze deploys': 'confirm',
+  'lift the freeze': 'confirm',
+  'only leads can exclude outages': 'missing',
   // Its outage has hit everybody already.
   'it hit more people than that': 'guess',
 }

@@ -10,7 +10,7 @@ import { needed, optional } from '../../core/option.ts'
 import { caveat, ranked, withParts } from '../../core/parts.ts'
 import { unlessBug } from '../../core/refusals.ts'
 import { partsOfReply, withoutButtons } from '../../core/replies/layout.ts'
-import { compact, type Reply } from '../../core/reply.ts'
+import { compact, type Reply, text } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { Refusal } from '../../lib/refusal.ts'
 import { plainText } from '../../values/literals.ts'
@@ -60,8 +60,16 @@ async function makeInOrder(calls: readonly Call[], context: Context): Promise<Ma
     try {
       receipts.push((await findSubcommand(context.commands, call)?.call(call.raw, { ...context, thread })) as Reply)
     } catch (error) {
-      if (!(error instanceof Refusal) || receipts.length === 0) throw error
-      return { receipts, refusal: error }
+      if (!(error instanceof Refusal)) throw error
+      // An approver has it now, and the others needn't wait for that.
+      const isPassedOn = error.code === 'approval' && calls.length > 1
+      if (isPassedOn)
+        receipts.push({
+          blocks: [text(error.message)],
+          answer: { type: 'refusal', code: error.code, message: error.message },
+        })
+      else if (receipts.length === 0) throw error
+      else return { receipts, refusal: error }
     }
   }
   return { receipts }

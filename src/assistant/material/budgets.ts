@@ -12,6 +12,7 @@ import { balanceSpans, isSettled, objectiveText } from '../../features/slos/budg
 import { loadDecided } from '../../features/slos/decided.ts'
 import { nameWithService } from '../../features/slos/definition.ts'
 import { exclusionCaveat } from '../../features/slos/exclusions.ts'
+import { freezesText, orderText } from '../../features/slos/freeze/freezes.ts'
 import { countsRequests } from '../../features/slos/measured/measure.ts'
 import { coveredText, troubleText } from '../../features/slos/measured/text.ts'
 import { notableBurns, runningBurnOf, troubleOf } from '../../features/slos/measured/trouble.ts'
@@ -61,6 +62,8 @@ function verdictText(verdict: Verdict, reader: Reader): string {
   const { ground, budget, answer } = verdict
   const { clock } = reader
   switch (ground.kind) {
+    case 'frozen':
+      return `no, unless a member overrides the gate. ${orderText([ground.freeze], reader)}`
     case 'failing':
       return `no, because #${ground.incident.number} has had no all-clear, so only its fix.`
     case 'burning':
@@ -203,6 +206,10 @@ export async function loadBudgetRows(
         ])
   const row = (each: Verdict): string => [budgetRow(each, reader), ...details(each)].join('\n  ')
   return compact([
+    freezesText(
+      [...new Set(focus.flatMap(({ freezes = [] }) => freezes.filter(({ since }) => since > reader.now)))],
+      reader,
+    ),
     policyLine(own?.policy, reader),
     policyLine([...focus, ...troubled][0]?.workspacePolicy, reader),
     ...focus.map(row),

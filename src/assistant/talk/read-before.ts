@@ -9,7 +9,18 @@ import { unlessRefused } from '../../lib/refusal.ts'
 import type { SloRow } from '../../store/schema.ts'
 
 /** The subcommands of /slo that give a verdict, a budget or a list. */
-const DEPEND_ON_TALK = ['deploy', 'freeze', 'gate', 'show', 'incidents', 'list', 'similar', 'report', 'since-last']
+const DEPEND_ON_TALK = [
+  'deploy',
+  'freeze',
+  'needs-freeze',
+  'gate',
+  'show',
+  'incidents',
+  'list',
+  'similar',
+  'report',
+  'since-last',
+]
 const LONGEST_WAIT_SECONDS = 120
 
 /** Reads the asker's channel, and those whose unread talk holds these SLOs. */

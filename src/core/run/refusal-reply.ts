@@ -155,7 +155,7 @@ export async function refusalOutcome(
   const cleaned = call && cleanCall(call)
   const fill = cleaned && fillButton(refusal, cleaned, context.commands, buttons.button)
   const whole = await refusalReply(refusal, cleaned, context, toButton, fill)
-  const asksBack = isInChat && buttonsOf(whole).length > 0
+  const asksBack = isInChat && buttonsOf(whole).length > 0 && refusal.code !== 'approval'
   const shown = withUsage(
     asksBack ? questionBack(whole, context.asker.direct, fill) : whole,
     !['no-data', 'not-now', 'unchecked'].includes(refusal.code) && usage,

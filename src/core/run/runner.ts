@@ -4,13 +4,13 @@ import type { Event } from '../../lib/log.ts'
 import { createQueue } from '../../lib/runtime/queue.ts'
 import { ifAnswered, within } from '../../lib/runtime/timeout.ts'
 import { createStoreBreaker, STORE_TIMEOUT_MS } from '../../store/lazy-store.ts'
-import type { Change } from '../../store/record.ts'
+import type { Change, Entry } from '../../store/record.ts'
 import { isOfCompany, seesWorkspace } from '../access/checks.ts'
 import { checkingOnce, withOwnReach } from '../access/viewer.ts'
 import type { Asker } from '../asker.ts'
 import { type Bot, ONLY_READS } from '../bot.ts'
 import { type Commands, findSubcommand, isCalculation } from '../command.ts'
-import type { Context, Services } from '../context.ts'
+import type { Context, Services, Weight } from '../context.ts'
 import { type Input, readableFiles } from '../input.ts'
 import { withNames } from '../names.ts'
 import { type Outcome, privateOutcome } from '../outcome.ts'
@@ -52,6 +52,7 @@ export interface RunnerOptions
   tell(workspace: string, place: string, reply: Reply): void
   /** What other channels have to hear of a change. Their buttons have to fit their tokens. */
   noticesOf(change: Change, context: Context): Promise<readonly Notice[]>
+  weigh(entries: readonly Entry[], context: Context): Promise<Weight | undefined>
   readonly channels?: Poster['channels']
   readonly withModel?: WithModel
   /** Hears of each input that the database has failed, and that may have been a change. The command is unknown if it couldn't be read. */
@@ -115,6 +116,7 @@ export function createRunner(options: RunnerOptions): Omit<Bot, 'fromMemory'> {
       worked,
       model,
       allowsOverrides: options.allowsOverrides,
+      weigh: (entries) => options.weigh(entries, context),
       onSaved: (change) => sendNotices(change, context).catch(onStoreProblem),
       channels: options.channels?.(asker.workspace),
       poster: options.poster,

@@ -14,11 +14,11 @@ import { saveChange } from '../record/change.ts'
 import { figuresText, incidentName } from '../record/describe.ts'
 import { checkTimes } from '../record/phases.ts'
 import { openReader, sloOf } from '../record/reader.ts'
-import { editsOf, type Turn } from '../record/receipt.ts'
+import type { Turn } from '../record/receipt.ts'
 import { idIn, isOutdated } from '../record/refs.ts'
 import { changed } from '../record/rows.ts'
 import { reasonKind } from '../slos/decision.ts'
-import { liftedFreezes, stopsCounting } from '../slos/lifted.ts'
+import { findGains } from '../slos/gains.ts'
 import { phasesAsMeasured } from '../slos/measured/size.ts'
 import { sloName } from '../slos/options.ts'
 import { asReason } from '../slos/unnamed.ts'
@@ -47,9 +47,9 @@ const named = (incidents: readonly Incident[], turn: Turn): string =>
 const isPressed = ({ incident }: Which, incidents: readonly Incident[]): boolean =>
   incidents.every(({ id }) => incident !== undefined && idIn(incident) === id)
 
-function reasonForm({ incident }: Which, outages: string, lifted: readonly SloRow[], { context }: Turn): Reply {
-  const names = listText(lifted.map(({ name }) => name))
-  const about = `Not counting ${outages} lifts the freeze on ${names}. That needs a reason, which reports will show with your name.`
+function reasonForm({ incident }: Which, outages: string, gaining: readonly SloRow[], { context }: Turn): Reply {
+  const names = listText(gaining.map(({ name }) => name))
+  const about = `Not counting ${outages} leaves ${names} enough budget for a deploy. That needs a reason, which reports will show with your name.`
   const fields = [{ name: 'reason', label: "Why shouldn't it count?", placeholder: 'It was a false alarm' }]
   const form = context.form("Don't count it", about, fields, sloCall('exclude', { incident, explained: 'yes' }))
   return { private: true, blocks: [form], answer: { type: 'review-form' } }
@@ -89,13 +89,14 @@ export const exclude = subcommand({
       }),
     )
     const draft = { edits: edits.flat(), summary: `exclude ${named(incidents, turn)}`, reason: args.reason }
-    const excluded = editsOf('incident', draft).flatMap(({ after }) => after ?? [])
     const isBarePress = !args.reason && isPressed(args, incidents)
-    const lifted = isBarePress ? await liftedFreezes(editsOf('incident', draft).filter(stopsCounting), turn) : []
-    if (lifted.length > 0) return reasonForm(args, named(incidents, turn), lifted, turn)
+    // An outage that lacks a figure has spent nothing yet, so one press settles it.
+    const gains = isBarePress ? await findGains(draft.edits, turn) : []
+    const gaining = gains.flatMap(({ slo, enoughBy }) => (enoughBy && enoughBy !== 'feared' ? slo : []))
+    if (gaining.length > 0) return reasonForm(args, named(incidents, turn), gaining, turn)
     // "Don't count it" answers whether a report was an outage at all, so it isn't asked about again.
     const isDismissal = isBarePress && incidents.every(({ isLogged }) => !isLogged)
-    if (!isDismissal && !args.explained) await askIfResultTurns(draft, excluded, turn)
+    if (!isDismissal && !args.explained) await askIfResultTurns(draft, turn)
     return revisionReceipt(await saveChange(draft, turn), turn)
   },
 })

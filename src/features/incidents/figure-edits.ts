@@ -113,10 +113,8 @@ export function revisionSummary(edits: readonly Edit[], reader: Reader): string 
 }
 
 /** Within an hour of telling, "that one was planned" is a correction, which needs no question. */
-function plannedLate(edits: readonly Edit[], now: number): Incident[] {
-  const replanned = editsOf('incident', { edits: edits.filter(isReplanning) }).flatMap(({ after }) => after ?? [])
-  return replanned.filter(({ toldAt }) => now - toldAt > HOUR_MS)
-}
+const plansLate = (edits: readonly Edit[], now: number): boolean =>
+  editsOf('incident', { edits: edits.filter(isReplanning) }).some(({ after }) => now - (after?.toldAt ?? now) > HOUR_MS)
 
 /** A member's Yes to all of an unconfirmed outage's figures is as good as **Log it**. */
 export const yesLogs = (outage: Incident, reader: Reader): boolean =>
@@ -147,7 +145,7 @@ export async function saveRevision(given: readonly Edit[], reader: Reader): Prom
   const edits = asks ? given.map((edit) => loggedByYes(edit, reader)) : given
   const plansPart = editsOf('incident', { edits }).some(({ before, after }) => !before && after?.counts === 'planned')
   const draft: Draft = { edits, summary: revisionSummary(edits, reader), purpose: plansPart ? 'planned-part' : null }
-  await askIfResultTurns(draft, plannedLate(edits, reader.now), reader)
+  if (plansLate(edits, reader.now)) await askIfResultTurns(draft, reader)
   if (shown)
     throw await askFirst(
       draft,

@@ -207,7 +207,7 @@ async function noticeFor(place: string, tidings: Tidings, context: Context): Pro
 }
 
 /** One for each channel whose SLOs or actions the change is about, apart from where it was made. */
-export async function noticesOf(change: Change, context: Context, poster: Poster | undefined): Promise<Notice[]> {
+export async function teamNotices(change: Change, context: Context, poster: Poster | undefined): Promise<Notice[]> {
   if (change.purpose === 'last-sign' || change.purpose === 'share-lines') return []
   const tidings = await loadTidings(change, context, poster)
   const versions = editsOf('incident', change).flatMap(({ before, after }) => compact([before, after]))

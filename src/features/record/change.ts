@@ -8,9 +8,10 @@ import { isAdmin, nameOf } from '../../core/people.ts'
 import { confirmation, unchecked } from '../../core/refusals.ts'
 import { compact } from '../../core/reply.ts'
 import { Refusal } from '../../lib/refusal.ts'
-import type { BadNews, Change, Edit, Entry, Incident, Purpose } from '../../store/record.ts'
+import type { BadNews, Change, Decision, Edit, Entry, Incident, Purpose } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { DAY_MS } from '../../values/time.ts'
+import { approvalChoices, checkApprover, loadOversight } from './approvers.ts'
 import { dismissCall, isWorse } from './bad-news.ts'
 import { onStoredRows, tidied } from './complete.ts'
 import { figuresText, revisionText } from './describe.ts'
@@ -18,13 +19,13 @@ import { exposureText, withoutExposedWords } from './exposure.ts'
 import { findUnnamed } from './guard.ts'
 import { FIELDS } from './line-kinds.ts'
 import { mayBeForIncidents, reachIfTakenUp } from './other-teams.ts'
-import { allowedAmong, changedFields, checkPlace, isWorkspacesPolicy, needsMember } from './permissions.ts'
+import { allowedAmong, changedFields, checkPlace, freezesAll, isWorkspacesPolicy, needsMember } from './permissions.ts'
 import { LostRace } from './races.ts'
 import { badNewsFor, findIncidents, hereOf, type Reader, sloOf } from './reader.ts'
 import { addedNews, changed, deleted, newId, originOf } from './rows.ts'
 import { asSeenBy, withReadableEdit } from './seen-edits.ts'
 import { mayOverlap } from './size.ts'
-import { type Heading, recordWrites } from './writes.ts'
+import { entryOf, type Heading, recordWrites } from './writes.ts'
 
 export interface Draft {
   /** The receipt is about the first. */
@@ -52,6 +53,8 @@ export const undoCall = ({ id }: Pick<Change, 'id'>): Call => sloCall('undo', { 
 export const NO: Choice = { label: 'No', call: sloCall('approve', { answer: 'no' }) }
 const approveCall = (id: string): Call => sloCall('approve', { change: id })
 
+const answeredAlready = (): Refusal => new Refusal('changed-since', 'Somebody has agreed to that already.')
+
 /** The review whose incidents decide whether this edit may be made there, if any do. */
 function decidingReview({ kind, before, after }: Edit, place: string): string | undefined {
   if (kind === 'review') return before?.id
@@ -78,6 +81,8 @@ interface Terms extends Omit<Draft, 'edits'> {
   readonly undoes?: string | null
   /** The first entry of the change that has been waiting. */
   readonly approves?: Entry
+  /** The first entry of the decision that it takes back, if that's done in the policy's channel. */
+  readonly overrules?: Entry | undefined
 }
 
 function headingOf(
@@ -87,17 +92,11 @@ function headingOf(
 ): Heading {
   const { workspace, now, viewer, context } = reader
   const change = approves?.change ?? newId()
-  return {
-    workspace,
-    change,
-    isWaiting,
-    at: now,
-    person: context.asker.person,
-    madeIn: hereOf(viewer),
-    reason,
-    undoes,
-    purpose,
-  }
+  const { person } = context.asker
+  const author = approves?.isDecision
+    ? { isDecision: true, approver: person, person: approves.person, madeIn: approves.madeIn }
+    : { isDecision: false, approver: null, person, madeIn: hereOf(viewer) }
+  return { workspace, change, isWaiting, at: now, ...author, reason, undoes, purpose }
 }
 
 /** Stores the edits without applying them, and resolves to the call that does. */
@@ -114,14 +113,14 @@ async function askAbout(edits: readonly Edit[], terms: Terms, reader: Reader, qu
 }
 
 /** Throws a Refusal unless these edits may be made where the asker is. */
-async function checkAllowed(edits: readonly Edit[], reader: Reader): Promise<void> {
+async function checkAllowed(edits: readonly Edit[], reader: Reader, isAnywhere = false): Promise<void> {
   const { asker } = reader.context
   if (asker.readOnly) throw new Refusal('not-yours', asker.readOnly)
   // Its rows would be a guest's for good, and may then count for nobody else.
   if (await isRoleUnknown(asker)) throw unchecked()
   if (edits.length === 0) throw new Refusal('changed-since', "That's how it is already, so I've changed nothing.")
   // A watch writes for all the teams that have ordered it, wherever their rows are.
-  if (asker.isUnasked) return
+  if (asker.isUnasked || isAnywhere) return
   checkPlace(edits, reader, await loadSurroundings(edits, reader))
 }
 
@@ -136,9 +135,13 @@ async function screened(draft: Draft, reader: Reader, question?: string): Promis
 /** Throws a Refusal unless the asker may make these edits. A guest's edits that need a member are kept for one's Yes. */
 async function check(edits: readonly Edit[], terms: Terms, reader: Reader): Promise<void> {
   const { asker } = reader.context
-  await checkAllowed(edits, reader)
+  const isApproval = terms.approves?.isDecision === true
+  await checkAllowed(edits, reader, isApproval || terms.overrules !== undefined)
+  // Whoever has asked for it was checked then, in their own channel.
+  if (isApproval) return checkApprover('approve that', reader)
   if (edits.some(isWorkspacesPolicy) && !(await isAdmin(asker)))
     throw new Refusal('not-yours', "Only an admin can change the workspace's policy.")
+  if (edits.some(freezesAll)) await checkApprover('set or end a freeze for all teams', reader)
   if (!edits.some((edit) => needsMember(edit, reader)) || !(await isGuest(asker))) return
   if (terms.approves) throw new Refusal('not-yours', 'Only a member of this workspace can agree to that.')
   const question = `${await nameOf(asker)} wants to ${terms.summary}. That needs a member's Yes, so I haven't changed anything yet.`
@@ -169,16 +172,51 @@ async function takeUpOutages(saved: readonly Edit[], reader: Reader): Promise<vo
   if (edits.length > 0) await reader.store.use(recordWrites).write(heading, edits)
 }
 
+const entriesOf = (edits: readonly Edit[], heading: Heading): Entry[] =>
+  edits.map((edit, nth) => entryOf(edit, nth, 0, heading))
+
+/** An answer to a decision goes to whoever has asked for it, to its SLOs' teams and to the policy's channel. */
+async function answerTo(
+  { madeIn }: Entry,
+  state: Decision['state'],
+  entries: readonly Entry[],
+  reader: Reader,
+): Promise<Decision> {
+  const { place } = await loadOversight(reader)
+  return { state, entries, places: compact([madeIn, place, ...entries.map((entry) => entry.slo && entry.place)]) }
+}
+
+const announce = (decision: Decision, { context }: Reader): Promise<void> | undefined =>
+  context.onSaved?.({ id: '', edits: [], reason: '', purpose: null, isUndo: false, decision })
+
+/** Undefined unless it's one. Throws a Refusal if it has to wait, and has asked the approvers then. */
+async function findDecision(edits: readonly Edit[], terms: Terms, reader: Reader): Promise<Decision | undefined> {
+  const { approves, overrules } = terms
+  const heading = headingOf(terms, false, reader)
+  const entries = entriesOf(edits, heading)
+  if (approves?.isDecision) return answerTo(approves, 'approved', entries, reader)
+  const weight = reader.context.asker.isUnasked ? undefined : await reader.context.weigh?.(entries)
+  const places = compact([weight?.heardIn])
+  if (weight?.request === undefined)
+    return overrules ? answerTo(overrules, 'undone', entries, reader) : weight && { state: 'made', entries, places }
+  const waiting = { ...heading, isWaiting: true, isDecision: true }
+  if (!(await reader.store.use(recordWrites).write(waiting, edits, { askedAt: approves?.at }))) throw answeredAlready()
+  await announce({ state: 'waiting', entries, places }, reader)
+  throw new Refusal('approval', weight.request).offering(approvalChoices(heading.change)).forEverybody()
+}
+
 async function commit(edits: readonly Edit[], terms: Terms, reader: Reader, ifChanged: string): Promise<Change> {
   if (edits.some((edit) => takesUsedName(edit, reader))) throw new Refusal('changed-since', ifChanged)
   await check(edits, terms, reader)
-  const heading = headingOf(terms, false, reader)
+  const found = await findDecision(edits, terms, reader)
+  const heading = { ...headingOf(terms, false, reader), isDecision: found !== undefined }
   const conditions = { askedAt: terms.approves?.at, lastSeen: reader.lastSeen }
   const saved = await reader.store.use(recordWrites).write(heading, edits, conditions)
   if (!saved) throw new LostRace(ifChanged)
   await takeUpOutages(saved, reader)
   const { change: id, reason, purpose, undoes } = heading
-  const change = { id, edits: saved, reason, purpose, isUndo: undoes !== null }
+  const decision = found && { ...found, entries: entriesOf(saved, heading) }
+  const change = { id, edits: saved, reason, purpose, isUndo: undoes !== null, decision }
   await reader.context.onSaved?.(change)
   return { ...change, edits: saved.map((edit) => withReadableEdit(edit, reader)) }
 }
@@ -311,7 +349,7 @@ export async function askFirst(
 export const keepForYes = async (draft: Draft, reader: Reader): Promise<Call> =>
   keepWaiting(await tidied(draft.edits, reader), draft, reader)
 
-async function loadEntries(id: string, { queries, workspace, now }: Reader): Promise<[Entry, ...Entry[]]> {
+export async function loadEntries(id: string, { queries, workspace, now }: Reader): Promise<[Entry, ...Entry[]]> {
   const [first, ...others] = await queries.entries(workspace, id)
   // Deleting a channel or a person's data may take a part of a change.
   const isWhole = first?.nth === 0 && (others.at(-1)?.nth ?? 0) === others.length
@@ -338,14 +376,25 @@ async function findJoinedSince({ sequence }: Entry, edits: readonly Edit[], read
 export async function approveChange(id: string, reader: Reader): Promise<Change> {
   const entries = await loadEntries(id, reader)
   const [first] = entries
-  if (!first.isWaiting) throw new Refusal('changed-since', 'Somebody has agreed to that already.')
-  if (first.madeIn !== hereOf(reader.viewer)) throw expiredButton()
+  if (!first.isWaiting) throw answeredAlready()
+  if (!first.isDecision && first.madeIn !== hereOf(reader.viewer)) throw expiredButton()
   const terms = { summary: '', reason: first.reason, purpose: first.purpose, undoes: first.undoes, approves: first }
   const edits = entries.map(editOf)
   const ifChanged = "That has changed since I asked, so I've changed nothing. Ask again."
   const [lost, joined] = await Promise.all([findLostNews(edits, reader), findJoinedSince(first, edits, reader)])
   if (lost.length + joined.length > 0) throw new Refusal('changed-since', ifChanged)
   return commit(edits, terms, reader, ifChanged)
+}
+
+/** Drops a change that has been waiting for an approver. Whoever has asked for it may do that too. */
+export async function declineChange(id: string, reader: Reader): Promise<Decision> {
+  const entries = await loadEntries(id, reader)
+  const [first] = entries
+  if (first.person !== reader.context.asker.person) await checkApprover('decline that', reader)
+  if (!(await reader.store.use(recordWrites).dropWaiting(first))) throw answeredAlready()
+  const decision = await answerTo(first, 'declined', entries, reader)
+  await announce(decision, reader)
+  return decision
 }
 
 /** A numbered row is never deleted, so that its number isn't used again, and a review stays for whatever has joined it. */
@@ -370,6 +419,10 @@ async function reversedFromAfar(made: readonly Edit[], reader: Reader): Promise<
   return allowed.length > 0 ? allowed : edits
 }
 
+/** The members of the policy's channel may take back any decision that it hears of. */
+const mayOverrule = async ({ isDecision }: Entry, reader: Reader): Promise<boolean> =>
+  isDecision && reader.viewer.role === 'member' && (await loadOversight(reader)).place === hereOf(reader.viewer)
+
 const OPPOSITES: Partial<Record<Purpose, Purpose>> = {
   import: 'unimport',
   unimport: 'import',
@@ -384,11 +437,13 @@ export async function undoChange(id: string, reader: Reader): Promise<Change> {
   if (entries[0].isWaiting) throw expiredButton()
   const made = entries.map(editOf)
   const isMadeHere = entries[0].madeIn === hereOf(reader.viewer)
-  const edits = isMadeHere ? made.flatMap((edit) => reversed(edit, reader.now)) : await reversedFromAfar(made, reader)
+  const overrules = !isMadeHere && (await mayOverrule(entries[0], reader)) ? entries[0] : undefined
+  const edits =
+    isMadeHere || overrules ? made.flatMap((edit) => reversed(edit, reader.now)) : await reversedFromAfar(made, reader)
   const purpose = entries[0].purpose && (OPPOSITES[entries[0].purpose] ?? null)
   // Taking back an Undo makes its change anew, which then has an Undo of its own.
   const undoes = entries[0].undoes === null ? id : null
-  const terms = { summary: 'take back that change', undoes, purpose }
+  const terms = { summary: 'take back that change', undoes, purpose, overrules }
   const ifChanged = "I can't undo that, because it has changed since."
   const [lost, joined] = await Promise.all([findLostNews(edits, reader), findJoinedSince(entries[0], edits, reader)])
   if (lost.length + joined.length > 0) throw new Refusal('changed-since', ifChanged)

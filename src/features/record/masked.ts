@@ -10,6 +10,7 @@ export const FREE_TEXT: { readonly [Kind in RowKind]?: readonly (keyof Rows[Kind
   line: ['text', 'owner', 'ticket'],
   postmortem: ['text'],
   override: ['reason'],
+  freeze: ['reason'],
   policy: ['text'],
 }
 

@@ -252,18 +252,22 @@ export const mayAnswerHold = ({ place, toldIn }: Hold, from: string): boolean =>
 export const isWorkspacesPolicy = ({ kind, before, after }: Edit): boolean =>
   kind === 'policy' && (before ?? after)?.place === WORKSPACE
 
+/** An admin or an approver may set or end it anywhere. */
+export const freezesAll = ({ kind, before, after }: Edit): boolean =>
+  kind === 'freeze' && (before ?? after)?.slo === null
+
 function mayChangeSetting(edit: Edit, { viewer }: Reader): boolean {
   const { kind, before, after } = edit
   // Anybody may hold up another channel's deploys with a report, so they may with a message that wasn't read too.
   if (kind === 'hold' && (before === null || mayAnswerHold(before, viewer.place))) return true
-  if (isWorkspacesPolicy(edit)) return true
-  const isDecision = kind === 'override' || kind === 'sharing'
+  if (isWorkspacesPolicy(edit) || freezesAll(edit)) return true
+  const isDecision = kind === 'override' || kind === 'freeze' || kind === 'sharing'
   const isHere = (place: string): boolean =>
     place === viewer.place ? !(isDecision && viewer.isPrivate) : kind === 'muted' && place === viewer.thread
   return [before, after].every((row) => row === null || isHere(row.place))
 }
 
-function onlyEnlarges({ before, after }: Edit<'incident'>, now: Ms): boolean {
+export function onlyEnlarges({ before, after }: Edit<'incident'>, now: Ms): boolean {
   if (!after) return false
   if (!before || before.isRemoved) return after.counts === 'yes'
   const isKept = !after.isRemoved && after.slo === before.slo && after.service === before.service
@@ -308,7 +312,8 @@ export function needsMember(edit: Edit, reader: Reader): boolean {
       return !onlyTightens(edit, reader)
     case 'policy': {
       const { before, after } = edit
-      return (after?.minimum ?? -1) < (before?.minimum ?? Infinity) || after?.text !== before?.text
+      const isLowered = (after?.minimum ?? -1) < (before?.minimum ?? Infinity)
+      return isLowered || !before || !after || !changesOnly(before, after, ['minimum', 'setBy', 'setIn'])
     }
     case 'news':
     case 'hold':
@@ -320,6 +325,7 @@ export function needsMember(edit: Edit, reader: Reader): boolean {
       return false
     case 'postmortem':
     case 'override':
+    case 'freeze':
     case 'tracker':
     case 'sharing':
       return true

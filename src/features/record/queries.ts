@@ -3,7 +3,7 @@
 import { type RawBuilder, sql } from 'kysely'
 import { type Audience, openPlacesOf, readableIn } from '../../store/audience.ts'
 import { prepared } from '../../store/prepared.ts'
-import type { BadNews, Entry, Hold, Incident, Line, Override } from '../../store/record.ts'
+import type { BadNews, Entry, Freeze, Hold, Incident, Line, Override } from '../../store/record.ts'
 import { contains, IS_APART } from '../../store/record-rows.ts'
 import type { Db, InPlace, Ms, PolicyRow, SloRow } from '../../store/schema.ts'
 import { decode, type RowOf, type Stored, TABLES, type TableKind, untyped } from './tables.ts'
@@ -132,6 +132,9 @@ export function recordQueries(db: Db) {
     select('hold', workspace).where('until', '>', now).orderBy('since', 'desc'),
   )
   const overrides = prepared(db, (workspace: string, now: Ms) => select('override', workspace).where('until', '>', now))
+  const freezes = prepared(db, (workspace: string, now: Ms) =>
+    select('freeze', workspace).where(sql<boolean>`(until is null or until > ${now})`).orderBy('since'),
+  )
   const policies = prepared(db, (workspace: string, ...places: string[]) =>
     select('policy', workspace).where('place', 'in', places),
   )
@@ -172,6 +175,8 @@ export function recordQueries(db: Db) {
     holds: async (workspace: string, now: Ms): Promise<Hold[]> => decode('hold', await holds(workspace, now)),
     overrides: async (workspace: string, now: Ms): Promise<Override[]> =>
       decode('override', await overrides(workspace, now)),
+    /** Those in force and to come, the earliest first. */
+    freezes: async (workspace: string, now: Ms): Promise<Freeze[]> => decode('freeze', await freezes(workspace, now)),
     policies: async (workspace: string, places: readonly string[]): Promise<PolicyRow[]> =>
       decode('policy', await policies(workspace, ...places)),
     /** Those that may be read there, and open channels' unsorted notes, which `mayRead` leaves out. */
@@ -217,6 +222,14 @@ export function recordQueries(db: Db) {
     async lastChange(workspace: string): Promise<number> {
       const last = select('entry', workspace).clearSelect().select('sequence').orderBy('sequence', 'desc')
       return Number((await last.limit(1).executeTakeFirst())?.sequence ?? 0)
+    },
+    /** What has been saved since a time, the latest first. */
+    async savedSince(workspace: string, since: Ms, kinds: readonly Entry['kind'][]): Promise<Entry[]> {
+      const saved = select('entry', workspace).where(matching({ kind: kinds, isWaiting: false }))
+      return decode(
+        'entry',
+        await saved.where('at', '>=', since).orderBy('sequence', 'desc').orderBy('nth', 'desc').execute(),
+      )
     },
     entries: async (workspace: string, change: string): Promise<Entry[]> =>
       decode('entry', await select('entry', workspace).where('change', '=', change).orderBy('nth').execute()),

@@ -21,7 +21,7 @@ import { placesOfNamesakes, readableBy } from './visible-slos.ts'
 
 export type ReadContext = Pick<
   Context,
-  'asker' | 'store' | 'thread' | 'prometheus' | 'channels' | 'screen' | 'onSaved' | 'said'
+  'asker' | 'store' | 'thread' | 'prometheus' | 'channels' | 'screen' | 'weigh' | 'onSaved' | 'said'
 > & {
   readonly zones: Pick<Context['zones'], 'get'>
 }

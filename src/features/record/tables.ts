@@ -27,13 +27,14 @@ export const TABLES: Readonly<Record<RowKind | 'entry', Table>> = {
   line: { name: 'lines', key: ['id'], flags: ['isDone', 'isWorded', 'isRemoved'] },
   postmortem: { name: 'postmortems', key: ['id'], json: ['sources', 'basis', 'quotes'], flags: ['isWorded'] },
   hold: { name: 'holds', key: ['id'] },
-  override: { name: 'overrides', key: ['id'], json: ['known'] },
+  override: { name: 'overrides', key: ['id'], json: ['known', 'passes'] },
+  freeze: { name: 'freezes', key: ['id'], flags: ['isAnnounced'] },
   slo: { name: 'slos', key: ['id'] },
   policy: { name: 'policies', key: ['place'] },
   tracker: { name: 'trackers', key: ['place'] },
   sharing: { name: 'sharing', key: ['place'] },
   muted: { name: 'muted', key: ['place'] },
-  entry: { name: 'changes', key: ['change', 'nth'], json: ['before', 'after'], flags: ['isWaiting'] },
+  entry: { name: 'changes', key: ['change', 'nth'], json: ['before', 'after'], flags: ['isWaiting', 'isDecision'] },
 }
 
 type AllRows = Rows & { readonly entry: Entry }

@@ -19,11 +19,21 @@ import { changesWaiver } from './waiver.ts'
 /** What all entries of one change have in common. */
 export type Heading = Pick<
   Entry,
-  'workspace' | 'change' | 'isWaiting' | 'at' | 'person' | 'madeIn' | 'reason' | 'undoes' | 'purpose'
+  | 'workspace'
+  | 'change'
+  | 'isWaiting'
+  | 'isDecision'
+  | 'approver'
+  | 'at'
+  | 'person'
+  | 'madeIn'
+  | 'reason'
+  | 'undoes'
+  | 'purpose'
 >
 
-/** Reminders set these without a change, so they're neither compared nor restored. */
-const UNLOGGED = ['remindAt', 'remindedOf']
+/** Scheduled posts set these without a change, so they're neither compared nor restored. */
+const UNLOGGED = ['remindAt', 'remindedOf', 'isAnnounced']
 const ROWS_AT_ONCE = 200
 
 const without = (row: object, names: readonly string[]): Stored =>
@@ -56,13 +66,14 @@ export function actOf(edit: Edit): string {
   if (kind === 'line' && isProgress(edit)) return PROGRESS
   if (kind === 'slo') return after?.removed ? 'forget' : before && before.name !== after?.name ? 'rename' : 'set'
   if (kind === 'override') return after ? 'override' : 'end-override'
+  if (kind === 'freeze') return after ? 'freeze' : 'end-freeze'
   if (kind === 'sharing') return actOfSharing(edit)
   if (kind === 'hold') return after ? 'hold' : 'go-ahead'
   if (kind === 'news') return after ? 'suggest' : 'settle'
   return kind
 }
 
-function entryOf(edit: Edit, nth: number, sequence: number, heading: Heading): Entry {
+export function entryOf(edit: Edit, nth: number, sequence: number, heading: Heading): Entry {
   const row = (edit.after ?? edit.before) as { place: string; id?: string; slo?: string | null; incident?: string }
   const incident = edit.kind === 'incident' ? (row as Incident) : undefined
   const act = actOf(edit)
@@ -194,6 +205,14 @@ interface Conditions {
   readonly lastSeen?: number | undefined
 }
 
+/** False if somebody has answered it already. */
+async function dropWaiting(db: Db, workspace: string, change: string, at: Ms): Promise<boolean> {
+  const waiting = untyped(db)
+    .deleteFrom('changes')
+    .where(matching({ workspace, change, at, isWaiting: true }))
+  return (await waiting.executeTakeFirst()).numDeletedRows > 0n
+}
+
 async function write(
   db: Db,
   heading: Heading,
@@ -202,12 +221,7 @@ async function write(
 ): Promise<Edit[]> {
   const { workspace, change, isWaiting } = heading
   if (lastSeen !== undefined) await checkNoRepeat(db, workspace, given, lastSeen)
-  if (askedAt !== undefined) {
-    const waiting = untyped(db)
-      .deleteFrom('changes')
-      .where(matching({ workspace, change, isWaiting: true }))
-    if ((await waiting.executeTakeFirst()).numDeletedRows === 0n) throw new Conflict()
-  }
+  if (askedAt !== undefined && !(await dropWaiting(db, workspace, change, askedAt))) throw new Conflict()
   const edits = isWaiting ? [...given] : await numbered(db, workspace, await followJoins(db, workspace, given))
   if (!isWaiting) {
     for (const [kind, ofKind] of Map.groupBy(edits, (edit) => edit.kind)) {
@@ -250,6 +264,7 @@ export function recordWrites(db: Db, engine: Engine) {
       locked(heading.workspace, (step) => write(step, heading, edits, conditions)).catch((error: unknown) =>
         error instanceof Conflict ? undefined : Promise.reject(error),
       ),
+    dropWaiting: ({ workspace, change, at }: Entry): Promise<boolean> => dropWaiting(db, workspace, change, at),
     logWatch: (entry: WatchEntry): Promise<void> => locked(entry.workspace, (step) => logWatch(step, entry)),
   }
 }

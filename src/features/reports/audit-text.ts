@@ -7,12 +7,16 @@ import { plural } from '../../lib/format/numbers.ts'
 import { capitalized, listText, withStop } from '../../lib/format/text.ts'
 import { differingFields } from '../../store/incident-fields.ts'
 import type { Edit, Entry, Incident } from '../../store/record.ts'
-import type { SloRow } from '../../store/schema.ts'
+import type { PolicyRow, SloRow } from '../../store/schema.ts'
 import { dayText } from '../../values/time.ts'
 import { timeText } from '../../values/time-text.ts'
+import { approversOf } from '../record/approvers.ts'
 import { figuresText } from '../record/describe.ts'
 import { isWorkspacesPolicy } from '../record/permissions.ts'
 import type { Reader } from '../record/reader.ts'
+import { spanText } from '../slos/freeze/freezes.ts'
+import { parseSchedule } from '../slos/hours/schedule.ts'
+import { scheduleText } from '../slos/hours/text.ts'
 import { windowAsTyped } from '../slos/objective.ts'
 import type { AuditEntry } from './audit-actions.ts'
 
@@ -68,6 +72,12 @@ function laterTargetText({ scheduled }: SloRow, { clock }: Reader): string {
   return `${target}% from ${dayText(since, clock)}`
 }
 
+/** An approver has to see what would count. */
+function hoursText(slo: SloRow, { at }: Entry): string {
+  const schedule = parseSchedule(slo.schedule)
+  return `its hours, to ${schedule ? scheduleText(schedule, at, Infinity) : 'all time'}`
+}
+
 function sloText(entry: Entry, { before, after }: Edit<'slo'>, reader: Reader): string {
   if (!after) return `changed ${sloName(entry.slo, reader) || 'an SLO'}`
   if (after.removed) return `removed the SLO ${after.name}`
@@ -79,10 +89,10 @@ function sloText(entry: Entry, { before, after }: Edit<'slo'>, reader: Reader): 
     objectiveText(before) !== objectiveText(after) && `${objectiveText(before)} → ${objectiveText(after)}`,
     differs('service') && `service ${after.service ?? 'removed'}`,
     differs('scheduled') && laterTargetText(after, reader),
-    differs('schedule') && 'its hours',
+    differs('schedule') && hoursText(after, entry),
     differs('zone') && 'its time zone',
     differs('shared') && ['private', 'open if its channel is', 'shared', 'open'][after.shared - PRIVATE],
-    differs('indicator') && 'what measures it',
+    differs('indicator') && (after.indicator ? 'what measures it' : 'disconnected from Prometheus'),
   ]).join('; ')
   return `changed ${after.name}${details && ` (${details})`}`
 }
@@ -99,10 +109,32 @@ function sharingText({ act, before, after }: Entry, channel: string): string {
   return `${act === 'share' ? 'shared' : 'stopped sharing'} the reviews of ${channel}`
 }
 
+const minimumText = (policy: PolicyRow | null): string => (policy?.minimum ? `${policy.minimum}%` : 'none')
+
+/** Without its words, which have readers of their own. */
+function policyDetails({ before, after }: Edit<'policy'>): string {
+  const hasOtherApprovers = (before?.approvers ?? null) !== (after?.approvers ?? null)
+  const details = compact([
+    minimumText(before) !== minimumText(after) && `minimum ${minimumText(before)} → ${minimumText(after)}`,
+    hasOtherApprovers && `approvers ${listText(approversOf(after ?? {})) || 'none'}`,
+  ])
+  return details.length > 0 ? ` (${details.join('; ')})` : ''
+}
+
 function settingText(entry: AuditEntry): string {
+  const edit = entry as Edit
   const verb = entry.before && !entry.after ? 'removed' : 'set'
-  if (isWorkspacesPolicy(entry as Edit)) return `${verb} the workspace's policy`
-  return `${verb} the ${entry.kind}${entry.channel ? ` of ${entry.channel}` : ''}`
+  const details = edit.kind === 'policy' ? policyDetails(edit) : ''
+  if (isWorkspacesPolicy(edit)) return `${verb} the workspace's policy${details}`
+  return `${verb} the ${entry.kind}${entry.channel ? ` of ${entry.channel}` : ''}${details}`
+}
+
+function overrideText({ after }: Edit<'override'>, slo: string, { clock }: Reader): string {
+  if (!after) return `opened the gate for ${slo}`
+  const passed = Object.values(after.passes ?? {})
+  const end = Math.min(...passed)
+  const despite = `, despite a freeze${end < after.until ? ` that is back ${timeText(end, clock)}` : ''}`
+  return `opened the gate for ${slo} until ${timeText(after.until, clock)}${passed.length > 0 ? despite : ''}`
 }
 
 /** What an entry did, such as "excluded #3 on checkout (47 minutes, yesterday 14:02)". It has no note or line. */
@@ -118,7 +150,10 @@ export function entryText(entry: AuditEntry, reader: Reader): string {
       return sloText(entry, edit, reader)
     case 'override':
       if (entry.act === 'end-override') return `ended the override for ${slo}`
-      return `opened the gate for ${slo}${edit.after ? ` until ${timeText(edit.after.until, reader.clock)}` : ''}`
+      return overrideText(edit, slo, reader)
+    case 'freeze':
+      if (!edit.after) return `ended the freeze for ${slo || 'all teams'}`
+      return `froze deploys for ${slo || 'all teams'} ${spanText(edit.after, entry.at, reader.clock)}`
     case 'news':
       if (entry.act === 'settle') return 'answered a report of other figures'
       return `reported other figures for an incident${edit.after ? ` (${figuresText(edit.after, reader.clock)})` : ''}`
@@ -139,13 +174,17 @@ function whoText({ person, purpose }: Entry): string {
 
 const MOST_NAMED = 3
 
-/** One line for the entries of one change. */
-export function changeText(entries: readonly AuditEntry[], reader: Reader): string {
-  const { at, reason, undoes, purpose } = entries[0] as Entry
+/** Says who made the entries of one change, who approved that, and why. */
+export function changeSentence(entries: readonly AuditEntry[], reader: Reader): string {
+  const { reason, undoes, purpose, approver } = entries[0] as Entry
   const named = entries.slice(0, MOST_NAMED).map((entry) => entry.words ?? entryText(entry, reader))
   const more = entries.length > MOST_NAMED && `made ${plural(entries.length - MOST_NAMED, 'more change')}`
   const how = undoes ? ' with Undo' : purpose === 'import' ? ' by an import' : ''
-  const who = whoText(entries[0] as Entry)
-  const sentence = `${capitalized(timeText(at, reader.clock))}: ${who} ${listText(compact([...new Set(named), more]))}${how}.`
+  const approved = approver === null ? '' : `, and ${mention(approver)} approved that`
+  const sentence = `${whoText(entries[0] as Entry)} ${listText(compact([...new Set(named), more]))}${how}${approved}.`
   return reason ? `${sentence} Reason: ${withStop(reason)}` : sentence
 }
+
+/** The same as a line of the log. */
+export const changeText = (entries: readonly AuditEntry[], reader: Reader): string =>
+  `${capitalized(timeText((entries[0] as Entry).at, reader.clock))}: ${changeSentence(entries, reader)}`

@@ -35,6 +35,8 @@ const entryFields = z.strictObject({
   id: z.number(),
   at: z.string(),
   person: z.string().nullable(),
+  /** Who has approved it, if it had to wait for that. */
+  approver: z.string().optional(),
   act: z.string(),
   slo: z.string().nullable(),
   incident: z.number().nullable(),
@@ -131,7 +133,10 @@ function asSeenEntry(entry: AuditEntry, disputed: readonly Incident[], reader: R
 }
 
 /** The entries of each change that the viewer may see. A setting from another channel gets that one's name. */
-async function seenChanges(changes: readonly (readonly AuditEntry[])[], reader: Reader): Promise<AuditEntry[][]> {
+export async function seenChanges(
+  changes: readonly (readonly AuditEntry[])[],
+  reader: Reader,
+): Promise<AuditEntry[][]> {
   const all = changes.flat()
   const id = all.flatMap(({ kind, incident }) => (kind === 'news' && incident) || [])
   const elsewhere = all.flatMap(({ place, slo, number }) =>
@@ -149,10 +154,20 @@ async function seenChanges(changes: readonly (readonly AuditEntry[])[], reader: 
   return seen.filter(({ length }) => length > 0)
 }
 
-const entryJson = ({ sequence, at, person, act, slo, number, reason }: Entry): z.infer<typeof entryFields> => ({
+const entryJson = ({
+  sequence,
+  at,
+  person,
+  approver,
+  act,
+  slo,
+  number,
+  reason,
+}: Entry): z.infer<typeof entryFields> => ({
   id: sequence,
   at: new Date(at).toISOString(),
   person: person || null,
+  ...(approver && { approver }),
   act,
   slo,
   incident: number,
@@ -174,7 +189,10 @@ export const audit = subcommand({
   options: {
     name: optional(sloName, 'Which SLO'),
     incident: optional(incidentNumber, 'Such as 3 or December'),
-    only: optional(oneOf('filter', ['decisions']), 'Only overrides, policies, exclusions, removals and waivers'),
+    only: optional(
+      oneOf('filter', ['decisions']),
+      'Only freezes, overrides, policies, waivers and what gave budget back',
+    ),
     before: optional(count('entry', 1, 1e9, EXAMPLE), 'For older entries'),
   },
   example: EXAMPLE,

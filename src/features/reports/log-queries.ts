@@ -7,11 +7,12 @@ import { matching } from '../record/queries.ts'
 import { decode, untyped } from '../record/tables.ts'
 
 /** A review's own lines stay out, since each has readers of its own. audit-actions.ts adds the actions that have moved. */
-const AUDITED: readonly Entry['kind'][] = [
+export const AUDITED: readonly Entry['kind'][] = [
   'incident',
   'news',
   'hold',
   'override',
+  'freeze',
   'slo',
   'policy',
   'tracker',
@@ -19,8 +20,9 @@ const AUDITED: readonly Entry['kind'][] = [
   'watch',
 ]
 
-/** Corrections aren't among them, though they may open a gate too. */
-const IS_DECISION = sql<boolean>`(kind in ('override', 'policy') or act in ('exclude', 'include', 'go-ahead', 'hold', 'remove', 'waive'))`
+/** A correction is only among them if it has given budget back. */
+const IS_DECISION = sql<boolean>`(is_decision = 1 or kind in ('override', 'freeze', 'policy')
+  or act in ('exclude', 'include', 'go-ahead', 'hold', 'remove', 'waive'))`
 
 export interface AuditQuery {
   readonly isOnlyDecisions?: boolean | undefined

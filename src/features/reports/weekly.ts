@@ -20,6 +20,7 @@ import { type Budget, mayTouch, tryBudgets } from '../slos/budget.ts'
 import { shareOfBudget } from '../slos/budget-json.ts'
 import { balanceSpans, isSettled, leftText } from '../slos/budget-text.ts'
 import { type Lowered, leftOutText } from '../slos/exclusions.ts'
+import { loadFreezesText } from '../slos/freeze/freezes.ts'
 import { caveatsText } from '../slos/measured/text.ts'
 import { notableBurns } from '../slos/measured/trouble.ts'
 import { periodAt } from '../slos/objective.ts'
@@ -129,12 +130,13 @@ async function weeklyBlocks(posting: Posting): Promise<Block[]> {
   const lowered = worstFirst.map((budget) => ({ budget, replanned: replannedIn(budget) }))
   const { overdue, postponed } = lateActions(actions, posting)
   const troubled = lowered.filter((each) => !isWell(each, policiesOf(each.budget.slo), week))
-  const news = [ofWeek, troubled, owed, overdue]
+  const freezes = await loadFreezesText(slos, reader)
+  const news = [freezes, ofWeek, troubled, owed, overdue]
   if (news.every((each) => each.length === 0)) return [text(bold(TITLE), quietText(worstFirst))]
 
   const lines = lowered.map((each) => budgetLine(each, policiesOf(each.budget.slo), ofWeek, reader))
   return [
-    text(bold(TITLE)),
+    text(bold(TITLE), freezes && `\n${freezes}`),
     list(lines),
     ...weeklyPicture(lowered, { period: week, incidents: ofWeek.filter(({ counts }) => counts === 'yes') }, reader),
     ...postmortemBlocks(owed, reader),

@@ -12,6 +12,7 @@ import { askAboutForgotten } from '../incidents/follow-up/ask.ts'
 import { sendNotices } from '../incidents/sharing/notices.ts'
 import { monthlyPost } from '../reports/monthly.ts'
 import { weeklyPost } from '../reports/weekly.ts'
+import { announceFreezes } from '../slos/freeze/notices.ts'
 import { openPublicOutages } from './open-outages.ts'
 
 /** What a job of the clock works with. */
@@ -27,6 +28,7 @@ export const RECORD_POSTS: readonly ScheduledPost[] = [weeklyPost, monthlyPost]
 export const RECORD_JOBS: readonly ((ticking: Ticking, now: Temporal.Instant) => Promise<void>)[] = [
   remindOwners,
   sendNotices,
+  announceFreezes,
   updateCards,
   askAboutForgotten,
   openPublicOutages,

@@ -60,7 +60,8 @@ import { report } from '../reports/report.ts'
 import { sinceLast } from '../reports/since-last.ts'
 import { weekly } from '../reports/weekly.ts'
 import { zoned } from '../slos/ask-zone.ts'
-import { deploy, freeze, gate } from '../slos/deploy.ts'
+import { deploy, gate, needsFreeze } from '../slos/deploy.ts'
+import { freeze } from '../slos/freeze/command.ts'
 import { hours, saveHours } from '../slos/hours/form.ts'
 import { connect, disconnect } from '../slos/measured/connect.ts'
 import { discover } from '../slos/measured/discover.ts'
@@ -68,7 +69,7 @@ import { override } from '../slos/override.ts'
 import { policy } from '../slos/policy.ts'
 import { forget, rename, set } from '../slos/set.ts'
 import { show } from '../slos/show.ts'
-import { approve, undo } from './changes.ts'
+import { approve, decision, undo } from './changes.ts'
 
 /** Menus and help keep this order. Add a new one at the end, so that it pushes no other out of a full menu. */
 export const SUBCOMMANDS: Command['subcommands'] = {
@@ -89,6 +90,7 @@ export const SUBCOMMANDS: Command['subcommands'] = {
   watch,
   import: importFile,
   deploy,
+  freeze,
   override,
   exclude,
   include,
@@ -116,7 +118,7 @@ export const SUBCOMMANDS: Command['subcommands'] = {
   breakdown,
   graph,
   disconnect,
-  freeze,
+  'needs-freeze': needsFreeze,
   tell,
   'start-over': startOver,
   'delete-review': deleteReview,
@@ -132,6 +134,7 @@ export const SUBCOMMANDS: Command['subcommands'] = {
   'move-on': moveOn,
   undo,
   approve,
+  decision,
   zoned,
   list: listAll,
   'log-document': logDocument,

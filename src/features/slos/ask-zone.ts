@@ -60,7 +60,7 @@ export const zoned = subcommand({
     // The button may be pressed twice.
     const call = { command: 'slo', form: name, raw: defined({ ...raw, once: name === 'log' ? 'yes' : undefined }) }
     const next =
-      ['log', 'end', 'edit', 'tell', 'what-if', 'note', 'timeline'].includes(call.form) &&
+      ['log', 'end', 'edit', 'tell', 'what-if', 'note', 'timeline', 'freeze'].includes(call.form) &&
       /^\d{1,14}$/.test(said) &&
       findSubcommand(commands, call)
     if (!next) throw new Refusal('bad-button', "I can't read this button. Ask again to get a new one.", '/slo')

@@ -8,7 +8,18 @@ import { note } from './options.ts'
 
 export const decisionAnswer = z.strictObject({
   type: z.literal('decision'),
-  act: z.enum(['exclude', 'include', 'override', 'end-override', 'rename']),
+  act: z.enum([
+    'exclude',
+    'include',
+    'override',
+    'end-override',
+    'rename',
+    'made',
+    'waiting',
+    'approved',
+    'declined',
+    'undone',
+  ]),
   name: z.string(),
   /** When an override runs out. */
   until: z.string().optional(),

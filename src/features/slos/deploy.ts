@@ -1,4 +1,4 @@
-// /slo deploy and /slo freeze, and the gate that pipelines ask. All three word the same verdict.
+// /slo deploy, and the gate that pipelines ask. Both word the same verdict.
 
 import { z } from 'zod'
 import { isFromHere, mayRead, takesIncidents } from '../../core/access/rules.ts'
@@ -26,11 +26,12 @@ import { shareBeside } from '../../lib/format/numbers.ts'
 import { div, ratio, sign } from '../../lib/math/rational.ts'
 import { Refusal } from '../../lib/refusal.ts'
 import { isStoreDown } from '../../store/errors.ts'
-import type { Hold, Incident } from '../../store/record.ts'
+import type { Freeze, Hold, Incident } from '../../store/record.ts'
+import type { Ms } from '../../store/schema.ts'
 import type { ValueKind } from '../../values/kind.ts'
 import { count } from '../../values/literals.ts'
 import { DAY_MS } from '../../values/time.ts'
-import { shortTimeText } from '../../values/time-text.ts'
+import { isoText, shortTimeText } from '../../values/time-text.ts'
 import { countsOn } from '../record/counts-on.ts'
 import { incidentsOn, openReader, type Reader } from '../record/reader.ts'
 import type { Turn } from '../record/receipt.ts'
@@ -40,6 +41,7 @@ import { balanceFields, balanceJson, budgetJson, budgetRowJson, shareOfBudget } 
 import { balanceSpans, goesByShare, isSettled } from './budget-text.ts'
 import { correctedNameText } from './choose.ts'
 import { exclusionCaveat, exclusionsJson } from './exclusions.ts'
+import { freezesText, isInForce } from './freeze/freezes.ts'
 import { gateSlo } from './gate-slo.ts'
 import { holdButtons } from './hold-buttons.ts'
 import { slosToJudge } from './meant.ts'
@@ -95,11 +97,14 @@ function groundText(verdict: Verdict, reader: Reader): string {
     case 'unsure':
       return dependsText(ground.outage, budget, policy.minimum, reader)
     case 'override': {
-      const { person, reason, until } = ground.override
+      const { person, reason, until, passes } = ground.override
       const isNamed = mayRead(reader.viewer, budget.slo) && person !== ''
       const who = isNamed ? `${mention(person)} has` : 'A member has'
-      return `${who} opened the gate until ${shortTimeText(until, reader.clock)}${isNamed && reason ? ` (${reason})` : ''}.`
+      const passed = (verdict.freezes ?? []).flatMap(({ id }) => passes?.[id] ?? [])
+      const end = `${shortTimeText(Math.min(until, ...passed), reader.clock)}${passed.length > 0 ? ', despite a freeze' : ''}`
+      return `${who} opened the gate until ${end}${isNamed && reason ? ` (${reason})` : ''}.`
     }
+    case 'frozen':
     case 'unmeasured':
     case 'words':
     case 'enough':
@@ -136,6 +141,8 @@ const LEADS = {
 
 /** A verdict that depends on one outage names it. */
 function leadText(question: keyof typeof LEADS, answer: Verdict['answer'], verdicts: readonly Verdict[]): string {
+  const isFrozen = verdicts.some(({ freezes = [], budget }) => freezes.some((each) => isInForce(each, budget.now)))
+  if (question === 'freeze' && isFrozen) return "There's a freeze."
   const open = verdicts.filter((each) => each.answer === 'depends')
   const numbers = new Set(open.map(({ ground }) => (ground.kind === 'unsure' ? ground.outage.number : undefined)))
   const [only] = numbers
@@ -196,7 +203,32 @@ async function uncountedText(verdicts: readonly Verdict[], turn: Turn): Promise<
   return left ? `I haven't counted #${left.number}, because nobody has said which SLO it hit.` : ''
 }
 
-async function verdictReply(question: keyof typeof LEADS, name: string | undefined, context: Context): Promise<Reply> {
+const holdingFreezes = (verdicts: readonly Verdict[]): Freeze[] => [
+  ...new Set(verdicts.flatMap(({ ground }) => (ground.kind === 'frozen' ? ground.freeze : []))),
+]
+
+/** The freezes that begin by then. Only a list of all has those that an override passes, or that a longer one hides. */
+function otherFreezesText(verdicts: readonly Verdict[], by: Ms, reader: Reader): string {
+  const all = new Set(verdicts.flatMap(({ freezes = [] }) => freezes)).difference(new Set(holdingFreezes(verdicts)))
+  return freezesText(
+    [...all].filter(({ since }) => since <= by && (since > reader.now || by === Infinity)),
+    reader,
+  )
+}
+
+/** One freeze may hold several SLOs, so it stands beside the answer. */
+function leadSpans(question: keyof typeof LEADS, verdicts: readonly Verdict[], reader: Reader): readonly Span[] {
+  const frozen = freezesText(holdingFreezes(verdicts), reader)
+  return spans(bold(leadText(question, overall(verdicts), verdicts)), frozen && ` ${frozen}`)
+}
+
+/** @param aheadMs how far ahead it looks for freezes to come */
+export async function verdictReply(
+  question: keyof typeof LEADS,
+  name: string | undefined,
+  context: Context,
+  aheadMs = DAY_MS,
+): Promise<Reply> {
   const turn: Turn = await openReader(context)
   await refuseUnlessSaving(turn)
   const slos = slosToJudge(name, turn)
@@ -205,14 +237,16 @@ async function verdictReply(question: keyof typeof LEADS, name: string | undefin
   const verdicts = decided.map((each, at): Verdict => (asked[at] ? { ...each, answer: 'depends' } : each))
   const trouble = asked.find(Boolean)
   const [first] = verdicts as [Verdict]
-  if (verdicts.length === 1) withData(first.budget)
+  // A freeze is a no even without figures, and only a list's JSON can lack those.
+  const isList = verdicts.length > 1 || (first.ground.kind === 'frozen' && first.budget.problem !== undefined)
+  if (!isList) withData(first.budget)
   const answer = overall(verdicts)
-  const lead = bold(leadText(question, answer, verdicts))
+  const lead = leadSpans(question, verdicts, turn)
   const rows = verdicts.map((each) => spans(`${each.budget.slo.name}: `, ...verdictSpans(each, turn)))
   const body: Block[] =
     verdicts.length > 1
-      ? [text(lead), list(rows)]
-      : [text(lead, ' ', ...verdictSpans(first, turn), correctedNameText(name, first.budget.slo))]
+      ? [text(...lead), list(rows)]
+      : [text(...lead, ' ', ...verdictSpans(first, turn), correctedNameText(name, first.budget.slo))]
   const closed = verdicts.find((each) => mayNeedOverride(each) && isFromHere(turn.viewer, each.budget.slo))
   const policy = policyText(verdicts, turn)
   const row = [
@@ -225,17 +259,16 @@ async function verdictReply(question: keyof typeof LEADS, name: string | undefin
       sloCall('show', { name: verdicts.length > 1 ? undefined : first.budget.slo.name }),
     ),
   ]
-  const json =
-    verdicts.length > 1
-      ? {
-          type: 'slos' as const,
-          slos: verdicts.map((each) => ({
-            ...budgetRowJson(each.budget),
-            verdict: each.answer,
-            ...exclusionsJson(each),
-          })),
-        }
-      : { ...budgetJson(first.budget), ...exclusionsJson(first) }
+  const json = isList
+    ? {
+        type: 'slos' as const,
+        slos: verdicts.map((each) => ({
+          ...budgetRowJson(each.budget),
+          verdict: each.answer,
+          ...exclusionsJson(each),
+        })),
+      }
+    : { ...budgetJson(first.budget), ...exclusionsJson(first) }
   // A conversation only shows the first block and the parts, and an answer may turn on these two.
   const turnsOnPolicy = verdicts.some(({ ground }) => ground.kind === 'words')
   const reply = {
@@ -250,6 +283,7 @@ async function verdictReply(question: keyof typeof LEADS, name: string | undefin
     reply,
     ...(trouble ? troubleQuestion(trouble, turn) : []),
     caveat(turnsOnPolicy && policy),
+    caveat(otherFreezesText(verdicts, turn.now + aheadMs, turn)),
     caveat(await uncountedText(verdicts, turn)),
     caveat(
       onlyHereText(
@@ -273,9 +307,8 @@ export const deploy = subcommand({
   run: ({ name }, context) => verdictReply('deploy', name, context),
 })
 
-export const freeze = subcommand({
+export const needsFreeze = subcommand({
   about: 'Whether the budgets call for a freeze, by your policy',
-  assistant: { kind: 'read' },
   hidden: 'askable',
   options: OPTIONS,
   run: ({ name }, context) => verdictReply('freeze', name, context),
@@ -285,7 +318,9 @@ export const gateAnswer = z.strictObject({
   type: z.literal('gate'),
   allowed: z.boolean(),
   verdict: z.enum(['yes', 'no', 'depends']),
-  reason: z.enum(['enough', 'budget', 'running', 'unconfirmed', 'override']),
+  reason: z.enum(['enough', 'budget', 'running', 'unconfirmed', 'override', 'freeze']),
+  /** Only with the reason `freeze`. Null if that has no end. */
+  frozenUntil: z.string().nullable().optional(),
   message: z.string(),
   name: z.string(),
   ...balanceFields.shape,
@@ -299,6 +334,7 @@ type GateJson = z.infer<typeof gateAnswer>
 function gateReason(verdict: Verdict): GateJson['reason'] {
   const { ground, budget } = verdict
   if (ground.kind === 'enough' || ground.kind === 'override') return ground.kind
+  if (ground.kind === 'frozen') return 'freeze'
   if (troubleOf(budget) || ground.kind === 'failing') return 'running'
   return leavesEnough(budget, budget.spent.logged, stricter(verdict).minimum) ? 'unconfirmed' : 'budget'
 }
@@ -347,10 +383,10 @@ export const gate = subcommand({
     const slo = gateSlo(name, reader)
     const [standing] = await loadStandings(reader, [slo], context.allowsOverrides && !override)
     const verdict = decide(forPipeline(standing as Standing, min, reader))
-    const { answer } = verdict
+    const { answer, ground } = verdict
     const policy = stricter(verdict)
     const budget = withData(verdict.budget)
-    const message = plainBlock(text(leadText('deploy', answer, [verdict]), ' ', ...verdictSpans(verdict, reader)))
+    const message = plainBlock(text(...leadSpans('deploy', [verdict], reader), ' ', ...verdictSpans(verdict, reader)))
     return {
       blocks: [text(message)],
       answer: {
@@ -358,6 +394,9 @@ export const gate = subcommand({
         allowed: answer === 'yes',
         verdict: answer,
         reason: gateReason(verdict),
+        ...(ground.kind === 'frozen' && {
+          frozenUntil: ground.freeze.until === null ? null : isoText(ground.freeze.until),
+        }),
         message,
         name: slo.name,
         ...balanceJson(budget),

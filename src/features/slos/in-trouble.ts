@@ -26,7 +26,8 @@ async function findTroubles(budgets: readonly Budget[], isToday: boolean, turn: 
     return new Map(spent.map((each) => [each, '']))
   }
   const slos = budgets.map(({ slo }) => slo)
-  const verdicts = (await loadStandings(turn, slos, turn.context.allowsOverrides, budgets)).map(decide)
+  const standings = await loadStandings(turn, slos, turn.context.allowsOverrides, budgets)
+  const verdicts = standings.map((standing) => decide({ ...standing, freezes: [] }))
   const troubled = verdicts.filter(({ ground }) => ground.kind !== 'enough' && ground.kind !== 'words')
   return new Map(troubled.map(({ budget, answer }) => [budget, REMARKS[answer]]))
 }

@@ -12,6 +12,7 @@ import type { Ms, SloRow } from '../../store/schema.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { shortTimeText } from '../../values/time-text.ts'
+import { isApprover, loadOversight } from '../record/approvers.ts'
 import { type Change, saveChange } from '../record/change.ts'
 import { countsOn } from '../record/counts-on.ts'
 import { openReader, sloOf } from '../record/reader.ts'
@@ -20,6 +21,7 @@ import { deleted } from '../record/rows.ts'
 import { tryBudget } from './budget.ts'
 import { chooseSlo } from './choose.ts'
 import { decisionAnswer, reasonKind } from './decision.ts'
+import { freezesOn, passesOf } from './freeze/freezes.ts'
 import { checkDecider, slosMeant, sloToDecideOn } from './meant.ts'
 import { sloName, words } from './options.ts'
 import { knownTrouble } from './override-cover.ts'
@@ -51,8 +53,11 @@ export function overrideReceipt(change: Change, turn: Turn): Reply {
     return receipt(change, [ended], { type: 'decision', act: 'end-override', name }, turn)
   }
   const until = shortTimeText(after.until, turn.clock)
+  const passedUntil = Math.min(after.until, ...Object.values(after.passes ?? {}))
   const opened = text(
     `${who} opened the gate for ${name} until ${until} (${after.reason}). No figure changes, and any new outage closes it again.`,
+    passedUntil < after.until &&
+      ` The freeze for all teams is back at ${shortTimeText(passedUntil, turn.clock)}, since only an approver can override that for longer.`,
   )
   return receipt(
     change,
@@ -77,7 +82,11 @@ async function beginOverride(slo: SloRow, lengthMs: Ms, reason: string, turn: Tu
   // It covers what the gate sees, and not what only this thread has.
   const budget = await tryBudget({ ...turn, viewer: { ...viewer, thread: undefined } }, slo)
   const [before = null] = await queries.find('override', { workspace, id: slo.id })
-  const terms = { since: now, until: now + lengthMs, known: knownTrouble(budget), person: context.asker.person, reason }
+  const { person } = context.asker
+  const until = now + lengthMs
+  const freezes = freezesOn([slo], await queries.freezes(workspace, now))
+  const passes = passesOf(freezes, now, until, isApprover(person, await loadOversight(turn)))
+  const terms = { since: now, until, known: knownTrouble(budget), passes, person, reason }
   const edit: Edit = { kind: 'override', before, after: { workspace, place: slo.place, id: slo.id, ...terms } }
   return overrideReceipt(
     await saveChange({ edits: [edit], summary: `open the gate for ${slo.name}`, reason }, turn),

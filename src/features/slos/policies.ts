@@ -6,7 +6,7 @@ import { WORKSPACE } from '../../store/audience.ts'
 import type { PolicyRow, SloRow } from '../../store/schema.ts'
 import type { Reader } from '../record/reader.ts'
 
-export type Policy = Pick<PolicyRow, 'text' | 'minimum'> & Partial<Pick<PolicyRow, 'place' | 'setIn'>>
+export type Policy = Pick<PolicyRow, 'text' | 'minimum'> & Partial<Pick<PolicyRow, 'place' | 'setIn' | 'approvers'>>
 
 export const NO_POLICY: Policy = { text: null, minimum: null }
 

@@ -12,6 +12,8 @@ export const policyAnswer = z.strictObject({
   type: z.literal('slo-policy'),
   text: z.string(),
   minRatio: z.number().optional(),
+  /** Their ids. */
+  approvers: z.array(z.string()).optional(),
 })
 
 export const DEFAULT = 'default'
@@ -73,7 +75,7 @@ export const minimumKind: ValueKind<number | null> = {
 
 /** The policy after a change. New words keep the minimum unless they plainly have another, since without one the gate may open. */
 export function changedPolicy(before: Policy, given: string | undefined, minimum: number | null | undefined): Policy {
-  if (given === undefined) return { ...before, minimum: minimum ?? null }
+  if (given === undefined) return { ...before, minimum: minimum === undefined ? before.minimum : minimum }
   const words = given.toLowerCase() === DEFAULT ? null : given
   if (minimum !== undefined) return { text: words, minimum }
   if (words === null) return { text: null, minimum: null }

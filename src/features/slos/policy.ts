@@ -1,6 +1,6 @@
 // /slo policy: what a team or the whole workspace does when a budget runs low, and the share of each budget that a deploy needs.
 
-import { type Call, sloCall } from '../../core/call.ts'
+import { type Call, type Raw, sloCall } from '../../core/call.ts'
 import type { Overwrite } from '../../core/command.ts'
 import { beginsWithName, savedName } from '../../core/grammar/saved-names.ts'
 import { beginsWithOption } from '../../core/grammar/subcommand-values.ts'
@@ -9,16 +9,20 @@ import { optional } from '../../core/option.ts'
 import { isAdmin } from '../../core/people.ts'
 import { type Button, buttons, compact, type Maybe, type Reply, text } from '../../core/reply.ts'
 import { noSuchOption, subcommand } from '../../core/subcommand.ts'
+import { hasMention, mention, mentionsIn } from '../../lib/format/mentions.ts'
+import { listText } from '../../lib/format/text.ts'
 import { quoted, Refusal } from '../../lib/refusal.ts'
 import { WORKSPACE } from '../../store/audience.ts'
 import type { Edit } from '../../store/record.ts'
 import type { PolicyRow } from '../../store/schema.ts'
 import { UNSAID, type UnnamedWords } from '../../values/kind.ts'
+import { approversOf } from '../record/approvers.ts'
 import { type Change, saveChange } from '../record/change.ts'
 import { openReader, type Reader } from '../record/reader.ts'
 import { editsOf, receipt, type Turn } from '../record/receipt.ts'
 import { ownSlos, SET_EXAMPLE } from './choose.ts'
 import { checkDecider } from './meant.ts'
+import { APPROVERS_EXAMPLE, approversKind, readApprovers } from './named-approvers.ts'
 import { note, oneOf } from './options.ts'
 import { NO_POLICY, type Policy, policyWords, quotedPolicy } from './policies.ts'
 import {
@@ -33,20 +37,31 @@ import {
   policyAnswer,
 } from './policy-words.ts'
 
-const isEmpty = ({ text: words, minimum }: Policy): boolean => words === null && minimum === null
+const isEmpty = ({ text: words, minimum, approvers }: Policy): boolean =>
+  (words ?? minimum ?? approvers ?? null) === null
+
+/** People write rules into a policy, such as "only leads can exclude outages", and may take those for enforced. */
+const ONLY_SHOWN = "I only show those words, and don't enforce them."
 
 function teamText(shown: Policy, { viewer }: Reader): string {
   const effect = minimumRule(shown) || 'It has no minimum, so “can we deploy?” only gets what is left and these words.'
-  return shown.text === null ? minimumRule(shown) || EXAMPLE_POLICY : `${policyWords(shown, viewer)}\n${effect}`
+  return shown.text === null
+    ? minimumRule(shown) || EXAMPLE_POLICY
+    : `${policyWords(shown, viewer)}\n${ONLY_SHOWN} ${effect}`
 }
 
 function workspaceText(shown: Policy, { viewer }: Reader): string {
+  const { text: words, minimum, approvers } = shown
   if (isEmpty(shown)) return 'The workspace has no policy, so each team goes by its own.'
-  const effect =
-    shown.minimum === null
-      ? 'It has no minimum, so no team gets a yes, and a pipeline has to give its own min.'
-      : `Every team needs ${shown.minimum}% of a budget left for a deploy, or more if its own policy says so.`
-  return shown.text === null ? `The workspace has a policy. ${effect}` : `${policyWords(shown, viewer)}\n${effect}`
+  return compact([
+    words === null ? 'The workspace has a policy.' : `${policyWords(shown, viewer)}\n${ONLY_SHOWN}`,
+    minimum !== null &&
+      `Every team needs ${minimum}% of a budget left for a deploy, or more if its own policy says so.`,
+    minimum === null &&
+      words !== null &&
+      'It has no minimum, so no team gets a yes, and a pipeline has to give its own min.',
+    approvers && `A change that gives budget back waits for ${listText(approversOf(shown), 'or')}.`,
+  ]).join(' ')
 }
 
 const policyText = (shown: Policy, reader: Reader): string =>
@@ -69,6 +84,7 @@ const policyJson = (shown: Policy, { viewer }: Reader) => ({
   type: 'slo-policy' as const,
   text: (quotedPolicy(shown, viewer) && shown.text) || minimumRule(shown) || (isEmpty(shown) ? EXAMPLE_POLICY : ''),
   ...(shown.minimum !== null && { minRatio: shown.minimum / 100 }),
+  ...(shown.approvers && { approvers: mentionsIn(shown.approvers) }),
 })
 
 function savedText(shown: Policy, { viewer }: Reader): string {
@@ -92,7 +108,17 @@ export function policyReceipt(change: Change, turn: Turn): Reply {
   return receipt(change, [words], policyJson(shown, turn), turn, ...policyButtons(shown, turn, keepsMinimum))
 }
 
-function summaryOf({ text: words, minimum, place }: Policy, before: Policy): string {
+function summaryOf(after: Policy, before: Policy): string {
+  const hasOtherApprovers = (after.approvers ?? null) !== (before.approvers ?? null)
+  const hasOtherRules = after.text !== before.text || after.minimum !== before.minimum
+  const approvers = after.approvers ? `make ${listText(approversOf(after))} the approvers` : 'drop the approvers'
+  return compact([
+    (hasOtherRules || !hasOtherApprovers) && rulesSummary(after, before),
+    hasOtherApprovers && approvers,
+  ]).join(', and ')
+}
+
+function rulesSummary({ text: words, minimum, place }: Policy, before: Policy): string {
   const name = place === WORKSPACE ? "the workspace's policy" : 'the policy'
   if (words === before.text) return minimum === null ? `drop ${name}'s minimum` : `set ${name}'s minimum to ${minimum}%`
   if (words !== null) return `make this ${name}: ${quoted(words, LONGEST_POLICY)}`
@@ -105,32 +131,53 @@ function shownReply([first, ...others]: readonly [Policy, ...Policy[]], turn: Tu
   return { blocks: [text(lead, words), ...buttons(policyButtons(first, turn))], answer: policyJson(first, turn) }
 }
 
-async function bindsNobody(raw: Readonly<Record<string, string | undefined>>, { context }: Turn): Promise<Refusal> {
+const onlyForWorkspace = (raw: Raw): Refusal =>
+  new Refusal(
+    'which',
+    "Only the workspace's policy has approvers, so I've changed nothing.",
+    APPROVERS_EXAMPLE,
+  ).offering([{ label: 'Set it for all teams', call: sloCall('policy', { ...raw, teams: 'all' }) }])
+
+async function bindsNobody(raw: Raw, { context }: Turn): Promise<Refusal> {
   const message =
     "There's no SLO here, so a policy wouldn't bind anybody, and I haven't saved it. Save an SLO first, or set it for all teams if you're an admin."
   const forAll = { label: 'Set it for all teams', call: sloCall('policy', { ...raw, teams: 'all' }) }
   return new Refusal('no-slo', message, SET_EXAMPLE).offering((await isAdmin(context.asker)) ? [forAll] : [])
 }
 
+/** The workspace's policy has a channel, which reads its words and hears of decisions. New approvers may move it, but a new minimum can't. */
+function channelOf(after: Policy, before: PolicyRow | null, hasNewWords: boolean, { viewer, context }: Turn): string {
+  const keepsApprovers = Boolean(after.approvers) && after.approvers === before?.approvers
+  const stays = !hasNewWords && (after.text !== null || keepsApprovers)
+  const place = (stays && before?.setIn) || viewer.place
+  const hasOthers = approversOf(after).some((each) => each !== mention(context.asker.person))
+  if (place === viewer.place && context.asker.direct && hasOthers)
+    throw new Refusal(
+      'not-here',
+      'Approvers are asked where the policy is set, so set it in a channel that they read.',
+      '/slo policy',
+    )
+  return place
+}
+
 async function savePolicy(
-  { text: words, minimum, place }: Policy & { readonly place: string },
+  wanted: Policy & { readonly place: string },
   before: PolicyRow | null,
   hasNewWords: boolean,
   turn: Turn,
 ): Promise<Reply> {
+  const { text: words, minimum, place, approvers = null } = wanted
   const { workspace, viewer, context } = turn
   const stored = before ?? { ...NO_POLICY, place }
   if ((words?.length ?? 0) > LONGEST_POLICY)
     throw new Refusal('too-long', `A policy can have ${LONGEST_POLICY} characters at most.`, '/slo policy')
   // "That's how it is already" would confirm a guess at words that can't be read here.
   const mayBeGuess = hasNewWords && stored.text !== null && quotedPolicy(stored, viewer) === undefined
-  if (!mayBeGuess && words === stored.text && minimum === stored.minimum)
+  if (!mayBeGuess && words === stored.text && minimum === stored.minimum && approvers === (before?.approvers ?? null))
     return shownReply([stored], turn, "That's how it is already. ")
   if (place === WORKSPACE) await checkDecider(turn)
-  // Its words keep the readers of the place that wrote them.
-  const writtenIn = hasNewWords || words === null ? viewer.place : before?.setIn
-  const setIn = place === WORKSPACE ? writtenIn : null
-  const after = { workspace, place, text: words, minimum, setBy: context.asker.person, setIn }
+  const setIn = place === WORKSPACE ? channelOf(wanted, before, hasNewWords, turn) : null
+  const after = { workspace, place, text: words, minimum, approvers, setBy: context.asker.person, setIn }
   const edits = [{ kind: 'policy', before, after } as const]
   return policyReceipt(await saveChange({ edits, summary: summaryOf(after, stored) }, turn), turn)
 }
@@ -138,6 +185,7 @@ async function savePolicy(
 const OPTIONS = {
   text: optional(note, 'Your policy; "default" brings back the example'),
   min: optional(minimumKind, 'The percentage of a budget that a deploy needs, or none'),
+  approvers: optional(approversKind, 'Who has to approve a change that gives budget back, or none'),
   teams: optional(oneOf('scope', ['all']), "The workspace's policy, which only an admin can set"),
 }
 const EXAMPLE = '/slo policy Below 25% of the budget left, only fixes ship.'
@@ -145,6 +193,9 @@ const EXAMPLE = '/slo policy Below 25% of the budget left, only fixes ship.'
 /** As the policy's words, "min 25" or "25%" would replace them and leave the minimum. */
 function policyCall(typed: string): Call {
   const all = typed.split(' ')
+  const names = all.slice(1).join(' ')
+  if (/^approvers?:?$/i.test(all[0] ?? '') && (hasMention(names) || all.length <= 2))
+    return sloCall('policy', { approvers: names || UNSAID })
   const isLabelled = all.length === 2 && ['min', 'minimum'].includes(all[0]?.toLowerCase() ?? '')
   const min = isLabelled || /^[\d.]+%?$/.test(typed) ? all.at(-1) : undefined
   return sloCall('policy', min ? { min } : { text: typed.replace(/^"([^"]+)"$/, '$1') })
@@ -172,10 +223,10 @@ function readPolicy({ text: typed, given, saved }: UnnamedWords): Call {
 
 export const policy = subcommand({
   about: 'What your team does when a budget runs low, and how much a deploy needs',
-  assistant: { kind: 'edit', usage: '[text="…"] [min=] [teams=all]' },
+  assistant: { kind: 'edit', usage: '[text="…"] [min=] [approvers=] [teams=all]' },
   changes: true,
   options: OPTIONS,
-  fields: ['min', 'teams'],
+  fields: ['min', 'approvers', 'teams'],
   wording: { order: 'Set the policy' },
   example: EXAMPLE,
   job: 'Set up',
@@ -194,18 +245,20 @@ export const policy = subcommand({
     if (!stored || stored.minimum === null || stored.minimum === min) return undefined
     return { values: [stored.minimum], question: `The minimum is ${stored.minimum}% now. Should I still change it?` }
   },
-  async run({ text: given, min, teams }, context, raw): Promise<Reply> {
+  async run({ text: given, min, approvers: named, teams }, context, raw): Promise<Reply> {
     const turn = await openReader(context)
+    if (named !== undefined && !teams) throw onlyForWorkspace(raw)
     const place = teams ? WORKSPACE : turn.viewer.place
     const all = await turn.queries.policies(turn.workspace, [place, WORKSPACE])
     const before = all.find((each) => each.place === place) ?? null
     const stored = before ?? { ...NO_POLICY, place }
     const hasSlos = ownSlos(turn).length > 0
-    if (given === undefined && min === undefined) {
+    if (given === undefined && min === undefined && named === undefined) {
       const wider = all.find((each) => each.place !== place && !isEmpty(each))
       return shownReply(wider && !hasSlos ? [wider] : [stored, ...compact([wider])], turn)
     }
-    const wanted = changedPolicy(stored, given, min)
+    const approvers = named === undefined ? before?.approvers : await readApprovers(named, turn)
+    const wanted = { ...changedPolicy(stored, given, min), approvers }
     if (!teams && !hasSlos && !isEmpty(wanted)) throw await bindsNobody(raw, turn)
     return savePolicy({ ...wanted, place }, before, given !== undefined, turn)
   },

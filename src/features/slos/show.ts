@@ -2,7 +2,7 @@
 
 import { sloCall } from '../../core/call.ts'
 import { optional } from '../../core/option.ts'
-import { note, withParts } from '../../core/parts.ts'
+import { caveat, note, withParts } from '../../core/parts.ts'
 import { bold, buttons, compact, list, type Reply, smallText, spans, type Text, text } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { listText } from '../../lib/format/text.ts'
@@ -31,6 +31,7 @@ import {
   uptimeSentence,
   youngRecordText,
 } from './figures.ts'
+import { loadFreezesText } from './freeze/freezes.ts'
 import { type Digest, troubleDigest, worstDigest } from './in-trouble.ts'
 import { asMeasured } from './ledger.ts'
 import { FEW_SLOS, sloMeant, slosMeant } from './meant.ts'
@@ -213,8 +214,11 @@ export const show = subcommand({
     const asked: Asked = { period, versus, teams, figure: figure ?? (versus ? 'uptime' : undefined) }
     const slos = teams && name === undefined && turn.slos.length > 0 ? turn.slos : slosMeant(name, turn)
     const all = await loadShown(slos, asked, turn)
-    if (name === undefined) return withUnreadNote(await overviewReply(all, asked, turn), slos, turn)
-    const reply = await oneReply(all[0] as Shown, name, asked, turn)
-    return withUnreadNote(withParts(reply, note(spotlessText(all, turn))), slos, turn)
+    const reply =
+      name === undefined
+        ? await overviewReply(all, asked, turn)
+        : withParts(await oneReply(all[0] as Shown, name, asked, turn), note(spotlessText(all, turn)))
+    const freezes = period === undefined && (await loadFreezesText(slos, turn))
+    return withUnreadNote(withParts(reply, caveat(freezes)), slos, turn)
   },
 })

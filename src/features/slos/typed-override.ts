@@ -34,8 +34,10 @@ export function readOverride(words: UnnamedWords): Call {
   const opens = call.form === 'override' && call.raw.length !== 'off'
   if (!opens || !mayAskToClose(splitName(words)[1])) return call
   const message =
-    "An override can only open the gate, and you may want it closed, so I've changed nothing. To end an override, give “off” as its length."
-  throw new Refusal('which', message, '/slo override off').offering([{ label: 'Open the gate anyway', call }])
+    "An override can only open the gate, and you may want it closed, so I've changed nothing. To close it, set a freeze."
+  throw new Refusal('which', message, '/slo freeze for 2h the migration').offering([
+    { label: 'Open the gate anyway', call },
+  ])
 }
 
 function overrideCall(words: UnnamedWords): Call {

@@ -2,7 +2,7 @@
 
 import { listText } from '../../lib/format/text.ts'
 import { compare, mul, type Ratio, ratio, sign, sub } from '../../lib/math/rational.ts'
-import type { Hold, Incident, Override } from '../../store/record.ts'
+import type { Freeze, Hold, Incident, Override } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { countsAtHome, countsOn } from '../record/counts-on.ts'
 import type { Reader } from '../record/reader.ts'
@@ -16,6 +16,7 @@ import {
   staysInMaintenance,
   tryBudgets,
 } from './budget.ts'
+import { freezesOn, holdingFreeze } from './freeze/freezes.ts'
 import { asMeasured, spentBy, spentByTime } from './ledger.ts'
 import { fearedSpells } from './measured/spent.ts'
 import { type Trouble, troubleOf } from './measured/trouble.ts'
@@ -33,6 +34,8 @@ export interface Standing extends Policies {
   /** Those that haven't lapsed. */
   readonly holds: readonly Hold[]
   readonly override: Override | undefined
+  /** Those in force and to come. */
+  readonly freezes?: readonly Freeze[]
   readonly unended?: Unended | undefined
   /** The outages that were marked as planned afterwards. They decide nothing, but a verdict names them. */
   readonly replanned?: readonly Incident[]
@@ -40,6 +43,7 @@ export interface Standing extends Policies {
 
 /** What decides a verdict. The first that fits does, unless an override covers it. */
 export type Ground =
+  | { readonly kind: 'frozen'; readonly freeze: Freeze }
   /** A logged incident is running. */
   | { readonly kind: 'failing'; readonly incident: Incident }
   /** Prometheus shows a burn rate of 6 or more, or has gone silent. */
@@ -64,6 +68,7 @@ export interface Verdict extends Standing {
 }
 
 const ANSWERS: Readonly<Record<Ground['kind'], Verdict['answer']>> = {
+  frozen: 'no',
   failing: 'no',
   burning: 'no',
   spent: 'no',
@@ -153,11 +158,19 @@ function groundUnder(override: Override, { holds, unended }: Standing): Ground {
   return { kind: 'override', override }
 }
 
+function groundWithDecisions(standing: Standing): Ground {
+  const { budget, override, freezes = [] } = standing
+  const covering = override && !hasNewTrouble(budget, override) ? override : undefined
+  const freeze = holdingFreeze(freezes, covering, budget.now)
+  if (freeze) return { kind: 'frozen', freeze }
+  const ground = groundOf(standing)
+  const isOpenAnyway = ground.kind === 'enough' && !holdingFreeze(freezes, undefined, budget.now)
+  return covering && !isOpenAnyway ? groundUnder(covering, standing) : ground
+}
+
 /** Pure. */
 export function decide(standing: Standing): Verdict {
-  const { budget, override } = standing
-  let ground = groundOf(standing)
-  if (override && ground.kind !== 'enough' && !hasNewTrouble(budget, override)) ground = groundUnder(override, standing)
+  const ground = groundWithDecisions(standing)
   return { ...standing, ground, answer: ANSWERS[ground.kind] }
 }
 
@@ -168,10 +181,11 @@ export async function loadStandings(
   allowsOverrides: boolean,
   known?: readonly Budget[],
 ): Promise<Standing[]> {
-  const [budgets, holds, overrides, policiesOf] = await Promise.all([
+  const [budgets, holds, overrides, freezes, policiesOf] = await Promise.all([
     known ?? tryBudgets(reader, slos),
     loadHolds(reader),
     allowsOverrides ? loadOverrides(reader) : [],
+    reader.queries.freezes(reader.workspace, reader.now),
     loadPolicies(slos, reader),
   ])
   const [replannedIn, unendedIn, unsettledOn] = await Promise.all([
@@ -184,6 +198,7 @@ export async function loadStandings(
     budget,
     holds: holdsOn(budget.slo),
     override: overrides.find(({ id }) => id === budget.slo.id),
+    freezes: freezesOn([budget.slo], freezes),
     ...policiesOf(budget.slo),
     unended: unendedIn(budget),
     replanned: replannedIn(budget),

@@ -179,7 +179,7 @@ export const QUESTION_FORMS: readonly PlainForm[] = [
     read(_, __, { thread: { about, answered } }) {
       const isFresh = about && (answered === 'error-budget' || answered === 'slos')
       if (!isFresh) return undefined
-      const isVerdict = about.form === 'deploy' || about.form === 'freeze'
+      const isVerdict = about.form === 'deploy' || about.form === 'needs-freeze'
       return { call: isVerdict ? sloCall('show', { name: about.raw.name }) : about, wantsWorking: true }
     },
   },

@@ -4,6 +4,7 @@ import { ACTION_FORMS } from './action-list.ts'
 import { AFTER_WHAT_IF_FORMS } from './after-what-if.ts'
 import { BUDGET_FORMS } from './budget.ts'
 import { CHANNEL_FORMS } from './channel.ts'
+import { DECISION_FORMS } from './decisions.ts'
 import { DOCUMENT_FORMS } from './documents.ts'
 import { FIRST_STEP_FORMS } from './first-steps.ts'
 import type { PlainForm } from './form.ts'
@@ -18,6 +19,7 @@ import { UNSUPPORTED_FORMS } from './unsupported.ts'
 
 export const PLAIN_FORMS: readonly PlainForm[] = [
   ...AFTER_WHAT_IF_FORMS,
+  ...DECISION_FORMS,
   ...RECORD_FORMS,
   ...LEDGER_FORMS,
   ...REVIEW_FORMS,

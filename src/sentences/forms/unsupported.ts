@@ -35,12 +35,12 @@ export const UNSUPPORTED_FORMS: readonly PlainForm[] = [
       slos[0] && (!thread.question || thread.question.isSaved) ? helpOn('no-grant') : undefined,
   },
   {
-    does: "Says that it can't mute or freeze",
+    does: "Says that it can't mute or pause an SLO",
     // Without "can we", since "can we pause checkout for an hour?" asks whether the budget allows that.
     templates: [
-      `(mute|silence|snooze|ignore|watch|monitor|freeze|block|hold|lock|pause|suspend|stop) ${DEPLOYS} ${FOR_A_WHILE} [?]`,
+      `(mute|silence|snooze|ignore|watch|monitor|block|hold|lock|pause|suspend|stop) ${DEPLOYS} ${FOR_A_WHILE} [?]`,
     ],
-    examples: ['freeze deploys for 2 hours'],
+    examples: ['mute checkout for 2 hours'],
     after: SAVED,
     read: (_, __, { slos }) => slos[0] && homeCall('unable'),
   },

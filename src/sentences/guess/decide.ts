@@ -20,7 +20,7 @@ import { FIGURE } from './record-questions/figure.ts'
 import { ACROSS, WHILE_AWAY } from './record-questions/history.ts'
 import { INCIDENT_QUESTION } from './record-questions/incident-question.ts'
 import { LEDGER_QUESTION } from './record-questions/ledger-question.ts'
-import { CHANGE_MINIMUM, LATENCY_SLO, SAVE } from './record-questions/save.ts'
+import { LATENCY_SLO, SAVE } from './record-questions/save.ts'
 import { SAVED_SLO_RULES } from './record-questions/saved-slo.ts'
 import { FREEZE } from './record-questions/topic.ts'
 import { WEEKLY } from './record-questions/weekly.ts'
@@ -73,7 +73,6 @@ const INTENTS: readonly Intent<Scene>[] = [
   BURNS,
   WHAT_IF,
   INCIDENT_QUESTION,
-  CHANGE_MINIMUM,
   TEAM_TERMS,
   WEEKLY,
   SAVE,

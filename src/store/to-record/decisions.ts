@@ -119,7 +119,7 @@ function purposeOf({ act, details }: DecisionRow): Entry['purpose'] {
   return JSON.parse(details).isOwn ? 'own-channel' : 'other-channel'
 }
 
-export function convertLog(old: Old, named: Named): Omit<Entry, 'action'>[] {
+export function convertLog(old: Old, named: Named): Omit<Entry, 'action' | 'isDecision' | 'approver'>[] {
   const loggedAs = new Map(old.numbers.map((each) => [`${each.place} U${each.number}`, each]))
   return old.decisions.map((row, at) => {
     const { workspace, place, person, act, reason, slo } = row

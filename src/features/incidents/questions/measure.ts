@@ -95,7 +95,7 @@ function timeReply(asked: Asked, story: Story, turn: Turn): Reply | Promise<Repl
 
 /** A real verdict only comes from a saved SLO as it is. Any other is a what-if. */
 function deployCall(what: 'deploy' | 'freeze', { target, period }: Asked, { slo, incidents: [first] }: Subject): Call {
-  if (slo.id !== '' && !target && !period) return sloCall(what, { name: slo.name })
+  if (slo.id !== '' && !target && !period) return sloCall(what === 'deploy' ? what : 'needs-freeze', { name: slo.name })
   const which = first ? { incident: refOf(first) } : { name: slo.name }
   return sloCall('what-if', { ...which, deploy: 'yes', target: target && slo.target, period })
 }

@@ -22,6 +22,7 @@ import { balanceJson } from '../../slos/budget-json.ts'
 import { amountText, balanceSpans, isSettled } from '../../slos/budget-text.ts'
 import { targetToPercent } from '../../slos/definition.ts'
 import { untrackedText, youngRecordText } from '../../slos/figures.ts'
+import { orderText } from '../../slos/freeze/freezes.ts'
 import { sloMeant } from '../../slos/meant.ts'
 import { computeWhatIf } from '../../slos/measured/what-if.ts'
 import { periodAt } from '../../slos/objective.ts'
@@ -198,7 +199,8 @@ const DEPLOY_TEXTS = {
 async function deployText(budget: Budget, { slo, turn }: Subject): Promise<string> {
   const [standing] = slo.id === '' ? [] : await loadStandings(turn, [slo], false)
   const supposed = { holds: [], policy: NO_POLICY, ...standing, budget, override: undefined }
-  const { answer } = decide(supposed)
+  const { answer, ground } = decide(supposed)
+  if (ground.kind === 'frozen') return `You couldn't deploy either way. ${orderText([ground.freeze], turn)}`
   const [policy = stricter(supposed)] = onlyInWords(supposed)
   const rule = quotedPolicy(policy, turn.viewer) ?? minimumRule(policy)
   return compact([DEPLOY_TEXTS[answer], rule]).join(' ')

@@ -59,7 +59,7 @@ function withConditions(read: Candidate, message: Message, scene: Scene): Candid
   const call = hours && read.call.form === 'what-if' ? sloCall('show', { name: read.call.raw.name }) : read.call
   const condition = conditionIn(message) ?? hours
   // A verdict is what the gate goes by whatever the condition, so it's given at once.
-  if (condition && ['deploy', 'freeze'].includes(call.form) && changesCount(condition))
+  if (condition && ['deploy', 'needs-freeze'].includes(call.form) && changesCount(condition))
     return withReading(read, `I haven't applied ${quoted(condition)}. The budget ${WHAT_COUNTS}`)
   if (!condition || call.form !== 'show' || call.raw.without) return withOthersNamed(read, message, scene)
   const question = `I can't apply ${quoted(condition)} to that figure. It ${WHAT_COUNTS}`

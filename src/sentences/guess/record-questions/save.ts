@@ -18,7 +18,6 @@ import type { ScannedValue } from '../../../values/types.ts'
 import { hasDigits, unusedValues } from '../../../values/unused.ts'
 import { targetsIn, typedTarget, withoutDenied } from '../../../values/values.ts'
 import { CORRECTS } from '../../cues.ts'
-import { SAVED } from '../../forms/form.ts'
 import { windowText } from '../../forms/ledger.ts'
 import { matchWhole } from '../../forms/templates/template.ts'
 import { isReview } from '../../thread.ts'
@@ -216,20 +215,5 @@ export const LATENCY_SLO: Intent = {
     // The SLO of that name is about availability, and stays as it is.
     const name = names[0] ? `${names[0]} latency` : 'latency'
     return questionCandidate(latencyRefusal(name, { target: share.text, window: window?.text ?? '' }, latency))
-  },
-}
-
-const NEW_MINIMUM =
-  "(change|set|lower|raise|move) [the|our] (freeze|deploy|policy|policy's) (threshold|minimum) to {share} [left] [?]"
-
-/** It waits for a Yes, since a threshold may also be a share that's spent. */
-export const CHANGE_MINIMUM: Intent = {
-  name: "a change of the policy's minimum",
-  stage: 'label',
-  catches: `${SAVED} || set the freeze threshold to 10%`,
-  leaves: `${SAVED} || set the alert threshold to 10%`,
-  propose(message, readerContext) {
-    const min = matchWhole(NEW_MINIMUM, message, readerContext)?.share
-    return min ? { call: sloCall('policy', { min }) } : undefined
   },
 }

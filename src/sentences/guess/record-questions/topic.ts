@@ -183,7 +183,7 @@ const FREEZES_OR_SHIPS =
 /** The same call with yes and no swapped, if it's about a deploy and the words ask about a freeze. */
 export function turnedForFreeze(call: Call, text: string): Call | undefined {
   if (!FREEZES_OR_SHIPS.exec(text)?.[1] || /\b(?:lift|end|un)\w* ?(?:the )?fr[eo]/i.test(text)) return undefined
-  if (call.form === 'deploy') return sloCall('freeze', call.raw)
+  if (call.form === 'deploy') return sloCall('needs-freeze', call.raw)
   return call.raw.what === 'deploy' ? withArguments(call, { what: 'freeze' }) : undefined
 }
 

@@ -70,7 +70,7 @@ export async function followUpOnTriedSum(message: Message, scene: Scene): Promis
 
 /** A verdict only goes by the record, and mustn't pass for one on the sum before it. */
 export function withoutTriedSum(read: Candidate, _: Message, scene: Scene): Candidate {
-  if (!['deploy', 'freeze'].includes(read.call.form) || !triedSum(scene)) return read
+  if (!['deploy', 'needs-freeze'].includes(read.call.form) || !triedSum(scene)) return read
   const tried = sloCall('what-if', { ...scene.thread.about?.raw, deploy: 'yes' })
   return {
     ...read,

@@ -1,0 +1,46 @@
+// Who decides for the whole workspace: its admins, its approvers, and the channel that has set its policy.
+
+import { isOfCompany } from '../../core/access/checks.ts'
+import { type Choice, sloCall } from '../../core/call.ts'
+import { isAdmin } from '../../core/people.ts'
+import { mention } from '../../lib/format/mentions.ts'
+import { Refusal } from '../../lib/refusal.ts'
+import { WORKSPACE } from '../../store/audience.ts'
+import type { PolicyRow } from '../../store/schema.ts'
+import type { Reader } from './reader.ts'
+
+export interface Oversight {
+  /** The channel that hears of decisions. Undefined if the workspace has no policy. */
+  readonly place: string | undefined
+  /** Their mentions. One who has deleted their data stays as "somebody", so that changes still wait for an admin. */
+  readonly approvers: readonly string[]
+}
+
+export const approversOf = ({ approvers }: Pick<PolicyRow, 'approvers'>): string[] => approvers?.split(' ') ?? []
+
+export async function loadOversight({ queries, workspace }: Reader): Promise<Oversight> {
+  const [policy] = await queries.policies(workspace, [WORKSPACE])
+  if (!policy || (policy.text ?? policy.minimum ?? policy.approvers ?? null) === null)
+    return { place: undefined, approvers: [] }
+  return { place: policy.setIn ?? undefined, approvers: approversOf(policy) }
+}
+
+export const isApprover = (person: string, { approvers }: Oversight): boolean =>
+  person !== '' && approvers.includes(mention(person))
+
+/** Whether the asker is an approver or an admin. */
+export async function mayApprove(reader: Reader): Promise<boolean> {
+  const { asker } = reader.context
+  if (!(await isOfCompany(asker))) return false
+  return isApprover(asker.person, await loadOversight(reader)) || isAdmin(asker)
+}
+
+/** @param what follows "can" */
+export async function checkApprover(what: string, reader: Reader): Promise<void> {
+  if (!(await mayApprove(reader))) throw new Refusal('not-yours', `Only an approver or an admin can ${what}.`)
+}
+
+export const approvalChoices = (change: string): Choice[] => [
+  { label: 'Approve', call: sloCall('approve', { change }) },
+  { label: 'Decline', call: sloCall('approve', { change, answer: 'no' }) },
+]

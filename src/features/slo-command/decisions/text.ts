@@ -1,0 +1,112 @@
+// Words a change that gives budget back, for whoever may read it: its notice, its request for approval, and the answers to those.
+
+import { reachBeyond, seesSlo } from '../../../core/access/rules.ts'
+import { isConfined, viewerOf } from '../../../core/access/viewer.ts'
+import { type Choice, sloCall } from '../../../core/call.ts'
+import type { Context } from '../../../core/context.ts'
+import type { Poster } from '../../../core/platform/adapter.ts'
+import { buttons, compact, type Notice, type Reply, text } from '../../../core/reply.ts'
+import { anyReaderIn, whoReadsAlong } from '../../../core/schedule/any-reader.ts'
+import { postButton } from '../../../core/schedule/post-button.ts'
+import { mention } from '../../../lib/format/mentions.ts'
+import { listText } from '../../../lib/format/text.ts'
+import type { Decision, Edit, Entry } from '../../../store/record.ts'
+import { approvalChoices, loadOversight } from '../../record/approvers.ts'
+import { undoCall } from '../../record/change.ts'
+import { hereOf, openReader, type Reader, sloOf } from '../../record/reader.ts'
+import type { Turn } from '../../record/receipt.ts'
+import { seenChanges } from '../../reports/audit.ts'
+import { changeSentence } from '../../reports/audit-text.ts'
+import { AUDITED } from '../../reports/log-queries.ts'
+import { findGains, turnsText } from '../../slos/gains.ts'
+
+/** Whoever saw an SLO until now learns that it's forgotten or private. */
+function withFormerSlos(entries: readonly Entry[], reader: Reader): Reader {
+  const former = (entries as readonly Edit[]).flatMap(({ kind, before, after }) =>
+    kind === 'slo' ? (before ?? after ?? []) : [],
+  )
+  return { ...reader, slos: [...reader.slos, ...former.filter((slo) => seesSlo(reader.viewer, slo))] }
+}
+
+function isInSight({ kind, slo, place }: Entry, reader: Reader): boolean {
+  const { viewer } = reader
+  if (!AUDITED.includes(kind) || (slo !== null && !sloOf({ slo }, reader))) return false
+  return place === viewer.place || (viewer.readsWorkspace && reachBeyond(viewer))
+}
+
+/** Empty if the change speaks for itself, as a looser target does. */
+async function effectText(entries: readonly Entry[], reader: Reader): Promise<string> {
+  const gains = await findGains(entries as readonly Edit[], reader)
+  const enough = gains.flatMap(({ slo, enoughBy }) => (enoughBy ? slo.name : []))
+  const turns = turnsText(gains.filter(({ enoughBy }) => !enoughBy))
+  return compact([
+    enough.length > 0 && ` With that, there's enough budget to deploy ${listText(enough)}.`,
+    turns && ` That ${turns}.`,
+    entries.some(({ act }) => act === 'unshare') && ' That makes its SLOs private.',
+  ]).join('')
+}
+
+/** Such as "@Ben excluded #3 on checkout (2 hours, today 09:00). Reason: the CDN." Empty if the reader may see none of it. */
+async function whatText(entries: readonly Entry[], reader: Reader, hasEffect = true): Promise<string> {
+  const widened = withFormerSlos(entries, reader)
+  const [seen] = await seenChanges([entries.filter((entry) => isInSight(entry, widened))], widened)
+  return seen ? `${changeSentence(seen, widened)}${hasEffect ? await effectText(seen, reader) : ''}` : ''
+}
+
+/** Empty if the reader may see none of it. */
+export async function requestText(entries: readonly Entry[], reader: Reader): Promise<string> {
+  const [what, { approvers, place }] = await Promise.all([whatText(entries, reader), loadOversight(reader)])
+  const asked = place === hereOf(reader.viewer) ? '' : ", and I've asked in the channel of the workspace's policy"
+  const who = approvers.length > 0 ? listText(approvers, 'or') : 'an admin'
+  return what && `This change needs approval: ${what} It doesn't count until ${who} approves it${asked}.`
+}
+
+/** @param by who has declined it */
+async function decisionText({ state, entries }: Decision, by: string, reader: Reader): Promise<string> {
+  if (state === 'waiting') return requestText(entries, reader)
+  const what = await whatText(entries, reader, state !== 'declined')
+  if (state !== 'declined' || !what) return what
+  return `${mention(by)} has ${by === entries[0]?.person ? 'withdrawn' : 'declined'} this change, so it doesn't count: ${what}`
+}
+
+function choicesFor({ state, entries }: Decision): Choice[] {
+  const id = entries[0]?.change ?? ''
+  if (state === 'waiting') return approvalChoices(id)
+  return state === 'made' || state === 'approved' ? [{ label: 'Undo', call: undoCall({ id }) }] : []
+}
+
+const HIDDEN = "That's about an SLO that I can't show here."
+
+export async function decisionReply(decision: Decision, turn: Turn): Promise<Reply> {
+  const { asker, button } = turn.context
+  const words = await decisionText(decision, asker.person, turn)
+  const row = words ? choicesFor(decision).map(({ label, call }) => button(label, call)) : []
+  const name = sloOf({ slo: decision.entries[0]?.slo ?? null }, turn)?.name ?? ''
+  const answer = { type: 'decision', act: decision.state, name } as const
+  return { blocks: [text(words || HIDDEN), ...buttons(row)], answer }
+}
+
+/** Beside guests, only a member who presses learns what it is. */
+function hiddenBlocks({ state, entries }: Decision, { context: { asker } }: Reader): Notice['blocks'] {
+  if (!isConfined(asker) || (state !== 'made' && state !== 'waiting')) return []
+  const what = state === 'waiting' ? 'A change needs approval' : 'A team has given itself budget or opened its gate'
+  const show = postButton('Show it to me', sloCall('decision', { change: entries[0]?.change }))
+  return [text(`${what}. I can't show it here, because ${whoReadsAlong(asker)}.`), ...buttons([show])]
+}
+
+async function noticeIn(place: string, decision: Decision, context: Context, poster: Poster): Promise<Notice[]> {
+  const { workspace, now, person } = context.asker
+  const asker = await anyReaderIn({ workspace, place }, { store: await context.store(), poster }, now)
+  const there = await openReader({ ...context, asker, thread: {}, channels: undefined })
+  const words = await decisionText(decision, person, there)
+  const row = choicesFor(decision).map(({ label, call }) => postButton(label, call))
+  const blocks = words ? [text(words), ...buttons(row)] : hiddenBlocks(decision, there)
+  return blocks.length > 0 ? [{ place, blocks, answer: { type: 'decision' } }] : []
+}
+
+/** One for each channel that hears of it, apart from the one that gets the reply. */
+export async function decisionNotices(decision: Decision, context: Context, poster: Poster): Promise<Notice[]> {
+  const places = new Set(decision.places)
+  places.delete(hereOf(viewerOf(context.asker)))
+  return (await Promise.all([...places].map((place) => noticeIn(place, decision, context, poster)))).flat()
+}

@@ -1,0 +1,106 @@
+// The one check on every change: whether it gives budget back, which channel hears of that, and whether it waits for an approver.
+
+import { viewerOf } from '../../../core/access/viewer.ts'
+import { nobodyIn } from '../../../core/asker.ts'
+import type { Context, Weight } from '../../../core/context.ts'
+import type { Edit, Entry, Incident } from '../../../store/record.ts'
+import type { Ms } from '../../../store/schema.ts'
+import { HOUR_MS } from '../../../values/time.ts'
+import { isApprover, loadOversight } from '../../record/approvers.ts'
+import { isNoCheaper } from '../../record/bad-news.ts'
+import { endingAt, LEEWAY_MS } from '../../record/phases.ts'
+import { openReader, type Reader, sloOf } from '../../record/reader.ts'
+import { isOpen } from '../../record/size.ts'
+import { keyOf } from '../../record/tables.ts'
+import { findGains, mayLower } from '../../slos/gains.ts'
+import { loosens } from '../../slos/loosening.ts'
+import { requestText } from './text.ts'
+
+const SETTINGS: readonly Entry['kind'][] = ['slo', 'policy', 'sharing']
+
+const mayGiveBack = (edit: Edit, now: Ms): boolean =>
+  mayLower(edit, now) || SETTINGS.includes(edit.kind) || edit.kind === 'override'
+
+const opensGate = ({ kind, after }: Edit, reader: Reader): boolean =>
+  kind === 'override' && after !== null && after.until > reader.now && sloOf({ slo: after.id }, reader) !== undefined
+
+/** Whether it only ends an outage, at a time within the last hour. */
+function endsLately(before: Incident, after: Incident, now: Ms): boolean {
+  const earliest = now - HOUR_MS - LEEWAY_MS
+  const phases = before.phases.map((phase) =>
+    phase.kind === 'timed' && isOpen(phase) ? endingAt(phase, Math.max(phase.start, earliest)) : phase,
+  )
+  const staysOnSlo = !after.isRemoved && after.isLogged && after.slo === before.slo
+  return before.phases.some(isOpen) && staysOnSlo && isNoCheaper({ ...before, phases }, after, now)
+}
+
+/**
+ * What is left of an edit once the part that never waits is done: ending an outage, and logging or dismissing an unconfirmed one.
+ * A dismissed one may still take errors out of a measured budget.
+ */
+function withoutExemptPart(edit: Edit, now: Ms): Edit {
+  if (edit.kind === 'news') return { ...edit, before: edit.after }
+  if (edit.kind !== 'incident' || !edit.before || !edit.after) return edit
+  const { before, after } = edit
+  if (before.isLogged) return endsLately(before, after, now) ? { ...edit, before: after } : edit
+  return { ...edit, before: after.counts === 'yes' ? after : { ...after, counts: 'yes', isRemoved: true } }
+}
+
+const rowKey = ({ kind, before, after }: Edit): string =>
+  JSON.stringify([kind, keyOf(kind, (before ?? after) as object)])
+
+/**
+ * The edits as if their author had made them together with their other changes of the last hour, whose rows follow. So correcting or
+ * undoing one's own change gives nothing back. Somebody else's change, or an approved one, is as far as a row goes back.
+ */
+async function withLastHour(entries: readonly Entry[], { queries, workspace, now }: Reader): Promise<Edit[]> {
+  const saved = await queries.savedSince(workspace, now - HOUR_MS, ['incident', ...SETTINGS])
+  const slos = new Set(entries.map(({ slo }) => slo))
+  const joined = new Map(entries.map((entry) => [rowKey(entry as Edit), entry as Edit]))
+  const settled = new Set<string>()
+  for (const entry of saved.filter(({ before, after }) => before ?? after)) {
+    const key = rowKey(entry as Edit)
+    if (entry.person !== entries[0]?.person || entry.approver !== null) settled.add(key)
+    const later = joined.get(key) ?? (entry.kind === 'incident' && slos.has(entry.slo) ? entry : undefined)
+    if (later && !settled.has(key))
+      joined.set(key, { kind: entry.kind, before: entry.before, after: later.after } as Edit)
+  }
+  return [...joined.values()]
+}
+
+async function mustWait(entries: readonly Entry[], reader: Reader): Promise<boolean> {
+  const remaining = (edits: readonly Edit[]): Edit[] => edits.map((edit) => withoutExemptPart(edit, reader.now))
+  const edits = entries as readonly Edit[]
+  const joined = await withLastHour(entries, reader)
+  const own = new Set(edits.map(rowKey))
+  if (joined.some((edit) => (edit.before ?? edit.after) && own.has(rowKey(edit)) && loosens(edit, reader))) return true
+  const isExempt = (await findGains(remaining(edits), reader)).length === 0
+  return !isExempt && (await findGains(remaining(joined), reader)).length > 0
+}
+
+/** Undefined unless the change gives budget back. */
+export async function weigh(entries: readonly Entry[], context: Context): Promise<Weight | undefined> {
+  const { workspace, now, person } = context.asker
+  const edits = entries as readonly Edit[]
+  if (!edits.some((edit) => mayGiveBack(edit, now.epochMilliseconds))) return undefined
+  // The result mustn't depend on who asks, or on what only their thread knows.
+  const asker = nobodyIn({ workspace, place: viewerOf(context.asker).place }, now)
+  const reader = await openReader({ ...context, asker, thread: {}, channels: undefined })
+  const gains = await findGains(edits, reader)
+  const bearsOn = (seen: Reader): boolean =>
+    gains.some(({ slo }) => seen.slos.includes(slo)) ||
+    edits.some((edit) => loosens(edit, seen) || opensGate(edit, seen))
+  if (!bearsOn(reader)) return undefined
+  const oversight = await loadOversight(reader)
+  const overseen = {
+    ...reader,
+    slos: reader.slos.filter(({ shared, place }) => shared > 0 || place === oversight.place),
+  }
+  if (!bearsOn(overseen)) return {}
+  const mayWait = oversight.approvers.length > 0 && !isApprover(person, oversight)
+  const waits = mayWait && (await mustWait(entries, overseen))
+  return {
+    heardIn: oversight.place,
+    request: waits ? await requestText(entries, await openReader(context)) : undefined,
+  }
+}

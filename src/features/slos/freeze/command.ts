@@ -1,0 +1,229 @@
+// /slo freeze: closes the gate for a time, for a team or for all. Without a time or a reason it gives the verdict, and lists the freezes.
+
+import { z } from 'zod'
+import { type Raw, sloCall } from '../../../core/call.ts'
+import type { Context } from '../../../core/context.ts'
+import { type Args, optional } from '../../../core/option.ts'
+import { type Button, compact, type Maybe, type Reply, text } from '../../../core/reply.ts'
+import { subcommand } from '../../../core/subcommand.ts'
+import { mention } from '../../../lib/format/mentions.ts'
+import { Refusal } from '../../../lib/refusal.ts'
+import type { Edit, Freeze } from '../../../store/record.ts'
+import type { SloRow } from '../../../store/schema.ts'
+import { todayOf, weekdayText } from '../../../values/day.ts'
+import { dateOf } from '../../../values/time.ts'
+import { isoText } from '../../../values/time-text.ts'
+import { checkApprover, mayApprove } from '../../record/approvers.ts'
+import { askFirst, type Change, type Draft, saveChange } from '../../record/change.ts'
+import { openReader, type Reader, sloOf } from '../../record/reader.ts'
+import { editsOf, receipt, type Turn } from '../../record/receipt.ts'
+import { added, deleted, newId } from '../../record/rows.ts'
+import { clockForTimes } from '../ask-zone.ts'
+import { ownSlos, SET_EXAMPLE } from '../choose.ts'
+import { reasonKind } from '../decision.ts'
+import { verdictReply } from '../deploy.ts'
+import { checkDecider, FEW_SLOS, ownSloMeant } from '../meant.ts'
+import { oneOf, sloName, words } from '../options.ts'
+import {
+  endOfFreeze,
+  freezesOn,
+  freezesText,
+  isInForce,
+  momentText,
+  type Order,
+  ordersOf,
+  readableReason,
+  reasonText,
+  spanText,
+  whomText,
+} from './freezes.ts'
+import { EXAMPLE, endsBeforeItsDay, readSpan } from './times.ts'
+import { OFF, readFreeze } from './typed.ts'
+
+const freezesAnswer = z.strictObject({
+  type: z.literal('freezes'),
+  /** Those in force and to come. One for all teams has no name. */
+  freezes: z.array(
+    z.strictObject({ name: z.string().nullable(), from: z.string(), until: z.string().nullable(), reason: z.string() }),
+  ),
+})
+
+const freezesJson = (freezes: readonly Freeze[], reader: Reader): z.infer<typeof freezesAnswer> => ({
+  type: 'freezes',
+  freezes: freezes.map((each) => ({
+    name: sloOf(each, reader)?.name ?? null,
+    from: isoText(each.since),
+    until: each.until === null ? null : isoText(each.until),
+    reason: readableReason(each, reader),
+  })),
+})
+
+/** A channel can plan this many, so that a verdict never has to load more. */
+const MOST_PLANNED = 20
+
+const loadFreezes = (slos: readonly SloRow[], { queries, workspace, now }: Reader): Promise<Freeze[]> =>
+  queries.freezes(workspace, now).then((all) => freezesOn(slos, all))
+
+function doneText(edits: readonly Edit<'freeze'>[], turn: Turn): string {
+  const who = mention(turn.context.asker.person)
+  const set = ordersOf(edits.flatMap(({ after }) => after ?? [])).map((order) => {
+    const [first] = order
+    const when = `${spanText(first, turn.now, turn.clock)}${reasonText(first, turn)}`
+    return `${who} has frozen deploys for ${whomText(order, turn)} ${when}.`
+  })
+  const ended = ordersOf(edits.flatMap(({ before, after }) => (after ? [] : (before ?? [])))).map((order) => {
+    const verb = order[0].since > turn.now ? 'cancelled' : 'ended'
+    return `${who} has ${verb} the freeze for ${whomText(order, turn)}${reasonText(order[0], turn)}.`
+  })
+  // A freeze that another replaces goes on.
+  return (set.length > 0 ? set : ended).join(' ')
+}
+
+/** It names the other freezes too, since the gate goes by all. */
+export async function freezeReceipt(change: Change, turn: Turn, ...more: readonly Maybe<Button>[]): Promise<Reply> {
+  const edits = editsOf('freeze', change)
+  const rows = edits.map(({ before, after }) => (after ?? before) as Freeze)
+  const all = await loadFreezes(compact(rows.map((each) => sloOf(each, turn))), turn)
+  const others = all.filter(({ id }) => !rows.some((row) => row.id === id))
+  const besides = others.length > 0 && `\nThere's more: ${freezesText(others, turn)}`
+  return receipt(change, [text(doneText(edits, turn), besides)], freezesJson(all, turn), turn, ...more)
+}
+
+const OPTIONS = {
+  name: optional(sloName, "Which SLO; all of this channel's by default"),
+  from: optional(
+    { ...words('time', 'a time such as Friday 17:00'), takesWords: true },
+    'When it begins; now by default',
+  ),
+  until: optional(
+    { ...words('time', 'a time such as Monday 09:00'), takesWords: true },
+    'When it ends, a length, or off',
+  ),
+  reason: optional(reasonKind, 'Why'),
+  teams: optional(oneOf('scope', ['all']), 'For all teams, which takes an admin or an approver'),
+}
+const PLUMBING = {
+  unsure: optional(words('flag', 'yes'), 'It may have been misread, so it asks first'),
+  replaces: optional(words('freeze', 'the id of a freeze'), 'The freeze that it ends or replaces'),
+}
+type FreezeArgs = Args<typeof OPTIONS> & Args<typeof PLUMBING>
+
+async function refuseWithoutSlos(raw: Raw, turn: Turn): Promise<never> {
+  const message = "There's no SLO here to freeze. A team freezes its own, and an admin or an approver can freeze all."
+  const forAll = { label: 'Freeze all teams', call: sloCall('freeze', { ...raw, teams: 'all' }) }
+  throw new Refusal('no-slo', message, SET_EXAMPLE).offering((await mayApprove(turn)) ? [forAll] : [])
+}
+
+/** Null stands for all teams. */
+async function idsToFreeze({ name, teams }: FreezeArgs, raw: Raw, turn: Turn): Promise<(string | null)[]> {
+  if (teams && name) throw new Refusal('which', `Should I freeze ${name}, or all teams? Give one of the two.`, EXAMPLE)
+  if (teams) return checkApprover('set or end a freeze for all teams', turn).then(() => [null])
+  const slos = name === undefined ? ownSlos(turn) : [ownSloMeant(name, turn)]
+  return slos.length > 0 ? slos.map(({ id }) => id) : refuseWithoutSlos(raw, turn)
+}
+
+const orderWith = (id: string | undefined, freezes: readonly Freeze[]): Order | undefined =>
+  ordersOf(freezes).find((order) => order.some((each) => each.id === id))
+
+const gone = (): Refusal => new Refusal('changed-since', 'That freeze is over already.')
+
+/** People may mean "until Monday" to take in that day. */
+function longerButton(freeze: Freeze, { name, teams, reason }: FreezeArgs, { context, clock }: Turn): Maybe<Button> {
+  const day = dateOf(endOfFreeze(freeze), clock.zone)
+  const until = isoText(day.add({ days: 1 }).toZonedDateTime(clock.zone).epochMilliseconds)
+  const call = sloCall('freeze', { name, teams, reason, until, replaces: freeze.id })
+  return context.button(`Include ${weekdayText(day, todayOf(clock))}`, call)
+}
+
+async function setFreeze(args: FreezeArgs, raw: Raw, turn: Turn): Promise<Reply> {
+  const { workspace, viewer, context, now } = turn
+  const { from, until, reason = '', replaces } = args
+  const ids = await idsToFreeze(args, raw, turn)
+  const clock = await clockForTimes(compact([from, until]).join(', '), sloCall('freeze', raw), context)
+  const known = await loadFreezes(ownSlos(turn), turn)
+  const replaced = orderWith(replaces, known)
+  if (replaces && !replaced) throw gone()
+  if (ordersOf(known.filter(({ place }) => place === viewer.place)).length >= MOST_PLANNED && !replaced)
+    throw new Refusal('over-limit', `A channel can have ${MOST_PLANNED} freezes at most, so end one first.`)
+  const span = { ...readSpan(from, until, clock), ...(replaced && { since: replaced[0].since }) }
+  const terms = { workspace, place: viewer.place, ...span, person: context.asker.person, reason }
+  const order = ids.map((slo): Freeze => ({ ...terms, id: newId(), slo, isAnnounced: span.since <= now })) as [Freeze]
+  const [first] = order
+  const draft: Draft = {
+    edits: [...order.map((each) => added('freeze', each)), ...(replaced ?? []).map((each) => deleted('freeze', each))],
+    summary: `freeze deploys for ${whomText(order, turn)} ${spanText(first, now, turn.clock)}${reason && ` (${reason})`}`,
+    reason,
+  }
+  const hint = until === undefined && reason ? 'I found no end in that, such as “until Monday 09:00”. ' : ''
+  if (args.unsure) throw await askFirst(draft, turn, `${hint}Should I ${draft.summary}?`)
+  const longer = until !== undefined && endsBeforeItsDay(until) && longerButton(first, args, turn)
+  return freezeReceipt(await saveChange(draft, turn), turn, longer)
+}
+
+function whichToCancel(orders: readonly Order[], { clock }: Turn): Refusal {
+  const choices = orders.map(([{ since, id }]) => ({
+    label: `From ${momentText(since, clock)}`,
+    call: sloCall('freeze', { until: OFF, replaces: id }),
+  }))
+  return new Refusal('which', 'No freeze is in force. Which of those to come should I cancel?', '/slo freeze').offering(
+    choices,
+  )
+}
+
+/** The team's own come before those for all teams, and those in force before those to come. */
+function freezesToEnd({ name, teams, replaces }: FreezeArgs, all: readonly Freeze[], turn: Turn): readonly Freeze[] {
+  if (replaces) return orderWith(replaces, all) ?? []
+  const slo = name === undefined ? undefined : ownSloMeant(name, turn)
+  const own = teams ? [] : all.filter((each) => each.slo !== null && (!slo || each.slo === slo.id))
+  const forAll = all.filter((each) => each.slo === null)
+  const inForce = [own, forAll].map((some) => some.filter((each) => isInForce(each, turn.now)))
+  const meant = [inForce[0] ?? [], own, inForce[1] ?? [], forAll].find(({ length }) => length > 0) ?? []
+  const toCome = ordersOf(meant.filter((each) => !isInForce(each, turn.now)))
+  if (toCome.length > 1) throw whichToCancel(toCome, turn)
+  return meant
+}
+
+async function endFreeze(args: FreezeArgs, turn: Turn): Promise<Reply> {
+  const freezes = freezesToEnd(args, await loadFreezes(ownSlos(turn), turn), turn)
+  const [order] = ordersOf(freezes)
+  if (!order) throw args.replaces ? gone() : new Refusal('changed-since', "There's no freeze to end here.")
+  const [first] = order
+  const verb = first.since > turn.now ? 'cancel' : 'end'
+  const summary = `${verb} the freeze for ${whomText(freezes as Order, turn)}${reasonText(first, turn)}`
+  const draft = { edits: freezes.map((each) => deleted('freeze', each)), summary, reason: args.reason }
+  const isAnothers = first.slo === null && !args.teams && (args.name !== undefined || first.place !== turn.viewer.place)
+  if (args.unsure || isAnothers) throw await askFirst(draft, turn)
+  return freezeReceipt(await saveChange(draft, turn), turn)
+}
+
+/** A channel without SLOs may see too many for a verdict. */
+async function statusReply({ name, teams }: FreezeArgs, context: Context): Promise<Reply> {
+  const turn = await openReader(context)
+  const hasVerdict = ownSlos(turn).length > 0 || (turn.slos.length > 0 && turn.slos.length <= FEW_SLOS)
+  if (name !== undefined || (hasVerdict && !teams)) return verdictReply('freeze', name, context, Infinity)
+  const freezes = await loadFreezes(turn.slos, turn)
+  const words = freezesText(freezes, turn) || 'I know of no freeze that is in force or to come.'
+  return { blocks: [text(words)], answer: freezesJson(freezes, turn) }
+}
+
+export const freeze = subcommand({
+  about: 'Close the deploy gate for a time',
+  assistant: { kind: 'edit', usage: '[NAME] [from=] until=|off reason= [teams=all]' },
+  hidden: 'askable',
+  changes: true,
+  isSetting: true,
+  isForMembers: ({ from, until, reason }) => Boolean(from ?? until ?? reason),
+  options: OPTIONS,
+  plumbing: PLUMBING,
+  wording: { order: 'Freeze deploys' },
+  example: EXAMPLE,
+  job: 'Decide',
+  unnamed: readFreeze,
+  answers: [freezesAnswer],
+  async run(args, context, raw): Promise<Reply> {
+    if ((args.from ?? args.until ?? args.reason) === undefined) return statusReply(args, context)
+    const turn = await openReader(context)
+    await checkDecider(turn)
+    return args.until?.toLowerCase() === OFF ? endFreeze(args, turn) : setFreeze(args, raw, turn)
+  },
+})

@@ -1,0 +1,89 @@
+// Which freezes hold an SLO's deploys, and the words for them.
+
+import { mayRead } from '../../../core/access/rules.ts'
+import { compact } from '../../../core/reply.ts'
+import { plural } from '../../../lib/format/numbers.ts'
+import { capitalized, listText } from '../../../lib/format/text.ts'
+import type { Freeze, Override } from '../../../store/record.ts'
+import type { Ms, SloRow } from '../../../store/schema.ts'
+import { DAYS } from '../../../values/day.ts'
+import { HOUR_MS, localOf } from '../../../values/time.ts'
+import { prepositionFor, timeText } from '../../../values/time-text.ts'
+import type { Clock } from '../../../values/types.ts'
+import { type Reader, sloOf } from '../../record/reader.ts'
+
+export const endOfFreeze = ({ until }: Freeze): Ms => until ?? Number.MAX_SAFE_INTEGER
+
+export const isInForce = (freeze: Freeze, now: Ms): boolean => freeze.since <= now && now < endOfFreeze(freeze)
+
+export const freezesOn = (slos: readonly SloRow[], all: readonly Freeze[]): Freeze[] =>
+  all.filter(({ slo }) => slo === null || slos.some(({ id }) => id === slo))
+
+/** What an override that is made now passes. One for all teams is only passed for an hour, unless the override is an approver's. */
+export function passesOf(freezes: readonly Freeze[], now: Ms, until: Ms, isApprover: boolean): Record<string, Ms> {
+  const limitOf = ({ slo }: Freeze): Ms => (slo === null && !isApprover ? Math.min(until, now + HOUR_MS) : until)
+  return Object.fromEntries(freezes.filter((each) => isInForce(each, now)).map((each) => [each.id, limitOf(each)]))
+}
+
+/** The one that lasts longest among those that are in force, and that the override doesn't pass. */
+export const holdingFreeze = (
+  freezes: readonly Freeze[],
+  override: Override | undefined,
+  now: Ms,
+): Freeze | undefined =>
+  freezes
+    .filter((each) => isInForce(each, now) && (override?.passes?.[each.id] ?? 0) <= now)
+    .sort((a, b) => endOfFreeze(a) - endOfFreeze(b))
+    .at(-1)
+
+/** A freeze on several SLOs has a row for each. */
+export type Order = readonly [Freeze, ...Freeze[]]
+
+export const ordersOf = (freezes: readonly Freeze[]): Order[] =>
+  [
+    ...Map.groupBy(freezes, ({ workspace, place, slo, since, until, reason }) =>
+      JSON.stringify([workspace, place, slo === null, since, until, reason]),
+    ).values(),
+  ] as unknown as Order[]
+
+/** Such as "Mon 10 May 09:00", since people name a freeze's end by its weekday. */
+export function momentText(at: Ms, clock: Clock): string {
+  const weekday = prepositionFor(at, clock) && DAYS[localOf(at, clock.zone).dayOfWeek - 1]
+  return `${weekday ? `${capitalized(weekday)} ` : ''}${timeText(at, clock)}`
+}
+
+/** Such as "from tomorrow 00:00 until Mon 10 May 09:00". */
+export function spanText({ since, until }: Freeze, now: Ms, clock: Clock): string {
+  const end = until === null ? 'until somebody ends it' : `until ${momentText(until, clock)}`
+  return since > now ? `from ${momentText(since, clock)} ${end}` : end
+}
+
+export const whomText = (order: Order, reader: Reader): string =>
+  order[0].slo === null ? 'all teams' : listText(order.map((each) => sloOf(each, reader)?.name ?? 'an SLO'))
+
+/** Its reason stays where it was given. */
+export const readableReason = ({ place, reason }: Freeze, { viewer }: Reader): string =>
+  mayRead(viewer, { place }) ? reason : ''
+
+export const reasonText = (freeze: Freeze, reader: Reader): string =>
+  freeze.reason && readableReason(freeze, reader) && ` (${freeze.reason})`
+
+/** Such as "Deploys are frozen for checkout until Mon 10 May 09:00 (the launch)." */
+export function orderText(order: Order, reader: Reader): string {
+  const [first] = order
+  const when = `${spanText(first, reader.now, reader.clock)}${reasonText(first, reader)}`
+  return `Deploys ${first.since > reader.now ? 'will be' : 'are'} frozen for ${whomText(order, reader)} ${when}.`
+}
+
+const MOST_NAMED = 5
+
+/** Those in force come first. Empty if there are none. */
+export function freezesText(freezes: readonly Freeze[], reader: Reader): string {
+  const orders = ordersOf(freezes)
+  const more = orders.length > MOST_NAMED && `And ${plural(orders.length - MOST_NAMED, 'more freeze')}.`
+  return compact([...orders.slice(0, MOST_NAMED).map((order) => orderText(order, reader)), more]).join(' ')
+}
+
+/** Those in force and to come on these SLOs, as sentences. */
+export const loadFreezesText = async (slos: readonly SloRow[], reader: Reader): Promise<string> =>
+  freezesText(freezesOn(slos, await reader.queries.freezes(reader.workspace, reader.now)), reader)

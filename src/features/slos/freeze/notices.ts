@@ -1,0 +1,158 @@
+// Tells a freeze's channel when it begins and ends, and when somebody ends or overrides it from elsewhere.
+
+import { sql } from 'kysely'
+import { mayRead } from '../../../core/access/rules.ts'
+import { viewerOf } from '../../../core/access/viewer.ts'
+import type { Context } from '../../../core/context.ts'
+import type { Poster } from '../../../core/platform/adapter.ts'
+import { buttons, compact, type Notice, text } from '../../../core/reply.ts'
+import { anyReaderIn } from '../../../core/schedule/any-reader.ts'
+import { postButton } from '../../../core/schedule/post-button.ts'
+import { mention } from '../../../lib/format/mentions.ts'
+import type { LogProblem } from '../../../lib/log.ts'
+import type { Change, Freeze, Override } from '../../../store/record.ts'
+import { type Db, HAS_THE_APP, type InPlace, type Ms } from '../../../store/schema.ts'
+import type { Store } from '../../../store/store.ts'
+import { undoCall } from '../../record/change.ts'
+import { matching, recordQueries } from '../../record/queries.ts'
+import { hereOf, openReader, type Reader, sloOf } from '../../record/reader.ts'
+import { editsOf } from '../../record/receipt.ts'
+import { decode, encode, untyped } from '../../record/tables.ts'
+import {
+  endOfFreeze,
+  freezesOn,
+  freezesText,
+  isInForce,
+  momentText,
+  type Order,
+  ordersOf,
+  orderText,
+  reasonText,
+  whomText,
+} from './freezes.ts'
+
+interface Sender {
+  readonly store: Store
+  readonly poster: Poster
+}
+
+/** Its times are in the zone of the channel's SLOs, and say so. */
+async function readerIn(where: InPlace, sender: Sender, now: Temporal.Instant): Promise<Reader> {
+  const asker = await anyReaderIn(where, sender, now)
+  const reader = await openReader({
+    asker,
+    store: async () => sender.store,
+    thread: {},
+    zones: { get: async () => undefined },
+  })
+  const zone = reader.slos.find(({ place }) => place === where.place)?.zone ?? 'UTC'
+  return { ...reader, clock: { now, zone, isOfThread: true } }
+}
+
+function freezeQueries(db: Db) {
+  const rowsOf = (order: Order) => matching({ workspace: order[0].workspace, id: order.map(({ id }) => id) })
+  async function setAnnounced(order: Order, isAnnounced: boolean): Promise<boolean> {
+    const update = untyped(db)
+      .updateTable('freezes')
+      .set({ isAnnounced: Number(isAnnounced) })
+    const others = update.where(rowsOf(order)).where(matching({ isAnnounced: !isAnnounced }))
+    return (await others.executeTakeFirst()).numUpdatedRows > 0n
+  }
+  return {
+    /** Those of all workspaces that have ended, or have begun without a word. */
+    async due(now: Ms): Promise<Freeze[]> {
+      const isDue = sql<boolean>`(until <= ${now} or (since <= ${now} and is_announced = 0))`
+      return decode(
+        'freeze',
+        await untyped(db).selectFrom('freezes').selectAll().where(isDue).where(HAS_THE_APP).execute(),
+      )
+    },
+    /** False if another replica was faster. One that has ended is deleted. */
+    async claim(order: Order, hasEnded: boolean): Promise<boolean> {
+      if (!hasEnded) return setAnnounced(order, true)
+      return (await untyped(db).deleteFrom('freezes').where(rowsOf(order)).executeTakeFirst()).numDeletedRows > 0n
+    },
+    async release(order: Order, hasEnded: boolean): Promise<void> {
+      if (!hasEnded) await setAnnounced(order, false)
+      else
+        await untyped(db)
+          .insertInto('freezes')
+          .values(order.map((each) => encode('freeze', each)))
+          .execute()
+    },
+  }
+}
+
+async function endText(order: Order, reader: Reader): Promise<string> {
+  const all = freezesOn(
+    compact(order.map((each) => sloOf(each, reader))),
+    await reader.queries.freezes(reader.workspace, reader.now),
+  )
+  const others = freezesText(
+    all.filter((each) => isInForce(each, reader.now)),
+    reader,
+  )
+  return `The freeze for ${whomText(order, reader)} has ended${reasonText(order[0], reader)}.${others && ` But there's another: ${others}`}`
+}
+
+async function announce(order: Order, sender: Sender, now: Temporal.Instant): Promise<void> {
+  const [first] = order
+  const queries = sender.store.use(freezeQueries)
+  const reader = await readerIn(first, sender, now)
+  const hasEnded = endOfFreeze(first) <= reader.now
+  const words = hasEnded ? await endText(order, reader) : `The freeze has begun. ${orderText(order, reader)}`
+  const isForgotten = order.every((each) => each.slo !== null && !sloOf(each, reader))
+  if (!(await queries.claim(order, hasEnded)) || isForgotten) return
+  const reply = { blocks: [text(words)], answer: { type: 'freezes' } } as const
+  const key = `freeze-${hasEnded ? 'end' : 'start'}-${first.id}`
+  const { outcome } = await sender.poster.post(first.workspace, first.place, reply, key)
+  if (outcome === 'later') await queries.release(order, hasEnded)
+}
+
+/** Each post is claimed in the store first, so it goes out once. The gate goes by the clock, and never waits for this. */
+export async function announceFreezes(
+  sender: Sender & { readonly log: LogProblem },
+  now: Temporal.Instant,
+): Promise<void> {
+  for (const order of ordersOf(await sender.store.use(freezeQueries).due(now.epochMilliseconds)))
+    await announce(order, sender, now).catch((error: unknown) => sender.log('error', "a freeze's notice failed", error))
+}
+
+/** A private SLO has no name there. */
+function overrideText(override: Override, freeze: Freeze, there: Reader): string {
+  const slo = sloOf({ slo: override.id }, there)
+  const isNamed = slo !== undefined && mayRead(there.viewer, override)
+  const until = momentText(override.passes?.[freeze.id] ?? override.until, there.clock)
+  const opened = `has opened the gate for ${slo?.name ?? "an SLO that I can't show here"} until ${until}, despite the freeze`
+  return isNamed ? `${mention(override.person)} ${opened} (${override.reason}).` : `A member ${opened}.`
+}
+
+function changedText(change: Change, freeze: Freeze, by: Context['asker'], there: Reader): string {
+  const who = mayRead(there.viewer, { place: hereOf(viewerOf(by)) }) ? mention(by.person) : 'An admin or an approver'
+  const [set] = editsOf('freeze', change).flatMap(({ after }) => after ?? [])
+  if (set) return `${who} has changed the freeze from another channel. ${orderText([set], there)}`
+  return `${who} has ended the freeze for all teams from another channel${reasonText(freeze, there)}.`
+}
+
+/** For the channels whose freeze for all teams a change has ended or overridden. */
+export async function freezeNotices(change: Change, context: Context, poster: Poster): Promise<Notice[]> {
+  const { workspace, now } = context.asker
+  const override = editsOf('override', change)[0]?.after
+  const id = Object.entries(override?.passes ?? {}).flatMap(([each, until]) =>
+    until > now.epochMilliseconds ? each : [],
+  )
+  const store = await context.store()
+  const passed = id.length > 0 ? await store.use(recordQueries).find('freeze', { workspace, id }) : []
+  const edited = editsOf('freeze', change).map(({ before, after }) => (before ?? after) as Freeze)
+  const freezes = [...passed, ...edited].filter(
+    ({ slo, place }) => slo === null && place !== viewerOf(context.asker).place,
+  )
+  const notices = freezes.map(async (freeze): Promise<Notice> => {
+    const there = await readerIn(freeze, { store, poster }, now)
+    const blocks = override
+      ? [text(overrideText(override, freeze, there))]
+      : [text(changedText(change, freeze, context.asker, there)), ...buttons([postButton('Undo', undoCall(change))])]
+    return { place: freeze.place, blocks, answer: { type: 'decision' } }
+  })
+  return Promise.all(notices)
+}

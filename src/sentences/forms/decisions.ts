@@ -1,0 +1,83 @@
+// The plain forms for freezes, a policy's minimum and approvers. They close gates or bind other teams, so each waits for a Yes.
+
+import { type Call, sloCall, withArguments } from '../../core/call.ts'
+import type { ReaderContext } from '../../core/context.ts'
+import { toSavedNames } from '../../core/grammar/saved-names.ts'
+import { confirmation } from '../../core/refusals.ts'
+import { OFF, readFreeze } from '../../features/slos/freeze/typed.ts'
+import { unlessRefused } from '../../lib/refusal.ts'
+import { UNSAID } from '../../values/kind.ts'
+import { type PlainForm, SAVED } from './form.ts'
+
+const DEPLOYS = '[all|the|our] [{service}|{whose}] (deploys|deployments|releases)'
+const STOP = "[let's] (freeze|block|hold|lock|pause|suspend|stop|halt)"
+const FREEZE = '[code|deploy|deployment|release|change] freeze'
+const LOW = '(below|under|(when|if|once) (less than|under)) {share} [[of] [the|our] [error] budget] [[is] left]'
+
+/** Undefined if its words have no time, since "no deploys went out" orders nothing. */
+function freezeCall(name: string | undefined, text: string, { slos, clock }: ReaderContext): Call | undefined {
+  const saved = toSavedNames(slos.map((slo) => slo.name))
+  const call = unlessRefused(() => readFreeze({ text, given: name ? { name } : {}, isTail: false, saved, clock }))
+  const hasTime = call?.raw.from ?? call?.raw.until
+  return hasTime && hasTime !== OFF
+    ? withArguments(call as Call, { name: name ?? call?.raw.name, unsure: 'yes' })
+    : undefined
+}
+
+export const DECISION_FORMS: readonly PlainForm[] = [
+  {
+    does: "Offers a policy's minimum",
+    templates: [
+      `(${STOP}|no) ${DEPLOYS} ${LOW}`,
+      "(change|set|lower|raise|move) [the|our] (freeze|deploy|policy|policy's) (threshold|minimum) to {share} [left] [?]",
+    ],
+    examples: ['block deploys below 25%', 'set the freeze threshold to 10%'],
+    after: SAVED,
+    read({ share }) {
+      const call = sloCall('policy', { min: share })
+      const question = `Should I say no to a deploy if less than ${share} of a budget is left? That's for all of this channel's SLOs.`
+      return { call, ask: confirmation(question, call) }
+    },
+  },
+  {
+    does: 'Offers a freeze',
+    // Without "can we", since "can we pause deploys for an hour?" asks whether the budget allows that.
+    templates: [
+      `(${STOP}|no) ${DEPLOYS} {text}`,
+      "[let's] freeze {service} {text}",
+      `([we have|there's|there is|we're in|we are in|start] a|[we have]) ${FREEZE} {text}`,
+    ],
+    examples: ['freeze deploys until Monday', 'we have a code freeze on checkout until 15 Jan'],
+    after: SAVED,
+    read: ({ service, whose, text = '' }, _, readerContext) => freezeCall(service ?? whose, text, readerContext),
+  },
+  {
+    does: 'Offers a freeze without an end',
+    templates: [`${STOP} ${DEPLOYS} [now|until further notice]`],
+    examples: ['freeze deploys'],
+    after: SAVED,
+    read: ({ service, whose }) => sloCall('freeze', { name: service ?? whose, from: 'now', unsure: 'yes' }),
+  },
+  {
+    does: 'Offers to end it',
+    templates: [
+      `[let's] (lift|end|cancel|stop) [the|our] ${FREEZE} [(on|for) {service}] [now]`,
+      `unfreeze [${DEPLOYS}|{service}] [now]`,
+      `the ${FREEZE} is over`,
+    ],
+    examples: ['lift the freeze'],
+    after: `${SAVED} || /slo freeze checkout for 2h`,
+    read: ({ service, whose }) => sloCall('freeze', { name: service ?? whose, until: OFF, unsure: 'yes' }),
+  },
+  {
+    does: 'Offers approvers',
+    templates: [
+      'only {term} (can|may|should) (exclude|remove|approve) (outages|incidents|exclusions)',
+      '(exclusions|excluding (outages|incidents)) (need|needs|require|requires) [an|{term}] approval',
+      '(set|set up|add|name|require) [the|an] (approver|approvers|approvals)',
+    ],
+    examples: ['only leads can exclude outages'],
+    after: SAVED,
+    read: () => sloCall('policy', { approvers: UNSAID, teams: 'all' }),
+  },
+]
