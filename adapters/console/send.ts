@@ -55,7 +55,7 @@ export function createOutbox(): Outbox {
       channels: () => overheard.channels,
       async post(workspace, place, reply, key, within) {
         const ref = `${place}/${key}`
-        const room = within?.thread || within?.below
+        const room = within?.thread
         const thread = room && { thread: room }
         posts.push({ workspace, place, ...thread, key, ref, reply: await withNames(reply, names) })
         // A post at the top level begins a thread, whose id is its reference.

@@ -123,8 +123,6 @@ export function createPosts(
     try {
       return await createOne(target, request, nonce)
     } catch (error) {
-      if (isRefused(error, RESTJSONErrorCodes.CannotReplyWithoutPermissionToReadMessageHistory))
-        return createOne({ ...target, replyTo: undefined }, request, nonce)
       if (!isRefused(error, RESTJSONErrorCodes.CannotSendMessagesInNonTextChannel)) throw error
       const post = await beginPost(rest, target.channel, target.title, request)
       if (!post) throw error
@@ -133,13 +131,8 @@ export function createPosts(
     }
   }
 
-  async function createOne(
-    { channel, replyTo }: Target,
-    { body, files }: MessageRequest,
-    nonce: string,
-  ): Promise<string> {
-    const reference = replyTo && { message_reference: { message_id: replyTo, fail_if_not_exists: false } }
-    const options = { body: { ...body, ...reference, nonce, enforce_nonce: true }, files }
+  async function createOne({ channel }: Target, { body, files }: MessageRequest, nonce: string): Promise<string> {
+    const options = { body: { ...body, nonce, enforce_nonce: true }, files }
     const request = async () => ((await rest.post(Routes.channelMessages(channel), options)) as { id: string }).id
     try {
       return await request()
@@ -156,7 +149,7 @@ export function createPosts(
   return {
     repeatableMs: REPEATABLE_MS,
 
-    async post(place, reply, key, workspace, within) {
+    async post(place, reply, key, workspace) {
       // The SDK forgets a token that was refused once.
       rest.setToken(token)
       let channel: string
@@ -168,9 +161,7 @@ export function createPosts(
         const failure = failureOf(error)
         return failure.outcome === 'unknown' ? TRY_LATER : failure
       }
-      // In a forum, a post is a channel of its own.
-      const [above, replyTo] = within?.below?.split('/') ?? []
-      const target = { channel: above ?? channel, title: postTitle(reply), replyTo }
+      const target = { channel, title: postTitle(reply) }
       return tryPost(target, async (ids) => {
         for (const [part, message] of render(reply).entries())
           ids.push(...(await create(target, message, nonceOf(`${place}/${key}`, part))))
@@ -200,8 +191,6 @@ export function createPosts(
 interface Target {
   channel: string
   readonly title: string
-  /** The id of the message that it replies to. */
-  readonly replyTo?: string | undefined
 }
 
 type MessageRequest = { readonly body: object; readonly files: Upload[] }

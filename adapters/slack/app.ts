@@ -199,7 +199,7 @@ export function createSlackAdapter(options: SlackOptions): SlackAdapter {
       }),
 
     async post(place, reply, _, workspace, within) {
-      const thread = within?.thread || within?.below?.split('/')[1]
+      const thread = within?.thread || undefined
       const posted = await withClient(workspace, (client) =>
         postWithPictures(client, reply, place.replace(/^@/, ''), thread),
       )

@@ -76,7 +76,7 @@ quiz-answers:
   title: Answers and when they show
   answer: >-
     Press a letter, and only you see at once whether you were right, with the reason.
-    Your first answer counts, and the question's thread gets the solution when it closes: with the next daily one, or at the time of `/quiz reveal 16:00`.
+    Your first answer counts, and the question's post shows the solution when it closes: with the next daily one, or at the time of `/quiz reveal 16:00`.
   keywords: [reveal, cheat, hint, spoiler]
   asked: [when is the answer revealed, how do I answer the quiz, can I change my answer, how long does a question stay open,
     can people answer twice or cheat, how long do we have to answer, is there a time limit, do you explain the right answer,

@@ -21,8 +21,6 @@ interface Message {
   readonly id: string
   readonly place: string
   readonly at: number
-  /** The id of the message whose thread it's in, or that it replies to. */
-  below?: string | undefined
   text: string
   edits: number
 }
@@ -109,7 +107,7 @@ export async function startPlatforms(): Promise<Platforms> {
         world,
         place,
         sender,
-        done: () => ok(Object.assign(post(world, place, text), { below: fields.get('thread_ts') ?? undefined })),
+        done: () => ok(post(world, place, text)),
         fail: { status: 502, body: 'bad gateway' },
         busy: { status: 429, headers: { 'retry-after': '1' }, body: '' },
       })
@@ -123,9 +121,8 @@ export async function startPlatforms(): Promise<Platforms> {
     const [, place = '', id] = /^channels\/(\w+)\/messages(?:\/(\d+))?$/.exec(path) ?? []
     if (path === 'users/@me/channels') return send(response, { status: 200, body: { id: '77' } })
     if (request.method === 'POST' && place !== '') {
-      const { nonce, enforce_nonce: enforced, message_reference: reference } = JSON.parse(raw)
-      const create = () =>
-        Object.assign(post(world, place, raw, enforced ? nonce : undefined), { below: reference?.message_id })
+      const { nonce, enforce_nonce: enforced } = JSON.parse(raw)
+      const create = () => post(world, place, raw, enforced ? nonce : undefined)
       return posting(response, {
         world,
         place,

@@ -34,8 +34,6 @@ export interface Day {
   /** The kill or a fault came between claim and recorded answer. */
   readonly excused: boolean
   readonly revealed: boolean
-  /** How often its thread got the answer. */
-  readonly reveals: number
   /** From when it was due, in seconds of the run. */
   readonly delay: number | undefined
 }
@@ -191,7 +189,7 @@ export async function openLane(given: {
   ): Promise<Day> {
     const due = at.epochMilliseconds
     const seen = world.messages.filter(
-      (each) => !each.below && each.place === place && each.at >= due && each.at < due + 12 * 3_600_000,
+      (each) => each.place === place && each.at >= due && each.at < due + 12 * 3_600_000,
     )
     const row = (await store.posts.ofPlace(workspace, place)).find(({ key }) => key === date)
     return {
@@ -204,7 +202,6 @@ export async function openLane(given: {
       state: row?.state ?? 'none',
       reason: row?.reason ?? null,
       revealed: seen.some(({ text }) => text.includes('The answer is')),
-      reveals: world.messages.filter(({ below }) => seen.some(({ id }) => id === below)).length,
       delay: seen[0] && (seen[0].at - due) / 1000,
     }
   }
@@ -230,12 +227,10 @@ async function postsOf(store: QuizStore, workspace: string, places: readonly str
 export function broken(day: Day): string | undefined {
   const { visible, state, reason, excused, quiet, revealed, platform } = day
   if (visible > 1) return `${visible} posts on one day`
-  if (day.reveals > 1) return `${day.reveals} answers in one thread`
   if (state === 'posted' || state === 'revealed') {
     if (visible === 0) return 'said to be posted, and is not there'
     if (quiet) return undefined
-    if (!revealed) return 'never revealed'
-    return day.reveals === 0 ? 'no answer in its thread' : undefined
+    return revealed ? undefined : 'never revealed'
   }
   if (!excused) return `${state} (${reason}) without a cause`
   if (reason === null) return `${state} without a reason`

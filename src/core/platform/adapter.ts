@@ -59,8 +59,6 @@ export interface Within {
   readonly thread: string
   /** The conversation that the post's buttons belong to. */
   readonly conversation: string
-  /** The reference of one of the bot's own posts. It goes into the thread of that one, or replies to it where posts have none. */
-  readonly below?: string
 }
 
 /** A manager is a member who manages the workspace. `other` is a guest, somebody of another company, or somebody who has left. */

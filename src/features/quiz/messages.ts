@@ -2,7 +2,7 @@
 
 import { z } from 'zod'
 import type { Answer } from '../../core/answer.ts'
-import { conceptCall, quizCall } from '../../core/call.ts'
+import { quizCall } from '../../core/call.ts'
 import { chart } from '../../core/replies/blocks.ts'
 import {
   type Block,
@@ -19,10 +19,9 @@ import {
 } from '../../core/reply.ts'
 import { plural } from '../../lib/format/numbers.ts'
 import { reportCall } from '../concepts/calls.ts'
-import { isDaily } from './due.ts'
 import { type LetteredOption, letteredOptions, MIN_PLAYERS, type QuizQuestion } from './questions.ts'
 import type { Recap } from './recap.ts'
-import { recapBlocks, rightShare, toButton, weekdayOf } from './recap-blocks.ts'
+import { recapBlocks, rightShare, toButton } from './recap-blocks.ts'
 
 export const questionShown = z.strictObject({
   type: z.literal('quiz-question'),
@@ -123,30 +122,6 @@ export function revealMessage(given: {
       counts,
       answered,
     },
-  }
-}
-
-/** For the question's thread once it's over. An edit notifies nobody, and this is where a team talks it over. It names nobody. */
-export function threadRevealMessage(given: {
-  readonly post: { readonly key: string }
-  readonly question: QuizQuestion
-  readonly counts: readonly number[]
-  readonly answered: number
-}): Reply<RevealAnswer> {
-  const { question, counts, answered } = given
-  const options = letteredOptions(question)
-  const right = options.find((option) => option.right)
-  const votes = options.map(({ letter }, at) => `${letter}: ${counts[at] ?? 0}`).join(' · ')
-  const { term, concept } = question
-  // If posts have no threads, it often stands just below the next question.
-  const lead = isDaily(given.post) ? `The answer to ${weekdayOf(given)}'s question is ` : 'The answer is '
-  return {
-    blocks: [
-      ...(right ? [text(lead, bold(`${right.letter}: ${right.text}`), '\n', right.why)] : []),
-      text(fewAnswersText(answered) ?? `${describeCounts(options, counts, answered)} The votes were ${votes}.`),
-      ...buttons([term && toButton(`More: ${term}`, conceptCall('show', { term: concept }))]),
-    ],
-    answer: revealMessage(given).answer,
   }
 }
 

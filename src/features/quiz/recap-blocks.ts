@@ -35,7 +35,7 @@ export const rightShare = (right: number, answered: number): string =>
       ? 'Everybody got it right'
       : `${right} of ${answered} got it right`
 
-export const weekdayOf = ({ post }: { readonly post: Pick<Post, 'key'> }): string =>
+const weekdayOf = ({ post }: { readonly post: Pick<Post, 'key'> }): string =>
   Temporal.PlainDate.from(post.key).toLocaleString('en', { weekday: 'long' })
 
 /** People see the new question, not the older message in which the answer is revealed. */

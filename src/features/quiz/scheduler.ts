@@ -9,7 +9,6 @@ import type { Ms, Post } from '../../store/schema.ts'
 import type { PostingServices } from './bank.ts'
 import { topicsOf } from './daily-schedule.ts'
 import { isDaily, isPaused, planDue } from './due.ts'
-import { isReveal } from './reveal.ts'
 import { createSender, resendWindow, type SendRequest } from './send.ts'
 import { createPostUpdater } from './update-posts.ts'
 
@@ -55,9 +54,7 @@ export function createScheduler(given: PostingServices): Scheduler {
     })
     await step('trying again', async () => resumeAll(await posts.toRetry(now, BATCH), 'retryAt'))
     await step('taking over', async () => resumeAll(await posts.abandoned(now - ABANDONED_MS, BATCH), 'claimedAt'))
-    await step('revealing', async () =>
-      forEach(await updater.closeQuestions(now), (reveal) => sender.send(reveal, {}, now, clock)),
-    )
+    await step('revealing', () => updater.closeQuestions(now))
     await step('counting', () => updater.updateCounts(now))
   }
 
@@ -78,9 +75,10 @@ export function createScheduler(given: PostingServices): Scheduler {
         log('warn', `a post is ${to} (${reason})`)
     }
     if (sendingAt !== null) {
-      if (at - sendingAt > resendWindow(poster, post))
+      // Until 4.0, an answer had a row too, without a question.
+      if (post.question === null || at - sendingAt > resendWindow(poster, post))
         return end('unknown', post.reason ?? 'no-answer: the bot was stopped')
-    } else if (!isDaily(post) && !isReveal(post)) return end('skipped', 'abandoned')
+    } else if (!isDaily(post)) return end('skipped', 'abandoned')
     else if (schedule && isPaused(schedule, at)) return end('skipped', 'paused')
     const claim = { state: 'claimed', claimedBy: replica, claimedAt: at, retryAt: null } as const
     const claimed = await posts.updateIf(workspace, id, expected, claim)

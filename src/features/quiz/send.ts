@@ -4,7 +4,7 @@
 // may have been posted, and is sent again only if the platform drops a second message with the same key, and only for as long as it
 // does. Every step updates the row only if it is still exactly what this replica read, so a replica that has lost a post stops.
 
-import type { Poster, PostOutcome, Within } from '../../core/platform/adapter.ts'
+import type { Poster, PostOutcome } from '../../core/platform/adapter.ts'
 import type { Reply } from '../../core/reply.ts'
 import type { QuestionRequest } from '../../core/services/quiz.ts'
 import type { Ms, Post, ScheduleRow } from '../../store/schema.ts'
@@ -16,7 +16,6 @@ import { pausedMessage, questionMessage } from './messages.ts'
 import type { PostChange } from './queries/posts.ts'
 import { shuffleOptions } from './questions.ts'
 import { findRecap, HISTORY } from './recap.ts'
-import { isReveal, loadReveal } from './reveal.ts'
 
 type SkipReason = 'late' | 'paused' | 'schedule-gone' | 'no-question' | 'same-day' | 'abandoned' | 'busy'
 
@@ -68,38 +67,17 @@ export function createSender(given: PostingServices) {
     if (await update(post, { state: 'skipped', reason, sendingAt: null })) log('warn', `a post was skipped (${reason})`)
   }
 
-  /**
-   * `post` must be claimed by this replica. Whether it is late is judged by `now`, whether a claim is old by `clock`. Resolves to the
-   * platform's answer, or to the reason why it will never go out. Undefined if it's tried again later, or another replica has it.
-   */
-  const send = (post: Post, request: SendRequest, now: Ms, clock: () => Ms): Promise<PostOutcome | undefined> =>
-    isReveal(post) ? sendReveal(post, now, clock) : sendQuestion(post, request, now, clock)
-
-  async function sendReveal(post: Post, now: Ms, clock: () => Ms): Promise<PostOutcome | undefined> {
-    const resent = post.sendingAt !== null
-    const reason = !resent && isLate(post.dueAt, now) ? 'late' : undefined
-    const reveal = reason ? undefined : await loadReveal(given, post)
-    if (!reveal) return drop(post, reason)
-    const at = clock()
-    const marked = resent ? post : await update(post, { sendingAt: at, claimedAt: at })
-    if (!marked) return undefined
-    const posted = await deliver(marked, reveal.reply, reveal.within)
-    await untilDone(now, (at) => record({ post: marked, posted, resent, request: {}, history: [] }, at))
-    return posted
-  }
-
   /** Ends a post that won't be sent. */
   async function drop(post: Post, reason: SkipReason = 'no-question'): Promise<PostOutcome> {
     await (post.sendingAt === null ? skip(post, reason) : giveUp(post, 'the question is gone'))
     return { outcome: 'refused', reason }
   }
 
-  async function sendQuestion(
-    post: Post,
-    request: SendRequest,
-    now: Ms,
-    clock: () => Ms,
-  ): Promise<PostOutcome | undefined> {
+  /**
+   * `post` must be claimed by this replica. Whether it is late is judged by `now`, whether a claim is old by `clock`. Resolves to the
+   * platform's answer, or to the reason why it will never go out. Undefined if it's tried again later, or another replica has it.
+   */
+  async function send(post: Post, request: SendRequest, now: Ms, clock: () => Ms): Promise<PostOutcome | undefined> {
     const resent = post.sendingAt !== null
     const history = await posts.ofPlace(post.workspace, post.place, { limit: HISTORY })
     const reason = resent ? undefined : reasonToSkip(post, request.schedule, history, now)
@@ -140,9 +118,9 @@ export function createSender(given: PostingServices) {
     return other !== undefined
   }
 
-  async function deliver(post: Post, reply: Reply, within?: Within): Promise<PostOutcome> {
+  async function deliver(post: Post, reply: Reply): Promise<PostOutcome> {
     try {
-      return await poster.post(post.workspace, post.place, reply, post.key, within)
+      return await poster.post(post.workspace, post.place, reply, post.key)
     } catch (error) {
       log('error', 'a post failed in a way that no adapter tells', error)
       return { outcome: 'unknown', reason: 'a fault of the bot' }
@@ -169,8 +147,8 @@ export function createSender(given: PostingServices) {
     const reason = `refused: ${posted.reason}` as const
     if (resent) return giveUp(post, reason)
     const { schedule } = request
-    if (!schedule && !isReveal(post)) return skip(post, reason)
-    const refusals = schedule && posted.place && (await schedules.countFailure(post.workspace, post.place, now))
+    if (!schedule) return skip(post, reason)
+    const refusals = posted.place && (await schedules.countFailure(post.workspace, post.place, now))
     const retryAt = now + Math.max(RETRY_MS, now - post.dueAt)
     if (refusals && refusals >= MAX_REFUSALS) await pause(post, schedule, posted.reason, now)
     else if (isLate(post.dueAt, retryAt)) await skip(post, reason)
@@ -189,7 +167,7 @@ export function createSender(given: PostingServices) {
       reason: null,
       ref,
       postedAt: now,
-      revealAt: isReveal(post) ? null : closingOf(post, schedule, now),
+      revealAt: closingOf(post, schedule, now),
       claimedBy: null,
       claimedAt: null,
       retryAt: null,

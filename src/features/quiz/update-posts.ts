@@ -15,8 +15,8 @@ import { questionMessage, revealMessage } from './messages.ts'
 import type { QuizQuestion } from './questions.ts'
 import { findRecap } from './recap.ts'
 import { weekBlock } from './recap-blocks.ts'
-import { loadVotes, revealKey, type Votes } from './reveal.ts'
 import { gradeOfChannel, updateCard } from './spaced-repetition.ts'
+import type { QuizStore } from './store.ts'
 
 /** Between two edits of one message, in milliseconds. */
 const EDIT_EVERY_MS = 5000
@@ -29,9 +29,17 @@ const BATCH = 100
 const CONCURRENT_EDITS = 8
 const NO_LEASE = { claimedBy: null, claimedAt: null } as const
 
-/** A long message may gain or lose parts in an edit, which its reference lists. */
-const isSameMessage = (one: string | null, other: string | null): boolean =>
-  one !== null && other !== null && (`${one}/`.startsWith(`${other}/`) || `${other}/`.startsWith(`${one}/`))
+interface Votes {
+  /** By option, in the order shown. */
+  readonly counts: readonly number[]
+  readonly answered: number
+}
+
+async function loadVotes({ answers }: QuizStore, post: Post): Promise<Votes> {
+  const chosen = await answers.counts(post.workspace, post.id)
+  const counts = [0, 1, 2, 3].map((optionIndex) => chosen.find(({ option }) => option === optionIndex)?.count ?? 0)
+  return { counts, answered: counts.reduce((sum, count) => sum + count, 0) }
+}
 
 /** Where a closed question's answer stands, or why it couldn't be shown. */
 function closingState({ ref }: Post, edited: EditOutcome): Pick<Post, 'reason' | 'ref'> {
@@ -57,12 +65,12 @@ export function createPostUpdater(given: PostingServices) {
   }
 
   /** Leases and edits each post that is free. One that fails doesn't stop the others. `due` is the time that's put off if the rate limit is reached. */
-  function updateEach<Result>(
+  function updateEach(
     waiting: readonly Post[],
     now: Ms,
     due: 'revealAt' | 'editAt',
-    update: (leased: Post, now: Ms) => Promise<Result>,
-  ): Promise<(Result | undefined)[]> {
+    update: (leased: Post, now: Ms) => Promise<void>,
+  ): Promise<unknown> {
     return pLimit(CONCURRENT_EDITS).map(waiting, async ({ workspace, id, claimedAt, editAt, revealAt }) => {
       if (claimedAt !== null && claimedAt > now - LEASE_MS) return undefined
       try {
@@ -105,34 +113,23 @@ export function createPostUpdater(given: PostingServices) {
   const end = (post: Post, to: Partial<Post>, now: Ms): Promise<Post | undefined> =>
     release(post, { state: 'revealed', revealedAt: now, editAt: null, ...to })
 
-  /** Resolves to the reveal for the question's thread, if this replica has to send one. */
-  async function close(post: Post, now: Ms): Promise<Post | undefined> {
+  async function close(post: Post, now: Ms): Promise<void> {
     const question = questionOf(post, bank)
     if (!question) {
       await end(post, { reason: 'the question is gone' }, now)
-      return undefined
+      return
     }
     const votes = await loadVotes(store, post)
     const edited = await showAnswer(post, question, votes, now)
     const revealAt = await retryTime(post, edited, now)
     if (revealAt !== undefined) {
       await release(post, { revealAt })
-      return undefined
+      return
     }
     const { reason, ref } = closingState(post, edited)
     if (reason !== null) log('warn', `a post was ${reason}`)
-    // If the reference has changed, the answer was just posted anew. The claim comes first, so a kill after closing can't lose it.
-    const reveal = reason === null && isSameMessage(ref, post.ref) ? await claimReveal(post, now) : undefined
     const closed = await end(post, { reason, ref, shown: votes.answered }, now)
     if (closed) await settle(closed, question, now)
-    return reveal
-  }
-
-  /** Undefined if an earlier try has claimed it. The scheduler then takes it over. */
-  function claimReveal(post: Post, now: Ms): Promise<Post | undefined> {
-    const { workspace, place } = post
-    const claim = { state: 'claimed', claimedBy: replica, claimedAt: now } as const
-    return posts.claim({ workspace, place, key: revealKey(post), dueAt: now, ...claim })
   }
 
   /** Shows the answers that came while the message was edited, and grades the channel on the question's topic. */
@@ -169,10 +166,9 @@ export function createPostUpdater(given: PostingServices) {
   }
 
   return {
-    /** Closes the questions that are over. Resolves to their reveals, which this replica has claimed and has to send. */
-    async closeQuestions(now: Ms): Promise<Post[]> {
-      const reveals = await updateEach(await posts.toReveal(now, BATCH), now, 'revealAt', close)
-      return reveals.filter((each) => each !== undefined)
+    /** Closes the questions that are over. Each gets its answer by an edit, which notifies nobody. */
+    async closeQuestions(now: Ms): Promise<void> {
+      await updateEach(await posts.toReveal(now, BATCH), now, 'revealAt', close)
     },
     /** Shows how many people have answered. Questions that are over are revealed, not counted. */
     async updateCounts(now: Ms): Promise<void> {

@@ -74,7 +74,7 @@ describe('JSON lines', () => {
     expect(pressed?.answer).toMatchObject({ type: 'quiz-mark', chosen: 'A', counted: 'A' })
     expect(twice?.answer).toMatchObject({ chosen: 'B', counted: 'A' })
     expect(counted?.edits).toMatchObject([{ ref: post?.ref, answer: { type: 'quiz-question', answered: 1 } }])
-    expect(tuesday?.posts).toMatchObject([{ key: '2026-11-24' }, { thread: post?.ref }])
+    expect(tuesday?.posts).toMatchObject([{ key: '2026-11-24' }])
     expect([...(tuesday?.edits ?? []), ...(revealed?.edits ?? [])]).toMatchObject([
       { ref: post?.ref, answer: { type: 'quiz-reveal', counts: [1, 0, 0, 0] } },
     ])

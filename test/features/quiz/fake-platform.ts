@@ -31,9 +31,6 @@ export interface Message {
 
 export interface Platform extends Poster {
   readonly messages: Message[]
-  /** What was posted in the thread of a message, whose reference it has. */
-  readonly replies: { readonly below: string; readonly text: string; readonly reply: Reply }[]
-  readonly nextReplies: PostOutcome[]
   readonly edits: { readonly reference: string; readonly text: string }[]
   /** The next posts to be answered so; what is `unknown` may stand (`done`). */
   readonly posts: (PostOutcome & { readonly done?: true })[]
@@ -47,20 +44,13 @@ export function openPlatform(): Platform {
   const messages: Message[] = []
   const platform: Platform = {
     messages,
-    replies: [],
-    nextReplies: [],
     edits: [],
     posts: [],
     nextEdits: [],
     gate: undefined,
     window: 0,
     repeatable: () => platform.window,
-    async post(_, place, reply, key, { below } = { thread: '', conversation: '' }) {
-      if (below) {
-        const outcome = platform.nextReplies.shift()
-        if (!outcome) platform.replies.push({ below, text: plainReply(reply), reply })
-        return outcome ?? { outcome: 'posted', reference: `${below}/reply` }
-      }
+    async post(_, place, reply, key) {
       const instead = platform.posts.shift()
       const known = platform.window > 0 ? messages.find((each) => each.place === place && each.key === key) : undefined
       const message = known ?? {

@@ -28,8 +28,6 @@ export interface QuizWorld {
   readonly bot: Bot
   readonly parts: Parts
   readonly posts: Post[]
-  /** What was posted in the threads of those. */
-  readonly replies: Reply[]
   readonly events: Event[]
   /** What the platform says to the next posts; posted where nothing is said. */
   readonly answers: PostOutcome[]
@@ -43,7 +41,6 @@ export const at = (text: string): Temporal.Instant => Temporal.Instant.from(text
 
 export async function openQuizWorld(store: StoreConfig = emptyStore()): Promise<QuizWorld> {
   const posts: Post[] = []
-  const replies: Reply[] = []
   const answers: PostOutcome[] = []
   const events: Event[] = []
   const { onEvent, log } = watchFaults({ onEvent: (event) => events.push(event) })
@@ -52,8 +49,7 @@ export async function openQuizWorld(store: StoreConfig = emptyStore()): Promise<
     library: () => library,
     content: [CONTENT],
     poster: {
-      async post(_, place, reply, key, within) {
-        if (within?.below) return { outcome: 'posted', reference: `${within.below}/${replies.push(reply)}` }
+      async post(_, place, reply, key) {
         const said = answers.shift()
         if (said && said.outcome !== 'posted') return said
         const ref = `${place}/${key}`
@@ -75,7 +71,6 @@ export async function openQuizWorld(store: StoreConfig = emptyStore()): Promise<
     bot,
     parts,
     posts,
-    replies,
     events,
     answers,
     say: async (line, who) =>

@@ -25,8 +25,8 @@ interface PostFilter {
   readonly limit?: number
 }
 
-/** The key of a reveal, which goes into a closed question's thread, is this and the id of that question's post. */
-export const REVEAL_PREFIX = 'reveal/'
+/** Until 4.0, a closed question's thread got its answer, whose row has a key that begins like this. */
+const REVEAL_PREFIX = 'reveal/'
 
 /** 132 bits of a hash: the same post has the same id on every replica, and two posts never share one. */
 export function postId(workspace: string, place: string, key: string): string {
