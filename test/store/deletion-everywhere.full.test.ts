@@ -6,6 +6,7 @@ import type { StoreConfig } from '../../src/store/config.ts'
 import { openStore } from '../../src/store/store.ts'
 import { nowAfter } from '../support/every-kind.ts'
 import { allRows, copyOf, query, type Row } from '../support/stored.ts'
+import { openTeam } from '../support/team.ts'
 
 async function openConverted(name = 'every-kind.db') {
   const config = copyOf(name)
@@ -50,6 +51,8 @@ test("a person's id is nowhere once their data is deleted", async () => {
 test('a deleted channel has no row in any table', async () => {
   const { config, store } = await openConverted()
   await fillEveryTable(config, 'W1', 'cart')
+  // One without an SLO is for all teams, and outlasts its channel.
+  await query(config, "update freezes set slo = 'cart'")
   await store.places.remove('W1', 'cart')
 
   expect(
@@ -97,4 +100,14 @@ test('what 1.14 would have deleted keeps its date, and bad news goes when its in
 
   expect((await after(89)).bad_news).not.toEqual([])
   expect((await after(93)).bad_news).toEqual([])
+})
+
+test('a freeze for all teams outlasts its channel, without its reason', async () => {
+  const team = await openTeam()
+  await team.say('/slo set checkout 99.9')
+  await team.say('/slo freeze for 2h the okapi teams=all', { place: 'leads', manager: true })
+  await (await team.parts.store()).places.remove('acme', 'leads')
+
+  expect(await team.gate()).toMatchObject({ reason: 'freeze' })
+  expect((await team.say('/slo freeze teams=all', { place: 'leads' })).answer.freezes).toMatchObject([{ reason: '' }])
 })

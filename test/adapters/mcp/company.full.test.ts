@@ -84,6 +84,14 @@ test("guests in its channel don't limit a token, since they don't read its answe
   expect((await gate('vendors', 'slo=checkout&min=1&override=ignore')).status).toBe(409)
 })
 
+test('a freeze closes the gate, and an assistant learns of it', async () => {
+  const { type, read, gate } = await openCompany()
+  await type('pay', '/slo set checkout 99.9 30d', '/slo freeze checkout for 2h the okapi launch')
+
+  expect(await gate('pay', '')).toMatchObject({ status: 409, verdict: 'no', reason: 'freeze' })
+  expect(await read('leads', 'checkout')).toMatch(/frozen for checkout until .* \(the okapi launch\)/)
+})
+
 test('a token loses a channel that turns private, with its SLOs', async () => {
   const { type, read, gate, turnPrivate } = await openCompany()
   await type('pay', '/slo set checkout 99.9 30d', `/slo log checkout ${OUTAGE} okapi`)

@@ -59,7 +59,7 @@ const WRITES: Readonly<Record<string, readonly string[]>> = {
   import: [CSV, TABLE_OF_SLOS],
 }
 
-/** These write no figure, SLO or policy, or need Prometheus or a model, whose own tests have approvers. */
+/** These write no figure, SLO or policy, or need Prometheus, as measured-approvers.full.test.ts does. */
 const OTHERS =
   `override tracker watch note line publish waive remind reminders weekly monthly connect disconnect`.split(' ')
 
