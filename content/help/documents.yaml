@@ -41,7 +41,7 @@ upload:
 publish:
   title: Publish a review
   answer: >-
-    Press **Publish** on a review's card or under its postmortem, or type `/slo publish`, and everybody in the workspace but guests can find that postmortem.
+    Press **Publish** under a review's postmortem, or type `/slo publish`, and everybody in the workspace but guests can find that postmortem.
     I ask first, also log its exact incidents and tell their teams, and `/nines documents` lets you remove it again.
   keywords: [publish, unpublish]
   asked: [how do I publish a postmortem, how do I share a review with other teams, what does publish do, can other channels find this review,

@@ -35,7 +35,7 @@ lines:
 edit-review:
   title: Edit a review
   answer: >-
-    Press **Edit** on the card to reword an entry or empty it to drop it, and **Change** for the times and the impact.
+    Press **Change** on the card. Its form has the times, the impact and each entry, so reword a line or delete it.
     `/slo review` brings the card back.
   asked: [how do I edit the timeline, how do I delete a timeline entry, can I fix a typo in the review,
     can several people add to the same review, how do I change the cause, remove a line from the review,

@@ -35,6 +35,8 @@ export interface Button {
   readonly about?: string
   /** It stands out in colour. Set it with `main`. */
   readonly isMain?: true
+  /** It answers a question or picks an item, so it doesn't count towards a reply's three. Set it with `asChoices`. */
+  readonly isChoice?: true
 }
 
 /** One thing among several, such as an action or an incident. `rows` makes a block of them. */
@@ -149,7 +151,7 @@ export type Role = 'premise' | 'answer' | 'caveat' | 'change' | 'bookkeeping' | 
  * - `retry` and `answer`: it tries again, or answers the question back, and is never cut.
  * - `first` and `last`: it takes the place of a usual one.
  * - `spare`: it only gets the room that is left.
- * - `extra`: it needs no room, like Share.
+ * - `extra`: like Share, it stands at the right, and is never cut.
  */
 export type Rank = 'retry' | 'answer' | 'first' | 'usual' | 'spare' | 'last' | 'extra'
 
@@ -161,7 +163,7 @@ export interface TextPart {
 export interface ButtonPart {
   readonly rank: Rank
   readonly buttons: readonly Button[]
-  /** They're never cut, because nothing else shows what they do. */
+  /** Nothing else leads to them, so without room they go into the menu **More**. */
   readonly isKept?: true
   /** They're shown as a drop-down list with this label. */
   readonly menu?: string | undefined
@@ -295,6 +297,9 @@ export function buttons(row: readonly Maybe<Button>[]): Block[] {
   const made = compact(row)
   return made.length === 0 ? [] : [{ kind: 'buttons', buttons: made }]
 }
+
+export const asChoices = (row: readonly Maybe<Button>[]): Button[] =>
+  compact(row).map((button) => ({ ...button, isChoice: true }))
 
 /** The same as a menu with this label. */
 export const menu = (label: string, row: readonly Maybe<Button>[]): Block[] =>

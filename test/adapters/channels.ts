@@ -12,6 +12,7 @@ import type { Store } from '../../src/store/store.ts'
 import type { Seen } from './contract.ts'
 import type { Json } from './discord/check.ts'
 import { type Handle as DiscordHandle, seen } from './discord/driver.ts'
+import { typedInto } from './discord/one-box.ts'
 import * as people from './discord/people.ts'
 import { running } from './discord/run-bot.ts'
 import {
@@ -413,7 +414,7 @@ async function onDiscord(bot: Bot, store: () => Promise<Store>, { name, isPrivat
             ]
           : [],
       )
-      const filled = people.fill(form, { ...Object.fromEntries(values), ...changes }, message)
+      const filled = people.fill(form, typedInto(Object.fromEntries(values), changes), message)
       return interact({ ...filled, channel_id: message?.channelId ?? lastPlace })
     },
     fail(how, channel, thread) {

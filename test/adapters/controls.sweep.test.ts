@@ -122,7 +122,7 @@ const QUESTIONS = ['confirm', 'which', 'which-outage']
 /** With these, Nines says what it needs. */
 const NEEDS = ['missing', 'unknown-zone', 'no-prometheus']
 /** Only buttons and forms lead to these, so the crawl has to. */
-const REACHED = ['undo', 'send-form', 'log-form', 'save-hours', 'answer-suggestion', 'change-action']
+const REACHED = ['undo', 'send-form', 'save-review', 'log-form', 'save-hours', 'answer-suggestion', 'change-action']
 
 /** Resolves to what went wrong. */
 async function pressEverything(office: Office, scenesOf: SceneMaker = scenesIn): Promise<string[]> {

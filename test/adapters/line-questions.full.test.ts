@@ -31,12 +31,13 @@ describe.each(PLATFORMS)('on %s', (platform) => {
     expect(textOf(await team.pressOn(asked, 'Replace'))).toMatch(/Dropped.*morning deploy.*Added.*cert had expired/s)
   })
 
-  test("a message about a line that Nines can't follow opens that line's form", { tags: 'guessing' }, async () => {
+  test("a message about a line that Nines can't follow offers a form with that line", {
+    tags: 'guessing',
+  }, async () => {
     await using team = await openReview()
     await team.tell('action: rotate the logs, Ben, by Friday')
-    const words = await team.formOf(await team.tell('the cause is wrong'), 'Edit its words')
-    expect(words?.fields).toEqual(['a'])
-    expect(textOf(await team.fill(words, { a: 'a full disk' }))).toMatch(/Changed.*cause 1.*a full disk/)
+    const words = await team.formOf(await team.tell('the cause is wrong'), 'Edit the review')
+    expect(textOf(await team.fill(words, { cause: 'a full disk' }))).toMatch(/Changed.*cause 1.*a full disk/)
 
     const unclear = await team.formOf(await team.tell('action 1 is half done'), 'Owner or day')
     expect(unclear?.fields).toContain('due')

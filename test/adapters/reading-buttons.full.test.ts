@@ -29,7 +29,7 @@ test("a first report's button corrects its own outage, although the thread has a
   await using team = await openCheckout()
   const first = await team.tell(TWO_SHARES)
   await team.tell('checkout was down yesterday 14:00-15:20')
-  expect(textOf(await team.pressOn(first, 'Impact unknown → 30%'))).toMatch(/Corrected #1.*10:00.*30%/)
+  expect(textOf(await team.pressOn(first, 'Impact unknown → 30%'))).toMatch(/Updated #1.*10:00.*30%/)
   expect(await team.readGate()).not.toBe(200)
 })
 
@@ -75,7 +75,7 @@ test("in another team's channel, the buttons change that thread's outage and act
   await team.tell('action: add a canary')
   const thread = await team.write('incident', Date.now(), 'hello')
   const first = await team.ask('incident', TWO_SHARES, thread)
-  expect(textOf(await team.pressOn(first, 'Impact unknown → 60%'))).toMatch(/Corrected #2.*10:00.*60%/)
+  expect(textOf(await team.pressOn(first, 'Impact unknown → 60%'))).toMatch(/Updated #2.*10:00.*60%/)
 
   const added = await team.ask('incident', 'action: the load test is with Zainab', thread)
   await team.ask('incident', 'action: the runbook is with Noor', thread)

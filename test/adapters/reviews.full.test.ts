@@ -57,8 +57,8 @@ describe.each(PLATFORMS)('on %s', (_, open) => {
     }
     for (const line of ['review', 'review timeline', 'actions', 'incidents'])
       expect(await team.say(`/slo ${line}`), line).not.toEqual([])
-    const card = having(team.screen(), 'Publish')
-    expect(labelsOf(await team.press(card, 'Edit'))).not.toEqual([])
+    const card = having(team.screen(), 'Postmortem')
+    expect((await team.press(card, 'Change'))[0]?.how).toBe('form')
     await team.press(card, 'Postmortem')
 
     expect((await team.file()).match(/next step/g)).toHaveLength(488)
@@ -73,14 +73,14 @@ describe.each(PLATFORMS)('on %s', (_, open) => {
     expect(having(await team.say('fix: a larger pool'), 'Postmortem')?.text).toMatch(/ran dry.*larger pool/s)
   })
 
-  test("Add on the card of a service without an SLO stays with that review, and spends nobody's budget", async () => {
+  test("Change on the card of a service without an SLO stays with that review, and spends nobody's budget", async () => {
     await using team = await open({})
     for (const line of SET_UP.slice(0, 2)) await team.say(line)
     const [start] = await team.pressInChannel((await team.command('/nines help'))[0], 'Start a review')
-    const card = having(await team.fill(start, { service: 'mail', when: `${DAY} 10:30-12:30` }), 'Add')
-    const added = await team.fill((await team.pressInChannel(card, 'Add'))[0], { text: 'cause: the pool ran dry' })
+    const card = having(await team.fill(start, { service: 'mail', when: `${DAY} 10:30-12:30` }), 'Postmortem')
+    const added = await team.fill((await team.pressInChannel(card, 'Change'))[0], { cause: 'the pool ran dry' })
 
-    expect(having(added, 'Add')?.text).toMatch(/#1 on mail.*the pool ran dry/s)
+    expect(having(added, 'Postmortem')?.text).toMatch(/#1 on mail.*the pool ran dry/s)
     expect(textOf(await team.say('/slo deploy checkout'))).toMatch(/^Yes.*nothing spent/)
   })
 })
@@ -112,8 +112,7 @@ describe('only on Slack', () => {
     const card = await office.say(spot, '/slo review card')
     const refusal = [{ to: 'asker', buttons: [], text: expect.stringContaining('Only people from') }]
 
-    for (const label of ['Change', 'Add', 'Edit'])
-      expect(await pressLabel(office, card, label, 'outsider'), label).toMatchObject(refusal)
+    expect(await pressLabel(office, card, 'Change', 'outsider')).toMatchObject(refusal)
     expect(await office.say({ ...spot, who: 'outsider' }, 'it was 20 minutes')).toMatchObject(refusal)
   })
 

@@ -5,6 +5,7 @@ import type { Store } from '../../src/store/store.ts'
 import type { Seen } from './contract.ts'
 import type { Json } from './discord/check.ts'
 import { type Handle as DiscordHandle, seen } from './discord/driver.ts'
+import { typedInto } from './discord/one-box.ts'
 import * as people from './discord/people.ts'
 import { running } from './discord/run-bot.ts'
 import type { Discord } from './discord/server.ts'
@@ -216,7 +217,7 @@ export async function onDiscord(env: NodeJS.ProcessEnv = READS_THREADS): Promise
       const values = (form.components as Json[]).flatMap(({ component }) =>
         component ? [[(component as Json).custom_id, initialOf(component as Json)]] : [],
       )
-      return send('INTERACTION_CREATE', people.fill(form, { ...Object.fromEntries(values), ...changes }, message))
+      return send('INTERACTION_CREATE', people.fill(form, typedInto(Object.fromEntries(values), changes), message))
     },
     remove: async (on) => discord.remove(handleOf(on).message?.id ?? ''),
     tick: (now) => after(() => parts.tick(now)),

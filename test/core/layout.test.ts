@@ -52,9 +52,20 @@ test("a question's answers and a list's items are never cut", () => {
   const five = ['a', 'b', 'c', 'd', 'e'].map(button)
   const question: Reply = { blocks: [text('Which?'), ...buttons(five)], answer: { type: 'refusal' } }
 
-  expect(buttonsOf(layOut(withParts(question, ranked('first', button('other')))))).toEqual(five)
+  expect(buttonsOf(layOut(withParts(question, ranked('first', button('other')))))).toMatchObject(five)
   const items: Reply = { blocks: [list([]), ...buttons(five)], answer: { type: 'documents' } }
-  expect(buttonsOf(withParts(items, ranked('answer', button('Yes'))))).toEqual([button('Yes'), ...five])
+  expect(buttonsOf(withParts(items, ranked('answer', button('Yes'))))).toMatchObject([button('Yes'), ...five])
+})
+
+test("what has no room among a reply's own buttons goes into one menu, however often it's laid out", () => {
+  const parts = [ranked('answer', button('Yes')), ranked('usual', button('Undo')), ranked('extra', button('Share'))]
+  const reply = layOut(withParts(ANSWER, ...parts))
+
+  expect(reply.blocks.slice(-2)).toMatchObject([
+    { buttons: ['Yes', 'a', 'Undo'].map(button) },
+    { menu: 'More', buttons: ['b', 'c', 'Share'].map(button) },
+  ])
+  expect(layOut(reply)).toEqual(reply)
 })
 
 test("a button isn't lost because a twin of it is cut", () => {

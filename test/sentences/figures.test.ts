@@ -31,7 +31,7 @@ test.each([
   [[LOGGED, 'it failed again from 12:30 to 12:40'], '2 phases'],
   [[LOGGED, 'a bad migration dropped a column that the old pods still read'], 'cause 1'],
   [['checkout is throwing errors right now', "ok we're back, errors at zero"], 'Did checkout have an outage?'],
-  [[NO_SHARE, 'roughly 1 in 10 requests failed'], 'Corrected #1'],
+  [[NO_SHARE, 'roughly 1 in 10 requests failed'], 'Updated #1'],
   [[LOGGED, 'can we afford 10 minutes of downtime next week?', 'ok do the postmortem'], 'Postmortem'],
   [[NO_SHARE, '100% until 09:10, then 10%'], '100%, then 10%'],
   [[LOGGED, 'one fix to the timeline: errors were back to baseline at 12:03, I misread it'], 'end 12:00 → 12:03'],
@@ -69,7 +69,7 @@ test.each([
 })
 
 test("a guest's answer fills in nothing by itself", async () => {
-  expect((await lastReply([NO_SHARE, 'roughly 1 in 10 requests failed'], GUEST)).text).not.toContain('Corrected')
+  expect((await lastReply([NO_SHARE, 'roughly 1 in 10 requests failed'], GUEST)).text).not.toContain('Updated')
 })
 
 test("a release's day isn't the outage's", async () => {

@@ -49,7 +49,7 @@ describe("a review's open question", () => {
   ] as const)('for the %s takes “%s” at once', async ([topic, answer]) => {
     const team = await openThread(...ASKED[topic])
 
-    expect((await team.tell(answer)).text).toContain('Corrected #1')
+    expect((await team.tell(answer)).text).toContain('Updated #1')
   })
 
   test('takes an unsure figure after a Yes, and goes on', async () => {

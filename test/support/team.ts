@@ -7,6 +7,7 @@ import { type Asker, INSIDER } from '../../src/core/asker.ts'
 import type { Input } from '../../src/core/input.ts'
 import type { Poster, Within } from '../../src/core/platform/adapter.ts'
 import type { ChannelSource } from '../../src/core/platform/watching.ts'
+import { MORE, MOST_BUTTONS, MOST_ON_CARD } from '../../src/core/replies/layout.ts'
 import { plainBlock } from '../../src/core/replies/plain-text.ts'
 import { buttonsIn, type Reply } from '../../src/core/reply.ts'
 import { discardStore, emptyStore } from './empty-store.ts'
@@ -23,8 +24,20 @@ type Readers = Pick<Poster, 'hasGuests' | 'hasOutsiders'>
 
 export const GUEST: Who = { person: 'gus', name: 'Gus', isGuest: true }
 
+/** Every reply and post of every test has to keep to the limit on buttons. */
+function withFewButtons(reply: Reply): Reply {
+  const counted = reply.blocks.flatMap((block) => {
+    if (block.kind !== 'buttons') return []
+    if (block.menu) return block.menu === MORE ? MORE : []
+    return block.buttons.filter(({ isChoice }) => !isChoice).map(({ label }) => label)
+  })
+  if (counted.length > (reply.look === 'card' ? MOST_ON_CARD : MOST_BUTTONS))
+    throw new Error(`A reply has too many buttons: ${counted.join(', ')}`)
+  return reply
+}
+
 const seen = (reply: Reply) => ({
-  reply,
+  reply: withFewButtons(reply),
   // biome-ignore lint/suspicious/noExplicitAny: a test reads whichever fields its answer has.
   answer: reply.answer as any,
   text: reply.blocks.map(plainBlock).join('\n'),

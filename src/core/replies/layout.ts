@@ -6,6 +6,7 @@ import { isDeepStrictEqual } from 'node:util'
 import type { Part, Role } from '../parts.ts'
 import type { ButtonPart, Rank, TextPart } from '../reply.ts'
 import {
+  asChoices,
   type Block,
   type BlockOf,
   type Button,
@@ -18,21 +19,25 @@ import {
   type Reply,
   spans,
 } from '../reply.ts'
+import { hasRows } from './rows.ts'
 
+/** The choices of a question and the items of a list come on top. The menu **More** counts as one. */
 export const MOST_BUTTONS = 3
+export const MOST_ON_CARD = 5
+export const MORE = 'More'
 
 /** Whether a button is an Undo. Its label may say what it takes back, as in "Undo the note". */
 export const isUndo = ({ label }: Pick<Button, 'label'>): boolean => label === 'Undo' || label.startsWith('Undo the ')
 
 const FROM_THE_LEFT: readonly Rank[] = ['retry', 'answer', 'first', 'usual', 'spare', 'last', 'extra']
-const NEVER_CUT: readonly Rank[] = ['retry', 'answer']
-const BY_PRIORITY: readonly Rank[] = [...NEVER_CUT, 'extra', 'first', 'last', 'usual', 'spare']
+const OF_CHOICES: readonly Rank[] = ['retry', 'answer']
+const BY_PRIORITY: readonly Rank[] = [...OF_CHOICES, 'extra', 'first', 'last', 'usual', 'spare']
 
 /** A caveat stands right under what leads. */
 const WITH_ANSWER: readonly Role[] = ['answer', 'caveat', 'change', 'question']
 const WITHOUT_ANSWER: readonly Role[] = ['change', 'bookkeeping', 'caveat', 'question']
 
-type Draft = Pick<Reply, 'blocks' | 'parts'> & Partial<Pick<Reply, 'answer'>>
+type Draft = Pick<Reply, 'blocks' | 'parts' | 'look'> & Partial<Pick<Reply, 'answer'>>
 
 const isRow = (block: Block): block is BlockOf<'buttons'> => block.kind === 'buttons'
 const isSmall = (block: Block): block is BlockOf<'text'> => block.kind === 'text' && block.small === true
@@ -63,7 +68,11 @@ export function partsOfReply(reply: Draft, role: Role, rank: Rank): Part[] {
   const own: Part[] = [
     { role, blocks: normal },
     { role: 'note', blocks: small },
-    ...rows.map((row) => ({ rank, buttons: row.buttons, menu: row.menu })),
+    ...rows.map((row) =>
+      row.menu === MORE
+        ? { rank, buttons: row.buttons, isKept: true as const }
+        : { rank, buttons: row.buttons, menu: row.menu },
+    ),
   ]
   return [...own, ...(reply.parts ?? [])]
 }
@@ -105,29 +114,59 @@ function smallPrint(parts: readonly TextPart[]): Block[] {
   return line.length > 0 ? [{ kind: 'text', text: line, small: true }] : []
 }
 
-/**
- * Picks the main row's buttons by rank, and orders them. Undo, answers and a few others show even beyond `room`. If two
- * parts have a button with the same label or call, the higher rank wins.
- */
-function mainRow(parts: readonly ButtonPart[], room: number): Button[] {
-  const claims = BY_PRIORITY.flatMap((rank) => parts.filter((part) => part.rank === rank))
+/** A button that wants a place in the main row. */
+interface Claim {
+  readonly button: Button
+  readonly rank: Rank
+  readonly isKept: boolean
+}
+
+/** The most important first. If two parts have a button with the same label or call, the higher rank wins. */
+function claimsOf(parts: readonly ButtonPart[]): Claim[] {
+  const keptFirst = parts.toSorted((a, b) => Number(b.isKept ?? false) - Number(a.isKept ?? false))
+  return BY_PRIORITY.flatMap((rank) => keptFirst.filter((part) => part.rank === rank))
     .flatMap((part) => part.buttons.map((button) => ({ button, part })))
     .filter(({ button: { label, token }, part }, at, all) =>
       all
         .slice(0, at)
         .every((each) => each.button.token !== token && (each.button.label !== label || each.part === part)),
     )
-  const {
-    extra = [],
-    fixed = [],
-    rivals = [],
-  } = Object.groupBy(claims, ({ button, part: { rank, isKept } }) => {
-    if (rank === 'extra') return 'extra'
-    return NEVER_CUT.includes(rank) || isKept || isUndo(button) ? 'fixed' : 'rivals'
-  })
-  const shown = [...extra, ...fixed, ...rivals.slice(0, Math.max(0, room - fixed.length))]
-  const inRow = claims.filter((each) => shown.includes(each))
-  return FROM_THE_LEFT.flatMap((rank) => inRow.filter(({ part }) => part.rank === rank)).map(({ button }) => button)
+    .map(({ button, part: { rank, isKept } }) => ({
+      button: OF_CHOICES.includes(rank) && !isUndo(button) ? { ...button, isChoice: true } : button,
+      rank,
+      isKept: isKept === true,
+    }))
+}
+
+function groupOf({ button, rank, isKept }: Claim): 'choices' | 'undo' | 'extra' | 'kept' | 'rivals' {
+  if (button.isChoice) return 'choices'
+  if (isUndo(button)) return 'undo'
+  if (rank === 'extra') return 'extra'
+  return isKept ? 'kept' : 'rivals'
+}
+
+/**
+ * The main row, with all choices and at most `room` other buttons. Undo, Share and the kept ones are never cut. Any other only
+ * gets the room that these and a question's answers leave.
+ * @param ownCount how many of them are the reply's own. Nothing else may lead to those, so if they don't fit, the row goes on in a menu.
+ */
+function mainRow(parts: readonly ButtonPart[], room: number, ownCount: number): Block[] {
+  const claims = claimsOf(parts)
+  const { choices = [], undo = [], extra = [], kept = [], rivals = [] } = Object.groupBy(claims, groupOf)
+  const answers = choices.filter(({ rank }) => OF_CHOICES.includes(rank))
+  const taken = answers.length + undo.length + kept.length + extra.length
+  const left = ownCount + extra.length > room ? Infinity : Math.max(0, room - taken)
+  const wanted = [...undo, ...kept, ...rivals.slice(0, left), ...extra]
+  const inMenu = wanted.length > room ? wanted.slice(room - 1) : []
+  const inRow = claims.filter((each) => choices.includes(each) || (wanted.includes(each) && !inMenu.includes(each)))
+  const fromTheLeft = FROM_THE_LEFT.flatMap((rank) => inRow.filter((each) => each.rank === rank))
+  return [
+    ...buttons(fromTheLeft.map(({ button }) => button)),
+    ...menu(
+      MORE,
+      inMenu.map(({ button }) => button),
+    ),
+  ]
 }
 
 function keepButtons(blocks: readonly Block[], isKept: (button: Button) => boolean): Block[] {
@@ -140,25 +179,33 @@ function withoutRepeats(blocks: readonly Block[]): Block[] {
   return keepButtons(blocks, ({ token }) => !offered.has(token) && Boolean(offered.add(token)))
 }
 
+/** A reply's first row is its own. A second row has other things to pick, such as the terms that may have been meant. */
+function ownButtons(reply: Draft, words: readonly Block[], rows: readonly BlockOf<'buttons'>[]): ButtonPart[] {
+  const first = rows.find((row) => !row.menu)
+  const last = words.at(-1)
+  const isItems = last?.kind === 'list' && !hasRows(last)
+  return rows.map((row): ButtonPart => {
+    if (row.menu) return { rank: 'usual', buttons: row.buttons, menu: row.menu === MORE ? undefined : row.menu }
+    if (asksBack(reply)) return { rank: 'answer', buttons: row.buttons }
+    return { rank: 'usual', buttons: row === first && !isItems ? row.buttons : asChoices(row.buttons) }
+  })
+}
+
 /** Merges a reply's own blocks with the parts that were added to it: texts, small print, buttons, menus, and last any asides. */
 function arrange(reply: Draft): Block[] {
   const { words, rows } = splitRows(reply.blocks)
-  const ownRow = rows.find((row) => !row.menu)
   const role = asksBack(reply) ? 'question' : 'answer'
-  const own = { ...reply, blocks: ownRow ? [...words, ownRow] : words }
-  const parts = partsOfReply(own, role, asksBack(reply) ? 'answer' : 'usual')
+  const own = ownButtons(reply, words, rows)
+  const parts = [...own, ...partsOfReply({ ...reply, blocks: words }, role, 'usual')]
+  const ownCount = own
+    .flatMap((part) => (part.menu || part.rank === 'answer' ? [] : part.buttons))
+    .filter(({ isChoice }) => !isChoice).length
   const texts = parts.filter(isText)
   const { row = [], menus = [] } = Object.groupBy(parts.filter(isButtons), (part) => (part.menu ? 'menus' : 'row'))
-  // A reply that wasn't shortened has room for its own row, and a list's items take none from the others.
-  const ownCount = ownRow?.buttons.length ?? 0
-  const isList = ownCount > 0 && words.at(-1)?.kind === 'list'
-  const room = isList ? ownCount + MOST_BUTTONS : Math.max(MOST_BUTTONS, ownCount)
-  const shown = mainRow(row, room)
   return withoutRepeats([
     ...orderedWords(texts),
     ...smallPrint(texts),
-    ...buttons(shown),
-    ...rows.filter((each) => each !== ownRow),
+    ...mainRow(row, reply.look === 'card' ? MOST_ON_CARD : MOST_BUTTONS, ownCount),
     ...menus.flatMap((part) => menu(part.menu ?? '', part.buttons)),
     ...blocksWith('aside', texts),
   ])
@@ -172,6 +219,11 @@ export function layOut<R extends Draft>(reply: R): R {
 
 /** The buttons that a reply shows once it's laid out. */
 export const buttonsOf = (reply: Draft): Button[] => (reply.parts ? arrange(reply) : reply.blocks).flatMap(buttonsIn)
+
+/** Whether it asks something that has answers to press. */
+export const hasQuestion = (reply: Draft): boolean =>
+  (asksBack(reply) && reply.blocks.some(isRow)) ||
+  (reply.parts ?? []).some((part) => isButtons(part) && part.rank === 'answer' && part.buttons.length > 0)
 
 /** Every button that a reply may show, without laying it out. */
 export const offeredButtons = ({ blocks, parts = [] }: Draft): Button[] => [

@@ -15,7 +15,7 @@ import { type Outcome, privateOutcome } from '../outcome.ts'
 import { type Part, withParts } from '../parts.ts'
 import { isDirectMessage, nameOf } from '../people.ts'
 import { offersOf, storeIsDown } from '../refusals.ts'
-import { partsOfReply, withoutButtons } from '../replies/layout.ts'
+import { hasQuestion, partsOfReply, withoutButtons } from '../replies/layout.ts'
 import type { Reply } from '../reply.ts'
 import type { Shown, Thread } from '../thread.ts'
 import { fitReply } from './brief.ts'
@@ -172,6 +172,8 @@ export async function withReceipt(answered: Answered, receipt: Reply | undefined
     const added = withParts(saved.outcome.reply, ...(outcome.reply.parts ?? []))
     return { ...saved, outcome: { ...saved.outcome, reply: added } }
   }
+  // People get one question at a time, and the one about an outage comes first.
+  if (hasQuestion(outcome.reply) && hasQuestion(receipt)) return saved
   const reply = withParts(outcome.reply, ...partsOfReply(receipt, 'change', 'first'))
   const joined: Answered = {
     ...answered,
@@ -191,7 +193,8 @@ function keeping(answered: Answered, strangers: Strangers | undefined, turn: Tur
 
 /** Adds parts that come from reading the message, and not from its answer. */
 export async function withReadParts(answered: Answered, parts: readonly Part[], turn: Turn): Promise<Answered> {
-  if (parts.length === 0) return answered
+  // A reply that can't tell what a value corrects has asked about it already.
+  if (parts.length === 0 || (answered.event.code === 'guess' && hasQuestion(answered.outcome.reply))) return answered
   const { outcome } = answered
   const strangers = await keptFrom({ blocks: [], parts, answer: { type: 'quiet' } }, {}, turn.context)
   return keeping({ ...answered, outcome: { ...outcome, reply: withParts(outcome.reply, ...parts) } }, strangers, turn)

@@ -26,6 +26,8 @@ export function withMentioned(call: Call, fields: readonly Field[]): Call {
   return ids.length > 0 ? { ...call, raw: { ...call.raw, [MENTIONED]: ids.map(mention).join('') } } : call
 }
 
+export const withoutMentioned = ({ raw: { [MENTIONED]: _, ...raw }, ...call }: Call): Call => ({ ...call, raw })
+
 /** Returns the arguments of a submitted form. Names that stood for mentions become mentions again. */
 export async function filledIn({ [MENTIONED]: mentioned = '', ...raw }: Raw, values: Raw, asker: Asker): Promise<Raw> {
   const names = await namesOf(asker, mentionsIn(mentioned))

@@ -11,7 +11,7 @@ import type { Candidate } from '../grammar/candidate.ts'
 import { type Pressed, parsePress } from '../input.ts'
 import { noSuchOption } from '../subcommand.ts'
 import { checkNotExpired } from './expired-buttons.ts'
-import { filledIn } from './form-fields.ts'
+import { filledIn, withoutMentioned } from './form-fields.ts'
 import { findStoredCall } from './stored-calls.ts'
 import type { Turn } from './turn.ts'
 import { confirmingWrite, namesLoader, namesSubcommand, parseLine, readAlias, readMenuAlias } from './typed-command.ts'
@@ -40,7 +40,8 @@ export async function readRequest(input: Pressed, { context, lookups }: Turn): P
     found.act === 'kept'
       ? { act: found.as, call: await findStoredCall(lookups, asker, found), digest: found.digest }
       : found
-  if ('press' in input || 'fill' in input) checkNotExpired(press, context.commands)
+  if ('press' in input || 'fill' in input)
+    checkNotExpired({ ...press, call: withoutMentioned(press.call) }, context.commands)
   if ('fill' in input)
     return {
       ...press,

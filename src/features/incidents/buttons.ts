@@ -7,14 +7,18 @@ import type { Incident } from '../../store/record.ts'
 import { mayWriteIncident } from '../record/permissions.ts'
 import type { ReadContext, Reader } from '../record/reader.ts'
 import type { Turn } from '../record/receipt.ts'
-import { hasTimes, mayOverlap } from '../record/size.ts'
+import { hasTimes, isComplete, mayOverlap } from '../record/size.ts'
 import { awaitsLogging, isLoggable, logButton } from '../slos/unconfirmed.ts'
 import { refOf } from './find.ts'
 
 type Maker = Pick<Context, 'button'>
 
-/** The call behind **Change**. */
+/** Opens the review's form, which logs the incident if it's unconfirmed. */
 export const changeCall = (incident: Incident): Call => sloCall('log-form', { incident: refOf(incident) })
+
+/** The same form, but an unconfirmed outage stays so. Without an incident, it's for the thread's review. */
+export const reviewFormCall = (incident?: Incident): Call =>
+  sloCall('log-form', { incident: incident && refOf(incident), stays: 'yes' })
 
 /** **Log it** and **Change**. Both would open the same form if a time is missing, so that gets one. */
 export function settlingButtons(
@@ -24,7 +28,8 @@ export function settlingButtons(
 ): (Button | undefined)[] {
   // The form of an unconfirmed outage logs it too.
   if (awaitsLogging(incident) ? !isLoggable(incident, reader) : !mayWriteIncident(incident, reader)) return []
-  const change = reader.context.button('Change', changeCall(incident))
+  const mayLog = incident.isLogged || isComplete(incident, reader.now)
+  const change = reader.context.button('Change', mayLog ? changeCall(incident) : reviewFormCall(incident))
   if (!awaitsLogging(incident)) return [change]
   return [logButton(incident, reader, whole), hasTimes(incident, reader.now) ? change : undefined]
 }

@@ -1,9 +1,10 @@
 // Says on a receipt that its change has left too little budget for a deploy.
 
 import { WORKSPACE } from '../../store/audience.ts'
-import type { Edit } from '../../store/record.ts'
+import type { Edit, Incident } from '../../store/record.ts'
 import { countsOn } from '../record/counts-on.ts'
 import type { Reader } from '../record/reader.ts'
+import { isRunning } from '../record/size.ts'
 import { type Budget, computeBudget, mayTouch } from '../slos/budget.ts'
 import { loadPolicies, quotedPolicy, stricter } from '../slos/policies.ts'
 import { EXAMPLE_POLICY } from '../slos/policy-words.ts'
@@ -17,6 +18,23 @@ function budgetBefore(edits: readonly Edit<'incident'>[], budget: Budget, reader
     before && !before.isRemoved && countsOn(before, budget.slo, reader) ? before : [],
   )
   return computeBudget({ ...budget, incidents: [...others, ...earlier] })
+}
+
+/** Whether the edits end or reopen an outage, or take what's left across the line that a deploy needs. */
+export async function turnsVerdict(
+  edits: readonly Edit<'incident'>[],
+  budget: Budget,
+  reader: Reader,
+): Promise<boolean> {
+  const runs = (incident: Incident | null): boolean => incident !== null && isRunning(incident, reader.now)
+  if (edits.some(({ before, after }) => runs(before) !== runs(after))) return true
+  if (budget.problem) return false
+  const { slo } = budget
+  const minimum = slo.id === '' ? null : stricter((await loadPolicies([slo], reader))(slo)).minimum
+  const earlier = budgetBefore(edits, budget, reader)
+  return (['logged', 'seen'] as const).some(
+    (what) => leavesEnough(earlier, earlier.spent[what], minimum) !== leavesEnough(budget, budget.spent[what], minimum),
+  )
 }
 
 /**

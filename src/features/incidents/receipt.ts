@@ -1,12 +1,13 @@
 // Words a change to incidents: what it was, and what's left of each budget that it touched.
 
+import { isDeepStrictEqual } from 'node:util'
 import { z } from 'zod'
 import { mayRead } from '../../core/access/rules.ts'
 import type { Answer } from '../../core/answer.ts'
-import { sloCall } from '../../core/call.ts'
 import { withParts } from '../../core/parts.ts'
 import { MOST_BUTTONS } from '../../core/replies/layout.ts'
 import { type Button, compact, type Maybe, type Reply, type Span, spans, text } from '../../core/reply.ts'
+import type { Assumed } from '../../core/thread.ts'
 import { mention } from '../../lib/format/mentions.ts'
 import { plural } from '../../lib/format/numbers.ts'
 import { capitalized, listText } from '../../lib/format/text.ts'
@@ -28,8 +29,10 @@ import { balanceSpans } from '../slos/budget-text.ts'
 import { promiseText } from '../slos/definition.ts'
 import { loadBudgetOf } from './budget-of.ts'
 import { replyButtons, sameButton } from './buttons.ts'
-import { closedGateText } from './closed-gate.ts'
+import { closedGateText, turnsVerdict } from './closed-gate.ts'
 import { costText, loadCosts } from './cost.ts'
+import { onlyFills } from './findings/fills.ts'
+import { assumable } from './interview/phases.ts'
 import { hasSameFigures } from './log/known.ts'
 import { joinedPostmortemsText, stayingPostmortemText } from './postmortem/along.ts'
 import { repeatText } from './repeats.ts'
@@ -61,6 +64,16 @@ function detailSentences({ before, after }: IncidentEdit): string[] {
   return [...fields, after.note ? `Note: ${quoted(after.note, 300)}.` : 'It has no note now.']
 }
 
+/** Whether the new figures only give what nobody had said, or what Nines had assumed until somebody did. */
+function fillsGap(before: Incident, after: Incident, { context, clock }: Reader): boolean {
+  const assumed = context.thread.interview?.assumed ?? {}
+  const [old, stated] = [assumable(before, clock), assumable(after, clock)]
+  const wasAssumed = (what: keyof Assumed): boolean => assumed[what] === old[what] && stated[what] !== old[what]
+  return (
+    (onlyFills(before, after) && before.counts === after.counts) || (['day', 'half', 'share'] as const).some(wasAssumed)
+  )
+}
+
 function editSentence({ before, after }: IncidentEdit, name: string, reader: Reader): string {
   const now = figuresText(after, reader.clock)
   if (!before) return ''
@@ -68,11 +81,13 @@ function editSentence({ before, after }: IncidentEdit, name: string, reader: Rea
   const was = figuresText(before, reader.clock)
   if (isRunning(before, reader.now) && !isRunning(after, reader.now) && before.counts === after.counts)
     return `Ended ${name}: ${now}.`
+  const isCorrection =
+    hasNewFigures && (!fillsGap(before, after, reader) || (before.failed ?? after.failed) !== after.failed)
   const countsAgain =
     before.counts !== 'yes' && after.counts === 'yes' && changedFields(before, after).includes('phases')
   return compact([
-    hasNewFigures ? `Corrected ${name}: ${now}.` : `Changed ${name}.`,
-    hasNewFigures && was !== now && `It was ${was}.`,
+    hasNewFigures ? `${isCorrection ? 'Corrected' : 'Updated'} ${name}: ${now}.` : `Changed ${name}.`,
+    isCorrection && was !== now && `It was ${was}.`,
     countsAgain && `All of it counts again, because it now reaches beyond what was ${before.counts}.`,
     serviceOf(before, reader) !== serviceOf(after, reader) &&
       serviceOf(before, reader) &&
@@ -131,6 +146,23 @@ async function measuredCostText(incident: Incident, { measured }: Budget, reader
 interface Part {
   readonly edits: readonly IncidentEdit[]
   readonly budget: Budget | undefined
+  readonly showsBudget: boolean
+}
+
+/** Logging an outage says what it cost. A later figure only brings the balance again if it changes the verdict. */
+async function partOf(edits: readonly IncidentEdit[], reader: Reader): Promise<Part> {
+  const budget = await loadBudgetOf((edits[0] as IncidentEdit).after, reader)
+  const isLater = edits.every(
+    (edit) =>
+      actOf(edit) === 'edit' &&
+      edit.before?.slo === edit.after.slo &&
+      isDeepStrictEqual(edit.before.objective, edit.after.objective),
+  )
+  return {
+    edits,
+    budget,
+    showsBudget: !isLater || (budget !== undefined && (await turnsVerdict(edits, budget, reader))),
+  }
 }
 
 export function headlineOf(edits: readonly IncidentEdit[], change: Change, reader: Reader): string {
@@ -151,6 +183,7 @@ async function partSpans(part: Part, change: Change, reader: Reader): Promise<re
   const { budget } = part
   const last = part.edits.at(-1) as IncidentEdit
   const headline = headlineOf(part.edits, change, reader)
+  if (!part.showsBudget) return spans(headline)
   const lacksTarget = !last.after.isRemoved && rivalsFor(last.after.service, reader.slos).length === 0
   if (!budget) return spans(headline, lacksTarget && " I have no target for it, so I can't say what it cost.")
   const remarks = remarksOn(last.after, budget).map((remark) => ` ${remark}`)
@@ -225,9 +258,6 @@ async function usualButtons(
   return [
     kept && isNew && sameButton(kept, budget?.incidents ?? [], context),
     ...(kept && !change.isUndo ? replyButtons(kept, turn) : []),
-    parts.length === 1 &&
-      !!budget?.slo.id &&
-      context.button('Show the working', sloCall('show', { name: budget.slo.name })),
   ]
 }
 
@@ -237,9 +267,7 @@ export async function incidentReceipt(change: Change, given: Turn): Promise<Repl
     ({ before, after }) => seesIncident(after, turn) || (before && seesIncident(before, given)),
   )
   const byService = [...Map.groupBy(edits, ({ after }) => after.slo ?? after.service).values()]
-  const parts = await Promise.all(
-    byService.map(async (all) => ({ edits: all, budget: await loadBudgetOf((all[0] as IncidentEdit).after, turn) })),
-  )
+  const parts = await Promise.all(byService.map((all) => partOf(all, turn)))
   const others = compact([
     othersText(change, turn),
     await joinedPostmortemsText(change, turn),

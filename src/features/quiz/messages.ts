@@ -5,6 +5,7 @@ import type { Answer } from '../../core/answer.ts'
 import { quizCall } from '../../core/call.ts'
 import { chart } from '../../core/replies/blocks.ts'
 import {
+  asChoices,
   type Block,
   bold,
   buttons,
@@ -59,8 +60,10 @@ export function questionMessage(given: {
     blocks: [
       ...questionBlocks(question),
       ...buttons(
-        letteredOptions(question).map(({ letter }) =>
-          toButton(letter, quizCall('answer', { post: post.id, choice: letter })),
+        asChoices(
+          letteredOptions(question).map(({ letter }) =>
+            toButton(letter, quizCall('answer', { post: post.id, choice: letter })),
+          ),
         ),
       ),
       questionFooter(

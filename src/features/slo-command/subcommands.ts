@@ -22,12 +22,12 @@ import { end } from '../incidents/end.ts'
 import { exclude, include } from '../incidents/exclude.ts'
 import { logForm } from '../incidents/forms/log-form.ts'
 import { startReview } from '../incidents/forms/open.ts'
+import { saveReview } from '../incidents/forms/save-review.ts'
 import { sendForm } from '../incidents/forms/send.ts'
 import { answerHold } from '../incidents/holds.ts'
 import { answerReview } from '../incidents/interview/answer.ts'
 import { interview } from '../incidents/interview/ask.ts'
 import { join } from '../incidents/join.ts'
-import { linesForm } from '../incidents/lines/form.ts'
 import { addForm } from '../incidents/lines/from-message.ts'
 import { line } from '../incidents/lines/line.ts'
 import { note } from '../incidents/lines/note.ts'
@@ -142,7 +142,7 @@ export const SUBCOMMANDS: Command['subcommands'] = {
   'drop-postmortem': dropPostmortem,
   'lines-without-incident': linesWithoutIncident,
   add: addForm,
-  'lines-form': linesForm,
+  'save-review': saveReview,
   'second-cause': secondCause,
   'sort-notes': sortNotes,
   'change-action': changeAction,

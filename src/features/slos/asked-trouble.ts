@@ -70,10 +70,12 @@ function questionOn(trouble: AskedTrouble, turn: Turn): { words: string; choices
   const names = compact(trouble.slos.map((slo) => sloOf({ slo }, turn)?.name))
   const subject = names.join(' and ') || service || 'something'
   const isFailing = `${names.length > 1 ? 'Are' : 'Is'} ${subject} failing right now?`
-  return {
-    words: isNow ? isFailing : `Did ${subject} have an outage?`,
-    choices: [{ label: yesLabel(figures, turn), call }],
-  }
+  const yes = { label: yesLabel(figures, turn), call }
+  if (!isNow) return { words: `Did ${subject} have an outage?`, choices: [yes] }
+  // That doesn't say when it ended, so the review asks for it.
+  const phases = figures.phases.map((phase) => (isOpen(phase) ? { ...phase, ending: 'unknown' as const } : phase))
+  const over = { label: "It's over", call: troubleCall({ ...trouble, figures: { ...figures, phases } }) }
+  return { words: isFailing, choices: [yes, over] }
 }
 
 export function troubleQuestion(trouble: AskedTrouble, turn: Turn): (Part | undefined)[] {

@@ -2,7 +2,7 @@
 
 import { sloCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
-import { type Button, compact } from '../../core/reply.ts'
+import { asChoices, type Button, compact } from '../../core/reply.ts'
 import { cut } from '../../lib/format/text.ts'
 import { div, equal, floor, mul, ratio, sub } from '../../lib/math/rational.ts'
 import type { BadNews, Figures, Incident } from '../../store/record.ts'
@@ -91,7 +91,7 @@ export function settleButtons(outage: Incident, budget: Budget, maker: Maker): B
   const { context } = maker
   const found = findNews(outage, budget)
   const settling = found ? newsButtons(found.news, found.incident, maker) : outageButtons(outage, maker)
-  if (settling.length > 0) return settling
+  if (settling.length > 0) return asChoices(settling)
   return compact([
     context.button(`Show #${outage.number}`, sloCall('review', { part: 'card', incident: BY_ID + outage.id })),
   ])

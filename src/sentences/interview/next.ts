@@ -2,8 +2,8 @@
 
 import { type Call, sloCall } from '../../core/call.ts'
 import { note, type Part, question, ranked, withParts } from '../../core/parts.ts'
-import { buttonsOf, isUndo } from '../../core/replies/layout.ts'
-import { type Button, buttons, compact, formOf, hasFile, type Reply, text } from '../../core/reply.ts'
+import { buttonsOf, isUndo, MOST_BUTTONS } from '../../core/replies/layout.ts'
+import { asChoices, type Button, buttons, compact, formOf, hasFile, type Reply, text } from '../../core/reply.ts'
 import type { Answered } from '../../core/run/answer.ts'
 import type { Interview } from '../../core/thread.ts'
 import { HELP_BUTTONS } from '../../features/help/buttons.ts'
@@ -71,18 +71,22 @@ function keptButtons(reply: Reply): Button[] {
 }
 
 /** Under the answer to a question of theirs, it stands apart and leaves that its buttons. */
-function questionParts(words: string, row: readonly Button[], { answered, asksToLog }: Leading): (Part | undefined)[] {
+function questionParts(asked: Question, { answered, asksToLog, turn }: Leading): (Part | undefined)[] {
+  const { words } = asked
+  const row = questionButtons(asked, turn.context)
   const { outcome, changes } = answered
   const { reply, writes } = outcome
   const hasAnswer = reply.parts?.some((part) => 'role' in part && part.role === 'change')
   // A change to something else, such as publishing, has its own way back.
   const isReceipt = writes && (changes?.review || buttonsOf(reply).some(isUndo))
   if (hasAnswer || !(isReceipt || changes?.interview))
-    return [{ role: 'aside', blocks: [text(words), ...buttons(row)] }]
+    return [{ role: 'aside', blocks: [text(words), ...buttons(asChoices(row))] }]
   const kept = keptButtons(reply)
   // Whoever has asked to log it is one press from that.
   const leading = kept.filter(({ label }) => asksToLog && label.startsWith('Log it'))
-  return [question(words), ranked('answer', ...new Set([...leading, ...row, ...kept]))]
+  const room = MOST_BUTTONS - buttonsOf(reply).filter(isUndo).length
+  const others = [restButton(asked, turn.context), ...kept].slice(-room)
+  return [question(words), ranked('answer', ...leading, ...row), { ...ranked('first', ...others), isKept: true }]
 }
 
 const WORTH_A_YES = 0.3
@@ -126,9 +130,9 @@ function withOffers(
 }
 
 function asking(next: Question, leading: Leading): Step {
-  const { interview, turn } = leading
+  const { interview } = leading
   const asked = withOffers(next, leading)
-  const parts = questionParts(asked.words, questionButtons(asked, turn.context), leading)
+  const parts = questionParts(asked, leading)
   return { parts, asked: next.key, skipped: compact([...(interview.skipped ?? []), asked.offered]) }
 }
 

@@ -188,7 +188,7 @@ test('the thread keeps its whole review, and a member sees their own action anyw
   const postmortem = wholeText(await world.say('write the postmortem'))
   for (const part of ['zebra breach', 'zebra paged', 'leaked zebra key', 'rotate the zebra', 'audit the zebra'])
     expect(postmortem).toContain(part)
-  const cards = world.all().filter(({ data }) => buttonsOf(data).some(({ label }) => label === 'Edit'))
+  const cards = world.all().filter(({ data }) => buttonsOf(data).some(({ label }) => label === 'Postmortem'))
   expect(wholeText(cards.filter(({ channelId }) => channelId === PRIVATE_THREAD).slice(-1))).toMatch(
     /zebra breach.*2 actions are open/s,
   )

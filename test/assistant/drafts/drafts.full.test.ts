@@ -44,7 +44,7 @@ describe('the postmortem', () => {
     model.says(POSTMORTEM, GOOD)
     const { to, text, answer, row } = await chat.say('ok write up the postmortem pls')
 
-    expect([to, row]).toEqual(['place', ['Undo', 'Publish', 'Edit']])
+    expect([to, row]).toEqual(['place', ['Undo', 'Publish']])
     expect(text).toMatch(/^I've kept this as the postmortem for #1.*\nA language model wrote this/s)
     expect(answer).toEqual({ ...own.answer, postmortem: DRAFTED, markdown: answer.draft, draft: expect.any(String) })
     expect(String(answer.draft).trim()).toMatchInlineSnapshot(`

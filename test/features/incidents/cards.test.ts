@@ -25,7 +25,7 @@ describe.each([
     expect(await tick(chat)).toEqual([])
 
     const form = only(await chat.press(card, 'Change'))
-    const changed = cardIn(await chat.fill(form, { name: 'checkout', when: '25m', cause: 'okapi' }))
+    const changed = cardIn(await chat.fill(form, { name: 'checkout', when: '25m', outage: 'When: 25m' }))
     expect(changed).toMatchObject({ how: 'replaced', text: expect.stringContaining('25 minutes') })
     expect(cardIn(await chat.mention('/slo rename checkout shop')).text).toContain('shop')
     expect(cardIn(await chat.mention('/slo remove 1')).text).toContain('This review was removed')

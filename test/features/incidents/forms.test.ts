@@ -1,4 +1,4 @@
-// The form for an outage, the form for service hours, and the form for a review's lines.
+// The forms for a new outage and for service hours, and the figures in a review's form.
 
 import { expect, test } from 'vitest'
 import { asCall } from '../../../src/core/call.ts'
@@ -96,7 +96,7 @@ test('Change only saves the fields that were edited', async () => {
   expect(answer).toMatchObject({ seconds: 2400, share: 0.4 })
   const again = await call(team, 'log-form', { incident: '1' })
   expect((await team.send(filled(again, { when: '14:00-14:10' }))).answer).toMatchObject({ seconds: 600, share: 0.4 })
-  expect((await team.send(filled(again, { actions: 'add a probe' }))).text).toContain('Added to #1')
+  expect((await team.send(filled(again, { actions: 'add a probe' }))).text).toContain('Added #1, action 1')
   expect((await team.send(filled(again, { share: '' }))).answer).toMatchObject({ seconds: 600, share: 1 })
 })
 
@@ -136,7 +136,7 @@ test("a known incident's form adds a cause once, and leaves its note alone", asy
   const opened = await call(team, 'log-form', { incident: '1' })
 
   await team.send(filled(opened, { when: '14:00-14:40' }))
-  expect((await team.send(filled(opened, { cause: 'dns' }))).text).toContain('Cause: “dns”')
+  expect((await team.send(filled(opened, { cause: 'dns' }))).text).toContain('cause 1: dns')
   await team.send(filled(opened, { cause: 'DNS' }))
 
   expect(await findIncidents(await readerOf(team), {})).toMatchObject([{ note: 'database failover' }])
@@ -191,23 +191,4 @@ test('/slo hours saves its form, unless the SLO has changed since', async () => 
   expect((await team.send(filled(opened, { hours: 'Mon-Fri 8-18' }))).answer.hours).toBe('Mon-Fri 08:00-18:00')
   expect((await team.send(filled(opened, { hours: 'Mon-Fri 9-17' }))).text).toContain('has changed since')
   expect((await team.send(filled(await team.say('/slo hours'), { hours: '' }))).text).toContain('All of its time')
-})
-
-test('Edit drops, rewords and sorts lines, and leaves alone what somebody else has changed meanwhile', async () => {
-  const team = await withCheckout()
-  await team.say('/slo log checkout 14:00-14:30')
-  for (const line of ['cause: dns', 'fix: a restart', 'lesson: test more', 'note: the disk was full'])
-    await team.say(`/slo note ${line}`)
-  const opened = await call(team, 'lines-form', { incident: '1' })
-  await team.say('/slo line line="cause 1" text="an expired record"')
-
-  await team.send(filled(opened, { b: 'a rollback', c: '', d: 'trigger: the disk was full' }))
-
-  const lines = await findLines(await readerOf(team), {})
-  expect(lines.map(({ kind, text }) => `${kind}: ${text}`).sort()).toEqual([
-    'cause: an expired record',
-    'fix: a rollback',
-    'trigger: the disk was full',
-  ])
-  expect((await team.send(filled(opened, { a: 'bgp' }))).text).toContain('Somebody has just changed')
 })

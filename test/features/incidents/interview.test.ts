@@ -44,7 +44,8 @@ describe('the questions', () => {
       const reply = await team.tell(message)
       expect(reply.text).toContain(question)
       expect(reply.text.match(/\?/g)).toHaveLength(1)
-      expect(labels(reply)).toEqual(expect.arrayContaining(['Skip', 'Fill in the rest']))
+      expect(labels(reply)).toContain('Skip')
+      expect(labels(reply).includes('Fill in the rest')).toBe(message !== turns[0][0])
     }
     const last = await team.tell('end of next week')
 

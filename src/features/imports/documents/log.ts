@@ -80,7 +80,7 @@ function formReply({ version, document, stated }: Found, turn: Turn): Reply {
   const isOpen =
     named === undefined && (stated.name.quotes.length > 0 || usualSlos(turn.slos, turn.viewer.place).length > 1)
   const name = isOpen ? undefined : writableSlo(sloMeant(named, turn), turn.context.asker).name
-  const [slo, when, share] = fieldsFor({ name, when: stated.when.value, share: stated.share.value }, undefined, turn)
+  const [slo, when, share] = fieldsFor({ name, when: stated.when.value, share: stated.share.value }, turn)
   const fields = compact<Field>([
     slo,
     when && { ...when, placeholder: WHEN_EXAMPLE },

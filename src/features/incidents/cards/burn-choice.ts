@@ -2,7 +2,7 @@
 
 import { sloCall } from '../../../core/call.ts'
 import type { Context } from '../../../core/context.ts'
-import { type Block, buttons, text } from '../../../core/reply.ts'
+import { asChoices, type Block, buttons, text } from '../../../core/reply.ts'
 import { timeText } from '../../../values/time-text.ts'
 import type { ReadContext, Reader } from '../../record/reader.ts'
 import { shownRefOf } from '../../record/refs.ts'
@@ -25,5 +25,8 @@ export function burnChoice(
         sloCall('edit', { incident: shownRefOf(incident), ...burnOptions(burn) }),
       ),
     )
-  return [text(`Prometheus has ${fitting.length} burns that fit. When did this one begin?`), ...buttons(choices)]
+  return [
+    text(`Prometheus has ${fitting.length} burns that fit. When did this one begin?`),
+    ...buttons(asChoices(choices)),
+  ]
 }

@@ -2,20 +2,19 @@
 
 import { sloCall } from '../../../core/call.ts'
 import type { Context } from '../../../core/context.ts'
-import { type Block, type Button, buttons, link, type Maybe, menu, smallText, text } from '../../../core/reply.ts'
+import { type Block, type Button, buttons, compact, link, type Maybe, smallText, text } from '../../../core/reply.ts'
 import { placeStates } from '../../../store/place-states.ts'
 import type { Incident } from '../../../store/record.ts'
 import { figuresText, incidentName } from '../../record/describe.ts'
 import { mayWriteIncident } from '../../record/permissions.ts'
 import { badNewsFor, type ReadContext, type Reader, type SeenReview } from '../../record/reader.ts'
 import { awaitsLogging, backButton, dismissButton, newsButtons } from '../../slos/unconfirmed.ts'
-import { changeCall, settlingButtons } from '../buttons.ts'
+import { changeCall, reviewFormCall, settlingButtons } from '../buttons.ts'
 import { refOf } from '../find.ts'
-import { editableLines } from '../lines/form.ts'
 import { shareChoice } from '../sharing/review.ts'
 import type { Card } from '../views/card.ts'
 import { breakdownChoice } from '../views/measured.ts'
-import { pointerTo, publishButton } from '../views/view.ts'
+import { pointerTo } from '../views/view.ts'
 import { burnChoice } from './burn-choice.ts'
 
 type CardReader = Reader<ReadContext & Pick<Context, 'button'>>
@@ -46,56 +45,40 @@ async function sourceLink({ review, incidents }: SeenReview, { viewer, store }: 
   return source?.visibility === 'public' ? smallText(link('Where people reported it', review.link)) : []
 }
 
-function usualControls(
-  seen: SeenReview,
-  { isOut, repeat }: Pick<Card, 'isOut' | 'repeat'>,
-  reader: CardReader,
-): Block[] {
+function usualControls(seen: SeenReview, repeat: Card['repeat'], reader: CardReader): Block[] {
   const { context } = reader
   const { incidents } = seen
-  const which = pointerTo(seen)
-  const add = context.button('Add', sloCall('add', which))
-  if (incidents.length === 0) return buttons([add])
+  const form = context.button('Change', reviewFormCall(incidents[0]))
+  if (incidents.length === 0) return buttons([form])
   // An outage that hit several teams has an incident for each, and a team settles its own.
   const own = incidents.filter(({ place }) => place === reader.viewer.place)
   const settled = own.length > 0 ? own : incidents.filter((each) => mayWriteIncident(each, reader))
   const dismissible = settled.length === 1 ? settled.filter(awaitsLogging) : []
+  const settling = compact(changeButtons(settled, reader))
   const where = breakdownChoice(incidents, reader)
   const share = shareChoice(seen, reader)
-  return [
-    ...buttons([
-      ...changeButtons(settled, reader),
-      ...dismissible.map((each) => backButton(each, reader)),
-      ...(incidents.length === 1 ? incidents.map((only) => objectionButton(only, reader)) : []),
-      repeat && context.button(repeat.label, repeat.call),
-      context.button('Postmortem', sloCall('postmortem', which)),
-      where && context.button(where.label, where.call),
-    ]),
-    ...menu('More', [
-      add,
-      editableLines(seen, reader).length > 0 && context.button('Edit', sloCall('lines-form', which)),
-      context.button('Timeline', sloCall('review', { ...which, part: 'timeline' })),
-      ...dismissible.map((each) => dismissButton(each, context)),
-      share && context.button(share.label, share.call),
-      !isOut && publishButton(seen, reader),
-    ]),
-  ]
+  return buttons([
+    ...settling,
+    !settling.some(({ label }) => label.startsWith('Change')) && form,
+    ...dismissible.flatMap((each) => [backButton(each, reader), dismissButton(each, context)]),
+    ...(incidents.length === 1 ? incidents.map((only) => objectionButton(only, reader)) : []),
+    repeat && context.button(repeat.label, repeat.call),
+    context.button('Postmortem', sloCall('postmortem', pointerTo(seen))),
+    where && context.button(where.label, where.call),
+    share && context.button(share.label, share.call),
+  ])
 }
 
 /** While bad news waits, the card asks about the latest instead. */
 export async function cardControls(
   seen: SeenReview,
-  { costs, isOut, repeat }: Pick<Card, 'costs' | 'isOut' | 'repeat'>,
+  { costs, repeat }: Pick<Card, 'costs' | 'repeat'>,
   reader: CardReader,
 ): Promise<Block[]> {
   const latest = (await badNewsFor(reader, seen.incidents)).at(-1)
   const incident = seen.incidents.find(({ id }) => id === latest?.incident)
   if (!latest || !incident)
-    return [
-      ...burnChoice(costs, reader),
-      ...(await sourceLink(seen, reader)),
-      ...usualControls(seen, { isOut, repeat }, reader),
-    ]
+    return [...burnChoice(costs, reader), ...(await sourceLink(seen, reader)), ...usualControls(seen, repeat, reader)]
   const words = `Somebody reports other figures for ${incidentName(incident, reader)}: ${figuresText(latest, reader.clock)}.`
   return [text(words), ...buttons(newsButtons(latest, incident, reader))]
 }

@@ -5,7 +5,7 @@ import { withArguments } from '../../../core/call.ts'
 import type { Context } from '../../../core/context.ts'
 import { caveat, type Part, premise, ranked, withParts } from '../../../core/parts.ts'
 import { partsOfReply } from '../../../core/replies/layout.ts'
-import { compact, type Reply, text } from '../../../core/reply.ts'
+import { asChoices, compact, type Reply, text } from '../../../core/reply.ts'
 import type { Incident } from '../../../store/record.ts'
 import type { Change } from '../../record/change.ts'
 import { figuresOnly, withQuietEnded } from '../../record/phases.ts'
@@ -30,7 +30,7 @@ function readingButtons(findings: readonly Finding[], change: Change, context: C
   if (!saved || other) return ranked('first')
   const incident = shownRefOf(saved)
   const row = readings.map(({ label, call }) => context.button(label, withArguments(call, { incident })))
-  return { ...ranked('first', ...row), isKept: true }
+  return ranked('first', ...asChoices(row))
 }
 
 /** After a report about another thread's incident, the next change here asks first, since it may only mean that report. */

@@ -55,7 +55,7 @@ function logForm(text: string, slo: SloRow | undefined, sent: Clock, turn: Turn)
       : 'Check what I found in the message.'
   const guess = slo && !namedIn(text, turn) && `It names no SLO, so check that it's about ${slo.name}.`
   const about = compact([lead, guess, zoneText(turn.clock)]).join(' ')
-  const fields = fieldsFor({ ...found, note: noteFor(text) }, undefined, turn)
+  const fields = fieldsFor({ ...found, note: noteFor(text) }, turn)
   // The call that reopens it leaves out the message, because a long call is stored even if the form is cancelled.
   const form = turn.context.form('Log as incident', about, fields, sendCall({}), sloCall('log-form', found))
   return { private: true, blocks: [form], answer: { type: 'review-form' } }

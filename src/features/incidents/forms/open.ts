@@ -1,4 +1,4 @@
-// Opens the one form for an outage, which logs a new one or changes a known one, and the form that starts a review.
+// Opens the forms for a new outage: the one that logs it, and the one that starts a review.
 
 import { z } from 'zod'
 import { type Call, type Raw, sloCall } from '../../../core/call.ts'
@@ -7,18 +7,15 @@ import { compact, type Field, type Reply, START_FORM } from '../../../core/reply
 import { subcommand } from '../../../core/subcommand.ts'
 import { zoneLabel } from '../../../lib/format/zone.ts'
 import { Refusal } from '../../../lib/refusal.ts'
-import type { Incident } from '../../../store/record.ts'
 import type { Clock } from '../../../values/types.ts'
 import { toLocalTimesText } from '../../../values/unpinned.ts'
-import { figuresText, incidentName, serviceOf } from '../../record/describe.ts'
+import { serviceOf } from '../../record/describe.ts'
 import { openReader, threadReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
-import { shownRefOf } from '../../record/refs.ts'
 import { originOf } from '../../record/rows.ts'
 import { mayLog, usualSlos, writableSlo } from '../../slos/choose.ts'
 import { sloMeant } from '../../slos/meant.ts'
-import { changeCall } from '../buttons.ts'
-import { digestOf, hasUnknownShare, type Values, valuesOf } from './shown.ts'
+import type { Values } from './shown.ts'
 
 export const formAnswer = z.strictObject({ type: z.literal('review-form') })
 
@@ -37,28 +34,14 @@ function sloField(value: string | undefined, { slos, context }: Turn): Field {
   return { ...field, picks: 'choice', options: names.map((name) => ({ label: name, value: name })) }
 }
 
-/** The cause becomes a line of the review, as each action does, so the box is empty for a known incident. */
-const causeField = (value: string | undefined, incident: Incident | undefined): Field => ({
-  name: 'cause',
-  label: incident ? 'A cause to add' : 'Cause',
-  placeholder: 'Database failover',
-  optional: true,
-  ...(value && { value }),
-})
-
 interface Filled extends Values {
   readonly cause?: string | undefined
   /** An alert's name, which is no cause, and takes that box's place. */
   readonly note?: string
 }
 
-/** Five, since some platforms allow no more. */
-export function fieldsFor(
-  { name, when, share, cause, note }: Filled,
-  incident: Incident | undefined,
-  turn: Turn,
-): Field[] {
-  const needsShare = incident !== undefined && hasUnknownShare(incident)
+/** The SLO, the times and the impact. */
+export function figureFields({ name, when, share }: Values, turn: Turn): [Field, Field, Field] {
   return [
     sloField(name, turn),
     {
@@ -69,21 +52,34 @@ export function fieldsFor(
     },
     {
       name: 'share',
-      label: needsShare ? 'Share of users or requests' : 'Percentage, if not everybody was hit',
+      label: 'Percentage, if not everybody was hit',
       placeholder: '30% of requests',
-      ...(share && { value: share }),
-      ...(!needsShare && { optional: true }),
-    },
-    note ? { name: 'note', label: 'Note', optional: true, value: note } : causeField(cause, incident),
-    {
-      name: 'actions',
-      label: incident ? 'More actions, one on each line' : 'Actions, one on each line',
-      placeholder: 'Add a failover test (Tom) by Friday',
-      long: true,
       optional: true,
+      ...(share && { value: share }),
     },
   ]
 }
+
+/** Five, since some platforms allow no more. */
+export const fieldsFor = ({ cause, note, ...figures }: Filled, turn: Turn): Field[] => [
+  ...figureFields(figures, turn),
+  note
+    ? { name: 'note', label: 'Note', optional: true, value: note }
+    : {
+        name: 'cause',
+        label: 'Cause',
+        placeholder: 'Database failover',
+        optional: true,
+        ...(cause && { value: cause }),
+      },
+  {
+    name: 'actions',
+    label: 'Actions, one on each line',
+    placeholder: 'Add a failover test (Tom) by Friday',
+    long: true,
+    optional: true,
+  },
+]
 
 /** The SLO of the thread's review, or else the channel's, if there's only one. */
 async function likelySlo(turn: Turn): Promise<string | undefined> {
@@ -100,19 +96,9 @@ export async function newOutageForm(raw: Raw, turn: Turn): Promise<Reply['blocks
   // Whoever can't log here should hear that before they fill anything in.
   const isOpen = meant === undefined && turn.slos.length > 0
   const name = isOpen ? undefined : writableSlo(sloMeant(meant, turn), context.asker).name
-  const fields = fieldsFor({ name, when: toLocalTimesText(when ?? phases ?? '', clock), share, cause }, undefined, turn)
+  const fields = fieldsFor({ name, when: toLocalTimesText(when ?? phases ?? '', clock), share, cause }, turn)
   const about = `I'll log it when you send this. ${zoneText(clock)}`
   return context.form('Log an incident', about, fields, sendCall(others), formCall(raw))
-}
-
-export function changeForm(incident: Incident, turn: Turn): Reply['blocks'][number] {
-  const values = valuesOf(incident, turn)
-  const does = incident.isLogged ? 'corrects' : 'logs'
-  const known = values.when ? '' : ` (${figuresText(incident, turn.clock)})`
-  const about = `Sending this ${does} ${incidentName(incident, turn)}${known}. ${zoneText(turn.clock)}`
-  const send = sendCall({ incident: shownRefOf(incident), shown: digestOf(values) })
-  const title = incident.isLogged ? 'Change the incident' : 'Log the incident'
-  return turn.context.form(title, about, fieldsFor(values, incident, turn), send, changeCall(incident))
 }
 
 export const startReview = subcommand({
@@ -133,7 +119,7 @@ export const startReview = subcommand({
     const { audience, thread } = originOf(undefined, turn)
     if (audience === 'thread' && thread === null) return delegateTo(formCall({}), context)
     const service = await likelySlo(turn)
-    const [, when, share] = fieldsFor({}, undefined, turn)
+    const [, when, share] = figureFields({}, turn)
     const fields = compact<Field>([
       { name: 'service', label: 'Service', placeholder: 'checkout', ...(service && { value: service }) },
       when,

@@ -1,4 +1,4 @@
-// What the form shows of an incident, and how to tell afterwards which of its fields somebody has changed.
+// Writes an incident's SLO, times and impact as a form shows them, so that they can be read back.
 
 import { crc32 } from 'node:zlib'
 import { clean } from '../../../lib/format/text.ts'
@@ -13,9 +13,11 @@ import { serviceOf } from '../../record/describe.ts'
 import type { Reader } from '../../record/reader.ts'
 import { hasTimes, isOpen, shareRatio } from '../../record/size.ts'
 
-const FIELDS = ['name', 'when', 'share'] as const
-type FieldName = (typeof FIELDS)[number]
-export type Values = { readonly [F in FieldName]?: string | undefined }
+export interface Values {
+  readonly name?: string | undefined
+  readonly when?: string | undefined
+  readonly share?: string | undefined
+}
 
 function shareValue(share: Share | null): string {
   if (!share) return ''
@@ -44,11 +46,5 @@ export function valuesOf(incident: Incident, reader: Reader): Values {
 
 export const hasUnknownShare = ({ phases }: Incident): boolean => phases.some(({ share }) => share === null)
 
-const checksum = (value = ''): string => crc32(clean(value).trim()).toString(36)
-
-/** Short enough for a form's call. */
-export const digestOf = (values: Values): string => FIELDS.map((field) => checksum(values[field])).join('.')
-
-/** A field that was left alone mustn't undo what somebody else has changed while the form was open. */
-export const editedFields = (sent: Values, digest: string): ReadonlySet<FieldName> =>
-  new Set(FIELDS.filter((field, at) => checksum(sent[field]) !== digest.split('.')[at]))
+/** Stands for a text that a form has shown. What was left alone mustn't undo what somebody else has changed meanwhile. */
+export const checksum = (value = ''): string => crc32(clean(value).trim()).toString(36)

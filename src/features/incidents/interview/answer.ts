@@ -1,8 +1,8 @@
-// Saves the answers to a review's questions as one change. A typed answer, a button and the form all make this call.
+// Saves the answers to a review's questions as one change. A typed answer and a button both make this call.
 
 import { isDeepStrictEqual } from 'node:util'
 import { isGuest } from '../../../core/access/viewer.ts'
-import { type Call, type Raw, sloCall } from '../../../core/call.ts'
+import { type Call, sloCall } from '../../../core/call.ts'
 import { caveat, question, ranked, withParts } from '../../../core/parts.ts'
 import { compact, type Maybe, type Reply, text } from '../../../core/reply.ts'
 import { subcommand } from '../../../core/subcommand.ts'
@@ -38,7 +38,6 @@ import { planEdit, revisionReceipt } from '../edit.ts'
 import { revise, revisionSummary, saveRevision, UNSURE } from '../figure-edits.ts'
 import { findIncident } from '../find.ts'
 import { actionsText } from '../forms/actions-box.ts'
-import { besideField } from '../forms/send.ts'
 import type { LineDraft } from '../lines/drafts.ts'
 import { saysNothing } from '../lines/parse/labels.ts'
 import { revisedLine } from '../lines/revise.ts'
@@ -177,7 +176,7 @@ async function plan(answers: Answers, call: Call, turn: Turn): Promise<Planned> 
   const named = answers.incident && (await findIncident(answers, call, turn, { isChange: true }))
   const own = named ? await loadReview(turn, named.review) : await threadReview(turn)
   const known = named || countedIncidents(own).at(-1)
-  const told = readTold(answers, known && assumable(known, turn.clock).day, turn.clock)
+  const told = readTold(answers, turn.clock)
   const { seen, incident, edits } =
     known && own ? await planKnown(known, own, answers, told, turn) : await planFirst(own, answers, told, turn)
   const after = { ...seen, incidents: compact([incident]) }
@@ -252,7 +251,7 @@ async function askAboutFigures({ edits }: Planned, answers: Answers, call: Call,
 
 /** What the answers have stated is no longer assumed, and what they leave unsaid is from now on. */
 function assumedAfter(answers: Answers, incident: Incident, { context, clock }: Turn): Assumed {
-  const { when, day = when, half = when, share, assumed = '' } = answers
+  const { day, half, share, assumed = '' } = answers
   const values = assumable(incident, clock)
   const stated = { day, half, share }
   const after = (what: keyof Assumed): string | undefined => {
@@ -260,12 +259,6 @@ function assumedAfter(answers: Answers, incident: Incident, { context, clock }: 
     return stated[what] === undefined ? context.thread.interview?.assumed?.[what] : undefined
   }
   return { day: after('day'), half: after('half'), share: after('share') }
-}
-
-/** A form stays open if the error names one of its fields. */
-function inForm(error: unknown, raw: Raw): unknown {
-  const hasField = error instanceof Refusal && error.option !== undefined && error.option in raw
-  return hasField || raw.when === undefined ? error : besideField(error)
 }
 
 /** The question is asked again below it, so it needs no example of a command. */
@@ -293,7 +286,7 @@ export const answerReview = subcommand({
       return withOpenFigure({ ...reply, thread: { ...reply.thread, review: seen.review.id, interview } }, turn)
     })
     return saving.catch((error: unknown) => {
-      throw answers.filled ? inForm(error, raw) : inChat(error)
+      throw inChat(error)
     })
   },
 })

@@ -15,11 +15,11 @@ import { figuresText, incidentName } from '../../record/describe.ts'
 import { loadReview, type SeenReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { lacksShare } from '../../record/size.ts'
+import { reviewFormCall } from '../buttons.ts'
 import { detectionOf } from '../detection.ts'
 import { lineText } from '../lines/json.ts'
 import { actionCall } from '../lines/names.ts'
 import { freeText } from '../options.ts'
-import { restForm } from './form.ts'
 import { countedIncidents, isOnFigures, missingOf, type Question, type Topic } from './questions.ts'
 
 /** With a model, the assistant leads. Outside a conversation, nothing remembers what was asked. */
@@ -31,14 +31,16 @@ export const MOST_IGNORED = 2
 
 export const NOTHING_SAVED = { type: 'review-lines', change: 'none', lines: [] } as const
 
-export const restButton = ({ action }: Pick<Question, 'action'>, { button }: Context): Button | undefined =>
-  button('Fill in the rest', action ? actionCall(action) : sloCall('interview', { form: 'yes' }))
+/** The form needs an outage, so the question for its day has none. */
+export function restButton({ action, incident }: Question, { button }: Context): Button | undefined {
+  const call = action ? actionCall(action) : incident && reviewFormCall(incident)
+  return call && button('Fill in the rest', call)
+}
 
 export function questionButtons(asked: Question, context: Context): Button[] {
   return compact([
     ...asked.choices().map(({ label, call }) => context.button(label, call)),
     context.answerButton('Skip', sloCall('interview', { skip: asked.key })),
-    restButton(asked, context),
   ])
 }
 
@@ -106,11 +108,9 @@ export const interview = subcommand({
     skip: optional(freeText, 'The question to leave open'),
     unclear: optional(freeText, 'The topic of a question whose answer had no value, or "later"'),
     stop: optional(yesOrNo, 'Whether to ask no more'),
-    form: optional(yesOrNo, 'Whether one form asks for all the rest'),
     name: optional(freeText, 'The SLO that people have named'),
   },
-  run({ skip, unclear, name, form, stop }, context): Reply | Promise<Reply> {
-    if (form) return restForm(context)
+  run({ skip, unclear, name, stop }, context): Reply {
     const before = context.thread.interview ?? {}
     const saying = (words: string, next: Interview): Reply => ({
       blocks: [text(words)],

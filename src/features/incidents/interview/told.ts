@@ -3,15 +3,13 @@
 import { z } from 'zod'
 import { parseJsonAs } from '../../../core/call.ts'
 import { type Args, optional } from '../../../core/option.ts'
-import { amendingRefusal, Refusal } from '../../../lib/refusal.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { yesOrNo } from '../../../values/choice.ts'
 import { readDay } from '../../../values/day.ts'
 import { readImpact } from '../../../values/outage/options.ts'
 import { badWhen } from '../../../values/outage/report.ts'
-import { dateOf, readRange } from '../../../values/time.ts'
-import type { Clock, ScannedValue } from '../../../values/types.ts'
-import { namesDay, valuesIn } from '../../../values/values.ts'
+import type { Clock } from '../../../values/types.ts'
+import { valuesIn } from '../../../values/values.ts'
 import { shareOf } from '../../record/phases.ts'
 import { sloName } from '../../slos/options.ts'
 import { WHICH } from '../find.ts'
@@ -27,7 +25,6 @@ export const ANSWERS = {
   start: optional(freeText, 'When it started'),
   end: optional(freeText, 'When it was over'),
   length: optional(freeText, 'How long it lasted'),
-  when: optional(freeText, "A form's day and times"),
   share: optional(freeText, 'The share that failed'),
   detected: optional(freeText, 'When somebody noticed it'),
   noticed: optional(prose, 'How they did, for the timeline'),
@@ -40,7 +37,6 @@ export const ANSWERS = {
   assumed: optional(freeText, 'What nobody has said of it, such as "day half"'),
   skip: optional(freeText, 'The question to leave open, unless these answer it'),
   unsure: optional(yesOrNo, 'Whether its figures may be about something else, and wait for a Yes'),
-  filled: optional(yesOrNo, 'Whether the values come from the form'),
 }
 export type Answers = Partial<Args<typeof ANSWERS>>
 
@@ -54,47 +50,20 @@ export interface Told extends ToldFigures {
   readonly detected?: string | undefined
 }
 
-const inField = <T>(field: string, read: () => T): T =>
-  amendingRefusal(read, ({ code, message, example }) => new Refusal(code, message, example, [], field))
-
-/** Such as "Monday 14:02-14:49, noticed 14:10". The day may be left out if the outage has one. */
-function readWhen(when: string, knownDay: string | undefined, clock: Clock): Told {
-  const values = valuesIn(when)
-  const ofKind = (kind: ScannedValue['kind']): ScannedValue[] => values.filter((value) => value.kind === kind)
-  const [range, ...otherRanges] = ofKind('range')
-  const [named, ...otherDays] = ofKind('day')
-  const [length] = ofKind('length')
-  const [detected, ...otherTimes] = ofKind('time')
-  const used = [range ?? length, named, range && detected].filter(Boolean)
-  if (used.length === 0 || used.length < values.length || [...otherRanges, ...otherDays, ...otherTimes].length > 0)
-    throw badWhen('Write its day, its start and its end like this: Monday 14:02-14:49.')
-  if (!values.some(namesDay) && knownDay === undefined) throw badWhen('Which day was it? Put that before the times.')
-  const day = named ? readDay(named.text, clock) : undefined
-  if (!range) return { day, length: length && 1000 * length.value }
-  const { from, to } = readRange(range.parts ?? {}, clock, { day: day?.toString() ?? knownDay })
-  return { day: dateOf(from, clock.zone), start: from, end: to, detected: detected?.text }
-}
-
-/** Throws a Refusal that names the value which it can't read. */
-export function readTold(answers: Answers, knownDay: string | undefined, clock: Clock): Told {
-  const { when, day, half, start, end, length, share, detected } = answers
+/** Throws a Refusal if it can't read a value. */
+export function readTold(answers: Answers, clock: Clock): Told {
+  const { day, half, start, end, length, share, detected } = answers
   const instant = (given: string | undefined): Ms | undefined =>
     given === undefined ? undefined : readInstant(given, 'when', undefined, clock)
   const seconds = valuesIn(length ?? '').find(({ kind }) => kind === 'length')?.value
   if (length && seconds === undefined) throw badWhen('How long did it last? For example 47m.')
-  const times: Told =
-    when === undefined
-      ? {
-          day: day === undefined ? undefined : readDay(day, clock),
-          start: instant(start),
-          end: instant(end),
-          length: seconds && Math.round(1000 * seconds),
-        }
-      : inField('when', () => readWhen(when, knownDay, clock))
   return {
-    ...times,
+    day: day === undefined ? undefined : readDay(day, clock),
+    start: instant(start),
+    end: instant(end),
+    length: seconds && Math.round(1000 * seconds),
     half: half === 'am' || half === 'pm' ? half : undefined,
-    share: share === undefined ? undefined : shareOf(inField('share', () => readImpact(share, clock))),
-    detected: detected ?? times.detected,
+    share: share === undefined ? undefined : shareOf(readImpact(share, clock)),
+    detected,
   }
 }

@@ -1,4 +1,4 @@
-// **Add to review** in a message's menu, and **Add** on a card: a form for one line. Nothing is saved until it's sent.
+// **Add to review** in a message's menu: a form for one line. Nothing is saved until it's sent.
 
 import { sloCall } from '../../../core/call.ts'
 import { optional } from '../../../core/option.ts'
@@ -12,7 +12,6 @@ import { stampsIn } from '../../../values/stamps.ts'
 import { dateTimeText } from '../../../values/time.ts'
 import { KINDS, LINE_KINDS } from '../../record/line-kinds.ts'
 import { openReader } from '../../record/reader.ts'
-import { WHICH } from '../find.ts'
 import { instant, NOTE_EXAMPLE, prose } from '../options.ts'
 import { SOURCE } from './note.ts'
 import { linesToKeep } from './parse/labels.ts'
@@ -30,14 +29,6 @@ const KIND: Field = {
 const TEXT: Field = { name: 'text', label: 'Text', long: true }
 const TIME: Field = { name: 'time', label: 'Time, for the timeline', placeholder: '14:22', optional: true }
 
-const BLANK: readonly Field[] = [
-  KIND,
-  TEXT,
-  TIME,
-  { name: 'owner', label: 'Owner, for an action', picks: 'person', optional: true },
-  { name: 'due', label: 'Due, for an action', picks: 'date', optional: true },
-]
-
 /** A message without a label is an event, at its own time unless it names another. */
 function fieldsFor(message: string, sent: Ms, zone: string): Field[] {
   const labelled = linesToKeep(message)
@@ -52,19 +43,19 @@ function fieldsFor(message: string, sent: Ms, zone: string): Field[] {
 }
 
 export const addForm = subcommand({
-  about: 'A form to add an entry or a message to a review',
+  about: 'A form to add a message to a review',
   hidden: 'plumbing',
   options: {
     text: optional(prose, 'The message'),
     sent: optional(instant, 'When it was sent'),
     ...SOURCE,
-    incident: WHICH.incident,
   },
   async run({ text = '', sent, ...origin }, context): Promise<Reply> {
     if (text.length > LONGEST_FIELD)
       throw new Refusal('too-long', 'That message is too long for a form. Mention me and paste it.', NOTE_EXAMPLE)
-    const { zone } = (await openReader(context)).clock
-    const fields = sent === undefined ? BLANK : fieldsFor(text, sent, zone)
+    const { clock, now } = await openReader(context)
+    const { zone } = clock
+    const fields = fieldsFor(text, sent ?? now, zone)
     const about = `Keep it as a timeline entry, a cause, a lesson or an action. Times are in ${zoneLabel(zone)}.`
     // The call that reopens it leaves out the message, because a long call is stored even if the form is cancelled.
     const reopen = sloCall('add', { ...origin, sent: sent?.toString() })

@@ -124,13 +124,18 @@ function ownerButtons(line: Line, turn: Turn): (Button | undefined)[] {
 }
 
 /** What people most likely do next with a line that they've just added. */
-function nextButtons(line: Line, turn: Turn): (Button | undefined)[] {
+function nextButtons(line: Line, turn: Turn): Part[] {
   const { context } = turn
-  if (line.kind === 'action' && line.owner) return [context.button('Change', actionCall(line))]
-  if (line.kind === 'action') return [...ownerButtons(line, turn), context.button('Assign', actionCall(line))]
+  if (line.kind === 'action' && line.owner) return [ranked('first', context.button('Change', actionCall(line)))]
+  if (line.kind === 'action')
+    return [
+      { ...ranked('first', ...ownerButtons(line, turn)), isKept: true },
+      ranked('first', context.button('Assign', actionCall(line))),
+    ]
   if (line.kind !== 'note' && line.kind !== 'unsorted') return []
   const kinds = ['cause', 'fix', 'action'] as const
-  return kinds.map((kind) => context.button(lineTitle(kind), sloCall('line', { line: lineRef(line), kind })))
+  const row = kinds.map((kind) => context.button(lineTitle(kind), sloCall('line', { line: lineRef(line), kind })))
+  return [{ ...ranked('usual', ...row), menu: 'Keep it as' }]
 }
 
 /** The one line that is new, or that has just gone to a person, since a typed name may have meant somebody else. */
@@ -184,12 +189,9 @@ export async function linesReceipt(change: Change, turn: Turn): Promise<Reply> {
     change: changeOf(edits, change),
     lines: linesJson(kept.length > 0 ? kept : all, history),
   }
-  const next = choice?.buttons ?? compact([lineToFollowUp(edits, change)]).flatMap((line) => nextButtons(line, turn))
-  const reply = withParts(
-    receipt(change, blocks, answer, turn),
-    { ...ranked('first', ...next), isKept: true },
-    ownersCaveat(fresh, turn),
-  )
+  const latest = lineToFollowUp(edits, change)
+  const next = choice ? [ranked('answer', ...choice.buttons)] : latest ? nextButtons(latest, turn) : []
+  const reply = withParts(receipt(change, blocks, answer, turn), ...next, ownersCaveat(fresh, turn))
   if (!all.every((line) => mayRead(turn.viewer, line))) return forOwnerAlone(reply)
   const begun = editsOf('review', change).find(({ before }) => !before)?.after
   return begun ? { ...reply, thread: { ...reply.thread, review: begun.id } } : reply

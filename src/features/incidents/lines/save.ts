@@ -2,6 +2,7 @@
 
 import { isGuest } from '../../../core/access/viewer.ts'
 import type { Reply } from '../../../core/reply.ts'
+import { compact } from '../../../core/reply.ts'
 import { listText } from '../../../lib/format/text.ts'
 import { quoted, Refusal } from '../../../lib/refusal.ts'
 import type { Edit, Line } from '../../../store/record.ts'
@@ -36,14 +37,20 @@ export function checkRoom(edits: readonly Edit[], { lines }: SeenReview): void {
     )
 }
 
-function questionFor(lines: readonly Line[]): string {
+function keepingText(lines: readonly Line[]): string {
   const quotes = lines.slice(0, MOST_QUOTED).map(({ text, kind }) => `${quoted(text, 300)} as ${KINDS[kind].phrase}`)
   const rest = lines.length > MOST_QUOTED ? [`${lines.length - MOST_QUOTED} more`] : []
-  return `Should I keep ${listText([...quotes, ...rest])}?`
+  return `keep ${listText([...quotes, ...rest])}`
 }
 
-/** Resolves to the receipt. Throws a Refusal if the change has to wait, or can't be made. */
-export async function saveLines(given: readonly Edit[], turn: Turn): Promise<Reply> {
+/** It may be shown in another channel, so it has no words of a line. */
+const SUMMARY = 'change an entry of a review'
+
+/**
+ * The edits as they're to be saved. Throws a Refusal if their words are too long, or have to wait for a Yes.
+ * @param figures what they do besides, to follow "Should I"
+ */
+export async function checkedLines(given: readonly Edit[], turn: Turn, figures?: string): Promise<Edit[]> {
   const { asker } = turn.context
   const edits = await Promise.all(given.map((edit) => withoutFormerOwner(edit, turn)))
   const worded = editsOf('line', { edits }).flatMap(({ before, after }) =>
@@ -55,9 +62,14 @@ export async function saveLines(given: readonly Edit[], turn: Turn): Promise<Rep
       "An entry can have 1,000 characters, so I've changed nothing. Split it into several.",
       NOTE_EXAMPLE,
     )
-  // The summary may be shown in another channel, so it has no words of a line.
-  const draft = { edits, summary: 'change an entry of a review' }
-  if (worded.length > 0 && (asker.forwarded !== undefined || (await isGuest(asker))))
-    throw await askFirst(draft, turn, questionFor(worded))
-  return linesReceipt(await saveChange(draft, turn), turn)
+  const quotable = worded.filter(({ text }) => text !== '')
+  if (quotable.length === 0 || (asker.forwarded === undefined && !(await isGuest(asker)))) return edits
+  const question = `Should I ${compact([figures, keepingText(quotable)]).join(', and ')}?`
+  throw await askFirst({ edits, summary: figures ?? SUMMARY }, turn, question)
+}
+
+/** Resolves to the receipt. Throws a Refusal if the change has to wait, or can't be made. */
+export async function saveLines(given: readonly Edit[], turn: Turn): Promise<Reply> {
+  const edits = await checkedLines(given, turn)
+  return linesReceipt(await saveChange({ edits, summary: SUMMARY }, turn), turn)
 }

@@ -19,13 +19,13 @@ import { freeText } from '../options.ts'
 import { currentReply } from '../views/postmortem.ts'
 import { linesOf, pointerTo, viewOf } from '../views/view.ts'
 import { findLinesNamed } from './find.ts'
-import { FIELD_NAMES } from './form.ts'
 import { linesRef } from './names.ts'
 import type { LinesAnswer } from './receipt.ts'
 import { revisedLine } from './revise.ts'
 import { saveLines } from './save.ts'
 import { askAboutSecondCause } from './second-cause.ts'
 
+const FIELD_NAMES = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h', 'i', 'j'] as const
 const DROP = 'drop'
 const CHOICES = [
   ...LINE_KINDS.map((kind) => ({ label: capitalized(KINDS[kind].phrase), value: kind })),

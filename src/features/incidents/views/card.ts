@@ -97,8 +97,6 @@ export interface Card {
   readonly earlier: string | undefined
   /** Records that it repeats that one, unless somebody has. */
   readonly repeat: Choice | undefined
-  /** Its postmortem is published, and has no later draft. */
-  readonly isOut: boolean
   readonly costs: View['costs']
 }
 
@@ -131,7 +129,6 @@ export async function cardOf(seen: SeenReview, reader: Reader): Promise<Card> {
     answer: await reviewJson('card', view),
     look: 'card',
   }
-  const isOut = view.postmortem?.progress === 'published' && !view.postmortem.hasLaterDraft
   const repeat = earlier && !earlier.isRecorded && incidents[0] ? repeatChoice(incidents[0], earlier) : undefined
-  return { reply, earlier: earlier?.incident.review, repeat, costs: view.costs, isOut }
+  return { reply, earlier: earlier?.incident.review, repeat, costs: view.costs }
 }

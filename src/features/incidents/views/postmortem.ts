@@ -5,8 +5,8 @@ import { mayRead } from '../../../core/access/rules.ts'
 import { homeCall, sloCall } from '../../../core/call.ts'
 import { caveat, note, type Part, withParts } from '../../../core/parts.ts'
 import { loadMentionReplacer, namesOf } from '../../../core/people.ts'
-import { MOST_BUTTONS } from '../../../core/replies/layout.ts'
 import { literal } from '../../../core/replies/markdown.ts'
+import type { Maybe } from '../../../core/reply.ts'
 import {
   type Block,
   type Button,
@@ -15,7 +15,6 @@ import {
   buttonsIn,
   compact,
   list,
-  menu,
   type Reply,
   spans,
   text,
@@ -250,11 +249,10 @@ function keptButtons({ seen, current, mayKeep }: Kept, { isOutdated, isOut }: St
   ])
 }
 
-function withButtons(reply: Reply, all: readonly (Button | false | undefined)[]): Reply {
-  const row = compact(all)
-  const rows = [...buttons(row.slice(0, MOST_BUTTONS)), ...menu('More', row.slice(MOST_BUTTONS))]
-  return { ...reply, blocks: [...reply.blocks, ...rows] }
-}
+const withButtons = (reply: Reply, row: readonly Maybe<Button>[]): Reply => ({
+  ...reply,
+  blocks: [...reply.blocks, ...buttons(row)],
+})
 
 /** Whether the team's own words could be published, and would change what's out. */
 async function mayPublishOwn(view: View<Turn>): Promise<boolean> {

@@ -6,7 +6,7 @@ import { compact } from '../../../core/reply.ts'
 import { hasWords } from '../../../features/incidents/actions/find.ts'
 import { isSamePerson } from '../../../features/incidents/actions/parse/action.ts'
 import { peopleIn } from '../../../features/incidents/actions/parse/owner-list.ts'
-import { editCall } from '../../../features/incidents/lines/form.ts'
+import { reviewFormCall } from '../../../features/incidents/buttons.ts'
 import { actionCall, linesRef } from '../../../features/incidents/lines/names.ts'
 import { linesToKeep } from '../../../features/incidents/lines/parse/labels.ts'
 import { withRangesListed } from '../../../features/incidents/lines/parse/line-name.ts'
@@ -68,6 +68,8 @@ function changeText({ owner, due, to }: Change, actions: readonly Line[], { cloc
 
 const changeCall = (actions: readonly Line[], change: Change) => sloCall('line', { line: linesRef(actions), ...change })
 
+export const FORM: Choice = { label: 'Edit the review', call: reviewFormCall() }
+
 export const asNote = (text: string): Choice => ({
   label: 'Keep it as a note',
   call: sloCall('note', { kind: 'note', text }),
@@ -77,10 +79,7 @@ function offerForm(actions: readonly Line[], { text }: Heard): Refusal {
   const [only, other] = actions
   const forms =
     only && !other
-      ? [
-          { label: 'Owner or day', call: actionCall(only) },
-          { label: 'Edit its words', call: editCall(actions) },
-        ]
+      ? [{ label: 'Owner or day', call: actionCall(only) }, FORM]
       : actions.slice(0, 2).map((each) => ({ label: `Change action ${each.number}`, call: actionCall(each) }))
   // "Action 2: rotate the keys" may only number a new one.
   const isLabel = words(text)[0] === 'action' && linesToKeep(text).length > 0

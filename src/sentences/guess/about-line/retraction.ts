@@ -1,9 +1,8 @@
 // A message that takes back the cause or another line of a review. It gets a question, and writes nothing.
 
-import { type Choice, sloCall } from '../../../core/call.ts'
+import { sloCall } from '../../../core/call.ts'
 import { confirmation } from '../../../core/refusals.ts'
 import { hasAnyOf } from '../../../features/documents/terms.ts'
-import { editCall } from '../../../features/incidents/lines/form.ts'
 import { linesRef } from '../../../features/incidents/lines/names.ts'
 import { linesToKeep } from '../../../features/incidents/lines/parse/labels.ts'
 import { causesText, replaceOrBoth } from '../../../features/incidents/lines/second-cause.ts'
@@ -14,7 +13,7 @@ import { keywords } from '../../../values/keywords.ts'
 import { isStop, words } from '../../../values/scan/words.ts'
 import { wordSet } from '../../../values/scan/words-beside.ts'
 import { hasTime, isShare, valuesIn } from '../../../values/values.ts'
-import { asNote } from './action.ts'
+import { asNote, FORM } from './action.ts'
 
 const RETRACTS = [
   'scratch that',
@@ -73,8 +72,6 @@ function otherCause(parts: readonly string[], causes: readonly Line[]): string {
   return linesToKeep(text).find(({ kind }) => kind === 'cause')?.text ?? text
 }
 
-const editChoice = (lines: readonly Line[]): Choice => ({ label: 'Edit its words', call: editCall(lines) })
-
 const hasFigures = (text: string): boolean => hasTime(text) || valuesIn(text).some(isShare)
 
 /** @param causes those that this channel may change */
@@ -96,17 +93,17 @@ export function askAboutCause(text: string, causes: readonly Line[]): Refusal | 
       'which',
       `Does ${quoted(other, 200)} replace ${causesText(old)} as the cause, or was it both?`,
       '/slo review cause',
-    ).offering([...replaceOrBoth(other, old), editChoice(old)])
+    ).offering([...replaceOrBoth(other, old), FORM])
   const ruleOut = sloCall('line', { line: linesRef(old), kind: 'ruled-out' })
   return denied.length > 0
     ? confirmation(`Should I keep ${causesText(old)} as ruled out, and no longer as the cause?`, ruleOut, [
-        editChoice(old),
+        FORM,
         asNote(text),
       ])
     : new Refusal(
         'guess',
         `I can't tell what the cause should say, so it's still ${causesText(old)}. Do you want to edit it?`,
-      ).offering([editChoice(old)])
+      ).offering([FORM])
 }
 
 /** "Ignore what I said about the pool" means the latest line with such a word, and a bare "ignore that" the latest of all. */
@@ -119,12 +116,9 @@ export function askAboutRetraction(text: string, latestFirst: readonly Line[]): 
     return new Refusal(
       'guess',
       "I can't tell which entry that takes back, so I've changed nothing. Do you want to edit them?",
-    ).offering([{ label: 'Edit the entries', call: sloCall('lines-form') }, asNote(text)])
+    ).offering([FORM, asNote(text)])
   const question = `Should I drop ${quoted(meant.text)}, which I have as ${KINDS[meant.kind].phrase}?`
-  return confirmation(question, sloCall('line', { line: linesRef([meant]), to: 'drop' }), [
-    editChoice([meant]),
-    asNote(text),
-  ])
+  return confirmation(question, sloCall('line', { line: linesRef([meant]), to: 'drop' }), [FORM, asNote(text)])
 }
 
 /** "That change was Thursday not Friday" corrects one word of a line that it shares another with, and not the outage's day. */
@@ -144,7 +138,7 @@ export function askAboutWord(text: string, latestFirst: readonly Line[]): Refusa
     .join(' ')
   const call = sloCall('line', { line: linesRef([line]), text: corrected })
   return confirmation(`Should I change ${KINDS[line.kind].phrase} to ${quoted(corrected, 200)}?`, call, [
-    editChoice([line]),
+    FORM,
     asNote(text),
   ])
 }

@@ -72,15 +72,14 @@ test.each([
 test.each([
   ['move action 2 up by two days', 'Owner or day'],
   ['move the logs action up by two days', 'Pick a day'],
-  ['action 2 is half done', 'Edit its words'],
-  ['action 2: compress them too', 'Edit its words'],
-])('"%s" changes nothing, and offers the form of that action', { tags: 'guessing' }, async (said, label) => {
+  ['action 2 is half done', 'Edit the review'],
+  ['action 2: compress them too', 'Edit the review'],
+])('"%s" changes nothing, and offers a form with that action', { tags: 'guessing' }, async (said, label) => {
   const { team, say, actions } = await withActions()
   const form = await team.press(await say(said), label)
 
   expect(form.answer.type).toBe('review-form')
   expect(JSON.stringify(form.reply.blocks)).toContain('rotate the logs')
-  expect(JSON.stringify(form.reply.blocks)).not.toContain('runbook')
   expect(await actions()).toEqual(AT_FIRST)
 })
 

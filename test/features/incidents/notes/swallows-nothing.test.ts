@@ -65,7 +65,7 @@ test.each(['the cause is wrong', 'can you fix the cause?'])(
   { tags: 'guessing' },
   async (said) => {
     const { team, say } = await withCause()
-    const form = await team.press(await say(said), 'Edit its words')
+    const form = await team.press(await say(said), 'Edit the review')
 
     expect(JSON.stringify(form.reply.blocks)).toContain('the morning deploy')
   },

@@ -16,9 +16,9 @@ describe.each(LINE_KINDS)('a line of the kind %s', (kind) => {
     expect(await lines(kind)).toMatchObject([{ text: WORDS }])
   })
 
-  test('is in the form behind Edit', async () => {
+  test('is in the form behind Change', async () => {
     const { chat } = await review()
-    const { form } = await chat.press((await chat.say('/slo review card')).tokenOf('Edit'))
+    const { form } = await chat.press((await chat.say('/slo review card')).tokenOf('Change'))
 
     expect(form?.fields.map(({ value }) => value)).toContainEqual(expect.stringContaining(WORDS))
   })

@@ -1,0 +1,221 @@
+// Saves what somebody has changed in a review's form, as one change. Each error names its field.
+
+import { type Call, defined, type Raw, sloCall } from '../../../core/call.ts'
+import { optional } from '../../../core/option.ts'
+import { withParts } from '../../../core/parts.ts'
+import { partsOfReply, withoutButtons } from '../../../core/replies/layout.ts'
+import { compact, type Reply, text } from '../../../core/reply.ts'
+import { subcommand } from '../../../core/subcommand.ts'
+import { Refusal, unlessRefused } from '../../../lib/refusal.ts'
+import { FIELD_NAMES } from '../../../store/incident-fields.ts'
+import type { Edit, Incident } from '../../../store/record.ts'
+import { yesOrNo } from '../../../values/choice.ts'
+import { readPhases } from '../../../values/outage/phases.ts'
+import { badWhen } from '../../../values/outage/report.ts'
+import { findName } from '../../../values/slo-names.ts'
+import { dateOf } from '../../../values/time.ts'
+import { namesDay, valuesIn } from '../../../values/values.ts'
+import type { Change } from '../../record/change.ts'
+import { changesAnything } from '../../record/complete.ts'
+import { FIELDS } from '../../record/line-kinds.ts'
+import { inSequence } from '../../record/phases.ts'
+import { untilSaved } from '../../record/races.ts'
+import type { SeenReview } from '../../record/reader.ts'
+import { loadReview, openReader, sloOf } from '../../record/reader.ts'
+import { editsOf, type Turn } from '../../record/receipt.ts'
+import { startOf } from '../../record/size.ts'
+import { writableSlo } from '../../slos/choose.ts'
+import { readName } from '../../slos/definition.ts'
+import { sloMeant } from '../../slos/meant.ts'
+import { when } from '../../slos/options.ts'
+import { sloEdit } from '../../slos/set.ts'
+import { exactPhases } from '../corrected-phases.ts'
+import { type EditArgs, edit, fieldsReceipt, planEdit, revisionReceipt } from '../edit.ts'
+import { revisionSummary, saveRevision } from '../figure-edits.ts'
+import { findIncident, WHICH } from '../find.ts'
+import { NOTHING_SAVED } from '../interview/ask.ts'
+import { linesReceipt } from '../lines/receipt.ts'
+import { checkedLines, checkRoom } from '../lines/save.ts'
+import { freeText, prose } from '../options.ts'
+import { BOXES, entryEdits, openPage } from './entry-boxes.ts'
+import { hasOneBox, readOneBox, SHORT_NAMES, type Short, type ShortValues } from './review.ts'
+import { besideField, checkShare, checkZone, inField } from './send.ts'
+import { checksum, hasUnknownShare, type Values, valuesOf } from './shown.ts'
+
+/** The values for /slo edit that stand for new times, a new share, or both. */
+function newFigures(sent: Values, edited: ReadonlySet<Short>, incident: Incident, turn: Turn): EditArgs {
+  const { when: times = '', share: given } = sent
+  const hasOwnShare = times.split(';').map((phase) => phase.includes('%'))
+  // The share is then only for the phases that show none.
+  if (hasUnknownShare(incident) && hasOwnShare.includes(true) && !edited.has('when'))
+    return defined({ phases: times, share: given })
+  if (!edited.has('when')) return edited.has('share') ? { share: given ?? '100%', phase: 'all' } : {}
+  if (times === '') throw badWhen(when.question ?? '')
+  checkZone(times, turn.clock)
+  const share = edited.has('share') ? (given ?? '100%') : valuesOf(incident, turn).share || given
+  // Times of day alone leave the outage on its own day.
+  const dated = valuesIn(times).some(namesDay) ? times : `${dateOf(startOf(incident), turn.clock.zone)} ${times}`
+  const isTimed = times.includes(';') || unlessRefused(() => readPhases(dated, turn.clock)) !== undefined
+  if (isTimed) return defined({ phases: dated, share })
+  return defined({ when: times, share: edited.has('share') ? share : undefined })
+}
+
+/** Makes an incident's edit log it too. A service that only has a target gets its SLO. */
+function logging(edit: Edit, name: string | undefined, turn: Turn): Edit[] {
+  if (edit.kind !== 'incident' || !edit.after) return [edit]
+  const { objective, counts } = edit.after
+  const isNew = name !== undefined && objective !== null && !findName(name, turn.slos)
+  const saved = isNew ? sloEdit(readName(name), objective, turn) : undefined
+  const slo = saved?.after ?? writableSlo(sloOf(edit.after, turn) ?? sloMeant(name, turn), turn.context.asker)
+  const after: Incident = {
+    ...edit.after,
+    phases: inSequence(exactPhases(edit.after, turn.now)),
+    counts: counts === 'planned' ? 'planned' : 'yes',
+    slo: slo.id,
+    service: null,
+    objective: null,
+    isLogged: true,
+  }
+  return [{ ...edit, after, named: [...(edit.named ?? []), 'unknown'] }, ...(saved ? [saved] : [])]
+}
+
+const OPTIONS = {
+  incident: WHICH.incident,
+  review: optional(freeText, 'The id of a review that has no incident here'),
+  values: optional(freeText, 'Digests of the values that the form showed'),
+  rows: optional(freeText, 'The entries that it showed'),
+  logs: optional(yesOrNo, 'Whether it logs the incident'),
+  outage: optional(prose, 'All short fields in one box'),
+  ...Object.fromEntries([...SHORT_NAMES, ...Object.keys(BOXES)].map((name) => [name, optional(prose, 'A field')])),
+}
+
+/** The values besides the figures, as /slo edit reads them. An emptied one is cleared. */
+function otherValues(sent: ShortValues, edited: ReadonlySet<Short>, turn: Turn): EditArgs {
+  const names = (['detected', 'title', ...FIELD_NAMES, 'repeats', 'note'] as const).filter((name) => edited.has(name))
+  const read = (name: (typeof names)[number]): unknown =>
+    inField(name, () => edit.options[name]?.kind.read(sent[name] ?? 'none', turn.context))
+  return Object.fromEntries(names.map((name) => [name, read(name)]))
+}
+
+interface Sent {
+  readonly values: ShortValues
+  readonly edited: ReadonlySet<Short>
+  readonly logs: boolean
+  readonly call: Call
+}
+
+async function outageEdits(
+  { values, edited, logs, call }: Sent,
+  incident: Incident,
+  seen: SeenReview,
+  turn: Turn,
+): Promise<Edit[]> {
+  const { name, when = '', share } = values
+  checkShare(share, turn.clock)
+  const lacksShare =
+    share === undefined && hasUnknownShare(incident) && when.split(';').some((each) => !each.includes('%'))
+  if (lacksShare && logs) throw new Refusal('bad-share', 'What share of users or requests did it hit? For example 30%.')
+  const isMoved = edited.has('name') && (incident.slo !== null || !logs)
+  const ofIncident: EditArgs = {
+    ...newFigures(values, edited, incident, turn),
+    ...(isMoved &&
+      (incident.slo !== null || findName(name ?? '', turn.slos)
+        ? { move: sloMeant(name, turn).name }
+        : { service: name && readName(name) })),
+  }
+  const args = { incident: call.raw.incident, ...ofIncident, ...otherValues(values, edited, turn) }
+  const changesIncident = logs || edited.has('note') || Object.keys(ofIncident).length > 0
+  const [own, ...others] = await planEdit(args, changesIncident ? incident : undefined, seen, call, turn)
+  // A service that has neither an SLO nor a target can be corrected, but not logged.
+  const { service, objective } = incident
+  const lacksSlo = service !== null && objective === null && !edited.has('name') && !findName(service, turn.slos)
+  if (!own) return []
+  if (logs && !lacksSlo && !incident.isLogged) return [...logging(own, name, turn), ...others]
+  return [lacksShare && edited.has('when') ? withoutShare(own, when) : own, ...others]
+}
+
+/** Times without an impact are read as a full outage, but this one's impact stays unknown. */
+function withoutShare(edit: Edit, when: string): Edit {
+  if (edit.kind !== 'incident' || !edit.after) return edit
+  const written = when.split(';')
+  const phases = edit.after.phases.map((phase, at) => (written[at]?.includes('%') ? phase : { ...phase, share: null }))
+  return { ...edit, after: { ...edit.after, phases } }
+}
+
+/** One receipt for the incident, the review's fields and its entries, of which each has words of its own. */
+async function wholeReceipt(change: Change, turn: Turn): Promise<Reply> {
+  const isEntry = (each: Edit): boolean =>
+    each.kind === 'line' && !FIELDS.includes((each.after ?? each.before)?.kind ?? 'title')
+  const {
+    outage = [],
+    entries = [],
+    fields = [],
+  } = Object.groupBy(change.edits, (each) => (each.kind !== 'line' ? 'outage' : isEntry(each) ? 'entries' : 'fields'))
+  const [first, ...others] = compact([
+    outage.length > 0 && (await revisionReceipt({ ...change, edits: outage }, turn)),
+    entries.length > 0 && (await linesReceipt({ ...change, edits: entries }, turn)),
+    fields.length > 0 && fieldsReceipt({ ...change, edits: fields }, turn),
+  ])
+  return withParts(first as Reply, ...others.flatMap((other) => partsOfReply(withoutButtons(other), 'caveat', 'usual')))
+}
+
+/** Whatever somebody has typed into the form is no longer assumed. */
+function withStated(
+  reply: Reply,
+  edited: ReadonlySet<Short>,
+  { review }: SeenReview,
+  { context: { thread } }: Turn,
+): Reply {
+  const { interview } = thread
+  if (!interview?.assumed || thread.review !== review.id) return reply
+  const assumed = {
+    ...interview.assumed,
+    ...(edited.has('when') && { day: undefined, half: undefined }),
+    ...(edited.has('share') && { share: undefined }),
+  }
+  return { ...reply, thread: { ...reply.thread, interview: { ...interview, assumed } } }
+}
+
+const UNCHANGED: Reply = { private: true, blocks: [text("You've changed nothing.")], answer: NOTHING_SAVED }
+
+async function saveForm(raw: Raw, turn: Turn): Promise<Reply> {
+  const call = sloCall('save-review', raw)
+  const incident = raw.incident
+    ? await findIncident({ incident: raw.incident }, call, turn, { isChange: true })
+    : undefined
+  const seen = await loadReview(turn, incident?.review ?? raw.review ?? '')
+  if (!seen) throw new Refusal('changed-since', "That review is gone, so I've changed nothing.")
+  const page = await openPage(seen, turn)
+  const shown = raw.values?.split('.')
+  const typed: ShortValues = hasOneBox(turn)
+    ? readOneBox(raw.outage)
+    : Object.fromEntries(SHORT_NAMES.map((name) => [name, raw[name] ?? '']))
+  const edited = new Set(
+    SHORT_NAMES.filter((name, at) => shown && name in typed && checksum(page.named(typed[name] ?? '')) !== shown[at]),
+  )
+  const values = Object.fromEntries(Object.entries(typed).filter(([, value]) => value !== ''))
+  const sent = { values, edited, logs: raw.logs !== undefined, call }
+  const ofOutage =
+    incident && shown
+      ? await outageEdits(sent, incident, seen, turn).catch((error) => Promise.reject(besideField(error)))
+      : []
+  const ofEntries = entryEdits(raw, raw.rows ?? '', page)
+  checkRoom(ofEntries, seen)
+  const planned = [
+    ...ofOutage.filter(({ kind }) => kind !== 'line'),
+    ...ofEntries,
+    ...editsOf('line', { edits: ofOutage }),
+  ].filter(changesAnything)
+  if (planned.length === 0) return withStated(UNCHANGED, edited, seen, turn)
+  const figures = editsOf('incident', { edits: planned }).length > 0 ? revisionSummary(planned, turn) : undefined
+  const change = await saveRevision(await checkedLines(planned, turn, figures), turn)
+  return withStated(await wholeReceipt(change, turn), edited, seen, turn)
+}
+
+export const saveReview = subcommand({
+  about: "Save a review's form",
+  hidden: 'plumbing',
+  changes: true,
+  options: OPTIONS,
+  run: async (_, context, raw): Promise<Reply> => untilSaved(await openReader(context), (turn) => saveForm(raw, turn)),
+})
