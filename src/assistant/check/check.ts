@@ -189,8 +189,11 @@ export function checkRound(
   const noteBlocks = parse(round.note, LONGEST_NOTE, false)
   const note = wordsOf(noteBlocks, ({ text }) => text).replace(/\s+/g, ' ')
   const words = wordsOf([...blocks, ...noteBlocks], withoutCode)
+  const failedSums = sums.flatMap(({ written, fault }) =>
+    fault ? `Nines can't work out ${quoted(written, 120)}: ${fault}.` : [],
+  )
   if (blocks.length === 0)
-    return { blocks, note, unchecked: [], unbacked: [], warnings: [], isAdapted: false, faults: [] }
+    return { blocks, note, unchecked: [], unbacked: [], warnings: [], isAdapted: false, faults: failedSums }
 
   const lostCommand = words.includes(LEFT_OUT)
   const madeUp = [...addresses].flatMap(([address, origin]) => (origin === 'new' ? address : []))
@@ -225,6 +228,7 @@ export function checkRound(
     unbacked: [...new Set([...unchecked, ...(isAnswer ? known.missingFrom(words, results) : [])])],
     warnings: compact([
       lostCommand && "I left out a command, because its address isn't from your documents or this thread.",
+      failedSums.length > 0 && "I left out a sum that I couldn't work out.",
       ...warnings,
       isCut && 'That was too long, so its end is missing.',
     ]),
@@ -233,7 +237,7 @@ export function checkRound(
       ...(madeUp.length > 0
         ? [`Nines can't show ${all(madeUp)}. Keep a document's address, and only fill in what people typed.`]
         : []),
-      ...sums.flatMap(({ written, fault }) => (fault ? `Nines can't work out ${quoted(written, 120)}: ${fault}.` : [])),
+      ...failedSums,
       ...restated.flatMap((each) => (each.fault && isRefused(each) ? each.fault : [])),
       ...(laundered.length > 0
         ? [

@@ -19,6 +19,9 @@ export function isSameWord(one: string, other: string): boolean {
 
 const distinctWords = (text: string): string[] => [...new Set(meaningfulWords(text))].filter(({ length }) => length > 1)
 
+/** Many a verb only changes its vowels, as in "ran" and "run", or "broke" and "break". */
+const consonantsOf = (word: string): string => word.replace(/e$/, '').replace(/(?<=.)[aeiou]+/g, '_')
+
 export type SaidTest = (line: Pick<Line, 'kind' | 'text'>) => boolean
 
 /**
@@ -29,9 +32,12 @@ export function saidIn(talk: string, slos: readonly string[]): SaidTest {
   const names = distinctWords(slos.join(' ').toLowerCase())
   // One spelling has "ElastiCache" as a word, and the other as two.
   const known = [...names, ...distinctWords(`${talk}\n${talk.toLowerCase()}`)]
+  const shapes = new Set(known.map(consonantsOf))
+  const isKnown = (word: string): boolean =>
+    shapes.has(consonantsOf(word)) || known.some((each) => isSameWord(word, each))
   return ({ kind, text }) => {
     const used = distinctWords(text.toLowerCase()).filter((word) => kind === 'title' || !names.includes(word))
-    const found = used.filter((word) => known.some((each) => isSameWord(word, each))).length
+    const found = used.filter(isKnown).length
     if (found === used.length) return true
     return CLAIMS.includes(kind) ? 2 * found > used.length : 3 * found >= used.length
   }

@@ -258,6 +258,20 @@ function print({ amount, times }: Value, wanted: string, calendar: Calendar): st
   return FORMATS[format]?.(amount, zone) ?? ''
 }
 
+/** In minutes. With a longer night, the model has more likely swapped its two times. */
+const LONGEST_NIGHT = ratio(6 * 60)
+
+/** "00:20 - 23:00" is 80 minutes. */
+function acrossMidnight(value: Value, expression: string): Value {
+  const overnight = exact.add(value.amount, UNITS.d as Ratio)
+  const hasNoDays = /^\d\d?:\d\d *- *\d\d?:\d\d$/.test(expression)
+  return hasNoDays && exact.compare(overnight, LONGEST_NIGHT) <= 0 ? { ...value, amount: overnight } : value
+}
+
+/** An offset or an id is only ever moved, and people paste it into a command. So it stays without commas. */
+const isPosition = (tokens: readonly string[]): boolean =>
+  tokens.some((token) => /^\d{5,}$/.test(token)) && !tokens.some((token) => /[*/,]/.test(token))
+
 function workOut(written: string, calendar: Calendar, isBudget: IsBudget, of: string, unit: string): Sum {
   if (!written.endsWith('}') || written.length > LONGEST_SUM)
     return { written, fault: `it must end with } within ${LONGEST_SUM} characters`, operands: [] }
@@ -271,11 +285,12 @@ function workOut(written: string, calendar: Calendar, isBudget: IsBudget, of: st
   const isInDays = !expression.includes(':') && !/^(?:time|date) /.test(format)
   const sumCalendar = isInDays ? { ...calendar, zone: 'UTC' } : calendar
   try {
-    const value = evaluate(tokens, sumCalendar)
+    const value = acrossMidnight(evaluate(tokens, sumCalendar), expression)
     const isOfBudget =
       format === 'percent' && tokens.at(-2) === '/' && isBudget(readOperand(operands.at(-1) ?? '', calendar).amount)
     const result = print(value, format, sumCalendar)
-    const shown = isOfBudget ? aboutShare(value.amount) : result
+    const plain = isPosition(tokens) ? result.replaceAll(',', '') : result
+    const shown = isOfBudget ? aboutShare(value.amount) : plain
     const factor = of && format === 'percent' ? budgetFactor(value.amount) : ''
     const isAmount = unit === 'length' || unit === 'money'
     const isCost = isAmount || isOfBudget || of !== '' || value.times !== 0 || [...LENGTHS, 'money'].includes(format)
@@ -301,8 +316,19 @@ function workOut(written: string, calendar: Calendar, isBudget: IsBudget, of: st
   }
 }
 
-/** Stands in the text for a sum that can't be worked out. */
-const NO_RESULT = '(no figure)'
+/** Marks a sum that can't be worked out, until its sentence goes. */
+const NO_RESULT = '\u{FFFC}'
+
+/** A sentence without its figure says nothing. A table's row keeps its other cells. */
+function withoutFailedSums(text: string): string {
+  const lines = text.split('\n').flatMap((line) => {
+    if (!line.includes(NO_RESULT)) return line
+    if (line.startsWith('|')) return line.replaceAll(NO_RESULT, '?')
+    const sentences = line.split(/(?<=\D[.!?]|\d{3}[.!?]) /).filter((each) => !each.includes(NO_RESULT))
+    return sentences.length > 0 ? sentences.join(' ') : []
+  })
+  return lines.join('\n')
+}
 /** A model may write the unit behind a sum whose format prints it already. */
 const UNIT_TWICE = /(?<=%) ?%|(?<=\b(minute|hour|second)s?) (?:\1|hour)s?\b|(?<=\d seconds?) minutes?\b/g
 /** Or the weekday in front of a date. */
@@ -343,5 +369,6 @@ export function withSums(
     const result = sums.at(-1)?.result ?? NO_RESULT
     return result.endsWith('times') ? result : result + missingZoneText(sums.at(-1)?.zone, text) + of
   })
-  return { text: sums.length > 0 ? filled.replace(UNIT_TWICE, '').replace(WEEKDAY_TWICE, '') : filled, sums }
+  if (sums.length === 0) return { text, sums }
+  return { text: withoutFailedSums(filled).replace(UNIT_TWICE, '').replace(WEEKDAY_TWICE, ''), sums }
 }

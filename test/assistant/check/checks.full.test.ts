@@ -55,7 +55,7 @@ describe('a sum', () => {
 
   test.each([
     '{= 1 / 0}',
-    '{= 00:10 - 23:00 as minutes}',
+    '{= 14:00 - 15:00 as minutes}',
     '{= 14:02 + 14:49}',
     '{= 14:02 * 2}',
     '{= 14:02 as minutes}',
@@ -72,7 +72,7 @@ describe('a sum', () => {
   ])("%.40s can't be worked out, and shows no figure", (written) => {
     const { text, sums } = withSums(written, BERLIN)
 
-    expect([text, sums[0]?.fault]).toEqual(['(no figure)', expect.any(String)])
+    expect([text, sums[0]?.fault]).toEqual(['', expect.any(String)])
   })
 })
 
@@ -228,7 +228,7 @@ describe('whatever the model writes', async () => {
       // A number in code isn't checked.
       const mayBeCode = all.some((each) => /^`+$/.test(each))
       const pieces = all.filter((each) => !mayBeCode || !/[789]\d\d/.test(each))
-      const words = { text: `Zanzibar lost ${pieces.join(' ')}` }
+      const words = { text: `Zanzibar is back.\nIt lost ${pieces.join(' ')}` }
       model.says(...(call ? [{ commands: [call] }] : []), words)
       const { text, answer } = await chat.say('what do you make of it?')
       const shown = String(answer.words ?? answer.draft).replace(/Drafted by a language model.*/, '')
