@@ -49,11 +49,11 @@ import { quotesStranger } from './sentences/alerts/pasted.ts'
 import { readAlertQuestion } from './sentences/alerts/read.ts'
 import { answerForm, isPlainReport, isReportWithoutSlo } from './sentences/forms/answer.ts'
 import { readGreeting } from './sentences/forms/greeting.ts'
-import { readFirstDraft, readPostmortemRequest } from './sentences/forms/postmortem.ts'
+import { readPostmortemRequest } from './sentences/forms/postmortem.ts'
 import type { Door } from './sentences/guess/index.ts'
 import { leadReview } from './sentences/interview/lead.ts'
 import { keep } from './sentences/keep.ts'
-import { asksToDeploy, isGeneralQuestion, onlyAsks } from './sentences/meanings/gist.ts'
+import { asksToDeploy, draftOrdered, isGeneralQuestion, isMereQuestion, onlyAsks } from './sentences/meanings/gist.ts'
 import { rememberSum } from './sentences/remember.ts'
 import { readBy, type Step } from './sentences/step.ts'
 import { readRelapse, readTrouble, readTroubleInLine } from './sentences/trouble/read.ts'
@@ -187,8 +187,12 @@ async function answerLines(read: Candidate, text: string, turn: AnswerTurn): Pro
 async function withModel(text: string, turn: AnswerTurn, reading: ThreadReading): Promise<Answered> {
   const { receipt, isOfMessage, found } = reading
   const recorded = receipt && isOfMessage ? plainReply(layOut(receipt)) : undefined
-  const draft = await readFirstDraft(text, turn.context)
-  const gist = { asksToDeploy: asksToDeploy(text), isGeneral: isGeneralQuestion(text), draft }
+  const gist = {
+    asksToDeploy: asksToDeploy(text),
+    isGeneral: isGeneralQuestion(text),
+    onlyAsks: isMereQuestion(text),
+    draft: draftOrdered(text),
+  }
   // The assistant would answer such a report, and nobody would have recorded it.
   const isLost =
     found !== 'outage' && tellsOfTrouble(text) && (found === 'failed' || (await isPlainReport(text, turn.context)))

@@ -38,7 +38,7 @@ import {
 } from './commands/run.ts'
 import { askAbout } from './commands/waiting.ts'
 import { offerForAnswer } from './drafts/postmortem.ts'
-import { draftsFor } from './drafts/several.ts'
+import { draftsFor, guessedDraft } from './drafts/several.ts'
 import { converse } from './loop.ts'
 import { pickedParts } from './material/earlier.ts'
 import { forAllReaders, loadMaterial } from './material/material.ts'
@@ -60,8 +60,10 @@ export interface Gist {
   readonly asksToDeploy: boolean
   /** It only asks what a term means or how something works. */
   readonly isGeneral: boolean
-  /** The draft that it plainly orders, which takes no request to find out. */
-  readonly draft: Call | undefined
+  /** It seems to want no change. */
+  readonly onlyAsks: boolean
+  /** The reader of the draft that it seems to order. */
+  readonly draft: string | undefined
 }
 
 interface Asking {
@@ -70,6 +72,8 @@ interface Asking {
   readonly recorded?: string | undefined
   readonly mode?: Running['mode']
 }
+
+const asksToDeploy = (message: string, { gist }: Asking): boolean => gist?.asksToDeploy ?? speaksOfDeploying(message)
 
 async function begin(message: string, asked: Context, model: Model, asking: Asking): Promise<Running> {
   const context = await forAllReaders(asked)
@@ -80,11 +84,10 @@ async function begin(message: string, asked: Context, model: Model, asking: Aski
   // That receipt was worded for the member.
   const recorded = asking.recorded && (member ? '(What it says of an outage.)' : asking.recorded)
   const given = recorded && `Nines has just saved this from it, and shows that itself:\n${recorded}`
-  const material = await loadMaterial(
-    { message, view, purpose: 'answer', given, isGeneral: asking.gist?.isGeneral },
-    reader,
-  )
-  const system = assistantPrompt(context.commands) + (model.mayWrite ? '' : ONLY_COMMANDS)
+  const { isGeneral, onlyAsks = false } = asking.gist ?? {}
+  const isOnDeploy = asksToDeploy(message, asking) || speaksOfDeploying(message)
+  const material = await loadMaterial({ message, view, purpose: 'answer', given, isGeneral, isOnDeploy }, reader)
+  const system = assistantPrompt(context.commands, { onlyAsks }) + (model.mayWrite ? '' : ONLY_COMMANDS)
   // It brings a Markdown parser, which a bot without a model needn't load.
   const { openDialogue } = await import('./dialogue.ts')
   const dialogue = openDialogue('answer', system, material, model)
@@ -109,6 +112,7 @@ async function writtenReply(
     const drafts = await draftsFor(work.drafts, message, askersContext(work), {
       mustBePublic: hasChanges(work),
       isTrusted,
+      ...(round?.text.trim() && { early: { round, dialogue } }),
     })
     return withParts(drafts, caveat(work.lacksDraft && DRAFT_LEFT_OUT))
   }
@@ -139,10 +143,9 @@ async function assist(message: string, context: Context, model: Model, asking: A
     if (work.receipts.length === 0) throw error
     return unlessBug(error)
   }
-  const ordered = asking.gist?.draft
-  if (ordered) work.drafts.push(ordered)
-  const round = ordered ? undefined : await converse(running, model).catch(unlessChanged)
-  const written = await writtenReply(round, running).catch(unlessChanged)
+  const guessed = await guessedDraft(asking.gist?.draft, running)
+  const round = guessed ? undefined : await converse(running, model).catch(unlessChanged)
+  const written = guessed ?? (await writtenReply(round, running).catch(unlessChanged))
   await replan(work)
   if (!written && !hasChanges(work)) {
     if (model.failure()) return undefined
@@ -150,9 +153,9 @@ async function assist(message: string, context: Context, model: Model, asking: A
     if (work.shown.length === 0 || !model.mayWrite) await showLookups(running)
   }
   const advice = round?.advice.trim().toLowerCase() ?? ''
-  const isAsked = asking.gist?.asksToDeploy ?? speaksOfDeploying(message)
-  const asked = { message, advice, isAsked, answer: round?.text ?? '' }
-  const verdict = round && written ? await verdictFor(asked, askersContext(work)) : NO_VERDICT
+  const asked = { message, advice, isAsked: asksToDeploy(message, asking), answer: round?.text ?? '' }
+  const isAnswer = round && written && work.drafts.length === 0
+  const verdict = isAnswer ? await verdictFor(asked, askersContext(work)) : NO_VERDICT
   const question = await askAbout(
     work.waiting,
     dialogue.shownVersions(),

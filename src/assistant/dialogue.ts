@@ -43,6 +43,8 @@ const GAPS: Readonly<Record<Conversation['others'], string>> = {
   refused: "I couldn't read what you said to each other here.",
 }
 
+const NO_ORIGIN = "I couldn't read the outage's thread from here, so ask there if people said more than the review has."
+
 /** What the model is told about one of its commands or queries. */
 export interface Result {
   readonly text: string
@@ -76,8 +78,11 @@ export interface Dialogue {
   spare(): number
   /** Sends the next request, with our answer to the model's last reply. Undefined if the model fails, or nothing more fits. */
   ask(after?: { readonly round: Round; readonly message: string }): Promise<Round | undefined>
-  /** Checks a reply's text, and gives the model one more try if that finds faults. */
-  finish(round: Round): Promise<Written>
+  /**
+   * Checks a reply's text, and gives the model one more try if that finds faults.
+   * @param as what the text has turned out to be
+   */
+  finish(round: Round, as?: keyof typeof LIMITS): Promise<Written>
   /** Whether the model has seen nothing but what members have typed. */
   isTrusted(): Promise<boolean>
   /** The model's words as their thread keeps them. */
@@ -135,7 +140,7 @@ export function openDialogue(kind: keyof typeof LIMITS, system: string, material
     return round
   }
 
-  function check(round: Round): Written {
+  function check(round: Round, as: keyof typeof LIMITS): Written {
     const { zone } = reader.clock
     const dayOf = (at: number): string => dateTimeText(at, zone).slice(0, 10)
     const measured = compact([fitted.measured, ...results.map((result) => result.measured)])
@@ -156,12 +161,13 @@ export function openDialogue(kind: keyof typeof LIMITS, system: string, material
       day: dayOf(view?.incidents[0] ? startOf(view.incidents[0]) : reader.now),
       addsNoZone: true,
     }
-    const checked = checkRound({ text, note: '' }, evidence, calendar, characters, kind === 'answer')
+    const checked = checkRound({ text, note: '' }, evidence, calendar, LIMITS[as].characters, as === 'answer')
     const citations = documents?.cited(round.sources, round.text, facts()) ?? []
     const behind = [...(documents?.behind(text, facts()) ?? []), ...citations.map(({ document }) => document)]
     const remarks = [
       uncheckedText(checked),
       ...checked.warnings,
+      thread.lacksOrigin && NO_ORIGIN,
       GAPS[thread.others] || (fitted.isThreadCut && GAPS.part),
       (citations.length > 0 || documents?.isSearched()) && notSearchedText(material.corpus, citations.length > 0),
     ]
@@ -176,14 +182,14 @@ export function openDialogue(kind: keyof typeof LIMITS, system: string, material
     }
   }
 
-  async function finish(round: Round): Promise<Written> {
-    const first = check(round)
+  async function finish(round: Round, as = kind): Promise<Written> {
+    const first = check(round, as)
     if (first.faults.length === 0) return first
     for (const fault of first.faults) model.explain(`one more try: ${fault}`)
     const wish =
       'Give the whole reply again, without commands. An assumption of yours may stay if you word it with "if".'
     const again = await ask({ round, message: [...first.faults.slice(0, MOST_FAULTS), wish].join('\n') })
-    const second = again && check({ ...again, advice: again.advice || round.advice })
+    const second = again && check({ ...again, advice: again.advice || round.advice }, as)
     return second && second.blocks.length > 0 ? second : first
   }
 

@@ -60,7 +60,7 @@ function sharing(texts: readonly string[], room: number): string[] {
   return [...texts]
 }
 
-/** Resolves to the model's last reply. Undefined if it fails, or if a draft or the commands' own replies take the place of an answer. */
+/** Resolves to the model's last reply. Undefined if it fails, or if the commands' own replies or a draft that's still to be written take its place. */
 export async function converse(running: Running, model: Model): Promise<Round | undefined> {
   const { dialogue, work } = running
   let reply = await dialogue.ask()
@@ -80,7 +80,10 @@ export async function converse(running: Running, model: Model): Promise<Round | 
     const hasOwnReplies =
       !model.mayWrite && work.failed.length === 0 && work.lookups.length + changeCount(work) + work.shown.length > 0
     const hasDrafts = work.drafts.length > 0 && !work.lacksDraft
-    if (hasDrafts || hasOwnReplies || (hasOnlyChanged && reply.text.trim() === NO_TEXT)) return undefined
+    const isSilent = reply.text.trim() === NO_TEXT
+    // Beside any other command, its text couldn't know the result.
+    if (hasDrafts && !isSilent && reply.commands.length + reply.queries.length === 1) return reply
+    if (hasDrafts || hasOwnReplies || (hasOnlyChanged && isSilent)) return undefined
     const isLast = nth === MOST.rounds || (spare - room) * RESULTS.ofRest < LEAST_RESULTS
     const cut = reply.commands.length > MOST.commands ? `\nOnly the first ${MOST.commands} commands were run.` : ''
     reply = await dialogue.ask({ round, message: `${results}${cut}${isLast ? `\n${LAST_ROUND}` : ''}` })

@@ -121,6 +121,7 @@ export function joinReply({ written, question, verdict }: Pieces, work: Work): R
   return withParts<Reply>(
     {
       ...audienceOf(all, verdict, work),
+      ...(question?.isForMembers && { public: true }),
       blocks: [],
       answer: Object.assign({}, first.answer, verdict.answer && { verdict: verdict.answer }),
       thread: Object.assign({}, ...all.map(({ thread }) => thread)),

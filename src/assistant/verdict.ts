@@ -21,7 +21,7 @@ export const speaksOfDeploying = (message: string): boolean =>
 
 export interface DeployQuestion {
   readonly message: string
-  /** The model's: "ship", "hold" or nothing. */
+  /** The model's: "ship", "fix", "hold" or nothing. */
   readonly advice: string
   /** Nines itself takes the message for a question about whether to deploy, whatever the model makes of it. */
   readonly isAsked: boolean
@@ -120,14 +120,17 @@ export async function verdictFor(question: DeployQuestion, context: Context): Pr
   return { ...verdictOf(gate, question, context), isForMember }
 }
 
+/** With any other advice, the model's words may clear a release. */
+const HOLDING = ['fix', 'hold']
+
+/** A closed gate only comes first if somebody has asked about a deploy. */
 function verdictOf(gate: Gate, question: DeployQuestion, context: Context): Verdict {
   const { reply } = gate
   const { advice, isAsked } = question
-  const line = reply instanceof Refusal ? spans(`I can't clear a deploy. ${reply.message}`) : oneLine(reply)
   const answer = answerOf(gate)
   const row = ranked('usual', ...(reply instanceof Refusal ? [] : buttonsOf(reply)))
-  const mayClear = advice === '' ? isAsked : advice !== 'hold'
-  if (answer !== 'yes' && mayClear) {
+  if (answer !== 'yes' && isAsked && !HOLDING.includes(advice)) {
+    const line = reply instanceof Refusal ? spans(`I can't clear a deploy. ${reply.message}`) : oneLine(reply)
     // Without any advice, the question may be another one, which a "No" would seem to answer.
     const lead = answer === 'no' && advice === '' ? [bold('Hold other releases.'), ...line.slice(1)] : line
     return { lead: [text(...lead)], parts: [row], answer }
@@ -142,9 +145,10 @@ function stateParts(gate: Gate, { advice, isAsked, answer }: DeployQuestion, con
   const state = context.button(`Deploy gate: ${isOpen ? 'open' : 'closed'}`, call)
   // The message may still have been about a deploy, so no other button pushes a closed gate out.
   const button = { ...ranked('usual', state), ...(!isOpen && { isKept: true as const }) }
+  if (isOpen) return compact([note(exclusionsText(reply as Reply)), (isAsked || advice !== '') && button])
+  if (advice !== '' && !HOLDING.includes(advice)) return compact([caveat(bold(closedText(reply))), button])
+  if (advice === 'fix') return compact([caveat(isAsked && 'My deploy gate is closed, for a fix too.'), button])
   // An answer that holds a deploy for its budget has said it already.
   const needsWords = isAsked && !answer.toLowerCase().includes('budget')
-  const words = isOpen && !(reply instanceof Refusal) ? exclusionsText(reply) : needsWords && closedText(reply)
-  const isOnDeploy = isAsked || advice !== ''
-  return compact([note(words), (isOnDeploy || !isOpen) && button])
+  return compact([note(needsWords && closedText(reply)), button])
 }

@@ -88,10 +88,28 @@ describe('a closed gate', () => {
   test.each([
     ['can i ship the eta feature today? same consumer, adds 2 more geocoder calls per record', ''],
     ['am I clear for the rollout?', ''],
-    ['¿puede salir el banner hoy?', 'ship'],
-    ['Who overrode the freeze?', 'go ahead'],
+    ['can we ship the banner?', 'go ahead'],
   ])('comes first on "%s" with the advice "%s"', async (message, advice) => {
     expect((await ask(message, advice)).text).toMatch(/^(No, hold|Hold other) releases/)
+  })
+
+  test.each([
+    ['¿puede salir el banner hoy?', 'ship'],
+    ['what should we look at next', 'ship'],
+    ['Who overrode the freeze?', 'go ahead'],
+  ])('stands right below the answer to "%s" with the advice "%s"', async (message, advice) => {
+    const { text, answer } = await ask(message, advice)
+
+    expect(text).toMatch(/^Noted\.\s+My deploy gate is closed, because the budget is spent\./)
+    expect(answer.verdict).toBe('no')
+  })
+
+  test('lets the advice to ship only the fix stand, and says that the gate is closed to whoever has asked', async () => {
+    const asked = await ask('can we ship the fix and the banner?', 'fix')
+
+    expect(asked.text).toMatch(/^Noted\.\s+My deploy gate is closed, for a fix too\./)
+    expect([asked.answer.verdict, asked.labels]).toEqual(['no', expect.arrayContaining(['Override…'])])
+    expect((await ask('what should we look at next', 'fix')).text).toMatch(ONLY_THE_ANSWER)
   })
 })
 
@@ -105,6 +123,63 @@ describe('the model', () => {
     expect(await sent("what's a quokka pooler?", 'A')).toMatch(/^\nIt's left out, so look up/)
     expect(await sent("what's a quokka pooler?", 'T')).toContain('43.2 minutes')
     expect(await sent('what should we fix first?', 'B')).toContain('43.2 minutes')
+  })
+
+  test('is told how much budget is back by which day, but only on a release', async () => {
+    const team = await openTeamWithModel()
+    await team.say('/slo log checkout 2027-04-07 10:00-10:20')
+    await team.say('/slo log checkout 2027-04-09 10:00-10:30')
+    const sent = async (message: string) => (await team.ask(message, [{ text: 'Noted.' }])).sent
+
+    expect(await sent('what should we fix first?')).not.toContain('later release')
+    expect(await sent('can we release on Monday?')).toContain('31% from Fri 2027-05-07 10:20, 100% from Sun 2027-05-09')
+  })
+
+  test('gets the values of the commands that change something, unless the message only asks', async () => {
+    const team = await openTeamWithModel()
+    const sent = async (message: string) => (await team.ask(message, [{ text: 'Noted.' }])).sent
+
+    expect(await sent('could you stop the weekly post?')).toContain('/slo weekly mon 09:00 or off')
+    expect(await sent('how much did that cost?')).toMatch(/\/slo show name=.*\|weekly\|/)
+  })
+
+  test("gets each SLO's uptime with a report", async () => {
+    const team = await openTeamWithModel({ NINES_MODEL_CONTEXT: '32000' })
+    await team.say('/slo log checkout 2027-04-09 10:00-10:30')
+    const { sent } = await team.ask('how was April?', running('/slo report April'))
+
+    expect(sent.split('> /slo report')[1]).toContain('99.93')
+  })
+
+  test.each([
+    ['is it all pods', 0],
+    ['will add a dns probe', 1],
+    ['is it down again', 1],
+  ])('reads "%s" in an outage\'s thread %i times', async (message, count) => {
+    const team = await openTeamWithModel()
+    await team.say('/slo log checkout 14:00-14:10', T)
+    await team.ask(message, [{ text: 'Noted.' }])
+
+    expect(team.model.readings).toHaveLength(count)
+  })
+
+  test("gets another outage's entries for a reading only if the talk could be about them", async () => {
+    const team = await openTalkingTeam('questions')
+    await team.say('/slo log checkout 14:00-14:10', T)
+    for (const line of [
+      'lesson: quokkas bite',
+      'fix: restarted the wombat',
+      'cause: an emu',
+      'action: cage the numbat',
+    ])
+      await team.say(`/slo note ${line}`, T)
+    await team.talk('pub? or is the wombat still sulking', { thread: 'U' })
+    await team.askThere('so?', team.inThread('U'))
+
+    expect(team.model.readings.join().match(/quokka|restarted|emu|numbat/g)).toEqual(
+      expect.arrayContaining(['restarted', 'emu', 'numbat']),
+    )
+    expect(team.model.readings.join()).not.toContain('quokka')
   })
 
   test('is told its channel, and whether that is watched', async () => {

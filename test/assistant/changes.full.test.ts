@@ -161,7 +161,7 @@ test('one Yes makes what it lists, also after a change at once to the same incid
   const got = await team.ask('please fix the record', running(...commands))
   const done = await team.press(got, 'Yes')
 
-  expect(got.text).toMatch(/14:20.*disk full.*mon 09:00/s)
+  expect(got.text).toMatch(/20 minutes, today 14:00.*disk full.*mon 09:00/s)
   expect((await team.say('/slo incidents')).answer.incidents).toMatchObject([
     { seconds: 1200, note: 'disk full', severity: 'SEV2' },
   ])

@@ -78,6 +78,14 @@ describe("a thread's reading", () => {
     expect((await team.lines()).filter((line) => line.startsWith('timeline'))).toEqual(['timeline: checkout is back'])
   })
 
+  test("takes no message in a wording's place if that has more than plain words", async () => {
+    const team = await openOutage()
+    const line = { kind: 'timeline', text: 'Errors rose sharply', time: '2027-05-06 14:05' }
+    await team.read('lol look at this [image: graph.png]', [line])
+
+    expect((await team.lines()).join()).not.toMatch(/graph|sharply/)
+  })
+
   test('gives an action to a team, by the end of next week', async () => {
     const team = await openOutage()
     const action = { kind: 'action', text: 'call the customers', owner: 'the desks', due: 'next week' }

@@ -88,13 +88,14 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     expect(await rows()).toHaveLength(1)
   })
 
-  test('one that waits for the model and gets no public reply is kept without one', async () => {
+  test('one that orders a private draft for outsiders is kept with that', async () => {
     const { chat, rows } = await open({})
+    model.says({ text: 'We are sorry.' })
     await chat.say('/slo set checkout 99.9 || /slo log 14:02-14:49 || /slo write customers')
 
     expect((await rows()).at(-1)).toEqual({
       text: '/slo write customers',
-      reply: "(A private reply, which isn't kept.)",
+      reply: expect.stringContaining('We are sorry.'),
     })
   })
 

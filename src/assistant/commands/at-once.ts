@@ -1,10 +1,13 @@
 // Decides which of the assistant's edits may be saved without a Yes. It's all pure.
 
 import { LINKABLE } from '../../core/replies/links.ts'
-import { changedFields } from '../../features/record/permissions.ts'
+import { changedFields, changesOnly } from '../../features/record/permissions.ts'
+import { mention } from '../../lib/format/mentions.ts'
+import { ownersOf } from '../../lib/format/owners.ts'
 import { FIELD_NAMES } from '../../store/incident-fields.ts'
 import type { Edit, Incident, Line } from '../../store/record.ts'
 import { knownFigures } from '../check/figures.ts'
+import { namesDay } from '../check/said.ts'
 
 const OF_INCIDENT: readonly (keyof Incident)[] = FIELD_NAMES
 /** Any other field drops a line, moves it, or changes who may read it. */
@@ -28,6 +31,18 @@ function isHarmless(edit: Edit): boolean {
 
 /** Whether they only add or change lines, titles and the fields of incidents. */
 export const areHarmless = (edits: readonly Edit[]): boolean => edits.every(isHarmless)
+
+/**
+ * Whether a person's message only moves, closes or reopens an action of their own, as "push it to 12 March" does. Planted text could ask
+ * for that too, so a new day needs one in the message, and a question closes nothing.
+ */
+export function isOwnersWord({ kind, before, after }: Edit, person: string, message: string): boolean {
+  if (kind !== 'line' || before?.kind !== 'action' || !after || !ownersOf(before).includes(mention(person)))
+    return false
+  if (after.due !== before.due && !namesDay(message)) return false
+  if (after.isDone !== before.isDone && message.endsWith('?')) return false
+  return changesOnly(before, after, ['due', 'isDone', 'setBy', 'reading', 'remindedOf'])
+}
 
 const hasNewWords = (edit: Edit): edit is Edit<'line'> & { readonly after: Line } =>
   edit.kind === 'line' && edit.after !== null && edit.after.text !== edit.before?.text

@@ -3,6 +3,8 @@
 import type { Call } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import { type Part, ranked } from '../../core/parts.ts'
+import { unnamedReply } from '../../core/replies/plain-text.ts'
+import type { Reply } from '../../core/reply.ts'
 import type { Round } from '../prompt.ts'
 
 const NOUNS: Readonly<Partial<Record<Call['form'], string>>> = {
@@ -21,6 +23,12 @@ const LEAST_LINES = 4
 
 export const isPage = ({ form }: Call, text: string): boolean =>
   form in NOUNS && (form === 'report' || text.split('\n').length >= LEAST_LINES)
+
+/** A report's message only has its gist. The uptimes and the incidents are in its file. */
+export function wholeText({ form }: Pick<Call, 'form'>, reply: Reply): string {
+  const file = form === 'report' ? reply.blocks.find((block) => block.kind === 'file') : undefined
+  return file?.text ?? unnamedReply(reply)
+}
 
 const keyOf = (at: number): string => `P${at + 1}`
 

@@ -4,11 +4,10 @@ import type { Call, ForeignCall } from '../../core/call.ts'
 import { findSubcommand, type Subcommand } from '../../core/command.ts'
 import type { Context, ScreenedChange } from '../../core/context.ts'
 import { unlessBug } from '../../core/refusals.ts'
-import { unnamedReply } from '../../core/replies/plain-text.ts'
 import { compact, type Reply } from '../../core/reply.ts'
 import { dispatch } from '../../core/run/dispatch.ts'
 import { hasSeries } from '../../features/prometheus/series.ts'
-import { reachesOthers } from '../../features/record/permissions.ts'
+import { needsMember, reachesOthers } from '../../features/record/permissions.ts'
 import { hasMention } from '../../lib/format/mentions.ts'
 import { clean } from '../../lib/format/text.ts'
 import { Refusal } from '../../lib/refusal.ts'
@@ -19,12 +18,21 @@ import { faultOf } from '../drafts/order.ts'
 import type { Member } from '../member.ts'
 import { peopleLines } from '../people-lines.ts'
 import { estimateLinesTokens } from '../size.ts'
-import { areHarmless, hasKnownFigures, hasKnownLinks, isCopied, markedAsWorded, newWords } from './at-once.ts'
-import { isPage, pageHint } from './pages.ts'
+import { isAskersOwn } from '../thread/kept.ts'
+import {
+  areHarmless,
+  hasKnownFigures,
+  hasKnownLinks,
+  isCopied,
+  isOwnersWord,
+  markedAsWorded,
+  newWords,
+} from './at-once.ts'
+import { isPage, pageHint, wholeText } from './pages.ts'
 import { helpFor, isChange, readLine } from './read.ts'
 import { joinResults, recall, wholeReviewFor } from './reviews.ts'
 import { areSaid } from './unsaid.ts'
-import { mayFollow, planAfter, Stopped, type Waiting, type Write } from './waiting.ts'
+import { isCovered, mayFollow, planAfter, Stopped, type Waiting, type Write } from './waiting.ts'
 
 /** No platform is waiting for these, since a model's answer comes later anyway. */
 const PATIENCE_MS = 20_000
@@ -94,7 +102,7 @@ async function lookUp({ line, call }: Write, { timeless }: Subcommand, running: 
   // A document only reaches the model through the archive, which knows what an answer rests on.
   const reply = await dispatch(call, { ...onlyReading(work.context), documents: undefined }, undefined, PATIENCE_MS)
   const skipsDocuments = call.form === 'similar' && dialogue.material.documents !== undefined
-  const text = compact([unnamedReply(reply), skipsDocuments && NO_DOCUMENTS]).join('\n')
+  const text = compact([wholeText(call, reply), skipsDocuments && NO_DOCUMENTS]).join('\n')
   const hasLabels = hasSeries(text)
   if (reply.private) return { text: 'Only the asker may see that, so tell them to type it.' }
   if (hasLabels && !dialogue.material.metrics) return show(call, work)
@@ -122,10 +130,20 @@ async function forAnswer(
   return { ...result, text: compact([hint, ...people, result.text]).join('\n') }
 }
 
+/** An owner needs nobody's Yes, whatever else the model has seen. */
+function isFromOwner({ edits, question }: ScreenedChange, { work, dialogue, message, mode }: Running): boolean {
+  const { reader } = dialogue.material
+  const mayMake = (edit: Edit): boolean =>
+    isOwnersWord(edit, work.context.asker.person, message) &&
+    (reader.viewer.role === 'member' || !needsMember(edit, reader))
+  return mode === 'message' && !question && isAskersOwn(message, work.context) && edits.every(mayMake)
+}
+
 /** Resolves to the edits to save at once. Rejects if they have to wait. */
 async function screen(change: ScreenedChange, running: Running): Promise<Edit[]> {
   const { dialogue, message, work, mode } = running
   const { edits, question } = change
+  if (isFromOwner(change, running)) return [...edits]
   const isSound = (words: string): boolean =>
     work.context.model?.mayWrite ? hasKnownFigures(words, dialogue.facts()) : isCopied(words, message)
   // In a closed place, the model has seen words that mustn't get into the workspace's rows unasked.
@@ -165,7 +183,7 @@ export const contextFor = (writes: readonly Write[], work: Work): Context =>
   writes.some(({ isForMember }) => isForMember) ? askersContext(work) : work.context
 
 async function keepForLater(write: Write, work: Work): Promise<Result> {
-  if (work.waiting.some(({ line }) => line === write.line)) return { text: WAITS }
+  if (isCovered(write, work.waiting)) return { text: WAITS }
   const planned = await planAfter(write, work.waiting, contextFor([write], work))
   if (!planned) return { text: "That changes nothing without values. The record has how it's set." }
   work.waiting = [...work.waiting, planned]

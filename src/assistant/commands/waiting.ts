@@ -1,17 +1,21 @@
 // Turns the assistant's writes that have to wait into one question, whose Yes makes exactly what it lists.
 
+import { isGuest } from '../../core/access/viewer.ts'
 import { type Call, homeCall, printJson, withArguments } from '../../core/call.ts'
 import { findSubcommand, type Subcommand } from '../../core/command.ts'
 import type { Context, ScreenedChange } from '../../core/context.ts'
+import { nameOf } from '../../core/people.ts'
 import { planText } from '../../core/replies/values-text.ts'
-import { type Block, code, compact, list, type Span, spans, type Text, text } from '../../core/reply.ts'
+import { type Block, code, compact, list, spans, type Text, text } from '../../core/reply.ts'
 import { dispatch } from '../../core/run/dispatch.ts'
+import { loggedByYes } from '../../features/incidents/figure-edits.ts'
 import { lineText } from '../../features/incidents/lines/json.ts'
 import { keepForYes, NO } from '../../features/record/change.ts'
 import { incidentName } from '../../features/record/describe.ts'
 import { exposureText } from '../../features/record/exposure.ts'
 import { changedFields, changesOnly } from '../../features/record/permissions.ts'
 import { openReader, type Reader } from '../../features/record/reader.ts'
+import { editsOf } from '../../features/record/receipt.ts'
 import { keyOf } from '../../features/record/tables.ts'
 import { isReplanning } from '../../features/slos/replanned.ts'
 import { capitalized } from '../../lib/format/text.ts'
@@ -41,6 +45,8 @@ interface Planned extends Write {
   readonly change?: ScreenedChange
   /** What it would do, to follow "Should I". */
   readonly words: string
+  /** Those stand for all of its values. */
+  readonly isWhole?: boolean
   /** Its command's own question, if that says more. */
   readonly question?: string | undefined
 }
@@ -90,15 +96,32 @@ async function plan(write: Write, earlier: readonly Planned[], context: Context)
     const effect = await subcommand.effect?.(call.raw, context)
     if (subcommand.effect && !effect && Object.keys(call.raw).length === 0) return undefined
     const question = effect?.isSummary ? undefined : effect?.question
-    return { ...write, call: effect?.call ?? call, words: planText(call, subcommand), question }
+    const isWhole = subcommand.wording?.plan?.(call.raw) !== undefined
+    return { ...write, call: effect?.call ?? call, words: planText(call, subcommand), isWhole, question }
   }
   const screen = (change: ScreenedChange): Promise<never> => Promise.reject(new Stopped(change))
   const stopped: unknown = await dispatch(call, { ...context, screen }).catch((error: unknown) => error)
   if (stopped instanceof Error && !(stopped instanceof Stopped)) throw stopped
   if (!(stopped instanceof Stopped)) return undefined
   const before = earlier.flatMap(({ change }) => change?.edits ?? [])
-  const change = { ...stopped.change, edits: stopped.change.edits.map((edit) => following(edit, before)) }
-  return { ...write, change, words: changeText(stopped.change, await openReader(context)) }
+  const reader = await openReader(context)
+  const asked = stopped.change.edits.map((edit) => following(edit, before))
+  const change = { ...stopped.change, edits: asked.map((edit) => loggedByYes(edit, reader)) }
+  const logsToo = change.edits.some((edit, at) => edit !== asked[at])
+  return { ...write, change, words: `${changeText(stopped.change, reader)}${logsToo ? ', and log it' : ''}` }
+}
+
+/** Its edits of the incident that a later call names. */
+function editsOfSame({ call, change }: Planned, later: Call): Edit<'incident'>[] {
+  const isSame = [undefined, call.raw.incident].includes(later.raw.incident)
+  return change && isSame ? editsOf('incident', change) : []
+}
+
+/** Whether a write that waits does that already, as exact times do for the /slo confirm behind them. */
+export function isCovered({ line, call }: Write, earlier: Waiting): boolean {
+  const logs = (write: Planned): boolean => editsOfSame(write, call).some(({ after }) => after?.isLogged)
+  const onlyLogs = call.form === 'confirm' && !call.raw.share
+  return earlier.some((write) => write.line === line || (onlyLogs && logs(write)))
 }
 
 const addsSlo = ({ change }: Planned): boolean =>
@@ -124,8 +147,15 @@ export async function planAfter(write: Write, earlier: Waiting, context: Context
   }
 }
 
-export const mayFollow = ({ call }: Write, error: unknown, earlier: Waiting): boolean =>
-  error instanceof Refusal && earlier.some((write) => CURES[error.code]?.(write, call))
+/** Whether it may only have been refused because an earlier write isn't made yet. */
+export function mayFollow(write: Write, error: unknown, earlier: Waiting): boolean {
+  const { call } = write
+  if (!(error instanceof Refusal)) return false
+  // Logging needs the times that an edit gives, and then only lacks a share.
+  const fillsIn = (each: Planned): boolean =>
+    call.form === 'confirm' && 'share' in call.raw && editsOfSame(each, call).some(({ after }) => !after?.isLogged)
+  return isCovered(write, earlier) || earlier.some((each) => fillsIn(each) || CURES[error.code]?.(each, call))
+}
 
 export type Waiting = readonly Planned[]
 
@@ -134,13 +164,33 @@ export interface Question {
   readonly yes: Call
   /** An exclusion gives budget back, so its question has a button against it too. */
   readonly no: Call | undefined
+  /** It's a guest's request, which the members have to see. */
+  readonly isForMembers: boolean
 }
 
+/** The words of a change give an outage's figures in their own spelling. */
+const RESPELLED = ['incident', 'when', 'start', 'end', 'length', 'share']
+
 /** The command goes along if its words leave out one of its values. */
-function itemOf({ line, call, words, change }: Planned): Text {
+function itemOf({ line, call, words, change, isWhole }: Planned): Text {
   const isOfLines = change?.edits.every(({ kind }) => kind === 'line' || kind === 'review')
-  const isWhole = isOfLines || Object.values(call.raw).every((value) => words.includes(value))
-  return isWhole ? spans(words) : spans(words, ' (', code(line), ')')
+  const isOfOutage = change?.edits.some(({ kind }) => kind === 'incident')
+  const isShown = ([name, value]: [string, string]): boolean =>
+    words.includes(value) || (isOfOutage === true && RESPELLED.includes(name))
+  return isWhole || isOfLines || Object.entries(call.raw).every(isShown)
+    ? spans(words)
+    : spans(words, ' (', code(line), ')')
+}
+
+/** @param guest the name of the asker, if they need a member's Yes */
+function questionBlocks(waiting: Waiting, keepsDraft: boolean, guest: string | undefined, exposure: string): Block[] {
+  const [only, second] = waiting as [Planned, ...Planned[]]
+  const isSingle = !second && !keepsDraft
+  const what = isSingle ? itemOf(only) : spans(keepsDraft ? 'keep it, and make these changes' : 'make these changes')
+  const items = isSingle ? [] : [list(waiting.map((each) => itemOf({ ...each, words: capitalized(each.words) })))]
+  const ofMember = isSingle && only.question ? spans(only.question) : spans('Should I ', ...what, '?')
+  const question = guest ? spans(`${guest} asks me to `, ...what, ". That needs a member's Yes.") : ofMember
+  return [text(...question, exposure && ` ${exposure}`), ...items]
 }
 
 /**
@@ -154,23 +204,16 @@ export async function askAbout(
   ofDraft: Call | undefined,
   context: Context,
 ): Promise<Question | undefined> {
-  const [first] = waiting
-  if (!first) return undefined
+  if (waiting.length === 0) return undefined
   const reader = await openReader(context)
   const calls: Call[] = compact([ofDraft])
   for (const { call, change } of waiting) calls.push(change ? await keepForYes(change, reader) : call)
   const edits = waiting.flatMap(({ change }) => change?.edits ?? [])
-  const exposure = exposureText(edits, reader)
-  const asking = (...question: readonly (string | Span)[]): Block => text(...question, exposure && ` ${exposure}`)
-  const blocks =
-    calls.length === 1
-      ? [first.question ? asking(first.question) : asking('Should I ', ...itemOf(first), '?')]
-      : [
-          asking(ofDraft ? 'Should I keep it, and make these changes?' : 'Should I make these changes?'),
-          list(waiting.map((each) => itemOf({ ...each, words: capitalized(each.words) }))),
-        ]
+  const guest = (await isGuest(context.asker)) ? await nameOf(context.asker) : undefined
+  const blocks = questionBlocks(waiting, ofDraft !== undefined, guest, exposureText(edits, reader))
   const no = waiting.some(({ call, change }) => call.form === 'exclude' || change?.edits.some(isReplanning))
     ? NO.call
     : undefined
-  return { blocks, no, yes: homeCall('several', { calls: printJson(calls), cites: versions.join(' ') }) }
+  const yes = homeCall('several', { calls: printJson(calls), cites: versions.join(' ') })
+  return { blocks, no, yes, isForMembers: guest !== undefined }
 }

@@ -67,3 +67,7 @@ export const BLOG = 'blog'
 /** A reader outside the company who expects the whole story, and no status notice. */
 export const wantsStory = (name: string): boolean =>
   isForCustomers(name) && [BLOG, POSTMORTEM].some((word) => name.toLowerCase().includes(word))
+
+/** Whether an order for "the postmortem" may mean one for people outside the company. */
+export const mayMeanOutsiders = (request: string): boolean =>
+  words(request).some((word) => [...OTHER_COMPANY, BLOG, 'public', 'user'].includes(word.replace(/s$/, '')))

@@ -1,15 +1,18 @@
-// Writes the drafts that the assistant has ordered for one message, each with a request of its own.
+// Writes the drafts that the assistant has ordered for one message, or the one that the message plainly orders.
 
 import { loadViewer, strangersIn } from '../../core/access/viewer.ts'
-import type { Call, Raw } from '../../core/call.ts'
+import { type Call, type Raw, sloCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import { type Part, ranked, withParts } from '../../core/parts.ts'
 import { unlessBug } from '../../core/refusals.ts'
 import { partsOfReply } from '../../core/replies/layout.ts'
 import { bold, compact, type Reply, text } from '../../core/reply.ts'
+import { loadKept } from '../../features/incidents/postmortem/kept.ts'
+import type { Running } from '../commands/run.ts'
+import { FOR_OUTSIDERS } from '../thread/ties.ts'
 import { orderOf } from './order.ts'
-import { POSTMORTEM } from './readers.ts'
-import { draftOrOwnWords, forButton, type Order, onlyShowing } from './write.ts'
+import { mayMeanOutsiders, POSTMORTEM } from './readers.ts'
+import { draft, draftOrOwnWords, forButton, type Order, onlyShowing, ownWords } from './write.ts'
 
 /** Each takes some seconds, so any others get a button. */
 const MOST_AT_ONCE = 3
@@ -57,7 +60,8 @@ async function writeTogether(orders: readonly Raw[], context: Context, { isTrust
   }
   const replies = [...written.values()]
   const { private: _, again: __, ...first } = replies[0] as Reply
-  const remembered = compact(replies.map((each) => each.remembered)).join('\n\n')
+  // They're kept as one reply, which mustn't pass for a text that has no internals.
+  const remembered = compact(replies.map((each) => each.remembered?.replace(FOR_OUTSIDERS, ''))).join('\n\n')
   return withParts<Reply>(
     { ...first, blocks: [], parts: [], remembered, public: true },
     ...[...written].flatMap(([raw, reply]) => partsOf(raw, reply)),
@@ -78,4 +82,27 @@ export async function draftsFor(calls: readonly Call[], message: string, asked: 
   const mustBePublic = order.mustBePublic || context.asker.canWhisper === false
   const reply = await draftOrOwnWords(mayWrite ? first : onlyShowing(first), context, { ...order, mustBePublic })
   return withParts(reply, buttonsFor(others, context))
+}
+
+/** Whether only the model can tell what's meant: a revision, a file, a document that was just shown, or a public postmortem. */
+async function needsAssistant(reader: string, { work, dialogue, message }: Running): Promise<boolean> {
+  const { asker, thread, files, model } = work.context
+  const { view } = dialogue.material
+  if (!model?.mayWrite || work.member || thread.document || files.length > 0 || !view?.incidents[0]) return true
+  if (reader !== POSTMORTEM) return asker.canWhisper === false
+  const { current } = await loadKept({ review: view.review, reader: dialogue.material.reader })
+  return current !== undefined || mayMeanOutsiders(message)
+}
+
+/**
+ * Writes the draft that a message seems to order, without the assistant's request, which would only pass the order on. Undefined if the
+ * assistant has to read the message after all.
+ */
+export async function guessedDraft(reader: string | undefined, running: Running): Promise<Reply | undefined> {
+  if (!reader || (await needsAssistant(reader, running))) return undefined
+  const { work, dialogue, message } = running
+  const context = { ...work.context, isInWords: true }
+  const raw = orderOf(sloCall('write', { for: reader }), message)
+  const reply = await draft(raw, context, { mustBePublic: false, isTrusted: await dialogue.isTrusted(), isGuess: true })
+  return reply ?? (context.model?.failure() ? ownWords(raw, context) : undefined)
 }

@@ -1,6 +1,6 @@
 // What the language model is told for a draft. Longer tasks have given worse texts.
 
-import { ON_FACTS } from '../prompt.ts'
+import { NO_TEXT, ON_FACTS } from '../prompt.ts'
 
 const SHORT =
   'Write only the text, ready to paste, in the form and the words that its reader needs. It has 3 to 5 sentences, unless that form or the asker wants another length.'
@@ -14,9 +14,12 @@ const TASKS = {
 }
 export type DraftKind = Exclude<keyof typeof TASKS, 'revision'>
 
-export const draftPrompt = (kind: keyof typeof TASKS, { mayQuery }: { readonly mayQuery: boolean }): string =>
+const IF_GUESSED = `
+The first sentence of what was asked for is Nines' guess. If the asker's words after it want something else, or more, give the text "${NO_TEXT}".`
+
+export const draftPrompt = (kind: keyof typeof TASKS, { mayQuery = false, isGuess = false }): string =>
   `You are Nines, a senior SRE in a software team's chat. Write the draft that was asked for, in the asker's language unless they want another. It's the team's own text, so it never mentions Nines, the record or what isn't recorded.
 ${ON_FACTS}
-${TASKS[kind]}
+${TASKS[kind]}${isGuess ? IF_GUESSED : ''}
 
 Reply with JSON only: {"text":"Markdown"}${mayQuery ? ', or {"queries":[]} to look something up first' : ''}`

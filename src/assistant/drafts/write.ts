@@ -1,4 +1,4 @@
-// /slo write: the language model drafts the postmortem, or a text for some reader. A draft has its own request. A postmortem is kept, or has a button that keeps it.
+// /slo write: the language model drafts the postmortem, or a text for some reader. A postmortem is kept, or has a button that keeps it.
 
 import { z } from 'zod'
 import { type Call, type Raw, sloCall } from '../../core/call.ts'
@@ -7,7 +7,7 @@ import type { Context } from '../../core/context.ts'
 import { caveat, note, ranked, withParts } from '../../core/parts.ts'
 import { delegateTo } from '../../core/replies/delegate.ts'
 import { markdownReply } from '../../core/replies/markdown.ts'
-import { plainBlock, unnamedReply } from '../../core/replies/plain-text.ts'
+import { plainBlock } from '../../core/replies/plain-text.ts'
 import { buttons, compact, type Reply, text } from '../../core/reply.ts'
 import type { Model } from '../../core/services/model.ts'
 import { readArgs } from '../../core/subcommand.ts'
@@ -26,13 +26,16 @@ import { MENTION, mention, mentionsIn, withoutMentions } from '../../lib/format/
 import { shortened } from '../../lib/format/text.ts'
 import { Refusal } from '../../lib/refusal.ts'
 import { DAY_MS } from '../../values/time.ts'
+import { wholeText } from '../commands/pages.ts'
 import { startWork } from '../commands/run.ts'
-import type { Written } from '../dialogue.ts'
+import type { Dialogue, Written } from '../dialogue.ts'
 import { citationButtons, sourcesText } from '../documents/citations.ts'
 import { converse } from '../loop.ts'
 import { forAllReaders, loadMaterial } from '../material/material.ts'
 import { memberBehind } from '../member.ts'
 import { type ModelWords, marked, repeatCall } from '../model-words.ts'
+import type { Round } from '../prompt.ts'
+import { FOR_OUTSIDERS } from '../thread/ties.ts'
 import { withBareNames } from './bare-names.ts'
 import { findSubject, isLong, kindFor, PURPOSES } from './order.ts'
 import {
@@ -65,8 +68,7 @@ async function reportText({ period, name }: Raw, { context }: Turn): Promise<str
     if (!(error instanceof Refusal && error.code === 'bad-window')) throw error
     return delegateTo(sloCall('incidents', { period, name }), context)
   })
-  const file = report.blocks.find((block) => block.kind === 'file')
-  return `\nTHE PERIOD'S REPORT\n${file?.text ?? unnamedReply(report)}`
+  return `\nTHE PERIOD'S REPORT\n${wholeText({ form: 'report' }, report)}`
 }
 
 async function wordsOf(written: Written, kind: DraftKind, context: Context): Promise<ModelWords & { draft: string }> {
@@ -146,6 +148,10 @@ export interface Order {
   readonly mustBePublic: boolean
   /** Nobody but members can have had a say in ordering it. */
   readonly isTrusted: boolean
+  /** The assistant's reply, if it has written the text along with its order. */
+  readonly early?: { readonly round: Round; readonly dialogue: Dialogue }
+  /** Only Nines takes the message for this order, so the model may turn it down. */
+  readonly isGuess?: boolean
 }
 
 interface Task {
@@ -155,8 +161,20 @@ interface Task {
   readonly revises?: string | undefined
 }
 
-/** Undefined if the model fails. */
-async function compose(raw: Raw, { kind, view, revises }: Task, reader: Turn, model: Model) {
+/** The assistant had all that this draft would get, and no unsorted notes, which mustn't leave their thread. */
+function hasItsMaterial({ material }: Dialogue, raw: Raw, { kind, view }: Task): boolean {
+  const isOfThread = !raw.period && view?.review.id === material.view?.review.id
+  return kind === 'insiders' && isOfThread && !view?.unsorted[0]
+}
+
+/** Undefined if the model fails, or turns a guess down. */
+async function compose(raw: Raw, task: Task, { early, isGuess = false }: Order, reader: Turn) {
+  const { kind, view, revises } = task
+  const model = reader.context.model as Model
+  if (early && hasItsMaterial(early.dialogue, raw, task)) {
+    const written = await early.dialogue.finish(early.round, 'text')
+    if (written.blocks[0]) return { written, dialogue: early.dialogue }
+  }
   const readers = raw.for ?? MANAGERS
   const message = compact([
     kind === 'postmortem' ? 'The postmortem.' : `A text for ${readers}.`,
@@ -164,7 +182,7 @@ async function compose(raw: Raw, { kind, view, revises }: Task, reader: Turn, mo
   ]).join(' ')
   const given = revises ?? (await reportText(raw, reader))
   const material = await loadMaterial({ message, view, purpose: revises ? 'revision' : PURPOSES[kind], given }, reader)
-  const system = draftPrompt(revises ? 'revision' : kind, { mayQuery: material.metrics !== undefined })
+  const system = draftPrompt(revises ? 'revision' : kind, { mayQuery: material.metrics !== undefined, isGuess })
   const { openDialogue } = await import('../dialogue.ts')
   const dialogue = openDialogue(isLong(kind) ? 'document' : 'text', system, material, model)
   if (view && revises && !dialogue.canRewrite(revises)) throw tooLongToRevise(view)
@@ -174,20 +192,15 @@ async function compose(raw: Raw, { kind, view, revises }: Task, reader: Turn, mo
 }
 
 /** Gives the kept postmortem, or has it written or revised. Undefined if the model fails. */
-async function draftPostmortem(
-  raw: Raw,
-  view: View<Turn>,
-  { isTrusted }: Order,
-  model: Model,
-): Promise<Reply | undefined> {
+async function draftPostmortem(raw: Raw, view: View<Turn>, order: Order): Promise<Reply | undefined> {
   const kept = await loadKept(view)
   if (kept.current && !raw.wish && !raw.act) return currentReply(view)
   const old = raw.act === 'afresh' ? undefined : kept.current
   const task = { kind: 'postmortem', view, revises: old && revisionText(old, kept, view) } as const
-  const composed = await compose(raw, task, view.reader, model)
+  const composed = await compose(raw, task, order, view.reader)
   if (!composed) return undefined
   if (!mayChangeReview(kept.seen, view.reader)) return draftReply(raw, task, composed)
-  const reply = await keepDraft({ ...composed, old, isTrusted }, kept, view)
+  const reply = await keepDraft({ ...composed, old, isTrusted: order.isTrusted }, kept, view)
   return withParts(reply, note(...sourcesText(composed.written)), ...(await uncoveredParts(view)))
 }
 
@@ -203,15 +216,15 @@ async function unlessWhole(raw: Raw, kind: DraftKind, reader: Turn, asked: Conte
   return withParts<Reply>({ ...own, again, keptFrom: member.strangers }, note(NOT_FOR_MODEL))
 }
 
-/** Undefined if the model fails. */
-async function draft(raw: Raw, asked: Context, order: Order, model: Model): Promise<Reply | undefined> {
+/** Undefined if the model fails, or turns a guess down. */
+export async function draft(raw: Raw, asked: Context, order: Order): Promise<Reply | undefined> {
   const kind = kindFor(raw.for ?? (raw.period ? MANAGERS : POSTMORTEM))
   const first = await openReader(await forAllReaders(asked))
   const own = await unlessWhole(raw, kind, first, asked)
   if (own) return own
   const view = await findSubject(raw, kind, first)
-  if (kind === 'postmortem' && view?.incidents[0]) return draftPostmortem(raw, view, order, model)
-  const composed = await compose(raw, { kind, view }, view?.reader ?? first, model)
+  if (kind === 'postmortem' && view?.incidents[0]) return draftPostmortem(raw, view, order)
+  const composed = await compose(raw, { kind, view }, order, view?.reader ?? first)
   return composed && draftReply(raw, { kind, view }, composed)
 }
 
@@ -226,6 +239,7 @@ async function draftReply(
   const { draft: whole, ...words } = await wordsOf(written, kind, context)
   const again = repeatCall(words)
   const [shown, own] = await Promise.all([marked(words), ownParts(kind, view)])
+  const kept = await dialogue.toKeep(written.blocks.map(plainBlock).join('\n'), written)
   const reply: Reply = {
     ...shown,
     blocks: [...shown.blocks, ...(own?.blocks ?? [])],
@@ -236,7 +250,7 @@ async function draftReply(
     // Sharing its words would leave its button behind.
     ...(kind === 'postmortem' && { public: true }),
     again,
-    remembered: await dialogue.toKeep(written.blocks.map(plainBlock).join('\n'), written),
+    remembered: PURPOSES[kind] === 'outsiders' ? `${FOR_OUTSIDERS}${kept}` : kept,
     thread: view ? { review: view.review.id } : {},
   }
   return withParts(
@@ -263,12 +277,14 @@ function needsModel({ for: readers = POSTMORTEM, act, text: own, shown, period }
 }
 
 export async function draftOrOwnWords(raw: Raw, context: Context, order: Order): Promise<Reply> {
-  const { model } = context
-  if (!model?.mayWrite || !needsModel(raw)) return withoutModel.call(raw, context)
+  if (!context.model?.mayWrite || !needsModel(raw)) return withoutModel.call(raw, context)
   if (raw.for && isPrivate(kindFor(raw.for), context) && order.mustBePublic) return offerPrivately(raw, context)
-  const reply = await draft(raw, context, order, model)
-  if (reply) return reply
-  model.overrule('silent')
+  return (await draft(raw, context, order)) ?? ownWords(raw, context)
+}
+
+/** Nines' own text in place of a draft that the model has failed on. */
+export async function ownWords(raw: Raw, context: Context): Promise<Reply> {
+  context.model?.overrule('silent')
   const own = await withoutModel.call({ for: POSTMORTEM, ...onlyShowing(raw) }, context)
   const isForAsker = raw.for !== undefined && isPrivate(kindFor(raw.for), context)
   if (!isForAsker) return withParts(own, note(NO_DRAFT))

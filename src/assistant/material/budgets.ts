@@ -7,6 +7,7 @@ import { sumOf } from '../../features/prometheus/steps.ts'
 import { lengthText } from '../../features/record/describe.ts'
 import type { Reader } from '../../features/record/reader.ts'
 import type { Turn } from '../../features/record/receipt.ts'
+import { startOf } from '../../features/record/size.ts'
 import { type Budget, leftAfter, uptimeOf } from '../../features/slos/budget.ts'
 import { balanceSpans, isSettled, objectiveText } from '../../features/slos/budget-text.ts'
 import { loadDecided } from '../../features/slos/decided.ts'
@@ -27,6 +28,7 @@ import { div, mul, ratio, sign, toNumber } from '../../lib/math/rational.ts'
 import { WORKSPACE } from '../../store/audience.ts'
 import { periodIn } from '../../values/period.ts'
 import { withTitle } from '../size.ts'
+import { comebackLine } from './comeback.ts'
 import { amountOf, dayStamp, leftOf, partOf, stamp } from './outage.ts'
 import { type RelevantSlos, slosOf, type Topic } from './relevant.ts'
 
@@ -114,12 +116,16 @@ function measuredText(budget: Budget, { clock }: Reader): string {
 
 const MOST_BURNS = 6
 
-function burnLines(budget: Budget, { clock: { zone } }: Reader): string[] {
+/** The outage at hand has its own row, and a second share that's nearly the same would look like a mistake. */
+function burnLines(budget: Budget, { view }: Topic, { clock: { zone } }: Reader): string[] {
   const { measured } = budget
   if (!measured) return []
-  const burns = notableBurns(budget)
+  const ownStarts = (view?.incidents ?? []).filter(({ slo }) => slo === budget.slo.id).map(startOf)
+  const burns = notableBurns(budget).filter(({ from }) => !ownStarts.includes(from))
+  const running = runningBurnOf(budget)?.burn
   const lines = burns.slice(-MOST_BURNS).map(({ from, to, bad, total }) => {
     const cost = partOf(budget, mul(ratio(Math.round(bad)), measured.secondsEach))
+    if (from === running?.from) return `- the burn since ${stamp(from, zone)}, so far: ${cost}`
     return `- a burn from ${stamp(from, zone)} to ${stamp(to, zone, from)}, ${percentText(bad / total)} failing: ${cost}`
   })
   const older = burns.length - lines.length
@@ -186,11 +192,8 @@ export function otherSlosText({ focus, troubled, moreTroubled }: RelevantSlos, {
 }
 
 /** The policies, and a row for each of these SLOs. */
-export async function loadBudgetRows(
-  { focus, troubled }: RelevantSlos,
-  reader: Turn,
-  { isDraft }: Topic,
-): Promise<string[]> {
+export async function loadBudgetRows({ focus, troubled }: RelevantSlos, reader: Turn, topic: Topic): Promise<string[]> {
+  const { isDraft, isOnDeploy } = topic
   if (reader.slos.length === 0) return ['No SLO is saved here.']
   const budgets = [...focus, ...troubled].map(({ budget }) => budget)
   const decided = isDraft ? undefined : await loadDecided(budgets, reader)
@@ -199,10 +202,11 @@ export async function loadBudgetRows(
     isDraft
       ? []
       : compact([
-          ...burnLines(each.budget, reader),
+          ...burnLines(each.budget, topic, reader),
           rightNowLine(each.budget),
           decided?.(each.budget),
           deployLine(each, reader),
+          isOnDeploy && comebackLine(each.budget, reader.clock.zone),
         ])
   const row = (each: Verdict): string => [budgetRow(each, reader), ...details(each)].join('\n  ')
   return compact([

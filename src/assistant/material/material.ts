@@ -53,6 +53,7 @@ export interface Subject {
   /** What Nines adds to it, such as a period's report. */
   readonly given?: string | undefined
   readonly isGeneral?: boolean | undefined
+  readonly isOnDeploy?: boolean
 }
 
 export interface Fitted {
@@ -194,8 +195,8 @@ async function documentPrinter({ purpose, view }: Subject, documents?: Documents
 /** An answer may quote other reviews. In a closed place, those mustn't get into a postmortem, which is shared by itself. */
 function repliesFor(purpose: Subject['purpose'], { viewer }: Turn): ThreadOptions['replies'] {
   if (purpose === 'answer' || purpose === 'insiders') return 'all'
-  const isOpen = viewer.open.has(viewer.place) && !viewer.isPrivate
-  return purpose !== 'outsiders' && isOpen ? 'answers' : 'none'
+  if (purpose === 'outsiders') return 'for-outsiders'
+  return viewer.open.has(viewer.place) && !viewer.isPrivate ? 'answers' : 'none'
 }
 
 /** Throws if the store fails. */
@@ -206,7 +207,7 @@ export async function loadMaterial(subject: Subject, reader: Turn): Promise<Mate
   const isKept = purpose === 'postmortem' || purpose === 'revision'
   const view = purpose === 'answer' ? subject.view : subject.view && { ...subject.view, unsorted: [] }
   const talk = isInside ? await loadWords(context) : ''
-  const topic = { view, message, talk, isDraft: purpose !== 'answer', isGeneral: subject.isGeneral }
+  const topic = { ...subject, view, talk, isDraft: purpose !== 'answer' }
   const [record, corpus] = await Promise.all([
     isInside ? loadRecord(topic, reader, isKept) : recordForOutsiders(view, reader),
     isInside ? loadCorpus(context) : { indexes: [] },

@@ -62,7 +62,8 @@ function placeText({ viewer, context }: Reader<Context>): string {
   if (context.asker.direct) return 'a direct chat'
   const isWatched = context.talkReader?.watcher.watchedSince(viewer) !== undefined
   const name = viewer.here?.name ? `#${viewer.here.name}` : 'a channel'
-  return `${name}, which Nines ${isWatched ? 'watches' : "doesn't watch"}`
+  const isOpen = viewer.open.has(viewer.place)
+  return `${name}, which Nines ${isWatched ? 'watches' : "doesn't watch"}, and whose record is ${isOpen ? 'open' : 'closed'} to other channels`
 }
 
 async function channelRows(reader: Reader<Context>): Promise<string[]> {
@@ -72,7 +73,7 @@ async function channelRows(reader: Reader<Context>): Promise<string[]> {
   const [posts, quiz] = await Promise.all([queries.posts(key), queries.quiz(key)])
   const times = posts.map(({ kind, day, time, zone }) => `${kind} ${day} ${time} ${zone}`)
   const scheduled = compact([...times, quiz && `the quiz ${quiz.time} ${quiz.zone}`]).join(', ') || 'nothing'
-  return [`Only if asked: this is ${placeText(reader)}. Scheduled: ${scheduled}. Any policy is above.`]
+  return [`Only if asked: this is ${placeText(reader)}. Scheduled: ${scheduled}.`]
 }
 
 function originsOf(

@@ -28,6 +28,8 @@ export interface Topic {
   readonly isDraft: boolean
   /** The message only asks what a term means, or how something works. */
   readonly isGeneral?: boolean | undefined
+  /** The message speaks of a release, which may be days away. */
+  readonly isOnDeploy?: boolean
 }
 
 export interface RelevantSlos {

@@ -2,7 +2,7 @@
 
 import { compact } from '../../core/reply.ts'
 import type { LabelCounts, SeriesChange, SloBreakdown } from '../../core/services/prometheus.ts'
-import { breakdownText, watchesProcesses } from '../../features/burns/breakdown-text.ts'
+import { breakdownText, isAroundStart, watchesProcesses } from '../../features/burns/breakdown-text.ts'
 import { withoutMentions } from '../../lib/format/mentions.ts'
 import { countText, numberText, percentText } from '../../lib/format/numbers.ts'
 import { dateTimeText } from '../../values/time.ts'
@@ -29,15 +29,17 @@ function trafficLine({ from, to, total, trafficRatio, gapMs }: SloBreakdown): st
 
 export function breakdownLines(found: SloBreakdown, zone: string): string[] {
   const minute = (at: number): string => dateTimeText(at, zone).slice(0, 16)
+  // A series only shows at its first scrape, and with that time a release would seem to come after its own errors.
+  const timeOf = (at: number): string => (isAroundStart(at, found) ? 'around the start' : minute(at).slice(11))
   const changeText = ({ at, kind, label, value }: SeriesChange): string =>
-    `${minute(at).slice(11)} ${label} ${JSON.stringify(value)} ${kind}`
+    `${timeOf(at)} ${label} ${JSON.stringify(value)} ${kind}`
   const changes = found.changes.slice(0, MOST.changes).map(changeText)
   const more = found.changes.length > changes.length ? ', and more' : ''
   return compact([
     `Where it failed, from ${minute(found.from)} to ${minute(found.to)}: ${breakdownText(found)}`,
     trafficLine(found),
     ...found.labels
-      .filter(({ values, isOutcome }) => isOutcome || values > 1)
+      .filter(({ values, isOutcome, rows }) => (isOutcome ? rows.filter(({ bad }) => bad > 0).length : values) > 1)
       .slice(0, MOST.labels)
       .map((each) => labelLine(each, found.bad)),
     changes[0]

@@ -36,7 +36,9 @@ function sourceOf({ at, author, editedAt, text, body = text, in: where }: Said, 
 
 function withReading(values: Values, sources: readonly Said[], old: LineReading = {}): Values {
   const all = [...(old.from ?? []), ...sources.map((each) => sourceOf(each, values))]
-  const from = [...new Map(all.map((each) => [each.at, each])).values()].slice(-MOST_SOURCES)
+  const distinct = [...new Map(all.map((each) => [each.at, each])).values()]
+  // The last one gives a decision its date, and the model names them in any order.
+  const from = distinct.sort((a, b) => a.at - b.at).slice(-MOST_SOURCES)
   return { ...values, reading: JSON.stringify({ ...old, digest: digestOf(values), from }) }
 }
 

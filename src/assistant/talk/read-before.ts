@@ -8,7 +8,7 @@ import { slosMeant } from '../../features/slos/meant.ts'
 import { unlessRefused } from '../../lib/refusal.ts'
 import type { SloRow } from '../../store/schema.ts'
 
-/** The subcommands of /slo that give a verdict, a budget or a list. */
+/** The subcommands of /slo that give a verdict, a budget, a list or a draft. */
 const DEPEND_ON_TALK = [
   'deploy',
   'freeze',
@@ -20,6 +20,7 @@ const DEPEND_ON_TALK = [
   'similar',
   'report',
   'since-last',
+  'write',
 ]
 const LONGEST_WAIT_SECONDS = 120
 

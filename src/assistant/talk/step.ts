@@ -1,6 +1,9 @@
 // The router's step before the assistant: reads the talk that an answer may depend on, and puts the receipt under that answer.
 
 import type { Context } from '../../core/context.ts'
+import type { Part } from '../../core/parts.ts'
+import { partsOfReply } from '../../core/replies/layout.ts'
+import type { Reply } from '../../core/reply.ts'
 import { type Answered, type AnswerTurn, answerError, answerReply, withReceipt } from '../../core/run/answer.ts'
 import type { Model } from '../../core/services/model.ts'
 import { openReader } from '../../features/record/reader.ts'
@@ -17,6 +20,15 @@ async function readWatchedFor(text: string, { answerMs }: Model, context: Contex
   const named = slos.filter((slo) => mentionsIn(text, [slo]).length > 0)
   const waitMs = speaksOfDeploying(text) ? context.talkReader.verdictWaitsMs : Math.min(answerMs, TIMEOUT_MS)
   await readWatched([...usualSlos(slos, viewer.place), ...named], waitMs, context)
+}
+
+const isQuestion = (part: Part): boolean => 'role' in part && part.role === 'question'
+
+/** A reply asks one thing. So beside a question, such as "Should I log #3?", a receipt only says in words what was saved. */
+function besideQuestion(receipt: Reply): Reply {
+  const texts = partsOfReply(receipt, 'change', 'first').filter((part) => 'role' in part)
+  const said = texts.map((part): Part => (part.role === 'bookkeeping' ? { ...part, role: 'change' } : part))
+  return { ...receipt, blocks: [], parts: said.filter((part) => !isQuestion(part)) }
 }
 
 /** Without a model it only calls `answer`. That gets the thread as the reading has left it. */
@@ -36,8 +48,7 @@ export async function withTalkRead(
   // What was saved has to be shown, whatever becomes of the message.
   const done = await answer(next, reading).catch((error: unknown) => answerError(error, next))
   const isOnlyReceipt = receipt !== undefined && done.event.code === 'not-understood'
-  const answered = await (isOnlyReceipt
-    ? answerReply(receipt, next, { writes: true })
-    : withReceipt(done, receipt, next))
+  const shown = receipt && done.outcome.reply.parts?.some(isQuestion) ? besideQuestion(receipt) : receipt
+  const answered = await (isOnlyReceipt ? answerReply(receipt, next, { writes: true }) : withReceipt(done, shown, next))
   return { ...answered, changes: { ...thread, ...answered.changes } }
 }

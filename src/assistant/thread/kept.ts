@@ -16,9 +16,12 @@ import type { OpenStore } from '../../store/store.ts'
 import { readAlert } from '../../values/alert-names.ts'
 import { eraseOverheard } from '../talk/erase.ts'
 import { type MessagesKey, storedMessages } from './queries.ts'
+import { FOR_OUTSIDERS } from './ties.ts'
 
 /** This many short messages, with their replies, fill a context of 32,000 tokens. */
 export const MOST_KEPT = 400
+
+export const PRIVATE_REPLY = "(A private reply, which isn't kept.)"
 
 /** Undefined outside a conversation, and if no messages are kept. */
 function keyOf({ asker, thread, model }: Context): MessagesKey | undefined {
@@ -59,13 +62,17 @@ export const findKept = async (mark: string, context: Context): Promise<string |
 /** Whether a text may hold a paste, a quote or an alert. */
 export const mayBePasted = (text: string): boolean => hasForeignText(text) || readAlert(text) !== undefined
 
-/** Whether a member has typed all of this message. */
-export const isMembersOwn = async (text: string, { asker, files }: Context): Promise<boolean> =>
-  asker.forwarded === undefined && files.length === 0 && !mayBePasted(text) && (await isMember(asker))
+/** Whether the asker has typed all of this message. */
+export const isAskersOwn = (text: string, { asker, files }: Context): boolean =>
+  asker.forwarded === undefined && files.length === 0 && !mayBePasted(text)
+
+export const isMembersOwn = async (text: string, context: Context): Promise<boolean> =>
+  isAskersOwn(text, context) && (await isMember(context.asker))
 
 /** A reply on the record isn't kept, since it may name who made a decision, and the model gets the record as it is by then. */
 function wordsOf({ outcome, event, remembered }: Answered, { commands }: Context): string {
-  if (outcome.to !== 'place') return remembered === undefined ? '' : "(A private reply, which isn't kept.)"
+  if (remembered?.startsWith(FOR_OUTSIDERS)) return remembered
+  if (outcome.to !== 'place') return remembered === undefined ? '' : PRIVATE_REPLY
   if (remembered !== undefined) return remembered
   const { command = '', form = '' } = event
   const isLookup = command !== 'slo' && findSubcommand(commands, { command, form })?.assistant?.kind === 'read'

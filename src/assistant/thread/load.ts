@@ -12,10 +12,10 @@ import type { KeptMessage } from '../../store/schema.ts'
 import { ifStillReadable } from '../documents/citations.ts'
 import { loadOutageThread } from '../talk/outage-thread.ts'
 import { asPost, type Conversation, type ConversationMessage, OF_SERIES, withoutSecrets } from './conversation.ts'
-import { loadKept, MOST_KEPT, mayBePasted } from './kept.ts'
+import { loadKept, MOST_KEPT, mayBePasted, PRIVATE_REPLY } from './kept.ts'
 import { loadOrigin, NO_ORIGIN } from './origin.ts'
 import { postsToShow } from './own-posts.ts'
-import { AFTER_OUTSIDE_TEXT, ifTalkUnchanged, stillSharedWith } from './ties.ts'
+import { AFTER_OUTSIDE_TEXT, FOR_OUTSIDERS, ifTalkUnchanged, stillSharedWith } from './ties.ts'
 
 export interface LoadedThread extends Conversation {
   /** What people said to each other, as the platform has it. */
@@ -26,6 +26,8 @@ export interface LoadedThread extends Conversation {
   readonly authors: readonly string[]
   /** It has a paste, a forward, a document's words, a label's value, or the words of an app or of another company. */
   readonly hasOutsideText: boolean
+  /** Its review began in another thread, of which it has nothing. */
+  readonly lacksOrigin: boolean
 }
 
 export interface ThreadOptions {
@@ -33,7 +35,7 @@ export interface ThreadOptions {
   /** The model may have label values from Prometheus. */
   readonly withSeries: boolean
   /** What it gets of all that Nines has said there. */
-  readonly replies: 'all' | 'answers' | 'none'
+  readonly replies: 'all' | 'answers' | 'for-outsiders' | 'none'
   /** It also gets the messages to Nines where the review began, and that thread even from another channel. */
   readonly withOrigin: boolean
   /** What tells the card of the review that the model gets anyway. The card may be stale, and rounds in its own way. */
@@ -55,6 +57,11 @@ function othersOf({ asker, overhears }: Context, missing: Conversation['others']
   return isAmongPeople && !overhears ? 'off' : (missing ?? 'all')
 }
 
+/** An incident's channel is read as a whole. */
+const isElsewhere = (review: Review | undefined, { viewer, context }: Reader<Context>): boolean =>
+  Boolean(review?.thread) &&
+  (review?.place !== viewer.place || (review.thread !== viewer.thread && !context.asker.incidentChannel))
+
 /** What people have said in the thread, to Nines and to each other. */
 export async function loadWords(context: Context): Promise<string> {
   const { asker, overhears } = context
@@ -67,20 +74,31 @@ export async function loadWords(context: Context): Promise<string> {
 export async function loadThread(reader: Reader<Context>, options: ThreadOptions): Promise<LoadedThread> {
   const { context } = reader
   const { asker, overhears } = context
-  const [kept, origin, ofOutage, recent, inThread = recent] = await Promise.all([
+  const [kept, ofOutage, recent, inThread = recent] = await Promise.all([
     loadKept(context),
-    options.withOrigin ? loadOrigin(options.review, reader) : NO_ORIGIN,
     loadOutageThread(options.review, reader),
     overhears ? asker.recent?.() : undefined,
     overhears ? asker.recentInThread?.() : undefined,
   ])
+  const origin = options.withOrigin ? await loadOrigin(options.review, ofOutage.length > 0, reader) : NO_ORIGIN
   const talk = ofOutage.length > 0 ? mergeMessages(ofOutage, recent?.messages ?? []) : (recent?.messages ?? [])
-  const isAllowed = (words: string): boolean => options.replies !== 'none' && (options.withSeries || !hasSeries(words))
+  const getsAnswers = options.replies === 'all' || options.replies === 'answers'
+  const isAllowed = (words: string): boolean => getsAnswers && (options.withSeries || !hasSeries(words))
   const versions: string[] = []
   const ifStillShared = stillSharedWith(reader)
 
-  function asMessage({ person, text, reply, at }: KeptMessage, around: readonly ThreadMessage[]): ConversationMessage {
+  /** Only whoever has ordered it can go on from it. */
+  function outsidersDraft({ person, reply }: KeptMessage, around: readonly ThreadMessage[]): string {
+    if (options.replies === 'answers' || options.replies === 'none') return ''
+    if (person !== asker.person) return PRIVATE_REPLY
+    const words = ifStillShared(ifTalkUnchanged(reply.slice(FOR_OUTSIDERS.length), around))
+    return `${FOR_OUTSIDERS}${words.replace(AFTER_OUTSIDE_TEXT, '')}`
+  }
+
+  function asMessage(each: KeptMessage, around: readonly ThreadMessage[]): ConversationMessage {
+    const { person, text, reply, at } = each
     const message = { author: mention(person), text, at, isToNines: true } as const
+    if (reply.startsWith(FOR_OUTSIDERS)) return { ...message, reply: outsidersDraft(each, around) }
     if (!isAllowed(reply)) return options.replies === 'all' ? { ...message, reply: OF_SERIES } : message
     const readable = ifStillReadable(ifStillShared(ifTalkUnchanged(reply, around)), options.corpus)
     const words = readable.words.replace(markedAsSeries(''), '').replace(AFTER_OUTSIDE_TEXT, '')
@@ -107,10 +125,12 @@ export async function loadThread(reader: Reader<Context>, options: ThreadOptions
     ...origin.talk,
     ...origin.kept.map((each) => asMessage(each, [...origin.wholeTalk, ...ofOutage])),
   ]
+  const hasOrigin = ofOutage.length + origin.talk.length + origin.kept.length > 0
   return {
     messages: messages.sort((a, b) => a.at - b.at),
     others: othersOf(context, recent?.missing),
     isCut: kept.length >= MOST_KEPT,
+    lacksOrigin: options.withOrigin && overhears && isElsewhere(options.review, reader) && !hasOrigin,
     talk,
     versions,
     authors: [...new Set(compact(messages.map(({ author }) => personOf(author))))],

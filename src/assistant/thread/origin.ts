@@ -15,7 +15,7 @@ import { storedMessages } from './queries.ts'
 export interface Origin {
   /** The messages to Nines, with their replies. */
   readonly kept: readonly KeptMessage[]
-  /** What people said to each other in another channel, as far as the model may have it. */
+  /** What people said to each other there, as far as the model may have it. */
   readonly talk: readonly ThreadMessage[]
   /** All of that, to tell whether a kept reply still holds. */
   readonly wholeTalk: readonly ThreadMessage[]
@@ -25,7 +25,7 @@ export const NO_ORIGIN: Origin = { kept: [], talk: [], wholeTalk: [] }
 const MOST_KEPT = 40
 const READ_MS = 10_000
 
-/** Nobody has asked in that channel, so it's only read if it's watched, and only as its watch would. */
+/** Nobody has asked in that thread, so it's only read if it's watched, and only as its watch would. */
 async function loadWatched(place: string, thread: string, context: Context): Promise<Omit<Origin, 'kept'>> {
   const watcher = context.talkReader?.watcher
   const scope = watcher?.isOn ? await openScope(context, watcher) : undefined
@@ -51,16 +51,24 @@ async function wasInPublic({ kept, wholeTalk }: Origin, place: string, reader: R
   return state?.visibility === 'public' && [...kept, ...wholeTalk].every(({ at }) => at > openedAt)
 }
 
-/** Empty unless that thread is the workspace's, and the reader may have that. */
-export async function loadOrigin(review: Review | undefined, reader: Reader<Context>): Promise<Origin> {
+/**
+ * Empty unless that thread is of this channel or the workspace's, and the reader may have that.
+ * @param hasTalk the asker's own channel has given its talk already
+ */
+export async function loadOrigin(
+  review: Review | undefined,
+  hasTalk: boolean,
+  reader: Reader<Context>,
+): Promise<Origin> {
   const { viewer, context, store, workspace, now } = reader
-  if (!review?.thread || review.isPrivate || !viewer.open.has(review.place)) return NO_ORIGIN
+  if (!review?.thread || review.isPrivate) return NO_ORIGIN
   const { place, thread } = review
-  if ((place === viewer.place && thread === viewer.thread) || !mayRead(viewer, { place })) return NO_ORIGIN
+  const isReachable = place === viewer.place ? thread !== viewer.thread : viewer.open.has(place)
+  if (!isReachable || !mayRead(viewer, { place })) return NO_ORIGIN
   // On some platforms, a thread is a room of its own.
   const rooms = context.model?.keepsMessages ? [...new Set([place, thread])] : []
   const [watched, ...kept] = await Promise.all([
-    place === viewer.place ? NO_ORIGIN : loadWatched(place, thread, context),
+    hasTalk ? NO_ORIGIN : loadWatched(place, thread, context),
     ...rooms.map((room) => store.use(storedMessages).latest({ workspace, place, room, thread }, MOST_KEPT, now)),
   ])
   const origin = { ...watched, kept: kept.flat() }

@@ -60,3 +60,6 @@ export function stillSharedWith(reader: Reader): (reply: string) => string {
 
 /** Marks words that a model wrote after it had seen text that anybody may have planted, which they may repeat. */
 export const AFTER_OUTSIDE_TEXT = '(After outside text:) '
+
+/** Marks a draft that rests on no internals. It's kept although only its asker has seen it, and only their requests get it. */
+export const FOR_OUTSIDERS = '(A draft for outsiders:) '

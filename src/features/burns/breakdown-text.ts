@@ -75,8 +75,11 @@ function trafficText({ trafficRatio: ratio }: SloBreakdown): string {
 }
 
 /** A change is known to a minute or two, so nothing closer is called before or after. */
-function whenText(at: number, { from, to }: SloBreakdown): string {
-  if (Math.abs(at - from) < 2 * MINUTE_MS) return 'around the start'
+export const isAroundStart = (at: number, { from }: SloBreakdown): boolean => Math.abs(at - from) < 2 * MINUTE_MS
+
+function whenText(at: number, found: SloBreakdown): string {
+  const { from, to } = found
+  if (isAroundStart(at, found)) return 'around the start'
   if (Math.abs(at - to) < 2 * MINUTE_MS) return 'around the end'
   return `${lengthText(Math.round(Math.abs(at - from) / MINUTE_MS) * MINUTE_MS)} ${at < from ? 'before' : 'after'} the start`
 }

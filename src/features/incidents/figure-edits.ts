@@ -120,7 +120,7 @@ const plansLate = (edits: readonly Edit[], now: number): boolean =>
 export const yesLogs = (outage: Incident, reader: Reader): boolean =>
   outage.slo !== null && reader.viewer.role === 'member' && isLoggable(outage, reader) && isComplete(outage, reader.now)
 
-function loggedByYes(edit: Edit, reader: Reader): Edit {
+export function loggedByYes(edit: Edit, reader: Reader): Edit {
   if (edit.kind !== 'incident' || !edit.before || !edit.after) return edit
   if (edit.after.phases === edit.before.phases || !yesLogs(edit.after, reader)) return edit
   return { ...edit, after: { ...edit.after, phases: exactPhases(edit.after, reader.now), isLogged: true } }

@@ -107,7 +107,7 @@ export const KINDS: Readonly<Record<LineKind, Naming>> = {
     title: 'Decisions',
     singular: 'Decision',
     noun: ['decision'],
-    meaning: 'also its reversal, or "Against X: why"',
+    meaning: 'with who agreed; also its reversal, or "Against X: why"',
   },
   note: {
     labels:

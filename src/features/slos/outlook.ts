@@ -21,7 +21,7 @@ const counted = ({ incidents }: Budget): Incident[] => incidents.filter(({ count
 const hasRunning = (budget: Budget): boolean => counted(budget).some((each) => isRunning(each, budget.now))
 
 /** A rolling window moves along, and whatever is running goes on. */
-function balanceAt(budget: Budget, at: Ms): { readonly spent: Ratio; readonly left: Ratio } {
+export function balanceAt(budget: Budget, at: Ms): { readonly spent: Ratio; readonly left: Ratio } {
   const { period: today, traffic, target } = budget
   const period = today.kind === 'rolling' ? { ...today, from: today.from + at - today.to, to: at } : today
   const accounts = counted(budget).map((each) => accountOf({ ...each, isLogged: isRunning(each, budget.now) }, at))

@@ -1,6 +1,6 @@
 // Recognises a message that asks for the kept postmortem, or brings a new version of it. Neither needs a language model.
 
-import { type Call, type Raw, sloCall } from '../../core/call.ts'
+import { type Raw, sloCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import type { Candidate } from '../../core/grammar/candidate.ts'
 import { unlessBug } from '../../core/refusals.ts'
@@ -17,7 +17,6 @@ const IT = `(the|our|my) [${WHICH_ONE}] [(version|draft) of the] ${WORD} [draft]
 const CLOSING = '[<closing>] [?|:]'
 
 const ASKS = `<opening> ((<give>|(can|could) we (have|get|see)|(send|show|give) [me|us]|write [up]|post|where (is|'s)) ${IT} [now]|[the] ${WHICH_ONE} ${WORD} ${OF}) ${CLOSING}`
-const ORDERS = `<opening> [(write|draft|prepare) [up] [the|a]] ${WORD} [now] ${CLOSING}`
 const ASKS_AFRESH = `<opening> (write|rewrite|redo|draft) ${IT} (afresh|from scratch) ${CLOSING}`
 const ASKS_TO_EDIT = `<opening> [<wish>] edit ${IT} ${CLOSING}`
 /** A bare "here's the postmortem" may bring one to take lines from. */
@@ -41,15 +40,6 @@ async function hasAnswer(which: Raw, context: Context): Promise<boolean> {
 const calling = (raw: Readonly<Record<string, string | undefined>>): Candidate => ({
   call: sloCall('write', { for: 'postmortem', ...raw }),
 })
-
-/** An order for the first draft of the thread's own postmortem, which the assistant would only pass on. */
-export async function readFirstDraft(text: string, context: Context): Promise<Call | undefined> {
-  const { thread, model, files } = context
-  const isPlain = model?.mayWrite && thread.review && !thread.document && files.length === 0 && text.includes('mortem')
-  if (!isPlain || !(await match(ORDERS, text, context))) return undefined
-  const view = await findView({}, sloCall('postmortem'), context).catch(unlessBug)
-  return view?.incidents[0] && !(await loadKept(view)).current ? calling({}).call : undefined
-}
 
 export async function readPostmortemRequest(text: string, context: Context): Promise<Candidate | undefined> {
   const [, first = '', rest = ''] = /^([^\n:]{0,120}mortem[^\n:]{0,60})(?:[\n:]([\s\S]*))?$/i.exec(text) ?? []

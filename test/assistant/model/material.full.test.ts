@@ -71,7 +71,7 @@ test("with another company in the channel, it gets no other channel's SLO and no
   for (const words of ['37 minutes', 'billing daemon']) expect(inside).toContain(words)
 })
 
-test('it gets nothing of a private thread, another channel, another workspace or a private reply', async () => {
+test("it gets nothing of a private thread, another channel, another workspace or somebody else's private reply", async () => {
   const chat = await openReview()
   model.says({ text: 'Zanzibar it is.' })
   const inPrivate = { place: 'P1', channel: 'C1', isPrivateThread: true }
@@ -80,7 +80,7 @@ test('it gets nothing of a private thread, another channel, another workspace or
   model.says(CUSTOMERS, { text: 'We are sorry about Zanzibar.' })
   await chat.say('something for customers')
   model.says({ commands: ['/slo similar again', '/slo review incident=2', '/slo actions'] }, { text: 'No.' })
-  await chat.say('have we seen this before?')
+  await chat.say('have we seen this before?', { person: 'U9' })
 
   expect(model.requests).toHaveLength(2)
   expect(sent()).not.toContain('Zanzibar')

@@ -12,13 +12,15 @@ function statementsOf({ sources }: TalkLine): readonly Said[] {
   return statements.length > 0 ? statements : sources
 }
 
-/** An objection has the words of what it objects to, so a line that rests on several people's messages is nobody's. */
+/** An objection has the words of what it objects to, so a line that rests on several people's messages is nobody's, unless one of them only agrees. */
 function withAuthor(line: TalkLine): TalkLine {
   const statements = statementsOf(line).toSorted((a, b) => a.at - b.at)
   const last = statements.at(-1)
   if (!line.isWorded || !last) return line
-  const isOfOnePerson = statements.every(({ author }) => author === last.author)
-  return { ...line, author: isOfOnePerson ? last.author : '', link: last.link, at: last.at }
+  const authors = [...new Set(statements.map(({ author }) => author))]
+  // A decision names those who have agreed.
+  const [author = '', rival] = authors[1] ? authors.filter((each) => !line.text.includes(each)) : authors
+  return { ...line, author: rival ? '' : author, link: last.link, at: last.at }
 }
 
 /** What a change to a known decision becomes. If the model has only dropped that, the message that reverses it is quoted. */

@@ -13,7 +13,7 @@ import type { Clock } from '../../../values/types.ts'
 import { clausesAt, findExactly, mayMislead } from '../../check/quoting.ts'
 import { saidIn } from '../../check/said.ts'
 import { withDecisionsKept } from './decisions.ts'
-import { type Findings, REPLY_KINDS, type ReadRepeat, type ReadReply, type TalkLine } from './items.ts'
+import { type Findings, REPLY_KINDS, type ReadRepeat, type ReadReply, type Said, type TalkLine } from './items.ts'
 import {
   acceptWording,
   hasWhole,
@@ -56,7 +56,13 @@ function readAction(
   return { owner, due: due ?? old?.due ?? null, ticket, done: written.state === 'done' ? 1 : 0 }
 }
 
-/** A line of an unknown kind is dropped. One whose words can't be checked stays as it was, and a new one becomes a quote, unless it's a cause. */
+/** Nothing shows that a line's first message states the cause or the fix. And one with more than plain words only does for an action. */
+function mayStandIn({ text, hasPicture, unseen }: Said, kind: TalkLine['kind']): boolean {
+  if (CAUSES.includes(kind) || kind === 'fix') return false
+  return kind === 'action' || !(hasPicture || unseen || /[\n[<`]/.test(text))
+}
+
+/** A line of an unknown kind is dropped. One whose words can't be checked stays as it was, and a new one becomes a quote if its message can stand in. */
 function readLine(written: WrittenLine, material: Material): TalkLine | undefined {
   const { zone } = material.clock
   const id = material.idOf(written.id)
@@ -74,9 +80,7 @@ function readLine(written: WrittenLine, material: Material): TalkLine | undefine
   // A few words of a message are only a quote with their clauses, which may hold other things too.
   const isQuote = quoted && quote.text.length <= part.length
   const isWorded = !isQuote && !isUnchanged && acceptWording(written.id, { kind, text: part }, known?.text, material)
-  // Nothing shows that the first of its messages states the cause or the fix.
-  const isClaim = CAUSES.includes(kind) || kind === 'fix'
-  if (material.mayWord && part && !isWorded && !quoted && !known && isClaim) return undefined
+  if (material.mayWord && part && !isWorded && !quoted && !known && !mayStandIn(sources[0], kind)) return undefined
   const words = isWorded ? { text: part, isWorded } : isKept && { text: known.text, isWorded: known.isWorded }
   const outage = known?.outage ?? (written.outage && material.idOf(written.outage))
   const line = { ...quote, ...words, id, outage, sources, isDropped: written.state === 'dropped' } as TalkLine

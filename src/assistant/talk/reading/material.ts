@@ -1,7 +1,7 @@
 // Looks for a model's names, times and wordings in the messages that it was shown.
 
 import { compact } from '../../../core/reply.ts'
-import { hasMention } from '../../../lib/format/mentions.ts'
+import { mention, mentionsIn } from '../../../lib/format/mentions.ts'
 import { withoutArticle } from '../../../lib/format/owners.ts'
 import { listText } from '../../../lib/format/text.ts'
 import type { Line } from '../../../store/record.ts'
@@ -9,6 +9,7 @@ import type { Ms } from '../../../store/schema.ts'
 import { scan } from '../../../values/scan/scan.ts'
 import type { Clock } from '../../../values/types.ts'
 import { type SaidTest, saidIn } from '../../check/said.ts'
+import { impliedLengths } from '../../check/shorthand.ts'
 import type { Said } from './items.ts'
 import { saidAt } from './message-items.ts'
 import { parseTime } from './phases.ts'
@@ -75,7 +76,7 @@ function unknownIn(text: string, said: string): string[] {
     .filter((word) => !said.includes(word) && !isKnownName(word, said))
   if (unknown.length === 0) return []
   // People write "two weeks" for 14 days.
-  const theirs = said.split('\n').flatMap((line) => scan(line))
+  const theirs = [...said.split('\n'), ...impliedLengths(said)].flatMap((line) => scan(line))
   const respelled = scan(text).filter(({ kind, value }) => theirs.some((it) => it.kind === kind && it.value === value))
   return unknown.filter((word) => !respelled.some(({ text: figure }) => hasWhole({ words: figure }, word)))
 }
@@ -84,11 +85,15 @@ const NOT_THEIRS = 'too few of its words are theirs'
 
 type Wording = Pick<Line, 'kind' | 'text'>
 
+const isInTalk = (who: string, { items }: Material): boolean =>
+  items.some(({ author, text }) => author === who || text.includes(who))
+
 /** Says why a text in the model's words can't stand. People have to have said it, with each figure and address. */
 function objectionTo(wording: Wording, before: string, material: Material): string | undefined {
   const { text } = wording
   if (text.length > FOR_MODEL.item) return "it's too long"
-  if (hasMention(text)) return 'it names a person'
+  const mayName = (person: string): boolean => wording.kind === 'decision' && isInTalk(mention(person), material)
+  if (!mentionsIn(text).every(mayName)) return 'it names a person'
   const unknown = unknownIn(text, `${material.words}\n${material.slos.join(' ')}\n${before}`.toLowerCase())
   const quotes = unknown.map((word) => JSON.stringify(word))
   if (quotes.length > 0) return `no message has ${listText(quotes, 'or')}`

@@ -12,6 +12,7 @@ import type { Ms, SloRow } from '../../../store/schema.ts'
 import { formerKeysOf } from '../../../values/slo-names.ts'
 import { localOf } from '../../../values/time.ts'
 import type { Clock } from '../../../values/types.ts'
+import { meaningfulWords } from '../../check/overlap.ts'
 import type { Findings, Said, TalkLine, TalkOutage } from './items.ts'
 import { saidAt } from './message-items.ts'
 import { minuteText, printPhase } from './phases.ts'
@@ -89,15 +90,13 @@ const REPLIES = `For each NEW message below Nines' card or question, add what it
 const TEXT = {
   quoted: 'its clauses, copied exactly from the first message in "from". "" keeps that whole message.',
   worded:
-    'a few plain words that make sense alone: name the thing, never "it", and no person. Keep negations and hedges, add nothing, and leave out its time, owner and due day.',
+    'a few plain words that make sense alone: name the thing, never "it", and no person but in a decision. Keep negations and hedges, add nothing, and leave out its time, owner and due day.',
 }
 
-const PHASE = '{"start":"?..2026-11-16 19:02","end":"2026-11-16 19:34..2026-11-16 19:40","share":"30%","said":""}'
-const OUTAGE = `"id":"o1","slo":"checkout","target":"","window":"","with":"","state":"real","phases":[${PHASE}],"failed":"","detected":"2026-11-16 19:05"`
-const EMPTY_FIELDS = FIELD_NAMES.map((name) => `"${name}":""`).join(',')
-const DETAILS = `"title":"Checkout timed out",${EMPTY_FIELDS}`
-const LINE =
-  '"id":"l1","outage":"o1","kind":"action","text":"…","time":"","owner":"@2","due":"","ticket":"","state":"open"'
+const PHASE = '{"start":"?..2026-11-16 19:02","end":"2026-11-16 19:34..2026-11-16 19:40","share":"30%"}'
+const OUTAGE = `"id":"o1","slo":"checkout","state":"real","phases":[${PHASE}],"detected":"2026-11-16 19:05"`
+const DETAILS = '"title":"Checkout timed out"'
+const LINE = '"id":"l1","outage":"o1","kind":"action","text":"…","owner":"@2","state":"open"'
 
 /** It replaces the translator's instructions, which would fill most of a small context. */
 export const systemPrompt = (wanted: Wanted, hasReplies = false): string =>
@@ -268,6 +267,8 @@ function within<T>(all: readonly T[], room: number, sizeOf: (item: T) => number)
 
 export type ShownRecord = Omit<Shown, 'items' | 'earlier'>
 
+const isOpen = ({ action, isDropped }: TalkLine): boolean => action?.done === 0 && !isDropped
+
 /** Those that an earlier part of this talk has told of come first. Any that are only there for their actions are left out. */
 function byRelevance({ about, outages, relevance }: ShownRecord): TalkOutage[] {
   const latest = outages.toReversed()
@@ -276,10 +277,22 @@ function byRelevance({ about, outages, relevance }: ShownRecord): TalkOutage[] {
   return [...new Set([...told.filter(({ id }) => id === about), ...told, ...ordered])]
 }
 
+/**
+ * The lines that these messages could repeat, correct or finish. Of another outage than the thread's, that takes one of their words, unless
+ * it's a cause, which tells that outage from others, or an open action.
+ */
+function linesInReach({ about, lines }: ShownRecord, items: readonly Said[]): TalkLine[] {
+  const said = new Set(meaningfulWords(items.map(bodyOf).join('\n').toLowerCase()))
+  const hasWordOfTalk = ({ text }: TalkLine): boolean =>
+    meaningfulWords(text.toLowerCase()).some((word) => said.has(word))
+  return lines.filter(
+    (line) => ['', about].includes(line.outage) || line.kind === 'cause' || isOpen(line) || hasWordOfTalk(line),
+  )
+}
+
 /** Cuts the record down to its room. Outages come before open actions, and timelines come last. */
 function fitRecord(record: ShownRecord, wanted: Wanted, room: number, clock: Clock): Findings {
   const { about, outages, lines } = record
-  const isOpen = ({ action, isDropped }: TalkLine): boolean => action?.done === 0 && !isDropped
   const useful = lines.filter(({ kind }) => wanted !== 'figures' || kind === 'cause')
   const linesByOutage = Map.groupBy(useful, ({ outage }) => outage)
   const of = (id: string) => linesByOutage.get(id)?.filter(({ kind }) => kind !== 'timeline') ?? []
@@ -307,7 +320,8 @@ export function fitRequest(
 ): Shown {
   const before = within(earlier.toReversed(), roomOf(model) * SHARE.earlier, (item) => sizeForModel([item])).reverse()
   const items = [...before, ...fresh]
-  const fitted = fitRecord(record, wanted, roomOf(model) - sizeForModel(items), clock)
+  const inReach = { ...record, lines: linesInReach(record, items) }
+  const fitted = fitRecord(inReach, wanted, roomOf(model) - sizeForModel(items), clock)
   const leftOut = (record.relevance?.leftOut ?? 0) + record.outages.length - fitted.outages.length
   const more = leftOut > 0 && `The record has ${plural(leftOut, 'more outage')}, not shown here.`
   const remark = compact([more, record.remark]).join('\n')

@@ -182,13 +182,25 @@ function repeatedIn(written: readonly WrittenPhase[], { outages, clock }: Materi
   )
 }
 
+/** Given only a length, as in "it lasted 20 minutes", a model may drop the start that people stated earlier. */
+function withKnownStart(phases: readonly WrittenPhase[], { known, material: { clock } }: Evidence) {
+  const [phase, second] = phases
+  const [old, other] = known?.phases ?? []
+  if (!phase || second || other || old?.kind !== 'timed' || old.lacksStart) return phases
+  const { start } = printPhase(old, clock.zone)
+  const hasLength = unlessRefused(() => parseEnd(phase.end, clock))?.length !== undefined
+  const isDropped = isUntold(phase.start) || [start.slice(0, 10), `${UNKNOWN}..${start}`].includes(phase.start)
+  return hasLength && isDropped ? [{ ...phase, start }] : phases
+}
+
 /** Returns at least one phase, whatever the model has written. An outage that loses a time has no length, so no yes rests on it. */
 export function readPhases(
   given: readonly WrittenPhase[],
   evidence: Evidence,
 ): Pick<TalkOutage, 'phases' | 'inWords' | 'hasLostTime' | 'unchecked'> {
   const { sources, known, material, complain } = evidence
-  const spelled = given.map((phase) => withExactShare(inUsualSpelling(phase), evidence))
+  const whole = withKnownStart(given.map(inUsualSpelling), evidence)
+  const spelled = whole.map((phase) => withExactShare(phase, evidence))
   const inWords = spelled.flatMap((phase) => valuesInWords(phase, evidence))
   const isShown = backingOf(sources, valuesOf([...(known?.phases ?? []), ...repeatedIn(spelled, material)]), material)
   const isBacked = (value: Value): boolean => isShown(value) || inWords.some((each) => isSameValue(each, value))

@@ -152,7 +152,7 @@ export const note = subcommand({
   about: "Add a cause, an action, a lesson or a timeline to an incident's review",
   assistant: {
     kind: 'edit',
-    usage: 'incident=N/none kind=cause/fix/action/lesson/timeline text="…" [owner="A and B"] [due=] [ticket=]',
+    usage: 'incident=N/none kind=cause/fix/action/decision/lesson/timeline text="…" [owner="A and B"] [due=] [ticket=]',
   },
   changes: true,
   asksIfForwarded: true,

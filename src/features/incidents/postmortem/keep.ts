@@ -164,9 +164,7 @@ async function doubtOf(version: Version, kept: Kept, terms: Terms, reader: Turn)
   if (reader.context.asker.readOnly) return "I can't keep it without a Yes."
   if (isOvertaken) return 'Somebody has kept another version while this one was being written.'
   if (own && !current) return "It would replace one that I can't show here."
-  return current && !isTrusted
-    ? "I'm asking because some of what went into it was pasted, or didn't come from a member."
-    : undefined
+  return current && !isTrusted ? "I'm asking because it may rest on more than what members have typed." : undefined
 }
 
 export async function keepVersion(version: Version, kept: Kept, view: View<Turn>, terms: Terms): Promise<Reply> {

@@ -28,6 +28,12 @@ const SWITCH = oneOf<(typeof CHOICES)[number] | 'teams'>('switch', CHOICES, (giv
   Object.hasOwn(SYNONYMS, given.toLowerCase()) ? SYNONYMS[given.toLowerCase()] : undefined,
 )
 
+/** What follows "Should I". */
+const PLANS = new Map([
+  ['reviews', 'open this channel to the workspace'],
+  ['off', 'close this channel, so that what I store here stays here'],
+])
+
 async function teamsAreGone(context: Context): Promise<Refusal> {
   const turn = await openReader(context)
   const { open, place, isPrivate } = turn.viewer
@@ -66,7 +72,7 @@ export const share = subcommand({
     postmortem: optional(yesOrNo, "That review's postmortem, and not its entries"),
     confirmed: optional(freeText, 'A digest of the channels that the question was about'),
   },
-  wording: { nouns: { what: 'setting' } },
+  wording: { nouns: { what: 'setting' }, plan: ({ what = '' }) => PLANS.get(what.toLowerCase()) },
   example: EXAMPLE,
   job: 'Set up',
   unnamed: ['what'],

@@ -64,7 +64,7 @@ test('one that somebody has overtaken waits for a Yes', async () => {
 test('one that the model gives as its answer has the button', async () => {
   const team = await openReview(model.env)
   model.says({ text: `${DRAFT.text}\n\n## Cause\n\nThe migration.\n\n## Actions\n\nNone yet.` })
-  await team.press(await team.send({ say: 'could you put together a post-mortem for us?' }, THREAD), 'Keep it')
+  await team.press(await team.send({ say: 'we could use a post-mortem' }, THREAD), 'Keep it')
 
   expect(await team.current()).toContain('Quokkas')
 })
