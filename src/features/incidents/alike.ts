@@ -1,7 +1,8 @@
 // Decides whether two causes are clearly alike. A wrong yes costs more than a missed one.
 //
 // Words alone can't tell, since "Redis ran out of memory" and "Redis failed over" share the rarest one. Nor can the kind of failure, since
-// a company has many outages of each. So both have to agree, and the words in which the causes differ mustn't point to another failure.
+// a company has many outages of each. So both have to agree, unless the failure is narrow and nearly certain, and the words in which
+// the causes differ mustn't point to another failure.
 
 import { keywords } from '../../values/keywords.ts'
 import { failureChances, leadOver } from './views/failures.ts'
@@ -11,8 +12,8 @@ export interface Cause {
   readonly words: ReadonlySet<string>
   /** Those of its words that not every outage has. */
   readonly telling: ReadonlySet<string>
-  /** The chance of each failure that it may describe, by the library's id. Most comparisons are over before they need that. */
-  failures(): ReadonlyMap<string, number>
+  /** The chance of each failure that it may describe, by the library's id. */
+  readonly failures: ReadonlyMap<string, number>
 }
 
 /** A cause has named its failure by then. */
@@ -20,20 +21,12 @@ const LONGEST = 1000
 
 export function readCause(text: string): Cause {
   const words = keywords(text.slice(0, LONGEST))
-  let failures: ReadonlyMap<string, number> | undefined
-  return {
-    words: new Set(words),
-    telling: new Set(words.filter(isTelling)),
-    failures() {
-      failures ??= failureChances(words)
-      return failures
-    },
-  }
+  return { words: new Set(words), telling: new Set(words.filter(isTelling)), failures: failureChances(words) }
 }
 
 /** The failure that both most likely describe, and the chance that they describe the same one. */
 function commonFailure(one: Cause, other: Cause): { id: string; chance: number } {
-  const common = [...one.failures()].map(([id, chance]) => ({ id, chance: chance * (other.failures().get(id) ?? 0) }))
+  const common = [...one.failures].map(([id, chance]) => ({ id, chance: chance * (other.failures.get(id) ?? 0) }))
   const [likeliest] = common.sort((a, b) => b.chance - a.chance)
   return { id: likeliest?.id ?? '', chance: common.reduce((total, { chance }) => total + chance, 0) }
 }
@@ -61,7 +54,7 @@ const BROAD_FAILURES: ReadonlySet<string> = new Set([
 ])
 
 /** These were chosen on the pairs in test/features/incidents/causes.txt. */
-const LEAST = { overlap: 0.08, overlapOfPart: 0.75, overlapIfBroad: 0.75, chance: 0.12, both: 0.075 }
+const LEAST = { overlap: 0.08, overlapOfPart: 0.75, overlapIfBroad: 0.75, chance: 0.12, both: 0.075, chanceAlone: 0.75 }
 /** Any word leans towards some failure, so the words that differ may do that a little, and more so if much else agrees. */
 const LEEWAY = { always: 0.8, perSharedWord: 0.2, mostWords: 4 }
 
@@ -77,9 +70,10 @@ function hasSameWords(one: Cause, other: Cause): boolean {
 /** Such as "NTP had stopped, and the clocks drifted" and "clock skew on the auth nodes". */
 function hasSameFailure(one: Cause, other: Cause): boolean {
   const words = overlap(one, other)
-  if (words < LEAST.overlap) return false
   const { id, chance } = commonFailure(one, other)
-  if (chance < LEAST.chance || chance * words < LEAST.both) return false
+  const bothAgree = words >= LEAST.overlap && chance >= LEAST.chance && chance * words >= LEAST.both
+  // Two teams rarely use the same words for the same thing.
+  if (!bothAgree && chance < LEAST.chanceAlone) return false
   if (BROAD_FAILURES.has(id) && words < LEAST.overlapIfBroad) return false
   const leeway = LEEWAY.always + chance + LEEWAY.perSharedWord * Math.min(sharedWords(one, other), LEEWAY.mostWords)
   const differing = [one.words.difference(other.words), other.words.difference(one.words)]

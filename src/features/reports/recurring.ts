@@ -69,7 +69,7 @@ async function firstsAlike(texts: readonly string[]): Promise<Map<string, string
   for (const text of new Set(texts)) {
     await pause()
     const cause = readCause(text)
-    const failures = cause.failures().size > 0 ? [...cause.failures().keys()] : ['none']
+    const failures = cause.failures.size > 0 ? [...cause.failures.keys()] : ['none']
     const known = failures.flatMap((id) => byFailure.get(id) ?? []).find((each) => isAlike(each.cause, cause))
     if (known) firsts.set(text, known.text)
     if (known || !isAlike(cause, cause)) continue
