@@ -24,7 +24,7 @@ jobs:
           node-version: 26
           cache: npm
       # .ci/run can only install these as root.
-      - run: sudo apt-get update -qq && sudo apt-get install -qq postgresql prometheus
+      - run: sudo apt-get update -qq && sudo apt-get install -qq postgresql prometheus prometheus-alertmanager
       - run: .ci/run
       - run: npm run test:long
         if: github.event_name != 'pull_request'

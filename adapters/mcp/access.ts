@@ -1,5 +1,6 @@
-// Finds who a request's token stands for, and whether they're still in its channel.
+// Finds who a request's token stands for, and whether they're still in its channel. One for alerts stands for nobody.
 
+import type { IncomingMessage } from 'node:http'
 import { LRUCache } from 'lru-cache'
 import { type Asker, INSIDER } from '../../src/core/asker.ts'
 import type { Adapter, Member } from '../../src/core/platform/adapter.ts'
@@ -27,8 +28,11 @@ export class HttpError extends Error {
   }
 }
 
-const unauthorized = (message: string): HttpError =>
-  new HttpError(401, `${message} Type /nines token in your channel to get one.`, { 'www-authenticate': 'Bearer' })
+const FOR_READING = '/nines token'
+const FOR_ALERTS = '/nines token alerts'
+
+const unauthorized = (message: string, command: string): HttpError =>
+  new HttpError(401, `${message} Type ${command} in your channel to get one.`, { 'www-authenticate': 'Bearer' })
 
 export interface AccessOptions {
   readonly store: () => Promise<Store>
@@ -37,7 +41,7 @@ export interface AccessOptions {
   readonly now: () => Temporal.Instant
 }
 
-/** The function that it returns rejects with an HttpError, or with what the store or the platform threw. */
+/** Its functions reject with an HttpError, or with what the store or the platform threw. */
 export function createAccess({ store, platforms, now }: AccessOptions) {
   const clock = (): number => now().epochMilliseconds
   const [byToken, byAddress] = [createBuckets(RATES.token, clock), createBuckets(RATES.unknown, clock)]
@@ -51,31 +55,46 @@ export function createAccess({ store, platforms, now }: AccessOptions) {
     return platform.member(workspace, place, person)
   }
 
-  async function check(hash: string): Promise<Asker> {
-    const { tokens } = await store()
-    const row = await tokens.find(hash, clock())
-    if (!row) {
-      known.delete(hash)
-      throw unauthorized('That token is wrong, or has ended.')
-    }
-    const { workspace, place, person } = row
+  async function findToken({ headers, socket }: IncomingMessage, command: string): Promise<TokenRow> {
+    const [scheme, token] = headers.authorization?.split(' ').filter(Boolean) ?? []
+    if (scheme?.toLowerCase() !== 'bearer' || !token)
+      throw unauthorized('Send a token as "Authorization: Bearer …".', command)
+    const hash = hashToken(token)
+    const wait = known.has(hash) ? byToken.take(hash) : byAddress.take(socket.remoteAddress ?? '')
+    if (wait > 0) throw new HttpError(429, `Too many requests. Try again in ${wait} s.`, { 'retry-after': `${wait}` })
+    const row = await (await store()).tokens.find(hash, clock())
+    if (row) return row
+    known.delete(hash)
+    throw unauthorized('That token is wrong, or has ended.', command)
+  }
+
+  async function readerOf(request: IncomingMessage): Promise<Asker> {
+    const row = await findToken(request, FOR_READING)
+    if (row.scope) throw new HttpError(403, `That token only sends alerts. Type ${FOR_READING} for one that reads.`)
+    const { workspace, place, person, hash } = row
     const last = known.get(hash)
     const isFresh = last && Math.abs(clock() - last.at) < TRUSTED_MS
     const member = isFresh ? last.member : await lookUp(row)
     if (!member) {
-      await tokens.remove({ workspace, place, person })
-      throw unauthorized('That token has ended, because its owner is no longer a full member of its channel.')
+      await (await store()).tokens.remove({ workspace, place, person, scope: null })
+      throw unauthorized(
+        'That token has ended, because its owner is no longer a full member of its channel.',
+        FOR_READING,
+      )
     }
     if (!isFresh) known.set(hash, { at: clock(), member })
     return { ...INSIDER, ...member, workspace, place, person, name: '', direct: false, manager: false, now: now() }
   }
 
-  return async (authorization: string | undefined, address: string): Promise<Asker> => {
-    const [scheme, token] = authorization?.split(' ').filter(Boolean) ?? []
-    if (scheme?.toLowerCase() !== 'bearer' || !token) throw unauthorized('Send a token as "Authorization: Bearer …".')
-    const hash = hashToken(token)
-    const wait = known.has(hash) ? byToken.take(hash) : byAddress.take(address)
-    if (wait > 0) throw new HttpError(429, `Too many requests. Try again in ${wait} s.`, { 'retry-after': `${wait}` })
-    return within(PATIENCE_MS, check(hash))
+  async function senderOf(request: IncomingMessage): Promise<TokenRow> {
+    const row = await findToken(request, FOR_ALERTS)
+    if (!row.scope) throw new HttpError(403, `That token only reads. Type ${FOR_ALERTS} for one that sends alerts.`)
+    known.set(row.hash, { at: clock(), member: {} })
+    return row
+  }
+
+  return {
+    readerOf: (request: IncomingMessage): Promise<Asker> => within(PATIENCE_MS, readerOf(request)),
+    senderOf: (request: IncomingMessage): Promise<TokenRow> => within(PATIENCE_MS, senderOf(request)),
   }
 }

@@ -9,7 +9,7 @@ export const apiConfig = part(
   {
     NINES_API_PORT: {
       about:
-        'The port for [assistants and pipelines](../integrations.md), on `HOST`. Off by default. 0 picks a free one',
+        'The port for [assistants, pipelines](../integrations.md) and [alerts](../alerts.md), on `HOST`. Off by default. 0 picks a free one',
       read: z.coerce.number(PORT).int(PORT).min(0, PORT).max(65535, PORT).optional(),
     },
   },

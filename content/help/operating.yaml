@@ -185,26 +185,34 @@ price:
     do we pay per user, what does it cost to run you, can we use you commercially, how much do the model's tokens cost,
     where is your source code, is there a trial, do you charge by the seat]
 
+alerts:
+  title: Outages from alerts
+  answer: >-
+    Alertmanager, Grafana, PagerDuty, Datadog and Uptime Kuma can post their alerts to `/v1/alerts` on `NINES_API_PORT`, with a token from `/nines token alerts`.
+    An alert with the label `slo` then becomes an unconfirmed outage, and its resolve ends that.
+  keywords: [alertmanager, pagerduty, datadog, grafana, kuma]
+  asked: [how do I connect alertmanager, do you integrate with pagerduty, can you connect to datadog, can you pull from grafana,
+    can an alert start an incident automatically, can you receive alerts from our monitoring, do you detect outages automatically,
+    how do you know when we are down, we use datadog and not prometheus, does this talk to our monitoring, do you support webhooks,
+    why did you ignore our alert, give me a token for alerts, how do I send you alerts from uptime kuma]
+
 integrations:
   title: Other tools
   answer: >-
-    The only monitoring that I read is Prometheus, so I don't connect to PagerDuty, Datadog or the like, and I don't notice an outage by myself.
-    You can choose **Log as incident** in an alert's menu, or bring in a tool's CSV export with `/slo import`.
-  keywords: [pagerduty, datadog, grafana, opsgenie, cloudwatch, splunk, sentry, relic, dynatrace, honeycomb, alertmanager, zabbix]
-  asked: [do you integrate with pagerduty, can you connect to datadog, what integrations do you have, can you pull from grafana,
-    do you support opsgenie, do you work with new relic or cloudwatch or splunk or sentry, do you detect outages automatically,
-    can an alert start an incident automatically, can you monitor our site, can you pull deploys from github,
-    how do you know when we are down, can you get the timeline from pagerduty, we use datadog and not prometheus,
-    does this talk to our monitoring, which tools do you work with, can you receive alerts from our monitoring]
+    The only monitoring that I query is Prometheus, but any tool with a custom webhook can send me its alerts, with a token from `/nines token alerts`.
+    You can also choose **Log as incident** in an alert's menu, or bring in a tool's CSV export with `/slo import`.
+  keywords: [opsgenie, cloudwatch, splunk, sentry, relic, dynatrace, honeycomb, zabbix]
+  asked: [what integrations do you have, do you support opsgenie, do you work with new relic or cloudwatch or splunk or sentry,
+    can you monitor our site, can you pull deploys from github, can you get the timeline from pagerduty, which tools do you work with]
 
 api:
   title: Assistants and scripts
   answer: >-
     With `NINES_API_PORT` and a token from `/nines token`, your assistant can read this channel's record over MCP, and a pipeline can ask whether it may deploy.
-    I have no web interface or webhooks, but a script can also run `nines ask` or `nines console --jsonl`.
+    I have no web interface and send no webhooks, but a script can also run `nines ask` or `nines console --jsonl`.
   keywords: [webhook, mcp]
   asked: [do you have an mcp server, can you stop a deploy in our pipeline, how do I get or revoke an api token,
-    do you have an api, is there a web ui, do you support webhooks, can I call you from a script or ci, is there a cli,
+    do you have an api, is there a web ui, can I call you from a script or ci, is there a cli,
     do you have a dashboard, is there a mobile app, can I get json output, is there a terraform provider]
 
 limits:

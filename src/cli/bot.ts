@@ -11,6 +11,7 @@ import { createRunner, type RunnerOptions } from '../core/run/runner.ts'
 import { withTeamTerms } from '../features/concepts/definitions.ts'
 import { storedTerms } from '../features/concepts/queries.ts'
 import { createTermCache } from '../features/concepts/term-cache.ts'
+import { createIntake } from '../features/incidents/alerts/intake.ts'
 import { commands as ALL_COMMANDS } from '../features/index.ts'
 import { weigh } from '../features/slo-command/decisions/weigh.ts'
 import { homePage } from '../features/slo-command/home.ts'
@@ -57,6 +58,7 @@ export function createBot(options: BotOptions): Bot {
     read,
     answer,
     fromMemory,
+    takeAlerts: createIntake(store),
     forgetMessages: forgetMessagesIn(store, runner.readsThreads),
     ...homePage(store, read),
   }

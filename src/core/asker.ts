@@ -37,8 +37,9 @@ export interface Asker extends Standing, InChannel {
   /** The workspace is the asker's alone, as in direct messages on some platforms. */
   readonly isAlone?: boolean
   readonly conversation?: Conversation
-  /** It's no person, but a watch. */
+  /** It's no person, but a watch or an alert. */
   readonly isUnasked?: true
+  readonly isAlert?: true
   /** No verdict waits for this work, so it leaves requests to the work that one may wait for. */
   readonly canWait?: true
   /** The person is known to have the right to manage the channel. */

@@ -1,5 +1,6 @@
 // What adapters ask of the bot. `answer` takes what somebody typed, said or pressed, and returns a reply and where it goes.
 
+import type { TokenRow } from '../store/schema.ts'
 import type { Asker } from './asker.ts'
 import type { ForeignCall } from './call.ts'
 import type { Commands } from './command.ts'
@@ -24,6 +25,8 @@ export interface Bot extends Autocomplete {
    * call that would change something is refused.
    */
   read(call: ForeignCall, asker: Asker): Promise<Reply>
+  /** Resolves to true once a webhook's alerts and their outages are saved, or to false if it has no known format. Rejects if saving fails. */
+  takeAlerts(webhook: Webhook): Promise<boolean>
   /** Whether an input only needs the library and arithmetic, so that it can be answered however slow the store is. */
   fromMemory(input: Input): boolean
   /**
@@ -44,6 +47,15 @@ export interface Bot extends Autocomplete {
   teamBudgets?(asker: Asker): Promise<TeamBudgets>
   /** An archived thread is open again, so what waited for that can be edited. */
   wakeThread?(where: Pick<Asker, 'workspace' | 'place'>, thread: string, now: Temporal.Instant): Promise<void>
+}
+
+export interface Webhook {
+  /** Its parsed JSON. */
+  readonly body: unknown
+  /** The SLO that its address names. */
+  readonly slo: string | undefined
+  readonly token: TokenRow
+  readonly now: Temporal.Instant
 }
 
 export interface RecentReview {

@@ -75,6 +75,7 @@ const KEYS = {
   reviewCards: ['place', 'id'],
   uploads: ['place', 'id'],
   tokens: ['hash'],
+  alerts: ['id'],
 }
 export type ExpiringTable = keyof typeof KEYS
 
@@ -121,3 +122,5 @@ export function createExpiry(steps: readonly ExpiryStep[]): (now: Ms) => Promise
 }
 
 export const UPLOAD_RETENTION_MS = DAY_MS
+/** A day longer than an alert can change its outage. */
+export const ALERT_RETENTION_MS = 31 * DAY_MS

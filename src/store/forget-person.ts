@@ -149,6 +149,7 @@ async function removeFromDocuments(db: Db, workspace: string, person: string): P
 }
 
 async function removeId(db: Db, workspace: string, person: string): Promise<void> {
+  await table(db, 'tokens').update({ workspace, person, scope: 'alerts' }, { person: '' })
   for (const name of ['answers', 'people', 'messages', 'tokens'] as const)
     await table(db, name).remove({ workspace, person })
   await table(db, 'cards').remove({ workspace, kind: 'person', owner: person })

@@ -1,6 +1,7 @@
 // The migrations, for both engines. Never change a released step. Add a new one instead.
 
 import { type CreateTableBuilder, type RawBuilder, sql } from 'kysely'
+import { alerts } from './migrate-alerts.ts'
 import { company } from './migrate-company.ts'
 import { decisions } from './migrate-decisions.ts'
 import { oneKindOfDoubt } from './migrate-doubts.ts'
@@ -53,6 +54,7 @@ export const STEPS: readonly Step[] = [
   formerSharers,
   oneKindOfDoubt,
   decisions,
+  alerts,
 ]
 
 /** The version of the schema that this program reads and writes. */

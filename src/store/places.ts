@@ -18,6 +18,7 @@ export const PLACE_TABLES = [
   'missedTalk',
   'pastReadings',
   'tokens',
+  'alerts',
   'policies',
   'trackers',
   'threads',

@@ -23,6 +23,8 @@ export interface TimedPhase {
   readonly end: Ms
   /** `none` until somebody says that it's over, and `unknown` if they have, but nobody knows since when. */
   readonly ending: 'known' | 'unknown' | 'none'
+  /** Set if an alert without a resolve keeps it running until then. */
+  readonly firingUntil?: Ms
   /** Null if nobody has stated it. */
   readonly share: Share | null
 }
@@ -68,8 +70,8 @@ export interface Origin {
    * - `unknown`: the platform hasn't said yet which of those two it is
    */
   readonly audience: 'thread' | 'place' | 'public' | 'unknown'
-  /** `model` if a reading wrote it, and nobody has touched it since. */
-  readonly toldBy: 'member' | 'guest' | 'model'
+  /** `model` if a reading wrote it, or `alert` if alerts did, and nobody has touched it since. */
+  readonly toldBy: 'member' | 'guest' | 'model' | 'alert'
   /** The person who told it. Empty for a reading, and once their data is deleted. */
   readonly author: string
   readonly toldAt: Ms
@@ -298,6 +300,8 @@ export type Purpose =
   | 'import'
   | 'unimport'
   | 'reading'
+  | 'alert'
+  | 'alert-sign'
   | 'join'
   | 'join-reviews'
   | 'same'

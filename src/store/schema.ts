@@ -260,12 +260,40 @@ export interface TrackerRow extends InPlace {
   readonly setBy: string
 }
 
-/** It reads what `person` could read in a public thread of the channel. */
+/** It reads what `person` could read in a public thread of the channel, unless it's for alerts. */
 export interface TokenRow extends InPlace {
   readonly hash: string
   readonly person: string
   /** When it was made. */
   readonly at: Ms
+  /** One for alerts only sends those. It's the channel's, so it doesn't depend on `person`. */
+  readonly scope?: 'alerts' | null | undefined
+  /** Of the latest alert that came with it and didn't count. The name is a stranger's text, which no model may get. */
+  readonly ignoredAt?: Ms | null | undefined
+  readonly ignoredFor?: IgnoredFor | null | undefined
+  readonly ignoredName?: string | null | undefined
+}
+
+/** Why an alert didn't count. These are stored, so none may be renamed. */
+export type IgnoredFor =
+  'unnamed' | 'no-page' | 'unknown-slo' | 'data-source' | 'status' | 'time' | 'format' | 'truncated' | 'too-many'
+
+/** One time that an alert has fired. It has none of the sender's words, and its `place` is its SLO's channel. */
+export interface AlertRow extends InPlace {
+  /** A digest of its SLO, its key and its start. */
+  readonly id: string
+  readonly slo: string
+  /** A digest of the sender's id for it. */
+  readonly key: string
+  readonly startsAt: Ms
+  /** Null until its resolve. A resolve that doesn't say when its alert began is a row that ends at its start. */
+  readonly endsAt: Ms | null
+  /** In hundredths of a percent. */
+  readonly impact: number | null
+  /** When it last arrived. */
+  readonly at: Ms
+  /** The id of the incident that it's a part of. */
+  readonly outage: string | null
 }
 
 /** The schedule of a weekly post in a channel. */
@@ -531,6 +559,7 @@ export interface Tables {
   readonly uploads: UploadRow
   readonly documents: DocumentRow
   readonly tokens: TokenRow
+  readonly alerts: AlertRow
   readonly trackers: TrackerRow
   readonly watches: WatchRow
   readonly places: PlaceRow

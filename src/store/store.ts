@@ -12,6 +12,7 @@ import { storedDeletion } from './deletion.ts'
 import { deleteDocumentCopies } from './document-copies.ts'
 import { messageOf, openingError, StoreError, withStoreErrors } from './errors.ts'
 import {
+  ALERT_RETENTION_MS,
   CALL_RETENTION_MS,
   CLAIM_RETENTION_MS,
   createExpiry,
@@ -89,6 +90,7 @@ export async function openStore(config: StoreConfig, onConnectionLost: (error: E
     [THREAD_RETENTION_MS, oldest('messages')],
     [UPLOAD_RETENTION_MS, oldest('uploads')],
     [TOKEN_LIFETIME_MS, oldest('tokens')],
+    [ALERT_RETENTION_MS, oldest('alerts')],
     [keepRemovedMs, deletion.deleteRemovedBefore],
     [0, onceADay(deletion.deleteCopies)],
     [0, onceADay(deletion.analyse)],

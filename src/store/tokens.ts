@@ -1,4 +1,4 @@
-// The tokens with which assistants and pipelines read a channel's record. Only their hashes are stored.
+// The tokens with which assistants and pipelines read a channel's record, and monitoring sends alerts. Only their hashes are stored.
 
 import { createHash, randomBytes } from 'node:crypto'
 import { DAY_MS } from './expiring.ts'
@@ -36,6 +36,13 @@ export function storedTokens(db: Db) {
         .where('at', '>', now - TOKEN_LIFETIME_MS)
         .orderBy('at', 'desc')
         .execute(),
-    remove: (which: InPlace & Partial<Pick<TokenRow, 'person' | 'hash'>>): Promise<boolean> => tokens.remove(which),
+    async noteIgnored(
+      { workspace, hash }: TokenRow,
+      alert: Pick<TokenRow, `ignored${'At' | 'For' | 'Name'}`>,
+    ): Promise<void> {
+      await tokens.update({ workspace, hash }, alert)
+    },
+    remove: (which: InPlace & Partial<Pick<TokenRow, 'person' | 'hash' | 'scope'>>): Promise<boolean> =>
+      tokens.remove(which),
   }
 }

@@ -1,4 +1,4 @@
-// Starts the installed Prometheus or VictoriaMetrics with backfilled samples, on a free loopback port and in a temporary folder. It scrapes nothing.
+// Starts the installed Alertmanager, or Prometheus or VictoriaMetrics with backfilled samples, on a free loopback port and in a temporary folder. It scrapes nothing.
 
 import { execFile, spawn } from 'node:child_process'
 import { once } from 'node:events'
@@ -15,6 +15,7 @@ const isInstalled = (name: string): boolean =>
   (process.env.PATH ?? '').split(delimiter).some((folder) => existsSync(join(folder, name)))
 
 export const hasPrometheus = ['prometheus', 'promtool'].every(isInstalled)
+export const hasAlertmanager = isInstalled('prometheus-alertmanager')
 export const hasVictoriaMetrics = isInstalled('victoria-metrics')
 export const NO_PROMETHEUS = "Prometheus isn't installed (no prometheus and promtool on the PATH)."
 
@@ -67,14 +68,47 @@ export async function startPrometheus(
   }
 }
 
-/** @param lines "series value seconds" */
-export async function startVictoriaMetrics(lines: string): Promise<PrometheusServer> {
-  const cwd = mkdtempSync(join(tmpdir(), 'nines-victoria-'))
-  // It doesn't say which port it got if it's given none.
+/** For a server that doesn't say which port it got if it's given none. */
+export async function spareAddress(): Promise<string> {
   const spare = createServer()
   await once(spare.listen(0, '127.0.0.1'), 'listening')
   const address = `127.0.0.1:${(spare.address() as AddressInfo).port}`
   await once(spare.close(), 'close')
+  return address
+}
+
+/** It's one node, which listens for no cluster. */
+export async function startAlertmanager(config: object): Promise<PrometheusServer> {
+  const cwd = mkdtempSync(join(tmpdir(), 'nines-alertmanager-'))
+  writeFileSync(join(cwd, 'config.yml'), JSON.stringify(config))
+  const address = await spareAddress()
+  const flags = [
+    '--config.file=config.yml',
+    '--storage.path=data',
+    '--cluster.listen-address=',
+    `--web.listen-address=${address}`,
+  ]
+  const server = tied(spawn('prometheus-alertmanager', flags, { cwd, stdio: 'ignore' }))
+  const exited = once(server, 'exit')
+  const url = `http://${address}`
+  while (!(await fetch(`${url}/-/ready`).catch(() => undefined))?.ok) {
+    if (server.exitCode !== null) throw new Error("Alertmanager didn't start.")
+    await sleep(100)
+  }
+  return {
+    url,
+    async stop() {
+      server.kill('SIGKILL')
+      await exited
+      rmSync(cwd, { recursive: true, force: true })
+    },
+  }
+}
+
+/** @param lines "series value seconds" */
+export async function startVictoriaMetrics(lines: string): Promise<PrometheusServer> {
+  const cwd = mkdtempSync(join(tmpdir(), 'nines-victoria-'))
+  const address = await spareAddress()
   const flags = ['-storageDataPath=data', '-retentionPeriod=50y', `-httpListenAddr=${address}`]
   const server = tied(spawn('victoria-metrics', flags, { cwd, stdio: 'ignore' }))
   const exited = once(server, 'exit')

@@ -66,7 +66,7 @@ export interface RunnerOptions
   readonly onEvent?: ((event: Event) => void) | undefined
 }
 
-export function createRunner(options: RunnerOptions): Omit<Bot, 'fromMemory'> {
+export function createRunner(options: RunnerOptions): Omit<Bot, 'fromMemory' | 'takeAlerts'> {
   const {
     commands,
     store,

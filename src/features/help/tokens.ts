@@ -1,4 +1,4 @@
-// /nines token: makes, lists and revokes the tokens with which an assistant or a pipeline reads a channel's record.
+// /nines token: makes, lists and revokes the tokens with which an assistant or a pipeline reads a channel's record, or monitoring sends alerts.
 
 import { z } from 'zod'
 import { isMember, seesChannel } from '../../core/access/checks.ts'
@@ -7,14 +7,14 @@ import { type Call, homeCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import { needed, optional } from '../../core/option.ts'
 import { checkOwner } from '../../core/people.ts'
-import { bold, buttons, code, list, menu, type Reply, spans, text } from '../../core/reply.ts'
+import { bold, buttons, code, list, menu, type Reply, type Span, spans, text } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { withStore } from '../../core/with-store.ts'
 import { mention } from '../../lib/format/mentions.ts'
 import { plural } from '../../lib/format/numbers.ts'
 import { Refusal } from '../../lib/refusal.ts'
 import { ifAnswered } from '../../lib/runtime/timeout.ts'
-import type { TokenRow } from '../../store/schema.ts'
+import type { IgnoredFor, TokenRow } from '../../store/schema.ts'
 import { hashToken, TOKEN_LIFETIME_MS, TOKEN_PREFIX } from '../../store/tokens.ts'
 import { namedChoice } from '../../values/choice.ts'
 import type { ValueKind } from '../../values/kind.ts'
@@ -28,7 +28,9 @@ export const tokensAnswer = z.strictObject({
   type: z.literal('tokens'),
   /** Only in the reply that makes it. */
   token: z.string().optional(),
-  tokens: z.array(z.strictObject({ id: z.string(), owner: z.string(), ends: z.string() })),
+  tokens: z.array(
+    z.strictObject({ id: z.string(), owner: z.string(), ends: z.string(), alerts: z.literal(true).optional() }),
+  ),
 })
 type TokensReply = Reply<z.infer<typeof tokensAnswer>>
 
@@ -37,34 +39,77 @@ const MOST_OWNED = 10
 /** As many as a menu holds. */
 const MOST_LISTED = 25
 export const LIST: Call = homeCall('token', { what: 'list' })
+export const FOR_ALERTS: Call = homeCall('token', { what: 'alerts' })
 
 const idOf = (hash: string): string => hash.slice(0, 8)
 
-const toJson = ({ hash, person, at }: Pick<TokenRow, 'hash' | 'person' | 'at'>) => ({
+const toJson = ({ hash, person, at, scope }: TokenRow) => ({
   id: idOf(hash),
   owner: mention(person),
   ends: isoText(at + TOKEN_LIFETIME_MS).slice(0, 10),
+  ...(scope && { alerts: true as const }),
 })
+
+/** To follow "because". */
+export const WHY_IGNORED: Readonly<Record<IgnoredFor, string>> = {
+  unnamed: 'it names neither an SLO nor a service',
+  'no-page': "it has no slo label, and doesn't page",
+  'unknown-slo': "its name fits no SLO that this channel may log on, or several teams'",
+  'data-source': "it's about one of Grafana's data sources",
+  status: 'its status is neither firing nor resolved',
+  time: "I can't read its time, or it began over 30 days ago",
+  format: 'it lacks a status, labels or an id',
+  truncated: 'its sender left it out. Set max_alerts to 0',
+  'too-many': 'its SLO has had too many alerts this month',
+}
+
+function tokenSpans(row: TokenRow, { canWhisper }: Asker): readonly Span[] {
+  const { id, owner, ends } = toJson(row)
+  const { scope, ignoredFor, ignoredName } = row
+  // A model may read what is posted in a thread, and an alert's name is a stranger's text.
+  const name = canWhisper !== false && ignoredName && spans(' (', code(ignoredName), ')')
+  return spans(
+    code(id),
+    `${scope ? ' for alerts, made by' : ' of'} ${owner}, until ${ends}`,
+    ...(ignoredFor ? spans('. I last ignored an alert', ...(name || []), `, because ${WHY_IGNORED[ignoredFor]}.`) : []),
+  )
+}
 
 const loadTokens = (context: Context): Promise<TokenRow[]> =>
   withStore(context, ({ tokens }) => tokens.list(inPlace(context.asker), context.asker.now.epochMilliseconds))
 
+type Scope = 'alerts' | null
+
 /** Why the asker can't have a token here, if that's so. */
-async function whyNot(asker: Asker): Promise<string | undefined> {
-  if (!seesChannel(asker)) return 'A token reads a whole channel, so ask for it outside this private thread.'
+async function whyNot(asker: Asker, scope: Scope): Promise<string | undefined> {
+  if (!seesChannel(asker)) return 'A token is for a whole channel, so ask for it outside this private thread.'
   if (!(await isMember(asker))) return 'Only full members of this workspace who may write here can have a token.'
   // The console has no members to ask about.
   if (!asker.isIn || (await ifAnswered(asker.isIn(inPlace(asker).place)))) return undefined
+  if (scope)
+    return "Alerts belong to a channel, and I can't check that you're in this one. Ask in a channel that I'm in."
   return "A token only works while you're in its channel, and I can't check that here. Ask in a channel that I'm in."
 }
 
-async function create(context: Context): Promise<TokensReply> {
+const powerSpans = (scope: Scope, ends: string): readonly Span[] =>
+  scope
+    ? spans(
+        'Have your monitoring send it as a bearer token to ',
+        code('POST /v1/alerts'),
+        `. It can report outages and read nothing. It works until ${ends}, even if you leave the channel.`,
+      )
+    : spans(
+        "Whoever has it can read this channel's budgets, reviews and documents, and change nothing. ",
+        `It ends on ${ends}, and only works while you're in the channel.`,
+      )
+
+async function create(context: Context, scope: Scope): Promise<TokensReply> {
   const { asker } = context
-  const reason = await whyNot(asker)
+  const reason = await whyNot(asker, scope)
   if (reason) throw new Refusal('not-yours', reason, EXAMPLE)
   if ((await loadTokens(context)).filter(({ person }) => person === asker.person).length >= MOST_OWNED)
     throw new Refusal('too-many', `You have ${MOST_OWNED} tokens here already. Revoke one first.`, EXAMPLE)
-  const owner = { ...inPlace(asker), person: asker.person, at: asker.now.epochMilliseconds }
+  const owner = { ...inPlace(asker), person: asker.person, at: asker.now.epochMilliseconds, scope }
   const token = await withStore(context, ({ tokens }) => tokens.create(owner))
   const made = toJson({ ...owner, hash: hashToken(token) })
   return {
@@ -72,23 +117,20 @@ async function create(context: Context): Promise<TokensReply> {
     blocks: [
       text(bold('Copy your token now'), ", because I won't show it again."),
       { kind: 'code', text: token },
-      text(
-        "Whoever has it can read this channel's budgets, reviews and documents, and change nothing. ",
-        `It ends on ${made.ends}, and only works while you're in the channel. Its id is `,
-        code(made.id),
-        '.',
-      ),
+      text(...powerSpans(scope, made.ends), ' Its id is ', code(made.id), '.'),
       ...buttons([context.button('All tokens', LIST)]),
     ],
     answer: { type: 'tokens', token, tokens: [made] },
   }
 }
 
-/** A manager sees everybody's, and anybody else their own. */
+/** A manager sees everybody's, and anybody else their own. Those for alerts are the channel's, so its members see them too. */
 async function listTokens(context: Context, lead = ''): Promise<TokensReply> {
   const { asker } = context
   const isManager = asker.manager || (await ifAnswered(asker.manages?.()))
-  const all = (await loadTokens(context)).filter(({ person }) => isManager || person === asker.person).map(toJson)
+  const seesAlerts = seesChannel(asker) && (await isMember(asker))
+  const isShown = ({ person, scope }: TokenRow) => isManager || person === asker.person || (scope && seesAlerts)
+  const all = (await loadTokens(context)).filter(isShown)
   const shown = all.slice(0, MOST_LISTED)
   const count = all.length === 0 ? 'no tokens' : plural(all.length, 'token')
   return {
@@ -99,14 +141,14 @@ async function listTokens(context: Context, lead = ''): Promise<TokensReply> {
         isManager ? `This channel has ${count}.` : `You have ${count} here.`,
         all.length > shown.length && ' These are the newest.',
       ),
-      ...(shown[0] ? [list(shown.map(({ id, owner, ends }) => spans(code(id), ` of ${owner}, until ${ends}`)))] : []),
-      ...buttons([context.button('New token', homeCall('token'))]),
+      ...(shown[0] ? [list(shown.map((row) => tokenSpans(row, asker)))] : []),
+      ...buttons([context.button('New token', homeCall('token')), context.button('New token for alerts', FOR_ALERTS)]),
       ...menu(
         'Revoke',
-        shown.map(({ id }) => context.button(`Revoke ${id}`, homeCall('revoke-token', { id }))),
+        shown.map(toJson).map(({ id }) => context.button(`Revoke ${id}`, homeCall('revoke-token', { id }))),
       ),
     ],
-    answer: { type: 'tokens', tokens: all },
+    answer: { type: 'tokens', tokens: all.map(toJson) },
   }
 }
 
@@ -133,7 +175,13 @@ async function revoke(id: string, context: Context): Promise<TokensReply> {
   return listTokens(context, `I've revoked ${id}. `)
 }
 
-const ACTS = ['new', 'list', 'revoke'].map((name) => ({ name, written: name }))
+/** The first that a line has counts, so "new alerts" gives no token that reads. */
+const ACTS = [
+  { name: 'list', written: 'list' },
+  { name: 'revoke', written: 'revoke' },
+  { name: 'alerts', written: 'alerts?' },
+  { name: 'new', written: 'new' },
+]
 
 const ID_OR_TOKEN = new RegExp(`${TOKEN_PREFIX}\\w+|\\b[\\da-f]{8}\\b`)
 
@@ -143,9 +191,9 @@ const tokenId: ValueKind<string> = {
 }
 
 export const token = subcommand({
-  about: "A token with which your assistant or pipeline reads this channel's record",
+  about: "A token for a pipeline or an assistant that reads this channel's record, or for alerts",
   options: {
-    what: optional(namedChoice('choice', ACTS, EXAMPLE), 'new, list or revoke'),
+    what: optional(namedChoice('choice', ACTS, EXAMPLE), 'new, alerts, list or revoke'),
     id: optional(tokenId, 'Its id or the token itself, to revoke it'),
   },
   wording: { nouns: { what: 'choice' } },
@@ -154,7 +202,9 @@ export const token = subcommand({
     if (what?.name === 'revoke' && id) return revoke(id, context)
     // Where a reply can't be for the asker alone, that of a button still is.
     const isOverheard = context.asker.canWhisper === false
-    return (what && what.name !== 'new') || id || isOverheard ? listTokens(context) : create(context)
+    const act = what?.name ?? 'new'
+    if (id || isOverheard || !['new', 'alerts'].includes(act)) return listTokens(context)
+    return create(context, act === 'alerts' ? act : null)
   },
 })
 

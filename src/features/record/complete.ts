@@ -53,6 +53,14 @@ function notedInOf({ note, notedIn = null, number }: Incident, before: Incident 
   return before?.note || isMoved ? notedIn : hereOf(reader.viewer)
 }
 
+const DECIDED: readonly (keyof Incident)[] = ['phases', 'failed', 'counts', 'slo', 'isLogged', 'isRemoved']
+
+/** Once people have a say in an outage from alerts, no alert ends or changes it. A title or a severity leaves it the alerts'. */
+const takesOver = (before: Incident | null, after: Incident, { context }: Reader): boolean =>
+  before?.toldBy === 'alert' &&
+  !context.asker.isAlert &&
+  changedFields(before, after).some((it) => DECIDED.includes(it))
+
 /** Sets the fields of an incident that follow from its others. */
 function completed(given: Incident, before: Incident | null, slos: readonly SloRow[], reader: Reader): Incident {
   const incident = { ...given, ...reachOf(given, before, reader) }
@@ -64,6 +72,7 @@ function completed(given: Incident, before: Incident | null, slos: readonly SloR
     ...incident,
     ...extentOf(incident),
     counted: countedAfter(before, incident, reader.now),
+    ...(takesOver(before, incident, reader) && { toldBy: 'member' }),
     place,
     notedIn: notedInOf(incident, before, reader),
     ...(before && outgrowsWaiver(before, incident, reader.now) && { postmortemWaiver: null }),

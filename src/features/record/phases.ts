@@ -31,11 +31,17 @@ export const failingPhase = (firstSign: Ms, now: Ms): TimedPhase => ({
 export const startingAt = ({ lacksStart: _, ...phase }: TimedPhase, start: Ms): TimedPhase => ({ ...phase, start })
 
 /** The phase with an end that somebody has stated. */
-export const endingAt = (phase: TimedPhase, end: Ms): TimedPhase => ({ ...phase, end, ending: 'known' })
+export const endingAt = ({ firingUntil: _, ...phase }: TimedPhase, end: Ms): TimedPhase => ({
+  ...phase,
+  end,
+  ending: 'known',
+})
 
 /** The phase of an unconfirmed outage after somebody has written, at this time, that all is fine. */
 export const afterAllClear = (phase: TimedPhase, at: Ms): TimedPhase =>
-  at - phase.end > LATE_MS ? { ...phase, ending: 'unknown' } : endingAt(phase, Math.max(at, phase.end))
+  at - phase.end > LATE_MS
+    ? { ...endingAt(phase, phase.end), ending: 'unknown' }
+    : endingAt(phase, Math.max(at, phase.end))
 
 export const figuresOnly = ({ phases, failed, counts, counted = null }: Figures): Figures => ({
   phases,
@@ -84,7 +90,7 @@ export function inSequence(given: readonly Phase[]): Phase[] {
     if (last && endOf(last) > phase.start)
       throw badWhen('Those phases overlap. Each has to end before the next one starts.')
     if (last?.end === phase.start && isDeepStrictEqual(last.share, phase.share))
-      phases[phases.length - 1] = { ...last, end: phase.end, ending: phase.ending }
+      phases[phases.length - 1] = { ...startingAt(phase, last.start), ...(last.lacksStart && { lacksStart: true }) }
     else phases.push(phase)
   }
   if (phases.length > MOST_PHASES) throw badWhen(`An incident can have ${MOST_PHASES} phases.`)

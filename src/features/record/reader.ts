@@ -16,7 +16,7 @@ import type { Clock } from '../../values/types.ts'
 import { inStepWith, isWorse } from './bad-news.ts'
 import { countsOn, reaches } from './counts-on.ts'
 import { type Filter, type RecordQueries, recordQueries } from './queries.ts'
-import { liesWithin, openSpellOf, QUIET_MS, spellOf, startOf } from './size.ts'
+import { FIRING_MS, liesWithin, openSpellOf, quietAt, spellOf, startOf } from './size.ts'
 import { placesOfNamesakes, readableBy } from './visible-slos.ts'
 
 export type ReadContext = Pick<
@@ -137,14 +137,17 @@ export async function findIncidents(
   return asSeen(all, reader)
 }
 
-const hasNoKnownEnd = (phase: Phase): boolean => phase.kind === 'timed' && phase.ending !== 'known'
+/** One that nobody saw end may have gone on after its last sign. */
+const mayLastUntil = (phase: Phase, time: Ms): boolean =>
+  phase.kind === 'timed' && phase.ending !== 'known' && quietAt(phase) >= time
 
 /** Those that may lie on these SLOs between two times, in order. So may one without an SLO that was told here, although it doesn't count yet. */
 export async function incidentsOn(reader: Reader, slos: readonly SloRow[], from: Ms, to: Ms): Promise<Incident[]> {
   const ids = slos.map(({ id }) => id)
-  const near = await reader.queries.incidentsOn(reader.viewer, ids, from - QUIET_MS, to)
-  // One that nobody saw end may have gone on after its last sign.
-  const all = near.filter((each) => (each.endsAt ?? from) >= from - (each.phases.some(hasNoKnownEnd) ? QUIET_MS : 0))
+  const near = await reader.queries.incidentsOn(reader.viewer, ids, from - FIRING_MS, to)
+  const all = near.filter(
+    ({ endsAt, phases }) => (endsAt ?? from) >= from || phases.some((it) => mayLastUntil(it, from)),
+  )
   const mayLieOnOne = (incident: Incident): boolean => {
     const isUnplacedHere = incident.service === null && incident.toldIn === reader.viewer.place
     return incident.slo !== null || isUnplacedHere || slos.some((slo) => countsOn(incident, slo, reader))

@@ -1,13 +1,17 @@
 // How a button points to an incident, and to the figures that it had when the button was made.
 
 import { digestOf } from '../../core/overwrite.ts'
-import type { Figures, Incident } from '../../store/record.ts'
+import type { Figures, Incident, Phase } from '../../store/record.ts'
 
 export const BY_ID = 'id:'
 
+/** An alert that is repeated is still the trouble that a button was made for. */
+const withoutRepeats = (phase: Phase): Phase =>
+  phase.kind === 'timed' && phase.ending === 'none' && phase.firingUntil ? { ...phase, end: 0, firingUntil: 0 } : phase
+
 /** A button carries it, so that it settles no trouble which came later, and no outage that has grown. */
 export const figuresDigest = ({ phases, failed }: Figures): string =>
-  digestOf(failed === null ? [phases] : [phases, failed])
+  digestOf([phases.map(withoutRepeats), ...(failed === null ? [] : [failed])])
 
 /** The value of `incident` for a button that may make it cheaper. It remembers the figures, since it may be pressed days later. */
 export const shownRefOf = (incident: Incident): string => `${BY_ID}${incident.id}:${figuresDigest(incident)}`

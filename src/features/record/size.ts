@@ -4,7 +4,7 @@
 
 import { compare, type Ratio, ratio } from '../../lib/math/rational.ts'
 import { cacheRecent } from '../../lib/runtime/recent.ts'
-import type { Figures, Fraction, Phase } from '../../store/record.ts'
+import type { Figures, Fraction, Phase, TimedPhase } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { DAY_MS, HOUR_MS } from '../../values/time.ts'
 
@@ -21,7 +21,9 @@ export const NOTHING: Fraction = '0/1'
 export const EVERYTHING: Fraction = '1/1'
 
 /** An unconfirmed outage without an end is running for this long after its last sign of trouble. */
-export const QUIET_MS = 2 * HOUR_MS
+const QUIET_MS = 2 * HOUR_MS
+/** An alert without a resolve is running for this long after its last sign. */
+export const FIRING_MS = DAY_MS
 /** An all-clear that comes later than this after the last sign of trouble doesn't tell when it ended. */
 export const LATE_MS = HOUR_MS
 
@@ -37,9 +39,12 @@ export type Sized = Pick<Figures, 'phases'> & { readonly isLogged?: boolean }
 /** Whether nobody has said that it's over. */
 export const isOpen = (phase: Phase): boolean => phase.kind === 'timed' && phase.ending === 'none'
 
+/** When an unconfirmed outage stops running, unless its last phase gets an end or another sign. */
+export const quietAt = ({ end, firingUntil = 0 }: TimedPhase): Ms => Math.max(end + QUIET_MS, firingUntil)
+
 /** A logged incident runs until somebody ends it, and an unconfirmed outage until it has gone quiet. */
 export const isRunning = ({ phases, isLogged = false }: Sized, now: Ms): boolean =>
-  phases.some((phase) => phase.kind === 'timed' && isOpen(phase) && (isLogged || now - phase.end < QUIET_MS))
+  phases.some((phase) => phase.kind === 'timed' && isOpen(phase) && (isLogged || now < quietAt(phase)))
 
 /** To its end or last sign, at its impact or else 100%. */
 export function spellOf(phase: Phase): Spell {
@@ -149,7 +154,7 @@ export function liesWithin(inner: readonly Spell[], outer: readonly Spell[]): bo
 function reachOf(phase: Phase, isLogged = false): { readonly from: Ms; readonly to: Ms } {
   if (phase.kind === 'untimed') return { from: phase.day - DAY_MS / 2, to: phase.day + DAY_MS / 2 }
   if (phase.ending === 'known') return spellOf(phase)
-  return { from: phase.start, to: isLogged ? Infinity : phase.end + QUIET_MS }
+  return { from: phase.start, to: isLogged ? Infinity : quietAt(phase) }
 }
 
 /** Whether two outages may share some time. One without a time of day may, with anything on its day. */

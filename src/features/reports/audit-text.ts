@@ -169,6 +169,7 @@ export function entryText(entry: AuditEntry, reader: Reader): string {
 
 function whoText({ person, purpose }: Entry): string {
   if (person) return mention(person)
+  if (purpose === 'alert') return 'An alert'
   return purpose === 'reading' ? 'I' : 'Somebody'
 }
 

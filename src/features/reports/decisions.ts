@@ -49,7 +49,7 @@ function givenBack(entries: readonly Entry[], budget: Budget, reader: Reader): G
     const isEnding = isRunning(before, entry.at) && after?.counts === 'yes' && !after.isRemoved
     const isListedApart = entry.act === 'exclude' && current.get(before.id)?.counts === 'excluded'
     const isPrompt = entry.at - before.toldAt <= HOUR_MS && !isReplanning(entry as Edit)
-    if (isPrompt || isEnding || isListedApart || !hasSize(before)) continue
+    if (entry.purpose === 'alert' || isPrompt || isEnding || isListedApart || !hasSize(before)) continue
     // A running outage had only lasted until the change.
     const was = costOf(before, { ...budget, now: entry.at })
     const isLower = (version: Incident | null | undefined): boolean => compare(costOf(version, budget), was) < 0

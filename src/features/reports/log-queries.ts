@@ -24,6 +24,9 @@ export const AUDITED: readonly Entry['kind'][] = [
 const IS_DECISION = sql<boolean>`(is_decision = 1 or kind in ('override', 'freeze', 'policy')
   or act in ('exclude', 'include', 'go-ahead', 'hold', 'remove', 'waive'))`
 
+/** An alert that keeps firing would crowd out all else. */
+const IS_NO_REPEAT = sql<boolean>`coalesce(purpose, '') <> 'alert-sign'`
+
 export interface AuditQuery {
   readonly isOnlyDecisions?: boolean | undefined
   /** The channels whose logs are read. */
@@ -57,7 +60,7 @@ export function logQueries(db: Db) {
     async latest(workspace: string, query: AuditQuery, changes: number): Promise<Entry[]> {
       const { places, slos, isNamed, incident, during, before } = query
       const isOnSlo = matching({ slo: slos.map(({ id }) => id) })
-      let fitting = applied({ workspace, place: places, kind: AUDITED })
+      let fitting = applied({ workspace, place: places, kind: AUDITED }).where(IS_NO_REPEAT)
       fitting = fitting.where(isNamed ? isOnSlo : sql<boolean>`(slo is null or ${isOnSlo})`)
       if (incident) fitting = fitting.where(isAbout(incident))
       if (query.isOnlyDecisions) fitting = fitting.where(IS_DECISION)

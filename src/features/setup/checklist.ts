@@ -4,7 +4,7 @@ import { homeCall } from '../../core/call.ts'
 import { bold, buttons, compact, main, type Reply, type Row, rows, smallText, spans, text } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { plural } from '../../lib/format/numbers.ts'
-import { actionsItem, gateItem, modelItem, prometheusItem, zoneItem } from './extras.ts'
+import { actionsItem, alertsItem, gateItem, modelItem, prometheusItem, zoneItem } from './extras.ts'
 import { loadSetup, type Setup } from './facts.ts'
 import {
   closedItem,
@@ -34,6 +34,7 @@ const ITEMS: readonly ItemOf[] = [
   zoneItem,
   modelItem,
   prometheusItem,
+  alertsItem,
   actionsItem,
   gateItem,
 ]

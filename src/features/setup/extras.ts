@@ -3,6 +3,8 @@
 import { sloCall } from '../../core/call.ts'
 import { code, spans } from '../../core/reply.ts'
 import { plural } from '../../lib/format/numbers.ts'
+import { timeText } from '../../values/time-text.ts'
+import { FOR_ALERTS, LIST, WHY_IGNORED } from '../help/tokens.ts'
 import { isAmong, mayWatch } from './facts.ts'
 import { type ItemOf, typed } from './items.ts'
 import { mayTakeSteps } from './plan.ts'
@@ -51,7 +53,7 @@ export const prometheusItem: ItemOf = (setup) => {
   if (!hasPrometheus)
     return {
       ...item,
-      text: spans('I have none for this workspace, so budgets go by the outages that people report.'),
+      text: spans('I have none for this workspace, so budgets go by the outages that people and alerts report.'),
       note: spans(OPERATOR, code(turn.context.prometheus ? 'PROMETHEUS_WORKSPACES' : 'PROMETHEUS_URL')),
     }
   const { slos } = turn
@@ -68,6 +70,30 @@ export const prometheusItem: ItemOf = (setup) => {
       ? []
       : spans('To connect one, type ', typed(setup, '/slo discover'), " in its team's channel."),
     next: mayConnectHere && !isAllConnected && { label: 'Connect an SLO', call: sloCall('discover') },
+  }
+}
+
+/** It leaves out the name of an ignored alert, since a model may get this reply. */
+export const alertsItem: ItemOf = (setup) => {
+  const { alertTokens, turn } = setup
+  if (turn.slos.length === 0 || !setup.here || !mayTakeSteps(setup)) return undefined
+  const item = { id: 'alerts', title: 'Alerts', isLeft: false }
+  if (alertTokens.length === 0)
+    return {
+      ...item,
+      text: spans('Your monitoring can tell me of outages that nobody reports. This channel has no token for that.'),
+      note: spans('Whoever runs me has to set ', code('NINES_API_PORT'), ' for that.'),
+      next: { label: 'Get a token for alerts', call: FOR_ALERTS },
+    }
+  const [{ ignoredAt, ignoredFor } = {}] = alertTokens.toSorted((a, b) => (b.ignoredAt ?? 0) - (a.ignoredAt ?? 0))
+  const ignored =
+    ignoredAt &&
+    ignoredFor &&
+    ` I last ignored one ${timeText(ignoredAt, turn.clock)}, because ${WHY_IGNORED[ignoredFor]}.`
+  return {
+    ...item,
+    text: spans(`This channel has ${plural(alertTokens.length, 'token')} for alerts.`, ignored || ''),
+    next: { label: ignored ? 'Show the alert' : 'Show the tokens', call: LIST },
   }
 }
 

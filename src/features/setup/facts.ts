@@ -8,7 +8,7 @@ import type { FoundChannel } from '../../core/platform/watching.ts'
 import { unlessRefused } from '../../lib/refusal.ts'
 import { ifAnswered } from '../../lib/runtime/timeout.ts'
 import { WORKSPACE } from '../../store/audience.ts'
-import type { PlaceRow, SloRow, WatchRow } from '../../store/schema.ts'
+import type { PlaceRow, SloRow, TokenRow, WatchRow } from '../../store/schema.ts'
 import { watchQueries } from '../../store/watches.ts'
 import { openReader } from '../record/reader.ts'
 import type { Turn } from '../record/receipt.ts'
@@ -57,6 +57,8 @@ export interface Setup {
   readonly watches: readonly (Channel & Pick<WatchRow, 'state' | 'pattern'>)[]
   readonly scheduled: readonly Scheduled[]
   readonly hasPrometheus: boolean
+  /** This channel's. */
+  readonly alertTokens: readonly TokenRow[]
 }
 
 export const QUIZ = 'quiz'
@@ -159,11 +161,12 @@ export async function loadSetup(context: Context): Promise<Setup> {
     isAdmin(asker),
   ])
   const directory = directoryOf(known, listed ?? [], barred, turn)
-  const [teams, closed, scheduled, watches] = await Promise.all([
+  const [teams, closed, scheduled, watches, tokens] = await Promise.all([
     loadTeams(directory, turn),
     loadClosed(known, directory, turn),
     loadScheduled(directory, turn),
     loadWatches(directory, turn),
+    store.tokens.list({ workspace, place: viewer.place }, turn.now),
   ])
   return {
     turn,
@@ -176,6 +179,7 @@ export async function loadSetup(context: Context): Promise<Setup> {
     closed,
     watches,
     scheduled,
+    alertTokens: tokens.filter(({ scope }) => scope === 'alerts'),
     hasPrometheus: Boolean(unlessRefused(() => prometheus?.(workspace))),
   }
 }

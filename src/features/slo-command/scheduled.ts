@@ -7,6 +7,7 @@ import type { WithModel } from '../../core/services/model.ts'
 import type { LogProblem } from '../../lib/log.ts'
 import type { Store } from '../../store/store.ts'
 import { remindOwners } from '../incidents/actions/remind.ts'
+import { wantAlertCards } from '../incidents/alerts/card.ts'
 import { updateCards } from '../incidents/cards/update.ts'
 import { askAboutForgotten } from '../incidents/follow-up/ask.ts'
 import { sendNotices } from '../incidents/sharing/notices.ts'
@@ -29,6 +30,7 @@ export const RECORD_JOBS: readonly ((ticking: Ticking, now: Temporal.Instant) =>
   remindOwners,
   sendNotices,
   announceFreezes,
+  wantAlertCards,
   updateCards,
   askAboutForgotten,
   openPublicOutages,

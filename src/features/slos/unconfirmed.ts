@@ -122,18 +122,29 @@ function criticalShare(outage: Incident, budget: Budget, minimum: number | null)
   return percent > 0n ? percent : undefined
 }
 
+const BY_PEOPLE = {
+  running: (subject: string, since: string) => `${subject} seems to be failing since ${since}. Is it over?`,
+  over: (subject: string, when: string) => `${subject} seems to have failed ${when}.`,
+}
+
+const BY_ALERTS: typeof BY_PEOPLE = {
+  running: (subject, since) => `An alert on ${subject} began ${since}, and I've had no resolve for it.`,
+  over: (subject, when) => `Your alerts on ${subject} fired ${when}.`,
+}
+
 /** Says what the outage is, and what would have to be true of it to close the gate. */
 export function dependsText(outage: Incident, budget: Budget, minimum: number | null, reader: Reader): string {
   const { clock, now } = reader
   const { name } = budget.slo
   if (outage.isLogged) return `Prometheus doesn't show that outage of ${name} (${figuresText(outage, clock)}).`
   const found = findNews(outage, budget)
+  const source = outage.toldBy === 'alert' ? 'an alert' : 'somebody'
   if (found)
-    return `I have it as ${figuresText(found.incident, clock)}, and somebody says ${figuresText(outage, clock)}.`
+    return `I have it as ${figuresText(found.incident, clock)}, and ${source} says ${figuresText(outage, clock)}.`
   const subject = outage.slo === null ? (outage.service ?? 'Something') : name
-  if (isRunning(outage, now))
-    return `${subject} seems to be failing since ${timeText(startOf(outage), clock)}. Is it over?`
-  const seen = `${subject} seems to have failed ${whenText(outage, reader)}.`
+  const wording = outage.toldBy === 'alert' ? BY_ALERTS : BY_PEOPLE
+  if (isRunning(outage, now)) return wording.running(subject, timeText(startOf(outage), clock))
+  const seen = wording.over(subject, whenText(outage, reader))
   const result = minimum === null ? 'the budget is gone' : `less than ${minimum}% of the budget is left`
   const percent = criticalShare(outage, budget, minimum)
   if (percent) return `${seen} If over ${percent}% of requests failed, ${result}.`

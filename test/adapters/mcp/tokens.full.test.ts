@@ -53,7 +53,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
   test('its owner or a manager revokes it, and nobody else sees or ends it', async () => {
     const { chat, token, list, statusOf } = await open()
     const [first, second] = [await token(), await token({ person: 'U2' })]
-    const revoke = (of: Awaited<ReturnType<typeof list>>) => of.tokenOf(of.labels[1] ?? '')
+    const revoke = (of: Awaited<ReturnType<typeof list>>) => of.tokenOf(of.labels[2] ?? '')
     const [mine, theirs] = [await list(), await list({ person: 'U2' })]
 
     expect([mine, await list({ person: 'U3', manager: true })].map(({ answer }) => answer.tokens)).toMatchObject([
@@ -62,7 +62,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     ])
     expect((await chat.press(revoke(theirs))).answer.code).toBe('not-yours')
     await chat.press(revoke(theirs), { workspace: 'W2', manager: true })
-    await chat.say(`/nines token ${mine.labels[1]}`)
+    await chat.say(`/nines token ${mine.labels[2]}`)
     expect([await statusOf(first), await statusOf(second)]).toEqual([401, 200])
     await chat.press(revoke(theirs), { person: 'U3', manages: async () => true })
     expect(await statusOf(second)).toBe(401)

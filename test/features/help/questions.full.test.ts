@@ -16,6 +16,7 @@ describe('a question about Nines', () => {
     ['who can see our incidents?', 'visibility'],
     ['hi! I manage the payments team, where should I start?', 'start'],
     ['does this thing talk to opsgenie?', 'integrations'],
+    ['how do I hook up our Alertmanager?', 'alerts'],
     [`${LOGGED} || how do I delete an incident I logged by mistake?`, 'remove'],
     [`${SAVED} || warn this channel when checkout has used 75% of its budget`, 'warnings'],
     ['set up SLOs: api 99.9, web 99.5', 'save-slo'],

@@ -9,6 +9,7 @@ import { figuresText, incidentName } from '../../record/describe.ts'
 import { mayWriteIncident } from '../../record/permissions.ts'
 import { badNewsFor, type ReadContext, type Reader, type SeenReview } from '../../record/reader.ts'
 import { awaitsLogging, backButton, dismissButton, newsButtons } from '../../slos/unconfirmed.ts'
+import { alertOffers } from '../alerts/card.ts'
 import { changeCall, reviewFormCall, settlingButtons } from '../buttons.ts'
 import { refOf } from '../find.ts'
 import { shareChoice } from '../sharing/review.ts'
@@ -75,10 +76,17 @@ export async function cardControls(
   { costs, repeat }: Pick<Card, 'costs' | 'repeat'>,
   reader: CardReader,
 ): Promise<Block[]> {
+  const offers = await alertOffers(seen, reader)
   const latest = (await badNewsFor(reader, seen.incidents)).at(-1)
   const incident = seen.incidents.find(({ id }) => id === latest?.incident)
   if (!latest || !incident)
-    return [...burnChoice(costs, reader), ...(await sourceLink(seen, reader)), ...usualControls(seen, repeat, reader)]
-  const words = `Somebody reports other figures for ${incidentName(incident, reader)}: ${figuresText(latest, reader.clock)}.`
-  return [text(words), ...buttons(newsButtons(latest, incident, reader))]
+    return [
+      ...burnChoice(costs, reader),
+      ...(await sourceLink(seen, reader)),
+      ...offers,
+      ...usualControls(seen, repeat, reader),
+    ]
+  const source = latest.toldBy === 'alert' ? 'An alert' : 'Somebody'
+  const words = `${source} reports other figures for ${incidentName(incident, reader)}: ${figuresText(latest, reader.clock)}.`
+  return [...offers, text(words), ...buttons(newsButtons(latest, incident, reader))]
 }

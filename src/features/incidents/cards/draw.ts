@@ -14,7 +14,7 @@ import { UNASKED } from '../../../store/card-queue.ts'
 import type { Ms, ReviewCard } from '../../../store/schema.ts'
 import type { Store } from '../../../store/store.ts'
 import { hasOnlyActions, loadReview, openReader } from '../../record/reader.ts'
-import { isRunning, QUIET_MS } from '../../record/size.ts'
+import { isRunning, quietAt } from '../../record/size.ts'
 import { cardOf } from '../views/card.ts'
 import { cardControls } from './controls.ts'
 
@@ -95,6 +95,6 @@ export async function drawCard(
   const reply = await maker.keep(
     layOut({ ...drawn, blocks: [...drawn.blocks, ...leftOut, ...(await cardControls(seen, standing, inZone))] }),
   )
-  const running = seen.incidents.find((each) => !each.isLogged && isRunning(each, reader.now))
-  return { reply, isNotice: false, zone, earlier, quietAt: running?.endsAt ? running.endsAt + QUIET_MS : undefined }
+  const running = seen.incidents.find((each) => !each.isLogged && isRunning(each, reader.now))?.phases.at(-1)
+  return { reply, isNotice: false, zone, earlier, quietAt: running?.kind === 'timed' ? quietAt(running) : undefined }
 }

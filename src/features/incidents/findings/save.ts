@@ -47,6 +47,8 @@ async function outageEdits(found: NewOutage, saving: Saving): Promise<Edit[]> {
   // Its lines then go to that review, and begin none of their own.
   if (same && found.review !== undefined && !saving.reviews.has(found.review))
     saving.reviews.set(found.review, await destinationOf(same.review, saving))
+  // A resolve mustn't end an outage that people have reported too.
+  if (same?.toldBy === 'alert' && same.phases.some(isOpen)) return [changed('incident', same, { toldBy: 'member' })]
   if (same) return []
   const told = found.origin ?? originOf(sloOf(on, turn), turn)
   const origin = isReading && told.toldBy === 'member' ? { ...told, toldBy: 'model' as const } : told

@@ -1,0 +1,78 @@
+// Decides when an outage from alerts gets its card, and adds what that card offers: to end an incident, or to take the outage for one.
+
+import { sloCall } from '../../../core/call.ts'
+import type { Context } from '../../../core/context.ts'
+import { type Block, type Button, buttons, compact, smallText, text } from '../../../core/reply.ts'
+import type { Incident } from '../../../store/record.ts'
+import type { Ms } from '../../../store/schema.ts'
+import type { Store } from '../../../store/store.ts'
+import { DAY_MS, HOUR_MS } from '../../../values/time.ts'
+import { clockText } from '../../../values/time-text.ts'
+import { mayWriteIncident } from '../../record/permissions.ts'
+import { incidentsOn, type ReadContext, type Reader, type SeenReview, sloOf } from '../../record/reader.ts'
+import { shownRefOf } from '../../record/refs.ts'
+import { isOpen, lengthOf, mayOverlap, sizeOf } from '../../record/size.ts'
+import { sameButton } from '../buttons.ts'
+import { wantUnaskedCard } from '../cards/unasked.ts'
+import { utcText } from '../instants.ts'
+import { firingsOf, firingUntil, lastOf } from './firings.ts'
+import { alertQueries } from './queries.ts'
+
+type CardReader = Reader<ReadContext & Pick<Context, 'button'>>
+
+const SHORTEST_MS = 2 * 60_000
+const LONG_RUNNING_MS = 4 * HOUR_MS
+/** PagerDuty retries a webhook for two days. */
+const LATEST_MS = 3 * DAY_MS
+
+const isWorthCard = (outage: Incident, now: Ms): boolean =>
+  outage.phases.some(isOpen) ? now - outage.startsAt >= LONG_RUNNING_MS : lengthOf(sizeOf(outage, now)) >= SHORTEST_MS
+
+/** A review only has one card in a channel, so a flap, a restart or another replica makes no second one. */
+export async function wantAlertCards({ store }: { readonly store: Store }, now: Temporal.Instant): Promise<void> {
+  const ms = now.epochMilliseconds
+  for (const outage of await store.use(alertQueries).withoutCard(ms - LATEST_MS))
+    if (isWorthCard(outage, ms))
+      await wantUnaskedCard(outage.review, { ...outage, room: '', conversation: null }, store, now)
+}
+
+/** When the alerts of a review stopped. Undefined if it has none, or one is still firing. */
+async function loadResolveTime(review: string, { store, workspace }: Reader): Promise<Ms | undefined> {
+  const { rows, outages } = await store.use(alertQueries).ofReview(workspace, review)
+  const firings = firingsOf(rows).filter(({ outage }) => outages.has(outage))
+  return firings.length > 0 && firingUntil(firings) === undefined ? lastOf(firings) : undefined
+}
+
+/** Undefined if people have seen it fail since. */
+function endButton(incident: Incident, at: Ms, reader: CardReader): Button | undefined {
+  const last = incident.phases.at(-1)
+  const mayEnd = last?.kind === 'timed' && isOpen(last) && last.start < at && last.end <= at
+  if (!mayEnd || incident.counts !== 'yes' || !mayWriteIncident(incident, reader)) return undefined
+  const call = sloCall('edit', { incident: shownRefOf(incident), phase: 'last', end: utcText(at) })
+  return reader.context.button(`End #${incident.number} at ${clockText(at, reader.clock.zone)}`, call)
+}
+
+/** What people have reported or logged for the time of an outage from alerts. */
+async function loadRivals(outage: Incident, reader: Reader): Promise<Incident[]> {
+  const slo = sloOf(outage, reader)
+  const near = slo ? await incidentsOn(reader, [slo], outage.startsAt, reader.now) : []
+  return near.filter((each) => each.slo === outage.slo && each.toldBy !== 'alert' && mayOverlap(each, outage))
+}
+
+/** Empty for a review that alerts have nothing to do with. */
+export async function alertOffers({ review, incidents }: SeenReview, reader: CardReader): Promise<Block[]> {
+  const outage = incidents.find(({ toldBy }) => toldBy === 'alert')
+  const rivals = outage ? await loadRivals(outage, reader) : []
+  const open = [...incidents, ...rivals].filter(({ toldBy, phases }) => toldBy !== 'alert' && phases.some(isOpen))
+  const at = open.length > 0 ? await loadResolveTime(review.id, reader) : undefined
+  const end = at === undefined ? undefined : compact(open.map((each) => endButton(each, at, reader))).at(-1)
+  const same = outage && mayWriteIncident(outage, reader) && sameButton(outage, rivals, reader.context)
+  const words = compact([
+    same && 'People have reported an outage for that time too.',
+    end && "The alerts have stopped, but I don't end what people have reported.",
+  ])
+  return [
+    ...smallText(outage && 'I have this from your alerts, and nobody has confirmed it.'),
+    ...(words.length > 0 ? [text(words.join(' ')), ...buttons([end, same])] : []),
+  ]
+}

@@ -1,0 +1,191 @@
+// Works out the edits that bring an SLO's record in step with its alerts. It's all pure.
+//
+// An outage is the alerts' until people change its figures, log it or dismiss it. From then on, its alerts can only keep it running, or
+// become bad news about it.
+
+import { isDeepStrictEqual } from 'node:util'
+import { unlessRefused } from '../../../lib/refusal.ts'
+import { mapFields } from '../../../store/incident-fields.ts'
+import type { BadNews, Edit, Incident, Origin, Phase, TimedPhase } from '../../../store/record.ts'
+import type { Ms, SloRow } from '../../../store/schema.ts'
+import { MOST_PHASES } from '../../../values/outage/report.ts'
+import { DAY_MS } from '../../../values/time.ts'
+import { isWorse } from '../../record/bad-news.ts'
+import { inSequence, phasesBetween } from '../../record/phases.ts'
+import type { Reader } from '../../record/reader.ts'
+import { added, addedNews, changed, deleted, naming, newIncident, newReview } from '../../record/rows.ts'
+import { isOpen } from '../../record/size.ts'
+import { type Firing, firingUntil, GAP_MS, lastOf, outagesOf, phasesOf } from './firings.ts'
+
+/** An alert that began earlier is ignored, and an outage that did stays as it is. Rows are kept longer, so no outage loses a part. */
+export const OLDEST_MS = 30 * DAY_MS
+/** Each saved sign is an entry in the log, so an alert that is repeated more often than this only gets some saved. */
+const SIGN_EVERY_MS = 5 * 60_000
+
+/** What the record has for one SLO's alerts. */
+export interface Known {
+  readonly slo: SloRow
+  readonly firings: readonly Firing[]
+  /** The outages that are still the alerts', by their numbers. */
+  readonly untouched: readonly Incident[]
+  /** By the id that an alert is linked to: the incident that people have made of that. */
+  readonly touched: ReadonlyMap<string, Incident>
+  /** When people last changed each of those, or answered bad news about it. */
+  readonly answeredAt: ReadonlyMap<string, Ms>
+  readonly badNews: readonly BadNews[]
+}
+
+/** One outage's part of the plan. */
+export interface Step {
+  readonly outage: Incident
+  /** The ids of the alerts that aren't linked to it yet. */
+  readonly unlinked: readonly string[]
+  readonly edits: readonly Edit[]
+  /** The untouched outages that become a part of it. */
+  readonly joined?: readonly Incident[]
+  /** Its edits only say that it's still firing. */
+  readonly isSign?: boolean
+  /** People have to end it, although its alerts are over. */
+  readonly awaitsEnd?: boolean
+}
+
+const originAt = ({ place }: SloRow, now: Ms): Origin => ({
+  toldIn: place,
+  thread: null,
+  audience: 'public',
+  toldBy: 'alert',
+  author: '',
+  toldAt: now,
+})
+
+/** How much later the last sign has become. Undefined if anything else differs. */
+function signLaterBy(before: readonly Phase[], after: readonly Phase[]): Ms | undefined {
+  const [old, next] = [before.at(-1), after.at(-1)]
+  if (old?.kind !== 'timed' || next?.kind !== 'timed' || !old.firingUntil || !next.firingUntil) return undefined
+  const moved = before.with(-1, { ...old, end: next.end, firingUntil: next.firingUntil })
+  const later = next.firingUntil - old.firingUntil
+  return later >= 0 && isDeepStrictEqual(moved, after) ? Math.max(later, next.end - old.end) : undefined
+}
+
+function withPhases(
+  kind: 'incident' | 'news',
+  row: Incident | BadNews,
+  phases: readonly Phase[],
+): Pick<Step, 'edits' | 'isSign'> {
+  const later = signLaterBy(row.phases, phases)
+  if (isDeepStrictEqual(row.phases, phases) || (later ?? Infinity) < SIGN_EVERY_MS) return { edits: [] }
+  return { edits: [naming(['start', 'end', 'share'], changed(kind, row, { phases }))], isSign: later !== undefined }
+}
+
+const unlinkedOf = (firings: readonly Firing[], { id }: Incident): string[] =>
+  firings.filter(({ outage }) => outage !== id).map((firing) => firing.id)
+
+function newOutage(firings: readonly Firing[], slo: SloRow, reader: Reader): Step {
+  const review = newReview(reader)
+  const figures = { phases: phasesOf(firings), failed: null, counts: 'yes' } as const
+  const outage = newIncident({ ...figures, ...originAt(slo, reader.now), review: review.id, slo: slo.id }, reader)
+  return { outage, unlinked: unlinkedOf(firings, outage), edits: [added('incident', outage), added('review', review)] }
+}
+
+const removal = (outage: Incident, joinedInto: string | null): Edit =>
+  naming(['removal'], changed('incident', outage, { isRemoved: true, joinedInto }))
+
+const newsAbout = (outages: readonly Incident[], { badNews }: Known): BadNews[] =>
+  badNews.filter(({ incident }) => outages.some(({ id }) => id === incident))
+
+/** A late alert may bridge several outages. The first one stays, and takes what people have added to the others. */
+function knownOutage(firings: readonly Firing[], [outage, ...joined]: [Incident, ...Incident[]], known: Known): Step {
+  const phases = phasesOf(firings)
+  const unlinked = unlinkedOf(firings, outage)
+  if (joined.length === 0) return { outage, unlinked, ...withPhases('incident', outage, phases) }
+  const fields = mapFields((name) => [outage, ...joined].find((each) => each[name])?.[name] ?? null)
+  const edits = [
+    naming(['start', 'end', 'share'], changed('incident', outage, { phases, ...fields })),
+    ...joined.map((each) => removal(each, outage.review)),
+    ...newsAbout(joined, known).map((news) => changed('news', news, { incident: outage.id })),
+  ]
+  return { outage, unlinked, edits, joined }
+}
+
+/** Gives each group of alerts the outages that lie in its time, or a new one. */
+function* untouchedSteps(firings: readonly Firing[], known: Known, reader: Reader): Iterable<Step> {
+  const unclaimed = new Set(known.untouched)
+  for (const group of outagesOf(firings)) {
+    const [from, to] = [(group[0] as Firing).from, lastOf(group)]
+    const [first, ...others] = [...unclaimed].filter(({ startsAt, endsAt }) => startsAt <= to && from <= Number(endsAt))
+    for (const each of [first, ...others]) unclaimed.delete(each as Incident)
+    yield first ? knownOutage(group, [first, ...others], known) : newOutage(group, known.slo, reader)
+  }
+  // Its alert has turned out to end in the instant in which it began.
+  for (const outage of unclaimed) {
+    const edits = [removal(outage, null), ...newsAbout([outage], known).map((news) => deleted('news', news))]
+    yield { outage, unlinked: [], edits }
+  }
+}
+
+/** An unconfirmed outage goes on while its alerts fire. After that it goes quiet as people's reports do. */
+function keptRunning(outage: Incident, firings: readonly Firing[]): Pick<Step, 'edits' | 'isSign'> {
+  if (outage.isLogged) return { edits: [] }
+  const { firingUntil: _, ...last } = outage.phases.at(-1) as TimedPhase
+  const until = firingUntil(firings)
+  const phase = { ...last, end: Math.max(last.end, lastOf(firings)), ...(until && { firingUntil: until }) }
+  return { ...withPhases('incident', outage, outage.phases.with(-1, phase)), isSign: true }
+}
+
+/** Alerts that go on after the end which people have given an outage are bad news about it. */
+function afterItsEnd(
+  outage: Incident,
+  firings: readonly Firing[],
+  known: Known,
+  now: Ms,
+): Pick<Step, 'edits' | 'isSign'> {
+  const { end, share } = outage.phases.at(-1) as TimedPhase
+  const news = newsAbout([outage], known).find(({ toldBy }) => toldBy === 'alert')
+  const later = firings.filter(({ to }) => to > end).map((each) => ({ ...each, from: Math.max(each.from, end) }))
+  if (!news && lastOf(later) <= (known.answeredAt.get(outage.id) ?? 0)) return { edits: [] }
+  const earlier = phasesBetween((news ?? outage).phases as TimedPhase[], -Infinity, end)
+  const room = Math.max(1, MOST_PHASES - earlier.length)
+  const all = [...earlier, ...phasesOf(later, room).map((phase) => ({ ...phase, share: phase.share ?? share }))]
+  const phases = unlessRefused(() => inSequence(all)) ?? all
+  const figures = { phases, failed: outage.failed, counts: 'yes' } as const
+  if (!isWorse(figures, outage, now)) return { edits: news ? [deleted('news', news)] : [] }
+  return news ? withPhases('news', news, phases) : { edits: [addedNews(outage, figures, originAt(known.slo, now))] }
+}
+
+/** One that people have dismissed, removed or moved takes no more alerts, so the next is an outage of its own. */
+const takesAlerts = (outage: Incident, { slo }: Known, now: Ms): boolean =>
+  outage.counts === 'yes' &&
+  !outage.isRemoved &&
+  outage.slo === slo.id &&
+  outage.startsAt > now - OLDEST_MS &&
+  outage.phases.every(({ kind }) => kind === 'timed')
+
+/** The new alerts that go on from an incident's own. One that was over before people had their say is news to them, and stays apart. */
+function following(outage: Incident, own: readonly Firing[], known: Known): Firing[] {
+  const answeredAt = known.answeredAt.get(outage.id) ?? 0
+  const found: Firing[] = []
+  let last = lastOf(own)
+  for (const firing of known.firings) {
+    const isNext = firing.from >= outage.startsAt && firing.from <= last + GAP_MS
+    if (firing.outage !== null || !isNext || firing.to <= answeredAt) continue
+    found.push(firing)
+    last = Math.max(last, firing.to)
+  }
+  return found
+}
+
+/** The steps are made one at a time, since there may be hundreds. */
+export function* planSteps(known: Known, reader: Reader): Iterable<Step> {
+  const { now } = reader
+  const byOwner = Map.groupBy(known.firings, ({ outage }) => known.touched.get(outage ?? ''))
+  const free = new Set(byOwner.get(undefined))
+  for (const [outage, own] of [...byOwner].reverse()) {
+    if (!outage || !takesAlerts(outage, known, now)) continue
+    const fresh = following(outage, own, known).filter((firing) => free.delete(firing))
+    const firings = [...own, ...fresh]
+    const step = { outage, unlinked: unlinkedOf(fresh, outage) }
+    if (!outage.phases.some(isOpen)) yield { ...step, ...afterItsEnd(outage, firings, known, now) }
+    else yield { ...step, ...keptRunning(outage, firings), awaitsEnd: firingUntil(firings) === undefined }
+  }
+  yield* untouchedSteps([...free], known, reader)
+}
