@@ -93,6 +93,17 @@ describe.each([
     expect(textOf(await pressLabel(office, whole, 'Connect an SLO'))).toMatch(/I found 1 SLO.*basket.*99\.9%/s)
   })
 
+  test('an admin names approvers', { tags: 'guessing' }, async () => {
+    const office = await openOffice({})
+    await withSlos(office)
+    office.makeAdmin()
+    const shown = await pressLabel(office, await office.say(TEAM, '/nines'), 'Set up')
+    const asked = await pressLabel(office, shown, 'Name approvers')
+    await pressLabel(office, asked, 'me')
+
+    expect(textOf(await office.say(TEAM, '/nines setup'))).toContain('A change that gives budget back waits for')
+  })
+
   test('one press takes all steps, after a form if the time zone is unknown', { tags: 'guessing' }, async () => {
     const office = await openWatching()
     if ('slack' in office) {

@@ -4,7 +4,7 @@ import { homeCall } from '../../core/call.ts'
 import { bold, buttons, compact, main, type Reply, type Row, rows, smallText, spans, text } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { plural } from '../../lib/format/numbers.ts'
-import { actionsItem, alertsItem, gateItem, modelItem, prometheusItem, zoneItem } from './extras.ts'
+import { actionsItem, alertsItem, approversItem, gateItem, modelItem, prometheusItem, zoneItem } from './extras.ts'
 import { loadSetup, type Setup } from './facts.ts'
 import {
   closedItem,
@@ -37,6 +37,7 @@ const ITEMS: readonly ItemOf[] = [
   alertsItem,
   actionsItem,
   gateItem,
+  approversItem,
 ]
 
 function headline({ closed, turn }: Setup, left: number): string {

@@ -3,8 +3,11 @@
 import { sloCall } from '../../core/call.ts'
 import { code, spans } from '../../core/reply.ts'
 import { plural } from '../../lib/format/numbers.ts'
+import { listText } from '../../lib/format/text.ts'
+import { UNSAID } from '../../values/kind.ts'
 import { timeText } from '../../values/time-text.ts'
 import { FOR_ALERTS, LIST, WHY_IGNORED } from '../help/tokens.ts'
+import { APPROVERS_EXAMPLE } from '../slos/named-approvers.ts'
 import { isAmong, mayWatch } from './facts.ts'
 import { type ItemOf, typed } from './items.ts'
 import { mayTakeSteps } from './plan.ts'
@@ -114,6 +117,24 @@ export const actionsItem: ItemOf = (setup) => {
       untracked.length > 0
         ? spans(`For links that open tickets, type `, typed(setup, '/slo tracker'), ` in ${channelsText(untracked)}.`)
         : [],
+  }
+}
+
+export const approversItem: ItemOf = (setup) => {
+  const { approvers, isAdmin, teams, turn } = setup
+  if (teams.length === 0 || !turn.viewer.readsWorkspace) return undefined
+  const item = { id: 'approvers', title: 'Approvers', isLeft: false }
+  if (approvers.length > 0)
+    return { ...item, text: spans(`A change that gives budget back waits for ${listText(approvers, 'or')}.`) }
+  return {
+    ...item,
+    text: spans('There are none, so a team can give itself budget back, such as by excluding an outage.'),
+    note: spans(
+      'An admin names them with ',
+      typed(setup, APPROVERS_EXAMPLE),
+      ', in the channel where I should ask them.',
+    ),
+    next: isAdmin && { label: 'Name approvers', call: sloCall('policy', { approvers: UNSAID, teams: 'all' }) },
   }
 }
 

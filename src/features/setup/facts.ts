@@ -10,6 +10,7 @@ import { ifAnswered } from '../../lib/runtime/timeout.ts'
 import { WORKSPACE } from '../../store/audience.ts'
 import type { PlaceRow, SloRow, TokenRow, WatchRow } from '../../store/schema.ts'
 import { watchQueries } from '../../store/watches.ts'
+import { approversOf } from '../record/approvers.ts'
 import { openReader } from '../record/reader.ts'
 import type { Turn } from '../record/receipt.ts'
 import type { Policy } from '../slos/policies.ts'
@@ -54,6 +55,8 @@ export interface Setup {
   /** The public channels that have stayed closed since the upgrade to 3.0, and those that a member has closed. */
   readonly closed: { readonly byUpgrade: readonly Channel[]; readonly byChoice: readonly Channel[] }
   readonly workspacePolicy: Policy | undefined
+  /** Their mentions. */
+  readonly approvers: readonly string[]
   readonly watches: readonly (Channel & Pick<WatchRow, 'state' | 'pattern'>)[]
   readonly scheduled: readonly Scheduled[]
   readonly hasPrometheus: boolean
@@ -96,7 +99,7 @@ const isSet = ({ text, minimum }: Policy): boolean => text !== null || minimum !
 async function loadTeams(
   { isInSight, channel }: Directory,
   { queries, workspace, slos }: Turn,
-): Promise<Pick<Setup, 'teams' | 'sharedSlos' | 'workspacePolicy'>> {
+): Promise<Pick<Setup, 'teams' | 'sharedSlos' | 'workspacePolicy' | 'approvers'>> {
   const { own = [], shared = [] } = Object.groupBy(slos, ({ place }) => (isInSight(place) ? 'own' : 'shared'))
   const byTeam = Map.groupBy(own, ({ place }) => place)
   const places = [...byTeam.keys()]
@@ -117,6 +120,7 @@ async function loadTeams(
     teams: teams.toSorted((a, b) => a.name.localeCompare(b.name)),
     sharedSlos: shared,
     workspacePolicy: policyOf(WORKSPACE),
+    approvers: policies.flatMap(approversOf),
   }
 }
 

@@ -23,6 +23,16 @@ test("with Prometheus, it offers to connect an SLO in a team's channel", async (
   expect((await company.setup()).text).toMatch(/It measures 0 of 6 SLOs.*\/slo discover in its team's channel/s)
 })
 
+test('only an admin gets the button for approvers, and a guest nothing of them', async () => {
+  const company = await openCompany({ hasModel: false })
+  const asMember = await company.setup({ place: 'pay' })
+
+  expect(labelsOf(await company.setup(ADMIN))).toContain('Name approvers')
+  expect(asMember.text).toContain('An admin names them with /slo policy approvers=')
+  expect(labelsOf(asMember)).not.toContain('Name approvers')
+  expect((await company.setup({ ...GUEST, place: 'pay' })).text).not.toContain('Approvers')
+})
+
 test('it says what a company would otherwise only learn later', async () => {
   const company = await openCompany({ hasModel: false, names: ['mobile'] })
   company.outside.add('incidents').add('pay')

@@ -40,7 +40,7 @@ test.skipIf(!hasAlertmanager && !process.env.REQUIRE_PROMETHEUS).for(['keeps run
     const store = await freshSqlite()
     const env = { DATA_DIR: dirname(store.file) }
     const team = await openTeam(env)
-    const began = Date.now()
+    const began = Math.floor(Date.now() / 1000) * 1000
     const at = (ms: number) => ({ now: Temporal.Instant.fromEpochMilliseconds(ms) })
     for (const name of ['checkout', 'search', 'login']) await team.say(`/slo set ${name} 99.9 30d`, at(began))
     const { token } = (await team.say('/nines token alerts', at(began))).answer

@@ -73,7 +73,7 @@ describe('a resolve', () => {
     await team.wait(2)
     await team.fire(alert('16:58'))
     await team.wait(20)
-    await team.fire(alert('16:58', '17:20'))
+    await team.fire(alert('16:58', '17:20:07.250'))
     await team.wait(1)
 
     expect((await team.gate()).allowed).toBe(false)
@@ -81,10 +81,10 @@ describe('a resolve', () => {
     await team.press(team.card(), 'End #1 at 17:20')
     await team.wait(1)
     await team.press(team.card(), 'Same as #1')
-    await team.fire(alert('16:58', '17:20'))
+    await team.fire(alert('16:58', '17:20:07.250'))
 
     expect(await team.outages()).toEqual([expect.stringMatching(/-17:20( 1\/1)?$/)])
-    expect((await team.gate()).allowed).toBe(true)
+    expect(await team.gate()).toMatchObject({ allowed: true, message: expect.not.stringContaining('cost more') })
   })
 
   test.each([
