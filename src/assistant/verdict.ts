@@ -8,7 +8,11 @@ import { type Block, bold, compact, type Reply, spans, type Text, text } from '.
 import { dispatch } from '../core/run/dispatch.ts'
 import { checkedReply, withFreshReach } from '../core/run/outsiders.ts'
 import { openReader, type Reader, sloOf, threadReview } from '../features/record/reader.ts'
+import type { Turn } from '../features/record/receipt.ts'
+import { troubleAgainst } from '../features/slos/asked-trouble.ts'
 import { ownSlos } from '../features/slos/choose.ts'
+import { slosToJudge } from '../features/slos/meant.ts'
+import { decide, loadStandings } from '../features/slos/verdict.ts'
 import { listText } from '../lib/format/text.ts'
 import { Refusal } from '../lib/refusal.ts'
 import { words } from '../values/scan/words.ts'
@@ -104,6 +108,16 @@ async function askGate(name: string | undefined, asked: Context): Promise<Gate> 
 const answerOf = ({ reply }: Gate): string | undefined =>
   reply instanceof Refusal ? undefined : (reply.answer as Row).verdict
 
+/** Whether enough is left, and the answer only depends on a policy's words that the model has read. Nines has no verdict on those. */
+async function isUpToWords(closed: readonly Gate[], reader: Turn): Promise<boolean> {
+  if (closed.length === 0 || closed.some((each) => answerOf(each) !== 'depends')) return false
+  const slos = closed.flatMap(({ call }) => slosToJudge(call.raw.name, reader))
+  const verdicts = (await loadStandings(reader, slos, reader.context.allowsOverrides)).map(decide)
+  const isRead = (each: (typeof verdicts)[number]): boolean =>
+    each.ground.kind === 'words' && each.budget.slo.place === reader.viewer.place
+  return verdicts.every((each) => !troubleAgainst(each, reader) && (each.answer === 'yes' || isRead(each)))
+}
+
 /** It's the worst of the SLOs that may be meant, as the asker sees them. The model has no say in that. */
 export async function verdictFor(question: DeployQuestion, context: Context): Promise<Verdict> {
   const { message, advice, isAsked } = question
@@ -117,6 +131,10 @@ export async function verdictFor(question: DeployQuestion, context: Context): Pr
   const { reply } = gate
   if (reply instanceof Refusal && reply.code !== 'no-data') return unchecked
   const isForMember = gates.some((each) => each.reply instanceof Refusal || each.reply.keptFrom)
+  if (!isForMember && (await isUpToWords(closed, reader))) {
+    const words = (isAsked || advice !== '') && "Enough budget is left, but I can't check your policy's words."
+    return { lead: [], parts: compact([note(words)]), answer: 'depends' }
+  }
   return { ...verdictOf(gate, question, context), isForMember }
 }
 

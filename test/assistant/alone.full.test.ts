@@ -113,6 +113,18 @@ describe('a closed gate', () => {
   })
 })
 
+test('an answer by a policy that only has words comes first, unless the verdict depends on more', async () => {
+  const team = await openTalkingTeam('questions')
+  await team.say('/slo policy Releases only freeze in December.')
+  const ask = () => team.ask('ok to release tomorrow?', [{ text: 'Yes.', advice: 'ship' }], team.inThread())
+  const got = await ask()
+  expect([got.text, got.answer.verdict]).toEqual([expect.stringMatching(/^Yes\..*policy's words/s), 'depends'])
+
+  team.model.reads(finding('flaky', { phases: [phase('14:00', '16:00', '?')] }))
+  await team.talk('checkout was flaky from 14:00 to 16:00')
+  expect((await ask()).text).toMatch(/^That depends on #1/)
+})
+
 describe('the model', () => {
   test('gets no record with a general question, unless an SLO or a review is at hand', async () => {
     const team = await openTeamWithModel()
