@@ -204,7 +204,7 @@ describe.each(FIELD_NAMES)("an incident's %s", (name) => {
 
     await team.ask(`checkout was down for everybody from 14:02 to 14:12, and the ${name} was ${value}`, [{}])
 
-    expect(team.model.readings[0]?.[0]).toContain(`"${name}":""`)
+    expect(team.model.readings[0]?.[0]).toMatch(new RegExp(`a short title.* ${name}\\b`))
     expect((await team.say('/slo incidents')).answer.unconfirmed.map((each: never) => each[name])).toEqual([kept])
   })
 

@@ -93,10 +93,10 @@ const TEXT = {
     'a few plain words that make sense alone: name the thing, never "it", and no person but in a decision. Keep negations and hedges, add nothing, and leave out its time, owner and due day.',
 }
 
-const PHASE = '{"start":"?..2026-11-16 19:02","end":"2026-11-16 19:34..2026-11-16 19:40","share":"30%"}'
+const PHASE = '{"start":"?..2026-11-16 19:02","end":"2026-11-16 19:34..2026-11-16 19:40","share":"30%","said":""}'
 const OUTAGE = `"id":"o1","slo":"checkout","state":"real","phases":[${PHASE}],"detected":"2026-11-16 19:05"`
 const DETAILS = '"title":"Checkout timed out"'
-const LINE = '"id":"l1","outage":"o1","kind":"action","text":"…","owner":"@2","state":"open"'
+const LINE = '"id":"l1","outage":"o1","kind":"action","text":"…","time":"","owner":"@2","state":"open"'
 
 /** It replaces the translator's instructions, which would fill most of a small context. */
 export const systemPrompt = (wanted: Wanted, hasReplies = false): string =>
