@@ -3,10 +3,13 @@
 import { isOfCompany } from '../../core/access/checks.ts'
 import { type Choice, sloCall } from '../../core/call.ts'
 import { isAdmin } from '../../core/people.ts'
-import { mention } from '../../lib/format/mentions.ts'
+import { mention, SOMEBODY } from '../../lib/format/mentions.ts'
+import { listText } from '../../lib/format/text.ts'
 import { Refusal } from '../../lib/refusal.ts'
 import { WORKSPACE } from '../../store/audience.ts'
+import type { Edit } from '../../store/record.ts'
 import type { PolicyRow } from '../../store/schema.ts'
+import { HOUR_MS } from '../../values/time.ts'
 import type { Reader } from './reader.ts'
 
 export interface Oversight {
@@ -17,6 +20,10 @@ export interface Oversight {
 }
 
 export const approversOf = ({ approvers }: Pick<PolicyRow, 'approvers'>): string[] => approvers?.split(' ') ?? []
+
+/** Such as "@Helen, @Raj or an admin". */
+export const approversText = (approvers: readonly string[]): string =>
+  listText([...approvers.filter((each) => each !== SOMEBODY), 'an admin'], 'or')
 
 export async function loadOversight({ queries, workspace }: Reader): Promise<Oversight> {
   const [policy] = await queries.policies(workspace, [WORKSPACE])
@@ -35,9 +42,24 @@ export async function mayApprove(reader: Reader): Promise<boolean> {
   return isApprover(asker.person, await loadOversight(reader)) || isAdmin(asker)
 }
 
+export const FOR_ALL_TEAMS = 'set or end a freeze for all teams'
+
 /** @param what follows "can" */
 export async function checkApprover(what: string, reader: Reader): Promise<void> {
   if (!(await mayApprove(reader))) throw new Refusal('not-yours', `Only an approver or an admin can ${what}.`)
+}
+
+/** Throws a Refusal if a freeze that an Undo or a late Yes would bring is over, or if the asker may not pass one for that long. */
+export async function checkFreezes(edits: readonly Edit[], reader: Reader): Promise<void> {
+  const { queries, workspace, now } = reader
+  for (const { kind, after } of edits) {
+    if (kind === 'freeze' && (after?.until ?? Infinity) <= now)
+      throw new Refusal('changed-since', "That freeze would be over already, so I've changed nothing.")
+    if (kind !== 'override' || !after?.passes) continue
+    const freezes = await queries.freezes(workspace, now)
+    if (freezes.some(({ id, slo }) => slo === null && (after.passes?.[id] ?? 0) > now + HOUR_MS))
+      await checkApprover('override a freeze for all teams for over an hour', reader)
+  }
 }
 
 export const approvalChoices = (change: string): Choice[] => [

@@ -11,7 +11,7 @@ import { Refusal } from '../../lib/refusal.ts'
 import type { BadNews, Change, Decision, Edit, Entry, Incident, Purpose } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { DAY_MS } from '../../values/time.ts'
-import { approvalChoices, checkApprover, loadOversight } from './approvers.ts'
+import { approvalChoices, checkApprover, checkFreezes, FOR_ALL_TEAMS, loadOversight } from './approvers.ts'
 import { dismissCall, isWorse } from './bad-news.ts'
 import { onStoredRows, tidied } from './complete.ts'
 import { figuresText, revisionText } from './describe.ts'
@@ -141,7 +141,8 @@ async function check(edits: readonly Edit[], terms: Terms, reader: Reader): Prom
   if (isApproval) return checkApprover('approve that', reader)
   if (edits.some(isWorkspacesPolicy) && !(await isAdmin(asker)))
     throw new Refusal('not-yours', "Only an admin can change the workspace's policy.")
-  if (edits.some(freezesAll)) await checkApprover('set or end a freeze for all teams', reader)
+  if (edits.some(freezesAll)) await checkApprover(FOR_ALL_TEAMS, reader)
+  await checkFreezes(edits, reader)
   if (!edits.some((edit) => needsMember(edit, reader)) || !(await isGuest(asker))) return
   if (terms.approves) throw new Refusal('not-yours', 'Only a member of this workspace can agree to that.')
   const question = `${await nameOf(asker)} wants to ${terms.summary}. That needs a member's Yes, so I haven't changed anything yet.`

@@ -78,9 +78,15 @@ function hoursText(slo: SloRow, { at }: Entry): string {
   return `its hours, to ${schedule ? scheduleText(schedule, at, Infinity) : 'all time'}`
 }
 
+/** Its name at that time, with its channel if another team has an SLO by that name. */
+function nameThen({ id, name }: SloRow, reader: Reader): string {
+  const shown = sloName(id, reader)
+  return shown.startsWith(`${name} (#`) ? shown : name
+}
+
 function sloText(entry: Entry, { before, after }: Edit<'slo'>, reader: Reader): string {
   if (!after) return `changed ${sloName(entry.slo, reader) || 'an SLO'}`
-  if (after.removed) return `removed the SLO ${after.name}`
+  if (after.removed) return `removed the SLO ${nameThen(after, reader)}`
   if (!before || before.removed)
     return `saved ${after.name} (${objectiveText(after)}${after.service ? `, service ${after.service}` : ''})`
   if (before.name !== after.name) return `renamed ${before.name} to ${after.name}`
@@ -94,7 +100,7 @@ function sloText(entry: Entry, { before, after }: Edit<'slo'>, reader: Reader): 
     differs('shared') && ['private', 'open if its channel is', 'shared', 'open'][after.shared - PRIVATE],
     differs('indicator') && (after.indicator ? 'what measures it' : 'disconnected from Prometheus'),
   ]).join('; ')
-  return `changed ${after.name}${details && ` (${details})`}`
+  return `changed ${nameThen(after, reader)}${details && ` (${details})`}`
 }
 
 function watchText({ act, purpose, channel: own = 'this channel' }: AuditEntry): string {
@@ -133,8 +139,15 @@ function overrideText({ after }: Edit<'override'>, slo: string, { clock }: Reade
   if (!after) return `opened the gate for ${slo}`
   const passed = Object.values(after.passes ?? {})
   const end = Math.min(...passed)
-  const despite = `, despite a freeze${end < after.until ? ` that is back ${timeText(end, clock)}` : ''}`
+  const despite = ` (despite a freeze${end < after.until ? `, which is back ${timeText(end, clock)}` : ''})`
   return `opened the gate for ${slo} until ${timeText(after.until, clock)}${passed.length > 0 ? despite : ''}`
+}
+
+function freezeText({ at }: Entry, { before, after }: Edit<'freeze'>, whom: string, { clock }: Reader): string {
+  if (after) return `froze deploys for ${whom} ${spanText(after, at, clock)}`
+  if (!before) return `ended the freeze for ${whom}`
+  const span = before.since > at || before.until !== null ? ` (${spanText(before, at, clock)})` : ''
+  return `${before.since > at ? 'cancelled' : 'ended'} the freeze for ${whom}${span}`
 }
 
 /** What an entry did, such as "excluded #3 on checkout (47 minutes, yesterday 14:02)". It has no note or line. */
@@ -152,8 +165,7 @@ export function entryText(entry: AuditEntry, reader: Reader): string {
       if (entry.act === 'end-override') return `ended the override for ${slo}`
       return overrideText(edit, slo, reader)
     case 'freeze':
-      if (!edit.after) return `ended the freeze for ${slo || 'all teams'}`
-      return `froze deploys for ${slo || 'all teams'} ${spanText(edit.after, entry.at, reader.clock)}`
+      return freezeText(entry, edit, slo || 'all teams', reader)
     case 'news':
       if (entry.act === 'settle') return 'answered a report of other figures'
       return `reported other figures for an incident${edit.after ? ` (${figuresText(edit.after, reader.clock)})` : ''}`

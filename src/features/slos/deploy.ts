@@ -222,12 +222,12 @@ function leadSpans(question: keyof typeof LEADS, verdicts: readonly Verdict[], r
   return spans(bold(leadText(question, overall(verdicts), verdicts)), frozen && ` ${frozen}`)
 }
 
-/** @param aheadMs how far ahead it looks for freezes to come */
+/** @param aheadMs how far ahead it looks for freezes to come. A question in words may be about any day. */
 export async function verdictReply(
   question: keyof typeof LEADS,
   name: string | undefined,
   context: Context,
-  aheadMs = DAY_MS,
+  aheadMs = context.isInWords ? Infinity : DAY_MS,
 ): Promise<Reply> {
   const turn: Turn = await openReader(context)
   await refuseUnlessSaving(turn)

@@ -1,22 +1,24 @@
 // Finds where a change turns too little budget into enough for a deploy, or a missed period into a met one.
 //
-// It only compares budgets with their minimum, so overrides, freezes and running outages play no part. The change may be saved already.
+// It only compares budgets with their minimum, so overrides and freezes play no part. The change may be saved already.
 
 import { listText } from '../../lib/format/text.ts'
 import type { BadNews, Edit, Incident } from '../../store/record.ts'
 import { withDueTarget } from '../../store/revisions.ts'
 import type { Ms, SloRow } from '../../store/schema.ts'
 import type { Period } from '../../values/budget-period.ts'
+import { HOUR_MS } from '../../values/time.ts'
 import { countsOn } from '../record/counts-on.ts'
 import { onlyEnlarges } from '../record/permissions.ts'
+import { endingAt, LEEWAY_MS } from '../record/phases.ts'
 import { inOrder, type Reader } from '../record/reader.ts'
 import { editsOf } from '../record/receipt.ts'
-import { startOf } from '../record/size.ts'
+import { isOpen, startOf } from '../record/size.ts'
 import { type Budget, computeBudget, isMet, tryBudgets } from './budget.ts'
 import type { Spent } from './ledger.ts'
 import { BRIEF_WAIT_MS } from './measured/series.ts'
 import { periodAt } from './objective.ts'
-import { loadPolicies, stricter } from './policies.ts'
+import { loadPolicies, NO_POLICY, type Policies, stricter } from './policies.ts'
 import { leavesEnough } from './verdict.ts'
 
 export interface Gain {
@@ -35,6 +37,10 @@ interface Case {
   readonly period?: Period
 }
 
+/** A budget before and after a change. */
+type Pair = Readonly<Record<Side, Budget>>
+type Minimums = Readonly<Record<Side, number | null>>
+
 /** A change that reaches into more periods of an SLO, such as the Undo of an import, counts unchecked. */
 const MOST_PERIODS = 6
 
@@ -43,6 +49,7 @@ export function mayLower(edit: Edit, now: Ms): boolean {
   const { kind, before, after } = edit
   if (kind === 'incident') return (before ?? after) !== null && before !== after && !onlyEnlarges(edit, now)
   if (kind === 'news') return before !== null && after === null
+  if (kind === 'policy') return (after?.minimum ?? 0) < (before?.minimum ?? 0)
   return kind === 'slo' && before?.removed === 0 && after?.removed === 0
 }
 
@@ -93,25 +100,52 @@ async function budgetsOn(
   })
 }
 
+/** An outage as cheap as anybody can make it without an approver, by ending it an hour ago. */
+export function endedEarliest(outage: Incident, now: Ms): Incident {
+  const earliest = now - HOUR_MS - LEEWAY_MS
+  const phases = outage.phases.map((phase) =>
+    phase.kind === 'timed' && isOpen(phase) ? endingAt(phase, Math.max(phase.start, earliest)) : phase,
+  )
+  return { ...outage, phases }
+}
+
+function withRunningEnded(budget: Budget): Budget {
+  if (!budget.incidents.some(({ phases }) => phases.some(isOpen))) return budget
+  return computeBudget({ ...budget, incidents: budget.incidents.map((each) => endedEarliest(each, budget.now)) })
+}
+
 const WAYS: readonly (keyof Spent)[] = ['logged', 'seen', 'feared']
 
 /** An outage without a length has no cost that could be too much. */
-const wayOfEnough = (before: Budget, after: Budget, minimum: number | null): keyof Spent | undefined =>
+const wayOfEnough = ({ before, after }: Pair, minimums: Minimums): keyof Spent | undefined =>
   WAYS.find(
     (way) =>
       before.spent[way] !== undefined &&
-      !leavesEnough(before, before.spent[way], minimum) &&
-      leavesEnough(after, after.spent[way], minimum),
+      !leavesEnough(before, before.spent[way], minimums.before) &&
+      leavesEnough(after, after.spent[way], minimums.after),
   )
 
-/** If Prometheus has no figures, anything may have turned. The SLO then has a gain that says nothing more. */
-function gainOf(slo: SloRow, pairs: readonly (readonly [Budget, Budget])[], minimum: number | null): Gain | undefined {
-  const known = pairs.filter((pair) => pair.every(({ problem }) => !problem))
+/** Ending an outage never waits, so one that is running mustn't hide the turn from the change that makes it. */
+const turnsOnceEnded = ({ before, after }: Pair, minimums: Minimums): boolean =>
+  wayOfEnough({ before: withRunningEnded(before), after: withRunningEnded(after) }, minimums) !== undefined
+
+/** If Prometheus has no figures, anything may have turned. Such a gain says nothing more, and nor does one that is yet to show. */
+function gainOf(slo: SloRow, pairs: readonly Pair[], minimums: Minimums): Gain | undefined {
+  const known = pairs.filter(({ before, after }) => !before.problem && !after.problem)
   const today = known[0] === pairs[0] ? known[0] : undefined
-  const enoughBy = today && wayOfEnough(...today, minimum)
-  const met = known.find(([before, after]) => isMet(before) === false && isMet(after) !== false)?.[1]
+  const enoughBy = today && wayOfEnough(today, minimums)
+  const met = known.find(({ before, after }) => isMet(before) === false && isMet(after) !== false)?.after
   const isUnchecked = (!today && Boolean(slo.indicator)) || pairs.length > 1 + MOST_PERIODS
-  return enoughBy || met || isUnchecked ? { slo, enoughBy, met } : undefined
+  const isGain = enoughBy || met || isUnchecked || (today && turnsOnceEnded(today, minimums))
+  return isGain ? { slo, enoughBy, met } : undefined
+}
+
+const teamPolicyEdit = ({ place }: SloRow, edits: readonly Edit[]): Edit<'policy'> | undefined =>
+  editsOf('policy', { edits }).find(({ before, after }) => (before ?? after)?.place === place)
+
+function minimumsOf(policies: Policies, edit: Edit<'policy'> | undefined): Minimums {
+  const on = (side: Side) => stricter(edit ? { ...policies, policy: edit[side] ?? NO_POLICY } : policies).minimum
+  return { before: on('before'), after: on('after') }
 }
 
 /** Among the reader's SLOs. */
@@ -121,7 +155,7 @@ export async function findGains(edits: readonly Edit[], reader: Reader): Promise
   const cases = reader.slos.flatMap((slo): Case[] => {
     const outages = lowered.filter((each) => countsOn(each, slo, reader))
     const isEdited = editsOf('slo', { edits: lowering }).some(({ before }) => before?.id === slo.id)
-    return outages.length > 0 || isEdited
+    return outages.length > 0 || isEdited || teamPolicyEdit(slo, lowering)
       ? [{ slo }, ...periodsOf(outages, slo).map((period) => ({ slo, period }))]
       : []
   })
@@ -133,8 +167,10 @@ export async function findGains(edits: readonly Edit[], reader: Reader): Promise
     loadPolicies(slos, reader),
   ])
   return slos.flatMap((slo) => {
-    const pairs = cases.flatMap((each, at) => (each.slo === slo ? [[before[at], after[at]] as [Budget, Budget]] : []))
-    return gainOf(slo, pairs, stricter(policiesOf(slo)).minimum) ?? []
+    const pairs = cases.flatMap((each, at) =>
+      each.slo === slo ? ({ before: before[at], after: after[at] } as Pair) : [],
+    )
+    return gainOf(slo, pairs, minimumsOf(policiesOf(slo), teamPolicyEdit(slo, edits))) ?? []
   })
 }
 

@@ -21,7 +21,7 @@ import { deleted } from '../record/rows.ts'
 import { tryBudget } from './budget.ts'
 import { chooseSlo } from './choose.ts'
 import { decisionAnswer, reasonKind } from './decision.ts'
-import { freezesOn, passesOf } from './freeze/freezes.ts'
+import { loadFreezes, passesOf } from './freeze/freezes.ts'
 import { checkDecider, slosMeant, sloToDecideOn } from './meant.ts'
 import { sloName, words } from './options.ts'
 import { knownTrouble } from './override-cover.ts'
@@ -49,7 +49,7 @@ export function overrideReceipt(change: Change, turn: Turn): Reply {
   const name = sloOf({ slo: (after ?? before)?.id ?? null }, turn)?.name ?? ''
   const who = mention(turn.context.asker.person)
   if (!after || after.until <= turn.now) {
-    const ended = text(`${who} ended the override, so ${name} goes by its budget again.`)
+    const ended = text(`${who} ended the override, so the gate's usual rules apply to ${name} again.`)
     return receipt(change, [ended], { type: 'decision', act: 'end-override', name }, turn)
   }
   const until = shortTimeText(after.until, turn.clock)
@@ -84,7 +84,7 @@ async function beginOverride(slo: SloRow, lengthMs: Ms, reason: string, turn: Tu
   const [before = null] = await queries.find('override', { workspace, id: slo.id })
   const { person } = context.asker
   const until = now + lengthMs
-  const freezes = freezesOn([slo], await queries.freezes(workspace, now))
+  const freezes = await loadFreezes([slo], turn)
   const passes = passesOf(freezes, now, until, isApprover(person, await loadOversight(turn)))
   const terms = { since: now, until, known: knownTrouble(budget), passes, person, reason }
   const edit: Edit = { kind: 'override', before, after: { workspace, place: slo.place, id: slo.id, ...terms } }

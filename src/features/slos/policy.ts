@@ -16,7 +16,7 @@ import { WORKSPACE } from '../../store/audience.ts'
 import type { Edit } from '../../store/record.ts'
 import type { PolicyRow } from '../../store/schema.ts'
 import { UNSAID, type UnnamedWords } from '../../values/kind.ts'
-import { approversOf } from '../record/approvers.ts'
+import { approversOf, approversText } from '../record/approvers.ts'
 import { type Change, saveChange } from '../record/change.ts'
 import { openReader, type Reader } from '../record/reader.ts'
 import { editsOf, receipt, type Turn } from '../record/receipt.ts'
@@ -51,8 +51,9 @@ function teamText(shown: Policy, { viewer }: Reader): string {
 }
 
 function workspaceText(shown: Policy, { viewer }: Reader): string {
-  const { text: words, minimum, approvers } = shown
+  const { text: words, minimum, approvers, setIn } = shown
   if (isEmpty(shown)) return 'The workspace has no policy, so each team goes by its own.'
+  const where = setIn === viewer.place ? 'this channel' : 'the channel that has set the policy'
   return compact([
     words === null ? 'The workspace has a policy.' : `${policyWords(shown, viewer)}\n${ONLY_SHOWN}`,
     minimum !== null &&
@@ -60,7 +61,8 @@ function workspaceText(shown: Policy, { viewer }: Reader): string {
     minimum === null &&
       words !== null &&
       'It has no minimum, so no team gets a yes, and a pipeline has to give its own min.',
-    approvers && `A change that gives budget back waits for ${listText(approversOf(shown), 'or')}.`,
+    `I post each change that gives budget back in ${where}.`,
+    approvers && `It waits for ${approversText(approversOf(shown))}.`,
   ]).join(' ')
 }
 

@@ -1,12 +1,16 @@
-// The plain forms for freezes, a policy's minimum and approvers. They close gates or bind other teams, so each waits for a Yes.
+// The plain forms for freezes, a policy's minimum and approvers. They close gates or bind other teams, so each change waits for a Yes.
 
 import { type Call, sloCall, withArguments } from '../../core/call.ts'
 import type { ReaderContext } from '../../core/context.ts'
 import { toSavedNames } from '../../core/grammar/saved-names.ts'
 import { confirmation } from '../../core/refusals.ts'
+import { openReader } from '../../features/record/reader.ts'
+import { isInForce, loadFreezes } from '../../features/slos/freeze/freezes.ts'
 import { OFF, readFreeze } from '../../features/slos/freeze/typed.ts'
+import { slosMeant } from '../../features/slos/meant.ts'
 import { unlessRefused } from '../../lib/refusal.ts'
 import { UNSAID } from '../../values/kind.ts'
+import type { Scene } from '../message.ts'
 import { type PlainForm, SAVED } from './form.ts'
 
 const DEPLOYS = '[all|the|our] [{service}|{whose}] (deploys|deployments|releases)'
@@ -24,6 +28,14 @@ function freezeCall(name: string | undefined, text: string, { slos, clock }: Rea
     : undefined
 }
 
+/** Undefined unless a freeze fits, since the question is then about the budget or the term. */
+async function listingCall(name: string | undefined, fits: typeof isInForce, scene: Scene): Promise<Call | undefined> {
+  if (scene.lacksStore) return undefined
+  const reader = await openReader(scene.context)
+  const freezes = await loadFreezes(unlessRefused(() => slosMeant(name, reader)) ?? [], reader)
+  return freezes.some((each) => fits(each, reader.now)) ? sloCall('freeze', { name }) : undefined
+}
+
 export const DECISION_FORMS: readonly PlainForm[] = [
   {
     does: "Offers a policy's minimum",
@@ -38,6 +50,25 @@ export const DECISION_FORMS: readonly PlainForm[] = [
       const question = `Should I say no to a deploy if less than ${share} of a budget is left? That's for all of this channel's SLOs.`
       return { call, ask: confirmation(question, call) }
     },
+  },
+  {
+    does: 'Says until when deploys are frozen',
+    templates: [
+      `when (does|will) [the|our] ${FREEZE} end [?]`,
+      `(is|when is) [the|our] ${FREEZE} (over|still on) [?]`,
+      'when can we (deploy|release|ship) [{service}] again [?]',
+      `why are ${DEPLOYS} (frozen|blocked) [?]`,
+    ],
+    examples: ['when does the freeze end?'],
+    after: `${SAVED} || /slo freeze checkout for 2h`,
+    read: ({ service, whose }, _, scene) => listingCall(service ?? whose, isInForce, scene),
+  },
+  {
+    does: 'Says when a freeze begins',
+    templates: [`when (does|will) [the|our] ${FREEZE} (start|begin) [?]`],
+    examples: ['when does the freeze start?'],
+    after: `${SAVED} || /slo freeze checkout from tomorrow for 2h`,
+    read: (_, __, scene) => listingCall(undefined, () => true, scene),
   },
   {
     does: 'Offers a freeze',

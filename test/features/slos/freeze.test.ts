@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { GUEST } from '../../support/team.ts'
-import { BEN, HELEN, heardIn, insist, NAME_HELEN, openCompany, SECRET } from './company.ts'
+import { ADMIN, BEN, HELEN, heardIn, insist, NAME_HELEN, openCompany, SECRET } from './company.ts'
 
 const FOR_ALL = '/slo freeze until Monday 09:00 the holidays teams=all'
 const DAY = 24 * 60
@@ -59,6 +59,7 @@ describe("it's 18:01 on Thursday 6 May", () => {
     ['checkout for 2 days the move', NOW, expect.stringMatching(/-08T18:01/), 'the move'],
     ['checkout until 15 May the move', NOW, '2027-05-15T00:00:00Z', 'the move'],
     ['checkout the audit', NOW, null, 'the audit'],
+    ['checkout now', NOW, null, ''],
     ['checkout Friday 17:00 to Monday 09:00', '2027-05-07T17:00:00Z', '2027-05-10T09:00:00Z', ''],
     ['from 20 Dec until 3 Jan', '2027-12-20T00:00:00Z', '2028-01-03T00:00:00Z', ''],
     ['from 20 May until Monday', '2027-05-20T00:00:00Z', '2027-05-24T00:00:00Z', ''],
@@ -84,6 +85,7 @@ describe("it's 18:01 on Thursday 6 May", () => {
     'order service',
     'checkout and search until Monday',
     'checkout off tomorrow',
+    'checkout of',
     'checkout teams=all until=2h',
   ])('/slo freeze %s changes nothing, and asks or says why', async (line) => {
     const team = await openCompany()
@@ -101,14 +103,78 @@ test('“until Monday” can take in that day with a press, and Undo goes back',
   expect((await team.press(longer, 'Undo')).answer.freezes).toMatchObject([{ until: '2027-05-10T00:00:00Z' }])
 })
 
-test('off ends the freeze in force, and asks which of several to come', async () => {
-  const team = await openCompany()
-  for (const line of ['the audit for 2h', 'from 10 May for 2h', 'from 12 May for 2h'])
-    await insist(team, `/slo freeze ${line}`)
+describe('off', () => {
+  test("ends all of a team's freezes if they're in force", async () => {
+    const team = await openCompany()
+    for (const length of ['2h', '3h']) await team.say(`/slo freeze checkout for ${length} the audit`)
 
-  expect((await team.say('/slo freeze off')).answer.freezes).toHaveLength(2)
-  const left = await team.press(await team.say('/slo freeze off'), 'From Mon 10 May 00:00 UTC')
-  expect(left.answer.freezes).toMatchObject([{ from: '2027-05-12T00:00:00Z' }])
+    expect((await team.say('/slo freeze off')).text.trim()).toBe('@Mia has ended the freeze for checkout (the audit).')
+    expect(await team.gate()).toMatchObject({ allowed: true })
+  })
+
+  test('can cancel one to come while another is in force', async () => {
+    const team = await openCompany()
+    for (const line of ['for 2h', 'from 10 May for 2h']) await team.say(`/slo freeze ${line}`)
+    await team.press(await team.say('/slo freeze off'), 'From Mon 10 May 00:00 UTC')
+
+    expect((await team.say('/slo freeze teams=all')).answer.freezes).toHaveLength(1)
+    expect(await team.gate()).toMatchObject({ reason: 'freeze' })
+    expect((await team.say('/slo audit')).text).toContain('cancelled the freeze for checkout (from Mon 10 May')
+  })
+
+  test("doesn't take the holidays' freeze with it if it's sent twice", async () => {
+    const team = await openCompany([FOR_ALL, '/slo freeze from="20 Dec" until="3 Jan" teams=all'])
+    for (const _ of [1, 2]) await team.say('/slo freeze off', ADMIN)
+    await team.press(await team.say('/slo freeze off', ADMIN), 'Until Mon 10 May 09:00 UTC', ADMIN)
+    await team.say('/slo freeze off', ADMIN)
+
+    expect((await team.say('/slo freeze teams=all')).answer.freezes).toMatchObject([{ from: '2027-12-20T00:00:00Z' }])
+  })
+
+  test('asks which of two freezes for all teams it should end', async () => {
+    const team = await openCompany([FOR_ALL, '/slo freeze for 5h the breach teams=all'])
+
+    expect((await team.say('/slo freeze off teams=all', ADMIN)).answer.code).toBe('which')
+  })
+})
+
+test('a Yes or an Undo brings no freeze that is over by then', async () => {
+  const team = await openCompany()
+  await team.say('/slo freeze for 2h')
+  const ended = await team.say('/slo freeze off')
+  const asked = await team.send({ say: 'freeze deploys for 2 hours' }, { thread: 'a' })
+  await team.wait(180)
+
+  expect((await team.press(asked, 'Yes')).answer.code).toBe('changed-since')
+  expect((await team.press(ended, 'Undo')).answer.code).toBe('changed-since')
+})
+
+test('the same freeze is only planned once', async () => {
+  const team = await openCompany()
+  for (const _ of [1, 2]) await team.say('/slo freeze from 20 May until 25 May the move')
+
+  expect((await team.say('/slo freeze teams=all')).answer.freezes).toHaveLength(1)
+})
+
+test.each([
+  ['from Saturday until Monday', 'can we deploy on Saturday?'],
+  ['from Saturday until Monday', 'when does the freeze start?'],
+  ['until Monday', 'when does the freeze end?'],
+  ['until Monday', 'is the freeze over?'],
+  ['until Monday', 'when can we deploy again?'],
+  ['until Monday', 'why are deploys blocked?'],
+])('a freeze %s is in the answer to “%s”', async (span, say) => {
+  const team = await openCompany()
+  await team.say(`/slo freeze ${span}`)
+
+  expect((await team.send({ say }, { thread: 'a' })).text).toMatch(/frozen for checkout .*until Mon 10 May/)
+})
+
+test("a freeze to come doesn't take over the question of when the budget is back", async () => {
+  const team = await openCompany(['/slo freeze from="20 Dec" until="3 Jan" teams=all'])
+  await team.say('/slo log checkout 09:00-11:00')
+
+  expect((await team.send({ say: 'when can we deploy again?' }, { thread: 'a' })).text).toContain('5 Jun')
 })
 
 test("only a team's members freeze its SLOs, and only an admin or an approver all teams", async () => {
@@ -147,6 +213,18 @@ test("an override passes the freezes in force, one for all teams for an hour unl
     expect.stringContaining('despite a freeze'),
     expect.stringContaining('despite a freeze'),
   ])
+})
+
+test("only an approver brings back an approver's override of a freeze for all teams", async () => {
+  const team = await openCompany([NAME_HELEN, FOR_ALL])
+  const helen = { ...HELEN, place: 'team' }
+  await team.say('/slo override checkout 5h the fix', helen)
+  const ended = await team.say('/slo override off', helen)
+
+  expect(ended.text).not.toContain('goes by its budget')
+  expect((await team.press(ended, 'Undo', BEN)).answer.code).toBe('not-yours')
+  await team.press(ended, 'Undo', helen)
+  expect(await team.gate()).toMatchObject({ reason: 'override' })
 })
 
 test('new trouble ends an override of a freeze too', async () => {

@@ -134,7 +134,7 @@ describe('with approvers', () => {
     const [request] = heardIn(team, 'leads')
 
     expect(waiting).toMatchObject({ to: 'place', answer: { code: 'approval' } })
-    expect(request?.text).toMatch(/^This change needs approval: @Ben .* until @Helen approves it\.$/)
+    expect(request?.text).toMatch(/^This change needs approval: @Ben .* until @Helen or an admin approves it\.$/)
     await team.press(waiting, 'Approve', BEN)
     await pressIn(team, request, 'Approve', { ...BEN, place: 'leads' })
     expect(await team.gate()).toMatchObject({ verdict: 'no' })
@@ -224,6 +224,7 @@ describe('with approvers', () => {
     ['touching it first', ['/slo edit 1 end=11:01', '/slo edit 1 end=09:05']],
     ['a join', ['/slo log checkout 08:50-08:55', '/slo join 1, 2', '/slo edit last 08:50-08:55']],
     ['an outage that hides the turn', ['/slo log checkout 12:00-14:00', '/slo remove 1', '/slo remove 2']],
+    ['an outage that is still running', ['/slo log checkout since 17:05', '/slo remove 1', '/slo end checkout 17:06']],
     ['a new SLO by the old name', ['/slo rename checkout old', '/slo set checkout 99.9 new=yes']],
     ['making it private', ['/slo set checkout private', '/slo exclude 1']],
     ['closing the channel', ['/slo share off', '/slo exclude 1']],
@@ -233,6 +234,40 @@ describe('with approvers', () => {
     for (const line of lines) await insist(team, line, BEN)
 
     expect(await team.gate('checkout')).toMatchObject({ verdict: 'no' })
+  })
+
+  test('nobody gets round them by raising the minimum for a moment', async () => {
+    const team = await openCompany([POLICY, NAME_HELEN])
+    await team.say('/slo log checkout 09:00-09:40')
+    for (const line of ['/slo policy min=100', '/slo edit 1 end=09:05']) await insist(team, line, BEN)
+
+    expect((await insist(team, '/slo policy min=none', BEN)).text).toMatch(/needs approval.*enough budget/)
+    expect(await team.gate()).toMatchObject({ verdict: 'no' })
+  })
+
+  test('a minimum that was raised by mistake comes down at once', async () => {
+    const team = await openCompany([POLICY, NAME_HELEN])
+    await team.say('/slo log checkout 09:00-09:20')
+    for (const line of ['/slo policy min=90', '/slo policy min=9']) await insist(team, line, BEN)
+
+    expect(await team.gate()).toMatchObject({ allowed: true })
+  })
+
+  test("a request says which team's SLO it means", async () => {
+    const team = await openCompany([NAME_HELEN])
+    await team.say('/slo set checkout 99.9 new=yes', { place: 'shop' })
+    await insist(team, '/slo set checkout 99', BEN)
+
+    expect(heardIn(team, 'leads')[0]?.text).toContain('changed checkout (#team)')
+  })
+
+  test("withdrawing a closed channel's request doesn't name its author", async () => {
+    const team = await openCompany([NAME_HELEN])
+    await team.say('/slo set vault 99.9 30d open', SECRET)
+    const ben = { ...SECRET, ...BEN }
+    await team.press(await insist(team, '/slo set vault 99', ben), 'Decline', ben)
+
+    expect(heardIn(team, 'leads').at(-1)?.text).toMatch(/^Its author has withdrawn/)
   })
 
   test("a private SLO's changes stay its team's", async () => {
@@ -263,7 +298,7 @@ describe('with approvers', () => {
     const team = await withSpentBudget([NAME_HELEN])
     await (await team.parts.store()).removePerson('acme', 'helen')
 
-    expect((await insist(team, '/slo exclude 1', BEN)).answer.code).toBe('approval')
+    expect((await insist(team, '/slo exclude 1', BEN)).text).toContain('until an admin approves it')
   })
 })
 
@@ -289,6 +324,13 @@ describe('naming approvers', () => {
 
     expect(changed.answer).toMatchObject({ minRatio: 0.2, approvers: ['ada', 'helen'] })
     expect(heardIn(team, 'leads')).toHaveLength(1)
+  })
+
+  test('the reply says which channel is asked', async () => {
+    const team = await openCompany()
+
+    expect((await team.say('/slo policy Be careful. min=10 teams=all', ADMIN)).text).toContain('in this channel')
+    expect((await team.say(NAME_HELEN, { ...ADMIN, place: 'find' })).text).toContain('in the channel that has set')
   })
 
   test("a policy's words are only shown, and its reply says so", async () => {

@@ -11,7 +11,7 @@ import { postButton } from '../../../core/schedule/post-button.ts'
 import { mention } from '../../../lib/format/mentions.ts'
 import { listText } from '../../../lib/format/text.ts'
 import type { Decision, Edit, Entry } from '../../../store/record.ts'
-import { approvalChoices, loadOversight } from '../../record/approvers.ts'
+import { approvalChoices, approversText, loadOversight } from '../../record/approvers.ts'
 import { undoCall } from '../../record/change.ts'
 import { hereOf, openReader, type Reader, sloOf } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
@@ -56,17 +56,19 @@ async function whatText(entries: readonly Entry[], reader: Reader, hasEffect = t
 /** Empty if the reader may see none of it. */
 export async function requestText(entries: readonly Entry[], reader: Reader): Promise<string> {
   const [what, { approvers, place }] = await Promise.all([whatText(entries, reader), loadOversight(reader)])
-  const asked = place === hereOf(reader.viewer) ? '' : ", and I've asked in the channel of the workspace's policy"
-  const who = approvers.length > 0 ? listText(approvers, 'or') : 'an admin'
-  return what && `This change needs approval: ${what} It doesn't count until ${who} approves it${asked}.`
+  const isElsewhere = place !== undefined && place !== hereOf(reader.viewer)
+  const asked = isElsewhere ? " I've asked in the channel of the workspace's policy." : ''
+  const until = `It doesn't count until ${approversText(approvers)} approves it.`
+  return what && `This change needs approval: ${what} ${until}${asked}`
 }
 
-/** @param by who has declined it */
+/** @param by who has declined it. Its author isn't named, since not every channel may know who that is. */
 async function decisionText({ state, entries }: Decision, by: string, reader: Reader): Promise<string> {
   if (state === 'waiting') return requestText(entries, reader)
   const what = await whatText(entries, reader, state !== 'declined')
   if (state !== 'declined' || !what) return what
-  return `${mention(by)} has ${by === entries[0]?.person ? 'withdrawn' : 'declined'} this change, so it doesn't count: ${what}`
+  const act = by === entries[0]?.person ? 'Its author has withdrawn' : `${mention(by)} has declined`
+  return `${act} this change, so it doesn't count: ${what}`
 }
 
 function choicesFor({ state, entries }: Decision): Choice[] {

@@ -8,11 +8,10 @@ import type { Ms } from '../../../store/schema.ts'
 import { HOUR_MS } from '../../../values/time.ts'
 import { isApprover, loadOversight } from '../../record/approvers.ts'
 import { isNoCheaper } from '../../record/bad-news.ts'
-import { endingAt, LEEWAY_MS } from '../../record/phases.ts'
 import { openReader, type Reader, sloOf } from '../../record/reader.ts'
 import { isOpen } from '../../record/size.ts'
 import { keyOf } from '../../record/tables.ts'
-import { findGains, mayLower } from '../../slos/gains.ts'
+import { endedEarliest, findGains, mayLower } from '../../slos/gains.ts'
 import { loosens } from '../../slos/loosening.ts'
 import { requestText } from './text.ts'
 
@@ -26,12 +25,8 @@ const opensGate = ({ kind, after }: Edit, reader: Reader): boolean =>
 
 /** Whether it only ends an outage, at a time within the last hour. */
 function endsLately(before: Incident, after: Incident, now: Ms): boolean {
-  const earliest = now - HOUR_MS - LEEWAY_MS
-  const phases = before.phases.map((phase) =>
-    phase.kind === 'timed' && isOpen(phase) ? endingAt(phase, Math.max(phase.start, earliest)) : phase,
-  )
   const staysOnSlo = !after.isRemoved && after.isLogged && after.slo === before.slo
-  return before.phases.some(isOpen) && staysOnSlo && isNoCheaper({ ...before, phases }, after, now)
+  return before.phases.some(isOpen) && staysOnSlo && isNoCheaper(endedEarliest(before, now), after, now)
 }
 
 /**
@@ -55,13 +50,14 @@ const rowKey = ({ kind, before, after }: Edit): string =>
  */
 async function withLastHour(entries: readonly Entry[], { queries, workspace, now }: Reader): Promise<Edit[]> {
   const saved = await queries.savedSince(workspace, now - HOUR_MS, ['incident', ...SETTINGS])
-  const slos = new Set(entries.map(({ slo }) => slo))
+  const isOnSameBudget = (outage: Entry): boolean =>
+    entries.some(({ kind, slo, place }) => (kind === 'policy' ? place === outage.place : slo === outage.slo))
   const joined = new Map(entries.map((entry) => [rowKey(entry as Edit), entry as Edit]))
   const settled = new Set<string>()
   for (const entry of saved.filter(({ before, after }) => before ?? after)) {
     const key = rowKey(entry as Edit)
     if (entry.person !== entries[0]?.person || entry.approver !== null) settled.add(key)
-    const later = joined.get(key) ?? (entry.kind === 'incident' && slos.has(entry.slo) ? entry : undefined)
+    const later = joined.get(key) ?? (entry.kind === 'incident' && isOnSameBudget(entry) ? entry : undefined)
     if (later && !settled.has(key))
       joined.set(key, { kind: entry.kind, before: entry.before, after: later.after } as Edit)
   }

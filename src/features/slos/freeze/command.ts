@@ -7,13 +7,13 @@ import { type Args, optional } from '../../../core/option.ts'
 import { type Button, compact, type Maybe, type Reply, text } from '../../../core/reply.ts'
 import { subcommand } from '../../../core/subcommand.ts'
 import { mention } from '../../../lib/format/mentions.ts'
+import { capitalized } from '../../../lib/format/text.ts'
 import { Refusal } from '../../../lib/refusal.ts'
 import type { Edit, Freeze } from '../../../store/record.ts'
-import type { SloRow } from '../../../store/schema.ts'
 import { todayOf, weekdayText } from '../../../values/day.ts'
 import { dateOf } from '../../../values/time.ts'
 import { isoText } from '../../../values/time-text.ts'
-import { checkApprover, mayApprove } from '../../record/approvers.ts'
+import { checkApprover, FOR_ALL_TEAMS, mayApprove } from '../../record/approvers.ts'
 import { askFirst, type Change, type Draft, saveChange } from '../../record/change.ts'
 import { openReader, type Reader, sloOf } from '../../record/reader.ts'
 import { editsOf, receipt, type Turn } from '../../record/receipt.ts'
@@ -26,9 +26,9 @@ import { checkDecider, FEW_SLOS, ownSloMeant } from '../meant.ts'
 import { oneOf, sloName, words } from '../options.ts'
 import {
   endOfFreeze,
-  freezesOn,
   freezesText,
   isInForce,
+  loadFreezes,
   momentText,
   type Order,
   ordersOf,
@@ -61,9 +61,6 @@ const freezesJson = (freezes: readonly Freeze[], reader: Reader): z.infer<typeof
 /** A channel can plan this many, so that a verdict never has to load more. */
 const MOST_PLANNED = 20
 
-const loadFreezes = (slos: readonly SloRow[], { queries, workspace, now }: Reader): Promise<Freeze[]> =>
-  queries.freezes(workspace, now).then((all) => freezesOn(slos, all))
-
 function doneText(edits: readonly Edit<'freeze'>[], turn: Turn): string {
   const who = mention(turn.context.asker.person)
   const set = ordersOf(edits.flatMap(({ after }) => after ?? [])).map((order) => {
@@ -76,7 +73,7 @@ function doneText(edits: readonly Edit<'freeze'>[], turn: Turn): string {
     return `${who} has ${verb} the freeze for ${whomText(order, turn)}${reasonText(order[0], turn)}.`
   })
   // A freeze that another replaces goes on.
-  return (set.length > 0 ? set : ended).join(' ')
+  return [...new Set(set.length > 0 ? set : ended)].join(' ')
 }
 
 /** It names the other freezes too, since the gate goes by all. */
@@ -117,7 +114,7 @@ async function refuseWithoutSlos(raw: Raw, turn: Turn): Promise<never> {
 /** Null stands for all teams. */
 async function idsToFreeze({ name, teams }: FreezeArgs, raw: Raw, turn: Turn): Promise<(string | null)[]> {
   if (teams && name) throw new Refusal('which', `Should I freeze ${name}, or all teams? Give one of the two.`, EXAMPLE)
-  if (teams) return checkApprover('set or end a freeze for all teams', turn).then(() => [null])
+  if (teams) return checkApprover(FOR_ALL_TEAMS, turn).then(() => [null])
   const slos = name === undefined ? ownSlos(turn) : [ownSloMeant(name, turn)]
   return slos.length > 0 ? slos.map(({ id }) => id) : refuseWithoutSlos(raw, turn)
 }
@@ -125,7 +122,7 @@ async function idsToFreeze({ name, teams }: FreezeArgs, raw: Raw, turn: Turn): P
 const orderWith = (id: string | undefined, freezes: readonly Freeze[]): Order | undefined =>
   ordersOf(freezes).find((order) => order.some((each) => each.id === id))
 
-const gone = (): Refusal => new Refusal('changed-since', 'That freeze is over already.')
+const gone = (): Refusal => new Refusal('changed-since', 'That freeze has been changed or ended since.')
 
 /** People may mean "until Monday" to take in that day. */
 function longerButton(freeze: Freeze, { name, teams, reason }: FreezeArgs, { context, clock }: Turn): Maybe<Button> {
@@ -134,6 +131,9 @@ function longerButton(freeze: Freeze, { name, teams, reason }: FreezeArgs, { con
   const call = sloCall('freeze', { name, teams, reason, until, replaces: freeze.id })
   return context.button(`Include ${weekdayText(day, todayOf(clock))}`, call)
 }
+
+const isSame = (a: Freeze, b: Freeze): boolean =>
+  a.slo === b.slo && a.since === b.since && a.until === b.until && a.reason === b.reason
 
 async function setFreeze(args: FreezeArgs, raw: Raw, turn: Turn): Promise<Reply> {
   const { workspace, viewer, context, now } = turn
@@ -149,6 +149,8 @@ async function setFreeze(args: FreezeArgs, raw: Raw, turn: Turn): Promise<Reply>
   const terms = { workspace, place: viewer.place, ...span, person: context.asker.person, reason }
   const order = ids.map((slo): Freeze => ({ ...terms, id: newId(), slo, isAnnounced: span.since <= now })) as [Freeze]
   const [first] = order
+  if (order.every((each) => known.some((other) => isSame(each, other))))
+    throw new Refusal('changed-since', "That freeze is planned already, so I've changed nothing.")
   const draft: Draft = {
     edits: [...order.map((each) => added('freeze', each)), ...(replaced ?? []).map((each) => deleted('freeze', each))],
     summary: `freeze deploys for ${whomText(order, turn)} ${spanText(first, now, turn.clock)}${reason && ` (${reason})`}`,
@@ -160,39 +162,41 @@ async function setFreeze(args: FreezeArgs, raw: Raw, turn: Turn): Promise<Reply>
   return freezeReceipt(await saveChange(draft, turn), turn, longer)
 }
 
-function whichToCancel(orders: readonly Order[], { clock }: Turn): Refusal {
-  const choices = orders.map(([{ since, id }]) => ({
-    label: `From ${momentText(since, clock)}`,
-    call: sloCall('freeze', { until: OFF, replaces: id }),
+function whichToEnd(freezes: readonly Freeze[], { name }: FreezeArgs, turn: Turn): Refusal {
+  const { now, clock } = turn
+  const choices = ordersOf(freezes).map(([first]) => ({
+    label: first.since > now ? `From ${momentText(first.since, clock)}` : capitalized(spanText(first, now, clock)),
+    call: sloCall('freeze', { name, until: OFF, replaces: first.id }),
   }))
-  return new Refusal('which', 'No freeze is in force. Which of those to come should I cancel?', '/slo freeze').offering(
-    choices,
-  )
+  const question = `${freezesText(freezes, turn)} Which freeze should I end?`
+  return new Refusal('which', question, '/slo freeze').offering(choices)
 }
 
-/** The team's own come before those for all teams, and those in force before those to come. */
-function freezesToEnd({ name, teams, replaces }: FreezeArgs, all: readonly Freeze[], turn: Turn): readonly Freeze[] {
+/** The team's own, or else those for all teams. Throws a Refusal that asks which, unless there's one, or all are the team's and in force. */
+async function freezesToEnd(args: FreezeArgs, turn: Turn): Promise<readonly Freeze[]> {
+  const { name, teams, replaces } = args
+  const all = await loadFreezes(name === undefined ? ownSlos(turn) : [ownSloMeant(name, turn)], turn)
   if (replaces) return orderWith(replaces, all) ?? []
-  const slo = name === undefined ? undefined : ownSloMeant(name, turn)
-  const own = teams ? [] : all.filter((each) => each.slo !== null && (!slo || each.slo === slo.id))
-  const forAll = all.filter((each) => each.slo === null)
-  const inForce = [own, forAll].map((some) => some.filter((each) => isInForce(each, turn.now)))
-  const meant = [inForce[0] ?? [], own, inForce[1] ?? [], forAll].find(({ length }) => length > 0) ?? []
-  const toCome = ordersOf(meant.filter((each) => !isInForce(each, turn.now)))
-  if (toCome.length > 1) throw whichToCancel(toCome, turn)
-  return meant
+  const own = teams ? [] : all.filter(({ slo }) => slo !== null)
+  if (own.length > 0 && own.every((each) => isInForce(each, turn.now))) return own
+  const meant = own.length > 0 ? own : all.filter(({ slo }) => slo === null)
+  if (ordersOf(meant).length <= 1) return meant
+  if (own.length === 0) await checkApprover(FOR_ALL_TEAMS, turn)
+  throw whichToEnd(meant, args, turn)
 }
 
 async function endFreeze(args: FreezeArgs, turn: Turn): Promise<Reply> {
-  const freezes = freezesToEnd(args, await loadFreezes(ownSlos(turn), turn), turn)
-  const [order] = ordersOf(freezes)
-  if (!order) throw args.replaces ? gone() : new Refusal('changed-since', "There's no freeze to end here.")
-  const [first] = order
-  const verb = first.since > turn.now ? 'cancel' : 'end'
-  const summary = `${verb} the freeze for ${whomText(freezes as Order, turn)}${reasonText(first, turn)}`
+  const freezes = await freezesToEnd(args, turn)
+  const [first] = freezes
+  if (!first) throw args.replaces ? gone() : new Refusal('changed-since', "There's no freeze to end here.")
+  const isToCome = first.since > turn.now
+  const which = `the freeze for ${whomText(freezes as Order, turn)}${reasonText(first, turn)}`
+  const summary = isToCome ? `cancel ${which} ${spanText(first, turn.now, turn.clock)}` : `end ${which}`
   const draft = { edits: freezes.map((each) => deleted('freeze', each)), summary, reason: args.reason }
   const isAnothers = first.slo === null && !args.teams && (args.name !== undefined || first.place !== turn.viewer.place)
-  if (args.unsure || isAnothers) throw await askFirst(draft, turn)
+  // A second "off" would otherwise cancel the next freeze.
+  const mayBeOther = (isAnothers || isToCome) && !args.replaces
+  if (args.unsure || mayBeOther) throw await askFirst(draft, turn)
   return freezeReceipt(await saveChange(draft, turn), turn)
 }
 

@@ -19,6 +19,10 @@ export const isInForce = (freeze: Freeze, now: Ms): boolean => freeze.since <= n
 export const freezesOn = (slos: readonly SloRow[], all: readonly Freeze[]): Freeze[] =>
   all.filter(({ slo }) => slo === null || slos.some(({ id }) => id === slo))
 
+/** Those in force and to come on these SLOs, the earliest first. */
+export const loadFreezes = async (slos: readonly SloRow[], { queries, workspace, now }: Reader): Promise<Freeze[]> =>
+  freezesOn(slos, await queries.freezes(workspace, now))
+
 /** What an override that is made now passes. One for all teams is only passed for an hour, unless the override is an approver's. */
 export function passesOf(freezes: readonly Freeze[], now: Ms, until: Ms, isApprover: boolean): Record<string, Ms> {
   const limitOf = ({ slo }: Freeze): Ms => (slo === null && !isApprover ? Math.min(until, now + HOUR_MS) : until)
@@ -58,8 +62,10 @@ export function spanText({ since, until }: Freeze, now: Ms, clock: Clock): strin
   return since > now ? `from ${momentText(since, clock)} ${end}` : end
 }
 
-export const whomText = (order: Order, reader: Reader): string =>
-  order[0].slo === null ? 'all teams' : listText(order.map((each) => sloOf(each, reader)?.name ?? 'an SLO'))
+export function whomText(order: Order, reader: Reader): string {
+  if (order[0].slo === null) return 'all teams'
+  return listText([...new Set(order.map((each) => sloOf(each, reader)?.name ?? 'an SLO'))])
+}
 
 /** Its reason stays where it was given. */
 export const readableReason = ({ place, reason }: Freeze, { viewer }: Reader): string =>
@@ -86,4 +92,4 @@ export function freezesText(freezes: readonly Freeze[], reader: Reader): string 
 
 /** Those in force and to come on these SLOs, as sentences. */
 export const loadFreezesText = async (slos: readonly SloRow[], reader: Reader): Promise<string> =>
-  freezesText(freezesOn(slos, await reader.queries.freezes(reader.workspace, reader.now)), reader)
+  freezesText(await loadFreezes(slos, reader), reader)

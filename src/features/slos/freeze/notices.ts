@@ -20,9 +20,9 @@ import { editsOf } from '../../record/receipt.ts'
 import { decode, encode, untyped } from '../../record/tables.ts'
 import {
   endOfFreeze,
-  freezesOn,
   freezesText,
   isInForce,
+  loadFreezes,
   momentText,
   type Order,
   ordersOf,
@@ -84,10 +84,7 @@ function freezeQueries(db: Db) {
 }
 
 async function endText(order: Order, reader: Reader): Promise<string> {
-  const all = freezesOn(
-    compact(order.map((each) => sloOf(each, reader))),
-    await reader.queries.freezes(reader.workspace, reader.now),
-  )
+  const all = await loadFreezes(compact(order.map((each) => sloOf(each, reader))), reader)
   const others = freezesText(
     all.filter((each) => isInForce(each, reader.now)),
     reader,

@@ -61,7 +61,7 @@ function takeTimes(words: readonly string[], clock: Clock): Omit<Timed, 'lead'> 
   if (count === 0) return undefined
   const first = phrase(rest.slice(0, count))
   const end = takeEnd(rest.slice(count), clock)
-  if (hasCue || end) return { from: first, tail: rest.slice(count), ...end }
+  if (hasCue || end || phrase(rest).toLowerCase() === 'now') return { from: first, tail: rest.slice(count), ...end }
   return isLength(first) ? { until: first, tail: rest.slice(count) } : undefined
 }
 
@@ -132,6 +132,8 @@ export function readFreeze(typed: UnnamedWords): Call {
   if (mayBeName)
     return sloCall('freeze', { name: first, from, until, reason: from || until ? asReason(tail.join(' ')) : undefined })
   const reason = asReason([...lead, ...tail].join(' '))
-  const isUnsure = (isUnnamed && (lead.length > 0 || !hasTimes)) || mayHideTime(reason, times)
+  // A single word, such as "of", may be a slip for another command.
+  const mayBeSlip = !hasTimes && words.length === 1
+  const isUnsure = (isUnnamed && (lead.length > 0 || !hasTimes)) || mayBeSlip || mayHideTime(reason, times)
   return sloCall('freeze', { name, teams, from, until, reason, unsure: isUnsure ? 'yes' : undefined })
 }
