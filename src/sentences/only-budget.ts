@@ -24,7 +24,8 @@ const HARMLESS = wordSet(
 function withoutYes(reply: Reply): Reply {
   const [first, ...others] = reply.blocks
   if (first?.kind !== 'text' || first.text[0]?.kind !== 'bold' || !first.text[0].text.startsWith('Yes')) return reply
-  return { ...reply, blocks: [text(bold('Nothing on my record blocks releases.'), ...first.text.slice(1)), ...others] }
+  const lead = first.text[0].text.replace('Yes, you can deploy', 'Nothing on my record blocks releases')
+  return { ...reply, blocks: [text(bold(lead), ...first.text.slice(1)), ...others] }
 }
 
 export function withOnlyBudget(read: Candidate, said: string, { button }: Context): Candidate {

@@ -143,6 +143,10 @@ const LEADS = {
 function leadText(question: keyof typeof LEADS, answer: Verdict['answer'], verdicts: readonly Verdict[]): string {
   const isFrozen = verdicts.some(({ freezes = [], budget }) => freezes.some((each) => isInForce(each, budget.now)))
   if (question === 'freeze' && isFrozen) return "There's a freeze."
+  // The question may be about a day that is frozen.
+  const isPlanned = verdicts.some(({ freezes = [], budget }) => freezes.some(({ since }) => since > budget.now))
+  if (answer === 'yes' && isPlanned)
+    return question === 'deploy' ? 'Yes, you can deploy for now.' : "There's no freeze yet."
   const open = verdicts.filter((each) => each.answer === 'depends')
   const numbers = new Set(open.map(({ ground }) => (ground.kind === 'unsure' ? ground.outage.number : undefined)))
   const [only] = numbers

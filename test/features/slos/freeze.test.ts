@@ -268,3 +268,12 @@ test.each([
   await team.press(asked, 'Yes')
   expect(await team.gate()).toMatchObject({ verdict: 'no' })
 })
+
+test('a yes is only for now if a freeze is planned, and /slo unfreeze ends one', async () => {
+  const team = await openCompany()
+  await team.say('/slo freeze from Saturday for 2 days')
+  expect((await team.send({ say: 'can we deploy on Saturday?' }, { thread: 'a' })).text).toMatch(/^[^.]* for now\./)
+
+  await team.wait(2 * DAY)
+  expect((await team.say('/slo unfreeze checkout')).text).toContain('has ended the freeze for checkout')
+})

@@ -102,6 +102,9 @@ const TEAMS: readonly Alias[] = [
 const SETTINGS: readonly Alias[] = [
   alias(['policy', [...SET, ''], QUOTED], (text) => sloCall('policy', { text: text.slice(1, -1) })),
   alias(['policy', 'default'], '/slo policy default'),
+  alias([unlessSlo(wordOf(['unfreeze'])), REST], (_, rest) => `/slo freeze off ${rest}`),
+  alias([unlessSlo(wordOf(['freezes']))], '/slo freeze'),
+  alias([unlessSlo(wordOf(['approvers'])), [...SHOW, '']], '/slo policy teams=all'),
   alias(['weekly', 'end'], '/slo weekly off'),
   alias(['weekly', TURN_ON], '/slo weekly resume'),
   // By itself, "monthly" is a period: the last 30 days.
