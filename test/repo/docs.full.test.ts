@@ -64,6 +64,7 @@ describe('the documentation', () => {
         await bot.answer({ command: `/slo log checkout 2026-11-16 ${hour}:00-${hour}:01` }, who)
       if (line === '/slo include 3') await bot.answer({ command: '/slo exclude 3' }, who)
       if (line === '/slo override off') await bot.answer({ command: '/slo override the fix' }, who)
+      if (line === '/slo freeze off') await bot.answer({ command: '/slo freeze for 2h' }, who)
       if (line.startsWith('/slo rename')) await bot.answer({ command: '/slo set search 99' }, who)
       const { answer } = (await bot.answer({ command: line }, who)).reply
       // These were read, and only lack a server. test/features/prometheus runs them against one.

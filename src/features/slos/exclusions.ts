@@ -5,7 +5,7 @@ import { plural } from '../../lib/format/numbers.ts'
 import { listText } from '../../lib/format/text.ts'
 import { most, type Ratio, sub, ZERO } from '../../lib/math/rational.ts'
 import type { Incident } from '../../store/record.ts'
-import { type Budget, computeBudget, isMet } from './budget.ts'
+import { type Budget, computeBudget } from './budget.ts'
 import { decide, type Verdict } from './verdict.ts'
 
 const MOST_NAMED = 5
@@ -34,10 +34,6 @@ export function spentIfCounted(budget: Budget, excluded: readonly Incident[]): R
   const incidents = budget.incidents.map((each) => (excluded.includes(each) ? asCounted(each) : each))
   return most(ZERO, sub(computeBudget({ ...budget, incidents }).spent.seen, budget.spent.seen))
 }
-
-export const isOverspent = (budget: Budget): boolean => isMet(budget) === false
-
-export const mayBeOverspent = (budget: Budget): boolean => !isMet(budget)
 
 /** Such as "the excluded #1 and #2". */
 export function excludedText(names: readonly string[]): string {

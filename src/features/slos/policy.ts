@@ -91,7 +91,7 @@ const policyJson = (shown: Policy, { viewer }: Reader) => ({
 
 function savedText(shown: Policy, { viewer }: Reader): string {
   if (shown.place !== WORKSPACE) return isEmpty(shown) ? 'You have no policy of your own now. ' : 'Saved. '
-  const isHidden = shown.text !== null && !viewer.open.has(viewer.place)
+  const isHidden = shown.text !== null && shown.setIn === viewer.place && !viewer.open.has(viewer.place)
   return isHidden ? "Saved. Other channels can't read its words, because this place isn't open. " : 'Saved. '
 }
 
