@@ -11,7 +11,7 @@ import { splitCommand, withOwningCommand } from './core/grammar/aliases.ts'
 import type { Candidate } from './core/grammar/candidate.ts'
 import { checkLength, isSentence } from './core/input.ts'
 import { isAboutWords, unlessBug } from './core/refusals.ts'
-import { layOut } from './core/replies/layout.ts'
+import { hasQuestion, layOut } from './core/replies/layout.ts'
 import { plainReply } from './core/replies/plain-text.ts'
 import type { Reply } from './core/reply.ts'
 import type { OpenTurn } from './core/run/answer.ts'
@@ -167,7 +167,11 @@ async function answerExact(exact: Candidate, text: string, turn: AnswerTurn): Pr
   const writes = isWrite(context.commands, read.call) && read === exact
   if (writes && ['note', 'timeline'].includes(read.call.form)) return answerLines(read, text, turn)
   const asked = writes || context.model ? undefined : await keep(await readTrouble(text, context), text, turn)
-  return withReceipt(await answerCall(read, afterReceipt(turn, asked)), asked, turn)
+  const answered = await answerCall(read, afterReceipt(turn, asked))
+  // An alert that may have been an outage has its own question, so the thread only remembers its trouble.
+  if (asked?.thread?.askedTrouble && asked.blocks.length === 0 && hasQuestion(answered.outcome.reply))
+    return { ...answered, changes: { ...asked.thread, ...answered.changes } }
+  return withReceipt(answered, asked, turn)
 }
 
 /** Lines are kept as they are, but the record has to show what they say of the outage. */

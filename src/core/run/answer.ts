@@ -22,7 +22,7 @@ import { fitReply } from './brief.ts'
 import { callLogFields, cleanCall } from './calls.ts'
 import { aloud, deliver, takeBack } from './delivery.ts'
 import { dispatch, pinCall, runWithTimeout } from './dispatch.ts'
-import { withoutMembersButtons } from './guest-buttons.ts'
+import { askMembers, withoutMembersButtons } from './guest-buttons.ts'
 import { numbersForm } from './numbers-form.ts'
 import { borrows, checkedReply, keptFrom, keptOutcome, toMember, withFreshReach, withoutFigures } from './outsiders.ts'
 import { errorReference, errorReply, refusalOutcome } from './refusal-reply.ts'
@@ -83,6 +83,7 @@ export async function answerRequest(read: Request, turn: AnswerTurn): Promise<An
 
     await checkAccess(request.call, turn)
     const call = await confirmedCall(request, turn)
+    await askMembers(request, turn)
     working = { ...withFreshReach(context), isInWords: request.isSentence === true }
     const reply = await dispatch(call, working, turn.tell)
     const made = { ...request, call }
@@ -173,7 +174,7 @@ export async function withReceipt(answered: Answered, receipt: Reply | undefined
     return { ...saved, outcome: { ...saved.outcome, reply: added } }
   }
   // People get one question at a time, and the one about an outage comes first.
-  if (hasQuestion(outcome.reply) && hasQuestion(receipt)) return saved
+  if (outcome.reply.answer.type === 'refusal' && hasQuestion(outcome.reply) && hasQuestion(receipt)) return saved
   const reply = withParts(outcome.reply, ...partsOfReply(receipt, 'change', 'first'))
   const joined: Answered = {
     ...answered,

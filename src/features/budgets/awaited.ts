@@ -4,6 +4,7 @@ import type { Call } from '../../core/call.ts'
 import type { Question } from '../../core/question.ts'
 import type { CallRequest } from '../../core/run/request.ts'
 import type { Thread } from '../../core/thread.ts'
+import { listText } from '../../lib/format/text.ts'
 import { Refusal } from '../../lib/refusal.ts'
 
 export const LENGTHS = ['5m', '30m', '1h']
@@ -14,6 +15,12 @@ export function askAwaited({ awaits, facts }: Question, call: Call, inThread: bo
   if (awaits === 'outages' && command === 'budget' && raw.target !== undefined) {
     const likely = facts.outages ? LENGTHS.map((each) => `${raw.outages}; ${each}`) : LENGTHS
     return new Refusal('missing', 'How long was it down?', '/budget 99.9 30d 12m; 5m', likely, 'outages')
+  }
+  // A press on a target would otherwise add up numbers that may be no outages.
+  const lengths = raw.outages?.split(';') ?? []
+  if (command === 'budget' && raw.target === undefined && lengths.length > 2 && !raw.outages?.includes(':')) {
+    const message = `What's your SLO? I'll add up ${listText(lengths)} as downtime.`
+    return new Refusal('missing', message, '/budget 99.9 30d 12m; 5m', ['99.9', '99.95'], 'target')
   }
   const lacksOnlyTiers = raw.tiers === undefined && (raw.downtime ?? raw.availability) !== undefined
   if (!inThread || form !== 'sla-credit' || !lacksOnlyTiers) return undefined

@@ -6,6 +6,7 @@ import { countText, plural } from '../../lib/format/numbers.ts'
 import { uncapitalized } from '../../lib/format/text.ts'
 import { compare, type Ratio, sign, toNumber } from '../../lib/math/rational.ts'
 import { titleLineOf } from '../incidents/detection.ts'
+import { decidedText } from '../incidents/lines/json.ts'
 import { isOutage } from '../record/counts-on.ts'
 import { figuresText, incidentName, lengthText } from '../record/describe.ts'
 import type { Reader } from '../record/reader.ts'
@@ -179,7 +180,7 @@ const decidedIn = ({ rows }: Report, reader: Reader): string[] =>
   asOutages(rows.filter(({ incident }) => isOutage(incident))).flatMap(([{ incident, lines }]) =>
     lines
       .filter(({ kind }) => kind === 'decision')
-      .map(({ text, author }) => `${incidentName(incident, reader)}: ${text}${author ? ` (${author})` : ''}`),
+      .map((line) => `${incidentName(incident, reader)}: ${line.text} (${decidedText(line, reader)})`),
   )
 
 /** People are still mentions in it. */

@@ -21,7 +21,7 @@ import {
   ZERO,
 } from '../../lib/math/rational.ts'
 import type { Incident } from '../../store/record.ts'
-import { lacksLength, lacksShare } from '../record/size.ts'
+import { isRunning, lacksLength, lacksShare } from '../record/size.ts'
 import { type Budget, isMet, leftAfter, newsAsOutages } from './budget.ts'
 import { limitText } from './hours/text.ts'
 import { asMeasured } from './ledger.ts'
@@ -62,9 +62,20 @@ export function asShown(budget: Budget, spent: Ratio): Ratio {
   return sign(leftAfter(budget, rough)) === sign(leftAfter(budget, spent)) ? rough : spent
 }
 
+const MINUTE = ratio(60)
+
+/** A running outage's first seconds are out of date before anybody reads them, so they count as whole minutes, unless the budget is tiny. */
+function withoutTicking({ incidents, allowed, now }: Budget, spent: Ratio): Ratio {
+  const isYoung = compare(spent, ratio(120)) < 0 && compare(allowed, ratio(600)) >= 0
+  return isYoung && incidents.some((each) => isRunning(each, now))
+    ? mul(ratio(ceil(div(spent, MINUTE))), MINUTE)
+    : spent
+}
+
 /** What was spent, what's allowed and the gap, rounded so that they add up. A part of an event can't fail. */
-export function balanceParts({ allowed, traffic }: Budget, spent: Ratio): ReturnType<typeof aboutBalance> {
-  if (!traffic) return aboutBalance(spent, allowed)
+export function balanceParts(budget: Budget, spent: Ratio): ReturnType<typeof aboutBalance> {
+  const { allowed, traffic } = budget
+  if (!traffic) return aboutBalance(withoutTicking(budget, spent), allowed)
   const [failed, most] = [ceil(mul(spent, traffic)), floor(mul(allowed, traffic))]
   return {
     spent: countText(failed),

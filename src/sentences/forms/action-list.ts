@@ -6,10 +6,11 @@ import { isTicket } from '../../features/incidents/actions/parse/ticket.ts'
 import { knownWords } from '../../features/incidents/actions/read.ts'
 import { words } from '../../values/scan/words.ts'
 import { assigned, assignedIfPerson, changingBy, done, doneIfTold, postponed } from './action-changes.ts'
-import { actionNamed, hasActions, wordsOfAction } from './find-action.ts'
+import { actionNamed, changeOwnAction, hasActions, wordsOfAction } from './find-action.ts'
 import { LOGGED, type PlainForm } from './form.ts'
 
 export const AFTER = `${LOGGED} || action: Mia to add a canary stage || ^/slo actions`
+const OWN = `${LOGGED} || /slo note action: add a canary stage owner=me`
 const ACTIONS = '(actions|action items|tasks|todos|follow-ups|followups)'
 const DONE = '(done|finished|complete|completed|closed)'
 const OWNER = '({person}|myself|nobody)'
@@ -167,6 +168,25 @@ export const ACTION_FORMS: readonly PlainForm[] = [
     examples: ['push the canary action to 3 Dec'],
     after: AFTER,
     read: changing('hint', postponed),
+  },
+  {
+    does: 'Closes your own action, in its review or once it is due',
+    templates: [
+      `[(that's|it's|it is|that is|this is) [now|all|already]] ${DONE} [now|already]`,
+      'I (did|finished) (it|that)',
+    ],
+    examples: ["it's done"],
+    after: OWN,
+    read: (_, __, scene) => changeOwnAction(done(), scene),
+  },
+  {
+    does: 'Gives it another day',
+    templates: orPolitely(
+      `(push|move|postpone|delay|extend|bump) (it|that|this|mine) [back|out] ([by] {length}|(to|until|till) {due}) ${WHY}`,
+    ),
+    examples: ['push it to 3 Dec'],
+    after: OWN,
+    read: (filled, _, scene) => changeOwnAction(postponed(filled), scene),
   },
   {
     does: 'Moves it to another incident',

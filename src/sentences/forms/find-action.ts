@@ -1,5 +1,8 @@
 // Finds out whether a sentence's words name one of the channel's actions.
 
+import { type Arguments, type Call, sloCall, withArguments } from '../../core/call.ts'
+import type { Candidate } from '../../core/grammar/candidate.ts'
+import { questionCandidate } from '../../core/grammar/candidate.ts'
 import { hasWords } from '../../features/incidents/actions/find.ts'
 import {
   loadActions,
@@ -8,11 +11,17 @@ import {
   othersFor,
   ownedBy,
 } from '../../features/incidents/actions/load.ts'
+import { loadOwnActions } from '../../features/incidents/actions/own.ts'
 import { readActionName } from '../../features/incidents/actions/parse/name.ts'
 import { BY_ID, lineRef } from '../../features/incidents/lines/names.ts'
 import { findLines, openReader } from '../../features/record/reader.ts'
+import { isRunning } from '../../features/record/size.ts'
 import { usualSlos } from '../../features/slos/choose.ts'
+import { mention } from '../../lib/format/mentions.ts'
+import { oneLine, shortened } from '../../lib/format/text.ts'
+import { Refusal } from '../../lib/refusal.ts'
 import type { Line } from '../../store/record.ts'
+import { todayOf } from '../../values/day.ts'
 import { findName } from '../../values/slo-names.ts'
 import type { Scene } from '../message.ts'
 import { hedges, namesOtherThing, pointsAtAction, type Strength } from './action-changes.ts'
@@ -43,6 +52,17 @@ async function onlyOpenAction({ context }: Scene): Promise<Named | undefined> {
   return only && !other ? { line: lineRef(only), unsure: 'yes' } : undefined
 }
 
+/** "Mark 2, 3 and 4 as done" may mean a review's actions, so it asks. */
+function byBareNumbers(task: string, { review }: Scene): Named | undefined {
+  const line = `actions ${task}`
+  const { numbers, keywords } = readActionName(line)
+  const isKnown = (wanted: number): boolean =>
+    review?.lines.some(({ kind, number }) => kind === 'action' && number === wanted) === true
+  return !task.includes('#') && keywords.length === 0 && numbers.length > 0 && numbers.some(isKnown)
+    ? { line, unsure: 'yes' }
+    : undefined
+}
+
 /** Undefined if the words are about something else. */
 export async function actionNamed(task: string, strength: Strength, scene: Scene): Promise<Named | undefined> {
   const pointed = pointedAction(task, scene)
@@ -50,15 +70,13 @@ export async function actionNamed(task: string, strength: Strength, scene: Scene
   const { keywords, isLabelled, isByPlace, numbers } = readActionName(task)
   if (pointsAtAction(task)) return isLabelled ? onlyOpenAction(scene) : undefined
   if (isByPlace || hedges(task)) return undefined
-  if (numbers.length > 0 || keywords.length === 0) return isLabelled && numbers.length > 0 ? { line: task } : undefined
+  if (numbers.length > 0 && isLabelled) return { line: task }
+  if (numbers.length > 0 || keywords.length === 0) return strength === 'order' ? byBareNumbers(task, scene) : undefined
   return namedByWords(task, strength, scene)
 }
 
-async function namedByWords(
-  task: string,
-  strength: Strength,
-  { context, slos, review }: Scene,
-): Promise<Named | undefined> {
+async function namedByWords(task: string, strength: Strength, scene: Scene): Promise<Named | undefined> {
+  const { context, slos, review } = scene
   const { keywords, isLabelled } = readActionName(task)
   if (isLabelled && strength === 'order') return { line: task }
   const reader = await openReader(context)
@@ -70,6 +88,7 @@ async function namedByWords(
     return isKnown || (await loadActions(reader, { isDone: false })).actions.some(fits) ? { line: task } : undefined
   if (!isKnown || findName(task, slos) || namesOtherThing(task)) return undefined
   if (strength === 'order' || keywords.length > 1) return { line: task }
+  if ((await ownActions(scene)).some(fits)) return { line: task }
   // In a review, "the rollback is done" is more likely an event.
   return review ? undefined : { line: task, unsure: 'yes' }
 }
@@ -88,4 +107,44 @@ export async function hasActions(owner: string, { context }: Scene): Promise<boo
   const slos = usualSlos(reader.slos, reader.viewer.place)
   const { actions } = await loadActionsOn(slos, othersFor(slos, reader), {}, reader)
   return (await ownedBy(owner, actions, reader)).length > 0
+}
+
+/** The asker's open actions: those of the thread's review, or else the channel's. A direct chat has all of theirs. */
+async function ownActions({ context, review }: Scene): Promise<readonly Line[]> {
+  const reader = await openReader(context)
+  if (context.asker.direct) return (await loadOwnActions(reader, { isDone: false })).actions
+  const all = review ? review.lines : (await loadChannelActions(reader, { isDone: false })).actions
+  const open = all.filter(({ kind, isDone }) => kind === 'action' && !isDone)
+  return ownedBy(mention(context.asker.person), open, reader)
+}
+
+const MOST_OFFERED = 5
+
+/**
+ * For an owner's "done" or "push it to Friday", as in the answer to a reminder. It means their action that is due, or in a review
+ * their only one. Undefined if they have none.
+ */
+export async function changeOwnAction(
+  values: Arguments<'slo', 'change-action'>,
+  scene: Scene,
+): Promise<Candidate | undefined> {
+  const { context, review, clock, thread } = scene
+  if (context.store.isEmpty?.() || context.asker.forwarded !== undefined) return undefined
+  const own = await ownActions(scene)
+  const due = own.filter((action) => action.due !== null && action.due <= todayOf(clock).toString())
+  const meant = due.length > 0 || !review || context.asker.direct ? due : own
+  // During an outage or a review's questions, "done" may be about those.
+  const isBusy =
+    thread.interview?.asked !== undefined ||
+    review?.incidents.some((each) => isRunning(each, clock.now.epochMilliseconds))
+  const callFor = (action: Line): Call => sloCall('change-action', { ...values, line: lineRef(action) })
+  const [only, other] = meant
+  if (!only) return undefined
+  if (!other) return { call: withArguments(callFor(only), { unsure: values.to && isBusy ? 'yes' : undefined }) }
+  const choices = meant
+    .slice(0, MOST_OFFERED)
+    .map((action) => ({ label: shortened(oneLine(action.text), 75), call: callFor(action) }))
+  return questionCandidate(
+    new Refusal('which', 'Which of your actions do you mean?', '/slo my-actions').offering(choices),
+  )
 }

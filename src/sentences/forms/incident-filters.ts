@@ -124,7 +124,7 @@ function refuseCountByLead(rest: string, call: Call): void {
     ).offering([{ label: 'List all incidents', call }])
 }
 
-const BETWEEN_INCIDENTS = ['without', 'between', 'gap', 'streak', 'uptime', 'free']
+const BETWEEN_INCIDENTS = ['without', 'no', 'gone', 'between', 'gap', 'streak', 'uptime', 'free']
 
 const RUNNERS_UP = ['second', 'third', '2nd', '3rd', 'next']
 

@@ -6,6 +6,7 @@ import { confirmation } from '../../core/refusals.ts'
 import { isTicket } from '../../features/incidents/actions/parse/ticket.ts'
 import { hasNoEnd } from '../../features/incidents/end.ts'
 import { utcText } from '../../features/incidents/instants.ts'
+import { leadsReviews } from '../../features/incidents/interview/ask.ts'
 import { shownRefOf } from '../../features/record/refs.ts'
 import { isOpen } from '../../features/record/size.ts'
 import { outagesText } from '../../values/outage/print.ts'
@@ -131,6 +132,8 @@ export const RECORD_FORMS: readonly PlainForm[] = [
     templates: [
       '(join|merge) (them|the (outages|incidents))',
       '(join|merge) [incidents] [#] {number} (and|,|with|into) [#] {number}',
+      '# {number} and # {number} (are|were) [really|actually] (the same|one) [incident|outage|thing]',
+      '# {number} (is|was) [really|actually] (the same [incident|outage] as|a duplicate of) # {number}',
     ],
     examples: ['join the outages', 'join 1 and 2'],
     after: `${LOGGED} || /slo log checkout 15:00-15:10`,
@@ -139,12 +142,25 @@ export const RECORD_FORMS: readonly PlainForm[] = [
       const own = subject?.incidents ?? []
       const call = sloCall('join', { incident: numbers.join(', ') })
       // Actions and pull requests have such numbers too.
-      if (own.length > 0 && numbers.every((number) => own.includes(Number(number)))) return call
+      if (!text.startsWith('#') && own.length > 0 && numbers.every((number) => own.includes(Number(number))))
+        return call
       const hasOwn = numbers.some((number) => own.includes(Number(number)))
       const isOfIncidents = slos.length > 0 && (hasOwn || text.includes('#') || words(text).includes('incidents'))
       return isOfIncidents && numbers.length > 0
         ? asking(`Should I join #${numbers.join(' and #')} into one incident?`, call)
         : undefined
+    },
+  },
+  {
+    does: 'Begins a review, or shows the postmortem of the one that is here',
+    templates: [
+      'help [me|us] (with|do|write|run|start) [a|an|the|our] (postmortem|post mortem|retro|incident review) [?]',
+    ],
+    examples: ['could you help me with a postmortem?'],
+    after: SAVED,
+    read(_, __, { review, context }) {
+      if (review?.incidents.length) return sloCall('postmortem')
+      return leadsReviews(context) ? sloCall('interview') : undefined
     },
   },
   {

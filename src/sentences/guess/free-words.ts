@@ -1,6 +1,7 @@
 // The path of free words without a language model: an answer to a review's question, a request, what they state, and what they ask.
 
 import type { Context } from '../../core/context.ts'
+import { withParts } from '../../core/parts.ts'
 import { delegateTo } from '../../core/replies/delegate.ts'
 import {
   type Answered,
@@ -23,11 +24,13 @@ import { withOnlyBudget } from '../only-budget.ts'
 import { readBy, type Step } from '../step.ts'
 import { onlyReported } from '../trouble/is-report.ts'
 import { saysNotOver } from '../trouble/not-over.ts'
+import { hasOnlyMarks } from './about-line/correction.ts'
 import { namesLine, readAboutLine } from './about-line/read.ts'
 import { readBeginning } from './interview/begin.ts'
 import { mayBeRhetorical } from './interview/clauses.ts'
 import { readAnswer } from './interview/read.ts'
 import { completeReport } from './interview/report.ts'
+import { otherServiceCaveat } from './reader/other-service.ts'
 import { readStatements, type Statements } from './reader/read.ts'
 import { takesLeave } from './reader/small-talk.ts'
 import { isSumApart, readOwnSum, readPlainForm, readPlan, readQuestion, readSum, readUnknown } from './steps.ts'
@@ -68,7 +71,9 @@ async function answerIn(text: string, context: Context): Promise<Answer | undefi
   if (!answer || (await namesLine(text, context))) return undefined
   if (answer.call.form === 'answer-review' && !answer.hasValue && saysNotOver(text)) return undefined
   // "I'm out next week, Priya takes the runbook" only seems to give a day, and so does "that change was Thursday not Friday".
-  const mayMislead = answer.call.form === 'line' ? answer.rest !== '' : text.includes(' not ')
+  // "No wait, Omar took that one" only seems to decline.
+  const { form } = answer.call
+  const mayMislead = form === 'line' ? answer.rest !== '' : text.includes(form === 'interview' ? ',' : ' not ')
   return mayMislead && (await readAboutLine(text, context)) ? undefined : answer
 }
 
@@ -86,7 +91,8 @@ async function answerUnlessRequest(answer: Answer, text: string, turn: AnswerTur
 /** An answer to a review's question is saved first, so that the rest of its message can count on it. */
 async function answerInterview(answer: Answer, text: string, turn: AnswerTurn): Promise<Answered> {
   const { call, rest } = answer
-  if (rest === '') return answerCall(answer, turn)
+  // In "no wait, it was Tuesday", the answer is all that's corrected.
+  if (rest === '' || hasOnlyMarks(rest)) return answerCall(answer, turn)
   const receipt = await writeFor(text, (context) => delegateTo(call, context), turn)
   const after = afterReceipt(turn, receipt)
   const answered = await answerAfresh(rest, after).catch((error) => answerError(error, after))
@@ -120,7 +126,8 @@ async function answerTheRest(text: string, turn: AnswerTurn, asRequest: Answered
 /** What a message states is saved first, so that the answer to its question counts it. */
 async function answerStatements(told: Statements, text: string, turn: AnswerTurn): Promise<Answered> {
   const { findings, write, rest, otherwise, askBack = [] } = told
-  const receipt = await keep(findings, text, turn)
+  const kept = await keep(findings, text, turn)
+  const receipt = kept && withParts(kept, await otherServiceCaveat(text, turn.context))
   const after = afterReceipt(turn, receipt)
   const asked = write || rest === '' ? undefined : await readBy(QUESTIONS, rest, after.context)
   const stated = asked ? undefined : (write ?? otherwise)

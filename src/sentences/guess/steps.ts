@@ -16,7 +16,7 @@ import { answerFor } from './answer.ts'
 import { standsAlone } from './last-sum.ts'
 import { DOWNTIME_AHEAD } from './record-questions/ahead.ts'
 import { isForSmallReader, isFragment } from './statement.ts'
-import { askToKeep, readStrayYes, readUnheard } from './unheard.ts'
+import { askToKeep, readAboutSlo, readStrayYes, readUnheard } from './unheard.ts'
 import { refuseUnsaved } from './unsaved.ts'
 
 /** The steps share one reading, and each only returns it if it's of its own kind. */
@@ -115,7 +115,8 @@ export async function readUnknown(text: string, context: Context): Promise<Candi
   if (scene.review && read.call.command === 'concept' && !isFragment(message) && !context.asker.readOnly)
     return askToKeep(text)
   const reply = readStrayYes(message, scene) ?? (read.call.form === 'quiet' && readUnheard(text, message, scene))
-  return reply || finished(read, opened)
+  const isLost = read.call.form === 'quiet' || (read.call.form === 'unsure' && !scene.review)
+  return reply || (isLost && !read.ask && readAboutSlo(text, message, scene)) || finished(read, opened)
 }
 
 /** For the words of a guessed command, which never reach the small reader and never write without a Yes. */

@@ -4,10 +4,13 @@ import { homeCall, sloCall } from '../../core/call.ts'
 import { type Candidate, questionCandidate } from '../../core/grammar/candidate.ts'
 import type { Message } from '../../core/message.ts'
 import { confirmation } from '../../core/refusals.ts'
+import { buttons, text as textBlock } from '../../core/reply.ts'
 import { lateYes } from '../../core/run/short-answer.ts'
+import { failingNow, troubleCall } from '../../features/slos/asked-trouble.ts'
 import { keywords } from '../../values/keywords.ts'
 import { words } from '../../values/scan/words.ts'
 import { wordSet } from '../../values/scan/words-beside.ts'
+import { findName } from '../../values/slo-names.ts'
 import { matchWhole } from '../forms/templates/template.ts'
 import { chanceOfMeaning } from '../meanings/review.ts'
 import type { Scene } from '../message.ts'
@@ -43,4 +46,19 @@ export function readUnheard(text: string, message: Message, scene: Scene): Candi
   if (!review || context.asker.readOnly || isOrder) return { call: homeCall('unable') }
   const call = sloCall('note', { kind: 'unsorted', text })
   return keywords(message.text).length > 1 && !tellsNothing(call, message.text) ? { call } : askToKeep(text)
+}
+
+/** For a statement that names an SLO, and that nothing has understood. It may have been a report, so the ways to make one follow. */
+export function readAboutSlo(text: string, message: Message, { slos, review, context }: Scene): Candidate | undefined {
+  const [slo] = message.names.flatMap((name) => findName(name, slos) ?? [])
+  if (!slo || message.asks || context.asker.readOnly) return undefined
+  if (review) return askToKeep(text)
+  const figures = failingNow(context.asker.now.epochMilliseconds)
+  const row = buttons([
+    context.button("It's failing now", troubleCall({ slos: [slo.id], service: null, figures })),
+    context.button('Log an outage…', sloCall('log-form', { name: slo.name })),
+    context.button('Show its budget', sloCall('show', { name: slo.name })),
+  ])
+  const blocks = [textBlock(`I can't tell what to do with that, so I've saved nothing about ${slo.name}.`), ...row]
+  return { call: homeCall('unsure'), finish: (reply) => ({ ...reply, blocks, parts: [] }) }
 }

@@ -6,6 +6,7 @@ import { words } from '../../values/scan/words.ts'
 import { wordSet } from '../../values/scan/words-beside.ts'
 import { surelyMeans } from '../meanings/review.ts'
 import type { Scene } from '../message.ts'
+import { offerReviewForm } from './about-line/correction.ts'
 import { chanceOf, type LedgerWant } from './models/ledger.ts'
 import { openingWords } from './statement.ts'
 
@@ -47,6 +48,7 @@ function commandFor(message: Message): string | undefined {
 export function refuseUnsaved(message: Message, { context, review }: Scene): void {
   if (message.asks || context.asker.readOnly) return
   const changesLine = review?.lines.length && surelyMeans(message.masked, 'change')
-  const command = commandFor(message) ?? (changesLine ? '/slo review card' : undefined)
+  const command = commandFor(message)
+  if (changesLine && !command) throw offerReviewForm(message.text)
   if (command) throw new Refusal('not-saved', "I didn't understand that, so I haven't saved anything.", command)
 }

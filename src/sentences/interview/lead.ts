@@ -14,7 +14,7 @@ import { EVERYTHING, startOf } from '../../features/record/size.ts'
 import type { Incident } from '../../store/record.ts'
 import { clockOf } from '../../values/asker-zone.ts'
 import { DAY_MS } from '../../values/time.ts'
-import { namesDay, valuesIn } from '../../values/values.ts'
+import { isShare, namesDay, valuesIn } from '../../values/values.ts'
 import { splitMessage } from '../trouble/split.ts'
 import { assumedIn, isRecent, namedDayIn, partOfDayIn } from './assumed.ts'
 import { withNextQuestion } from './next.ts'
@@ -34,10 +34,13 @@ function assumedOf(incident: Incident, turn: AnswerTurn, { clock }: Turn): Assum
   const message = messageOf(turn.input)
   const values = assumable(incident, clock)
   // A typed yes to the question about some trouble is like its button.
-  const isYes = message !== undefined && thread.askedTrouble !== undefined && valuesIn(message).length === 0
+  const isYes = message !== undefined && thread.askedTrouble !== undefined && valuesIn(message).every(isShare)
   if (message === undefined || isYes) {
     const lacksDay = thread.namedDay?.day !== values.day && !isRecent(incident, clock)
-    return 'press' in turn.input || isYes ? { share: EVERYTHING, ...(lacksDay && { day: values.day }) } : {}
+    const lacksShare = valuesIn(message ?? '').length === 0
+    return 'press' in turn.input || isYes
+      ? { ...(lacksShare && { share: EVERYTHING }), ...(lacksDay && { day: values.day }) }
+      : {}
   }
   const assumed = assumedIn(message, incident, thread, clock).filter(
     (what) => what !== 'share' || !splitMessage(message).asksToLog,

@@ -159,12 +159,11 @@ function stopping(next: Question, { answered, turn: { context } }: Leading): Ste
 
 /** Whoever answers another of the questions, or corrects an answer, hasn't ignored them. */
 function isIgnored(open: readonly Question[], { answered, interview, isMessage }: Leading): boolean {
-  const isAssigning =
-    open[0]?.action !== undefined && answered.outcome.reply.answer.type === 'review-lines' && answered.outcome.writes
+  const { reply, writes } = answered.outcome
+  const onlyAdds = 'change' in reply.answer && reply.answer.change === 'added' && open[0]?.action === undefined
   const isStillOpen = interview.asked !== undefined && open[0]?.key === interview.asked
-  return (
-    isMessage && isStillOpen && open.length >= (interview.missing ?? 0) && !answered.changes?.interview && !isAssigning
-  )
+  const isAtWork = answered.changes?.interview !== undefined || (writes === true && !onlyAdds)
+  return isMessage && isStillOpen && open.length >= (interview.missing ?? 0) && !isAtWork
 }
 
 async function nextStep(open: readonly Question[], leading: Leading): Promise<Step> {

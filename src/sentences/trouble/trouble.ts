@@ -13,6 +13,7 @@ import { ownSlos, usualSlos } from '../../features/slos/choose.ts'
 import { hasSloAtHand } from '../../features/slos/meant.ts'
 import type { Figures, Incident } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
+import { stateOfAlert } from '../../values/alert.ts'
 import { dayOf, todayOf } from '../../values/day.ts'
 import { keywords } from '../../values/keywords.ts'
 import { hasOtherTopic } from '../../values/outage/vocabulary.ts'
@@ -124,11 +125,14 @@ const LINKING_VERBS = ["'s ", ' is ', ' seems ', ' looks ', ' feels ']
 /** "Checkout is borked" says something of an SLO in words that no list has, so Nines asks. */
 function isUnknownState({ stated, asked, review, turn }: Scene): boolean {
   if (asked !== '' || valuesIn(stated).length > 0 || !cuesOf(stated).isUnknown) return false
-  // A review has much else to say of its service.
-  if (review && chanceOfOutage(stated) < 0.2) return false
-  return sloNamesIn(stated, turn.slos).some(({ to }) =>
-    LINKING_VERBS.some((verb) => stated.slice(to).toLowerCase().startsWith(verb)),
+  const states = sloNamesIn(stated, turn.slos).flatMap(({ to }) =>
+    LINKING_VERBS.flatMap((verb) =>
+      stated.slice(to).toLowerCase().startsWith(verb) ? stated.slice(to + verb.length) : [],
+    ),
   )
+  // A state takes a word or two. A longer remark, and any in a review, has to sound like trouble.
+  const isBrief = !review && states.some((state) => words(state).length <= 2)
+  return states.length > 0 && (isBrief || chanceOfOutage(stated) >= 0.2)
 }
 
 /** A share at a time of day, with no word for what it's of, is most likely an outage's. */
@@ -237,6 +241,6 @@ export async function findTrouble(scene: Scene, isReport = false): Promise<Findi
   const failing = (await failingMeant(scene)).at(-1)
   if (failing) return isOfNow(stated) && tellsOfTrouble(stated) ? goesOn(failing, scene) : []
   const today: Figures = { phases: [phaseOnDay(todayOf(turn.clock), turn.clock)], failed: null, counts: 'yes' }
-  const isOver = PAST.test(stated) && !saysNotOver(stated)
+  const isOver = (PAST.test(stated) || stateOfAlert(scene.typed) === 'resolved') && !saysNotOver(stated)
   return troubleOn(affectedMeant(scene), isOver ? today : failingNow(turn.now), scene)
 }

@@ -52,11 +52,18 @@ describe('/slo share', () => {
     expect(await team.read()).toContain('zebra')
   })
 
-  test.for([GUEST, { forwarded: 'reviews' }])('%j opens nothing', async (who) => {
+  test('a forward opens nothing', async () => {
     const team = await withCause()
-    expect(
-      (await team.say('/slo share reviews', { ...SECURITY, ...who })).buttons.map(({ label }) => label),
-    ).not.toContain('Yes')
+
+    expect((await team.say('/slo share reviews', { ...SECURITY, forwarded: 'reviews' })).buttons).toEqual([])
+  })
+
+  test('a guest can only ask the members', async () => {
+    const team = await withCause()
+    const asked = await team.say('/slo share reviews', { ...SECURITY, ...GUEST })
+
+    expect((await team.press(asked, 'Yes', GUEST)).text).toContain('Only a member')
+    expect(await team.read()).not.toContain('zebra')
   })
 
   test('a Yes opens no channel that has turned private since, even before any event or sweep', async () => {

@@ -97,6 +97,7 @@ const NEEDED: Readonly<Record<string, string>> = {
   day: 'I need the day itself, such as Tuesday or 4 May.',
   due: 'I need one day for that, such as Friday or 27 Nov.',
   later: 'Take your time.',
+  words: "Tell me in a few words, and I'll keep them.",
   share: 'I need one number for that, such as 30%. A rough one will do.',
 }
 

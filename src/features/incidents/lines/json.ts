@@ -2,10 +2,12 @@
 
 import { z } from 'zod'
 import { compact } from '../../../core/reply.ts'
+import { mention } from '../../../lib/format/mentions.ts'
 import { ownersOf } from '../../../lib/format/owners.ts'
 import type { Line } from '../../../store/record.ts'
 import { todayOf } from '../../../values/day.ts'
 import { dueText } from '../../../values/due-day.ts'
+import { dateOf } from '../../../values/time.ts'
 import { isoText, shortTimeText } from '../../../values/time-text.ts'
 import type { Reader } from '../../record/reader.ts'
 import { type History, NO_HISTORY, slipOf, slipText } from '../actions/history.ts'
@@ -69,4 +71,12 @@ export function lineText(line: Line, reader: Timed, history = NO_HISTORY): strin
   if (line.kind === 'action') return `${line.text} (${actionState(line, reader, history)})`
   if (line.kind !== 'timeline' || line.happenedAt === null) return line.text
   return `${shortTimeText(line.happenedAt, reader.clock)} ${line.text}`
+}
+
+/** Such as "Kai, 6 May 2027". A model's entry without an author was made by nobody whom Nines can name. */
+export function decidedText({ author, setBy, reading, happenedAt, addedAt }: Line, { clock }: Timed): string {
+  const who = author ?? (reading === null && setBy !== '' && mention(setBy))
+  return compact([who, dateOf(happenedAt ?? addedAt, clock.zone).toLocaleString('en-GB', { dateStyle: 'long' })]).join(
+    ', ',
+  )
 }

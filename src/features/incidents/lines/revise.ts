@@ -94,6 +94,7 @@ export function revisedLine(line: Line, change: LineChange, seen: SeenReview, re
     addedLine({ happenedAt: line.happenedAt, ...wordsFor(kind, each, seen, reader) }, seen, reader),
   )
   if (changedFields(line, { ...line, ...values }).length === 0) return others
-  const signed = { ...values, setBy: reader.context.asker.person }
+  // A decision stays that of whoever made it.
+  const signed = { ...values, setBy: kind === 'decision' ? line.setBy : reader.context.asker.person }
   return [...(kind === line.kind ? [changed('line', line, signed)] : replaced(line, signed, reader)), ...others]
 }

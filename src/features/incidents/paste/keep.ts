@@ -28,6 +28,7 @@ import { isComplete, isRunning, lacksLength, liesWithin, mayOverlap, sizeOf, sta
 import { ownSlos } from '../../slos/choose.ts'
 import { newsButtons } from '../../slos/unconfirmed.ts'
 import { revise } from '../figure-edits.ts'
+import { linesText } from '../interview/answer.ts'
 import { withOpenFigure } from '../interview/ask.ts'
 import { draftsOf } from '../lines/drafts.ts'
 import { linesReceipt } from '../lines/receipt.ts'
@@ -40,7 +41,7 @@ import { askToUpdate } from '../other-figures.ts'
 import { checkPasted } from '../postmortem/pasted.ts'
 import { incidentReceipt } from '../receipt.ts'
 import { readTimeline, zoneNameOf } from '../timeline/timeline.ts'
-import { eventsOf, newLines } from './lines.ts'
+import { eventsOf, leftOutText, newLines } from './lines.ts'
 import { type Misfit, misfitsIn } from './misfits.ts'
 import { settleTimes } from './open-times.ts'
 import { phasesOf } from './phases.ts'
@@ -201,6 +202,14 @@ const keep = subcommand({
     const receipt = withParts(
       withMisfits(await pasteReceipt(change, home, turn), misfits, change, turn),
       caveat(skipped),
+      caveat(
+        !home.known &&
+          linesText(
+            editsOf('line', change).flatMap(({ after }) => (after && after.kind !== 'timeline' ? after : [])),
+            turn,
+          ),
+      ),
+      caveat(leftOutText(paste, [...timeline.lines, ...paste.labelled])),
     )
     const setsZone = zoneNameOf(paste.layout) !== undefined && timeline.zone === home.seen.review.zone
     return setsZone ? withThreadZone(receipt, timeline.zone, opened) : receipt

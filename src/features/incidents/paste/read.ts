@@ -10,7 +10,7 @@ import { stampsIn } from '../../../values/stamps.ts'
 import type { Clock } from '../../../values/types.ts'
 import { isShare, valuesIn } from '../../../values/values.ts'
 import { shareOf } from '../../record/phases.ts'
-import { type LineToKeep, linesToKeep } from '../lines/parse/labels.ts'
+import { BULLET, isHeading, type LineToKeep, linesToKeep } from '../lines/parse/labels.ts'
 import { saysPartFailed } from '../log/extent.ts'
 import { readPostmortem } from '../postmortem/parse/postmortem.ts'
 import { type Layout, readLayout } from '../timeline/layout.ts'
@@ -30,6 +30,22 @@ function labelledIn(row: string): readonly LineToKeep[] {
   return linesToKeep(row).filter(({ kind }) => kind !== 'timeline' && kind !== 'title')
 }
 
+/** The blocks of rows under a heading such as "Actions:". One ends at the next heading, time or gap. */
+function splitSections(rows: readonly string[]): { sections: string[]; others: string[] } {
+  const sections: string[] = []
+  const others: string[] = []
+  let items: number | undefined
+  for (const row of rows) {
+    const isOver = row.trim() === '' ? items !== 0 : stampsIn(row.replace(BULLET, ''))[0]?.from === 0
+    if (isHeading(row)) items = linesToKeep(`${row}\nan item`)[0]?.kind === 'timeline' ? undefined : 0
+    else if (isOver || labelledIn(row).length > 0) items = undefined
+    else if (items !== undefined && row.trim() !== '') items++
+    if (items === undefined) others.push(row)
+    else sections.push(isHeading(row) ? row : `${sections.pop()}\n${row}`)
+  }
+  return { sections, others }
+}
+
 /** A postmortem's headings label its lines. */
 export function readPaste(text: string): Paste {
   const postmortem = readPostmortem(text)
@@ -38,8 +54,11 @@ export function readPaste(text: string): Paste {
     const labelled = postmortem.lines.filter(({ kind }) => kind !== 'timeline')
     return { text, layout: readLayout(postmortem.timeline), labelled, summary }
   }
-  const rows = text.split('\n')
-  const labelled = rows.flatMap(labelledIn)
+  const { sections, others: rows } = splitSections(text.split('\n'))
+  const labelled = [
+    ...rows.flatMap(labelledIn),
+    ...sections.flatMap(linesToKeep).filter(({ kind }) => kind !== 'title'),
+  ]
   const layout = readLayout(rows.filter((row) => labelledIn(row).length === 0).join('\n'))
   const impact = labelled.flatMap((line) => (line.kind === 'impact' ? line.text : []))
   return { text, layout, labelled, summary: [layout.title, layout.request, ...impact].join('\n') }

@@ -30,6 +30,7 @@ import { startOf } from '../../record/size.ts'
 import { goesByShare, objectiveText } from '../../slos/budget-text.ts'
 import { slipText } from '../actions/history.ts'
 import { type Cost, knownCost } from '../cost.ts'
+import { decidedText } from '../lines/json.ts'
 import { type Similar, similarText } from './search.ts'
 import {
   costSentences,
@@ -147,7 +148,9 @@ export interface Findings {
 
 export function postmortemText(view: View, { paging, earlier, breakdown }: Findings): string {
   const { reader } = view
-  const ofKind = (kind: LineKind): Block[] => section(KINDS[kind].title, linesOf(view, kind).map(quote))
+  const signed = (line: Line): Text =>
+    quote(line.kind === 'decision' ? { ...line, author: decidedText(line, reader) } : line)
+  const ofKind = (kind: LineKind): Block[] => section(KINDS[kind].title, linesOf(view, kind).map(signed))
   const events = timelineOf(view).map(({ time, line, text: told }) =>
     spans(time && `${time}: `, ...(line ? quote(line) : words(told))),
   )

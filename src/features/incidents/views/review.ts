@@ -29,7 +29,7 @@ import { oneOf } from '../../slos/options.ts'
 import { loadChannelActions } from '../actions/load.ts'
 import { cardControls } from '../cards/controls.ts'
 import { findReview, WHICH } from '../find.ts'
-import { lineText } from '../lines/json.ts'
+import { decidedText, lineText } from '../lines/json.ts'
 import { isPart, PARTS, type Part } from '../parts.ts'
 import { mayBeOwed } from '../postmortem/state.ts'
 import { stateText } from '../postmortem/state-text.ts'
@@ -49,7 +49,7 @@ export const labelledLine = (line: Line, { reader, history }: View): Text =>
   spans(
     bold(`${lineTitle(line.kind)}${line.kind === 'action' ? ` ${line.number}` : ''}:`),
     ` ${lineText(line, reader, history)}`,
-    line.author && ` (${line.author})`,
+    line.kind === 'decision' ? ` (${decidedText(line, reader)})` : line.author && ` (${line.author})`,
   )
 
 /** @param none what to say if there are no such lines */

@@ -12,6 +12,7 @@ import { LONGEST_SENTENCE } from '../../analyse.ts'
 import { openMessage } from '../../message.ts'
 import { isPresent, tellsOfTrouble } from '../../trouble/trouble.ts'
 import { askAboutLead, askAboutNumbered, askAboutUnnumbered, type Heard, NUMBERED, namedByNumber } from './action.ts'
+import { askAboutCorrection } from './correction.ts'
 import { askAboutCause, askAboutRetraction, askAboutWord } from './retraction.ts'
 
 const QUESTION_WORDS = wordSet('what whats who whos whose when why how where which is are was has have did does any')
@@ -28,7 +29,7 @@ export async function readAboutLine(text: string, context: Context): Promise<Can
   const { asker, thread } = context
   if (asker.readOnly || asker.forwarded !== undefined || text.length > LONGEST_SENTENCE || text.includes('\n'))
     return undefined
-  const { scene } = await openMessage(text, context)
+  const { message, scene } = await openMessage(text, context)
   if (!scene.review) return undefined
   const { place: here } = viewerOf(asker)
   const lines = scene.review.lines.filter(({ kind }) => !FIELDS.includes(kind))
@@ -52,7 +53,8 @@ export async function readAboutLine(text: string, context: Context): Promise<Can
     askAboutCause(text, causes) ??
     askAboutWord(text, latestFirst) ??
     askAboutRetraction(text, latestFirst) ??
-    askAboutLead(heard)
+    askAboutLead(heard) ??
+    (message.names.length > 0 ? undefined : askAboutCorrection(text, latestFirst, isOnLines ? latest : undefined))
   return ask && questionCandidate(ask)
 }
 

@@ -33,12 +33,12 @@ const CHANGES = wordSet('wrong incorrect correct change update edit fix reword r
 /** These belong to the retraction, and not to what was the cause instead. */
 const OF_RETRACTION = new Set(
   keywords(
-    'scratch ignore disregard forget wrong sorry correction correct update change fix root cause culprit turns turned red herring unrelated ruled nope earlier hmm oh oops wait',
+    'scratch ignore disregard forget wrong sorry correction correct update change fix root cause culprit turns turned red herring unrelated ruled nope earlier hmm oh oops wait meant',
   ),
 )
 
 /** Each part keeps the mark or the word before it. */
-const partsOf = (text: string): string[] =>
+export const partsOf = (text: string): string[] =>
   text.split(/(?<=[,;.!?:]) |(?= [-–—] | (?:and|but) | not the )/).map((part) => part.trim())
 
 const saysSomething = (part: string): boolean => keywords(part).some((word) => !OF_RETRACTION.has(word))
@@ -72,7 +72,7 @@ function otherCause(parts: readonly string[], causes: readonly Line[]): string {
   return linesToKeep(text).find(({ kind }) => kind === 'cause')?.text ?? text
 }
 
-const hasFigures = (text: string): boolean => hasTime(text) || valuesIn(text).some(isShare)
+export const hasFigures = (text: string): boolean => hasTime(text) || valuesIn(text).some(isShare)
 
 /** @param causes those that this channel may change */
 export function askAboutCause(text: string, causes: readonly Line[]): Refusal | undefined {
@@ -130,7 +130,11 @@ export function askAboutWord(text: string, latestFirst: readonly Line[]): Refusa
   if (at < 1 || isStop(right.toLowerCase()) || isStop(wrong) || hasFigures(text)) return undefined
   const isWrong = (token: string): boolean => words(token).join() === wrong
   const subject = tokens.slice(0, at - 1).join(' ')
-  const line = latestFirst.find((each) => each.text.split(' ').filter(isWrong).length === 1 && shares(subject, each))
+  const line = latestFirst.find(
+    (each) =>
+      each.text.split(' ').filter(isWrong).length === 1 &&
+      (shares(subject, each) || (each === latestFirst[0] && !saysSomething(subject))),
+  )
   if (!line) return undefined
   const corrected = line.text
     .split(' ')

@@ -30,11 +30,13 @@ export interface Listener {
 }
 
 const CUES = wordSet(
-  'own owns owner owned take takes taking assign assigned reassign give hand handing handle handles pick picks belongs instead mine',
+  'own owns owner owned take takes taking took assign assigned reassign give hand handing handle handles pick picks belongs instead mine',
   'due deadline postpone postponed push pushed move moved slips',
 )
 /** These say nothing beside a cue. */
-const FILLERS = wordSet('action actions item task add set change date day sorry btw just rather ll actually nope oh')
+const FILLERS = wordSet(
+  'action actions item task add set change date day sorry btw just rather ll actually nope oh wait one wrong oops',
+)
 const DONE = wordSet('done finished complete completed closed close')
 const DROPPED = wordSet('drop remove delete cancel scrap skip')
 const DENIALS = wordSet('not no never isnt wasnt dont doesnt wont cant isn wasn don doesn won')

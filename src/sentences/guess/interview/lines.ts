@@ -12,13 +12,14 @@ import { keywords } from '../../../values/keywords.ts'
 import { withoutValues } from '../../../values/outage/vocabulary.ts'
 import { words } from '../../../values/scan/words.ts'
 import { wordSet } from '../../../values/scan/words-beside.ts'
+import { sloNamesIn } from '../../../values/slo-names-in.ts'
 import { hasTime, isShare, valuesIn } from '../../../values/values.ts'
 import { isHedged, wasInVain } from '../../interview/hedges.ts'
 import type { Setting } from '../../interview/setting.ts'
 import { chanceOfMeaning, type Meaning, surelyMeans } from '../../meanings/review.ts'
-import { CORRECTS, FUTURE, PAST, PROMISES } from '../../trouble/cues.ts'
-import { tellsOfTrouble } from '../../trouble/trouble.ts'
-import { ledInLine } from '../reader/words.ts'
+import { CORRECTS, FUTURE, OURS, PAST, PROMISES } from '../../trouble/cues.ts'
+import { isPresent, tellsOfTrouble } from '../../trouble/trouble.ts'
+import { isWordedAsTask, ledInLine, PLAIN_CAUSE, PLAIN_FIX } from '../reader/words.ts'
 import { type Clause, isChat, saysUnknown, textOf } from './clauses.ts'
 import { assignmentIn } from './owner.ts'
 
@@ -47,12 +48,12 @@ export function isPromise(text: string): boolean {
   const chance = chanceOfMeaning(text, ['action'])
   if (PROMISES.test(text) && !isHedged(text)) return chance >= 0.1 && keywords(text).length > 1
   if (FUTURE.test(text) || takesOn(text)) return chance >= 0.25 && keywords(text).length > 1
-  return chance >= LIKELY && !PAST.test(text) && keywords(text).length > 1
+  return chance >= LIKELY && isWordedAsTask(text) && !PAST.test(text) && keywords(text).length > 1
 }
 
 function soundsLikeCause(text: string): boolean {
   const chance = chanceOfMeaning(text, ['cause'])
-  return namesCause(text) ? chance >= 0.1 : chance >= LIKELY && !isHedged(text) && !hasTime(text)
+  return namesCause(text) ? chance >= 0.1 : chance >= PLAIN_CAUSE && !isHedged(text) && !hasTime(text)
 }
 
 /** What the words say of themselves, if they do. */
@@ -61,7 +62,7 @@ function ownKind(text: string): Kind | undefined {
   if (keywords(text).length <= 3 && surelyMeans(text, 'talk')) return 'talk'
   const led = ledInLine(text)?.kind
   if (led === 'cause' || led === 'fix') return led
-  const isFix = chanceOfMeaning(text, ['fix']) >= (isRemedy(text) ? 0.5 : 0.7)
+  const isFix = chanceOfMeaning(text, ['fix']) >= (cuesOf(text).end === END.fix ? 0.5 : PLAIN_FIX)
   if (wasInVain(text) && (isFix || surelyMeans(text, 'event', 'fix'))) return 'tried'
   if (isFix && !namesCause(text)) return 'fix'
   return soundsLikeCause(text) ? 'cause' : undefined
@@ -81,10 +82,17 @@ function answersActions(text: string, own: Kind | undefined): boolean {
 }
 
 /** The learned weights often take a cause for its fix and the other way round, so the question decides between those. */
-function answersCause(text: string, own: Kind | undefined): boolean {
+function answersCause(text: string, own: Kind | undefined, { turn }: Setting): boolean {
   // Most sentences with a time tell of some step on the way.
   if (!own && hasTime(text) && (isRemedy(text) || chanceOfMeaning(text, ['cause', 'event']) < 0.5)) return false
   if (own) return own === 'cause' || (own === 'fix' && chanceOfMeaning(text, ['fix']) < (isRemedy(text) ? 0.8 : 0.95))
+  // Trouble of something else, such as "card provider timing out", is what caused ours.
+  const isOurs = OURS.test(text) || sloNamesIn(text, turn.slos).length > 0
+  if (
+    tellsOfTrouble(text) &&
+    !(isOurs || isPresent(text) || isFalseLead(text) || hasTime(text) || valuesIn(text).some(isShare))
+  )
+    return true
   const isDirect = ['it was', 'because'].some((opening) => text.toLowerCase().startsWith(opening))
   return (
     !(isOfOutage(text) || (isRemark(text) && !isDirect) || isFalseLead(text)) &&
@@ -101,12 +109,22 @@ function answersFix(text: string, own: Kind | undefined): boolean {
 }
 
 /** Undefined if it's plainly something else. */
-function kindAsked(text: string, own: Kind | undefined, { asked }: Setting): Kind | undefined {
+function kindAsked(text: string, own: Kind | undefined, setting: Setting): Kind | undefined {
+  const { asked } = setting
   if (own === 'talk' || keywords(withoutValues(text)).length === 0 || surelyMeans(text, 'talk', 'change'))
     return undefined
   if (!own && isChat(text)) return undefined
   if (asked === 'actions' && answersActions(text, own)) return 'action'
-  if (asked === 'cause' && answersCause(text, own)) return 'cause'
+  if (asked === 'cause' && answersCause(text, own, setting)) return 'cause'
+  // The cause may turn up after its question was skipped.
+  if (
+    asked === 'fix' &&
+    setting.lacks('cause') &&
+    ` ${text}`.includes(' it was ') &&
+    cuesOf(text).end !== END.fix &&
+    answersCause(text, undefined, setting)
+  )
+    return 'cause'
   if (asked === 'fix' && wasInVain(text)) return 'tried'
   return asked === 'fix' && answersFix(text, own) ? 'fix' : undefined
 }
@@ -119,7 +137,9 @@ function beginsAction({ text, typed }: Clause, before: readonly Clause[], { turn
   const lead = textOf(before)
   const isListed = before.at(-1)?.typed.endsWith(typed.startsWith('and ') ? ',' : ';')
   return (
-    isTask && keywords(lead).length > 1 && (hasSubject || isListed || (beginsWithVerb(text) && beginsWithVerb(lead)))
+    isTask &&
+    keywords(lead).length > 1 &&
+    (hasSubject || isListed || (beginsWithVerb(text) && (beginsWithVerb(lead) || lead.endsWith(')'))))
   )
 }
 

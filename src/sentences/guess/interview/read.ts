@@ -51,7 +51,7 @@ import { namesAnother } from '../reader/ask-back.ts'
 import { tellsOfGap } from '../reader/gap.ts'
 import { readAssignment, readPartialDue } from './assign.ts'
 import { isOnlyValue, isSigned, isSureAnswer, mayBePause } from './certainty.ts'
-import { isDenial, splitAnswer, textOf } from './clauses.ts'
+import { isDenial, saysUnknown, splitAnswer, textOf } from './clauses.ts'
 import type { AnsweredFigures } from './figures.ts'
 import { isPromise } from './lines.ts'
 import { figureOptions, sortMessage } from './sort.ts'
@@ -147,6 +147,18 @@ function isLookingItUp(text: string, { asked }: Open): boolean {
   const endsInIdiom = isIdiom(value, text) && words(text.slice(value.to)).length === 0
   return endsInIdiom && asked !== 'detected' && mayBePause(text, 1000 * value.value) && !hasOtherTopic(text)
 }
+
+const OF_FINDING = new Set(
+  keywords('never mind nvm found find figured worked got know remember ah oh aha wait sorry finally'),
+)
+
+/** "Never mind, I found it" promises the answer, and isn't one. */
+const onlyAnnounces = (text: string, { asked }: Open): boolean =>
+  (asked === 'cause' || asked === 'fix') &&
+  words(text).includes('it') &&
+  !saysUnknown(text) &&
+  keywords(text).length > 0 &&
+  keywords(text).every((word) => OF_FINDING.has(word))
 
 const OF_STOPPING = wordSet('please stop asking questions me now the these just enough ok')
 
@@ -292,6 +304,7 @@ function readAboutQuestion(text: string, open: Open): Answer | undefined {
   if (!question) return undefined
   if (asksToStop(text)) return { call: sloCall('interview', { stop: 'yes' }), rest: '', hasValue: true }
   if (declines(text, open)) return { call: sloCall('interview', { skip: question.key }), rest: '', hasValue: true }
+  if (onlyAnnounces(text, open)) return { call: sloCall('interview', { unclear: 'words' }), rest: '', hasValue: true }
   return isLookingItUp(text, open)
     ? { call: sloCall('interview', { unclear: 'later' }), rest: '', hasValue: false }
     : undefined

@@ -7,6 +7,7 @@ import type { Part } from '../../../core/parts.ts'
 import { confirmation } from '../../../core/refusals.ts'
 import { compact } from '../../../core/reply.ts'
 import { parseDefinition } from '../../../features/concepts/definitions.ts'
+import { hasAnyOf } from '../../../features/documents/terms.ts'
 import { changeCall } from '../../../features/incidents/buttons.ts'
 import type { Finding } from '../../../features/incidents/findings/finding.ts'
 import { linesToKeep } from '../../../features/incidents/lines/parse/labels.ts'
@@ -37,7 +38,7 @@ import { asksAboutPaste } from '../../alerts/pasted.ts'
 import { asksOfReview, surelyMeans } from '../../meanings/review.ts'
 import { openMessage } from '../../message.ts'
 import { findCorrection, plansPart } from '../../trouble/correction.ts'
-import { CORRECTS, OTHER_SIZE, WHAT_IF } from '../../trouble/cues.ts'
+import { CORRECTS, OTHER_SIZE, PAST, WHAT_IF } from '../../trouble/cues.ts'
 import { findOutages } from '../../trouble/first-report.ts'
 import { onlyReported } from '../../trouble/is-report.ts'
 import { hasSeveralShares } from '../../trouble/parts.ts'
@@ -47,7 +48,14 @@ import { isRelapse } from '../../trouble/relapse.ts'
 import { respelled } from '../../trouble/respell.ts'
 import { incidentMeant, objectiveIn, type Scene } from '../../trouble/scene.ts'
 import { namesOnlyHoliday, toldDay } from '../../trouble/told-day.ts'
-import { findTrouble, isBareReport, isPresent, tellsOfTrouble, troubleBeside } from '../../trouble/trouble.ts'
+import {
+  findTrouble,
+  isBareReport,
+  isPresent,
+  isUpToNow,
+  tellsOfTrouble,
+  troubleBeside,
+} from '../../trouble/trouble.ts'
 import { DOWNTIME_AHEAD } from '../record-questions/ahead.ts'
 import { askWhatIsLeftOut, askWhetherItChanges, readingChoices } from './ask-back.ts'
 import { figuresIn, figuresInLine, linesBeside } from './figures.ts'
@@ -257,6 +265,15 @@ export async function asksAboutPlan(text: string, context: Context): Promise<boo
   return (await orQuestionBack(() => DOWNTIME_AHEAD.propose(message, scene))) !== undefined
 }
 
+const isRegular = hasAnyOf(
+  `every week, each week, every weekend, every night, each night, every day, every month, weekly, nightly, on weekends, every monday,
+  every tuesday, every wednesday, every thursday, every friday, every saturday, every sunday`,
+)
+
+/** "It's shut down every week from Friday 7pm to Sunday 5pm" is a schedule, and no one outage. */
+const isSchedule = ({ stated }: Scene): boolean =>
+  isRegular(stated) && hasTime(stated) && !PAST.test(stated) && !isUpToNow(stated) && sentencesOf(stated).length === 1
+
 export async function readStatements(text: string, context: Context): Promise<Statements> {
   // Somebody else has written what's pasted above "what do I do?".
   if (asksAboutPaste(text)) return { findings: await readTrouble(text, context), rest: text }
@@ -266,6 +283,7 @@ export async function readStatements(text: string, context: Context): Promise<St
     return { findings: await figuresInLine(scene), write: { call: sloCall('note', { text }) }, rest: '', scene }
   if (scene.review && !scene.incidents.some((each) => isRunning(each, scene.turn.now)) && isTalkOfDay(text))
     return { findings: [], rest: text }
+  if (!scene.review && isSchedule(scene)) return { findings: [], rest: text }
   if (targetsIn(scene.review ? scene.stated : text).length > 0) return withTarget(scene, text)
   // Downtime that is still ahead is no report, but trouble may stand beside it.
   if (await asksAboutPlan(text, context))

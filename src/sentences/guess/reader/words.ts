@@ -3,8 +3,9 @@
 import { type Call, sloCall } from '../../../core/call.ts'
 import { confirmation } from '../../../core/refusals.ts'
 import { hasAnyOf } from '../../../features/documents/terms.ts'
+import { beginsWithVerb } from '../../../features/incidents/actions/parse/owner.ts'
 import { linesToKeep } from '../../../features/incidents/lines/parse/labels.ts'
-import { cuesOf } from '../../../features/incidents/timeline/cues.ts'
+import { cuesOf, END } from '../../../features/incidents/timeline/cues.ts'
 import { sentencesOf } from '../../../features/incidents/timeline/lines.ts'
 import { withoutRecordingOffsets } from '../../../features/incidents/timeline/recording.ts'
 import type { Refusal } from '../../../lib/refusal.ts'
@@ -34,11 +35,15 @@ export function ledInLine(stated: string): { readonly kind: LineKind; readonly t
   return undefined
 }
 
+/** Words that nobody has asked for or labelled are only a cause or a fix from these chances on. Others become a note, which is offered later. */
+export const PLAIN_CAUSE = 0.6
+export const PLAIN_FIX = 0.8
+
 const namesCause = hasAnyOf('cause, because, culprit')
 
 /** Words for a cause are much like those for its fix, so a fix counts towards it. */
 const isCause = (sentence: string): boolean =>
-  chanceOfMeaning(sentence, ['cause']) >= (namesCause(sentence) ? 0.1 : 0.35) &&
+  chanceOfMeaning(sentence, ['cause']) >= (namesCause(sentence) ? 0.1 : PLAIN_CAUSE) &&
   chanceOfMeaning(sentence, ['cause', 'fix', 'change']) >= 0.75 &&
   !isHedged(sentence) &&
   !hasTime(sentence)
@@ -61,14 +66,25 @@ function causeCall(stated: string): Call | undefined {
 
 const hasDayAhead = (text: string): boolean => valuesIn(text).some(({ kind }) => kind === 'day') && !PAST.test(text)
 
+const pointsAhead = hasAnyOf(
+  'to, by, until, due, owner, let s, lets, should, need, needs, must, will, ll, can, could, todo, action, owns, takes',
+)
+const decides = hasAnyOf('we decided, we ve decided, we have decided, we agreed, decided to, decided that, decided not')
+
+/** The learned weights take any technical phrase for a task, even a pasted error, so its grammar has to say so too, unless they're sure. */
+export const isWordedAsTask = (text: string): boolean =>
+  (beginsWithVerb(text) || hasDayAhead(text) || pointsAhead(text) || chanceOfMeaning(text, ['action']) >= 0.9) &&
+  !decides(text)
+
 const isAction = (text: string): boolean =>
   PROMISES.test(text)
     ? !surelyMeans(text, 'talk')
-    : chanceOfMeaning(text, ['action']) >= (hasDayAhead(text) ? 0.25 : 0.6)
+    : isWordedAsTask(text) && chanceOfMeaning(text, ['action']) >= (hasDayAhead(text) ? 0.25 : 0.6)
 
 /** What was tried in vain has the words of a fix too. One with a time of day goes into the timeline. */
 const isFix = (text: string): boolean =>
-  chanceOfMeaning(text, ['fix']) >= 0.7 &&
+  chanceOfMeaning(text, ['fix']) >= (cuesOf(text).end === END.fix ? 0.7 : PLAIN_FIX) &&
+  words(text).some((word) => word.endsWith('ed') || word.endsWith('back') || word === 'was') &&
   !(isHedged(text) || wasInVain(text) || cuesOf(text).still || hasDayAhead(text) || FUTURE.test(text)) &&
   !valuesIn(text).some(({ kind }) => kind === 'time' || kind === 'range') &&
   !words(text).some((word) => word === 'no' || word === 'nothing' || /n'?t$/.test(word))
@@ -125,6 +141,8 @@ export function keepCall(stated: string): Call | undefined {
   if (severity && count <= FEWEST_KEYWORDS) return sloCall('edit', { severity })
   const line = ledInLine(stated)
   if (line) return sloCall('note', line)
+  if (decides(stated) && !isAction(stated) && !hasTime(stated) && !PAST.test(stated))
+    return sloCall('note', { kind: 'decision', text: stated })
   if (isAction(stated) && count >= FEWEST_KEYWORDS) return actionsCall(stated)
   if (count > 1 && isFix(stated) && !sentencesOf(stated).some(namesCause))
     return sloCall('note', { kind: 'fix', text: stated })
@@ -133,6 +151,8 @@ export function keepCall(stated: string): Call | undefined {
   const times = valuesIn(withoutRecordingOffsets(stated)).filter(({ kind }) => kind === 'time')
   const events = eventsCall(stated)
   if (events) return events
+  // A time alone tells of no event.
+  if (times[0]?.text === stated.replace(/[.!]$/, '')) return undefined
   if (times.length === 1 && !FUTURE.test(stated) && !surelyMeans(stated, 'note', 'action'))
     return sloCall('note', {
       kind: 'timeline',

@@ -229,7 +229,7 @@ describe('publishing', () => {
   test('is not for guests', async () => {
     const company = await openCompany('14:00-14:30')
 
-    expect((await company.say('/slo publish 1', { ...PAY, ...GUEST })).text).toContain('Only full members')
+    expect((await company.say('/slo publish 1', { ...PAY, ...GUEST })).text).toContain('Only a member')
   })
 
   test('holds through a later edit, which is told apart until its Undo or the next Publish', async () => {
@@ -377,7 +377,7 @@ describe('a waiver', () => {
 
   test("can't be made or made again by a guest", async () => {
     const company = await openCompany('14:00-14:30')
-    expect((await company.say('/slo waive 1 boring', { ...PAY, ...GUEST })).text).toContain('Only a full member')
+    expect((await company.say('/slo waive 1 boring', { ...PAY, ...GUEST })).text).toContain('Only a member')
     const undone = await company.press(await company.say('/slo waive 1 a drill', PAY), 'Undo')
     await company.press(undone, 'Redo', GUEST)
 

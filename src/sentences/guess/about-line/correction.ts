@@ -1,0 +1,76 @@
+// A message that corrects something in a review, where no other reader can tell what. It gets a question or the form, and writes nothing.
+
+import { sloCall } from '../../../core/call.ts'
+import { confirmation } from '../../../core/refusals.ts'
+import { linesRef } from '../../../features/incidents/lines/names.ts'
+import { KINDS } from '../../../features/record/line-kinds.ts'
+import { maskSecrets } from '../../../lib/format/secrets.ts'
+import { quoted, Refusal } from '../../../lib/refusal.ts'
+import type { Line } from '../../../store/record.ts'
+import { words } from '../../../values/scan/words.ts'
+import { wordSet } from '../../../values/scan/words-beside.ts'
+import { namesDay, valuesIn } from '../../../values/values.ts'
+import { asNote, FORM } from './action.ts'
+import { hasFigures, partsOf } from './retraction.ts'
+
+/** One of these corrects something wherever it stands. */
+const CORRECTING = wordSet('wait wrong correction oops meant bad incorrect typo')
+/** These may also answer a question, or only be polite. */
+const BESIDE = wordSet('no nope sorry actually oh ah hmm my i that s thats is was the cause fix')
+
+/** Such as "no wait," or "that's wrong.": a clause with nothing but those words. */
+const isMark = (part: string): boolean =>
+  words(part).length > 0 && words(part).every((word) => CORRECTING.has(word) || BESIDE.has(word))
+
+export const hasOnlyMarks = (text: string): boolean => partsOf(text).every(isMark)
+
+const KIND_NAMES = ['cause', 'fix'] as const
+const OPENINGS = wordSet('the root real actual it was is cause fix i meant')
+
+/** "The fix was reverting it" without the words that only lead up to "reverting it". */
+function newWords(text: string): string {
+  const tokens = text.split(' ')
+  const lead = tokens.findIndex((token) => !OPENINGS.has(words(token).join()))
+  const verb = tokens.slice(0, lead).findLastIndex((token) => ['was', 'is', 'meant'].includes(token))
+  return tokens
+    .slice(verb + 1)
+    .join(' ')
+    .replace(/[.!]$/, '')
+}
+
+export const offerReviewForm = (text: string): Refusal =>
+  new Refusal(
+    'guess',
+    "I can't tell what that corrects, so I've changed nothing. Do you want to edit the review?",
+  ).offering([FORM, asNote(text)])
+
+/**
+ * Undefined unless it's a correction. One with a figure or a day is left to the readers of those.
+ * @param justAdded the entry that the last reply has confirmed, which a plain "no" corrects too
+ */
+export function askAboutCorrection(
+  text: string,
+  latestFirst: readonly Line[],
+  justAdded: Line | undefined,
+): Refusal | undefined {
+  const parts = partsOf(text)
+  const marks = parts.filter(isMark).flatMap((part) => words(part))
+  const rest = parts.slice(parts.findLastIndex(isMark) + 1).join(' ')
+  const isSure =
+    text.toLowerCase().includes('i meant') ||
+    marks.some((word) => CORRECTING.has(word) && (word !== 'wait' || marks.length > 1))
+  const opens = isMark(parts[0] ?? '')
+  const kind = KIND_NAMES.find((each) => [...marks, ...words(rest).slice(0, 3)].includes(each))
+  const restates = rest !== '' && (marks.includes(kind ?? '') || newWords(rest) !== rest.replace(/[.!]$/, ''))
+  if (!(isSure || (opens && justAdded && restates)) || text.includes('?')) return undefined
+  if (hasFigures(text) || (opens && valuesIn(rest).some(namesDay))) return undefined
+  const meant = kind ? latestFirst.find((line) => line.kind === kind) : restates ? justAdded : undefined
+  // "Sorry, the cause was DNS" may be the first that anybody says of it.
+  if (kind && !meant) return undefined
+  if (!opens || !restates || !meant || !KIND_NAMES.some((each) => each === meant.kind))
+    return isSure ? offerReviewForm(text) : undefined
+  const corrected = maskSecrets(newWords(rest))
+  const call = sloCall('line', { line: linesRef([meant]), text: corrected })
+  const question = `Should I change ${KINDS[meant.kind].phrase} from ${quoted(meant.text)} to ${quoted(corrected, 200)}?`
+  return confirmation(question, call, [FORM, asNote(text)])
+}
