@@ -132,7 +132,7 @@ export async function verdictFor(question: DeployQuestion, context: Context): Pr
   if (reply instanceof Refusal && reply.code !== 'no-data') return unchecked
   const isForMember = gates.some((each) => each.reply instanceof Refusal || each.reply.keptFrom)
   if (!isForMember && (await isUpToWords(closed, reader))) {
-    const words = (isAsked || advice !== '') && "Enough budget is left, but I can't check your policy's words."
+    const words = (isAsked || advice !== '') && 'Enough budget is left, and the rest is its reading of your policy.'
     return { lead: [], parts: compact([note(words)]), answer: 'depends' }
   }
   return { ...verdictOf(gate, question, context), isForMember }
@@ -165,7 +165,8 @@ function stateParts(gate: Gate, { advice, isAsked, answer }: DeployQuestion, con
   const button = { ...ranked('usual', state), ...(!isOpen && { isKept: true as const }) }
   if (isOpen) return compact([note(exclusionsText(reply as Reply)), (isAsked || advice !== '') && button])
   if (advice !== '' && !HOLDING.includes(advice)) return compact([caveat(bold(closedText(reply))), button])
-  if (advice === 'fix') return compact([caveat(isAsked && 'My deploy gate is closed, for a fix too.'), button])
+  const forFix = context.allowsOverrides ? 'so a fix needs an override' : 'for a fix too'
+  if (advice === 'fix') return compact([caveat(isAsked && `My deploy gate is closed, ${forFix}.`), button])
   // An answer that holds a deploy for its budget has said it already.
   const needsWords = isAsked && !answer.toLowerCase().includes('budget')
   return compact([note(needsWords && closedText(reply)), button])

@@ -107,7 +107,7 @@ describe('a closed gate', () => {
   test('lets the advice to ship only the fix stand, and says that the gate is closed to whoever has asked', async () => {
     const asked = await ask('can we ship the fix and the banner?', 'fix')
 
-    expect(asked.text).toMatch(/^Noted\.\s+My deploy gate is closed, for a fix too\./)
+    expect(asked.text).toMatch(/^Noted\.\s+My deploy gate is closed, so a fix needs an override\./)
     expect([asked.answer.verdict, asked.labels]).toEqual(['no', expect.arrayContaining(['Override…'])])
     expect((await ask('what should we look at next', 'fix')).text).toMatch(ONLY_THE_ANSWER)
   })
@@ -118,7 +118,7 @@ test('an answer by a policy that only has words comes first, unless the verdict 
   await team.say('/slo policy Releases only freeze in December.')
   const ask = () => team.ask('ok to release tomorrow?', [{ text: 'Yes.', advice: 'ship' }], team.inThread())
   const got = await ask()
-  expect([got.text, got.answer.verdict]).toEqual([expect.stringMatching(/^Yes\..*policy's words/s), 'depends'])
+  expect([got.text, got.answer.verdict]).toEqual([expect.stringMatching(/^Yes\..*reading of your policy/s), 'depends'])
 
   team.model.reads(finding('flaky', { phases: [phase('14:00', '16:00', '?')] }))
   await team.talk('checkout was flaky from 14:00 to 16:00')

@@ -27,6 +27,19 @@ test.each([
   expect(await team.within()).toBeUndefined()
 })
 
+test("a member's word on a running outage's smaller impact needs no Yes, though its last sign is only a message's time", async () => {
+  const team = await openTalkingTeam('questions')
+  team.model.reads(finding('dead', { phases: [phase('16:40', '17:00..?')] }))
+  await team.talk('checkout is dead, every single request, since 16:40')
+  await team.askThere('is it a ddos?')
+  await team.wait(14)
+  team.model.reads(finding('came back', { phases: [phase('16:40', '17:10'), phase('17:10', '17:14..?', '25%')] }))
+  await team.talk('3 shards came back at 17:10, but 25% are still failing')
+
+  expect((await team.askThere('and now?')).text).not.toContain('Should I')
+  expect((await team.say('/slo review part=card incident=1')).text).toContain('25%')
+})
+
 test('the same times give a yes if somebody has stated them', async () => {
   const team = await afterReading('checkout was down 14:00-14:10', phase('14:00', '14:10'))
   expect([await team.isOpen(), await team.within()]).toEqual([true, true])

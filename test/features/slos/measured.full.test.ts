@@ -45,6 +45,23 @@ describe.skipIf(!hasPrometheus)('with a real Prometheus', () => {
     expect((await team.gate()).message).toMatch(/^Yes.* That counts the unconfirmed #1\.$/)
   })
 
+  test("Prometheus' smaller impact replaces a reading's, and nobody seems to have reported worse", async () => {
+    const team = await openTalkingTeam('questions', { PROMETHEUS_URL: server.url, PROMETHEUS_WORKSPACES: 'acme' })
+    await team.say('/slo set checkout 99 3d')
+    await team.say('/slo connect name:checkout errors:errors_total{job="eases"} total:requests_total{job="eases"}')
+    async function read(words: string, seen: object) {
+      team.model.reads(finding(words, { phases: [seen] }))
+      await team.talk(words)
+      return team.askThere('how bad is that?')
+    }
+    await read('checkout is flaky since 16:45', phase('16:45', '17:00..?', '?'))
+    await team.wait(35)
+    const { sent, text } = await read('synced the clock', phase('16:40', '17:35', '20%'))
+
+    expect(`${sent} ${text}`).not.toMatch(/was worse|Should I change/)
+    expect((await team.say('/slo review part=card incident=1')).text).toContain('from 16:40 to 17:30 UTC, at 14%')
+  })
+
   test("a yes names a reading that Prometheus doesn't show", async () => {
     const { team, card } = await withReading('burnt', '03:00', '06:00')
 

@@ -70,7 +70,7 @@ function mayReplace({ incident, origin }: OtherFigures, { isReading }: Saving): 
   return !origin || reachesAll(origin, incident)
 }
 
-/** Only a member's words make an outage cheaper, but any may end one. */
+/** Only a member's words or Prometheus make an outage cheaper, but any may end one. */
 function replacement({ incident, figures, isBacked, on, details, origin, settles }: OtherFigures): Edit[] {
   const values = {
     ...(figures.counts === 'excluded' ? { isRemoved: true } : figures),
@@ -108,7 +108,8 @@ async function figuresEdits(found: OtherFigures, saving: Saving): Promise<Edit[]
   const slo = isUntouched ? sloOf(incident, turn) : undefined
   const measured = await sizedByPrometheus(found.figures, slo, turn, incident.id)
   const sized = figuresOnly({ ...measured, counted: incident.counted })
-  const replacing = mayReplace(found, saving) && replacement({ ...found, figures: sized })
+  const isBacked = found.isBacked || measured !== found.figures
+  const replacing = mayReplace(found, saving) && replacement({ ...found, figures: sized, isBacked })
   // Nobody is there to ask, so what the guard would stop is bad news at most.
   if (replacing && findUnnamed(replacing, turn.now).length === 0) return replacing
   const figures = sized.counts === incident.counts ? { ...sized, counts: countsAfter(incident, sized) } : sized
