@@ -41,7 +41,7 @@ function newWords(text: string): string {
 export const offerReviewForm = (text: string): Refusal =>
   new Refusal(
     'guess',
-    "I can't tell what that corrects, so I've changed nothing. Do you want to edit the review?",
+    "I can't tell what that corrects, so I've changed nothing. The form has all of the review.",
   ).offering([FORM, asNote(text)])
 
 /**
