@@ -68,8 +68,9 @@ export function partsOfReply(reply: Draft, role: Role, rank: Rank): Part[] {
   const own: Part[] = [
     { role, blocks: normal },
     { role: 'note', blocks: small },
+    // A long row goes on in the menu, as it would have under its own reply.
     ...rows.map((row) =>
-      row.menu === MORE
+      row.menu === MORE || (!row.menu && row.buttons.length > MOST_BUTTONS)
         ? { rank, buttons: row.buttons, isKept: true as const }
         : { rank, buttons: row.buttons, menu: row.menu },
     ),
