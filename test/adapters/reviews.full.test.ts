@@ -58,7 +58,7 @@ describe.each(PLATFORMS)('on %s', (_, open) => {
     for (const line of ['review', 'review timeline', 'actions', 'incidents'])
       expect(await team.say(`/slo ${line}`), line).not.toEqual([])
     const card = having(team.screen(), 'Postmortem')
-    expect((await team.press(card, 'Change'))[0]?.how).toBe('form')
+    expect((await team.press(card, 'Change #4'))[0]?.how).toBe('form')
     await team.press(card, 'Postmortem')
 
     expect((await team.file()).match(/next step/g)).toHaveLength(488)

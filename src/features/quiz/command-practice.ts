@@ -6,7 +6,7 @@ import { z } from 'zod'
 import { type Call, defined, quizCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import { type Args, optional } from '../../core/option.ts'
-import { buttons, type Reply, text } from '../../core/reply.ts'
+import { asChoices, buttons, type Reply, text } from '../../core/reply.ts'
 import { readArgs, subcommand } from '../../core/subcommand.ts'
 import type { Practice, ShownQuestion, Sitting, Thread } from '../../core/thread.ts'
 import { Refusal } from '../../lib/refusal.ts'
@@ -89,8 +89,10 @@ async function askNext(args: Partial<Args<typeof SITTING>>, context: Context, ra
     blocks: [
       ...questionBlocks(question),
       ...buttons(
-        letteredOptions(question).map(({ letter }) =>
-          context.button(letter, quizCall('answer', { ...shown, choice: letter })),
+        asChoices(
+          letteredOptions(question).map(({ letter }) =>
+            context.button(letter, quizCall('answer', { ...shown, choice: letter })),
+          ),
         ),
       ),
       questionFooter(question, `${progress}${shortfallOf(wanted, question) ?? BECAUSE[because]}`),
