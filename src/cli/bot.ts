@@ -11,7 +11,7 @@ import { createRunner, type RunnerOptions } from '../core/run/runner.ts'
 import { withTeamTerms } from '../features/concepts/definitions.ts'
 import { storedTerms } from '../features/concepts/queries.ts'
 import { createTermCache } from '../features/concepts/term-cache.ts'
-import { createIntake } from '../features/incidents/alerts/intake.ts'
+import { catchUpWithAlerts, createIntake } from '../features/incidents/alerts/intake.ts'
 import { commands as ALL_COMMANDS } from '../features/index.ts'
 import { weigh } from '../features/slo-command/decisions/weigh.ts'
 import { homePage } from '../features/slo-command/home.ts'
@@ -35,6 +35,7 @@ export function createBot(options: BotOptions): Bot {
     keep: keepExchange,
     isLengthy: asksToCatchUp,
     weigh,
+    followUp: catchUpWithAlerts,
     noticesOf: (change, context) => noticesOf(change, context, options.poster),
     termCache: createTermCache(async (workspace) =>
       store.isEmpty?.() ? [] : (await store()).use(storedTerms).ofWorkspace(workspace),

@@ -53,6 +53,8 @@ export interface RunnerOptions
   /** What other channels have to hear of a change. Their buttons have to fit their tokens. */
   noticesOf(change: Change, context: Context): Promise<readonly Notice[]>
   weigh(entries: readonly Entry[], context: Context): Promise<Weight | undefined>
+  /** Saves what follows from a change, before its receipt is written. */
+  followUp?(change: Change, context: Context): Promise<void>
   readonly channels?: Poster['channels']
   readonly withModel?: WithModel
   /** Hears of each input that the database has failed, and that may have been a change. The command is unknown if it couldn't be read. */
@@ -117,7 +119,10 @@ export function createRunner(options: RunnerOptions): Omit<Bot, 'fromMemory' | '
       model,
       allowsOverrides: options.allowsOverrides,
       weigh: (entries) => options.weigh(entries, context),
-      onSaved: (change) => sendNotices(change, context).catch(onStoreProblem),
+      async onSaved(change) {
+        await sendNotices(change, context).catch(onStoreProblem)
+        await options.followUp?.(change, context).catch(onStoreProblem)
+      },
       channels: options.channels?.(asker.workspace),
       poster: options.poster,
       files: readableFiles(input),

@@ -13,7 +13,7 @@ import { plural } from '../../lib/format/numbers.ts'
 import { capitalized, listText } from '../../lib/format/text.ts'
 import { quoted } from '../../lib/refusal.ts'
 import { differingFields } from '../../store/incident-fields.ts'
-import type { BadNews, Incident } from '../../store/record.ts'
+import type { BadNews, Incident, Phase } from '../../store/record.ts'
 import { rivalsFor } from '../../values/slo-names.ts'
 import type { Change } from '../record/change.ts'
 import { figuresText, incidentFields, incidentJson, incidentName, serviceOf } from '../record/describe.ts'
@@ -261,7 +261,21 @@ async function usualButtons(
   ]
 }
 
-export async function incidentReceipt(change: Change, given: Turn): Promise<Reply> {
+/** An outage that counts again may have got its alerts' resolve as soon as it was saved. */
+async function withAlertsSince(change: Change, { queries, workspace }: Turn): Promise<Change> {
+  const isFiring = (phase: Phase): boolean => phase.kind === 'timed' && phase.firingUntil !== undefined
+  const id = editsOf('incident', change).flatMap(({ after }) => (after?.phases.some(isFiring) ? after.id : []))
+  const stored = id.length > 0 ? await queries.find('incident', { workspace, id }) : []
+  const edits = change.edits.map((edit) => {
+    if (edit.kind !== 'incident' || !edit.after) return edit
+    const { phases, endsAt } = stored.find((each) => each.id === edit.after?.id) ?? edit.after
+    return { ...edit, after: { ...edit.after, phases, endsAt } }
+  })
+  return { ...change, edits }
+}
+
+export async function incidentReceipt(made: Change, given: Turn): Promise<Reply> {
+  const change = await withAlertsSince(made, given)
   const turn = editsOf('slo', change).length > 0 ? await openReader(given.context) : given
   const edits = (editsOf('incident', change) as IncidentEdit[]).filter(
     ({ before, after }) => seesIncident(after, turn) || (before && seesIncident(before, given)),

@@ -79,7 +79,9 @@ export const prometheusItem: ItemOf = (setup) => {
 /** It leaves out the name of an ignored alert, since a model may get this reply. */
 export const alertsItem: ItemOf = (setup) => {
   const { alertTokens, turn } = setup
-  if (turn.slos.length === 0 || !setup.here || !mayTakeSteps(setup)) return undefined
+  // A direct chat gets no token, unless it's the console.
+  const isOffered = turn.slos.length > 0 && setup.here
+  if (!mayTakeSteps(setup) || (alertTokens.length === 0 && !isOffered)) return undefined
   const item = { id: 'alerts', title: 'Alerts', isLeft: false }
   if (alertTokens.length === 0)
     return {

@@ -128,7 +128,7 @@ const BY_PEOPLE = {
 }
 
 const BY_ALERTS: typeof BY_PEOPLE = {
-  running: (subject, since) => `An alert on ${subject} began ${since}, and I've had no resolve for it.`,
+  running: (subject, since) => `Alerts on ${subject} began ${since}, and I'm still waiting for a resolve.`,
   over: (subject, when) => `Your alerts on ${subject} fired ${when}.`,
 }
 

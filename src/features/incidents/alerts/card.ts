@@ -7,7 +7,7 @@ import type { Incident } from '../../../store/record.ts'
 import type { Ms } from '../../../store/schema.ts'
 import type { Store } from '../../../store/store.ts'
 import { DAY_MS, HOUR_MS } from '../../../values/time.ts'
-import { clockText } from '../../../values/time-text.ts'
+import { clockText, timeText } from '../../../values/time-text.ts'
 import { mayWriteIncident } from '../../record/permissions.ts'
 import { incidentsOn, type ReadContext, type Reader, type SeenReview, sloOf } from '../../record/reader.ts'
 import { shownRefOf } from '../../record/refs.ts'
@@ -15,7 +15,7 @@ import { isOpen, lengthOf, mayOverlap, sizeOf } from '../../record/size.ts'
 import { sameButton } from '../buttons.ts'
 import { wantUnaskedCard } from '../cards/unasked.ts'
 import { utcText } from '../instants.ts'
-import { firingsOf, firingUntil, lastOf } from './firings.ts'
+import { type Firing, firingsOf, firingUntil, lastOf } from './firings.ts'
 import { alertQueries } from './queries.ts'
 
 type CardReader = Reader<ReadContext & Pick<Context, 'button'>>
@@ -36,11 +36,9 @@ export async function wantAlertCards({ store }: { readonly store: Store }, now: 
       await wantUnaskedCard(outage.review, { ...outage, room: '', conversation: null }, store, now)
 }
 
-/** When the alerts of a review stopped. Undefined if it has none, or one is still firing. */
-async function loadResolveTime(review: string, { store, workspace }: Reader): Promise<Ms | undefined> {
+async function loadFirings(review: string, { store, workspace }: Reader): Promise<Firing[]> {
   const { rows, outages } = await store.use(alertQueries).ofReview(workspace, review)
-  const firings = firingsOf(rows).filter(({ outage }) => outages.has(outage))
-  return firings.length > 0 && firingUntil(firings) === undefined ? lastOf(firings) : undefined
+  return firingsOf(rows).filter(({ outage }) => outages.has(outage))
 }
 
 /** Undefined if people have seen it fail since. */
@@ -56,23 +54,36 @@ function endButton(incident: Incident, at: Ms, reader: CardReader): Button | und
 async function loadRivals(outage: Incident, reader: Reader): Promise<Incident[]> {
   const slo = sloOf(outage, reader)
   const near = slo ? await incidentsOn(reader, [slo], outage.startsAt, reader.now) : []
-  return near.filter((each) => each.slo === outage.slo && each.toldBy !== 'alert' && mayOverlap(each, outage))
+  const isOthers = ({ slo, toldBy, review }: Incident): boolean =>
+    slo === outage.slo && toldBy !== 'alert' && review !== outage.review
+  return near.filter((each) => isOthers(each) && mayOverlap(each, outage))
+}
+
+/** Only for an outage that is still the alerts'. */
+function sourceText({ phases }: Incident, { clock }: Reader): string {
+  const last = phases.at(-1)
+  const source = 'I have this from your alerts, and nobody has confirmed it.'
+  if (last?.kind !== 'timed' || !isOpen(last) || last.end === last.start) return source
+  return `${source} Without a resolve, I only count it up to ${timeText(last.end, clock)}.`
 }
 
 /** Empty for a review that alerts have nothing to do with. */
 export async function alertOffers({ review, incidents }: SeenReview, reader: CardReader): Promise<Block[]> {
-  const outage = incidents.find(({ toldBy }) => toldBy === 'alert')
+  const isSettled = incidents.every(({ isLogged, phases }) => isLogged && !phases.some(isOpen))
+  const firings = isSettled ? [] : await loadFirings(review.id, reader)
+  const untouched = incidents.find(({ toldBy }) => toldBy === 'alert')
+  const outage = untouched ?? incidents.find((each) => !each.isLogged && firings.some((it) => it.outage === each.id))
   const rivals = outage ? await loadRivals(outage, reader) : []
   const open = [...incidents, ...rivals].filter(({ toldBy, phases }) => toldBy !== 'alert' && phases.some(isOpen))
-  const at = open.length > 0 ? await loadResolveTime(review.id, reader) : undefined
-  const end = at === undefined ? undefined : compact(open.map((each) => endButton(each, at, reader))).at(-1)
+  const haveStopped = firings.length > 0 && firingUntil(firings) === undefined
+  const end = haveStopped && compact(open.map((each) => endButton(each, lastOf(firings), reader))).at(-1)
   const same = outage && mayWriteIncident(outage, reader) && sameButton(outage, rivals, reader.context)
   const words = compact([
     same && 'People have reported an outage for that time too.',
     end && "The alerts have stopped, but I don't end what people have reported.",
   ])
   return [
-    ...smallText(outage && 'I have this from your alerts, and nobody has confirmed it.'),
+    ...smallText(untouched && sourceText(untouched, reader)),
     ...(words.length > 0 ? [text(words.join(' ')), ...buttons([end, same])] : []),
   ]
 }

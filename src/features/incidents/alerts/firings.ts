@@ -13,6 +13,8 @@ export const GAP_MS = HOUR_MS / 2
 const REPEATED_MS = 4 * HOUR_MS + GAP_MS
 /** An alert may arrive in the instant in which it begins, and still has to have a phase. */
 const SHORTEST_MS = 1000
+/** A webhook takes up to this long to arrive. So a sign that comes no later only tells that the alert has begun. */
+const DELIVERY_MS = 20_000
 
 /** An impact of 100%, in an alert's hundredths of a percent. */
 export const FULL_IMPACT = 10_000
@@ -56,6 +58,9 @@ export function firingsOf(rows: readonly AlertRow[]): Firing[] {
   return [...byKey.values()].flatMap(firingsOfKey).sort((a, b) => a.from - b.from)
 }
 
+/** The end of a phase without a resolve. One that was only seen to begin has no length, which the gate takes for too long. */
+export const seenUntil = (start: Ms, lastSign: Ms): Ms => (lastSign - start < DELIVERY_MS ? start : lastSign)
+
 /** The latest end or sign. */
 export const lastOf = (firings: readonly Firing[]): Ms => firings.reduce((last, { to }) => Math.max(last, to), 0)
 
@@ -69,17 +74,17 @@ export function firingUntil(firings: readonly Firing[]): Ms | undefined {
 export function outagesOf(firings: readonly Firing[]): Firing[][] {
   const outages: Firing[][] = []
   let runsUntil = -Infinity
-  let seenUntil = -Infinity
+  let lastSeen = -Infinity
   let flaps = 0
   for (const firing of firings) {
-    if (firing.from > seenUntil) flaps++
+    if (firing.from > lastSeen) flaps++
     if (firing.from > runsUntil + GAP_MS || flaps > MOST_PHASES) {
       outages.push([])
       runsUntil = -Infinity
       flaps = 1
     }
     outages.at(-1)?.push(firing)
-    seenUntil = Math.max(seenUntil, firing.to)
+    lastSeen = Math.max(lastSeen, firing.to)
     runsUntil = Math.max(runsUntil, firingUntil([firing]) ?? firing.to)
   }
   return outages
@@ -131,8 +136,8 @@ export function phasesOf(firings: readonly Firing[], most: number = MOST_PHASES)
   return stretches.map((stretch, at) => {
     const { from: start, to: end, impact } = stretch
     const share = impact === UNKNOWN_IMPACT ? null : shareOf({ percent: impact / 100 })
-    const phase = { kind: 'timed', start, end, share } as const
+    const phase = { kind: 'timed', start, end: seenUntil(start, end), share } as const
     if (at === stretches.length - 1 && until > end) return { ...phase, ending: 'none', firingUntil: until }
-    return { ...phase, ending: unended.has(stretch) ? 'unknown' : 'known' }
+    return unended.has(stretch) ? { ...phase, ending: 'unknown' } : { ...phase, end, ending: 'known' }
   })
 }

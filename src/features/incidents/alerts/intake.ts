@@ -1,19 +1,22 @@
-// Takes a webhook with alerts: finds their SLOs, stores them, and saves the outages that they make.
+// Takes a webhook with alerts: finds their SLOs, stores them, and saves the outages that they make. Some of people's changes do that again.
 
 import { hash } from 'node:crypto'
 import { takesIncidents } from '../../../core/access/rules.ts'
 import { asWriter } from '../../../core/access/viewer.ts'
 import { nobodyIn } from '../../../core/asker.ts'
 import type { Bot } from '../../../core/bot.ts'
+import type { Context } from '../../../core/context.ts'
 import { maskSecrets } from '../../../lib/format/secrets.ts'
 import { oneLine, shortened, withoutInvisible } from '../../../lib/format/text.ts'
 import { unlessRefused } from '../../../lib/refusal.ts'
 import { createQueue } from '../../../lib/runtime/queue.ts'
 import { createPause } from '../../../lib/runtime/time-slices.ts'
+import type { Change, Edit } from '../../../store/record.ts'
 import type { AlertRow, IgnoredFor, InPlace, Ms, SloRow } from '../../../store/schema.ts'
 import type { OpenStore } from '../../../store/store.ts'
 import { areOfOneTeam, isOfService, LONGEST_NAME } from '../../../values/slo-names.ts'
 import { openReader, type Reader } from '../../record/reader.ts'
+import { editsOf } from '../../record/receipt.ts'
 import { gateSlo } from '../../slos/gate-slo.ts'
 import { FULL_IMPACT } from './firings.ts'
 import { OLDEST_MS } from './plan.ts'
@@ -108,6 +111,23 @@ async function sortOut(signals: Iterable<Signal>, slo: string | undefined, reade
     await pause()
   }
   return { rows, ignored }
+}
+
+/** Whether alerts that were kept out may count now: their outage is back or theirs again, or planned work has changed. */
+function mayLetAlertsIn({ before, after }: Edit<'incident'>): boolean {
+  if (!before || !after) return false
+  const isGivenBack = after.toldBy === 'alert' && before.toldBy !== 'alert'
+  return before.counts !== 'yes' || before.isRemoved || isGivenBack
+}
+
+/** Applies what alerts have said meanwhile, such as a resolve between a dismissal and its Undo. No further webhook may come to do that. */
+export async function catchUpWithAlerts(change: Change, { store, asker }: Context): Promise<void> {
+  const incidents = editsOf('incident', change).flatMap((edit) => (mayLetAlertsIn(edit) && edit.before) || [])
+  for (const { workspace, place, slo: id } of new Map(incidents.map((each) => [each.slo, each])).values()) {
+    if (id === null || (await (await store()).use(alertQueries).count(workspace, id)) === 0) continue
+    const slo = (await openReaderIn({ workspace, place }, store, asker.now)).slos.find((each) => each.id === id)
+    if (slo) await saveOutages(slo, await openReaderIn(slo, store, asker.now, slo.zone))
+  }
 }
 
 export function createIntake(store: OpenStore): Bot['takeAlerts'] {

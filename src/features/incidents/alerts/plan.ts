@@ -4,6 +4,7 @@
 // become bad news about it.
 
 import { isDeepStrictEqual } from 'node:util'
+import { compare, ratio } from '../../../lib/math/rational.ts'
 import { unlessRefused } from '../../../lib/refusal.ts'
 import { mapFields } from '../../../store/incident-fields.ts'
 import type { BadNews, Edit, Incident, Origin, Phase, TimedPhase } from '../../../store/record.ts'
@@ -11,11 +12,12 @@ import type { Ms, SloRow } from '../../../store/schema.ts'
 import { MOST_PHASES } from '../../../values/outage/report.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { isWorse } from '../../record/bad-news.ts'
-import { inSequence, phasesBetween } from '../../record/phases.ts'
+import { endOf, inSequence, phasesBetween } from '../../record/phases.ts'
 import type { Reader } from '../../record/reader.ts'
 import { added, addedNews, changed, deleted, naming, newIncident, newReview } from '../../record/rows.ts'
-import { isOpen } from '../../record/size.ts'
-import { type Firing, firingUntil, GAP_MS, lastOf, outagesOf, phasesOf } from './firings.ts'
+import { isOpen, shareRatio } from '../../record/size.ts'
+import { swallows } from '../log/known.ts'
+import { type Firing, FULL_IMPACT, firingUntil, GAP_MS, lastOf, outagesOf, phasesOf, seenUntil } from './firings.ts'
 
 /** An alert that began earlier is ignored, and an outage that did stays as it is. Rows are kept longer, so no outage loses a part. */
 export const OLDEST_MS = 30 * DAY_MS
@@ -33,6 +35,10 @@ export interface Known {
   /** When people last changed each of those, or answered bad news about it. */
   readonly answeredAt: ReadonlyMap<string, Ms>
   readonly badNews: readonly BadNews[]
+  /** What people have logged as planned. */
+  readonly plannedWork: readonly Incident[]
+  /** The untouched outages that planned work may still take in: they're running, and people have added nothing to them. */
+  readonly absorbable: ReadonlySet<Incident>
 }
 
 /** One outage's part of the plan. */
@@ -97,6 +103,9 @@ const newsAbout = (outages: readonly Incident[], { badNews }: Known): BadNews[] 
 function knownOutage(firings: readonly Firing[], [outage, ...joined]: [Incident, ...Incident[]], known: Known): Step {
   const phases = phasesOf(firings)
   const unlinked = unlinkedOf(firings, outage)
+  // An Undo has given the outage back to its alerts, so they no longer dispute it. The next round does the rest.
+  const ownNews = newsAbout([outage], known).find(({ toldBy }) => toldBy === 'alert')
+  if (ownNews) return { outage, unlinked, edits: [deleted('news', ownNews)] }
   if (joined.length === 0) return { outage, unlinked, ...withPhases('incident', outage, phases) }
   const fields = mapFields((name) => [outage, ...joined].find((each) => each[name])?.[name] ?? null)
   const edits = [
@@ -107,16 +116,24 @@ function knownOutage(firings: readonly Firing[], [outage, ...joined]: [Incident,
   return { outage, unlinked, edits, joined }
 }
 
+/** As with a report, it has to have ended, and lie wholly inside the work at no larger impact. */
+function wasPlanned(firings: readonly Firing[], { plannedWork }: Known, now: Ms): boolean {
+  if (firings.some(({ ending }) => ending !== 'known')) return false
+  return plannedWork.some((work) => swallows(work, { phases: phasesOf(firings), failed: null, counts: 'yes' }, now))
+}
+
 /** Gives each group of alerts the outages that lie in its time, or a new one. */
 function* untouchedSteps(firings: readonly Firing[], known: Known, reader: Reader): Iterable<Step> {
   const unclaimed = new Set(known.untouched)
   for (const group of outagesOf(firings)) {
     const [from, to] = [(group[0] as Firing).from, lastOf(group)]
-    const [first, ...others] = [...unclaimed].filter(({ startsAt, endsAt }) => startsAt <= to && from <= Number(endsAt))
-    for (const each of [first, ...others]) unclaimed.delete(each as Incident)
+    const found = [...unclaimed].filter(({ startsAt, endsAt }) => startsAt <= to && from <= Number(endsAt))
+    if (found.every((each) => known.absorbable.has(each)) && wasPlanned(group, known, reader.now)) continue
+    for (const each of found) unclaimed.delete(each)
+    const [first, ...others] = found
     yield first ? knownOutage(group, [first, ...others], known) : newOutage(group, known.slo, reader)
   }
-  // Its alert has turned out to end in the instant in which it began.
+  // Its alerts have turned out to be planned work, or to end in the instant in which they began.
   for (const outage of unclaimed) {
     const edits = [removal(outage, null), ...newsAbout([outage], known).map((news) => deleted('news', news))]
     yield { outage, unlinked: [], edits }
@@ -128,7 +145,8 @@ function keptRunning(outage: Incident, firings: readonly Firing[]): Pick<Step, '
   if (outage.isLogged) return { edits: [] }
   const { firingUntil: _, ...last } = outage.phases.at(-1) as TimedPhase
   const until = firingUntil(firings)
-  const phase = { ...last, end: Math.max(last.end, lastOf(firings)), ...(until && { firingUntil: until }) }
+  const end = Math.max(last.end, until ? seenUntil(last.start, lastOf(firings)) : lastOf(firings))
+  const phase = { ...last, end, ...(until && { firingUntil: until }) }
   return { ...withPhases('incident', outage, outage.phases.with(-1, phase)), isSign: true }
 }
 
@@ -152,13 +170,25 @@ function afterItsEnd(
   return news ? withPhases('news', news, phases) : { edits: [addedNews(outage, figures, originAt(known.slo, now))] }
 }
 
-/** One that people have dismissed, removed or moved takes no more alerts, so the next is an outage of its own. */
+/** One that people have dismissed, removed or moved takes no more alerts, so the next is an outage of its own. Planned work may overrun. */
 const takesAlerts = (outage: Incident, { slo }: Known, now: Ms): boolean =>
-  outage.counts === 'yes' &&
+  (outage.counts === 'yes' || (outage.counts === 'planned' && !outage.phases.some(isOpen))) &&
   !outage.isRemoved &&
   outage.slo === slo.id &&
   outage.startsAt > now - OLDEST_MS &&
   outage.phases.every(({ kind }) => kind === 'timed')
+
+/**
+ * Whether a new alert says that more is failing than people's outage and its own alerts do, such as 100% beside 5%. It stays apart then,
+ * since it would count at their impact. Where all the others have an impact, one without may be 100%.
+ */
+function saysMore(firing: Firing, outage: Incident, own: readonly Firing[]): boolean {
+  const last = outage.phases.at(-1) as TimedPhase
+  if (!last.share || firing.from >= endOf(last)) return false
+  const impact = firing.impact ?? (own.every((each) => each.impact !== null) ? FULL_IMPACT : 0)
+  const isLargest = own.every((each) => impact > (each.impact ?? 0))
+  return isLargest && compare(ratio(impact, FULL_IMPACT), shareRatio(last.share.value)) > 0
+}
 
 /** The new alerts that go on from an incident's own. One that was over before people had their say is news to them, and stays apart. */
 function following(outage: Incident, own: readonly Firing[], known: Known): Firing[] {
@@ -167,7 +197,7 @@ function following(outage: Incident, own: readonly Firing[], known: Known): Firi
   let last = lastOf(own)
   for (const firing of known.firings) {
     const isNext = firing.from >= outage.startsAt && firing.from <= last + GAP_MS
-    if (firing.outage !== null || !isNext || firing.to <= answeredAt) continue
+    if (firing.outage !== null || !isNext || firing.to <= answeredAt || saysMore(firing, outage, own)) continue
     found.push(firing)
     last = Math.max(last, firing.to)
   }

@@ -1,11 +1,13 @@
 // Brings an SLO's record in step with its stored alerts. Running it again does no harm, so a sender's retry finishes what a crash has left.
 
 import { createPause } from '../../../lib/runtime/time-slices.ts'
-import type { Incident } from '../../../store/record.ts'
+import { FIELD_NAMES } from '../../../store/incident-fields.ts'
+import type { BadNews, Incident } from '../../../store/record.ts'
 import type { Ms, SloRow } from '../../../store/schema.ts'
 import { saveChange } from '../../record/change.ts'
 import { untilSaved } from '../../record/races.ts'
 import type { Reader } from '../../record/reader.ts'
+import { isOpen } from '../../record/size.ts'
 import { wantUnaskedCard } from '../cards/unasked.ts'
 import { movedAlong } from '../join.ts'
 import { firingsOf } from './firings.ts'
@@ -31,6 +33,22 @@ async function loadAnswerTimes(incidents: Iterable<Incident>, reader: Reader): P
   return new Map(byPeople.sort((a, b) => a.at - b.at).map((entry) => [entry.incident as string, entry.at]))
 }
 
+/** An outage that is over stays, or logging planned work afterwards would dismiss it without a word. */
+async function loadAbsorbable(
+  untouched: readonly Incident[],
+  badNews: readonly BadNews[],
+  { queries, workspace }: Reader,
+): Promise<Set<Incident>> {
+  const hasAdditions = (outage: Incident): boolean =>
+    outage.note !== '' ||
+    FIELD_NAMES.some((name) => outage[name]) ||
+    badNews.some((news) => news.incident === outage.id)
+  const bare = untouched.filter((each) => each.phases.some(isOpen) && !hasAdditions(each))
+  const review = bare.map((each) => each.review)
+  const lines = review.length > 0 ? await queries.find('line', { workspace, review, isRemoved: false }) : []
+  return new Set(bare.filter((each) => !lines.some((line) => line.review === each.review)))
+}
+
 /** The outages are read before the alerts. So if another replica saves one from later alerts, the edit of that one fails. */
 async function loadKnown(slo: SloRow, reader: Reader): Promise<Known> {
   const { queries, workspace, store, now } = reader
@@ -47,18 +65,21 @@ async function loadKnown(slo: SloRow, reader: Reader): Promise<Known> {
   const answeredAt = await loadAnswerTimes(touched.values(), reader)
   // One whose outage was never saved may have grown too old since.
   const current = firings.filter(({ outage, from }) => touched.has(outage ?? '') || from > now - OLDEST_MS)
-  return { slo, firings: current, untouched, touched, answeredAt, badNews }
+  const plannedWork = recent.filter((each) => each.slo === slo.id && each.isLogged && each.counts === 'planned')
+  const absorbable = await loadAbsorbable(plannedWork.length > 0 ? untouched : [], badNews, reader)
+  return { slo, firings: current, untouched, touched, answeredAt, badNews, plannedWork, absorbable }
 }
 
 /** The links come first, so that an outage is never without them when people take it over. */
 async function take({ outage, unlinked, edits, joined = [], isSign, awaitsEnd }: Step, reader: Reader): Promise<void> {
-  const { store, workspace, clock } = reader
+  const { store, queries, workspace, clock } = reader
   await store.use(alertQueries).link(workspace, unlinked, outage.id)
   const all = joined.length > 0 ? [...edits, ...(await movedAlong(outage, joined, reader))] : edits
   const purpose = isSign ? 'alert-sign' : 'alert'
   if (all.length > 0) await saveChange({ edits: all, summary: 'save an alert', purpose, isShared: true }, reader)
   if (!awaitsEnd) return
-  await wantUnaskedCard(outage.review, { ...outage, room: '', conversation: null }, store, clock.now)
+  const isMuted = (await queries.find('muted', { workspace, place: outage.place })).length > 0
+  if (!isMuted) await wantUnaskedCard(outage.review, { ...outage, room: '', conversation: null }, store, clock.now)
   await store.use(alertQueries).markCard(workspace, outage.review)
 }
 

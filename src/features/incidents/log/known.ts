@@ -73,7 +73,8 @@ function coveredBy(known: Incident, now: Ms): Spell[] {
   return statedSizeOf(known, Math.min(now, Math.max(...lastSigns) + LONGEST_UNSEEN_MS))
 }
 
-function swallows(known: Incident, report: Figures, now: Ms): boolean {
+/** Whether a report lies wholly in a known incident, at no larger share. */
+export function swallows(known: Incident, report: Figures, now: Ms): boolean {
   if ((report.failed ?? 0) > (known.failed ?? 0)) return false
   const goesOn = report.phases.some(isOpen)
   const reported = goesOn ? report.phases.map(openSpellOf) : fullSizeOf(report, now)

@@ -11,7 +11,7 @@ describe('an alert', () => {
     await team.fire(alert('16:50', '16:58'))
 
     expect(running).toMatchObject({ verdict: 'depends', reason: 'unconfirmed' })
-    expect(running.message).toContain("An alert on checkout began today 16:50 UTC, and I've had no resolve for it.")
+    expect(running.message).toContain("Alerts on checkout began today 16:50 UTC, and I'm still waiting for a resolve.")
     expect(await team.outages()).toEqual(['16:50-16:58'])
     expect(await team.gate()).toMatchObject({ verdict: 'yes' })
 
@@ -30,6 +30,15 @@ describe('an alert', () => {
 
     expect([before.verdict, (await team.gate()).verdict]).toEqual(['depends', 'yes'])
     expect(await team.outages()).toEqual(['16:55-17:10…'])
+  })
+
+  test("that is never repeated or resolved has no length, and doesn't pass for a few seconds", async () => {
+    const team = await openAlerted()
+    await team.deliver(pagerDuty('triggered', '17:00'))
+    await team.wait(25 * 60)
+
+    expect(await team.gate()).toMatchObject({ verdict: 'depends', message: expect.stringContaining('How long') })
+    expect(team.card().text).not.toContain('seconds')
   })
 
   test('that is running holds deploys in a month that began after its last sign', async () => {
@@ -208,6 +217,26 @@ describe('which SLO', () => {
     expect(await team.outages()).toEqual([])
     expect((await team.say('/nines setup')).text).toContain(`I last ignored one today 17:00 UTC, because ${why}`)
     expect((await team.say('/nines setup', { place: 'other' })).text).not.toContain('ignored')
+  })
+
+  test("the console's setup says why too", async () => {
+    const team = await openAlerted()
+    await team.deliver(labelled({}))
+
+    expect((await team.say('/nines setup', { direct: true })).text).toContain('I last ignored one')
+  })
+
+  test("a private SLO's outage stays in its channel", async () => {
+    const describe = async (_: string, id: string) => ({ id, name: id, isPrivate: id.startsWith('x-') })
+    const team = await openAlerted({}, { channels: { describe } })
+    await team.say('/slo set payroll 99.9 30d', { place: 'x-hr' })
+    const hr = await withAlerts(team, { place: 'x-hr' })
+    await hr.fire(alert('15:00', '16:00', { labels: { slo: 'payroll' } }))
+    await team.wait(1)
+
+    expect(team.posts.map(({ place }) => place)).toEqual(['x-hr'])
+    for (const command of ['/slo incidents', '/slo review 1', '/slo audit', '/slo report'])
+      expect((await team.say(command, { place: 'other' })).text).not.toMatch(/payroll|15:00/)
   })
 
   test('a page counts on all SLOs of its service, and the address wins over a label', async () => {

@@ -49,6 +49,40 @@ describe('the card', () => {
     expect(team.posts).toEqual([])
   })
 
+  test("doesn't come where reminders are off, although another channel has reported the outage too", async () => {
+    const team = await openAlerted()
+    await team.say('/slo reminders off')
+    await team.fire(alert('16:50'))
+    await team.send({ say: 'checkout has been throwing errors since 16:55' }, { place: 'other', thread: 'T1' })
+    await team.wait(5)
+    const before = team.posts.length
+    await team.fire(alert('16:50', '17:04'))
+    await team.wait(1)
+
+    expect(await team.outages()).toEqual(['16:50-17:04…'])
+    expect(team.posts).toHaveLength(before)
+  })
+
+  test('says up to when it counts an alert that has no resolve', async () => {
+    const team = await openAlerted()
+    await team.fire(alert('16:55'))
+    await team.wait(240)
+
+    expect(team.card().text).toContain('Without a resolve, I only count it up to today 17:00 UTC')
+  })
+
+  test('offers Same as after people have ended both outages', async () => {
+    const team = await openAlerted()
+    await team.say('/slo log checkout since 16:50')
+    await team.fire(alert('16:55'))
+    await team.say('/slo end checkout')
+    await team.wait(1)
+    const card = team.posts.find(({ text }) => text.includes('#2 on checkout'))
+    await team.press(card ?? team.card(), 'Same as #1')
+
+    expect(await team.outages()).toEqual(['16:50-17:00 1/1'])
+  })
+
   test('logs the outage, or dismisses it', async () => {
     const team = await openAlerted()
     await team.fire(alert('12:00', '12:10'))
@@ -196,4 +230,112 @@ describe('once people have had their say', () => {
     expect(await team.outages()).toEqual(['16:50-16:00… 1/100'])
     expect(await team.gate()).toMatchObject({ verdict: 'depends' })
   })
+})
+
+describe("an alert that says more than people's outage", () => {
+  const failing = (id: string, impact: string) => ({ id, labels: { slo: 'checkout', impact } })
+
+  test.each([
+    ['100%', 'depends', 2],
+    ['', 'depends', 2],
+    ['5%', 'yes', 1],
+  ])('keeps its impact "%s"', async (impact, verdict, outages) => {
+    const team = await openAlerted()
+    await team.fire(alert('16:50', undefined, failing('a', '5%')))
+    await team.say('/slo edit 1 share=1%')
+    await team.wait(120)
+    await team.fire(alert('16:50', '19:00', failing('a', '5%')), alert('17:05', '19:00', failing('b', impact)))
+    await team.wait(180)
+
+    expect([(await team.gate()).verdict, (await team.outages()).length]).toEqual([verdict, outages])
+  })
+
+  test('is bad news once their planned work is over', async () => {
+    const team = await openAlerted()
+    await team.fire(alert('16:00'))
+    await team.say('/slo edit 1 end=16:55 planned=yes')
+    const planned = await team.gate()
+    await team.wait(10)
+    await team.fire(alert('16:00'))
+
+    expect([planned.verdict, (await team.gate()).verdict]).toEqual(['yes', 'depends'])
+  })
+})
+
+describe('an outage that counts again has what its alerts have said meanwhile', () => {
+  test.each(['/slo exclude 1 a false alarm', '/slo remove 1', '/slo end checkout'])(
+    'after the Undo of %s',
+    async (command) => {
+      const team = await openAlerted()
+      await team.fire(alert('16:50'))
+      const reply = await team.say(command)
+      await team.wait(120)
+      await team.fire(alert('16:50', '18:55'))
+      await team.wait(25 * 60)
+      const undone = await team.press(reply, 'Undo')
+
+      expect(undone.text).toContain('2 hours 5 minutes')
+      expect(await team.outages()).toEqual(['16:50-18:55'])
+      expect(await team.gate()).toMatchObject({ verdict: 'depends', message: expect.stringContaining('Your alerts') })
+    },
+  )
+
+  test('after /slo include', async () => {
+    const team = await openAlerted()
+    await team.fire(alert('16:50'))
+    await team.say('/slo exclude 1 a false alarm')
+    await team.wait(120)
+    await team.fire(alert('16:50', '18:55'))
+    await team.wait(25 * 60)
+    await team.say('/slo include 1')
+
+    expect(await team.outages()).toEqual(['16:50-18:55…'])
+    expect(await team.gate()).toMatchObject({ verdict: 'depends' })
+  })
+})
+
+describe('logged planned work', () => {
+  test.each([
+    ['16:00-18:00', '17:55', 'yes'],
+    ['since 16:00', '17:55', 'yes'],
+    ['16:00-17:30', '17:55', 'depends'],
+    ['16:00-18:00 share=10%', '17:55', 'depends'],
+  ])('%s and alerts until %s give %s', async (work, end, verdict) => {
+    const team = await openAlerted()
+    await team.fire(alert('16:50'))
+    await team.wait(61)
+    const reply = await team.say(`/slo log checkout ${work} planned=yes`)
+    if (labels(reply).includes('No, log a second one')) await team.press(reply, 'No, log a second one')
+    await team.fire(alert('16:50', end))
+
+    expect((await team.gate()).verdict).toBe(verdict)
+  })
+
+  test('leaves no outage or card of its alerts, until it turns out shorter', async () => {
+    const team = await openAlerted()
+    await team.say('/slo log checkout since 16:00 planned=yes')
+    await team.fire(alert('16:05'))
+    const firing = await team.gate()
+    await team.fire(alert('16:05', '16:58'))
+    await team.wait(1)
+    const resolved = await team.outages()
+    await team.say('/slo end checkout 16:10')
+
+    expect([firing.verdict, resolved]).toEqual(['depends', ['16:00-17:00… 1/1']])
+    expect(team.posts).toHaveLength(1)
+    expect(await team.outages()).toEqual(['16:00-16:10 1/1', '16:05-16:58'])
+  })
+
+  test.each(['/slo note #2 cause: a bad deploy', '/slo edit 2 severity=SEV2'])(
+    'leaves the outage after %s',
+    async (command) => {
+      const team = await openAlerted()
+      await team.say('/slo log checkout since 16:00 planned=yes')
+      await team.fire(alert('16:05'))
+      await team.say(command)
+      await team.fire(alert('16:05', '16:58'))
+
+      expect(await team.outages()).toContain('16:05-16:58')
+    },
+  )
 })
