@@ -53,7 +53,7 @@ test('every subcommand of /slo is in its help, and has help of its own', async (
     expect(example, `Give ${form} an \`example\``).not.toBe('')
     expect((await team.say(`/slo ${form} help`)).text, `The help of ${form} lacks its \`example\``).toContain(example)
   }
-  expect(text).toMatch(/Set up: set.*Decide: deploy, override.*Review: review.*Look back/s)
+  expect(text).toMatch(/Set up: set.*Decide: deploy, freeze, override.*Review: review.*Look back/s)
 })
 
 test('the example of every subcommand of /slo runs, and its answer has a declared shape', async () => {

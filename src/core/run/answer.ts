@@ -173,8 +173,11 @@ export async function withReceipt(answered: Answered, receipt: Reply | undefined
     const added = withParts(saved.outcome.reply, ...(outcome.reply.parts ?? []))
     return { ...saved, outcome: { ...saved.outcome, reply: added } }
   }
-  // People get one question at a time, and the one about an outage comes first.
-  if (outcome.reply.answer.type === 'refusal' && hasQuestion(outcome.reply) && hasQuestion(receipt)) return saved
+  // People get one question at a time. The one about an outage comes first, unless a sum has only mentioned errors.
+  if (outcome.reply.answer.type === 'refusal' && hasQuestion(outcome.reply) && hasQuestion(receipt)) {
+    const isSum = answered.event.command !== 'slo' && receipt.blocks.length === 0
+    return isSum ? { ...answered, changes: { ...receipt.thread, ...changes } } : saved
+  }
   const reply = withParts(outcome.reply, ...partsOfReply(receipt, 'change', 'first'))
   const joined: Answered = {
     ...answered,

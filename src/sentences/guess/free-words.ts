@@ -74,7 +74,7 @@ async function answerIn(text: string, context: Context): Promise<Answer | undefi
   // "No wait, Omar took that one" only seems to decline.
   const { form } = answer.call
   const mayMislead = form === 'line' ? answer.rest !== '' : text.includes(form === 'interview' ? ',' : ' not ')
-  return mayMislead && (await readAboutLine(text, context)) ? undefined : answer
+  return (mayMislead || hasOnlyMarks(text)) && (await readAboutLine(text, context)) ? undefined : answer
 }
 
 /** Words without a value only answer the open question if they ask for nothing else. */

@@ -2,6 +2,7 @@
 
 import type { Assumed, PartOfDay, Thread } from '../../core/thread.ts'
 import { hasAnyOf } from '../../features/documents/terms.ts'
+import { withoutEntries } from '../../features/incidents/paste/read.ts'
 import { EVERYTHING, isOpen, startOf } from '../../features/record/size.ts'
 import type { Figures } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
@@ -99,7 +100,7 @@ export function assumedIn(text: string, outage: Figures, thread: Thread, clock: 
   const assumed = {
     day:
       !(outage.phases.some(isOpen) && isRecent(outage, clock)) &&
-      (values.some(namesDay) ? !statesDay(text, outage, clock) : !isToday),
+      (values.some(namesDay) ? !statesDay(withoutEntries(text), outage, clock) : !isToday),
     half: !hasPart && mayBeAfternoon(fromTime, outage, clock),
     share: !hasShare && outage.phases.every(({ share }) => share?.value === EVERYTHING),
   }

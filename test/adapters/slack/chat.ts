@@ -71,13 +71,16 @@ export async function chatOnSlack(env: NodeJS.ProcessEnv = {}): Promise<SlackCha
       const { origin, ts, blocks } = on.handle as Handle
       const value = tokenOf(on, label)
       const elements = blocks.flatMap((block) => (block.elements ?? []) as Fields[])
+      const chosen = { ...elements.find(({ type }) => type === 'static_select'), selected_option: { value } }
       const name = origin.ephemeral ? 'block-actions-ephemeral' : 'block-actions-public'
       return request('interaction', { ...origin, ts, person: people[who] }, name, {
         user: { id: people[who], username: who, name: who },
         channel: { id: channel },
         container: { channel_id: channel, message_ts: ts, thread_ts: origin.thread },
         message: origin.ephemeral ? undefined : { ts, thread_ts: origin.thread, blocks },
-        actions: [{ ...elements.find((each) => each.value === value), block_id: 'row', action_ts: stamp() }],
+        actions: [
+          { ...(elements.find((each) => each.value === value) ?? chosen), block_id: 'row', action_ts: stamp() },
+        ],
       })
     },
     fill(form, typed) {

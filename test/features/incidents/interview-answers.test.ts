@@ -141,3 +141,68 @@ test('"a bit of a day" is no length', async () => {
 
   expect(reply.text).toContain('an unknown length, yesterday')
 })
+
+describe('a correction', () => {
+  const DETECTED = 'wallet was down for everybody today 11:42 to 12:09, detected at 11:48'
+
+  test.for([
+    'One correction: I have found the first page, and it was at 11:43, so detection was 11:43, not 11:48.',
+    'No. The end stays at 12:09. It was detected at 11:43.',
+    'actually we were paged at 11:43',
+  ])('of the detection is offered for no edge of the outage: “%s”', async (correction) => {
+    const { reply } = await threadAfter(DETECTED, correction)
+
+    expect(reply.text).toMatch(/^Detected today 11:43/)
+    expect(reply.text).not.toContain('→')
+  })
+
+  test("of an entry's kind moves that entry, and is none itself", async () => {
+    const { team, reply } = await threadAfter(...TO_CAUSE, 'we rotated the certificate', 'no that was the fix')
+    await team.press(reply, 'Yes')
+    const { lines } = (await team.say('/slo review card', { thread: 't' })).answer
+
+    expect(lines).toMatchObject([{ kind: 'fix', text: 'we rotated the certificate' }])
+  })
+
+  test('with times that Nines cannot read opens the form', async () => {
+    const report = 'wallet was down for everybody on Monday from 8:00'
+    const { reply } = await threadAfter(report, 'Sorry, my mistake. Start was 6.00 UTC and end 6.52 UTC.')
+
+    expect(reply.text).toContain('The form has all of the review.')
+  })
+})
+
+describe("an outage's times", () => {
+  test('are taken from an unsure answer', async () => {
+    const { team, reply } = await threadAfter('wallet was down on Sunday')
+    await team.press(reply, 'Yes')
+
+    expect((await team.say('I think it was 14:14 to 15:38 UTC?', { thread: 't' })).text).toContain(
+      '84 minutes, 2 May 14:14',
+    )
+  })
+
+  test('stay on the day that “last night” was corrected to', async () => {
+    const { team, reply } = await threadAfter(
+      "wallet had a problem last night, images weren't loading? What do you need?",
+    )
+    await team.press(reply, 'Yes')
+    await team.say('it was today', { thread: 't' })
+
+    expect((await team.say('02:14 to 03:38', { thread: 't' })).text).toContain('84 minutes, today 02:14')
+  })
+
+  test("aren't doubted for the days on which its actions are due", async () => {
+    const { reply } = await threadAfter(
+      [
+        'Incident review: wallet, 6 May 2027',
+        'TIMELINE (UTC)\n- Start: 11:42\n- Detected: 11:48\n- Resolved: 12:09',
+        'IMPACT\n- 50% of requests failed',
+        'ACTIONS\n- Put the configuration under Ansible (Ruth, 31 May)\n- Add a check to the runbook (Ruth, 10 May)',
+      ].join('\n\n'),
+    )
+
+    expect(reply.text).toContain('What caused it?')
+    expect(reply.text).not.toMatch(/Should “31 May”|Which day/)
+  })
+})

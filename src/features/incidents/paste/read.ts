@@ -64,6 +64,13 @@ export function readPaste(text: string): Paste {
   return { text, layout, labelled, summary: [layout.title, layout.request, ...impact].join('\n') }
 }
 
+/** Without the rows of its entries, whose days are their own. An action is due on its day, and no outage was. */
+export function withoutEntries(text: string): string {
+  if (!text.includes('\n')) return text
+  const { sections, others } = splitSections(text.split('\n'))
+  return sections.length > 0 ? others.join('\n') : text
+}
+
 /** The shares of users or requests that these texts name. */
 export const sharesIn = (texts: readonly string[]): string[] => [...new Set(compact(texts.map(shareOfAlert)))]
 

@@ -3,7 +3,7 @@
 import { sloCall } from '../../../core/call.ts'
 import { confirmation } from '../../../core/refusals.ts'
 import { linesRef } from '../../../features/incidents/lines/names.ts'
-import { KINDS } from '../../../features/record/line-kinds.ts'
+import { KINDS, type LineKind } from '../../../features/record/line-kinds.ts'
 import { maskSecrets } from '../../../lib/format/secrets.ts'
 import { quoted, Refusal } from '../../../lib/refusal.ts'
 import type { Line } from '../../../store/record.ts'
@@ -14,7 +14,7 @@ import { asNote, FORM } from './action.ts'
 import { hasFigures, partsOf } from './retraction.ts'
 
 /** One of these corrects something wherever it stands. */
-const CORRECTING = wordSet('wait wrong correction oops meant bad incorrect typo')
+const CORRECTING = wordSet('wait wrong correction oops meant bad mistake incorrect typo')
 /** These may also answer a question, or only be polite. */
 const BESIDE = wordSet('no nope sorry actually oh ah hmm my i that s thats is was the cause fix')
 
@@ -44,6 +44,12 @@ export const offerReviewForm = (text: string): Refusal =>
     "I can't tell what that corrects, so I've changed nothing. The form has all of the review.",
   ).offering([FORM, asNote(text)])
 
+/** "No, that was the fix" is about the entry before it. */
+function askAboutKind(line: Line, kind: LineKind, text: string): Refusal {
+  const question = `Should I keep ${quoted(line.text, 200)} as ${KINDS[kind].phrase}?`
+  return confirmation(question, sloCall('line', { line: linesRef([line]), kind }), [FORM, asNote(text)])
+}
+
 /**
  * Undefined unless it's a correction. One with a figure or a day is left to the readers of those.
  * @param justAdded the entry that the last reply has confirmed, which a plain "no" corrects too
@@ -62,6 +68,7 @@ export function askAboutCorrection(
   const opens = isMark(parts[0] ?? '')
   const kind = KIND_NAMES.find((each) => [...marks, ...words(rest).slice(0, 3)].includes(each))
   const restates = rest !== '' && (marks.includes(kind ?? '') || newWords(rest) !== rest.replace(/[.!]$/, ''))
+  if (kind && rest === '' && justAdded && justAdded.kind !== kind) return askAboutKind(justAdded, kind, text)
   if (!(isSure || (opens && justAdded && restates)) || text.includes('?')) return undefined
   if (hasFigures(text) || (opens && valuesIn(rest).some(namesDay))) return undefined
   const meant = kind ? latestFirst.find((line) => line.kind === kind) : restates ? justAdded : undefined

@@ -4,7 +4,7 @@ import { hasAnyOf } from '../../../features/documents/terms.ts'
 import { BULLET } from '../../../features/incidents/lines/parse/labels.ts'
 import { sentencesOf } from '../../../features/incidents/timeline/lines.ts'
 import { keywords } from '../../../values/keywords.ts'
-import { hasOtherTopic } from '../../../values/outage/vocabulary.ts'
+import { hasOtherTopic, withoutValues } from '../../../values/outage/vocabulary.ts'
 import { words } from '../../../values/scan/words.ts'
 import { wordSet } from '../../../values/scan/words-beside.ts'
 import { valuesIn } from '../../../values/values.ts'
@@ -95,7 +95,9 @@ export function textOf(clauses: readonly Clause[]): string {
 
 /** "Tuesday?" and "maybe 30%?" are answers, whatever their marks. */
 function isUnsureAnswer(sentence: string): boolean {
-  const isBare = valuesIn(sentence).length > 0 && (!hasOtherTopic(sentence) || keywords(sentence).length <= 3)
+  const isBrief =
+    !hasOtherTopic(sentence) || keywords(withoutValues(sentence)).length <= 1 || keywords(sentence).length <= 3
+  const isBare = valuesIn(sentence).length > 0 && isBrief
   const isOfReview = asksOfReview(sentence) && !isHedged(sentence) && words(sentence).length > 2
   return isBare && !ASKS.test(sentence) && !WHAT_IF.test(sentence) && !isOfReview
 }

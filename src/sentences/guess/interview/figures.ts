@@ -198,6 +198,9 @@ function firstTimes(clauses: readonly Clause[], setting: Setting): ToldTimes {
   return isAhead ? timesIn(clauses, today.subtract({ days: 1 }).toString(), true, setting) : times
 }
 
+const isCorrection = (clauses: readonly Clause[]): boolean =>
+  clauses.some(({ text }) => CORRECTS.test(text.toLowerCase()) || takesBack(text))
+
 function timesFor(
   clauses: readonly Clause[],
   told: Pick<AnsweredFigures, 'day' | 'half'>,
@@ -213,7 +216,8 @@ function timesFor(
   const isNear = Math.abs((times.detected ?? 0) - (times.start ?? startOf(moved))) < DAY_MS
   // "The logs have errors at 4:05" may be an earlier start.
   const mayBeStart = setting.asked !== 'detected' && hasStart(moved) && (times.detected ?? 0) < startOf(moved)
-  const takesDetection = isNear && !mayBeStart && (lacks('detected', 'times', 'start') || answered === 'detected')
+  const isOpen = lacks('detected', 'times', 'start') || answered === 'detected' || isCorrection(clauses)
+  const takesDetection = isNear && !mayBeStart && isOpen
   const isNew = { start: !hasStart(moved), end: !hasEnd(moved, turn.now), detected: takesDetection }
   const { start, end, detected, ...rest } = times
   return {

@@ -67,7 +67,10 @@ export async function openSetting(interview: Interview, context: Context): Promi
   const lacks = (...topics: Topic[]): boolean =>
     incident ? missing.some(({ topic }) => topics.includes(topic)) : !topics.every(hasLine)
   const { answered } = interview
-  const part = context.thread.namedDay?.part
+  const { day, part: named } = context.thread.namedDay ?? {}
+  // A night's small hours are on the next day, so they mustn't move again once the outage has.
+  const hasMoved = incident && day !== undefined && day !== assumable(incident, turn.clock).day
+  const part = named === 'night' && hasMoved ? undefined : named
   return { turn, seen, missing, question, incident, outage: incident, asked: question?.topic, answered, part, lacks }
 }
 

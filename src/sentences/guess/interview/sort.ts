@@ -5,11 +5,12 @@ import { beginsWithVerb } from '../../../features/incidents/actions/parse/owner.
 import { utcText } from '../../../features/incidents/instants.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { keywords } from '../../../values/keywords.ts'
-import { isShare, isTimed, namesDay, targetsIn, valuesIn } from '../../../values/values.ts'
+import { isShare, isTimed, namesDay, targetsIn, valuesIn, withoutDenied } from '../../../values/values.ts'
 import { isHedged } from '../../interview/hedges.ts'
 import type { Setting } from '../../interview/setting.ts'
 import { chanceOfMeaning } from '../../meanings/review.ts'
 import { CORRECTS } from '../../trouble/cues.ts'
+import { unplacedValues } from '../../trouble/unplaced.ts'
 import { doubtedValues, mayChangeInWords } from '../reader/ask-back.ts'
 import { type Clause, isDenial, saysUnknown, splitAnswer, takesBack, textOf } from './clauses.ts'
 import { type AnsweredFigures, figuresIn } from './figures.ts'
@@ -75,6 +76,17 @@ function isForOthers({ kind, text }: Piece, setting: Setting): boolean {
   return kind === 'other' && (hasValue(text) || CORRECTS.test(text) || takesBack(text) || isAllClear(text, setting))
 }
 
+/** In "I found the page, it came at 11:43, so we detected it at 11:43", no other reader may take that time for the outage's start or end. */
+function onlyLeadUpToDetection(pieces: readonly Piece[], figures: AnsweredFigures, setting: Setting): boolean {
+  const { outage, turn } = setting
+  if (!outage || figures.detected === undefined || setting.lacks('detected')) return false
+  const taken = figures.used.flatMap(({ text }) => valuesIn(text)).map(({ text }) => text)
+  const addsNothing = ({ kind, text }: Piece): boolean =>
+    kind === 'other' &&
+    unplacedValues(withoutDenied(text), [outage], turn.clock).every((each) => taken.includes(each.text))
+  return pieces.every(addsNothing)
+}
+
 /** Small talk isn't kept, and nor are the words that only report the outage. */
 const isWorthKeeping = (text: string): boolean =>
   chanceOfMeaning(
@@ -98,7 +110,8 @@ export function sortMessage(text: string, setting: Setting): Sorted {
     .filter((piece) => !piece.text.endsWith(':'))
     .map((piece): Piece => (isAnswer(piece, beside) ? piece : { ...piece, kind: 'other' }))
   const hasFigure = (piece: Piece): boolean => piece.clauses.some((clause) => figures.used.includes(clause))
-  const left = all.filter((piece) => isForOthers(piece, setting) && !hasFigure(piece))
+  const others = all.filter((piece) => isForOthers(piece, setting) && !hasFigure(piece))
+  const left = onlyLeadUpToDetection(others, figures, setting) ? [] : others
   const pieces = all.filter((piece) => !isForOthers(piece, setting))
   const textsOf = (kind: Kind): string[] => pieces.filter((piece) => piece.kind === kind).map((piece) => piece.text)
   const lines = {

@@ -13,6 +13,7 @@ import type { Finding } from '../../../features/incidents/findings/finding.ts'
 import { linesToKeep } from '../../../features/incidents/lines/parse/labels.ts'
 import type { Naming } from '../../../features/incidents/log/affected.ts'
 import { affectedBy } from '../../../features/incidents/log/affected.ts'
+import { withoutEntries } from '../../../features/incidents/paste/read.ts'
 import { sentencesOf } from '../../../features/incidents/timeline/lines.ts'
 import { incidentName } from '../../../features/record/describe.ts'
 import { isRunning } from '../../../features/record/size.ts'
@@ -329,7 +330,9 @@ export async function askAboutLine(text: string, context: Context): Promise<Part
   // In "small fix: it was 30%, not 20%", the label is no kind of line.
   const mayBeOfOutage = line && (['impact', 'note', 'timeline'].includes(line.kind) || CORRECTS.test(line.text))
   const isOfOutage = mayBeOfOutage && !other && !text.includes('\n')
-  const beside = text.split('\n').filter((row) => !hasTime(row) && linesToKeep(row).length === 0)
+  const beside = withoutEntries(text)
+    .split('\n')
+    .filter((row) => !hasTime(row) && linesToKeep(row).length === 0)
   const told = isOfOutage ? line.text : beside.filter((row) => valuesIn(row).some(namesDay)).join('\n')
   const scene = valuesIn(told).length > 0 ? await sceneOf(told, context) : undefined
   return scene ? askWhetherItChanges(scene.stated, scene) : []
