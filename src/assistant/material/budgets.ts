@@ -4,6 +4,7 @@ import { plainText } from '../../core/replies/plain-text.ts'
 import { compact } from '../../core/reply.ts'
 import { STEP_MS } from '../../features/prometheus/indicator.ts'
 import { sumOf } from '../../features/prometheus/steps.ts'
+import { approversOf, approversText, NEVER_WAITS } from '../../features/record/approvers.ts'
 import { lengthText } from '../../features/record/describe.ts'
 import type { Reader } from '../../features/record/reader.ts'
 import type { Turn } from '../../features/record/receipt.ts'
@@ -81,7 +82,7 @@ function verdictText(verdict: Verdict, reader: Reader): string {
       return `that depends, because nobody has ended the ${ground.incident.counts} #${ground.incident.number} for over a day.`
     case 'unsure':
       if (!ground.outage) return 'that depends on the unconfirmed outages.'
-      return `that depends on #${ground.outage.number}. ${dependsText(ground.outage, budget, stricter(verdict).minimum, reader)}`
+      return `that depends on #${ground.outage.number}, which has closed the gate already. ${dependsText(ground.outage, budget, stricter(verdict).minimum, reader)}`
     case 'override':
       return `yes, because a member has overridden the gate until ${stamp(ground.override.until, clock.zone)}.`
     case 'words':
@@ -164,10 +165,14 @@ function budgetRow({ budget }: Verdict, reader: Reader): string {
 }
 
 function policyLine(policy: Policy | undefined, { viewer }: Reader): string {
-  if (!policy || (policy.text === null && policy.minimum === null)) return ''
-  const { text, minimum, place } = policy
+  if (!policy || (policy.text ?? policy.minimum ?? policy.approvers ?? null) === null) return ''
+  const { text, minimum, place, approvers } = policy
   const words = quotedPolicy(policy, viewer) ? JSON.stringify(text) : "words that you can't see"
-  const parts = compact([text !== null && words, minimum !== null && `a deploy needs ${minimum}% of the budget left`])
+  const parts = compact([
+    text !== null && `${words}, which Nines only shows`,
+    minimum !== null && `a deploy needs ${minimum}% of the budget left`,
+    approvers && `a change that gives budget back waits for ${approversText(approversOf(policy))}. ${NEVER_WAITS}`,
+  ])
   return `The ${place === WORKSPACE ? 'workspace' : 'team'}'s policy: ${parts.join(', and ')}`
 }
 

@@ -57,7 +57,7 @@ export async function earlierForPostmortem(view: View, reader: Reader): Promise<
 const pickOf = ({ incident }: Earlier): string => `same as #${incident.number}`
 
 const ASKS_TO_PICK =
-  'Earlier causes. Only if one is clearly the same fault as the new cause, and not just the same component or kind of mistake, add "same as #N" to "sources". Nines then tells people, so mention none of these:'
+  'Earlier causes. Only if one clearly failed in the same way as the new cause, in whatever system, so that one safeguard would have prevented both, add "same as #N" to "sources". Nines then tells people, so mention none of these:'
 
 /** Nothing unless this very message has given the first cause, and its words alone find no outage like it. */
 export async function earlierForAnswer(view: View, reader: Reader): Promise<EarlierRows> {

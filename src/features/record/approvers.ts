@@ -25,6 +25,10 @@ export const approversOf = ({ approvers }: Pick<PolicyRow, 'approvers'>): string
 export const approversText = (approvers: readonly string[]): string =>
   listText([...approvers.filter((each) => each !== SOMEBODY), 'an admin'], 'or')
 
+/** Whoever names approvers expects nothing to pass without them, so this stands wherever they're named. */
+export const NEVER_WAITS =
+  'Any member can still override the gate or dismiss an unconfirmed outage at once, since no approver may be awake.'
+
 export async function loadOversight({ queries, workspace }: Reader): Promise<Oversight> {
   const [policy] = await queries.policies(workspace, [WORKSPACE])
   if (!policy || (policy.text ?? policy.minimum ?? policy.approvers ?? null) === null)

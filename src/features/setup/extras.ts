@@ -7,6 +7,7 @@ import { listText } from '../../lib/format/text.ts'
 import { UNSAID } from '../../values/kind.ts'
 import { timeText } from '../../values/time-text.ts'
 import { FOR_ALERTS, LIST, WHY_IGNORED } from '../help/tokens.ts'
+import { NEVER_WAITS } from '../record/approvers.ts'
 import { APPROVERS_EXAMPLE } from '../slos/named-approvers.ts'
 import { isAmong, mayWatch } from './facts.ts'
 import { type ItemOf, typed } from './items.ts'
@@ -127,7 +128,11 @@ export const approversItem: ItemOf = (setup) => {
   if (teams.length === 0 || !turn.viewer.readsWorkspace) return undefined
   const item = { id: 'approvers', title: 'Approvers', isLeft: false }
   if (approvers.length > 0)
-    return { ...item, text: spans(`A change that gives budget back waits for ${listText(approvers, 'or')}.`) }
+    return {
+      ...item,
+      text: spans(`A change that gives budget back waits for ${listText(approvers, 'or')}.`),
+      note: spans(NEVER_WAITS),
+    }
   return {
     ...item,
     text: spans('There are none, so a team can give itself budget back, such as by excluding an outage.'),

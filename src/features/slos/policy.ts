@@ -16,7 +16,7 @@ import { WORKSPACE } from '../../store/audience.ts'
 import type { Edit } from '../../store/record.ts'
 import type { PolicyRow } from '../../store/schema.ts'
 import { UNSAID, type UnnamedWords } from '../../values/kind.ts'
-import { approversOf, approversText } from '../record/approvers.ts'
+import { approversOf, approversText, NEVER_WAITS } from '../record/approvers.ts'
 import { type Change, saveChange } from '../record/change.ts'
 import { openReader, type Reader } from '../record/reader.ts'
 import { editsOf, receipt, type Turn } from '../record/receipt.ts'
@@ -62,7 +62,7 @@ function workspaceText(shown: Policy, { viewer }: Reader): string {
       words !== null &&
       'It has no minimum, so no team gets a yes, and a pipeline has to give its own min.',
     `I post each change that gives budget back in ${where}.`,
-    approvers && `It waits for ${approversText(approversOf(shown))}.`,
+    approvers && `It waits for ${approversText(approversOf(shown))}. ${NEVER_WAITS}`,
   ]).join(' ')
 }
 
@@ -225,7 +225,10 @@ function readPolicy({ text: typed, given, saved }: UnnamedWords): Call {
 
 export const policy = subcommand({
   about: 'What your team does when a budget runs low, and how much a deploy needs',
-  assistant: { kind: 'edit', usage: '[text="…"] [min=] [approvers=] [teams=all]' },
+  assistant: {
+    kind: 'edit',
+    usage: '[text="only shown"] [min=1-100] [approvers=] [teams=all] (no override waits for approvers)',
+  },
   changes: true,
   options: OPTIONS,
   fields: ['min', 'approvers', 'teams'],

@@ -66,7 +66,8 @@ function doneText(edits: readonly Edit<'freeze'>[], turn: Turn): string {
   const set = ordersOf(edits.flatMap(({ after }) => after ?? [])).map((order) => {
     const [first] = order
     const when = `${spanText(first, turn.now, turn.clock)}${reasonText(first, turn)}`
-    return `${who} has frozen deploys for ${whomText(order, turn)} ${when}.`
+    const leeway = first.slo === null ? " Any member can override that for an hour, and I'll say so here." : ''
+    return `${who} has frozen deploys for ${whomText(order, turn)} ${when}.${leeway}`
   })
   const ended = ordersOf(edits.flatMap(({ before, after }) => (after ? [] : (before ?? [])))).map((order) => {
     const verb = order[0].since > turn.now ? 'cancelled' : 'ended'
@@ -212,7 +213,7 @@ async function statusReply({ name, teams }: FreezeArgs, context: Context): Promi
 
 export const freeze = subcommand({
   about: 'Close the deploy gate for a time',
-  assistant: { kind: 'edit', usage: '[NAME] [from=] until=|off reason= [teams=all]' },
+  assistant: { kind: 'edit', usage: '[NAME] [from=] until=|off reason= [teams=all] (any member can override it)' },
   hidden: 'askable',
   changes: true,
   isSetting: true,
