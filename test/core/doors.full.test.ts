@@ -209,22 +209,20 @@ await parts.store()
 async function blocksOf(input: Input): Promise<unknown> {
   const bot = await openBot(parts)
   const { reply } = await bot.answer(input, asker())
-  const own = (await withWorking(bot, reply)).blocks.map((block) =>
-    block.kind === 'buttons'
-      ? {
-          ...block,
-          // The same call, in whatever order its options were found.
-          buttons: block.buttons
-            .filter(({ label }) => label !== 'Share')
-            .map(({ label, token }) => ({ label, press: decodePress(token) })),
-        }
-      : // The button for the working pins the end of a rolling window to now.
-        (JSON.parse(JSON.stringify(block).replace(' up to 2026-11-22 09:00 UTC', '')) as typeof block),
-  )
+  const { blocks } = await withWorking(bot, reply)
+  // Share takes a place in the row, so the button before it may go into the menu.
+  const buttons = blocks
+    .flatMap((block) => (block.kind === 'buttons' ? block.buttons : []))
+    .filter(({ label }) => label !== 'Share')
+    // The same call, in whatever order its options were found.
+    .map(({ label, token }) => ({ label, press: decodePress(token) }))
+  const words = JSON.stringify(blocks.filter(({ kind }) => kind !== 'buttons'))
   const { answer } = reply
   return {
     answer: { ...answer, matched: undefined, others: undefined },
-    blocks: own.filter((block) => block.kind !== 'buttons' || block.buttons.length > 0),
+    // The button for the working pins the end of a rolling window to now.
+    blocks: JSON.parse(words.replaceAll(' up to 2026-11-22 09:00 UTC', '')),
+    buttons,
   }
 }
 

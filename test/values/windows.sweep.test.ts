@@ -368,8 +368,10 @@ describe('a button', () => {
   })
 
   test('to this month is that of the asker, not of who presses it', async () => {
-    const reply = await ask('/budget 99.9 30d 12m', from('Europe/Berlin', '2026-11-30T23:30:00Z'))
-    const { token = '' } = buttonsOf(reply).find(({ label }) => label === 'This month') ?? {}
+    const who = from('Europe/Berlin', '2026-11-30T23:30:00Z')
+    const reply = await ask('/budget 99.9 30d 12m', who)
+    const working = await press(buttonsOf(reply)[0]?.token ?? '', who)
+    const { token = '' } = buttonsOf(working).find(({ label }) => label === 'This month') ?? {}
 
     expect((await press(token, later)).answer).toMatchObject({ from: '2026-11-30T23:00:00Z', windowSeconds: 2_678_400 })
   })
