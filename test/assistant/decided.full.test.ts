@@ -73,7 +73,9 @@ describe('a decision in a review', () => {
     await team.say('/slo note decision: no cert-manager for now', T)
 
     expect((await team.say('/slo review notes', T)).text).toContain('Decision: no cert-manager')
-    expect((await team.say('/slo postmortem', T)).answer.markdown).toMatch(/## Decisions\s+- no cert-manager/)
+    expect((await team.say('/slo postmortem', T)).answer.markdown).toMatch(
+      /## Decisions\s+- @\w+, 6 May 2027: no cert-manager/,
+    )
     expect((await team.say('/slo similar cert-manager', LEADS)).text).toContain('no cert-manager for now')
   })
 

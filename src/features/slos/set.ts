@@ -122,12 +122,16 @@ function serviceText({ id, service, place }: SloRow, before: SloRow | undefined,
 }
 
 /** The reader's SLOs are those from before the change. */
-function namesakeText(slo: SloRow, { slos, viewer }: Reader): string {
-  const isTaken = slos.some((other) => other.place !== viewer.place && (other.plainKey ?? other.key) === slo.key)
-  if (!isTaken || !reachBeyond(viewer)) return ''
+const hasNamesake = ({ key }: SloRow, { slos, viewer }: Reader): boolean =>
+  Boolean(reachBeyond(viewer)) &&
+  slos.some((other) => other.place !== viewer.place && (other.plainKey ?? other.key) === key)
+
+function namesakeText(slo: SloRow, reader: Reader): string {
+  const { viewer } = reader
+  if (!hasNamesake(slo, reader)) return ''
   const isNamed = viewer.here?.visibility === 'public' && viewer.here.name !== '' && sharingOf(slo, viewer.open) > 0
   const elsewhere = isNamed ? `, and elsewhere it's ${slo.name} (#${viewer.here.name})` : ''
-  return ` Another team has an SLO called ${slo.name} too. Here that name means yours${elsewhere}.`
+  return ` Another team has an SLO called ${slo.name} too, and that hasn't changed. This is a new one. Here that name means yours${elsewhere}.`
 }
 
 export function sloReceipt(change: Change, turn: Turn): Reply {
@@ -195,6 +199,9 @@ type SetArgs = Args<typeof OPTIONS>
 
 /** Throws a Refusal that asks which is meant if the name is a former one or a service's here, since a new SLO would take it over. */
 function askIfTaken(name: string, raw: Raw, { slos, viewer }: Reader): void {
+  // "routing (#routing)" is only how another team's SLO is shown beside its namesake.
+  if (slos.some(({ key, place, plainKey }) => plainKey && place !== viewer.place && key === nameKey(name)))
+    throw new Refusal('not-yours', `${name} belongs to another channel. Change it there.`)
   const meant = slosCalled(name, slos).filter(({ key, place }) => place === viewer.place && key !== nameKey(name))
   const [slo] = meant
   const isRenamed = slo && isCalled(slo, name)
@@ -241,6 +248,8 @@ function changeFor(args: SetArgs, raw: Raw, slo: SloRow | undefined, clock: Cloc
   }
 }
 
+const AS_SECOND = ", as a new SLO of this channel that leaves another team's of that name as it is"
+
 /** Says all that would change, since a member may have to agree to it. */
 function setSummary({ name, ...slo }: SloRow, raw: Raw): string {
   const others = ['service', 'shared', 'traffic', 'from', 'hours', 'maintenance', 'holidays', 'zone'].flatMap(
@@ -255,7 +264,7 @@ function setSummary({ name, ...slo }: SloRow, raw: Raw): string {
 
 export const set = subcommand({
   about: 'Save an SLO for this channel',
-  assistant: { kind: 'edit', usage: 'NAME [target=] [window=] [hours=] [shared=] [service=]' },
+  assistant: { kind: 'edit', usage: "NAME [target=] [window=] [hours=] [shared=] [service=] (only this channel's)" },
   changes: true,
   options: OPTIONS,
   wording: { order: 'Save the SLO' },
@@ -275,10 +284,9 @@ export const set = subcommand({
       throw new Refusal('missing', "What's your SLO?", SET_EXAMPLE, target.likely, 'target')
     refuseLimits(name, raw)
     const edit = sloEdit(name, changeFor(args, raw, saved, turn.clock), turn)
-    return sloReceipt(
-      await saveChange({ edits: [edit], summary: setSummary(edit.after, raw), reason: args.reason }, turn),
-      turn,
-    )
+    const isSecond = !saved && hasNamesake(edit.after, turn)
+    const summary = `${setSummary(edit.after, raw)}${isSecond ? AS_SECOND : ''}`
+    return sloReceipt(await saveChange({ edits: [edit], summary, reason: args.reason }, turn), turn)
   },
 })
 

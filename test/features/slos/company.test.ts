@@ -369,3 +369,23 @@ test.each([
 
   expect(await verdictOf(team, 'checkout', PAY)).toBe(verdict)
 })
+
+describe("setting another team's SLO from elsewhere", () => {
+  const LEADS = { place: 'leads' }
+
+  test('says that it has made a new one, and changed nothing of theirs', async () => {
+    const team = await openCompany()
+
+    expect((await team.say('/slo set search 99.99', LEADS)).text).toContain("hasn't changed. This is a new one.")
+    expect((await team.say('/slo search', FIND)).answer.target).toBe(0.999)
+  })
+
+  test('by the name that it has beside a namesake is refused', async () => {
+    const team = await openCompany()
+    await team.say('/slo set search 99.5', PAY)
+    const { text } = await team.say('/slo set name="search (#find)" target=99.99', LEADS)
+
+    expect(text).toContain('belongs to another channel')
+    expect((await team.say('/slo teams=all', LEADS)).text).not.toContain('99.99')
+  })
+})
