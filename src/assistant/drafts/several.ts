@@ -6,7 +6,7 @@ import type { Context } from '../../core/context.ts'
 import { type Part, ranked, withParts } from '../../core/parts.ts'
 import { unlessBug } from '../../core/refusals.ts'
 import { partsOfReply } from '../../core/replies/layout.ts'
-import { bold, compact, type Reply, text } from '../../core/reply.ts'
+import { asChoices, bold, compact, type Reply, text } from '../../core/reply.ts'
 import { loadKept } from '../../features/incidents/postmortem/kept.ts'
 import type { Running } from '../commands/run.ts'
 import { FOR_OUTSIDERS } from '../thread/ties.ts'
@@ -32,7 +32,7 @@ function ordersOf(calls: readonly Call[], message: string): Raw[] {
 const labelOf = (raw: Raw): string => (isPostmortem(raw) ? 'The postmortem' : `For ${raw.for}`)
 
 const buttonsFor = (orders: readonly Raw[], context: Context): Part =>
-  ranked('first', ...orders.map((raw) => context.button(labelOf(raw), forButton(raw, context))))
+  ranked('first', ...asChoices(orders.map((raw) => context.button(labelOf(raw), forButton(raw, context)))))
 
 /** A guest or another company may be just whom a draft is for, and mustn't get it before a member has read it. */
 async function isAmongMembers(context: Context): Promise<boolean> {
