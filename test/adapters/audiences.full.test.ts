@@ -86,9 +86,10 @@ describe.each(PLATFORMS)('on %s', (platform) => {
     expect(places.sentTo('public')).not.toContain('okapi')
   })
 
-  test('Publish on the card shows every channel the review as it stands', async () => {
+  test('Publish under the postmortem shows every channel the review as it stands', async () => {
     await using places = await openPlaces(platform)
     for (const text of [timeline('zebra'), 'cause: a leaked zebra key']) await places.say('private', text)
+    await places.press('private', 'Postmortem')
     expect(await places.press('private', 'Publish')).toContain('Everybody in this workspace')
     expect(await places.say('public', '/nines search leaked key')).not.toContain('zebra')
 

@@ -181,7 +181,9 @@ test.each<[string, Spot, string]>([
     /^\/slo (?:edit|import|log|tell)\b.*(?:\(send\)|: bad-when):/.test(fault)
   // A member has pressed the public button before it, so that member may take it back.
   const isMembers = (fault: string): boolean => fault.includes('(send) > Take back: not-yours')
-  expect(faults.filter((each) => !hasOtherValues(each) && !isMembers(each))).toEqual([])
+  // A guest's request goes to the members untried, so only a member learns that nobody can do it here.
+  const isPassedOn = (fault: string): boolean => spot.who === 'guest' && fault.startsWith('/slo watch #incidents > Yes')
+  expect(faults.filter((each) => !hasOtherValues(each) && !isMembers(each) && !isPassedOn(each))).toEqual([])
 })
 
 test('the same holds in PostgreSQL', { skip: !hasPostgres }, async () => {

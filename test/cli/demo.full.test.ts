@@ -109,7 +109,7 @@ test("it stores nothing, and doesn't read the operator's settings", () => {
   expect(status).toBe(0)
   for (const shown of [...STEPS, ...SUGGESTIONS, 'Logged #5', 'Saved: api']) expect(stdout).toContain(shown)
   expect(stdout.split('This is a direct chat')[1]).toContain('34 spent')
-  expect(stdout, "the review's card").toMatch(/#3 on checkout.*Postmortem.*Edit/s)
+  expect(stdout, "the review's card").toMatch(/#3 on checkout.*Change.*Postmortem/s)
   expect(readdirSync(cwd)).toEqual([])
 })
 

@@ -65,6 +65,9 @@ function withoutRunningTime(answer: Answer & { readonly costs?: unknown }): Answ
   return { ...review, incidents: incidents.map((each) => ({ ...each, seconds: expect.any(Number) })) }
 }
 
+/** These opened forms that the review's one form has replaced. */
+const OLD_FORM = /slo\.(?:add\?|lines-form\?|interview\?form)/
+
 /** The upgrade ends signs of trouble, and makes a suggestion bad news, whose card has other buttons. */
 const ENDED_BUTTON = /slo\.answer-(?:hold|suggestion)\?/
 const WITH_SIGN_OF_TROUBLE = /^open-(?:hold|trouble): left alone/
@@ -119,6 +122,10 @@ async function expectSameAnswers(release: string, turns: readonly Turn[]): Promi
   for (const { say = '', press, workspace = 'W1', place = 'C1', now, thread = now, answer } of turns) {
     const asker = { ...memberIn(workspace, place, thread, now), name: 'Ada', zone: async () => 'Europe/Berlin' }
     let { reply } = await bot.answer(press ? { press, on: 'public' } : { say }, asker)
+    if (OLD_FORM.test(press ?? '')) {
+      expect.soft(reply.answer, press).toMatchObject({ code: 'unknown-button' })
+      continue
+    }
     // If **Don't count it** lifts a freeze, it needs a reason now.
     const form = answer.type === 'decision' && reply.blocks.find((block) => block.kind === 'form')
     if (form) ({ reply } = await bot.answer({ fill: form.submit, values: { reason: 'a false alarm' } }, asker))

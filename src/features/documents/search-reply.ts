@@ -3,6 +3,7 @@
 import { type Call, homeCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import {
+  asChoices,
   type Block,
   type Button,
   buttons,
@@ -107,7 +108,7 @@ export async function listReply({ matches, corpus, query }: Found, context: Cont
     blocks: [
       text(lead, listed.length > 1 ? 'These are the closest:' : 'This is the closest:'),
       list(lines),
-      ...buttons(open(listed)),
+      ...buttons(asChoices(open(listed))),
       ...menu('More results', open(matches.slice(MOST_LISTED))),
     ],
   }
