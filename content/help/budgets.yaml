@@ -287,10 +287,10 @@ freeze:
 approvers:
   title: Approvers
   answer: >-
-    An admin names them with `/slo policy approvers=me teams=all`, or with their mentions.
-    An exclusion, a looser SLO and any other change that gives budget back then waits for one of them.
+    An admin names them with `/slo policy approvers=me teams=all`, and a change that gives budget back then waits for one.
+    An override never waits, and `/slo audit` says who approved what.
   keywords: [approver, approvers, approval]
-  asked: [how do I require approval for exclusions, can I stop teams from lowering their own target, who can approve a change,
+  asked: [how do I require approval for exclusions, can I stop teams from lowering their own target, who can approve an exclusion,
     how do I set up approvers, can teams just exclude their own outages]
 
 override:

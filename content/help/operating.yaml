@@ -188,8 +188,8 @@ price:
 alerts:
   title: Outages from alerts
   answer: >-
-    Alertmanager, Grafana, PagerDuty, Datadog and Uptime Kuma can post their alerts to `/v1/alerts` on `NINES_API_PORT`, with a token from `/nines token alerts`.
-    An alert with the label `slo` then becomes an unconfirmed outage, and its resolve ends that.
+    Alertmanager, Grafana, PagerDuty, Datadog and Uptime Kuma can post their alerts to me, with a token from `/nines token alerts`.
+    One with the label `slo` becomes an unconfirmed outage.
   keywords: [alertmanager, pagerduty, datadog, grafana, kuma]
   asked: [how do I connect alertmanager, do you integrate with pagerduty, can you connect to datadog, can you pull from grafana,
     can an alert start an incident automatically, can you receive alerts from our monitoring, do you detect outages automatically,

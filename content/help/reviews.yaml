@@ -35,7 +35,7 @@ lines:
 edit-review:
   title: Edit a review
   answer: >-
-    Press **Change** on the card. Its form has the times, the impact and each entry, so reword a line or delete it.
+    Press **Change** on the card for a form with the times, the impact and each entry, where you can reword a line or delete it.
     `/slo review` brings the card back.
   asked: [how do I edit the timeline, how do I delete a timeline entry, can I fix a typo in the review,
     can several people add to the same review, how do I change the cause, remove a line from the review,
@@ -146,7 +146,7 @@ similar:
   title: Find earlier incidents
   answer: >-
     In a review, ask "has this happened before?", or type `/slo similar split brain`.
-    If a new cause is clearly like an earlier one, I say so myself. `/slo edit 2 repeats=1` records a repeat.
+    If a new cause is clearly like an earlier one, I say so myself, and `/slo edit 2 repeats=1` records a repeat.
   asked: [how do you know if something happened before, how do I search past incidents, can you find similar incidents,
     do you remember earlier outages, how do you match repeat incidents, can you spot recurring causes,
     do you know about incidents from before you were installed, how do you remember that it has happened before,

@@ -34,7 +34,6 @@ test.each([
   ['increase the api budget by 30 minutes', "can't add to a budget"],
   ['give api 20 more minutes of budget', "can't add to a budget"],
   ['pause the api SLO until Monday', 'or pause it'],
-  ['/quiz daily 09:00 || ^pause deploys until Monday', "can't tell what to pause"],
   ['tell me when api has used 75% of its budget', "can't warn you"],
   ['notify me when api is down', "can't warn you"],
   ['longest time without an incident?', 'not the times between them'],

@@ -91,7 +91,7 @@ async function withIncidents(reply: Reply, words: string, corpus: Corpus, contex
   const listed = [text(bold('From your incidents')), rows(close.map((each) => similarRow(each, reader, context)))]
   const answer = Object.assign({ incidents: close.map((each) => similarJson(each, reader)) }, reply.answer)
   const hasDocuments = (searchAnswer.safeParse(reply.answer).data?.documents.length ?? 0) > 0
-  if (hasDocuments) return { ...reply, blocks: [...reply.blocks, ...listed], answer }
+  if (hasDocuments) return withParts({ ...reply, answer }, { role: 'answer', blocks: listed })
   return { blocks: [...listed, ...smallText(notSearchedText(corpus))], answer, thread: asListed(close) }
 }
 
