@@ -75,4 +75,5 @@ export function splitName({ text, saved, given }: UnnamedWords): Taken {
   return [name, text.slice(name?.length ?? 0).trim()]
 }
 
-export const asReason = (text: string): string => text.replace(/^[\s:,-]*(?:because )?/, '').replace(/^"(.*)"$/, '$1')
+export const asReason = (text: string): string =>
+  text.replace(/^[\s:,-]*(?:because (?:of )?)?/, '').replace(/^"(.*)"$/, '$1')

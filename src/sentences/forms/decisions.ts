@@ -10,8 +10,9 @@ import { OFF, readFreeze } from '../../features/slos/freeze/typed.ts'
 import { slosMeant } from '../../features/slos/meant.ts'
 import { unlessRefused } from '../../lib/refusal.ts'
 import { UNSAID } from '../../values/kind.ts'
+import { valuesIn } from '../../values/values.ts'
 import type { Scene } from '../message.ts'
-import { tellsOfTrouble } from '../trouble/trouble.ts'
+import { isPresent, tellsOfTrouble } from '../trouble/trouble.ts'
 import { type PlainForm, SAVED } from './form.ts'
 
 const DEPLOYS = '[all|the|our] [{service}|{whose}] (deploys|deployments|releases)'
@@ -19,9 +20,15 @@ const STOP = "[let's] (freeze|block|hold|lock|pause|suspend|stop|halt)"
 const FREEZE = '[code|deploy|deployment|release|change] freeze'
 const LOW = '(below|under|(when|if|once) (less than|under)) {share} [[of] [the|our] [error] budget] [[is] left]'
 
-/** Undefined if its words have no time, since "no deploys went out" orders nothing, or if they tell of an outage, whose time that may be. */
+/** An outage that is told with a time or goes on is news, and no mere reason such as "because of the outage". */
+function reportsOutage(text: string): boolean {
+  const beforeTime = text.slice(0, valuesIn(text)[0]?.from ?? 0)
+  return tellsOfTrouble(beforeTime) || (tellsOfTrouble(text) && isPresent(text))
+}
+
+/** Undefined if its words have no time, since "no deploys went out" orders nothing. */
 function freezeCall(name: string | undefined, text: string, { slos, clock }: ReaderContext): Call | undefined {
-  if (tellsOfTrouble(text)) return undefined
+  if (reportsOutage(text)) return undefined
   const saved = toSavedNames(slos.map((slo) => slo.name))
   const call = unlessRefused(() => readFreeze({ text, given: name ? { name } : {}, isTail: false, saved, clock }))
   const hasTime = call?.raw.from ?? call?.raw.until

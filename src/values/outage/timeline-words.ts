@@ -66,7 +66,7 @@ export const SYMPTOM = any(
   nearPattern('experienc\\w+|having|seeing', 'issues?|problems?|trouble', 2),
   nearPattern(
     `${USERS}|\\w*site|api|app|pages?|requests?|calls?|log-?ins?|sign-?ins?|payments?|checkouts?|writes?|reads?|queries|orders?|\\w+loads?|traffic|builds|jobs|e?mails|messages|events|webhooks|transactions|searches|lookups|connections|everything`,
-    '(?:fail|drop|hang|hung|stall|reject|refus|den[iy]|declin|bounc|block|break|broke|stuck|freez|froze|los[et]|pil|crash|halt|throttl|disconnect)\\w*|stop(?:s|ped)?',
+    '(?:fail|drop|hang|hung|stall|reject|refus|den[iy]|declin|bounc|block|break|broke|stuck|freezes|freezing|froze|los[et]|pil|crash|halt|throttl|disconnect)\\w*|stop(?:s|ped)?',
     4,
   ),
   '(?:fail(?:ed|s)|dropp(?:ed|ing)|drops|block(?:s|ed|ing)) (?:\\S+ ){0,3}(?:requests?|calls?|logins?|traffic|orders?|payments?)|reject(?:s|ing)?|refus(?:es?|ing)',
@@ -74,7 +74,7 @@ export const SYMPTOM = any(
 )
 /** Trouble inside, which users may not feel. */
 export const FAULT = any(
-  'fail(?:s|ed|ure)?(?! over)|crash\\w*|die[sd]|dead\\w*|br(?:eaks?|oke)|expire[sd]?|exhaust\\w+|saturat\\w+|overload\\w*|overwhelm\\w*|oom\\w*|r[au]ns? out|out of \\w+|full(?! \\w)|fill(?:s|ed)|maxe[sd]|pegged|los(?:es?|t|s|ing)|stuck|h[au]ng(?:s|ing)?|stall\\w*|freez\\w+|froze\\w*|spik\\w+|corrupt\\w*|problems?|halt\\w*|pil\\w+ up|back(?:s|ing) up|attack|ddos|unhealthy|not ?ready|flap\\w*|panic\\w*|evict\\w+|throttl\\w+|lock(?:s|ed)|wiped|severed|cut|(?:falls|fell) over|(?:hits?|reach\\w+) (?:100%|\\S+ limit)',
+  'fail(?:s|ed|ure)?(?! over)|crash\\w*|die[sd]|dead\\w*|br(?:eaks?|oke)|expire[sd]?|exhaust\\w+|saturat\\w+|overload\\w*|overwhelm\\w*|oom\\w*|r[au]ns? out|out of \\w+|full(?! \\w)|fill(?:s|ed)|maxe[sd]|pegged|los(?:es?|t|s|ing)|stuck|h[au]ng(?:s|ing)?|stall\\w*|freez(?:es|ing)|froze\\w*|spik\\w+|corrupt\\w*|problems?|halt\\w*|pil\\w+ up|back(?:s|ing) up|attack|ddos|unhealthy|not ?ready|flap\\w*|panic\\w*|evict\\w+|throttl\\w+|lock(?:s|ed)|wiped|severed|cut|(?:falls|fell) over|(?:hits?|reach\\w+) (?:100%|\\S+ limit)',
   nearPattern('lag|backlog|queues?|cpu|memory|load', RISES),
 )
 export const CHANGE = any(

@@ -277,3 +277,17 @@ test('a yes is only for now if a freeze is planned, and /slo unfreeze ends one',
   await team.wait(2 * DAY)
   expect((await team.say('/slo unfreeze checkout')).text).toContain('has ended the freeze for checkout')
 })
+
+test('an outage that is only its reason leaves the order as it is', async () => {
+  const team = await openCompany()
+  const { text } = await team.send({ say: 'freeze deploys until Monday because of the outage' }, { thread: 'a' })
+
+  expect(text).toContain('until Mon 10 May 00:00 UTC (the outage)')
+})
+
+test('“a code freeze” is no symptom', { tags: 'guessing' }, async () => {
+  const team = await openCompany()
+  const { text } = await team.send({ say: 'There is a code freeze until Monday, right?' }, { thread: 'a' })
+
+  expect(text).not.toContain('failing')
+})

@@ -17,7 +17,7 @@ import { figuresOnly } from '../../record/phases.ts'
 import { findIncidents } from '../../record/reader.ts'
 import { editsOf, type Turn } from '../../record/receipt.ts'
 import { dismissButton } from '../../slos/unconfirmed.ts'
-import { replyButtons } from '../buttons.ts'
+import { replyButtons, settlingButtons } from '../buttons.ts'
 import { withOpenFigure } from '../interview/ask.ts'
 import { linesReceipt } from '../lines/receipt.ts'
 import { askToUpdate } from '../other-figures.ts'
@@ -28,8 +28,9 @@ const NO_LINES = { type: 'review-lines', change: 'none', lines: [] } as const
 
 const LONGEST_LABEL = 75
 
-const outageButtons = async (incident: Incident, turn: Turn): Promise<Maybe<Button>[]> => [
-  ...replyButtons(incident, turn),
+/** A brief receipt names one outage's figures, so it logs no other. */
+const outageButtons = (incident: Incident, turn: Turn, isBrief: boolean): Maybe<Button>[] => [
+  ...(isBrief ? settlingButtons : replyButtons)(incident, turn),
   incident.counts === 'yes' && dismissButton(incident, turn.context),
 ]
 
@@ -51,7 +52,7 @@ async function outageReply(change: Change, turn: Turn, isBrief: boolean): Promis
   if (!only || kept.length > 1 || only.isRemoved) return reply
   // That receipt asks which team's SLO it was.
   if (rivalsFor(only.service, turn.slos).length > 0) return reply
-  const row = ranked('first', ...(await outageButtons(only, turn)))
+  const row = ranked('first', ...outageButtons(only, turn, isBrief))
   const bare = withoutButtons(reply, ({ label }) => !label.startsWith('Same as'))
   if (!isBrief || only.isLogged) return withOpenFigure(withParts(bare, row), turn)
   const isNew = editsOf('incident', change).some(({ before }) => !before)

@@ -39,8 +39,9 @@ const BOX_NAMES = Object.keys(BOXES) as Box[]
 /** Every platform can prefill 3,000 characters, and people need room to add some. */
 const LONGEST_BOX = 2400
 
-const boxOf = ({ kind }: Pick<Line, 'kind'>): Box =>
-  kind === 'cause' || kind === 'fix' ? kind : kind === 'action' ? 'actions' : 'entries'
+const OWN_BOXES: Partial<Record<Line['kind'], Box>> = { cause: 'cause', fix: 'fix', action: 'actions' }
+
+const boxOf = ({ kind }: Pick<Line, 'kind'>): Box => OWN_BOXES[kind] ?? 'entries'
 
 /** A review, and how its form writes things. */
 interface Page {

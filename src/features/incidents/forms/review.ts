@@ -114,6 +114,12 @@ async function findMeant(
   return { seen, incident: named ?? seen.incidents.findLast((each) => mayWriteIncident(each, turn)) }
 }
 
+/** It gives the outage's figures if no field shows them. */
+function sendingText(incident: Incident, form: { isLogging: boolean; showsTimes: boolean }, turn: Turn): string {
+  const figures = form.showsTimes ? '' : ` (${figuresText(incident, turn.clock)})`
+  return `Sending this ${form.isLogging ? 'logs' : 'changes'} ${incidentName(incident, turn)}${figures}.`
+}
+
 /** With `logs`, sending it logs an unconfirmed outage. */
 export async function reviewForm(which: Which, call: Call, turn: Turn, { logs }: { logs: boolean }): Promise<Block> {
   const { seen, incident } = await findMeant(which, call, turn)
@@ -121,9 +127,8 @@ export async function reviewForm(which: Which, call: Call, turn: Turn, { logs }:
   const boxes = entryBoxes(page)
   const isLogging = logs && incident?.isLogged === false
   const values = incident && (logs || mayWriteIncident(incident, turn)) ? shortValues(incident, seen, turn) : undefined
-  const known = incident && !values?.when ? ` (${figuresText(incident, turn.clock)})` : ''
   const about = compact([
-    incident && `Sending this ${isLogging ? 'logs' : 'changes'} ${incidentName(incident, turn)}${known}.`,
+    incident && sendingText(incident, { isLogging, showsTimes: Boolean(values?.when) }, turn),
     'Each line of a box is one entry.',
     zoneText(turn.clock),
     boxes.leftOut > 0 &&

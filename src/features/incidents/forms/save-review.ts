@@ -104,6 +104,12 @@ interface Sent {
   readonly call: Call
 }
 
+/** Only an outage without an SLO may go to a service that has none. */
+const destination = (name: string | undefined, incident: Incident, turn: Turn): EditArgs =>
+  incident.slo !== null || findName(name ?? '', turn.slos)
+    ? { move: sloMeant(name, turn).name }
+    : { service: name && readName(name) }
+
 async function outageEdits(
   { values, edited, logs, call }: Sent,
   incident: Incident,
@@ -118,10 +124,7 @@ async function outageEdits(
   const isMoved = edited.has('name') && (incident.slo !== null || !logs)
   const ofIncident: EditArgs = {
     ...newFigures(values, edited, incident, turn),
-    ...(isMoved &&
-      (incident.slo !== null || findName(name ?? '', turn.slos)
-        ? { move: sloMeant(name, turn).name }
-        : { service: name && readName(name) })),
+    ...(isMoved && destination(name, incident, turn)),
   }
   const args = { incident: call.raw.incident, ...ofIncident, ...otherValues(values, edited, turn) }
   const changesIncident = logs || edited.has('note') || Object.keys(ofIncident).length > 0
@@ -142,15 +145,14 @@ function withoutShare(edit: Edit, when: string): Edit {
   return { ...edit, after: { ...edit.after, phases } }
 }
 
+function partEdited(edit: Edit): 'outage' | 'entries' | 'fields' {
+  if (edit.kind !== 'line') return 'outage'
+  return FIELDS.includes((edit.after ?? edit.before)?.kind ?? 'title') ? 'fields' : 'entries'
+}
+
 /** One receipt for the incident, the review's fields and its entries, of which each has words of its own. */
 async function wholeReceipt(change: Change, turn: Turn): Promise<Reply> {
-  const isEntry = (each: Edit): boolean =>
-    each.kind === 'line' && !FIELDS.includes((each.after ?? each.before)?.kind ?? 'title')
-  const {
-    outage = [],
-    entries = [],
-    fields = [],
-  } = Object.groupBy(change.edits, (each) => (each.kind !== 'line' ? 'outage' : isEntry(each) ? 'entries' : 'fields'))
+  const { outage = [], entries = [], fields = [] } = Object.groupBy(change.edits, partEdited)
   const [first, ...others] = compact([
     outage.length > 0 && (await revisionReceipt({ ...change, edits: outage }, turn)),
     entries.length > 0 && (await linesReceipt({ ...change, edits: entries }, turn)),

@@ -189,8 +189,8 @@ export async function linesReceipt(change: Change, turn: Turn): Promise<Reply> {
     change: changeOf(edits, change),
     lines: linesJson(kept.length > 0 ? kept : all, history),
   }
-  const latest = lineToFollowUp(edits, change)
-  const next = choice ? [ranked('answer', ...choice.buttons)] : latest ? nextButtons(latest, turn) : []
+  const latest = choice ? undefined : lineToFollowUp(edits, change)
+  const next = latest ? nextButtons(latest, turn) : compact([choice && ranked('answer', ...choice.buttons)])
   const reply = withParts(receipt(change, blocks, answer, turn), ...next, ownersCaveat(fresh, turn))
   if (!all.every((line) => mayRead(turn.viewer, line))) return forOwnerAlone(reply)
   const begun = editsOf('review', change).find(({ before }) => !before)?.after

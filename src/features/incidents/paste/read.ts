@@ -30,16 +30,24 @@ function labelledIn(row: string): readonly LineToKeep[] {
   return linesToKeep(row).filter(({ kind }) => kind !== 'timeline' && kind !== 'title')
 }
 
-/** The blocks of rows under a heading such as "Actions:". One ends at the next heading, time or gap. */
+/**
+ * How many items the section has that a row is in. Undefined outside one. A section ends at the next heading, time or gap.
+ * @param items the same for the row before
+ */
+function itemsAt(row: string, items: number | undefined): number | undefined {
+  if (isHeading(row)) return linesToKeep(`${row}\nan item`)[0]?.kind === 'timeline' ? undefined : 0
+  if (row.trim() === '') return items === 0 ? 0 : undefined
+  const isOver = stampsIn(row.replace(BULLET, ''))[0]?.from === 0 || labelledIn(row).length > 0
+  return items === undefined || isOver ? undefined : items + 1
+}
+
+/** The blocks of rows under a heading such as "Actions:". */
 function splitSections(rows: readonly string[]): { sections: string[]; others: string[] } {
   const sections: string[] = []
   const others: string[] = []
   let items: number | undefined
   for (const row of rows) {
-    const isOver = row.trim() === '' ? items !== 0 : stampsIn(row.replace(BULLET, ''))[0]?.from === 0
-    if (isHeading(row)) items = linesToKeep(`${row}\nan item`)[0]?.kind === 'timeline' ? undefined : 0
-    else if (isOver || labelledIn(row).length > 0) items = undefined
-    else if (items !== undefined && row.trim() !== '') items++
+    items = itemsAt(row, items)
     if (items === undefined) others.push(row)
     else sections.push(isHeading(row) ? row : `${sections.pop()}\n${row}`)
   }

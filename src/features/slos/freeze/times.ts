@@ -46,6 +46,12 @@ function readDay(text: string, option: Option, start: Ms, clock: Clock): Tempora
   throw new Refusal('bad-when', message, EXAMPLE, [], option)
 }
 
+/** The days to try around the one that was read, since another zone's day may be behind or ahead of the asker's. */
+function shiftsFor(day: string | undefined): number[] {
+  if (day === undefined) return [-1, 0, 1, 2]
+  return weekdayNamed(day.toLowerCase()) ? [-7, 0] : [0]
+}
+
 /** The first such time after the start. "Friday 18:00" on a Friday morning is today's. */
 function readClockTime(value: ScannedValue, day: string | undefined, option: Option, start: Ms, clock: Clock): Ms {
   // People mean the midnight that ends a day.
@@ -56,9 +62,7 @@ function readClockTime(value: ScannedValue, day: string | undefined, option: Opt
       .suggesting((reading) => `${day ?? ''} ${reading}${value.parts?.zone ?? ''}`.trim())
       .at(option, EXAMPLE)
   const date = day === undefined ? dateOf(start, clock.zone) : readDay(day, option, start, clock)
-  // Another zone's day may be behind or ahead of the asker's.
-  const shifts = day === undefined ? [-1, 0, 1, 2] : weekdayNamed(day.toLowerCase()) ? [-7, 0] : [0]
-  const instants = shifts.map((days) =>
+  const instants = shiftsFor(day).map((days) =>
     readTimeOption({ ...value, parts: { ...value.parts, time, day: `${date.add({ days })}` } }, option, clock, {}),
   )
   return instants.find((at) => at > start) ?? (instants.at(-1) as Ms)

@@ -110,19 +110,12 @@ function mayHideTime(reason: string, { until }: Timed): boolean {
   )
 }
 
-/** Its call has `unsure` if it should be shown before it's saved. */
-export function readFreeze(typed: UnnamedWords): Call {
-  const [teams, text] = takeAllTeams(typed.text)
-  const all = text.split(/\s+/)
-  const isOffFirst = OFF_WORDS.has(bare(all[0])) && !savedName(text, typed.saved)
-  const [name, words] = takeName(isOffFirst ? all.slice(1).join(' ') : text, typed)
-  const rest = words.join(' ')
-  if (isOffFirst ? words.length === 0 : OFF_WORDS.has(bare(rest))) return sloCall('freeze', { name, teams, until: OFF })
-  if (isOffFirst || OFF_WORDS.has(bare(words[0])))
-    throw new Refusal('which', "Should I end a freeze, or set one? I've changed nothing.", '/slo freeze off').offering([
-      { label: 'End it', call: sloCall('freeze', { name, teams, until: OFF }) },
-    ])
-  if (rest === '' || SHOW.includes(bare(rest)) || rest.endsWith('?')) return sloCall('freeze', { name, teams })
+/** Parts the words after its name into times and a reason. */
+function readOrder(
+  { name, teams }: Record<'name' | 'teams', string | undefined>,
+  words: readonly string[],
+  typed: UnnamedWords,
+): Call {
   const times = findTimes(words, typed.clock)
   const { from, until, lead, tail } = times
   const isUnnamed = name === undefined && teams === undefined && !typed.given.name && !typed.given.teams
@@ -136,4 +129,20 @@ export function readFreeze(typed: UnnamedWords): Call {
   const mayBeSlip = !hasTimes && words.length === 1
   const isUnsure = (isUnnamed && (lead.length > 0 || !hasTimes)) || mayBeSlip || mayHideTime(reason, times)
   return sloCall('freeze', { name, teams, from, until, reason, unsure: isUnsure ? 'yes' : undefined })
+}
+
+/** Its call has `unsure` if it should be shown before it's saved. */
+export function readFreeze(typed: UnnamedWords): Call {
+  const [teams, text] = takeAllTeams(typed.text)
+  const all = text.split(/\s+/)
+  const isOffFirst = OFF_WORDS.has(bare(all[0])) && !savedName(text, typed.saved)
+  const [name, words] = takeName(isOffFirst ? all.slice(1).join(' ') : text, typed)
+  const rest = words.join(' ')
+  if (isOffFirst ? words.length === 0 : OFF_WORDS.has(bare(rest))) return sloCall('freeze', { name, teams, until: OFF })
+  if (isOffFirst || OFF_WORDS.has(bare(words[0])))
+    throw new Refusal('which', "Should I end a freeze, or set one? I've changed nothing.", '/slo freeze off').offering([
+      { label: 'End it', call: sloCall('freeze', { name, teams, until: OFF }) },
+    ])
+  if (rest === '' || SHOW.includes(bare(rest)) || rest.endsWith('?')) return sloCall('freeze', { name, teams })
+  return readOrder({ name, teams }, words, typed)
 }

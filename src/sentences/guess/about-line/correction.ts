@@ -50,6 +50,39 @@ function askAboutKind(line: Line, kind: LineKind, text: string): Refusal {
   return confirmation(question, sloCall('line', { line: linesRef([line]), kind }), [FORM, asNote(text)])
 }
 
+/** How a message is worded as a correction. */
+interface Wording {
+  /** It corrects something, whatever came before it. */
+  readonly isSure: boolean
+  /** It begins with a clause such as "no wait". */
+  readonly opens: boolean
+  /** The kind of entry that it names. */
+  readonly kind: LineKind | undefined
+  /** What follows its last such clause. */
+  readonly rest: string
+  /** The rest gives an entry's new words. */
+  readonly restates: boolean
+}
+
+function readWording(text: string): Wording {
+  const parts = partsOf(text)
+  const marks = parts.filter(isMark).flatMap((part) => words(part))
+  const rest = parts.slice(parts.findLastIndex(isMark) + 1).join(' ')
+  const isSure =
+    text.toLowerCase().includes('i meant') ||
+    marks.some((word) => CORRECTING.has(word) && (word !== 'wait' || marks.length > 1))
+  const kind = KIND_NAMES.find((each) => [...marks, ...words(rest).slice(0, 3)].includes(each))
+  const restates = rest !== '' && (marks.includes(kind ?? '') || newWords(rest) !== rest.replace(/[.!]$/, ''))
+  return { isSure, opens: isMark(parts[0] ?? ''), kind, rest, restates }
+}
+
+function askAboutWords(line: Line, rest: string, text: string): Refusal {
+  const corrected = maskSecrets(newWords(rest))
+  const call = sloCall('line', { line: linesRef([line]), text: corrected })
+  const question = `Should I change ${KINDS[line.kind].phrase} from ${quoted(line.text)} to ${quoted(corrected, 200)}?`
+  return confirmation(question, call, [FORM, asNote(text)])
+}
+
 /**
  * Undefined unless it's a correction. One with a figure or a day is left to the readers of those.
  * @param justAdded the entry that the last reply has confirmed, which a plain "no" corrects too
@@ -59,25 +92,13 @@ export function askAboutCorrection(
   latestFirst: readonly Line[],
   justAdded: Line | undefined,
 ): Refusal | undefined {
-  const parts = partsOf(text)
-  const marks = parts.filter(isMark).flatMap((part) => words(part))
-  const rest = parts.slice(parts.findLastIndex(isMark) + 1).join(' ')
-  const isSure =
-    text.toLowerCase().includes('i meant') ||
-    marks.some((word) => CORRECTING.has(word) && (word !== 'wait' || marks.length > 1))
-  const opens = isMark(parts[0] ?? '')
-  const kind = KIND_NAMES.find((each) => [...marks, ...words(rest).slice(0, 3)].includes(each))
-  const restates = rest !== '' && (marks.includes(kind ?? '') || newWords(rest) !== rest.replace(/[.!]$/, ''))
+  const { isSure, opens, kind, rest, restates } = readWording(text)
+  if (text.includes('?') || hasFigures(text) || (opens && valuesIn(rest).some(namesDay))) return undefined
   if (kind && rest === '' && justAdded && justAdded.kind !== kind) return askAboutKind(justAdded, kind, text)
-  if (!(isSure || (opens && justAdded && restates)) || text.includes('?')) return undefined
-  if (hasFigures(text) || (opens && valuesIn(rest).some(namesDay))) return undefined
-  const meant = kind ? latestFirst.find((line) => line.kind === kind) : restates ? justAdded : undefined
+  const rewords = opens && restates
+  const meant = kind ? latestFirst.find((line) => line.kind === kind) : justAdded
   // "Sorry, the cause was DNS" may be the first that anybody says of it.
-  if (kind && !meant) return undefined
-  if (!opens || !restates || !meant || !KIND_NAMES.some((each) => each === meant.kind))
-    return isSure ? offerReviewForm(text) : undefined
-  const corrected = maskSecrets(newWords(rest))
-  const call = sloCall('line', { line: linesRef([meant]), text: corrected })
-  const question = `Should I change ${KINDS[meant.kind].phrase} from ${quoted(meant.text)} to ${quoted(corrected, 200)}?`
-  return confirmation(question, call, [FORM, asNote(text)])
+  if (!(isSure || (rewords && justAdded)) || (kind && !meant)) return undefined
+  if (rewords && meant && KIND_NAMES.some((each) => each === meant.kind)) return askAboutWords(meant, rest, text)
+  return isSure ? offerReviewForm(text) : undefined
 }
