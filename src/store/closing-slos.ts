@@ -51,7 +51,7 @@ interface LateReport {
   readonly toldIn: string
 }
 
-/** Finds the reports that count for everybody only because their channel or their SLO was opened later. */
+/** Finds the reports that count across the workspace only because their channel or their SLO was opened later. */
 async function findLateReports(db: Db, workspace: string): Promise<LateReport[]> {
   const isLate = sql`workspace = ${workspace} and audience = 'place' and told_in in ${openPlacesOf(workspace)}`
   const isOnOpenSlo = sql`is_removed = 0 and slo in (select id from ${openSlosOf(workspace)})`

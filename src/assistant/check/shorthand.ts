@@ -1,6 +1,7 @@
 // Writes out the figures that people shorten in chat, so that a language model may spell them in full.
 
 import { minutesOf, startBefore } from '../../values/clock-time.ts'
+import { HOUR, MINUTE } from '../../values/scan/lengths.ts'
 import { scan } from '../../values/scan/scan.ts'
 import type { ScannedValue } from '../../values/types.ts'
 
@@ -10,7 +11,7 @@ const SHARED_UNIT =
 /** The scanner takes "on 4.87." for a day. */
 const AT_SENTENCE_END = /(?<![\d.])\d+\.\d+(?=\.(?:\s|$))/g
 
-const [MINUTE, HOUR, DAY] = [60, 3600, 86_400]
+const DAY = 24 * HOUR
 /** A setting, such as a TTL, counts nothing and has no commas. */
 const SETTING = /(?<![\w.,])\d{2,6}00(?![\w%]|[.,]\d| [a-z]+s\b)/g
 const RANGE = /\d:\d\d\D{1,12}\d\d?:\d\d/

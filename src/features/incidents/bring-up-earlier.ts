@@ -1,4 +1,4 @@
-// Tells of an earlier outage like it, in the reply that gives a review its cause. It's the same for every way of giving one.
+// Mentions a similar earlier outage when a review gets its cause, whether from a command, a form or a message.
 
 import { asAnyReader } from '../../core/access/viewer.ts'
 import type { Context } from '../../core/context.ts'

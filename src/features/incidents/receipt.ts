@@ -67,7 +67,8 @@ function detailSentences({ before, after }: IncidentEdit): string[] {
 /** Whether the new figures only give what nobody had said, or what Nines had assumed until somebody did. */
 function fillsGap(before: Incident, after: Incident, { context, clock }: Reader): boolean {
   const assumed = context.thread.interview?.assumed ?? {}
-  const [old, stated] = [assumable(before, clock), assumable(after, clock)]
+  const old = assumable(before, clock)
+  const stated = assumable(after, clock)
   const wasAssumed = (what: keyof Assumed): boolean => assumed[what] === old[what] && stated[what] !== old[what]
   return (
     (onlyFills(before, after) && before.counts === after.counts) || (['day', 'half', 'share'] as const).some(wasAssumed)

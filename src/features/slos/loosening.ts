@@ -50,7 +50,8 @@ function isLooser(before: SloRow, after: SloRow, { now, viewer }: Reader): boole
   const turnsPrivate = sharingOf(before, viewer.open) > 0 && sharingOf(after, viewer.open) === 0
   if (after.removed || turnsPrivate) return true
   if (before.window !== after.window || (before.indicator ?? null) !== (after.indicator ?? null)) return true
-  const [was, is] = [withDueTarget(before, now), withDueTarget(after, now)]
+  const was = withDueTarget(before, now)
+  const is = withDueTarget(after, now)
   return lowersTarget(was, is) || dropsHours(was, is, now) || loosensTraffic(was, is)
 }
 

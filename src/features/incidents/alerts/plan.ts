@@ -66,7 +66,8 @@ const originAt = ({ place }: SloRow, now: Ms): Origin => ({
 
 /** How much later the last sign has become. Undefined if anything else differs. */
 function signLaterBy(before: readonly Phase[], after: readonly Phase[]): Ms | undefined {
-  const [old, next] = [before.at(-1), after.at(-1)]
+  const old = before.at(-1)
+  const next = after.at(-1)
   if (old?.kind !== 'timed' || next?.kind !== 'timed' || !old.firingUntil || !next.firingUntil) return undefined
   const moved = before.with(-1, { ...old, end: next.end, firingUntil: next.firingUntil })
   const later = next.firingUntil - old.firingUntil
@@ -126,7 +127,8 @@ function wasPlanned(firings: readonly Firing[], { plannedWork }: Known, now: Ms)
 function* untouchedSteps(firings: readonly Firing[], known: Known, reader: Reader): Iterable<Step> {
   const unclaimed = new Set(known.untouched)
   for (const group of outagesOf(firings)) {
-    const [from, to] = [(group[0] as Firing).from, lastOf(group)]
+    const { from } = group[0] as Firing
+    const to = lastOf(group)
     const found = [...unclaimed].filter(({ startsAt, endsAt }) => startsAt <= to && from <= Number(endsAt))
     if (found.every((each) => known.absorbable.has(each)) && wasPlanned(group, known, reader.now)) continue
     for (const each of found) unclaimed.delete(each)

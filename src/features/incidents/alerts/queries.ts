@@ -21,7 +21,8 @@ async function inBatches<T>(all: readonly T[], write: (batch: readonly T[]) => P
 
 /** The larger of a column's stored and new value. The two engines have no function for that in common. */
 function larger(column: string): RawBuilder<number> {
-  const [stored, given] = [sql.ref(`alerts.${column}`), sql.ref(`excluded.${column}`)]
+  const stored = sql.ref(`alerts.${column}`)
+  const given = sql.ref(`excluded.${column}`)
   return sql`case when ${stored} is null or ${given} > ${stored} then ${given} else ${stored} end`
 }
 
@@ -61,7 +62,8 @@ export function alertQueries(db: Db) {
         union select id, slo from review_incidents where workspace = ${workspace} and joined_into = ${review}`.execute(
         db,
       )
-      const [outage, slo] = [incidents.rows.map(({ id }) => id), incidents.rows.flatMap((each) => each.slo ?? [])]
+      const outage = incidents.rows.map(({ id }) => id)
+      const slo = incidents.rows.flatMap((each) => each.slo ?? [])
       const keys = sql`select key from alerts where ${matching({ workspace, slo, outage })}`
       const related = alerts.select({ workspace }).where(matching({ slo })).where(sql<boolean>`key in (${keys})`)
       return { rows: await related.execute(), outages: new Set(outage) }
