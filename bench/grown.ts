@@ -3,7 +3,7 @@
 
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { type Entry, unmarkedText } from '../src/features/concepts/content/entry.ts'
+import { type LibraryEntry, unmarkedText } from '../src/features/concepts/content/entry.ts'
 
 export interface Grown {
   /** Titles and aliases that were written. */
@@ -29,7 +29,7 @@ const SYLLABLES =
   'ba dor fen gil hu jak lem mor nu pel qui ras sit tov vu wex yar zin cra dro fli gre plo sna tri'.split(' ')
 
 /** Writes a content folder with `count` concepts of one topic, in files as a team would have them. */
-export function writeGrown(directory: string, count: number, like: readonly Entry[]): Grown {
+export function writeGrown(directory: string, count: number, like: readonly LibraryEntry[]): Grown {
   const random = seeded(count)
   const pick = <T>(list: readonly T[]): T => list[Math.floor(random() * list.length)] as T
   const prose = like

@@ -6,7 +6,7 @@ import { Charset, Document as FlexDocument } from 'flexsearch'
 import Fuse from 'fuse.js'
 import MiniSearch from 'minisearch'
 import { type Query, type Score, score } from '../scripts/queries.ts'
-import { type Content, type Entry, unmarkedText } from '../src/features/concepts/content/entry.ts'
+import { type Content, type LibraryEntry, unmarkedText } from '../src/features/concepts/content/entry.ts'
 import { makeSnapshot, openLibrary } from '../src/features/concepts/library.ts'
 import type { LookupResult } from '../src/features/concepts/lookup.ts'
 import { time } from './lookup.ts'
@@ -90,7 +90,7 @@ const OTHERS: readonly Other[] = [
   },
 ]
 
-function flatten(entry: Entry): Flat {
+function flatten(entry: LibraryEntry): Flat {
   const lines = (...texts: readonly (readonly Parameters<typeof unmarkedText>[0][])[]): string =>
     texts.flat().map(unmarkedText).join('\n')
   const shared = {
@@ -125,7 +125,7 @@ function flatten(entry: Entry): Flat {
 type Look = (text: string) => LookupResult
 
 /** An answer as ours are given, so that one rule counts them all. These libraries refuse only where nothing is found. */
-function looking(ask: Ask, entries: readonly Entry[]): Look {
+function looking(ask: Ask, entries: readonly LibraryEntry[]): Look {
   const byKey = new Map(entries.map((entry) => [`${entry.type}:${entry.id}`, entry]))
   return (asked) => {
     const found = ask(asked).flatMap((key) => byKey.get(key) ?? [])
@@ -137,7 +137,7 @@ function looking(ask: Ask, entries: readonly Entry[]): Look {
 
 /** Prints the table: ours and the others, over the same entries and queries. Gives a row for each of the others. */
 export async function compareSearch(content: Content, queries: readonly Query[]): Promise<readonly Row[]> {
-  const entries: readonly Entry[] = [...content.concepts, ...content.topics]
+  const entries: readonly LibraryEntry[] = [...content.concepts, ...content.topics]
   const flat = entries.map(flatten)
   const all: readonly { readonly name: string; build(): Look }[] = [
     { name: 'ours', build: () => openLibrary(makeSnapshot(content)).look },

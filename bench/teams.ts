@@ -10,7 +10,7 @@ import type { Poster } from '../src/core/platform/adapter.ts'
 import { plainReply } from '../src/core/replies/plain-text.ts'
 import { recordQueries } from '../src/features/record/queries.ts'
 import { encode, TABLES, type TableKind, untyped } from '../src/features/record/tables.ts'
-import type { Entry, Incident, Line, Review } from '../src/store/record.ts'
+import type { AuditEntry, Entry, Incident, Review } from '../src/store/record.ts'
 import type { Db, SloRow } from '../src/store/schema.ts'
 import { DAY_MS, HOUR_MS } from '../src/values/time.ts'
 import { median, type Row, table } from './rows.ts'
@@ -58,8 +58,8 @@ const askerIn = (place: string, thread: string, at = NOW): Asker => ({
 interface Sample {
   readonly review: Review
   readonly incident: Incident
-  readonly entry: Entry
-  readonly lines: readonly Line[]
+  readonly entry: AuditEntry
+  readonly entries: readonly Entry[]
 }
 
 type NewRows = Pick<Record<TableKind, object[]>, 'review' | 'incident' | 'entry' | 'line'>
@@ -81,7 +81,7 @@ function pastOf(slo: SloRow, firstNumber: number, sample: Sample): NewRows {
     rows.incident.push(incident)
     const change = { change: id, nth: 0, sequence: 1000 + number, at: endsAt, madeIn: place, after: incident }
     rows.entry.push({ ...sample.entry, ...change, place, slo: slo.id, incident: id, number })
-    for (const line of sample.lines) {
+    for (const line of sample.entries) {
       const text = line.kind === 'cause' ? CAUSES[nth % CAUSES.length] : line.text
       const isDone = line.kind === 'action' && nth % 10 > 0
       rows.line.push({ ...line, id: `${id}${line.kind}`, review: id, place, text, isDone, addedAt: endsAt })
@@ -133,7 +133,7 @@ async function openCompany(teams: number, folder: string) {
     find('incident', all),
     find('entry', { ...all, act: 'log' }),
   ])
-  const sample = { review, incident, entry, lines: await find('line', all) } as Sample
+  const sample = { review, incident, entry, entries: await find('line', all) } as Sample
   const slos = (await find('slo', all)).toSorted((a, b) => a.key.localeCompare(b.key))
   for (const [at, slo] of slos.entries()) await opened.use(inserts).add(pastOf(slo, 2 + at * INCIDENTS_OF_SLO, sample))
   // The daily upkeep gives the database its statistics.

@@ -3,7 +3,7 @@
 import { z } from 'zod'
 import { documentsField } from '../src/features/documents/document.ts'
 import { costFields } from '../src/features/incidents/cost.ts'
-import { lineFields } from '../src/features/incidents/lines/json.ts'
+import { entryFields } from '../src/features/incidents/entries/json.ts'
 import { incidentFields } from '../src/features/record/describe.ts'
 import { figuresAnswer } from '../src/features/reports/spread.ts'
 import { balanceFields } from '../src/features/slos/budget-json.ts'
@@ -23,7 +23,7 @@ interface Schema {
 /** A shape comes before those that it contains. */
 const NAMED = Object.entries({
   Incident: incidentFields,
-  Line: lineFields,
+  Line: entryFields,
   Cost: costFields,
   Figures: figuresAnswer,
   Document: documentsField.element,

@@ -1,9 +1,9 @@
 // The path of an input. Each step may answer a message, and the first that does wins.
 
 import { askAssistant, readStartOver, withModelFailure } from './assistant/assistant.ts'
-import { readCatchUp } from './assistant/talk/catch-up.ts'
-import type { ThreadReading } from './assistant/talk/read-thread.ts'
-import { withTalkRead } from './assistant/talk/step.ts'
+import { readCatchUp } from './assistant/messages/catch-up.ts'
+import type { ThreadReading } from './assistant/messages/read-thread.ts'
+import { withMessagesRead } from './assistant/messages/step.ts'
 import { homeCall } from './core/call.ts'
 import { isCalculation, isWrite } from './core/command.ts'
 import type { Context } from './core/context.ts'
@@ -14,19 +14,18 @@ import { isAboutWords, unlessBug } from './core/refusals.ts'
 import { hasQuestion, layOut } from './core/replies/layout.ts'
 import { plainReply } from './core/replies/plain-text.ts'
 import type { Reply } from './core/reply.ts'
-import type { OpenTurn } from './core/run/answer.ts'
 import {
   type Answered,
   type AnswerTurn,
-  afterReceipt,
+  afterConfirmation,
   answerCall,
   answerError,
   answerRequest,
+  type OpenTurn,
+  withConfirmation,
   withReadParts,
-  withReceipt,
 } from './core/run/answer.ts'
-import type { Request } from './core/run/request.ts'
-import { type CallRequest, readRequest } from './core/run/request.ts'
+import { type CallRequest, type Request, readRequest } from './core/run/request.ts'
 import { readShortAnswer } from './core/run/short-answer.ts'
 import { confirmingWrite } from './core/run/typed-command.ts'
 import { readTypedLine } from './core/run/typed-line.ts'
@@ -34,8 +33,8 @@ import { type Thread, withZoneKept } from './core/thread.ts'
 import { withAwaitedAsked } from './features/budgets/awaited.ts'
 import { readImport } from './features/imports/recognise.ts'
 import { bringUpEarlier } from './features/incidents/bring-up-earlier.ts'
+import { readLabelledLines } from './features/incidents/entries/labelled.ts'
 import type { Finding } from './features/incidents/findings/finding.ts'
-import { readLabelledLines } from './features/incidents/lines/labelled.ts'
 import { readPastedTimeline } from './features/incidents/paste/recognise.ts'
 import type { Change } from './features/record/change.ts'
 import { readAfterHome } from './features/slo-command/after-home.ts'
@@ -103,7 +102,7 @@ async function firstAnswer(typed: string, turn: AnswerTurn): Promise<Answered> {
   const text = typed.replace(/^\/\S+\s+/, '')
   const exact = await readBy(EXACT, text, turn.context)
   if (exact) return answerExact(exact, text, turn)
-  return withTalkRead(text, turn, { tellsOfTrouble, onlyAsks }, (next, reading) =>
+  return withMessagesRead(text, turn, { tellsOfTrouble, onlyAsks }, (next, reading) =>
     reading ? withModel(text, next, reading) : withoutModel(text, next),
   )
 }
@@ -131,7 +130,7 @@ async function answerTyped(request: Request, typed: string, turn: AnswerTurn): P
   const signs = kind === 'note' && text !== '' ? await readRelapse(text, turn.context) : []
   if (signs.length === 0) return answerRequest(request, turn)
   const asked = await keep(signs, typed, turn)
-  return withReceipt(await answerRequest(request, afterReceipt(turn, asked)), asked, turn)
+  return withConfirmation(await answerRequest(request, afterConfirmation(turn, asked)), asked, turn)
 }
 
 /** What needs no understanding, and so never reaches a language model. */
@@ -167,11 +166,11 @@ async function answerExact(exact: Candidate, text: string, turn: AnswerTurn): Pr
   const writes = isWrite(context.commands, read.call) && read === exact
   if (writes && ['note', 'timeline'].includes(read.call.form)) return answerLines(read, text, turn)
   const asked = writes || context.model ? undefined : await keep(await readTrouble(text, context), text, turn)
-  const answered = await answerCall(read, afterReceipt(turn, asked))
+  const answered = await answerCall(read, afterConfirmation(turn, asked))
   // An alert that may have been an outage has its own question, so the thread only remembers its trouble.
   if (asked?.thread?.askedTrouble && asked.blocks.length === 0 && hasQuestion(answered.outcome.reply))
     return { ...answered, changes: { ...asked.thread, ...answered.changes } }
-  return withReceipt(answered, asked, turn)
+  return withConfirmation(answered, asked, turn)
 }
 
 /** Lines are kept as they are, but the record has to show what they say of the outage. */
@@ -181,16 +180,20 @@ async function answerLines(read: Candidate, text: string, turn: AnswerTurn): Pro
   const beginsReview = read.call.form === 'timeline' && !context.thread.review
   const figures = beginsReview ? [] : await door.readFiguresInLine(text, context)
   const findings = beginsReview || figures.length > 0 ? figures : await readTroubleInLine(text, context)
-  const receipt = await keep(findings, text, turn)
-  const answered = await withReceipt(await answerCall(read, afterReceipt(turn, receipt)), receipt, turn)
-  if (receipt) return answered
+  const confirmation = await keep(findings, text, turn)
+  const answered = await withConfirmation(
+    await answerCall(read, afterConfirmation(turn, confirmation)),
+    confirmation,
+    turn,
+  )
+  if (confirmation) return answered
   const after = { ...context, thread: { ...context.thread, ...answered.changes } }
   return withReadParts(answered, await door.askAboutLine(text, after), turn)
 }
 
 async function withModel(text: string, turn: AnswerTurn, reading: ThreadReading): Promise<Answered> {
-  const { receipt, isOfMessage, found } = reading
-  const recorded = receipt && isOfMessage ? plainReply(layOut(receipt)) : undefined
+  const { confirmation, isOfMessage, found } = reading
+  const recorded = confirmation && isOfMessage ? plainReply(layOut(confirmation)) : undefined
   const gist = {
     asksToDeploy: asksToDeploy(text),
     isGeneral: isGeneralQuestion(text),

@@ -47,7 +47,7 @@ export interface Overheard {
 
 interface Channel {
   announced?: InPlace & FoundChannel
-  /** The threads that have talk. */
+  /** The threads that have messages. */
   readonly threads: Set<string>
   /** When the conversation at its top level began. */
   askedAt?: number
@@ -56,7 +56,7 @@ interface Channel {
 }
 
 /** A thread or a top level. */
-interface Talk extends Recent {
+interface KeptConversation extends Recent {
   /** Its channel's key. */
   readonly channel: string
   readonly messages: ThreadMessage[]
@@ -70,9 +70,9 @@ function noteDropped(channel: Channel, messages: readonly ThreadMessage[]): void
 }
 
 /** The first message, and as many of the latest as a question gets. */
-function recentOf(talk: Talk | undefined): Recent {
-  if (!talk) return { messages: [] }
-  const { messages: all, missing, askedAt } = talk
+function recentOf(conversation: KeptConversation | undefined): Recent {
+  if (!conversation) return { messages: [] }
+  const { messages: all, missing, askedAt } = conversation
   const messages = [...all.slice(0, 1), ...all.slice(Math.max(1, all.length - MOST_MESSAGES + 1))]
   let size = messages.reduce((sum, each) => sum + sizeOf(each), 0)
   while (size > LIMITS.question) size -= sizeOf(messages.splice(1, 1)[0] as ThreadMessage)
@@ -82,7 +82,7 @@ function recentOf(talk: Talk | undefined): Recent {
 const keyOf = ({ workspace, place }: InPlace, thread?: string): string => JSON.stringify([workspace, place, thread])
 
 export function createOverheard(): Overheard {
-  const threads = new LRUCache<string, Talk>({
+  const threads = new LRUCache<string, KeptConversation>({
     maxSize: LIMITS.all,
     sizeCalculation: ({ size }) => size + LIMITS.perMessage,
     dispose: ({ channel, messages }) => messages[0] && noteDropped(channels.memo(channel), messages),
@@ -98,15 +98,15 @@ export function createOverheard(): Overheard {
 
   function channelReader(asker: Asker, isTopLevel: boolean): ChannelReader {
     const { threads: ids } = channels.memo(keyOf(asker))
-    const talkIn = (id?: string): Recent => recentOf(threads.get(keyOf(asker, id)))
+    const recentIn = (id?: string): Recent => recentOf(threads.get(keyOf(asker, id)))
     async function* pages(from: number, to: number): AsyncGenerator<ChannelPage> {
-      const { messages: all, missing } = talkIn()
+      const { messages: all, missing } = recentIn()
       const messages = all.filter(({ at }) => from <= at && at <= to)
-      const latest = [...ids].map((id) => ({ id, lastAt: talkIn(id).messages.at(-1)?.at ?? 0 }))
+      const latest = [...ids].map((id) => ({ id, lastAt: recentIn(id).messages.at(-1)?.at ?? 0 }))
       yield { messages, count: messages.length, threads: latest, hasMore: !!missing && (all[1]?.at ?? from) >= from }
     }
     async function* readThread(id: string): AsyncGenerator<Recent> {
-      yield talkIn(id)
+      yield recentIn(id)
     }
     return {
       isTopLevel,
@@ -115,7 +115,7 @@ export function createOverheard(): Overheard {
         const { name = '', isDirect, isPrivate = false } = places.of({ ...asker, place })
         return isDirect === false ? { name, isPrivate } : undefined
       },
-      readThread: async (id) => talkIn(id),
+      readThread: async (id) => recentIn(id),
       read: (part, ms) =>
         readInTime(
           part === 'whole' ? readChannel(pages(0, Infinity), readThread) : readChannel(pages(part.from, part.to)),
@@ -195,7 +195,7 @@ export function createOverheard(): Overheard {
     add(asker, message) {
       const key = keyOf(asker, asker.thread)
       const channel = keyOf(asker)
-      const before: Talk = threads.get(key) ?? { channel, messages: [], size: 0 }
+      const before: KeptConversation = threads.get(key) ?? { channel, messages: [], size: 0 }
       const kept = { ...message, text: message.text.slice(0, LIMITS.message) }
       before.messages.push(kept)
       let size = before.size + sizeOf(kept)

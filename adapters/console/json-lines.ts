@@ -92,7 +92,7 @@ async function sendEvents(bot: Bot, line: Extract<JsonLine, { asker: unknown }>,
   const channel = overheard.announce(asker)
   if (channel) await bot.watching?.noteChannel(workspace, channel, now)
   if ('overheard' in line && !places.of(asker).isDirect && bot.watching?.isWatched(workspace, place))
-    await bot.watching.noteTalk({ workspace, place, thread, at: line.overheard.at, change: 'new' }, now)
+    await bot.watching.noteActivity({ workspace, place, thread, at: line.overheard.at, change: 'new' }, now)
 }
 
 function toJson<T extends { readonly reply: Reply }>({ reply, ...more }: T) {

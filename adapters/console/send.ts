@@ -19,7 +19,7 @@ interface Post extends Edit {
 
 export interface Outbox {
   readonly poster: Required<Pick<Poster, 'names'>> & Poster
-  /** The talk that the poster's `channels` read. */
+  /** The messages that the poster's `channels` read. */
   readonly overheard: Overheard
   /** Remembers what somebody has called themselves. */
   met(person: string, name: string): void

@@ -22,7 +22,7 @@ import { isRefused } from './errors.ts'
 import { isCurrent, waitingAtMost } from './gateway.ts'
 import { peopleNamed } from './people.ts'
 import { factsOf, isPublic, TO_READ } from './public.ts'
-import { readSince } from './watched-talk.ts'
+import { readSince } from './watched-messages.ts'
 
 /** Discord's limits are a few requests in a few seconds, so reading several threads in a row has to wait that long. */
 const LONGEST_WAIT_MS = 5000
@@ -108,7 +108,7 @@ async function describePublic(guild: Guild): Promise<Map<string, WatchedChannel>
   return new Map(readable.map(({ place, name }) => [place, { name, isPrivate: false }]))
 }
 
-/** The public threads that may have talk since then, however old they are. Discord lists the last to be archived first. */
+/** The public threads that may have messages since then, however old they are. Discord lists the last to be archived first. */
 async function threadsSince({ threads }: Watchable, from: number): Promise<AnyThreadChannel[]> {
   const all = [...(await threads.fetchActive()).threads.values()]
   for (let before: number | undefined, hasMore = true; hasMore;) {

@@ -79,7 +79,7 @@ export function readThreadMessage(message: Message): ThreadMessage {
 const isToBot = ({ mentions, client, guild }: Message): boolean =>
   mentions.users.has(client.user.id) || mentions.roles.has(guild?.roles.botRoleFor(client.user)?.id ?? '')
 
-export function isTalk(message: Message): boolean {
+export function isWrittenMessage(message: Message): boolean {
   const { system, type, author, client } = message
   return !system && type !== MessageType.ThreadStarterMessage && author.id !== client.user.id && !isToBot(message)
 }
@@ -134,10 +134,10 @@ export async function readThread(client: Client, place: string, since?: number):
     const all = oldestFirst(page.values())
     // A thread's first message stands in its channel, except in a forum.
     const first = after || page.has(thread.id) ? null : await firstMessageIn(thread)
-    const talk = [first ?? [], all].flat().filter(isTalk)
+    const written = [first ?? [], all].flat().filter(isWrittenMessage)
     count += all.length
-    emptied += talk.filter(isEmptied).length
-    const messages = readAll(talk)
+    emptied += written.filter(isEmptied).length
+    const messages = readAll(written)
     const last = all.at(-1)
     return {
       messages,
@@ -177,8 +177,8 @@ async function* pagesBack({ messages }: GuildTextBasedChannel, until?: number): 
 
 /** Discord reports neither: without the permission it sends no messages, and without the intent it sends them empty. */
 export function isHidden(all: readonly Message[], hasMessages: boolean): boolean {
-  const talk = all.filter(isTalk)
-  return readAll(talk).length === 0 && (talk.some(isEmptied) || (all.length === 0 && hasMessages))
+  const written = all.filter(isWrittenMessage)
+  return readAll(written).length === 0 && (written.some(isEmptied) || (all.length === 0 && hasMessages))
 }
 
 /** A thread may have been started on a question to the bot, or on the answer. */
@@ -195,13 +195,13 @@ async function* readEnd(client: Client, place: string, isOfChannel = false): Asy
   for await (const page of pagesBack(thread)) {
     all = [...page, ...all]
     if (isHidden(all, Boolean(thread.messageCount))) return yield { messages: [], missing: 'refused' }
-    const messages = readAll(all.filter(({ id }) => id !== thread.id).filter(isTalk))
+    const messages = readAll(all.filter(({ id }) => id !== thread.id).filter(isWrittenMessage))
     // The first message may be slow.
     if (all.length === page.length) yield { messages, missing: 'part' }
     const first = await starter
     const own = ownMessages([first ?? [], all].flat(), thread.id)
     yield {
-      messages: [...readAll(first && isTalk(first) ? [first] : []), ...messages],
+      messages: [...readAll(first && isWrittenMessage(first) ? [first] : []), ...messages],
       ...(own[0] && { own }),
       ...((page.length === PAGE || first === undefined) && { missing: 'part' }),
       ...(first && isAsked(first) && { askedAt: first.createdTimestamp }),
@@ -234,7 +234,7 @@ async function* pagesOf(channel: TextChannel | NewsChannel, part: ChannelPart): 
   for await (const page of pagesBack(channel, to)) {
     const within = page.filter(({ createdTimestamp }) => createdTimestamp >= from)
     if (!hasText && isHidden(within, false)) throw new HiddenError()
-    const messages = readAll(within.filter(isTalk))
+    const messages = readAll(within.filter(isWrittenMessage))
     hasText ||= messages.length > 0
     yield { messages, count: within.length, threads: threadsIn(channel, page), hasMore: within.length === PAGE }
     if (within.length < PAGE) return
@@ -275,5 +275,5 @@ export async function readParent({ channel, reference, type }: Message): Promise
         ? firstMessageIn(channel)
         : null
   const parent = await within(PARENT_MS, withoutWaiting(fetchIt))
-  return parent && isTalk(parent) ? readThreadMessage(parent) : undefined
+  return parent && isWrittenMessage(parent) ? readThreadMessage(parent) : undefined
 }

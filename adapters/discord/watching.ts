@@ -11,12 +11,12 @@ import {
   SnowflakeUtil,
 } from 'discord.js'
 import { CLAIMED_MS } from '../../src/core/platform/deduplicate.ts'
-import { isWanted, type TalkEvent, type Watching } from '../../src/core/platform/watching.ts'
+import { isWanted, type MessageActivity, type Watching } from '../../src/core/platform/watching.ts'
 import { asFound, isWatchable } from './channel-source.ts'
 import { isPublic } from './public.ts'
-import { isWatchedTalk } from './watched-talk.ts'
+import { isWatchedMessage } from './watched-messages.ts'
 
-type Where = Pick<TalkEvent, 'workspace' | 'place' | 'thread' | 'isWholeThread'>
+type Where = Pick<MessageActivity, 'workspace' | 'place' | 'thread' | 'isWholeThread'>
 
 /** Undefined in direct messages and private threads. */
 function locate(channel: Channel | null | undefined): Where | undefined {
@@ -25,9 +25,9 @@ function locate(channel: Channel | null | undefined): Where | undefined {
   return place ? { workspace: `discord:${channel.guildId}`, place, thread } : undefined
 }
 
-async function note(watching: Watching, where: Where | undefined, id: string, change: TalkEvent['change']) {
+async function note(watching: Watching, where: Where | undefined, id: string, change: MessageActivity['change']) {
   if (where && isWanted(watching, where.workspace, where.place, change === 'new'))
-    await watching.noteTalk({ ...where, at: SnowflakeUtil.timestampFrom(id), change }, Temporal.Now.instant())
+    await watching.noteActivity({ ...where, at: SnowflakeUtil.timestampFrom(id), change }, Temporal.Now.instant())
 }
 
 export async function noteMessage(watching: Watching, message: Message, change: 'new' | 'edited'): Promise<void> {
@@ -35,7 +35,7 @@ export async function noteMessage(watching: Watching, message: Message, change: 
   // A pin or a link preview is an update too, but leaves the time of the last edit as it is.
   if (change === 'edited' && Temporal.Now.instant().epochMilliseconds - (editedTimestamp ?? 0) >= CLAIMED_MS) return
   // An update may lack the author, whatever the types say.
-  if (!author || isWatchedTalk(message)) await note(watching, locate(channel), id, change)
+  if (!author || isWatchedMessage(message)) await note(watching, locate(channel), id, change)
 }
 
 /** The event doesn't say whose message it was, so the bot's own are noted too. */

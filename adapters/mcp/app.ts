@@ -31,7 +31,7 @@ export function createServers(bot: Bot, has: readonly Need[]): (asker: () => Ask
         const meant = calls({ ...args, page })
         if (typeof meant === 'string') return textResult(meant)
         const [first, second] = meant
-        // A verdict has a watch read its unread talk, and the figures beside it have to count that too.
+        // A verdict has a watch read its unread messages, and the figures beside it have to count that too.
         const more = second && (await bot.read(second, asker()))
         const reply = await bot.read(first, asker())
         return render(reply, more, 'page' in first.raw ? 1 : page)

@@ -78,7 +78,7 @@ export function createApi({ bot, log, host, port, hasPrometheus, ...access }: Ap
     return handler.fetch(new Request(url, { method: 'POST', headers }), { parsedBody })
   }
 
-  /** An outage that somebody has told may be missing, so no verdict can be trusted. */
+  /** An outage that somebody has reported may be missing, so no verdict can be trusted. */
   async function refuseUnlessSaving(): Promise<void> {
     const store = await access.store()
     try {
@@ -95,7 +95,7 @@ export function createApi({ bot, log, host, port, hasPrometheus, ...access }: Ap
     const { slo, min, wait, override } = readQuery(url, ['slo', 'min', 'wait', 'override'], help)
     const { answer } = await bot.read(sloCall('gate', { slo, min, wait, override }), gateAsker(asker))
     if ('allowed' in answer) {
-      // After the verdict, which may have waited minutes for watched talk.
+      // After the verdict, which may have waited minutes for watched messages.
       await refuseUnlessSaving()
       return Response.json(answer, { status: answer.allowed ? 200 : 409 })
     }

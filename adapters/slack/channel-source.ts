@@ -21,7 +21,7 @@ import {
   type SlackChannel,
 } from './locate.ts'
 import type { ReadLimit } from './read-limit.ts'
-import { type Progress, readActivity, readReplies, readTopLevel } from './watched-talk.ts'
+import { type Progress, readActivity, readReplies, readTopLevel } from './watched-messages.ts'
 
 const CACHE = { max: 5000, ttl: 10 * 60 * 1000 }
 /** A list of one page is always loaded again, and each further page keeps it for so long. */

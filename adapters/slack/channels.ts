@@ -188,18 +188,18 @@ function threadReaders(
 ): Partial<Sender> {
   const thread = threadOf(sender)
   // A mention in the channel begins its thread, and in direct messages everything is said to the bot.
-  const hasTalk = thread !== undefined && thread !== event?.ts && !sender.direct
+  const hasMessages = thread !== undefined && thread !== event?.ts && !sender.direct
   return {
     history: (after) => readThread(reader, sender, after),
     ...(isInChannel(sender) && {
       channelReader: {
-        isTopLevel: !hasTalk,
+        isTopLevel: !hasMessages,
         describe,
         readThread: (id) => readRecent(reader, sender, id),
         read: (part, ms) => readChannelPart(reader, sender, part, ms),
       },
     }),
-    ...(hasTalk && {
+    ...(hasMessages && {
       recent: () => readRecent(reader, sender, thread),
       parent: () => readParent(reader, sender, thread),
     }),

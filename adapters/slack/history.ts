@@ -75,8 +75,11 @@ const isToBot = ({ text = '' }: SlackMessage, { context }: Pick<Reader, 'context
 const isOfBot = ({ user, bot_id }: SlackMessage, { context }: Pick<Reader, 'context'>): boolean =>
   (user !== undefined && user === context.botUserId) || (bot_id !== undefined && bot_id === context.botId)
 
-export const isTalk = (message: SlackMessage, { context }: Pick<Reader, 'context'>, subtypes = WRITTEN): boolean =>
-  subtypes.includes(message.subtype) && !isOfBot(message, { context }) && !isToBot(message, { context })
+export const isWrittenMessage = (
+  message: SlackMessage,
+  { context }: Pick<Reader, 'context'>,
+  subtypes = WRITTEN,
+): boolean => subtypes.includes(message.subtype) && !isOfBot(message, { context }) && !isToBot(message, { context })
 
 /** The bot's own messages in a thread. What went through the response URL of a command or a button has no user. */
 function ownMessages(all: readonly SlackMessage[], thread: string, reader: Reader): OwnMessage[] {
@@ -128,7 +131,7 @@ export function createMessageDecoder({ fetchUser, isOutside }: Reader, link: (ts
 function createDecoder(reader: Reader, link: (ts: string) => string) {
   const decode = createMessageDecoder(reader, link)
   return async (messages: readonly SlackMessage[]): Promise<ThreadMessage[]> =>
-    (await Promise.all(messages.filter((each) => isTalk(each, reader)).map(decode))).filter(
+    (await Promise.all(messages.filter((each) => isWrittenMessage(each, reader)).map(decode))).filter(
       (message) => !isBlank(message),
     )
 }
@@ -231,11 +234,11 @@ async function* readEnd(reader: Reader, sender: Sender, thread: string, most = M
     const first = found.get(thread)
     const replies = [...found.values()].filter(isReply).sort((a, b) => Number(a.ts) - Number(b.ts))
     const afterGap = replies.filter(({ ts }) => msOf(ts) >= skippedTo)
-    const talk = await decode(afterGap.length > 0 ? afterGap : replies)
+    const written = await decode(afterGap.length > 0 ? afterGap : replies)
     const own = ownMessages([...(first ? [first] : []), ...replies.slice(-most)], thread, reader)
-    const hasAll = !page.hasMore && skippedTo === 0 && talk.length <= most
+    const hasAll = !page.hasMore && skippedTo === 0 && written.length <= most
     yield {
-      messages: [...(await decode(first ? [first] : [])), ...talk.slice(-most)],
+      messages: [...(await decode(first ? [first] : [])), ...written.slice(-most)],
       ...(own[0] && { own }),
       ...(!hasAll && { missing: 'part' }),
       ...(first && isToBot(first, reader) && { askedAt: msOf(thread) }),

@@ -13,7 +13,7 @@ const MINUTE_MS = 60_000
 const MOST_FOR_CHANNELS = 42
 /** Half of what Slack allows for each method. */
 const MOST_FOR_WATCHING = 25
-/** Reading the past leaves the rest of that to new talk. */
+/** Reading the past leaves the rest of that to new messages. */
 const MOST_FOR_PAST = 15
 /** If the store takes longer or fails, a replica goes by its own count. */
 const PATIENCE_MS = 300

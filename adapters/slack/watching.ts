@@ -4,14 +4,14 @@
 import type { App } from '@slack/bolt'
 import { z } from 'zod'
 import type { Claims } from '../../src/core/platform/deduplicate.ts'
-import { isWanted, type TalkEvent, type Watching } from '../../src/core/platform/watching.ts'
+import { isWanted, type MessageActivity, type Watching } from '../../src/core/platform/watching.ts'
 import { asFound, joinKey } from './channel-source.ts'
 import type { Channels, Delivery } from './channels.ts'
 import { msOf } from './history.ts'
 import { CONVERSIONS, type Infos } from './locate.ts'
 import { decodeByAuthor } from './markup.ts'
 import { eventWorkspace, readDeletion } from './receive.ts'
-import { isWatchedTalk } from './watched-talk.ts'
+import { isWatchedMessage } from './watched-messages.ts'
 
 const message = z.looseObject({
   ts: z.string(),
@@ -30,7 +30,7 @@ interface Body {
 }
 
 /** The channel of an event about a message in one. A mention comes like this too, besides its own event. */
-const talkPlace = ({ event }: Body): string | undefined =>
+const placeOfMessage = ({ event }: Body): string | undefined =>
   event?.type === 'message' && (event.channel_type === 'channel' || event.channel_type === 'group')
     ? String(event.channel)
     : undefined
@@ -38,11 +38,11 @@ const talkPlace = ({ event }: Body): string | undefined =>
 const ownWords = (each: Message): string => decodeByAuthor(each, each.bot_id !== undefined).text
 
 /** Undefined if what people said to each other stays the same. */
-function readChange({ body, context }: Delivery): Omit<TalkEvent, 'workspace' | 'place'> | undefined {
+function readChange({ body, context }: Delivery): Omit<MessageActivity, 'workspace' | 'place'> | undefined {
   const event = messageEvent.safeParse((body as Body).event).data
   // A deleted message that has replies is changed to a tombstone, which isn't talk.
   const [before, after] = [event?.previous_message, event?.subtype === 'message_changed' ? event.message : event].map(
-    (each) => (each && isWatchedTalk(each, { context }) ? each : undefined),
+    (each) => (each && isWatchedMessage(each, { context }) ? each : undefined),
   )
   const changed = after ?? before
   // Link previews and replies change a message too.
@@ -67,7 +67,7 @@ export function addWatching(
   const processEvent = app.processEvent.bind(app)
   app.processEvent = (received) => {
     const { body } = received
-    const place = talkPlace(body)
+    const place = placeOfMessage(body)
     const isNew = !body.event?.previous_message
     // In Enterprise Grid, the channel may be stored under another of the organisation's workspaces.
     const goesOn =
@@ -79,18 +79,18 @@ export function addWatching(
   }
   if (!watching) return
 
-  const noteTalk = async (args: Delivery, place: string): Promise<void> => {
+  const noteActivity = async (args: Delivery, place: string): Promise<void> => {
     const [change, named] = [readChange(args), eventWorkspace(args.body)]
     if (!change) return
     const workspace = watching.wasWatched(named, place) ? named : await home(args.context, named, place)
     if (isWanted(watching, workspace, place, change.change === 'new'))
-      await watching.noteTalk({ workspace, place, ...change }, Temporal.Now.instant())
+      await watching.noteActivity({ workspace, place, ...change }, Temporal.Now.instant())
   }
   app.use(async (args) => {
-    const place = talkPlace(args.body as Body)
+    const place = placeOfMessage(args.body as Body)
     if (!place) return args.next()
     const isDeletion = readDeletion((args.body as Body).event, args.body) !== undefined
-    await Promise.all([noteTalk(args, place), isDeletion && args.next()])
+    await Promise.all([noteActivity(args, place), isDeletion && args.next()])
   })
 
   const noteChannel = async ({ client, body }: Delivery, id: string): Promise<void> => {

@@ -2,14 +2,14 @@
 
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { type Concept, type Entry, isSystem, unmarkedText } from '../../src/features/concepts/content/entry.ts'
+import { type Concept, isSystem, type LibraryEntry, unmarkedText } from '../../src/features/concepts/content/entry.ts'
 import type { Fault } from '../../src/features/concepts/content/faults.ts'
 import type { ContentFile } from '../../src/features/concepts/content/files.ts'
 import type { Library } from '../../src/features/concepts/library.ts'
 import { ROOT } from '../../src/lib/runtime/paths.ts'
 import { BLIND, FIELD, ids, QUERIES } from '../queries.ts'
 
-const fileOf = (entry: Entry): string => `content/${isSystem(entry) ? 'system' : entry.type}s/${entry.id}.md`
+const fileOf = (entry: LibraryEntry): string => `content/${isSystem(entry) ? 'system' : entry.type}s/${entry.id}.md`
 
 /** Not today's date, so that an old checkout passes, and so does a new entry while others wait for their check. */
 const LAST_RELEASE = /^## \d\S+ \((.+)\)$/m.exec(readFileSync(join(ROOT, 'CHANGELOG.md'), 'utf8'))?.[1] ?? ''
@@ -33,7 +33,7 @@ function* conceptProblems(entry: Concept, library: Library): Generator<string> {
   }
 }
 
-function* nameProblems(entry: Entry, library: Library): Generator<string> {
+function* nameProblems(entry: LibraryEntry, library: Library): Generator<string> {
   // A concept answers for a topic of the same name.
   const namesake = library.concepts.find(({ id, title }) => id === entry.id || title === entry.title)
   const owners = [entry.id, entry.type === 'topic' ? namesake?.id : undefined]
@@ -54,12 +54,12 @@ const SECONDARY: readonly string[] = [
   'martinfowler.com/bliki/',
 ]
 
-const sourceProblems = ({ sources }: Entry): string[] =>
+const sourceProblems = ({ sources }: LibraryEntry): string[] =>
   sources
     .filter(({ primary, url }) => primary && SECONDARY.some((part) => url.includes(part)))
     .map(({ title }) => `"${title}" explains other people's work, so remove its "primary: true"`)
 
-export const entryFaults = (entry: Entry, library: Library): Fault[] =>
+export const entryFaults = (entry: LibraryEntry, library: Library): Fault[] =>
   [
     ...nameProblems(entry, library),
     ...sourceProblems(entry),

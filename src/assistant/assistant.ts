@@ -81,7 +81,7 @@ async function begin(message: string, asked: Context, model: Model, asking: Aski
   const review = await threadReview(reader)
   const view = review && (await viewOf(review, reader))
   const member = await memberBehind(context, asked)
-  // That receipt was worded for the member.
+  // That confirmation was worded for the member.
   const recorded = asking.recorded && (member ? '(What it says of an outage.)' : asking.recorded)
   const given = recorded && `Nines has just saved this from it, and shows that itself:\n${recorded}`
   const { isGeneral, onlyAsks = false } = asking.gist ?? {}
@@ -138,9 +138,9 @@ async function showLookups({ work, dialogue }: Running): Promise<void> {
 async function assist(message: string, context: Context, model: Model, asking: Asking) {
   const running = await begin(message, context, model, asking)
   const { work, dialogue } = running
-  // Whatever goes wrong later, a change that was saved gets its receipt.
+  // Whatever goes wrong later, a change that was saved gets its confirmation.
   const unlessChanged = (error: unknown): undefined => {
-    if (work.receipts.length === 0) throw error
+    if (work.confirmations.length === 0) throw error
     return unlessBug(error)
   }
   const guessed = await guessedDraft(asking.gist?.draft, running)
@@ -167,7 +167,7 @@ async function assist(message: string, context: Context, model: Model, asking: A
   const said = reply ?? (asking.recorded ? NOTHING_TO_ADD : undefined)
   if (!said) model.overrule('silent')
   const earlier = pickedParts(round?.sources ?? [], dialogue.material)
-  return said && { reply: withParts(said, ...earlier), writes: work.receipts.length > 0 }
+  return said && { reply: withParts(said, ...earlier), writes: work.confirmations.length > 0 }
 }
 
 /** The router's step. Undefined without a model, or if it fails or is at its limit. It may throw a Refusal. */

@@ -16,7 +16,7 @@ export function createDailyLimit(limit: number, store: () => Promise<Pick<Store,
     if (usedUp.get(workspace) === day) return false
     const { claims } = await store()
     const own = isUnasked ? `${day}watch/` : day
-    // Watching leaves half of the day's requests to questions, and reading the past leaves half of the rest to new talk.
+    // Watching leaves half of the day's requests to questions, and reading the past leaves half of the rest to new messages.
     const share = Math.floor(limit / (canWait ? 4 : 2))
     if (isUnasked && (await claims.count(workspace, own)) >= share) return false
     await claims.claim(workspace, own + randomUUID(), at.epochMilliseconds)

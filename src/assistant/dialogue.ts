@@ -17,7 +17,7 @@ import { uncheckedText, wordsToKeep } from './model-words.ts'
 import { ROUND, type Round } from './prompt.ts'
 import { estimateLinesTokens } from './size.ts'
 import type { Conversation } from './thread/conversation.ts'
-import { AFTER_OUTSIDE_TEXT, tiedToSharing, tiedToTalk } from './thread/ties.ts'
+import { AFTER_OUTSIDE_TEXT, tiedToMessages, tiedToSharing } from './thread/ties.ts'
 import { markUnbacked } from './thread/unbacked.ts'
 
 /**
@@ -211,7 +211,7 @@ export function openDialogue(kind: keyof typeof LIMITS, system: string, material
       const { unchecked, unbacked, hasSeries } = written
       const kept = markUnbacked(wordsToKeep(words, { unbacked: unchecked, hasSeries }), unbacked)
       const marked = `${(await isTrusted()) ? '' : AFTER_OUTSIDE_TEXT}${kept}`
-      return tiedToTalk(tiedToSharing(withVersions(marked, written.versions), reader), thread.talk)
+      return tiedToMessages(tiedToSharing(withVersions(marked, written.versions), reader), thread.written)
     },
   }
 }

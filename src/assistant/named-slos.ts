@@ -3,7 +3,7 @@
 import type { SloRow } from '../store/schema.ts'
 import { mentionsIn, slosCalled, withSharedNames } from '../values/slo-names.ts'
 
-/** Each word is compared with each name, so only the end of long talk is searched. */
+/** Each word is compared with each name, so only the end of a long conversation is searched. */
 const MOST_CHARACTERS = 20_000
 
 /** The one that was named last comes first. A name that several teams use means all of them. */

@@ -1,4 +1,4 @@
-// Puts the assistant's reply together: Nines' verdict, the model's words or a draft, the commands' own replies, a receipt and a question.
+// Puts the assistant's reply together: Nines' verdict, the model's words or a draft, the commands' own replies, a confirmation and a question.
 
 import { conceptCall } from '../core/call.ts'
 import type { Context } from '../core/context.ts'
@@ -9,7 +9,7 @@ import { plainBlock } from '../core/replies/plain-text.ts'
 import { compact, type Maybe, type Reply } from '../core/reply.ts'
 import { AlreadyKnown } from '../features/incidents/log/known.ts'
 import type { Work } from './commands/run.ts'
-import { joinReceipts } from './commands/several.ts'
+import { joinConfirmations } from './commands/several.ts'
 import type { Question } from './commands/waiting.ts'
 import type { Dialogue, Written } from './dialogue.ts'
 import { citationButtons, citationsToJson, sourcesText } from './documents/citations.ts'
@@ -98,21 +98,21 @@ function audienceOf(
 
 /** Undefined if there's nothing to show. */
 export function joinReply({ written, question, verdict }: Pieces, work: Work): Reply | undefined {
-  const { context, receipts } = work
+  const { context, confirmations } = work
   const hasSecondYes = written?.waitsFor !== undefined && question !== undefined
   const answers = compact([
     hasSecondYes ? withoutButtons(written, ({ label }) => label === 'Yes') : written,
     ...work.shown,
   ])
-  const receipt = receipts.length > 0 ? joinReceipts(receipts, context) : undefined
+  const confirmation = confirmations.length > 0 ? joinConfirmations(confirmations, context) : undefined
   const asked = question && questionReply(question, context)
-  const all = compact([...answers, receipt, asked])
+  const all = compact([...answers, confirmation, asked])
   const [first] = all
   if (!first) return undefined
   const parts = [
     { role: 'answer' as const, blocks: verdict.lead },
     ...answers.flatMap((each) => partsOfReply(each, 'answer', 'usual')),
-    ...(receipt ? partsOfReply(receipt, 'change', 'usual') : []),
+    ...(confirmation ? partsOfReply(confirmation, 'change', 'usual') : []),
     ...(asked ? partsOfReply(asked, 'question', 'answer') : []),
     ...verdict.parts,
     notDoneNote(work),
@@ -126,7 +126,7 @@ export function joinReply({ written, question, verdict }: Pieces, work: Work): R
       answer: Object.assign({}, first.answer, verdict.answer && { verdict: verdict.answer }),
       thread: Object.assign({}, ...all.map(({ thread }) => thread)),
       remembered:
-        compact([written?.remembered, receipt && '(Nines made the changes.)', waits]).join('\n') ||
+        compact([written?.remembered, confirmation && '(Nines made the changes.)', waits]).join('\n') ||
         "(A reply, which isn't kept.)",
     },
     ...parts,

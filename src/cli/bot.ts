@@ -1,6 +1,6 @@
 // Puts the features on the core's runner, which makes the bot that adapters get.
 
-import { asksToCatchUp } from '../assistant/talk/catch-up.ts'
+import { asksToCatchUp } from '../assistant/messages/catch-up.ts'
 import { forgetMessagesIn, keepExchange } from '../assistant/thread/kept.ts'
 import { readingChannel } from '../assistant/watching/open.ts'
 import type { Asker } from '../core/asker.ts'

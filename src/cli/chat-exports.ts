@@ -2,7 +2,7 @@
 
 import { readDiscordExport } from '../../adapters/discord/export.ts'
 import { readSlackExport } from '../../adapters/slack/export.ts'
-import { objectsIn } from '../assistant/talk/transcript.ts'
+import { objectsIn } from '../assistant/messages/transcript.ts'
 import type { ExportReader } from '../core/platform/transcript.ts'
 
 export const readExport: ExportReader = (text) => {

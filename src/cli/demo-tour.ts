@@ -10,7 +10,7 @@ interface Step {
   readonly isDone: (answer: Reply['answer'], writes: boolean) => boolean
 }
 
-const linesOf = (answer: object): readonly { readonly kind: string }[] => Reflect.get(answer, 'lines') ?? []
+const entriesOf = (answer: object): readonly { readonly kind: string }[] => Reflect.get(answer, 'lines') ?? []
 
 const WARM_UP: readonly Step[] = [
   { job: 'Look up a term', say: 'what is a circuit breaker?', isDone: ({ type }) => type === 'concept' },
@@ -31,7 +31,7 @@ const REVIEW: readonly Step[] = [
   {
     job: 'When I ask, give the cause',
     say: 'a config push set the bank timeout to 300ms',
-    isDone: (answer) => answer.type === 'review-lines' && linesOf(answer).some(({ kind }) => kind === 'cause'),
+    isDone: (answer) => answer.type === 'review-lines' && entriesOf(answer).some(({ kind }) => kind === 'cause'),
   },
   { job: 'Make up the other answers, then confirm', say: 'log it', isDone: ({ type }) => type === 'incident' },
   { job: 'Look for a repeat', say: 'have we had this before?', isDone: ({ type }) => type === 'similar-incidents' },

@@ -8,7 +8,7 @@ import { operator } from '../../adapters/console/receive.ts'
 import { createOutbox } from '../../adapters/console/send.ts'
 import type { ModelConfig } from '../assistant/config.ts'
 import type { Asker } from '../core/asker.ts'
-import { findIncidents, findLines, openReader } from '../features/record/reader.ts'
+import { findEntries, findIncidents, openReader } from '../features/record/reader.ts'
 import { mention } from '../lib/format/mentions.ts'
 import { countText, plural } from '../lib/format/numbers.ts'
 import type { Event } from '../lib/log.ts'
@@ -66,7 +66,7 @@ async function play({ slo, messages }: Team, core: Config['core'], model: ModelC
       const [place = '', thread = ''] = where.split('/')
       const asker = { ...askerAt(at, place), ...(thread && { thread }) }
       overheard.add(asker, { at, author: mention(by), text })
-      await bot.watching?.noteTalk({ workspace: asker.workspace, place, thread, at, change: 'new' }, asker.now)
+      await bot.watching?.noteActivity({ workspace: asker.workspace, place, thread, at, change: 'new' }, asker.now)
       dueAt ??= at + READ_AFTER_MS
       if ((messages[nth + 1]?.[0] ?? Infinity) <= dueAt) continue
       await parts.tick(instant(dueAt))
@@ -77,17 +77,17 @@ async function play({ slo, messages }: Team, core: Config['core'], model: ModelC
     const minutes = (budgetSeconds - (unconfirmed?.remainingSeconds ?? budgetSeconds)) / 60
     const reader = await openReader({ asker, store: parts.store, thread: {}, zones: { get: async () => 'UTC' } })
     const found = await findIncidents(reader, { isLogged: false })
-    const lines = await findLines(reader, { review: found.map(({ review }) => review) })
-    return { minutes, outages: found.length, lines }
+    const entries = await findEntries(reader, { review: found.map(({ review }) => review) })
+    return { minutes, outages: found.length, entries }
   } finally {
     await parts.close()
   }
 }
 
 /** Each check has its label, its cell in the table, and whether the record is right. */
-function compare({ truth }: Team, { minutes, outages, lines }: Awaited<ReturnType<typeof play>>) {
+function compare({ truth }: Team, { minutes, outages, entries }: Awaited<ReturnType<typeof play>>) {
   function found(label: string, wanted: readonly RegExp[], kind: string, isDone = false) {
-    const among = lines.filter((each) => each.kind === kind && each.isDone === isDone)
+    const among = entries.filter((each) => each.kind === kind && each.isDone === isDone)
     const { length } = wanted.filter((pattern) => among.some(({ text }) => pattern.test(text)))
     // A cause may take two lines, but an extra open action is work that nobody has to do.
     const extra = wanted === truth.open ? among.length - length : 0

@@ -30,7 +30,7 @@ const NO_COMMAND = 'none'
 const FALLBACKS = ['timeout', 'error', 'unusable', 'guards', 'silent', 'paused', 'busy', 'limit', 'store', 'too-long']
 const POSTED: readonly PostOutcome['outcome'][] = ['posted', 'refused', 'unknown', 'later']
 
-/** `names` are those of all commands. `contentFaults` counts what was left out of a team's content, and `unreadMs` is the age of the oldest unread talk. */
+/** `names` are those of all commands. `contentFaults` counts what was left out of a team's content, and `unreadMs` is the age of the oldest unread messages. */
 export function createMetrics(
   { connected, store }: HealthChecks,
   names: readonly string[],

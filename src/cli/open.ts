@@ -1,7 +1,7 @@
 // Opens the bot with all that it works with: the store, the content, the model, watches and the jobs that run by the clock.
 
 import { randomUUID } from 'node:crypto'
-import { openTalk } from '../assistant/watching/open.ts'
+import { openMessageReader } from '../assistant/watching/open.ts'
 import { sweepPlaces } from '../core/access/places.ts'
 import type { Bot } from '../core/bot.ts'
 import { createNotation } from '../core/run/notation.ts'
@@ -44,7 +44,7 @@ export interface OpenedBot {
   leftOut(): Promise<readonly Fault[]>
   /** Reads the content again. Throws a ContentError with what is newly wrong, and then all stays as it was. */
   reload(): Promise<Library>
-  /** Since when watched talk has been waiting to be read, in epoch milliseconds. */
+  /** Since when watched messages have been waiting to be read, in epoch milliseconds. */
   unreadSince(): number | undefined
 }
 
@@ -89,7 +89,7 @@ export async function open(config: Settings, options: OpenOptions = {}): Promise
         ),
   )
   const typed = createNotation(commands, prefix)
-  const { talk, watcher } = openTalk(config.core, {
+  const { messageReader, watcher } = openMessageReader(config.core, {
     ...options,
     ...base,
     store,
@@ -121,7 +121,7 @@ export async function open(config: Settings, options: OpenOptions = {}): Promise
     lost,
     poster,
     withModel,
-    talkReader: talk,
+    messageReader,
     channels: options.poster?.channels,
     onEvent: options.onEvent,
   })

@@ -1,6 +1,6 @@
 // The context: what a command may use besides its arguments.
 
-import type { Change, Edit, Entry } from '../store/record.ts'
+import type { AuditEntry, Change, Edit } from '../store/record.ts'
 import type { SloRow } from '../store/schema.ts'
 import type { OpenStore } from '../store/store.ts'
 import type { Clock } from '../values/types.ts'
@@ -12,10 +12,10 @@ import type { ChannelSource } from './platform/watching.ts'
 import type { Button, Field, Reply } from './reply.ts'
 import type { Folder, IndexOfRows } from './services/documents.ts'
 import type { Library } from './services/library.ts'
+import type { MessageReader } from './services/message-reader.ts'
 import type { Model } from './services/model.ts'
 import type { Prometheus } from './services/prometheus.ts'
 import type { Quiz } from './services/quiz.ts'
-import type { Talk } from './services/talk.ts'
 import type { TermCache } from './services/term-cache.ts'
 import type { Thread } from './thread.ts'
 
@@ -52,7 +52,7 @@ export interface Context extends Services {
   /** Sees each change to the record before it's saved, and resolves to the edits to save. It rejects to stop the change. */
   readonly screen?: ((change: ScreenedChange) => Promise<readonly Edit[]>) | undefined
   /** Checks each change to the record before it's saved. It resolves to undefined unless the change gives budget back. */
-  readonly weigh?: ((entries: readonly Entry[]) => Promise<Weight | undefined>) | undefined
+  readonly weigh?: ((entries: readonly AuditEntry[]) => Promise<Weight | undefined>) | undefined
   /** Hears of each change to the record once it's saved, and tells the channels that it concerns. It never rejects. */
   readonly onSaved?: ((change: Change) => Promise<void>) | undefined
   /** Tells what any channel of the workspace is like. Undefined if the platform can't. */
@@ -72,7 +72,7 @@ export interface Context extends Services {
   /** The words were typed after a slash command, so they're meant for Nines, and nobody else has seen them. */
   readonly isCommand?: boolean
   /** Reads what people write to each other. Undefined where nothing is ever read, as in a warm-up. */
-  readonly talkReader?: Talk<Context> | undefined
+  readonly messageReader?: MessageReader<Context> | undefined
   /** Whether the operator lets a question read its thread. */
   readonly overhears: boolean
   /** The terms that workspaces have defined in chat, so that a lookup needn't wait for the store. */

@@ -5,6 +5,6 @@ import { type AnswerTurn, writeFor } from '../core/run/answer.ts'
 import type { Finding } from '../features/incidents/findings/finding.ts'
 import { keepFindings } from '../features/incidents/findings/keep.ts'
 
-/** Resolves to the receipt, if there are any findings. */
+/** Resolves to the confirmation, if there are any findings. */
 export const keep = async (findings: readonly Finding[], text: string, turn: AnswerTurn): Promise<Reply | undefined> =>
   findings.length > 0 ? writeFor(text, (context) => keepFindings(findings, context), turn) : undefined

@@ -41,7 +41,7 @@ function subjectOf({ review, incidents }: SeenReview, reader: Reader): Subject {
 async function loadFromStore(given: Context): Promise<Scene> {
   const reader = await openReader(given)
   const seen = await threadReview(reader)
-  const review = seen && seen.incidents.length + seen.lines.length > 0 ? seen : undefined
+  const review = seen && seen.incidents.length + seen.entries.length > 0 ? seen : undefined
   const thread = review ? { ...given.thread, subject: subjectOf(review, reader) } : given.thread
   return {
     context: { ...given, thread },

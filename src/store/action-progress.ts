@@ -1,11 +1,11 @@
 // What the log keeps of an action for good: each change of its due day or its state, and that it was handed over, without any words.
 
-import type { Edit, Line } from './record.ts'
+import type { Edit, Entry } from './record.ts'
 
 /** The `act` of such an entry. */
 export const PROGRESS = 'progress'
 
-export type Progress = Pick<Line, 'id' | 'due' | 'isDone'>
+export type Progress = Pick<Entry, 'id' | 'due' | 'isDone'>
 
 export function isProgress({ before, after }: Edit<'line'>): boolean {
   if (!before || !after) return false
@@ -13,7 +13,7 @@ export function isProgress({ before, after }: Edit<'line'>): boolean {
   return before.due !== after.due || before.isDone !== after.isDone || hasOtherOwner
 }
 
-/** A line that moves to another review gets a new id, which begins with its first one. */
-export const firstIdOf = ({ id }: Pick<Line, 'id'>): string => id.split('~')[0] ?? id
+/** An entry that moves to another review gets a new id, which begins with its first one. */
+export const firstIdOf = ({ id }: Pick<Entry, 'id'>): string => id.split('~')[0] ?? id
 
-export const nextIdOf = (line: Line, suffix: string): string => `${firstIdOf(line)}~${suffix}`
+export const nextIdOf = (entry: Entry, suffix: string): string => `${firstIdOf(entry)}~${suffix}`

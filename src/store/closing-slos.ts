@@ -1,4 +1,4 @@
-// Keeps what counts on an SLO counting when that or a channel closes: reports, and an incident channel's unread talk.
+// Keeps what counts on an SLO counting when that or a channel closes: reports, and an incident channel's unread messages.
 
 import { randomBytes } from 'node:crypto'
 import { type RawBuilder, sql } from 'kysely'
@@ -27,7 +27,7 @@ async function findOpenSlos(db: Db, workspace: string): Promise<Pick<SloRow, 'id
   return rows
 }
 
-/** An incident channel's talk is only read for the open SLOs. So one that closes while some is unread gets a Hold in its place. */
+/** An incident channel's messages are only read for the open SLOs. So one that closes while some are unread gets a Hold in its place. */
 async function holdingUnread(db: Db, workspace: string, now: Ms, work: () => Promise<void>): Promise<void> {
   const unread = await findUnread(db, workspace, now)
   if (unread.length === 0) return work()
@@ -36,7 +36,7 @@ async function holdingUnread(db: Db, workspace: string, now: Ms, work: () => Pro
   const stillOpen = new Set((await findOpenSlos(db, workspace)).map(({ id }) => id))
   for (const { id, place } of before.filter((slo) => !stillOpen.has(slo.id))) {
     // A channel's own SLOs are still looked for there.
-    const times = unread.filter((talk) => talk.place !== place).map(({ lastAt }) => Number(lastAt))
+    const times = unread.filter((unread) => unread.place !== place).map(({ lastAt }) => Number(lastAt))
     if (times.length === 0) continue
     const since = Math.max(...times)
     await sql`insert into holds (workspace, place, id, slo, reason, since, until)

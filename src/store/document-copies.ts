@@ -49,7 +49,7 @@ export async function deleteDocumentCopies(db: Db, workspace?: string): Promise<
     return false
   }
 
-  // Whatever has deleted documents may have deleted lines too, and this covers both.
+  // Whatever has deleted documents may have deleted entries too, and this covers both.
   await eraseQuotes(db, workspace)
   for (const { text, at, ...key } of await naming('calls'))
     if (await isOutdated(key, text)) await deleteCall(db, key, text)

@@ -1,4 +1,4 @@
-// Tells which channels are for incidents. Whatever is told there and fits no SLO may be on any team's.
+// Tells which channels are for incidents. Whatever is reported there and fits no SLO may be on any team's.
 
 import type { PlaceRow } from './schema.ts'
 

@@ -3,7 +3,7 @@
 import { sql } from 'kysely'
 import type { Figures, Incident, Suggestion } from './ranges.ts'
 import type { Known, Override, Postmortem } from './record.ts'
-import { type Fields, type RecordTables, recordOf, rewriteEntries } from './record-rows.ts'
+import { type Fields, type RecordTables, recordOf, rewriteAuditEntries } from './record-rows.ts'
 import type { Db } from './schema.ts'
 import { extentOf, isWorse, knownAfter, knownIn, type Told, toSeen } from './to-seen/figures.ts'
 import { type AddedLine, addNotes, type Note } from './to-seen/notes.ts'
@@ -172,7 +172,7 @@ async function convertLog(old: Workspace, convert: ReturnType<typeof conversions
   const log = recordOf(db).selectFrom('changes').selectAll().where('workspace', '=', workspace)
   const entries = await log.where('kind', 'in', ['incident', 'news', 'postmortem', 'override', 'hold']).execute()
   const converted = entries.filter(({ kind }) => kind in convert)
-  await rewriteEntries(db, converted, (row, kind) => convert[kind as keyof typeof convert](row))
+  await rewriteAuditEntries(db, converted, (row, kind) => convert[kind as keyof typeof convert](row))
   // A change without an entry 0 has expired. Its rows have to stay, since they say who may see it in the audit log.
   for (const changes of inBatches(entries.filter((each) => isOutdated(each, old)).map(({ change }) => change)))
     await recordOf(db)

@@ -57,7 +57,7 @@ export function storedPlaces(db: Db, engine: Engine) {
     async remove(workspace: string, place: string): Promise<void> {
       // This comes first, so that it still knows that the channel was open if the rest is cut short and done again.
       await db.transaction().execute((step) => shareIfOpen(step, workspace, place))
-      // An incident channel's watch stays until the next tick, which ends it and holds deploys over any unread talk.
+      // An incident channel's watch stays until the next tick, which ends it and holds deploys over any unread messages.
       const isForAll = await table(db, 'watches').update({ workspace, place, isForAll: 1 }, { name: '', sweptAt: 0 })
       const kept = isForAll ? ['documents', 'watches', 'watchCursors', 'missedTalk'] : ['documents']
       for (const name of [...PLACE_TABLES, 'posts'] as const)

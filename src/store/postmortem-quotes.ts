@@ -1,11 +1,11 @@
-// Takes a sentence out of a kept postmortem once the line or the document that it quotes has been erased. The log's copies lose it too.
+// Takes a sentence out of a kept postmortem once the entry or the document that it quotes has been erased. The log's copies lose it too.
 
 import { hash } from 'node:crypto'
 import type { RawBuilder } from 'kysely'
 import { firstIdOf } from './action-progress.ts'
-import { wordsIn } from './line-sources.ts'
+import { wordsIn } from './entry-sources.ts'
 import type { Postmortem } from './record.ts'
-import { recordOf, rewriteEntries } from './record-rows.ts'
+import { recordOf, rewriteAuditEntries } from './record-rows.ts'
 import type { Db } from './schema.ts'
 
 const ERASED_SENTENCE = '(deleted)'
@@ -32,7 +32,7 @@ function without({ place, text, quotes }: Quoting, isGone: IsGone): Omit<Quoting
   }
 }
 
-/** Those of these lines' ids and documents' versions that no longer have their words. */
+/** Those of these entries' ids and documents' versions that no longer have their words. */
 async function findGone(db: Db, workspace: string, sources: ReadonlySet<string>): Promise<Set<string>> {
   const gone = new Set(sources)
   const all = [...sources]
@@ -46,7 +46,7 @@ async function findGone(db: Db, workspace: string, sources: ReadonlySet<string>)
   return gone
 }
 
-/** A line gets a new id with a new kind. Its words are still there then, but only for its own channel if it's unsorted now. */
+/** An entry gets a new id with a new kind. Its words are still there then, but only for its own channel if it's unsorted now. */
 async function loadIsGone(db: Db, workspace: string, sources: ReadonlySet<string>): Promise<IsGone> {
   const gone = await findGone(db, workspace, sources)
   if (gone.size === 0) return () => false
@@ -84,7 +84,7 @@ async function eraseIn(db: Db, workspace: string): Promise<void> {
       .execute()
   }
   const quoting = entries.filter((entry) => hasLost(ofEntry(entry), entry.place))
-  await rewriteEntries(db, quoting, (row) => ({ ...row, ...without(row as Quoting, isGone) }))
+  await rewriteAuditEntries(db, quoting, (row) => ({ ...row, ...without(row as Quoting, isGone) }))
 }
 
 /** These postmortems keep their sentences although some of their sources are gone, because they have outlived the same channel. */

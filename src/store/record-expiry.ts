@@ -5,16 +5,16 @@ import { PROGRESS } from './action-progress.ts'
 import { DAY_MS } from './expiring.ts'
 import { eraseQuotes } from './postmortem-quotes.ts'
 import type { Phase } from './record.ts'
-import { ERASED_LINE } from './record-person.ts'
+import { ERASED_ENTRY } from './record-person.ts'
 import {
+  deleteEntries,
   deleteIncidents,
-  deleteLines,
   deleteOrphanedPostmortems,
   hasIncident,
   IS_EMPTY_REVIEW,
   markReviewCards,
   recordOf,
-  rewriteEntries,
+  rewriteAuditEntries,
 } from './record-rows.ts'
 import { emptyLog, REMOVED_TEXT_RETENTION_MS } from './removed-text.ts'
 import type { Db, Engine, Ms } from './schema.ts'
@@ -26,28 +26,28 @@ async function tidyReviews(db: Db, workspace: string, reviews: readonly string[]
   await markReviewCards(db, workspace, reviews)
 }
 
-/** A guest's lines go with their report. Members' lines stay. */
+/** A guest's entries go with their report. Members' entries stay. */
 async function expireIncident(db: Db, workspace: string, id: string, now: Ms): Promise<void> {
   const [incident] = await deleteIncidents(db, workspace, sql`id = ${id} and is_logged = 0 and expires_at <= ${now}`)
   if (!incident) return
   const { review, toldBy, author } = incident
   if (toldBy === 'guest')
-    await deleteLines(db, workspace, sql`review = ${review} and set_by = ${author} and not ${hasIncident()}`)
+    await deleteEntries(db, workspace, sql`review = ${review} and set_by = ${author} and not ${hasIncident()}`)
   await deleteOrphanedPostmortems(db, workspace)
   await tidyReviews(db, workspace, [review])
 }
 
-/** Deletes the lines that fit, in all workspaces. */
-async function expireLines(db: Db, condition: RawBuilder<boolean>): Promise<void> {
+/** Deletes the entries that fit, in all workspaces. */
+async function expireEntries(db: Db, condition: RawBuilder<boolean>): Promise<void> {
   const workspaces = await recordOf(db).selectFrom('lines').select('workspace').distinct().where(condition).execute()
   for (const { workspace } of workspaces)
     await db.transaction().execute(async (step) => {
-      const lines = await deleteLines(step, workspace, condition)
+      const entries = await deleteEntries(step, workspace, condition)
       await eraseQuotes(step, workspace)
       await tidyReviews(
         step,
         workspace,
-        lines.map(({ review }) => review),
+        entries.map(({ review }) => review),
       )
     })
 }
@@ -98,11 +98,11 @@ export async function expireRecord(db: Db, now: Ms, limit: number): Promise<numb
     .execute()
   for (const { workspace, id } of due)
     await db.transaction().execute((step) => expireIncident(step, workspace, id, now))
-  await expireLines(db, sql`expires_at <= ${now} and not ${hasIncident(sql`i.is_logged = 1`)}`)
+  await expireEntries(db, sql`expires_at <= ${now} and not ${hasIncident(sql`i.is_logged = 1`)}`)
   return due.length
 }
 
-/** Erases what was dropped by name. Other lines and postmortems stay, whatever has become of their incident or its SLO. */
+/** Erases what was dropped by name. Other entries and postmortems stay, whatever has become of their incident or its SLO. */
 async function eraseRemoved(db: Db, before: Ms): Promise<void> {
   await sql`update review_incidents as i set note = '' where note <> '' and is_removed = 1 and not exists (select 1 from changes c
     where c.workspace = i.workspace and c.place = i.place and c.number = i.number and c.at >= ${before})`.execute(db)
@@ -110,7 +110,7 @@ async function eraseRemoved(db: Db, before: Ms): Promise<void> {
     and c.kind = 'line' and c.at >= ${before} and c.after like '%"id":"' || lines.id || '"%')`
   const erased = await recordOf(db)
     .updateTable('lines')
-    .set(ERASED_LINE)
+    .set(ERASED_ENTRY)
     .where('isRemoved', '=', 1)
     .where('text', '<>', '')
     .where((eb) => eb.not(canBeUndone))
@@ -145,7 +145,7 @@ export async function eraseOldWords(db: Db, engine: Engine, before: Ms, limit: n
     .where(hasWords('after', 'kind'))
     .limit(limit)
     .execute()
-  await rewriteEntries(db, progress, ({ id, due, isDone }) => ({ id, due, isDone }))
+  await rewriteAuditEntries(db, progress, ({ id, due, isDone }) => ({ id, due, isDone }))
   let rewritten = progress.length
   for (const [kind, field] of Object.entries(WORDS) as [keyof typeof WORDS, string][]) {
     const entries = await record
@@ -156,7 +156,7 @@ export async function eraseOldWords(db: Db, engine: Engine, before: Ms, limit: n
       .where((eb) => eb.or([hasWords('before', field), hasWords('after', field)]))
       .limit(limit)
       .execute()
-    await rewriteEntries(db, entries, (row) => (row[field] ? { ...row, [field]: '' } : row))
+    await rewriteAuditEntries(db, entries, (row) => (row[field] ? { ...row, [field]: '' } : row))
     rewritten += entries.length
   }
   await eraseRemoved(db, before)

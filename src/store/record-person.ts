@@ -3,17 +3,17 @@
 import { sql } from 'kysely'
 import { mention, SOMEBODY } from '../lib/format/mentions.ts'
 import { ownerField, ownersOf } from '../lib/format/owners.ts'
+import { readingOf, sourcesLeft } from './entry-sources.ts'
 import { FIELD_NAMES, PERSON_FIELDS } from './incident-fields.ts'
-import { readingOf, sourcesLeft } from './line-sources.ts'
 import {
+  auditEntryContains,
   contains,
-  entryContains,
-  eraseLoggedLines,
+  eraseLoggedEntries,
   type Fields,
   hasIncident,
   markReviewCards,
   recordOf,
-  rewriteEntries,
+  rewriteAuditEntries,
 } from './record-rows.ts'
 import type { Db } from './schema.ts'
 import { updateRows } from './update-rows.ts'
@@ -37,7 +37,7 @@ const NAMING = {
   freezes: ['person', 'reason'],
 } as const
 
-export const ERASED_LINE = { text: '', owner: null, ticket: null, author: null, link: null, reading: null } as const
+export const ERASED_ENTRY = { text: '', owner: null, ticket: null, author: null, link: null, reading: null } as const
 
 function withoutPerson(row: Fields, person: string): Fields {
   const them = mention(person)
@@ -54,8 +54,8 @@ function withoutPerson(row: Fields, person: string): Fields {
   return without
 }
 
-/** Erases their unsorted notes, and the unlogged lines whose words a reading has only from them. */
-async function eraseOwnLines(db: Db, workspace: string, person: string): Promise<void> {
+/** Erases their unsorted notes, and the unlogged entries whose words a reading has only from them. */
+async function eraseOwnEntries(db: Db, workspace: string, person: string): Promise<void> {
   const record = recordOf(db)
   const them = mention(person)
   const lines = record.selectFrom('lines').selectAll().where('workspace', '=', workspace)
@@ -79,10 +79,10 @@ async function eraseOwnLines(db: Db, workspace: string, person: string): Promise
   for (const { id } of erased)
     await record
       .updateTable('lines')
-      .set({ ...ERASED_LINE, isRemoved: 1 })
+      .set({ ...ERASED_ENTRY, isRemoved: 1 })
       .where((eb) => eb.and({ workspace, id }))
       .execute()
-  await eraseLoggedLines(
+  await eraseLoggedEntries(
     db,
     workspace,
     erased.map(({ id }) => id),
@@ -101,13 +101,15 @@ async function removeFromLog(db: Db, workspace: string, person: string): Promise
   const waiting = entries
     .select('change')
     .where('isWaiting', '=', 1)
-    .where((eb) => eb.or([eb('person', '=', person), entryContains(them), entryContains(JSON.stringify(person))]))
+    .where((eb) =>
+      eb.or([eb('person', '=', person), auditEntryContains(them), auditEntryContains(JSON.stringify(person))]),
+    )
   await record.deleteFrom('changes').where('workspace', '=', workspace).where('change', 'in', waiting).execute()
   const naming = await entries
     .selectAll()
-    .where((eb) => eb.or([entryContains(person), entryContains(them)]))
+    .where((eb) => eb.or([auditEntryContains(person), auditEntryContains(them)]))
     .execute()
-  await rewriteEntries(db, naming, (row) => withoutPerson(row, person))
+  await rewriteAuditEntries(db, naming, (row) => withoutPerson(row, person))
   const log = record.updateTable('changes').where('workspace', '=', workspace)
   await log.set({ person: '', reason: '' }).where('person', '=', person).execute()
   await log.set({ approver: '' }).where('approver', '=', person).execute()
@@ -125,7 +127,7 @@ export async function removeFromRecord(db: Db, workspace: string, person: string
     .select('id')
     .where((eb) => eb.and({ workspace, owner: mention(person), isDone: 0, isRemoved: 0 }))
     .execute()
-  await eraseOwnLines(db, workspace, person)
+  await eraseOwnEntries(db, workspace, person)
   for (const name of Object.keys(NAMING) as (keyof typeof NAMING)[]) {
     const naming = NAMING[name].flatMap((column) => [contains(column, person), contains(column, mention(person))])
     const { rows } = await sql<Fields & { id: string; review?: string }>`

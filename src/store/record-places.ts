@@ -5,16 +5,16 @@ import { IS_OPEN, WORKSPACE } from './audience.ts'
 import { keepReportsFrom } from './closing-slos.ts'
 import { keepQuotes } from './postmortem-quotes.ts'
 import {
+  auditEntryContains,
+  deleteEntries,
   deleteIncidents,
-  deleteLines,
   deleteOrphanedPostmortems,
-  entryContains,
   hasIncident,
   IS_EMPTY_REVIEW,
   markReviewCards,
   RECORD_TABLES,
   recordOf,
-  rewriteEntries,
+  rewriteAuditEntries,
 } from './record-rows.ts'
 import type { Db, Ms } from './schema.ts'
 
@@ -29,14 +29,14 @@ const NAMING = [
   ['policies', 'setIn'],
 ] as const
 
-const wasToldIn = (place: string): RawBuilder<boolean> =>
+const wasReportedIn = (place: string): RawBuilder<boolean> =>
   sql`(told_in = ${place} or (audience = 'thread' and coalesce(thread, '') = ${place}))`
 
 const IS_PASSED_ON = sql`(slo is null and audience = 'public' and coalesce(may_be_on, '') <> '')`
 
 /** Whether an incident is deleted with that place. One that counts on another channel's SLO stays, logged or not, and placed or not. */
 const goesWith = (place: string): RawBuilder<boolean> =>
-  sql`((place = ${place} and not ${IS_PASSED_ON}) or (is_logged = 0 and audience <> 'public' and ${wasToldIn(place)}))`
+  sql`((place = ${place} and not ${IS_PASSED_ON}) or (is_logged = 0 and audience <> 'public' and ${wasReportedIn(place)}))`
 
 const wasWrittenIn = (place: string): RawBuilder<boolean> => sql`(place = ${place} or private_to = ${place})`
 
@@ -57,9 +57,9 @@ async function rewriteNotes(
       .selectFrom('changes')
       .selectAll()
       .where((eb) => eb.and({ workspace, kind: 'incident' }))
-      .where(entryContains(`"notedIn":${JSON.stringify(place)}`))
+      .where(auditEntryContains(`"notedIn":${JSON.stringify(place)}`))
       .execute()
-    await rewriteEntries(db, entries, (row) => (row.notedIn === place ? { ...row, ...values } : row))
+    await rewriteAuditEntries(db, entries, (row) => (row.notedIn === place ? { ...row, ...values } : row))
     await markReviewCards(
       db,
       workspace,
@@ -95,11 +95,11 @@ export async function shareIfOpen(db: Db, workspace: string, place: string): Pro
   await rewriteNotes(db, workspace, [place], false)
 }
 
-/** Deletes all but incidents and lines. A review that another channel still has a part of only loses its link. */
+/** Deletes all but incidents and entries. A review that another channel still has a part of only loses its link. */
 async function removeRest(db: Db, workspace: string, place: string): Promise<void> {
   const beganHere = sql`(place = ${place} or (is_private = 1 and thread = ${place}))`
   const conditions = {
-    badNews: sql`(place = ${place} or ${wasToldIn(place)}) and audience <> 'public'`,
+    badNews: sql`(place = ${place} or ${wasReportedIn(place)}) and audience <> 'public'`,
     postmortems: sql`${wasWrittenIn(place)} and shared_with is null`,
     holds: sql`place = ${place} or only_in = ${place}`,
     overrides: sql`place = ${place}`,
@@ -131,7 +131,7 @@ async function privateThreadsOf(db: Db, workspace: string, place: string): Promi
 
 /**
  * The figures on another channel's SLO stay, and so do the words that it has shared. Call it in a transaction.
- * @param isUnchecked it's a thread that may turn out to have been public, so its lines stay
+ * @param isUnchecked it's a thread that may turn out to have been public, so its entries stay
  */
 export async function removeRecordOf(db: Db, workspace: string, place: string, isUnchecked: boolean): Promise<void> {
   const places = [place, ...(await privateThreadsOf(db, workspace, place))]
@@ -139,14 +139,14 @@ export async function removeRecordOf(db: Db, workspace: string, place: string, i
     and not ${hasIncident(sql`i.place <> ${place}`)}`
   const isOwn = isUnchecked ? sql`place = ${place}` : wasWrittenIn(place)
   const staysHere = sql`(shared_with is null or kind = 'unsorted' or not ${hasIncident(sql`not ${goesWith(place)}`)})`
-  const lines = await deleteLines(db, workspace, sql`((${isOwn} and ${staysHere}) or (${isOnlyOnItsIncidents}))`)
+  const entries = await deleteEntries(db, workspace, sql`((${isOwn} and ${staysHere}) or (${isOnlyOnItsIncidents}))`)
   const incidents = await deleteIncidents(db, workspace, goesWith(place))
   if (!isUnchecked) await rewriteNotes(db, workspace, places, true)
   for (const each of places) await removeRest(db, workspace, each)
   await markReviewCards(
     db,
     workspace,
-    [...lines, ...incidents].map(({ review }) => review),
+    [...entries, ...incidents].map(({ review }) => review),
   )
 }
 
@@ -163,7 +163,7 @@ export async function removeRecordOfDirectChat(
     workspace,
     sql`((place = ${place} and not ${isOnKeptSlo}) or (is_logged = 0 and told_in = ${place} and not (audience = 'public' and ${isOnKeptSlo})))`,
   )
-  const lines = await deleteLines(
+  const entries = await deleteEntries(
     db,
     workspace,
     sql`(place = ${place} and shared_with is null and not ${hasIncident(sql`i.place = ${place} and i.is_logged = 1`)})`,
@@ -172,7 +172,7 @@ export async function removeRecordOfDirectChat(
   await removeRest(db, workspace, place)
   return {
     incidents: incidents.filter(({ isRemoved }) => !isRemoved).length,
-    reviewLines: lines.filter(({ isRemoved }) => !isRemoved).length,
+    reviewLines: entries.filter(({ isRemoved }) => !isRemoved).length,
   }
 }
 

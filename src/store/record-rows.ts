@@ -1,7 +1,7 @@
 // The record's rows as its tables hold them, for deletion and expiry, which work on all of them and log nothing.
 
 import { type Kysely, type RawBuilder, sql } from 'kysely'
-import type { BadNews, Entry, Freeze, Hold, Incident, Line, Override, Postmortem, Review } from './record.ts'
+import type { AuditEntry, BadNews, Entry, Freeze, Hold, Incident, Override, Postmortem, Review } from './record.ts'
 import type { Db } from './schema.ts'
 import { inBatches, updateRows } from './update-rows.ts'
 
@@ -18,12 +18,12 @@ export interface RecordTables {
   readonly reviews: Encoded<Review>
   readonly reviewIncidents: Encoded<Required<Incident>>
   readonly badNews: Encoded<Required<BadNews>>
-  readonly lines: Encoded<Required<Line>>
+  readonly lines: Encoded<Required<Entry>>
   readonly postmortems: Encoded<Postmortem>
   readonly holds: Encoded<Hold>
   readonly overrides: Encoded<Override>
   readonly freezes: Encoded<Freeze>
-  readonly changes: Encoded<Entry>
+  readonly changes: Encoded<AuditEntry>
 }
 
 export const RECORD_TABLES = [
@@ -47,16 +47,16 @@ export type Fields = Readonly<Record<string, unknown>>
 export const contains = (column: string, text: string): RawBuilder<boolean> =>
   sql`replace(${sql.ref(column)}, ${text}, '') <> ${sql.ref(column)}`
 
-export const entryContains = (text: string): RawBuilder<boolean> =>
+export const auditEntryContains = (text: string): RawBuilder<boolean> =>
   sql`(${contains('before', text)} or ${contains('after', text)})`
 
 /** Gives the rows in these entries other values. If `rewrite` returns null, the entry keeps no row. */
-export async function rewriteEntries(
+export async function rewriteAuditEntries(
   db: Db,
   entries: readonly RecordTables['changes'][],
-  rewrite: (row: Fields, kind: Entry['kind']) => Fields | null,
+  rewrite: (row: Fields, kind: AuditEntry['kind']) => Fields | null,
 ): Promise<void> {
-  const rewritten = (json: string | null, kind: Entry['kind']): string | null => {
+  const rewritten = (json: string | null, kind: AuditEntry['kind']): string | null => {
     const row = json === null ? null : rewrite(JSON.parse(json), kind)
     return row && JSON.stringify(row)
   }
@@ -68,8 +68,8 @@ export async function rewriteEntries(
   await updateRows(db, { table: 'changes', key: ['workspace', 'change', 'nth'], columns: ['before', 'after'] }, rows)
 }
 
-/** The log keeps no words of these lines, and so their changes can't be undone. */
-export async function eraseLoggedLines(db: Db, workspace: string, ids: readonly string[]): Promise<void> {
+/** The log keeps no words of these entries, and so their changes can't be undone. */
+export async function eraseLoggedEntries(db: Db, workspace: string, ids: readonly string[]): Promise<void> {
   if (ids.length === 0) return
   const record = recordOf(db)
   const erased = new Set(ids)
@@ -77,21 +77,21 @@ export async function eraseLoggedLines(db: Db, workspace: string, ids: readonly 
     .selectFrom('changes')
     .selectAll()
     .where((eb) => eb.and({ workspace, kind: 'line' }))
-    .where(entryContains('"id":'))
+    .where(auditEntryContains('"id":'))
     .execute()
   const ofLines = entries.filter(({ before, after }) => erased.has(JSON.parse(after ?? before ?? '{}').id))
-  await rewriteEntries(db, ofLines, () => null)
+  await rewriteAuditEntries(db, ofLines, () => null)
 }
 
-/** Deletes the lines that fit, with their words in the log. */
-export async function deleteLines(
+/** Deletes the entries that fit, with their words in the log. */
+export async function deleteEntries(
   db: Db,
   workspace: string,
   condition: RawBuilder<boolean>,
 ): Promise<Pick<RecordTables['lines'], 'id' | 'review' | 'isRemoved'>[]> {
   const deletion = recordOf(db).deleteFrom('lines').where('workspace', '=', workspace).where(condition)
   const lines = await deletion.returning(['id', 'review', 'isRemoved']).execute()
-  await eraseLoggedLines(
+  await eraseLoggedEntries(
     db,
     workspace,
     lines.map(({ id }) => id),
@@ -109,7 +109,7 @@ export async function deleteIncidents(
   const ids = sql<string>`(select id from review_incidents where workspace = ${workspace} and ${condition})`
   const entries = record.selectFrom('changes').selectAll().where('workspace', '=', workspace)
   const noted = await entries.where('kind', '=', 'incident').where('incident', 'in', ids).execute()
-  await rewriteEntries(db, noted, (row) => ({ ...row, note: '' }))
+  await rewriteAuditEntries(db, noted, (row) => ({ ...row, note: '' }))
   await record.deleteFrom('badNews').where('workspace', '=', workspace).where('incident', 'in', ids).execute()
   return record
     .deleteFrom('reviewIncidents')
@@ -135,7 +135,7 @@ export async function deleteOrphanedPostmortems(db: Db, workspace: string): Prom
       .updateTable('changes')
       .set({ before: null, after: null })
       .where((eb) => eb.and({ workspace: row.workspace, kind: 'postmortem' }))
-      .where(entryContains(`"id":"${row.id}"`))
+      .where(auditEntryContains(`"id":"${row.id}"`))
       .execute()
 }
 
@@ -147,7 +147,7 @@ export const hasIncident = (condition: RawBuilder<boolean> = sql`true`): RawBuil
 /** Whether a row in `lines` belongs to no incident, not even a removed one. */
 export const IS_APART = sql<boolean>`not ${hasIncident()}`
 
-/** Whether a row in `reviews` has neither an incident nor a line. */
+/** Whether a row in `reviews` has neither an incident nor an entry. */
 export const IS_EMPTY_REVIEW = sql<boolean>`(
   not exists (select 1 from review_incidents i where i.workspace = reviews.workspace and i.review = reviews.id)
   and not exists (select 1 from lines l where l.workspace = reviews.workspace and l.review = reviews.id))`

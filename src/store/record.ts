@@ -1,14 +1,14 @@
 // The record of incidents as types. src/features/record/ reads and writes it, and migrate-record.ts has its tables.
 
+import type { EntryKind } from './entry-groups.ts'
 import type { FieldValues } from './incident-fields.ts'
-import type { LineKind } from './line-groups.ts'
 import type { InPlace, Ms, PolicyRow, SharingRow, SloRow, TrackerRow } from './schema.ts'
 
 /** A part of all users or requests, as a fraction such as '3/10'. */
 export type Fraction = string
 
 /** An impact that somebody has stated. */
-export interface Share {
+export interface Impact {
   readonly value: Fraction
   readonly of?: 'users' | 'requests' | undefined
 }
@@ -25,8 +25,8 @@ export interface TimedPhase {
   readonly ending: 'known' | 'unknown' | 'none'
   /** Set if an alert without a resolve keeps it running until then. */
   readonly firingUntil?: Ms
-  /** Null if nobody has stated it. */
-  readonly share: Share | null
+  /** Its impact. Null if nobody has stated it. */
+  readonly share: Impact | null
 }
 
 /** It has no time of day, so it counts on its day and overlaps nothing. */
@@ -36,7 +36,8 @@ export interface UntimedPhase {
   readonly day: Ms
   /** Null if nobody has stated it. */
   readonly length: Ms | null
-  readonly share: Share | null
+  /** Its impact. */
+  readonly share: Impact | null
 }
 
 export type Phase = TimedPhase | UntimedPhase
@@ -58,8 +59,9 @@ export interface Figures {
   readonly counts: 'yes' | 'planned' | 'excluded'
 }
 
-/** Where something was told, which decides who sees it until it's logged. */
+/** Where something was reported, which decides who sees it until it's logged. */
 export interface Origin {
+  /** The channel where it was reported. */
   readonly toldIn: string
   /** The conversation, or the private thread. */
   readonly thread: string | null
@@ -70,14 +72,15 @@ export interface Origin {
    * - `unknown`: the platform hasn't said yet which of those two it is
    */
   readonly audience: 'thread' | 'place' | 'public' | 'unknown'
-  /** `model` if a reading wrote it, or `alert` if alerts did, and nobody has touched it since. */
+  /** Who reported it: `model` if a reading wrote it, or `alert` if alerts did, and nobody has touched it since. */
   readonly toldBy: 'member' | 'guest' | 'model' | 'alert'
-  /** The person who told it. Empty for a reading, and once their data is deleted. */
+  /** The person who reported it. Empty for a reading, and once their data is deleted. */
   readonly author: string
+  /** When it was reported. */
   readonly toldAt: Ms
 }
 
-/** One outage's story. Its title and its time of detection are lines, because each has readers of its own. */
+/** One outage's story. Its title and its time of detection are entries, because each has readers of its own. */
 export interface Review extends InPlace {
   readonly id: string
   /** The conversation where it began. */
@@ -93,7 +96,7 @@ export interface Review extends InPlace {
 /** What a review is measured against while it has no saved SLO. The fields are those of an SLO. */
 export type Objective = Pick<SloRow, 'target' | 'window' | 'traffic'>
 
-/** What an outage did to one SLO or service. Its `place` is its SLO's channel once it counts there, and until then where it was told. */
+/** What an outage did to one SLO or service. Its `place` is its SLO's channel once it counts there, and until then where it was reported. */
 export interface Incident extends InPlace, Figures, Origin, FieldValues {
   readonly id: string
   readonly review: string
@@ -129,19 +132,19 @@ export interface BadNews extends InPlace, Figures, Origin {
   readonly incident: string
 }
 
-/** A cause, an action, an event and so on. Its `place` is the channel that wrote it. */
-export interface Line extends InPlace {
+/** An entry of a review: a cause, an action, an event and so on. Its `place` is the channel that wrote it. */
+export interface Entry extends InPlace {
   readonly id: string
   readonly review: string
   /** The private thread that wrote it, or the thread of an unsorted note. Nobody else may read it. */
   readonly privateTo: string | null
   /** WORKSPACE once it's shared. Before 3.0, it could be shared with one channel. */
   readonly sharedWith: string | null
-  readonly kind: LineKind
-  /** Counts the review's lines of this kind, and stays if others are dropped. 0 until it's saved. */
+  readonly kind: EntryKind
+  /** Counts the review's entries of this kind, and stays if others are dropped. 0 until it's saved. */
   readonly number: number
   readonly text: string
-  /** Of an event or the detection, and of any line that was told during the outage. */
+  /** Of an event or the detection, and of any entry that was reported during the outage. */
   readonly happenedAt: Ms | null
   readonly role: 'start' | 'detected' | 'responded' | 'cause' | 'end' | null
   readonly isDone: boolean
@@ -149,14 +152,14 @@ export interface Line extends InPlace {
   readonly owner: string | null
   readonly due: string | null
   readonly ticket: string | null
-  /** Of a `repeats` line: the id of the earlier incident. Null if somebody has said that there's none. */
+  /** Of a `repeats` entry: the id of the earlier incident. Null if somebody has said that there's none. */
   readonly repeats?: string | null | undefined
-  /** Of a line from a message: a mention or the name of who wrote that, and its address. */
+  /** Of an entry from a message: a mention or the name of who wrote that, and its address. */
   readonly author: string | null
   readonly link: string | null
   /** A language model chose its words. */
   readonly isWorded: boolean
-  /** JSON of the messages that a reading took it from. line-sources.ts reads it. */
+  /** JSON of the messages that a reading took it from. entry-sources.ts reads it. */
   readonly reading: string | null
   readonly setBy: string
   readonly addedAt: Ms
@@ -168,6 +171,7 @@ export interface Line extends InPlace {
 
 /** What went into a postmortem. Its words go if one of those is erased. */
 export interface Sources {
+  /** The ids of its entries. */
   readonly lines: readonly string[]
   readonly slos: readonly string[]
   /** Their versions. */
@@ -191,9 +195,9 @@ export interface Postmortem extends InPlace {
   /** A language model wrote some of it, and had its channel's thread for that. */
   readonly isWorded: boolean
   readonly sources: Sources
-  /** The review as the text knows it: what each incident and line was called, and a digest of its values, by its id. */
+  /** The review as the text knows it: what each incident and entry was called, and a digest of its values, by its id. */
   readonly basis: Readonly<Record<string, readonly [name: string, digest: string]>>
-  /** The keys of the sentences that have a source's words, by a line's id or a stored document's version. */
+  /** The keys of the sentences that have a source's words, by an entry's id or a stored document's version. */
   readonly quotes: Readonly<Record<string, readonly string[]>>
   readonly setBy: string
   readonly writtenAt: Ms
@@ -204,11 +208,11 @@ export interface Hold extends InPlace {
   readonly id: string
   /** Null if it may be about any SLO of the channel. */
   readonly slo: string | null
-  /** Talk that couldn't be read, or a message that couldn't be saved. `unsettled` is never stored. */
+  /** Messages that couldn't be read, or a message that couldn't be saved. `unsettled` is never stored. */
   readonly reason: 'unread' | 'unsaved' | 'unsettled'
   /** Set if it only holds in this conversation. */
   readonly onlyIn: string | null
-  /** The channel where it was raised, if that's another one. It can be answered there too. */
+  /** The channel where it was reported, if that's another one. It can be answered there too. */
   readonly toldIn?: string | null | undefined
   /** Set until the platform says whether its channel is public. If it is, the Hold moves to its SLO's. */
   readonly audience?: 'unknown' | null | undefined
@@ -224,6 +228,7 @@ export interface Known {
   /** Both are null if it had no end. */
   readonly to: Ms | null
   readonly length: Ms | null
+  /** Its impact. */
   readonly share: Fraction
   readonly failed: number | null
   readonly isTimed: boolean
@@ -262,7 +267,8 @@ export interface Rows {
   readonly review: Review
   readonly incident: Incident
   readonly news: BadNews
-  readonly line: Line
+  /** A review's entry. */
+  readonly line: Entry
   readonly postmortem: Postmortem
   readonly hold: Hold
   readonly override: Override
@@ -330,13 +336,13 @@ export interface Change {
 /** What has become of a change that gives budget back. */
 export interface Decision {
   readonly state: 'made' | 'waiting' | 'approved' | 'declined' | 'undone'
-  readonly entries: readonly Entry[]
+  readonly entries: readonly AuditEntry[]
   /** The channels that hear of it. */
   readonly places: readonly string[]
 }
 
-/** One edit as the log holds it. Its `place` is that of its row, and the entries of one change have the same `change`. */
-export interface Entry extends InPlace {
+/** One edit as the audit log holds it. Its `place` is that of its row, and the entries of one change have the same `change`. */
+export interface AuditEntry extends InPlace {
   /** Random, so that a button never reaches another change. */
   readonly change: string
   readonly nth: number

@@ -236,7 +236,7 @@ export interface ReviewCard extends InPlace {
   readonly at: Ms
 }
 
-/** A thread whose lines are kept from its channel until the platform has said whether it's private. */
+/** A thread whose entries are kept from its channel until the platform has said whether it's private. */
 export interface UncheckedThread extends InPlace {
   readonly thread: string
 }
@@ -402,7 +402,7 @@ export interface WatchRow extends InPlace {
    * - `barred`: a member there has said off, so it can only be turned on from inside
    */
   readonly state: 'found' | 'new' | 'on' | 'idle' | 'off' | 'barred'
-  /** It's a pattern or a public incident channel, whose unread talk holds all open SLOs. That outlasts the channel's own row. */
+  /** It's a pattern or a public incident channel, whose unread messages hold all open SLOs. That outlasts the channel's own row. */
   readonly isForAll: Flag
   readonly setBy: string
   /** The channel that hears of it if the watch fails or ends. It's empty if the order came from a direct chat. */
@@ -412,7 +412,7 @@ export interface WatchRow extends InPlace {
   readonly zone: string
   /** Nothing older is read at its top level. */
   readonly since: Ms
-  /** When it was last searched for talk whose events were lost. */
+  /** When it was last searched for messages whose events were lost. */
   readonly sweptAt: Ms
 }
 
@@ -451,8 +451,8 @@ export interface WatchStopRow extends InPlace {
 /** Why a watch ends without anybody turning it off. */
 export type EndReason = 'gone' | 'archived' | 'shared' | 'private' | 'renamed' | 'no-slo' | 'quiet'
 
-/** Watched talk that will never be read, from its first message to its last. */
-export interface MissedTalkRow extends InPlace, Pick<WatchRow, 'isForAll'> {
+/** Watched messages that will never be read, from the first to the last. */
+export interface MissedMessagesRow extends InPlace, Pick<WatchRow, 'isForAll'> {
   readonly startsAt: Ms
   readonly endsAt: Ms
   readonly reason: EndReason | 'skipped' | 'stopped'
@@ -566,7 +566,7 @@ export interface Tables {
   readonly sharing: SharingRow
   readonly watchCursors: CursorRow
   readonly watchStops: WatchStopRow
-  readonly missedTalk: MissedTalkRow
+  readonly missedTalk: MissedMessagesRow
   readonly pastReadings: PastReadingRow
   readonly breakdowns: BreakdownRow
   /** Who has deleted their data in a workspace that watches, so that no reading brings their id back. */

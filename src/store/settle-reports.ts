@@ -1,4 +1,4 @@
-// Settles what was told in a channel before the platform said whether that one is public.
+// Settles what was reported in a channel before the platform said whether that one is public.
 
 import { sql } from 'kysely'
 import type { Db, InPlace } from './schema.ts'

@@ -1,4 +1,4 @@
-// The threads that earlier versions stored lines for, without noting whether they're private. They count as private until checked.
+// The threads that earlier versions stored entries for, without noting whether they're private. They count as private until checked.
 
 import { recordOf } from './record-rows.ts'
 import { type Db, HAS_THE_APP, type InPlace, type Ms, type UncheckedThread } from './schema.ts'
@@ -21,7 +21,7 @@ async function openToChannel(db: Db, ofThread: InPlace & { readonly privateTo: s
 export function storedUncheckedThreads(db: Db) {
   return {
     list: (): Promise<UncheckedThread[]> => db.selectFrom('uncheckedThreads').selectAll().where(HAS_THE_APP).execute(),
-    /** Gives a public thread's lines back to its channel. The channel's cards are rendered again, since what they may show has changed. */
+    /** Gives a public thread's entries back to its channel. The channel's cards are rendered again, since what they may show has changed. */
     settle: ({ workspace, place, thread }: UncheckedThread, isPrivate: boolean, now: Ms): Promise<void> =>
       db.transaction().execute(async (step) => {
         await table(step, 'uncheckedThreads').remove({ workspace, place, thread })

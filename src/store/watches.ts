@@ -8,7 +8,7 @@ import {
   type Flag,
   HAS_THE_APP,
   type InPlace,
-  type MissedTalkRow,
+  type MissedMessagesRow,
   type Ms,
   type ReviewCard,
   type WatchRow,
@@ -47,10 +47,10 @@ async function moveCursor(db: Db, { seen, readUntil, rest, keepsEdits, about, at
   if (!(await cursors.update(key, { readUntil, about, ...unread }))) throw new Conflict()
 }
 
-/** When a watch was stopped, and which talk it never read. */
+/** When a watch was stopped, and which messages it never read. */
 export interface WatchGap {
   readonly stop?: WatchStopRow
-  readonly missed?: MissedTalkRow
+  readonly missed?: MissedMessagesRow
 }
 
 type GapOf = (unread: readonly CursorRow[]) => WatchGap
@@ -144,7 +144,7 @@ export function watchQueries(db: Db) {
         .execute(),
     /** False if another replica has read the thread meanwhile, or its watch has ended. */
     moveCursor: (move: CursorMove): Promise<boolean> => allOrNothing(db, (step) => moveCursor(step, move)),
-    /** The channels of all workspaces that have unread talk, the one that has waited longest first. */
+    /** The channels of all workspaces that have unread messages, the one that has waited longest first. */
     unreadChannels: async (): Promise<UnreadChannel[]> =>
       (await unreadChannels()).map(({ since, ...channel }) => ({ ...channel, since: Number(since) })),
     /** Forgets a channel's threads in which nobody has written since then. Its top level stays, or it would be read again from its start. */
@@ -168,13 +168,13 @@ export function watchQueries(db: Db) {
         .where((eb) => eb('place', '=', place).or('place', 'like', '%*'))
         .execute(),
     /** What a workspace's watches have missed since then, the oldest first. */
-    missed: (workspace: string, from: Ms): Promise<MissedTalkRow[]> =>
+    missed: (workspace: string, from: Ms): Promise<MissedMessagesRow[]> =>
       table(db, 'missedTalk').select({ workspace }).where('endsAt', '>=', from).orderBy('startsAt').execute(),
     /**
-     * Whether these channels have watched talk of that time that was never read, or is still waiting.
+     * Whether these channels have watched messages of that time that were never read, or are still waiting.
      * @param withIncidentChannels also asks about those, since an open SLO is meant
      */
-    async hasUnreadTalk(
+    async hasUnreadMessages(
       workspace: string,
       places: readonly string[],
       withIncidentChannels: boolean,

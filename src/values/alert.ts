@@ -1,4 +1,4 @@
-// Reads an alert: first whether it's firing or resolved, and only then its times, its share and its title.
+// Reads an alert: first whether it's firing or resolved, and only then its times, its impact and its title.
 
 import { unlessRefused } from '../lib/refusal.ts'
 import type { Ms } from '../store/schema.ts'
@@ -128,7 +128,7 @@ function isShareOfUsers(value: ScannedValue, text: string): boolean {
 }
 
 /** A percentage of users or of errors; "disk 95% full" is neither. */
-export const shareOfAlert = (text: string): string | undefined =>
+export const impactOfAlert = (text: string): string | undefined =>
   valuesIn(text).find((value) => isShareOfUsers(value, text))?.text
 
 /** "Service: billing", "[billing] [Down]", "billing is down", "Monitor is DOWN: billing". */

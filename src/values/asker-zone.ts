@@ -156,8 +156,8 @@ function matchingZones(typed: string): string[] {
 /** Whose clock a time without a zone is read by, and when it is. */
 export async function clockOf(context: ValueContext): Promise<Clock> {
   const { now } = context.asker
-  const told = context.thread.subject?.zone
-  if (told !== undefined) return { now, zone: told, isOfThread: true }
+  const stated = context.thread.subject?.zone
+  if (stated !== undefined) return { now, zone: stated, isOfThread: true }
   const zone = await context.zones.get()
   return zone === undefined ? { now, zone: 'UTC', isAssumed: true } : { now, zone }
 }

@@ -22,7 +22,7 @@ export interface CalendarWindow {
   readonly to: number
   readonly name: string
   readonly zone: string
-  /** Nobody has told the zone, so that it is UTC for want of another. */
+  /** Nobody has stated the zone, so that it is UTC for want of another. */
   readonly assumed?: true
   readonly text: string
 }
@@ -75,7 +75,7 @@ export function calendarWindowsIn(text: string): Named[] {
   return [...scanned, ...others].sort((a, b) => a.from - b.from)
 }
 
-/** What a zone is called that nobody has told. */
+/** What a zone is called that nobody has stated. */
 const ASSUMED = 'UTC?'
 
 /** "this month" -> "2026-11@Europe/Berlin": the same window whenever and by whomever it is read. Other windows stay as they are. */

@@ -13,12 +13,12 @@ import {
   bothOf,
   EXAMPLE,
   exactSeconds,
+  impactsIn,
+  type ListedImpact,
   type ListedOutage,
-  type ListedShare,
   listIn,
-  sharesIn,
   strayIn,
-  withShare,
+  withImpact,
   wordBetween,
 } from './outage/list.ts'
 import { textBetween } from './outage/placed.ts'
@@ -68,17 +68,17 @@ function spotRun(text: string, run: readonly ListedOutage[]): Spot[] {
   const [first, last] = [run[0], run.at(-1)] as [ListedOutage, ListedOutage]
   const times = first === last ? first : bothOf(text, first, last)
   // The word of a gauge stays with its percentage, which is then asked about.
-  const shareBeside = ({ share }: ListedOutage): ListedShare | undefined => {
+  const shareBeside = ({ share }: ListedOutage): ListedImpact | undefined => {
     if (!share || overlap(share, times)) return undefined
     const gauge = gaugeAround(text, share)
     return gauge ? { ...share, ...gauge, text: text.slice(gauge.from, gauge.to) } : share
   }
   const [ahead, behind] = [shareBeside(first), first === last ? undefined : shareBeside(last)]
-  const written = `${withShare(ahead, text.slice(times.from, times.to))} ${behind?.text ?? ''}`
+  const written = `${withImpact(ahead, text.slice(times.from, times.to))} ${behind?.text ?? ''}`
   return spotsOfOneValue([times, ahead ?? [], behind ?? []].flat(), written.trim())
 }
 
-/** Each outage with its share. A length that only repeats a range is taken without a text. */
+/** Each outage with its impact. A length that only repeats a range is taken without a text. */
 function spotTimes(passage: ValueSource): Spot[] {
   const { text, quantities } = passage
   const times = quantities.filter(isTime).map((each) => {
@@ -89,7 +89,7 @@ function spotTimes(passage: ValueSource): Spot[] {
     const { before, after } = wordsAround(passage, each)
     return !NOT_IMPACT.test(after) && !NOT_IMPACT_BEFORE.test(before)
   })
-  const shares = sharesIn(text, ofOutages, times)
+  const shares = impactsIn(text, ofOutages, times)
   const { placed } = buildOutages({ text, times, shares, days: [], isList: true }, ANY_TIME)
   const runs: ListedOutage[][] = []
   for (const [at, each] of placed.entries()) {
@@ -141,7 +141,7 @@ export function parseListedOutages(text: string, clock: Clock): readonly ListedO
   return all
 }
 
-/** In "14:02-14:49;15:00-15:10;57m" the length may be the total or a third outage. With a share it's surely an outage. */
+/** In "14:02-14:49;15:00-15:10;57m" the length may be the total or a third outage. With an impact it's surely an outage. */
 function refuseSum(parts: readonly string[], lists: readonly (readonly ListedOutage[])[]): void {
   const ranges = lists.flat().filter(({ length }) => !length)
   const total = sum(ranges.map(exactSeconds))
@@ -161,7 +161,7 @@ function toParsedOutage(each: ListedOutage): ParsedOutage {
 export function absoluteOutageText(each: ListedOutage): string {
   const { from, to, day } = toParsedOutage(each)
   const length = `${each.length?.text}${day ? ` on ${day}` : ''}`
-  return withShare(each.share, from === undefined || to === undefined ? length : pinRange({ from, to }))
+  return withImpact(each.share, from === undefined || to === undefined ? length : pinRange({ from, to }))
 }
 
 /**

@@ -81,7 +81,7 @@ export const isOfTrouble = ({ phrase }: Mention): boolean => TROUBLE.test(phrase
 export const isOfBudget = (words: string): boolean => words.toLowerCase().includes('budget')
 
 /** It says outright which part of users or requests was hit, or which was spared. */
-export const isStatedShare = ({ role, phrase }: Mention): boolean =>
+export const isStatedImpact = ({ role, phrase }: Mention): boolean =>
   (role === 'hit' || role === 'spared') && AUDIENCE.test(phrase)
 
 /** The percent that a share would give an outage. Undefined if it can't be one: a metric, a target, a budget, or 0%, or over 100%. */

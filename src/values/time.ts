@@ -219,14 +219,14 @@ export function readRange(parts: Parts, clock: Clock, hints: Hints = {}): Range 
   const time = startBefore(fromTime, toTime)
   // A day behind the range holds for both ends, unless the start has its own.
   const day = withYearOfEnd(first, last, clock) ?? parts.toOnDay ?? parts.onDay ?? hints.day
-  const told = localTime(time, zoneBy(fromZone ?? toZone, clock), clock, { ...hints, day })
+  const stated = localTime(time, zoneBy(fromZone ?? toZone, clock), clock, { ...hints, day })
   // "23:40 to 00:20 today" only ends today.
   const isOvernight =
-    first === undefined && day?.toLowerCase() === 'today' && told.time.hour >= 12 && minutesOf(toTime) < 360
+    first === undefined && day?.toLowerCase() === 'today' && stated.time.hour >= 12 && minutesOf(toTime) < 360
   const start =
-    isOvernight && approximateTime(told) > clock.now.epochMilliseconds
-      ? { ...told, time: told.time.subtract({ days: 1 }) }
-      : told
+    isOvernight && approximateTime(stated) > clock.now.epochMilliseconds
+      ? { ...stated, time: stated.time.subtract({ days: 1 }) }
+      : stated
   const zone = zoneBy(toZone ?? fromZone, clock)
   const endDay = first === undefined ? parts.toDay : (last ?? parts.onDay)
   const end =

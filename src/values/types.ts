@@ -14,9 +14,9 @@ export interface Clock {
   readonly now: Temporal.Instant
   /** IANA name. */
   readonly zone: string
-  /** Nobody has told the zone, so UTC stands in for it. */
+  /** Nobody has stated the zone, so UTC stands in for it. */
   readonly isAssumed?: true
-  /** It's the zone that the thread's times were told in, which may not be the asker's. */
+  /** It's the zone that the thread's times were stated in, which may not be the asker's. */
   readonly isOfThread?: true
 }
 

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { createReadLimits } from '../../adapters/slack/read-limit.ts'
-import { withChannelTalk } from '../../src/assistant/talk/channel-talk.ts'
+import { withChannelMessages } from '../../src/assistant/messages/channel.ts'
 import { isIncidentChannel } from '../../src/core/platform/history.ts'
 import { HOUR_MS } from '../../src/values/time.ts'
 import { type Channel, openWorkspace, PLATFORMS } from './channels.ts'
@@ -30,7 +30,7 @@ describe.each(PLATFORMS)('on %s', (platform) => {
     /** What a question there would read, after something has been made to fail. */
     async function read(channel: Channel, thread?: string, before = () => () => {}) {
       await workspace.ask(channel, 'what is a quorum?', thread)
-      const asker = await withChannelTalk(workspace.asker(), async () => false)
+      const asker = await withChannelMessages(workspace.asker(), async () => false)
       const release = before()
       const { messages = [], missing } = (await asker.recent?.()) ?? {}
       release()

@@ -1,9 +1,9 @@
 // Stands in for the bot's watcher, and records what the adapters tell it.
 
-import type { FoundChannel, TalkEvent, Watching } from '../../src/core/platform/watching.ts'
+import type { FoundChannel, MessageActivity, Watching } from '../../src/core/platform/watching.ts'
 
 export interface RecordingWatching extends Watching {
-  readonly talk: TalkEvent[]
+  readonly talk: MessageActivity[]
   readonly channels: (FoundChannel & { readonly workspace: string })[]
 }
 
@@ -15,7 +15,7 @@ export function recordingWatching(...watched: readonly string[]): RecordingWatch
     channels,
     isWatched: (_, place) => watched.includes(place),
     wasWatched: (_, place) => watched.includes(place),
-    noteTalk: async (event) => void talk.push(event),
+    noteActivity: async (event) => void talk.push(event),
     noteChannel: async (workspace, channel) => void channels.push({ workspace, ...channel }),
   }
 }

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { saveChange } from '../../src/features/record/change.ts'
 import { openReader } from '../../src/features/record/reader.ts'
-import { added, newLine } from '../../src/features/record/rows.ts'
+import { added, newEntry } from '../../src/features/record/rows.ts'
 import { openTalkingTeam } from './talking.ts'
 
 type Team = Awaited<ReturnType<typeof openTalkingTeam>>
@@ -66,7 +66,7 @@ test("1,500 open actions don't push out outages", async () => {
   const reader = await openReader(context)
   const edits = (await reader.queries.find('review', { workspace: 'acme' })).flatMap(({ id: review }) =>
     Array.from({ length: 300 }, (_, nth) =>
-      added('line', newLine({ review, kind: 'action', text: `Write runbook number ${nth} for the pager` }, reader)),
+      added('line', newEntry({ review, kind: 'action', text: `Write runbook number ${nth} for the pager` }, reader)),
     ),
   )
   await saveChange({ edits, summary: 'add actions' }, reader)

@@ -57,7 +57,7 @@ export async function openTalkingTeam(
   async function note({ place, thread, at }: Posted, change: 'new' | 'deleted'): Promise<void> {
     const { watching } = team.bot
     if (watching?.wasWatched('acme', place))
-      await watching.noteTalk({ workspace: 'acme', place, thread, at, change }, team.askerOf({}).now)
+      await watching.noteActivity({ workspace: 'acme', place, thread, at, change }, team.askerOf({}).now)
   }
 
   /** Somebody in a thread that Nines may read. */

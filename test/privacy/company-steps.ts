@@ -1,7 +1,7 @@
 // What happens in the marked company: members write each kind of row, and channels change who reads them.
 
 import { expect } from 'vitest'
-import { LINE_KINDS } from '../../src/features/record/line-kinds.ts'
+import { ENTRY_KINDS } from '../../src/features/record/entry-kinds.ts'
 import { storedPlaces } from '../../src/store/places.ts'
 import type { Company } from './marked-company.ts'
 import { type Channel, isOpen, isSamePlace, type Marker, maySee, type Place } from './rules.ts'
@@ -150,7 +150,7 @@ const setInPrivateThread =
   }
 
 export const WRITES: Readonly<Record<string, Step>> = {
-  ...Object.fromEntries([...LINE_KINDS, 'title'].map((kind) => [`${kind} line`, addLine(kind)])),
+  ...Object.fromEntries([...ENTRY_KINDS, 'title'].map((kind) => [`${kind} line`, addLine(kind)])),
   note: addNote,
   postmortem: addPostmortem,
   upload: addUpload,

@@ -3,7 +3,7 @@
 
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { LESSONS, NOTES } from '../../src/features/record/line-kinds.ts'
+import { LESSONS, NOTES } from '../../src/features/record/entry-kinds.ts'
 import { takeFaults } from '../support/faults.ts'
 import '../support/seed.ts'
 import { EVENTS, type Step, seesTeam, termFor, WRITES } from './company-steps.ts'

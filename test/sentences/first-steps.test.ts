@@ -1,7 +1,7 @@
 // What a newcomer types first leads somewhere, without a language model.
 
 import { describe, expect, test } from 'vitest'
-import { lineTitle } from '../../src/features/record/line-kinds.ts'
+import { entryTitle } from '../../src/features/record/entry-kinds.ts'
 import { FRIDAY, openChat } from '../support/channel.ts'
 
 const DIRECT = { direct: true, isAlone: true }
@@ -164,5 +164,5 @@ describe('the hint under a refused value', () => {
 })
 
 test('one line of a kind has its name in the singular', () => {
-  expect((['guess', 'lesson', 'cause'] as const).map(lineTitle)).toEqual(['Guess', 'Lesson', 'Cause'])
+  expect((['guess', 'lesson', 'cause'] as const).map(entryTitle)).toEqual(['Guess', 'Lesson', 'Cause'])
 })

@@ -57,7 +57,8 @@ async function viewFrom(seat: Seat, { bot, readers, readerFor }: Office): Promis
   const reader = await readerFor(asker)
   const incidents: Incident[] = await readers.findIncidents(reader, {})
   const { badNewsFor, suggestionsFor = badNewsFor } = readers as Readers & { suggestionsFor?: Readers['badNewsFor'] }
-  const rows = [incidents, await suggestionsFor(reader, incidents), await readers.findLines(reader, {})]
+  const { findEntries, findLines = findEntries } = readers as Readers & { findLines?: Readers['findEntries'] }
+  const rows = [incidents, await suggestionsFor(reader, incidents), await findLines(reader, {})]
   const { answer } = await bot.read({ command: 'slo', form: 'audit', raw: {} }, asker)
   const { entries = [] } = answer as { entries?: { id: number }[] }
   return { seat, incidents: incidents.map(({ id }) => id), marks: marksIn(rows), changes: entries.map(({ id }) => id) }

@@ -114,7 +114,7 @@ describe.each(ENGINES)('in $name', ({ fresh }) => {
       const { review = '', place = '' } = (await incidentOf(deed)) ?? {}
       const seats = [deed.seat, { ...deed.seat, place, isGuest: false }]
       const lines = []
-      for (const seat of seats) lines.push(...(await office.readers.findLines(await readerAt(seat), { review })))
+      for (const seat of seats) lines.push(...(await office.readers.findEntries(await readerAt(seat), { review })))
 
       expect.soft(lines.map(({ text }) => text).join(), JSON.stringify(deed)).toContain(deed.note)
     }

@@ -104,7 +104,9 @@ async function fill(workspace: string, { sharing, steps }: typeof office extends
     async function write() {
       const message = { workspace, place: 'incidents', thread: `W${at}`, at: ++now }
       talk.push({ ...message, author: mention('mia'), text: `${slo} and ${other} were down ${when}, ${marker} did it` })
-      await bot.watching?.noteTalk({ ...message, change: 'new' }, instant())
+      // Older releases call it `noteTalk`.
+      const note = bot.watching?.noteActivity ?? Reflect.get(bot.watching ?? {}, 'noteTalk')
+      await note?.({ ...message, change: 'new' }, instant())
     }
     const acts = {
       async log() {

@@ -3,7 +3,7 @@
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { minutesOf } from '../../src/values/clock-time.ts'
-import { valuesInTalk } from '../../src/values/talk.ts'
+import { valuesInMessage } from '../../src/values/messages.ts'
 import type { ScannedValue } from '../../src/values/types.ts'
 import { isShare, valuesIn } from '../../src/values/values.ts'
 import { played } from '../support/channel.ts'
@@ -42,7 +42,7 @@ const TIMES = Object.entries({
 
 function expectBoth(text: string, reading: Reading): void {
   expect(readingsOf(valuesIn(text)), text).toEqual([reading])
-  expect(readingsOf(valuesInTalk(text)), text).toEqual([reading])
+  expect(readingsOf(valuesInMessage(text)), text).toEqual([reading])
 }
 
 describe('talk and a message to Nines are read alike', () => {

@@ -4,13 +4,20 @@ import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { sharesIn, statedShares } from '../../src/assistant/check/shares.ts'
 import { timeOfDayText } from '../../src/values/clock-time.ts'
-import { clockTimesOf, dateIn, daysInTalk, lowerEndsIn, typedSecondsOf, valuesInTalk } from '../../src/values/talk.ts'
+import {
+  clockTimesOf,
+  dateIn,
+  daysInMessage,
+  lowerEndsIn,
+  typedSecondsOf,
+  valuesInMessage,
+} from '../../src/values/messages.ts'
 import type { ScannedValue } from '../../src/values/types.ts'
 import { isShare } from '../../src/values/values.ts'
 
 /** A question mark says that a time may be pm. */
 function readingsOf(value: ScannedValue, text: string): string[] {
-  const days = daysInTalk(text).flatMap(({ from, day }) => (from === value.from ? day : []))
+  const days = daysInMessage(text).flatMap(({ from, day }) => (from === value.from ? day : []))
   const times = clockTimesOf(value).map(({ minutes, mayBePm, zone = '' }) =>
     `${timeOfDayText(minutes)}${mayBePm ? '?' : ''} ${zone}`.trim(),
   )
@@ -101,7 +108,7 @@ const CASES = [
 ] as const
 
 test.each(CASES)('%s', (text, expected) => {
-  const found = valuesInTalk(text).flatMap((value) => readingsOf(value, text))
+  const found = valuesInMessage(text).flatMap((value) => readingsOf(value, text))
   expect(found.join(', ')).toBe(expected)
 })
 
@@ -111,7 +118,7 @@ test('values are in order, and never overlap', async () => {
     fc.property(fc.array(word), fc.constantFrom(' ', '', '-'), (words, gap) => {
       const text = words.join(gap)
       let end = 0
-      for (const value of valuesInTalk(text)) {
+      for (const value of valuesInMessage(text)) {
         expect(value.from).toBeGreaterThanOrEqual(end)
         expect(value.to).toBeGreaterThan(value.from)
         end = value.to

@@ -4,9 +4,9 @@
 // Only what could be a wrong cost counts as a figure, so a year, a version, a ticket's number and "Route 53" don't.
 
 import { minutesOf, startBefore } from '../../values/clock-time.ts'
+import { clockTimesOf, valuesInMessage } from '../../values/messages.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { DAY } from '../../values/scan/times.ts'
-import { clockTimesOf, valuesInTalk } from '../../values/talk.ts'
 import type { ScannedValue } from '../../values/types.ts'
 import { isUsualTarget, isWindowLength, SMALL, speaksOfBudget } from './common-figures.ts'
 import { hasShortUnit, numbersFor, writtenOut } from './shorthand.ts'
@@ -178,7 +178,7 @@ function isBetweenDays({ kind, text, value, from, to }: ScannedValue, words: str
 function bareHours(material: string): Figure[] {
   const phrases = new Set(material.match(/\b(?:at|until|till|since) \d\d?(?![\w%]|[.,:]\d)(?: ?[\p{L}%]+)?/giu))
   return [...phrases].flatMap((phrase) =>
-    valuesInTalk(phrase).flatMap((value) => {
+    valuesInMessage(phrase).flatMap((value) => {
       const written = phrase.slice(value.from, value.to)
       return clockTimesOf(value)[0] && /^\d+$/.test(written) ? timeFigure(`${written}:00`) : []
     }),

@@ -3,13 +3,13 @@
 // An honest rewording keeps most of their words, and an invention brings its own. One wrong word among right ones gets through.
 
 import { distance } from '../../lib/format/distance.ts'
-import type { Line } from '../../store/record.ts'
+import type { Entry } from '../../store/record.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { words } from '../../values/scan/words.ts'
 import { meaningfulWords } from './overlap.ts'
 
 /** Reports take these for facts. The other kinds often sum up several messages, in words that nobody has used. */
-const CLAIMS: readonly Line['kind'][] = ['cause', 'trigger', 'fix']
+const CLAIMS: readonly Entry['kind'][] = ['cause', 'trigger', 'fix']
 
 /** A model may change a word's ending, and people make typos. */
 export function isSameWord(one: string, other: string): boolean {
@@ -22,16 +22,16 @@ const distinctWords = (text: string): string[] => [...new Set(meaningfulWords(te
 /** Many a verb only changes its vowels, as in "ran" and "run", or "broke" and "break". */
 const consonantsOf = (word: string): string => word.replace(/e$/, '').replace(/(?<=.)[aeiou]+/g, '_')
 
-export type SaidTest = (line: Pick<Line, 'kind' | 'text'>) => boolean
+export type SaidTest = (entry: Pick<Entry, 'kind' | 'text'>) => boolean
 
 /**
  * Returns what tells whether people have used more than half of a claim's words, or a third of another line's.
  * @param slos their names only count in a title, since a made-up line has one too
  */
-export function saidIn(talk: string, slos: readonly string[]): SaidTest {
+export function saidIn(said: string, slos: readonly string[]): SaidTest {
   const names = distinctWords(slos.join(' ').toLowerCase())
   // One spelling has "ElastiCache" as a word, and the other as two.
-  const known = [...names, ...distinctWords(`${talk}\n${talk.toLowerCase()}`)]
+  const known = [...names, ...distinctWords(`${said}\n${said.toLowerCase()}`)]
   const shapes = new Set(known.map(consonantsOf))
   const isKnown = (word: string): boolean =>
     shapes.has(consonantsOf(word)) || known.some((each) => isSameWord(word, each))

@@ -1,8 +1,8 @@
 // Lists the shares that a text may stand for, in any spelling, to see whether somebody's figure comes from it, or rounds it.
 
 import { ONE, type Ratio, sub, toNumber } from '../../lib/math/rational.ts'
+import { lowerEndsIn, valuesInMessage } from '../../values/messages.ts'
 import { scan } from '../../values/scan/scan.ts'
-import { lowerEndsIn, valuesInTalk } from '../../values/talk.ts'
 import { isShare } from '../../values/values.ts'
 
 /** A text with more counts than this is a table or a log, in which some quotient fits any share. */
@@ -13,7 +13,7 @@ export function sharesIn(text: string): number[] {
   const values = scan(text)
   const counts = values.flatMap(({ kind, value }) => (kind === 'number' || kind === 'rate' ? value : []))
   const quotients = counts.length > MOST_COUNTS ? [] : counts.flatMap((part) => counts.map((whole) => part / whole))
-  const stated = [...values, ...valuesInTalk(text), ...lowerEndsIn(text)].filter(isShare).map(({ value }) => value)
+  const stated = [...values, ...valuesInMessage(text), ...lowerEndsIn(text)].filter(isShare).map(({ value }) => value)
   return [...stated, ...counts, ...quotients].filter((each) => each > 0 && each < 1).flatMap((each) => [each, 1 - each])
 }
 
@@ -22,7 +22,9 @@ const FINEST_FRACTION = 12n
 
 /** The shares that a text states, each with its rest. */
 export const statedShares = (text: string): Ratio[] =>
-  valuesInTalk(text).flatMap((value) => (isShare(value) && value.amount ? [value.amount, sub(ONE, value.amount)] : []))
+  valuesInMessage(text).flatMap((value) =>
+    isShare(value) && value.amount ? [value.amount, sub(ONE, value.amount)] : [],
+  )
 
 /**
  * Puts the stated fraction in place of each percentage that only rounds it. A model writes "a third" as 33%, which would make 9.9

@@ -5,13 +5,13 @@ import { changedFields, changesOnly } from '../../features/record/permissions.ts
 import { mention } from '../../lib/format/mentions.ts'
 import { ownersOf } from '../../lib/format/owners.ts'
 import { FIELD_NAMES } from '../../store/incident-fields.ts'
-import type { Edit, Incident, Line } from '../../store/record.ts'
+import type { Edit, Entry, Incident } from '../../store/record.ts'
 import { knownFigures } from '../check/figures.ts'
 import { namesDay } from '../check/said.ts'
 
 const OF_INCIDENT: readonly (keyof Incident)[] = FIELD_NAMES
-/** Any other field drops a line, moves it, or changes who may read it. */
-const OF_LINE: readonly (keyof Line)[] = [
+/** Any other field drops an entry, moves it, or changes who may read it. */
+const OF_ENTRY: readonly (keyof Entry)[] = [
   ...(['text', 'kind', 'number', 'happenedAt', 'role', 'isDone', 'owner', 'due', 'ticket', 'repeats'] as const),
   ...(['setBy', 'isWorded', 'reading', 'author', 'link', 'expiresAt', 'remindedOf'] as const),
 ]
@@ -26,10 +26,10 @@ function isHarmless(edit: Edit): boolean {
     return changed?.every((name) => OF_INCIDENT.includes(name)) ?? false
   }
   if (edit.kind !== 'line' || !edit.after || edit.after.isRemoved || edit.after.kind === 'detected') return false
-  return !edit.before || changedFields(edit.before, edit.after).every((name) => OF_LINE.includes(name))
+  return !edit.before || changedFields(edit.before, edit.after).every((name) => OF_ENTRY.includes(name))
 }
 
-/** Whether they only add or change lines, titles and the fields of incidents. */
+/** Whether they only add or change entries, titles and the fields of incidents. */
 export const areHarmless = (edits: readonly Edit[]): boolean => edits.every(isHarmless)
 
 /**
@@ -44,10 +44,10 @@ export function isOwnersWord({ kind, before, after }: Edit, person: string, mess
   return changesOnly(before, after, ['due', 'isDone', 'setBy', 'reading', 'remindedOf'])
 }
 
-const hasNewWords = (edit: Edit): edit is Edit<'line'> & { readonly after: Line } =>
+const hasNewWords = (edit: Edit): edit is Edit<'line'> & { readonly after: Entry } =>
   edit.kind === 'line' && edit.after !== null && edit.after.text !== edit.before?.text
 
-/** The words that these edits give lines. */
+/** The words that these edits give entries. */
 export const newWords = (edits: readonly Edit[]): string[] => edits.filter(hasNewWords).map(({ after }) => after.text)
 
 export const isCopied = (words: string, message: string): boolean => message.toLowerCase().includes(words.toLowerCase())
@@ -62,7 +62,7 @@ export const unknownFigures = (text: string, facts: string): string[] =>
 
 export const hasKnownFigures = (text: string, facts: string): boolean => unknownFigures(text, facts).length === 0
 
-/** Marks the lines whose words the model has chosen. */
+/** Marks the entries whose words the model has chosen. */
 export const markedAsWorded = (edits: readonly Edit[], message: string): Edit[] =>
   edits.map((edit) =>
     hasNewWords(edit) && !isCopied(edit.after.text, message)

@@ -1,10 +1,10 @@
-// Adds what only the language model gets to its lookups in reviews: all lines with their authors, and kept postmortems.
+// Adds what only the language model gets to its lookups in reviews: all entries with their authors, and kept postmortems.
 
 import { type Call, sloCall } from '../../core/call.ts'
 import { compact, type Reply } from '../../core/reply.ts'
 import { pointerTo, viewOf } from '../../features/incidents/views/view.ts'
+import type { Turn } from '../../features/record/confirmation.ts'
 import { loadReview } from '../../features/record/reader.ts'
-import type { Turn } from '../../features/record/receipt.ts'
 import type { Result } from '../dialogue.ts'
 import { recallNotes, recallPostmortems } from '../material/recall.ts'
 import { loadWholeReview } from '../material/whole-review.ts'
@@ -37,7 +37,7 @@ interface Whole {
   readonly postmortem: Call | undefined
 }
 
-/** Undefined unless the call is for a review's card, which leaves out most of its lines. */
+/** Undefined unless the call is for a review's card, which leaves out most of its entries. */
 export async function wholeReviewFor({ form, raw }: Call, { thread }: Reply, reader: Turn): Promise<Whole | undefined> {
   const seen = form === 'review' && !raw.part && thread?.review && (await loadReview(reader, thread.review))
   if (!seen) return undefined

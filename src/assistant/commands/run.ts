@@ -49,7 +49,7 @@ export interface Work {
   /** The asker's context, with what the changes so far have done to the thread. */
   context: Context
   readonly member: Member | undefined
-  readonly receipts: Reply[]
+  readonly confirmations: Reply[]
   waiting: Waiting
   /** The replies that people get. */
   readonly shown: Reply[]
@@ -75,7 +75,7 @@ export interface Running {
 export const startWork = (context: Context, member?: Member): Work => ({
   context,
   member,
-  receipts: [],
+  confirmations: [],
   waiting: [],
   shown: [],
   lookups: [],
@@ -85,7 +85,7 @@ export const startWork = (context: Context, member?: Member): Work => ({
   failed: [],
 })
 
-export const changeCount = ({ receipts, waiting }: Work): number => receipts.length + waiting.length
+export const changeCount = ({ confirmations, waiting }: Work): number => confirmations.length + waiting.length
 
 export async function show(call: Call, work: Work): Promise<Result> {
   work.shown.push(await dispatch(call, work.context, undefined, PATIENCE_MS))
@@ -155,7 +155,7 @@ async function screen(change: ScreenedChange, running: Running): Promise<Edit[]>
   return markedAsWorded(edits, message)
 }
 
-type Attempt = { readonly kind: 'made'; readonly receipt: Reply } | { readonly kind: 'waits' | 'reads' }
+type Attempt = { readonly kind: 'made'; readonly confirmation: Reply } | { readonly kind: 'waits' | 'reads' }
 
 /** Without its values, a command such as /slo policy only tells how things are. */
 async function tryAtOnce(write: Write, running: Running): Promise<Attempt> {
@@ -166,8 +166,12 @@ async function tryAtOnce(write: Write, running: Running): Promise<Attempt> {
   }
   try {
     // No talk is read for this, since whatever needs that waits, and is then planned with it.
-    const receipt = await dispatch(write.call, { ...running.work.context, screen: screening, talkReader: undefined })
-    return isChange ? { kind: 'made', receipt } : { kind: 'reads' }
+    const confirmation = await dispatch(write.call, {
+      ...running.work.context,
+      screen: screening,
+      messageReader: undefined,
+    })
+    return isChange ? { kind: 'made', confirmation } : { kind: 'reads' }
   } catch (error) {
     if (error instanceof Stopped || mayFollow(write, error, running.work.waiting)) return { kind: 'waits' }
     throw error
@@ -200,9 +204,9 @@ async function change(write: Write, subcommand: Subcommand, running: Running): P
   const attempt = await tryAtOnce(write, running)
   if (attempt.kind === 'reads') return lookUp(write, subcommand, running)
   if (attempt.kind !== 'made') return keepForLater(write, work)
-  const { receipt } = attempt
-  work.receipts.push(receipt)
-  work.context = { ...context, thread: { ...context.thread, ...receipt.thread } }
+  const { confirmation } = attempt
+  work.confirmations.push(confirmation)
+  work.context = { ...context, thread: { ...context.thread, ...confirmation.thread } }
   return { text: 'Done. Nines shows people that below your text.' }
 }
 
@@ -308,7 +312,7 @@ export async function runCommand(given: string, room: number, running: Running):
 
 /** The writes that wait, planned again, since a change that was made at once may have touched their rows. */
 export async function replan(work: Work): Promise<void> {
-  if (work.receipts.length === 0) return
+  if (work.confirmations.length === 0) return
   const writes = work.waiting
   work.waiting = []
   for (const write of writes) {

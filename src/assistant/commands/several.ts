@@ -1,4 +1,4 @@
-// The one Yes and the one Undo under the assistant's changes, and the one receipt for several of them.
+// The one Yes and the one Undo under the assistant's changes, and the one confirmation for several of them.
 
 import { isMember } from '../../core/access/checks.ts'
 import { badButton } from '../../core/buttons.ts'
@@ -15,22 +15,22 @@ import { subcommand } from '../../core/subcommand.ts'
 import { Refusal } from '../../lib/refusal.ts'
 import { plainText } from '../../values/literals.ts'
 
-/** One receipt for the replies of some changes, in the order in which they were made. There has to be one at least. */
-export function joinReceipts(receipts: readonly Reply[], context: Context): Reply {
-  const last = receipts.at(-1) as Reply
-  if (receipts.length === 1) return last
-  const undos = compact(receipts.map(({ thread }) => thread?.undo)).toReversed()
+/** One confirmation for the replies of some changes, in the order in which they were made. There has to be one at least. */
+export function joinConfirmations(confirmations: readonly Reply[], context: Context): Reply {
+  const last = confirmations.at(-1) as Reply
+  if (confirmations.length === 1) return last
+  const undos = compact(confirmations.map(({ thread }) => thread?.undo)).toReversed()
   const undo = undos.length > 0 ? homeCall('undo-all', { calls: printJson(undos) }) : undefined
   return {
-    ...(receipts.some((each) => each.private) ? { private: true } : { public: true }),
+    ...(confirmations.some((each) => each.private) ? { private: true } : { public: true }),
     // As parts, since a reply to a Yes is cut to its first block.
     blocks: [],
     parts: [
-      ...receipts.flatMap((each) => partsOfReply(withoutButtons(each), 'change', 'usual')),
+      ...confirmations.flatMap((each) => partsOfReply(withoutButtons(each), 'change', 'usual')),
       ranked('first', undo && context.button('Undo', undo)),
     ],
     answer: last.answer,
-    thread: { ...Object.assign({}, ...receipts.map(({ thread }) => thread)), undo },
+    thread: { ...Object.assign({}, ...confirmations.map(({ thread }) => thread)), undo },
   }
 }
 
@@ -48,47 +48,49 @@ const callList: OptionKind<readonly Call[]> = {
 }
 
 interface Made {
-  readonly receipts: readonly Reply[]
+  readonly confirmations: readonly Reply[]
   readonly refusal?: Refusal
 }
 
 /** Stops at the first that is refused, since the later ones may rest on it. Throws that Refusal if nothing was made. */
 async function makeInOrder(calls: readonly Call[], context: Context): Promise<Made> {
-  const receipts: Reply[] = []
+  const confirmations: Reply[] = []
   for (const call of calls) {
-    const thread = Object.assign({}, context.thread, ...receipts.map((each) => each.thread))
+    const thread = Object.assign({}, context.thread, ...confirmations.map((each) => each.thread))
     try {
-      receipts.push((await findSubcommand(context.commands, call)?.call(call.raw, { ...context, thread })) as Reply)
+      confirmations.push(
+        (await findSubcommand(context.commands, call)?.call(call.raw, { ...context, thread })) as Reply,
+      )
     } catch (error) {
       if (!(error instanceof Refusal)) throw error
       // An approver has it now, and the others needn't wait for that.
       const isPassedOn = error.code === 'approval' && calls.length > 1
       if (isPassedOn)
-        receipts.push({
+        confirmations.push({
           blocks: [text(error.message)],
           answer: { type: 'refusal', code: error.code, message: error.message },
         })
-      else if (receipts.length === 0) throw error
-      else return { receipts, refusal: error }
+      else if (confirmations.length === 0) throw error
+      else return { confirmations, refusal: error }
     }
   }
-  return { receipts }
+  return { confirmations }
 }
 
-const replyFor = ({ receipts, refusal }: Made, context: Context): Reply =>
-  withParts(joinReceipts(receipts, context), refusal && caveat(`I stopped there. ${refusal.message}`))
+const replyFor = ({ confirmations, refusal }: Made, context: Context): Reply =>
+  withParts(joinConfirmations(confirmations, context), refusal && caveat(`I stopped there. ${refusal.message}`))
 
-/** Takes back what was made before a refusal. Only what can't be taken back stays, and gets its receipt. */
+/** Takes back what was made before a refusal. Only what can't be taken back stays, and gets its confirmation. */
 async function makeAllOrNone(calls: readonly Call[], context: Context): Promise<Reply> {
   const made = await makeInOrder(calls, context)
   const { refusal } = made
   if (!refusal) return replyFor(made, context)
-  const receipts = [...made.receipts]
-  for (let undo = receipts.at(-1)?.thread?.undo; undo; undo = receipts.at(-1)?.thread?.undo) {
+  const confirmations = [...made.confirmations]
+  for (let undo = confirmations.at(-1)?.thread?.undo; undo; undo = confirmations.at(-1)?.thread?.undo) {
     if (!(await makeInOrder([undo], context).catch(unlessBug))) break
-    receipts.pop()
+    confirmations.pop()
   }
-  if (receipts.length > 0) return replyFor({ receipts, refusal }, context)
+  if (confirmations.length > 0) return replyFor({ confirmations, refusal }, context)
   throw new Refusal(refusal.code, `One of those changes failed, so none of them stands. ${refusal.message}`)
 }
 

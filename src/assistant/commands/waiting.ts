@@ -8,14 +8,14 @@ import { nameOf } from '../../core/people.ts'
 import { planText } from '../../core/replies/values-text.ts'
 import { type Block, code, compact, list, spans, type Text, text } from '../../core/reply.ts'
 import { dispatch } from '../../core/run/dispatch.ts'
+import { entryText } from '../../features/incidents/entries/json.ts'
 import { loggedByYes } from '../../features/incidents/figure-edits.ts'
-import { lineText } from '../../features/incidents/lines/json.ts'
 import { keepForYes, NO } from '../../features/record/change.ts'
+import { editsOf } from '../../features/record/confirmation.ts'
 import { incidentName } from '../../features/record/describe.ts'
 import { exposureText } from '../../features/record/exposure.ts'
 import { changedFields, changesOnly } from '../../features/record/permissions.ts'
 import { openReader, type Reader } from '../../features/record/reader.ts'
-import { editsOf } from '../../features/record/receipt.ts'
 import { keyOf } from '../../features/record/tables.ts'
 import { isReplanning } from '../../features/slos/replanned.ts'
 import { capitalized } from '../../lib/format/text.ts'
@@ -64,7 +64,7 @@ function following(edit: Edit, earlier: readonly Edit[]): Edit {
   return { kind: edit.kind, before: last.after, after } as Edit
 }
 
-/** Lines and fields in full, since a change's own summary leaves them out. */
+/** Entries and fields in full, since a change's own summary leaves them out. */
 function detailText(edit: Edit, reader: Reader): string {
   if (edit.kind === 'incident' && edit.before && edit.after) {
     const { before, after } = edit
@@ -74,9 +74,9 @@ function detailText(edit: Edit, reader: Reader): string {
   }
   if (edit.kind !== 'line' || !edit.after) return ''
   const { before, after } = edit
-  if (!before) return `add the ${after.kind} ${quoted(lineText(after, reader), Number.POSITIVE_INFINITY)}`
+  if (!before) return `add the ${after.kind} ${quoted(entryText(after, reader), Number.POSITIVE_INFINITY)}`
   if (after.isRemoved) return `drop ${before.kind} ${before.number}, ${quoted(before.text, 200)}`
-  return `change ${before.kind} ${before.number} to ${quoted(lineText(after, reader), Number.POSITIVE_INFINITY)}`
+  return `change ${before.kind} ${before.number} to ${quoted(entryText(after, reader), Number.POSITIVE_INFINITY)}`
 }
 
 function changeText({ edits, summary }: ScreenedChange, reader: Reader): string {
@@ -141,7 +141,7 @@ export async function planAfter(write: Write, earlier: Waiting, context: Context
     return await plan(write, earlier, context)
   } catch (error) {
     if (!mayFollow(write, error, earlier)) throw error
-    // Somebody else's incident may have the guessed number by then. Without one, a line goes to the incident just logged.
+    // Somebody else's incident may have the guessed number by then. Without one, an entry goes to the incident just logged.
     const call = write.call.form === 'note' ? withArguments(write.call, { incident: undefined }) : write.call
     return { ...write, call, words: planText(call, findSubcommand(context.commands, call) as Subcommand) }
   }
@@ -173,11 +173,11 @@ const RESPELLED = ['incident', 'when', 'start', 'end', 'length', 'share']
 
 /** The command goes along if its words leave out one of its values. */
 function itemOf({ line, call, words, change, isWhole }: Planned): Text {
-  const isOfLines = change?.edits.every(({ kind }) => kind === 'line' || kind === 'review')
+  const isOfEntries = change?.edits.every(({ kind }) => kind === 'line' || kind === 'review')
   const isOfOutage = change?.edits.some(({ kind }) => kind === 'incident')
   const isShown = ([name, value]: [string, string]): boolean =>
     words.includes(value) || (isOfOutage === true && RESPELLED.includes(name))
-  return isWhole || isOfLines || Object.entries(call.raw).every(isShown)
+  return isWhole || isOfEntries || Object.entries(call.raw).every(isShown)
     ? spans(words)
     : spans(words, ' (', code(line), ')')
 }

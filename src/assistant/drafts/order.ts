@@ -5,8 +5,8 @@ import type { Context } from '../../core/context.ts'
 import { findReview } from '../../features/incidents/find.ts'
 import { type View, viewOf } from '../../features/incidents/views/view.ts'
 import { namesPostmortem } from '../../features/incidents/views/write.ts'
+import type { Turn } from '../../features/record/confirmation.ts'
 import { openReader, threadReview } from '../../features/record/reader.ts'
-import type { Turn } from '../../features/record/receipt.ts'
 import { Refusal } from '../../lib/refusal.ts'
 import { readPeriod } from '../../values/asked-period.ts'
 import { periodIn } from '../../values/period.ts'
@@ -33,8 +33,8 @@ export const isLong = (kind: DraftKind): boolean => kind === 'postmortem' || kin
 export async function findSubject(raw: Raw, kind: DraftKind, reader: Turn): Promise<View<Turn> | undefined> {
   const { incident, name, period, wish } = raw
   if (period) return undefined
-  const mayBeAboutTalk = !incident && !name && !isLong(kind) && wish && reader.context.isInWords
-  const seen = mayBeAboutTalk
+  const mayBeAboutMessages = !incident && !name && !isLong(kind) && wish && reader.context.isInWords
+  const seen = mayBeAboutMessages
     ? await threadReview(reader)
     : await findReview({ incident, name }, sloCall('write', raw), reader).catch((error: unknown) => {
         if (error instanceof Refusal && error.code === 'no-incident' && !incident && wish) return undefined

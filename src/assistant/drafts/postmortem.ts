@@ -9,13 +9,13 @@ import { keepingParts, keepVersion, type Version } from '../../features/incident
 import { type Kept, loadKept } from '../../features/incidents/postmortem/kept.ts'
 import { postmortemCall, type View } from '../../features/incidents/views/view.ts'
 import { mentionsPostmortem } from '../../features/incidents/views/write.ts'
+import type { Turn } from '../../features/record/confirmation.ts'
 import { incidentName } from '../../features/record/describe.ts'
 import { incidentsOn, threadReview } from '../../features/record/reader.ts'
-import type { Turn } from '../../features/record/receipt.ts'
 import { mayOverlap } from '../../features/record/size.ts'
 import { listText } from '../../lib/format/text.ts'
 import { Refusal } from '../../lib/refusal.ts'
-import type { Incident, Line, Postmortem } from '../../store/record.ts'
+import type { Entry, Incident, Postmortem } from '../../store/record.ts'
 import type { Dialogue, Written } from '../dialogue.ts'
 import { uncheckedText } from '../model-words.ts'
 
@@ -59,20 +59,20 @@ export interface Drafted {
   readonly isTrusted: boolean
 }
 
-function versionOf({ written, dialogue, old }: Omit<Drafted, 'isTrusted'>, lines: readonly Line[]): Version {
+function versionOf({ written, dialogue, old }: Omit<Drafted, 'isTrusted'>, entries: readonly Entry[]): Version {
   const sources = {
-    lines: [...lines, ...dialogue.material.otherLines].flatMap(({ id, kind }) => (kind === 'unsorted' ? [] : id)),
+    lines: [...entries, ...dialogue.material.otherEntries].flatMap(({ id, kind }) => (kind === 'unsorted' ? [] : id)),
     slos: dialogue.material.slos.map(({ id }) => id),
     documents: [...new Set([...dialogue.shownVersions(), ...written.versions])],
     hasSeries: written.hasSeries,
   }
   const words = fileText(written.blocks, { unchecked: stillUnchecked(old, written) })
-  return { text: words, isWorded: true, sources, from: old, borrowed: dialogue.material.otherLines }
+  return { text: words, isWorded: true, sources, from: old, borrowed: dialogue.material.otherEntries }
 }
 
 /** @param before as it was when the model began. Somebody may have kept another version since. */
 export async function keepDraft(drafted: Drafted, before: Kept, view: View<Turn>): Promise<Reply> {
-  const version = versionOf(drafted, before.seen.lines)
+  const version = versionOf(drafted, before.seen.entries)
   const isTrusted = drafted.isTrusted && version.sources.documents.length === 0 && (await drafted.dialogue.isTrusted())
   const kept = { ...(await loadKept(view)), seen: before.seen }
   const isOvertaken = kept.current !== undefined && kept.current.text !== before.current?.text
@@ -102,10 +102,10 @@ export async function uncoveredParts({ review, incidents, reader }: View<Turn>):
 /** **Keep it**, for a postmortem that was shown without being kept. */
 export function offerToKeep(
   drafted: Pick<Drafted, 'written' | 'dialogue'>,
-  view: Pick<View, 'review' | 'lines'> | undefined,
+  view: Pick<View, 'review' | 'entries'> | undefined,
   reader: Turn,
 ): Promise<Maybe<Part>[]> {
-  return keepingParts(versionOf({ ...drafted, old: undefined }, view?.lines ?? []), view?.review, reader)
+  return keepingParts(versionOf({ ...drafted, old: undefined }, view?.entries ?? []), view?.review, reader)
 }
 
 const LEAST_HEADINGS = 3

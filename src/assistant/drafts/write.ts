@@ -18,9 +18,9 @@ import { reviewAnswer, reviewJson } from '../../features/incidents/views/json.ts
 import { currentReply, postmortemReply } from '../../features/incidents/views/postmortem.ts'
 import { mayChangeReview, pointerTo, postmortemCall, type View } from '../../features/incidents/views/view.ts'
 import { write as withoutModel, withTypedAct } from '../../features/incidents/views/write.ts'
+import type { Turn } from '../../features/record/confirmation.ts'
 import { incidentName } from '../../features/record/describe.ts'
 import { incidentsOn, loadReview, openReader } from '../../features/record/reader.ts'
-import type { Turn } from '../../features/record/receipt.ts'
 import { usualSlos } from '../../features/slos/choose.ts'
 import { MENTION, mention, mentionsIn, withoutMentions } from '../../lib/format/mentions.ts'
 import { shortened } from '../../lib/format/text.ts'
@@ -210,7 +210,7 @@ async function unlessWhole(raw: Raw, kind: DraftKind, reader: Turn, asked: Conte
   const whole = member && (await findSubject(raw, kind, await openReader(member.context)))
   if (!member || !whole) return undefined
   const seen = await loadReview(reader, whole.review.id)
-  if (seen?.incidents.length === whole.incidents.length && seen.lines.length >= whole.lines.length) return undefined
+  if (seen?.incidents.length === whole.incidents.length && seen.entries.length >= whole.entries.length) return undefined
   const again = sloCall('write', { ...onlyShowing(raw), ...pointerTo(whole) })
   const own = await withoutModel.call({ for: POSTMORTEM, ...again.raw }, member.context)
   return withParts<Reply>({ ...own, again, keptFrom: member.strangers }, note(NOT_FOR_MODEL))

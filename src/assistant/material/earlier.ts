@@ -11,13 +11,13 @@ import {
   findRepeated,
   loadExclusions,
 } from '../../features/incidents/earlier.ts'
-import { linesOf, type View } from '../../features/incidents/views/view.ts'
+import { entriesOf, type View } from '../../features/incidents/views/view.ts'
+import type { Turn } from '../../features/record/confirmation.ts'
 import { isOutage } from '../../features/record/counts-on.ts'
 import { incidentName } from '../../features/record/describe.ts'
 import type { Reader } from '../../features/record/reader.ts'
-import type { Turn } from '../../features/record/receipt.ts'
 import { oneLine, shortened } from '../../lib/format/text.ts'
-import type { Incident, Line } from '../../store/record.ts'
+import type { Entry, Incident } from '../../store/record.ts'
 import { withTitle } from '../size.ts'
 
 const MOST = { repeated: 3, candidates: 5, length: 200 }
@@ -25,21 +25,21 @@ const MOST = { repeated: 3, candidates: 5, length: 200 }
 export interface EarlierRows {
   readonly rows: readonly string[]
   /** Those whose words the rows have. */
-  readonly lines: readonly Line[]
+  readonly entries: readonly Entry[]
   /** The outages that it repeats, or seems to. A kept text may have their entries. */
   readonly repeated: readonly Incident[]
   /** The model may say that one of these had the same cause. */
   readonly candidates: readonly Earlier[]
 }
 
-export const NO_EARLIER: EarlierRows = { rows: [], lines: [], repeated: [], candidates: [] }
+export const NO_EARLIER: EarlierRows = { rows: [], entries: [], repeated: [], candidates: [] }
 
-const causeLineOf = ({ lines, text }: Earlier): Line | undefined => lines.find((line) => line.text === text)
+const causeEntryOf = ({ entries, text }: Earlier): Entry | undefined => entries.find((entry) => entry.text === text)
 
 /** A postmortem gets published, so it only goes by causes and decisions that the whole workspace may read. */
 export async function earlierForPostmortem(view: View, reader: Reader): Promise<EarlierRows> {
   const { viewer } = reader
-  const hasOpenCause = (each: Earlier): boolean => compact([causeLineOf(each)]).some((it) => isWorkspaces(viewer, it))
+  const hasOpenCause = (each: Earlier): boolean => compact([causeEntryOf(each)]).some((it) => isWorkspaces(viewer, it))
   const earlier = (await findRepeated(view)).filter((each) => each.isRecorded || hasOpenCause(each))
   const repeated = earlier.slice(0, MOST.repeated).map(({ incident }) => incident)
   const incidents = [...view.incidents, ...repeated]
@@ -61,14 +61,14 @@ const ASKS_TO_PICK =
 
 /** Nothing unless this very message has given the first cause, and its words alone find no outage like it. */
 export async function earlierForAnswer(view: View, reader: Reader): Promise<EarlierRows> {
-  const causes = linesOf(view, 'cause')
+  const causes = entriesOf(view, 'cause')
   const isNew = causes.length > 0 && causes.every(({ addedAt, setBy }) => addedAt === reader.now && setBy !== '')
   const nearest = isNew && !view.repeated ? await findNearest(view, reader) : []
   const known = { ...NO_EARLIER, repeated: view.repeated ?? [] }
   if (nearest.some(({ isClose }) => isClose)) return known
-  const candidates = nearest.filter(causeLineOf).slice(0, MOST.candidates)
+  const candidates = nearest.filter(causeEntryOf).slice(0, MOST.candidates)
   const rows = candidates.map(({ incident, text }) => `#${incident.number}: ${shortened(oneLine(text), MOST.length)}`)
-  return { ...known, rows: withTitle(ASKS_TO_PICK, rows), lines: compact(candidates.map(causeLineOf)), candidates }
+  return { ...known, rows: withTitle(ASKS_TO_PICK, rows), entries: compact(candidates.map(causeEntryOf)), candidates }
 }
 
 /** What Nines says of the candidate that the model has picked, if it has. Only a press records that as a repeat. */

@@ -5,13 +5,13 @@ import type { Context } from '../../core/context.ts'
 import { compact } from '../../core/reply.ts'
 import { type Corpus, loadCorpus } from '../../features/documents/readable.ts'
 import { cardHead } from '../../features/incidents/views/card.ts'
-import { linesOf, type View } from '../../features/incidents/views/view.ts'
-import type { Turn } from '../../features/record/receipt.ts'
+import { entriesOf, type View } from '../../features/incidents/views/view.ts'
+import type { Turn } from '../../features/record/confirmation.ts'
 import { mention } from '../../lib/format/mentions.ts'
 import { maskSecrets } from '../../lib/format/secrets.ts'
 import { zoneLabel } from '../../lib/format/zone.ts'
-import { sourcesOf } from '../../store/line-sources.ts'
-import type { Line } from '../../store/record.ts'
+import { sourcesOf } from '../../store/entry-sources.ts'
+import type { Entry } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import type { Measured } from '../check/origins.ts'
 import { saidIn } from '../check/said.ts'
@@ -78,7 +78,7 @@ export interface Material {
   readonly authors: readonly string[]
   readonly slos: RecordRows['slos']
   /** Those of other reviews that the model may get. */
-  readonly otherLines: readonly Line[]
+  readonly otherEntries: readonly Entry[]
   /** The earlier outages of which the model may say that one had the same cause. */
   readonly candidates: NonNullable<RecordRows['candidates']>
   within(room: number): Fitted
@@ -113,11 +113,11 @@ interface Parts extends Pick<Material, 'thread' | 'metrics' | 'reader'> {
   printDocuments(room: number): readonly string[]
 }
 
-/** Leaves out the lines whose messages the model gets anyway. A reading may name the wrong message, so the words have to be there too. */
+/** Leaves out the entries whose messages the model gets anyway. A reading may name the wrong message, so the words have to be there too. */
 function withoutRestated(rows: readonly string[], { restated }: RecordRows, given: ReadonlyMap<Ms, string>): string[] {
   const isSaid = saidIn([...given.values()].join('\n'), [])
-  const isGiven = (line: Line | undefined): boolean =>
-    line !== undefined && sourcesOf(line).every(({ at }) => given.has(at)) && isSaid(line)
+  const isGiven = (entry: Entry | undefined): boolean =>
+    entry !== undefined && sourcesOf(entry).every(({ at }) => given.has(at)) && isSaid(entry)
   const kept = rows.filter((row) => !isGiven(restated?.get(row)))
   return compact([...kept, kept.length < rows.length && '  (Its other lines restate the thread.)'])
 }
@@ -154,21 +154,24 @@ function fitted({ start, record, asked, given, thread, metrics, reader, printDoc
     ])
   })
   const documents = take(SHARE.documents, printDocuments)
-  const talk = conversationWithin(thread, reader.clock.zone, room)
-  const review = withoutRestated(wholeReview, record, talk.uncut)
+  const conversation = conversationWithin(thread, reader.clock.zone, room)
+  const review = withoutRestated(wholeReview, record, conversation.uncut)
   const facts = [
     ...start,
     ...withTitle('\nTHE RECORD', [...budgets, ...review, ...recalled, ...others, ...record.remarks]),
     ...documents,
   ]
-  const typed = [...talk.seen.flatMap(({ text, forwarded = '' }) => [text, forwarded]), message]
+  const typed = [...conversation.seen.flatMap(({ text, forwarded = '' }) => [text, forwarded]), message]
   return {
-    text: [...facts, ...series, ...talk.lines, message, ...added].join('\n'),
-    facts: [...facts, ...talk.facts, message, ...added].join('\n'),
+    text: [...facts, ...series, ...conversation.lines, message, ...added].join('\n'),
+    facts: [...facts, ...conversation.facts, message, ...added].join('\n'),
     firstHand: [...facts, ...typed, ...added].join('\n'),
     typed: [...typed, ...review].join('\n'),
-    measured: metrics && { values: metrics.measured.values, texts: [...metrics.measured.texts, ...talk.measured] },
-    isThreadCut: talk.isThreadCut,
+    measured: metrics && {
+      values: metrics.measured.values,
+      texts: [...metrics.measured.texts, ...conversation.measured],
+    },
+    isThreadCut: conversation.isThreadCut,
   }
 }
 
@@ -176,7 +179,7 @@ function fitted({ start, record, asked, given, thread, metrics, reader, printDoc
 async function documentPrinter({ purpose, view }: Subject, documents?: Documents): Promise<Parts['printDocuments']> {
   if (!documents || purpose === 'insiders' || purpose === 'revision') return () => []
   if (purpose === 'answer') return () => [documents.offer]
-  const causes = view && compact([view.title, ...linesOf(view, 'cause', 'trigger').map(({ text }) => text)]).join(' ')
+  const causes = view && compact([view.title, ...entriesOf(view, 'cause', 'trigger').map(({ text }) => text)]).join(' ')
   const hits = causes
     ? (await documents.search(causes)).documents.filter(({ isClose, item }) => isClose && item.date)
     : []
@@ -206,8 +209,8 @@ export async function loadMaterial(subject: Subject, reader: Turn): Promise<Mate
   const isInside = purpose !== 'outsiders'
   const isKept = purpose === 'postmortem' || purpose === 'revision'
   const view = purpose === 'answer' ? subject.view : subject.view && { ...subject.view, unsorted: [] }
-  const talk = isInside ? await loadWords(context) : ''
-  const topic = { ...subject, view, talk, isDraft: purpose !== 'answer' }
+  const threadText = isInside ? await loadWords(context) : ''
+  const topic = { ...subject, view, threadText, isDraft: purpose !== 'answer' }
   const [record, corpus] = await Promise.all([
     isInside ? loadRecord(topic, reader, isKept) : recordForOutsiders(view, reader),
     isInside ? loadCorpus(context) : { indexes: [] },
@@ -260,7 +263,7 @@ export async function loadMaterial(subject: Subject, reader: Turn): Promise<Mate
     metrics,
     authors,
     slos: record.slos,
-    otherLines: record.otherLines ?? [],
+    otherEntries: record.otherEntries ?? [],
     candidates: record.candidates ?? [],
     within: (room) => fitted(parts, room),
     isFromMembers,

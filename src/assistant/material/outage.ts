@@ -1,19 +1,19 @@
-// Words an incident for the language model. Without a share it gets times and no sums, because it would repeat any figure that it's given.
+// Words an incident for the language model. Without an impact it gets times and no sums, because it would repeat any figure that it's given.
 
 import { compact } from '../../core/reply.ts'
 import { type Cost, costText, partText } from '../../features/incidents/cost.ts'
-import { phaseShareText } from '../../features/record/describe.ts'
+import { phaseImpactText } from '../../features/record/describe.ts'
 import type { Reader } from '../../features/record/reader.ts'
 import {
   EVERYTHING,
   hasExactLength,
   hasSize,
+  impactRatio,
   isOpen,
   isRunning,
   lacksEnd,
   lengthOf,
   type Sized,
-  shareRatio,
   sizeOf,
   startOf,
 } from '../../features/record/size.ts'
@@ -52,8 +52,8 @@ export const amountOf = ({ traffic }: Pick<Budget, 'traffic'>, seconds: Ratio): 
  */
 export function partOf(budget: Budget, seconds: Ratio, shown = seconds): string {
   if (budget.measured) return partText(budget, seconds)
-  const share = sign(budget.allowed) > 0 ? ` (${aboutShare(div(abs(seconds), budget.allowed))} of the budget)` : ''
-  return amountOf(budget, shown) + share
+  const impact = sign(budget.allowed) > 0 ? ` (${aboutShare(div(abs(seconds), budget.allowed))} of the budget)` : ''
+  return amountOf(budget, shown) + impact
 }
 
 export function leftOf(budget: Budget, spent: Ratio): string {
@@ -85,11 +85,11 @@ function sizeText(phase: Phase, isLogged: boolean, hasSum: boolean, now: Ms): st
   const least = hasExactLength(phase) && (isLogged || !isOpen(phase)) ? '' : 'at least '
   const soFar = isLogged && isOpen(phase) ? ' so far' : ''
   if (!hasSum || !share || share.value === EVERYTHING) return `${least}${minutesText(seconds)}${soFar}`
-  const cost = mul(seconds, shareRatio(share.value))
+  const cost = mul(seconds, impactRatio(share.value))
   const product = isLogged
     ? minutesText(cost)
     : `${least || 'about '}${minutesText(least ? roundedDown(cost) : roughly(cost))}`
-  return `${least}${minutesText(seconds)} × ${phaseShareText({ value: share.value })} = ${product}${soFar}`
+  return `${least}${minutesText(seconds)} × ${phaseImpactText({ value: share.value })} = ${product}${soFar}`
 }
 
 /** One line for each phase. */
@@ -98,8 +98,8 @@ export function phaseLines(outage: Figures & Sized, { clock: { zone }, now }: Re
   const lines = phases.map((phase) => {
     const times =
       phase.kind === 'timed' ? timesText(phase, isLogged, zone) : `on ${dayStamp(phase.day, zone)} at an unknown time`
-    const share = phase.share ? `${phaseShareText(phase.share)} failing` : 'nobody has said what share failed'
-    return `${times}, ${share}: ${sizeText(phase, isLogged, hasSums, now)}`
+    const impact = phase.share ? `${phaseImpactText(phase.share)} failing` : 'nobody has said what share failed'
+    return `${times}, ${impact}: ${sizeText(phase, isLogged, hasSums, now)}`
   })
   return compact([...lines, failed !== null && `${plural(failed, 'request')} failed`])
 }

@@ -3,14 +3,14 @@
 import { mayRead } from '../../core/access/rules.ts'
 import { compact } from '../../core/reply.ts'
 import { loadKept } from '../../features/incidents/postmortem/kept.ts'
-import { fitsTest, matchLines, searchWords } from '../../features/incidents/views/line-match.ts'
+import { fitsTest, matchEntries, searchWords } from '../../features/incidents/views/entry-match.ts'
+import type { Turn } from '../../features/record/confirmation.ts'
 import { incidentName } from '../../features/record/describe.ts'
-import { NOTES } from '../../features/record/line-kinds.ts'
-import { findLines, loadReview, type Reader, type SeenReview } from '../../features/record/reader.ts'
-import type { Turn } from '../../features/record/receipt.ts'
+import { NOTES } from '../../features/record/entry-kinds.ts'
+import { findEntries, loadReview, type Reader, type SeenReview } from '../../features/record/reader.ts'
 import { plural } from '../../lib/format/numbers.ts'
 import { oneLine, shortened } from '../../lib/format/text.ts'
-import type { Line, Postmortem } from '../../store/record.ts'
+import type { Entry, Postmortem } from '../../store/record.ts'
 import { withTitle } from '../size.ts'
 import { authorText, linkRow } from './authors.ts'
 
@@ -24,7 +24,10 @@ interface Worded {
 /** Those that have most of the words first. Any that have none are left out. */
 function bestFirst<T>(all: readonly T[], textsOf: (each: T) => string[], wanted: readonly string[]): T[] {
   const fits = fitsTest(wanted, [])
-  const scored = all.map((each) => ({ each, shared: matchLines(textsOf(each).filter(fits), wanted, [])?.shared ?? 0 }))
+  const scored = all.map((each) => ({
+    each,
+    shared: matchEntries(textsOf(each).filter(fits), wanted, [])?.shared ?? 0,
+  }))
   const fitting = scored.filter(({ shared }) => shared > 0)
   return fitting.sort((a, b) => b.shared - a.shared).map(({ each }) => each)
 }
@@ -44,7 +47,7 @@ const nameOf = ({ incidents }: SeenReview, reader: Reader): string =>
   incidents.map((each) => incidentName(each, reader)).join(', ') || 'A review without an incident in sight'
 
 /** An objection or a reversal may have none of the words, so the review's latest other notes come along. */
-function notesToShow(notes: readonly Line[], wanted: readonly string[]): Line[] {
+function notesToShow(notes: readonly Entry[], wanted: readonly string[]): Entry[] {
   const latest = notes.toReversed()
   const chosen = [...new Set([...bestFirst(latest, ({ text }) => [text], wanted), ...latest])].slice(0, MOST.notes)
   return notes.filter((note) => chosen.includes(note))
@@ -53,10 +56,10 @@ function notesToShow(notes: readonly Line[], wanted: readonly string[]): Line[] 
 export interface Recalled {
   readonly rows: readonly string[]
   /** Those whose words the rows have. */
-  readonly lines: readonly Line[]
+  readonly entries: readonly Entry[]
 }
 
-export const NOTHING_RECALLED: Recalled = { rows: [], lines: [] }
+export const NOTHING_RECALLED: Recalled = { rows: [], entries: [] }
 
 /**
  * The decisions and notes on a text's subject, with their authors.
@@ -65,30 +68,30 @@ export const NOTHING_RECALLED: Recalled = { rows: [], lines: [] }
 export async function recallNotes(words: string, own: string | undefined, reader: Reader): Promise<Recalled> {
   const wanted = searchWords(words, reader.slos)
   if (wanted.length === 0) return NOTHING_RECALLED
-  const all = (await findLines(reader, { kind: NOTES })).filter(({ review }) => review !== own)
+  const all = (await findEntries(reader, { kind: NOTES })).filter(({ review }) => review !== own)
   const { ids, more } = bestReviews(
     all.toSorted((a, b) => b.addedAt - a.addedAt),
     wanted,
   )
   const reviews = compact(await Promise.all(ids.map((id) => loadReview(reader, id))))
   const found = reviews.map((seen) => {
-    const notes = seen.lines.filter(({ kind }) => NOTES.includes(kind))
-    const lines = notesToShow(notes, wanted)
+    const notes = seen.entries.filter(({ kind }) => NOTES.includes(kind))
+    const entries = notesToShow(notes, wanted)
     const rows = compact([
       nameOf(seen, reader),
-      ...lines.map(
-        (line) =>
-          `  ${line.kind} ${line.number}${authorText(line, reader)}: ${shortened(oneLine(line.text), MOST.length)}`,
+      ...entries.map(
+        (entry) =>
+          `  ${entry.kind} ${entry.number}${authorText(entry, reader)}: ${shortened(oneLine(entry.text), MOST.length)}`,
       ),
-      lines.length < notes.length && '  (It has more notes.)',
-      linkRow(lines, seen.review, reader),
+      entries.length < notes.length && '  (It has more notes.)',
+      linkRow(entries, seen.review, reader),
     ])
-    return { rows, lines }
+    return { rows, entries }
   })
   const rows = compact([...found.map((each) => each.rows.join('\n')), moreText(more)])
   return {
     rows: withTitle('Decisions and notes that may bear on it:', rows),
-    lines: found.flatMap(({ lines }) => lines),
+    entries: found.flatMap(({ entries }) => entries),
   }
 }
 

@@ -12,7 +12,7 @@ import { asListed, type Listed } from '../../features/reports/rows.ts'
 import { personOf } from '../../lib/format/mentions.ts'
 import { plural } from '../../lib/format/numbers.ts'
 import { oneLine } from '../../lib/format/text.ts'
-import type { Incident, Line } from '../../store/record.ts'
+import type { Entry, Incident } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { actionsApartText } from './actions-apart.ts'
 import { loadBudgetRows, otherPeriodText, otherSlosText } from './budgets.ts'
@@ -22,9 +22,9 @@ import { phaseLines } from './outage.ts'
 import { materialQueries } from './queries.ts'
 import { NOTHING_RECALLED, recallNotes } from './recall.ts'
 import { loadRelevantIncidents, loadRelevantSlos, needsNoRecord, slosOf, type Topic } from './relevant.ts'
-import { lineRow, loadSetting, OF_OTHER_INCIDENTS, otherRow, restatedRows, reviewRows } from './rows.ts'
+import { entryRow, loadSetting, OF_OTHER_INCIDENTS, otherRow, restatedRows, reviewRows } from './rows.ts'
 
-const MOST_WITH_LINES = 15
+const MOST_WITH_ENTRIES = 15
 
 const NOT_GIVEN = "It's left out, so look up anything on this team's SLOs, outages and actions."
 const ONLY_OWN =
@@ -41,12 +41,12 @@ export interface RecordRows {
   readonly budgets: readonly string[]
   readonly review: readonly string[]
   /** The line of each of the review's rows that a reading took from messages. */
-  readonly restated?: ReadonlyMap<string, Line>
+  readonly restated?: ReadonlyMap<string, Entry>
   /** Other reviews' notes that have words of the message. */
   readonly recalled: readonly string[]
   readonly candidates?: EarlierRows['candidates']
-  /** The lines that `others` may have. */
-  readonly otherLines?: readonly Line[]
+  /** The entries that `others` may have. */
+  readonly otherEntries?: readonly Entry[]
   /** The most relevant first. */
   readonly others: readonly OtherRow[]
   readonly otherCount: number
@@ -60,7 +60,7 @@ export interface RecordRows {
 
 function placeText({ viewer, context }: Reader<Context>): string {
   if (context.asker.direct) return 'a direct chat'
-  const isWatched = context.talkReader?.watcher.watchedSince(viewer) !== undefined
+  const isWatched = context.messageReader?.watcher.watchedSince(viewer) !== undefined
   const name = viewer.here?.name ? `#${viewer.here.name}` : 'a channel'
   const isOpen = viewer.open.has(viewer.place)
   return `${name}, which Nines ${isWatched ? 'watches' : "doesn't watch"}, and whose record is ${isOpen ? 'open' : 'closed'} to other channels`
@@ -78,23 +78,23 @@ async function channelRows(reader: Reader<Context>): Promise<string[]> {
 
 function originsOf(
   incidents: readonly Incident[],
-  lines: readonly Line[],
+  entries: readonly Entry[],
   editors: readonly string[] = [],
 ): Pick<RecordRows, 'authors' | 'hasOutsideText'> {
-  const authors = lines.flatMap(({ setBy, author }) => [setBy, personOf(author ?? '')])
+  const authors = entries.flatMap(({ setBy, author }) => [setBy, personOf(author ?? '')])
   return {
     authors: [...new Set(compact([...authors, ...editors, ...incidents.map(({ author }) => author)]))],
     hasOutsideText:
       incidents.some(({ toldBy }) => toldBy === 'guest') ||
-      lines.some(({ author }) => author && personOf(author) === undefined),
+      entries.some(({ author }) => author && personOf(author) === undefined),
   }
 }
 
 /** A text that is kept and published takes no other review's words along, except the workspace's own of an outage that it repeats or is like. */
 function forKeptText(row: Listed, { repeated }: EarlierRows, { viewer }: Reader): Listed {
   const isRepeated = repeated.some(({ review }) => review === row.incident.review)
-  const lines = isRepeated ? row.lines.filter((line) => isWorkspaces(viewer, line)) : []
-  return { ...row, incident: { ...row.incident, note: '' }, lines }
+  const entries = isRepeated ? row.entries.filter((entry) => isWorkspaces(viewer, entry)) : []
+  return { ...row, incident: { ...row.incident, note: '' }, entries }
 }
 
 function loadEarlier({ view, isDraft }: Topic, reader: Reader, isKept: boolean): Promise<EarlierRows> | EarlierRows {
@@ -111,7 +111,7 @@ export async function loadRecord(topic: Topic, reader: Reader<Context>, isKept: 
   const recalled = isDraft ? NOTHING_RECALLED : await recallNotes(message, view?.review.id, reader)
   if (needsNoRecord(topic, reader)) {
     const remarks = compact([NOT_GIVEN, hiddenText(reader, topic)])
-    return { ...NO_ROWS, recalled: recalled.rows, remarks, ...originsOf([], recalled.lines) }
+    return { ...NO_ROWS, recalled: recalled.rows, remarks, ...originsOf([], recalled.entries) }
   }
   const [slos, channel] = await Promise.all([loadRelevantSlos(topic, reader), isDraft ? [] : channelRows(reader)])
   const earlier = await loadEarlier(topic, reader, isKept)
@@ -119,18 +119,18 @@ export async function loadRecord(topic: Topic, reader: Reader<Context>, isKept: 
   const listed = await asListed(relevant.incidents, reader, [...OF_OTHER_INCIDENTS, 'title'])
   const others = listed.map((row) => (isKept ? forKeptText(row, earlier, reader) : row))
   const incidents = [...(view?.incidents ?? []), ...others.map(({ incident }) => incident)]
-  const otherLines = others.flatMap((row) => row.lines)
-  const lines = [...(view?.lines ?? []), ...(view?.unsorted ?? []), ...otherLines]
+  const otherEntries = others.flatMap((row) => row.entries)
+  const entries = [...(view?.entries ?? []), ...(view?.unsorted ?? []), ...otherEntries]
   const [costs, editors, budgets] = await Promise.all([
     // A measured SLO's row has its burns, and each cost would be another look at Prometheus.
     loadCosts(inOrder(others.flatMap(({ incident, slo }) => (slo?.indicator ? [] : incident))), reader),
     store.use(materialQueries).editors(workspace, incidents),
     loadBudgetRows(slos, reader, topic),
   ])
-  const setting = await loadSetting({ incidents, lines, costs: [...(view?.costs ?? []), ...costs] }, reader, isDraft)
-  // A review's lines are only given once, however many incidents it has.
+  const setting = await loadSetting({ incidents, entries, costs: [...(view?.costs ?? []), ...costs] }, reader, isDraft)
+  // A review's entries are only given once, however many incidents it has.
   const once = others.map((row, at) =>
-    others.findIndex(({ incident }) => incident.review === row.incident.review) === at ? row : { ...row, lines: [] },
+    others.findIndex(({ incident }) => incident.review === row.incident.review) === at ? row : { ...row, entries: [] },
   )
   return {
     slos: slosOf(slos.focus),
@@ -139,8 +139,8 @@ export async function loadRecord(topic: Topic, reader: Reader<Context>, isKept: 
     ...(view && { restated: restatedRows(view, setting) }),
     recalled: [...earlier.rows, ...recalled.rows],
     candidates: earlier.candidates,
-    others: once.map((row, at) => otherRow(row, at < MOST_WITH_LINES, setting)),
-    otherLines,
+    others: once.map((row, at) => otherRow(row, at < MOST_WITH_ENTRIES, setting)),
+    otherEntries,
     otherCount: relevant.count,
     remarks: compact([
       otherSlosText(slos, reader),
@@ -149,11 +149,11 @@ export async function loadRecord(topic: Topic, reader: Reader<Context>, isKept: 
       !isDraft && (await actionsApartText(reader)),
       ...channel,
     ]),
-    ...originsOf(incidents, [...lines, ...earlier.lines, ...recalled.lines], editors),
+    ...originsOf(incidents, [...entries, ...earlier.entries, ...recalled.entries], editors),
   }
 }
 
-/** All that a text for outsiders gets: one review's times, shares and lines, and nothing of a budget. */
+/** All that a text for outsiders gets: one review's times, impacts and entries, and nothing of a budget. */
 export function recordForOutsiders(view: View | undefined, reader: Reader): RecordRows {
   const setting = {
     reader,
@@ -168,10 +168,10 @@ export function recordForOutsiders(view: View | undefined, reader: Reader): Reco
     `${incidentName({ ...each, number: 0 }, reader)}${each.note && `: ${oneLine(each.note)}`}`,
     ...phaseLines(each, reader, false).map((line) => `  - ${line}`),
   ])
-  const lines = view?.lines ?? []
-  const review = compact([view?.title, ...outages, ...lines.map((line) => lineRow(line, setting))])
+  const entries = view?.entries ?? []
+  const review = compact([view?.title, ...outages, ...entries.map((entry) => entryRow(entry, setting))])
   const restated = view && { restated: restatedRows(view, setting) }
-  return { ...NO_ROWS, review, ...restated, ...originsOf(view?.incidents ?? [], lines) }
+  return { ...NO_ROWS, review, ...restated, ...originsOf(view?.incidents ?? [], entries) }
 }
 
 export const leftOutText = (count: number): string =>

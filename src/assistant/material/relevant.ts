@@ -9,8 +9,8 @@ import { decide, loadStandings, type Verdict } from '../../features/slos/verdict
 import type { Incident } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { DAY_MS } from '../../values/time.ts'
+import { distinctRows } from '../messages/relevant.ts'
 import { slosNamedIn } from '../named-slos.ts'
-import { distinctRows } from '../talk/relevant.ts'
 
 const MOST = { slos: 12, troubledBesideOwn: 3, incidents: 60, ofEachTroubled: 2, ofAny: 20 }
 const LOOKS_BACK_MS = { atFocus: 400 * DAY_MS, atOthers: 45 * DAY_MS }
@@ -23,7 +23,7 @@ export interface Topic {
   readonly view: View | undefined
   readonly message: string
   /** What people have said in the thread. */
-  readonly talk: string
+  readonly threadText: string
   /** A draft gets nothing on Nines' own state, such as its gate or its schedules, since it would repeat that. */
   readonly isDraft: boolean
   /** The message only asks what a term means, or how something works. */
@@ -48,14 +48,14 @@ const worstFirst = (verdicts: readonly Verdict[]): Verdict[] =>
 const isInTrouble = ({ ground }: Verdict): boolean => ground.kind !== 'enough' && ground.kind !== 'words'
 
 /** A general question outside a review needs none of the record, unless an SLO has come up. */
-export const needsNoRecord = ({ isGeneral, view, message, talk }: Topic, { slos }: Reader): boolean =>
-  isGeneral === true && !view && slosNamedIn(`${talk}\n${message}`, slos).length === 0
+export const needsNoRecord = ({ isGeneral, view, message, threadText }: Topic, { slos }: Reader): boolean =>
+  isGeneral === true && !view && slosNamedIn(`${threadText}\n${message}`, slos).length === 0
 
 export const slosOf = (verdicts: readonly Verdict[]): SloRow[] => verdicts.map(({ budget }) => budget.slo)
 
 /** The review's SLOs, those that are named and the channel's own, and then those in trouble. */
 export async function loadRelevantSlos(
-  { view, message, talk, isDraft }: Topic,
+  { view, message, threadText, isDraft }: Topic,
   reader: Reader<Context>,
 ): Promise<RelevantSlos> {
   const { slos, context } = reader
@@ -64,7 +64,7 @@ export async function loadRelevantSlos(
   const tiers = [
     [...ofReview, ...slosNamedIn(message, slos)],
     own.length === 0 && slos.length <= MOST.slos ? slos : own,
-    slosNamedIn(talk, slos),
+    slosNamedIn(threadText, slos),
   ]
   const meant = new Set(tiers.flat())
   // A team's question mustn't wait for Prometheus to measure every other team.

@@ -3,8 +3,8 @@
 import { compact } from '../../core/reply.ts'
 import { type History, loadHistory, slipText } from '../../features/incidents/actions/history.ts'
 import type { Cost } from '../../features/incidents/cost.ts'
-import { titleLineOf } from '../../features/incidents/detection.ts'
-import { isOverdue } from '../../features/incidents/lines/json.ts'
+import { titleEntryOf } from '../../features/incidents/detection.ts'
+import { isOverdue } from '../../features/incidents/entries/json.ts'
 import { measureByCosts } from '../../features/incidents/postmortem/owed.ts'
 import {
   loadPostmortemStates,
@@ -15,14 +15,14 @@ import { loadRepeats, type Repeats } from '../../features/incidents/repeats.ts'
 import type { View } from '../../features/incidents/views/view.ts'
 import { incidentName } from '../../features/record/describe.ts'
 import { elsewhereText } from '../../features/record/elsewhere.ts'
-import { NOTES } from '../../features/record/line-kinds.ts'
+import { NOTES } from '../../features/record/entry-kinds.ts'
 import { badNewsFor, type Reader, sloOf } from '../../features/record/reader.ts'
 import type { Listed } from '../../features/reports/rows.ts'
 import { oneLine, shortened } from '../../lib/format/text.ts'
+import type { EntryKind } from '../../store/entry-groups.ts'
+import { isAsRead, sourcesOf } from '../../store/entry-sources.ts'
 import { fieldFacts } from '../../store/incident-fields.ts'
-import type { LineKind } from '../../store/line-groups.ts'
-import { isAsRead, sourcesOf } from '../../store/line-sources.ts'
-import type { BadNews, Incident, Line } from '../../store/record.ts'
+import type { BadNews, Entry, Incident } from '../../store/record.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { authorText } from './authors.ts'
 import type { OtherRow } from './others.ts'
@@ -30,10 +30,10 @@ import { costLines, dayStamp, phaseLines, stamp } from './outage.ts'
 import { loadWaitingActions, type WaitingActions } from './waiting-actions.ts'
 
 const MOST = { linesOfEach: 8, lineLength: 200 }
-export const OF_OTHER_INCIDENTS: readonly LineKind[] = ['cause', 'trigger', 'fix', 'lesson', 'action']
+export const OF_OTHER_INCIDENTS: readonly EntryKind[] = ['cause', 'trigger', 'fix', 'lesson', 'action']
 
 /** The model needs their numbers to change them, and their state may have moved on. */
-const ALWAYS_GIVEN: readonly LineKind[] = ['cause', 'action']
+const ALWAYS_GIVEN: readonly EntryKind[] = ['cause', 'action']
 
 export interface Setting {
   readonly reader: Reader
@@ -47,28 +47,28 @@ export interface Setting {
 
 interface Rows {
   readonly incidents: readonly Incident[]
-  readonly lines: readonly Line[]
+  readonly entries: readonly Entry[]
   readonly costs: readonly Cost[]
 }
 
 /** All that these rows are worded with. A draft gets nothing of Nines' own state. */
 export async function loadSetting(
-  { incidents, lines, costs }: Rows,
+  { incidents, entries, costs }: Rows,
   reader: Reader,
   isDraft: boolean,
 ): Promise<Setting> {
   const reviews = isDraft ? [] : incidents.map(({ review }) => review)
   const [badNews, history, repeats, postmortems, waiting] = await Promise.all([
     badNewsFor(reader, incidents),
-    loadHistory(lines, reader),
+    loadHistory(entries, reader),
     loadRepeats(reader),
     loadPostmortemStates(reviews, reader, measureByCosts(costs)),
-    loadWaitingActions(isDraft ? [] : lines, reader),
+    loadWaitingActions(isDraft ? [] : entries, reader),
   ])
   return { reader, costs, badNews, history, repeats, postmortems, waiting }
 }
 
-function actionState(action: Line, { reader, history, waiting }: Setting): string {
+function actionState(action: Entry, { reader, history, waiting }: Setting): string {
   const { owner, due, ticket, isDone } = action
   const day = due && `due ${dayStamp(Date.parse(due), 'UTC')}`
   return compact([
@@ -82,11 +82,11 @@ function actionState(action: Line, { reader, history, waiting }: Setting): strin
   ]).join(', ')
 }
 
-export function lineRow(line: Line, setting: Setting, longest = Number.POSITIVE_INFINITY): string {
-  const { kind, number, text, happenedAt } = line
+export function entryRow(entry: Entry, setting: Setting, longest = Number.POSITIVE_INFINITY): string {
+  const { kind, number, text, happenedAt } = entry
   const time = kind === 'timeline' && happenedAt !== null && `${stamp(happenedAt, setting.reader.clock.zone)} `
-  const state = kind === 'action' && ` (${actionState(line, setting)})`
-  const who = NOTES.includes(kind) ? authorText(line, setting.reader) : ''
+  const state = kind === 'action' && ` (${actionState(entry, setting)})`
+  const who = NOTES.includes(kind) ? authorText(entry, setting.reader) : ''
   return compact([`  ${kind} ${number}${who}: `, time, shortened(oneLine(text), longest), state]).join('')
 }
 
@@ -128,42 +128,44 @@ function incidentRow(incident: Incident, title: string | undefined, setting: Set
 }
 
 export function reviewRows(
-  { incidents, lines, unsorted, title, detectedAt, elsewhere }: View,
+  { incidents, entries, unsorted, title, detectedAt, elsewhere }: View,
   setting: Setting,
 ): string[] {
-  const byKind = [...lines, ...unsorted].toSorted(
+  const byKind = [...entries, ...unsorted].toSorted(
     (a, b) => Number(a.kind === 'timeline') - Number(b.kind === 'timeline') || a.kind.localeCompare(b.kind),
   )
   return compact([
     ...incidents.map((incident) => incidentRow(incident, title, setting)),
     detectedAt !== undefined && `  detected ${stamp(detectedAt, setting.reader.clock.zone)}`,
-    ...byKind.map((line) => lineRow(line, setting)),
+    ...byKind.map((entry) => entryRow(entry, setting)),
     elsewhere.length > 0 && `  (${elsewhereText(elsewhere)})`,
   ])
 }
 
-export function restatedRows({ lines }: View, setting: Setting): Map<string, Line> {
-  const restating = lines.filter((line) => !ALWAYS_GIVEN.includes(line.kind) && isAsRead(line) && sourcesOf(line)[0])
-  return new Map(restating.map((line) => [lineRow(line, setting), line]))
+export function restatedRows({ entries }: View, setting: Setting): Map<string, Entry> {
+  const restating = entries.filter(
+    (entry) => !ALWAYS_GIVEN.includes(entry.kind) && isAsRead(entry) && sourcesOf(entry)[0],
+  )
+  return new Map(restating.map((entry) => [entryRow(entry, setting), entry]))
 }
 
-const isOpenAction = ({ kind, isDone }: Line): boolean => kind === 'action' && !isDone
+const isOpenAction = ({ kind, isDone }: Entry): boolean => kind === 'action' && !isDone
 
 export function otherRow(
-  { incident, lines, isHidden, elsewhere }: Listed,
+  { incident, entries, isHidden, elsewhere }: Listed,
   isWhole: boolean,
   setting: Setting,
 ): OtherRow {
-  const telling = lines.filter((line) => OF_OTHER_INCIDENTS.includes(line.kind) && !isOpenAction(line))
+  const telling = entries.filter((entry) => OF_OTHER_INCIDENTS.includes(entry.kind) && !isOpenAction(entry))
   const shown = isWhole ? telling.slice(0, MOST.linesOfEach) : []
-  const title = titleLineOf(lines)?.text
-  const unread = lines.length > 0 ? 'Any further lines' : 'Its review'
-  const row = (line: Line): string => lineRow(line, setting, MOST.lineLength)
+  const title = titleEntryOf(entries)?.text
+  const unread = entries.length > 0 ? 'Any further lines' : 'Its review'
+  const row = (entry: Entry): string => entryRow(entry, setting, MOST.lineLength)
   const head = compact([
     incidentRow(incident, title, setting, true),
     ...shown.map(row),
     shown.length < telling.length && '  (It has more lines.)',
     elsewhere.length > 0 ? `  (${elsewhereText(elsewhere)})` : isHidden && `  (${unread} can't be read here.)`,
   ])
-  return { head: head.join('\n'), actions: lines.filter(isOpenAction).map(row) }
+  return { head: head.join('\n'), actions: entries.filter(isOpenAction).map(row) }
 }

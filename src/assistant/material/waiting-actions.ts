@@ -4,7 +4,7 @@ import { mayRead } from '../../core/access/rules.ts'
 import { compact } from '../../core/reply.ts'
 import { hereOf, type Reader } from '../../features/record/reader.ts'
 import { listText } from '../../lib/format/text.ts'
-import type { Line } from '../../store/record.ts'
+import type { Entry } from '../../store/record.ts'
 import { dayStamp } from './outage.ts'
 
 /** The words for each, by the action's id. */
@@ -13,7 +13,7 @@ export type WaitingActions = ReadonlyMap<string, string>
 const STATE = ['due', 'owner', 'isDone'] as const
 
 /** It has none of the change's words, since a guest may have chosen those. */
-function changeText(before: Line, after: Line): string {
+function changeText(before: Entry, after: Entry): string {
   const day = after.due ? dayStamp(Date.parse(after.due), 'UTC') : 'no day'
   const wishes = compact([
     after.isRemoved && 'dropping it',
@@ -25,17 +25,17 @@ function changeText(before: Line, after: Line): string {
 }
 
 /** Only those that were asked for in a place that the reader can read, and that a Yes would still make. */
-export async function loadWaitingActions(lines: readonly Line[], reader: Reader): Promise<WaitingActions> {
+export async function loadWaitingActions(entries: readonly Entry[], reader: Reader): Promise<WaitingActions> {
   const { queries, workspace, viewer } = reader
-  const actions = new Map(lines.flatMap((line) => (line.kind === 'action' ? [[line.id, line] as const] : [])))
+  const actions = new Map(entries.flatMap((entry) => (entry.kind === 'action' ? [[entry.id, entry] as const] : [])))
   const place = [...new Set(actions.values().map((action) => action.place))]
-  const entries =
+  const auditEntries =
     place.length > 0 ? await queries.find('entry', { workspace, place, kind: 'line', isWaiting: true }) : []
   const waiting = new Map<string, string>()
-  for (const entry of entries.toSorted((a, b) => a.at - b.at)) {
-    const [before, after] = [entry.before, entry.after] as (Line | null)[]
+  for (const auditEntry of auditEntries.toSorted((a, b) => a.at - b.at)) {
+    const [before, after] = [auditEntry.before, auditEntry.after] as (Entry | null)[]
     const action = before && actions.get(before.id)
-    const isReadable = entry.madeIn === hereOf(viewer) || mayRead(viewer, { place: entry.madeIn })
+    const isReadable = auditEntry.madeIn === hereOf(viewer) || mayRead(viewer, { place: auditEntry.madeIn })
     if (!action || !after || !isReadable || STATE.some((name) => before[name] !== action[name])) continue
     const words = changeText(action, after)
     if (words) waiting.set(action.id, words)

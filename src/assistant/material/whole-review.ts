@@ -1,9 +1,9 @@
-// Gives the language model all of a review that it has looked up: its figures, its lines, its thread's address and its kept postmortem.
+// Gives the language model all of a review that it has looked up: its figures, its entries, its thread's address and its kept postmortem.
 
 import { compact } from '../../core/reply.ts'
 import { loadKept } from '../../features/incidents/postmortem/kept.ts'
 import { unreadText, type View } from '../../features/incidents/views/view.ts'
-import type { Turn } from '../../features/record/receipt.ts'
+import type { Turn } from '../../features/record/confirmation.ts'
 import type { Postmortem } from '../../store/record.ts'
 import { indentLaterLines } from '../thread/text.ts'
 import { linkRow } from './authors.ts'
@@ -16,7 +16,7 @@ export interface WholeReview {
 
 /** The postmortem comes last, since a long result loses its end. */
 export async function loadWholeReview(view: View, reader: Turn): Promise<WholeReview> {
-  const { review, lines } = view
+  const { review, entries } = view
   const [setting, { current, isWithheld }] = await Promise.all([
     loadSetting(view, reader, false),
     loadKept({ review, reader }),
@@ -24,7 +24,7 @@ export async function loadWholeReview(view: View, reader: Turn): Promise<WholeRe
   const rows = compact([
     ...reviewRows({ ...view, elsewhere: [] }, setting),
     unreadText(view),
-    linkRow(review.link ? [] : lines, review, reader),
+    linkRow(review.link ? [] : entries, review, reader),
     isWithheld && "Its postmortem has a version that can't be read here.",
     current && `Its kept postmortem:\n  ${indentLaterLines(current.text)}`,
   ])

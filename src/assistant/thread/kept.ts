@@ -14,7 +14,7 @@ import { clean, cut, hasForeignText, LONGEST_PASTE } from '../../lib/format/text
 import type { KeptMessage } from '../../store/schema.ts'
 import type { OpenStore } from '../../store/store.ts'
 import { readAlert } from '../../values/alert-names.ts'
-import { eraseOverheard } from '../talk/erase.ts'
+import { eraseOverheard } from '../messages/erase.ts'
 import { type MessagesKey, storedMessages } from './queries.ts'
 import { FOR_OUTSIDERS } from './ties.ts'
 

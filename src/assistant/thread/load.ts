@@ -10,16 +10,16 @@ import { mention, personOf } from '../../lib/format/mentions.ts'
 import type { Review } from '../../store/record.ts'
 import type { KeptMessage } from '../../store/schema.ts'
 import { ifStillReadable } from '../documents/citations.ts'
-import { loadOutageThread } from '../talk/outage-thread.ts'
+import { loadOutageThread } from '../messages/outage-thread.ts'
 import { asPost, type Conversation, type ConversationMessage, OF_SERIES, withoutSecrets } from './conversation.ts'
 import { loadKept, MOST_KEPT, mayBePasted, PRIVATE_REPLY } from './kept.ts'
 import { loadOrigin, NO_ORIGIN } from './origin.ts'
 import { postsToShow } from './own-posts.ts'
-import { AFTER_OUTSIDE_TEXT, FOR_OUTSIDERS, ifTalkUnchanged, stillSharedWith } from './ties.ts'
+import { AFTER_OUTSIDE_TEXT, FOR_OUTSIDERS, ifMessagesUnchanged, stillSharedWith } from './ties.ts'
 
 export interface LoadedThread extends Conversation {
   /** What people said to each other, as the platform has it. */
-  readonly talk: readonly ThreadMessage[]
+  readonly written: readonly ThreadMessage[]
   /** The versions of the documents behind earlier answers, which a new one may repeat. */
   readonly versions: readonly string[]
   /** The ids of those who wrote its messages. */
@@ -81,7 +81,7 @@ export async function loadThread(reader: Reader<Context>, options: ThreadOptions
     overhears ? asker.recentInThread?.() : undefined,
   ])
   const origin = options.withOrigin ? await loadOrigin(options.review, ofOutage.length > 0, reader) : NO_ORIGIN
-  const talk = ofOutage.length > 0 ? mergeMessages(ofOutage, recent?.messages ?? []) : (recent?.messages ?? [])
+  const written = ofOutage.length > 0 ? mergeMessages(ofOutage, recent?.messages ?? []) : (recent?.messages ?? [])
   const getsAnswers = options.replies === 'all' || options.replies === 'answers'
   const isAllowed = (words: string): boolean => getsAnswers && (options.withSeries || !hasSeries(words))
   const versions: string[] = []
@@ -91,7 +91,7 @@ export async function loadThread(reader: Reader<Context>, options: ThreadOptions
   function outsidersDraft({ person, reply }: KeptMessage, around: readonly ThreadMessage[]): string {
     if (options.replies === 'answers' || options.replies === 'none') return ''
     if (person !== asker.person) return PRIVATE_REPLY
-    const words = ifStillShared(ifTalkUnchanged(reply.slice(FOR_OUTSIDERS.length), around))
+    const words = ifStillShared(ifMessagesUnchanged(reply.slice(FOR_OUTSIDERS.length), around))
     return `${FOR_OUTSIDERS}${words.replace(AFTER_OUTSIDE_TEXT, '')}`
   }
 
@@ -100,7 +100,7 @@ export async function loadThread(reader: Reader<Context>, options: ThreadOptions
     const message = { author: mention(person), text, at, isToNines: true } as const
     if (reply.startsWith(FOR_OUTSIDERS)) return { ...message, reply: outsidersDraft(each, around) }
     if (!isAllowed(reply)) return options.replies === 'all' ? { ...message, reply: OF_SERIES } : message
-    const readable = ifStillReadable(ifStillShared(ifTalkUnchanged(reply, around)), options.corpus)
+    const readable = ifStillReadable(ifStillShared(ifMessagesUnchanged(reply, around)), options.corpus)
     const words = readable.words.replace(markedAsSeries(''), '').replace(AFTER_OUTSIDE_TEXT, '')
     // What a document says is no finding, and would tie the postmortem to that document's readers.
     if (options.replies === 'answers' && (ONLY_REMARKS.test(words) || readable.versions.length > 0)) return message
@@ -118,20 +118,20 @@ export async function loadThread(reader: Reader<Context>, options: ThreadOptions
   // A replied-to message may come blank, and outside a thread nothing else has its text.
   const parent = asker.repliedTo ?? (overhears && !recent ? await asker.parent?.().catch(() => undefined) : undefined)
   const messages: ConversationMessage[] = [
-    ...talk.filter(({ author, at }) => author !== parent?.author || at !== parent.at).map(withoutSecrets),
+    ...written.filter(({ author, at }) => author !== parent?.author || at !== parent.at).map(withoutSecrets),
     ...(parent ? [{ ...withoutSecrets(parent), isRepliedTo: true as const }] : []),
     ...postsToShow(own, kept).map((each) => asPost(each, context)),
-    ...kept.map((each) => asMessage(each, talk)),
-    ...origin.talk,
-    ...origin.kept.map((each) => asMessage(each, [...origin.wholeTalk, ...ofOutage])),
+    ...kept.map((each) => asMessage(each, written)),
+    ...origin.written,
+    ...origin.kept.map((each) => asMessage(each, [...origin.wholeConversation, ...ofOutage])),
   ]
-  const hasOrigin = ofOutage.length + origin.talk.length + origin.kept.length > 0
+  const hasOrigin = ofOutage.length + origin.written.length + origin.kept.length > 0
   return {
     messages: messages.sort((a, b) => a.at - b.at),
     others: othersOf(context, recent?.missing),
     isCut: kept.length >= MOST_KEPT,
     lacksOrigin: options.withOrigin && overhears && isElsewhere(options.review, reader) && !hasOrigin,
-    talk,
+    written,
     versions,
     authors: [...new Set(compact(messages.map(({ author }) => personOf(author))))],
     hasOutsideText:

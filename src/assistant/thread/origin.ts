@@ -16,39 +16,42 @@ export interface Origin {
   /** The messages to Nines, with their replies. */
   readonly kept: readonly KeptMessage[]
   /** What people said to each other there, as far as the model may have it. */
-  readonly talk: readonly ThreadMessage[]
+  readonly written: readonly ThreadMessage[]
   /** All of that, to tell whether a kept reply still holds. */
-  readonly wholeTalk: readonly ThreadMessage[]
+  readonly wholeConversation: readonly ThreadMessage[]
 }
 
-export const NO_ORIGIN: Origin = { kept: [], talk: [], wholeTalk: [] }
+export const NO_ORIGIN: Origin = { kept: [], written: [], wholeConversation: [] }
 const MOST_KEPT = 40
 const READ_MS = 10_000
 
 /** Nobody has asked in that thread, so it's only read if it's watched, and only as its watch would. */
 async function loadWatched(place: string, thread: string, context: Context): Promise<Omit<Origin, 'kept'>> {
-  const watcher = context.talkReader?.watcher
+  const watcher = context.messageReader?.watcher
   const scope = watcher?.isOn ? await openScope(context, watcher) : undefined
   const watch = await scope?.watches.find({ workspace: scope.workspace, place })
   if (!scope || watch?.state !== 'on') return NO_ORIGIN
   const history = await ifAnswered(scope.channels.read(scope.workspace, place, thread, 0), READ_MS)
-  const wholeTalk = history?.messages ?? []
-  const readable = await readableIn(wholeTalk, thread, 1, { ...scope, place, watch })
-  return { wholeTalk, talk: readable.map(({ text, body = text, ...message }) => ({ ...message, text: body })) }
+  const wholeConversation = history?.messages ?? []
+  const readable = await readableIn(wholeConversation, thread, 1, { ...scope, place, watch })
+  return {
+    wholeConversation,
+    written: readable.map(({ text, body = text, ...message }) => ({ ...message, text: body })),
+  }
 }
 
 /**
  * Whether it was all written in the open. Opening a channel passes on its record, and not its messages. One earlier message rules out the
  * whole thread, since any later answer may repeat it.
  */
-async function wasInPublic({ kept, wholeTalk }: Origin, place: string, reader: Reader): Promise<boolean> {
+async function wasInPublic({ kept, wholeConversation }: Origin, place: string, reader: Reader): Promise<boolean> {
   const { store, queries, workspace } = reader
   const [state, openings] = await Promise.all([
     store.use(placeStates).find({ workspace, place }),
     queries.find('entry', { workspace, place, kind: 'sharing', act: 'share', isWaiting: false }),
   ])
   const openedAt = Math.max(0, ...openings.map(({ at }) => at))
-  return state?.visibility === 'public' && [...kept, ...wholeTalk].every(({ at }) => at > openedAt)
+  return state?.visibility === 'public' && [...kept, ...wholeConversation].every(({ at }) => at > openedAt)
 }
 
 /**
@@ -57,7 +60,7 @@ async function wasInPublic({ kept, wholeTalk }: Origin, place: string, reader: R
  */
 export async function loadOrigin(
   review: Review | undefined,
-  hasTalk: boolean,
+  hasMessages: boolean,
   reader: Reader<Context>,
 ): Promise<Origin> {
   const { viewer, context, store, workspace, now } = reader
@@ -68,7 +71,7 @@ export async function loadOrigin(
   // On some platforms, a thread is a room of its own.
   const rooms = context.model?.keepsMessages ? [...new Set([place, thread])] : []
   const [watched, ...kept] = await Promise.all([
-    hasTalk ? NO_ORIGIN : loadWatched(place, thread, context),
+    hasMessages ? NO_ORIGIN : loadWatched(place, thread, context),
     ...rooms.map((room) => store.use(storedMessages).latest({ workspace, place, room, thread }, MOST_KEPT, now)),
   ])
   const origin = { ...watched, kept: kept.flat() }

@@ -8,7 +8,7 @@ import type { Conversation, ConversationMessage } from './conversation.ts'
 import { withoutMarks, withoutUnbacked } from './unbacked.ts'
 
 /**
- * Nines' older replies are mostly receipts and get cut, but the last ones stay whole
+ * Nines' older replies are mostly confirmations and get cut, but the last ones stay whole
  * because a question may be about them.
  */
 const LONGEST_OLD_REPLY = 500

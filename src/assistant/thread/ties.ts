@@ -5,25 +5,27 @@ import type { ThreadMessage } from '../../core/platform/history.ts'
 import type { Reader } from '../../features/record/reader.ts'
 import { WORKSPACE } from '../../store/audience.ts'
 
-const RESTS_ON_TALK = 'Rests on the thread: '
+const RESTS_ON_MESSAGES = 'Rests on the thread: '
 
-function digestUntil(until: number, talk: readonly ThreadMessage[]): string {
-  const words = talk.flatMap(({ at, text, forwarded }) => (at <= until ? [at, text, forwarded] : []))
+function digestUntil(until: number, messages: readonly ThreadMessage[]): string {
+  const words = messages.flatMap(({ at, text, forwarded }) => (at <= until ? [at, text, forwarded] : []))
   return hash('sha256', JSON.stringify(words), 'base64url').slice(0, 12)
 }
 
 /** Ties a model's words to the messages that it had read, since it may have repeated any of them. */
-export function tiedToTalk(words: string, talk: readonly ThreadMessage[]): string {
-  const until = Math.max(0, ...talk.map(({ at }) => at))
-  return until > 0 ? `${RESTS_ON_TALK}${until} ${digestUntil(until, talk)}\n${words}` : words
+export function tiedToMessages(words: string, messages: readonly ThreadMessage[]): string {
+  const until = Math.max(0, ...messages.map(({ at }) => at))
+  return until > 0 ? `${RESTS_ON_MESSAGES}${until} ${digestUntil(until, messages)}\n${words}` : words
 }
 
 /** The words of a kept reply, unless a message behind them has been edited or deleted, or can't be read now. */
-export function ifTalkUnchanged(reply: string, talk: readonly ThreadMessage[]): string {
-  if (!reply.startsWith(RESTS_ON_TALK)) return reply
-  const [marker = '', ...words] = reply.slice(RESTS_ON_TALK.length).split('\n')
+export function ifMessagesUnchanged(reply: string, messages: readonly ThreadMessage[]): string {
+  if (!reply.startsWith(RESTS_ON_MESSAGES)) return reply
+  const [marker = '', ...words] = reply.slice(RESTS_ON_MESSAGES.length).split('\n')
   const [until, digest] = marker.split(' ')
-  return digest === digestUntil(Number(until), talk) ? words.join('\n') : '(An answer from messages that have changed.)'
+  return digest === digestUntil(Number(until), messages)
+    ? words.join('\n')
+    : '(An answer from messages that have changed.)'
 }
 
 const RESTS_ON_SHARED = 'Rests on shared reviews: '

@@ -1,5 +1,5 @@
 // Answers what members write below an outage's card: says what that has changed, or offers the decision that they've asked for.
-// Good news from any other talk gets its question here too.
+// Good news from any other message gets its question here too.
 
 import { sloCall } from '../../core/call.ts'
 import { layOut } from '../../core/replies/layout.ts'
@@ -8,16 +8,16 @@ import { createButtonMaker } from '../../core/run/stored-calls.ts'
 import { exclusionEffect } from '../../features/incidents/exclusion-effect.ts'
 import { askToUpdate } from '../../features/incidents/other-figures.ts'
 import { type Change, NO } from '../../features/record/change.ts'
+import { editsOf } from '../../features/record/confirmation.ts'
 import { figuresText, incidentName } from '../../features/record/describe.ts'
 import { findIncidents, type Reader, seesNews, sloOf } from '../../features/record/reader.ts'
-import { editsOf } from '../../features/record/receipt.ts'
 import { figuresDigest, shownRefOf } from '../../features/record/refs.ts'
 import { backButton, dismissButton, isLoggable, logButton } from '../../features/slos/unconfirmed.ts'
 import type { Incident } from '../../store/record.ts'
 import { DAY_MS } from '../../values/time.ts'
-import { type Asking, goodNewsIn, type Outcome } from '../talk/good-news.ts'
-import type { ReadReply, Said } from '../talk/reading/items.ts'
-import { RECORD_DAYS } from '../talk/reading/request.ts'
+import { type Asking, goodNewsIn, type Outcome } from '../messages/good-news.ts'
+import type { ReadReply, Said } from '../messages/reading/items.ts'
+import { RECORD_DAYS } from '../messages/reading/request.ts'
 import { openPosting, type Watched, watchAsker } from './scope.ts'
 import { conversationOf } from './watch-setting.ts'
 

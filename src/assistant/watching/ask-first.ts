@@ -4,15 +4,15 @@ import { mayRead } from '../../core/access/rules.ts'
 import type { Choice, Raw } from '../../core/call.ts'
 import { buttons, type Reply, text } from '../../core/reply.ts'
 import { createButtonMaker } from '../../core/run/stored-calls.ts'
+import { actionCall } from '../../features/incidents/entries/names.ts'
 import type { Finding } from '../../features/incidents/findings/finding.ts'
-import { actionCall } from '../../features/incidents/lines/names.ts'
 import { seesIncident } from '../../features/record/reader.ts'
 import { quoted } from '../../lib/refusal.ts'
-import type { Line } from '../../store/record.ts'
+import type { Entry } from '../../store/record.ts'
 import { dateText } from '../../values/day.ts'
-import type { Messages } from '../talk/keep-reading.ts'
-import { claimJoinQuestion, JOIN_LABEL, type Pair } from '../talk/links.ts'
-import type { Findings, Said, TalkLine } from '../talk/reading/items.ts'
+import type { Messages } from '../messages/keep-reading.ts'
+import { claimJoinQuestion, JOIN_LABEL, type Pair } from '../messages/links.ts'
+import type { Findings, ReadEntry, Said } from '../messages/reading/items.ts'
 import { openPosting, type Watched } from './scope.ts'
 import { conversationOf, type WatchSetting } from './watch-setting.ts'
 
@@ -23,7 +23,7 @@ interface Question {
   readonly change: Raw
 }
 
-function questionOn(known: Line, { action }: TalkLine, unsaved: readonly Finding[]): Question | undefined {
+function questionOn(known: Entry, { action }: ReadEntry, unsaved: readonly Finding[]): Question | undefined {
   const name = quoted(known.text, 200)
   if (unsaved.some((each) => each.kind === 'line' && each.known === known))
     return { words: `Should I mark ${name} as done? It isn't this channel's alone.`, change: { to: 'done' } }
@@ -53,17 +53,17 @@ export async function askToJoin(pairs: readonly Pair[], { fresh }: Messages, sco
 }
 
 /**
- * The question goes into the thread of that talk, if everybody there may read the action. What's said to Nines is the assistant's to do.
+ * The question goes into the thread of those messages, if everybody there may read the action. What's said to Nines is the assistant's to do.
  * @param unsaved the findings that need a Yes
  */
 export async function askFirst(
-  { lines }: Findings,
+  { entries }: Findings,
   unsaved: readonly Finding[],
   setting: WatchSetting,
   scope: Watched,
 ): Promise<void> {
-  for (const found of lines) {
-    const known = setting.record.lines.find(({ id }) => id === found.id)
+  for (const found of entries) {
+    const known = setting.record.entries.find(({ id }) => id === found.id)
     const message = found.sources.findLast((each) => each.ownWords && !each.isToNines && setting.isFresh(each))
     const question = known && message && questionOn(known, found, unsaved)
     if (!question || !mayRead((await openPosting(scope.context)).viewer, known)) continue

@@ -19,7 +19,7 @@ export function createCardReplies(store: OpenStore, poster: Poster) {
   const repliedAt = new Map<string, Ms>()
   const earlyReadings = new LRUCache<string, number>({ max: 10_000 })
   return {
-    async noteTalk(channel: InPlace, thread: string, now: Ms): Promise<void> {
+    async noteActivity(channel: InPlace, thread: string, now: Ms): Promise<void> {
       const source = poster.channels?.(channel.workspace)
       if (!thread || !source?.threadBelow || repliedAt.has(keyOf(channel))) return
       const cards = await (await store()).use(watchQueries).cardsAtTopLevel(channel)

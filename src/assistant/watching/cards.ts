@@ -2,12 +2,12 @@
 
 import { wantUnaskedCard } from '../../features/incidents/cards/unasked.ts'
 import type { Change } from '../../features/record/change.ts'
-import { editsOf } from '../../features/record/receipt.ts'
+import { editsOf } from '../../features/record/confirmation.ts'
 import { isOpen } from '../../features/record/size.ts'
 import { periodAt, withSchedule } from '../../features/slos/objective.ts'
 import type { BadNews, Incident } from '../../store/record.ts'
 import { isInMaintenance } from '../../values/hours/counted.ts'
-import type { Findings } from '../talk/reading/items.ts'
+import type { Findings } from '../messages/reading/items.ts'
 import type { Watched } from './scope.ts'
 import { conversationOf, homeMessage, type WatchSetting } from './watch-setting.ts'
 

@@ -26,7 +26,7 @@ export interface WatchCheck {
   obstacleTo(watch: WatchRow): Promise<EndReason | undefined>
   /** Ends the watch if there's an obstacle. */
   goesOn(watch: WatchRow): Promise<boolean>
-  /** An archived channel stays watched until its last talk is read. */
+  /** An archived channel stays watched until its last messages are read. */
   isArchived(watch: WatchRow): Promise<boolean>
 }
 

@@ -1,7 +1,7 @@
 // Checks before each request that its messages may still be read, and tells why a request has failed.
 
 import type { Model, ModelRequest } from '../../core/services/model.ts'
-import type { Said } from '../talk/reading/items.ts'
+import type { Said } from '../messages/reading/items.ts'
 import type { Delay } from './reasons.ts'
 
 /** The watch has ended, another replica has read these messages, or one has been deleted. */

@@ -1,21 +1,21 @@
-// Deletes what a watch has found and nobody has logged or changed, with the words of its lines.
+// Deletes what a watch has found and nobody has logged or changed, with the words of its entries.
 
 import { type Call, withArguments } from '../../core/call.ts'
-import { confirmation } from '../../core/refusals.ts'
+import { askToConfirm } from '../../core/refusals.ts'
 import { type Reply, text } from '../../core/reply.ts'
 import { saveChange } from '../../features/record/change.ts'
 import { badNewsFor, findIncidents, type Reader } from '../../features/record/reader.ts'
 import { changed, deleted, naming } from '../../features/record/rows.ts'
 import { plural } from '../../lib/format/numbers.ts'
-import { isAsRead } from '../../store/line-sources.ts'
-import type { Incident, Line } from '../../store/record.ts'
-import { erasing } from '../talk/erase.ts'
-import { isReadings } from '../talk/load-record.ts'
+import { isAsRead } from '../../store/entry-sources.ts'
+import type { Entry, Incident } from '../../store/record.ts'
+import { erasing } from '../messages/erase.ts'
+import { isReadings } from '../messages/load-record.ts'
 
 export interface Untouched {
   readonly incidents: readonly Incident[]
   /** Those that no other incident needs. */
-  readonly lines: readonly Line[]
+  readonly entries: readonly Entry[]
 }
 
 /** The unconfirmed incidents that a model has found in these channels. */
@@ -30,12 +30,12 @@ export async function findUntouched(own: readonly Incident[], { queries, workspa
   const found = own.filter((each) => isReadings(each) && isUnasked(each))
   const review = found.map((each) => each.review)
   // Somebody may have worked on it in a channel that the asker can't read.
-  const lines = await queries.find('line', { workspace, review, isRemoved: false })
-  const incidents = found.filter((each) => lines.every((line) => line.review !== each.review || isAsRead(line)))
+  const entries = await queries.find('line', { workspace, review, isRemoved: false })
+  const incidents = found.filter((each) => entries.every((entry) => entry.review !== each.review || isAsRead(entry)))
   const left = (await queries.find('incident', { workspace, review, isRemoved: false })).filter(
     ({ id }) => !incidents.some((each) => each.id === id),
   )
-  return { incidents, lines: lines.filter((line) => !left.some((each) => each.review === line.review)) }
+  return { incidents, entries: entries.filter((entry) => !left.some((each) => each.review === entry.review)) }
 }
 
 /**
@@ -51,12 +51,12 @@ export async function findOwnUntouched(sources: string, reader: Reader): Promise
 }
 
 /** There's no Undo, so it throws a Refusal that asks for a yes, unless the call has one for that many. */
-export async function deleteUntouched({ incidents, lines }: Untouched, call: Call, reader: Reader): Promise<Reply> {
+export async function deleteUntouched({ incidents, entries }: Untouched, call: Call, reader: Reader): Promise<Reply> {
   const outages = plural(incidents.length, 'unconfirmed outage')
   const stays = 'Whatever people have logged or changed stays.'
   if (incidents.length > 0 && call.raw.count !== `${incidents.length}`) {
     const question = `Should I delete ${outages}, and the review entries that I found? That can't be undone. ${stays}`
-    throw confirmation(question, withArguments(call, { count: `${incidents.length}` }))
+    throw askToConfirm(question, withArguments(call, { count: `${incidents.length}` }))
   }
   // Nobody has said that these weren't outages, so they expire, and a later reading may find them again.
   const removed = { isRemoved: true, expiresAt: reader.now }
@@ -65,7 +65,7 @@ export async function deleteUntouched({ incidents, lines }: Untouched, call: Cal
     ...(await badNewsFor(reader, incidents)).map((each) => deleted('news', each)),
   ]
   if (edits.length > 0) await saveChange({ edits, summary: `delete ${outages}` }, reader)
-  for (const line of lines) await reader.store.use(erasing).erase(line, reader.now)
+  for (const entry of entries) await reader.store.use(erasing).erase(entry, reader.now)
   const answer = { type: 'watch', watching: [] } as Reply['answer']
   return { public: true, blocks: [text(`I've deleted ${outages}. ${stays}`)], answer }
 }

@@ -1,10 +1,10 @@
-// Ends a watch. It stores the stop, so that nothing written from then on is ever read, and holds deploys over the talk that was unread.
+// Ends a watch. It stores the stop, so that nothing written from then on is ever read, and holds deploys over the messages that were unread.
 
 import { compact } from '../../core/reply.ts'
 import { saveChange } from '../../features/record/change.ts'
 import { added, newId } from '../../features/record/rows.ts'
 import { holdsSlo } from '../../features/record/unread-holds.ts'
-import type { CursorRow, EndReason, MissedTalkRow, Ms, WatchRow } from '../../store/schema.ts'
+import type { CursorRow, EndReason, MissedMessagesRow, Ms, WatchRow } from '../../store/schema.ts'
 import type { WatchGap } from '../../store/watches.ts'
 import { clockOf } from '../../values/asker-zone.ts'
 import { DAY_MS } from '../../values/time.ts'
@@ -22,7 +22,7 @@ export const unreadSinceText = async (unread: readonly CursorRow[], { context, n
   timeText(firstUnreadAt(unread, now), await clockOf(context))
 
 /**
- * Holds the SLOs that a watch's talk may be about for a day, because some of it will never be read.
+ * Holds the SLOs that a watch's messages may be about for a day, because some of them will never be read.
  * @param spared the channel of a team that has chosen to do without it
  */
 export async function holdForMissed(watch: WatchRow, scope: Scope, spared?: string): Promise<void> {
@@ -38,7 +38,7 @@ export interface Ending {
   /** The row's state from now on. A pattern's row is removed. */
   readonly next: WatchRow['state']
   /** Without one, unread talk is dropped and holds nothing. */
-  readonly reason?: MissedTalkRow['reason'] | undefined
+  readonly reason?: MissedMessagesRow['reason'] | undefined
   readonly spared?: string
 }
 
@@ -76,9 +76,9 @@ export async function endWatch(watch: WatchRow, reason: EndReason, scope: Scope)
     unread.length > 0
       ? ` I never read what people wrote since ${await unreadSinceText(unread, scope)}, so deploys are blocked for a day. If they reported an outage, please log that.`
       : ''
-  const told = new Set([(await ordererOf(watch, scope)).place, watch.place])
-  if (isDeserted || reason === 'gone') told.delete(watch.place)
-  for (const place of told) {
+  const notified = new Set([(await ordererOf(watch, scope)).place, watch.place])
+  if (isDeserted || reason === 'gone') notified.delete(watch.place)
+  for (const place of notified) {
     const words = `I've stopped watching ${watchText(watch, place)}, because ${BECAUSE[reason]}.${missed}`
     await tell(scope, { ...watch, place }, `watch-ended-${watch.place}-${watch.since}`, words)
   }

@@ -4,8 +4,8 @@ import { mergeMessages, type ThreadMessage } from '../../core/platform/history.t
 import type { ChannelHistory } from '../../core/platform/watching.ts'
 import type { CursorRow, Ms } from '../../store/schema.ts'
 import { DAY_MS } from '../../values/time.ts'
-import { eraseEdited } from '../talk/erase.ts'
-import type { Said } from '../talk/reading/items.ts'
+import { eraseEdited } from '../messages/erase.ts'
+import type { Said } from '../messages/reading/items.ts'
 import { noteMissed } from './left-out.ts'
 import { readableIn } from './readable.ts'
 import type { Scope, Watched } from './scope.ts'
@@ -60,7 +60,7 @@ export async function fetchThread(cursor: CursorRow, number: number, scope: Watc
   if (unreadFrom !== null && unreadFrom < hiddenUntil)
     await noteMissed({ startsAt: unreadFrom, endsAt: hiddenUntil, reason: 'gone' }, scope.watch, scope)
   const readUntil = Math.max(cursor.readUntil, floor - 1)
-  // An edit's event may be lost, or come before its line is saved.
+  // An edit's event may be lost, or come before its entry is saved.
   for (const { at, text, editedAt = 0 } of messages)
     if (editedAt > readUntil) await eraseEdited({ ...cursor, at }, async () => text, scope)
   const said = inOrder(await readableIn(messages, thread, number, scope))
@@ -72,7 +72,7 @@ export async function fetchThread(cursor: CursorRow, number: number, scope: Watc
 const MOST_FOR_CONTEXT = 4
 
 /**
- * The last day of the channel's other talk, since the deploy that began an outage is often told of in another thread. A reading does
+ * The last day of the channel's other messages, since the deploy that began an outage is often told of in another thread. A reading does
  * without a thread that the platform doesn't give.
  */
 export async function fetchContext(own: readonly Fetched[], since: Ms, scope: Watched): Promise<Said[]> {

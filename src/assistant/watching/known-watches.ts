@@ -26,7 +26,7 @@ export function createKnownWatches(store: OpenStore, isOn: boolean) {
     ofWorkspace: (workspace: string): readonly WatchRow[] => byWorkspace.get(workspace) ?? [],
     /** The watch that reads this channel. */
     find: (channel: InPlace): WatchRow | undefined => reading.get(keyOf(channel)),
-    /** Whether a channel is watched or once was, and so may have lines from its messages. */
+    /** Whether a channel is watched or once was, and so may have entries from its messages. */
     wasWatched: (channel: InPlace): boolean => ever.has(keyOf(channel)),
   }
 }

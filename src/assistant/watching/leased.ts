@@ -3,7 +3,7 @@
 import { randomUUID } from 'node:crypto'
 import type { LogProblem } from '../../lib/log.ts'
 import type { OpenStore } from '../../store/store.ts'
-import { TIMEOUT_MS } from '../talk/reading/request.ts'
+import { TIMEOUT_MS } from '../messages/reading/request.ts'
 
 /** It's renewed before each request to the model. */
 export const LEASE_MS = 2 * TIMEOUT_MS + 60_000

@@ -2,7 +2,7 @@
 
 import type { ThreadMessage } from '../../core/platform/history.ts'
 import { link } from '../../core/reply.ts'
-import type { MissedTalkRow, Ms, WatchRow } from '../../store/schema.ts'
+import type { MissedMessagesRow, Ms, WatchRow } from '../../store/schema.ts'
 import { clockOf } from '../../values/asker-zone.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { timeText } from '../../values/time-text.ts'
@@ -29,15 +29,15 @@ export const noteDeleted = (at: Ms, scope: Scope): Promise<boolean> =>
 export const noteUnreadable = (message: ThreadMessage, scope: Scope): Promise<boolean> =>
   scope.store.claims.claim(scope.workspace, unreadableKey(message, scope), scope.now + QUIET_DAYS * DAY_MS)
 
-/** Notes talk that will never be read, which holds up deploys for a day. */
+/** Notes messages that will never be read, which hold up deploys for a day. */
 export async function noteMissed(
-  talk: Pick<MissedTalkRow, 'startsAt' | 'endsAt' | 'reason'>,
+  missed: Pick<MissedMessagesRow, 'startsAt' | 'endsAt' | 'reason'>,
   watch: WatchRow,
   scope: Scope,
 ): Promise<void> {
   const { workspace, place, isForAll } = watch
   await holdForMissed(watch, scope)
-  await scope.watches.addGap({ missed: { workspace, place, isForAll, ...talk } })
+  await scope.watches.addGap({ missed: { workspace, place, isForAll, ...missed } })
 }
 
 /** It may tell of an outage, so it holds up deploys for a day, and people are asked to look at it. */

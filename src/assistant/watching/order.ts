@@ -127,17 +127,18 @@ async function turnOn(order: Order, scope: Scope<Context>): Promise<Reply> {
   return watchReply(source, closed, order, scope)
 }
 
-/** A watch can be ended after its operator has turned watching off, or its unread talk would stay in every verdict. */
+/** A watch can be ended after its operator has turned watching off, or its unread messages would stay in every verdict. */
 async function asOrder(
   context: Context,
   work: (scope: Scope<Context>) => Promise<Reply>,
   { isEnding = false } = {},
 ): Promise<Reply> {
-  const { asker, talkReader: talk, model } = context
+  const { asker, messageReader, model } = context
   await checkMember(context)
   if (asker.forwarded !== undefined)
     throw new Refusal('not-yours', "I don't take that from a forwarded message. Type it yourself.")
-  const scope = talk && (talk.watcher.isOn || isEnding) && (await openScope(context, talk.watcher))
+  const scope =
+    messageReader && (messageReader.watcher.isOn || isEnding) && (await openScope(context, messageReader.watcher))
   const needsModel = model?.mayWrite ? '' : ' It also needs a language model with NINES_MODEL_WRITING on.'
   if (!scope)
     throw cannot(`Watching is off. Whoever runs me can turn it on with NINES_READ_THREADS=watch.${needsModel}`)

@@ -8,7 +8,7 @@ import { readerIn, type Scope } from './scope.ts'
 import { audit } from './tell.ts'
 import { isForIncidents, isReading, MOST_CHANNELS, QUIET_DAYS } from './watch.ts'
 
-/** A platform may allow only 25 reads of channels a minute, and unread talk needs some of those. */
+/** A platform may allow only 25 reads of channels a minute, and unread messages need some of those. */
 const PROBES = { channels: 20, everyMs: 60_000 }
 
 type Named = Pick<FoundChannel, 'place' | 'name'>

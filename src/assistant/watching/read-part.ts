@@ -8,12 +8,12 @@ import type { Finding } from '../../features/incidents/findings/finding.ts'
 import { recordQueries } from '../../features/record/queries.ts'
 import { loadFollowed, openReader } from '../../features/record/reader.ts'
 import { isExact, isOpen } from '../../features/record/size.ts'
-import type { Line } from '../../store/record.ts'
+import type { Entry } from '../../store/record.ts'
 import { isOfService } from '../../values/slo-names.ts'
-import { askModel, type Messages, saveReading, toFindings } from '../talk/keep-reading.ts'
-import { joinLinked } from '../talk/links.ts'
-import { shownRecord } from '../talk/load-record.ts'
-import type { Findings, Said } from '../talk/reading/items.ts'
+import { askModel, type Messages, saveReading, toFindings } from '../messages/keep-reading.ts'
+import { joinLinked } from '../messages/links.ts'
+import { shownRecord } from '../messages/load-record.ts'
+import type { Findings, Said } from '../messages/reading/items.ts'
 import { answerReplies, type CardReply, offerGoodNews } from './answer-replies.ts'
 import { askFirst, askToJoin } from './ask-first.ts'
 import { wantCards } from './cards.ts'
@@ -76,10 +76,10 @@ interface About {
 }
 
 /** What the model words becomes this channel's, which its guests can read. So beside those it gets no other channel's words. */
-export async function linesForModel(lines: readonly Line[], scope: Watched): Promise<readonly Line[]> {
-  if (lines.every((line) => isFromHere(scope, line))) return lines
+export async function entriesForModel(entries: readonly Entry[], scope: Watched): Promise<readonly Entry[]> {
+  if (entries.every((entry) => isFromHere(scope, entry))) return entries
   const { viewer } = await openPosting(scope.context)
-  return lines.filter((line) => mayRead(viewer, line))
+  return entries.filter((entry) => mayRead(viewer, entry))
 }
 
 /** What the model has found, without the outages of services that have no SLO. Undefined if it fails. */
@@ -92,8 +92,8 @@ export async function askAbout(
   const { record, reader } = await loadWatchSetting(scope, messages, reviews)
   const isOneThread = new Set(messages.fresh.map((each) => each.in?.thread)).size === 1
   const incidents = record.incidents.filter(({ startsAt }) => startsAt <= until)
-  const lines = await linesForModel(record.lines, scope)
-  const shown = shownRecord({ ...record, incidents, lines }, reader.clock, isOneThread ? reviews.at(-1) : undefined)
+  const entries = await entriesForModel(record.entries, scope)
+  const shown = shownRecord({ ...record, incidents, entries }, reader.clock, isOneThread ? reviews.at(-1) : undefined)
   function marked(message: Said): Said {
     const review = replies.find((each) => each.message === message)?.review
     const answers = incidents.findLast((each) => each.review === review && !each.isRemoved)?.id
@@ -102,8 +102,8 @@ export async function askAbout(
   // In its own words, the model could tell those readers of another team's SLO.
   const hasOthers = record.slos.some(({ place }) => place !== scope.place)
   const mustQuote = hasOthers && (await strangersIn(scope.context)) !== undefined
-  const talk = { ...messages, fresh: messages.fresh.map(marked) }
-  const read = await askModel({ ...shown, remark: REMARK }, talk, { model, wantsLines: true, mustQuote }, reader)
+  const toRead = { ...messages, fresh: messages.fresh.map(marked) }
+  const read = await askModel({ ...shown, remark: REMARK }, toRead, { model, wantsEntries: true, mustQuote }, reader)
   const hasSlos = (service: string): boolean => record.slos.some((slo) => isOfService(slo, service))
   return read && { ...read, outages: read.outages.filter(({ slo, service }) => slo || !service || hasSlos(service)) }
 }
@@ -132,7 +132,7 @@ export async function readPart(messages: Messages, model: Model, scope: Watched)
   const read = await askAbout(messages, about, model, scope)
   if (!read) return 'failed'
   await checkOn(scope)
-  const hasFindings = read.outages.length + read.lines.length + (read.repeats?.length ?? 0) > 0
+  const hasFindings = read.outages.length + read.entries.length + (read.repeats?.length ?? 0) > 0
   const outcome = {
     read,
     ...(hasFindings ? await save(read, messages, about, scope) : { change: undefined, findings: [] }),

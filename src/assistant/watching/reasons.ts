@@ -1,12 +1,12 @@
-// Says why talk is unread, or why a watch has ended.
+// Says why messages are unread, or why a watch has ended.
 
-import type { MissedTalkRow, PastObstacle } from '../../store/schema.ts'
+import type { MissedMessagesRow, PastObstacle } from '../../store/schema.ts'
 
-/** Why talk is unread for now. A later reading may still get it. */
+/** Why messages are unread for now. A later reading may still get them. */
 export type Delay = 'slow' | 'limit' | 'model' | 'unusable' | 'no-model' | 'platform' | 'elsewhere'
 
 /** Each follows "because". */
-export const BECAUSE: Record<Delay | PastObstacle | MissedTalkRow['reason'], string> = {
+export const BECAUSE: Record<Delay | PastObstacle | MissedMessagesRow['reason'], string> = {
   slow: 'the reading is still under way',
   limit: 'the daily limit is used up',
   model: "the language model isn't answering",

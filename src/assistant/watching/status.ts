@@ -19,7 +19,7 @@ export const watchAnswer = z.strictObject({
   type: z.literal('watch'),
   /** Channels by their ids, and patterns. */
   watching: z.array(z.string()),
-  /** Since when there has been talk that isn't read yet. */
+  /** Since when there have been messages that aren't read yet. */
   unreadSince: z.string().optional(),
 })
 

@@ -18,7 +18,7 @@ async function droppedText(unread: readonly CursorRow[], scope: Scope): Promise<
   return `What people wrote since ${await unreadSinceText(unread, scope)} stays unread, so please log any outage that they reported.`
 }
 
-/** From anywhere else, the stop only lifts the hold of the asker's own team, since the others haven't chosen to do without that talk. */
+/** From anywhere else, the stop only lifts the hold of the asker's own team, since the others haven't chosen to do without those messages. */
 async function stopOne(watch: WatchRow, next: WatchRow['state'], scope: Scope): Promise<CursorRow[]> {
   const reason = watch.place === scope.place ? undefined : 'stopped'
   return (await stopWatch(watch, { next, reason, spared: scope.place }, scope)) ?? []

@@ -1,9 +1,9 @@
-// Makes up for lost events: finds the talk and the channels that no event told of, and ends the watches whose time is over.
+// Makes up for lost events: finds the messages and the channels that no event told of, and ends the watches whose time is over.
 
 import type { ThreadActivity } from '../../core/platform/watching.ts'
 import type { Ms, WatchRow } from '../../store/schema.ts'
 import { DAY_MS } from '../../values/time.ts'
-import { RECORD_DAYS } from '../talk/reading/request.ts'
+import { RECORD_DAYS } from '../messages/reading/request.ts'
 import { begin } from './begin-watch.ts'
 import type { WatchCheck } from './check-watch.ts'
 import { endWatch } from './end-watch.ts'
@@ -27,7 +27,7 @@ export function needsUpkeep(watch: WatchRow, startedAt: Ms, now: Ms): boolean {
 }
 
 /** Marks the threads whose events were lost, and resolves to all that the platform lists. */
-async function markLostTalk(watch: WatchRow, scope: Scope): Promise<readonly ThreadActivity[]> {
+async function markLostMessages(watch: WatchRow, scope: Scope): Promise<readonly ThreadActivity[]> {
   const { workspace, channels, now } = scope
   const unsweptFrom = Math.max(watch.sweptAt, watch.since, now - RECORD_DAYS * DAY_MS)
   const listed = await channels.activity(workspace, watch.place, Math.min(now - QUIET_DAYS * DAY_MS, unsweptFrom))
@@ -39,10 +39,10 @@ async function markLostTalk(watch: WatchRow, scope: Scope): Promise<readonly Thr
   return listed
 }
 
-/** The same for a channel that may never answer again. If it doesn't, and the bot has been away, it counts as having unread talk. */
-async function markLastTalk(watch: WatchRow, startedAt: Ms, scope: Scope): Promise<void> {
+/** The same for a channel that may never answer again. If it doesn't, and the bot has been away, it counts as having unread messages. */
+async function markLastMessages(watch: WatchRow, startedAt: Ms, scope: Scope): Promise<void> {
   try {
-    await markLostTalk(watch, scope)
+    await markLostMessages(watch, scope)
   } catch {
     // The event of a kick or a deletion sets it to 0, so the bot was there until the end.
     const wasAway = watch.sweptAt > 0 && watch.sweptAt < startedAt
@@ -57,14 +57,14 @@ async function endIfAllRead(watch: WatchRow, reason: 'archived' | 'quiet', scope
   if (cursors.every(({ unreadSince }) => unreadSince === null)) await endWatch(watch, reason, scope)
 }
 
-/** Finds a channel's lost talk, and lets a pattern's channel go once it's quiet. */
+/** Finds a channel's lost messages, and lets a pattern's channel go once it's quiet. */
 async function sweepChannel(watch: WatchRow, scope: Scope): Promise<void> {
   const { now } = scope
-  const listed = await markLostTalk(watch, scope)
+  const listed = await markLostMessages(watch, scope)
   await scope.watches.prune(watch, now - RECORD_DAYS * DAY_MS)
   const cursors = await scope.watches.cursors(watch)
-  const lastTalkAt = Math.max(beganAt(watch), ...cursors.map(({ lastAt }) => lastAt))
-  if (watch.pattern && now - lastTalkAt >= QUIET_DAYS * DAY_MS) return endIfAllRead(watch, 'quiet', scope)
+  const lastMessageAt = Math.max(beganAt(watch), ...cursors.map(({ lastAt }) => lastAt))
+  if (watch.pattern && now - lastMessageAt >= QUIET_DAYS * DAY_MS) return endIfAllRead(watch, 'quiet', scope)
 
   // A platform may not list a new reply to an old thread, so those of the record are fetched. That only costs a reading if there is one.
   const unlisted = cursors.filter(({ thread }) => !listed.some((each) => each.thread === thread))
@@ -75,7 +75,7 @@ async function sweepChannel(watch: WatchRow, scope: Scope): Promise<void> {
 async function keepChannel(watch: WatchRow, check: WatchCheck, startedAt: Ms, scope: Scope): Promise<void> {
   const isEnding = (await check.obstacleTo(watch)) !== undefined || (await check.isArchived(watch))
   if (!isEnding) return sweepChannel(watch, scope)
-  await markLastTalk(watch, startedAt, scope)
+  await markLastMessages(watch, startedAt, scope)
   if (await check.goesOn(watch)) await endIfAllRead(watch, 'archived', scope)
 }
 

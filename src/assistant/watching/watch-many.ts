@@ -30,7 +30,7 @@ async function tryWatch(source: FoundChannel, isQueued: boolean, scope: Scope): 
 
 /** One channel's failure doesn't stop the others. The caller checks that a member asks. */
 export async function watchMany(sources: readonly FoundChannel[], context: Context): Promise<WatchOutcome[]> {
-  const watcher = context.talkReader?.watcher
+  const watcher = context.messageReader?.watcher
   const scope = watcher?.isOn && (await openScope(context, watcher))
   if (!scope) throw cannot("I can't watch channels here.")
   const { noticesAMinute = Number.POSITIVE_INFINITY } = scope.channels

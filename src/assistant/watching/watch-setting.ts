@@ -1,16 +1,16 @@
-// How the findings of a watched channel are saved: its lines are that channel's, and its outages count on the SLOs that they name.
+// How the findings of a watched channel are saved: its entries are that channel's, and its outages count on the SLOs that they name.
 
 import { isIncidentChannel } from '../../core/platform/history.ts'
 import type { Finding } from '../../features/incidents/findings/finding.ts'
 import { openReader, type Reader } from '../../features/record/reader.ts'
 import { originOf } from '../../features/record/rows.ts'
-import { sourcesOf } from '../../store/line-sources.ts'
-import type { Line } from '../../store/record.ts'
-import { type Messages, wordsOf } from '../talk/keep-reading.ts'
-import { reachOn } from '../talk/line-reach.ts'
-import { loadTalkRecord } from '../talk/load-record.ts'
-import type { Said } from '../talk/reading/items.ts'
-import type { Setting } from '../talk/setting.ts'
+import { sourcesOf } from '../../store/entry-sources.ts'
+import type { Entry } from '../../store/record.ts'
+import { reachOn } from '../messages/entry-reach.ts'
+import { type Messages, wordsOf } from '../messages/keep-reading.ts'
+import { loadRelevantRecord } from '../messages/load-record.ts'
+import type { Said } from '../messages/reading/items.ts'
+import type { Setting } from '../messages/setting.ts'
 import { deletedKey, loadLeftOut } from './left-out.ts'
 import { type Watched, watchedSlos } from './scope.ts'
 import { mayBePrivate } from './watch.ts'
@@ -31,18 +31,18 @@ export interface WatchSetting extends Setting {
   readonly reader: Reader
 }
 
-/** Whether a change to this line reaches nobody who can't read the channel's talk. */
-const staysInside = (line: Line, { viewer }: Reader): boolean =>
-  viewer.open.has(viewer.place) || (line.place === viewer.place && line.sharedWith === null)
+/** Whether a change to this entry reaches nobody who can't read the channel's messages. */
+const staysInside = (entry: Entry, { viewer }: Reader): boolean =>
+  viewer.open.has(viewer.place) || (entry.place === viewer.place && entry.sharedWith === null)
 
-/** Version 2.0 kept the lines of a public channel's watch in the team's channel, as its notice said. */
-const isFromThisWatch = (line: Line, { viewer }: Reader): boolean =>
+/** Version 2.0 kept the entries of a public channel's watch in the team's channel, as its notice said. */
+const isFromThisWatch = (entry: Entry, { viewer }: Reader): boolean =>
   viewer.here?.visibility === 'public' &&
-  line.place !== viewer.place &&
-  sourcesOf(line).length > 0 &&
-  sourcesOf(line).every(({ place }) => place === viewer.place)
+  entry.place !== viewer.place &&
+  sourcesOf(entry).length > 0 &&
+  sourcesOf(entry).every(({ place }) => place === viewer.place)
 
-/** A closed channel's talk only changes the workspace's lines after a member's Yes. */
+/** A closed channel's talk only changes the workspace's entries after a member's Yes. */
 export const needsYes = (finding: Finding, reader: Reader): boolean =>
   finding.kind === 'line' &&
   finding.known !== undefined &&
@@ -58,13 +58,13 @@ export async function loadWatchSetting(
   const { context, now } = scope
   const since = Math.min(...fresh.map(({ at }) => at))
   const reader = await openReader(context)
-  const record = await loadTalkRecord(reader, { since, reviews, text: wordsOf(messages) }, watchedSlos(reader))
+  const record = await loadRelevantRecord(reader, { since, reviews, text: wordsOf(messages) }, watchedSlos(reader))
   const leftOut = await loadLeftOut(scope)
   return {
     reader,
     record,
     clock: reader.clock,
-    reach: (line) => (isFromThisWatch(line, reader) ? 'reword' : reachOn(line, record, reader)),
+    reach: (entry) => (isFromThisWatch(entry, reader) ? 'reword' : reachOn(entry, record, reader)),
     isFresh: (message) => fresh.some(({ at }) => at === message.at),
     isDirect: () => false,
     keepsWords: (_, sources) => !sources.some(({ at }) => leftOut.has(deletedKey(at, scope))),

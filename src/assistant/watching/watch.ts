@@ -31,7 +31,7 @@ export const hasOwnSlo = ({ slos, viewer }: Reader): boolean => slos.some(({ pla
 export const isForIncidents = (name: string, reader: Reader): boolean =>
   isIncidentChannel({ name, isForIncidents: hasOwnSlo(reader) ? 0 : 1 })
 
-/** Other channels' talk points to these, so they're read first. */
+/** Other channels' messages point to these, so they're read first. */
 export const isReadFirst = ({ name }: WatchRow): boolean => isIncidentChannel({ name, isForIncidents: 0 })
 
 export const inReadingOrder = (watches: readonly WatchRow[]): WatchRow[] =>

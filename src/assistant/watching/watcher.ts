@@ -1,16 +1,16 @@
-// Where watching meets the rest of the bot: it takes the platforms' events, the ticks, and the questions that depend on unread talk.
+// Where watching meets the rest of the bot: it takes the platforms' events, the ticks, and the questions that depend on unread messages.
 
 import type { Context } from '../../core/context.ts'
 import type { Poster } from '../../core/platform/adapter.ts'
-import type { TalkEvent, Watching } from '../../core/platform/watching.ts'
+import type { MessageActivity, Watching } from '../../core/platform/watching.ts'
 import { createButtonMaker } from '../../core/run/stored-calls.ts'
+import type { Watcher } from '../../core/services/message-reader.ts'
 import type { WithModel } from '../../core/services/model.ts'
-import type { Watcher } from '../../core/services/talk.ts'
 import { holdsSlo } from '../../features/record/unread-holds.ts'
 import type { Event, LogProblem } from '../../lib/log.ts'
 import type { Ms, WatchRow } from '../../store/schema.ts'
 import { watchQueries } from '../../store/watches.ts'
-import { eraseDeleted, eraseEdited } from '../talk/erase.ts'
+import { eraseDeleted, eraseEdited } from '../messages/erase.ts'
 import { createCardReplies } from './card-replies.ts'
 import { startCheck } from './check-watch.ts'
 import { createKnownWatches } from './known-watches.ts'
@@ -37,7 +37,7 @@ export interface WatcherOptions
 export interface RunningWatcher extends Watcher, Watching {
   /** Does the readings that are due. Never rejects. */
   tick(now: Temporal.Instant): Promise<void>
-  /** Takes each reading of the past a step further. It's a job of its own, so new talk never waits for it. */
+  /** Takes each reading of the past a step further. It's a job of its own, so new messages never wait for it. */
   tickPast(now: Temporal.Instant): Promise<void>
   /** When the oldest message that is still unread was noted, as of the last tick. */
   unreadSince(): Ms | undefined
@@ -69,11 +69,11 @@ export function createWatcher(options: WatcherOptions): RunningWatcher {
   let refreshedAt: Ms = 0
   let unreadSince: Ms | undefined
 
-  async function markUnread({ thread, at, change, ...channel }: TalkEvent, now: Ms): Promise<void> {
+  async function markUnread({ thread, at, change, ...channel }: MessageActivity, now: Ms): Promise<void> {
     try {
       if (!known.find(channel)) return
       await (await store()).use(watchQueries).mark(channel, thread, at, change === 'edited', now)
-      await replies.noteTalk(channel, thread, now)
+      await replies.noteActivity(channel, thread, now)
     } catch (error) {
       schedule.noteLostEvent(now)
       failed('noting a message')(error)
@@ -81,7 +81,7 @@ export function createWatcher(options: WatcherOptions): RunningWatcher {
   }
 
   /** After a watch has ended, the new text isn't read, so none of the old one counts as left. */
-  async function eraseLines(event: TalkEvent, scope: Scope): Promise<void> {
+  async function eraseEntries(event: MessageActivity, scope: Scope): Promise<void> {
     const { workspace, place, thread, at } = event
     async function loadText(): Promise<string> {
       if (!watcher.isWatched(workspace, place)) return ''
@@ -122,11 +122,11 @@ export function createWatcher(options: WatcherOptions): RunningWatcher {
     isWatched: (workspace, place) => known.find({ workspace, place }) !== undefined,
     wasWatched: (workspace, place) => known.wasWatched({ workspace, place }),
 
-    async noteTalk(event, { epochMilliseconds: now }) {
+    async noteActivity(event, { epochMilliseconds: now }) {
       schedule.setClock(now)
       if (event.change !== 'deleted') await markUnread(event, now)
       if (event.change === 'new' || !known.wasWatched(event)) return
-      await asChannel(event, now, (scope) => eraseLines(event, scope)).catch(failed("erasing a message's lines"))
+      await asChannel(event, now, (scope) => eraseEntries(event, scope)).catch(failed("erasing a message's lines"))
     },
 
     async noteChannel(workspace, channel, { epochMilliseconds: now }) {

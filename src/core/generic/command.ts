@@ -143,7 +143,7 @@ export interface Command<C> {
   readTyped?(text: string, clock: Clock, grammar: Grammar<C>): Candidate | undefined
   /** Whether a message only begins like one of its lines. `call` is what that was read as, unless it was refused. */
   isPlainWords?(line: string, call: Call | undefined, thread: Thread): boolean
-  /** The receipt of the change that a call takes back, as this context's reader gets it. Undefined if they may not see all of it. */
+  /** The confirmation of the change that a call takes back, as this context's reader gets it. Undefined if they may not see all of it. */
   retell?(undo: Call, context: C): Promise<Reply | undefined>
   /**
    * For a command with many subcommands, the name of the option that picks one. Menus then show that option with

@@ -102,7 +102,7 @@ export function isIncidentChannel(name: string): boolean {
 /** A stretch of a channel's top level in epoch milliseconds, or all of it with its public threads. */
 export type ChannelPart = { readonly from: number; readonly to: number } | 'whole'
 
-/** Reads the channel that the asker is in. Only `assistant/talk/channel-talk.ts` does that, and only if the operator allows it. */
+/** Reads the channel that the asker is in. Only `assistant/messages/channel.ts` does that, and only if the operator allows it. */
 export interface ChannelReader {
   /** The asker is in none of its threads. */
   readonly isTopLevel: boolean

@@ -81,7 +81,7 @@ export interface ChannelSource {
    */
   read(workspace: string, place: string, thread: string, from: number, canWait?: boolean): Promise<ChannelHistory>
   /**
-   * The top level and the public threads that have talk at or after `from`, to find talk whose events were lost. A platform may only list the
+   * The top level and the public threads that have messages at or after `from`, to find messages whose events were lost. A platform may only list the
    * threads that also began since then.
    */
   activity(workspace: string, place: string, from: number): Promise<readonly ThreadActivity[]>
@@ -99,7 +99,7 @@ export interface ChannelSource {
 export const MOST_ASKED_ALONE = 3
 
 /** Says where somebody has talked, but not what they said. */
-export interface TalkEvent {
+export interface MessageActivity {
   readonly workspace: string
   /** The channel, even if the thread is a channel of its own. */
   readonly place: string
@@ -122,7 +122,7 @@ export interface Watching {
    * Never rejects. It isn't called for direct chats, private threads, system messages, the bot's own messages and those addressed to
    * it, or changes that only add a link preview or a reply count.
    */
-  noteTalk(event: TalkEvent, now: Temporal.Instant): Promise<void>
+  noteActivity(event: MessageActivity, now: Temporal.Instant): Promise<void>
   /** A public channel was created or renamed, or the bot was added to it. Never rejects. */
   noteChannel(workspace: string, channel: FoundChannel, now: Temporal.Instant): Promise<void>
 }

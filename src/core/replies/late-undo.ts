@@ -8,7 +8,7 @@ import { DAY_MS, dayText } from '../../values/time.ts'
 import { type Call, withArguments } from '../call.ts'
 import type { Context } from '../context.ts'
 import { optional } from '../option.ts'
-import { confirmation } from '../refusals.ts'
+import { askToConfirm } from '../refusals.ts'
 
 export const SURE = { sure: optional(yesOrNo, 'Whether somebody has confirmed it') }
 
@@ -21,4 +21,4 @@ export async function lateText(changedAt: Ms, context: Context): Promise<string 
 export const undoQuestion = (reason: string): string => `${reason} Should I still undo it?`
 
 export const confirmUndo = (reason: string, undo: Call): Refusal =>
-  confirmation(undoQuestion(reason), withArguments(undo, { sure: 'yes' }))
+  askToConfirm(undoQuestion(reason), withArguments(undo, { sure: 'yes' }))

@@ -121,10 +121,10 @@ async function finishReply(
   const { context } = turn
   const addressed = await withoutMembersButtons(await address(reply, request, writes, turn), turn)
   const isCard = reply.look === 'card' && addressed.to === 'place' && 'say' in turn.input
-  // A change whose receipt is private still outdates the cards that are posted, but it asks for no new one.
+  // A change whose confirmation is private still outdates the cards that are posted, but it asks for no new one.
   const outcome: Outcome = { ...addressed, ...(writes && { writes }), ...(isCard && { isCard }) }
   const review = reply.thread?.review
-  // The change is saved, so its receipt has to go out even if this fails.
+  // The change is saved, so its confirmation has to go out even if this fails.
   if (review && (addressed.writes || isCard))
     await wantCard(review, context, { isAgain: isCard }).catch(turn.onStoreProblem)
   const event = { ...callLogFields(context.commands, request.call), outcome: reply.answer.type }
@@ -144,7 +144,7 @@ function forFollowUps(request: CallRequest, reply: Reply, { to }: Outcome, { con
   return isAside ? {} : remember(request, reply, context)
 }
 
-/** Makes a write that a message has led to without a call, under the same checks and limits. Resolves to its receipt. */
+/** Makes a write that a message has led to without a call, under the same checks and limits. Resolves to its confirmation. */
 export async function writeFor(
   text: string,
   write: (context: Context) => Promise<Reply>,
@@ -157,28 +157,32 @@ export async function writeFor(
   return checkedReply(await runWithTimeout(work, homeCall('explain', { text }), context, turn.tell), {}, context)
 }
 
-/** The turn as a receipt leaves its thread, for the answer that follows. */
-export const afterReceipt = (turn: AnswerTurn, receipt: Reply | undefined): AnswerTurn => ({
+/** The turn as a confirmation leaves its thread, for the answer that follows. */
+export const afterConfirmation = (turn: AnswerTurn, confirmation: Reply | undefined): AnswerTurn => ({
   ...turn,
-  context: { ...turn.context, thread: { ...turn.context.thread, ...receipt?.thread } },
+  context: { ...turn.context, thread: { ...turn.context.thread, ...confirmation?.thread } },
 })
 
-/** Adds a receipt for what was saved before a message was answered. The answer keeps its own Undo, if it has one. */
-export async function withReceipt(answered: Answered, receipt: Reply | undefined, turn: AnswerTurn): Promise<Answered> {
-  if (!receipt || receipt.answer.type === 'refusal')
-    return { ...answered, changes: { ...receipt?.thread, ...answered.changes } }
-  const saved = await answerReply(receipt, turn, { writes: true })
+/** Adds a confirmation for what was saved before a message was answered. The answer keeps its own Undo, if it has one. */
+export async function withConfirmation(
+  answered: Answered,
+  confirmation: Reply | undefined,
+  turn: AnswerTurn,
+): Promise<Answered> {
+  if (!confirmation || confirmation.answer.type === 'refusal')
+    return { ...answered, changes: { ...confirmation?.thread, ...answered.changes } }
+  const saved = await answerReply(confirmation, turn, { writes: true })
   const { outcome, changes } = answered
   if (outcome.reply.answer.type === 'quiet' && outcome.reply.blocks.length === 0) {
     const added = withParts(saved.outcome.reply, ...(outcome.reply.parts ?? []))
     return { ...saved, outcome: { ...saved.outcome, reply: added } }
   }
   // People get one question at a time. The one about an outage comes first, unless a sum has only mentioned errors.
-  if (outcome.reply.answer.type === 'refusal' && hasQuestion(outcome.reply) && hasQuestion(receipt)) {
-    const isSum = answered.event.command !== 'slo' && receipt.blocks.length === 0
-    return isSum ? { ...answered, changes: { ...receipt.thread, ...changes } } : saved
+  if (outcome.reply.answer.type === 'refusal' && hasQuestion(outcome.reply) && hasQuestion(confirmation)) {
+    const isSum = answered.event.command !== 'slo' && confirmation.blocks.length === 0
+    return isSum ? { ...answered, changes: { ...confirmation.thread, ...changes } } : saved
   }
-  const reply = withParts(outcome.reply, ...partsOfReply(receipt, 'change', 'first'))
+  const reply = withParts(outcome.reply, ...partsOfReply(confirmation, 'change', 'first'))
   const joined: Answered = {
     ...answered,
     outcome: { ...outcome, reply, writes: true, to: saved.outcome.to === 'asker' ? 'asker' : outcome.to },

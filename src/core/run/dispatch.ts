@@ -85,7 +85,7 @@ export async function dispatch(
   if (!subcommand)
     throw new Refusal('unknown-command', "I don't have that command any more. Ask again in your own words.")
   if (subcommand.timeless) return subcommand.call(call.raw, context)
-  await context.talkReader?.readBefore(call, context)
+  await context.messageReader?.readBefore(call, context)
   return subcommand.asksModel && context.model
     ? subcommand.call(call.raw, context)
     : runWithTimeout(subcommand, call, context, tell, patienceMs)

@@ -36,7 +36,7 @@ const confinedContext = (context: Context, strangers: Strangers): Context => ({
   ...context,
   asker: confined(context.asker, strangers),
   library: context.library.withTerms(NO_TERMS),
-  talkReader: undefined,
+  messageReader: undefined,
   screen: () => Promise.reject(new Refusal('not-now', ONLY_READS)),
 })
 
@@ -111,8 +111,8 @@ export async function keptFrom(reply: Reply, work: Work, context: Context): Prom
 const saysTheSame = (one: Reply, other: Reply, { shorten = (reply) => reply }: Work): boolean =>
   isDeepStrictEqual(withoutButtons(shorten(one)).blocks, withoutButtons(shorten(other)).blocks)
 
-/** A change can't be made twice, so its command words the receipt again. */
-async function checkedReceipt(reply: Reply, work: Work, context: Context): Promise<Reply> {
+/** A change can't be made twice, so its command words the confirmation again. */
+async function checkedConfirmation(reply: Reply, work: Work, context: Context): Promise<Reply> {
   const strangers = await keptFrom(reply, work, context)
   if (!strangers) return reply
   const undo = reply.thread?.undo
@@ -126,13 +126,13 @@ async function checkedReceipt(reply: Reply, work: Work, context: Context): Promi
 export async function checkedReply(reply: Reply, work: Work, context: Context): Promise<Reply> {
   const { call } = work
   if (reply.private) return reply
-  if (!call) return checkedReceipt(reply, work, context)
+  if (!call) return checkedConfirmation(reply, work, context)
   const { commands, model } = context
   const { changes, asksModel } = findSubcommand(commands, call) ?? {}
   // A subcommand that mostly reads, such as /slo write, may have saved or proposed a change too.
   const hasWritten = changes || reply.thread?.undo || reply.waitsFor
   const runsOnce = hasWritten || (asksModel && model) || isCalculation(commands, call)
-  if (runsOnce) return checkedReceipt(reply, work, context)
+  if (runsOnce) return checkedConfirmation(reply, work, context)
   const strangers = await concernedBy(reply, work, context)
   if (!strangers) return reply
   const retold = await dispatch(call, confinedContext(context, strangers)).catch(() => undefined)
@@ -143,7 +143,7 @@ export async function checkedReply(reply: Reply, work: Work, context: Context): 
 const alwaysButton = ({ asker, button }: Context): Button | undefined =>
   seesChannel(asker) ? button('Always answer here', ALWAYS_ANSWER) : undefined
 
-/** Adds **Always answer here** to the receipt of something that will post by itself, if guests would limit those posts. */
+/** Adds **Always answer here** to the confirmation of something that will post by itself, if guests would limit those posts. */
 export async function offerAlwaysAnswer<R extends Reply>(reply: R, context: Context): Promise<R> {
   if ((await strangersFor(context)) !== 'guests' || !(await isMember(context.asker))) return reply
   const why = note("Guests read along here, so I'll leave out what's from other channels.")

@@ -4,7 +4,7 @@ import type { Event } from '../../lib/log.ts'
 import { createQueue } from '../../lib/runtime/queue.ts'
 import { ifAnswered, within } from '../../lib/runtime/timeout.ts'
 import { createStoreBreaker, STORE_TIMEOUT_MS } from '../../store/lazy-store.ts'
-import type { Change, Entry } from '../../store/record.ts'
+import type { AuditEntry, Change } from '../../store/record.ts'
 import { isOfCompany, seesWorkspace } from '../access/checks.ts'
 import { checkingOnce, withOwnReach } from '../access/viewer.ts'
 import type { Asker } from '../asker.ts'
@@ -41,7 +41,7 @@ const WITHOUT_ROLE = "I couldn't check who is here, so I've only done what I'd d
 
 export interface RunnerOptions
   extends Omit<Services, 'library'>,
-    Pick<Context, 'termCache' | 'allowsOverrides' | 'talkReader' | 'poster'>,
+    Pick<Context, 'termCache' | 'allowsOverrides' | 'messageReader' | 'poster'>,
     Pick<OpenTurn, 'meantBy'> {
   /** Answers any input. */
   route(turn: OpenTurn): Promise<Answered>
@@ -52,8 +52,8 @@ export interface RunnerOptions
   tell(workspace: string, place: string, reply: Reply): void
   /** What other channels have to hear of a change. Their buttons have to fit their tokens. */
   noticesOf(change: Change, context: Context): Promise<readonly Notice[]>
-  weigh(entries: readonly Entry[], context: Context): Promise<Weight | undefined>
-  /** Saves what follows from a change, before its receipt is written. */
+  weigh(entries: readonly AuditEntry[], context: Context): Promise<Weight | undefined>
+  /** Saves what follows from a change, before its confirmation is written. */
   followUp?(change: Change, context: Context): Promise<void>
   readonly channels?: Poster['channels']
   readonly withModel?: WithModel
@@ -79,7 +79,7 @@ export function createRunner(options: RunnerOptions): Omit<Bot, 'fromMemory' | '
     meantBy,
     route,
     prefix,
-    talkReader,
+    messageReader,
     withModel = WITHOUT_MODEL,
     onEvent = () => {},
   } = options
@@ -94,7 +94,7 @@ export function createRunner(options: RunnerOptions): Omit<Bot, 'fromMemory' | '
   const libraryFor = (asker: Asker, isMember = seesWorkspace(asker)): Services['library'] =>
     options.library().withTerms(isMember ? termCache.peek(asker.workspace) : [])
 
-  /** They go out as soon as the change is saved, whatever becomes of its receipt. */
+  /** They go out as soon as the change is saved, whatever becomes of its confirmation. */
   async function sendNotices(change: Change, context: Context): Promise<void> {
     const { asker } = context
     for (const { place, ...notice } of await options.noticesOf(change, context))
@@ -126,8 +126,8 @@ export function createRunner(options: RunnerOptions): Omit<Bot, 'fromMemory' | '
       channels: options.channels?.(asker.workspace),
       poster: options.poster,
       files: readableFiles(input),
-      talkReader,
-      overhears: talkReader?.overhears ?? false,
+      messageReader,
+      overhears: messageReader?.overhears ?? false,
       isCommand: 'command' in input,
       library: libraryFor(asker, getsTerms),
       zones: lookups.zones,
@@ -181,8 +181,8 @@ export function createRunner(options: RunnerOptions): Omit<Bot, 'fromMemory' | '
 
   return {
     commands,
-    readsThreads: talkReader?.readsThreads ?? false,
-    readsChannels: talkReader?.readsChannels ?? false,
+    readsThreads: messageReader?.readsThreads ?? false,
+    readsChannels: messageReader?.readsChannels ?? false,
     typed: (line) => typed(line),
     answer(input, asker) {
       const run = (): Promise<Outcome> => withModel(asker, (model) => answer(input, asker, model))

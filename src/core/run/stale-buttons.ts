@@ -5,7 +5,7 @@ import { partsOf } from '../call.ts'
 import { findSubcommand } from '../command.ts'
 import type { Context } from '../context.ts'
 import { digestOf, overwriteBy } from '../overwrite.ts'
-import { confirmation, unlessBug } from '../refusals.ts'
+import { askToConfirm, unlessBug } from '../refusals.ts'
 import { buttonsIn, mapButtons, type Reply } from '../reply.ts'
 import type { ButtonMaker } from './stored-calls.ts'
 
@@ -15,7 +15,7 @@ export async function askIfStale({ call, digest }: CallPress, context: Context):
   if (!overwrite || digestOf(overwrite.values) === digest) return
   // A button has no digest if an earlier release made it, or if it had nothing to overwrite then.
   const changed = digest === undefined ? 'may have changed' : 'has changed'
-  throw confirmation(`That ${changed} since I showed this button. ${overwrite.question}`, call)
+  throw askToConfirm(`That ${changed} since I showed this button. ${overwrite.question}`, call)
 }
 
 /**

@@ -24,7 +24,7 @@ import { readLine, readTyped } from '../grammar/command-line.ts'
 import { usesClock } from '../grammar/line-head.ts'
 import { firstWord } from '../grammar/tokenize.ts'
 import { openingOf } from '../grammar/verb-or-name.ts'
-import { confirmation } from '../refusals.ts'
+import { askToConfirm } from '../refusals.ts'
 import { planText } from '../replies/values-text.ts'
 import { pinRaw } from '../subcommand.ts'
 import { once } from './lookups.ts'
@@ -123,7 +123,7 @@ export async function confirmingWrite<C extends Candidate>(
     const effect = await subcommand.effect?.(pinned.raw, context)
     const asked = question ?? effect?.question ?? `Should I ${planText(call, subcommand)}?`
     const meant = effect?.call ?? pinned
-    return { ...read, call: meant, ask: confirmation(asked, meant, others) }
+    return { ...read, call: meant, ask: askToConfirm(asked, meant, others) }
   } catch (error) {
     if (error instanceof Refusal) return { ...read, ask: error }
     throw error

@@ -8,7 +8,7 @@ import { isStoreDown } from '../../store/errors.ts'
 import type { Asker } from '../asker.ts'
 import type { Call } from '../call.ts'
 import { nameOf } from '../people.ts'
-import { confirmation } from '../refusals.ts'
+import { askToConfirm } from '../refusals.ts'
 import { person, type Reply, text } from '../reply.ts'
 
 /** Whoever sends the same change again after waiting this long for its reply is retrying it. */
@@ -33,7 +33,7 @@ function refuseRetry(key: string, call: Call): void {
   const earlier = unanswered.get(key)
   if (earlier === 'stored') {
     unanswered.delete(key)
-    throw confirmation(
+    throw askToConfirm(
       'My database was failing when you last sent that, but I stored some or all of it. Should I do it again?',
       call,
     )

@@ -123,7 +123,7 @@ export interface Fault {
   readonly problem: string
 }
 
-export type Entry = Concept | Topic
+export type LibraryEntry = Concept | Topic
 
 export interface Comparison {
   readonly type: 'comparison'

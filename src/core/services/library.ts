@@ -1,7 +1,7 @@
 // The library of terms as commands use it. src/features/concepts/ implements it.
 
 import type { TermRow } from '../../store/schema.ts'
-import type { Comparison, Concept, Entry, Fault, System, Topic } from './entry.ts'
+import type { Comparison, Concept, Fault, LibraryEntry, System, Topic } from './entry.ts'
 
 export interface Library {
   readonly topics: readonly Topic[]
@@ -17,7 +17,7 @@ export interface Library {
   /** A line for each name of ours that a team's entry has taken. */
   readonly taken: readonly string[]
   /** The concept with this id, else the topic. */
-  entry(id: string): Entry | undefined
+  entry(id: string): LibraryEntry | undefined
   comparison(a: string, b: string): Comparison | undefined
   look(text: string): LookupResult
   /** Whether a text is just the name of an entry or a neighbouring term, "what is" apart. */
@@ -29,10 +29,10 @@ export interface Library {
   /** Ids of the concepts that running text mentions, in order of appearance. */
   mentioned(text: string): readonly string[]
   /** Entries whose name begins with, contains or resembles what was typed; the topics where nothing was. At most `count`. */
-  complete(typed: string, count: number): readonly Entry[]
+  complete(typed: string, count: number): readonly LibraryEntry[]
   readonly search: Search
   /** The entry that a hit of the search stands for, or the two that it compares. */
-  entriesOfHit(hit: Hit): readonly Entry[]
+  entriesOfHit(hit: Hit): readonly LibraryEntry[]
   /** Built by the first question that needs it. */
   answers(): AnswerIndex
   /** Every name of a concept in a text, whatever it means there. */
@@ -50,19 +50,19 @@ export interface Library {
 export type LookupResult =
   | {
       readonly type: 'entry'
-      readonly entry: Entry
+      readonly entry: LibraryEntry
       readonly matched: Matched
-      readonly others: readonly Entry[]
+      readonly others: readonly LibraryEntry[]
       /** The term that was asked for, if it's only related to the entry. */
       readonly neighbour?: string
     }
-  | { readonly type: 'pair'; readonly pair: readonly [Entry, Entry] }
+  | { readonly type: 'pair'; readonly pair: readonly [LibraryEntry, LibraryEntry] }
   /** A comparison of three or more terms. `ignored` has the other words, such as an unknown term or a product. */
-  | { readonly type: 'several'; readonly entries: readonly Entry[]; readonly ignored: string }
+  | { readonly type: 'several'; readonly entries: readonly LibraryEntry[]; readonly ignored: string }
   /** A comparison of which one side is not in the library. */
-  | { readonly type: 'half'; readonly known: Entry; readonly matched: Matched; readonly unknown: string }
-  | { readonly type: 'choice'; readonly entries: readonly Entry[] }
-  | { readonly type: 'unknown'; readonly asked: string; readonly suggestions: readonly Entry[] }
+  | { readonly type: 'half'; readonly known: LibraryEntry; readonly matched: Matched; readonly unknown: string }
+  | { readonly type: 'choice'; readonly entries: readonly LibraryEntry[] }
+  | { readonly type: 'unknown'; readonly asked: string; readonly suggestions: readonly LibraryEntry[] }
 
 type Matched = 'title' | 'alias' | 'search'
 
@@ -73,7 +73,7 @@ export interface Search {
   /** Whether the entries write this word in lower case. Unlike `knows`, that leaves out people's names. */
   isOrdinary(word: string): boolean
   /** The weight of the words, names apart, that a text shares with an entry: how far it is about it. */
-  company(text: string, entry: Entry, name: readonly string[]): number
+  company(text: string, entry: LibraryEntry, name: readonly string[]): number
 }
 
 /** What a text may mean. */
@@ -99,9 +99,9 @@ export interface Hit {
 
 export interface AnswerIndex {
   /** The entries whose written questions or signs are most like a text, each with its score as a share of the best. */
-  entriesFor(text: string): ReadonlyMap<Entry, number>
+  entriesFor(text: string): ReadonlyMap<LibraryEntry, number>
   /** A short entry and its nearest entry answer each other's questions: Raft and Consensus. In the library's order. */
-  familyOf(entries: readonly Entry[]): readonly Concept[]
+  familyOf(entries: readonly LibraryEntry[]): readonly Concept[]
   /** Whether some entry's text has this stem. */
   knows(stem: string): boolean
   /** Whether people ask about it: it's in a name or a written question. Other words are mostly chat, such as "folks" and "hassle". */

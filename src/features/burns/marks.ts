@@ -1,19 +1,19 @@
-// Picks the lines of a review that its graph marks. It's all pure.
+// Picks the entries of a review that its graph marks. It's all pure.
 
-import type { Line } from '../../store/record.ts'
+import type { Entry } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { DAY_MS, localOf } from '../../values/time.ts'
 import { clockText } from '../../values/time-text.ts'
 import type { TimeSpan } from '../../values/types.ts'
-import { lineTitle, REMEDIES } from '../record/line-kinds.ts'
+import { entryTitle, REMEDIES } from '../record/entry-kinds.ts'
 import { type Marked, MOST_MARKS } from './graph-picture.ts'
 
 /** A time of day without a zone or a "pm" after it. */
 const BARE_TIME = /(?<![\d:])([01]?\d|2[0-3]):([0-5]\d)(?![\d:]|\s*(?:[ap]\.?m\b|[A-Z]{2}|[+-]\d))/g
 
-/** A typed line only has its time in its words. That's taken if it's their only one, and the picture has it once. */
-export function timeOfLine(
-  { happenedAt, text }: Pick<Line, 'happenedAt' | 'text'>,
+/** A typed entry only has its time in its words. That's taken if it's their only one, and the picture has it once. */
+export function timeOfEntry(
+  { happenedAt, text }: Pick<Entry, 'happenedAt' | 'text'>,
   { from, to }: TimeSpan,
   zone: string,
 ): Ms | undefined {
@@ -24,28 +24,28 @@ export function timeOfLine(
   return (sameDay.epochMilliseconds < from ? sameDay.add({ days: 1 }) : sameDay).epochMilliseconds
 }
 
-const isFix = ({ kind }: Line): boolean => kind !== 'tried' && REMEDIES.includes(kind)
+const isFix = ({ kind }: Entry): boolean => kind !== 'tried' && REMEDIES.includes(kind)
 
-/** What set it off and what ended it come first. The plot shows the start and the end anyway, so their lines come last. */
-function importance(line: Line): number {
-  if (line.kind === 'trigger' || isFix(line)) return 4
-  if (line.kind === 'tried') return 3
-  if (line.role === 'start' || line.role === 'end') return 0
-  return line.role || line.kind !== 'timeline' ? 2 : 1
+/** What set it off and what ended it come first. The plot shows the start and the end anyway, so their entries come last. */
+function importance(entry: Entry): number {
+  if (entry.kind === 'trigger' || isFix(entry)) return 4
+  if (entry.kind === 'tried') return 3
+  if (entry.role === 'start' || entry.role === 'end') return 0
+  return entry.role || entry.kind !== 'timeline' ? 2 : 1
 }
 
 /** Its time stands before it, so its words lose that. */
-function markOf(line: Line, at: Ms, zone: string): Marked {
+function markOf(entry: Entry, at: Ms, zone: string): Marked {
   const time = clockText(at, zone)
-  const words = line.text.replace(new RegExp(`^(?:at )?${time},? | at ${time}$`), '')
-  return { at, text: line.kind === 'timeline' ? words : `${lineTitle(line.kind)}: ${words}` }
+  const words = entry.text.replace(new RegExp(`^(?:at )?${time},? | at ${time}$`), '')
+  return { at, text: entry.kind === 'timeline' ? words : `${entryTitle(entry.kind)}: ${words}` }
 }
 
 /** In order. */
-export function marksIn(shown: TimeSpan, lines: readonly Line[], zone: string): Marked[] {
-  const timed = lines.flatMap((line) => {
+export function marksIn(shown: TimeSpan, entries: readonly Entry[], zone: string): Marked[] {
+  const timed = entries.flatMap((line) => {
     const isTurn = line.kind === 'trigger' || REMEDIES.includes(line.kind)
-    const at = isTurn ? timeOfLine(line, shown, zone) : line.happenedAt
+    const at = isTurn ? timeOfEntry(line, shown, zone) : line.happenedAt
     return typeof at === 'number' && at >= shown.from && at <= shown.to ? { line, at } : []
   })
   return timed

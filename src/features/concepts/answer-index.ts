@@ -5,7 +5,7 @@ import type { AnswerIndex } from '../../core/services/library.ts'
 import { cacheRecent } from '../../lib/runtime/recent.ts'
 import { createSpeller } from '../../values/scan/words.ts'
 import { cueIn } from './aspects.ts'
-import { type Concept, type Entry, isShort, type System, type Topic, unmarkedText } from './content/entry.ts'
+import { type Concept, isShort, type LibraryEntry, type System, type Topic, unmarkedText } from './content/entry.ts'
 import { stemsOf } from './question.ts'
 import { joinTexts } from './sentences.ts'
 import { createTermSearch } from './term-search.ts'
@@ -16,7 +16,7 @@ const MOST_FOUND = 12
 const PROPER_NAME = /(?<=[\p{L},] )(?:\p{Lu}+\p{Ll}{2}|\p{L}*\p{Ll}\p{Lu})[\p{L}\p{N}]*\b(?!-)/gu
 
 /** The id of a short entry's nearest full one. */
-const nearestOf = (entry: Entry): string => (entry.type === 'concept' && entry.isShort && entry.related[0]) || ''
+const nearestOf = (entry: LibraryEntry): string => (entry.type === 'concept' && entry.isShort && entry.related[0]) || ''
 
 export function createAnswerIndex(
   concepts: readonly Concept[],
@@ -94,7 +94,7 @@ export function createAnswerIndex(
       const hits = search(stemsOf(text))
         .sort((a, b) => b.score - a.score)
         .slice(0, MOST_FOUND)
-      const scores = new Map<Entry, number>()
+      const scores = new Map<LibraryEntry, number>()
       for (const { id, score } of hits) {
         const entry = indexed[id]?.entry
         if (entry && !scores.has(entry)) scores.set(entry, score / (hits[0]?.score ?? 1))

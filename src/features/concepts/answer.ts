@@ -3,7 +3,7 @@
 import type { Context } from '../../core/context.ts'
 import { words } from '../../values/scan/words.ts'
 import { type Inquiry, nameStems, type ShownEntries } from './candidates.ts'
-import { type Entry, type Topic, unmarkedText, wordCount } from './content/entry.ts'
+import { type LibraryEntry, type Topic, unmarkedText, wordCount } from './content/entry.ts'
 import { byLikelyCause, findRunnerUp } from './diagnosis.ts'
 import type { Library } from './library.ts'
 import { type Passage, passageKey, type Section } from './passages.ts'
@@ -13,7 +13,7 @@ import { sentenceKeys } from './sentences.ts'
 import { distinct, FOREIGN, MOST_OFFERED, suggestEntries } from './suggestions.ts'
 import { isAskedOfUnknown, isOnOtherSystem, systemsMeant } from './systems-meant.ts'
 
-export const toldIn = ({ thread: { term }, library }: Context): ShownEntries | undefined =>
+export const shownIn = ({ thread: { term }, library }: Context): ShownEntries | undefined =>
   term && { ...term, entries: term.ids.flatMap((id) => library.entry(id) ?? []) }
 
 export interface TermAnswer {
@@ -24,7 +24,7 @@ export interface TermAnswer {
   /** A product that was asked about, and that the passages say nothing of. */
   readonly missing: string | undefined
   /** The entries that are worth a button if there's no passage to show, or it's a guess. */
-  readonly nearest: readonly Entry[]
+  readonly nearest: readonly LibraryEntry[]
   /** The topic, if the query is about it as a whole. There's no passage then. */
   readonly topic?: Topic
   /** The best passage is the written answer to this question, in nearly the same words. */
@@ -135,7 +135,7 @@ function surePassages(ranked: readonly RankedPassage[], inquiry: Inquiry, librar
 }
 
 /** The passage on the difference between these entries, with a score that is sure to be shown. */
-function findComparison(ranked: readonly RankedPassage[], entries: readonly Entry[]): RankedPassage | undefined {
+function findComparison(ranked: readonly RankedPassage[], entries: readonly LibraryEntry[]): RankedPassage | undefined {
   const found = ranked.find(
     ({ passage }) => passage.section === 'difference' && passage.entries.every((each) => entries.includes(each)),
   )
@@ -188,11 +188,11 @@ function missingProduct(
  * The topic, or the two compared entries, that the search is sure of: "how do I design for high availability?". Nothing if a passage
  * answers this very question, or is about them already.
  */
-function widerSubject(text: string, best: RankedPassage | undefined, library: Library): readonly Entry[] {
+function widerSubject(text: string, best: RankedPassage | undefined, library: Library): readonly LibraryEntry[] {
   const hits = library.search.hits(text).entries
   // One term's definition doesn't say whether "high throughput means low latency".
   if (best?.passage.section === 'definition' && !best.isBare) {
-    const named = library.namesIn(text).map(({ entry }): Entry => entry)
+    const named = library.namesIn(text).map(({ entry }): LibraryEntry => entry)
     const pairs = hits.slice(0, 3).map(library.entriesOfHit)
     const pair = pairs.find((each) => each.length === 2 && each.every((entry) => named.includes(entry)))
     if (pair) return pair
@@ -211,7 +211,7 @@ function widerSubject(text: string, best: RankedPassage | undefined, library: Li
  * The entries to offer for a message that gets no passage, best first. None for a text from another field.
  * @param term how likely the message is after a term. If it hardly is, it has to compare things or tell a known symptom.
  */
-export function likelyEntries(text: string, term: number, library: Library): Entry[] {
+export function likelyEntries(text: string, term: number, library: Library): LibraryEntry[] {
   const question = parseQuestion(text)
   const { best, nearest } = findAnswer({ question }, library)
   const isSymptom = best?.evidence.symptom && best.score >= LEAST.told

@@ -3,16 +3,17 @@
 import { type Call, conceptCall, homeCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import type { Button } from '../../core/reply.ts'
-import type { Entry } from '../../core/services/entry.ts'
+import type { LibraryEntry } from '../../core/services/entry.ts'
 
 export type EntryPart = 'card' | 'more' | 'sources' | 'copy'
 
-export const showCall = (entry: Pick<Entry, 'id' | 'type'>, part: EntryPart): Call => showEntryCall(termOf(entry), part)
+export const showCall = (entry: Pick<LibraryEntry, 'id' | 'type'>, part: EntryPart): Call =>
+  showEntryCall(termOf(entry), part)
 
 const showEntryCall = (term: string, part: EntryPart): Call =>
   conceptCall('show', part === 'card' ? { term } : { term, part })
 
-export const pairCall = (a: Entry, b: Entry, part: EntryPart = 'card'): Call =>
+export const pairCall = (a: LibraryEntry, b: LibraryEntry, part: EntryPart = 'card'): Call =>
   showEntryCall(`${termOf(a)} vs ${termOf(b)}`, part)
 
 /** Asks the library. What is left out comes from the query's words, or else from the thread. */
@@ -31,10 +32,10 @@ export const reportCall = (about: string): Call => homeCall('report', { about })
 export const defineCall = (name: string): Call => conceptCall('term-edit', { name })
 
 /** A button for each entry, labelled with its title. */
-export function opens(entries: readonly Entry[], context: Context): (Button | undefined)[] {
+export function opens(entries: readonly LibraryEntry[], context: Context): (Button | undefined)[] {
   return entries.map((entry) => context.button(entry.title, showCall(entry, 'card')))
 }
 
 /** What is typed for an entry: a topic is named as one, since a concept of the same name would answer instead. */
-export const termOf = (entry: Pick<Entry, 'id' | 'type'>): string =>
+export const termOf = (entry: Pick<LibraryEntry, 'id' | 'type'>): string =>
   entry.type === 'topic' ? `topic ${entry.id}` : entry.id

@@ -3,13 +3,13 @@
 import type { Thread } from '../../core/thread.ts'
 import { cachePerObject } from '../../lib/runtime/recent.ts'
 import { stem, words } from '../../values/scan/words.ts'
-import type { Entry } from './content/entry.ts'
+import type { LibraryEntry } from './content/entry.ts'
 import type { Library } from './library.ts'
 import { stemsOf, type TermQuestion } from './question.ts'
 
 /** The entries that a thread was shown last, and the keys of the sentences that it has been told. */
 export interface ShownEntries {
-  readonly entries: readonly Entry[]
+  readonly entries: readonly LibraryEntry[]
   readonly shown: readonly string[]
   /** The entry was only guessed from the noted cause of an incident. */
   readonly isGuess?: boolean
@@ -22,13 +22,13 @@ export interface ShownEntries {
 export interface Inquiry {
   readonly question: TermQuestion
   /** The entries that a call names. No others are considered then. */
-  readonly terms?: readonly Entry[]
+  readonly terms?: readonly LibraryEntry[]
   readonly told?: ShownEntries | undefined
 }
 
 /** An entry, or two to compare. */
 export interface EntryCandidate {
-  readonly entries: readonly Entry[]
+  readonly entries: readonly LibraryEntry[]
   /** `word` is a name that is an ordinary word too. `kin` is a named entry's topic or nearest entry, or the other way round. */
   readonly by: 'name' | 'word' | 'thread' | 'kin' | 'search'
   /** How likely the learned search finds it: 0 to 1. */
@@ -44,16 +44,19 @@ export interface EntryCandidate {
 const MOST_HITS = 5
 const MOST_IN_FOLLOW_UP = 4
 
-const namesOf = cachePerObject(({ title, aliases }: Entry) => [title, ...aliases].map(stemsOf))
+const namesOf = cachePerObject(({ title, aliases }: LibraryEntry) => [title, ...aliases].map(stemsOf))
 
 /** The stems of the titles, and of the aliases that stand in `stems` as a whole. */
-export const nameStems = (entries: readonly Entry[], stems: readonly string[]): string[] =>
+export const nameStems = (entries: readonly LibraryEntry[], stems: readonly string[]): string[] =>
   entries
     .flatMap((entry) => namesOf(entry).filter((name, at) => at === 0 || name.every((each) => stems.includes(each))))
     .flat()
 
 /** The entries that a query names, and those that it may name by an ordinary word. */
-function namedIn({ text, subject, stems }: TermQuestion, library: Library): Record<'name' | 'word', readonly Entry[]> {
+function namedIn(
+  { text, subject, stems }: TermQuestion,
+  library: Library,
+): Record<'name' | 'word', readonly LibraryEntry[]> {
   if (subject.length === 0) return { name: [], word: [] }
   const found = library.look(text)
   if (
@@ -73,7 +76,7 @@ function namedIn({ text, subject, stems }: TermQuestion, library: Library): Reco
 }
 
 /** "And a sloppy one?" after Quorum leaves out the end of the name. */
-function entriesByCompletedName({ text }: TermQuestion, { title }: Entry, library: Library): Entry[] {
+function entriesByCompletedName({ text }: TermQuestion, { title }: LibraryEntry, library: Library): LibraryEntry[] {
   const end = words(title).at(-1)
   const names = words(text).flatMap((word) => library.namesIn(`${word} ${end}`))
   return names.flatMap(({ from, to, entry }) => (to - from > 1 ? entry : []))
@@ -81,12 +84,12 @@ function entriesByCompletedName({ text }: TermQuestion, { title }: Entry, librar
 
 /** The entries that a query points to without a search. */
 interface Leads {
-  readonly name: readonly Entry[]
-  readonly word: readonly Entry[]
+  readonly name: readonly LibraryEntry[]
+  readonly word: readonly LibraryEntry[]
   /** Those of `name` and `word` together. */
-  readonly named: readonly Entry[]
+  readonly named: readonly LibraryEntry[]
   /** The thread's entries, if the query may be a follow-up on them. */
-  readonly thread: readonly Entry[]
+  readonly thread: readonly LibraryEntry[]
 }
 
 function findLeads({ question, terms = [], told }: Inquiry, library: Library): Leads {
@@ -100,7 +103,7 @@ function findLeads({ question, terms = [], told }: Inquiry, library: Library): L
 /** A candidate before its evidence is added. */
 type FoundEntries = Pick<EntryCandidate, 'entries' | 'by'>
 
-const oneByOne = (entries: readonly Entry[], by: EntryCandidate['by']): FoundEntries[] =>
+const oneByOne = (entries: readonly LibraryEntry[], by: EntryCandidate['by']): FoundEntries[] =>
   entries.map((entry) => ({ entries: [entry], by }))
 
 /** The pairs that the query may want compared. */
@@ -129,21 +132,21 @@ function proposePairs(
 }
 
 /** A topic and a concept of the same name are one subject to whoever asks. */
-const namesakesOf = (entries: readonly Entry[], { topics }: Library): Entry[] =>
+const namesakesOf = (entries: readonly LibraryEntry[], { topics }: Library): LibraryEntry[] =>
   topics.filter((topic) => entries.some((entry) => entry !== topic && entry.title === topic.title))
 
 /** A topic's questions span its terms, so they may answer for each of them. */
-const topicsOf = (entries: readonly Entry[], library: Library): Entry[] =>
+const topicsOf = (entries: readonly LibraryEntry[], library: Library): LibraryEntry[] =>
   entries.flatMap((entry) => (entry.type === 'concept' && library.topic(entry.topic)) || [])
 
 /** Running text only names concepts, so a topic's name counts like an everyday word. */
-function topicsNamed({ text }: TermQuestion, { topics }: Library): Entry[] {
+function topicsNamed({ text }: TermQuestion, { topics }: Library): LibraryEntry[] {
   const said = spaced(text)
   return topics.filter((topic) => spacedNamesOf(topic).some((name) => said.includes(name)))
 }
 
 const spaced = (text: string): string => ` ${words(text).map(stem).join(' ')} `
-const spacedNamesOf = cachePerObject(({ title, aliases }: Entry) => [title, ...aliases].map(spaced))
+const spacedNamesOf = cachePerObject(({ title, aliases }: LibraryEntry) => [title, ...aliases].map(spaced))
 
 /** What the query may be about. If two proposals have the same entries, the first one counts. */
 function propose(inquiry: Inquiry, leads: Leads, searched: readonly FoundEntries[], library: Library): FoundEntries[] {
@@ -170,7 +173,7 @@ function propose(inquiry: Inquiry, leads: Leads, searched: readonly FoundEntries
 }
 
 /** The entry or the two entries behind a key of the search index. */
-const entriesOfHit = (key: string, library: Library): Entry[] =>
+const entriesOfHit = (key: string, library: Library): LibraryEntry[] =>
   key
     .replace(/^\w+:/, '')
     .split(' ')
@@ -180,7 +183,7 @@ export function candidatesFor(inquiry: Inquiry, library: Library): EntryCandidat
   const { text, subject } = inquiry.question
   const found = subject.length > 0 ? library.search.hits(text).entries : []
   const hits = found.map(({ key, share }) => ({ entries: entriesOfHit(key, library), by: 'search' as const, share }))
-  const matches: ReadonlyMap<Entry, number> = library.answers().entriesFor(subject.length > 0 ? text : '')
+  const matches: ReadonlyMap<LibraryEntry, number> = library.answers().entriesFor(subject.length > 0 ? text : '')
   const searched = [...hits.slice(0, MOST_HITS), ...oneByOne([...matches.keys()], 'search')]
   const leads = findLeads(inquiry, library)
 

@@ -20,7 +20,7 @@ import type { Library } from '../../core/services/library.ts'
 import { listText } from '../../lib/format/text.ts'
 import { cachePerObject } from '../../lib/runtime/recent.ts'
 import { type EntryPart, opens, pairCall, reportCall, showCall, termOf } from './calls.ts'
-import { type Concept, type Entry, isSystem, nameKey, type System, unmarkedText } from './content/entry.ts'
+import { type Concept, isSystem, type LibraryEntry, nameKey, type System, unmarkedText } from './content/entry.ts'
 import { differenceOf, meaningsOf } from './pairs.ts'
 import { citation, nameOf } from './passages.ts'
 import { joinTexts, withBut } from './sentences.ts'
@@ -111,7 +111,7 @@ function labelled({ why, number, trap, behaviour }: Concept): Block[] {
 }
 
 /** Which versions the systems among these entries are described for. Empty if there's no system. */
-export function versionNote(entries: readonly Entry[]): Text {
+export function versionNote(entries: readonly LibraryEntry[]): Text {
   const versions = [...new Set(entries.filter(isSystem).map(({ behaviour }) => behaviour.version))]
   return versions.length > 0 ? spans(`This is for ${versions.join(', and for ')}.`) : []
 }
@@ -168,7 +168,7 @@ const sourceList = ({ sources }: Concept): Block =>
   list(sources.map((each) => spans(...citation(each), `: ${each.supports}`)))
 
 /** What a comparison rests on, for a copy of it. */
-export const pairSources = (pair: readonly Entry[]): Block[] =>
+export const pairSources = (pair: readonly LibraryEntry[]): Block[] =>
   pair.flatMap((entry) =>
     entry.type === 'concept' && entry.sources[0] ? [text(bold(`Sources for ${entry.title}`)), sourceList(entry)] : [],
   )
@@ -207,12 +207,12 @@ function actions(entry: Concept, shown: EntryPart, context: Context): Block[] {
 const relatedConcepts = (entry: Concept, { library }: Context): Concept[] =>
   entry.related.flatMap((id) => library.concept(id) ?? []).slice(0, RELATED_SHOWN)
 
-const neighbours = (entry: Concept, { library }: Context): Entry[] =>
+const neighbours = (entry: Concept, { library }: Context): LibraryEntry[] =>
   entry.confusedIds.flatMap((id) => library.entry(id) ?? [])
 
 // Two entries side by side: the written comparison where there is one, else the table that their fields give.
 
-function comparison(pair: readonly [Entry, Entry], context: Context): Block[] {
+function comparison(pair: readonly [LibraryEntry, LibraryEntry], context: Context): Block[] {
   const [a, b] = pair
   const written = context.library.comparison(a.id, b.id)
   if (written)
@@ -225,7 +225,7 @@ function comparison(pair: readonly [Entry, Entry], context: Context): Block[] {
   return isSystem(a) && isSystem(b) ? [text(...meaningsOf(pair)), ...systemsTable([a, b])] : fromFields(pair, context)
 }
 
-export function comparisonPage(pair: readonly [Entry, Entry], context: Context): Block[] {
+export function comparisonPage(pair: readonly [LibraryEntry, LibraryEntry], context: Context): Block[] {
   const [a, b] = pair
   return [
     ...comparison(pair, context),
@@ -241,7 +241,7 @@ export function comparisonPage(pair: readonly [Entry, Entry], context: Context):
 export const MOST_COMPARED = 4
 
 /** Up to four entries, each with its definition. What is left out is said first. */
-export function severalPage(entries: readonly Entry[], ignored: string, context: Context): Block[] {
+export function severalPage(entries: readonly LibraryEntry[], ignored: string, context: Context): Block[] {
   const shown = entries.slice(0, MOST_COMPARED)
   const others = entries.slice(MOST_COMPARED).map(({ title }) => title)
   return [
@@ -267,7 +267,7 @@ function systemsTable(systems: readonly System[]): Block[] {
   ]
 }
 
-function fromFields(pair: readonly [Entry, Entry], { library }: Context): Block[] {
+function fromFields(pair: readonly [LibraryEntry, LibraryEntry], { library }: Context): Block[] {
   const [a, b] = pair
   const rows: Text[][] = []
   if (a.type === 'concept' && b.type === 'concept' && !a.isShort && !b.isShort) {
@@ -289,7 +289,11 @@ function fromFields(pair: readonly [Entry, Entry], { library }: Context): Block[
   ]
 }
 
-const table = (pair: readonly [Entry, Entry], head: readonly string[], rows: readonly (readonly Text[])[]): Block => ({
+const table = (
+  pair: readonly [LibraryEntry, LibraryEntry],
+  head: readonly string[],
+  rows: readonly (readonly Text[])[],
+): Block => ({
   kind: 'table',
   caption: `${pair[0].title} and ${pair[1].title} compared`,
   head,
@@ -297,7 +301,7 @@ const table = (pair: readonly [Entry, Entry], head: readonly string[], rows: rea
 })
 
 /** One side is in the library, the other is not: what there is, and what is missing, said first. */
-export function halfPage(known: Entry, unknown: string, context: Context): Block[] {
+export function halfPage(known: LibraryEntry, unknown: string, context: Context): Block[] {
   return [
     text(
       "I don't know ",

@@ -17,7 +17,7 @@ import { choice } from '../../values/choice.ts'
 import { count, plainText } from '../../values/literals.ts'
 import { glossaryReply } from '../documents/glossary.ts'
 import { ALIASES, USAGE } from './aliases.ts'
-import { findAnswer, toldIn } from './answer.ts'
+import { findAnswer, shownIn } from './answer.ts'
 import { answerReply, noAnswer } from './answer-reply.ts'
 import { answer, type ConceptReply } from './answer-types.ts'
 import { ASPECTS, type AspectName } from './aspects.ts'
@@ -117,7 +117,7 @@ export const concept = command({
         if (terms.length < names.length || library.teamTerm(typed))
           return ask(query ? `${typed} ${query}` : typed, context)
         const question = { ...parseQuestion(query ?? ''), ...(aspect && { aspect }) }
-        const told = toldIn(context)
+        const told = shownIn(context)
         const wording = chooseWording({ question, told, ...(typed && { terms }) }, library.look(query ?? ''), library)
         return wording ? answerReply(wording, context, { told }) : ask(query ?? typed, context)
       },
@@ -155,7 +155,7 @@ export const concept = command({
         const isGuess = passages[0] && isDiagnosis(question, passages[0], context.library)
         return answerReply({ passages, nearest, ...(isGuess && { guess: {} }) }, context, {
           asked: question,
-          told: toldIn(context),
+          told: shownIn(context),
         })
       },
     }),
@@ -219,7 +219,7 @@ async function show(
   if (ofGlossary) return ofGlossary
   const isQuestion = wanted === 'answer' || (wanted === 'card' && !isName)
   return isQuestion
-    ? systemReply(typed, wanted === 'answer' ? toldIn(context) : undefined, context, general)
+    ? systemReply(typed, wanted === 'answer' ? shownIn(context) : undefined, context, general)
     : general()
 }
 
@@ -270,7 +270,7 @@ function answerOrPage(
   const isName =
     library.isName(typed) || library.isNearName(typed) || (found.type === 'entry' && found.matched !== 'search')
   const isAsked = wanted === 'answer' || !isName || asksMoreThanName(question)
-  const told = wanted === 'answer' ? toldIn(context) : undefined
+  const told = wanted === 'answer' ? shownIn(context) : undefined
   const isNeighbour = found.type === 'entry' && found.neighbour !== undefined
   const wording = isAsked || isNeighbour ? chooseWording({ question, told }, found, library) : undefined
   // If no passage speaks of a neighbouring term, the related card says more than a refusal.

@@ -1,7 +1,7 @@
 // Answers a symptom: chooses between the likeliest causes, and says that the answer is a guess.
 
 import { compact } from '../../core/reply.ts'
-import { type Entry, wordCount } from './content/entry.ts'
+import { type LibraryEntry, wordCount } from './content/entry.ts'
 import type { Library } from './library.ts'
 import { sectionOf } from './pairs.ts'
 import type { Passage } from './passages.ts'
@@ -17,7 +17,7 @@ const IN_DOUBT = 2.5
 const RIVAL = { least: 1, behind: 3.5 }
 const MOST_WORDS = 95
 
-const entryOf = ({ passage }: RankedPassage): Entry => passage.entries[0]
+const entryOf = ({ passage }: RankedPassage): LibraryEntry => passage.entries[0]
 
 function failuresFirst(ranked: readonly RankedPassage[], lead: number): RankedPassage[] {
   const scoreOf = (each: RankedPassage): number => {
@@ -40,7 +40,7 @@ export function findRunnerUp(best: RankedPassage, ranked: readonly RankedPassage
 }
 
 export interface Guess {
-  readonly rival?: Entry
+  readonly rival?: LibraryEntry
 }
 
 interface Causes {
@@ -48,13 +48,13 @@ interface Causes {
   /** Another passage of the same entry. */
   readonly second: Passage | undefined
   readonly runnerUp?: RankedPassage | undefined
-  readonly nearest: readonly Entry[]
+  readonly nearest: readonly LibraryEntry[]
 }
 
 export function wordDiagnosis(
   { best, second, runnerUp, nearest }: Causes,
   library: Library,
-): { readonly guess?: Guess; readonly passages: readonly Passage[]; readonly nearest?: readonly Entry[] } {
+): { readonly guess?: Guess; readonly passages: readonly Passage[]; readonly nearest?: readonly LibraryEntry[] } {
   const passages = causeAndCure(best.passage, second, library)
   const isInDoubt = runnerUp !== undefined && best.score - runnerUp.score < IN_DOUBT
   if (best.by === 'name' && !isInDoubt) return { passages }

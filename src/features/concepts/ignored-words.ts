@@ -3,7 +3,7 @@
 import { bold, spans } from '../../core/reply.ts'
 import { isStop, words } from '../../values/scan/words.ts'
 import { isFraming } from './asked-name.ts'
-import { type Concept, type Entry, unmarkedText } from './content/entry.ts'
+import { type Concept, type LibraryEntry, unmarkedText } from './content/entry.ts'
 import type { Library } from './library.ts'
 import { type Passage, passagesOf } from './passages.ts'
 import { stemsOf, type TermQuestion } from './question.ts'
@@ -13,7 +13,7 @@ const MOST_IGNORED = 3
 /** In a longer query, most other words only tell the story around the question. */
 const MOST_IN_QUERY = 4
 
-const namesOf = (entry: Entry): string[] => [entry.title, ...entry.aliases]
+const namesOf = (entry: LibraryEntry): string[] => [entry.title, ...entry.aliases]
 
 /** The products that the reply doesn't name, and the other words of a short query that the entry has nothing on. */
 function ignoredWords(

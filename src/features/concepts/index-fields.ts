@@ -2,10 +2,10 @@
 
 import type { Comparison } from '../../core/services/entry.ts'
 import { isStop, words } from '../../values/scan/words.ts'
-import { type Elsewhere, type Entry, unmarkedText } from './content/entry.ts'
+import { type Elsewhere, type LibraryEntry, unmarkedText } from './content/entry.ts'
 import type { Lesson } from './learned-weights.ts'
 
-export type SearchItem = Entry | Comparison | Elsewhere
+export type SearchItem = LibraryEntry | Comparison | Elsewhere
 
 export const entryKey = (entry: SearchItem): string =>
   `${entry.type}:${entry.type === 'comparison' ? entry.pair.join(' ') : entry.id}`
@@ -26,7 +26,7 @@ export function describe(entry: SearchItem): Described {
   const [names, phrases]: [string[], readonly string[]] =
     entry.type === 'comparison' ? [[], []] : [[entry.title, entry.id, ...entry.aliases], entry.words]
   if (entry.type === 'concept') names.push(...entry.neighbours)
-  const { looks = [], core = [], body = [], lessons = body } = entryFields(entry)
+  const { looks = [], core = [], body = [], lessons = body } = libraryEntryFields(entry)
   return {
     fields: { name: names, asked: entry.asked, words: phrases, looks, core, body },
     lessons: [
@@ -37,7 +37,9 @@ export function describe(entry: SearchItem): Described {
 }
 
 /** What an entry tells, by how much each part says of it. `lessons` are the sentences of the body to learn from. */
-function entryFields(entry: SearchItem): Partial<Record<'looks' | 'core' | 'body' | 'lessons', readonly string[]>> {
+function libraryEntryFields(
+  entry: SearchItem,
+): Partial<Record<'looks' | 'core' | 'body' | 'lessons', readonly string[]>> {
   if (entry.type === 'elsewhere') return {}
   if (entry.type === 'comparison')
     return { core: [unmarkedText(entry.difference)], body: entry.choose.map(unmarkedText) }

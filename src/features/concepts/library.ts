@@ -8,7 +8,7 @@ import type { TermRow } from '../../store/schema.ts'
 import { isStop, stem, words } from '../../values/scan/words.ts'
 import { createAnswerIndex } from './answer-index.ts'
 import { askedName } from './asked-name.ts'
-import { type Concept, type Content, type Entry, nameKey, unmarkedText } from './content/entry.ts'
+import { type Concept, type Content, type LibraryEntry, nameKey, unmarkedText } from './content/entry.ts'
 import { isName, isNearName, type LookupResult, look, pairOfHit, stripQuestionWords, type Tools } from './lookup.ts'
 import { mentionedIds, namesIn } from './mentions.ts'
 import { createNames, type Names } from './names.ts'
@@ -92,14 +92,14 @@ function createLibrary(
   const all = { ...content, concepts: [...team, ...content.concepts, ...systems] }
   const concepts = byId(all.concepts)
   const topics = byId(content.topics)
-  const entry = (id: string): Entry | undefined => concepts.get(id) ?? topics.get(id)
+  const entry = (id: string): LibraryEntry | undefined => concepts.get(id) ?? topics.get(id)
   const pairOf = (ids: readonly string[]): string =>
     ids
       .map((id) => entry(id)?.id ?? id)
       .sort()
       .join(' ')
   const pairs = new Map(content.comparisons.map((each) => [pairOf(each.pair), each]))
-  const byKey = ({ key }: Hit): Entry[] => {
+  const byKey = ({ key }: Hit): LibraryEntry[] => {
     const [kind, id = ''] = key.split(':')
     const found = kind === 'concept' ? concepts.get(id) : kind === 'topic' ? topics.get(id) : undefined
     return found ? [found] : []
@@ -161,14 +161,14 @@ function createLibrary(
 }
 
 /** An entry's own id wins over one that another stands for. */
-const byId = <E extends Entry>(entries: readonly E[]): ReadonlyMap<string, E> =>
+const byId = <E extends LibraryEntry>(entries: readonly E[]): ReadonlyMap<string, E> =>
   new Map([
     ...entries.flatMap((entry) => (entry.standsFor ?? []).map((id) => [id, entry] as const)),
     ...entries.map((entry) => [entry.id, entry] as const),
   ])
 
 /** Every keystroke in a menu looks through those of all entries. */
-const lowerCaseNames = cachePerObject(({ title, id, aliases }: Entry) =>
+const lowerCaseNames = cachePerObject(({ title, id, aliases }: LibraryEntry) =>
   [title, id, ...aliases].map((name) => name.toLowerCase()),
 )
 
@@ -177,18 +177,19 @@ function complete(
   count: number,
   content: Snapshot['content'],
   { names, search, byKey }: Tools,
-): Entry[] {
-  const all: readonly Entry[] = [...content.concepts, ...content.topics]
+): LibraryEntry[] {
+  const all: readonly LibraryEntry[] = [...content.concepts, ...content.topics]
   const text = typed.trim().toLowerCase()
   if (text === '') return content.topics.slice(0, count)
-  const some = (fits: (name: string) => boolean): Entry[] => all.filter((entry) => lowerCaseNames(entry).some(fits))
+  const some = (fits: (name: string) => boolean): LibraryEntry[] =>
+    all.filter((entry) => lowerCaseNames(entry).some(fits))
   // The shortest title is closest to what was typed: Quorum before Quorum loss.
   const begin = all
     .filter(({ title }) => title.toLowerCase().startsWith(text))
     .sort((a, b) => a.title.length - b.title.length)
   const found = [...begin, ...some((name) => name.startsWith(text)), ...some((name) => name.includes(text))]
   const begun = (word: string): boolean => distance(word.slice(0, text.length), text, 1) <= 1
-  const rest = (): Entry[] => [
+  const rest = (): LibraryEntry[] => [
     ...names.near(text).map((each) => each.entry),
     ...(text.length > 3 ? all.filter(({ title }) => title.toLowerCase().split(/[ -]/).some(begun)) : []),
     ...search.hits(text).entries.flatMap(byKey),

@@ -5,7 +5,7 @@ import { oneLine } from '../../lib/format/text.ts'
 import { cachePerObject } from '../../lib/runtime/recent.ts'
 import { isStop, terms, words } from '../../values/scan/words.ts'
 import { askedName, isFraming } from './asked-name.ts'
-import { type Entry, nameKey } from './content/entry.ts'
+import { type LibraryEntry, nameKey } from './content/entry.ts'
 import type { Names } from './names.ts'
 
 export type { LookupResult } from '../../core/services/library.ts'
@@ -13,8 +13,8 @@ export type { LookupResult } from '../../core/services/library.ts'
 export interface Tools {
   readonly names: Names
   readonly search: Search
-  byKey(hit: Hit): Entry[]
-  entry(id: string): Entry | undefined
+  byKey(hit: Hit): LibraryEntry[]
+  entry(id: string): LibraryEntry | undefined
 }
 
 const BETWEEN =
@@ -56,7 +56,7 @@ export const isNearName = (text: string, tools: Pick<Tools, 'names' | 'search'>)
   nearNames(stripQuestionWords(oneLine(text)), tools).length > 0
 
 /** The keys of an entry's search words, such as products and error messages. */
-const searchWordsOf = cachePerObject((entry: Entry) => new Set(entry.words.map(nameKey)))
+const searchWordsOf = cachePerObject((entry: LibraryEntry) => new Set(entry.words.map(nameKey)))
 
 /** Finds what a text means in the library. It tries an entry's name, a neighbouring term, a comparison, and last typos and search. */
 export function look(asked: string, tools: Tools): LookupResult {
@@ -84,7 +84,7 @@ function byNeighbour(bare: string, tools: Tools, mistyped = false): LookupResult
 }
 
 /** What else the asker of a name may want: what the entry itself points at. */
-const relatedEntries = (entry: Entry, { entry: byId }: Tools): Entry[] =>
+const relatedEntries = (entry: LibraryEntry, { entry: byId }: Tools): LibraryEntry[] =>
   (entry.type === 'concept' ? entry.related : entry.terms).slice(0, 5).flatMap((id) => byId(id) ?? [])
 
 /** A comparison without the words around its terms. */
@@ -123,7 +123,7 @@ function lookUpSeveral(
   const [first = [], ...middle] = listItems(list, isCompared)
   const last = middle.pop() ?? []
   if (middle.length === 0) return undefined
-  const nameIn = (some: readonly string[]): Entry | undefined => names.exact(some.join(' '))?.entry
+  const nameIn = (some: readonly string[]): LibraryEntry | undefined => names.exact(some.join(' '))?.entry
   const from = isCompared ? first.findIndex((_, at) => nameIn(first.slice(at))) : 0
   const to = isCompared ? last.findLastIndex((_, at) => nameIn(last.slice(0, at + 1))) + 1 : last.length
   const items = [first.slice(from), ...middle, last.slice(0, to)]
@@ -196,11 +196,11 @@ function lookUpComparison(text: string, bare: string, tools: Tools): LookupResul
 
 const MOST_IN_COMPARISON = 14
 /** A short entry's ordinary word, such as "index" or "replica", names nothing in a long story or in another field. */
-const isChanceName = (entries: readonly Entry[], text: string, { search }: Tools): boolean =>
+const isChanceName = (entries: readonly LibraryEntry[], text: string, { search }: Tools): boolean =>
   entries.some((each) => each.type === 'concept' && each.isShort && each.everyday.length > 0) &&
   (words(text).length > MOST_IN_COMPARISON || search.hits(text).elsewhere > SURELY_FOREIGN)
 
-const nearestEntry = (text: string, tools: Tools): Entry | undefined =>
+const nearestEntry = (text: string, tools: Tools): LibraryEntry | undefined =>
   words(text).join('').length > 3 ? nearNames(text, tools)[0]?.entry : undefined
 
 /**
@@ -246,7 +246,7 @@ function byMistypedNeighbour(bare: string, tools: Tools): LookupResult | undefin
 }
 
 /** A concept and a topic may share an id, and the better of them then stands for both. */
-const bestEntries = (hits: readonly Hit[], { byKey }: Tools): Entry[] =>
+const bestEntries = (hits: readonly Hit[], { byKey }: Tools): LibraryEntry[] =>
   broaderFirst(hits, byKey)
     .slice(0, 12)
     .flatMap(byKey)
@@ -254,7 +254,7 @@ const bestEntries = (hits: readonly Hit[], { byKey }: Tools): Entry[] =>
     .slice(0, 6)
 
 /** A search word that just one of the entries lists, such as "pgpool", gets that entry as the closest. */
-function bySearchWord(text: string, entries: readonly Entry[]): LookupResult | undefined {
+function bySearchWord(text: string, entries: readonly LibraryEntry[]): LookupResult | undefined {
   const key = nameKey(stripQuestionWords(text))
   const listing = entries.filter((each) => searchWordsOf(each).has(key))
   const [entry] = listing
@@ -291,13 +291,17 @@ function searchEntries(text: string, bare: string, tools: Tools): LookupResult {
 const SURELY_FOREIGN = 0.9
 const LEAST_SAID = 0.5
 
-function suggestEntries({ entries: hits, elsewhere }: Hits, entries: readonly Entry[], { byKey }: Tools): Entry[] {
+function suggestEntries(
+  { entries: hits, elsewhere }: Hits,
+  entries: readonly LibraryEntry[],
+  { byKey }: Tools,
+): LibraryEntry[] {
   const near = new Set(hits.filter(({ coverage }) => coverage >= LEAST_SAID).flatMap(byKey))
   return entries.filter((entry) => elsewhere < SURELY_FOREIGN || near.has(entry)).slice(0, 5)
 }
 
 /** The two that a hit compares. */
-export function pairOfHit({ key }: Hit, { entry }: Tools): readonly [Entry, Entry] | undefined {
+export function pairOfHit({ key }: Hit, { entry }: Tools): readonly [LibraryEntry, LibraryEntry] | undefined {
   const [type, ids = ''] = key.split(':')
   const [a, b] = type === 'comparison' ? ids.split(' ').flatMap((id) => entry(id) ?? []) : []
   return a && b ? [a, b] : undefined

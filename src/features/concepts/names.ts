@@ -4,7 +4,7 @@ import type { Mention } from '../../core/services/library.ts'
 import { distance } from '../../lib/format/distance.ts'
 import { cachePerObject, cacheRecent } from '../../lib/runtime/recent.ts'
 import { createSpeller, type Speller, stem, words } from '../../values/scan/words.ts'
-import { type Concept, type Entry, nameKey } from './content/entry.ts'
+import { type Concept, type LibraryEntry, nameKey } from './content/entry.ts'
 
 /** A term without an entry of its own, and the entry that it leads to. */
 interface Neighbour {
@@ -22,7 +22,7 @@ export interface Names {
   /** The names that the words mention, longest first at each place, in order of appearance. */
   mentions(list: readonly string[]): readonly Mention[]
   /** The entries whose whole name is closest to a mistyped text; empty where none is close. */
-  near(text: string): readonly { readonly entry: Entry; readonly distance: number }[]
+  near(text: string): readonly { readonly entry: LibraryEntry; readonly distance: number }[]
 }
 
 interface TrieNode {
@@ -45,7 +45,7 @@ const LABEL = / (?:design |anti-?)?pattern$/i
 const SHORTEST_MISTYPED = 7
 
 interface Match {
-  readonly entry: Entry
+  readonly entry: LibraryEntry
   readonly matched: 'title' | 'alias'
 }
 
@@ -56,7 +56,7 @@ interface Name {
 }
 
 /** A team's before ours, concepts before topics and titles before aliases: the first to claim a name keeps it. */
-function namesByPriority(concepts: readonly Concept[], topics: readonly Entry[]): Name[] {
+function namesByPriority(concepts: readonly Concept[], topics: readonly LibraryEntry[]): Name[] {
   const name = (text: string, match: Match): Name => ({ text, list: words(text), match })
   const groups = [true, false].flatMap((isTeams) =>
     [concepts, topics].map((entries) => entries.filter((entry) => (entry.isTeams ?? false) === isTeams)),
@@ -83,7 +83,7 @@ function addToTrie(root: TrieNode, list: readonly string[], id: string): void {
 /** The indexes for a name that's inflected, mistyped or inside a text. Stemming all names is slow, and an exact name needs none of it. */
 const looseIndexesOf = cachePerObject((names: readonly Name[]) => {
   const stemmed = new Map<string, Match>()
-  const joined = new Map<string, Entry>()
+  const joined = new Map<string, LibraryEntry>()
   const root: TrieNode = { next: new Map() }
   for (const { list, match } of names) {
     const stems = stemKey(list)
@@ -102,7 +102,7 @@ export function lookAlikesOf(concepts: readonly Concept[]): ReadonlySet<string> 
   return new Set(neighbours.filter((term) => term.endsWith('s') && titles.has(term.slice(0, -1).toUpperCase())))
 }
 
-function indexByName(names: readonly Name[], topics: readonly Entry[]): ReadonlyMap<string, Match> {
+function indexByName(names: readonly Name[], topics: readonly LibraryEntry[]): ReadonlyMap<string, Match> {
   const index = new Map<string, Match>()
   for (const { text, list, match } of names)
     for (const key of [nameKey(text), list.join(' ')]) if (!index.has(key)) index.set(key, match)
@@ -175,7 +175,7 @@ function createTypoFinder(names: readonly Name[], concepts: readonly Concept[]):
   }
 }
 
-export function createNames(concepts: readonly Concept[], topics: readonly Entry[]): Names {
+export function createNames(concepts: readonly Concept[], topics: readonly LibraryEntry[]): Names {
   const names = namesByPriority(concepts, topics)
   const exact = indexByName(names, topics)
   const neighbours = indexNeighbours(concepts)

@@ -4,7 +4,7 @@ import { distance } from '../../lib/format/distance.ts'
 import { oneLine } from '../../lib/format/text.ts'
 import { compile } from '../../values/scan/patterns.ts'
 import { isStop, words } from '../../values/scan/words.ts'
-import { type Entry, unmarkedText } from './content/entry.ts'
+import { type LibraryEntry, unmarkedText } from './content/entry.ts'
 import type { Library } from './library.ts'
 import { type LookupResult, stripQuestionWords } from './lookup.ts'
 import { parseQuestion, stemsOf } from './question.ts'
@@ -54,7 +54,7 @@ export function otherTerm(message: string, found: LookupResult, library: Library
 }
 
 /** Neighbouring terms are listed in lower case. This is how the asker or the entry writes one: "PKCE". */
-export function originalSpelling(term: string, asked: string, entries: readonly Entry[]): string {
+export function originalSpelling(term: string, asked: string, entries: readonly LibraryEntry[]): string {
   const written = entries.flatMap((entry) => (entry.type === 'concept' ? entry.questions : []))
   const pattern = compile(String.raw`(?<![\p{L}\d])${RegExp.escape(term)}(?![\p{L}\d])`, 'giu')
   const spellings = [asked, ...written.map(({ answer }) => unmarkedText(answer))].flatMap(
@@ -65,7 +65,7 @@ export function originalSpelling(term: string, asked: string, entries: readonly 
 }
 
 /** A typo has a word that the library doesn't know, and at most one slip in each word. */
-function isSameName(list: readonly string[], { title, aliases }: Entry, { search }: Library): boolean {
+function isSameName(list: readonly string[], { title, aliases }: LibraryEntry, { search }: Library): boolean {
   const typed = list.join('')
   const slips =
     typed.length < SHORTEST_MISTYPED ? 0 : list.filter((word) => !isStop(word) && !search.knows(word)).length

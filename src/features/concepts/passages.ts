@@ -4,14 +4,14 @@ import { bold, link, spans, type Text } from '../../core/reply.ts'
 import type { Point } from '../../core/services/entry.ts'
 import { hash } from '../../lib/math/random.ts'
 import { cachePerObject } from '../../lib/runtime/recent.ts'
-import { type Concept, type Entry, type Topic, unmarkedText, wordCount } from './content/entry.ts'
+import { type Concept, type LibraryEntry, type Topic, unmarkedText, wordCount } from './content/entry.ts'
 import { asSentence, joinTexts, sentencesOf, withBut } from './sentences.ts'
 
 export type Section = keyof typeof SECTIONS | keyof typeof TOPIC_SECTIONS | 'written' | 'difference' | 'choose'
 
 export interface Passage {
   /** Its entry, or the two that it compares. */
-  readonly entries: readonly [Entry] | readonly [Entry, Entry]
+  readonly entries: readonly [LibraryEntry] | readonly [LibraryEntry, LibraryEntry]
   readonly section: Section
   /** Its place in the section, from 0. */
   readonly place: number
@@ -65,12 +65,12 @@ function howItWorks({ how }: Concept): Piece[] {
 export const citation = ({ who, year, title, url }: Concept['sources'][number]): Text =>
   spans(`${who} (${year}), `, link(title, url))
 
-function sources({ sources: all }: Entry): Piece[] {
+function sources({ sources: all }: LibraryEntry): Piece[] {
   const main = all.toSorted((a, b) => Number(b.primary) - Number(a.primary)).slice(0, MOST_SOURCES)
   return [[all.length > MOST_SOURCES ? 'main sources' : 'sources', asSentence(joinTexts(main.map(citation), '; '))]]
 }
 
-const examples = (entry: Entry): Piece[] => entry.examples.map((each) => ['for example', asSentence(each)])
+const examples = (entry: LibraryEntry): Piece[] => entry.examples.map((each) => ['for example', asSentence(each)])
 
 const point =
   (name: Point, lead: string) =>
@@ -114,7 +114,7 @@ const TOPIC_SECTIONS = {
   sources,
 } satisfies Record<string, (entry: Topic) => readonly Piece[]>
 
-export const passagesOf = cachePerObject((entry: Entry): readonly Passage[] => {
+export const passagesOf = cachePerObject((entry: LibraryEntry): readonly Passage[] => {
   const entries = [entry] as const
   const cuts =
     entry.type === 'topic'
@@ -137,7 +137,7 @@ export const passagesOf = cachePerObject((entry: Entry): readonly Passage[] => {
 })
 
 /** The title in bold, and what it stands for. */
-export const nameOf = (entry: Entry): Text =>
+export const nameOf = (entry: LibraryEntry): Text =>
   spans(bold(entry.title), entry.type === 'concept' && entry.expansion ? ` (${entry.expansion}): ` : ': ')
 
 /** A written answer goes by its question, so its key survives when others are added before it. */

@@ -8,7 +8,7 @@ import MiniSearch, { type AsPlainObject, type Options } from 'minisearch'
 import type { Hits, Search } from '../../core/services/library.ts'
 import { cacheRecent } from '../../lib/runtime/recent.ts'
 import { isStop, slips, stem, type Token, terms, tokens, words } from '../../values/scan/words.ts'
-import type { Entry } from './content/entry.ts'
+import type { LibraryEntry } from './content/entry.ts'
 import { describe, entryKey, type Fields, type SearchItem } from './index-fields.ts'
 import { type Lesson, learn, openLearned, type SearchWeights } from './learned-weights.ts'
 import type { Names } from './names.ts'
@@ -112,7 +112,11 @@ const MOST_WORDS = 80
 const MOST_MISTYPED = 8
 const LONGEST_MISTYPED = 24
 
-export function openSearch(saved: SavedSearch, entries: readonly Entry[], names: Names): Omit<Search, 'isOrdinary'> {
+export function openSearch(
+  saved: SavedSearch,
+  entries: readonly LibraryEntry[],
+  names: Names,
+): Omit<Search, 'isOrdinary'> {
   const { keys } = saved
   const numbers = new Map(keys.map((key, number) => [key, number]))
   const concepts = new Set(entries.filter(({ type }) => type === 'concept').map(({ id }) => id))

@@ -2,7 +2,7 @@
 //
 // The search knows how people describe the full entries, and the ranking also finds short ones. So the two take turns.
 
-import type { Entry } from './content/entry.ts'
+import type { LibraryEntry } from './content/entry.ts'
 import type { Library } from './library.ts'
 import type { RankedPassage } from './ranking/rank-passages.ts'
 
@@ -15,11 +15,11 @@ const LEAST_SHARE = { likely: 0.1, spare: 0.02 }
 const LEAST_SCORE = { near: -1.5, named: -3, spare: -4 }
 
 /** Best first. */
-export function suggestEntries(text: string, ranked: readonly RankedPassage[], library: Library): Entry[] {
+export function suggestEntries(text: string, ranked: readonly RankedPassage[], library: Library): LibraryEntry[] {
   const { entries: hits, elsewhere } = library.search.hits(text)
   const near = ranked.filter(({ score, by }) => score >= (by === 'name' ? LEAST_SCORE.named : LEAST_SCORE.near))
   if (elsewhere >= FOREIGN) return entriesOf(near)
-  const searched = (least: number): Entry[] => [
+  const searched = (least: number): LibraryEntry[] => [
     ...new Set(hits.flatMap((hit) => (hit.share >= least ? library.entriesOfHit(hit) : []))),
   ]
   const spare = ranked.filter(({ score }) => score >= LEAST_SCORE.spare)
@@ -34,13 +34,13 @@ export function suggestEntries(text: string, ranked: readonly RankedPassage[], l
   return distinct([...all.slice(0, 1), ...named, ...all.slice(1)])
 }
 
-const entriesOf = (ranked: readonly RankedPassage[]): Entry[] => [
+const entriesOf = (ranked: readonly RankedPassage[]): LibraryEntry[] => [
   ...new Set(ranked.flatMap(({ passage }) => passage.entries)),
 ]
 
-const inTurns = (first: readonly Entry[], second: readonly Entry[]): Entry[] =>
+const inTurns = (first: readonly LibraryEntry[], second: readonly LibraryEntry[]): LibraryEntry[] =>
   Array.from({ length: Math.max(first.length, second.length) }, (_, at) => [first[at] ?? [], second[at] ?? []]).flat(2)
 
 /** A topic and a concept may have the same title, and two such buttons would look alike. */
-export const distinct = (entries: readonly Entry[]): Entry[] =>
+export const distinct = (entries: readonly LibraryEntry[]): LibraryEntry[] =>
   entries.filter(({ title }, at) => entries.findIndex((each) => each.title === title) === at)

@@ -6,7 +6,7 @@ import type { Point } from '../../core/services/entry.ts'
 import { cachePerObject } from '../../lib/runtime/recent.ts'
 import type { AspectName } from './aspects.ts'
 import type { Inquiry } from './candidates.ts'
-import { type Entry, isSystem, type System, unmarkedText, wordCount } from './content/entry.ts'
+import { isSystem, type LibraryEntry, type System, unmarkedText, wordCount } from './content/entry.ts'
 import type { Library } from './library.ts'
 import { type Passage, passagesOf } from './passages.ts'
 import { stemsOf } from './question.ts'
@@ -83,7 +83,7 @@ const pointsOf = (system: System): Candidate[] =>
   })
 
 /** An entry's written answers, once for each system that they're about. */
-function writtenOf(entry: Entry, library: Library): (Candidate & { readonly system: System })[] {
+function writtenOf(entry: LibraryEntry, library: Library): (Candidate & { readonly system: System })[] {
   const systemsOf = (question: string): readonly System[] => (isSystem(entry) ? [entry] : library.systemsIn(question))
   if (!entry.questions.some(({ question }) => systemsOf(question).length > 0)) return []
   return passagesOf(entry).flatMap((passage) => {

@@ -10,7 +10,7 @@ import type { System } from './content/entry.ts'
 import type { Library } from './library.ts'
 import { parseQuestion, stemsOf } from './question.ts'
 import { namesOfSystem, plainWords } from './system-names.ts'
-import { systemsMeant, systemsTold } from './systems-meant.ts'
+import { systemsMeant, systemsShown } from './systems-meant.ts'
 
 export interface SystemQuestion {
   readonly systems: readonly System[]
@@ -77,7 +77,7 @@ const isRepeat = (rest: readonly string[]): boolean =>
 /** After a term such as "isolation levels", "what about MySQL?" asks about that term. */
 function lastTerms(told: ShownEntries, library: Library): SystemQuestion['terms'] {
   if (told.asked) return told.asked.terms
-  return systemsTold(told, library).length > 0 ? undefined : termsOf(told.entries[0]?.title ?? '', [])
+  return systemsShown(told, library).length > 0 ? undefined : termsOf(told.entries[0]?.title ?? '', [])
 }
 
 /** "Is the postgres replica stale?" and "is redis losing writes?" ask about the team's own cluster. */
@@ -113,7 +113,7 @@ function systemToIntroduce(text: string, library: Library): System | undefined {
 export function systemsCompared({ question: { text, aspect }, told }: Inquiry, library: Library): readonly System[] {
   if (aspect !== 'difference') return []
   const named = library.systemsIn(text)
-  const before = told && named.length === 1 && plainWords(text).includes('it') ? systemsTold(told, library) : []
+  const before = told && named.length === 1 && plainWords(text).includes('it') ? systemsShown(told, library) : []
   const systems = [...new Set([...before, ...named])]
   return systems.length > 1 && systems.length <= MOST_SYSTEMS ? systems : []
 }

@@ -8,7 +8,7 @@ import type { Passage } from './passages.ts'
 import { neighboursIn, plainWords } from './system-names.ts'
 
 /** The systems that the thread was last told about. */
-export const systemsTold = ({ asked, entries }: ShownEntries, library: Library): readonly System[] =>
+export const systemsShown = ({ asked, entries }: ShownEntries, library: Library): readonly System[] =>
   asked ? library.systems.filter(({ id }) => asked.systems.includes(id)) : entries.filter(isSystem)
 
 /** "And in a partition?" needs no word such as "it". */
@@ -19,7 +19,7 @@ export function systemsMeant({ question: { text, refersBack }, told }: Inquiry, 
   const named = library.systemsIn(text)
   if (!told || named.length > 0) return named
   const pointsBack = refersBack || GOING_ON.some((start) => text.toLowerCase().startsWith(start))
-  return pointsBack && library.answers().unknownNamesIn(text).length === 0 ? systemsTold(told, library) : []
+  return pointsBack && library.answers().unknownNamesIn(text).length === 0 ? systemsShown(told, library) : []
 }
 
 /**

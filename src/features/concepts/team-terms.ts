@@ -9,7 +9,7 @@ import type { Overwrite } from '../../core/command.ts'
 import type { Context } from '../../core/context.ts'
 import { needed, optional } from '../../core/option.ts'
 import { checkOwner, namesOf } from '../../core/people.ts'
-import { confirmation } from '../../core/refusals.ts'
+import { askToConfirm } from '../../core/refusals.ts'
 import { type Block, bold, buttons, code, person, type Reply, text } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { plural } from '../../lib/format/numbers.ts'
@@ -79,7 +79,7 @@ async function openTerm(name: string, { asker, store }: Context) {
 async function askInClosedPlace(name: string, meaning: string, context: Context): Promise<void> {
   if (context.asker.isAlone || !isClosed(await loadViewer(context))) return
   const question = `Should I save ${name} as a term? Every member of this workspace could then read ${quoted(meaning, LONGEST_MEANING)}.`
-  throw confirmation(question, agreedCall(name, meaning))
+  throw askToConfirm(question, agreedCall(name, meaning))
 }
 
 export const termSubcommands = {

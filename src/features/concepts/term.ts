@@ -4,7 +4,7 @@ import type { Services } from '../../core/context.ts'
 import type { OptionKind } from '../../core/option.ts'
 import { termOf } from './calls.ts'
 import { MOST_COMPARED } from './cards.ts'
-import type { Entry } from './content/entry.ts'
+import type { LibraryEntry } from './content/entry.ts'
 import type { LookupResult } from './lookup.ts'
 
 export const term: OptionKind<LookupResult> = {
@@ -24,7 +24,7 @@ export const term: OptionKind<LookupResult> = {
 }
 
 /** Means the same as the value: what comes back of a completion may be its label. */
-function labelOf(entry: Entry, library: Pick<Services['library'], 'topic'>): string {
+function labelOf(entry: LibraryEntry, library: Pick<Services['library'], 'topic'>): string {
   if (entry.type === 'topic') return `Topic: ${entry.title}`
   const topic = library.topic(entry.topic)?.title ?? entry.topic
   return topic === entry.title ? entry.title : `${entry.title}${BESIDE}${topic}`

@@ -5,7 +5,7 @@ import { words } from '../../values/scan/words.ts'
 import { findAnswer, type TermAnswer } from './answer.ts'
 import { type Inquiry, nameStems } from './candidates.ts'
 import { MOST_COMPARED } from './cards.ts'
-import { type Entry, type Topic, unmarkedText } from './content/entry.ts'
+import { type LibraryEntry, type Topic, unmarkedText } from './content/entry.ts'
 import { type Guess, wordDiagnosis } from './diagnosis.ts'
 import { admitIgnored } from './ignored-words.ts'
 import type { Library } from './library.ts'
@@ -23,7 +23,7 @@ export interface Wording {
   /** The passages are a diagnosis, which the reply has to hedge. */
   readonly guess?: Guess
   /** They get a button: if there are no passages, or those are a guess. */
-  readonly nearest?: readonly Entry[]
+  readonly nearest?: readonly LibraryEntry[]
   /** It's introduced in place of passages. */
   readonly topic?: Topic
   /** The first passage answers this very question, so its written question needn't be shown. */
@@ -44,11 +44,11 @@ interface Findings extends Inquiry {
 /** `page` leaves the reply to the page of what was found, and undefined leaves it to the next case. */
 type Case = (findings: Findings) => Wording | 'page' | undefined
 
-const namedIn = (text: string, library: Library): Entry[] => [
+const namedIn = (text: string, library: Library): LibraryEntry[] => [
   ...new Set(library.namesIn(text).map(({ entry }) => entry)),
 ]
 
-function nothingMore(current: Entry, { told, library }: Findings): Wording {
+function nothingMore(current: LibraryEntry, { told, library }: Findings): Wording {
   const isShort = current.type === 'concept' && current.isShort
   const nearest = isShort ? library.concept(current.related[0] ?? '') : undefined
   const usual = spans("I don't have more on that.", nearest ? ` The nearest entry is ${nearest.title}.` : '')
@@ -58,7 +58,7 @@ function nothingMore(current: Entry, { told, library }: Findings): Wording {
 }
 
 /** "Is it the same as a thundering herd?" after "what is a cache stampede?" */
-function comparesWithItself(current: Entry, { question, library }: Findings): boolean {
+function comparesWithItself(current: LibraryEntry, { question, library }: Findings): boolean {
   if (question.aspect !== 'difference' || !question.refersBack) return false
   const named = namedIn(question.text, library)
   return named.length === 1 && named[0] === current && isOnlyNames(question, named)
@@ -87,7 +87,7 @@ function missingTerm({ question: { text, aspect }, found, answer: { best }, libr
 }
 
 /** Whether a term of several words has nothing but these entries' names, products and numbers. */
-function isMadeOf(named: readonly Entry[], term: string, library: Library): boolean {
+function isMadeOf(named: readonly LibraryEntry[], term: string, library: Library): boolean {
   if (named.length === 0 || words(term).length < 2) return false
   const known = [...nameStems(named, stemsOf(term)), ...library.answers().productsIn(term).flatMap(stemsOf)]
   return stemsOf(term.replace(/\b\d+\b/g, '')).every((stem) => known.includes(stem))
@@ -122,7 +122,7 @@ function saysWhatItIs({ question = '' }: Passage, term: string): boolean {
   return (aspect === 'definition' || aspect === 'difference') && stemsOf(term).every((stem) => stems.includes(stem))
 }
 
-const gistsOf = (entries: readonly Entry[], library: Library): Passage[] =>
+const gistsOf = (entries: readonly LibraryEntry[], library: Library): Passage[] =>
   entries.slice(0, MOST_COMPARED).flatMap((entry) => sectionOf(entry, 'gist', library))
 
 const topicOrComparison: Case = ({ question, found, answer: { best }, library }) => {
@@ -185,7 +185,7 @@ export const asksMoreThanName = ({ aspect }: TermQuestion): boolean =>
   aspect === 'when' || aspect === 'how' || aspect === 'simpler'
 
 /** The written questions on what an alias adds to the entry's own name and gist: the "blameless" of "blameless postmortem". */
-function writtenOnAlias(entry: Entry, stems: readonly string[], library: Library): Passage[] {
+function writtenOnAlias(entry: LibraryEntry, stems: readonly string[], library: Library): Passage[] {
   const gist = sectionOf(entry, 'gist', library).map(({ text }) => unmarkedText(text))
   const expansion = entry.type === 'concept' ? entry.expansion : undefined
   const own = stemsOf([entry.title, expansion, ...gist].join(' '))
@@ -197,7 +197,7 @@ function writtenOnAlias(entry: Entry, stems: readonly string[], library: Library
 }
 
 /** The definition, or what is written on the alias that was asked for. */
-function ofName(entry: Entry, { stems, aspect }: TermQuestion, library: Library): Wording {
+function ofName(entry: LibraryEntry, { stems, aspect }: TermQuestion, library: Library): Wording {
   const definition = sectionOf(entry, 'definition', library)
   const written = writtenOnAlias(entry, stems, library)
   if (aspect === 'difference') {
@@ -208,7 +208,7 @@ function ofName(entry: Entry, { stems, aspect }: TermQuestion, library: Library)
   return { passages: explanation ? [...sectionOf(entry, 'gist', library), explanation] : definition }
 }
 
-const isOnlyNames = ({ aspect, subject, stems }: TermQuestion, entries: readonly Entry[]): boolean =>
+const isOnlyNames = ({ aspect, subject, stems }: TermQuestion, entries: readonly LibraryEntry[]): boolean =>
   [undefined, 'definition', 'difference'].includes(aspect) &&
   subject.every((stem) => nameStems(entries, stems).includes(stem))
 

@@ -4,7 +4,7 @@ import { isGuest } from '../../core/access/viewer.ts'
 import { type Call, homeCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import { optional } from '../../core/option.ts'
-import { confirmation } from '../../core/refusals.ts'
+import { askToConfirm } from '../../core/refusals.ts'
 import type { Button, Reply } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { Refusal } from '../../lib/refusal.ts'
@@ -26,7 +26,7 @@ export async function refuseGuest({ asker }: Context): Promise<void> {
 export function askToPublish(what: string, call: Call, remark = ''): Refusal {
   const readers =
     'Everybody in this workspace, except guests, could then find and read all of it from any channel, even if this one is closed or deleted.'
-  return confirmation(`Should I publish ${what}? ${readers} ${remark}`.trim(), call)
+  return askToConfirm(`Should I publish ${what}? ${readers} ${remark}`.trim(), call)
 }
 
 const NO_CHANGE: Change = { id: '', edits: [], reason: '', purpose: null, isUndo: false }

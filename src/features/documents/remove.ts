@@ -6,7 +6,7 @@ import { homeCall } from '../../core/call.ts'
 import { needed, optional } from '../../core/option.ts'
 import { digestOf } from '../../core/overwrite.ts'
 import { checkOwner } from '../../core/people.ts'
-import { confirmation } from '../../core/refusals.ts'
+import { askToConfirm } from '../../core/refusals.ts'
 import type { Reply } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { refuseGuest } from './publish.ts'
@@ -33,7 +33,7 @@ export const removeDocument = subcommand({
       const changed = digest ? 'It has changed since I last asked. ' : ''
       const isWorkspaces = await loadIsWorkspaces(context)
       const question = `${changed}Should I remove ${title}${isWorkspaces(row) ? ' for the whole workspace' : ''}? You can't undo that.`
-      throw confirmation(question, homeCall('remove-document', { id, digest: version }))
+      throw askToConfirm(question, homeCall('remove-document', { id, digest: version }))
     }
     await withDocuments(context, (documents) => documents.remove(row.workspace, id))
     const stays = (row.review ?? row.incident) ? ' Its review stays, with the entries that it has.' : ''

@@ -114,7 +114,7 @@ export async function listReply({ matches, corpus, query }: Found, context: Cont
   }
 }
 
-function matchLine(match: Match): Text {
+function matchEntry(match: Match): Text {
   if ('open' in match) return match.line
   const heading = outlineOf(match.item)[match.at]?.section.heading
   return spans(...sourceText(match.item), heading && heading !== match.item.title && `, under ${quoted(heading, 60)}`)
@@ -123,7 +123,7 @@ function matchLine(match: Match): Text {
 export function allMatchesBlocks({ matches }: Found, context: Context): Block[] {
   return [
     text('These are the closest, the best first:'),
-    list(matches.map(matchLine), true),
+    list(matches.map(matchEntry), true),
     ...menu(
       'Open one',
       matches.map((match) => openButton(match, context)),

@@ -88,7 +88,7 @@ export async function compareRows(
     [...logged].map(([number, each]) => ({ ...flatten(each), number, earlier: earlier.get(each.id) ?? [] })),
     {
       zone: reader.clock.zone,
-      hasShares: answers.noted === 'yes' || used.some(({ role }) => role === 'share'),
+      hasImpacts: answers.noted === 'yes' || used.some(({ role }) => role === 'share'),
       hasPlanned: [...used, ...unused].some(({ role }) => MAY_SAY_PLANNED.includes(role)),
       isNinesCsv,
       isSame(match) {

@@ -11,7 +11,7 @@ import { isoText } from '../../values/time-text.ts'
 import type { Clock } from '../../values/types.ts'
 import { countedInText } from '../record/describe.ts'
 import { type Cells, writeCsv } from './csv.ts'
-import { type FlatIncident, incidentLength, incidentToOutage, meanShare, splitIntoPhases } from './flat-incident.ts'
+import { type FlatIncident, incidentLength, incidentToOutage, meanImpact, splitIntoPhases } from './flat-incident.ts'
 
 export const csvCells = (row: FlatIncident, name: string, clock: Clock, named: (text: string) => string): Cells => ({
   slo: name,
@@ -19,7 +19,7 @@ export const csvCells = (row: FlatIncident, name: string, clock: Clock, named: (
   from: row.clocked === 1 ? isoText(row.startsAt) : isoText(row.startsAt).replace('Z', ' day'),
   to: row.clocked === 1 && row.endsAt !== null ? isoText(row.endsAt) : '',
   seconds: row.endsAt === null ? '' : String(incidentLength(row, row.endsAt) / 1000),
-  share: toPrecision(meanShare(row, clock.now.epochMilliseconds), 12),
+  share: toPrecision(meanImpact(row, clock.now.epochMilliseconds), 12),
   planned: row.planned === 1 ? 'yes' : 'no',
   ...(row.planned === 2 && { excluded: 'yes' }),
   note: row.note,

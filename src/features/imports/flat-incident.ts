@@ -1,4 +1,4 @@
-// An incident as a row of a table has it: exact times and one share, or several phases of those.
+// An incident as a row of a table has it: exact times and one impact, or several phases of those.
 
 import { isDeepStrictEqual } from 'node:util'
 import { compare, mul, type Ratio, ratio, sum } from '../../lib/math/rational.ts'
@@ -6,14 +6,14 @@ import type { SomeFields } from '../../store/incident-fields.ts'
 import type { Counted } from '../../store/record.ts'
 import type { Flag, Ms } from '../../store/schema.ts'
 import { todayOf } from '../../values/day.ts'
+import { fractionOf } from '../../values/outage/impact.ts'
 import { badWhen, MOST_PHASES } from '../../values/outage/report.ts'
-import { fractionOf } from '../../values/outage/share.ts'
 import type { Outage } from '../../values/outage/types.ts'
 import { exact } from '../../values/scan/numbers.ts'
 import { localOf } from '../../values/time.ts'
 import type { Clock } from '../../values/types.ts'
 
-/** A stretch of an incident with one share. */
+/** A stretch of an incident with one impact. */
 export interface Phase {
   readonly startsAt: Ms
   /** Null while it is running. */
@@ -26,7 +26,7 @@ export interface Phase {
   readonly shareOf?: '' | 'requests' | 'users' | undefined
 }
 
-/** If it has several phases, it has their first start, last end and worst share. */
+/** If it has several phases, it has their first start, last end and worst impact. */
 export interface FlatIncident extends Phase, SomeFields {
   readonly number: number
   /** The id of its SLO. */
@@ -49,8 +49,8 @@ export interface LoggedRow extends FlatIncident {
   readonly earlier: readonly FlatIncident[]
 }
 
-/** The share as a ratio. For an incident with several phases, it's that of the worst one. */
-export function shareAsRatio({ share }: Pick<Phase, 'share'>): Ratio {
+/** The impact as a ratio. For an incident with several phases, it's that of the worst one. */
+export function impactAsRatio({ share }: Pick<Phase, 'share'>): Ratio {
   const [part = '1', whole = '1'] = share.split('/')
   return ratio(BigInt(part), BigInt(whole))
 }
@@ -84,7 +84,7 @@ function checkPhases(phases: readonly Phase[]): void {
     throw badWhen('Those phases overlap. Each has to end before the next one starts.')
 }
 
-/** The incident with these phases. Neighbours with the same share become one. Throws a Refusal if they can't be one incident. */
+/** The incident with these phases. Neighbours with the same impact become one. Throws a Refusal if they can't be one incident. */
 export function withPhases<T extends FlatIncident>(incident: T, given: readonly Phase[]): T {
   const sorted = given.map(barePhase).sort((a, b) => a.startsAt - b.startsAt)
   checkPhases(sorted)
@@ -97,7 +97,7 @@ export function withPhases<T extends FlatIncident>(incident: T, given: readonly 
   }
   const first = phases[0] as Phase
   const last = phases.at(-1) as Phase
-  const worst = phases.reduce((most, each) => (compare(shareAsRatio(each), shareAsRatio(most)) > 0 ? each : most))
+  const worst = phases.reduce((most, each) => (compare(impactAsRatio(each), impactAsRatio(most)) > 0 ? each : most))
   return {
     ...incident,
     ...worst,
@@ -123,13 +123,13 @@ export const incidentLength = (incident: FlatIncident, now: Ms): Ms =>
   incident.phases?.reduce((total, phase) => total + timeToRecover(phase, now), 0) ?? timeToRecover(incident, now)
 
 /**
- * The mean share of an incident's phases, weighted by their lengths, so that length times share is what the incident
+ * The mean impact of an incident's phases, weighted by their lengths, so that length times impact is what the incident
  * spent.
  */
-export function meanShare(incident: FlatIncident, now: Ms): Ratio {
+export function meanImpact(incident: FlatIncident, now: Ms): Ratio {
   const length = incidentLength(incident, now)
-  if (!incident.phases || length === 0) return shareAsRatio(incident)
-  return sum(incident.phases.map((phase) => mul(shareAsRatio(phase), ratio(timeToRecover(phase, now), length))))
+  if (!incident.phases || length === 0) return impactAsRatio(incident)
+  return sum(incident.phases.map((phase) => mul(impactAsRatio(phase), ratio(timeToRecover(phase, now), length))))
 }
 
 export type IncidentTime = Pick<Phase, 'startsAt' | 'endsAt' | 'clocked'>

@@ -14,11 +14,12 @@ import { listText } from '../../lib/format/text.ts'
 import { Refusal } from '../../lib/refusal.ts'
 import { storedUploads } from '../../store/uploads.ts'
 import { saveChange } from '../record/change.ts'
+import type { Turn } from '../record/confirmation.ts'
 import { openReader } from '../record/reader.ts'
-import type { Turn } from '../record/receipt.ts'
 import { buttonsOrMenu, placeKey } from '../slos/choose.ts'
 import { note, window as windowKind } from '../slos/options.ts'
 import { importAnswer, NOTHING } from './answers.ts'
+import { type ImportReply, importConfirmation, knownText } from './confirmations.ts'
 import { isDocumentFile } from './documents/document-file.ts'
 import { importDocuments } from './documents/import.ts'
 import type { Batch, Plan } from './plan.ts'
@@ -29,7 +30,6 @@ import { definesSlos } from './read/recognise.ts'
 import { askedWindow } from './read/requests.ts'
 import { askForColumns, fileText, leftOutText, refuseOtherFormats } from './read/sent-file.ts'
 import { meanings } from './read/state-question.ts'
-import { type ImportReply, importReceipt, knownText } from './receipts.ts'
 import { type Answers, badFile, DOUBTS, ImportQuestion, UnknownLayout } from './table/problems.ts'
 
 /** A file's times don't go by the zone of the thread that it was sent in. */
@@ -117,7 +117,7 @@ async function save({ noun, read }: Plan, batches: readonly Batch[], turn: Turn)
     }
   const summary = `import ${plural(lines.length, noun)} (${firstFew(lines).join('; ')})`
   const change = await saveChange({ edits: batches.flatMap(({ edits }) => edits), summary, purpose: 'import' }, turn)
-  return importReceipt(change, turn, read - lines.length)
+  return importConfirmation(change, turn, read - lines.length)
 }
 
 function pasteForm(window: string | undefined, context: Context): ImportReply {

@@ -9,11 +9,11 @@ import { fieldsOf } from '../../store/incident-fields.ts'
 import type { Edit, Incident, Origin } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { revise } from '../incidents/figure-edits.ts'
+import { editsOf } from '../record/confirmation.ts'
 import { figuresText, incidentName } from '../record/describe.ts'
 import { ALL_FIGURES } from '../record/guard.ts'
 import { type Reader, sloOf } from '../record/reader.ts'
-import { editsOf } from '../record/receipt.ts'
-import { added, newIncident, newLine, newReview, originOf } from '../record/rows.ts'
+import { added, newEntry, newIncident, newReview, originOf } from '../record/rows.ts'
 import { mayLog, SET_EXAMPLE, writableSlo } from '../slos/choose.ts'
 import { slosMeant } from '../slos/meant.ts'
 import { type Compared, compareRows, rowText } from './compare.ts'
@@ -40,14 +40,14 @@ function outageEdits(rows: readonly NewIncident[], origin: Origin, reader: Reade
   })
   const causes = [...new Set(compact(rows.map(({ cause }) => cause)))]
   const happenedAt = rows.find(({ detectedAt }) => detectedAt !== undefined)?.detectedAt
-  const lines = compact([
-    ...causes.map((cause) => newLine({ review: review.id, kind: 'cause', text: cause }, reader)),
-    happenedAt !== undefined && newLine({ review: review.id, kind: 'detected', text: '', happenedAt }, reader),
+  const entries = compact([
+    ...causes.map((cause) => newEntry({ review: review.id, kind: 'cause', text: cause }, reader)),
+    happenedAt !== undefined && newEntry({ review: review.id, kind: 'detected', text: '', happenedAt }, reader),
   ])
   return [
     added('review', review),
     ...incidents.map((each) => added('incident', each)),
-    ...lines.map((each) => added('line', each)),
+    ...entries.map((each) => added('line', each)),
   ]
 }
 

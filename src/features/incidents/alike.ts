@@ -5,8 +5,8 @@
 // the causes differ mustn't point to another failure.
 
 import { keywords } from '../../values/keywords.ts'
+import { isTelling } from './views/entry-match.ts'
 import { failureChances, leadOver } from './views/failures.ts'
-import { isTelling } from './views/line-match.ts'
 
 export interface Cause {
   readonly words: ReadonlySet<string>

@@ -12,7 +12,7 @@ import { idIn, isOutdated } from '../record/refs.ts'
 import { changed, naming } from '../record/rows.ts'
 import { isOpen } from '../record/size.ts'
 import { incidentNumber } from '../slos/options.ts'
-import { incidentReceipt } from './receipt.ts'
+import { incidentConfirmation } from './confirmation.ts'
 
 export const settle = subcommand({
   about: 'Say that an unconfirmed outage is over',
@@ -28,6 +28,6 @@ export const settle = subcommand({
     // It stays a reading's, since the press says nothing of its other figures.
     const edit = changed('incident', incident, { phases: incident.phases.with(-1, afterAllClear(last, turn.now)) })
     const summary = `say that ${incidentName(incident, turn)} is over`
-    return incidentReceipt(await saveChange({ edits: [naming(['end'], edit)], summary }, turn), turn)
+    return incidentConfirmation(await saveChange({ edits: [naming(['end'], edit)], summary }, turn), turn)
   },
 })

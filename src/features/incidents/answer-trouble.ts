@@ -11,28 +11,28 @@ import { yesOrNo } from '../../values/choice.ts'
 import { readImpact } from '../../values/outage/options.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { saveChange } from '../record/change.ts'
+import type { Turn } from '../record/confirmation.ts'
 import { figuresText } from '../record/describe.ts'
-import { checkTimes, inSequence, shareOf } from '../record/phases.ts'
+import { checkTimes, impactOf, inSequence } from '../record/phases.ts'
 import { untilSaved } from '../record/races.ts'
 import { badNewsFor, openReader, type SeenReview, sloOf, threadReview } from '../record/reader.ts'
-import type { Turn } from '../record/receipt.ts'
 import { added, deleted, newIncident, originOf } from '../record/rows.ts'
-import { hasTimes, isOpen, lacksShare } from '../record/size.ts'
+import { hasTimes, isOpen, lacksImpact } from '../record/size.ts'
 import { failingNow } from '../slos/asked-trouble.ts'
 import { mayLog, ownSlos } from '../slos/choose.ts'
 import { sloMeant } from '../slos/meant.ts'
 import { sloName, words } from '../slos/options.ts'
+import { incidentConfirmation } from './confirmation.ts'
 import { exactPhases, NEW_VALUES } from './corrected-phases.ts'
 import { INCIDENT_OPTIONS, serviceName } from './fields.ts'
-import { findingsReceipt } from './findings/receipt.ts'
+import { findingsConfirmation } from './findings/confirmation.ts'
 import { readInstant } from './instants.ts'
 import { NOTHING_SAVED } from './interview/ask.ts'
 import { answeredPhases } from './interview/phases.ts'
 import type { Affected } from './log/affected.ts'
 import { findSame, knownReply } from './log/known.ts'
-import { reviewFor, takesTold } from './log/review-for.ts'
+import { reviewFor, takesReport } from './log/review-for.ts'
 import { parseFigures } from './other-figures.ts'
-import { incidentReceipt } from './receipt.ts'
 
 const OPTIONS = {
   failing: needed(yesOrNo, "Whether it's an outage"),
@@ -47,7 +47,7 @@ const OPTIONS = {
 }
 type Answer = Partial<Args<typeof OPTIONS>>
 
-const ASSUMED_SHARE = "I'm counting it at 100%. If it hits fewer requests, tell me how many, such as “it was 30%”."
+const ASSUMED_IMPACT = "I'm counting it at 100%. If it hits fewer requests, tell me how many, such as “it was 30%”."
 
 /** A yes to trouble that is going on is a sign of it too. */
 function stillGoing(phase: Phase, now: number): Phase {
@@ -59,12 +59,12 @@ function stillGoing(phase: Phase, now: number): Phase {
 
 function figuresOf({ figures: json, start, end, share }: Answer, { clock, now }: Turn): Figures {
   const asked = json === undefined ? failingNow(now) : parseFigures(json)
-  const told = {
+  const stated = {
     start: start === undefined ? undefined : readInstant(start, 'start', now, clock),
     end: end === undefined ? undefined : readInstant(end, 'end', now, clock),
-    share: share === undefined ? undefined : shareOf(readImpact(share, clock)),
+    share: share === undefined ? undefined : impactOf(readImpact(share, clock)),
   }
-  const phases = answeredPhases({ phases: asked.phases.map((phase) => stillGoing(phase, now)) }, told, clock)
+  const phases = answeredPhases({ phases: asked.phases.map((phase) => stillGoing(phase, now)) }, stated, clock)
   const figures = { ...asked, phases: inSequence(phases) }
   checkTimes(figures, now)
   return figures
@@ -84,9 +84,9 @@ function affectedOf({ slos = '', service, name, figures }: Answer, turn: Turn): 
 function loggedIfPossible(incident: Incident, turn: Turn): Incident {
   const slo = sloOf(incident, turn)
   const mayBeLogged = slo && turn.viewer.role === 'member' && mayLog(slo, turn.context.asker)
-  const hasFigures = hasTimes(incident, turn.now) && (!lacksShare(incident) || incident.phases.some(isOpen))
+  const hasFigures = hasTimes(incident, turn.now) && (!lacksImpact(incident) || incident.phases.some(isOpen))
   if (!mayBeLogged || !hasFigures) return incident
-  const phases = incident.phases.map((phase) => ({ ...phase, share: phase.share ?? shareOf({}) }))
+  const phases = incident.phases.map((phase) => ({ ...phase, share: phase.share ?? impactOf({}) }))
   return { ...incident, phases: exactPhases({ ...incident, phases }, turn.now), isLogged: true }
 }
 
@@ -105,11 +105,11 @@ export async function saveTrouble(answer: Answer, turn: Turn, along: readonly Ed
   const fresh = affected.filter((_, at) => !known[at])
   if (fresh.length === 0) return knownReply(known[0] as Incident, figures, thread, turn)
 
-  const review = await reviewFor(thread && takesTold(thread, figures) ? thread : undefined, turn)
+  const review = await reviewFor(thread && takesReport(thread, figures) ? thread : undefined, turn)
   const values = { ...figures, review: review.id, severity: answer.severity ?? null }
-  const told = fresh.map((on) => newIncident({ ...values, ...on, ...originOf(sloOf(on, turn), turn) }, turn))
+  const stated = fresh.map((on) => newIncident({ ...values, ...on, ...originOf(sloOf(on, turn), turn) }, turn))
   // "It's back" says that there was an outage, but agrees to none of its figures.
-  const incidents = answer.end === undefined ? told.map((each) => loggedIfPossible(each, turn)) : told
+  const incidents = answer.end === undefined ? stated.map((each) => loggedIfPossible(each, turn)) : stated
   const edits = [
     ...incidents.map((each) => added('incident', each)),
     ...review.edits,
@@ -118,8 +118,8 @@ export async function saveTrouble(answer: Answer, turn: Turn, along: readonly Ed
   ]
   const summary = `add this outage: ${figuresText(figures, turn.clock)}`
   const change = await saveChange({ edits, summary }, turn)
-  if (!incidents.some(({ isLogged }) => isLogged)) return findingsReceipt(change, turn)
-  return withParts(await incidentReceipt(change, turn), caveat(lacksShare(figures) && ASSUMED_SHARE))
+  if (!incidents.some(({ isLogged }) => isLogged)) return findingsConfirmation(change, turn)
+  return withParts(await incidentConfirmation(change, turn), caveat(lacksImpact(figures) && ASSUMED_IMPACT))
 }
 
 const FORGOTTEN: Reply = { public: true, blocks: [text("OK, I've dropped that question.")], answer: NOTHING_SAVED }

@@ -7,13 +7,13 @@ import { compact } from '../../core/reply.ts'
 import type { Answered } from '../../core/run/answer.ts'
 import type { Incident } from '../../store/record.ts'
 import type { Change } from '../record/change.ts'
+import { editsOf, type Turn } from '../record/confirmation.ts'
 import { isOutage } from '../record/counts-on.ts'
 import { loadReview, openReader, type SeenReview } from '../record/reader.ts'
-import { editsOf, type Turn } from '../record/receipt.ts'
 import { isAlike, readCause } from './alike.ts'
 import { earlierOutageText, findAlike, repeatChoice } from './earlier.ts'
 import type { Similar } from './views/search.ts'
-import { linesOf } from './views/view.ts'
+import { entriesOf } from './views/view.ts'
 
 type Edits = Pick<Change, 'edits'>
 
@@ -36,17 +36,17 @@ function formerCauses(seen: SeenReview, saved: Edits): string[] {
   const added = editsOf('incident', saved).flatMap(({ before, after }) => (before ? [] : after?.id))
   if (seen.incidents.every(({ id }) => added.includes(id))) return []
   const edits = editsOf('line', saved)
-  const former = seen.lines.filter(({ id }) => !edits.some(({ after }) => after?.id === id))
-  const lines = [...former, ...edits.flatMap(({ before }) => before ?? [])]
-  return linesOf({ lines }, 'cause').map(({ text }) => text)
+  const former = seen.entries.filter(({ id }) => !edits.some(({ after }) => after?.id === id))
+  const entries = [...former, ...edits.flatMap(({ before }) => before ?? [])]
+  return entriesOf({ entries }, 'cause').map(({ text }) => text)
 }
 
 async function partsFor(review: string, saved: Edits, turn: Turn): Promise<Part[]> {
   const seen = await loadReview(turn, review)
   const own = seen?.incidents.find(isOutage)
-  if (!seen || !own || linesOf(seen, 'repeats').length > 0) return []
+  if (!seen || !own || entriesOf(seen, 'repeats').length > 0) return []
   const former = formerCauses(seen, saved)
-  const fresh = linesOf(seen, 'cause').flatMap(({ text }) => (former.includes(text) ? [] : text))
+  const fresh = entriesOf(seen, 'cause').flatMap(({ text }) => (former.includes(text) ? [] : text))
   const [earlier] = await findAlike(seen, turn, fresh)
   const wasSaid = earlier && former.some((text) => isAlike(readCause(text), readCause(earlier.text)))
   return earlier && !wasSaid ? earlierParts(own, earlier, turn) : []

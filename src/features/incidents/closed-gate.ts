@@ -1,4 +1,4 @@
-// Says on a receipt that its change has left too little budget for a deploy.
+// Says on a confirmation that its change has left too little budget for a deploy.
 
 import { WORKSPACE } from '../../store/audience.ts'
 import type { Edit, Incident } from '../../store/record.ts'

@@ -1,4 +1,4 @@
-// Applies new times and shares to an incident's phases. Corrections and what-ifs both use it, and it's all pure.
+// Applies new times and impacts to an incident's phases. Corrections and what-ifs both use it, and it's all pure.
 
 import { type Call, type Choice, withArguments } from '../../core/call.ts'
 import { optional } from '../../core/option.ts'
@@ -19,16 +19,16 @@ import {
   allTimed,
   endingAt,
   endOf,
+  impactOf,
   inSequence,
   LEEWAY_MS,
   noonOf,
   overlaid,
   phaseOf,
   phasesBetween,
-  shareOf,
   startingAt,
 } from '../record/phases.ts'
-import { hasTimes, isOpen, lacksShare, type Sized, sizeOf } from '../record/size.ts'
+import { hasTimes, isOpen, lacksImpact, type Sized, sizeOf } from '../record/size.ts'
 import { impact, when } from '../slos/options.ts'
 import { readInstant, utcText } from './instants.ts'
 import { meansRunning, namesPhase } from './option-words.ts'
@@ -142,7 +142,7 @@ function withEdges(phases: readonly TimedPhase[], old: Outage, next: Outage, cha
 /** A new start keeps the old end, which may only be a last sign of trouble. */
 const withoutEnd = ({ end: _, ...change }: OutageChange): OutageChange => change
 
-/** Changes the times of some phases as a whole, and the share of each. */
+/** Changes the times of some phases as a whole, and the impact of each. */
 function changedWhole(phases: readonly Phase[], values: NewValues, clock: Clock): Phase[] {
   const old = asOutage(phases, clock)
   const change = readTimes(values, old, clock)
@@ -167,7 +167,7 @@ function changedWhole(phases: readonly Phase[], values: NewValues, clock: Clock)
     else all = withEdges(allTimed(phases), old, next, values.end || values.when ? change : withoutEnd(change))
   }
   const shared =
-    percent === undefined ? all : all.map((phase) => ({ ...phase, share: shareOf(omitUndefined({ percent, of })) }))
+    percent === undefined ? all : all.map((phase) => ({ ...phase, share: impactOf(omitUndefined({ percent, of })) }))
   return meansRunning(values.end ?? '') ? reopened(shared, clock) : [...shared]
 }
 
@@ -257,28 +257,28 @@ function changedSeveral(phases: readonly Phase[], values: NewValues, call: Call,
 /** `share` goes for each phase that names none. */
 export function readPhaseList(
   text: string,
-  share: string | undefined,
+  impact: string | undefined,
   clock: Clock,
   near?: Ms,
   usualStart?: Ms,
 ): Phase[] {
-  const usual = share === undefined ? {} : readImpact(share, clock)
+  const usual = impact === undefined ? {} : readImpact(impact, clock)
   return readPhases(text, clock, near, usualStart).map((outage) => phaseOf({ ...usual, ...outage }, clock))
 }
 
-/** A relapse, or a stretch with a share of its own. One that is running began the last time that the clocks showed its time. */
-function withStretch(phases: readonly Phase[], text: string, share: string | undefined, clock: Clock): Phase[] {
+/** A relapse, or a stretch with an impact of its own. One that is running began the last time that the clocks showed its time. */
+function withStretch(phases: readonly Phase[], text: string, impact: string | undefined, clock: Clock): Phase[] {
   const timed = allTimed(phases)
   const end = endOf(timed.at(-1) as TimedPhase)
-  const latest = allTimed(readPhaseList(text, share, clock))
+  const latest = allTimed(readPhaseList(text, impact, clock))
   const isLive = end === Infinity || latest.some(isOpen)
-  return (isLive ? latest : allTimed(readPhaseList(text, share, clock, end))).reduce(overlaid, [...timed])
+  return (isLive ? latest : allTimed(readPhaseList(text, impact, clock, end))).reduce(overlaid, [...timed])
 }
 
 function corrected(phases: readonly Phase[], values: NewValues, call: Call, clock: Clock): readonly Phase[] {
   const { when: whole = '', start, end, length, share } = values
   const list = values.phases ?? (whole.includes(';') ? whole : undefined)
-  // If there are several phases, a range that comes with a share can only mean a single one.
+  // If there are several phases, a range that comes with an impact can only mean a single one.
   const isStretch = phases.length > 1 && share !== undefined && valuesIn(whole).some(({ kind }) => kind === 'range')
   const which = values.phase ?? (isStretch ? whole : undefined)
   const written = list ?? (which !== undefined && !namesPhase(which) ? which : undefined)
@@ -331,7 +331,7 @@ export function exactPhases(outage: Sized & Pick<Figures, 'failed'>, now: Ms, nu
   const which = number === undefined ? '' : ` #${number}`
   if (!hasTimes(outage, now))
     throw new Refusal('missing', 'When did it start and end? I need both to log it.', `/slo edit${which} 14:02-14:49`)
-  if (lacksShare(outage))
+  if (lacksImpact(outage))
     throw new Refusal(
       'missing',
       'What share of users or requests did it hit? For example 30%.',
@@ -339,8 +339,8 @@ export function exactPhases(outage: Sized & Pick<Figures, 'failed'>, now: Ms, nu
       ['100%', '50%', '10%'],
       'share',
     )
-  // A count of failed events is the cost, so it needs no share.
+  // A count of failed events is the cost, so it needs no impact.
   return outage.phases
     .map((phase) => (phase.kind === 'timed' ? startingAt(phase, phase.start) : phase))
-    .map((phase) => ({ ...phase, share: phase.share ?? shareOf({}) }))
+    .map((phase) => ({ ...phase, share: phase.share ?? impactOf({}) }))
 }

@@ -27,7 +27,7 @@ import { isoText } from '../../values/time-text.ts'
 import type { Burn } from '../prometheus/burns.ts'
 import { countsOn } from '../record/counts-on.ts'
 import { badNewsFor, incidentsOn, inOrder, type Reader } from '../record/reader.ts'
-import { hasKnownLength, hasSize, isRunning, lacksLength, lacksShare, sizeOf, startOf } from '../record/size.ts'
+import { hasKnownLength, hasSize, isRunning, lacksImpact, lacksLength, sizeOf, startOf } from '../record/size.ts'
 import { accountOf, type Budget, computeBudget, incidentCosts, leftAfter } from '../slos/budget.ts'
 import { shareOfBudget } from '../slos/budget-json.ts'
 import { goesByShare, leftText } from '../slos/budget-text.ts'
@@ -146,7 +146,7 @@ function costIn(budget: Budget, incidents: readonly Incident[]): Cost {
     incidents,
     budget,
     spent,
-    isKnown: !lacksTime && !own.some(lacksShare),
+    isKnown: !lacksTime && !own.some(lacksImpact),
     atMost: lacksTime ? undefined : spent,
     spentAtStart: spentUntil(start, others, budget),
     spentAtEnd: spentUntil(end, [...others, ...own], budget),
@@ -276,7 +276,7 @@ export const costFields = z.strictObject({
   badEvents: z.number().optional(),
   remainingAtStartEvents: z.number().optional(),
   remainingAtEndEvents: z.number().optional(),
-  /** An incident has no count, so its events come from its length, its share and the traffic. */
+  /** An incident has no count, so its events come from its length, its impact and the traffic. */
   estimated: z.literal(true).optional(),
   /** Its impact is unknown, so it's taken at 100%. */
   upperBound: z.literal(true).optional(),
@@ -312,7 +312,7 @@ export function costJson(cost: Cost): CostJson {
       remainingAtEndEvents: toNumber(mul(leftAtEnd, traffic)),
     }),
     ...(isEstimated(cost) && { estimated: true }),
-    ...(incidents.some(lacksShare) && { upperBound: true }),
+    ...(incidents.some(lacksImpact) && { upperBound: true }),
     met: sign(leftAfter(budget, budget.spent.seen)) >= 0,
   }
 }
@@ -326,9 +326,9 @@ export function partText(budget: Budget, seconds: Ratio, incidents: readonly Inc
     ? `${countText(ceil(mul(seconds, traffic)))} of ${plural(floor(mul(allowed, traffic)), 'event')}`
     : aboutPart(isRough ? roughly(seconds) : seconds, allowed)
   if (sign(allowed) === 0) return about + amounts
-  const share = isRough ? decimal(toPrecision(div(seconds, allowed), 2)) : div(seconds, allowed)
+  const impact = isRough ? decimal(toPrecision(div(seconds, allowed), 2)) : div(seconds, allowed)
   const which = `${period.kind === 'calendar' ? ` ${period.text}` : ''}${coveredText(budget)}`
-  return `${about}${aboutShare(share)} of the budget${which}${goesByShare(budget) ? '' : ` (${amounts})`}`
+  return `${about}${aboutShare(impact)} of the budget${which}${goesByShare(budget) ? '' : ` (${amounts})`}`
 }
 
 function balanceText(cost: Cost): string {
@@ -344,7 +344,7 @@ const AS_SEEN = ' in the time that people saw it fail'
 
 function unknownText({ budget, isKnown, atMost }: Cost, counted: readonly Incident[]): string {
   if (budget.problem) return `I can't tell what it cost. ${budget.problem}`
-  const missing = compact([counted.some(lacksLength) && 'its length', counted.some(lacksShare) && 'its impact'])
+  const missing = compact([counted.some(lacksLength) && 'its length', counted.some(lacksImpact) && 'its impact'])
   const part = atMost && partText(budget, atMost, counted)
   if (isKnown || missing.length === 0) return part ? `It took at most ${part}.` : "I can't tell yet what it cost."
   const lead = `I can't tell what it cost without ${listText(missing)}.`

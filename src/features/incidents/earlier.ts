@@ -4,10 +4,10 @@ import { type Choice, sloCall } from '../../core/call.ts'
 import { compact } from '../../core/reply.ts'
 import { mention } from '../../lib/format/mentions.ts'
 import { quoted } from '../../lib/refusal.ts'
-import type { Entry, Incident, Line } from '../../store/record.ts'
+import type { AuditEntry, Entry, Incident } from '../../store/record.ts'
 import { tracesOf } from '../../values/keywords.ts'
 import { isOutage } from '../record/counts-on.ts'
-import { findIncidents, findLines, type Reader } from '../record/reader.ts'
+import { findEntries, findIncidents, type Reader } from '../record/reader.ts'
 import { withReadableAuthor } from '../record/seen-edits.ts'
 import { mayOverlap, startOf } from '../record/size.ts'
 import { type Cause, isAlike, nearness, readCause } from './alike.ts'
@@ -15,9 +15,9 @@ import { refOf } from './find.ts'
 import { type Similar, similarText } from './views/search.ts'
 import { type ReviewText, searchTexts } from './views/search-texts.ts'
 import { notesOf } from './views/story.ts'
-import { linesOf, type View } from './views/view.ts'
+import { entriesOf, type View } from './views/view.ts'
 
-type Reviewed = Pick<View, 'lines' | 'incidents'>
+type Reviewed = Pick<View, 'entries' | 'incidents'>
 
 const KINDS = ['cause', 'trigger'] as const
 /** Reading a cause takes a hundred times as long as looking for words in it, so only so many are read. */
@@ -27,7 +27,7 @@ const MOST_CAUSES = 5
 
 /** Its root causes, or else its triggers, or else its notes. Outages with other causes may well share a trigger. */
 export function causesOf(review: Reviewed): string[] {
-  const byKind = KINDS.map((kind) => linesOf(review, kind).map(({ text }) => text))
+  const byKind = KINDS.map((kind) => entriesOf(review, kind).map(({ text }) => text))
   return byKind.find((texts) => texts.length > 0) ?? notesOf(review)
 }
 
@@ -44,18 +44,18 @@ function worthReading(texts: readonly ReviewText[], causes: readonly Cause[]): R
 
 export interface Earlier extends Similar {
   /** Its causes and its actions, as far as they can be read here. */
-  readonly lines: readonly Line[]
+  readonly entries: readonly Entry[]
 }
 
 /** Each with its first cause. */
-async function withLines(incidents: readonly Incident[], reader: Reader): Promise<Earlier[]> {
+async function withEntries(incidents: readonly Incident[], reader: Reader): Promise<Earlier[]> {
   if (incidents.length === 0) return []
-  const all = await findLines(reader, { review: incidents.map(({ review }) => review), kind: [...KINDS, 'action'] })
+  const all = await findEntries(reader, { review: incidents.map(({ review }) => review), kind: [...KINDS, 'action'] })
   return incidents.map((incident) => {
-    const lines = all.filter(({ review }) => review === incident.review)
-    const [text = ''] = causesOf({ lines, incidents: [incident] })
-    const openActions = linesOf({ lines }, 'action').filter(({ isDone }) => !isDone)
-    return { incident, text, isClose: true, openActions, lines }
+    const entries = all.filter(({ review }) => review === incident.review)
+    const [text = ''] = causesOf({ entries, incidents: [incident] })
+    const openActions = entriesOf({ entries }, 'action').filter(({ isDone }) => !isDone)
+    return { incident, text, isClose: true, openActions, entries }
   })
 }
 
@@ -80,7 +80,7 @@ export async function findNearest(own: Reviewed, reader: Reader, texts = causesO
   const isEarlier = (each: Incident): boolean => startOf(each) < startOf(first) && !mayOverlap(each, first)
   const byReview = Map.groupBy(incidents.filter(isOutage).filter(isEarlier), ({ review }) => review)
   const firsts = [...byReview.values()].flatMap(([incident]) => incident ?? [])
-  const loaded = new Map((await withLines(firsts, reader)).map((each) => [each.incident.review, each]))
+  const loaded = new Map((await withEntries(firsts, reader)).map((each) => [each.incident.review, each]))
   const found = ranked.flatMap(({ review, text, isClose }) => {
     const earlier = loaded.get(review)
     const isCause = earlier && causesOf({ ...earlier, incidents: byReview.get(review) ?? [] }).includes(text)
@@ -96,7 +96,7 @@ export async function findAlike(own: Reviewed, reader: Reader, texts?: string[])
 }
 
 export async function asRecorded(repeated: readonly Incident[], reader: Reader): Promise<Earlier[]> {
-  return (await withLines(repeated, reader)).map((each) => ({ ...each, isRecorded: true }))
+  return (await withEntries(repeated, reader)).map((each) => ({ ...each, isRecorded: true }))
 }
 
 /** The outages that this one repeats. If nobody has said, it's those that were alike. */
@@ -113,16 +113,16 @@ export const repeatChoice = (own: Incident, { incident }: Similar): Choice => ({
 })
 
 /** The decisions by which these incidents are excluded, by their ids. Who decided and why is blank for those who may not know. */
-export async function loadExclusions(incidents: readonly Incident[], reader: Reader): Promise<Map<string, Entry>> {
+export async function loadExclusions(incidents: readonly Incident[], reader: Reader): Promise<Map<string, AuditEntry>> {
   const incident = incidents.filter(({ counts }) => counts === 'excluded').map(({ id }) => id)
   if (incident.length === 0) return new Map()
-  const entries = await reader.queries.find('entry', { workspace: reader.workspace, incident, isWaiting: false })
-  const decisions = entries.filter(({ act }) => act === 'exclude').sort((a, b) => a.sequence - b.sequence)
+  const auditEntries = await reader.queries.find('entry', { workspace: reader.workspace, incident, isWaiting: false })
+  const decisions = auditEntries.filter(({ act }) => act === 'exclude').sort((a, b) => a.sequence - b.sequence)
   return new Map(decisions.map((entry) => [entry.incident ?? '', withReadableAuthor(entry, reader)]))
 }
 
 /** Such as "@Mia excluded it: “it was the vendor”." Empty if neither who nor why is known. */
-export function exclusionText(entry: Pick<Entry, 'person' | 'reason'> | undefined): string {
+export function exclusionText(entry: Pick<AuditEntry, 'person' | 'reason'> | undefined): string {
   if (!entry?.person && !entry?.reason) return ''
   const who = entry.person ? mention(entry.person) : 'Somebody'
   return `${compact([`${who} excluded it`, entry.reason && quoted(entry.reason, 200)]).join(': ')}.`

@@ -10,7 +10,7 @@ import { subcommand } from '../../core/subcommand.ts'
 import { zoneLabel } from '../../lib/format/zone.ts'
 import { quoted, Refusal } from '../../lib/refusal.ts'
 import { FIELD_NAMES, FIELDS_USAGE } from '../../store/incident-fields.ts'
-import type { Edit, Incident, Line, Named } from '../../store/record.ts'
+import type { Edit, Entry, Incident, Named } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { yesOrNo } from '../../values/choice.ts'
 import { readChange } from '../../values/outage/options.ts'
@@ -18,14 +18,14 @@ import { DAY_MS } from '../../values/time.ts'
 import { timeText } from '../../values/time-text.ts'
 import type { Clock } from '../../values/types.ts'
 import type { Change } from '../record/change.ts'
+import { confirmation, editsOf, type Turn } from '../record/confirmation.ts'
 import { figuresText, incidentName, serviceOf } from '../record/describe.ts'
-import { changesOnly, mayWriteLine } from '../record/permissions.ts'
+import { changesOnly, mayWriteEntry } from '../record/permissions.ts'
 import { withQuietEnded } from '../record/phases.ts'
 import { untilSaved } from '../record/races.ts'
 import { findIncidents, loadReview, openReader, type Reader, type SeenReview, sloOf } from '../record/reader.ts'
-import { editsOf, receipt, type Turn } from '../record/receipt.ts'
 import { isOutdated, shownRefOf } from '../record/refs.ts'
-import { added, changed, newLine, originOf } from '../record/rows.ts'
+import { added, changed, newEntry, originOf } from '../record/rows.ts'
 import { extentOf, startOf } from '../record/size.ts'
 import { clockForTimes } from '../slos/ask-zone.ts'
 import { writableSlo } from '../slos/choose.ts'
@@ -33,19 +33,19 @@ import { sloMeant } from '../slos/meant.ts'
 import { hasBothTimes } from '../slos/measured/match.ts'
 import { phasesAsMeasured } from '../slos/measured/size.ts'
 import { incidentNumber, note, sloName, when } from '../slos/options.ts'
+import { incidentConfirmation } from './confirmation.ts'
 import { correctedPhases, keepingEnd, NEW_VALUES, timesIn } from './corrected-phases.ts'
 import { latestOf } from './detection.ts'
+import { replaceable } from './entries/replaceable.ts'
 import { givenFields, INCIDENT_OPTIONS, REVIEW_OPTIONS } from './fields.ts'
 import { askIfLogged, revise, saveRevision } from './figure-edits.ts'
 import { findIncident, findReview, NTH, WHICH } from './find.ts'
 import { readDetection } from './instants.ts'
 import { withOpenFigure } from './interview/ask.ts'
-import { replaceable } from './lines/replaceable.ts'
 import { affectedBy } from './log/affected.ts'
 import { namesPhase } from './option-words.ts'
 import { wholeNote } from './options.ts'
 import { plannedPartEdits } from './planned-part.ts'
-import { incidentReceipt } from './receipt.ts'
 import { readRepeat, repeatText } from './repeats.ts'
 import { overwriteFor } from './stale-buttons.ts'
 import { readEdit } from './typed-edit.ts'
@@ -70,24 +70,24 @@ const OF_REVIEW = ['title', 'zone', 'detected', 'repeats', ...FIELD_NAMES, 'inci
 
 const OF_COST = ['when', 'start', 'end', 'length', 'share', 'phases', 'phase', 'failed', 'planned', 'move'] as const
 
-const writableLines = (kind: Line['kind'], { lines, incidents }: SeenReview, reader: Reader): Line[] =>
-  lines.filter((line) => line.kind === kind && mayWriteLine(line, reader, incidents))
+const writableEntries = (kind: Entry['kind'], { entries, incidents }: SeenReview, reader: Reader): Entry[] =>
+  entries.filter((entry) => entry.kind === kind && mayWriteEntry(entry, reader, incidents))
 
 /** Sets the title, the detection or what it repeats, or drops it for null. A closed place that has one of its own only drops that. */
 function fieldEdits(
   kind: 'title' | 'detected' | 'repeats',
-  values: Partial<Line> | null,
+  values: Partial<Entry> | null,
   seen: SeenReview,
   reader: Reader,
 ): Edit[] {
   const own = replaceable(kind, seen, reader)
   const old = latestOf(own)
   if (!values)
-    return (old ? own : seen.lines.filter((line) => line.kind === kind)).map((line) =>
-      changed('line', line, { isRemoved: true }),
+    return (old ? own : seen.entries.filter((entry) => entry.kind === kind)).map((entry) =>
+      changed('line', entry, { isRemoved: true }),
     )
-  if (!old) return [added('line', newLine({ review: seen.review.id, kind, text: '', ...values }, reader))]
-  const isShown = old === latestOf(seen.lines.filter((line) => line.kind === kind))
+  if (!old) return [added('line', newEntry({ review: seen.review.id, kind, text: '', ...values }, reader))]
+  const isShown = old === latestOf(seen.entries.filter((entry) => entry.kind === kind))
   const isSame = isShown && changesOnly(old, { ...old, ...values }, [])
   return [changed('line', old, { ...values, reading: null, isWorded: false, ...(!isSame && { addedAt: reader.now }) })]
 }
@@ -122,14 +122,14 @@ function detectionEdits(
   seen: SeenReview,
   reader: Reader,
 ): Edit[] {
-  const old = latestOf(seen.lines.filter(({ kind }) => kind === 'detected'))?.happenedAt ?? undefined
+  const old = latestOf(seen.entries.filter(({ kind }) => kind === 'detected'))?.happenedAt ?? undefined
   if (given === 'none') return fieldEdits('detected', null, seen, reader)
   if (given) return fieldEdits('detected', { happenedAt: readDetected(given, after, old, reader.clock) }, seen, reader)
   if (!before || !after || seen.incidents.length !== 1) return []
-  return writableLines('detected', seen, reader).flatMap((line) => {
-    const at = line.happenedAt ?? 0
+  return writableEntries('detected', seen, reader).flatMap((entry) => {
+    const at = entry.happenedAt ?? 0
     const shift = detectionShift(at, before, after)
-    return shift === 0 ? [] : changed('line', line, { happenedAt: at + shift, reading: null })
+    return shift === 0 ? [] : changed('line', entry, { happenedAt: at + shift, reading: null })
   })
 }
 
@@ -166,12 +166,17 @@ async function incidentValues(args: EditArgs, incident: Incident, call: Call, tu
   const planned = saysPlanned(args, turn.clock)
   const mayLieAhead = planned ?? incident.counts === 'planned'
   const values = mayLieAhead ? args : keepingEnd(incident.phases, args, turn.clock)
-  // With its times left open, the burn's share would stand in for the corrected one.
-  const isOnlyShare = args.share !== undefined && timesIn(args) === '' && args.end === undefined
-  const shown = isOnlyShare ? await phasesAsMeasured(incident, turn) : incident.phases
+  // With its times left open, the burn's impact would stand in for the corrected one.
+  const isOnlyImpact = args.share !== undefined && timesIn(args) === '' && args.end === undefined
+  const shown = isOnlyImpact ? await phasesAsMeasured(incident, turn) : incident.phases
   // Otherwise one that has gone quiet would be taken to last until now.
   const own = timesIn(args) === '' ? incident.phases : withQuietEnded(incident, turn.now)
-  const phases = correctedPhases(isOnlyShare && hasBothTimes({ phases: shown }) ? shown : own, values, call, turn.clock)
+  const phases = correctedPhases(
+    isOnlyImpact && hasBothTimes({ phases: shown }) ? shown : own,
+    values,
+    call,
+    turn.clock,
+  )
   return {
     ...(phases !== own && { phases }),
     ...(planned && { counts: 'planned' }),
@@ -188,7 +193,7 @@ function namedIn(args: EditArgs, incident: Incident, clock: Clock): Named[] {
   const { when, start, end, length, share, phases, phase } = args
   const stretch = phase !== undefined && !namesPhase(phase) ? phase : undefined
   const written = compact([when, length, phases, stretch])
-  // Moving the edge between two phases changes the share of that time.
+  // Moving the edge between two phases changes the impact of that time.
   const movesEdge = incident.phases.length > 1 && Boolean(start ?? end)
   return compact([
     (start || written.length > 0) && 'start',
@@ -249,15 +254,15 @@ export const fieldsAnswer = z.strictObject({
 })
 
 function fieldSentence({ before, after }: Edit<'line'>, { clock }: Turn): string {
-  const { kind } = after ?? (before as Line)
-  const line = after?.isRemoved ? null : after
-  if (kind === 'repeats') return line ? repeatText(line) : "I no longer know whether it's a repeat."
-  if (kind === 'title') return line ? `Title: ${quoted(line.text, 200)}.` : 'It has no title now.'
-  return line ? `Detected ${timeText(line.happenedAt ?? 0, clock)}.` : 'It has no time of detection now.'
+  const { kind } = after ?? (before as Entry)
+  const entry = after?.isRemoved ? null : after
+  if (kind === 'repeats') return entry ? repeatText(entry) : "I no longer know whether it's a repeat."
+  if (kind === 'title') return entry ? `Title: ${quoted(entry.text, 200)}.` : 'It has no title now.'
+  return entry ? `Detected ${timeText(entry.happenedAt ?? 0, clock)}.` : 'It has no time of detection now.'
 }
 
 /** Words a change of a review's title, detection or zone, or of what it repeats. */
-export function fieldsReceipt(change: Change, turn: Turn): Reply {
+export function fieldsConfirmation(change: Change, turn: Turn): Reply {
   const zones = editsOf('review', change).flatMap(({ after }) =>
     after ? `I show its times in ${zoneLabel(after.zone)}.` : [],
   )
@@ -267,7 +272,7 @@ export function fieldsReceipt(change: Change, turn: Turn): Reply {
   )
   const seesOthers = turn.slos.some(({ place }) => place !== turn.viewer.place)
   const readers = staysHere && seesOthers && "Other channels don't see that."
-  return receipt(
+  return confirmation(
     change,
     [text(compact([...fields, readers, ...zones]).join(' '))],
     { type: 'review-lines', change: 'changed', lines: [] },
@@ -276,7 +281,7 @@ export function fieldsReceipt(change: Change, turn: Turn): Reply {
 }
 
 /** Words bad news that was kept or dropped, without a change to its incident. */
-export async function newsReceipt(change: Change, turn: Turn): Promise<Reply> {
+export async function newsConfirmation(change: Change, turn: Turn): Promise<Reply> {
   const edits = editsOf('news', change)
   const incidents = await findIncidents(turn, {
     id: edits.flatMap(({ before, after }) => (after ?? before)?.incident ?? []),
@@ -291,14 +296,14 @@ export async function newsReceipt(change: Change, turn: Turn): Promise<Reply> {
       ? `I've kept that as an unconfirmed report on ${name}: ${figures}. A member can update it.`
       : `${name} stays as it is, without the reported ${figures}.`
   })
-  return receipt(change, [text(sentences.join(' '))], { type: 'review-lines', change: 'none', lines: [] }, turn)
+  return confirmation(change, [text(sentences.join(' '))], { type: 'review-lines', change: 'none', lines: [] }, turn)
 }
 
-/** The receipt for whatever a revision has come to. */
-export function revisionReceipt(change: Change, turn: Turn): Reply | Promise<Reply> {
+/** The confirmation for whatever a revision has come to. */
+export function revisionConfirmation(change: Change, turn: Turn): Reply | Promise<Reply> {
   const kinds = new Set(change.edits.map(({ kind }) => kind))
-  if (kinds.has('incident')) return incidentReceipt(change, turn)
-  return kinds.has('news') ? newsReceipt(change, turn) : fieldsReceipt(change, turn)
+  if (kinds.has('incident')) return incidentConfirmation(change, turn)
+  return kinds.has('news') ? newsConfirmation(change, turn) : fieldsConfirmation(change, turn)
 }
 
 export const edit = subcommand({
@@ -339,7 +344,7 @@ export const edit = subcommand({
       const pinned = incident ? withArguments(call, { incident: shownRefOf(incident), nth: undefined }) : call
       const edits = await planEdit(args, incident, seen, pinned, reader)
       if (unsure) await askIfLogged(edits, reader)
-      return revisionReceipt(await saveRevision(edits, reader), reader)
+      return revisionConfirmation(await saveRevision(edits, reader), reader)
     })
     return asks ? withOpenFigure(reply, await openReader(context)) : reply
   },

@@ -16,16 +16,16 @@ import { DAY_MS, readRange, readTimeOption } from '../../values/time.ts'
 import { timeText } from '../../values/time-text.ts'
 import type { Clock } from '../../values/types.ts'
 import { valuesIn } from '../../values/values.ts'
+import type { Turn } from '../record/confirmation.ts'
 import { serviceOf } from '../record/describe.ts'
 import { incidentsOn, openReader, sloOf, threadReview } from '../record/reader.ts'
-import type { Turn } from '../record/receipt.ts'
 import { isRunning, LATE_MS, startOf } from '../record/size.ts'
 import { clockForTimes } from '../slos/ask-zone.ts'
 import { slosMeant } from '../slos/meant.ts'
 import { sloName, when } from '../slos/options.ts'
 import { nameFirst } from '../slos/unnamed.ts'
 import { correctedPhases } from './corrected-phases.ts'
-import { revisionReceipt } from './edit.ts'
+import { revisionConfirmation } from './edit.ts'
 import { askIfLogged, revise, saveRevision } from './figure-edits.ts'
 import { isChannels, whichIncident } from './find.ts'
 import { utcText } from './instants.ts'
@@ -144,6 +144,6 @@ export const end = subcommand({
     })
     const edits = (await Promise.all(revised)).flat()
     if (unsure) await askIfLogged(edits, turn)
-    return revisionReceipt(await saveRevision(edits, turn), turn)
+    return revisionConfirmation(await saveRevision(edits, turn), turn)
   },
 })

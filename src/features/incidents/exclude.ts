@@ -11,10 +11,10 @@ import { Refusal } from '../../lib/refusal.ts'
 import type { Incident } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { saveChange } from '../record/change.ts'
+import type { Turn } from '../record/confirmation.ts'
 import { figuresText, incidentName } from '../record/describe.ts'
 import { checkTimes } from '../record/phases.ts'
 import { openReader, sloOf } from '../record/reader.ts'
-import type { Turn } from '../record/receipt.ts'
 import { idIn, isOutdated } from '../record/refs.ts'
 import { changed } from '../record/rows.ts'
 import { reasonKind } from '../slos/decision.ts'
@@ -23,7 +23,7 @@ import { phasesAsMeasured } from '../slos/measured/size.ts'
 import { sloName } from '../slos/options.ts'
 import { asReason } from '../slos/unnamed.ts'
 import { exactPhases } from './corrected-phases.ts'
-import { revisionReceipt } from './edit.ts'
+import { revisionConfirmation } from './edit.ts'
 import { askIfResultTurns } from './exclusion-effect.ts'
 import { revise } from './figure-edits.ts'
 import { type Fits, findIncident, WHICH, type Which } from './find.ts'
@@ -97,7 +97,7 @@ export const exclude = subcommand({
     // "Don't count it" answers whether a report was an outage at all, so it isn't asked about again.
     const isDismissal = isBarePress && incidents.every(({ isLogged }) => !isLogged)
     if (!isDismissal && !args.explained) await askIfResultTurns(draft, turn)
-    return revisionReceipt(await saveChange(draft, turn), turn)
+    return revisionConfirmation(await saveChange(draft, turn), turn)
   },
 })
 
@@ -121,6 +121,9 @@ export const include = subcommand({
     if (incidents.length === 0) throw new Refusal('changed-since', 'That counts already.')
     for (const each of incidents) checkTimes({ ...each, counts: 'yes' }, turn.now)
     const edits = incidents.map((each) => changed('incident', each, { counts: 'yes' }))
-    return revisionReceipt(await saveChange({ edits, summary: `count ${named(incidents, turn)} again` }, turn), turn)
+    return revisionConfirmation(
+      await saveChange({ edits, summary: `count ${named(incidents, turn)} again` }, turn),
+      turn,
+    )
   },
 })

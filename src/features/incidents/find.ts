@@ -12,6 +12,7 @@ import { count } from '../../values/literals.ts'
 import { nameKey, oneTeamsSlos } from '../../values/slo-names.ts'
 import { HOUR_MS } from '../../values/time.ts'
 import { namesDay, valuesIn } from '../../values/values.ts'
+import type { Turn } from '../record/confirmation.ts'
 import { figuresText, incidentName, serviceOf } from '../record/describe.ts'
 import { mayWriteIncident } from '../record/permissions.ts'
 import {
@@ -27,7 +28,6 @@ import {
   type SeenReview,
   threadReview,
 } from '../record/reader.ts'
-import type { Turn } from '../record/receipt.ts'
 import { BY_ID, idIn, shownRefOf } from '../record/refs.ts'
 import { mayOverlap, startOf } from '../record/size.ts'
 import { usualSlos } from '../slos/choose.ts'
@@ -107,27 +107,27 @@ const slosFor = (name: string | undefined, reader: Reader): readonly SloRow[] =>
 
 async function byDay(given: string, name: string | undefined, turn: Turn): Promise<Incident[]> {
   const { from, to } = await readPeriod(given, turn.context, turn.clock.zone)
-  const [onSlos, told] = await Promise.all([
+  const [onSlos, reported] = await Promise.all([
     incidentsOn(turn, slosFor(name, turn), from, to),
     findIncidents(turn, { toldIn: turn.viewer.place, isLogged: false }),
   ])
-  const all = [...new Map([...onSlos, ...told].map((each) => [each.id, each])).values()]
+  const all = [...new Map([...onSlos, ...reported].map((each) => [each.id, each])).values()]
   return inOrder(all.filter((each) => isOn(each, name, turn) && startOf(each) >= from && startOf(each) < to))
 }
 
-/** Those that were told last, the latest first. */
+/** Those that were reported last, the latest first. */
 async function latest(name: string | undefined, reader: Reader): Promise<Incident[]> {
   const ids = slosFor(name, reader).map(({ id }) => id)
   const all = await reader.queries.latestIncidents(reader.workspace, reader.viewer.place, ids, LOOKED_AT)
   return all.flatMap((each) => asSeen([each], reader)).filter((each) => isOn(each, name, reader))
 }
 
-/** The one that began last. A command's "last" is the one that was told last, which may be an old outage. */
+/** The one that began last. A command's "last" is the one that was reported last, which may be an old outage. */
 export async function latestToHappen(name: string | undefined, reader: Reader): Promise<Incident | undefined> {
-  const told = await latest(name, reader)
-  if (told.length === 0) return undefined
-  const later = await incidentsOn(reader, slosFor(name, reader), Math.max(...told.map(startOf)), reader.now)
-  return inOrder([...told, ...later]).at(-1)
+  const reported = await latest(name, reader)
+  if (reported.length === 0) return undefined
+  const later = await incidentsOn(reader, slosFor(name, reader), Math.max(...reported.map(startOf)), reader.now)
+  return inOrder([...reported, ...later]).at(-1)
 }
 
 /** The incidents that a value of `incident` may mean. Throws a Refusal if there are none. */
@@ -152,7 +152,7 @@ export async function incidentsNamed(given: string, name: string | undefined, tu
   throw noIncident(given.toLowerCase() === 'last' ? 'yet' : `for ${quoted(given)}`)
 }
 
-/** The latest incident, or several if it's somebody else's and the asker has just told one too. */
+/** The latest incident, or several if it's somebody else's and the asker has just reported one too. */
 async function latestFor(name: string | undefined, isChange: boolean, reader: Reader): Promise<Incident[]> {
   const [last, ...earlier] = await latest(name, reader)
   if (!last) throw noIncident('yet')
@@ -161,7 +161,7 @@ async function latestFor(name: string | undefined, isChange: boolean, reader: Re
   return isChange && own && last.author !== person ? [own, last] : [last]
 }
 
-/** Whether it's on the channel's own SLO, or was told there. */
+/** Whether it's on the channel's own SLO, or was reported there. */
 export const isChannels = ({ place, toldIn }: Incident, { viewer }: Reader): boolean =>
   place === viewer.place || toldIn === viewer.place
 
@@ -274,7 +274,7 @@ async function listedReview({ incident = '', name }: Which, turn: Turn): Promise
 /** The review that a command means. A thread's may have no incident yet. */
 export async function findReview(which: Which, call: Call, turn: Turn, { isChange = false } = {}): Promise<SeenReview> {
   const own = which.incident === undefined && which.name === undefined ? await threadReview(turn) : undefined
-  if (own && own.incidents.length + own.lines.length > 0) return own
+  if (own && own.incidents.length + own.entries.length > 0) return own
   if (own && (await hasOutageOutOfSight(own, turn)))
     throw new Refusal('not-here', "I can't show this thread's incident here any more.", EXAMPLE)
   if (isChange) await checkNotGone(which, call, turn)

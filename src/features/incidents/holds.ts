@@ -8,21 +8,21 @@ import type { Edit, Hold } from '../../store/record.ts'
 import { yesOrNo } from '../../values/choice.ts'
 import { shortTimeText } from '../../values/time-text.ts'
 import { type Change, saveChange } from '../record/change.ts'
+import { confirmation, editsOf, type Turn } from '../record/confirmation.ts'
 import { mayAnswerHold } from '../record/permissions.ts'
 import { openReader, sloOf } from '../record/reader.ts'
-import { editsOf, receipt, type Turn } from '../record/receipt.ts'
 import { deleted } from '../record/rows.ts'
 import { sloName, words } from '../slos/options.ts'
 import { saveTrouble } from './answer-trouble.ts'
 import { passUnread } from './pass-unread.ts'
 
-export function holdReceipt(change: Change, turn: Turn): Reply {
+export function holdConfirmation(change: Change, turn: Turn): Reply {
   const [{ before, after }] = editsOf('hold', change) as [Edit<'hold'>]
   const what = sloOf((after ?? before) as Hold, turn)?.name ?? 'this channel'
   const words = after
     ? `Deploys for ${what} wait for an answer on that, until ${shortTimeText(after.until, turn.clock)}.`
     : `OK, that no longer blocks deploys for ${what}.`
-  return receipt(change, [text(words)], { type: 'review-lines', change: 'none', lines: [] }, turn)
+  return confirmation(change, [text(words)], { type: 'review-lines', change: 'none', lines: [] }, turn)
 }
 
 /** The Hold, and those that the same messages have put on other teams. */
@@ -54,7 +54,7 @@ export const answerHold = subcommand({
     }
     if (failing === 'no') {
       const edits = await liftingEdits(hold, turn)
-      return holdReceipt(await saveChange({ edits, summary: 'dismiss a possible outage' }, turn), turn)
+      return holdConfirmation(await saveChange({ edits, summary: 'dismiss a possible outage' }, turn), turn)
     }
     // A guest lifts none, and neither does an outage that may only count in a private thread.
     const isLifted = turn.viewer.role === 'member' && (hold.onlyIn !== null || !turn.viewer.isPrivate)

@@ -12,12 +12,12 @@ import type { Ms } from '../../store/schema.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { withPhases } from '../record/bad-news.ts'
 import { type Change, saveChange } from '../record/change.ts'
+import { confirmation, editsOf, type Turn } from '../record/confirmation.ts'
 import { incidentName, serviceOf } from '../record/describe.ts'
 import { merged, withQuietEnded } from '../record/phases.ts'
 import { badNewsFor, findIncidents, inOrder, openReader, type Reader } from '../record/reader.ts'
-import { editsOf, receipt, type Turn } from '../record/receipt.ts'
 import { changed } from '../record/rows.ts'
-import { revisionReceipt } from './edit.ts'
+import { revisionConfirmation } from './edit.ts'
 import { candidatesToChange, incidentsNamed, refOf, WHICH, whichIncident } from './find.ts'
 import { listedNumbers } from './number-list.ts'
 import { joinedPostmortemsText, movedPostmortems } from './postmortem/along.ts'
@@ -67,7 +67,7 @@ export const isJoinable = (incidents: readonly Incident[], reader: Reader): bool
 const otherReviews = (kept: Incident, others: readonly Incident[]): string[] =>
   [...new Set(others.map(({ review }) => review))].filter((id) => id !== kept.review)
 
-/** Moves all that these reviews have, whoever may see it, but for the incidents that go. The lines get new numbers. */
+/** Moves all that these reviews have, whoever may see it, but for the incidents that go. The entries get new numbers. */
 async function movedInto(
   kept: Incident,
   review: readonly string[],
@@ -75,21 +75,21 @@ async function movedInto(
   reader: Reader,
 ): Promise<Edit[]> {
   const { queries, workspace } = reader
-  const [lines, incidents] = await Promise.all([
+  const [entries, incidents] = await Promise.all([
     queries.find('line', { workspace, review, isRemoved: false }),
     queries.find('incident', { workspace, review, isRemoved: false }),
   ])
   const others = incidents.filter(({ id }) => !gone.some((each) => each.id === id))
   return [
     ...others.map((each) => changed('incident', each, { review: kept.review })),
-    ...lines
+    ...entries
       .sort((a, b) => a.number - b.number)
-      .map((line) => changed('line', line, { review: kept.review, number: 0 })),
+      .map((entry) => changed('line', entry, { review: kept.review, number: 0 })),
     ...(await movedPostmortems(review, kept.review, reader)),
   ]
 }
 
-/** Gives the incident that stays the lines, postmortems and repeats of those that go. */
+/** Gives the incident that stays the entries, postmortems and repeats of those that go. */
 export async function movedAlong(kept: Incident, gone: readonly Incident[], reader: Reader): Promise<Edit[]> {
   const { queries, workspace } = reader
   const review = otherReviews(kept, gone)
@@ -99,7 +99,7 @@ export async function movedAlong(kept: Incident, gone: readonly Incident[], read
   ])
   return [
     ...moved,
-    ...repeats.filter((line) => !review.includes(line.review)).map((line) => changed('line', line, repeatOf(kept))),
+    ...repeats.filter((entry) => !review.includes(entry.review)).map((entry) => changed('line', entry, repeatOf(kept))),
   ]
 }
 
@@ -141,10 +141,10 @@ async function joinReviews(incidents: readonly Incident[], turn: Turn): Promise<
         call: sloCall('edit', { incident: refOf(last), repeats: refOf(first) }),
       },
     ])
-  return joinedReviewsReceipt(await saveOneReview(incidents, turn), turn)
+  return joinedReviewsConfirmation(await saveOneReview(incidents, turn), turn)
 }
 
-export async function joinedReviewsReceipt(change: Change, turn: Turn): Promise<Reply> {
+export async function joinedReviewsConfirmation(change: Change, turn: Turn): Promise<Reply> {
   const moved = editsOf('incident', change).flatMap(({ after }) => after ?? [])
   const review = moved[0]?.review ?? ''
   const all = await findIncidents(turn, { review })
@@ -155,7 +155,7 @@ export async function joinedReviewsReceipt(change: Change, turn: Turn): Promise<
       : `${names} have one review now. Each still counts on its own SLO.`,
     await joinedPostmortemsText(change, turn),
   ])
-  const reply = receipt(change, [text(words.join(' '))], { type: 'review-lines', change: 'none', lines: [] }, turn)
+  const reply = confirmation(change, [text(words.join(' '))], { type: 'review-lines', change: 'none', lines: [] }, turn)
   return change.isUndo ? reply : { ...reply, thread: { ...reply.thread, review } }
 }
 
@@ -208,9 +208,9 @@ export const join = subcommand({
     ]
     const summary = `join ${listText(incidents.map((each) => incidentName(each, turn)))} into one`
     const change = await saveChange({ edits, summary, purpose: 'join' }, turn)
-    // The receipt names the incident that stays, even if the others lay inside it and it hasn't changed.
+    // The confirmation names the incident that stays, even if the others lay inside it and it hasn't changed.
     const isChanged = editsOf('incident', change).some(({ after }) => after?.id === kept.id)
-    return revisionReceipt(
+    return revisionConfirmation(
       isChanged ? change : { ...change, edits: [changed('incident', kept, {}), ...change.edits] },
       turn,
     )

@@ -1,4 +1,4 @@
-// Tells whether people only give the least that a length or a share was, or a range. Taken as exact, the least could open the gate.
+// Tells whether people only give the least that a length or an impact was, or a range. Taken as exact, the least could open the gate.
 
 import { words } from '../../values/scan/words.ts'
 import type { ScannedValue } from '../../values/types.ts'

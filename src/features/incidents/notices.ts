@@ -18,23 +18,23 @@ import { listText } from '../../lib/format/text.ts'
 import { quoted } from '../../lib/refusal.ts'
 import { ifAnswered } from '../../lib/runtime/timeout.ts'
 import { firstIdOf } from '../../store/action-progress.ts'
-import type { BadNews, Edit, Incident, Line } from '../../store/record.ts'
+import type { BadNews, Edit, Entry, Incident } from '../../store/record.ts'
 import { type Change, undoCall } from '../record/change.ts'
+import { editsOf } from '../record/confirmation.ts'
 import { figuresText, incidentName } from '../record/describe.ts'
 import { changesOnly } from '../record/permissions.ts'
 import { recordQueries } from '../record/queries.ts'
 import { hereOf, openReader, type Reader, seesIncident, seesNews, sloOf } from '../record/reader.ts'
-import { editsOf } from '../record/receipt.ts'
 import { asSeenBy, type IncidentEdit } from '../record/seen-edits.ts'
 import { changesWaiver } from '../record/waiver.ts'
 import { tryBudget } from '../slos/budget.ts'
 import { balanceSpans } from '../slos/budget-text.ts'
 import { closedGateText } from './closed-gate.ts'
-import { type IncidentsByReview, lineName } from './lines/names.ts'
-import { verbOf } from './lines/receipt.ts'
-import { headlineOf } from './receipt.ts'
+import { headlineOf } from './confirmation.ts'
+import { verbOf } from './entries/confirmation.ts'
+import { entryName, type IncidentsByReview } from './entries/names.ts'
 
-type ActionEdit = Edit<'line'> & { readonly before: Line; readonly after: Line }
+type ActionEdit = Edit<'line'> & { readonly before: Entry; readonly after: Entry }
 
 const MOST_ACTIONS = 3
 export const UNDO_LOGGING = 'Undo the logging'
@@ -115,19 +115,19 @@ async function isAmongMembers({ viewer, store, clock }: Reader, poster: Poster |
 async function actionSentences({ change, actions, incidents, poster }: Tidings, home: Reader): Promise<string[]> {
   const { viewer } = home
   const byReview: IncidentsByReview = Map.groupBy(incidents, ({ review }) => review)
-  const told = actions.filter((edit) => concerns(edit, byReview, home))
-  const mayQuote = told.some(({ after }) => !isFromHere(viewer, after)) && (await isAmongMembers(home, poster))
-  const isMoved = (line: Line): boolean =>
+  const notified = actions.filter((edit) => concerns(edit, byReview, home))
+  const mayQuote = notified.some(({ after }) => !isFromHere(viewer, after)) && (await isAmongMembers(home, poster))
+  const isMoved = (entry: Entry): boolean =>
     editsOf('line', change).some(
-      ({ before, after }) => !before && after?.kind === 'action' && firstIdOf(after) === firstIdOf(line),
+      ({ before, after }) => !before && after?.kind === 'action' && firstIdOf(after) === firstIdOf(entry),
     )
-  const sentences = told.slice(0, MOST_ACTIONS).map((edit) => {
+  const sentences = notified.slice(0, MOST_ACTIONS).map((edit) => {
     const words = mayQuote || isFromHere(viewer, edit.after) ? `: ${quoted(edit.after.text, 200)}` : ''
-    return `${isMoved(edit.before) ? 'Moved' : verbOf(edit)} ${lineName(edit.before, byReview, home)}${words}.`
+    return `${isMoved(edit.before) ? 'Moved' : verbOf(edit)} ${entryName(edit.before, byReview, home)}${words}.`
   })
   return compact([
     ...sentences,
-    told.length > MOST_ACTIONS && `And ${plural(told.length - MOST_ACTIONS, 'more action')}.`,
+    notified.length > MOST_ACTIONS && `And ${plural(notified.length - MOST_ACTIONS, 'more action')}.`,
   ])
 }
 
@@ -186,7 +186,7 @@ async function openHome(place: string, { poster }: Tidings, context: Context): P
 }
 
 function leadOf({ purpose }: Change, { context: { asker } }: Reader): string {
-  // Whoever asked when the talk was read didn't make the change.
+  // Whoever asked when the messages were read didn't make the change.
   if (purpose === 'reading') return 'From messages in another channel: '
   return asker.person ? `${mention(asker.person)}, from another channel: ` : 'From another channel: '
 }

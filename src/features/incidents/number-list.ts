@@ -1,6 +1,6 @@
 // Reads several incidents' numbers, such as "1, 2", "#1 and #4" or "1-3".
 
-import { withRangesListed } from './lines/parse/line-name.ts'
+import { withRangesListed } from './entries/parse/entry-name.ts'
 
 const JOINTS = ['and', '&', 'to', 'thru', 'through']
 

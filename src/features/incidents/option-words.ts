@@ -4,7 +4,7 @@
 export const meansRunning = (text: string): boolean =>
   /^(?:running|ongoing|so far|(?:and )?counting|still (?:down|failing|running|going))$/i.test(text)
 
-/** As a line's time: that of its message. */
+/** As an entry's time: that of its message. */
 export const meansNow = (text: string): boolean => /^(?:just |right )?now\W*$/i.test(text)
 
 export const ASKS_DEPLOY = /\b(?:can|should|ok to|safe to) (?:we |i )?(?:still )?(?:deploy|ship|release)\b/i

@@ -3,7 +3,7 @@
 import { quoted, Refusal } from '../../lib/refusal.ts'
 import type { Ms } from '../../store/schema.ts'
 import type { ValueKind } from '../../values/kind.ts'
-import { kindOfLabel, LINE_KINDS } from '../record/line-kinds.ts'
+import { ENTRY_KINDS, kindOfLabel } from '../record/entry-kinds.ts'
 import { SET_EXAMPLE } from '../slos/choose.ts'
 import { oneOf } from '../slos/options.ts'
 
@@ -30,7 +30,7 @@ export const instant: ValueKind<Ms> = {
   },
 }
 
-export const lineKind = oneOf('kind', LINE_KINDS, kindOfLabel)
+export const entryKind = oneOf('kind', ENTRY_KINDS, kindOfLabel)
 
 export const LONGEST_NOTE = 300
 

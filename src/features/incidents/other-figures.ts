@@ -11,23 +11,23 @@ import { Refusal } from '../../lib/refusal.ts'
 import type { BadNews, Edit, Figures, Incident } from '../../store/record.ts'
 import { dismissCall, inStepWith, isWorse, updateCall } from '../record/bad-news.ts'
 import { askFirst, saveChange } from '../record/change.ts'
+import type { Turn } from '../record/confirmation.ts'
 import { countsAfter } from '../record/coverage.ts'
 import { differenceText, figuresText, incidentName } from '../record/describe.ts'
 import { ALL_FIGURES } from '../record/guard.ts'
 import { mayDropNews } from '../record/permissions.ts'
 import { figuresOnly, inSequence } from '../record/phases.ts'
 import { badNewsFor, findIncidents, openReader, type ReadContext, type Reader, seesNews } from '../record/reader.ts'
-import type { Turn } from '../record/receipt.ts'
 import { idIn, isOutdated } from '../record/refs.ts'
 import { deleted } from '../record/rows.ts'
 import { isComplete, isRunning, type Sized } from '../record/size.ts'
 import { incidentNumber, words } from '../slos/options.ts'
 import { changeCall } from './buttons.ts'
 import { exactPhases } from './corrected-phases.ts'
-import { revisionReceipt } from './edit.ts'
+import { revisionConfirmation } from './edit.ts'
 import { revise, revisionSummary, saveRevision, yesLogs } from './figure-edits.ts'
 
-const NO_LINES = { type: 'review-lines', change: 'none', lines: [] } as const
+const NO_ENTRIES = { type: 'review-lines', change: 'none', lines: [] } as const
 
 /** Figures without an end run for as long as their logged incident does. */
 const standingFor = (incident: Incident, figures: Figures, now: number): Figures & Sized => ({
@@ -50,7 +50,7 @@ export function askToUpdate(
 ): Reply {
   const { context, clock, now } = reader
   const keep = 'incident' in figures && context.button('Keep it', dismissCall(figures))
-  const reply = { blocks: [], answer: NO_LINES, thread: { review: incident.review } }
+  const reply = { blocks: [], answer: NO_ENTRIES, thread: { review: incident.review } }
   if (incident.isLogged && !isComplete(standingFor(incident, figures, now), now)) {
     const words = `What are the right figures for ${incidentName(incident, reader)}? I have ${figuresText(incident, clock)}.`
     return withParts<Reply>(
@@ -63,7 +63,7 @@ export function askToUpdate(
   return withParts<Reply>(reply, question(questionText(incident, figures, reader)), ranked('answer', yes, keep))
 }
 
-const share = z
+const impact = z
   .object({ value: z.string().regex(/^\d+\/[1-9]\d*$/), of: z.enum(['users', 'requests']).optional() })
   .nullable()
 const timed = z.object({
@@ -72,9 +72,9 @@ const timed = z.object({
   lacksStart: z.literal(true).exactOptional(),
   end: z.int(),
   ending: z.enum(['known', 'unknown', 'none']),
-  share,
+  share: impact,
 })
-const untimed = z.object({ kind: z.literal('untimed'), day: z.int(), length: z.int().nullable(), share })
+const untimed = z.object({ kind: z.literal('untimed'), day: z.int(), length: z.int().nullable(), share: impact })
 const carried = z.object({
   phases: z.array(z.union([timed, untimed])).min(1),
   failed: z.int().nonnegative().nullable(),
@@ -115,7 +115,7 @@ export const takeFigures = subcommand({
     const [incident] = await findIncidents(turn, { id: idIn(args.incident) })
     if (!incident) throw new Refusal('changed-since', "That incident is gone, so I've changed nothing.")
     const edits = await updateEdits(incident, parseFigures(args.figures, incident), turn)
-    if (!isOutdated(args.incident, incident)) return revisionReceipt(await saveRevision(edits, turn), turn)
+    if (!isOutdated(args.incident, incident)) return revisionConfirmation(await saveRevision(edits, turn), turn)
     const summary = revisionSummary(edits, turn)
     throw await askFirst({ edits, summary }, turn, `That has changed since I asked. Should I ${summary}?`)
   },
@@ -142,6 +142,6 @@ export const dropNews = subcommand({
     const earlier = (await badNewsFor(turn, [incident])).filter(isRepeated)
     const edits = [news, ...earlier].map((each) => deleted('news', each))
     const summary = `keep ${incidentName(incident, turn)} as it is, without the reported ${figuresText(shown, turn.clock)}`
-    return revisionReceipt(await saveChange({ edits, summary }, turn), turn)
+    return revisionConfirmation(await saveChange({ edits, summary }, turn), turn)
   },
 })

@@ -5,15 +5,15 @@ import type { Incident } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { pagesAfter } from '../budgets/math/alerts.ts'
-import { EVERYTHING, lengthOf, type Spell, shareRatio, sizeOf } from '../record/size.ts'
+import { EVERYTHING, impactRatio, lengthOf, type Spell, sizeOf } from '../record/size.ts'
 import type { Budget } from '../slos/budget.ts'
-import { atMeasuredShare } from '../slos/measured/cost.ts'
+import { atMeasuredImpact } from '../slos/measured/cost.ts'
 import { targetAsRatio, windowDays } from '../slos/objective.ts'
 
-/** The phases of an incident whose size is exact. A count of failed events gives their share, if the SLO counts events. */
+/** The phases of an incident whose size is exact. A count of failed events gives their impact, if the SLO counts events. */
 export function failingSpells(incident: Incident, { traffic, now, measured }: Budget): Spell[] {
   const spells = sizeOf(incident, now)
-  if (measured) return spells.map((spell) => atMeasuredShare(spell, measured))
+  if (measured) return spells.map((spell) => atMeasuredImpact(spell, measured))
   const length = lengthOf(spells)
   if (!traffic || incident.failed === null || length === 0) return spells
   const { n, d } = div(ratio(incident.failed), mul(traffic, ratio(length, 1000)))
@@ -26,7 +26,7 @@ export function firstPage(spells: readonly Spell[], { target, slo }: Budget): Ms
   const errors = spells.map(({ from, to, share }) => ({
     from: ratio(from - start, 1000),
     lasts: ratio(to - from, 1000),
-    errorRatio: shareRatio(share),
+    errorRatio: impactRatio(share),
   }))
   const window = ratio(windowDays(slo.window) * DAY_MS, 1000)
   const after = pagesAfter({ target: targetAsRatio(target), window }, errors)

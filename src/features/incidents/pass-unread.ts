@@ -4,7 +4,7 @@ import { type Reply, text } from '../../core/reply.ts'
 import { Refusal } from '../../lib/refusal.ts'
 import type { Ms } from '../../store/schema.ts'
 import { saveChange } from '../record/change.ts'
-import { receipt, type Turn } from '../record/receipt.ts'
+import { confirmation, type Turn } from '../record/confirmation.ts'
 import { added, deleted, newId } from '../record/rows.ts'
 import { loadUnreadHolds, passedKey } from '../record/unread-holds.ts'
 import { checkDecider } from '../slos/meant.ts'
@@ -31,5 +31,5 @@ export async function passUnread(until: Ms, turn: Turn): Promise<Reply> {
   const blocks = [
     text("The messages that I haven't read so far no longer block this team's deploys. Later ones will again."),
   ]
-  return receipt(change, blocks, { type: 'watch', watching: [] } as Reply['answer'], turn)
+  return confirmation(change, blocks, { type: 'watch', watching: [] } as Reply['answer'], turn)
 }

@@ -2,8 +2,8 @@
 
 import type { Edit, Incident, TimedPhase } from '../../store/record.ts'
 import { badWhen } from '../../values/outage/report.ts'
+import type { Turn } from '../record/confirmation.ts'
 import { allTimed, checkTimes, endOf, phasesBetween } from '../record/phases.ts'
-import type { Turn } from '../record/receipt.ts'
 import { added, newId, newIncident } from '../record/rows.ts'
 import { hasExactLength } from '../record/size.ts'
 import { type NewValues, phaseIndex, readPhaseList } from './corrected-phases.ts'
@@ -14,12 +14,12 @@ type Values = NewValues & { readonly planned?: 'yes' | 'no' | undefined }
 
 const OF_PART = ['incident', 'name', 'nth', 'phase', 'planned']
 
-/** The phase of this number, or the stretch of these times. A stretch keeps the shares that the incident has then. */
+/** The phase of this number, or the stretch of these times. A stretch keeps the impacts that the incident has then. */
 function partOf(phase: string, phases: readonly TimedPhase[], { clock }: Turn): readonly TimedPhase[] {
   if (namesPhase(phase)) return [phases[phaseIndex(phase, phases)] as TimedPhase]
-  const told = allTimed(readPhaseList(phase, undefined, clock, phases[0]?.start))
-  const inside = told.flatMap((each) => phasesBetween(phases, each.start, endOf(each)))
-  return inside.length > 0 ? inside : told
+  const stated = allTimed(readPhaseList(phase, undefined, clock, phases[0]?.start))
+  const inside = stated.flatMap((each) => phasesBetween(phases, each.start, endOf(each)))
+  return inside.length > 0 ? inside : stated
 }
 
 const without = (phases: readonly TimedPhase[], part: TimedPhase): TimedPhase[] => [

@@ -11,14 +11,14 @@ import { listText } from '../../lib/format/text.ts'
 import { Refusal } from '../../lib/refusal.ts'
 import type { Edit, Incident } from '../../store/record.ts'
 import { askFirst, type Change, saveChange } from '../record/change.ts'
+import { confirmation, editsOf, type Turn } from '../record/confirmation.ts'
 import { incidentName } from '../record/describe.ts'
 import { isWrittenHere } from '../record/permissions.ts'
 import { loadReview, openReader, type Reader, type SeenReview, threadReview } from '../record/reader.ts'
-import { editsOf, receipt, type Turn } from '../record/receipt.ts'
 import { isOutdated } from '../record/refs.ts'
 import { changed } from '../record/rows.ts'
 import { phaseIndex } from './corrected-phases.ts'
-import { revisionReceipt } from './edit.ts'
+import { revisionConfirmation } from './edit.ts'
 import { revise, revisionSummary, saveRevision } from './figure-edits.ts'
 import { findIncident, NTH, WHICH } from './find.ts'
 import { listedNumbers } from './number-list.ts'
@@ -34,18 +34,18 @@ import { nameAndIncident } from './typed-which.ts'
  */
 async function droppedWith(
   removed: readonly Incident[],
-  { review, lines }: SeenReview,
+  { review, entries }: SeenReview,
   reader: Reader,
 ): Promise<Edit[]> {
   const { queries, workspace } = reader
   const all = await queries.find('incident', { workspace, review: review.id, isRemoved: false })
   if (all.some(({ id }) => !removed.some((each) => each.id === id))) return []
-  const own = lines.filter((line) => isWrittenHere(line, reader))
-  const dropped = own.map((line) => changed('line', line, { isRemoved: true }))
+  const own = entries.filter((entry) => isWrittenHere(entry, reader))
+  const dropped = own.map((entry) => changed('line', entry, { isRemoved: true }))
   return [...dropped, ...(await droppedPostmortems(review.id, reader))]
 }
 
-/** Each takes its review along, so each gets its own receipt and Undo. */
+/** Each takes its review along, so each gets its own confirmation and Undo. */
 function refuseSeveralRemovals(name: string | undefined, given = ''): void {
   const numbers = listedNumbers(given) ?? []
   if (numbers.length < 2) return
@@ -89,7 +89,7 @@ export const remove = subcommand({
     const isAsShown = !isOutdated(args.incident, incident)
     const index = args.phase === undefined ? undefined : phaseIndex(args.phase, phases)
     if (index !== undefined && phases.length > 1)
-      return revisionReceipt(
+      return revisionConfirmation(
         await saveRevision(
           await revise(incident, { phases: phases.toSpliced(index, 1) }, turn, isAsShown ? ['start', 'end'] : []),
           turn,
@@ -100,17 +100,17 @@ export const remove = subcommand({
     const edits = await revise(incident, { isRemoved: true }, turn, isAsShown ? ['removal'] : [])
     const seen = (await loadReview(turn, incident.review)) as SeenReview
     const written = await droppedWith([incident], seen, turn)
-    return revisionReceipt(await saveRevision([...edits, ...written], turn), turn)
+    return revisionConfirmation(await saveRevision([...edits, ...written], turn), turn)
   },
 })
 
 /** Words the deletion of a whole review, after which its thread has none. */
-export async function deletionReceipt(change: Change, turn: Turn): Promise<Reply> {
+export async function deletionConfirmation(change: Change, turn: Turn): Promise<Reply> {
   const [incidents, lines] = [editsOf('incident', change).length, editsOf('line', change).length]
   const gone = listText([plural(incidents, 'outage'), plural(lines, 'entry', 'entries')])
   const isStartOver = change.purpose === 'start-over'
   const words = `${isStartOver ? "I've started over, and removed this review" : "I've deleted this review"}, with ${gone}. Undo works for 30 days.`
-  const reply = receipt(
+  const reply = confirmation(
     change,
     [text(compact([words, await stayingPostmortemText(change.edits, turn)]).join(' '))],
     { type: 'review-lines', change: isStartOver ? 'none' : 'dropped', lines: [] },
@@ -144,7 +144,7 @@ export const startOver = subcommand({
     const edits = isOwn && seen.incidents.every(({ isLogged }) => !isLogged) ? await removalOf(seen, turn) : []
     const otherwise = [{ label: 'Keep it, and move on', call: sloCall('move-on') }]
     if (edits.length > 0)
-      return deletionReceipt(
+      return deletionConfirmation(
         await saveChange({ edits, summary: revisionSummary(edits, turn), purpose: 'start-over', otherwise }, turn),
         turn,
       )

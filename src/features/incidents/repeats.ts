@@ -1,20 +1,20 @@
-// Which earlier outage a review repeats. That's a line, so it has readers and an Undo of its own, and a reader gets the latest.
+// Which earlier outage a review repeats. That's an entry, so it has readers and an Undo of its own, and a reader gets the latest.
 
 import { type Call, sloCall, withArguments } from '../../core/call.ts'
 import { Refusal } from '../../lib/refusal.ts'
-import type { Incident, Line } from '../../store/record.ts'
+import type { Entry, Incident } from '../../store/record.ts'
 import { NONE } from '../../values/due-day.ts'
+import type { Turn } from '../record/confirmation.ts'
 import { incidentName } from '../record/describe.ts'
 import { inParts } from '../record/queries.ts'
-import { findIncidents, findLines, type Reader, type SeenReview } from '../record/reader.ts'
-import type { Turn } from '../record/receipt.ts'
+import { findEntries, findIncidents, type Reader, type SeenReview } from '../record/reader.ts'
 import { startOf } from '../record/size.ts'
 import { latestOf } from './detection.ts'
 import { incidentsNamed, refOf } from './find.ts'
 
 const EXAMPLE = '/slo edit 12 repeats=7'
 
-type Repeat = Pick<Line, 'text' | 'repeats'>
+type Repeat = Pick<Entry, 'text' | 'repeats'>
 
 /** Somebody has said that it's no repeat, so Nines doesn't guess either. */
 const NO_REPEAT: Repeat = { text: 'no earlier outage', repeats: null }
@@ -23,7 +23,7 @@ export const repeatOf = (earlier: Incident): Repeat => ({ text: `#${earlier.numb
 
 export const repeatText = ({ text }: Repeat): string => `It repeats ${text}.`
 
-/** The values of the line for `repeats=`. Throws a Refusal unless that names one outage that began before this one. */
+/** The values of the entry for `repeats=`. Throws a Refusal unless that names one outage that began before this one. */
 export async function readRepeat(given: string, { incidents }: SeenReview, call: Call, turn: Turn): Promise<Repeat> {
   const refuse = (why: string): Refusal => new Refusal('no-incident', why, EXAMPLE)
   const [own] = incidents
@@ -47,17 +47,17 @@ export async function readRepeat(given: string, { incidents }: SeenReview, call:
 /** What each review repeats, by its id. It's null if somebody has said that it repeats nothing. */
 export type Repeats = ReadonlyMap<string, Incident | null>
 
-/** A line counts for nothing if its outage is removed, out of sight, or has been joined with its own. */
+/** An entry counts for nothing if its outage is removed, out of sight, or has been joined with its own. */
 export async function loadRepeats(reader: Reader): Promise<Repeats> {
-  const all = await findLines(reader, { kind: 'repeats' })
-  const lines = [...Map.groupBy(all, ({ review }) => review).values()].flatMap((own) => latestOf(own) ?? [])
-  const ids = [...new Set(lines.flatMap(({ repeats }) => repeats ?? []))]
+  const all = await findEntries(reader, { kind: 'repeats' })
+  const entries = [...Map.groupBy(all, ({ review }) => review).values()].flatMap((own) => latestOf(own) ?? [])
+  const ids = [...new Set(entries.flatMap(({ repeats }) => repeats ?? []))]
   const incidents = await inParts(ids, (id) => findIncidents(reader, { id }))
   const byId = new Map(incidents.map((each) => [each.id, each]))
   const repeats = new Map<string, Incident | null>()
-  for (const line of lines) {
-    const earlier = line.repeats ? byId.get(line.repeats) : null
-    if (earlier !== undefined && earlier?.review !== line.review) repeats.set(line.review, earlier)
+  for (const entry of entries) {
+    const earlier = entry.repeats ? byId.get(entry.repeats) : null
+    if (earlier !== undefined && earlier?.review !== entry.review) repeats.set(entry.review, earlier)
   }
   return repeats
 }
@@ -74,8 +74,8 @@ export function repeatedBy(review: string, repeats: Repeats): Incident[] {
 }
 
 /** The same for one review. Undefined if nobody has said whether it's a repeat. */
-export async function loadRepeated({ review, lines }: SeenReview, reader: Reader): Promise<Incident[] | undefined> {
-  if (!lines.some(({ kind }) => kind === 'repeats')) return undefined
+export async function loadRepeated({ review, entries }: SeenReview, reader: Reader): Promise<Incident[] | undefined> {
+  if (!entries.some(({ kind }) => kind === 'repeats')) return undefined
   const repeats = await loadRepeats(reader)
   return repeats.has(review.id) ? repeatedBy(review.id, repeats) : undefined
 }

@@ -7,7 +7,7 @@ import type { Incident } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { UNNAMED } from '../../store/settle-reports.ts'
 import { areOfOneTeam, rivalsFor } from '../../values/slo-names.ts'
-import type { Turn } from '../record/receipt.ts'
+import type { Turn } from '../record/confirmation.ts'
 import { rivalsText } from '../slos/choose.ts'
 import { refOf } from './find.ts'
 
@@ -20,8 +20,10 @@ export const anotherRivalLabel = (rivals: readonly SloRow[]): string =>
   areOfOneTeam(rivals) ? 'Another SLO…' : 'Another team…'
 
 /** Empty unless one of these incidents is in that doubt. Until somebody answers, it's on no SLO. */
-export function rivalQuestion(told: readonly Incident[], { slos, context }: Turn): Part[] {
-  const doubted = told.find(({ slo, service, isRemoved }) => !slo && !isRemoved && rivalsFor(service, slos).length > 0)
+export function rivalQuestion(reported: readonly Incident[], { slos, context }: Turn): Part[] {
+  const doubted = reported.find(
+    ({ slo, service, isRemoved }) => !slo && !isRemoved && rivalsFor(service, slos).length > 0,
+  )
   if (!doubted) return []
   const rivals = rivalsFor(doubted.service, slos)
   const row = rivals
@@ -36,8 +38,8 @@ export function rivalQuestion(told: readonly Incident[], { slos, context }: Turn
 }
 
 /** A guest mustn't learn from it whether other teams have SLOs. */
-export function heldTeamsCaveat(told: readonly Incident[], { viewer }: Turn): Part | undefined {
-  const holdsTeams = told.some(({ mayBeOn, audience }) => mayBeOn?.startsWith(UNNAMED) && audience === 'public')
+export function heldTeamsCaveat(reported: readonly Incident[], { viewer }: Turn): Part | undefined {
+  const holdsTeams = reported.some(({ mayBeOn, audience }) => mayBeOn?.startsWith(UNNAMED) && audience === 'public')
   const words = "Until somebody says which SLO it hit, it may hold other teams' deploys for a day."
   return caveat(holdsTeams && viewer.readsWorkspace && words)
 }

@@ -1,4 +1,4 @@
-// **Same as #3**: a report turns out to be of a known incident. Its lines go to that review, and worse figures become bad news about it.
+// **Same as #3**: a report turns out to be of a known incident. Its entries go to that review, and worse figures become bad news about it.
 
 import { needed } from '../../core/option.ts'
 import { withParts } from '../../core/parts.ts'
@@ -9,9 +9,9 @@ import { Refusal } from '../../lib/refusal.ts'
 import type { Edit, Incident } from '../../store/record.ts'
 import { isWorse } from '../record/bad-news.ts'
 import { type Change, saveChange } from '../record/change.ts'
+import { confirmation, editsOf, type Turn } from '../record/confirmation.ts'
 import { figuresText, incidentName } from '../record/describe.ts'
 import { badNewsFor, findIncidents, openReader } from '../record/reader.ts'
-import { editsOf, receipt, type Turn } from '../record/receipt.ts'
 import { addedNews, changed, naming } from '../record/rows.ts'
 import { incidentNumber } from '../slos/options.ts'
 import { mayStandFor } from './buttons.ts'
@@ -27,14 +27,14 @@ async function newsEdits(report: Incident, known: Incident, turn: Turn): Promise
 }
 
 /** The first edit removes the report, and leaves it in the known incident's review. */
-export async function sameReceipt(change: Change, turn: Turn): Promise<Reply> {
+export async function sameConfirmation(change: Change, turn: Turn): Promise<Reply> {
   const report = editsOf('incident', change)[0]?.after as Incident
   const news = editsOf('news', change).find(({ before }) => !before)?.after
   const all = await findIncidents(turn, { review: report.review })
   const known = all.find(({ id }) => id === news?.incident) ?? all.find(({ slo }) => slo === report.slo) ?? report
   const words = `#${report.number} is part of ${incidentName(known, turn)} now (${figuresText(known, turn.clock)}).`
   const texts = await joinedPostmortemsText(change, turn)
-  const reply = receipt(
+  const reply = confirmation(
     change,
     [text(words, texts && ` ${texts}`)],
     { type: 'review-lines', change: 'none', lines: [] },
@@ -67,6 +67,6 @@ export const sameAs = subcommand({
       ...(await movedAlong(known, [report], turn)),
     ]
     const summary = `take ${incidentName(report, turn)} for ${incidentName(known, turn)}`
-    return sameReceipt(await saveChange({ edits, summary, purpose: 'same' }, turn), turn)
+    return sameConfirmation(await saveChange({ edits, summary, purpose: 'same' }, turn), turn)
   },
 })

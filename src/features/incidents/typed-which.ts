@@ -6,8 +6,8 @@ import type { UnnamedWords } from '../../values/kind.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { valuesIn } from '../../values/values.ts'
 import { nameFirst, splitName } from '../slos/unnamed.ts'
+import { withRangesListed } from './entries/parse/entry-name.ts'
 import { WHICH } from './find.ts'
-import { withRangesListed } from './lines/parse/line-name.ts'
 import { isOfNumberList, listedNumbers } from './number-list.ts'
 
 export const nameAndIncident = (words: UnnamedWords): Raw => valuesInOrder(['name', 'incident'], WHICH, words)

@@ -7,7 +7,7 @@ import { quizCall, type Raw } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import { needed, optional } from '../../core/option.ts'
 import { note, withParts } from '../../core/parts.ts'
-import { confirmation, unlessBug } from '../../core/refusals.ts'
+import { askToConfirm, unlessBug } from '../../core/refusals.ts'
 import { type Block, bold, buttons, main, type Reply, text } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import type { Sitting } from '../../core/thread.ts'
@@ -124,7 +124,7 @@ async function onOpenQuestion(choice: string, context: Context): Promise<Raw> {
   if (open.isSure) return call.raw
   const question = questionOf(open.post, (await context.quiz()).bank)
   if (!question) throw retiredQuestionRefusal()
-  throw confirmation(
+  throw askToConfirm(
     `Is ${choice.toUpperCase()} your answer to ${quoted(question.ask, 120)}? For a practice question, press a letter under it.`,
     call,
   )

@@ -14,9 +14,9 @@ import { zoneBeside } from '../../values/asker-zone.ts'
 import { namedChoice } from '../../values/choice.ts'
 import { date, period, readDate } from '../../values/dates.ts'
 import { DAYS } from '../../values/day.ts'
+import { dateIn } from '../../values/messages.ts'
 import { onlyIfMentioned } from '../../values/phrases.ts'
 import { days, timeOfDay } from '../../values/schedule.ts'
-import { dateIn } from '../../values/talk.ts'
 import { postingProblem, withOwnSchedule, withQuiz } from './command-context.ts'
 import {
   type DailySchedule,

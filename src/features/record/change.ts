@@ -5,19 +5,19 @@ import { isGuest, isRoleUnknown } from '../../core/access/viewer.ts'
 import { expiredButton } from '../../core/buttons.ts'
 import { type Call, type Choice, sloCall } from '../../core/call.ts'
 import { isAdmin, nameOf } from '../../core/people.ts'
-import { confirmation, unchecked } from '../../core/refusals.ts'
+import { askToConfirm, unchecked } from '../../core/refusals.ts'
 import { compact } from '../../core/reply.ts'
 import { Refusal } from '../../lib/refusal.ts'
-import type { BadNews, Change, Decision, Edit, Entry, Incident, Purpose } from '../../store/record.ts'
+import type { AuditEntry, BadNews, Change, Decision, Edit, Incident, Purpose } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { approvalChoices, checkApprover, checkFreezes, FOR_ALL_TEAMS, loadOversight } from './approvers.ts'
 import { dismissCall, isWorse } from './bad-news.ts'
 import { onStoredRows, tidied } from './complete.ts'
 import { figuresText, revisionText } from './describe.ts'
+import { FIELDS } from './entry-kinds.ts'
 import { exposureText, withoutExposedWords } from './exposure.ts'
 import { findUnnamed } from './guard.ts'
-import { FIELDS } from './line-kinds.ts'
 import { mayBeForIncidents, reachIfTakenUp } from './other-teams.ts'
 import { allowedAmong, changedFields, checkPlace, freezesAll, isWorkspacesPolicy, needsMember } from './permissions.ts'
 import { LostRace } from './races.ts'
@@ -25,16 +25,16 @@ import { badNewsFor, findIncidents, hereOf, type Reader, sloOf } from './reader.
 import { addedNews, changed, deleted, newId, originOf } from './rows.ts'
 import { asSeenBy, withReadableEdit } from './seen-edits.ts'
 import { mayOverlap } from './size.ts'
-import { entryOf, type Heading, recordWrites } from './writes.ts'
+import { auditEntryOf, type Heading, recordWrites } from './writes.ts'
 
 export interface Draft {
-  /** The receipt is about the first. */
+  /** The confirmation is about the first. */
   readonly edits: readonly Edit[]
   /** What it would do, to follow "Should I" or "Gus wants to", such as "remove #3 on checkout". */
   readonly summary: string
   /** For the audit log. */
   readonly reason?: string | undefined
-  /** What the whole change is, if its edits don't tell, such as "import". It picks the receipt. */
+  /** What the whole change is, if its edits don't tell, such as "import". It picks the confirmation. */
   readonly purpose?: Purpose | null
   /** What to ask if it makes an incident cheaper than anybody has asked for. It has to give both figures. */
   readonly question?: string | undefined
@@ -80,9 +80,9 @@ async function loadSurroundings(edits: readonly Edit[], reader: Reader): Promise
 interface Terms extends Omit<Draft, 'edits'> {
   readonly undoes?: string | null
   /** The first entry of the change that has been waiting. */
-  readonly approves?: Entry
+  readonly approves?: AuditEntry
   /** The first entry of the decision that it takes back, if that's done in the policy's channel. */
-  readonly overrules?: Entry | undefined
+  readonly overrules?: AuditEntry | undefined
 }
 
 function headingOf(
@@ -109,7 +109,7 @@ async function keepWaiting(edits: readonly Edit[], terms: Terms, reader: Reader)
 /** Keeps the edits for a Yes. The question says who else would get their words. */
 async function askAbout(edits: readonly Edit[], terms: Terms, reader: Reader, question: string): Promise<Refusal> {
   const words = compact([question, exposureText(edits, reader)]).join(' ')
-  return confirmation(words, await keepWaiting(edits, terms, reader))
+  return askToConfirm(words, await keepWaiting(edits, terms, reader))
 }
 
 /** Throws a Refusal unless these edits may be made where the asker is. */
@@ -154,7 +154,7 @@ const takesUsedName = ({ kind, after }: Edit, { storedSlos }: Reader): boolean =
   kind === 'slo' &&
   storedSlos.some(({ id, place, key }) => id !== after?.id && place === after?.place && key === after.key)
 
-/** A new line or bad news goes on with its outages. That's a change of its own, so the first one's Undo lets no team go. */
+/** A new entry or bad news goes on with its outages. That's a change of its own, so the first one's Undo lets no team go. */
 async function takeUpOutages(saved: readonly Edit[], reader: Reader): Promise<void> {
   if (!mayBeForIncidents(reader)) return
   const { queries, workspace } = reader
@@ -173,14 +173,14 @@ async function takeUpOutages(saved: readonly Edit[], reader: Reader): Promise<vo
   if (edits.length > 0) await reader.store.use(recordWrites).write(heading, edits)
 }
 
-const entriesOf = (edits: readonly Edit[], heading: Heading): Entry[] =>
-  edits.map((edit, nth) => entryOf(edit, nth, 0, heading))
+const auditEntriesOf = (edits: readonly Edit[], heading: Heading): AuditEntry[] =>
+  edits.map((edit, nth) => auditEntryOf(edit, nth, 0, heading))
 
 /** An answer to a decision goes to whoever has asked for it, to its SLOs' teams and to the policy's channel. */
 async function answerTo(
-  { madeIn }: Entry,
+  { madeIn }: AuditEntry,
   state: Decision['state'],
-  entries: readonly Entry[],
+  entries: readonly AuditEntry[],
   reader: Reader,
 ): Promise<Decision> {
   const { place } = await loadOversight(reader)
@@ -194,7 +194,7 @@ const announce = (decision: Decision, { context }: Reader): Promise<void> | unde
 async function findDecision(edits: readonly Edit[], terms: Terms, reader: Reader): Promise<Decision | undefined> {
   const { approves, overrules } = terms
   const heading = headingOf(terms, false, reader)
-  const entries = entriesOf(edits, heading)
+  const entries = auditEntriesOf(edits, heading)
   if (approves?.isDecision) return answerTo(approves, 'approved', entries, reader)
   const weight = reader.context.asker.isUnasked ? undefined : await reader.context.weigh?.(entries)
   const places = compact([weight?.heardIn])
@@ -216,7 +216,7 @@ async function commit(edits: readonly Edit[], terms: Terms, reader: Reader, ifCh
   if (!saved) throw new LostRace(ifChanged)
   await takeUpOutages(saved, reader)
   const { change: id, reason, purpose, undoes } = heading
-  const decision = found && { ...found, entries: entriesOf(saved, heading) }
+  const decision = found && { ...found, entries: auditEntriesOf(saved, heading) }
   const change = { id, edits: saved, reason, purpose, isUndo: undoes !== null, decision }
   await reader.context.onSaved?.(change)
   return { ...change, edits: saved.map((edit) => withReadableEdit(edit, reader)) }
@@ -350,7 +350,10 @@ export async function askFirst(
 export const keepForYes = async (draft: Draft, reader: Reader): Promise<Call> =>
   keepWaiting(await tidied(draft.edits, reader), draft, reader)
 
-export async function loadEntries(id: string, { queries, workspace, now }: Reader): Promise<[Entry, ...Entry[]]> {
+export async function loadAuditEntries(
+  id: string,
+  { queries, workspace, now }: Reader,
+): Promise<[AuditEntry, ...AuditEntry[]]> {
   const [first, ...others] = await queries.entries(workspace, id)
   // Deleting a channel or a person's data may take a part of a change.
   const isWhole = first?.nth === 0 && (others.at(-1)?.nth ?? 0) === others.length
@@ -359,10 +362,10 @@ export async function loadEntries(id: string, { queries, workspace, now }: Reade
   return [first, ...others]
 }
 
-const editOf = ({ kind, before, after }: Entry): Edit => ({ kind, before, after }) as Edit
+const editOf = ({ kind, before, after }: AuditEntry): Edit => ({ kind, before, after }) as Edit
 
 /** The incidents that have since been taken for a part of one that these edits change. That leaves its row as it was if they lay inside it. */
-async function findJoinedSince({ sequence }: Entry, edits: readonly Edit[], reader: Reader): Promise<Incident[]> {
+async function findJoinedSince({ sequence }: AuditEntry, edits: readonly Edit[], reader: Reader): Promise<Incident[]> {
   const lowered = findUnnamed(edits, reader.now).map(({ before }) => before)
   if (lowered.length === 0) return []
   const { queries, workspace } = reader
@@ -375,7 +378,7 @@ async function findJoinedSince({ sequence }: Entry, edits: readonly Edit[], read
 
 /** Makes a change that has been waiting for a Yes. */
 export async function approveChange(id: string, reader: Reader): Promise<Change> {
-  const entries = await loadEntries(id, reader)
+  const entries = await loadAuditEntries(id, reader)
   const [first] = entries
   if (!first.isWaiting) throw answeredAlready()
   if (!first.isDecision && first.madeIn !== hereOf(reader.viewer)) throw expiredButton()
@@ -389,7 +392,7 @@ export async function approveChange(id: string, reader: Reader): Promise<Change>
 
 /** Drops a change that has been waiting for an approver. Whoever has asked for it may do that too. */
 export async function declineChange(id: string, reader: Reader): Promise<Decision> {
-  const entries = await loadEntries(id, reader)
+  const entries = await loadAuditEntries(id, reader)
   const [first] = entries
   if (first.person !== reader.context.asker.person) await checkApprover('decline that', reader)
   if (!(await reader.store.use(recordWrites).dropWaiting(first))) throw answeredAlready()
@@ -410,7 +413,7 @@ function reversed(edit: Edit, now: Ms): Edit[] {
 
 /**
  * A team's Undo takes back its own part of a change from elsewhere. That may also have had rows which the team can't see or change.
- * An outage that it couldn't see before is removed, since only the place that told it may have it back.
+ * An outage that it couldn't see before is removed, since only the place that reported it may have it back.
  */
 async function reversedFromAfar(made: readonly Edit[], reader: Reader): Promise<Edit[]> {
   const asNew = (edit: Edit): Edit =>
@@ -421,7 +424,7 @@ async function reversedFromAfar(made: readonly Edit[], reader: Reader): Promise<
 }
 
 /** The members of the policy's channel may take back any decision that it hears of. */
-const mayOverrule = async ({ isDecision }: Entry, reader: Reader): Promise<boolean> =>
+const mayOverrule = async ({ isDecision }: AuditEntry, reader: Reader): Promise<boolean> =>
   isDecision && reader.viewer.role === 'member' && (await loadOversight(reader)).place === hereOf(reader.viewer)
 
 const OPPOSITES: Partial<Record<Purpose, Purpose>> = {
@@ -434,7 +437,7 @@ const OPPOSITES: Partial<Record<Purpose, Purpose>> = {
 
 /** Gives a change's rows their earlier values, unless something has changed them since. */
 export async function undoChange(id: string, reader: Reader): Promise<Change> {
-  const entries = await loadEntries(id, reader)
+  const entries = await loadAuditEntries(id, reader)
   if (entries[0].isWaiting) throw expiredButton()
   const made = entries.map(editOf)
   const isMadeHere = entries[0].madeIn === hereOf(reader.viewer)

@@ -40,7 +40,7 @@ function reminderFor({ isLogged }: Incident, { context: { asker }, clock, now }:
   return today.add({ days }).withPlainTime('09:00').epochMilliseconds
 }
 
-/** A new note stays where it's written, and a corrected or moved one keeps its readers, as a line does. */
+/** A new note stays where it's written, and a corrected or moved one keeps its readers, as an entry does. */
 function notedInOf({ note, notedIn = null, number }: Incident, before: Incident | null, reader: Reader): string | null {
   if (before && note !== before.note && hidesNote(before, reader))
     throw new Refusal(

@@ -14,7 +14,7 @@ export interface Standpoint {
   readonly now: Ms
 }
 
-/** Whether what isn't logged counts for the viewer, by where it was told. */
+/** Whether what isn't logged counts for the viewer, by where it was reported. */
 export function reaches({ toldIn, thread, audience }: Origin, slo: SloRow, viewer: Viewer): boolean {
   if (audience === 'thread') return viewer.place === toldIn && viewer.thread === thread
   if (audience === 'public' || slo.place === toldIn) return true
@@ -22,8 +22,8 @@ export function reaches({ toldIn, thread, audience }: Origin, slo: SloRow, viewe
   return viewer.place === toldIn && !viewer.isPrivate
 }
 
-/** Nobody else is held by what's told there, so it may as well be on any SLO in sight. */
-const isToldInPrivate = (place: string, { place: here, here: channel, isPrivate }: Viewer): boolean =>
+/** Nobody else is held by what's reported there, so it may as well be on any SLO in sight. */
+const isReportedInPrivate = (place: string, { place: here, here: channel, isPrivate }: Viewer): boolean =>
   place === here && (isPrivate || channel?.visibility !== 'public')
 
 function lastHeardOf({ toldAt, phases }: Incident): Ms {
@@ -41,28 +41,28 @@ function outageCountsOn(incident: Incident, slo: SloRow, { viewer, now }: Standp
   const { toldIn, service } = incident
   if (incident.slo !== null) return incident.slo === slo.id && (incident.isLogged || reaches(incident, slo, viewer))
   const isOwn = toldIn === slo.place && (service === null || isCalled(slo, service) || isOfService(slo, service))
-  const mayBeAny = service === null && isToldInPrivate(toldIn, viewer)
+  const mayBeAny = service === null && isReportedInPrivate(toldIn, viewer)
   return (isOwn || mayBeAny || isPassedOnTo(incident, slo, now)) && reaches(incident, slo, viewer)
 }
 
 function holdCountsOn(hold: Hold, slo: SloRow, viewer: Viewer): boolean {
   const { place, slo: id, onlyIn } = hold
   if (onlyIn !== null && onlyIn !== viewer.thread) return false
-  if (id === null) return place === slo.place || isToldInPrivate(place, viewer)
+  if (id === null) return place === slo.place || isReportedInPrivate(place, viewer)
   return id === slo.id && (onlyIn !== null || place === slo.place || place === viewer.place)
 }
 
-export const countsOn = (told: Incident | Hold, slo: SloRow, from: Standpoint): boolean =>
-  'phases' in told ? outageCountsOn(told, slo, from) : holdCountsOn(told, slo, from.viewer)
+export const countsOn = (reported: Incident | Hold, slo: SloRow, from: Standpoint): boolean =>
+  'phases' in reported ? outageCountsOn(reported, slo, from) : holdCountsOn(reported, slo, from.viewer)
 
-/** Whether the team's gate counts it too. What's told in a closed place only counts there, until it's logged. */
+/** Whether the team's gate counts it too. What's reported in a closed place only counts there, until it's logged. */
 export const countsAtHome = (incident: Incident, slo: SloRow, { viewer, now }: Standpoint): boolean =>
   countsOn(incident, slo, { viewer: { ...viewer, place: slo.place, thread: undefined, isPrivate: false }, now })
 
 /** Whether it would count if its channel turned out to be public, which the platform hasn't said yet. */
-export function waitsOn(told: Incident | Hold, slo: SloRow, from: Standpoint): boolean {
-  if (told.audience !== 'unknown' || countsOn(told, slo, from)) return false
-  return 'phases' in told ? countsOn({ ...told, audience: 'public' }, slo, from) : told.slo === slo.id
+export function waitsOn(reported: Incident | Hold, slo: SloRow, from: Standpoint): boolean {
+  if (reported.audience !== 'unknown' || countsOn(reported, slo, from)) return false
+  return 'phases' in reported ? countsOn({ ...reported, audience: 'public' }, slo, from) : reported.slo === slo.id
 }
 
 /** A logged one has happened even if it's excluded. Planned work and a dismissed report are no outages. */

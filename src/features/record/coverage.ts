@@ -5,29 +5,29 @@ import type { Counted, Figures } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { endOf } from './phases.ts'
 import {
+  impactRatio,
   isOpen,
-  largerShare,
+  largerImpact,
   lengthOf,
   liesWithin,
   mayOverlap,
   NOTHING,
   openSpellOf,
   type Spell,
-  shareRatio,
   spellOf,
   startOf,
 } from './size.ts'
 
 type Phases = Pick<Figures, 'phases'>
 
-/** A plan or an exclusion only covers what the incident had. If it gains time, a phase, a share or failed events, all of it counts again. */
+/** A plan or an exclusion only covers what the incident had. If it gains time, a phase, an impact or failed events, all of it counts again. */
 export function countsAfter(before: Figures, after: Pick<Figures, 'phases' | 'failed'>): Figures['counts'] {
   const hasMoreFailed = before.failed !== null && (after.failed ?? 0) > before.failed
   const isWithin = liesWithin(after.phases.map(openSpellOf), before.phases.map(openSpellOf))
   return isWithin && !hasMoreFailed && after.phases.length <= before.phases.length ? before.counts : 'yes'
 }
 
-/** How many times it went down. A change of share goes on from the phase before. */
+/** How many times it went down. A change of impact goes on from the phase before. */
 const onsetsOf = ({ phases }: Phases): number =>
   phases.filter((phase, at) => {
     const previous = phases[at - 1]
@@ -44,18 +44,18 @@ function outgrows(before: Figures, after: Figures): boolean {
   return lengthOf(after.phases.map(spellOf)) > MOST_STRETCH * lengthOf(before.phases.map(openSpellOf))
 }
 
-const largestShare = (spells: readonly Spell[]): Ratio =>
-  shareRatio(spells.map(({ share }) => share).reduce(largerShare, NOTHING))
+const largestImpact = (spells: readonly Spell[]): Ratio =>
+  impactRatio(spells.map(({ share }) => share).reduce(largerImpact, NOTHING))
 
-/** Whether the time that was counted now has a far larger share, so that the count can't have been all of it. */
-function outgrowsShare(before: Figures, after: Figures): boolean {
+/** Whether the time that was counted now has a far larger impact, so that the count can't have been all of it. */
+function outgrowsImpact(before: Figures, after: Figures): boolean {
   const { from, to } = before.counted ?? {
     from: startOf(before),
     to: Math.max(...before.phases.map((phase) => openSpellOf(phase).to)),
   }
   const stated = after.phases.filter(({ share }) => share !== null).map(spellOf)
   const counted = stated.filter((spell) => !spell.isTimed || (spell.from < to && from < spell.to))
-  return compare(largestShare(counted), mul(largestShare(before.phases.map(openSpellOf)), ratio(MOST_STRETCH))) > 0
+  return compare(largestImpact(counted), mul(largestImpact(before.phases.map(openSpellOf)), ratio(MOST_STRETCH))) > 0
 }
 
 /** The part of an outage that its count stands for after a change. Null if that's all of it. */
@@ -66,7 +66,7 @@ export function countedAfter(before: Figures | null, after: Figures, now: Ms): C
   // A count can't include what is still to fail.
   if (isRecounted) return after.phases.some(isOpen) ? { from: startOf(after), to: now } : null
   const from = startOf(before)
-  if (outgrowsShare(before, after)) return { from, to: from }
+  if (outgrowsImpact(before, after)) return { from, to: from }
   if (before.counted || !outgrows(before, after)) return before.counted ?? null
   return { from, to: Math.max(...before.phases.map((phase) => spellOf(phase).to)) }
 }

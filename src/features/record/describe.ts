@@ -5,7 +5,7 @@ import { compact } from '../../core/reply.ts'
 import { aboutText, plural, shareText } from '../../lib/format/numbers.ts'
 import { mul, ratio, sum, toNumber } from '../../lib/math/rational.ts'
 import { filledFields, mapFields } from '../../store/incident-fields.ts'
-import type { Counted, Figures, Incident, Phase, Share, TimedPhase } from '../../store/record.ts'
+import type { Counted, Figures, Impact, Incident, Phase, TimedPhase } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { dayText, localOf } from '../../values/time.ts'
 import { clockText, isoText, timeText } from '../../values/time-text.ts'
@@ -15,17 +15,17 @@ import {
   EVERYTHING,
   hasExactLength,
   hasTimes,
+  impactRatio,
   isExact,
   isOpen,
   isRunning,
   lacksEnd,
+  lacksImpact,
   lacksLength,
-  lacksShare,
   lengthOf,
   openSpellOf,
   type Sized,
   type Spell,
-  shareRatio,
   sizeOf,
   startOf,
 } from './size.ts'
@@ -62,11 +62,11 @@ export function incidentName(incident: Incident, reader: Reader): string {
   return `${incident.number > 0 ? `#${incident.number}` : 'the outage'}${service && ` on ${service}`}`
 }
 
-/** Weighted by the phases' lengths, so that length times share is what it spent. */
-function meanShare(spells: readonly Spell[]): number {
+/** Weighted by the phases' lengths, so that length times impact is what it spent. */
+function meanImpact(spells: readonly Spell[]): number {
   const length = lengthOf(spells)
-  if (spells.length === 1 || length === 0) return toNumber(shareRatio(spells[0]?.share ?? EVERYTHING))
-  return toNumber(sum(spells.map(({ from, to, share }) => mul(shareRatio(share), ratio(to - from, length)))))
+  if (spells.length === 1 || length === 0) return toNumber(impactRatio(spells[0]?.share ?? EVERYTHING))
+  return toNumber(sum(spells.map(({ from, to, share }) => mul(impactRatio(share), ratio(to - from, length)))))
 }
 
 /** An ISO 8601 interval. */
@@ -79,7 +79,7 @@ export function incidentJson(incident: Incident, name: string, now: Ms): Inciden
   const phases = spells.flatMap(({ from, to, share, isTimed }, at) => {
     const hasEnded = !running || at < spells.length - 1
     return isTimed
-      ? { from: isoText(from), ...(hasEnded && { to: isoText(to) }), share: toNumber(shareRatio(share)) }
+      ? { from: isoText(from), ...(hasEnded && { to: isoText(to) }), share: toNumber(impactRatio(share)) }
       : []
   })
   const first = phases[0]
@@ -90,7 +90,7 @@ export function incidentJson(incident: Incident, name: string, now: Ms): Inciden
     ...(first && { from: first.from }),
     ...(last?.to && { to: last.to }),
     seconds: lengthOf(spells) / 1000,
-    share: meanShare(spells),
+    share: meanImpact(spells),
     ...(counts === 'planned' && { planned: true }),
     ...(counts === 'excluded' && { excluded: true }),
     ...(running && { running }),
@@ -107,22 +107,22 @@ export function incidentJson(incident: Incident, name: string, now: Ms): Inciden
 export const lengthText = (length: Ms): string => aboutText(ratio(Math.round(length), 1000))
 
 /** Such as "30% of users" or "an unknown percentage". */
-export const phaseShareText = (share: Share | null): string =>
-  share ? `${shareText(shareRatio(share.value))}${share.of ? ` of ${share.of}` : ''}` : 'an unknown percentage'
+export const phaseImpactText = (impact: Impact | null): string =>
+  impact ? `${shareText(impactRatio(impact.value))}${impact.of ? ` of ${impact.of}` : ''}` : 'an unknown percentage'
 
 /** Such as "at 30% of users". */
-export const atShareText = (share: Share | null): string =>
-  share ? `at ${phaseShareText(share)}` : 'with unknown impact'
+export const atImpactText = (impact: Impact | null): string =>
+  impact ? `at ${phaseImpactText(impact)}` : 'with unknown impact'
 
-const MOST_SHARES = 4
+const MOST_IMPACTS = 4
 
 /** Empty for a full outage. */
 function extentText({ phases }: Pick<Figures, 'phases'>): string {
   if (phases.every(({ share }) => share?.value === EVERYTHING)) return ''
   if (phases.every(({ share }) => share === null)) return 'impact unknown'
-  const shares = phases.map(({ share }) => phaseShareText(share)).filter((each, at, all) => each !== all[at - 1])
-  if (shares.length > MOST_SHARES) return 'varying impact'
-  return `${shares.join(', then ')}${phases.some(({ share }) => share?.of) ? '' : ' affected'}`
+  const impacts = phases.map(({ share }) => phaseImpactText(share)).filter((each, at, all) => each !== all[at - 1])
+  if (impacts.length > MOST_IMPACTS) return 'varying impact'
+  return `${impacts.join(', then ')}${phases.some(({ share }) => share?.of) ? '' : ' affected'}`
 }
 
 /** Such as "47 minutes", "at least 20 minutes" or "an unknown length". */
@@ -170,7 +170,7 @@ export function differenceText(before: Figures & Sized, after: Figures, clock: C
   const valuesOf = ({ start, end, ending, share }: TimedPhase): string[] => [
     time(start),
     { known: time(end), unknown: 'unknown', none: 'running' }[ending],
-    share ? phaseShareText(share) : 'unknown',
+    share ? phaseImpactText(share) : 'unknown',
   ]
   const was = valuesOf(old)
   const changes = valuesOf(next).flatMap((value, at) =>
@@ -193,21 +193,21 @@ export function revisionText(before: Incident, after: Incident, reader: Reader):
 
 /** Such as "19:02–23:20 at 100%" or "since 01:00 at 10%". */
 export function phaseText(phase: Phase, clock: Clock): string {
-  const share = ` ${atShareText(phase.share)}`
-  if (phase.kind === 'untimed') return `${durationText({ phases: [phase] }, 0)}${share}`
+  const impact = ` ${atImpactText(phase.share)}`
+  if (phase.kind === 'untimed') return `${durationText({ phases: [phase] }, 0)}${impact}`
   const from = clockText(phase.start, clock.zone)
-  if (isOpen(phase)) return `since ${from}${share}`
-  if (phase.ending === 'unknown') return `from ${from}${share}`
+  if (isOpen(phase)) return `since ${from}${impact}`
+  if (phase.ending === 'unknown') return `from ${from}${impact}`
   const isNextDay = localOf(phase.end, clock.zone).day !== localOf(phase.start, clock.zone).day
-  return `${from}–${isNextDay ? timeText(phase.end, clock) : clockText(phase.end, clock.zone)}${share}`
+  return `${from}–${isNextDay ? timeText(phase.end, clock) : clockText(phase.end, clock.zone)}${impact}`
 }
 
 /** Asks for what an unconfirmed outage lacks. Undefined if it has all its figures. */
 export function questionOn(incident: Incident, now: Ms): string | undefined {
   if (incident.slo === null) return 'Which service was it?'
   if (isRunning(incident, now)) return 'Is it over?'
-  if (hasTimes(incident, now)) return lacksShare(incident) ? 'What percentage of requests failed?' : undefined
-  return lacksShare(incident)
+  if (hasTimes(incident, now)) return lacksImpact(incident) ? 'What percentage of requests failed?' : undefined
+  return lacksImpact(incident)
     ? 'How long did it last, and what percentage of requests failed?'
     : 'How long did it last?'
 }

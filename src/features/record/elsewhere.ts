@@ -20,7 +20,7 @@ async function named(parts: readonly ReviewPart[], { context, viewer }: Reader):
   }))
 }
 
-/** The kinds of lines, and the postmortems, that other channels have for these reviews. */
+/** The kinds of entries, and the postmortems, that other channels have for these reviews. */
 export async function findElsewhere(reviews: readonly string[], reader: Reader): Promise<Elsewhere[]> {
   if (reviews.length === 0) return []
   return named(await inParts(reviews, (part) => reader.queries.partsBeyond(reader.viewer, part)), reader)
@@ -48,9 +48,9 @@ export async function actionsElsewhereText(slos: readonly SloRow[], reader: Read
   if (parts.length === 0) return ''
   const seen = await findIncidents(reader, { ...incidents, review: [...new Set(parts.map(({ review }) => review))] })
   const reviews = new Set(seen.map(({ review }) => review))
-  const told = await named(
+  const reported = await named(
     parts.filter(({ review }) => reviews.has(review)),
     reader,
   )
-  return told.length > 0 ? `There are open actions in ${channelsText(told)} that I can't show here.` : ''
+  return reported.length > 0 ? `There are open actions in ${channelsText(reported)} that I can't show here.` : ''
 }

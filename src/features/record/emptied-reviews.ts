@@ -3,12 +3,12 @@
 // A change is a fixed list of edits. So a join of #2 with #1 doesn't know of a cause that #2 got after the join was planned, and a cause
 // for #2 doesn't know of a join that was saved just before it.
 
-import type { Edit, Incident, Line, Postmortem } from '../../store/record.ts'
+import type { Edit, Entry, Incident, Postmortem } from '../../store/record.ts'
 import type { Db, Ms } from '../../store/schema.ts'
 import { Conflict } from '../../store/table.ts'
 import { findRows, findSuccessor } from './queries.ts'
 
-type Written = Line | Postmortem
+type Written = Entry | Postmortem
 
 const isLive = (row: object | null): boolean => row !== null && !('isRemoved' in row && row.isRemoved)
 
@@ -59,8 +59,8 @@ function departureOf({ kind, before, after }: Edit): Departure[] {
 
 async function findWritten(db: Db, workspace: string, review: readonly string[]): Promise<Written[]> {
   if (review.length === 0) return []
-  const lines = await findRows(db, 'line', { workspace, review, isRemoved: false })
-  return [...lines, ...(await findRows(db, 'postmortem', { workspace, review }))]
+  const entries = await findRows(db, 'line', { workspace, review, isRemoved: false })
+  return [...entries, ...(await findRows(db, 'postmortem', { workspace, review }))]
 }
 
 const writtenAt = (row: Written): Ms => ('addedAt' in row ? row.addedAt : row.writtenAt)

@@ -29,7 +29,7 @@ function incidentWordsOutside(incident: Incident, reader: Reader): Words[] {
   const isSeenOutside = place !== here || !!mayBeOn || (slo?.place === here && slo.shared > 0)
   if (!isSeenOutside || incident.isRemoved) return []
   const fields = FIELD_NAMES.filter((name) => name !== 'severity' || !isNumberedSeverity(severity ?? ''))
-  // The service of an outage that was told here stays here, since `withReadableWords` hides it.
+  // The service of an outage that was reported here stays here, since `withReadableWords` hides it.
   const isServiceRead = incident.slo === null && place !== here
   return wordsIn(incident, compact([...fields, notedIn !== here && 'note', isServiceRead && 'service']))
 }

@@ -8,7 +8,7 @@ import {
   EVERYTHING,
   fullSizeOf,
   isRunning,
-  largerShare,
+  largerImpact,
   lengthOf,
   liesWithin,
   mayOverlap,
@@ -38,8 +38,8 @@ function statedOf({ phases, isLogged }: Incident, now: Ms): Spell[] {
   })
 }
 
-const isSmaller = (a: Spell, b: Spell): boolean => largerShare(a.share, b.share) !== a.share
-const atFullShare = (spell: Spell): Spell => ({ ...spell, share: EVERYTHING })
+const isSmaller = (a: Spell, b: Spell): boolean => largerImpact(a.share, b.share) !== a.share
+const atFullImpact = (spell: Spell): Spell => ({ ...spell, share: EVERYTHING })
 
 /** How a timed spell has shrunk in the timed ones that replace it. */
 function lostOf(old: Spell, spells: readonly Spell[]): Named[] {
@@ -47,13 +47,13 @@ function lostOf(old: Spell, spells: readonly Spell[]): Named[] {
   const rest = { ...old, from: Math.max(old.from, start) }
   const lost = {
     start: old.from < start,
-    end: rest.from < rest.to && !liesWithin([atFullShare(rest)], spells.map(atFullShare)),
+    end: rest.from < rest.to && !liesWithin([atFullImpact(rest)], spells.map(atFullImpact)),
     share: spells.some((spell) => spell.from < old.to && old.from < spell.to && isSmaller(spell, old)),
   }
   return (['start', 'end', 'share'] as const).filter((value) => lost[value])
 }
 
-/** Without times of day, only the whole lengths and the shares can be compared. */
+/** Without times of day, only the whole lengths and the impacts can be compared. */
 function lostInAll(old: readonly Spell[], spells: readonly Spell[]): Named[] {
   const lost = {
     end: lengthOf(spells) < lengthOf(old),

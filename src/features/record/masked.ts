@@ -4,7 +4,7 @@ import { maskSecrets } from '../../lib/format/secrets.ts'
 import { FIELD_NAMES } from '../../store/incident-fields.ts'
 import type { Edit, RowKind, Rows } from '../../store/record.ts'
 
-/** A title is a line. A tracker's address is left out, because it has to work as a link. */
+/** A title is an entry. A tracker's address is left out, because it has to work as a link. */
 export const FREE_TEXT: { readonly [Kind in RowKind]?: readonly (keyof Rows[Kind])[] } = {
   incident: ['note', 'service', ...FIELD_NAMES],
   line: ['text', 'owner', 'ticket'],

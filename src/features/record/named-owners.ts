@@ -8,12 +8,12 @@ import { hasMention, mention } from '../../lib/format/mentions.ts'
 import { ownerField, ownersOf } from '../../lib/format/owners.ts'
 import { cachePerObject } from '../../lib/runtime/recent.ts'
 import { ifAnswered } from '../../lib/runtime/timeout.ts'
-import { digestOf, isAsRead, readingOf } from '../../store/line-sources.ts'
+import { digestOf, isAsRead, readingOf } from '../../store/entry-sources.ts'
 import { placeStates } from '../../store/place-states.ts'
-import type { Edit, Line } from '../../store/record.ts'
+import type { Edit, Entry } from '../../store/record.ts'
 import type { Reader } from './reader.ts'
 
-/** A change and its receipt ask about the same names, and shouldn't both wait for a silent platform. */
+/** A change and its confirmation ask about the same names, and shouldn't both wait for a silent platform. */
 const askedFor = cachePerObject((_now: Temporal.Instant) => new Map<string, Promise<readonly Person[] | undefined>>())
 
 /** Any full member can open a public channel, also one that keeps its record to itself. */
@@ -62,13 +62,13 @@ export async function resolveOwners(
   return ownerField(await Promise.all(owners))
 }
 
-/** A line that is as a reading left it stays so, or no later reading could correct it, and no deleted message would erase it. */
-export async function withOwnersResolved(line: Line, reader: Reader, patienceMs?: number): Promise<Line> {
-  const owner = await resolveOwners(line, reader, patienceMs)
-  if (owner === line.owner) return line
-  const resolved = { ...line, owner }
-  if (!isAsRead(line)) return resolved
-  return { ...resolved, reading: JSON.stringify({ ...readingOf(line), digest: digestOf(resolved) }) }
+/** An entry that is as a reading left it stays so, or no later reading could correct it, and no deleted message would erase it. */
+export async function withOwnersResolved(entry: Entry, reader: Reader, patienceMs?: number): Promise<Entry> {
+  const owner = await resolveOwners(entry, reader, patienceMs)
+  if (owner === entry.owner) return entry
+  const resolved = { ...entry, owner }
+  if (!isAsRead(entry)) return resolved
+  return { ...resolved, reading: JSON.stringify({ ...readingOf(entry), digest: digestOf(resolved) }) }
 }
 
 /** The same edits, with people in place of the names that they give. */

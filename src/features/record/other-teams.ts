@@ -87,10 +87,10 @@ export function reachOf(incident: Incident, before: Incident | null, reader: Rea
   const isGuestsTarget = incident.objective !== null && reader.viewer.role !== 'member'
   const isOnSame = before?.slo === slo && before.service === service
   if (isOnSame && (hasSameTarget || isGuestsTarget)) return { audience, mayBeOn }
-  const isToldHere = toldIn === reader.viewer.place && audience !== 'thread' && !reader.viewer.isPrivate
-  if (isToldHere && slo === null) return reachOfUnplaced(incident, reader)
+  const isReportedHere = toldIn === reader.viewer.place && audience !== 'thread' && !reader.viewer.isPrivate
+  if (isReportedHere && slo === null) return reachOfUnplaced(incident, reader)
   // Nobody has said which SLO it's on yet.
   if (slo === null && mayBeOn?.startsWith(UNNAMED)) return { audience, mayBeOn }
-  const placedOn = isToldHere && before ? sloOf(incident, reader) : undefined
+  const placedOn = isReportedHere && before ? sloOf(incident, reader) : undefined
   return { audience: placedOn ? audienceFor(placedOn, 'member', reader) : audience, mayBeOn: null }
 }

@@ -1,4 +1,4 @@
-// Says how far back readings of past talk have made the record whole.
+// Says how far back readings of past messages have made the record whole.
 
 import { compact } from '../../core/reply.ts'
 import { plural } from '../../lib/format/numbers.ts'

@@ -7,12 +7,12 @@ import { ownersOf } from '../../lib/format/owners.ts'
 import { Refusal, unlessRefused } from '../../lib/refusal.ts'
 import { WORKSPACE } from '../../store/audience.ts'
 import { FIELD_NAMES } from '../../store/incident-fields.ts'
-import type { BadNews, Edit, Hold, Incident, Line } from '../../store/record.ts'
+import type { BadNews, Edit, Entry, Hold, Incident } from '../../store/record.ts'
 import { withDueTarget } from '../../store/revisions.ts'
 import type { Ms, SloRow } from '../../store/schema.ts'
 import { findName } from '../../values/slo-names.ts'
 import { isNoCheaper } from './bad-news.ts'
-import { FIELDS } from './line-kinds.ts'
+import { FIELDS } from './entry-kinds.ts'
 import { hereOf, type Reader, seesIncident, seesNews, sloOf } from './reader.ts'
 import { changesWaiver } from './waiver.ts'
 
@@ -49,26 +49,26 @@ function isLocked(incident: Incident, reader: Reader): boolean {
   return incident.slo !== null && !(slo && takesIncidents(reader.viewer, slo)) && !mayWriteIncident(incident, reader)
 }
 
-/** Whether such a team wrote the line, or has its whole review. */
-function isTeamsAlone(line: Line, incidents: readonly Incident[], reader: Reader): boolean {
+/** Whether such a team wrote the entry, or has its whole review. */
+function isTeamsAlone(entry: Entry, incidents: readonly Incident[], reader: Reader): boolean {
   const locked = incidents.filter((each) => !each.isRemoved && isLocked(each, reader))
-  if (locked.some(({ place }) => place === line.place)) return true
+  if (locked.some(({ place }) => place === entry.place)) return true
   return locked.length > 0 && !incidents.some((each) => !each.isRemoved && mayWriteIncident(each, reader))
 }
 
 /**
- * Anybody may change their own channel's lines. A member may change any other that they can read, unless its SLO isn't open.
+ * Anybody may change their own channel's entries. A member may change any other that they can read, unless its SLO isn't open.
  * @param incidents those of its review
  */
-export function mayWriteLine(line: Line, reader: Reader, incidents: readonly Incident[] = []): boolean {
+export function mayWriteEntry(entry: Entry, reader: Reader, incidents: readonly Incident[] = []): boolean {
   const { viewer } = reader
-  if (isWrittenHere(line, reader)) return true
-  return viewer.role === 'member' && mayRead(viewer, line) && !isTeamsAlone(line, incidents, reader)
+  if (isWrittenHere(entry, reader)) return true
+  return viewer.role === 'member' && mayRead(viewer, entry) && !isTeamsAlone(entry, incidents, reader)
 }
 
-/** Whether a line has the readers that one written here would get. Only such a line gives way to a new one. */
-export const hasReadersOfHere = (line: Line, reader: Reader): boolean =>
-  isClosed(reader.viewer) ? isWrittenHere(line, reader) : isWorkspaces(reader.viewer, line)
+/** Whether an entry has the readers that one written here would get. Only such an entry gives way to a new one. */
+export const hasReadersOfHere = (entry: Entry, reader: Reader): boolean =>
+  isClosed(reader.viewer) ? isWrittenHere(entry, reader) : isWorkspaces(reader.viewer, entry)
 
 /** Whether an edit gives an incident a note that is read beyond the viewer's place. A corrected note keeps its readers. */
 export const spreadsNote = ({ before, after }: Edit<'incident'>, { viewer }: Reader): boolean =>
@@ -96,9 +96,9 @@ export function reachesOthers(edit: Edit, reader: Reader): boolean {
   }
 }
 
-/** Joining two incidents takes their lines and postmortems along, and shows them to nobody new. */
+/** Joining two incidents takes their entries and postmortems along, and shows them to nobody new. */
 const onlyJoins = ({ before, after }: Edit<'line' | 'postmortem'>): boolean =>
-  !!before && !!after && changesOnly(before as Line, after as Line, ['review', 'number'])
+  !!before && !!after && changesOnly(before as Entry, after as Entry, ['review', 'number'])
 
 /** These are about the outage as a whole, so whoever changes one of its incidents changes them on all. */
 const OF_OUTAGE = [...FIELD_NAMES, 'review'] as const
@@ -140,24 +140,25 @@ function checkDecision(edit: Edit<'incident'>, edits: readonly Edit[], reader: R
 }
 
 /** The latest title or time of detection counts, so a new one changes the review for all who read it. */
-function checkNewField(line: Line, incidents: readonly Incident[], reader: Reader): void {
+function checkNewField(entry: Entry, incidents: readonly Incident[], reader: Reader): void {
   const [first] = incidents.filter((each) => seesIncident(each, reader))
   const isTakenOver =
-    FIELDS.includes(line.kind) && isWorkspaces(reader.viewer, line) && isTeamsAlone(line, incidents, reader)
+    FIELDS.includes(entry.kind) && isWorkspaces(reader.viewer, entry) && isTeamsAlone(entry, incidents, reader)
   if (first && isTakenOver) throw notHere('That review', first.place)
 }
 
-function checkLine(edit: Edit<'line'>, incidents: readonly Incident[], reader: Reader): void {
+function checkEntry(edit: Edit<'line'>, incidents: readonly Incident[], reader: Reader): void {
   const { before, after } = edit
   if (!before && after) checkNewField(after, incidents, reader)
-  if ([before, after].every((line) => line === null || mayWriteLine(line, reader, incidents)) || onlyJoins(edit)) return
+  if ([before, after].every((entry) => entry === null || mayWriteEntry(entry, reader, incidents)) || onlyJoins(edit))
+    return
   if (before && after) {
     const isOwner = before.kind === 'action' && ownersOf(before).includes(mention(reader.context.asker.person))
     if (isOwner && changesOnly(before, after, ['owner', 'due', 'isDone', 'setBy', 'reading'])) return
   }
-  const line = (before ?? after) as Line
+  const entry = (before ?? after) as Entry
   const team = incidents.find((each) => seesIncident(each, reader) && isLocked(each, reader))
-  throw notHere('That entry', team?.place ?? line.place)
+  throw notHere('That entry', team?.place ?? entry.place)
 }
 
 /** A repeat of an incident that is joined with another goes on to that one, wherever it was recorded, and comes back with an Undo. */
@@ -204,7 +205,7 @@ function checkerFor(edits: readonly Edit[], reader: Reader, incidents: readonly 
         checkIncident(edit, reader, siblings.length > 1 && hasOwn())
         return checkDecision(edit, edits, reader)
       case 'line':
-        return followsJoin(edit, edits) ? undefined : checkLine(edit, siblings, reader)
+        return followsJoin(edit, edits) ? undefined : checkEntry(edit, siblings, reader)
       case 'news':
         return checkNews(edit, incidents, reader)
       case 'postmortem':
@@ -233,7 +234,7 @@ export function allowedAmong(edits: readonly Edit[], reader: Reader, incidents: 
   )
 }
 
-/** Whoever may change an incident may drop its bad news, and so may the place where that was told. */
+/** Whoever may change an incident may drop its bad news, and so may the place where that was reported. */
 export const mayDropNews = (news: BadNews, incident: Incident, reader: Reader): boolean =>
   seesNews(news, incident, reader) && (news.toldIn === reader.viewer.place || mayWriteIncident(incident, reader))
 

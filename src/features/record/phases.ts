@@ -1,23 +1,23 @@
 // Builds an incident's phases from stated values, and keeps them in order.
 
 import { isDeepStrictEqual } from 'node:util'
-import type { Figures, Phase, Share, TimedPhase } from '../../store/record.ts'
+import type { Figures, Impact, Phase, TimedPhase } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { todayOf } from '../../values/day.ts'
+import { fractionOf } from '../../values/outage/impact.ts'
 import { badWhen, MOST_PHASES } from '../../values/outage/report.ts'
-import { fractionOf } from '../../values/outage/share.ts'
 import type { Outage } from '../../values/outage/types.ts'
 import { DAY_MS } from '../../values/time.ts'
 import type { Clock } from '../../values/types.ts'
-import { EVERYTHING, isOpen, isRunning, LATE_MS, largerShare, type Sized, spellOf, startOf } from './size.ts'
+import { EVERYTHING, isOpen, isRunning, LATE_MS, largerImpact, type Sized, spellOf, startOf } from './size.ts'
 
-export function shareOf({ percent = 100, of }: Pick<Outage, 'percent' | 'of'>): Share {
+export function impactOf({ percent = 100, of }: Pick<Outage, 'percent' | 'of'>): Impact {
   const value = fractionOf(percent / 100)
   return of && value !== EVERYTHING ? { value, of } : { value }
 }
 
 /** Without an end it's running, and `now` is its last sign of trouble. */
-export function timedPhase(from: Ms, to: Ms | null, share: Share | null, now: Ms): TimedPhase {
+export function timedPhase(from: Ms, to: Ms | null, share: Impact | null, now: Ms): TimedPhase {
   return { kind: 'timed', start: from, end: to ?? Math.max(from, now), ending: to === null ? 'none' : 'known', share }
 }
 
@@ -60,7 +60,7 @@ export function noonOf(day: Temporal.PlainDate, clock: Clock): Ms {
 export function phaseOf(outage: Outage, clock: Clock): Phase {
   const { from, day, running } = outage
   const length = Math.round(outage.seconds * 1000)
-  const share = shareOf(outage)
+  const share = impactOf(outage)
   if (from !== undefined) return timedPhase(from, running ? null : from + length, share, clock.now.epochMilliseconds)
   const date = day === undefined ? todayOf(clock) : Temporal.PlainDate.from(day)
   return { kind: 'untimed', day: noonOf(date, clock), length, share }
@@ -80,7 +80,7 @@ const endsTooEarly = (phase: Phase): boolean =>
     ? phase.end < phase.start || (phase.end === phase.start && phase.ending === 'known' && !phase.lacksStart)
     : phase.length !== null && phase.length <= 0
 
-/** Sorts phases, and joins neighbours that have the same share. Throws a Refusal if they can't be one incident. */
+/** Sorts phases, and joins neighbours that have the same impact. Throws a Refusal if they can't be one incident. */
 export function inSequence(given: readonly Phase[]): Phase[] {
   if (given.length === 0 || given.some(endsTooEarly)) throw badWhen('That would end before it starts.')
   if (given.length === 1) return [...given]
@@ -112,13 +112,13 @@ export const overlaid = (phases: readonly TimedPhase[], phase: TimedPhase): Time
 ]
 
 function bySize(a: TimedPhase, b: TimedPhase): number {
-  const share = spellOf(a).share
+  const impact = spellOf(a).share
   const other = spellOf(b).share
-  if (share === other) return 0
-  return largerShare(share, other) === share ? 1 : -1
+  if (impact === other) return 0
+  return largerImpact(impact, other) === impact ? 1 : -1
 }
 
-/** The phases of several accounts as one, with the larger share at each moment. */
+/** The phases of several accounts as one, with the larger impact at each moment. */
 export const merged = (phases: readonly Phase[]): Phase[] =>
   inSequence(allTimed(phases).toSorted(bySize).reduce(overlaid, []))
 

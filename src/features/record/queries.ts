@@ -3,7 +3,7 @@
 import { type RawBuilder, sql } from 'kysely'
 import { type Audience, openPlacesOf, readableIn } from '../../store/audience.ts'
 import { prepared } from '../../store/prepared.ts'
-import type { BadNews, Entry, Freeze, Hold, Incident, Line, Override } from '../../store/record.ts'
+import type { AuditEntry, BadNews, Entry, Freeze, Hold, Incident, Override } from '../../store/record.ts'
 import { contains, IS_APART } from '../../store/record-rows.ts'
 import type { Db, InPlace, Ms, PolicyRow, SloRow } from '../../store/schema.ts'
 import { decode, type RowOf, type Stored, TABLES, type TableKind, untyped } from './tables.ts'
@@ -60,8 +60,8 @@ export async function findSuccessor(db: Db, workspace: string, emptied: string):
 }
 
 /** That a public channel has something for a review, without its words. */
-export interface ReviewPart extends Pick<Line, 'review' | 'place'> {
-  readonly kind: Line['kind'] | 'postmortem'
+export interface ReviewPart extends Pick<Entry, 'review' | 'place'> {
+  readonly kind: Entry['kind'] | 'postmortem'
   readonly hasOpenAction: boolean
   /** The channel's. */
   readonly name: string
@@ -114,7 +114,7 @@ export function recordQueries(db: Db) {
       .select(['review', 'place'])
       .where(sql<boolean>`private_to is null and ${readableIn(audience)} is not true`)
       .where(mayMissPublicChannel(audience))
-  const linesBeyond = (audience: Audience) =>
+  const entriesBeyond = (audience: Audience) =>
     beyond('line', audience)
       .select(['kind', 'isDone'])
       .distinct()
@@ -151,7 +151,7 @@ export function recordQueries(db: Db) {
       to: Ms,
     ): Promise<Incident[]> =>
       ids.length > 0 ? decode('incident', await onSlos(workspace, place, from, to, ...ids)) : [],
-    /** The latest that were told in a place, or that lie on these SLOs. */
+    /** The latest that were reported in a place, or that lie on these SLOs. */
     async latestIncidents(
       workspace: string,
       place: string,
@@ -169,7 +169,7 @@ export function recordQueries(db: Db) {
       (await reviewIds(workspace, place)).map(({ id }) => id as string),
     /** A workspace has little, since it waits for an answer. */
     badNews: async (workspace: string): Promise<BadNews[]> => decode('news', await badNews(workspace)),
-    /** Those that were told in a channel which the platform hasn't described yet. */
+    /** Those that were reported in a channel which the platform hasn't described yet. */
     unsettled: async (workspace: string): Promise<Incident[]> => decode('incident', await unsettled(workspace)),
     /** The latest first. */
     holds: async (workspace: string, now: Ms): Promise<Hold[]> => decode('hold', await holds(workspace, now)),
@@ -180,7 +180,7 @@ export function recordQueries(db: Db) {
     policies: async (workspace: string, places: readonly string[]): Promise<PolicyRow[]> =>
       decode('policy', await policies(workspace, ...places)),
     /** Those that may be read there, and open channels' unsorted notes, which `mayRead` leaves out. */
-    async lines(audience: Audience, filter: Filter<'line'>): Promise<Line[]> {
+    async lines(audience: Audience, filter: Filter<'line'>): Promise<Entry[]> {
       const rows: Stored[] = await select('line', filter.workspace)
         .where(matching(filter))
         .where(readableIn(audience))
@@ -188,17 +188,17 @@ export function recordQueries(db: Db) {
       return decode('line', rows)
     },
     /** The same for the reviews of some incidents, which may be too many to name. */
-    async linesOf(audience: Audience, filter: Filter<'line'>, incidents: OfIncidents): Promise<Line[]> {
+    async linesOf(audience: Audience, filter: Filter<'line'>, incidents: OfIncidents): Promise<Entry[]> {
       const lines = select('line', filter.workspace).where(matching(filter)).where(readableIn(audience))
       return decode('line', await lines.where(hasIncident(filter.workspace, incidents)).execute())
     },
     /** The same for the reviews that have no incident. */
-    async linesApart(audience: Audience, filter: Filter<'line'>): Promise<Line[]> {
+    async linesApart(audience: Audience, filter: Filter<'line'>): Promise<Entry[]> {
       const lines = select('line', filter.workspace).where(matching(filter)).where(readableIn(audience))
       return decode('line', await lines.where(IS_APART).execute())
     },
     /** The actions that have this mention among their owners, or a typed name. The caller checks who may read them. */
-    async actionsMaybeOf(them: string, filter: Filter<'line'>): Promise<Line[]> {
+    async actionsMaybeOf(them: string, filter: Filter<'line'>): Promise<Entry[]> {
       const actions = select('line', filter.workspace).where(matching({ kind: 'action', isRemoved: false, ...filter }))
       const hasTypedName = sql<boolean>`owner not like ${`${them.at(0)}%${them.at(-1)}`}`
       return decode('line', await actions.where((eb) => eb.or([contains('owner', them), hasTypedName])).execute())
@@ -208,12 +208,12 @@ export function recordQueries(db: Db) {
       const { workspace } = audience
       const isOfThem = matching({ review: reviews })
       const postmortems = beyond('postmortem', audience).select([sql`'postmortem'`.as('kind'), sql`0`.as('isDone')])
-      return inPublicChannels(workspace, linesBeyond(audience).where(isOfThem).unionAll(postmortems.where(isOfThem)))
+      return inPublicChannels(workspace, entriesBeyond(audience).where(isOfThem).unionAll(postmortems.where(isOfThem)))
     },
     /** The same for the open actions of some incidents. */
     openActionsBeyond(audience: Audience, incidents: OfIncidents): Promise<ReviewPart[]> {
       const { workspace } = audience
-      const actions = linesBeyond(audience).where(matching({ kind: 'action', isDone: false }))
+      const actions = entriesBeyond(audience).where(matching({ kind: 'action', isDone: false }))
       return inPublicChannels(workspace, actions.where(hasIncident(workspace, incidents)))
     },
     successorOf: (workspace: string, review: string): Promise<string | undefined> =>
@@ -224,14 +224,14 @@ export function recordQueries(db: Db) {
       return Number((await last.limit(1).executeTakeFirst())?.sequence ?? 0)
     },
     /** What has been saved since a time, the latest first. */
-    async savedSince(workspace: string, since: Ms, kinds: readonly Entry['kind'][]): Promise<Entry[]> {
+    async savedSince(workspace: string, since: Ms, kinds: readonly AuditEntry['kind'][]): Promise<AuditEntry[]> {
       const saved = select('entry', workspace).where(matching({ kind: kinds, isWaiting: false }))
       return decode(
         'entry',
         await saved.where('at', '>=', since).orderBy('sequence', 'desc').orderBy('nth', 'desc').execute(),
       )
     },
-    entries: async (workspace: string, change: string): Promise<Entry[]> =>
+    entries: async (workspace: string, change: string): Promise<AuditEntry[]> =>
       decode('entry', await select('entry', workspace).where('change', '=', change).orderBy('nth').execute()),
   }
 }

@@ -1,7 +1,7 @@
 // Plans a change again if somebody else's was saved first, on this replica or another. So neither is lost, and no outage is added twice.
 
 import { Refusal } from '../../lib/refusal.ts'
-import type { BadNews, Edit, Entry, Incident, Line } from '../../store/record.ts'
+import type { AuditEntry, BadNews, Edit, Entry, Incident } from '../../store/record.ts'
 import type { Reader } from './reader.ts'
 import { mayOverlap } from './size.ts'
 
@@ -16,7 +16,7 @@ const mayBeSame = (one: Incident, other: Incident): boolean =>
   (one.slo === other.slo || one.slo === null || other.slo === null) && mayOverlap(one, other)
 
 /** Whether an edit adds a row that it might not have added, had it known of this entry. */
-export function mayRepeat(edit: Edit, { kind, after: saved }: Entry): boolean {
+export function mayRepeat(edit: Edit, { kind, after: saved }: AuditEntry): boolean {
   if (edit.before || !edit.after || !saved || edit.kind !== kind) return false
   switch (edit.kind) {
     case 'incident':
@@ -24,7 +24,7 @@ export function mayRepeat(edit: Edit, { kind, after: saved }: Entry): boolean {
     case 'news':
       return edit.after.incident === (saved as BadNews).incident
     case 'line':
-      return edit.after.review === (saved as Line).review
+      return edit.after.review === (saved as Entry).review
     default:
       return false
   }

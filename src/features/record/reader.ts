@@ -7,7 +7,7 @@ import type { Context } from '../../core/context.ts'
 import type { Audience } from '../../store/audience.ts'
 import { cardQueue } from '../../store/card-queue.ts'
 import { placeStates } from '../../store/place-states.ts'
-import type { BadNews, Incident, Line, Origin, Phase, Review } from '../../store/record.ts'
+import type { BadNews, Entry, Incident, Origin, Phase, Review } from '../../store/record.ts'
 import type { Ms, SloRow } from '../../store/schema.ts'
 import type { Store } from '../../store/store.ts'
 import { clockOf } from '../../values/asker-zone.ts'
@@ -66,8 +66,8 @@ export const hereOf = ({ place, thread, isPrivate }: Audience): string => (isPri
 export const sloOf = ({ slo: id }: Pick<Incident, 'slo'>, { slos }: Reader): SloRow | undefined =>
   slos.find((slo) => slo.id === id)
 
-/** Whether the viewer sees something that isn't logged, by where it was told. */
-function seesTold(origin: Origin, slo: SloRow | undefined, viewer: Viewer): boolean {
+/** Whether the viewer sees something that isn't logged, by where it was reported. */
+function seesReported(origin: Origin, slo: SloRow | undefined, viewer: Viewer): boolean {
   if (slo) return reaches(origin, slo, viewer)
   const { toldIn, thread, audience } = origin
   return audience === 'thread'
@@ -75,7 +75,7 @@ function seesTold(origin: Origin, slo: SloRow | undefined, viewer: Viewer): bool
     : mayRead(viewer, { place: toldIn })
 }
 
-/** A guest has told it, so it only bears on a verdict, and can't stand for a member's report. */
+/** A guest has reported it, so it only bears on a verdict, and can't stand for a member's report. */
 export const isGuests = ({ toldBy, isLogged }: Incident): boolean => toldBy === 'guest' && !isLogged
 
 /** Whoever sees an SLO gets the figures of an outage without one that counts on it. */
@@ -88,9 +88,9 @@ function countsInSight(incident: Incident, reader: Reader): boolean {
 
 export function seesIncident(incident: Incident, reader: Reader): boolean {
   const { viewer } = reader
-  if (incident.slo === null) return countsInSight(incident, reader) || seesTold(incident, undefined, viewer)
+  if (incident.slo === null) return countsInSight(incident, reader) || seesReported(incident, undefined, viewer)
   const slo = sloOf(incident, reader)
-  if (!slo || !(incident.isLogged || seesTold(incident, slo, viewer))) return false
+  if (!slo || !(incident.isLogged || seesReported(incident, slo, viewer))) return false
   return slo.place === viewer.place || reachBeyond(viewer)
 }
 
@@ -121,10 +121,10 @@ export const asSeen = (incidents: readonly Incident[], reader: Reader): Incident
 /** Whoever counts an outage without an SLO also counts the bad news from the channel that reported it. */
 export function seesNews(news: BadNews, incident: Incident, reader: Reader): boolean {
   const goesAlong = !!incident.mayBeOn && news.toldIn === incident.toldIn && news.audience !== 'thread'
-  return (goesAlong && countsInSight(incident, reader)) || seesTold(news, sloOf(incident, reader), reader.viewer)
+  return (goesAlong && countsInSight(incident, reader)) || seesReported(news, sloOf(incident, reader), reader.viewer)
 }
 
-/** By their starts. Of two that start together, the one that was told first comes first. */
+/** By their starts. Of two that start together, the one that was reported first comes first. */
 export const inOrder = (incidents: readonly Incident[]): Incident[] =>
   incidents.toSorted((a, b) => startOf(a) - startOf(b) || a.toldAt - b.toldAt || a.number - b.number)
 
@@ -141,7 +141,7 @@ export async function findIncidents(
 const mayLastUntil = (phase: Phase, time: Ms): boolean =>
   phase.kind === 'timed' && phase.ending !== 'known' && quietAt(phase) >= time
 
-/** Those that may lie on these SLOs between two times, in order. So may one without an SLO that was told here, although it doesn't count yet. */
+/** Those that may lie on these SLOs between two times, in order. So may one without an SLO that was reported here, although it doesn't count yet. */
 export async function incidentsOn(reader: Reader, slos: readonly SloRow[], from: Ms, to: Ms): Promise<Incident[]> {
   const ids = slos.map(({ id }) => id)
   const near = await reader.queries.incidentsOn(reader.viewer, ids, from - FIRING_MS, to)
@@ -185,45 +185,45 @@ function openAmong(all: readonly BadNews[], incidents: readonly Incident[], read
   return seen.sort((a, b) => a.toldAt - b.toldAt)
 }
 
-/** The lines that fit a filter and aren't dropped, by their kinds' numbers. */
-export async function findLines(reader: Reader, filter: Omit<Filter<'line'>, 'workspace'>): Promise<Line[]> {
+/** The entries that fit a filter and aren't dropped, by their kinds' numbers. */
+export async function findEntries(reader: Reader, filter: Omit<Filter<'line'>, 'workspace'>): Promise<Entry[]> {
   const { viewer, workspace, queries } = reader
   const all = await queries.lines(viewer, { workspace, isRemoved: false, ...filter })
-  return all.filter((line) => mayRead(viewer, line)).sort((a, b) => a.number - b.number || a.addedAt - b.addedAt)
+  return all.filter((entry) => mayRead(viewer, entry)).sort((a, b) => a.number - b.number || a.addedAt - b.addedAt)
 }
 
 /** A review with as much of it as the viewer may see. */
 export interface SeenReview {
   readonly review: Review
   readonly incidents: readonly Incident[]
-  readonly lines: readonly Line[]
+  readonly entries: readonly Entry[]
 }
 
 /** It only holds actions that belong to no incident. */
-export const hasOnlyActions = ({ incidents, lines }: SeenReview): boolean =>
-  incidents.length === 0 && lines.every(({ kind }) => kind === 'action')
+export const hasOnlyActions = ({ incidents, entries }: SeenReview): boolean =>
+  incidents.length === 0 && entries.every(({ kind }) => kind === 'action')
 
 export async function loadReview(reader: Reader, id: string): Promise<SeenReview | undefined> {
-  const [[review], incidents, lines] = await Promise.all([
+  const [[review], incidents, entries] = await Promise.all([
     reader.queries.find('review', { workspace: reader.workspace, id }),
     findIncidents(reader, { review: id }),
-    findLines(reader, { review: id }),
+    findEntries(reader, { review: id }),
   ])
-  return review && { review, incidents, lines }
+  return review && { review, incidents, entries }
 }
 
-/** Whether a review without an incident in sight has one that the viewer knows of, since it was told in a place that they can read. */
+/** Whether a review without an incident in sight has one that the viewer knows of, since it was reported in a place that they can read. */
 export async function hasOutageOutOfSight({ review, incidents }: SeenReview, reader: Reader): Promise<boolean> {
   if (incidents.length > 0) return false
   const { queries, workspace, viewer } = reader
   const stored = await queries.find('incident', { workspace, review: review.id, isRemoved: false })
-  return stored.some((each) => seesTold(each, undefined, viewer))
+  return stored.some((each) => seesReported(each, undefined, viewer))
 }
 
 /** A review whose incident was joined with another one is empty, so its thread goes on with the one that now has those times. */
 export async function loadFollowed(reader: Reader, id: string): Promise<SeenReview | undefined> {
   const seen = await loadReview(reader, id)
-  if (!seen || seen.incidents.length + seen.lines.length > 0) return seen
+  if (!seen || seen.incidents.length + seen.entries.length > 0) return seen
   const successor = await reader.queries.successorOf(reader.workspace, id)
   const followed = successor === undefined ? undefined : await loadReview(reader, successor)
   if (followed?.incidents.length) return followed

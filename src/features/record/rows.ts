@@ -5,7 +5,7 @@ import { OPEN } from '../../core/access/rules.ts'
 import type { Viewer } from '../../core/access/viewer.ts'
 import { privateTo } from '../../store/audience.ts'
 import { NO_FIELDS } from '../../store/incident-fields.ts'
-import type { Edit, Figures, Incident, Line, Named, Origin, Review, RowKind, Rows } from '../../store/record.ts'
+import type { Edit, Entry, Figures, Incident, Named, Origin, Review, RowKind, Rows } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { figuresOnly } from './phases.ts'
@@ -27,7 +27,7 @@ export const naming = (named: readonly Named[], edit: Edit): Edit => ({ ...edit,
 
 const isPublicOrOpen = ({ here, open, place }: Viewer): boolean => here?.visibility === 'public' || open.has(place)
 
-/** An outage counts for everybody if it's told in its SLO's own channel, or in a public one while that SLO is open. */
+/** An outage counts for everybody if it's reported in its SLO's own channel, or in a public one while that SLO is open. */
 export function audienceFor(slo: SloRow | undefined, toldBy: Origin['toldBy'], reader: Reader): Origin['audience'] {
   const { viewer, context } = reader
   const isUnknown = viewer.here?.visibility === 'unknown'
@@ -101,7 +101,7 @@ export function addedNews(incident: Incident, figures: Figures, origin: Origin):
 const UNSORTED_MS = 30 * DAY_MS
 
 /** It stays where it's written. An unsorted note stays in its thread. */
-export function newLine(given: Pick<Line, 'review' | 'kind' | 'text'> & Partial<Line>, reader: Reader): Line {
+export function newEntry(given: Pick<Entry, 'review' | 'kind' | 'text'> & Partial<Entry>, reader: Reader): Entry {
   const { workspace, viewer, now, context } = reader
   const isUnsorted = given.kind === 'unsorted'
   return {

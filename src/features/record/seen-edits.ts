@@ -1,7 +1,7 @@
-// Cuts an edit or an entry of the log down to what a viewer may see of it, for receipts, notices and the audit log. It's all pure.
+// Cuts an edit or an entry of the log down to what a viewer may see of it, for confirmations, notices and the audit log. It's all pure.
 
 import { mayRead, reachBeyond } from '../../core/access/rules.ts'
-import type { Edit, Entry, Incident } from '../../store/record.ts'
+import type { AuditEntry, Edit, Incident } from '../../store/record.ts'
 import { hereOf, type Reader, seesIncident, withReadableWords } from './reader.ts'
 
 /** Without the words that its reader couldn't have asked for. */
@@ -30,7 +30,7 @@ export function asSeenBy(edit: Edit<'incident'>, reader: Reader): IncidentEdit |
  * Its reason stays where the change was made. Its author is also known wherever its row's channel is read, since that was told. But
  * only members learn who has made it in a closed place.
  */
-export function withReadableAuthor<E extends Pick<Entry, 'place' | 'madeIn' | 'person' | 'reason'>>(
+export function withReadableAuthor<E extends Pick<AuditEntry, 'place' | 'madeIn' | 'person' | 'reason'>>(
   entry: E,
   { viewer }: Reader,
 ): E {

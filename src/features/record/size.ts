@@ -27,12 +27,13 @@ export const FIRING_MS = DAY_MS
 /** An all-clear that comes later than this after the last sign of trouble doesn't tell when it ended. */
 export const LATE_MS = HOUR_MS
 
-export const shareRatio = cacheRecent((share: Fraction): Ratio => {
-  const [part = '1', whole = '1'] = share.split('/')
+export const impactRatio = cacheRecent((impact: Fraction): Ratio => {
+  const [part = '1', whole = '1'] = impact.split('/')
   return ratio(BigInt(part), BigInt(whole))
 })
 
-export const largerShare = (a: Fraction, b: Fraction): Fraction => (compare(shareRatio(a), shareRatio(b)) < 0 ? b : a)
+export const largerImpact = (a: Fraction, b: Fraction): Fraction =>
+  compare(impactRatio(a), impactRatio(b)) < 0 ? b : a
 
 export type Sized = Pick<Figures, 'phases'> & { readonly isLogged?: boolean }
 
@@ -94,11 +95,12 @@ export function fullSizeOf({ phases, isLogged = false }: Sized, now: Ms): Spell[
 }
 
 /** A count of failed events stands in for the impact. */
-export const lacksShare = ({ phases, failed }: Pick<Figures, 'phases' | 'failed'>): boolean =>
+export const lacksImpact = ({ phases, failed }: Pick<Figures, 'phases' | 'failed'>): boolean =>
   failed === null && phases.some(({ share }) => share === null)
 
 /** Whether it has a cost, which takes a length and an impact. */
-export const hasSize = (outage: Sized & Pick<Figures, 'failed'>): boolean => !lacksLength(outage) && !lacksShare(outage)
+export const hasSize = (outage: Sized & Pick<Figures, 'failed'>): boolean =>
+  !lacksLength(outage) && !lacksImpact(outage)
 
 /** An open phase lacks no time, since its end is still to come. */
 export const hasExactLength = (phase: Phase): boolean =>
@@ -121,7 +123,7 @@ export const hasTimes = (outage: Sized, now: Ms): boolean =>
 
 /** Whether it can be logged as it stands. */
 export const isComplete = (outage: Sized & Pick<Figures, 'failed'>, now: Ms): boolean =>
-  hasTimes(outage, now) && !lacksShare(outage)
+  hasTimes(outage, now) && !lacksImpact(outage)
 
 /** The first sign of trouble, or its day. */
 export function startOf({ phases: [first] }: Pick<Figures, 'phases'>): Ms {
@@ -137,11 +139,11 @@ export function extentOf({ phases, isLogged }: Sized): { readonly startsAt: Ms; 
   }
 }
 
-/** Whether each moment of `inner` lies in `outer`, at no larger share. Without a time of day, that takes the same day and no longer length. */
+/** Whether each moment of `inner` lies in `outer`, at no larger impact. Without a time of day, that takes the same day and no longer length. */
 export function liesWithin(inner: readonly Spell[], outer: readonly Spell[]): boolean {
   return inner.every((spell) => {
     const fitting = outer.filter(
-      ({ share, isTimed }) => isTimed === spell.isTimed && largerShare(share, spell.share) === share,
+      ({ share, isTimed }) => isTimed === spell.isTimed && largerImpact(share, spell.share) === share,
     )
     if (!spell.isTimed) return fitting.some(({ from, to }) => from === spell.from && to >= spell.to)
     let covered = -Infinity

@@ -1,7 +1,7 @@
 // Which table holds each kind of row, and how a row is encoded there.
 
 import type { Kysely } from 'kysely'
-import type { Entry, RowKind, Rows } from '../../store/record.ts'
+import type { AuditEntry, RowKind, Rows } from '../../store/record.ts'
 import type { Db } from '../../store/schema.ts'
 
 export type Stored = Record<string, unknown>
@@ -37,7 +37,7 @@ export const TABLES: Readonly<Record<RowKind | 'entry', Table>> = {
   entry: { name: 'changes', key: ['change', 'nth'], json: ['before', 'after'], flags: ['isWaiting', 'isDecision'] },
 }
 
-type AllRows = Rows & { readonly entry: Entry }
+type AllRows = Rows & { readonly entry: AuditEntry }
 export type TableKind = keyof AllRows
 export type RowOf<K extends TableKind> = AllRows[K]
 

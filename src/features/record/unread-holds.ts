@@ -57,13 +57,13 @@ export async function loadUnreadHolds({ store, workspace, slos, now }: Reader): 
   const channels = await queries.channels(workspace, now, now - DAY_MS)
   if (channels.length === 0) return []
   const passes = new Map((await queries.passes(workspace, now - DAY_MS)).map(({ key, at }) => [key, at]))
-  const lastTalkOn = (slo: SloRow): Ms =>
+  const lastMessageOn = (slo: SloRow): Ms =>
     Math.max(0, ...channels.filter((channel) => holdsSlo(channel, slo)).map(({ lastAt }) => Number(lastAt)))
   return [...Map.groupBy(slos, ({ place }) => place)].flatMap(([place, own]) => {
     // One press passes all of a team's SLOs, so their Holds have one date.
-    const since = Math.max(...own.map(lastTalkOn))
+    const since = Math.max(...own.map(lastMessageOn))
     const hold = { workspace, place, id: ID, reason: 'unread', onlyIn: null, link: null } as const
-    const held = own.filter((slo) => lastTalkOn(slo) > (passes.get(passedKey(place)) ?? 0))
+    const held = own.filter((slo) => lastMessageOn(slo) > (passes.get(passedKey(place)) ?? 0))
     return held.map(({ id }) => ({ ...hold, slo: id, since, until: since + DAY_MS }))
   })
 }

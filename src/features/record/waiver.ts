@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { toNumber } from '../../lib/math/rational.ts'
 import type { Edit, Incident } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
-import { isRunning, shareRatio, sizeOf } from './size.ts'
+import { impactRatio, isRunning, sizeOf } from './size.ts'
 
 type Versions = Pick<Edit<'incident'>, 'before' | 'after'>
 
@@ -18,9 +18,9 @@ const levelOf = ({ severity }: Incident): number => SEVERE.get(severity) ?? Infi
 /** What a member has decided on. */
 const termsOf = ({ slo, severity, phases, failed }: Incident): unknown[] => [slo, severity, phases, failed]
 
-/** Its time, weighed by its share. */
+/** Its time, weighed by its impact. */
 const weightOf = (incident: Incident, now: Ms): number =>
-  sizeOf(incident, now).reduce((total, { from, to, share }) => total + (to - from) * toNumber(shareRatio(share)), 0)
+  sizeOf(incident, now).reduce((total, { from, to, share }) => total + (to - from) * toNumber(impactRatio(share)), 0)
 
 /** Nobody knew the size of an outage that was still running, so its end counts as growth. */
 export function outgrowsWaiver(before: Incident, after: Incident, now: Ms): boolean {

@@ -5,7 +5,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { sql } from 'kysely'
 import { firstIdOf, isProgress, PROGRESS } from '../../store/action-progress.ts'
 import { holdingClosed } from '../../store/closing-slos.ts'
-import type { Edit, Entry, Incident, Line, RowKind } from '../../store/record.ts'
+import type { AuditEntry, Edit, Entry, Incident, RowKind } from '../../store/record.ts'
 import { IS_APART } from '../../store/record-rows.ts'
 import type { Db, Engine, Ms } from '../../store/schema.ts'
 import { Conflict } from '../../store/table.ts'
@@ -18,7 +18,7 @@ import { changesWaiver } from './waiver.ts'
 
 /** What all entries of one change have in common. */
 export type Heading = Pick<
-  Entry,
+  AuditEntry,
   | 'workspace'
   | 'change'
   | 'isWaiting'
@@ -73,7 +73,7 @@ export function actOf(edit: Edit): string {
   return kind
 }
 
-export function entryOf(edit: Edit, nth: number, sequence: number, heading: Heading): Entry {
+export function auditEntryOf(edit: Edit, nth: number, sequence: number, heading: Heading): AuditEntry {
   const row = (edit.after ?? edit.before) as { place: string; id?: string; slo?: string | null; incident?: string }
   const incident = edit.kind === 'incident' ? (row as Incident) : undefined
   const act = actOf(edit)
@@ -90,7 +90,7 @@ export function entryOf(edit: Edit, nth: number, sequence: number, heading: Head
     slo: (edit.kind === 'slo' || edit.kind === 'override' ? row.id : row.slo) ?? null,
     incident: incident?.id ?? row.incident ?? null,
     number: incident?.number || null,
-    action: act === PROGRESS ? firstIdOf(row as Line) : null,
+    action: act === PROGRESS ? firstIdOf(row as Entry) : null,
   }
 }
 
@@ -154,7 +154,7 @@ async function highest(
 const nextSequence = async (db: Db, workspace: string): Promise<number> =>
   (await highest(db, 'entry', 'sequence', { workspace })) + 1
 
-/** Gives new incidents and lines their numbers. The log remembers those of incidents that have expired, so none is used twice. */
+/** Gives new incidents and entries their numbers. The log remembers those of incidents that have expired, so none is used twice. */
 async function numbered(db: Db, workspace: string, edits: readonly Edit[]): Promise<Edit[]> {
   const last = new Map<string, number>()
   const newReviews = new Set(edits.flatMap((it) => (it.kind === 'review' && !it.before ? (it.after?.id ?? []) : [])))
@@ -163,7 +163,7 @@ async function numbered(db: Db, workspace: string, edits: readonly Edit[]): Prom
     return last.get(key) as number
   }
   const withIncident = new Set(edits.map((it) => it.kind === 'incident' && it.after?.review))
-  async function nextOfLine({ review, kind }: Line): Promise<number> {
+  async function nextOfEntry({ review, kind }: Entry): Promise<number> {
     const isNew = newReviews.has(review)
     const key = `${review} ${kind}`
     const mayBeApart = kind === 'action' && !withIncident.has(review) && !last.has(key)
@@ -182,7 +182,7 @@ async function numbered(db: Db, workspace: string, edits: readonly Edit[]): Prom
         )
       all.push({ ...edit, after: { ...edit.after, number: await next('incident', load) } })
     } else if (edit.kind === 'line' && edit.after?.number === 0) {
-      all.push({ ...edit, after: { ...edit.after, number: await nextOfLine(edit.after) } })
+      all.push({ ...edit, after: { ...edit.after, number: await nextOfEntry(edit.after) } })
     } else all.push(edit)
   }
   return all
@@ -236,15 +236,15 @@ async function write(
   await insert(
     db,
     'entry',
-    edits.map((edit, nth) => entryOf(edit, nth, sequence, heading)),
+    edits.map((edit, nth) => auditEntryOf(edit, nth, sequence, heading)),
   )
   return edits
 }
 
 /** A watch is no row of the record, so only the log tells that it began or ended. */
-type WatchEntry = Pick<Entry, 'workspace' | 'place' | 'change' | 'at' | 'person' | 'act' | 'purpose'>
+type WatchAuditEntry = Pick<AuditEntry, 'workspace' | 'place' | 'change' | 'at' | 'person' | 'act' | 'purpose'>
 
-async function logWatch(db: Db, entry: WatchEntry): Promise<void> {
+async function logWatch(db: Db, entry: WatchAuditEntry): Promise<void> {
   const sequence = await nextSequence(db, entry.workspace)
   // A change without its first entry can't be undone.
   const values = { ...entry, nth: 1, sequence, isWaiting: 0, madeIn: entry.place, reason: '', kind: 'watch' }
@@ -264,7 +264,7 @@ export function recordWrites(db: Db, engine: Engine) {
       locked(heading.workspace, (step) => write(step, heading, edits, conditions)).catch((error: unknown) =>
         error instanceof Conflict ? undefined : Promise.reject(error),
       ),
-    dropWaiting: ({ workspace, change, at }: Entry): Promise<boolean> => dropWaiting(db, workspace, change, at),
-    logWatch: (entry: WatchEntry): Promise<void> => locked(entry.workspace, (step) => logWatch(step, entry)),
+    dropWaiting: ({ workspace, change, at }: AuditEntry): Promise<boolean> => dropWaiting(db, workspace, change, at),
+    logWatch: (entry: WatchAuditEntry): Promise<void> => locked(entry.workspace, (step) => logWatch(step, entry)),
   }
 }

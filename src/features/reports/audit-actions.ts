@@ -3,15 +3,15 @@
 import { compact } from '../../core/reply.ts'
 import { listText } from '../../lib/format/text.ts'
 import { firstIdOf, type Progress } from '../../store/action-progress.ts'
-import type { Entry, Line } from '../../store/record.ts'
+import type { AuditEntry, Entry } from '../../store/record.ts'
 import { dueText } from '../../values/due-day.ts'
 import { loadHistory } from '../incidents/actions/history.ts'
 import { type Actions, loadActions, loadActionsOn, othersFor } from '../incidents/actions/load.ts'
-import { lineName, seenIncidentsOf } from '../incidents/lines/names.ts'
+import { entryName, seenIncidentsOf } from '../incidents/entries/names.ts'
 import { findIncidents, type Reader } from '../record/reader.ts'
 import type { AuditQuery } from './log-queries.ts'
 
-export interface AuditEntry extends Entry {
+export interface AuditRow extends AuditEntry {
   /** An action's entry comes with its words, since its rows don't say what it's called today. */
   readonly words?: string
   /** What to call its channel, if that isn't the viewer's. */
@@ -19,8 +19,8 @@ export interface AuditEntry extends Entry {
 }
 
 /** After 30 days, it has no owner. */
-type Side = Progress & Partial<Pick<Line, 'owner'>>
-type Step = Omit<Entry, 'before' | 'after'> & { readonly before: Side; readonly after: Side }
+type Side = Progress & Partial<Pick<Entry, 'owner'>>
+type Step = Omit<AuditEntry, 'before' | 'after'> & { readonly before: Side; readonly after: Side }
 
 const hasMoved = ({ before, after }: Step): boolean => before.due !== null && before.due !== after.due
 
@@ -45,7 +45,7 @@ async function loadCovered({ places, slos, isNamed, incident }: AuditQuery, read
   return loadActionsOn(covered, isNamed ? 'none' : othersFor(covered, reader), {}, reader)
 }
 
-export async function actionEntries(query: AuditQuery, reader: Reader): Promise<AuditEntry[]> {
+export async function actionAuditRows(query: AuditQuery, reader: Reader): Promise<AuditRow[]> {
   const { slos, during, before } = query
   const { actions, incidents } = await loadCovered(query, reader)
   const history = await loadHistory(actions, reader)
@@ -63,12 +63,12 @@ export async function actionEntries(query: AuditQuery, reader: Reader): Promise<
       seen.find(({ slo }) => slos.some(({ id }) => id === slo)) ??
       seen[0]
     return {
-      ...(step as Entry),
-      // Whoever asked when the talk was read didn't make the change.
+      ...(step as AuditEntry),
+      // Whoever asked when the messages were read didn't make the change.
       person: step.purpose === 'reading' ? '' : step.person,
       slo: incident?.slo ?? null,
       number: incident?.number ?? null,
-      words: stepText(step, lineName(action, incidents, reader), reader),
+      words: stepText(step, entryName(action, incidents, reader), reader),
     }
   })
 }

@@ -6,7 +6,7 @@ import { mention } from '../../lib/format/mentions.ts'
 import { plural } from '../../lib/format/numbers.ts'
 import { capitalized, listText, withStop } from '../../lib/format/text.ts'
 import { differingFields } from '../../store/incident-fields.ts'
-import type { Edit, Entry, Incident } from '../../store/record.ts'
+import type { AuditEntry, Edit, Incident } from '../../store/record.ts'
 import type { PolicyRow, SloRow } from '../../store/schema.ts'
 import { dayText } from '../../values/time.ts'
 import { timeText } from '../../values/time-text.ts'
@@ -18,7 +18,7 @@ import { spanText } from '../slos/freeze/freezes.ts'
 import { parseSchedule } from '../slos/hours/schedule.ts'
 import { scheduleText } from '../slos/hours/text.ts'
 import { windowAsTyped } from '../slos/objective.ts'
-import type { AuditEntry } from './audit-actions.ts'
+import type { AuditRow } from './audit-actions.ts'
 
 const INCIDENT_VERBS: Readonly<Record<string, string>> = {
   report: 'reported',
@@ -47,7 +47,7 @@ function detailsText(before: Incident, after: Incident, reader: Reader): string 
   ]).join('; ')
 }
 
-function incidentText(entry: Entry, { before, after }: Edit<'incident'>, reader: Reader): string {
+function incidentText(entry: AuditEntry, { before, after }: Edit<'incident'>, reader: Reader): string {
   const row = after ?? before
   const service = sloName(entry.slo, reader) || row?.service
   // Up to 1.14, a whole import had one entry.
@@ -73,7 +73,7 @@ function laterTargetText({ scheduled }: SloRow, { clock }: Reader): string {
 }
 
 /** An approver has to see what would count. */
-function hoursText(slo: SloRow, { at }: Entry): string {
+function hoursText(slo: SloRow, { at }: AuditEntry): string {
   const schedule = parseSchedule(slo.schedule)
   return `its hours, to ${schedule ? scheduleText(schedule, at, Infinity) : 'all time'}`
 }
@@ -84,7 +84,7 @@ function nameThen({ id, name }: SloRow, reader: Reader): string {
   return shown.startsWith(`${name} (#`) ? shown : name
 }
 
-function sloText(entry: Entry, { before, after }: Edit<'slo'>, reader: Reader): string {
+function sloText(entry: AuditEntry, { before, after }: Edit<'slo'>, reader: Reader): string {
   if (!after) return `changed ${sloName(entry.slo, reader) || 'an SLO'}`
   if (after.removed) return `removed the SLO ${nameThen(after, reader)}`
   if (!before || before.removed)
@@ -103,13 +103,13 @@ function sloText(entry: Entry, { before, after }: Edit<'slo'>, reader: Reader): 
   return `changed ${nameThen(after, reader)}${details && ` (${details})`}`
 }
 
-function watchText({ act, purpose, channel: own = 'this channel' }: AuditEntry): string {
+function watchText({ act, purpose, channel: own = 'this channel' }: AuditRow): string {
   const channel = purpose === 'other-channel' ? 'another channel' : own
   return act === 'watch' ? `had me watch ${channel}` : `stopped the watch of ${channel}`
 }
 
 /** An entry from before 3.0 has no rows, and was only about the channel's reviews. */
-function sharingText({ act, before, after }: Entry, channel: string): string {
+function sharingText({ act, before, after }: AuditEntry, channel: string): string {
   if (act === 'guests') return `changed what I post beside guests in ${channel}`
   if (before || after) return `${act === 'share' ? 'opened' : 'closed'} ${channel}`
   return `${act === 'share' ? 'shared' : 'stopped sharing'} the reviews of ${channel}`
@@ -127,7 +127,7 @@ function policyDetails({ before, after }: Edit<'policy'>): string {
   return details.length > 0 ? ` (${details.join('; ')})` : ''
 }
 
-function settingText(entry: AuditEntry): string {
+function settingText(entry: AuditRow): string {
   const edit = entry as Edit
   const verb = entry.before && !entry.after ? 'removed' : 'set'
   const details = edit.kind === 'policy' ? policyDetails(edit) : ''
@@ -143,15 +143,15 @@ function overrideText({ after }: Edit<'override'>, slo: string, { clock }: Reade
   return `opened the gate for ${slo} until ${timeText(after.until, clock)}${passed.length > 0 ? despite : ''}`
 }
 
-function freezeText({ at }: Entry, { before, after }: Edit<'freeze'>, whom: string, { clock }: Reader): string {
+function freezeText({ at }: AuditEntry, { before, after }: Edit<'freeze'>, whom: string, { clock }: Reader): string {
   if (after) return `froze deploys for ${whom} ${spanText(after, at, clock)}`
   if (!before) return `ended the freeze for ${whom}`
   const span = before.since > at || before.until !== null ? ` (${spanText(before, at, clock)})` : ''
   return `${before.since > at ? 'cancelled' : 'ended'} the freeze for ${whom}${span}`
 }
 
-/** What an entry did, such as "excluded #3 on checkout (47 minutes, yesterday 14:02)". It has no note or line. */
-export function entryText(entry: AuditEntry, reader: Reader): string {
+/** What an entry did, such as "excluded #3 on checkout (47 minutes, yesterday 14:02)". It has no note or entry. */
+export function auditEntryText(entry: AuditRow, reader: Reader): string {
   if (entry.kind === 'watch') return watchText(entry)
   const edit = entry as Edit
   const slo = sloName(entry.slo, reader)
@@ -179,7 +179,7 @@ export function entryText(entry: AuditEntry, reader: Reader): string {
   }
 }
 
-function whoText({ person, purpose }: Entry): string {
+function whoText({ person, purpose }: AuditEntry): string {
   if (person) return mention(person)
   if (purpose === 'alert') return 'An alert'
   return purpose === 'reading' ? 'I' : 'Somebody'
@@ -188,16 +188,16 @@ function whoText({ person, purpose }: Entry): string {
 const MOST_NAMED = 3
 
 /** Says who made the entries of one change, who approved that, and why. */
-export function changeSentence(entries: readonly AuditEntry[], reader: Reader): string {
-  const { reason, undoes, purpose, approver } = entries[0] as Entry
-  const named = entries.slice(0, MOST_NAMED).map((entry) => entry.words ?? entryText(entry, reader))
+export function changeSentence(entries: readonly AuditRow[], reader: Reader): string {
+  const { reason, undoes, purpose, approver } = entries[0] as AuditEntry
+  const named = entries.slice(0, MOST_NAMED).map((entry) => entry.words ?? auditEntryText(entry, reader))
   const more = entries.length > MOST_NAMED && `made ${plural(entries.length - MOST_NAMED, 'more change')}`
   const how = undoes ? ' with Undo' : purpose === 'import' ? ' by an import' : ''
   const approved = approver === null ? '' : `, and ${mention(approver)} approved that`
-  const sentence = `${whoText(entries[0] as Entry)} ${listText(compact([...new Set(named), more]))}${how}${approved}.`
+  const sentence = `${whoText(entries[0] as AuditEntry)} ${listText(compact([...new Set(named), more]))}${how}${approved}.`
   return reason ? `${sentence} Reason: ${withStop(reason)}` : sentence
 }
 
 /** The same as a line of the log. */
-export const changeText = (entries: readonly AuditEntry[], reader: Reader): string =>
-  `${capitalized(timeText((entries[0] as Entry).at, reader.clock))}: ${changeSentence(entries, reader)}`
+export const changeText = (entries: readonly AuditRow[], reader: Reader): string =>
+  `${capitalized(timeText((entries[0] as AuditEntry).at, reader.clock))}: ${changeSentence(entries, reader)}`

@@ -1,4 +1,4 @@
-// /slo audit: who did what to outages, actions, SLOs and policies, when and why. A channel's log can be read wherever its lines can.
+// /slo audit: who did what to outages, actions, SLOs and policies, when and why. A channel's log can be read wherever its entries can.
 
 import { z } from 'zod'
 import { mayRead, seesSlo, sharingOf } from '../../core/access/rules.ts'
@@ -9,15 +9,15 @@ import { caveat, note } from '../../core/parts.ts'
 import { buttons, compact, list, type Reply, spans, text } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { Refusal } from '../../lib/refusal.ts'
-import type { BadNews, Edit, Entry, Incident } from '../../store/record.ts'
+import type { AuditEntry, BadNews, Edit, Incident } from '../../store/record.ts'
 import { readPeriod } from '../../values/asked-period.ts'
 import { count } from '../../values/literals.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { findName } from '../../values/slo-names.ts'
 import { findIncident, numberIn, whichIncident, withNumber } from '../incidents/find.ts'
 import { nameAndIncident } from '../incidents/typed-which.ts'
+import type { Turn } from '../record/confirmation.ts'
 import { findIncidents, hereOf, openReader, type Reader, seesNews } from '../record/reader.ts'
-import type { Turn } from '../record/receipt.ts'
 import { BY_ID, idIn } from '../record/refs.ts'
 import { asSeenBy, withReadableAuthor } from '../record/seen-edits.ts'
 import { actOf } from '../record/writes.ts'
@@ -25,12 +25,12 @@ import { MOST_LISTED } from '../slos/budget-json.ts'
 import { sloMeant } from '../slos/meant.ts'
 import { exclusiveEnd } from '../slos/objective.ts'
 import { incidentNumber, oneOf, sloName } from '../slos/options.ts'
-import { type AuditEntry, actionEntries } from './audit-actions.ts'
+import { type AuditRow, actionAuditRows } from './audit-actions.ts'
 import { changeText } from './audit-text.ts'
 import { type AuditQuery, logQueries } from './log-queries.ts'
 import { namesText } from './scope.ts'
 
-const entryFields = z.strictObject({
+const auditEntryFields = z.strictObject({
   /** The same for all entries of one change. */
   id: z.number(),
   at: z.string(),
@@ -42,7 +42,7 @@ const entryFields = z.strictObject({
   incident: z.number().nullable(),
   reason: z.string(),
 })
-export const auditAnswer = z.strictObject({ type: z.literal('audit'), entries: z.array(entryFields) })
+export const auditAnswer = z.strictObject({ type: z.literal('audit'), entries: z.array(auditEntryFields) })
 
 const EXAMPLE = '/slo audit'
 const PAGE = 12
@@ -104,9 +104,9 @@ async function queryFor(name: string | undefined, which: string | undefined, tur
 }
 
 /** At least a page of changes and one more, the latest first. */
-async function loadEntries(query: AuditQuery, turn: Turn): Promise<AuditEntry[]> {
+async function loadAuditEntries(query: AuditQuery, turn: Turn): Promise<AuditRow[]> {
   const latest = turn.store.use(logQueries).latest(turn.workspace, query, PAGE + 1)
-  const all = await Promise.all([latest, query.isOnlyDecisions ? [] : actionEntries(query, turn)])
+  const all = await Promise.all([latest, query.isOnlyDecisions ? [] : actionAuditRows(query, turn)])
   return all.flat().sort((a, b) => b.sequence - a.sequence || a.nth - b.nth)
 }
 
@@ -118,11 +118,11 @@ function seesRow({ kind, before, after }: Edit, disputed: readonly Incident[], r
 }
 
 /** Without its row, only the place where a report was made tells who could see it. */
-const seesEmptied = ({ kind, madeIn }: Entry, { viewer }: Reader): boolean =>
+const seesEmptied = ({ kind, madeIn }: AuditEntry, { viewer }: Reader): boolean =>
   (kind !== 'news' && kind !== 'hold') || madeIn === hereOf(viewer) || mayRead(viewer, { place: madeIn })
 
 /** The log shows no more of a row than the viewer could see of that. */
-function asSeenEntry(entry: AuditEntry, disputed: readonly Incident[], reader: Reader): AuditEntry | undefined {
+function asSeenAuditEntry(entry: AuditRow, disputed: readonly Incident[], reader: Reader): AuditRow | undefined {
   const edit = entry as Edit
   const shown = withReadableAuthor(entry, reader)
   if (!edit.before && !edit.after) return seesEmptied(entry, reader) ? shown : undefined
@@ -133,10 +133,7 @@ function asSeenEntry(entry: AuditEntry, disputed: readonly Incident[], reader: R
 }
 
 /** The entries of each change that the viewer may see. A setting from another channel gets that one's name. */
-export async function seenChanges(
-  changes: readonly (readonly AuditEntry[])[],
-  reader: Reader,
-): Promise<AuditEntry[][]> {
+export async function seenChanges(changes: readonly (readonly AuditRow[])[], reader: Reader): Promise<AuditRow[][]> {
   const all = changes.flat()
   const id = all.flatMap(({ kind, incident }) => (kind === 'news' && incident) || [])
   const elsewhere = all.flatMap(({ place, slo, number }) =>
@@ -146,15 +143,15 @@ export async function seenChanges(
     id.length > 0 ? findIncidents(reader, { id, isRemoved: [true, false] }) : [],
     reader.store.use(logQueries).channelNames(reader.workspace, elsewhere),
   ])
-  const channelOf = ({ place }: Entry): string | undefined =>
+  const channelOf = ({ place }: AuditEntry): string | undefined =>
     place === reader.viewer.place ? undefined : (names.get(place) ?? 'another channel')
   const seen = changes.map((entries) =>
-    entries.flatMap((entry) => asSeenEntry({ ...entry, channel: channelOf(entry) }, disputed, reader) ?? []),
+    entries.flatMap((entry) => asSeenAuditEntry({ ...entry, channel: channelOf(entry) }, disputed, reader) ?? []),
   )
   return seen.filter(({ length }) => length > 0)
 }
 
-const entryJson = ({
+const auditEntryJson = ({
   sequence,
   at,
   person,
@@ -163,7 +160,7 @@ const entryJson = ({
   slo,
   number,
   reason,
-}: Entry): z.infer<typeof entryFields> => ({
+}: AuditEntry): z.infer<typeof auditEntryFields> => ({
   id: sequence,
   at: new Date(at).toISOString(),
   person: person || null,
@@ -202,7 +199,7 @@ export const audit = subcommand({
   async run({ name, incident, only, before }, context, raw): Promise<Reply<z.infer<typeof auditAnswer>>> {
     const turn = await openReader(context)
     const query = { ...(await queryFor(name, incident, turn)), before, isOnlyDecisions: only !== undefined }
-    const found = await loadEntries(query, turn)
+    const found = await loadAuditEntries(query, turn)
     const changes = [...Map.groupBy(found, ({ sequence }) => sequence)]
     const page = changes.slice(0, PAGE)
     const reader = withForgottenSlos(turn)
@@ -223,7 +220,7 @@ export const audit = subcommand({
         caveat(lines.length > 0 && closed),
         note(hasOlder && lines.length > 0 && 'There are older changes.'),
       ]),
-      answer: { type: 'audit', entries: shown.flatMap((entries) => entries.slice(0, MOST_LISTED)).map(entryJson) },
+      answer: { type: 'audit', entries: shown.flatMap((entries) => entries.slice(0, MOST_LISTED)).map(auditEntryJson) },
     }
   },
 })

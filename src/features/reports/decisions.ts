@@ -4,7 +4,7 @@ import { compact } from '../../core/reply.ts'
 import { mention } from '../../lib/format/mentions.ts'
 import { capitalized, withStop } from '../../lib/format/text.ts'
 import { compare, type Ratio, ZERO } from '../../lib/math/rational.ts'
-import type { Edit, Entry, Incident } from '../../store/record.ts'
+import type { AuditEntry, Edit, Incident } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { dayText, HOUR_MS } from '../../values/time.ts'
 import { budgetOf } from '../budgets/math/error-budget.ts'
@@ -17,7 +17,7 @@ import { asCounted, type Lowered } from '../slos/exclusions.ts'
 import { spentBy } from '../slos/ledger.ts'
 import { objectiveAt, targetAsRatio } from '../slos/objective.ts'
 import { isReplanning } from '../slos/replanned.ts'
-import { entryText } from './audit-text.ts'
+import { auditEntryText } from './audit-text.ts'
 import { isOver, mayBeMissed, resultOf } from './result.ts'
 
 export interface Decisions {
@@ -30,7 +30,7 @@ export interface Decisions {
 
 /** A late change, with the incident as it was before. */
 interface GivenBack {
-  readonly entry: Entry
+  readonly entry: AuditEntry
   readonly before: Incident
 }
 
@@ -40,7 +40,7 @@ function costOf(incident: Incident | null | undefined, budget: Budget): Ratio {
 }
 
 /** The first late change of each incident that lowered its cost, if that's still lower. Exclusions in force are listed apart. */
-function givenBack(entries: readonly Entry[], budget: Budget, reader: Reader): GivenBack[] {
+function givenBack(entries: readonly AuditEntry[], budget: Budget, reader: Reader): GivenBack[] {
   const current = new Map(budget.incidents.map((each) => [each.id, each]))
   const found = new Map<string, GivenBack>()
   for (const entry of entries) {
@@ -59,10 +59,14 @@ function givenBack(entries: readonly Entry[], budget: Budget, reader: Reader): G
 }
 
 /** The exclusions that have ended since, each with the entry that ended it. Deploys may have got a yes meanwhile. */
-function endedExclusions(entries: readonly Entry[], { slo, period, incidents }: Budget, reader: Reader): Entry[][] {
+function endedExclusions(
+  entries: readonly AuditEntry[],
+  { slo, period, incidents }: Budget,
+  reader: Reader,
+): AuditEntry[][] {
   const ofPeriod = new Set<string | null>(incidents.map(({ id }) => id))
-  const inForce = new Map<string, Entry>()
-  const ended: Entry[][] = []
+  const inForce = new Map<string, AuditEntry>()
+  const ended: AuditEntry[][] = []
   for (const entry of entries) {
     const { kind, before, after } = entry as Edit
     if (kind !== 'incident' || entry.slo !== slo.id || !before || !after || !seesIncident(after, reader)) continue
@@ -76,22 +80,22 @@ function endedExclusions(entries: readonly Entry[], { slo, period, incidents }: 
   return ended
 }
 
-function hasChanged(entry: Entry, field: 'target' | 'traffic' | 'schedule'): boolean {
+function hasChanged(entry: AuditEntry, field: 'target' | 'traffic' | 'schedule'): boolean {
   const { kind, before, after } = entry as Edit
   return kind === 'slo' && !!before && !!after && (before[field] ?? null) !== (after[field] ?? null)
 }
 
-const isOfTarget = (entry: Entry): boolean => hasChanged(entry, 'target')
-const isOfCounting = (entry: Entry): boolean => hasChanged(entry, 'traffic') || hasChanged(entry, 'schedule')
+const isOfTarget = (entry: AuditEntry): boolean => hasChanged(entry, 'target')
+const isOfCounting = (entry: AuditEntry): boolean => hasChanged(entry, 'traffic') || hasChanged(entry, 'schedule')
 
-/** The changes of hours or traffic that came over an hour after an outage was told, and so may have made it cheaper. */
-function lateRecounts(entries: readonly Entry[], { incidents }: Budget): Entry[] {
-  const firstToldAt = Math.min(...incidents.map(({ toldAt }) => toldAt))
-  return entries.filter((entry) => isOfCounting(entry) && entry.at - firstToldAt > HOUR_MS)
+/** The changes of hours or traffic that came over an hour after an outage was reported, and so may have made it cheaper. */
+function lateRecounts(entries: readonly AuditEntry[], { incidents }: Budget): AuditEntry[] {
+  const firstReportedAt = Math.min(...incidents.map(({ toldAt }) => toldAt))
+  return entries.filter((entry) => isOfCounting(entry) && entry.at - firstReportedAt > HOUR_MS)
 }
 
 /** The SLO with the hours and the traffic that it had before such a change. */
-function countingBefore(entry: Entry, slo: SloRow): SloRow {
+function countingBefore(entry: AuditEntry, slo: SloRow): SloRow {
   const { traffic = null, schedule = null } = (entry as Edit<'slo'>).before ?? slo
   return { ...slo, traffic, schedule, history: '[]' }
 }
@@ -104,7 +108,7 @@ function effectOf(
   budget: Budget,
   target: string,
   earlier: readonly Incident[],
-  recounts: readonly Entry[],
+  recounts: readonly AuditEntry[],
 ): Decisions['effect'] {
   const result = resultOf(budget)
   if (['missed', 'off-track', 'unmeasured', 'untracked'].includes(result)) return undefined
@@ -131,15 +135,15 @@ export function exclusionsEffect({ budget, replanned = [] }: Lowered): Decisions
 }
 
 /** @param entries of the SLO's channel, since the period began. */
-export function decisionsOn(budget: Budget, logged: readonly Entry[], reader: Reader): Decisions {
+export function decisionsOn(budget: Budget, logged: readonly AuditEntry[], reader: Reader): Decisions {
   const { slo, period, incidents, target } = budget
   const entries = logged.map((entry) => withReadableAuthor(entry, reader))
-  function lineOf(entry: Entry): string {
+  function lineOf(entry: AuditEntry): string {
     const who = entry.person ? mention(entry.person) : 'Somebody'
     const why = entry.reason ? ` Reason: ${withStop(entry.reason)}` : ''
-    return `${capitalized(dayText(entry.at, reader.clock))}: ${who} ${entryText(entry, reader)}.${why}`
+    return `${capitalized(dayText(entry.at, reader.clock))}: ${who} ${auditEntryText(entry, reader)}.${why}`
   }
-  const exclusionOf = ({ id }: Incident): Entry | undefined =>
+  const exclusionOf = ({ id }: Incident): AuditEntry | undefined =>
     entries.findLast(({ incident, act }) => incident === id && act === 'exclude')
   function uncountedLine(incident: Incident): string {
     const entry = exclusionOf(incident)
@@ -161,7 +165,7 @@ export function decisionsOn(budget: Budget, logged: readonly Entry[], reader: Re
     ...ofPeriod.filter((entry) => entry.act === 'override' || isOfTarget(entry) || isOfCounting(entry)).map(lineOf),
     first !== target && `${slo.name} began the period with a target of ${first}%, and is judged by ${target}%.`,
   ])
-  function groundOf(what: string, entry: Entry | undefined): string {
+  function groundOf(what: string, entry: AuditEntry | undefined): string {
     return `${entry?.person ? `${mention(entry.person)}'s` : 'the'} ${what}`
   }
   const excluded = incidents.filter(({ counts }) => counts === 'excluded')

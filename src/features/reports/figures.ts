@@ -68,12 +68,12 @@ function timeToRepair(outage: Outage, now: Ms): Ms | undefined {
 
 /** @param others the outages of the same review, since a detection belongs to the nearest */
 function timeToDetect(outage: Outage, others: readonly Outage[]): Ms | undefined {
-  const [{ incident, lines }] = outage
+  const [{ incident, entries }] = outage
   const [first] = incident.phases
-  if (first?.kind !== 'timed' || first.lacksStart || lines.length === 0) return undefined
+  if (first?.kind !== 'timed' || first.lacksStart || entries.length === 0) return undefined
   const start = startOf(incident)
   const incidentsOf = (rows: readonly Listed[]): Incident[] => rows.map((row) => row.incident)
-  const at = detectionOf({ incidents: incidentsOf(outage), all: incidentsOf(others.flat()), lines })?.happenedAt
+  const at = detectionOf({ incidents: incidentsOf(outage), all: incidentsOf(others.flat()), entries })?.happenedAt
   // An alert exactly at the start means that the real start was probably earlier.
   return at === undefined || at === start ? undefined : Math.max(0, at - start)
 }

@@ -1,6 +1,6 @@
-// What a review can lack, and the lines that fill each gap.
+// What a review can lack, and the entries that fill each gap.
 
-import { CAUSES, kindOfLabel, LESSONS, type LineKind } from '../record/line-kinds.ts'
+import { CAUSES, type EntryKind, kindOfLabel, LESSONS } from '../record/entry-kinds.ts'
 import { oneOf } from '../slos/options.ts'
 
 export const GAPS = {
@@ -8,10 +8,10 @@ export const GAPS = {
   actions: { kinds: ['action'], phrase: 'without actions' },
   lessons: { kinds: LESSONS, phrase: 'without lessons' },
   review: { kinds: [...CAUSES, ...LESSONS, 'action'], phrase: 'without a review' },
-} as const satisfies Record<string, { readonly kinds: readonly LineKind[]; readonly phrase: string }>
+} as const satisfies Record<string, { readonly kinds: readonly EntryKind[]; readonly phrase: string }>
 export type Gap = keyof typeof GAPS
 
-/** No line fills this one. It only counts where a postmortem is owed, or may be. */
+/** No entry fills this one. It only counts where a postmortem is owed, or may be. */
 export const POSTMORTEM = 'postmortem'
 type Missing = Gap | typeof POSTMORTEM
 

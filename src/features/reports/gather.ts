@@ -2,7 +2,7 @@
 
 import { OPEN } from '../../core/access/rules.ts'
 import { storedPastReadings } from '../../store/past-readings.ts'
-import type { BadNews, Edit, Entry } from '../../store/record.ts'
+import type { AuditEntry, BadNews, Edit } from '../../store/record.ts'
 import type { Ms, PastReadingRow, SloRow } from '../../store/schema.ts'
 import { watchQueries } from '../../store/watches.ts'
 import type { Period } from '../../values/budget-period.ts'
@@ -85,9 +85,9 @@ export interface Report {
   readonly owedBefore: readonly PostmortemState[]
   /** Something in the period may tell of an outage, and wasn't read. */
   readonly hasHold: boolean
-  /** It stays true after the hold for that talk has lapsed. */
-  readonly hasUnreadTalk: boolean
-  /** The readings of past talk of this channel, or ordered in it, that may have covered some of the period. */
+  /** It stays true after the hold for those messages has lapsed. */
+  readonly hasUnreadMessages: boolean
+  /** The readings of past messages of this channel, or ordered in it, that may have covered some of the period. */
   readonly past: readonly PastReadingRow[]
 }
 
@@ -151,7 +151,7 @@ function standingOf(budget: Budget, months: readonly Budget[], decisionsOf: (bud
 }
 
 /** An override also bears on the period that it reaches into. */
-function lastsUntil(entry: Entry, all: readonly Entry[]): Ms {
+function lastsUntil(entry: AuditEntry, all: readonly AuditEntry[]): Ms {
   const { kind, after } = entry as Edit
   if (kind !== 'override' || !after) return entry.at
   const next = all.find((each) => each.kind === kind && each.slo === entry.slo && each.sequence > entry.sequence)
@@ -202,7 +202,7 @@ async function loadCauses(
     ...(await groupByCause([...older, ...recent], repeats)),
   ]
   const history = await loadHistory(
-    groups.flatMap(({ told }) => told.flatMap(({ row }) => row.lines)),
+    groups.flatMap(({ told }) => told.flatMap(({ row }) => row.entries)),
     reader,
   )
   return {
@@ -219,14 +219,14 @@ export async function gatherReport(request: ReportRequest, reader: Reader): Prom
   const earlier = periodBefore(period, zone)
   const places = [...new Set(slos.map(({ place }) => place))]
   const hasOpenSlo = slos.some(({ shared }) => shared === OPEN)
-  const [loaded, entries, actions, holds, measurements, past, hasUnreadTalk] = await Promise.all([
+  const [loaded, entries, actions, holds, measurements, past, hasUnreadMessages] = await Promise.all([
     loadListed(reader, slos, { from: earlier.from, to: period.to + ZONES_APART }),
     reader.store.use(logQueries).revisions(workspace, places, period.from - ZONES_APART - LONGEST_OVERRIDE_MS),
     loadOpenActions(reader, slos, { withOwn: !request.isNamed }),
     loadHolds(reader),
     loadMeasurements(slos, period, reader),
     reader.store.use(storedPastReadings).around(reader.viewer),
-    reader.store.use(watchQueries).hasUnreadTalk(workspace, places, hasOpenSlo, period),
+    reader.store.use(watchQueries).hasUnreadMessages(workspace, places, hasOpenSlo, period),
   ])
   const incidents = loaded.map(({ incident }) => incident)
   const badNews = await badNewsFor(reader, incidents)
@@ -260,7 +260,7 @@ export async function gatherReport(request: ReportRequest, reader: Reader): Prom
     postmortems: [...postmortems.values()],
     owedBefore: owedBefore.filter(({ incidents }) => !incidents.some(({ review }) => postmortems.has(review))),
     past: places.includes(reader.viewer.place) ? past.filter(({ orderedAt }) => orderedAt >= period.from) : [],
-    hasUnreadTalk,
+    hasUnreadMessages,
     hasHold: holds.some((hold) => hold.since < period.to && slos.some((slo) => countsOn(hold, slo, reader))),
   }
 }

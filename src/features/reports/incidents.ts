@@ -24,7 +24,7 @@ import { toNumber } from '../../lib/math/rational.ts'
 import { omitUndefined } from '../../lib/omit-undefined.ts'
 import { FIELDS_USAGE, mapFields } from '../../store/incident-fields.ts'
 import { isoText } from '../../values/time-text.ts'
-import { titleLineOf } from '../incidents/detection.ts'
+import { titleEntryOf } from '../incidents/detection.ts'
 import { refOf } from '../incidents/find.ts'
 import type { PostmortemState } from '../incidents/postmortem/state.ts'
 import { stateFields, stateJson } from '../incidents/postmortem/state-text.ts'
@@ -127,9 +127,9 @@ function listJson(listing: Listing, reader: Reader): ListJson {
 function rowOf(row: Listed, { only, headings }: Listing, reader: Reader<Context>): Row {
   const { incident } = row
   const which = { incident: refOf(incident) }
-  const lines = headings.filter(({ review }) => review === incident.review)
-  const title = titleLineOf(lines)?.text
-  const [cause] = textsOf({ ...row, lines }, ['cause'])
+  const entries = headings.filter(({ review }) => review === incident.review)
+  const title = titleEntryOf(entries)?.text
+  const [cause] = textsOf({ ...row, entries }, ['cause'])
   const words = new Set(compact([title, cause]).filter((each) => each !== incident.note))
   return {
     text: spans(incidentLine(incident, reader, { withService: only === undefined || row.slo !== only })),

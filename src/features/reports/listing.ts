@@ -2,7 +2,7 @@
 
 import type { Context } from '../../core/context.ts'
 import { type Args, optional } from '../../core/option.ts'
-import type { Line } from '../../store/record.ts'
+import type { Entry } from '../../store/record.ts'
 import type { Ms, SloRow } from '../../store/schema.ts'
 import { readPeriod } from '../../values/asked-period.ts'
 import { yesOrNo } from '../../values/choice.ts'
@@ -10,7 +10,7 @@ import { periodBefore } from '../../values/period-before.ts'
 import { findName, nameKey } from '../../values/slo-names.ts'
 import { othersFor } from '../incidents/actions/load.ts'
 import { mayBeOwed, type PostmortemState, type PostmortemStates } from '../incidents/postmortem/state.ts'
-import { findLines, type Reader } from '../record/reader.ts'
+import { findEntries, type Reader } from '../record/reader.ts'
 import { isExact, lacksEnd } from '../record/size.ts'
 import { MOST_LISTED } from '../slos/budget-json.ts'
 import { keepsZone } from '../slos/hours/change.ts'
@@ -51,7 +51,7 @@ export interface Listing {
   readonly all: readonly Listed[]
   readonly rows: readonly Listed[]
   /** The titles and causes of the rows that are shown. */
-  readonly headings: readonly Line[]
+  readonly headings: readonly Entry[]
   readonly figures: PeriodFigures
   readonly before: PeriodFigures | undefined
   readonly measurements: Measurements
@@ -132,7 +132,7 @@ export async function loadListing(args: ListArgs, reader: Reader<Context>): Prom
     filter: args,
     all,
     rows,
-    headings: await findLines(reader, { review, kind: ['title', 'cause'] }),
+    headings: await findEntries(reader, { review, kind: ['title', 'cause'] }),
     figures: figuresIn(passing, period, now),
     before: earlier && figuresIn(passing, earlier, now),
     measurements,

@@ -1,13 +1,13 @@
 // The queries that read the log of changes for the audit log and for reports.
 
 import { type RawBuilder, sql } from 'kysely'
-import type { Entry } from '../../store/record.ts'
+import type { AuditEntry } from '../../store/record.ts'
 import type { Db, Ms, SloRow } from '../../store/schema.ts'
 import { matching } from '../record/queries.ts'
 import { decode, untyped } from '../record/tables.ts'
 
-/** A review's own lines stay out, since each has readers of its own. audit-actions.ts adds the actions that have moved. */
-export const AUDITED: readonly Entry['kind'][] = [
+/** A review's own entries stay out, since each has readers of its own. audit-actions.ts adds the actions that have moved. */
+export const AUDITED: readonly AuditEntry['kind'][] = [
   'incident',
   'news',
   'hold',
@@ -57,7 +57,7 @@ export function logQueries(db: Db) {
       .where(matching({ ...columns, isWaiting: false }))
   return {
     /** The entries of the latest changes, the latest change first. */
-    async latest(workspace: string, query: AuditQuery, changes: number): Promise<Entry[]> {
+    async latest(workspace: string, query: AuditQuery, changes: number): Promise<AuditEntry[]> {
       const { places, slos, isNamed, incident, during, before } = query
       const isOnSlo = matching({ slo: slos.map(({ id }) => id) })
       let fitting = applied({ workspace, place: places, kind: AUDITED }).where(IS_NO_REPEAT)
@@ -78,7 +78,7 @@ export function logQueries(db: Db) {
       return new Map(rows.map(({ place, name }) => [place, `#${name}`]))
     },
     /** What these channels have decided or corrected since a time, in order. */
-    async revisions(workspace: string, places: readonly string[], since: Ms): Promise<Entry[]> {
+    async revisions(workspace: string, places: readonly string[], since: Ms): Promise<AuditEntry[]> {
       const entries = applied({ workspace, place: places, kind: ['incident', 'override', 'slo'] })
         .where('at', '>=', since)
         .where(sql<boolean>`(kind = 'override' or ${sql.ref('before')} is not null)`)

@@ -46,9 +46,9 @@ export interface Measurements {
   readonly limits: string
 }
 
-function costIn(told: Incident, budget: Budget, measured: Measured, since: number): WindowShare | undefined {
+function costIn(reported: Incident, budget: Budget, measured: Measured, since: number): WindowShare | undefined {
   const { now, period } = budget
-  const incident = asMeasured(told, budget)
+  const incident = asMeasured(reported, budget)
   const spells = sizeOf(incident, now)
   const end = spells.at(-1)?.to ?? 0
   const isLoggedWithTimes = incident.isLogged && spells.every(({ isTimed }) => isTimed)

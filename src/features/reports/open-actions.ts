@@ -2,17 +2,17 @@
 
 import { plural } from '../../lib/format/numbers.ts'
 import { listText } from '../../lib/format/text.ts'
-import type { Incident, Line } from '../../store/record.ts'
+import type { Entry, Incident } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { loadHistory, slipOf } from '../incidents/actions/history.ts'
 import { byDueDay, loadActionsOn, othersFor } from '../incidents/actions/load.ts'
-import { isOverdue, lineText } from '../incidents/lines/json.ts'
-import { onePerService, seenIncidentsOf } from '../incidents/lines/names.ts'
+import { entryText, isOverdue } from '../incidents/entries/json.ts'
+import { onePerService, seenIncidentsOf } from '../incidents/entries/names.ts'
 import { incidentName } from '../record/describe.ts'
 import { actionsElsewhereText } from '../record/elsewhere.ts'
 import type { Reader } from '../record/reader.ts'
 
-export interface ListedAction extends Pick<Line, 'id' | 'due' | 'place'> {
+export interface ListedAction extends Pick<Entry, 'id' | 'due' | 'place'> {
   readonly words: string
 }
 
@@ -40,19 +40,24 @@ export async function loadOpenActions(
   const { actions: open, incidents } = await loadActionsOn(slos, others, { isDone: false }, reader)
   const [history, elsewhere] = await Promise.all([loadHistory(open, reader), actionsElsewhereText(slos, reader)])
   const ids = new Set<string | null>(slos.map(({ id }) => id))
-  const incidentsOf = (action: Line): Incident[] =>
+  const incidentsOf = (action: Entry): Incident[] =>
     seenIncidentsOf(action, incidents, reader).filter(({ slo }) => ids.has(slo))
-  function stateOf(action: Line): 'overdue' | 'postponed' | 'unplanned' | 'onTime' {
+  function stateOf(action: Entry): 'overdue' | 'postponed' | 'unplanned' | 'onTime' {
     if (isOverdue(action, reader)) return 'overdue'
     const slip = slipOf(action, history)
     if (slip && (action.due === null || action.due > slip.firstDue)) return 'postponed'
     return action.owner === null || action.due === null ? 'unplanned' : 'onTime'
   }
-  const apartName = ({ review, number }: Line): string => (incidents.has(review) ? '' : `Action ${number}: `)
-  function listed(action: Line): ListedAction {
+  const apartName = ({ review, number }: Entry): string => (incidents.has(review) ? '' : `Action ${number}: `)
+  function listed(action: Entry): ListedAction {
     const names = listText(onePerService(incidentsOf(action), reader).map((each) => incidentName(each, reader)))
     const name = names ? `${names}, action ${action.number}: ` : apartName(action)
-    return { id: action.id, due: action.due, place: action.place, words: `${name}${lineText(action, reader, history)}` }
+    return {
+      id: action.id,
+      due: action.due,
+      place: action.place,
+      words: `${name}${entryText(action, reader, history)}`,
+    }
   }
   const { overdue = [], postponed = [], unplanned = [] } = Object.groupBy(open.toSorted(byDueDay), stateOf)
   return {

@@ -50,7 +50,7 @@ function overlapping(outages: readonly Outage[], now: Ms): Outage[][] {
 
 const reviewOf = ([{ incident }]: Outage): string => incident.review
 
-/** The groups that may be one outage which was told in several places. */
+/** The groups that may be one outage which was reported in several places. */
 export const findOverlaps = ({ outages }: PeriodFigures, now: Ms): Outage[][] =>
   overlapping(outages, now).filter((group) => new Set(group.map(reviewOf)).size > 1)
 

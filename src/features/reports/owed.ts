@@ -6,13 +6,13 @@ import { type Block, bold, compact, type Row, rows, spans, text } from '../../co
 import { countText, plural } from '../../lib/format/numbers.ts'
 import { capitalized, listText } from '../../lib/format/text.ts'
 import { ratio } from '../../lib/math/rational.ts'
-import type { Incident, Line } from '../../store/record.ts'
+import type { Entry, Incident } from '../../store/record.ts'
 import type { Ms, SloRow } from '../../store/schema.ts'
 import { pastDayText } from '../../values/day.ts'
 import { DAY_MS } from '../../values/time.ts'
-import { titleLineOf } from '../incidents/detection.ts'
+import { titleEntryOf } from '../incidents/detection.ts'
+import { onePerService } from '../incidents/entries/names.ts'
 import { refOf } from '../incidents/find.ts'
-import { onePerService } from '../incidents/lines/names.ts'
 import type { Ground, Measure } from '../incidents/postmortem/owed.ts'
 import {
   isOwed,
@@ -40,7 +40,7 @@ const measureBy =
     const costs = incidents.map(costOf)
     if (!costs.every((each) => each !== undefined)) return undefined
     const seen = ratio(Math.round(costs.reduce((total, { share }) => total + share, 0) * PRECISION), PRECISION)
-    return { seen, feared: seen }
+    return { seen, withUnconfirmed: seen }
   }
 
 export function loadStatesOf(
@@ -111,10 +111,10 @@ export function postmortemLines(states: readonly PostmortemState[], reader: Read
 
 export const MOST_OWED = 20
 
-function rowOf(state: PostmortemState, headings: readonly Line[], reader: Reader<Context>): Row {
+function rowOf(state: PostmortemState, headings: readonly Entry[], reader: Reader<Context>): Row {
   const { button } = reader.context
   const first = state.incidents[0] as Incident
-  const title = titleLineOf(headings.filter(({ review }) => review === first.review))?.text ?? first.note
+  const title = titleEntryOf(headings.filter(({ review }) => review === first.review))?.text ?? first.note
   const lead = state.incidents.find((each) => each.lead)?.lead
   const waive = waiveCall(state, reader)
   return {
@@ -132,7 +132,7 @@ export interface OwedList {
   /** What the list covers, such as "for checkout in May 2027". Empty if that's all there is. */
   readonly scope: string
   /** The titles of those that are shown. */
-  readonly headings: readonly Line[]
+  readonly headings: readonly Entry[]
 }
 
 export function owedBlocks({ owed, scope, headings }: OwedList, reader: Reader<Context>): Block[] {

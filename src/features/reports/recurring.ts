@@ -20,7 +20,7 @@ export interface Recurring {
   readonly before: number
 }
 
-export interface Told {
+export interface OutageWithCause {
   readonly row: Listed
   readonly cause: string
 }
@@ -30,18 +30,19 @@ export interface CauseGroup {
   readonly kind: string
   readonly isRecorded: boolean
   /** At least two outages, in order. */
-  readonly told: readonly Told[]
+  readonly told: readonly OutageWithCause[]
 }
 
-const causesIn = ({ lines, incident }: Listed): string[] => causesOf({ lines, incidents: [incident] })
+const causesIn = ({ entries, incident }: Listed): string[] => causesOf({ entries, incidents: [incident] })
 
 /** So "the cert expired" and "expired cert" are the same. */
 const wordsOf = (cause: string): string => [...new Set(keywords(cause))].sort().join(' ')
 
 /** One for each outage, so that a cause doesn't seem to recur just because it hit several SLOs. */
-function separate(all: readonly Told[]): Told[] {
+function separate(all: readonly OutageWithCause[]): OutageWithCause[] {
   const byTimes = new Map(all.map((each) => [`${each.row.incident.startsAt} ${each.row.incident.endsAt}`, each]))
-  const reviewOf = ({ row }: Told): string => (row.lines.length > 0 ? row.incident.review : row.incident.id)
+  const reviewOf = ({ row }: OutageWithCause): string =>
+    row.entries.length > 0 ? row.incident.review : row.incident.id
   return [...new Map([...byTimes.values()].map((each) => [reviewOf(each), each])).values()]
 }
 
@@ -85,7 +86,7 @@ export async function groupByCause(outages: readonly Outage[], repeats: Repeats)
   if (told.length < 2) return []
   const kinds = await firstsAlike(told.map(({ cause }) => cause))
   const all = told.filter(({ cause }) => kinds.has(cause))
-  const mayBeGuessed = ({ row }: Told, at: number): boolean => at === 0 || !repeats.has(row.incident.review)
+  const mayBeGuessed = ({ row }: OutageWithCause, at: number): boolean => at === 0 || !repeats.has(row.incident.review)
   return [...Map.groupBy(all, ({ cause }) => kinds.get(cause) ?? cause)]
     .map(([kind, group]) => ({ kind, isRecorded: false, told: separate(group).filter(mayBeGuessed) }))
     .filter(({ told }) => told.length > 1)

@@ -3,16 +3,16 @@
 import { compact } from '../../core/reply.ts'
 import { plural } from '../../lib/format/numbers.ts'
 import { quoted } from '../../lib/refusal.ts'
-import type { Line } from '../../store/record.ts'
+import type { Entry } from '../../store/record.ts'
 import type { Period } from '../../values/budget-period.ts'
 import { keywords } from '../../values/keywords.ts'
 import { dayText } from '../../values/time.ts'
 import { type History, wasOpenAt } from '../incidents/actions/history.ts'
-import { lineText } from '../incidents/lines/json.ts'
+import { entryText } from '../incidents/entries/json.ts'
 import { incidentName } from '../record/describe.ts'
 import type { Reader } from '../record/reader.ts'
 import { startOf } from '../record/size.ts'
-import { type CauseGroup, nameOfCause, type Told } from './recurring.ts'
+import { type CauseGroup, nameOfCause, type OutageWithCause } from './recurring.ts'
 import { namesText } from './scope.ts'
 
 export interface Relapse {
@@ -20,33 +20,34 @@ export interface Relapse {
   readonly cause: string
   readonly isRecorded: boolean
   /** The outage that has come back. For a guess, it's the one whose review has the actions. */
-  readonly first: Told
+  readonly first: OutageWithCause
   /** All that had this cause. */
-  readonly told: readonly Told[]
+  readonly told: readonly OutageWithCause[]
   /** The period's repeats. For a guess, only those during which an action was open. */
-  readonly again: readonly Told[]
+  readonly again: readonly OutageWithCause[]
   /** Those that are still open come first, and then those that name the cause. */
-  readonly actions: readonly Line[]
+  readonly actions: readonly Entry[]
 }
 
-const startOfTold = ({ row }: Told): number => startOf(row.incident)
+const startOfOutage = ({ row }: OutageWithCause): number => startOf(row.incident)
 
-const actionsOf = ({ row }: Told): Line[] => row.lines.filter(({ kind }) => kind === 'action')
+const actionsOf = ({ row }: OutageWithCause): Entry[] => row.entries.filter(({ kind }) => kind === 'action')
 
-function likeliestFirst(actions: readonly Line[], cause: string): Line[] {
+function likeliestFirst(actions: readonly Entry[], cause: string): Entry[] {
   const words = new Set(keywords(cause))
-  const namesCause = ({ text }: Line): number => Number(keywords(text).some((word) => words.has(word)))
+  const namesCause = ({ text }: Entry): number => Number(keywords(text).some((word) => words.has(word)))
   return actions.toSorted((a, b) => Number(a.isDone) - Number(b.isDone) || namesCause(b) - namesCause(a))
 }
 
 /** It goes by the earliest review that had an action open. */
 function guessedRelapse(group: CauseGroup, period: Period, history: History): Relapse | undefined {
   const { told } = group
-  const ofPeriod = told.filter((each) => startOfTold(each) >= period.from)
+  const ofPeriod = told.filter((each) => startOfOutage(each) >= period.from)
   for (const first of told) {
     const all = actionsOf(first)
-    const later = all.length > 0 ? ofPeriod.filter((each) => startOfTold(each) > startOfTold(first)) : []
-    const wasOpen = (action: Line, during: Told): boolean => wasOpenAt(action, startOfTold(during), history)
+    const later = all.length > 0 ? ofPeriod.filter((each) => startOfOutage(each) > startOfOutage(first)) : []
+    const wasOpen = (action: Entry, during: OutageWithCause): boolean =>
+      wasOpenAt(action, startOfOutage(during), history)
     const again = later.filter((each) => all.some((action) => wasOpen(action, each)))
     if (again.length === 0) continue
     const { cause } = first
@@ -65,10 +66,10 @@ function guessedRelapse(group: CauseGroup, period: Period, history: History): Re
 /** Its actions are those that are still open, and those that came too late for a repeat. */
 function recordedRelapse(group: CauseGroup, period: Period, history: History): Relapse | undefined {
   const [first, ...later] = group.told
-  const again = later.filter((each) => startOfTold(each) >= period.from)
+  const again = later.filter((each) => startOfOutage(each) >= period.from)
   if (!first || again.length === 0) return undefined
-  const cameTooLate = (action: Line, own: Told): boolean =>
-    again.some((each) => startOfTold(each) > startOfTold(own) && wasOpenAt(action, startOfTold(each), history))
+  const cameTooLate = (action: Entry, own: OutageWithCause): boolean =>
+    again.some((each) => startOfOutage(each) > startOfOutage(own) && wasOpenAt(action, startOfOutage(each), history))
   const actions = group.told.flatMap((own) => actionsOf(own).filter((each) => !each.isDone || cameTooLate(each, own)))
   const { cause } = nameOfCause(group)
   return { ...group, cause, first, again, actions: likeliestFirst(actions, cause) }
@@ -97,21 +98,21 @@ export const recordingLine = ({ first, again }: Relapse): string =>
 
 const MOST_ACTIONS = 2
 
-export const shownActions = ({ actions }: Relapse): readonly Line[] => actions.slice(0, MOST_ACTIONS)
+export const shownActions = ({ actions }: Relapse): readonly Entry[] => actions.slice(0, MOST_ACTIONS)
 
 /** Such as "“the disk filled up”: #4 on api (12 May), after #1 on api (7 Apr). Finish its action 1: rotate the logs (Ben, …)." */
 export function relapseText(relapse: Relapse, reader: Reader, history: History): string {
   const { cause, isRecorded, first, told, again, actions } = relapse
-  function outageText(outage: Told): string {
+  function outageText(outage: OutageWithCause): string {
     const hasOwnCause = ![cause, ''].includes(outage.cause)
-    const details = compact([dayText(startOfTold(outage), reader.clock), hasOwnCause && quoted(outage.cause, 100)])
+    const details = compact([dayText(startOfOutage(outage), reader.clock), hasOwnCause && quoted(outage.cause, 100)])
     return `${incidentName(outage.row.incident, reader)} (${details.join(', ')})`
   }
-  function todoText(action: Line): string {
+  function todoText(action: Entry): string {
     const own = told.find(({ row }) => row.incident.review === action.review) ?? first
     const name = `action ${action.number} of #${own.row.incident.number}`
     const lead = action.isDone ? `Check that ${name} is enough` : `Finish ${name}`
-    return `${lead}: ${lineText(action, reader, history)}.`
+    return `${lead}: ${entryText(action, reader, history)}.`
   }
   const repeat = again.length === 1 ? ' repeats' : ' repeat'
   const more = actions.length - MOST_ACTIONS

@@ -5,8 +5,8 @@ import { type Block, compact, heading, list, spans, text } from '../../core/repl
 import { countText, plural } from '../../lib/format/numbers.ts'
 import { uncapitalized } from '../../lib/format/text.ts'
 import { compare, type Ratio, sign, toNumber } from '../../lib/math/rational.ts'
-import { titleLineOf } from '../incidents/detection.ts'
-import { decidedText } from '../incidents/lines/json.ts'
+import { titleEntryOf } from '../incidents/detection.ts'
+import { decidedText } from '../incidents/entries/json.ts'
 import { isOutage } from '../record/counts-on.ts'
 import { figuresText, incidentName, lengthText } from '../record/describe.ts'
 import type { Reader } from '../record/reader.ts'
@@ -142,7 +142,7 @@ function incidentTable({ rows, standings, measurements }: Report, reader: Reader
     figuresText(row.incident, reader.clock),
     row.incident.severity ?? '',
     costText(row),
-    textsOf(row, ['cause'])[0] ?? titleLineOf(row.lines)?.text ?? row.incident.note,
+    textsOf(row, ['cause'])[0] ?? titleEntryOf(row.entries)?.text ?? row.incident.note,
   ])
   const earlier = rows.length - MOST_LISTED
   return [
@@ -177,10 +177,10 @@ function actionSections({ actions, relapses }: Report): Block[] {
 }
 
 const decidedIn = ({ rows }: Report, reader: Reader): string[] =>
-  asOutages(rows.filter(({ incident }) => isOutage(incident))).flatMap(([{ incident, lines }]) =>
-    lines
+  asOutages(rows.filter(({ incident }) => isOutage(incident))).flatMap(([{ incident, entries }]) =>
+    entries
       .filter(({ kind }) => kind === 'decision')
-      .map((line) => `${incidentName(incident, reader)}: ${line.text} (${decidedText(line, reader)})`),
+      .map((entry) => `${incidentName(incident, reader)}: ${entry.text} (${decidedText(entry, reader)})`),
   )
 
 /** People are still mentions in it. */

@@ -167,13 +167,24 @@ function measuredText(budget: Budget, { clock }: Reader): string {
 
 /** What the report can't know of. */
 export function limitsText(
-  { request: { slos }, actions, standings, measurements, hasHold, hasUnreadTalk, past, figures: { period } }: Report,
+  {
+    request: { slos },
+    actions,
+    standings,
+    measurements,
+    hasHold,
+    hasUnreadMessages,
+    past,
+    figures: { period },
+  }: Report,
   reader: Reader,
 ): string {
   const young = slos.filter((slo) => !slo.indicator && savedAt(slo) >= period.from + DAY_MS && savedAt(slo) < period.to)
   return compact([
     hasHold && "There may be an outage that I don't know of. /slo deploy says why.",
-    hasUnreadTalk && !hasHold && "There are messages from that time that I couldn't read, so an outage may be missing.",
+    hasUnreadMessages &&
+      !hasHold &&
+      "There are messages from that time that I couldn't read, so an outage may be missing.",
     pastRecordText(past, reader.clock.zone),
     young.length > 0 &&
       (recordFromOf(past) ?? Infinity) > period.from &&

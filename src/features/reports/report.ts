@@ -25,7 +25,7 @@ import { Refusal } from '../../lib/refusal.ts'
 import { readPeriod } from '../../values/asked-period.ts'
 import { calendarUnit } from '../../values/calendar-unit.ts'
 import { isoText } from '../../values/time-text.ts'
-import { lineFields, linesJson } from '../incidents/lines/json.ts'
+import { entriesJson, entryFields } from '../incidents/entries/json.ts'
 import { mayBeOwed, type PostmortemState } from '../incidents/postmortem/state.ts'
 import { stateFields, stateJson } from '../incidents/postmortem/state-text.ts'
 import { openReader, type Reader } from '../record/reader.ts'
@@ -82,9 +82,9 @@ export const reportAnswer = figuresAnswer.extend({
   trend: z.strictObject({ repair: trendAnswer, detect: trendAnswer }),
   recurring: z.array(z.strictObject({ cause: z.string(), count: z.number(), before: z.number() })),
   /** The causes that came back while these actions were open. */
-  relapses: z.array(z.strictObject({ cause: z.string(), count: z.number(), actions: z.array(lineFields) })),
+  relapses: z.array(z.strictObject({ cause: z.string(), count: z.number(), actions: z.array(entryFields) })),
   /** What people have recorded: the first incident's number, the period's that repeat it, and their open actions. */
-  repeats: z.array(z.strictObject({ first: z.number(), again: z.array(z.number()), actions: z.array(lineFields) })),
+  repeats: z.array(z.strictObject({ first: z.number(), again: z.array(z.number()), actions: z.array(entryFields) })),
   /** The downtime of the logged outages, each weighed by its share. */
   weightedSeconds: z.number(),
   overdue: z.number(),
@@ -158,14 +158,14 @@ function reportJson(report: Report, markdown: string): ReportJson {
       .map(({ cause, again, actions }) => ({
         cause,
         count: again.length,
-        actions: linesJson(actions, report.history),
+        actions: entriesJson(actions, report.history),
       })),
     repeats: report.relapses
       .filter(({ isRecorded }) => isRecorded)
       .map(({ first, again, actions }) => ({
         first: first.row.incident.number,
         again: again.map(({ row }) => row.incident.number),
-        actions: linesJson(
+        actions: entriesJson(
           actions.filter(({ isDone }) => !isDone),
           report.history,
         ),

@@ -1,10 +1,10 @@
-// Loads the incidents of a list or a report, each with its SLO, its review's lines and its cost.
+// Loads the incidents of a list or a report, each with its SLO, its review's entries and its cost.
 
 import { mayRead } from '../../core/access/rules.ts'
 import { type Ratio, ratio, ZERO } from '../../lib/math/rational.ts'
 import { cacheRecent } from '../../lib/runtime/recent.ts'
-import type { LineKind } from '../../store/line-groups.ts'
-import type { Incident, Line, Review } from '../../store/record.ts'
+import type { EntryKind } from '../../store/entry-groups.ts'
+import type { Entry, Incident, Review } from '../../store/record.ts'
 import type { Ms, SloRow } from '../../store/schema.ts'
 import type { Period } from '../../values/budget-period.ts'
 import { countedLength } from '../../values/hours/counted.ts'
@@ -12,7 +12,7 @@ import { budgetOf } from '../budgets/math/error-budget.ts'
 import { serviceOf } from '../record/describe.ts'
 import { type Elsewhere, findElsewhere } from '../record/elsewhere.ts'
 import { inParts } from '../record/queries.ts'
-import { findIncidents, findLines, incidentsOn, inOrder, type Reader, sloOf } from '../record/reader.ts'
+import { findEntries, findIncidents, incidentsOn, inOrder, type Reader, sloOf } from '../record/reader.ts'
 import { incidentCosts, mayTouch } from '../slos/budget.ts'
 import { shareOfBudget } from '../slos/budget-json.ts'
 import type { Ledger } from '../slos/ledger.ts'
@@ -25,8 +25,8 @@ export interface Listed {
   readonly slo: SloRow | undefined
   readonly name: string
   /** Those of its review that can be read here. */
-  readonly lines: readonly Line[]
-  /** Its review may have lines that can't be read here, so it isn't known to lack any. */
+  readonly entries: readonly Entry[]
+  /** Its review may have entries that can't be read here, so it isn't known to lack any. */
   readonly isHidden: boolean
   /** What other public channels have for its review. */
   readonly elsewhere: readonly Elsewhere[]
@@ -40,7 +40,7 @@ function hasClosedTeam(incident: Incident, reader: Reader): boolean {
   return place !== reader.viewer.place && !mayRead(reader.viewer, { place })
 }
 
-/** Those of these reviews whose lines can all be read here. Most are the channel's own, which needn't be loaded. */
+/** Those of these reviews whose entries can all be read here. Most are the channel's own, which needn't be loaded. */
 async function readableAmong(ids: readonly string[], reader: Reader): Promise<ReadonlySet<string>> {
   const { workspace, viewer, queries } = reader
   const readable = new Set(viewer.isPrivate ? [] : await queries.reviewsOf(workspace, viewer.place))
@@ -52,8 +52,8 @@ async function readableAmong(ids: readonly string[], reader: Reader): Promise<Re
 export interface LoadOptions {
   /** Also this channel's outages of services without an SLO, or all that can be read. */
   readonly withServices?: boolean | 'all'
-  /** Only lines of these kinds. Loading all of them takes as long as loading the incidents. */
-  readonly kinds?: readonly LineKind[] | undefined
+  /** Only entries of these kinds. Loading all of them takes as long as loading the incidents. */
+  readonly kinds?: readonly EntryKind[] | undefined
 }
 
 /** Those that may lie in a stretch of time, in order. */
@@ -78,18 +78,18 @@ export async function asListed(
 ): Promise<Listed[]> {
   if (incidents.length === 0) return []
   const ids = [...new Set(incidents.map(({ review }) => review))]
-  const [readable, elsewhere, lines] = await Promise.all([
+  const [readable, elsewhere, entries] = await Promise.all([
     readableAmong(ids, reader),
     findElsewhere(ids, reader),
-    inParts(ids, (review) => findLines(reader, { review, ...(kinds && { kind: kinds }) })),
+    inParts(ids, (review) => findEntries(reader, { review, ...(kinds && { kind: kinds }) })),
   ])
-  const linesOf = Map.groupBy(lines, ({ review }) => review)
+  const entriesOf = Map.groupBy(entries, ({ review }) => review)
   const partsOf = Map.groupBy(elsewhere, ({ review }) => review)
   return incidents.map((incident) => ({
     incident,
     slo: sloOf(incident, reader),
     name: serviceOf(incident, reader),
-    lines: linesOf.get(incident.review) ?? [],
+    entries: entriesOf.get(incident.review) ?? [],
     elsewhere: partsOf.get(incident.review) ?? [],
     isHidden: !readable.has(incident.review) || hasClosedTeam(incident, reader),
   }))
@@ -102,8 +102,8 @@ export const isLogged = ({ incident }: Listed): boolean => incident.isLogged
 
 export const isCounted = ({ incident }: Listed): boolean => incident.counts === 'yes'
 
-export const textsOf = ({ lines }: Listed, kinds: readonly LineKind[]): string[] =>
-  kinds.flatMap((kind) => lines.filter((line) => line.kind === kind).map(({ text }) => text))
+export const textsOf = ({ entries }: Listed, kinds: readonly EntryKind[]): string[] =>
+  kinds.flatMap((kind) => entries.filter((entry) => entry.kind === kind).map(({ text }) => text))
 
 function ledgerFor(slo: SloRow, period: Period, now: Ms): Ledger {
   const scheduled = withSchedule(slo, period, now)

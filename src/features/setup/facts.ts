@@ -11,8 +11,8 @@ import { WORKSPACE } from '../../store/audience.ts'
 import type { PlaceRow, SloRow, TokenRow, WatchRow } from '../../store/schema.ts'
 import { watchQueries } from '../../store/watches.ts'
 import { approversOf } from '../record/approvers.ts'
+import type { Turn } from '../record/confirmation.ts'
 import { openReader } from '../record/reader.ts'
-import type { Turn } from '../record/receipt.ts'
 import type { Policy } from '../slos/policies.ts'
 import { setupQueries } from './queries.ts'
 
@@ -195,5 +195,5 @@ export const isAmong = (channels: readonly Pick<Channel, 'place'>[], { place }: 
   channels.some((each) => each.place === place)
 
 /** Whether the operator's settings allow watching. */
-export const mayWatch = ({ model, talkReader }: Context): boolean =>
-  model?.mayWrite === true && talkReader?.watcher.isOn === true
+export const mayWatch = ({ model, messageReader }: Context): boolean =>
+  model?.mayWrite === true && messageReader?.watcher.isOn === true

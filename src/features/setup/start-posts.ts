@@ -4,7 +4,7 @@ import pLimit from 'p-limit'
 import { mayHaveOutsiders, type Poster } from '../../core/platform/adapter.ts'
 import { type Block, code, text } from '../../core/reply.ts'
 import { mention } from '../../lib/format/mentions.ts'
-import type { Turn } from '../record/receipt.ts'
+import type { Turn } from '../record/confirmation.ts'
 import { monthlyPost } from '../reports/monthly.ts'
 import { weeklyPost } from '../reports/weekly.ts'
 import { type Channel, isAmong } from './facts.ts'
@@ -27,7 +27,7 @@ export interface PostsOutcome {
   readonly why?: string
 }
 
-const posterOf = ({ context }: Turn): Poster | undefined => context.talkReader?.watcher.poster
+const posterOf = ({ context }: Turn): Poster | undefined => context.messageReader?.watcher.poster
 
 /** Resolves to whether the post may have arrived. */
 export async function announce(place: string, what: string, blocks: readonly Block[], turn: Turn): Promise<boolean> {

@@ -10,7 +10,7 @@ import { parseLine, readAlias } from '../../core/run/typed-command.ts'
 import { beginningsOf } from '../../values/leading.ts'
 import { nameKey } from '../../values/slo-names.ts'
 
-const OF_LINES: readonly Call['form'][] = ['note', 'line', 'change-action']
+const OF_ENTRIES: readonly Call['form'][] = ['note', 'line', 'change-action']
 
 /** A term and a question are for /nines itself, and a bare "/nines review" starts one. */
 function staysWithHome(rest: string, { library }: Context): boolean {
@@ -43,7 +43,7 @@ export async function readAfterHome(
   const { name } = read.call.raw
   if (name && !(await owned.command.names?.(context))?.some((each) => nameKey(each) === nameKey(name))) return undefined
   // "/nines incident severity levels" mustn't change an incident.
-  return lookUp || !isWrite(commands, read.call) || OF_LINES.includes(read.call.form)
+  return lookUp || !isWrite(commands, read.call) || OF_ENTRIES.includes(read.call.form)
     ? { act: 'call', ...read }
     : undefined
 }

@@ -1,66 +1,66 @@
-// The buttons under every change: Undo takes it back, and Yes or Approve makes one that has been waiting. All find its receipt here.
+// The buttons under every change: Undo takes it back, and Yes or Approve makes one that has been waiting. All find its confirmation here.
 
 import { needed, optional } from '../../core/option.ts'
 import type { Reply } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { Refusal } from '../../lib/refusal.ts'
 import { yesOrNo } from '../../values/choice.ts'
-import { importReceipt, unimportReceipt } from '../imports/receipts.ts'
-import { mutedReceipt } from '../incidents/actions/reminders.ts'
-import { trackerReceipt } from '../incidents/actions/tracker.ts'
-import { fieldsReceipt, newsReceipt } from '../incidents/edit.ts'
-import { holdReceipt } from '../incidents/holds.ts'
-import { joinedReviewsReceipt } from '../incidents/join.ts'
-import { linesReceipt } from '../incidents/lines/receipt.ts'
-import { postmortemReceipt } from '../incidents/postmortem/keep.ts'
-import { waiverReceipt } from '../incidents/postmortem/waive.ts'
-import { incidentReceipt } from '../incidents/receipt.ts'
-import { deletionReceipt } from '../incidents/remove.ts'
-import { sameReceipt } from '../incidents/same.ts'
-import { sharingReceipt } from '../incidents/sharing/channel.ts'
-import { sharedReceipt } from '../incidents/sharing/review.ts'
-import { approveChange, type Change, declineChange, loadEntries, undoChange } from '../record/change.ts'
+import { importConfirmation, unimportConfirmation } from '../imports/confirmations.ts'
+import { mutedConfirmation } from '../incidents/actions/reminders.ts'
+import { trackerConfirmation } from '../incidents/actions/tracker.ts'
+import { incidentConfirmation } from '../incidents/confirmation.ts'
+import { fieldsConfirmation, newsConfirmation } from '../incidents/edit.ts'
+import { entriesConfirmation } from '../incidents/entries/confirmation.ts'
+import { holdConfirmation } from '../incidents/holds.ts'
+import { joinedReviewsConfirmation } from '../incidents/join.ts'
+import { postmortemConfirmation } from '../incidents/postmortem/keep.ts'
+import { waiverConfirmation } from '../incidents/postmortem/waive.ts'
+import { deletionConfirmation } from '../incidents/remove.ts'
+import { sameConfirmation } from '../incidents/same.ts'
+import { sharingConfirmation } from '../incidents/sharing/channel.ts'
+import { impactdConfirmation } from '../incidents/sharing/review.ts'
+import { approveChange, type Change, declineChange, loadAuditEntries, undoChange } from '../record/change.ts'
+import type { Confirmation, Turn } from '../record/confirmation.ts'
 import { openReader } from '../record/reader.ts'
-import type { Receipt, Turn } from '../record/receipt.ts'
-import { freezeReceipt } from '../slos/freeze/command.ts'
+import { freezeConfirmation } from '../slos/freeze/command.ts'
 import { words } from '../slos/options.ts'
-import { overrideReceipt } from '../slos/override.ts'
-import { policyReceipt } from '../slos/policy.ts'
-import { sloReceipt } from '../slos/set.ts'
+import { overrideConfirmation } from '../slos/override.ts'
+import { policyConfirmation } from '../slos/policy.ts'
+import { sloConfirmation } from '../slos/set.ts'
 import { decisionReply } from './decisions/text.ts'
 
 /** By a change's purpose, or else by the kind of its first edit. */
-const RECEIPTS: Readonly<Record<string, Receipt>> = {
-  'start-over': deletionReceipt,
-  'delete-review': deletionReceipt,
-  'join-reviews': joinedReviewsReceipt,
-  incident: incidentReceipt,
-  news: newsReceipt,
-  review: fieldsReceipt,
-  line: linesReceipt,
-  slo: sloReceipt,
-  policy: policyReceipt,
-  override: overrideReceipt,
-  freeze: freezeReceipt,
-  import: importReceipt,
-  unimport: unimportReceipt,
-  postmortem: postmortemReceipt,
-  waiver: waiverReceipt,
-  'share-lines': sharedReceipt,
-  tracker: trackerReceipt,
-  sharing: sharingReceipt,
-  muted: mutedReceipt,
-  same: sameReceipt,
-  hold: holdReceipt,
+const CONFIRMATIONS: Readonly<Record<string, Confirmation>> = {
+  'start-over': deletionConfirmation,
+  'delete-review': deletionConfirmation,
+  'join-reviews': joinedReviewsConfirmation,
+  incident: incidentConfirmation,
+  news: newsConfirmation,
+  review: fieldsConfirmation,
+  line: entriesConfirmation,
+  slo: sloConfirmation,
+  policy: policyConfirmation,
+  override: overrideConfirmation,
+  freeze: freezeConfirmation,
+  import: importConfirmation,
+  unimport: unimportConfirmation,
+  postmortem: postmortemConfirmation,
+  waiver: waiverConfirmation,
+  'share-lines': impactdConfirmation,
+  tracker: trackerConfirmation,
+  sharing: sharingConfirmation,
+  muted: mutedConfirmation,
+  same: sameConfirmation,
+  hold: holdConfirmation,
 }
 
-export const receiptOf = (change: Change, turn: Turn): Reply | Promise<Reply> =>
-  ((RECEIPTS[change.purpose ?? ''] ?? RECEIPTS[change.edits[0]?.kind ?? '']) as Receipt)(change, turn)
+export const confirmationOf = (change: Change, turn: Turn): Reply | Promise<Reply> =>
+  ((CONFIRMATIONS[change.purpose ?? ''] ?? CONFIRMATIONS[change.edits[0]?.kind ?? '']) as Confirmation)(change, turn)
 
-/** An approval, or an Undo in the policy's channel, may be pressed far from the team that a receipt speaks to. */
+/** An approval, or an Undo in the policy's channel, may be pressed far from the team that a confirmation speaks to. */
 async function pressReply(change: Change, turn: Turn): Promise<Reply> {
   const { decision: answered } = change
-  if (!answered || answered.state === 'made') return receiptOf(change, turn)
+  if (!answered || answered.state === 'made') return confirmationOf(change, turn)
   return { public: true, ...(await decisionReply(answered, turn)) }
 }
 
@@ -99,7 +99,7 @@ export const decision = subcommand({
   options: { change: needed(CHANGE, 'Which change') },
   async run({ change }, context): Promise<Reply> {
     const turn = await openReader(context)
-    const entries = await loadEntries(change, turn)
+    const entries = await loadAuditEntries(change, turn)
     const state = entries[0].isWaiting ? 'waiting' : 'made'
     return { private: true, ...(await decisionReply({ state, entries, places: [] }, turn)) }
   },

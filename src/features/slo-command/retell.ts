@@ -1,4 +1,4 @@
-// Words a saved change again for another reader, so that a receipt can be posted beside guests.
+// Words a saved change again for another reader, so that a confirmation can be posted beside guests.
 
 import { mayRead } from '../../core/access/rules.ts'
 import type { Call } from '../../core/call.ts'
@@ -7,7 +7,7 @@ import type { Reply } from '../../core/reply.ts'
 import type { Edit } from '../../store/record.ts'
 import { openReader, type Reader, seesIncident } from '../record/reader.ts'
 import { withReadableEdit } from '../record/seen-edits.ts'
-import { receiptOf } from './changes.ts'
+import { confirmationOf } from './changes.ts'
 
 function isReadable(edit: Edit, reader: Reader): boolean {
   const { viewer } = reader
@@ -25,7 +25,7 @@ export async function retell({ raw: { change: id = '' } }: Call, context: Contex
   const [first] = entries
   if (!first || !edits.every((edit) => isReadable(edit, turn))) return undefined
   const { reason, purpose } = first
-  return receiptOf(
+  return confirmationOf(
     { id, edits: edits.map((edit) => withReadableEdit(edit, turn)), reason, purpose, isUndo: false },
     turn,
   )

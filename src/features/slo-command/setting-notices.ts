@@ -11,11 +11,11 @@ import { mention } from '../../lib/format/mentions.ts'
 import { type Change, undoCall } from '../record/change.ts'
 import { changesChannelSetting, isChannelSetting } from '../record/exposure.ts'
 import { openReader } from '../record/reader.ts'
-import { receiptOf } from './changes.ts'
+import { confirmationOf } from './changes.ts'
 
 const MOST_SHOWN = 3
 
-/** It has the receipts that the channel would have got for the same settings. */
+/** It has the confirmations that the channel would have got for the same settings. */
 export async function settingNotices(change: Change, context: Context, poster: Poster): Promise<Notice[]> {
   const viewer = viewerOf(context.asker)
   if (!changesChannelSetting(change.edits, viewer)) return []
@@ -24,12 +24,12 @@ export async function settingNotices(change: Change, context: Context, poster: P
   const reader = await anyReaderIn({ workspace, place }, { store: await context.store(), poster }, now)
   const there = await openReader({ ...context, asker: { ...reader, person }, thread: {}, channels: undefined })
   const settings = change.edits.filter(isChannelSetting)
-  const receipts = await Promise.all(
-    settings.slice(0, MOST_SHOWN).map((edit) => receiptOf({ ...change, edits: [edit], purpose: null }, there)),
+  const confirmations = await Promise.all(
+    settings.slice(0, MOST_SHOWN).map((edit) => confirmationOf({ ...change, edits: [edit], purpose: null }, there)),
   )
   const blocks = [
     text(`${mention(person)}, from a private thread:`),
-    ...receipts.flatMap((receipt) => withoutButtons(receipt).blocks),
+    ...confirmations.flatMap((confirmation) => withoutButtons(confirmation).blocks),
     ...(settings.length > MOST_SHOWN ? [text(`And ${settings.length - MOST_SHOWN} more.`)] : []),
     ...buttons([postButton('Undo', undoCall(change))]),
   ]

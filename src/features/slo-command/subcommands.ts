@@ -2,7 +2,7 @@
 
 import { ask } from '../../assistant/assistant.ts'
 import { write } from '../../assistant/drafts/write.ts'
-import { catchUp } from '../../assistant/talk/catch-up.ts'
+import { catchUp } from '../../assistant/messages/catch-up.ts'
 import { watch } from '../../assistant/watching/order.ts'
 import { tidy } from '../../assistant/watching/past/tidy.ts'
 import type { Command } from '../../core/command.ts'
@@ -19,6 +19,12 @@ import { settle } from '../incidents/all-clear.ts'
 import { answerTrouble } from '../incidents/answer-trouble.ts'
 import { edit } from '../incidents/edit.ts'
 import { end } from '../incidents/end.ts'
+import { addForm } from '../incidents/entries/from-message.ts'
+import { line } from '../incidents/entries/line.ts'
+import { note } from '../incidents/entries/note.ts'
+import { secondCause } from '../incidents/entries/second-cause.ts'
+import { sortNotes } from '../incidents/entries/sort.ts'
+import { entriesWithoutIncident } from '../incidents/entries/without-incident.ts'
 import { exclude, include } from '../incidents/exclude.ts'
 import { logForm } from '../incidents/forms/log-form.ts'
 import { startReview } from '../incidents/forms/open.ts'
@@ -28,12 +34,6 @@ import { answerHold } from '../incidents/holds.ts'
 import { answerReview } from '../incidents/interview/answer.ts'
 import { interview } from '../incidents/interview/ask.ts'
 import { join } from '../incidents/join.ts'
-import { addForm } from '../incidents/lines/from-message.ts'
-import { line } from '../incidents/lines/line.ts'
-import { note } from '../incidents/lines/note.ts'
-import { secondCause } from '../incidents/lines/second-cause.ts'
-import { sortNotes } from '../incidents/lines/sort.ts'
-import { linesWithoutIncident } from '../incidents/lines/without-incident.ts'
 import { confirm } from '../incidents/log/confirm.ts'
 import { log } from '../incidents/log/log.ts'
 import { tell } from '../incidents/log/tell.ts'
@@ -140,7 +140,7 @@ export const SUBCOMMANDS: Command['subcommands'] = {
   'log-document': logDocument,
   timeline: keepTimeline,
   'drop-postmortem': dropPostmortem,
-  'lines-without-incident': linesWithoutIncident,
+  'lines-without-incident': entriesWithoutIncident,
   add: addForm,
   'save-review': saveReview,
   'second-cause': secondCause,

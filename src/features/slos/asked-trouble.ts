@@ -9,10 +9,10 @@ import type { Figures, Incident } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { areOfOneTeam, rivalsFor } from '../../values/slo-names.ts'
 import { DAY_MS } from '../../values/time.ts'
-import { figuresText, phaseShareText } from '../record/describe.ts'
+import type { Turn } from '../record/confirmation.ts'
+import { figuresText, phaseImpactText } from '../record/describe.ts'
 import { failingPhase, figuresOnly } from '../record/phases.ts'
 import { sloOf } from '../record/reader.ts'
-import type { Turn } from '../record/receipt.ts'
 import { BY_ID, idIn, shownRefOf } from '../record/refs.ts'
 import { EVERYTHING, isOpen, lacksLength, mayOverlap, spellOf } from '../record/size.ts'
 import { rivalsText, usualSlos } from './choose.ts'
@@ -42,7 +42,7 @@ function yesLabel(figures: Figures, { clock }: Turn): string {
   const [first] = figures.phases
   if (first?.kind === 'timed' && first.lacksStart && isOpen(first)) {
     const isPartial = first.share !== null && first.share.value !== EVERYTHING
-    return isPartial ? `It's failing now, ${phaseShareText(first.share)}` : "It's failing now"
+    return isPartial ? `It's failing now, ${phaseImpactText(first.share)}` : "It's failing now"
   }
   if (lacksLength(figures) && !figures.phases.some(isOpen)) return 'Yes'
   return `Yes, ${figuresText(figures, clock).replace(', impact unknown', '')}`

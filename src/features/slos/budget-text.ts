@@ -21,7 +21,7 @@ import {
   ZERO,
 } from '../../lib/math/rational.ts'
 import type { Incident } from '../../store/record.ts'
-import { isRunning, lacksLength, lacksShare } from '../record/size.ts'
+import { isRunning, lacksImpact, lacksLength } from '../record/size.ts'
 import { type Budget, isMet, leftAfter, newsAsOutages } from './budget.ts'
 import { limitText } from './hours/text.ts'
 import { asMeasured } from './ledger.ts'
@@ -140,7 +140,7 @@ function lackText(outages: readonly Incident[], budgets: readonly Budget[]): str
   if (only.toldBy === 'guest') return " (a guest's report)"
   if (only.slo === null && only.service === null) return ' (SLO unknown)'
   if (lacksLength(only)) return ' (length unknown)'
-  if (lacksShare(only)) return ' (impact unknown)'
+  if (lacksImpact(only)) return ' (impact unknown)'
   return budgets.some(({ slo, measured }) => measured && slo.id === only.slo) ? " (Prometheus doesn't show it)" : ''
 }
 

@@ -110,7 +110,10 @@ export function isUnbounded(outage: Incident, { traffic, period }: Ledger, now: 
 }
 
 /** What all of a budget's outages spend, each by the costlier of its own figures and its bad news. */
-export function fearedIn(basis: Pick<Basis, 'incidents' | 'badNews' | 'now'>, ledger: Ledger): Ratio | undefined {
+export function spentWithUnconfirmed(
+  basis: Pick<Basis, 'incidents' | 'badNews' | 'now'>,
+  ledger: Ledger,
+): Ratio | undefined {
   const { now } = basis
   const outages = [...basis.incidents.filter(({ counts }) => counts === 'yes'), ...newsAsOutages(basis)]
   if (outages.some((each) => isUnbounded(each, ledger, now))) return undefined
@@ -129,7 +132,7 @@ function spentIn(budget: Omit<Budget, 'spent'>): Spent {
   const logged = spentBy(accounts, budget)
   if (unconfirmed.length + badNews.length === 0) return { logged, seen: logged, feared: logged }
   const seen = spentBy([...accounts, ...sized.map((each) => accountOf(each, now))], budget)
-  return { logged, seen, feared: fearedIn(budget, budget) }
+  return { logged, seen, feared: spentWithUnconfirmed(budget, budget) }
 }
 
 /** Whether an outage may have been in a period. */

@@ -13,8 +13,8 @@ import { latencyIn, latencyRefusal, targetToPercent } from './definition.ts'
 import { businessHoursIn } from './hours/business-hours.ts'
 import { setsSchedule } from './hours/change.ts'
 import { NONE } from './hours/options.ts'
+import { statedHours } from './hours/stated.ts'
 import { weekText } from './hours/text.ts'
-import { toldHours } from './hours/told.ts'
 import { windowDays } from './objective.ts'
 import { eventsPerSecond, trafficText } from './traffic.ts'
 
@@ -25,14 +25,14 @@ export function refuseLimits(name: string, raw: Raw): void {
   const found = businessHoursIn(raw.window ?? '')
   if (!found) return
   const plain = { ...raw, window: found.rest.replace(/^(?:over|per|in) /i, '') }
-  const told = toldHours(found)
-  const { hours, maintenance, zone } = told ?? {}
-  const question = told
-    ? `Should ${name} only count ${weekText(told)}? For other times, give them as hours= or maintenance=.`
+  const stated = statedHours(found)
+  const { hours, maintenance, zone } = stated ?? {}
+  const question = stated
+    ? `Should ${name} only count ${weekText(stated)}? For other times, give them as hours= or maintenance=.`
     : `I can't tell which times ${quoted(found.words)} are, so I haven't saved ${name} yet. Give them as hours=, maintenance= or holidays=.`
   throw new Refusal('bad-window', question, HOURS_EXAMPLE).offering(
     compact([
-      told && {
+      stated && {
         label: 'Save it with those hours',
         call: sloCall('set', { zone, ...plain, ...defined({ hours, maintenance }) }),
       },

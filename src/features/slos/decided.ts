@@ -5,9 +5,9 @@ import { compact } from '../../core/reply.ts'
 import { mention } from '../../lib/format/mentions.ts'
 import { plural } from '../../lib/format/numbers.ts'
 import { listText } from '../../lib/format/text.ts'
-import type { Entry } from '../../store/record.ts'
+import type { AuditEntry } from '../../store/record.ts'
 import { shortTimeText } from '../../values/time-text.ts'
-import type { Turn } from '../record/receipt.ts'
+import type { Turn } from '../record/confirmation.ts'
 import { withReadableAuthor } from '../record/seen-edits.ts'
 import type { Budget } from './budget.ts'
 import { excludedIn } from './exclusions.ts'
@@ -18,7 +18,7 @@ import { loadReplanned } from './replanned.ts'
 
 const MOST_NAMED = 3
 
-const whoAndWhy = ({ person, reason }: Pick<Entry, 'person' | 'reason'>): string =>
+const whoAndWhy = ({ person, reason }: Pick<AuditEntry, 'person' | 'reason'>): string =>
   `${person && ` by ${mention(person)}`}${reason && ` (${reason})`}`
 
 /** Loads the decisions in three queries at most, and returns what words them for a budget. Who decided, and why, belongs to the SLO's channel. */
@@ -35,7 +35,7 @@ export async function loadDecided(budgets: readonly Budget[], turn: Turn): Promi
   )
 
   return (budget) => {
-    const details = (decision: Pick<Entry, 'person' | 'reason'> | undefined): string =>
+    const details = (decision: Pick<AuditEntry, 'person' | 'reason'> | undefined): string =>
       decision && mayRead(turn.viewer, budget.slo) ? whoAndWhy(decision) : ''
     const excluded = excludedIn(budget)
     const exclusions =

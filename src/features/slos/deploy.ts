@@ -32,9 +32,9 @@ import type { ValueKind } from '../../values/kind.ts'
 import { count } from '../../values/literals.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { isoText, shortTimeText } from '../../values/time-text.ts'
+import type { Turn } from '../record/confirmation.ts'
 import { countsOn } from '../record/counts-on.ts'
 import { incidentsOn, openReader, type Reader } from '../record/reader.ts'
-import type { Turn } from '../record/receipt.ts'
 import { troubleAgainst, troubleQuestion } from './asked-trouble.ts'
 import { type Budget, leftAfter, withData } from './budget.ts'
 import { balanceFields, balanceJson, budgetJson, budgetRowJson, shareOfBudget } from './budget-json.ts'
@@ -187,7 +187,7 @@ function groundButtons({ ground, budget }: Verdict, turn: Turn): Maybe<Button>[]
 const mayNeedOverride = ({ answer, ground }: Verdict): boolean =>
   answer === 'no' || ground.kind === 'unended' || ground.kind === 'unsure'
 
-/** An outage that somebody has just told may be missing. */
+/** An outage that somebody has just reported may be missing. */
 async function refuseUnlessSaving({ store }: Turn): Promise<void> {
   await store.checkWrites({ isOnlyAfterFailure: true }).catch((error: unknown) => {
     if (!isStoreDown(error)) throw error
@@ -195,7 +195,7 @@ async function refuseUnlessSaving({ store }: Turn): Promise<void> {
   })
 }
 
-/** A yes mustn't look as if it had taken in an outage that was just told here. */
+/** A yes mustn't look as if it had taken in an outage that was just reported here. */
 async function uncountedText(verdicts: readonly Verdict[], turn: Turn): Promise<string> {
   const others = verdicts.filter(({ answer, budget }) => answer === 'yes' && budget.slo.place !== turn.viewer.place)
   if (others.length === 0) return ''

@@ -3,11 +3,11 @@
 import { sloCall } from '../../core/call.ts'
 import { type Button, compact } from '../../core/reply.ts'
 import type { Hold } from '../../store/record.ts'
+import type { Turn } from '../record/confirmation.ts'
 import { mayAnswerHold } from '../record/permissions.ts'
-import type { Turn } from '../record/receipt.ts'
 import { isOfWatch } from '../record/unread-holds.ts'
 
-/** Only its own channel can answer it, or the one where it was told. */
+/** Only its own channel can answer it, or the one where it was reported. */
 export function holdButtons(hold: Hold, { context, viewer }: Turn): Button[] {
   if (hold.reason === 'unsettled' || !mayAnswerHold(hold, viewer.place)) return []
   if (isOfWatch(hold))

@@ -1,6 +1,6 @@
 // Picks the SLOs that are in trouble, for a channel that sees too many to list.
 
-import type { Turn } from '../record/receipt.ts'
+import type { Turn } from '../record/confirmation.ts'
 import { type Budget, isUntracked } from './budget.ts'
 import { decide, leavesEnough, loadStandings, type Verdict } from './verdict.ts'
 

@@ -1,6 +1,6 @@
 // Works out how much of a budget some outages spend in a period. It's all pure.
 //
-// At each moment the largest share counts, so that two accounts of one outage aren't added up. Every amount is in seconds. For an SLO
+// At each moment the largest impact counts, so that two accounts of one outage aren't added up. Every amount is in seconds. For an SLO
 // that counts events, a second stands for the events of one second of its usual traffic.
 
 import type { Step } from '../../core/services/prometheus.ts'
@@ -12,7 +12,7 @@ import { countedBetween, isOnDayOff } from '../../values/hours/counted.ts'
 import { DAY_MS } from '../../values/time.ts'
 import type { TimeSpan } from '../../values/types.ts'
 import { countsDuring } from '../prometheus/counts.ts'
-import { lengthOf, type Spell, shareRatio } from '../record/size.ts'
+import { impactRatio, lengthOf, type Spell } from '../record/size.ts'
 import { exclusiveEnd } from './objective.ts'
 
 /** One outage as it counts. */
@@ -62,7 +62,7 @@ export interface Spent {
   readonly logged: Ratio
   /** With the unconfirmed outages that have a length and an impact. Budgets and reports show this. */
   readonly seen: Ratio
-  /** With all of them, at 100% if the impact is unknown. Undefined if one has no length, which counts as too long. */
+  /** With all unconfirmed outages, at 100% if the impact is unknown. Undefined if one has no length, which counts as too long. */
   readonly feared: Ratio | undefined
 }
 
@@ -88,15 +88,15 @@ function countedTime(spell: Spell, period: Period): Ms {
   return isOnDayOff(from, to - from, period.schedule) ? 0 : to - from
 }
 
-/** The counted time of each share. At each moment only the largest counts, and one without a time of day overlaps nothing. */
-function timeByShare(spells: readonly Spell[], period: Period): Map<Fraction, Ms> {
+/** The counted time of each impact. At each moment only the largest counts, and one without a time of day overlaps nothing. */
+function timeByImpact(spells: readonly Spell[], period: Period): Map<Fraction, Ms> {
   const times = new Map<Fraction, Ms>()
   const charge = (spell: Spell): unknown =>
     times.set(spell.share, (times.get(spell.share) ?? 0) + countedTime(spell, period))
   for (const spell of spells) if (!spell.isTimed) charge(spell)
   const timed = spells.filter(({ isTimed }) => isTimed)
-  const shares = [...new Set(timed.map(({ share }) => share))].sort((a, b) => compare(shareRatio(b), shareRatio(a)))
-  const rankOf = new Map(shares.map((share, rank) => [share, rank]))
+  const impacts = [...new Set(timed.map(({ share }) => share))].sort((a, b) => compare(impactRatio(b), impactRatio(a)))
+  const rankOf = new Map(impacts.map((impact, rank) => [impact, rank]))
   const ranked = timed.map(({ from, to, share }) => ({ from, to, share, rank: rankOf.get(share) ?? 0 }))
   const beginning = Map.groupBy(ranked, ({ from }) => from)
   const edges = [...new Set(timed.flatMap(({ from, to }) => [from, to]))].sort((a, b) => a - b)
@@ -110,18 +110,18 @@ function timeByShare(spells: readonly Spell[], period: Period): Map<Fraction, Ms
   return times
 }
 
-/** How long anything was down in a period's counted time, at whatever share. */
+/** How long anything was down in a period's counted time, at whatever impact. */
 export const downtime = (spells: readonly Spell[], period: Period): Ms =>
-  [...timeByShare(spells, period).values()].reduce((total, time) => total + time, 0)
+  [...timeByImpact(spells, period).values()].reduce((total, time) => total + time, 0)
 
-/** Each moment times its share. Exact arithmetic is slow, so it takes one fraction for each denominator of a share. */
+/** Each moment times its impact. Exact arithmetic is slow, so it takes one fraction for each denominator of an impact. */
 export function spentByTime(spells: readonly Spell[], period: Period): Ratio {
   const [only] = spells
   // Lists cost thousands of outages one by one.
-  if (only && spells.length === 1) return mul(shareRatio(only.share), ratio(countedTime(only, period), 1000))
+  if (only && spells.length === 1) return mul(impactRatio(only.share), ratio(countedTime(only, period), 1000))
   const numerators = new Map<bigint, bigint>()
-  for (const [share, time] of timeByShare(spells, period)) {
-    const { n, d } = shareRatio(share)
+  for (const [impact, time] of timeByImpact(spells, period)) {
+    const { n, d } = impactRatio(impact)
     numerators.set(d, (numerators.get(d) ?? 0n) + n * BigInt(time))
   }
   return sum([...numerators].map(([d, n]) => ratio(n, d * 1000n)))
@@ -150,7 +150,7 @@ function failedIn({ spells: all, failed, counted }: Account, period: Period): Ra
   return ratio(count * BigInt(spells.reduce((total, spell) => total + countedTime(spell, period), 0)), length)
 }
 
-/** The spells that cost their length times their share, because no count stands for them. */
+/** The spells that cost their length times their impact, because no count stands for them. */
 function uncountedSpells({ spells, failed, counted }: Account, { traffic }: Ledger): readonly Spell[] {
   if (traffic === undefined || failed === null) return spells
   return counted ? [...between(spells, -Infinity, counted.from), ...between(spells, counted.to, Infinity)] : []

@@ -3,7 +3,7 @@
 import type { Figures, Incident, Known, Override } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { endOf, LEEWAY_MS } from '../record/phases.ts'
-import { EVERYTHING, fullSizeOf, isRunning, largerShare, lengthOf, liesWithin, type Spell } from '../record/size.ts'
+import { EVERYTHING, fullSizeOf, isRunning, largerImpact, lengthOf, liesWithin, type Spell } from '../record/size.ts'
 import { type Budget, newsAsOutages } from './budget.ts'
 import { LAG_MS } from './measured/match.ts'
 import { hasTroubleSince, notableBurns, runningBurnOf } from './measured/trouble.ts'
@@ -16,7 +16,7 @@ function knownOf(incident: string, spells: readonly Spell[], failed: number | nu
     from: Math.min(...spells.map(({ from }) => from)),
     to: orNull(Math.max(...spells.map(({ to }) => to))),
     length: orNull(lengthOf(spells)),
-    share: spells.map(({ share }) => share).reduce(largerShare),
+    share: spells.map(({ share }) => share).reduce(largerImpact),
     failed,
     isTimed: spells.every(({ isTimed }) => isTimed),
   }
@@ -36,7 +36,7 @@ function knownBurns(budget: Budget): Known[] {
   })
 }
 
-/** Each phase is known by itself, so that neither a gap nor another phase's share covers anything. */
+/** Each phase is known by itself, so that neither a gap nor another phase's impact covers anything. */
 export const knownTrouble = (budget: Budget): Known[] => [
   ...versionsIn(budget).flatMap((outage) =>
     fullSizeOf(outage, budget.now).map((spell) => ({
@@ -47,7 +47,7 @@ export const knownTrouble = (budget: Budget): Known[] => [
   ...knownBurns(budget),
 ]
 
-/** When it began, or last came back. A change of share goes on from the phase before. */
+/** When it began, or last came back. A change of impact goes on from the phase before. */
 function lastStartOf({ phases }: Figures): Ms {
   const timed = phases.filter((phase) => phase.kind === 'timed')
   const afterGap = timed.filter((phase, at) => timed.slice(0, at).every((earlier) => endOf(earlier) < phase.start))
@@ -68,7 +68,7 @@ const coveredUntil = (own: readonly Known[]): Ms =>
 function isNoWorse(now: Known, then: Known, since: Ms): boolean {
   const isLonger = then.length === null ? then.isTimed && now.from < then.from : (now.length ?? Infinity) > then.length
   const hasComeBack = now.isTimed && then.to !== null && (now.to ?? Infinity) > Math.max(since, then.to)
-  return !isLonger && !hasComeBack && largerShare(then.share, now.share) === then.share
+  return !isLonger && !hasComeBack && largerImpact(then.share, now.share) === then.share
 }
 
 /** Counts add up and replace the estimate, so only a known count covers one. An outage without an end covers its first. */

@@ -2,7 +2,7 @@
 
 import { type Call, sloCall } from '../../core/call.ts'
 import { optional } from '../../core/option.ts'
-import { confirmation } from '../../core/refusals.ts'
+import { askToConfirm } from '../../core/refusals.ts'
 import { type Reply, text } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { mention } from '../../lib/format/mentions.ts'
@@ -14,9 +14,9 @@ import { DAY_MS } from '../../values/time.ts'
 import { shortTimeText } from '../../values/time-text.ts'
 import { isApprover, loadOversight } from '../record/approvers.ts'
 import { type Change, saveChange } from '../record/change.ts'
+import { confirmation, editsOf, type Turn } from '../record/confirmation.ts'
 import { countsOn } from '../record/counts-on.ts'
 import { openReader, sloOf } from '../record/reader.ts'
-import { editsOf, receipt, type Turn } from '../record/receipt.ts'
 import { deleted } from '../record/rows.ts'
 import { tryBudget } from './budget.ts'
 import { chooseSlo } from './choose.ts'
@@ -44,13 +44,13 @@ function readLength(given: string): Ms {
   )
 }
 
-export function overrideReceipt(change: Change, turn: Turn): Reply {
+export function overrideConfirmation(change: Change, turn: Turn): Reply {
   const [{ before, after }] = editsOf('override', change) as [Edit<'override'>]
   const name = sloOf({ slo: (after ?? before)?.id ?? null }, turn)?.name ?? ''
   const who = mention(turn.context.asker.person)
   if (!after || after.until <= turn.now) {
     const ended = text(`${who} ended the override, so the gate's usual rules apply to ${name} again.`)
-    return receipt(change, [ended], { type: 'decision', act: 'end-override', name }, turn)
+    return confirmation(change, [ended], { type: 'decision', act: 'end-override', name }, turn)
   }
   const until = shortTimeText(after.until, turn.clock)
   const passedUntil = Math.min(after.until, ...Object.values(after.passes ?? {}))
@@ -59,7 +59,7 @@ export function overrideReceipt(change: Change, turn: Turn): Reply {
     passedUntil < after.until &&
       ` The freeze for all teams is back at ${shortTimeText(passedUntil, turn.clock)}, since only an approver can override that for longer.`,
   )
-  return receipt(
+  return confirmation(
     change,
     [opened],
     { type: 'decision', act: 'override', name, until: new Date(after.until).toISOString() },
@@ -74,7 +74,7 @@ async function endOverride(name: string | undefined, turn: Turn): Promise<Reply>
   if (overridden.length === 0) throw new Refusal('changed-since', "There's no override in force here.", '/slo deploy')
   const slo = chooseSlo(undefined, overridden)
   const edits = inForce.filter(({ id }) => id === slo.id).map((each) => deleted('override', each))
-  return overrideReceipt(await saveChange({ edits, summary: `end the override of ${slo.name}` }, turn), turn)
+  return overrideConfirmation(await saveChange({ edits, summary: `end the override of ${slo.name}` }, turn), turn)
 }
 
 async function beginOverride(slo: SloRow, lengthMs: Ms, reason: string, turn: Turn): Promise<Reply> {
@@ -88,19 +88,19 @@ async function beginOverride(slo: SloRow, lengthMs: Ms, reason: string, turn: Tu
   const passes = passesOf(freezes, now, until, isApprover(person, await loadOversight(turn)))
   const terms = { since: now, until, known: knownTrouble(budget), passes, person, reason }
   const edit: Edit = { kind: 'override', before, after: { workspace, place: slo.place, id: slo.id, ...terms } }
-  return overrideReceipt(
+  return overrideConfirmation(
     await saveChange({ edits: [edit], summary: `open the gate for ${slo.name}`, reason }, turn),
     turn,
   )
 }
 
-/** A form may be sent long after it was opened. Throws a Refusal that asks first if an outage has been told since, or a message is unread. */
+/** A form may be sent long after it was opened. Throws a Refusal that asks first if an outage has been reported since, or a message is unread. */
 async function checkNoNews(slo: SloRow, opened: Ms, call: Call, turn: Turn): Promise<void> {
   const [{ incidents, badNews }, holds] = await Promise.all([tryBudget(turn, slo), loadHolds(turn)])
-  const isToldSince = [...incidents, ...badNews].some(({ counts, toldAt }) => counts === 'yes' && toldAt > opened)
+  const isReportedSince = [...incidents, ...badNews].some(({ counts, toldAt }) => counts === 'yes' && toldAt > opened)
   const isHeldSince = holds.some((hold) => hold.since > opened && countsOn(hold, slo, turn))
-  if (isToldSince || isHeldSince)
-    throw confirmation(
+  if (isReportedSince || isHeldSince)
+    throw askToConfirm(
       `People have reported more trouble on ${slo.name} since you opened that form. Should I open the gate anyway?`,
       call,
     )

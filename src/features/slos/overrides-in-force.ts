@@ -1,12 +1,12 @@
 // Loads the overrides that are in force. The log tells which of their outages have ended since, so that none is covered if it comes back.
 
-import type { Edit, Entry, Known, Override } from '../../store/record.ts'
+import type { AuditEntry, Edit, Known, Override } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import type { Reader } from '../record/reader.ts'
 import { isOpen, isRunning, lacksLength } from '../record/size.ts'
 
 /** Whether a change has ended an outage, or taken it off its SLO. */
-function endsTrouble(entry: Entry): boolean {
+function endsTrouble(entry: AuditEntry): boolean {
   const { before, after } = entry as Edit<'incident'>
   if (!before || !after) return false
   if (after.isRemoved || after.slo !== (before.slo ?? after.slo)) return true
@@ -16,7 +16,7 @@ function endsTrouble(entry: Entry): boolean {
 
 const wasGoingOn = ({ to, overBy }: Known): boolean => to === null && overBy === undefined
 
-function withEnding(known: Known, since: Ms, endings: readonly Entry[]): Known {
+function withEnding(known: Known, since: Ms, endings: readonly AuditEntry[]): Known {
   const times = endings.filter(({ incident, at }) => incident === known.incident && at >= since).map(({ at }) => at)
   return wasGoingOn(known) && times.length > 0 ? { ...known, overBy: Math.min(...times) } : known
 }

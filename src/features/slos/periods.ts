@@ -8,7 +8,7 @@ import { calendarName } from '../../values/calendar-names.ts'
 import { calendarUnit } from '../../values/calendar-unit.ts'
 import { todayOf } from '../../values/day.ts'
 import { periodBefore } from '../../values/period-before.ts'
-import type { Turn } from '../record/receipt.ts'
+import type { Turn } from '../record/confirmation.ts'
 import { keepsZone } from './hours/change.ts'
 import { periodAt } from './objective.ts'
 

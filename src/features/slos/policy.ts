@@ -18,8 +18,8 @@ import type { PolicyRow } from '../../store/schema.ts'
 import { UNSAID, type UnnamedWords } from '../../values/kind.ts'
 import { approversOf, approversText, NEVER_WAITS } from '../record/approvers.ts'
 import { type Change, saveChange } from '../record/change.ts'
+import { confirmation, editsOf, type Turn } from '../record/confirmation.ts'
 import { openReader, type Reader } from '../record/reader.ts'
-import { editsOf, receipt, type Turn } from '../record/receipt.ts'
 import { ownSlos, SET_EXAMPLE } from './choose.ts'
 import { checkDecider } from './meant.ts'
 import { APPROVERS_EXAMPLE, approversKind, readApprovers } from './named-approvers.ts'
@@ -102,12 +102,12 @@ const hasOlderMinimum = ({ text: words, minimum }: Policy, before: Policy | null
   words !== before.text &&
   !likelyMinimums(words ?? '').includes(minimum)
 
-export function policyReceipt(change: Change, turn: Turn): Reply {
+export function policyConfirmation(change: Change, turn: Turn): Reply {
   const [{ before, after }] = editsOf('policy', change) as [Edit<'policy'>]
   const shown = after ?? { ...NO_POLICY, place: (before as PolicyRow).place }
   const keepsMinimum = hasOlderMinimum(shown, before) && !change.isUndo
   const words = text(savedText(shown, turn), policyText(shown, turn), keepsMinimum && " That minimum hasn't changed.")
-  return receipt(change, [words], policyJson(shown, turn), turn, ...policyButtons(shown, turn, keepsMinimum))
+  return confirmation(change, [words], policyJson(shown, turn), turn, ...policyButtons(shown, turn, keepsMinimum))
 }
 
 function summaryOf(after: Policy, before: Policy): string {
@@ -181,7 +181,7 @@ async function savePolicy(
   const setIn = place === WORKSPACE ? channelOf(wanted, before, hasNewWords, turn) : null
   const after = { workspace, place, text: words, minimum, approvers, setBy: context.asker.person, setIn }
   const edits = [{ kind: 'policy', before, after } as const]
-  return policyReceipt(await saveChange({ edits, summary: summaryOf(after, stored) }, turn), turn)
+  return policyConfirmation(await saveChange({ edits, summary: summaryOf(after, stored) }, turn), turn)
 }
 
 const OPTIONS = {

@@ -1,6 +1,6 @@
 // Finds the outages that somebody has marked as planned afterwards. That gives budget back, as an exclusion does.
 
-import type { Edit, Entry, Incident } from '../../store/record.ts'
+import type { AuditEntry, Edit, Incident } from '../../store/record.ts'
 import type { Reader } from '../record/reader.ts'
 import type { Budget } from './budget.ts'
 
@@ -8,7 +8,7 @@ export const isReplanning = ({ kind, before, after }: Edit): boolean =>
   kind === 'incident' && before !== null && before.counts !== 'planned' && after?.counts === 'planned'
 
 /** A part that is marked as planned becomes a new incident. */
-const isAfterwards = (entry: Entry): boolean => isReplanning(entry as Edit) || entry.purpose === 'planned-part'
+const isAfterwards = (entry: AuditEntry): boolean => isReplanning(entry as Edit) || entry.purpose === 'planned-part'
 
 /** Takes one query, or none without a planned incident, and returns what picks them for a budget. */
 export async function loadReplanned(

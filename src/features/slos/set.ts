@@ -19,8 +19,8 @@ import { formerKeysOf, isCalled, isOfService, nameKey, slosCalled } from '../../
 import { target } from '../../values/target.ts'
 import type { Clock } from '../../values/types.ts'
 import { askFirst, type Change, saveChange } from '../record/change.ts'
+import { confirmation, editsOf, type Turn } from '../record/confirmation.ts'
 import { openReader, type Reader } from '../record/reader.ts'
-import { editsOf, receipt, type Turn } from '../record/receipt.ts'
 import { changed } from '../record/rows.ts'
 import { computeBudget } from './budget.ts'
 import { changesAtOnce, changesMoreThanTarget, checkLeavesBudget, refuseLimits } from './checks.ts'
@@ -134,7 +134,7 @@ function namesakeText(slo: SloRow, reader: Reader): string {
   return ` Another team has an SLO called ${slo.name} too, and that hasn't changed. This is a new one. Here that name means yours${elsewhere}.`
 }
 
-export function sloReceipt(change: Change, turn: Turn): Reply {
+export function sloConfirmation(change: Change, turn: Turn): Reply {
   const [{ before: stored, after }] = editsOf('slo', change) as [Edit<'slo'>]
   const slo = withDueTarget(after as SloRow, turn.now)
   const before = stored?.removed === 0 ? stored : undefined
@@ -146,12 +146,12 @@ export function sloReceipt(change: Change, turn: Turn): Reply {
       bold(slo.name),
       ` (${promiseText(slo)}). Its actions and postmortems stay, and its incidents come back if you save it again.`,
     )
-    return receipt(change, [forgotten], buildSloAnswer(effective, 'removed', now), turn)
+    return confirmation(change, [forgotten], buildSloAnswer(effective, 'removed', now), turn)
   }
   if (before && before.name !== slo.name) {
     const renamed = `${mention(turn.context.asker.person)} has renamed ${before.name} to ${slo.name}. It keeps its record`
     const words = `${renamed}${change.isUndo ? '' : ', and the old name still works here and in the gate'}.`
-    return receipt(change, [text(words)], { type: 'decision', act: 'rename', name: slo.name }, turn)
+    return confirmation(change, [text(words)], { type: 'decision', act: 'rename', name: slo.name }, turn)
   }
   const details = [
     serviceText(slo, before, turn),
@@ -172,7 +172,7 @@ export function sloReceipt(change: Change, turn: Turn): Reply {
   const close =
     keepsWordsOpen(slo, before, turn.viewer) &&
     turn.context.button('Close this channel', sloCall('share', { what: 'off' }))
-  return receipt(change, [saved], buildSloAnswer(effective, before ? 'changed' : 'new', now), turn, close)
+  return confirmation(change, [saved], buildSloAnswer(effective, before ? 'changed' : 'new', now), turn, close)
 }
 
 const serviceName: ValueKind<string | null> = {
@@ -286,7 +286,7 @@ export const set = subcommand({
     const edit = sloEdit(name, changeFor(args, raw, saved, turn.clock), turn)
     const isSecond = !saved && hasNamesake(edit.after, turn)
     const summary = `${setSummary(edit.after, raw)}${isSecond ? AS_SECOND : ''}`
-    return sloReceipt(await saveChange({ edits: [edit], summary, reason: args.reason }, turn), turn)
+    return sloConfirmation(await saveChange({ edits: [edit], summary, reason: args.reason }, turn), turn)
   },
 })
 
@@ -315,7 +315,7 @@ export const rename = subcommand({
     const key = nameKey(name)
     const formerKeys = [...formerKeysOf(slo), slo.key].filter((each) => each !== key).join('\n') || null
     const edits = [changed('slo', slo, { name, key, formerKeys })]
-    return sloReceipt(await saveChange({ edits, summary: `rename ${slo.name} to ${name}` }, turn), turn)
+    return sloConfirmation(await saveChange({ edits, summary: `rename ${slo.name} to ${name}` }, turn), turn)
   },
 })
 
@@ -333,6 +333,6 @@ export const forget = subcommand({
     const slo = ownSloMeant(name, turn)
     const draft = { edits: [sloEdit(slo.name, { removed: 1 }, turn)], summary: `forget the SLO of ${slo.name}` }
     if (name !== undefined && !isCalled(slo, name)) throw await askFirst(draft, turn)
-    return sloReceipt(await saveChange(draft, turn), turn)
+    return sloConfirmation(await saveChange(draft, turn), turn)
   },
 })

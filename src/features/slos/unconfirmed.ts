@@ -13,8 +13,8 @@ import { differenceText, durationText, figuresText, questionOn } from '../record
 import { mayDropNews, mayWriteIncident } from '../record/permissions.ts'
 import { type ReadContext, type Reader, seesIncident, sloOf } from '../record/reader.ts'
 import { BY_ID, shownRefOf } from '../record/refs.ts'
-import { hasTimes, isRunning, lacksLength, lacksShare, startOf } from '../record/size.ts'
-import { accountOf, type Budget, fearedIn, leftAfter } from './budget.ts'
+import { hasTimes, isRunning, lacksImpact, lacksLength, startOf } from '../record/size.ts'
+import { accountOf, type Budget, leftAfter, spentWithUnconfirmed } from './budget.ts'
 import { mayLog } from './choose.ts'
 import { spentBy } from './ledger.ts'
 import { leavesEnough } from './verdict.ts'
@@ -40,7 +40,7 @@ export function logButton(
   whole?: 'yes',
 ): Button | undefined {
   if (!hasTimes(incident, now)) return context.button('Log it…', sloCall('log-form', { incident: BY_ID + incident.id }))
-  const label = lacksShare(incident) ? 'Log it…' : 'Log it'
+  const label = lacksImpact(incident) ? 'Log it…' : 'Log it'
   return context.button(label, sloCall('confirm', { incident: shownRefOf(incident), whole }))
 }
 
@@ -57,7 +57,7 @@ const LONGEST_LABEL = 75
 
 /** Its label has both figures. Those that can't be logged as they stand get the form. */
 export function updateButton(incident: Incident, figures: Figures, { context, clock, now }: Maker): Button | undefined {
-  if (incident.isLogged && (!hasTimes(figures, now) || lacksShare(figures)))
+  if (incident.isLogged && (!hasTimes(figures, now) || lacksImpact(figures)))
     return context.button(`Update #${incident.number}…`, sloCall('log-form', { incident: BY_ID + incident.id }))
   const both = `Update #${incident.number}: ${differenceText(incident, figures, clock)}`
   // Cutting it short would only leave the old figures.
@@ -109,10 +109,13 @@ function whenText(outage: Incident, { clock, now }: Reader): string {
 }
 
 /** The impact in whole percent above which an outage leaves too little. Undefined unless that's all it turns on. */
-function criticalShare(outage: Incident, budget: Budget, minimum: number | null): bigint | undefined {
+function criticalImpact(outage: Incident, budget: Budget, minimum: number | null): bigint | undefined {
   const { spent, now, measured } = budget
   if (measured || !spent.feared || outage.failed !== null || outage.phases.some(({ share }) => share)) return undefined
-  const rest = fearedIn({ ...budget, incidents: budget.incidents.filter((each) => each !== outage) }, budget)
+  const rest = spentWithUnconfirmed(
+    { ...budget, incidents: budget.incidents.filter((each) => each !== outage) },
+    budget,
+  )
   const cost = spentBy([accountOf(outage, now)], budget)
   if (!rest || !equal(rest, spent.seen) || !leavesEnough(budget, rest, minimum)) return undefined
   // An overlap counts once, so the cost then doesn't grow with the impact.
@@ -146,7 +149,7 @@ export function dependsText(outage: Incident, budget: Budget, minimum: number | 
   if (isRunning(outage, now)) return wording.running(subject, timeText(startOf(outage), clock))
   const seen = wording.over(subject, whenText(outage, reader))
   const result = minimum === null ? 'the budget is gone' : `less than ${minimum}% of the budget is left`
-  const percent = criticalShare(outage, budget, minimum)
+  const percent = criticalImpact(outage, budget, minimum)
   if (percent) return `${seen} If over ${percent}% of requests failed, ${result}.`
   const hasOthers = budget.unconfirmed.length + budget.badNews.length > 1
   return `${seen} ${questionOn(outage, now) ?? `If ${hasOthers ? 'all that is unconfirmed' : 'that'} counts, ${result}.`}`

@@ -1,7 +1,7 @@
 // Finds planned work and excluded outages that nobody has ended for a day. They may have turned into an outage that counts.
 
 import { isDeepStrictEqual } from 'node:util'
-import type { Edit, Entry, Incident } from '../../store/record.ts'
+import type { AuditEntry, Edit, Incident } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { DAY_MS } from '../../values/time.ts'
 import type { Reader } from '../record/reader.ts'
@@ -20,7 +20,7 @@ function needsEnd(incident: Incident, now: Ms): boolean {
   return isLeftOut && isRunning(incident, now) && now - startOf(incident) > DAY_MS
 }
 
-function statesFigures(entry: Entry): boolean {
+function statesFigures(entry: AuditEntry): boolean {
   const { before, after } = entry as Edit<'incident'>
   return before?.counts !== after?.counts || !isDeepStrictEqual(before?.phases, after?.phases)
 }

@@ -1,4 +1,4 @@
-// Says under a budget or a list that an outage may be missing: some talk wasn't read.
+// Says under a budget or a list that an outage may be missing: some messages weren't read.
 
 import { caveat, withParts } from '../../core/parts.ts'
 import type { Reply } from '../../core/reply.ts'
@@ -8,7 +8,7 @@ import { countsOn } from '../record/counts-on.ts'
 import type { Reader } from '../record/reader.ts'
 import { loadUnreadHolds } from '../record/unread-holds.ts'
 
-/** The stored Holds that haven't lapsed, and those for watched talk that is unread. */
+/** The stored Holds that haven't lapsed, and those for watched messages that are unread. */
 export async function loadHolds(reader: Reader): Promise<Hold[]> {
   const { queries, workspace, now } = reader
   return (await Promise.all([queries.holds(workspace, now), loadUnreadHolds(reader)])).flat()

@@ -6,8 +6,8 @@ import type { Answered } from '../../core/run/answer.ts'
 
 const UNREAD = "I haven't read what you said to each other here, so an outage may be missing."
 
-/** Only a language model reads talk. Nines can't tell whether a thread has any, unless its own question began it. */
-function mayHaveUnreadTalk({ asker, model, overhears }: Context): boolean {
+/** Only a language model reads messages. Nines can't tell whether a thread has any, unless its own question began it. */
+function mayHaveUnreadMessages({ asker, model, overhears }: Context): boolean {
   const isInThread = asker.parent !== undefined || asker.channel !== undefined
   return isInThread && !asker.direct && !(model && overhears)
 }
@@ -22,7 +22,7 @@ function restsOnRecord({ outcome: { reply, writes }, event }: Answered): boolean
 }
 
 export function withUnreadThread(answered: Answered, context: Context): Answered {
-  if (!mayHaveUnreadTalk(context) || !restsOnRecord(answered)) return answered
+  if (!mayHaveUnreadMessages(context) || !restsOnRecord(answered)) return answered
   const { outcome } = answered
   return { ...answered, outcome: { ...outcome, reply: withParts(outcome.reply, caveat(UNREAD)) } }
 }

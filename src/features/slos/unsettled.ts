@@ -1,4 +1,4 @@
-// Holds an SLO's deploys while the platform hasn't said whether a report on it was told in public. Nobody learns more than that.
+// Holds an SLO's deploys while the platform hasn't said whether a report on it was reported in public. Nobody learns more than that.
 
 import type { Hold } from '../../store/record.ts'
 import type { Ms, SloRow } from '../../store/schema.ts'
@@ -21,9 +21,9 @@ export async function loadUnsettled(holds: readonly Hold[], reader: Reader): Pro
       .filter((each) => each.id === incident)
       .map((each) => ({ ...each, toldIn, thread, audience, toldAt, isLogged: false })),
   )
-  const told = [...holds, ...incidents, ...asCorrected]
+  const reported = [...holds, ...incidents, ...asCorrected]
   return (slo) =>
-    told
+    reported
       .filter((each) => waitsOn(each, slo, reader))
       .map((each) => holdSince('since' in each ? each.since : each.toldAt, slo))
 }

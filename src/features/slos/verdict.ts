@@ -18,7 +18,7 @@ import {
 } from './budget.ts'
 import { freezesOn, holdingFreeze } from './freeze/freezes.ts'
 import { asMeasured, spentBy, spentByTime } from './ledger.ts'
-import { fearedSpells } from './measured/spent.ts'
+import { spellsWithUnconfirmed } from './measured/spent.ts'
 import { type Trouble, troubleOf } from './measured/trouble.ts'
 import { hasNewTrouble } from './override-cover.ts'
 import { loadOverrides } from './overrides-in-force.ts'
@@ -102,7 +102,7 @@ function addedBy(outage: Incident, budget: Budget): Ratio {
   if (measured) {
     const incident = incidents.find(({ id }) => id === outage.id) ?? outage
     const version = outage === incident ? asMeasured(incident, budget) : outage
-    return spentByTime(fearedSpells(version, incident, { ...budget, measured }), period)
+    return spentByTime(spellsWithUnconfirmed(version, incident, { ...budget, measured }), period)
   }
   const costOf = (some: readonly Incident[]): Ratio =>
     spentBy(

@@ -69,7 +69,7 @@ const hasVerb = ({ task = '' }: SlotValues, { text }: Message, ...verbs: readonl
   verbs.includes(words(text.slice(0, text.indexOf(task))).at(-1) ?? '')
 
 /** "Resolve the disk alert" may ask for the work itself. */
-export function doneIfTold(filled: SlotValues, message: Message) {
+export function doneIfStated(filled: SlotValues, message: Message) {
   const { keywords, isLabelled } = readActionName(filled.task ?? '')
   const mayBeWork = keywords[0] && !isLabelled && hasVerb(filled, message, 'complete', 'finish', 'resolve')
   return { to: 'done', ...(mayBeWork && { unsure: 'yes' }) }

@@ -5,7 +5,7 @@ import { isName } from '../../features/incidents/actions/parse/owner.ts'
 import { isTicket } from '../../features/incidents/actions/parse/ticket.ts'
 import { knownWords } from '../../features/incidents/actions/read.ts'
 import { words } from '../../values/scan/words.ts'
-import { assigned, assignedIfPerson, changingBy, done, doneIfTold, postponed } from './action-changes.ts'
+import { assigned, assignedIfPerson, changingBy, done, doneIfStated, postponed } from './action-changes.ts'
 import { actionNamed, changeOwnAction, hasActions, wordsOfAction } from './find-action.ts'
 import { LOGGED, type PlainForm } from './form.ts'
 
@@ -71,7 +71,7 @@ export const ACTION_FORMS: readonly PlainForm[] = [
     ],
     examples: ['the canary stage is done'],
     after: AFTER,
-    read: changing('hint', doneIfTold),
+    read: changing('hint', doneIfStated),
   },
   {
     does: 'Closes the one that was just listed',
@@ -234,7 +234,7 @@ export const ACTION_FORMS: readonly PlainForm[] = [
     after: `${AFTER} || ^/slo log checkout 5m yesterday`,
     read: (_, __, { review }) =>
       sloCall('actions', {
-        incident: review && !review.lines.some(({ kind }) => kind === 'action') ? 'all' : undefined,
+        incident: review && !review.entries.some(({ kind }) => kind === 'action') ? 'all' : undefined,
       }),
   },
   {

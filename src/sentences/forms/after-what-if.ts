@@ -2,7 +2,7 @@
 
 import { type Call, sloCall, withArguments } from '../../core/call.ts'
 import { questionCandidate } from '../../core/grammar/candidate.ts'
-import { confirmation } from '../../core/refusals.ts'
+import { askToConfirm } from '../../core/refusals.ts'
 import { valuesIn } from '../../values/values.ts'
 import type { Scene } from '../message.ts'
 import { type PlainForm, SAVED } from './form.ts'
@@ -38,7 +38,7 @@ export const AFTER_WHAT_IF_FORMS: readonly PlainForm[] = [
     read(_, __, scene) {
       const { name, another: when } = triedOutage(scene)?.raw ?? {}
       const question = `Should I log an outage of ${when}${name ? ` on ${name}` : ''}?`
-      return when === undefined ? undefined : questionCandidate(confirmation(question, sloCall('log', { name, when })))
+      return when === undefined ? undefined : questionCandidate(askToConfirm(question, sloCall('log', { name, when })))
     },
   },
 ]

@@ -2,7 +2,7 @@
 
 import { homeCall, sloCall } from '../../core/call.ts'
 import { type Candidate, questionCandidate } from '../../core/grammar/candidate.ts'
-import { confirmation } from '../../core/refusals.ts'
+import { askToConfirm } from '../../core/refusals.ts'
 import { words } from '../../values/scan/words.ts'
 import { findName } from '../../values/slo-names.ts'
 import type { Scene } from '../message.ts'
@@ -26,7 +26,7 @@ export const BUDGET_FORMS: readonly PlainForm[] = [
     examples: ['rename checkout to payments'],
     after: SAVED,
     read: ({ service: name, name: to }) =>
-      questionCandidate(confirmation(`Should I rename ${name} to ${to}?`, sloCall('rename', { name, to }))),
+      questionCandidate(askToConfirm(`Should I rename ${name} to ${to}?`, sloCall('rename', { name, to }))),
   },
   {
     does: 'Lists the budgets',

@@ -4,12 +4,12 @@ import { type Call, homeCall, quizCall } from '../../core/call.ts'
 import type { ReaderContext } from '../../core/context.ts'
 import type { Candidate } from '../../core/grammar/candidate.ts'
 import type { Message } from '../../core/message.ts'
-import { confirmation } from '../../core/refusals.ts'
+import { askToConfirm } from '../../core/refusals.ts'
 import { whyCall } from '../../features/quiz/command-why.ts'
 import { topicNamed } from '../../features/quiz/topics.ts'
 import { readDate } from '../../values/dates.ts'
 import { todayOf } from '../../values/day.ts'
-import { dateIn } from '../../values/talk.ts'
+import { dateIn } from '../../values/messages.ts'
 import { isAwayFromQuiz } from '../thread.ts'
 import type { PlainForm } from './form.ts'
 import { proposeTerm } from './team-terms.ts'
@@ -38,7 +38,7 @@ export function withoutTopic(name: string, { context: { library } }: ReaderConte
   const found = library.look(name)
   if (found.type !== 'entry' || found.entry.type === 'topic' || found.entry.title === topic?.title) return { call }
   const question = `I can only leave out whole topics. Should I leave out ${topic?.title}, which has ${found.entry.title} in it?`
-  return { call, ask: confirmation(question, call) }
+  return { call, ask: askToConfirm(question, call) }
 }
 
 function termCall(text: string, message: Message, readerContext: ReaderContext, form: string): Call | undefined {

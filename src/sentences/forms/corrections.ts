@@ -30,8 +30,8 @@ function bareLength({ text }: Message, { review, clock }: Scene): string | undef
   const number = words(pointerIn(text).rest).findLast((word) => Number(word) > 0)
   const [incident] = review?.incidents ?? []
   const before = incident && lengthOf(sizeOf(incident, clock.now.epochMilliseconds))
-  const mayBeShare = Number(number) < 100 && incident?.phases.some(({ share }) => share && share.value !== EVERYTHING)
-  return number && !mayBeShare && before && before < IN_MINUTES_MS && review?.incidents.length === 1
+  const mayBeImpact = Number(number) < 100 && incident?.phases.some(({ share }) => share && share.value !== EVERYTHING)
+  return number && !mayBeImpact && before && before < IN_MINUTES_MS && review?.incidents.length === 1
     ? `${number}m`
     : undefined
 }
@@ -56,7 +56,7 @@ export const correctTimes: PlainForm['read'] = (filled, message, scene) => {
   return times && sloCall('edit', { ...which, ...times })
 }
 
-export const correctShare: PlainForm['read'] = ({ share }, message, scene) => {
+export const correctImpact: PlainForm['read'] = ({ share }, message, scene) => {
   const which = whichIn(message, scene)
   const values = share
     ? { share: message.text.slice(message.text.lastIndexOf(share)).replace(/[.!]+$/, '') }
@@ -72,7 +72,7 @@ export const countAgain: PlainForm['read'] = (_, message, scene) => {
 
 export const removeIncident: PlainForm['read'] = ({ number, length }, { values }, { review, slos, thread, clock }) => {
   if (number) return slos.length > 0 || review ? sloCall('remove', { incident: number }) : undefined
-  // After a list of actions or a new line, "the last one" is one of those.
+  // After a list of actions or a new entry, "the last one" is one of those.
   if (!length && ['actions', 'review-lines'].includes(thread.answered ?? '')) return undefined
   const now = clock.now.epochMilliseconds
   const own = review?.incidents ?? []

@@ -3,7 +3,7 @@
 import { type Call, sloCall, withArguments } from '../../core/call.ts'
 import type { ReaderContext } from '../../core/context.ts'
 import { toSavedNames } from '../../core/grammar/saved-names.ts'
-import { confirmation } from '../../core/refusals.ts'
+import { askToConfirm } from '../../core/refusals.ts'
 import { openReader } from '../../features/record/reader.ts'
 import { isInForce, loadFreezes } from '../../features/slos/freeze/freezes.ts'
 import { OFF, readFreeze } from '../../features/slos/freeze/typed.ts'
@@ -20,7 +20,7 @@ const STOP = "[let's] (freeze|block|hold|lock|pause|suspend|stop|halt)"
 const FREEZE = '[code|deploy|deployment|release|change] freeze'
 const LOW = '(below|under|(when|if|once) (less than|under)) {share} [[of] [the|our] [error] budget] [[is] left]'
 
-/** An outage that is told with a time or goes on is news, and no mere reason such as "because of the outage". */
+/** An outage that is reported with a time or goes on is news, and no mere reason such as "because of the outage". */
 function reportsOutage(text: string): boolean {
   const beforeTime = text.slice(0, valuesIn(text)[0]?.from ?? 0)
   return tellsOfTrouble(beforeTime) || (tellsOfTrouble(text) && isPresent(text))
@@ -57,7 +57,7 @@ export const DECISION_FORMS: readonly PlainForm[] = [
     read({ share }) {
       const call = sloCall('policy', { min: share })
       const question = `Should I say no to a deploy if less than ${share} of a budget is left? That's for all of this channel's SLOs.`
-      return { call, ask: confirmation(question, call) }
+      return { call, ask: askToConfirm(question, call) }
     },
   },
   {

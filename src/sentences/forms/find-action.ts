@@ -1,8 +1,7 @@
 // Finds out whether a sentence's words name one of the channel's actions.
 
 import { type Arguments, type Call, sloCall, withArguments } from '../../core/call.ts'
-import type { Candidate } from '../../core/grammar/candidate.ts'
-import { questionCandidate } from '../../core/grammar/candidate.ts'
+import { type Candidate, questionCandidate } from '../../core/grammar/candidate.ts'
 import { hasWords } from '../../features/incidents/actions/find.ts'
 import {
   loadActions,
@@ -13,14 +12,14 @@ import {
 } from '../../features/incidents/actions/load.ts'
 import { loadOwnActions } from '../../features/incidents/actions/own.ts'
 import { readActionName } from '../../features/incidents/actions/parse/name.ts'
-import { BY_ID, lineRef } from '../../features/incidents/lines/names.ts'
-import { findLines, openReader } from '../../features/record/reader.ts'
+import { BY_ID, entryRef } from '../../features/incidents/entries/names.ts'
+import { findEntries, openReader } from '../../features/record/reader.ts'
 import { isRunning } from '../../features/record/size.ts'
 import { usualSlos } from '../../features/slos/choose.ts'
 import { mention } from '../../lib/format/mentions.ts'
 import { oneLine, shortened } from '../../lib/format/text.ts'
 import { Refusal } from '../../lib/refusal.ts'
-import type { Line } from '../../store/record.ts'
+import type { Entry } from '../../store/record.ts'
 import { todayOf } from '../../values/day.ts'
 import { findName } from '../../values/slo-names.ts'
 import type { Scene } from '../message.ts'
@@ -41,15 +40,15 @@ function pointedAction(task: string, { thread, review }: Scene): Named | undefin
   const picked = place !== undefined && rest === 'it' && listed.at(place)
   if (picked) return { line: picked }
   if (!pointsAtAction(task)) return undefined
-  const own = readActionName(task).isLabelled ? review?.lines.filter(({ kind }) => kind === 'action') : undefined
-  const all = listed.length > 0 ? listed : (own ?? []).map(lineRef)
+  const own = readActionName(task).isLabelled ? review?.entries.filter(({ kind }) => kind === 'action') : undefined
+  const all = listed.length > 0 ? listed : (own ?? []).map(entryRef)
   return all.length === 1 ? { line: all.join() } : undefined
 }
 
 /** "That action" may also be the only one that the channel has open. */
 async function onlyOpenAction({ context }: Scene): Promise<Named | undefined> {
   const [only, other] = (await loadChannelActions(await openReader(context), { isDone: false })).actions
-  return only && !other ? { line: lineRef(only), unsure: 'yes' } : undefined
+  return only && !other ? { line: entryRef(only), unsure: 'yes' } : undefined
 }
 
 /** "Mark 2, 3 and 4 as done" may mean a review's actions, so it asks. */
@@ -57,7 +56,7 @@ function byBareNumbers(task: string, { review }: Scene): Named | undefined {
   const line = `actions ${task}`
   const { numbers, keywords } = readActionName(line)
   const isKnown = (wanted: number): boolean =>
-    review?.lines.some(({ kind, number }) => kind === 'action' && number === wanted) === true
+    review?.entries.some(({ kind, number }) => kind === 'action' && number === wanted) === true
   return !task.includes('#') && keywords.length === 0 && numbers.length > 0 && numbers.some(isKnown)
     ? { line, unsure: 'yes' }
     : undefined
@@ -80,9 +79,9 @@ async function namedByWords(task: string, strength: Strength, scene: Scene): Pro
   const { keywords, isLabelled } = readActionName(task)
   if (isLabelled && strength === 'order') return { line: task }
   const reader = await openReader(context)
-  const fits = ({ kind, text, owner, ticket }: Line): boolean =>
+  const fits = ({ kind, text, owner, ticket }: Entry): boolean =>
     kind === 'action' && hasWords(`${text} ${owner ?? ''} ${ticket ?? ''}`, keywords)
-  const isKnown = review?.lines.some(fits) || (await loadChannelActions(reader)).actions.some(fits)
+  const isKnown = review?.entries.some(fits) || (await loadChannelActions(reader)).actions.some(fits)
   // Another team's action is only meant by somebody who says "action".
   if (isLabelled)
     return isKnown || (await loadActions(reader, { isDone: false })).actions.some(fits) ? { line: task } : undefined
@@ -96,7 +95,7 @@ async function namedByWords(task: string, strength: Strength, scene: Scene): Pro
 /** What a list is searched for. A reference has no words, so its action's own stand in. */
 export async function wordsOfAction(line: string, { context }: Scene): Promise<string> {
   const [action] = line.startsWith(BY_ID)
-    ? await findLines(await openReader(context), { id: line.slice(BY_ID.length) })
+    ? await findEntries(await openReader(context), { id: line.slice(BY_ID.length) })
     : []
   return action?.text ?? readActionName(line).keywords.join(' ')
 }
@@ -110,10 +109,10 @@ export async function hasActions(owner: string, { context }: Scene): Promise<boo
 }
 
 /** The asker's open actions: those of the thread's review, or else the channel's. A direct chat has all of theirs. */
-async function ownActions({ context, review }: Scene): Promise<readonly Line[]> {
+async function ownActions({ context, review }: Scene): Promise<readonly Entry[]> {
   const reader = await openReader(context)
   if (context.asker.direct) return (await loadOwnActions(reader, { isDone: false })).actions
-  const all = review ? review.lines : (await loadChannelActions(reader, { isDone: false })).actions
+  const all = review ? review.entries : (await loadChannelActions(reader, { isDone: false })).actions
   const open = all.filter(({ kind, isDone }) => kind === 'action' && !isDone)
   return ownedBy(mention(context.asker.person), open, reader)
 }
@@ -137,7 +136,7 @@ export async function changeOwnAction(
   const isBusy =
     thread.interview?.asked !== undefined ||
     review?.incidents.some((each) => isRunning(each, clock.now.epochMilliseconds))
-  const callFor = (action: Line): Call => sloCall('change-action', { ...values, line: lineRef(action) })
+  const callFor = (action: Entry): Call => sloCall('change-action', { ...values, line: entryRef(action) })
   const [only, other] = meant
   if (!only) return undefined
   if (!other) return { call: withArguments(callFor(only), { unsure: values.to && isBusy ? 'yes' : undefined }) }

@@ -13,12 +13,12 @@ export const OPENING =
 const LONGEST_OPENING = 32
 
 /** A language model would only say hello back, without the buttons that lead a newcomer on. */
-async function opensTalk(text: string, context: Context): Promise<boolean> {
+async function opensConversation(text: string, context: Context): Promise<boolean> {
   if (!context.model || context.thread.answered || text.length > LONGEST_OPENING) return false
   const { message, scene } = await openMessage(text, context)
   return matchWhole(OPENING, message, scene) !== undefined
 }
 
 export async function readGreeting(text: string, context: Context): Promise<Candidate | undefined> {
-  return text === '' || (await opensTalk(text, context)) ? { call: homeCall('greeting') } : undefined
+  return text === '' || (await opensConversation(text, context)) ? { call: homeCall('greeting') } : undefined
 }

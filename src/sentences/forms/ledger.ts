@@ -15,7 +15,7 @@ import type { ScannedValue } from '../../values/types.ts'
 import { targetsIn, typedTarget } from '../../values/values.ts'
 import { ANOTHER } from '../cues.ts'
 import { hasOwnTarget, threadSlo } from '../thread.ts'
-import { correctShare, correctTimes, countAgain, removeIncident } from './corrections.ts'
+import { correctImpact, correctTimes, countAgain, removeIncident } from './corrections.ts'
 import { LOGGED, leftToGuessing, type PlainForm, SAVED } from './form.ts'
 import { isOn, runningOn } from './running.ts'
 import { weeklyCall } from './weekly-post.ts'
@@ -95,9 +95,9 @@ export const LEDGER_FORMS: readonly PlainForm[] = [
     read({ service, name = service, text }, _, { review, thread }) {
       if (review?.incidents.length)
         return name === undefined && text === undefined ? sloCall('confirm') : sloCall('log', { name })
-      const told = thread.subject?.told ?? []
+      const reported = thread.subject?.told ?? []
       // The form shows what a sum's outage would be logged as.
-      return told.length > 0 ? sloCall('log-form', { name, when: printOutages(told), note: text }) : undefined
+      return reported.length > 0 ? sloCall('log-form', { name, when: printOutages(reported), note: text }) : undefined
     },
   },
   {
@@ -149,9 +149,9 @@ export const LEDGER_FORMS: readonly PlainForm[] = [
     after: SAVED,
     read({ service }, message, { slos, review, thread }) {
       const { report, masked } = message
-      const isRetold = review?.incidents.length && !ANOTHER.test(masked)
+      const isReportedAgain = review?.incidents.length && !ANOTHER.test(masked)
       const isWhole = report.outages.length === 1 && report.doubts.length === 0 && !report.outages[0]?.planned
-      if (slos.length === 0 || hasOwnTarget(message, thread) || isRetold || !isWhole) return undefined
+      if (slos.length === 0 || hasOwnTarget(message, thread) || isReportedAgain || !isWhole) return undefined
       // After a what-if, "another 10 minutes" is imagined too.
       if (thread.about?.form === 'what-if' && !words(masked).includes('down')) return undefined
       return sloCall('tell', { name: service ?? threadSlo(thread), when: printOutages(report.outages) })
@@ -203,7 +203,7 @@ export const LEDGER_FORMS: readonly PlainForm[] = [
     templates: ['[<sorry>] (<it> (was|hit) [only]|only) <users>', '[<sorry>] <it> was planned'],
     examples: ['it was 30% of requests', 'only half the users', 'that one was planned'],
     after: LOGGED,
-    read: correctShare,
+    read: correctImpact,
   },
   {
     does: 'Counts a planned or excluded one',

@@ -19,7 +19,7 @@ const CLOSING = '[<closing>] [?|:]'
 const ASKS = `<opening> ((<give>|(can|could) we (have|get|see)|(send|show|give) [me|us]|write [up]|post|where (is|'s)) ${IT} [now]|[the] ${WHICH_ONE} ${WORD} ${OF}) ${CLOSING}`
 const ASKS_AFRESH = `<opening> (write|rewrite|redo|draft) ${IT} (afresh|from scratch) ${CLOSING}`
 const ASKS_TO_EDIT = `<opening> [<wish>] edit ${IT} ${CLOSING}`
-/** A bare "here's the postmortem" may bring one to take lines from. */
+/** A bare "here's the postmortem" may bring one to take entries from. */
 const BRINGS = `<opening> ((use|keep|save) this as ${IT}|replace ${IT} [with this]|(here|this) (is|'s) (the|our|my) (${WHICH_ONE}|[${WHICH_ONE}] version of the) ${WORD} ${OF}) ${CLOSING}`
 
 /** The options that name the incident, if the words fit. */

@@ -1,7 +1,7 @@
 // The plain forms for the questions about a review that the manual shows. Other wordings are left to the tagger.
 
 import { type Call, sloCall } from '../../core/call.ts'
-import { confirmation } from '../../core/refusals.ts'
+import { askToConfirm } from '../../core/refusals.ts'
 import { shownRefOf } from '../../features/record/refs.ts'
 import { nameKey } from '../../values/slo-names.ts'
 import { isReview, threadSlo } from '../thread.ts'
@@ -151,7 +151,8 @@ export const QUESTION_FORMS: readonly PlainForm[] = [
     templates: ['what happened [the] last time [?]'],
     examples: ['what happened last time?'],
     after: `${LOGGED} || cause: the pool ran dry`,
-    read: (_, __, { review }) => (review?.lines.some(({ kind }) => kind === 'cause') ? sloCall('similar') : undefined),
+    read: (_, __, { review }) =>
+      review?.entries.some(({ kind }) => kind === 'cause') ? sloCall('similar') : undefined,
   },
   {
     does: 'Says when it was',
@@ -211,7 +212,7 @@ export const QUESTION_FORMS: readonly PlainForm[] = [
       if (incident?.counts !== 'yes' || other || (incident.slo !== null && !isOn(incident, service, scene)))
         return undefined
       const call = sloCall('exclude', { incident: shownRefOf(incident), reason: text })
-      return { call, ask: confirmation(`Should I stop counting #${incident.number}?`, call) }
+      return { call, ask: askToConfirm(`Should I stop counting #${incident.number}?`, call) }
     },
   },
   {

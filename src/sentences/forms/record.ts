@@ -2,7 +2,7 @@
 
 import { budgetCall, type Call, defined, sloCall, withArguments } from '../../core/call.ts'
 import type { Candidate } from '../../core/grammar/candidate.ts'
-import { confirmation } from '../../core/refusals.ts'
+import { askToConfirm } from '../../core/refusals.ts'
 import { isTicket } from '../../features/incidents/actions/parse/ticket.ts'
 import { hasNoEnd } from '../../features/incidents/end.ts'
 import { utcText } from '../../features/incidents/instants.ts'
@@ -30,7 +30,7 @@ function endedSum({ thread: { subject }, clock }: Scene): Call | undefined {
   return budgetCall('left', { target: target?.toString(), window, outages: outagesText(ended) })
 }
 
-const asking = (question: string, call: Call): Candidate => ({ call, ask: confirmation(question, call) })
+const asking = (question: string, call: Call): Candidate => ({ call, ask: askToConfirm(question, call) })
 
 export const RECORD_FORMS: readonly PlainForm[] = [
   {

@@ -1,11 +1,11 @@
-// The plain forms for the lines of a review.
+// The plain forms for the entries of a review.
 
 import { type Call, sloCall } from '../../core/call.ts'
 import type { ReaderContext } from '../../core/context.ts'
 import type { Message } from '../../core/message.ts'
 import { ownedBy } from '../../features/incidents/actions/load.ts'
-import { lineRef } from '../../features/incidents/lines/names.ts'
-import { readLineName } from '../../features/incidents/lines/parse/line-name.ts'
+import { entryRef } from '../../features/incidents/entries/names.ts'
+import { readEntryName } from '../../features/incidents/entries/parse/entry-name.ts'
 import { openReader } from '../../features/record/reader.ts'
 import { mention } from '../../lib/format/mentions.ts'
 import { dueDayIn } from '../../values/due-day.ts'
@@ -23,7 +23,7 @@ const WITH_ACTION = `${LOGGED} || cause: someone merged a regex || action: add f
 export const actionNamed = ({ number }: SlotValues, { text }: Message): string =>
   number ? `action ${number}` : (/\w+ action/i.exec(text)?.[0] ?? '')
 
-/** The call that gives a line new words. "Change the impact to 30%" and "change the timeline to UTC" aren't about its words. */
+/** The call that gives an entry new words. "Change the impact to 30%" and "change the timeline to UTC" aren't about its words. */
 export function rewordCall(filled: SlotValues, message: Message, { thread, clock }: ReaderContext): Call | undefined {
   const { label, text = '' } = filled
   const isValue = foreignWords(text).length === 0 || zoneNamed(text) !== undefined
@@ -66,7 +66,7 @@ export const REVIEW_FORMS: readonly PlainForm[] = [
     after: WITH_ACTION,
     read(filled, message, { review }) {
       // A bare number is only an action if the review has that one.
-      const isKnown = review?.lines.some(({ kind, number }) => kind === 'action' && `${number}` === filled.number)
+      const isKnown = review?.entries.some(({ kind, number }) => kind === 'action' && `${number}` === filled.number)
       return isKnown || words(message.text).includes('action')
         ? sloCall('line', { line: actionNamed(filled, message), to: 'done' })
         : undefined
@@ -85,7 +85,7 @@ export const REVIEW_FORMS: readonly PlainForm[] = [
     examples: ["reassign all of Mia's actions to Ana"],
     after: `${WITH_ACTION} || assign action 1 to Mia`,
     async read({ term = '', person: owner }, _, { review, context }) {
-      const open = review?.lines.filter(({ kind, isDone }) => kind === 'action' && !isDone) ?? []
+      const open = review?.entries.filter(({ kind, isDone }) => kind === 'action' && !isDone) ?? []
       const from = term.toLowerCase() === 'my' ? mention(context.asker.person) : term.replace(/['’]s$/, '')
       const owned = open.length > 0 ? await ownedBy(from, open, await openReader(context)) : []
       const line = `action ${owned.map(({ number }) => number).join(', ')}`
@@ -121,8 +121,8 @@ export const REVIEW_FORMS: readonly PlainForm[] = [
     examples: ['remove cause 1'],
     after: WITH_ACTION,
     read({ label = '', term = '' }, _, { review }) {
-      const { kind, words: others } = readLineName(`${label} ${term}`)
-      const isThere = review?.lines.some((line) => line.kind === kind)
+      const { kind, words: others } = readEntryName(`${label} ${term}`)
+      const isThere = review?.entries.some((entry) => entry.kind === kind)
       const isByNumber = term === '' || (others === '' && /^\d/.test(term))
       return isThere && isByNumber ? sloCall('line', { line: `${label} ${term}`.trim(), to: 'drop' }) : undefined
     },
@@ -146,10 +146,10 @@ export const REVIEW_FORMS: readonly PlainForm[] = [
     after: WITH_ACTION,
     read({ quote = '' }, { text }, { review }) {
       const old = text.slice(text.indexOf('change ') + 'change '.length, text.lastIndexOf(` to ${quote}`)).slice(1, -1)
-      const having = review?.lines.filter((line) => line.text.split(old).length === 2) ?? []
-      const [line] = having
-      return line && having.length === 1
-        ? sloCall('line', { line: lineRef(line), text: line.text.split(old).join(quote.slice(1, -1)) })
+      const having = review?.entries.filter((entry) => entry.text.split(old).length === 2) ?? []
+      const [entry] = having
+      return entry && having.length === 1
+        ? sloCall('line', { line: entryRef(entry), text: entry.text.split(old).join(quote.slice(1, -1)) })
         : undefined
     },
   },

@@ -2,7 +2,7 @@
 
 import { type Candidate, orQuestionBack } from '../../core/grammar/candidate.ts'
 import type { Message } from '../../core/message.ts'
-import { confirmation } from '../../core/refusals.ts'
+import { askToConfirm } from '../../core/refusals.ts'
 import { confirmingWrite } from '../../core/run/typed-command.ts'
 import { askAwaited } from '../../features/budgets/awaited.ts'
 import { listPointerIn } from '../forms/list-pointer.ts'
@@ -19,7 +19,7 @@ import { withBestSource } from './sources/best.ts'
 async function onlyProposed(read: Candidate, { context }: Scene): Promise<Candidate> {
   if (read.ask || !isWrite(read.call, context)) return read
   const asked = await confirmingWrite(read, context)
-  return asked.ask ? asked : { ...read, ask: confirmation('Should I save that?', read.call) }
+  return asked.ask ? asked : { ...read, ask: askToConfirm('Should I save that?', read.call) }
 }
 
 /** Asks for a value that a typed command may leave out, but that this question needs. */

@@ -6,12 +6,12 @@ import { delegateTo } from '../../core/replies/delegate.ts'
 import {
   type Answered,
   type AnswerTurn,
-  afterReceipt,
+  afterConfirmation,
   answerCall,
   answerError,
   answerReply,
+  withConfirmation,
   withReadParts,
-  withReceipt,
   writeFor,
 } from '../../core/run/answer.ts'
 import { parseDefinition } from '../../features/concepts/definitions.ts'
@@ -24,8 +24,8 @@ import { withOnlyBudget } from '../only-budget.ts'
 import { readBy, type Step } from '../step.ts'
 import { onlyReported } from '../trouble/is-report.ts'
 import { saysNotOver } from '../trouble/not-over.ts'
-import { hasOnlyMarks } from './about-line/correction.ts'
-import { namesLine, readAboutLine } from './about-line/read.ts'
+import { hasOnlyMarks } from './about-entry/correction.ts'
+import { namesEntry, readAboutEntry } from './about-entry/read.ts'
 import { readBeginning } from './interview/begin.ts'
 import { mayBeRhetorical } from './interview/clauses.ts'
 import { readAnswer } from './interview/read.ts'
@@ -36,7 +36,7 @@ import { takesLeave } from './reader/small-talk.ts'
 import { isSumApart, readOwnSum, readPlainForm, readPlan, readQuestion, readSum, readUnknown } from './steps.ts'
 
 /** What only seems to report an outage: words about a review's line, a sum that doesn't touch the record, and a plan. */
-const REQUESTS: readonly Step[] = [readAboutLine, readOwnSum, readPlan]
+const REQUESTS: readonly Step[] = [readAboutEntry, readOwnSum, readPlan]
 /** Whatever only asks. */
 const QUESTIONS: readonly Step[] = [readSum, readQuestion]
 
@@ -68,13 +68,13 @@ async function answerAfresh(text: string, turn: AnswerTurn): Promise<Answered> {
 /** A farewell or a message about one of the review's lines answers no question, whatever values it has. */
 async function answerIn(text: string, context: Context): Promise<Answer | undefined> {
   const answer = takesLeave(text) ? undefined : await readAnswer(text, context)
-  if (!answer || (await namesLine(text, context))) return undefined
+  if (!answer || (await namesEntry(text, context))) return undefined
   if (answer.call.form === 'answer-review' && !answer.hasValue && saysNotOver(text)) return undefined
   // "I'm out next week, Priya takes the runbook" only seems to give a day, and so does "that change was Thursday not Friday".
   // "No wait, Omar took that one" only seems to decline.
   const { form } = answer.call
   const mayMislead = form === 'line' ? answer.rest !== '' : text.includes(form === 'interview' ? ',' : ' not ')
-  return (mayMislead || hasOnlyMarks(text)) && (await readAboutLine(text, context)) ? undefined : answer
+  return (mayMislead || hasOnlyMarks(text)) && (await readAboutEntry(text, context)) ? undefined : answer
 }
 
 /** Words without a value only answer the open question if they ask for nothing else. */
@@ -93,47 +93,49 @@ async function answerInterview(answer: Answer, text: string, turn: AnswerTurn): 
   const { call, rest } = answer
   // In "no wait, it was Tuesday", the answer is all that's corrected.
   if (rest === '' || hasOnlyMarks(rest)) return answerCall(answer, turn)
-  const receipt = await writeFor(text, (context) => delegateTo(call, context), turn)
-  const after = afterReceipt(turn, receipt)
+  const confirmation = await writeFor(text, (context) => delegateTo(call, context), turn)
+  const after = afterConfirmation(turn, confirmation)
   const answered = await answerAfresh(rest, after).catch((error) => answerError(error, after))
   // A remark that nothing understands mustn't make the answer look refused.
   const { reply } = answered.outcome
   const isRemark = !rest.includes('?') && answered.event.outcome === 'refusal' && !hasChoices(reply)
-  const isOnlyReceipt = isRemark || (quotesNothing(reply) && mayBeRhetorical(rest))
-  return isOnlyReceipt ? answerReply(receipt, turn, { writes: true }) : withReceipt(answered, receipt, turn)
+  const isOnlyConfirmation = isRemark || (quotesNothing(reply) && mayBeRhetorical(rest))
+  return isOnlyConfirmation
+    ? answerReply(confirmation, turn, { writes: true })
+    : withConfirmation(answered, confirmation, turn)
 }
 
 /** What a message states. An outage that it doesn't surely report has become a question. */
 export async function readWhole(text: string, context: Context): Promise<Statements> {
-  const told = await completeReport(await readStatements(await asReport(text, context), context), text, context)
-  if (!told.scene) return told
-  const findings = onlyReported(told.findings, told.scene)
+  const stated = await completeReport(await readStatements(await asReport(text, context), context), text, context)
+  if (!stated.scene) return stated
+  const findings = onlyReported(stated.findings, stated.scene)
   // People get one question at a time.
-  return { ...told, findings, askBack: findings.some(({ kind }) => kind === 'trouble') ? [] : told.askBack }
+  return { ...stated, findings, askBack: findings.some(({ kind }) => kind === 'trouble') ? [] : stated.askBack }
 }
 
 /** @param asRequest the answer so far. It stands, unless it has left a report unsaved. */
 async function answerTheRest(text: string, turn: AnswerTurn, asRequest: Answered | undefined): Promise<Answered> {
   const { context } = turn
   if (asRequest && !isReportWithoutSlo(asRequest)) return asRequest
-  const told = await readWhole(text, context)
-  if (asRequest && told.findings.length === 0) return asRequest
-  const beginning = await readBeginning(text, told, context)
+  const stated = await readWhole(text, context)
+  if (asRequest && stated.findings.length === 0) return asRequest
+  const beginning = await readBeginning(text, stated, context)
   if (beginning) return answerInterview(beginning, text, turn)
-  return answerStatements(told, text, turn)
+  return answerStatements(stated, text, turn)
 }
 
 /** What a message states is saved first, so that the answer to its question counts it. */
 async function answerStatements(told: Statements, text: string, turn: AnswerTurn): Promise<Answered> {
   const { findings, write, rest, otherwise, askBack = [] } = told
   const kept = await keep(findings, text, turn)
-  const receipt = kept && withParts(kept, await otherServiceCaveat(text, turn.context))
-  const after = afterReceipt(turn, receipt)
+  const confirmation = kept && withParts(kept, await otherServiceCaveat(text, turn.context))
+  const after = afterConfirmation(turn, confirmation)
   const asked = write || rest === '' ? undefined : await readBy(QUESTIONS, rest, after.context)
   const stated = asked ? undefined : (write ?? otherwise)
   const read = asked ?? stated
   const answered = read && (await answerCall(withOnlyBudget(read, rest, after.context), after))
-  if (answered) return withReadParts(await withReceipt(answered, receipt, turn), askBack, turn)
-  if (receipt) return withReadParts(await answerReply(receipt, turn, { writes: true }), askBack, turn)
+  if (answered) return withReadParts(await withConfirmation(answered, confirmation, turn), askBack, turn)
+  if (confirmation) return withReadParts(await answerReply(confirmation, turn, { writes: true }), askBack, turn)
   return withReadParts(await answerCall(await readUnknown(text, turn.context), turn), askBack, turn)
 }

@@ -5,7 +5,7 @@ import type { Message } from '../../core/message.ts'
 import type { Question } from '../../core/question.ts'
 import { ASKS_DEPLOY } from '../../features/incidents/option-words.ts'
 import { omitUndefined } from '../../lib/omit-undefined.ts'
-import { FELL_BY } from '../../values/outage/share.ts'
+import { FELL_BY } from '../../values/outage/impact.ts'
 import { words } from '../../values/scan/words.ts'
 import { LONGEST_SENTENCE } from '../analyse.ts'
 

@@ -49,7 +49,7 @@ export function isForSmallReader(read: Candidate, message: Message, scene: Scene
   const isSum = isCalculation(context.commands, call)
   // A sum with its own target stays a sum, and so do its follow-ups.
   if (isSum && !review && (message.targets.length > 0 || hasOwnTarget(message, thread))) return false
-  // The receipt of a report says what's left, and a what-if would lose the outage.
+  // The confirmation of a report says what's left, and a what-if would lose the outage.
   if (call.raw.another && read.also?.call.form === 'tell') return true
   if (isRequest(message) || (read.ask?.code === 'confirm' && !tellsOfOutage(message))) return false
   const namesPart = isFragment(message) && !tellsOfStory(message.masked)

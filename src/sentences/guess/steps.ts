@@ -111,7 +111,7 @@ export async function readUnknown(text: string, context: Context): Promise<Candi
   const read = await readingOf(opened)
   if (isUnanswered(read) && scene.lacksStore && read.call.form !== 'quiet') throw storeIsDown()
   if (isUnanswered(read)) refuseUnsaved(message, scene)
-  // The library's words on a remark would pass for its receipt.
+  // The library's words on a remark would pass for its confirmation.
   if (scene.review && read.call.command === 'concept' && !isFragment(message) && !context.asker.readOnly)
     return askToKeep(text)
   const reply = readStrayYes(message, scene) ?? (read.call.form === 'quiet' && readUnheard(text, message, scene))

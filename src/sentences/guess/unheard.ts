@@ -3,7 +3,7 @@
 import { homeCall, sloCall } from '../../core/call.ts'
 import { type Candidate, questionCandidate } from '../../core/grammar/candidate.ts'
 import type { Message } from '../../core/message.ts'
-import { confirmation } from '../../core/refusals.ts'
+import { askToConfirm } from '../../core/refusals.ts'
 import { buttons, text as textBlock } from '../../core/reply.ts'
 import { lateYes } from '../../core/run/short-answer.ts'
 import { failingNow, troubleCall } from '../../features/slos/asked-trouble.ts'
@@ -24,7 +24,7 @@ const SURELY_TALK = 0.9
 
 export const askToKeep = (text: string): Candidate =>
   questionCandidate(
-    confirmation("I haven't kept that. Should I add it as a note?", sloCall('note', { kind: 'note', text })),
+    askToConfirm("I haven't kept that. Should I add it as a note?", sloCall('note', { kind: 'note', text })),
   )
 
 /** Whoever says yes to no question believes that something will happen. */
@@ -32,7 +32,7 @@ export function readStrayYes({ text }: Message, { review }: Scene): Candidate | 
   const [first = '', ...rest] = words(text)
   if (!review || !AGREES.has(first) || rest.some((word) => word !== 'please')) return undefined
   const isOpen = review.incidents.some(({ isLogged }) => !isLogged)
-  return questionCandidate(isOpen ? confirmation('Should I log this outage?', sloCall('confirm')) : lateYes())
+  return questionCandidate(isOpen ? askToConfirm('Should I log this outage?', sloCall('confirm')) : lateYes())
 }
 
 /** Undefined if silence is the answer. */

@@ -7,7 +7,7 @@ import { EVERYTHING, isOpen, startOf } from '../../features/record/size.ts'
 import type { Figures } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { mayBePm } from '../../values/clock-time.ts'
-import { EVERYBODY } from '../../values/outage/share.ts'
+import { EVERYBODY } from '../../values/outage/impact.ts'
 import { hasOtherTopic } from '../../values/outage/vocabulary.ts'
 import { words } from '../../values/scan/words.ts'
 import { HOUR_MS, localOf } from '../../values/time.ts'
@@ -16,9 +16,9 @@ import { hasTime, isShare, namesDay, valuesIn } from '../../values/values.ts'
 import { surelyMeans } from '../meanings/review.ts'
 import { FUTURE } from '../trouble/cues.ts'
 import { clausesOf, isOfOtherEvent } from '../trouble/edges.ts'
-import { toldDay } from '../trouble/told-day.ts'
+import { statedDay } from '../trouble/stated-day.ts'
 import { isPresent, tellsOfTrouble } from '../trouble/trouble.ts'
-import { hitsEverybody } from '../trouble/unmarked-share.ts'
+import { hitsEverybody } from '../trouble/unmarked-impact.ts'
 import { unplacedValues } from '../trouble/unplaced.ts'
 import { deniesAll } from './not-all.ts'
 
@@ -53,7 +53,7 @@ export function partOfDayIn(text: string): PartOfDay | undefined {
 export function namedDayIn(text: string, clock: Clock): Thread['namedDay'] {
   if (FUTURE.test(text)) return undefined
   const [first] = valuesIn(text).filter(({ kind }) => kind === 'day')
-  const day = (toldDay(text, clock) ?? toldDay(first?.text ?? '', clock))?.toString()
+  const day = (statedDay(text, clock) ?? statedDay(first?.text ?? '', clock))?.toString()
   const part = partOfDayIn(text)
   return (day ?? part) ? { day, part } : undefined
 }
@@ -96,13 +96,13 @@ export function assumedIn(text: string, outage: Figures, thread: Thread, clock: 
   const { time, fromTime = time } = values.find(({ kind }) => kind === 'time' || kind === 'range')?.parts ?? {}
   const isToday = !thread.namedDay?.day && (isRecent(outage, clock) || (!fromTime && saysJustNow(text)))
   const hasPart = (partOfDayIn(text) ?? thread.namedDay?.part) !== undefined
-  const hasShare = values.some(isShare) || (namesAll(text) && !deniesAll(text))
+  const hasImpact = values.some(isShare) || (namesAll(text) && !deniesAll(text))
   const assumed = {
     day:
       !(outage.phases.some(isOpen) && isRecent(outage, clock)) &&
       (values.some(namesDay) ? !statesDay(withoutEntries(text), outage, clock) : !isToday),
     half: !hasPart && mayBeAfternoon(fromTime, outage, clock),
-    share: !hasShare && outage.phases.every(({ share }) => share?.value === EVERYTHING),
+    share: !hasImpact && outage.phases.every(({ share }) => share?.value === EVERYTHING),
   }
   return (['day', 'half', 'share'] as const).filter((what) => assumed[what])
 }

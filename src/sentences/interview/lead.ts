@@ -8,8 +8,8 @@ import type { Assumed, Interview, Thread } from '../../core/thread.ts'
 import { leadsReviews } from '../../features/incidents/interview/ask.ts'
 import { assumable } from '../../features/incidents/interview/phases.ts'
 import { countedIncidents } from '../../features/incidents/interview/questions.ts'
+import type { Turn } from '../../features/record/confirmation.ts'
 import { loadReview, openReader, threadReview } from '../../features/record/reader.ts'
-import type { Turn } from '../../features/record/receipt.ts'
 import { EVERYTHING, startOf } from '../../features/record/size.ts'
 import type { Incident } from '../../store/record.ts'
 import { clockOf } from '../../values/asker-zone.ts'
@@ -37,9 +37,9 @@ function assumedOf(incident: Incident, turn: AnswerTurn, { clock }: Turn): Assum
   const isYes = message !== undefined && thread.askedTrouble !== undefined && valuesIn(message).every(isShare)
   if (message === undefined || isYes) {
     const lacksDay = thread.namedDay?.day !== values.day && !isRecent(incident, clock)
-    const lacksShare = valuesIn(message ?? '').length === 0
+    const lacksImpact = valuesIn(message ?? '').length === 0
     return 'press' in turn.input || isYes
-      ? { ...(lacksShare && { share: EVERYTHING }), ...(lacksDay && { day: values.day }) }
+      ? { ...(lacksImpact && { share: EVERYTHING }), ...(lacksDay && { day: values.day }) }
       : {}
   }
   const assumed = assumedIn(message, incident, thread, clock).filter(
@@ -56,7 +56,7 @@ async function isInPassing({ outcome, changes }: Answered, { context }: AnswerTu
   const reader = await openReader(context)
   const [own, logged] = await Promise.all([loadReview(reader, thread.review), loadReview(reader, other)])
   const [first] = own?.incidents ?? []
-  if (!own || !first || (!thread.interview && own.lines.length === 0)) return false
+  if (!own || !first || (!thread.interview && own.entries.length === 0)) return false
   const isOlder = (each: Incident): boolean => each.toldAt === reader.now && startOf(each) < startOf(first) - DAY_MS / 2
   return logged?.incidents.some(isOlder) === true
 }
@@ -91,7 +91,7 @@ async function lead(answered: Answered, turn: AnswerTurn): Promise<Answered> {
   const seen = await threadReview(reader)
   const incidents = countedIncidents(seen)
   const fresh = mayBegin ? incidents.findLast(({ toldAt }) => toldAt === reader.now) : undefined
-  const isTakenBack = incidents.length === 0 && !changes.interview && seen && !seen.lines.length
+  const isTakenBack = incidents.length === 0 && !changes.interview && seen && !seen.entries.length
   if (isTakenBack || !(going ?? fresh)) return ended
   const interview = { ...going, until: reader.now + DAY_MS, ...(fresh && { assumed: assumedOf(fresh, turn, reader) }) }
   const message = messageOf(turn.input)

@@ -8,16 +8,16 @@ import type { Answered } from '../../core/run/answer.ts'
 import type { Interview } from '../../core/thread.ts'
 import { HELP_BUTTONS } from '../../features/help/buttons.ts'
 import { replyButtons } from '../../features/incidents/buttons.ts'
+import { entryRef } from '../../features/incidents/entries/names.ts'
 import { MOST_IGNORED, questionButtons, recordText, restButton } from '../../features/incidents/interview/ask.ts'
 import { countedIncidents, missingOf, type Question, unskipped } from '../../features/incidents/interview/questions.ts'
-import { lineRef } from '../../features/incidents/lines/names.ts'
 import { askToUpdate } from '../../features/incidents/other-figures.ts'
+import type { Turn } from '../../features/record/confirmation.ts'
 import { badNewsFor, type SeenReview } from '../../features/record/reader.ts'
-import type { Turn } from '../../features/record/receipt.ts'
 import { isRunning } from '../../features/record/size.ts'
 import { quoted } from '../../lib/refusal.ts'
-import type { LineKind } from '../../store/line-groups.ts'
-import type { Line } from '../../store/record.ts'
+import type { EntryKind } from '../../store/entry-groups.ts'
+import type { Entry } from '../../store/record.ts'
 import { chanceOfMeaning } from '../meanings/review.ts'
 import { isHedged, wasInVain } from './hedges.ts'
 
@@ -63,7 +63,7 @@ function hasRoom(reply: Reply): boolean {
   return !isPersonal && !formOf(reply) && !hasFile(reply) && !WITHOUT_ROOM.includes(reply.answer.type)
 }
 
-/** A receipt keeps the buttons that log its outage or take it back. */
+/** A confirmation keeps the buttons that log its outage or take it back. */
 function keptButtons(reply: Reply): Button[] {
   const all = buttonsOf(reply)
   const kept = ['Log it', 'Same as', ...(all.some(isUndo) ? [] : ["Don't count it"])]
@@ -78,8 +78,8 @@ function questionParts(asked: Question, { answered, asksToLog, turn }: Leading):
   const { reply, writes } = outcome
   const hasAnswer = reply.parts?.some((part) => 'role' in part && part.role === 'change')
   // A change to something else, such as publishing, has its own way back.
-  const isReceipt = writes && (changes?.review || buttonsOf(reply).some(isUndo))
-  if (hasAnswer || !(isReceipt || changes?.interview))
+  const isConfirmation = writes && (changes?.review || buttonsOf(reply).some(isUndo))
+  if (hasAnswer || !(isConfirmation || changes?.interview))
     return [{ role: 'aside', blocks: [text(words), ...buttons(asChoices(row))] }]
   const kept = keptButtons(reply)
   // Whoever has asked to log it is one press from that.
@@ -95,8 +95,10 @@ const MOST_OFFERED = 2
 const LONGEST_LABEL = 60
 
 /** An event stays in the timeline too. */
-const sortingCall = (line: Line, kind: LineKind): Call =>
-  line.kind === 'timeline' ? sloCall('note', { kind, text: line.text }) : sloCall('line', { line: lineRef(line), kind })
+const sortingCall = (entry: Entry, kind: EntryKind): Call =>
+  entry.kind === 'timeline'
+    ? sloCall('note', { kind, text: entry.text })
+    : sloCall('line', { line: entryRef(entry), kind })
 
 /** Offers the thread's notes as the answer. A likely one gets a Yes, and only once, so its key joins the skipped ones. */
 function withOffers(
@@ -105,27 +107,27 @@ function withOffers(
 ): Question & { readonly offered?: string } {
   const kind = Object.entries(KINDS).find(([topic]) => topic === next.topic)?.[1]
   if (!kind || !seen) return next
-  const notes = seen.lines.filter(
-    (line) => ['unsorted', 'note', 'timeline'].includes(line.kind) && !wasInVain(line.text),
+  const notes = seen.entries.filter(
+    (entry) => ['unsorted', 'note', 'timeline'].includes(entry.kind) && !wasInVain(entry.text),
   )
-  const chanceOf = (line: Line): number => (isHedged(line.text) ? 0 : chanceOfMeaning(line.text, [kind]))
+  const chanceOf = (entry: Entry): number => (isHedged(entry.text) ? 0 : chanceOfMeaning(entry.text, [kind]))
   const [best] = notes
     .filter(({ id }) => !skipped.includes(`${kind} ${id}`))
-    .map((line) => ({ ...line, chance: chanceOf(line) }))
+    .map((entry) => ({ ...entry, chance: chanceOf(entry) }))
     .sort((a, b) => b.chance - a.chance)
   if (best && best.chance >= WORTH_A_YES) {
     const choices = () => [{ label: 'Yes', call: sortingCall(best, kind) }]
     return { ...next, words: `${next.words} Is it ${quoted(best.text, 150)}?`, choices, offered: `${kind} ${best.id}` }
   }
   // A guess at the cause reads like any other note.
-  const mayBe = ({ text: words }: Line): boolean =>
+  const mayBe = ({ text: words }: Entry): boolean =>
     chanceOfMeaning(words, kind === 'cause' ? [kind, 'note'] : [kind]) >= 0.1
   const unsorted = notes.filter(
-    (line) => line.kind === 'unsorted' && !skipped.some((key) => key.endsWith(line.id)) && mayBe(line),
+    (entry) => entry.kind === 'unsorted' && !skipped.some((key) => key.endsWith(entry.id)) && mayBe(entry),
   )
   const choices = unsorted
     .slice(-MOST_OFFERED)
-    .map((line) => ({ label: quoted(line.text, LONGEST_LABEL), call: sortingCall(line, kind) }))
+    .map((entry) => ({ label: quoted(entry.text, LONGEST_LABEL), call: sortingCall(entry, kind) }))
   return { ...next, choices: () => choices }
 }
 

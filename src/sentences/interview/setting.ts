@@ -4,8 +4,8 @@ import type { Context } from '../../core/context.ts'
 import type { Candidate } from '../../core/grammar/candidate.ts'
 import type { Interview, PartOfDay } from '../../core/thread.ts'
 import type { Question, Topic } from '../../features/incidents/interview/questions.ts'
+import type { Turn } from '../../features/record/confirmation.ts'
 import type { SeenReview } from '../../features/record/reader.ts'
-import type { Turn } from '../../features/record/receipt.ts'
 import type { Figures, Incident } from '../../store/record.ts'
 
 export interface Setting {

@@ -5,14 +5,14 @@ import { unlessRefused } from '../../lib/refusal.ts'
 import { dayOf } from '../../values/day.ts'
 import { buildOutages } from '../../values/outage/build.ts'
 import { applyChange } from '../../values/outage/change.ts'
-import type { Share } from '../../values/outage/placed.ts'
+import type { Impact } from '../../values/outage/placed.ts'
 import { INSIDE } from '../../values/outage/roles.ts'
 import type { Outage } from '../../values/outage/types.ts'
 import { exact, numberOf } from '../../values/scan/numbers.ts'
 import { isAbsolute, readRange } from '../../values/time.ts'
 import type { ScannedValue } from '../../values/types.ts'
+import { impactsOf } from './impacts.ts'
 import { COUNTED, impossible, isQuarter, type LabelledMessage, percentOf, secondsOf, wantsPace } from './parts.ts'
-import { sharesOf } from './shares.ts'
 
 /** In seconds. */
 const MINUTE = 60
@@ -29,23 +29,23 @@ interface Downtime {
 export function outagesOf(message: LabelledMessage): Downtime {
   const [first] = message.of('outage')
   if (first && lacksUnit(message, first))
-    return { outages: [], errorRate: sharesOf(message)[0]?.percent, unitless: first.value }
+    return { outages: [], errorRate: impactsOf(message)[0]?.percent, unitless: first.value }
   // "Outages of 5, 7 and 12 minutes": none of the list may be left out.
   if (first?.kind === 'length' && /(?:^|[:,] |of |for )\d{1,2} and $/.test(message.text.slice(0, first.from)))
     impossible('half a list')
 
   const times = timesOf(message)
-  const shares = sharesOf(message)
+  const impacts = impactsOf(message)
   const hasUnpairedTime = times.filter(({ kind }) => kind === 'time').length % 2 === 1
   if (hasUnpairedTime && times.length > 1) impossible('half a range')
   if (hasUnpairedTime && first) {
     const corrected = moveOutageEdge(message, first)
-    const [share] = shares
+    const [impact] = impacts
     if (corrected)
-      return { outages: [share ? { ...corrected, percent: share.percent } : corrected], errorRate: undefined }
+      return { outages: [impact ? { ...corrected, percent: impact.percent } : corrected], errorRate: undefined }
     if (!isRunning(message, first)) impossible('half a range')
   }
-  return pairWithShares(message, times, shares)
+  return pairWithImpacts(message, times, impacts)
 }
 
 /** Whether the only outage is a bare number, and neither the message nor its thread gives it a unit. */
@@ -55,12 +55,12 @@ function lacksUnit(message: LabelledMessage, length: ScannedValue): boolean {
   return isBare && isOnlyOutage && unitOf(message, length) === undefined
 }
 
-/** Gives each outage its share. One share may be left over, if it's the error rate. */
-function pairWithShares(message: LabelledMessage, times: ScannedValue[], shares: Share[]): Downtime {
+/** Gives each outage its impact. One impact may be left over, if it's the error rate. */
+function pairWithImpacts(message: LabelledMessage, times: ScannedValue[], impacts: Impact[]): Downtime {
   const { text, clock } = message
-  const rateNow = currentErrorRate(message, times, shares)
+  const rateNow = currentErrorRate(message, times, impacts)
   const days = message.of('when').filter((when) => when.kind === 'day' && dayOf(when.text, clock) !== undefined)
-  const { placed, loose } = buildOutages({ text, times, days, shares: rateNow ? [] : shares }, clock)
+  const { placed, loose } = buildOutages({ text, times, days, shares: rateNow ? [] : impacts }, clock)
   const outages = placed.map(({ outage }) => outage)
   if (rateNow) return { outages, errorRate: rateNow.percent }
   const leftOver = [...new Set(loose.map(({ percent }) => percent))]
@@ -69,12 +69,12 @@ function pairWithShares(message: LabelledMessage, times: ScannedValue[], shares:
 }
 
 /** "15 minutes down, and now 0.6% errors": the errors burn what the outage has left. */
-function currentErrorRate(message: LabelledMessage, times: ScannedValue[], shares: Share[]): Share | undefined {
-  const [share] = shares
-  if (!share || shares.length > 1 || !wantsPace(message.wanted)) return undefined
+function currentErrorRate(message: LabelledMessage, times: ScannedValue[], impacts: Impact[]): Impact | undefined {
+  const [impact] = impacts
+  if (!impact || impacts.length > 1 || !wantsPace(message.wanted)) return undefined
   const isNowAfter = ({ to }: ScannedValue): boolean =>
-    /(?:[,.;]|\band|\bbut) .*\b(?:now|currently)\b/i.test(message.text.slice(to, share.from))
-  return times.every(isNowAfter) ? share : undefined
+    /(?:[,.;]|\band|\bbut) .*\b(?:now|currently)\b/i.test(message.text.slice(to, impact.from))
+  return times.every(isNowAfter) ? impact : undefined
 }
 
 /** The unit of a bare number, in seconds. */

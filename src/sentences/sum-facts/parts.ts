@@ -1,7 +1,7 @@
 // The numbers of a question with the part that each plays, and what they are worth in it.
 
 import type { Facts, QuestionType } from '../../core/question.ts'
-import { sideOf } from '../../values/outage/share.ts'
+import { sideOf } from '../../values/outage/impact.ts'
 import { exact, numberOf } from '../../values/scan/numbers.ts'
 import type { Clock, ScannedValue, TextRange } from '../../values/types.ts'
 import type { QuantityRole } from './labels.ts'

@@ -113,13 +113,14 @@ function factsFromUptime(
   const uptime = uptimeOf(message, namedWindow)
   if (!uptime) return undefined
   const { up, outOf } = uptime
-  const toldDown = weightedSeconds(outages)
-  const window = namedWindow ?? lengthAsTyped(outOf ?? (toldDown > 0 ? up + toldDown : impossible('uptime of what')))
+  const statedDown = weightedSeconds(outages)
+  const window =
+    namedWindow ?? lengthAsTyped(outOf ?? (statedDown > 0 ? up + statedDown : impossible('uptime of what')))
   const impliedDown = exact(windowSeconds(window) - up)
   const isPlausible = impliedDown > 0 && impliedDown < up
-  const contradictsOutages = toldDown > 0 && Math.abs(impliedDown - toldDown) > 60
+  const contradictsOutages = statedDown > 0 && Math.abs(impliedDown - statedDown) > 60
   if (!isPlausible || contradictsOutages) impossible('an uptime that does not add up')
-  return { window, outages: toldDown > 0 ? outages : [{ seconds: impliedDown }] }
+  return { window, outages: statedDown > 0 ? outages : [{ seconds: impliedDown }] }
 }
 
 const ALLOWS = /\b(?:allow\w*|budget|tolerat\w+|permit\w*|unavailab\w+|downtime|max\w*|at most|no more than)\b/i

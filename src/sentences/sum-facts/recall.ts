@@ -95,7 +95,7 @@ function outsidePlannedWork({ outages, ...others }: Raw, clock: Clock): Raw | un
   return left.length > 0 ? { ...others, outages: outagesText(left) } : others
 }
 
-/** An outage that a window cuts in two stays one outage, without times, so that a later share holds for all of it. */
+/** An outage that a window cuts in two stays one outage, without times, so that a later impact holds for all of it. */
 function outsideWindows(outage: Outage, windows: readonly Outage[]): Outage[] {
   const parts = windows.reduce((rest, window) => rest.flatMap((part) => partsOutside(part, window)), [outage])
   if (parts.length < 2) return parts
@@ -121,7 +121,7 @@ function labelledOptions(raw: Raw): { text: string; parts: LabelledQuantity[] } 
     // Going on without one of the values would be another question.
     if (!(name in ROLES) && name !== 'outages' && name !== 'tiers') return undefined
     const found = scan(name === 'tiers' ? value.replaceAll(':', ';') : value)
-    // The command refuses so many, and pairing them with their shares is slow.
+    // The command refuses so many, and pairing them with their impacts is slow.
     if (found.length > MOST_VALUES) return undefined
     const roles = rolesOf(name, value, found)
     for (const [at, { from, to, ...quantity }] of found.entries())
@@ -146,7 +146,7 @@ function rolesOf(name: string, value: string, found: readonly ScannedValue[]): Q
   return found.map(() => side || (ROLES[name] as QuantityRole))
 }
 
-/** "30% 47m; 12m" are outages with their shares, and "8300 of 12M" are counts of requests. */
+/** "30% 47m; 12m" are outages with their impacts, and "8300 of 12M" are counts of requests. */
 function roleInOutages(quantity: ScannedValue, at: number, all: readonly ScannedValue[]): QuantityRole {
   if (quantity.kind === 'day') return 'when'
   if (all[1] && all.every(isCount)) return at === 0 ? 'failed' : 'total'

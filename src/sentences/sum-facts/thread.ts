@@ -89,7 +89,7 @@ function addFacts(before: Facts, now: Facts): Facts | undefined {
     excluded: sum('excluded'),
     copies: sum('copies'),
   })
-  // A share without a length can't be added, and must not take the place of the one before.
+  // An impact without a length can't be added, and must not take the place of the one before.
   if (factsIn(totals).length === 0) return tellsCase(now) ? undefined : replaceFacts(before, now)
   const merged = { ...before, ...without(now, ['repeats', 'joined']), ...totals }
   const earlier = newOutages && measuredDowntime(before)
@@ -133,7 +133,7 @@ function removeFacts(before: Facts, now: Facts, which?: number): Facts | undefin
   return { ...before, outages: outages.with(shortened, withDuration(outage, outage.seconds - seconds)) }
 }
 
-/** Puts the new facts in the place of the old ones. A length, a count or a share corrects the outage that is pointed at. */
+/** Puts the new facts in the place of the old ones. A length, a count or an impact corrects the outage that is pointed at. */
 function replaceFacts(before: Facts, now: Facts, which?: number): Facts | undefined {
   const { outages = [] } = before
   const [first, second] = now.outages ?? []
@@ -149,7 +149,7 @@ function replaceFacts(before: Facts, now: Facts, which?: number): Facts | undefi
       without(now, [correction.uses]),
       which,
     )
-  // The thread has an error rate beside its outage, so a new share replaces that.
+  // The thread has an error rate beside its outage, so a new impact replaces that.
   if (old && !first && now.errors !== undefined) return { ...before, ...now }
   // "5% failed", then "for half an hour".
   if (first && !second && first.percent === undefined) {
@@ -160,7 +160,7 @@ function replaceFacts(before: Facts, now: Facts, which?: number): Facts | undefi
   return overwritten(before, now)
 }
 
-/** The outage with a new length, count or share, and the fact that this used up. */
+/** The outage with a new length, count or impact, and the fact that this used up. */
 function correctedOutage(old: Outage, before: Facts, now: Facts): { outage: Outage; uses: FactName } | undefined {
   const [first, second] = now.outages ?? []
   if (second) return undefined

@@ -24,13 +24,13 @@ import { chanceOfMeaning, surelyMeans } from '../meanings/review.ts'
 import { CORRECTS, DEPLOYS, OURS, PAST, UNSURE } from './cues.ts'
 import { clausesOf, type Edge, edgesIn } from './edges.ts'
 import { phaseByEdges } from './first-report.ts'
-import { hasSeveralShares, inParts, phaseMeant, phasesByClauses, phasesByShares } from './parts.ts'
+import { hasSeveralImpacts, inParts, phaseMeant, phasesByClauses, phasesByImpacts } from './parts.ts'
 import { isRelapse, withRelapse } from './relapse.ts'
 import type { Scene } from './scene.ts'
-import { firstDayOf, isDayOfOutage, onDay, toldDay } from './told-day.ts'
-import { deniedSuccess, replacingShare, statedPercent } from './told-share.ts'
+import { firstDayOf, isDayOfOutage, onDay, statedDay } from './stated-day.ts'
+import { deniedSuccess, replacingImpact, statedPercent } from './stated-impact.ts'
 import { tellsOfTrouble } from './trouble.ts'
-import { unmarkedShare } from './unmarked-share.ts'
+import { unmarkedImpact } from './unmarked-impact.ts'
 
 /** When it began and ended, as far as people have said. */
 function statedEdges({ phases }: Figures): { readonly start: Ms | undefined; readonly end: Ms | undefined } {
@@ -162,15 +162,15 @@ function timeValues(scene: Scene, known: Figures): NewValues {
   return onlyValue(scene, known)
 }
 
-function shareValue({ stated, report }: Scene, known: Figures): string | undefined {
-  if (hasSeveralShares(stated)) return undefined
+function impactValue({ stated, report }: Scene, known: Figures): string | undefined {
+  if (hasSeveralImpacts(stated)) return undefined
   const old = known.phases.at(-1)?.share
   const { percent, of } = { ...deniedSuccess(stated), ...report.change }
-  const shares = valuesIn(withoutDenied(stated)).filter(isShare)
-  const replacing = shares.length > 1 && replacingShare(stated, old ? statedPercent(old) : undefined)
+  const impacts = valuesIn(withoutDenied(stated)).filter(isShare)
+  const replacing = impacts.length > 1 && replacingImpact(stated, old ? statedPercent(old) : undefined)
   if (replacing) return printImpact({ percent: replacing })
-  if (percent === undefined || shares.length > 1) return unmarkedShare(stated, known)
-  const isClear = shares.length === 1 || tellsOfTrouble(stated) || !hasOtherTopic(stated)
+  if (percent === undefined || impacts.length > 1) return unmarkedImpact(stated, known)
+  const isClear = impacts.length === 1 || tellsOfTrouble(stated) || !hasOtherTopic(stated)
   return isClear ? printImpact({ percent, ...(of && { of }) }) : undefined
 }
 
@@ -184,7 +184,7 @@ function endsNow({ stated, turn }: Scene, known: Figures): boolean {
 
 /** "It was yesterday, not today" moves the whole outage. */
 function onOtherDay({ stated, typed, turn: { clock, now } }: Scene, known: Figures): Figures | undefined {
-  const day = toldDay(stated, clock)
+  const day = statedDay(stated, clock)
   if (!day || hasTime(stated) || isRunning(known, now) || day.equals(firstDayOf(known, clock))) return undefined
   // A release's day is mostly still to come.
   if ((DEPLOYS.test(typed) || PLANNED.test(stated)) && !PAST.test(stated) && !CORRECTS.test(stated)) return undefined
@@ -211,8 +211,8 @@ const goingOn = (phases: readonly Phase[]): Phase[] =>
       : phase,
   )
 
-/** "Now it's at 70%" leaves the share until now as it was. */
-function isShareOfNow({ stated, turn }: Scene, known: Figures): boolean {
+/** "Now it's at 70%" leaves the impact until now as it was. */
+function isImpactOfNow({ stated, turn }: Scene, known: Figures): boolean {
   const isOfNow = words(stated).includes('now') && !hasTime(stated) && !CORRECTS.test(stated)
   return (
     isOfNow &&
@@ -223,20 +223,20 @@ function isShareOfNow({ stated, turn }: Scene, known: Figures): boolean {
 
 function newValues(scene: Scene, known: Figures): NewValues {
   if (endsNow(scene, known)) return { end: utcText(scene.turn.now) }
-  const share = shareValue(scene, known)
+  const share = impactValue(scene, known)
   const index = share && phaseMeant(scene, known)
   if (typeof index === 'number') return { phase: `${index + 1}`, share }
   const times = timeValues(scene, known)
-  // In "the 10% tail lasted until 03:57", the share only names a phase.
+  // In "the 10% tail lasted until 03:57", the impact only names a phase.
   if (known.phases.length > 1 && !times.when && (times.start ?? times.end)) return times
   if (times.when && isFurther(scene.stated)) return { phase: times.when, share }
   const said = words(scene.stated)
   const isCorrection = CORRECTS.test(scene.stated)
-  if (share && isShareOfNow(scene, known)) return { phase: `since ${utcText(scene.turn.now)}`, share }
+  if (share && isImpactOfNow(scene, known)) return { phase: `since ${utcText(scene.turn.now)}`, share }
   if (share && times.length && known.phases[0]?.kind === 'timed' && said.includes('first'))
     return firstPart(scene, known, share)
   const isWhole = known.phases.every(isExact)
-  // A range with a share of its own is a part of a known outage, and doesn't replace it.
+  // A range with an impact of its own is a part of a known outage, and doesn't replace it.
   if (times.when && share && isWhole && !isCorrection) return { phase: times.when, share }
   return { ...times, share }
 }
@@ -244,8 +244,8 @@ function newValues(scene: Scene, known: Figures): NewValues {
 export const plansPart = (stated: string): boolean =>
   clausesOf(stated).some((clause) => PLANNED.test(clause) && hasTime(clause))
 
-function withShare(scene: Scene, figures: Figures): Figures {
-  const values = { share: shareValue(scene, figures) }
+function withImpact(scene: Scene, figures: Figures): Figures {
+  const values = { share: impactValue(scene, figures) }
   const phases = unlessRefused(() => correctedPhases(figures.phases, values, sloCall('edit'), scene.turn.clock))
   return phases ? { ...figures, phases } : figures
 }
@@ -263,15 +263,15 @@ export function findCorrection(scene: Scene, known: Figures): Figures | undefine
   // An outage that only has a day has no length that a first time of day could keep.
   const day = first?.kind === 'untimed' && first.length === null && dateText(first.day, turn.clock.zone)
   const placed = day && phaseByEdges(scene, first.share, day)
-  if (placed && placed.end <= turn.now) return inParts(scene, withShare(scene, { phases: [placed], failed, counts }))
+  if (placed && placed.end <= turn.now) return inParts(scene, withImpact(scene, { phases: [placed], failed, counts }))
   if (isRelapse(stated)) return withRelapse(scene, known)
-  const stepped = phasesByShares(scene, known)
+  const stepped = phasesByImpacts(scene, known)
   if (stepped) return { phases: stepped, failed, counts }
-  if (hasSeveralShares(stated)) return undefined
+  if (hasSeveralImpacts(stated)) return undefined
   const moved = onOtherDay(scene, known)
   const values = newValues(scene, known)
   const hasValues = Object.values(values).some((value) => value !== undefined)
-  const old = values.phase && isShareOfNow(scene, known) ? goingOn(known.phases) : (moved ?? known).phases
+  const old = values.phase && isImpactOfNow(scene, known) ? goingOn(known.phases) : (moved ?? known).phases
   return unlessRefused(() => {
     const phases = hasValues ? correctedPhases(old, values, sloCall('edit'), turn.clock) : moved?.phases
     if (phases) checkTimes({ phases, counts }, turn.now)

@@ -47,7 +47,7 @@ export const AWAY = opening(
 export const OURS = any(
   'we|our|us|prod(?:uction)?|(?:web)?site|everything|users|customers|nobody|^it|^had|^outage|^there',
 )
-/** Nothing worked, unless a share says otherwise. "Down to two tickets" is about something else. */
+/** Nothing worked, unless an impact says otherwise. "Down to two tickets" is about something else. */
 export const DOWN = any(
   "(?:is|are|was|were|been|went|goes|gone|\\p{L}+'(?:s|re))(?: \\w+)? (?:down(?! (?:to (?:\\p{L}|\\d+(?![\\d:]))|with|by))|offline|unavailable|unreachable|dead)",
   'down (?:for|from|since|\\d)|(?:full|total|complete) outage',
@@ -86,7 +86,7 @@ export const OTHER_SIZE = any(
   '(?:longer|earlier|later|worse|bigger|wider|more (?:people|users|customers|requests)) than',
 )
 
-/** The words after these are a line of that kind. */
+/** The words after these are an entry of that kind. */
 export const LEAD_INS = [
   ['cause', any('caused by|(?:was|happened|down|failed|\\d\\w*,?) (?:because(?: of)?|due to)|the reason (?:was|is)')],
   ['fix', any('(?:fixed|mitigated|resolved)(?: it)? by|the fix (?:was|is)')],

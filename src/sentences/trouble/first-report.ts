@@ -8,17 +8,17 @@ import { failingServiceIn } from '../../features/incidents/log/failing-service.t
 import { figuresOf } from '../../features/incidents/log/given.ts'
 import { isLowerBound } from '../../features/incidents/lower-bound.ts'
 import { sentencesOf } from '../../features/incidents/timeline/lines.ts'
-import { checkTimes, failingPhase, noonOf, shareOf, timedPhase } from '../../features/record/phases.ts'
+import { checkTimes, failingPhase, impactOf, noonOf, timedPhase } from '../../features/record/phases.ts'
 import { isOpen, startOf } from '../../features/record/size.ts'
 import { ownSlos } from '../../features/slos/choose.ts'
 import { unlessRefused } from '../../lib/refusal.ts'
-import type { Figures, Phase, Share, TimedPhase } from '../../store/record.ts'
+import type { Figures, Impact, Phase, TimedPhase } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { todayOf } from '../../values/day.ts'
-import { vagueShares } from '../../values/outage/doubts.ts'
+import { vagueImpacts } from '../../values/outage/doubts.ts'
+import { EVERYBODY } from '../../values/outage/impact.ts'
 import { isSaidToBeDown, isSaidToFail, neighboursOf } from '../../values/outage/name-place.ts'
 import { PLANNED } from '../../values/outage/planned.ts'
-import { EVERYBODY } from '../../values/outage/share.ts'
 import { SYMPTOM } from '../../values/outage/timeline-words.ts'
 import type { Outage } from '../../values/outage/types.ts'
 import { hasOtherTopic, mayNameService, withoutValues } from '../../values/outage/vocabulary.ts'
@@ -35,10 +35,10 @@ import { GOES_ON, OURS, OUTAGE, PAST, UNSURE } from './cues.ts'
 import { type Edge, edgesIn, inPartOfDay, isAfterNoon, lastedIn, lengthWithinRange } from './edges.ts'
 import { inParts, phasesByClauses } from './parts.ts'
 import type { Scene } from './scene.ts'
-import { hasReadDay, isDayOfOutage, namesEarlierDay, onDay, toldDay } from './told-day.ts'
-import { deniedSuccess, saysDown } from './told-share.ts'
+import { hasReadDay, isDayOfOutage, namesEarlierDay, onDay, statedDay } from './stated-day.ts'
+import { deniedSuccess, saysDown } from './stated-impact.ts'
 import { deniesTrouble, isAboutUs, isPresent, tellsOfTrouble } from './trouble.ts'
-import { hitsEverybody } from './unmarked-share.ts'
+import { hitsEverybody } from './unmarked-impact.ts'
 
 /** In "the EU region was down" and "down for most users", only a part was. An order to log needs no word for trouble. */
 function isOfPart({ stated, asksToLog, turn }: Scene): boolean {
@@ -46,17 +46,17 @@ function isOfPart({ stated, asksToLog, turn }: Scene): boolean {
   return (saysPartFailed(text) || (asksToLog && leavesSomeOut(text))) && !EVERYBODY.test(stated)
 }
 
-/** "Down" means everybody, unless some share stands beside it. */
-function shareIn(scene: Scene): Share | null {
+/** "Down" means everybody, unless some impact stands beside it. */
+function impactIn(scene: Scene): Impact | null {
   const { stated, report, asksToLog } = scene
   const { percent, of } = { ...deniedSuccess(stated), ...report.change }
   // In "half of it planned", that's a part of its time.
   const isOfPlan = Boolean(report.plannedSeconds) && percent === undefined
-  const shares = valuesIn(stated).filter((value) => isShare(value) && !isOfPlan && !report.aside.includes(value.text))
-  if (shares.length > 1 || vagueShares(stated).length > 0) return null
-  if (percent !== undefined && percent > 0 && percent <= 100) return shareOf({ percent, ...(of && { of }) })
+  const impacts = valuesIn(stated).filter((value) => isShare(value) && !isOfPlan && !report.aside.includes(value.text))
+  if (impacts.length > 1 || vagueImpacts(stated).length > 0) return null
+  if (percent !== undefined && percent > 0 && percent <= 100) return impactOf({ percent, ...(of && { of }) })
   const isTotal = asksToLog || saysDown(stated) || EVERYBODY.test(stated) || hitsEverybody(stated)
-  return shares.length === 0 && isTotal && !isOfPart(scene) ? shareOf({}) : null
+  return impacts.length === 0 && isTotal && !isOfPart(scene) ? impactOf({}) : null
 }
 
 /** Beside an earlier day, the present tense only tells of a running outage with a word such as "since" or "still". */
@@ -70,7 +70,7 @@ function withinRange({ stated, report }: Scene): Outage | undefined {
   return length && around?.day !== undefined ? { seconds: length.value, day: around.day } : undefined
 }
 
-/** The outages whose times leave no doubt. One that has a share of its own keeps it. */
+/** The outages whose times leave no doubt. One that has an impact of its own keeps it. */
 function clearFigures(scene: Scene): Figures[] {
   const { turn, stated } = scene
   const within = withinRange(scene)
@@ -79,8 +79,8 @@ function clearFigures(scene: Scene): Figures[] {
   const hasOpenTime = hasOtherTimes || report.problem !== undefined || report.doubts.some(hasTime)
   const isGuessedRunning = report.outages.some(({ running }) => running) && !isGoingOn(stated, turn.clock)
   if (hasOpenTime || isGuessedRunning) return []
-  const share = shareIn(scene)
-  const hasOwnShares = report.outages.length > 1 && report.outages.some(({ percent }) => percent !== undefined)
+  const share = impactIn(scene)
+  const hasOwnImpacts = report.outages.length > 1 && report.outages.some(({ percent }) => percent !== undefined)
   // "It has been down for 10 minutes" isn't over.
   const outages = report.outages.map((outage) =>
     outage.from === undefined && sentencesOf(stated).some((each) => hasTime(each) && GOES_ON.test(each))
@@ -88,7 +88,7 @@ function clearFigures(scene: Scene): Figures[] {
       : outage,
   )
   const all = unlessRefused(() => figuresOf(outages, turn.clock)) ?? []
-  if (hasOwnShares) return all
+  if (hasOwnImpacts) return all
   return all.map((figures) => ({ ...figures, phases: figures.phases.map((phase) => ({ ...phase, share })) }))
 }
 
@@ -104,14 +104,14 @@ function withOpenLength(figures: Figures, { stated }: Scene): Figures {
 }
 
 /** A day that stands apart from the times goes for them too, if it's the outage's. */
-function onToldDay(figures: Figures, { stated, report, turn: { clock } }: Scene): Figures {
-  const day = toldDay(stated, clock)
+function onStatedDay(figures: Figures, { stated, report, turn: { clock } }: Scene): Figures {
+  const day = statedDay(stated, clock)
   const hasDay = figures.phases.some(isOpen) || hasReadDay(report)
   return day && !hasDay && isDayOfOutage(stated) ? onDay(figures, day, clock) : figures
 }
 
 /** The same for the half of the day. */
-function inToldHalf(figures: Figures, { stated, turn: { clock, now } }: Scene): Figures {
+function inStatedHalf(figures: Figures, { stated, turn: { clock, now } }: Scene): Figures {
   const [range, other] = valuesIn(stated).filter(({ kind }) => kind === 'range')
   const isMorning = localOf(startOf(figures), clock.zone).hour < 12
   if (!range || other || !isMorning || !isAfterNoon(range.parts?.fromTime ?? '', stated)) return figures
@@ -126,11 +126,11 @@ const RECENT_MS = HOUR_MS
 /** Undefined if no cue word gives either edge. */
 export function phaseByEdges(
   { stated, turn: { clock, now } }: Scene,
-  share: Share | null,
+  share: Impact | null,
   knownDay?: string,
 ): TimedPhase | undefined {
   const edges = edgesIn(stated)
-  const day = toldDay(stated, clock)?.toString() ?? knownDay
+  const day = statedDay(stated, clock)?.toString() ?? knownDay
   const read = (edge: Edge | undefined, near?: Ms): Ms | undefined =>
     edge &&
     unlessRefused(() =>
@@ -182,20 +182,20 @@ function soundsLikeReport({ stated, asked, turn, named, hasSlo }: Scene): boolea
 /** Without a usable time, only plain words such as "was down" make it an outage. */
 function openPhase(scene: Scene): Phase | undefined {
   const { stated, turn } = scene
-  const share = shareIn(scene)
+  const share = impactIn(scene)
   const byEdges = phaseByEdges(scene, share)
   const isReport = soundsLikeReport(scene)
   if (byEdges && (isReport || isAboutUs(scene) || (!byEdges.lacksStart && byEdges.ending === 'known'))) return byEdges
-  const isFeltOnDay = isAboutUs(scene) && !isPresent(stated) && toldDay(stated, turn.clock) && SYMPTOM.test(stated)
+  const isFeltOnDay = isAboutUs(scene) && !isPresent(stated) && statedDay(stated, turn.clock) && SYMPTOM.test(stated)
   // Without a time it's only asked about, so any trouble will do.
   const isFeltNow = scene.hasSlo && isAboutUs(scene) && isGoingOn(stated, turn.clock) && tellsOfTrouble(stated)
   if (!isPlainOutage(scene) && !isFeltOnDay && !isFeltNow && !isReport) return undefined
   // "It just went down" has no end.
   if (isGoingOn(stated, turn.clock) || (!PAST.test(stated) && valuesIn(stated).length === 0))
     return { ...failingPhase(turn.now, turn.now), share }
-  // Whoever gives a share and no period is in the middle of telling of one outage.
+  // Whoever gives an impact and no period is in the middle of telling of one outage.
   const isRecent = hasTime(stated) || (share !== null && valuesIn(stated).length > 0 && valuesIn(stated).every(isShare))
-  const day = toldDay(stated, turn.clock) ?? (isRecent ? todayOf(turn.clock) : undefined)
+  const day = statedDay(stated, turn.clock) ?? (isRecent ? todayOf(turn.clock) : undefined)
   return day && { kind: 'untimed', day: noonOf(day, turn.clock), length: null, share }
 }
 
@@ -259,7 +259,7 @@ function mayBeReport(scene: Scene): boolean {
 function singleOutage(scene: Scene, clear: Figures | undefined): Figures[] {
   if (clear) return [inParts(scene, clear)]
   const { stated, turn } = scene
-  const day = toldDay(stated, turn.clock)
+  const day = statedDay(stated, turn.clock)
   const listed = phasesByClauses(scene, day ? noonOf(day, turn.clock) : turn.now - 12 * HOUR_MS)
   if (listed) return [{ phases: listed, failed: null, counts: 'yes' }]
   const open = openPhase(scene)
@@ -270,7 +270,7 @@ export function findOutages(scene: Scene): NewOutage[] {
   const { stated, turn } = scene
   if (!mayBeReport(scene)) return []
   const clear = clearFigures(scene).map((figures) =>
-    inToldHalf(onToldDay(withOpenLength(figures, scene), scene), scene),
+    inStatedHalf(onStatedDay(withOpenLength(figures, scene), scene), scene),
   )
   const parted = clear.length > 1 ? clear : singleOutage(scene, clear[0])
   const possible = parted.filter((figures) => unlessRefused(() => checkTimes(figures, turn.now) ?? true))

@@ -7,7 +7,7 @@ import type { Affected } from '../../features/incidents/log/affected.ts'
 import { isLowerBound } from '../../features/incidents/lower-bound.ts'
 import { isWorse } from '../../features/record/bad-news.ts'
 import { mayBeForIncidents } from '../../features/record/other-teams.ts'
-import { lacksShare } from '../../features/record/size.ts'
+import { lacksImpact } from '../../features/record/size.ts'
 import { failingNow } from '../../features/slos/asked-trouble.ts'
 import type { Phase } from '../../store/record.ts'
 import { NAME, slosCalled } from '../../values/slo-names.ts'
@@ -65,7 +65,7 @@ function isReport({ on, figures }: NewOutage, scene: Scene): boolean {
   if (reports.length === 0 || mayBeOutsiders(on, scene)) return false
   const hasLeastLength = valuesIn(stated).some((value) => value.kind === 'length' && isLowerBound(value, stated))
   if (!figures.phases.some(hasStatedTime) && !hasLeastLength)
-    return needsNoName(scene) && !lacksShare(figures) && turn.slos.length > 0
+    return needsNoName(scene) && !lacksImpact(figures) && turn.slos.length > 0
   const hasOwnTime = clauses.some(({ text, isPlain }) => isPlain && hasTime(text))
   return hasOwnTime && (needsNoName(scene) || reports.some((each) => !isOnlyGeneral(each, stated)))
 }
@@ -99,9 +99,9 @@ function checked(finding: Finding, scene: Scene): Finding[] {
   return isSpared ? [] : [{ ...finding, kind: 'trouble' }]
 }
 
-/** Turns whatever isn't plainly reported into a question. The lines that came with an outage then have no review to go to. */
+/** Turns whatever isn't plainly reported into a question. The entries that came with an outage then have no review to go to. */
 export function onlyReported(findings: readonly Finding[], scene: Scene): Finding[] {
   const all = findings.flatMap((finding) => checked(finding, scene))
-  const keepsLines = scene.review !== undefined || all.some(({ kind }) => kind === 'outage' || kind === 'figures')
-  return keepsLines ? all : all.filter(({ kind }) => kind !== 'line')
+  const keepsEntries = scene.review !== undefined || all.some(({ kind }) => kind === 'outage' || kind === 'figures')
+  return keepsEntries ? all : all.filter(({ kind }) => kind !== 'line')
 }

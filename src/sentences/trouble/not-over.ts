@@ -1,4 +1,4 @@
-// Tells whether a statement says that an outage isn't over, whatever else it says. Such words mustn't end as a line of a review.
+// Tells whether a statement says that an outage isn't over, whatever else it says. Such words mustn't end as an entry of a review.
 
 import { cuesOf, END, START } from '../../features/incidents/timeline/cues.ts'
 import { hasOtherTopic } from '../../values/outage/vocabulary.ts'

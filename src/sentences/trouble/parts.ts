@@ -1,13 +1,13 @@
 // Reads what a statement says of an outage's parts: "10% for 20 minutes, then everybody", "the first part was 15%".
 
 import { readInstant } from '../../features/incidents/instants.ts'
-import { type ShareFrom, steppedPhases } from '../../features/incidents/paste/shares.ts'
-import { endingAt, shareOf, timedPhase } from '../../features/record/phases.ts'
+import { type ImpactFrom, steppedPhases } from '../../features/incidents/paste/impacts.ts'
+import { endingAt, impactOf, timedPhase } from '../../features/record/phases.ts'
 import { isOpen, startOf } from '../../features/record/size.ts'
 import { unlessRefused } from '../../lib/refusal.ts'
 import type { Figures, Phase, TimedPhase } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
-import { EVERYBODY } from '../../values/outage/share.ts'
+import { EVERYBODY } from '../../values/outage/impact.ts'
 import { words } from '../../values/scan/words.ts'
 import { wordSet } from '../../values/scan/words-beside.ts'
 import type { ScannedValue } from '../../values/types.ts'
@@ -15,8 +15,8 @@ import { hasTime, isShare, isTimed, valuesIn, withoutDenied } from '../../values
 import { CORRECTS } from './cues.ts'
 import { clausesOf } from './edges.ts'
 import type { Scene } from './scene.ts'
-import { percentOf, saysDown, statedPercent } from './told-share.ts'
-import { hitsEverybody } from './unmarked-share.ts'
+import { percentOf, saysDown, statedPercent } from './stated-impact.ts'
+import { hitsEverybody } from './unmarked-impact.ts'
 import { instantsOf } from './unplaced.ts'
 
 interface Part {
@@ -44,28 +44,28 @@ const saysAll = (text: string): boolean =>
 
 const isDenied = (text: string): boolean => words(text).some((word) => word === 'not' || /n'?t$/.test(word))
 
-/** Whether it gives different shares for different times, so that none of them is the whole outage's. */
-export function hasSeveralShares(stated: string): boolean {
+/** Whether it gives different impacts for different times, so that none of them is the whole outage's. */
+export function hasSeveralImpacts(stated: string): boolean {
   const kept = withoutDenied(stated)
   const steps = kept.split(' then ')
   const hasSteps = steps.length > 1
   if (!hasSteps && (!hasTime(kept) || CORRECTS.test(stated))) return false
-  // Beside a share, a plain "down" only says that something failed.
+  // Beside an impact, a plain "down" only says that something failed.
   const isAll = hasSteps ? saysAll : saysFull
   const percents = (hasSteps ? steps : clausesOf(kept)).flatMap((text) => {
-    const shares = valuesIn(text).filter(isShare).map(percentOf)
-    return shares.length === 0 && isAll(text) && !isDenied(text) ? 100 : shares
+    const impacts = valuesIn(text).filter(isShare).map(percentOf)
+    return impacts.length === 0 && isAll(text) && !isDenied(text) ? 100 : impacts
   })
   return new Set(percents.filter((percent) => percent > 0)).size > 1
 }
 
 function partOf(text: string, values: readonly ScannedValue[] = valuesIn(text)): Part | undefined {
-  const [share, second] = values.filter(isShare)
+  const [impact, second] = values.filter(isShare)
   const [extent, other] = values.filter((value) => !isShare(value))
-  if (second || other || !(share || saysAll(text))) return undefined
+  if (second || other || !(impact || saysAll(text))) return undefined
   const before = words(text.slice(0, extent?.to))
   const isFrom = extent?.kind === 'time' && ['from', 'since', 'at', 'after'].some((word) => before.includes(word))
-  return { percent: share ? percentOf(share) : 100, extent, isFrom }
+  return { percent: impact ? percentOf(impact) : 100, extent, isFrom }
 }
 
 const readTime = ({ text }: ScannedValue, near: Ms, { turn }: Scene): Ms | undefined =>
@@ -87,14 +87,14 @@ function openingPart(text: string, known: Figures, scene: Scene): Part | undefin
   return partOf(text) ?? (others.some(({ kind }) => kind === 'length') ? partOf(text, others) : undefined)
 }
 
-/** Such as "100% until 03:27, then 10%". Undefined unless every part has a share, and a start that follows from the words. */
-export function phasesByShares(scene: Scene, known: Figures): readonly Phase[] | undefined {
+/** Such as "100% until 03:27, then 10%". Undefined unless every part has an impact, and a start that follows from the words. */
+export function phasesByImpacts(scene: Scene, known: Figures): readonly Phase[] | undefined {
   const parts = withoutDenied(scene.stated)
     .split(' then ')
     .map((text, at) => (at === 0 ? openingPart(text, known, scene) : partOf(text)))
   const [whole, other] = known.phases
   if (parts.length < 2 || whole?.kind !== 'timed' || other || whole.lacksStart) return undefined
-  const steps: ShareFrom[] = []
+  const steps: ImpactFrom[] = []
   let end: Ms | undefined = startOf(known)
   for (const part of parts) {
     const at: Ms | undefined = part?.extent && part.isFrom ? readTime(part.extent, startOf(known), scene) : end
@@ -106,7 +106,7 @@ export function phasesByShares(scene: Scene, known: Figures): readonly Phase[] |
   return end > scene.turn.now ? undefined : steppedPhases([endingAt(whole, end)], steps)
 }
 
-/** Such as "fully down 06:00-06:10, then 25% until 06:50". Undefined unless each clause with a time has a share, and the first a range. */
+/** Such as "fully down 06:00-06:10, then 25% until 06:50". Undefined unless each clause with a time has an impact, and the first a range. */
 export function phasesByClauses({ stated, turn: { clock, now } }: Scene, near: Ms): TimedPhase[] | undefined {
   const phases: TimedPhase[] = []
   for (const clause of clausesOf(withoutDenied(stated)).filter(hasTime)) {
@@ -119,17 +119,17 @@ export function phasesByClauses({ stated, turn: { clock, now } }: Scene, near: M
     const times = instantsOf(part.extent, lastEnd ?? near, clock)
     const [from, to] = times.length === 1 ? [lastEnd, ...times] : times
     if (from === undefined || to === undefined || to <= from || from < (lastEnd ?? from)) return undefined
-    phases.push(timedPhase(from, to, shareOf({ percent: part.percent }), now))
+    phases.push(timedPhase(from, to, impactOf({ percent: part.percent }), now))
   }
   return phases.length > 1 ? phases : undefined
 }
 
-/** An outage with several shares gets phases. Failing that, its share is open, and so is an end that may be only a part's. */
+/** An outage with several impacts gets phases. Failing that, its impact is open, and so is an end that may be only a part's. */
 export function inParts(scene: Scene, figures: Figures): Figures {
   const { stated } = scene
   const [whole, other] = figures.phases
-  if (!whole || other || !hasSeveralShares(stated)) return figures
-  const stepped = phasesByShares(scene, figures)
+  if (!whole || other || !hasSeveralImpacts(stated)) return figures
+  const stepped = phasesByImpacts(scene, figures)
   if (stepped) return { ...figures, phases: stepped }
   const [, ...later] = stated.split(' then ')
   const goesFurther = later.some((text) => valuesIn(text).some((value) => !isShare(value)))
@@ -138,7 +138,7 @@ export function inParts(scene: Scene, figures: Figures): Figures {
   return { ...figures, phases: [phase.kind === 'timed' ? { ...phase, ending: 'unknown' } : { ...phase, length: null }] }
 }
 
-/** The index of the one phase that a share is for: by the share that it denies, by the phase's start, or by its place. */
+/** The index of the one phase that an impact is for: by the impact that it denies, by the phase's start, or by its place. */
 export function phaseMeant(scene: Scene, known: Figures): number | undefined {
   const { stated } = scene
   const { phases } = known

@@ -1,7 +1,7 @@
 // Splits a statement into clauses, and tells which of them have only the words of an outage's report.
 
 import { hasAnyOf } from '../../features/documents/terms.ts'
-import { linesToKeep } from '../../features/incidents/lines/parse/labels.ts'
+import { entriesToKeep } from '../../features/incidents/entries/parse/labels.ts'
 import type { Affected } from '../../features/incidents/log/affected.ts'
 import { cuesOf, END } from '../../features/incidents/timeline/cues.ts'
 import { sentencesOf } from '../../features/incidents/timeline/lines.ts'
@@ -17,7 +17,7 @@ import { replaceRange } from '../../values/spots.ts'
 import { blankOut, valuesIn, withoutDenied } from '../../values/values.ts'
 import { BROKE, CORRECTS, DEPLOYS, DOWN, NOT_UNTIL, OUTAGE } from './cues.ts'
 import type { Scene } from './scene.ts'
-import { OF_HOLIDAYS } from './told-day.ts'
+import { OF_HOLIDAYS } from './stated-day.ts'
 import { chanceOfOutage, tellsOfTrouble } from './trouble.ts'
 
 export interface Clause {
@@ -103,7 +103,7 @@ function possibleNames(text: string): readonly string[] {
 
 /** "Checkout and search" is one subject, so a list becomes one name. */
 function withNamesMasked({ slo, service }: Affected, { stated, review, turn: { slos } }: Scene): string {
-  const [labelled, other] = linesToKeep(stated)
+  const [labelled, other] = entriesToKeep(stated)
   const text = withoutDenied(labelled && !other ? stated.slice(stated.indexOf(':') + 1).trim() : stated)
   const isOwn = (name: string): boolean =>
     slo === null ? name.toLowerCase() === service?.toLowerCase() : slosCalled(name, slos).some(({ id }) => id === slo)

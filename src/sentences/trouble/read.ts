@@ -2,8 +2,8 @@
 
 import type { Context } from '../../core/context.ts'
 import { unlessBug } from '../../core/refusals.ts'
+import { entriesToKeep } from '../../features/incidents/entries/parse/labels.ts'
 import type { Finding } from '../../features/incidents/findings/finding.ts'
-import { linesToKeep } from '../../features/incidents/lines/parse/labels.ts'
 import { cuesOf } from '../../features/incidents/timeline/cues.ts'
 import { sentencesOf } from '../../features/incidents/timeline/lines.ts'
 import { withoutMentions } from '../../lib/format/mentions.ts'
@@ -57,12 +57,12 @@ export async function readTrouble(text: string, context: Context): Promise<Findi
 
 /** For a labelled line or a pasted timeline, which is kept as it is. */
 export async function readTroubleInLine(text: string, context: Context): Promise<Finding[]> {
-  const lines = linesToKeep(text)
+  const entries = entriesToKeep(text)
   // A pasted timeline has no labels.
-  const line = lines.at(-1) ?? { kind: 'timeline', text: text.trim().split('\n').at(-1) ?? '' }
-  if (['cause', 'fix', 'tried'].includes(line.kind) && saysNotOver(line.text)) return readRelapse(line.text, context)
-  if (!isPresent(line.text) || !['impact', 'note', 'timeline'].includes(line.kind)) return []
+  const entry = entries.at(-1) ?? { kind: 'timeline', text: text.trim().split('\n').at(-1) ?? '' }
+  if (['cause', 'fix', 'tried'].includes(entry.kind) && saysNotOver(entry.text)) return readRelapse(entry.text, context)
+  if (!isPresent(entry.text) || !['impact', 'note', 'timeline'].includes(entry.kind)) return []
   // Events are told in the present tense too, so one with a time only counts if it's a relapse.
-  const isAlone = lines.length === 1 && !hasTime(line.text)
-  return isAlone || cuesOf(line.text).comesBack ? readTrouble(line.text, context) : []
+  const isAlone = entries.length === 1 && !hasTime(entry.text)
+  return isAlone || cuesOf(entry.text).comesBack ? readTrouble(entry.text, context) : []
 }

@@ -24,7 +24,7 @@ export function isRelapse(stated: string): boolean {
   return (comesBack || words(stated).includes('back')) && surelyMeans(stated, 'outage')
 }
 
-/** Undefined unless it lies after a known end. It keeps the last share, so a statement with another is left to the form. */
+/** Undefined unless it lies after a known end. It keeps the last impact, so a statement with another is left to the form. */
 export function withRelapse({ stated, turn }: Scene, known: Figures): Figures | undefined {
   const last = known.phases.at(-1)
   const time = valuesIn(stated).find(isTimed)

@@ -1,4 +1,4 @@
-// Mends typos in the words that people use most in a review, so that "waht if" and "went dwon" are read. Kept lines stay as typed.
+// Mends typos in the words that people use most in a review, so that "waht if" and "went dwon" are read. Kept entries stay as typed.
 
 import type { Context } from '../../core/context.ts'
 import { distance } from '../../lib/format/distance.ts'

@@ -3,7 +3,7 @@
 import type { Finding } from '../../features/incidents/findings/finding.ts'
 import { cuesOf } from '../../features/incidents/timeline/cues.ts'
 import { isWorse } from '../../features/record/bad-news.ts'
-import { allTimed, failingPhase, merged, shareOf, startingAt } from '../../features/record/phases.ts'
+import { allTimed, failingPhase, impactOf, merged, startingAt } from '../../features/record/phases.ts'
 import { badNewsFor, incidentsOn } from '../../features/record/reader.ts'
 import { EVERYTHING, isOpen, isRunning, spellOf } from '../../features/record/size.ts'
 import { failingNow } from '../../features/slos/asked-trouble.ts'
@@ -13,7 +13,7 @@ import { hasOtherTopic } from '../../values/outage/vocabulary.ts'
 import { sloNamesIn } from '../../values/slo-names-in.ts'
 import { blankOut } from '../../values/values.ts'
 import type { Scene } from './scene.ts'
-import { saysDown } from './told-share.ts'
+import { saysDown } from './stated-impact.ts'
 
 export async function failingOn(slos: readonly SloRow[], { turn, mayStandFor }: Scene): Promise<Incident[]> {
   const current = await incidentsOn(turn, slos, turn.now, turn.now)
@@ -31,14 +31,14 @@ export async function latestFigures(incident: Incident, { turn }: Scene): Promis
 
 const unchanged = (incident: Incident): Finding => ({ kind: 'figures', incident, figures: incident, isBacked: true })
 
-/** What a running report adds to a failing incident: an earlier start, or a larger share. Without a start it counts from now. */
+/** What a running report adds to a failing incident: an earlier start, or a larger impact. Without a start it counts from now. */
 export async function withRunning(incident: Incident, report: TimedPhase, scene: Scene): Promise<Finding> {
   const latest = await latestFigures(incident, scene)
   const known = allTimed(latest.phases)
   const last = known.at(-1) as TimedPhase
-  const told = { ...startingAt(report, report.start), share: report.share ?? last.share }
+  const reported = { ...startingAt(report, report.start), share: report.share ?? last.share }
   const untilNow = isOpen(last) ? known.with(-1, { ...last, end: report.end }) : known
-  const figures = { ...latest, phases: merged([...untilNow, told]) }
+  const figures = { ...latest, phases: merged([...untilNow, reported]) }
   if (isWorse(figures, { ...incident, phases: untilNow }, scene.turn.now))
     return { kind: 'figures', incident, figures, isBacked: true }
   return 'incident' in latest ? { kind: 'figures', incident, figures: latest, isBacked: true } : unchanged(incident)
@@ -48,7 +48,7 @@ export async function withRunning(incident: Incident, report: TimedPhase, scene:
 export async function goesOn(incident: Incident, scene: Scene): Promise<Finding[]> {
   const { stated, asked, named, review, turn } = scene
   const { still } = cuesOf(stated)
-  const report = { ...failingPhase(turn.now, turn.now), share: saysDown(stated) && !still ? shareOf({}) : null }
+  const report = { ...failingPhase(turn.now, turn.now), share: saysDown(stated) && !still ? impactOf({}) : null }
   const found = await withRunning(incident, report, scene)
   const isNews = report.share !== null && found.kind === 'figures' && found.figures !== incident
   // A review keeps any other words as a note, and a question has its own answer.

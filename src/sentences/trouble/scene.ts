@@ -3,8 +3,8 @@
 import { isGuest } from '../../core/access/viewer.ts'
 import type { Context } from '../../core/context.ts'
 import type { Affected } from '../../features/incidents/log/affected.ts'
+import type { Turn } from '../../features/record/confirmation.ts'
 import { isGuests, openReader, type SeenReview, threadReview } from '../../features/record/reader.ts'
-import type { Turn } from '../../features/record/receipt.ts'
 import { isExact, isOpen } from '../../features/record/size.ts'
 import { ownSlos } from '../../features/slos/choose.ts'
 import { hasSloAtHand } from '../../features/slos/meant.ts'
@@ -24,7 +24,7 @@ import type { Split } from './split.ts'
 import { instantsOf, statedTimes } from './unplaced.ts'
 
 export interface Scene extends Split {
-  /** The whole message with its typos, since lines are kept in its words. */
+  /** The whole message with its typos, since entries are kept in its words. */
   readonly typed: string
   readonly turn: Turn
   /** Undefined unless the thread has a review with something in it. */
@@ -37,7 +37,7 @@ export interface Scene extends Split {
   readonly hasSlo: boolean
   /** The review's incidents that it may be about. */
   readonly incidents: readonly Incident[]
-  /** Its times, lengths and shares. */
+  /** Its times, lengths and impacts. */
   readonly report: OutageReport
   /** Whether an incident stands for what the asker tells of it. A guest's only counts in its thread, so it can't for a member. */
   mayStandFor(known: Incident): boolean
@@ -103,7 +103,7 @@ function withEvenings(stated: string, incidents: readonly Incident[], clock: Clo
 export async function openScene(typed: string, split: Split, context: Context): Promise<Scene> {
   const turn = await openReader(context)
   const seen = await threadReview(turn)
-  const review = seen && seen.incidents.length + seen.lines.length > 0 ? seen : undefined
+  const review = seen && seen.incidents.length + seen.entries.length > 0 ? seen : undefined
   const inStatement = namesakesIn(split.stated, turn)
   const namesakes = inStatement.length > 0 ? inStatement : namesakesIn(split.asked, turn, sloNamesIn)
   const own = inStatement.flat()

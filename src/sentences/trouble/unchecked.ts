@@ -8,7 +8,7 @@ import { saveChange } from '../../features/record/change.ts'
 import { othersHeld, placedHold } from '../../features/record/other-teams.ts'
 import { openReader, type Reader, sloOf } from '../../features/record/reader.ts'
 import { added, newId } from '../../features/record/rows.ts'
-import { lacksShare } from '../../features/record/size.ts'
+import { lacksImpact } from '../../features/record/size.ts'
 import { ownSlos } from '../../features/slos/choose.ts'
 import { privateTo } from '../../store/audience.ts'
 import type { SloRow } from '../../store/schema.ts'
@@ -19,7 +19,7 @@ import { DAY_MS } from '../../values/time.ts'
 function affectedIn(finding: Finding): Affected[] {
   if (finding.kind === 'figures') return [finding.incident]
   if (finding.kind === 'line') return []
-  return finding.kind === 'outage' || !lacksShare(finding.figures) ? [finding.on] : []
+  return finding.kind === 'outage' || !lacksImpact(finding.figures) ? [finding.on] : []
 }
 
 function slosOf(on: Affected, reader: Reader): readonly SloRow[] {

@@ -1,4 +1,4 @@
-// Finds the days, times, lengths and shares of a statement that an outage's figures don't show, whichever rule has read those.
+// Finds the days, times, lengths and impacts of a statement that an outage's figures don't show, whichever rule has read those.
 
 import { readPhaseList } from '../../features/incidents/corrected-phases.ts'
 import { readInstant } from '../../features/incidents/instants.ts'
@@ -14,8 +14,8 @@ import { DAY_MS, localOf } from '../../values/time.ts'
 import type { Clock, ScannedValue } from '../../values/types.ts'
 import { type Meaning, type Result, unusedValues } from '../../values/unused.ts'
 import { isShare, isTimed, valuesIn, withoutDenied } from '../../values/values.ts'
-import { pastDayOf } from './told-day.ts'
-import { failedPercent, percentOf, statedPercent } from './told-share.ts'
+import { pastDayOf } from './stated-day.ts'
+import { failedPercent, percentOf, statedPercent } from './stated-impact.ts'
 
 /** The times that people have stated, in order. */
 export const statedTimes = ({ phases }: Figures): Ms[] =>
@@ -43,10 +43,10 @@ function isOutOfRange(value: ScannedValue): boolean {
 }
 
 /** The rules for outages know more wordings for the share that was fine, so the rest of a share counts if they've read that. */
-function percentsOf(share: ScannedValue, stated: string, clock: Clock): number[] {
+function percentsOf(impact: ScannedValue, stated: string, clock: Clock): number[] {
   const { percent = 0 } = readReport(stated, clock).change
-  const isRest = Math.round(percent + percentOf(share)) === 100
-  return [failedPercent(share, stated), ...(isRest ? [percent] : [])]
+  const isRest = Math.round(percent + percentOf(impact)) === 100
+  return [failedPercent(impact, stated), ...(isRest ? [percent] : [])]
 }
 
 /** Undefined for a value that no outage has. */

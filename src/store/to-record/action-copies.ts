@@ -1,6 +1,6 @@
 // Tells which actions are the same: the watches of several teams have each read them from one message.
 
-import { sourcesOf, wordKey, wordsIn } from '../line-sources.ts'
+import { sourcesOf, wordKey, wordsIn } from '../entry-sources.ts'
 import { messageKey, messagesOf } from './old-sources.ts'
 import type { ReviewLine } from './old-tables.ts'
 

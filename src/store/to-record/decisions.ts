@@ -1,7 +1,7 @@
 // Converts the audit log.
 
 import type { Figures } from '../ranges.ts'
-import type { Entry } from '../record.ts'
+import type { AuditEntry } from '../record.ts'
 import type { PolicyRow, SloRow } from '../schema.ts'
 import type { Incident } from './incident.ts'
 import { blankIncident, idFor, type LoggedFigures, loggedFigures, type Named } from './logged.ts'
@@ -12,7 +12,7 @@ import { extentOf, rangedPhase, unboundedPhase } from './phases.ts'
 import { toldOutages } from './told.ts'
 
 type Side = 'before' | 'after'
-type Sides = Pick<Entry, 'kind' | Side>
+type Sides = Pick<AuditEntry, 'kind' | Side>
 
 function figuresIn({ details, at }: DecisionRow, side: Side, zone: string): Figures | undefined {
   const parsed = JSON.parse(details)
@@ -102,7 +102,7 @@ function sidesOf(row: DecisionRow, incident: Incident | undefined, old: Old): Si
     case 'unshare':
       return { kind: 'sharing', before: null, after: null }
     case 'settle':
-      return { kind: 'suggestion' as Entry['kind'], before: null, after: null }
+      return { kind: 'suggestion' as AuditEntry['kind'], before: null, after: null }
     case 'watch':
     case 'unwatch':
       return { kind: 'watch', before: null, after: null }
@@ -114,12 +114,12 @@ function sidesOf(row: DecisionRow, incident: Incident | undefined, old: Old): Si
   }
 }
 
-function purposeOf({ act, details }: DecisionRow): Entry['purpose'] {
+function purposeOf({ act, details }: DecisionRow): AuditEntry['purpose'] {
   if (act !== 'watch' && act !== 'unwatch') return null
   return JSON.parse(details).isOwn ? 'own-channel' : 'other-channel'
 }
 
-export function convertLog(old: Old, named: Named): Omit<Entry, 'action' | 'isDecision' | 'approver'>[] {
+export function convertLog(old: Old, named: Named): Omit<AuditEntry, 'action' | 'isDecision' | 'approver'>[] {
   const loggedAs = new Map(old.numbers.map((each) => [`${each.place} U${each.number}`, each]))
   return old.decisions.map((row, at) => {
     const { workspace, place, person, act, reason, slo } = row

@@ -1,6 +1,6 @@
 // Finds the lines that several teams' watches have each taken from one message. One of them stays, and belongs to all those teams.
 
-import { wordsIn } from '../line-sources.ts'
+import { wordsIn } from '../entry-sources.ts'
 import { matchCopies } from './action-copies.ts'
 import { isReadLine, messagesOf } from './old-sources.ts'
 import type { ReviewLine } from './old-tables.ts'

@@ -1,6 +1,6 @@
 // The rows of the six tables in which schema 29 kept the record. The migration reads them, and then drops the tables.
 
-import type { LineKind } from '../line-groups.ts'
+import type { EntryKind } from '../entry-groups.ts'
 import type { Flag, InPlace, Ms, RevisedRow } from '../schema.ts'
 
 /** A stretch of an incident with one share. */
@@ -193,7 +193,7 @@ export interface ReviewLine extends InPlace, RevisedRow {
   readonly review: string
   readonly incidentPlace: string | null
   readonly incident: number | null
-  readonly kind: LineKind
+  readonly kind: EntryKind
   /** Counts the review's lines of this kind. It stays the same if others are dropped. */
   readonly number: number
   readonly text: string

@@ -1,6 +1,6 @@
 // Gathers the incidents and lines of one outage into a review. Schema 29 tied them together by keys, numbers and messages.
 
-import type { Line, Review } from '../record.ts'
+import type { Entry, Review } from '../record.ts'
 import type { Ms } from '../schema.ts'
 import type { Incident } from './incident.ts'
 import { withCopies } from './line-copies.ts'
@@ -98,7 +98,7 @@ export function convertReviews(old: Old, incidents: readonly Incident[], idOf: R
 }
 
 /** A line keeps its number, unless another of its review has it already. */
-function withOwnNumbers(lines: readonly Line[]): Line[] {
+function withOwnNumbers(lines: readonly Entry[]): Entry[] {
   return [...Map.groupBy(lines, ({ review, kind }) => `${review} ${kind}`).values()].flatMap((ofKind) => {
     const taken = new Set<number>()
     let last = Math.max(...ofKind.map(({ number }) => number))
@@ -110,7 +110,7 @@ function withOwnNumbers(lines: readonly Line[]): Line[] {
   })
 }
 
-function convertLine(line: ReviewLine): Omit<Line, 'review' | 'addedAt' | 'expiresAt'> {
+function convertLine(line: ReviewLine): Omit<Entry, 'review' | 'addedAt' | 'expiresAt'> {
   const { workspace, place, kind, number, text, role, setBy } = line
   const { privateTo = null, sharedWith = null, owner = null, due = null, ticket = null } = line
   const { author = null, link = null, reading = null, remindedOf = null } = line
@@ -124,7 +124,7 @@ function convertLine(line: ReviewLine): Omit<Line, 'review' | 'addedAt' | 'expir
 }
 
 /** The zone is on the review now, and the facts are its incident's figures. */
-export function convertLines(old: Old, incidents: readonly Incident[], idOf: ReviewIds): Line[] {
+export function convertLines(old: Old, incidents: readonly Incident[], idOf: ReviewIds): Entry[] {
   const lasting = old.outages.filter(({ isLasting, isCounted }) => isLasting === 1 && isCounted)
   const lastingNames = new Set(lasting.map(({ place, review }) => reviewName(place, review)))
   const byName = Map.groupBy(old.lines, nameOfLine)
@@ -138,7 +138,7 @@ export function convertLines(old: Old, incidents: readonly Incident[], idOf: Rev
     line: ReviewLine,
     copies: readonly ReviewLine[],
     review: string,
-  ): Line & { readonly teams: string | null } {
+  ): Entry & { readonly teams: string | null } {
     const all = [line, ...copies]
     const expiresAt = Math.max(...all.map(expiryOfLine))
     return {

@@ -3,7 +3,7 @@
 // A released migration never changes, so this folder has its own sums and words.
 
 import type * as Old from '../ranges.ts'
-import type { Figures, Known, Phase, Share, TimedPhase } from '../record.ts'
+import type { Figures, Impact, Known, Phase, TimedPhase } from '../record.ts'
 import type { Ms } from '../schema.ts'
 import { shareAsNumber } from '../to-record/phases.ts'
 
@@ -15,7 +15,7 @@ const EVERYTHING = '1/1'
 export type Told = Old.Figures & Partial<Pick<Old.Incident, 'isLogged' | 'toldBy'>>
 
 /** A stated range counts at its high end, and a guess is unknown. */
-export function seenShare({ low, high, isStated, of }: Old.Share, { isLogged, toldBy }: Told): Share | null {
+export function seenShare({ low, high, isStated, of }: Old.Share, { isLogged, toldBy }: Told): Impact | null {
   // Schema 30 took the mark off the impacts that people had given 1.x outside a review.
   const isUnmarked = low === high && toldBy !== 'model'
   const isAnything = low === '0/1' && high === EVERYTHING

@@ -3,7 +3,7 @@
 import { hash } from 'node:crypto'
 import { sql } from 'kysely'
 import type { Incident } from '../ranges.ts'
-import type { Line, Origin } from '../record.ts'
+import type { Entry, Origin } from '../record.ts'
 import { recordOf } from '../record-rows.ts'
 import type { Db, SloRow } from '../schema.ts'
 import { inBatches } from '../update-rows.ts'
@@ -15,7 +15,7 @@ export interface Note {
   readonly text: string
 }
 
-export type AddedLine = Pick<Line, 'id' | 'review' | 'kind' | 'number' | 'text'>
+export type AddedLine = Pick<Entry, 'id' | 'review' | 'kind' | 'number' | 'text'>
 
 type Slo = Pick<SloRow, 'id' | 'place' | 'shared' | 'removed'>
 
@@ -43,7 +43,7 @@ function readersOf(
   { source, incident }: Note,
   slo: Slo | undefined,
   open: ReadonlySet<string>,
-): Pick<Line, 'place' | 'privateTo' | 'kind'> | undefined {
+): Pick<Entry, 'place' | 'privateTo' | 'kind'> | undefined {
   const origins = incident.isLogged ? [source] : [source, incident]
   const inThread = origins.find(({ audience }) => audience === 'thread')
   if (inThread)
@@ -54,7 +54,7 @@ function readersOf(
 }
 
 async function loadLastNumbers(db: Db, workspace: string): Promise<Map<string, number>> {
-  const { rows } = await sql<Pick<Line, 'review' | 'kind' | 'number'>>`select review, kind, max(number) as number
+  const { rows } = await sql<Pick<Entry, 'review' | 'kind' | 'number'>>`select review, kind, max(number) as number
     from lines where workspace = ${workspace} and kind in ('note', 'unsorted') group by review, kind`.execute(db)
   return new Map(rows.map(({ review, kind, number }) => [`${review} ${kind}`, number]))
 }

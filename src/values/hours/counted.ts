@@ -140,7 +140,7 @@ export function countedBetween(from: Ms, to: Ms, schedule: Schedule | undefined)
 }
 
 /**
- * Whether a length without a time of day surely lies outside counted time. `at` stands for its day, and is noon for whoever told it,
+ * Whether a length without a time of day surely lies outside counted time. `at` stands for its day, and is noon for whoever reported it,
  * so neither that day nor the one in the schedule's zone may count.
  */
 export function isOnDayOff(at: Ms, length: Ms, schedule: Schedule | undefined): boolean {

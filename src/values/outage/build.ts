@@ -19,7 +19,7 @@ import {
 import { readZone, ZONE_NAME } from '../time-zones.ts'
 import type { Clock, ScannedValue, TextRange } from '../types.ts'
 import { isUsed } from '../unused.ts'
-import { type OutageValues, type PlacedOutage, type Share, textBetween } from './placed.ts'
+import { type Impact, type OutageValues, type PlacedOutage, textBetween } from './placed.ts'
 import { isRestatement } from './restatement.ts'
 import { timeOrLengthQuestion } from './time-or-length.ts'
 import type { Outage } from './types.ts'
@@ -35,9 +35,9 @@ const ENDS = new RegExp(
 export const isEnd = (text: string, { from }: TextRange): boolean => ENDS.test(text.slice(Math.max(0, from - 60), from))
 
 /** How far apart two values stand. Another clause is far. */
-function distance(text: string, share: TextRange, time: TextRange): number {
-  const gap = textBetween(text, share, time)
-  if (time.from < share.to && /^ ?(?:at|[@(]) ?$/.test(gap)) return 0
+function distance(text: string, impact: TextRange, time: TextRange): number {
+  const gap = textBetween(text, impact, time)
+  if (time.from < impact.to && /^ ?(?:at|[@(]) ?$/.test(gap)) return 0
   return gap.length + 30 * (gap.match(/[;.?!](?!\d)|;|\band\b|,(?!\d)|\bthen\b|\bplus\b|[\n+|•]/gi)?.length ?? 0)
 }
 
@@ -259,25 +259,25 @@ function placeGroup(group: ValueGroup, day: string | undefined, setting: Setting
   }
 }
 
-/** The one share before a list of clock ranges holds for each: "50% errors 10:00-10:15 and 11:00-11:20". */
-function shareOfAll<S extends Share>(outages: readonly PlacedOutage[], values: OutageValues<S>): S | undefined {
+/** The one impact before a list of clock ranges holds for each: "50% errors 10:00-10:15 and 11:00-11:20". */
+function impactOfAll<S extends Impact>(outages: readonly PlacedOutage[], values: OutageValues<S>): S | undefined {
   const { text, shares, isList } = values
-  const [share] = shares
-  if (isList || !share || shares.length > 1 || share.to > (outages[0]?.from ?? 0)) return undefined
+  const [impact] = shares
+  if (isList || !impact || shares.length > 1 || impact.to > (outages[0]?.from ?? 0)) return undefined
   const gaps = outages.slice(1).map((each, at) => textBetween(text, outages[at] as TextRange, each))
   const isListed = gaps.every((gap) => /^,? and (?:again )?(?:from )?$/i.test(gap))
-  return isListed && outages.every(({ length }) => !length) ? share : undefined
+  return isListed && outages.every(({ length }) => !length) ? impact : undefined
 }
 
-interface Built<S extends Share> {
+interface Built<S extends Impact> {
   readonly placed: PlacedOutage<S>[]
-  /** The shares that belong to no outage. */
+  /** The impacts that belong to no outage. */
   readonly loose: S[]
 }
 
-function assignShares<S extends Share>(outages: readonly PlacedOutage<never>[], values: OutageValues<S>): Built<S> {
+function assignImpacts<S extends Impact>(outages: readonly PlacedOutage<never>[], values: OutageValues<S>): Built<S> {
   const paired = pairUp(values.text, outages, values.shares)
-  const common = shareOfAll(outages, values)
+  const common = impactOfAll(outages, values)
   const placed = outages.map((each) => {
     const share = paired.get(each) ?? common
     if (!share) return each
@@ -286,11 +286,11 @@ function assignShares<S extends Share>(outages: readonly PlacedOutage<never>[], 
   const used = [...paired.values()]
   // "One of four shards, so 25%" says it twice.
   const isSaidTwice = ({ percent }: S): boolean => outages.length === 1 && percent === used[0]?.percent
-  return { placed, loose: values.shares.filter((share) => !used.includes(share) && !isSaidTwice(share)) }
+  return { placed, loose: values.shares.filter((impact) => !used.includes(impact) && !isSaidTwice(impact)) }
 }
 
-/** Each outage with its day and its share. */
-export function buildOutages<S extends Share>(given: OutageValues<S>, asker: Clock): Built<S> {
+/** Each outage with its day and its impact. */
+export function buildOutages<S extends Impact>(given: OutageValues<S>, asker: Clock): Built<S> {
   const inItsWeek = (value: ScannedValue): ScannedValue => (given.isLastWeek ? ofLastWeek(value) : value)
   const times = given.times.map((each) => withPartOfDay(inItsWeek(each), given.text))
   const values = { ...given, times, days: given.days.map(inItsWeek) }
@@ -301,7 +301,7 @@ export function buildOutages<S extends Share>(given: OutageValues<S>, asker: Clo
   const days = daysOfGroups(groups, values, clock)
   const all = groups.map((group, at) => placeGroup(group, days[at], { values, asker, zoneName, zone, clock }))
   const distinct = all.filter((each) => !isRestatement(each, all, given))
-  return assignShares(distinct, values)
+  return assignImpacts(distinct, values)
 }
 
 /** "2h until 01:00 yesterday" only ends on that day. */

@@ -25,7 +25,7 @@ export const withDuration = ({ running, written, from, ...outage }: Outage, seco
     written !== undefined,
   )
 
-/** The change that gives another outage the times and the share of this one. */
+/** The change that gives another outage the times and the impact of this one. */
 export const changeTo = ({ from, seconds, day, percent, of, planned }: Outage): OutageChange => ({
   ...omitUndefined({ percent, of, planned }),
   ...(from === undefined ? omitUndefined({ seconds, day }) : { start: rangeText({ from, to: from + 1000 * seconds }) }),

@@ -34,7 +34,7 @@ function offsetsOfTimes(text: string): TextRange[] {
   })
 }
 
-/** Two ranges at once are mostly those of two services, unless their shares differ. */
+/** Two ranges at once are mostly those of two services, unless their impacts differ. */
 const overlappingOutages = (placed: readonly PlacedOutage[]): PlacedOutage[] =>
   placed.filter(({ outage: b }, at) => {
     const a = placed[at - 1]?.outage
@@ -47,10 +47,10 @@ const plannedDuringOutage = (placed: readonly PlacedOutage[], marked: readonly O
     ({ outage }, at) => marked[at]?.planned && marked.some((each) => !each.planned && overlapInTime(each, outage)),
   )
 
-const VAGUE_SHARE =
+const VAGUE_IMPACT =
   /\b(?:partially|partly|(?:a handful of|a few|some)(?: of)?(?: our| the)? (?:users|customers)(?= (?:from|for|between)\b)|every (?:other|third|fourth|fifth|tenth)(?= (?:\w+ )?request))\b/gi
-export const vagueShares = (text: string): TextRange[] =>
-  matchesOf(text, VAGUE_SHARE).map(({ 0: words, index }) => ({ from: index, to: index + words.length }))
+export const vagueImpacts = (text: string): TextRange[] =>
+  matchesOf(text, VAGUE_IMPACT).map(({ 0: words, index }) => ({ from: index, to: index + words.length }))
 
 /** Two times are two outages only if something joins them, or they're listed. "14:02-14:49 (57 min)" contradicts itself. */
 function isSecondOutage(first: PlacedOutage, second: PlacedOutage, count: number, text: string): boolean {
@@ -90,11 +90,11 @@ interface Reading {
 
 /** A typed line asks about a place in its own way, and the rest is its note or was typed on purpose. */
 function doubtsOfSentence({ text, values, times, placed }: Reading, clock: Clock): TextRange[] {
-  const lacksShare = placed.length > 0 && !values.some(({ role }) => role === 'hit' || role === 'spared')
+  const lacksImpact = placed.length > 0 && !values.some(({ role }) => role === 'hit' || role === 'spared')
   return [
     ...[unclearPlace(text, times, clock) ?? []].flat(),
     ...overlappingOutages(placed),
-    ...(lacksShare ? vagueShares(text) : []),
+    ...(lacksImpact ? vagueImpacts(text) : []),
   ]
 }
 

@@ -1,5 +1,5 @@
 // Reads the outages that a calculation is given: "12m, 30% 14:02-14:49". Their times are read like those of a report, but
-// their lengths and shares stay exact, and no word may be left over.
+// their lengths and impacts stay exact, and no word may be left over.
 
 import { durationText } from '../../lib/format/numbers.ts'
 import { compare, complement, fromNumber, mul, ONE, type Ratio, ratio, toNumber } from '../../lib/math/rational.ts'
@@ -15,7 +15,7 @@ import { isUsed } from '../unused.ts'
 import { isTimed, valuesIn } from '../values.ts'
 import { isDayOfAny } from './build.ts'
 import { type Placement, placeValues } from './place.ts'
-import { JOINS, type PlacedOutage, type Share, textBetween } from './placed.ts'
+import { type Impact, JOINS, type PlacedOutage, textBetween } from './placed.ts'
 import { announcedList } from './quantities.ts'
 import { takesOff } from './roles.ts'
 import { WORD_BEFORE_TIME } from './time-or-length.ts'
@@ -26,7 +26,7 @@ import { foreignWords } from './vocabulary.ts'
 
 export const EXAMPLE = '/budget 99.9 30d 47m'
 
-export interface ListedShare extends Share {
+export interface ListedImpact extends Impact {
   /** The share that was hit. */
   readonly impact: Ratio
   readonly isGood: boolean
@@ -44,7 +44,7 @@ export const sparedIn = cacheRecent((text): readonly TextRange[] =>
 )
 
 /** The shares among the quantities. "12m; 8300 of 12M" has none, because a count that stands apart says nothing of the outage. */
-export const sharesIn = (text: string, quantities: readonly Quantity[], times: readonly TextRange[]): ListedShare[] =>
+export const impactsIn = (text: string, quantities: readonly Quantity[], times: readonly TextRange[]): ListedImpact[] =>
   quantities.flatMap((each) => {
     const share = partOf(each)
     const isCount = each.kind === 'of' && compare(each.whole, MANY) >= 0
@@ -63,8 +63,8 @@ export const asLength = (each: Quantity): ScannedValue =>
     : { ...each, kind: 'length', value: Number.NaN }
 
 /** "30% 47m". Without its "for", "5% 500s" would be answers with that status. */
-export const withShare = (share: ListedShare | undefined, time: string): string =>
-  share ? `${share.text}${share.isGood || /^[45]\d\ds/.test(time) ? ' for ' : ' '}${time}` : time
+export const withImpact = (impact: ListedImpact | undefined, time: string): string =>
+  impact ? `${impact.text}${impact.isGood || /^[45]\d\ds/.test(time) ? ' for ' : ' '}${time}` : time
 
 const ONE_OR_OTHER = /^\s*(?:(?:out )?of(?:\s+(?:the|an?))?|to|or|up to|[–~/-])\s*$/i
 const IN_BRACKETS = /^\s*(?:\p{L}+\s*)?\(\s*(?:~|about |for )?$/iu
@@ -138,14 +138,14 @@ export function wordBetween(text: string, one: TextRange, next: TextRange): stri
   return strayWord(gap, valuesIn(gap), `${WORDS} ${GOOD_WORDS}`)
 }
 
-export type ListedOutage = PlacedOutage<ListedShare>
+export type ListedOutage = PlacedOutage<ListedImpact>
 
 /** Offers the difference if the word asks for it, then all of them, and then all but the one after the word. */
 function howToCount(word: string, text: string, placed: readonly ListedOutage[], at: number): Refusal {
   const [one, next] = placed.slice(at) as [ListedOutage, ListedOutage]
-  const all = placed.map((each) => withShare(each.share, text.slice(each.from, each.to)))
+  const all = placed.map((each) => withImpact(each.share, text.slice(each.from, each.to)))
   const rest = one.outage.seconds - next.outage.seconds
-  const difference = rest > 0 ? [all.toSpliced(at, 2, withShare(one.share, lengthAsTyped(rest)))] : []
+  const difference = rest > 0 ? [all.toSpliced(at, 2, withImpact(one.share, lengthAsTyped(rest)))] : []
   const withoutNext = all.toSpliced(at + 1, 1)
   const readings = takesOff(word) ? [...difference, withoutNext, all] : [all, withoutNext, ...difference]
   const likely = readings.map((each) => each.join('; '))
@@ -200,12 +200,12 @@ function refuseUnclear(text: string): void {
   readZone(/\d ([A-Z][a-z]+\/[A-Z][\w/+-]+)/.exec(text)?.[1])
 }
 
-function refuseShare(share: ListedShare, text: string): void {
-  if (share.impact.n <= 0n || compare(share.impact, ONE) > 0)
+function refuseImpact(impact: ListedImpact, text: string): void {
+  if (impact.impact.n <= 0n || compare(impact.impact, ONE) > 0)
     throw new Refusal('bad-share', `The percentage in ${quoted(text)} has to be above 0% and at most 100%.`, EXAMPLE)
-  const gauge = gaugeAround(text, share)
+  const gauge = gaugeAround(text, impact)
   if (!gauge) return
-  const likely = ['', share.text].map((each) => replaceRange(text, gauge, each).trim())
+  const likely = ['', impact.text].map((each) => replaceRange(text, gauge, each).trim())
   const question = `Is ${quoted(text.slice(gauge.from, gauge.to))} the percentage of users affected? Tell me what to count.`
   throw new Refusal('bad-share', question, EXAMPLE, likely)
 }
@@ -226,7 +226,7 @@ function refuseMisfits(text: string, placed: readonly ListedOutage[]): void {
     const { problem, outage, share } = each
     const next = placed[at + 1]
     if (problem) throw inList(problem, each, text)
-    if (share) refuseShare(share, text)
+    if (share) refuseImpact(share, text)
     if (outage.seconds < 0)
       throw new Refusal('negative', `An outage can't be negative, and ${quoted(text)} is.`, EXAMPLE)
     if (!next) continue
@@ -243,7 +243,7 @@ export function listIn(text: string, clock: Clock): readonly ListedOutage[] {
   const count = [announcedList(text)?.count ?? []].flat()
   const known = [...roles.map(({ value }) => value), ...count]
   const free = quantitiesIn(text).filter((each) => !known.some((value) => overlap(each, value)))
-  const shares = sharesIn(
+  const shares = impactsIn(
     text,
     free,
     roles.flatMap(({ role, value }) => (role === 'time' ? value : [])),

@@ -43,8 +43,8 @@ function noteAfter({ role, value }: Placement, to: number, isFirstPhrase: boolea
   const from = valueEnd + (AFTER_VALUE.exec(text.slice(valueEnd, to))?.[0].length ?? 0)
   const tail = text.slice(from, to)
   // "30% of logins failed" is all one value.
-  const isOfShare = role === 'hit' && (!isTyped || (!isFirstPhrase && foreignWords(tail).length === 0))
-  return !isOfShare && saysSomething(tail, report) ? ` ${written.slice(from, to)}` : ''
+  const isOfImpact = role === 'hit' && (!isTyped || (!isFirstPhrase && foreignWords(tail).length === 0))
+  return !isOfImpact && saysSomething(tail, report) ? ` ${written.slice(from, to)}` : ''
 }
 
 function noteOfPhrase(phrase: TextRange, isFirstPhrase: boolean, report: Report): string {

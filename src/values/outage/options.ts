@@ -1,4 +1,4 @@
-// Reads the options of a call that hold outages, a change or a share. Unlike a sentence, an option may leave nothing over.
+// Reads the options of a call that hold outages, a change or an impact. Unlike a sentence, an option may leave nothing over.
 
 import { omitUndefined } from '../../lib/omit-undefined.ts'
 import { quoted, Refusal } from '../../lib/refusal.ts'
@@ -6,10 +6,10 @@ import { lengthAsTyped } from '../time.ts'
 import type { Clock } from '../types.ts'
 import { isShare, namesDay, valuesIn } from '../values.ts'
 import { applyChange } from './change.ts'
+import { badImpact, unclearImpact } from './impact.ts'
 import { placeValues } from './place.ts'
 import { CONTINUES } from './print.ts'
 import { badWhen, hasUnknown, MOST_OUTAGES, readReport } from './report.ts'
-import { badShare, unclearShare } from './share.ts'
 import type { Outage, OutageChange, OutageReport } from './types.ts'
 import { foreignWords } from './vocabulary.ts'
 
@@ -101,7 +101,7 @@ export function readOutages(text: string, clock: Clock): readonly Outage[] {
     const [first = '', ...changes] = each.slice(isPhase ? CONTINUES.length : 0).split(/(?<!-)>/)
     const { outages, change, when } = readOption(first, clock)
     if (outages.length > 0)
-      // A call has its times in UTC, whichever zone they were told in.
+      // A call has its times in UTC, whichever zone they were stated in.
       return outages.map(({ zone, ...outage }) =>
         changes.reduce(
           (last, words) => applyChange(last, readChange(words, clock), clock),
@@ -125,6 +125,6 @@ export function readImpact(text: string, clock: Clock): Pick<OutageChange, 'perc
     Number(text) > 1 ? `${text}%` : /^[a-z ]+$/i.test(text) && !/ of /i.test(text) ? `${text} of users` : text
   const { change, problem, doubts, when } = readReport(withDifference(words), clock)
   if (problem || doubts.length > 0 || when !== '' || change.percent === undefined)
-    throw unclearShare(text) ?? badShare()
+    throw unclearImpact(text) ?? badImpact()
   return omitUndefined({ percent: change.percent, of: change.of })
 }

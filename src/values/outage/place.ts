@@ -48,7 +48,7 @@ function unitOfEarlier(number: ScannedValue, lengths: readonly ScannedValue[], t
     around,
   )
   const unit = unitOf(earlier)
-  // Planned work is told in the unit of its outage: "planned for 30 minutes but took 50".
+  // Planned work is stated in the unit of its outage: "planned for 30 minutes but took 50".
   const endsOverrun = nextWord === '' && around.includes('took #')
   const mayBeOfPlan = goesOn || endsOverrun || ['planned', 'unplanned'].includes(nextWord)
   if (mayBeOfPlan && PLANNED.test(text)) return unit

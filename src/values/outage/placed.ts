@@ -4,12 +4,12 @@ import type { Refusal } from '../../lib/refusal.ts'
 import type { ScannedValue, TextRange } from '../types.ts'
 import type { Outage } from './types.ts'
 
-export interface Share extends TextRange {
+export interface Impact extends TextRange {
   readonly percent: number
   readonly of?: Outage['of']
 }
 
-export interface OutageValues<S extends Share = Share> {
+export interface OutageValues<S extends Impact = Impact> {
   readonly text: string
   /** Lengths, clock ranges and times of day, in order. */
   readonly times: readonly ScannedValue[]
@@ -25,7 +25,7 @@ export interface OutageValues<S extends Share = Share> {
   readonly isRunning?: boolean
 }
 
-export interface PlacedOutage<S extends Share = Share> extends TextRange {
+export interface PlacedOutage<S extends Impact = Impact> extends TextRange {
   readonly outage: Outage
   /** The values that it was built from. */
   readonly length: ScannedValue | undefined

@@ -4,7 +4,7 @@ import { dateTimeText, lengthAsTyped, rangeText } from '../time.ts'
 import type { Outage, OutageChange } from './types.ts'
 
 /** "1 of 3" for a third, since 33.3333% is not the same. */
-export function printShare(value: number): string {
+export function printPercent(value: number): string {
   const short = Number(value.toPrecision(6))
   if (Math.abs(short - value) < 1e-9) return `${short}%`
   for (let whole = 3; whole < 1000; whole++) {
@@ -22,7 +22,7 @@ function lengthOrRange({ seconds, from, written }: Outage): string {
 
 function outageText(outage: Outage): string {
   const { percent = 100 } = outage
-  return percent === 100 ? lengthOrRange(outage) : `${printShare(percent)} ${lengthOrRange(outage)}`
+  return percent === 100 ? lengthOrRange(outage) : `${printPercent(percent)} ${lengthOrRange(outage)}`
 }
 
 /** For the calculators, which only take lengths and clock ranges: "30% 47m;2026-11-22 14:02-14:49 UTC". */
@@ -37,15 +37,15 @@ export function printWhen({ seconds, from, day, written, running }: Outage): str
 }
 
 export const printImpact = ({ percent, of }: OutageChange): string | undefined =>
-  percent === undefined ? undefined : `${printShare(percent)}${of ? ` of ${of}` : ''}`
+  percent === undefined ? undefined : `${printPercent(percent)}${of ? ` of ${of}` : ''}`
 
 /** Stands before an outage that is a further phase of the one before it. */
 export const CONTINUES = 'phase '
 
 function printOutage(outage: Outage): string {
   const phase = outage.continues ? CONTINUES : ''
-  const share = outage.percent === undefined ? '' : ` with ${printImpact(outage)}`
-  return `${phase}${printWhen(outage)}${share}${outage.planned ? ' planned' : ''}`
+  const impact = outage.percent === undefined ? '' : ` with ${printImpact(outage)}`
+  return `${phase}${printWhen(outage)}${impact}${outage.planned ? ' planned' : ''}`
 }
 
 /** For the ledger, with all that is known of each. */

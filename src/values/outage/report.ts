@@ -14,14 +14,14 @@ import { isEnd } from './build.ts'
 import { changeTo } from './change.ts'
 import { indexOfNoteColon, phrasesIn } from './clauses.ts'
 import { findDoubts } from './doubts.ts'
+import { badImpact, EVERYBODY, saysFullyDown } from './impact.ts'
 import { noteOf, valuesInNote } from './note.ts'
 import { divide, findDivision, vaguelyPlanned, withDivision } from './partly-planned.ts'
 import { type Placement, placeValues } from './place.ts'
-import type { PlacedOutage, Share } from './placed.ts'
+import type { Impact, PlacedOutage } from './placed.ts'
 import { PLANNED, plannedIn, withAnsweredPlanned, withPlannedHour } from './planned.ts'
 import { printWhen } from './print.ts'
 import type { OutageRole } from './roles.ts'
-import { badShare, EVERYBODY, saysFullyDown } from './share.ts'
 import { readTimes } from './times.ts'
 import type { Outage, OutageChange, OutageReport } from './types.ts'
 import { isPlainReport } from './vocabulary.ts'
@@ -43,12 +43,12 @@ const RECURS = /\b(?:(?:every|each|per) (?:single )?(?:day|night|morning|hour|we
 export const BEGAN =
   /\b(?:start(?:ed|s)?|beg[aiu]n)\b(?! (?:the |to )?(?:work|roll|fail.?over|fix|restor|recover))|\b(?:went down|broke|crashed|died|fell over|onset|first (?:error|fail|5))/i
 
-function audienceIn(words: string): Share['of'] {
+function audienceIn(words: string): Impact['of'] {
   if (/\b(?:users|customers|people|visitors)\b/i.test(words)) return 'users'
   return /request|reqs|traffic|calls|errors?\b|success|5xx/i.test(words) ? 'requests' : undefined
 }
 
-function shareOf({ value, role, before, after }: Placement): Share {
+function impactOf({ value, role, before, after }: Placement): Impact {
   const percent = exact(role === 'hit' ? 100 * value.value : 100 - 100 * value.value)
   return { from: value.from, to: value.to, of: audienceIn(`${value.text} ${after} ${before}`), percent }
 }
@@ -76,7 +76,7 @@ function changeBy(placement: Placement, text: string, soFar: OutageChange): Outa
       return { day: placement.value.text }
     case 'hit':
     case 'spared': {
-      const { percent, of } = shareOf(placement)
+      const { percent, of } = impactOf(placement)
       return omitUndefined({ percent, of })
     }
     case 'difference':
@@ -126,8 +126,8 @@ function problemOf(
   if (unplaced) return badWhen(unplaced.message, isAlone ? unplaced.likely : [])
   const number = all.find(({ role, value }) => role === 'doubt' && value.kind === 'number' && value.value > 0)?.value
   if (number && placed.length === 0) return unitQuestion(number, when)
-  const shares = all.filter(({ role }) => role === 'hit' || role === 'spared').map(shareOf)
-  if (!shares.every(({ percent }) => percent > 0 && percent <= 100)) return badShare()
+  const impacts = all.filter(({ role }) => role === 'hit' || role === 'spared').map(impactOf)
+  if (!impacts.every(({ percent }) => percent > 0 && percent <= 100)) return badImpact()
   return all
     .filter(({ role, value }) => value.kind === 'length' && role !== 'aside')
     .map((length) => lengthProblem(length, isTyped ? undefined : number))
@@ -138,16 +138,16 @@ function problemOf(
 export const hasUnknown = (text: string): boolean => /(?<![\p{L}\d%?)])\?/u.test(text)
 
 /** In a command, "at ?" or "share unknown" would become the note, or its start. */
-function askingForShare(report: OutageReport): OutageReport {
+function askingForImpact(report: OutageReport): OutageReport {
   const [words = '', ...note] = report.note.split(': ')
-  const lacksShare = report.outages.some(({ percent }) => percent === undefined)
+  const lacksImpact = report.outages.some(({ percent }) => percent === undefined)
   const isSaidUnknown = ['share', 'unknown'].every((word) => wordsOf(words).includes(word))
   const isUnknown = isSaidUnknown || (hasUnknown(words) && isPlainReport(words))
-  if (report.problem || !lacksShare || !isUnknown) return report
+  if (report.problem || !lacksImpact || !isUnknown) return report
   return {
     ...report,
     note: isPlainReport(words.replace('unknown', '')) ? note.join(': ') : report.note,
-    problem: badShare("I can't log it without its impact. What share of users did it hit?"),
+    problem: badImpact("I can't log it without its impact. What share of users did it hit?"),
   }
 }
 
@@ -227,7 +227,7 @@ export function readReport(
   const found = placeValues(text, isTyped)
   const division = findDivision(found, text)
   const values = withDivision(found, division)
-  const shares = withRoles(values, 'hit', 'spared').map(shareOf)
+  const shares = withRoles(values, 'hit', 'spared').map(impactOf)
   const roles = values.filter((each) => !isOverAYear(each))
   const line = { text, roles, shares, use: 'report' } as const
   const { placed, loose, times, isRunning } = readTimes(line, clock, written.slice(0, colon))
@@ -243,7 +243,7 @@ export function readReport(
   const unended = isRunning || placed.length < 2 ? [] : placed.filter(({ outage }) => outage.running)
   const doubts: TextRange[] = [
     ...unplaced,
-    // Without an outage, the first share is a change to an earlier one.
+    // Without an outage, the first impact is a change to an earlier one.
     ...(placed.length > 0 ? loose : loose.slice(1)),
     ...findDoubts({ text, isTyped, values, times, placed, marked: phrases.outages }, clock),
     ...phrases.doubts,
@@ -266,7 +266,7 @@ export function readReport(
   }
   const hasUnclearPlan = !divided && (division !== undefined || phrases.planned === true)
   const dropped = hasUnclearPlan ? [...unplaced.filter(isTimed), ...unended].map(textOf) : []
-  return askingForUnplanned(isTyped ? askingForShare(report) : report, [...dropped, ...vaguelyPlanned(text)])
+  return askingForUnplanned(isTyped ? askingForImpact(report) : report, [...dropped, ...vaguelyPlanned(text)])
 }
 
 /**

@@ -4,9 +4,9 @@ import { SHORTER } from '../scan/alternatives.ts'
 import { words } from '../scan/words.ts'
 import { hasTime, isShare } from '../values.ts'
 import { CAUSE } from './clauses.ts'
+import { FELL_BY, sideOf } from './impact.ts'
 import { PLANNED } from './planned.ts'
 import { AUDIENCE, type Beside, INSIDE, METRIC, RESPONSE, TROUBLE, takesOff } from './roles.ts'
-import { FELL_BY, sideOf } from './share.ts'
 import { foreignWords, isCommonWord, isPlainReport } from './vocabulary.ts'
 
 const nextWord = (after: string): string => /^\s*\S*/.exec(after)?.[0] ?? ''
@@ -174,7 +174,7 @@ const TWO_SIDED =
 const afterItsNoun = ({ value, after }: Beside): string =>
   after.replace(value.kind === 'part' ? /^ (?:of )?\w+/ : /^ of (?:the |our |all )*\w+/, '')
 
-export function isHitShare(beside: Beside): boolean {
+export function isHitImpact(beside: Beside): boolean {
   const { value, before, after, phrase, typed, isLater } = beside
   if (CAUSE.test(phrase) || PEAK_OR_USUAL.test(before + nextWord(after))) return false
   const isOfAudience = AUDIENCE.test(before + value.text + after)

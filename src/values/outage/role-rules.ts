@@ -10,7 +10,7 @@ import {
   isDifference,
   isFall,
   isGap,
-  isHitShare,
+  isHitImpact,
   isInNote,
   isItsDay,
   isItsTime,
@@ -184,7 +184,7 @@ export const ROLE_RULES: readonly RoleRule[] = [
     role: 'hit',
     catches: '40 minutes, 30% of logins failed',
     leaves: '40 minutes, 30% of users are on mobile',
-    holds: isHitShare,
+    holds: isHitImpact,
   },
   {
     name: 'how often',

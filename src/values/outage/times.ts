@@ -4,9 +4,9 @@
 import type { Clock, ScannedValue } from '../types.ts'
 import { buildOutages } from './build.ts'
 import type { Placement } from './place.ts'
-import type { Share } from './placed.ts'
+import type { Impact } from './placed.ts'
 
-interface Line<S extends Share> {
+interface Line<S extends Impact> {
   readonly text: string
   readonly roles: readonly Pick<Placement, 'role' | 'value'>[]
   readonly shares: readonly S[]
@@ -14,7 +14,7 @@ interface Line<S extends Share> {
 }
 
 /** @param written the text before any of it was blanked */
-export function readTimes<S extends Share>({ text, roles, shares, use }: Line<S>, clock: Clock, written = text) {
+export function readTimes<S extends Impact>({ text, roles, shares, use }: Line<S>, clock: Clock, written = text) {
   const valuesOf = (wanted: string): ScannedValue[] =>
     roles.flatMap(({ role, value }) => (role === wanted ? value : []))
   const isLastWeek = /(?<!\b(?:like|as|than|since|from|unlike) )\blast week\b(?!['’]s)/i.test(written)

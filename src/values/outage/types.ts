@@ -4,7 +4,7 @@ import type { Refusal } from '../../lib/refusal.ts'
 import type { ScannedValue } from '../types.ts'
 
 export interface Outage {
-  /** Nobody has said how many were hit, so counting all is an upper bound. It has the share that the timeline mentions, if any. */
+  /** Nobody has said how many were hit, so counting all is an upper bound. It has the impact that the timeline mentions, if any. */
   readonly openShare?: { readonly percent?: number; readonly of?: 'users' | 'requests' } | undefined
   /** So far, if it's running. */
   readonly seconds: number
@@ -12,13 +12,13 @@ export interface Outage {
   readonly percent?: number
   /** What that share was said to be of. */
   readonly of?: 'users' | 'requests'
-  /** When it began, in epoch milliseconds, if a time of day was told. */
+  /** When it began, in epoch milliseconds, if a time of day was stated. */
   readonly from?: number
-  /** The zone that its times were told in, if they named one. A later "until 14:55" is in that zone too. */
+  /** The zone that its times were stated in, if they named one. A later "until 14:55" is in that zone too. */
   readonly zone?: string
-  /** "2026-11-22", if its day was told. */
+  /** "2026-11-22", if its day was stated. */
   readonly day?: string
-  /** Its times as they were told, if they need a question back: the zone is unknown, or the clocks changed. */
+  /** Its times as they were stated, if they need a question back: the zone is unknown, or the clocks changed. */
   readonly written?: string
   /** How many equal outages these seconds are together. */
   readonly times?: number
@@ -28,7 +28,7 @@ export interface Outage {
   readonly continues?: true
 }
 
-/** Times stay as they were told ("14:55"), because their day is that of the outage. */
+/** Times stay as they were stated ("14:55"), because their day is that of the outage. */
 export interface OutageChange {
   readonly start?: string
   readonly end?: string

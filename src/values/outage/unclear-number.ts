@@ -13,7 +13,7 @@ import { type Placement, placeValues } from './place.ts'
 import { JOINS } from './placed.ts'
 import { doubtText, MOST_OUTAGES } from './report.ts'
 import { METRIC, RESPONSE, TROUBLE, takesOff } from './roles.ts'
-import { asShareHit, IN_NOTE, inNoteOr, type UnclearWord } from './unclear-word.ts'
+import { asImpact, IN_NOTE, inNoteOr, type UnclearWord } from './unclear-word.ts'
 
 type NumberMeaning = UnclearWord['readings'][number]
 
@@ -26,9 +26,9 @@ export function gaugeAround(text: string, { from, to }: TextRange): TextRange | 
 }
 
 /** In "20m 95% disk full", the percentage may be the share that was hit, or the gauge's. */
-function shareOrGauge(text: string, { role, value }: Placement): UnclearWord | undefined {
-  const isPartialShare = role === 'hit' && value.kind === 'percent' && value.value < 1
-  return isPartialShare && gaugeAround(text, value) ? inNoteOr(text, value, asShareHit(value.text)) : undefined
+function impactOrGauge(text: string, { role, value }: Placement): UnclearWord | undefined {
+  const isPartialImpact = role === 'hit' && value.kind === 'percent' && value.value < 1
+  return isPartialImpact && gaugeAround(text, value) ? inNoteOr(text, value, asImpact(value.text)) : undefined
 }
 
 /** These tie a length to the words of the note: "timeout after 30s", "the job ran for 3 hours". */
@@ -119,6 +119,6 @@ export function unclearNumberIn(text: string): UnclearWord | undefined {
   const time = roles.findLast(({ role }) => role === 'time')?.value
   return roles
     .values()
-    .map((each) => shareOrGauge(text, each) ?? (time && unclearAside(text, time, each)))
+    .map((each) => impactOrGauge(text, each) ?? (time && unclearAside(text, time, each)))
     .find(Boolean)
 }

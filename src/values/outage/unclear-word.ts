@@ -42,7 +42,7 @@ interface Meaning {
   readonly plain: string
 }
 
-export const asShareHit = (percent: string): Meaning => ({
+export const asImpact = (percent: string): Meaning => ({
   what: 'the percentage affected',
   label: `${percent} were hit`,
   plain: percent,
@@ -230,7 +230,7 @@ const unclearPercent: Finder = (text, values) => {
   const isNamed =
     foreignWords(rest.trim().split(' ', 1).join()).length > 0 && !TROUBLE.test(rest) && !AUDIENCE.test(rest)
   if (isNamed && Number(percent) % 5 !== 0) return undefined
-  return inNoteOr(text, { from, to: from + word.length }, asShareHit(`${percent}%`))
+  return inNoteOr(text, { from, to: from + word.length }, asImpact(`${percent}%`))
 }
 
 const LOOSE_TIME = String.raw`(?:(?:[01]?\d|2[0-3])(?:[.:h][0-5]\d|h)|(?:[01]\d|2[0-3])[0-5]\d)`

@@ -17,20 +17,20 @@ interface OutageChoice {
 /** The one finished range of a report and the one length beside it, if it's open how the two relate. */
 function rangeAndLength(text: string, { outages, doubts, roles }: OutageReport): [Outage, Outage] | undefined {
   const ranges = outages.filter(({ from }) => from)
-  const told = roles.flatMap(({ role, value }) => (role === 'time' || role === 'doubt' ? value : []))
-  const toldLengths = told.filter(({ kind }) => kind === 'length')
-  if (ranges.length > 1 || toldLengths.length > 1 || doubts.length !== 1) return undefined
+  const stated = roles.flatMap(({ role, value }) => (role === 'time' || role === 'doubt' ? value : []))
+  const statedLengths = stated.filter(({ kind }) => kind === 'length')
+  if (ranges.length > 1 || statedLengths.length > 1 || doubts.length !== 1) return undefined
   const [range] = ranges
-  const [toldLength] = toldLengths
-  if (!range || !toldLength || range.running) return undefined
+  const [statedLength] = statedLengths
+  if (!range || !statedLength || range.running) return undefined
 
-  const length = outages.find(({ from }) => !from) ?? { seconds: toldLength.value }
-  const hasOwnShareOrDay = length.percent !== undefined || (length.day ?? range.day) !== range.day
+  const length = outages.find(({ from }) => !from) ?? { seconds: statedLength.value }
+  const hasOwnImpactOrDay = length.percent !== undefined || (length.day ?? range.day) !== range.day
   // "20 minutes more" has its joining word behind it.
-  const isJoined = JOINS.test(text.slice(toldLength.to).split(' ', 2)[1] ?? '')
-  if (hasOwnShareOrDay || isJoined || length.seconds === range.seconds) return undefined
+  const isJoined = JOINS.test(text.slice(statedLength.to).split(' ', 2)[1] ?? '')
+  if (hasOwnImpactOrDay || isJoined || length.seconds === range.seconds) return undefined
 
-  const mayBeInDoubt = outages.length > 1 ? told : toldLengths
+  const mayBeInDoubt = outages.length > 1 ? stated : statedLengths
   return mayBeInDoubt.some((value) => value.text === doubts[0]) ? [range, length] : undefined
 }
 

@@ -35,7 +35,7 @@ export const CLOCK_SPELLINGS: readonly Rewrite[] = [
 
 const withColon = (time: string): string => time.replace(/[.h]/i, ':')
 
-/** The same where an outage is told. Elsewhere "at 14" may be a burn rate. */
+/** The same where an outage is reported. Elsewhere "at 14" may be a burn rate. */
 const SPELLINGS: readonly Rewrite[] = [
   ...CLOCK_SPELLINGS,
   rule(String.raw`(?<=:\d\d:\d\d)(?:\.\d+)? ?([+-]\d\d):?(\d\d)(?![:\d])(?: UTC)?`, (_, h, m) => ` UTC${h}:${m}`),
@@ -83,8 +83,8 @@ const HOLIDAYS = {
   "new year['’]?s day": '1 jan',
 }
 
-/** What these most likely mean in talk. In a command or a sum they may be something else, and are asked about. */
-const IN_TALK: readonly Rewrite[] = [
+/** What these most likely mean in messages. In a command or a sum they may be something else, and are asked about. */
+const IN_MESSAGES: readonly Rewrite[] = [
   rule(OPAQUE, () => '·'),
   rule(ROUGHLY, () => ''),
   rule(String.raw`(?<=:\d\dZ?)\.\.(?=\d)`, () => ' to '),
@@ -155,12 +155,12 @@ const spokenValuesIn = (text: string): Respelling[] => besideTimes(spokenTimesIn
 export const withSpokenInFigures = (text: string): string =>
   spokenValuesIn(text).reduceRight((rest, each) => replaceRange(rest, each, each.spelled), text)
 
-/** What can't mean anything else where an outage is told. */
+/** What can't mean anything else where an outage is reported. */
 export const sureSpellingsIn = (text: string): Respelling[] => [
   ...(/\d|every other/i.test(text) ? respellingsIn(text, SPELLINGS) : []),
   ...spokenValuesIn(text),
 ]
 
-/** What's likely in people's talk. */
+/** What's likely in people's messages. */
 export const likelySpellingsIn = (text: string): Respelling[] =>
-  besideTimes(looseTimesIn(text), [...respellingsIn(text, IN_TALK), ...spokenLengthsIn(text)])
+  besideTimes(looseTimesIn(text), [...respellingsIn(text, IN_MESSAGES), ...spokenLengthsIn(text)])

@@ -17,7 +17,7 @@ const SISTER = { team_id: 'T2', enterprise_user: { enterprise_id: 'E1', teams: [
 const NOTHING_WATCHED: Watching = {
   isWatched: () => false,
   wasWatched: () => false,
-  noteTalk: async () => {},
+  noteActivity: async () => {},
   noteChannel: async () => {},
 }
 

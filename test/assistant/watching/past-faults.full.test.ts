@@ -85,7 +85,7 @@ const TAKEN_BACK: typeof STOPS = {
   'a stop in a quiet channel': (team) => team.send('/slo watch off', { place: 'inc-1' }),
   'a stop of its pattern': (team) => team.send('/slo watch off inc-*'),
   'a deletion': ({ main, february, state }) =>
-    main.watcher.noteTalk(
+    main.watcher.noteActivity(
       { ...february, workspace: 'W1', change: 'deleted' },
       Temporal.Instant.fromEpochMilliseconds(state.now),
     ),

@@ -187,7 +187,7 @@ export async function openTeam({
   }
   const note = ({ place, thread, at }: Message, change: 'new' | 'edited' | 'deleted') =>
     isWanted(main.watcher, 'W1', place, change === 'new') &&
-    main.watcher.noteTalk({ workspace: 'W1', place, thread, at, change }, now())
+    main.watcher.noteActivity({ workspace: 'W1', place, thread, at, change }, now())
   const team = {
     ...{ model, messages, posts, facts, state, logged, events, config, openReplica, main, askerIn },
     setClock: (time: string): void => void Object.assign(state, { now: at(time) }),

@@ -4,8 +4,8 @@ import { expect, test } from 'vitest'
 import { asCall } from '../../../src/core/call.ts'
 import { formOf, type Reply } from '../../../src/core/reply.ts'
 import { saveFindings } from '../../../src/features/incidents/findings/save.ts'
-import { shareOf, timedPhase } from '../../../src/features/record/phases.ts'
-import { findIncidents, findLines, openReader, type ReadContext } from '../../../src/features/record/reader.ts'
+import { impactOf, timedPhase } from '../../../src/features/record/phases.ts'
+import { findEntries, findIncidents, openReader, type ReadContext } from '../../../src/features/record/reader.ts'
 import { openTeam, type Team, type Who } from '../../support/team.ts'
 
 async function withCheckout(): Promise<Team> {
@@ -45,7 +45,7 @@ test('a bare /slo log opens a form, which logs once and keeps the owners of its 
   expect(logged.text).toContain('“write it up” (no owner)')
   expect((await team.send(input)).text).toContain('logged already')
   expect((await team.say('/slo review missing 1')).text).toMatch(/^Still missing:(?!.*root cause)/s)
-  expect(await findLines(await readerOf(team), { kind: 'action' })).toMatchObject([
+  expect(await findEntries(await readerOf(team), { kind: 'action' })).toMatchObject([
     { text: 'add a probe', owner: 'Tom' },
     { text: 'Tom: fix the alert', owner: 'Tom', due: '2027-05-10' },
     { text: 'rotate the keys', owner: 'Priya' },
@@ -105,7 +105,7 @@ test("the form's share only fills the phase that lacks one", async () => {
   const reader = await readerOf(team)
   const at = (time: string): number => Date.parse(`2027-05-06T${time}Z`)
   const phases = [
-    timedPhase(at('13:00'), at('14:00'), shareOf({ percent: 20 }), reader.now),
+    timedPhase(at('13:00'), at('14:00'), impactOf({ percent: 20 }), reader.now),
     timedPhase(at('14:00'), at('14:30'), null, reader.now),
   ]
   const on = { slo: reader.slos[0]?.id ?? null, service: null, objective: null }
@@ -140,7 +140,7 @@ test("a known incident's form adds a cause once, and leaves its note alone", asy
   await team.send(filled(opened, { cause: 'DNS' }))
 
   expect(await findIncidents(await readerOf(team), {})).toMatchObject([{ note: 'database failover' }])
-  expect(await findLines(await readerOf(team), {})).toMatchObject([{ kind: 'cause', text: 'dns' }])
+  expect(await findEntries(await readerOf(team), {})).toMatchObject([{ kind: 'cause', text: 'dns' }])
 })
 
 test.each(['/slo log 14:00-14:30', 'log 20 minutes yesterday'])(

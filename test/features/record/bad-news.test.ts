@@ -3,15 +3,15 @@
 import { describe, expect, test } from 'vitest'
 import { updateCall } from '../../../src/features/record/bad-news.ts'
 import { saveChange } from '../../../src/features/record/change.ts'
-import { shareOf, timedPhase } from '../../../src/features/record/phases.ts'
+import { impactOf, timedPhase } from '../../../src/features/record/phases.ts'
 import { findIncidents, openReader } from '../../../src/features/record/reader.ts'
 import { addedNews, originOf } from '../../../src/features/record/rows.ts'
 import type { Incident, Phase } from '../../../src/store/record.ts'
 import { GUEST, openTeam, type Team, type Who } from '../../support/team.ts'
 
 const at = (time: string): number => Date.parse(`${time.includes('T') ? time : `2027-05-06T${time}`}Z`)
-const ended = (from: string, to: string, percent = 100): Phase => timedPhase(at(from), at(to), shareOf({ percent }), 0)
-const goingOn = (from: string, lastSign: string): Phase => timedPhase(at(from), null, shareOf({}), at(lastSign))
+const ended = (from: string, to: string, percent = 100): Phase => timedPhase(at(from), at(to), impactOf({ percent }), 0)
+const goingOn = (from: string, lastSign: string): Phase => timedPhase(at(from), null, impactOf({}), at(lastSign))
 
 async function teamAfter(...lines: string[]): Promise<Team> {
   const team = await openTeam(

@@ -2,8 +2,8 @@
 
 import type { ThreadMessage } from '../../../core/platform/history.ts'
 import type { Ms } from '../../../store/schema.ts'
-import type { Findings, Said } from '../../talk/reading/items.ts'
-import { MOST_EARLIER } from '../../talk/reading/read.ts'
+import type { Findings, Said } from '../../messages/reading/items.ts'
+import { MOST_EARLIER } from '../../messages/reading/read.ts'
 import { inOrder } from '../fetch.ts'
 import { deletedKey, loadLeftOut } from '../left-out.ts'
 import { readableIn } from '../readable.ts'

@@ -2,7 +2,7 @@
 
 import type { Model } from '../../../core/services/model.ts'
 import { DAY_MS } from '../../../values/time.ts'
-import type { Findings, Said } from '../../talk/reading/items.ts'
+import type { Findings, Said } from '../../messages/reading/items.ts'
 import { asGreeting, delayOf, MOST_STRIKES, NOT_ASKED, Overtaken, withCheck } from '../checked-model.ts'
 import { noteUnreadable } from '../left-out.ts'
 import { askAbout } from '../read-part.ts'
@@ -39,8 +39,8 @@ export async function readPastPart(part: PastPart, model: Model, run: Run, scope
   const { earlier = [], fresh = [] } = Object.groupBy(said, ({ at }) => (at > reading.readUntil ? 'fresh' : 'earlier'))
   const check = (): Promise<void> => checkPart(part, said, run, scope)
   async function findIn(fresh: readonly Said[], earlier: readonly Said[]): Promise<Findings | undefined> {
-    if (fresh.length === 0) return { outages: [], lines: [] }
-    // Later outages would crowd those out of the request that this talk is about.
+    if (fresh.length === 0) return { outages: [], entries: [] }
+    // Later outages would crowd those out of the request that these messages are about.
     const about = { reviews: [], until: part.until + DAY_MS }
     return askAbout({ earlier, fresh }, about, withCheck(model, check), scope)
   }

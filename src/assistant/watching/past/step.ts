@@ -3,7 +3,7 @@
 import type { Model } from '../../../core/services/model.ts'
 import { isRunning, wholeFrom } from '../../../store/past-readings.ts'
 import { DAY_MS } from '../../../values/time.ts'
-import { roomForItems } from '../../talk/reading/request.ts'
+import { roomForItems } from '../../messages/reading/request.ts'
 import { Overtaken } from '../checked-model.ts'
 import { loadStops } from '../readable.ts'
 import type { Delay } from '../reasons.ts'
@@ -104,7 +104,7 @@ async function readNextPart(run: Run, model: Model, scope: Watched): Promise<Del
 const isAllowed = ({ reading }: Run, { watcher: { pastDays } }: Scope): boolean =>
   pastDays > 0 && reading.orderedAt - reading.askedFrom <= (pastDays + 1) * DAY_MS
 
-async function hasDueTalk(
+async function hasDueMessages(
   { reading: { workspace, place, orderedIn } }: Run,
   { watches, now }: Scope,
 ): Promise<boolean> {
@@ -120,7 +120,7 @@ export async function takeStep(run: Run, scope: Scope): Promise<Wait | undefined
   else if (!watch) await giveUp(run, 'stopped', scope)
   if (!watch || !isRunning(run.reading)) return undefined
   if (!model?.mayWrite) return 'no-model'
-  if (await hasDueTalk(run, scope)) return 'new-talk'
+  if (await hasDueMessages(run, scope)) return 'new-talk'
   const watched = { ...scope, watch }
   if (!run.reading.isTold) await tryThere(run, scope, () => tell(run, watched))
   return isRunning(run.reading) ? readNextPart(run, model, watched) : undefined

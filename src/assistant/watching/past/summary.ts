@@ -16,7 +16,7 @@ import {
 } from '../../../core/reply.ts'
 import { changeCall } from '../../../features/incidents/buttons.ts'
 import { figuresText, incidentName } from '../../../features/record/describe.ts'
-import { findLines, type Reader } from '../../../features/record/reader.ts'
+import { findEntries, type Reader } from '../../../features/record/reader.ts'
 import { isExact } from '../../../features/record/size.ts'
 import { balanceSpans } from '../../../features/slos/budget-text.ts'
 import { usualSlos } from '../../../features/slos/choose.ts'
@@ -45,7 +45,7 @@ async function outageLines(found: readonly Incident[], reader: Reader): Promise<
   const id = found.map(({ review }) => review)
   const [reviews, titles] = await Promise.all([
     reader.queries.find('review', { workspace: reader.workspace, id }),
-    findLines(reader, { review: id, kind: 'title' }),
+    findEntries(reader, { review: id, kind: 'title' }),
   ])
   return found.toReversed().map((incident) => {
     const name = incidentName(incident, reader)

@@ -4,7 +4,7 @@
 
 import type { ChannelHistory } from '../../../core/platform/watching.ts'
 import type { Ms, PastReadingRow } from '../../../store/schema.ts'
-import { sizeForModel } from '../../talk/reading/request.ts'
+import { sizeForModel } from '../../messages/reading/request.ts'
 import { roomName } from '../readable.ts'
 import type { Scope } from '../scope.ts'
 

@@ -6,33 +6,33 @@ import { needed, optional } from '../../../core/option.ts'
 import { type Reply, text } from '../../../core/reply.ts'
 import { subcommand } from '../../../core/subcommand.ts'
 import { saveChange } from '../../../features/record/change.ts'
-import { findLines, openReader, type Reader } from '../../../features/record/reader.ts'
+import { findEntries, openReader, type Reader } from '../../../features/record/reader.ts'
 import { changed } from '../../../features/record/rows.ts'
 import { checkDecider } from '../../../features/slos/meant.ts'
 import { oneOf, words } from '../../../features/slos/options.ts'
 import { plural } from '../../../lib/format/numbers.ts'
 import { Refusal } from '../../../lib/refusal.ts'
-import { isAsRead, readingOf, sourcesOf } from '../../../store/line-sources.ts'
+import { isAsRead, readingOf, sourcesOf } from '../../../store/entry-sources.ts'
 import { isRunning, storedPastReadings } from '../../../store/past-readings.ts'
-import type { Incident, Line } from '../../../store/record.ts'
+import type { Entry, Incident } from '../../../store/record.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { DAY_MS } from '../../../values/time.ts'
-import { closedValues } from '../../talk/line-findings.ts'
+import { closedValues } from '../../messages/entry-findings.ts'
 import { deleteUntouched, findOwnUntouched, findRead, findUntouched } from '../delete-found.ts'
 import { OLD_DAYS, type Readings } from './progress.ts'
 import { isFromPast } from './save.ts'
 
-const isUntouched = (line: Line): boolean => readingOf(line).past !== undefined && isAsRead(line)
+const isUntouched = (entry: Entry): boolean => readingOf(entry).past !== undefined && isAsRead(entry)
 
-export const isOld = (action: Line, now: Ms): boolean =>
+export const isOld = (action: Entry, now: Ms): boolean =>
   sourcesOf(action).every(({ at }) => now - at > OLD_DAYS * DAY_MS)
 
 /** Version 2.0 kept what it found in the channel that gave the order. */
 const placesOf = (readings: Readings): string[] => [readings[0].orderedIn, ...readings.map(({ place }) => place)]
 
-/** The open actions that come from these channels' past talk, unless somebody has changed them. */
-export async function loadFoundActions(readings: Readings, reader: Reader): Promise<Line[]> {
-  const actions = await findLines(reader, { place: placesOf(readings), kind: 'action', isDone: false })
+/** The open actions that come from these channels' past messages, unless somebody has changed them. */
+export async function loadFoundActions(readings: Readings, reader: Reader): Promise<Entry[]> {
+  const actions = await findEntries(reader, { place: placesOf(readings), kind: 'action', isDone: false })
   return actions.filter(isUntouched).sort((a, b) => a.addedAt - b.addedAt)
 }
 
@@ -81,14 +81,14 @@ async function deleteFromPast(call: Call, context: Context): Promise<Reply> {
   const { reader, stored, order, readings } = await openPast(context)
   if (readings.some(isRunning))
     throw new Refusal('not-now', 'A backfill is running right now. Press Stop on its message first.')
-  const { incidents, lines } = await findUntouched(await loadFoundIncidents(readings, reader), reader)
+  const { incidents, entries } = await findUntouched(await loadFoundIncidents(readings, reader), reader)
   const own = await reader.queries.find('line', {
     workspace: reader.workspace,
     place: placesOf(readings),
     isRemoved: false,
   })
-  const added = own.filter((line) => isUntouched(line) && readingOf(line).past === 'added')
-  const reply = await deleteUntouched({ incidents, lines: [...lines, ...added] }, call, reader)
+  const added = own.filter((entry) => isUntouched(entry) && readingOf(entry).past === 'added')
+  const reply = await deleteUntouched({ incidents, entries: [...entries, ...added] }, call, reader)
   await stored.change(order, { state: 'removed', recordFrom: null, isDue: 1 })
   return reply
 }

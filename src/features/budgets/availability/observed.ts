@@ -32,9 +32,9 @@ function targetsMetText(availability: Ratio): string {
   return `\nThat ${compact([meets && `meets ${meets}%`, misses && `misses ${misses}%`]).join(' but ')}.`
 }
 
-function downtimeOf(told: Outages | undefined, up: Ratio | undefined, { seconds }: Window, raw: Raw): Outages {
-  if (told && up) throw refusal('mixed', 'Give me the time up or the time down, not both.')
-  if (told) return told
+function downtimeOf(reported: Outages | undefined, up: Ratio | undefined, { seconds }: Window, raw: Raw): Outages {
+  if (reported && up) throw refusal('mixed', 'Give me the time up or the time down, not both.')
+  if (reported) return reported
   if (!up) throw askFor('outages', 'How long was it down?', outages.likely)
   if (raw.window === undefined || compare(up, seconds) > 0)
     throw askFor('window', `${spanText(up)} up in what period?`, ['7d', '30d', '90d'])
@@ -86,11 +86,11 @@ export const observed = calculation({
   lacks: (raw) => (raw.outages || raw.up ? [] : ['outages']),
   answers,
   async run(
-    { outages: told, window: given, excluded: planned, up },
+    { outages: reported, window: given, excluded: planned, up },
     context,
     raw,
   ): Promise<ResultOf<(typeof answers)[number]>> {
-    const had = downtimeOf(told, up, given, raw)
+    const had = downtimeOf(reported, up, given, raw)
     if (had.basis === 'events') {
       const { bad, total } = had
       const sli = total.n === 0n ? null : complement(div(bad, total))

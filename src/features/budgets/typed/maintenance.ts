@@ -90,10 +90,10 @@ const ADDS = ['also', 'another', 'again', 'plus', 'second', 'too']
 const GOES_ON = ['and', 'then']
 
 /** The thread's outages once the message has added to them or replaced them. */
-export function outagesAfter(text: string, told: readonly Outage[], earlier: readonly Outage[]): readonly Outage[] {
+export function outagesAfter(text: string, reported: readonly Outage[], earlier: readonly Outage[]): readonly Outage[] {
   const said = words(text)
   const adds = GOES_ON.includes(said[0] ?? '') || said.some((word) => ADDS.includes(word))
-  const others = earlier.filter((outage) => !told.some((each) => hasSameTimes(each, outage)))
-  const isRetold = others.length < earlier.length
-  return adds || isRetold || told.length === 0 ? [...others, ...told] : told
+  const others = earlier.filter((outage) => !reported.some((each) => hasSameTimes(each, outage)))
+  const isReportedAgain = others.length < earlier.length
+  return adds || isReportedAgain || reported.length === 0 ? [...others, ...reported] : reported
 }

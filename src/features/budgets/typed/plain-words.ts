@@ -31,5 +31,5 @@ export const isPlainWords = (line: string, call: Call | undefined, thread: Threa
   isAboutDays(line) || (call !== undefined && isSentence(line, call, thread))
 
 /** "Availability was 99.95% last month": the name does something, or is asked about. */
-export const TOLD =
+export const IS_SENTENCE =
   /^\s*(?:budget|availability)\s(?=.*\b(?:was|is|were|are|did|do|does|has|have|had|how|what|would|will|can|could|should|if|we|our|my|it)\b)/iu

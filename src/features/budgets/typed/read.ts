@@ -18,7 +18,7 @@ import { askAboutMaintenance, askWhichLengthCounts, withPlannedPartOff } from '.
 import { offer } from './offers.ts'
 import { budgetOfLine } from './outage-words.ts'
 import { dropsPeriod, overOwnPeriod } from './period.ts'
-import { TOLD } from './plain-words.ts'
+import { IS_SENTENCE } from './plain-words.ts'
 import { notDownIn, saysTimeUp } from './qualifiers.ts'
 import { askIfUp, asTimeUp } from './time-up.ts'
 import { askAboutWords } from './unsure-order.ts'
@@ -32,7 +32,7 @@ interface Reading extends Candidate {
 export function readCalculation(text: string, clock: Clock, grammar: Grammar): Candidate | undefined {
   const { commands, prefix } = grammar
   const line = calculationIn(text, grammar)
-  if (!line) return readUnlessTold(text, commands, prefix)
+  if (!line) return readUnlessSentence(text, commands, prefix)
 
   const read = (values: string): Reading | undefined => readValues({ ...line, values }, clock, commands)
   const reading = read(line.values)
@@ -49,8 +49,8 @@ export function readCalculation(text: string, clock: Clock, grammar: Grammar): C
   return question ? undefined : candidate
 }
 
-const readUnlessTold = (text: string, commands: Commands, prefix: string): Line | undefined =>
-  TOLD.test(text) ? undefined : readLine(text, commands, prefix)
+const readUnlessSentence = (text: string, commands: Commands, prefix: string): Line | undefined =>
+  IS_SENTENCE.test(text) ? undefined : readLine(text, commands, prefix)
 
 function readValues(typed: CalculationLine, clock: Clock, commands: Commands): Reading | undefined {
   const budget = typed.hasSlash && typed.command.name === 'budget' && budgetOfLine(typed.values, clock)
@@ -61,7 +61,7 @@ function readValues(typed: CalculationLine, clock: Clock, commands: Commands): R
   const comparison = !line.isCalculator && bareComparisonIn(values)
   if (comparison) return { call: comparison }
 
-  const parsed = readUnlessTold(`${hasSlash ? '/' : ''}${command.name} ${values}`, commands, '')
+  const parsed = readUnlessSentence(`${hasSlash ? '/' : ''}${command.name} ${values}`, commands, '')
   const subcommand = parsed && findSubcommand(commands, parsed.call)
   if (!parsed || !subcommand) return parsed
   const { call, unread } = parsed
@@ -72,12 +72,12 @@ function readValues(typed: CalculationLine, clock: Clock, commands: Commands): R
   const unplanned = withPlannedPartOff(call, typed.values, clock) ?? withPlannedPartOff(call, values, clock)
   if (unplanned) return { call: unplanned }
   const checked = isExact ? call : withOrderChecked(call, line, subcommand)
-  askAboutToldMaintenance(checked, values, clock)
+  askAboutReportedMaintenance(checked, values, clock)
   return { call: checked, unread, doubt }
 }
 
 /** A maintenance window that is only told of isn't excluded unasked. */
-function askAboutToldMaintenance(call: Call, values: string, clock: Clock): void {
+function askAboutReportedMaintenance(call: Call, values: string, clock: Clock): void {
   askAboutMaintenance(values.includes('exclud') ? call : withArguments(call, { excluded: '' }), values, clock)
 }
 

@@ -4,7 +4,7 @@ import { bold, plain, spans, type Text } from '../../../core/reply.ts'
 import type {
   Comparison,
   Concept,
-  Entry,
+  LibraryEntry,
   SearchText,
   System,
   Topic,
@@ -12,7 +12,7 @@ import type {
 } from '../../../core/services/entry.ts'
 import type { Fault } from './faults.ts'
 
-export type { Concept, Entry, System, Topic } from '../../../core/services/entry.ts'
+export type { Concept, LibraryEntry, System, Topic } from '../../../core/services/entry.ts'
 
 /** A field that the library does not explain, so that a question from it is told from one of ours. Shown to nobody. */
 export interface Elsewhere extends SearchText {
@@ -51,9 +51,10 @@ export function splitQuestion([first, next, ...rest]: Text): WrittenAnswer | und
   return { question: first.text, answer: answer.filter((span) => unmarkedText([span]) !== '') }
 }
 
-export const isShort = (entry: Entry): boolean => entry.type === 'concept' && entry.isShort === true
+export const isShort = (entry: LibraryEntry): boolean => entry.type === 'concept' && entry.isShort === true
 
-export const isSystem = (entry: Entry): entry is System => entry.type === 'concept' && entry.behaviour !== undefined
+export const isSystem = (entry: LibraryEntry): entry is System =>
+  entry.type === 'concept' && entry.behaviour !== undefined
 
 /** The form in which names are compared: lower case, spaces and hyphens alike. */
 export const nameKey = (name: string): string =>
@@ -63,5 +64,5 @@ export const nameKey = (name: string): string =>
     .trim()
 
 /** An entry in one line. */
-export const entryLine = (entry: Entry) =>
+export const entryLine = (entry: LibraryEntry) =>
   spans(bold(entry.title), ': ', ...(entry.type === 'concept' ? entry.definition : [plain(entry.line)]))

@@ -1,6 +1,6 @@
 // Merges a team's entries with ours. The team's name wins a clash, so an upgrade can't take a word away or stop the bot from starting.
 
-import { type Concept, type Content, type Entries, type Entry, nameKey, type Topic } from './entry.ts'
+import { type Concept, type Content, type Entries, type LibraryEntry, nameKey, type Topic } from './entry.ts'
 import type { TeamDraft } from './team.ts'
 
 type TeamDrafts = { readonly [K in Exclude<keyof Entries, 'systems'>]: readonly TeamDraft<Entries[K][number]>[] }
@@ -8,7 +8,7 @@ type TeamDrafts = { readonly [K in Exclude<keyof Entries, 'systems'>]: readonly 
 /** Holds the terms that name no topic. */
 const OWN_TOPIC = 'team'
 
-const idsOf = ({ id, standsFor = [] }: Entry): string[] => [id, ...standsFor]
+const idsOf = ({ id, standsFor = [] }: LibraryEntry): string[] => [id, ...standsFor]
 
 /** `ours` has been checked. What a team's entry claims and isn't there is reported and left out. */
 export function joinTeams(ours: Entries, theirs: TeamDrafts): Omit<Content, 'faults'> {
@@ -61,7 +61,7 @@ export function joinTeams(ours: Entries, theirs: TeamDrafts): Omit<Content, 'fau
 }
 
 /** Of a team's entries the first to claim an id or a title has it; an alias goes to the first too, and the entry stays. */
-function onlyFirst<E extends Entry>(drafts: readonly TeamDraft<E>[]): readonly TeamDraft<E>[] {
+function onlyFirst<E extends LibraryEntry>(drafts: readonly TeamDraft<E>[]): readonly TeamDraft<E>[] {
   const owners = new Map<string, TeamDraft<E>>()
   const kept = drafts.filter((draft) => {
     const { id, title } = draft.entry
@@ -82,7 +82,7 @@ function onlyFirst<E extends Entry>(drafts: readonly TeamDraft<E>[]): readonly T
 }
 
 /** Ours that has the same id or title gives way, and the team's is found where others refer to ours. */
-function besideOurs<E extends Entry>(ours: readonly E[], theirs: readonly TeamDraft<E>[], taken: string[]) {
+function besideOurs<E extends LibraryEntry>(ours: readonly E[], theirs: readonly TeamDraft<E>[], taken: string[]) {
   const byName = new Map(
     theirs.flatMap((draft) => [draft.entry.title, draft.entry.id].map((name) => [nameKey(name), draft])),
   )

@@ -2,7 +2,7 @@
 
 import { cachePerObject } from '../../../lib/runtime/recent.ts'
 import { words } from '../../../values/scan/words.ts'
-import { type Entry, isShort, unmarkedText } from '../content/entry.ts'
+import { isShort, type LibraryEntry, unmarkedText } from '../content/entry.ts'
 import { stemsOf } from '../question.ts'
 import type { Match } from './match.ts'
 import type { Query } from './query.ts'
@@ -93,7 +93,7 @@ function shortEntry({ library, text }: Query, { entries, isMeant, match }: Match
 }
 
 /** The stems of each phrase in which people describe an entry without knowing its name. */
-const phrasesOf = cachePerObject((entry: Entry): string[][] => {
+const phrasesOf = cachePerObject((entry: LibraryEntry): string[][] => {
   const { looksLike = [], questions = [] } = entry.type === 'concept' ? entry : {}
   return [...entry.asked, ...looksLike.map(unmarkedText), ...questions.map(({ question }) => question)].map(stemsOf)
 })

@@ -10,9 +10,9 @@ import { loadVersions, saveDocuments } from '../../documents/stored.ts'
 import { storedDocument } from '../../documents/stored-indexes.ts'
 import { LONGEST_POSTMORTEM, type Postmortem, readPostmortem } from '../../incidents/postmortem/parse/postmortem.ts'
 import { readStatedOutage, type StatedOutage } from '../../incidents/postmortem/stated.ts'
+import type { Turn } from '../../record/confirmation.ts'
 import { mayWriteIncident } from '../../record/permissions.ts'
 import { findIncidents, openReader } from '../../record/reader.ts'
-import type { Turn } from '../../record/receipt.ts'
 
 export interface Found {
   readonly version: string

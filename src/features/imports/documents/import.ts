@@ -40,7 +40,7 @@ export async function importDocuments(context: Context): Promise<Reply> {
   const kept = await keepUploads(context)
   const isOutage = ({ path, text }: DocumentRow): boolean => isPostmortem({ name: path, text })
   const [only] = files.length === 1 ? [...kept.added, ...kept.replaced, ...kept.known].filter(isOutage) : []
-  // The document is kept, so its receipt goes out whatever becomes of its outage.
+  // The document is kept, so its confirmation goes out whatever becomes of its outage.
   const offer = only && (await offerOutage(versionsOf([only]), context).catch(unlessBug))
   if (offer) return withParts(changeReply(kept, context, [publishButton(kept.rows, context)]), ...offer)
   const message = kept.added.some(isOutage) ? `${kept.message} I haven't logged an incident.` : kept.message

@@ -1,4 +1,4 @@
-// Logs the outage of a stored postmortem, with its title and lines, after a Yes or from a form.
+// Logs the outage of a stored postmortem, with its title and entries, after a Yes or from a form.
 
 import { isGuest } from '../../../core/access/viewer.ts'
 import { defined, sloCall } from '../../../core/call.ts'
@@ -8,36 +8,36 @@ import { compact, type Field, type Reply, text } from '../../../core/reply.ts'
 import { subcommand } from '../../../core/subcommand.ts'
 import { quoted, Refusal, unlessRefused } from '../../../lib/refusal.ts'
 import type { Edit, Incident } from '../../../store/record.ts'
-import { badShare } from '../../../values/outage/share.ts'
+import { badImpact } from '../../../values/outage/impact.ts'
 import { namesDay, valuesIn } from '../../../values/values.ts'
 import { VERSIONS } from '../../documents/stored.ts'
+import { draftsOf, type EntryDraft } from '../../incidents/entries/drafts.ts'
+import { addedEntry, MOST_ENTRIES } from '../../incidents/entries/save.ts'
 import { incidentsNamed } from '../../incidents/find.ts'
 import { fieldsFor } from '../../incidents/forms/open.ts'
 import { besideField } from '../../incidents/forms/send.ts'
-import { draftsOf, type LineDraft } from '../../incidents/lines/drafts.ts'
-import { addedLine, MOST_LINES } from '../../incidents/lines/save.ts'
 import { LOG_OPTIONS } from '../../incidents/log/given.ts'
 import { alreadyKnown } from '../../incidents/log/known.ts'
 import { logOutages } from '../../incidents/log/log.ts'
 import { freeText } from '../../incidents/options.ts'
-import { cutToLine, eventsOf } from '../../incidents/paste/lines.ts'
+import { cutToEntry, eventsOf } from '../../incidents/paste/entries.ts'
 import { openTexts, sourceTexts } from '../../incidents/postmortem/sources.ts'
+import type { Turn } from '../../record/confirmation.ts'
 import { incidentName } from '../../record/describe.ts'
 import { findIncidents, type SeenReview } from '../../record/reader.ts'
-import type { Turn } from '../../record/receipt.ts'
 import { newReview } from '../../record/rows.ts'
 import { usualSlos, writableSlo } from '../../slos/choose.ts'
 import { sloMeant } from '../../slos/meant.ts'
 import { incidentNumber } from '../../slos/options.ts'
 import { attachDocument, type Found, mayAttach, openTurn, readStored } from './found.ts'
 
-function linesFor(id: string, { document, postmortem }: Found, events: readonly LineDraft[], turn: Turn): Edit[] {
-  const seen: SeenReview = { review: { ...newReview(turn), id }, incidents: [], lines: [] }
-  const labelled = postmortem.lines
+function entriesFor(id: string, { document, postmortem }: Found, events: readonly EntryDraft[], turn: Turn): Edit[] {
+  const seen: SeenReview = { review: { ...newReview(turn), id }, incidents: [], entries: [] }
+  const labelled = postmortem.entries
     .filter(({ kind }) => kind !== 'title' && kind !== 'timeline')
-    .flatMap((line) => unlessRefused(() => draftsOf(line, {}, seen, turn)) ?? [])
-  const drafts: LineDraft[] = [{ kind: 'title', text: document.title }, ...labelled, ...events]
-  return drafts.slice(0, MOST_LINES).map((draft) => addedLine(cutToLine(draft), seen, turn))
+    .flatMap((entry) => unlessRefused(() => draftsOf(entry, {}, seen, turn)) ?? [])
+  const drafts: EntryDraft[] = [{ kind: 'title', text: document.title }, ...labelled, ...events]
+  return drafts.slice(0, MOST_ENTRIES).map((draft) => addedEntry(cutToEntry(draft), seen, turn))
 }
 
 async function attachToLogged(version: string, review: string, turn: Turn): Promise<void> {
@@ -65,10 +65,10 @@ async function logFound(found: Found, values: Values, turn: Turn): Promise<Reply
   const raw = defined({ ...values, ...found.postmortem.incidentFields })
   const events = times?.isStated && times.when === values.when ? eventsOf(times.timeline) : []
   // A guest's words wait for a Yes anywhere else, so they stay in the document.
-  const keepsLines = !(await isGuest(turn.context.asker))
-  const along = (review: string): Edit[] => (keepsLines ? linesFor(review, found, events, turn) : [])
+  const keepsEntries = !(await isGuest(turn.context.asker))
+  const along = (review: string): Edit[] => (keepsEntries ? entriesFor(review, found, events, turn) : [])
   const reply = await logOutages(raw, raw, turn, { isOnce: true, along })
-  // The incident is logged, so its receipt has to go out even if this fails.
+  // The incident is logged, so its confirmation has to go out even if this fails.
   if (reply.thread?.review) await attachToLogged(found.version, reply.thread.review, turn).catch(unlessBug)
   return { ...reply, thread: { undo: reply.thread?.undo } }
 }
@@ -80,15 +80,15 @@ function formReply({ version, document, stated }: Found, turn: Turn): Reply {
   const isOpen =
     named === undefined && (stated.name.quotes.length > 0 || usualSlos(turn.slos, turn.viewer.place).length > 1)
   const name = isOpen ? undefined : writableSlo(sloMeant(named, turn), turn.context.asker).name
-  const [slo, when, share] = fieldsFor({ name, when: stated.when.value, share: stated.share.value }, turn)
+  const [slo, when, impact] = fieldsFor({ name, when: stated.when.value, share: stated.share.value }, turn)
   const fields = compact<Field>([
     slo,
     when && { ...when, placeholder: WHEN_EXAMPLE },
-    share && {
-      name: share.name,
+    impact && {
+      name: impact.name,
       label: 'Share of users or requests',
       placeholder: '100%',
-      ...(share.value && { value: share.value }),
+      ...(impact.value && { value: impact.value }),
     },
   ])
   const about = [`${quoted(document.title)}.`, ...openTexts(stated), ...sourceTexts(stated)].join(' ')
@@ -123,7 +123,7 @@ export const logDocument = subcommand({
       throw new Refusal('bad-when', message, '/nines documents', [], 'when')
     }
     if (values.share === undefined)
-      throw badShare('What share of users did it hit? If it was everybody, put 100%.', ['100%'])
+      throw badImpact('What share of users did it hit? If it was everybody, put 100%.', ['100%'])
     return logFound(found, values, turn).catch((error: unknown) => Promise.reject(besideField(error)))
   },
 })

@@ -14,10 +14,10 @@ import { differenceParts, findDifference } from '../../incidents/postmortem/diff
 import { openTexts, sourceTexts } from '../../incidents/postmortem/sources.ts'
 import type { StatedOutage } from '../../incidents/postmortem/stated.ts'
 import { isDetectionField } from '../../incidents/timeline/cues.ts'
+import type { Turn } from '../../record/confirmation.ts'
 import { figuresText, incidentName } from '../../record/describe.ts'
-import { shareOf } from '../../record/phases.ts'
+import { impactOf } from '../../record/phases.ts'
 import { openReader, threadReview } from '../../record/reader.ts'
-import type { Turn } from '../../record/receipt.ts'
 import { mayOverlap } from '../../record/size.ts'
 import { mayLog } from '../../slos/choose.ts'
 import { attachDocument, type Found, mayAttach, openTurn, readStored } from './found.ts'
@@ -34,7 +34,7 @@ async function loggedAtItsTimes({ name, when, times }: StatedOutage, turn: Turn)
 }
 
 function outagesText({ times, share }: StatedOutage, { clock }: Turn): string {
-  const stated = shareOf(share.value ? readImpact(share.value, clock) : {})
+  const stated = impactOf(share.value ? readImpact(share.value, clock) : {})
   const texts = (times?.phases ?? []).map((phase) =>
     figuresText({ phases: [{ ...phase, share: stated }], failed: null, counts: 'yes' }, clock),
   )
@@ -66,12 +66,12 @@ function askToLog({ version, stated }: Found, turn: Turn): Maybe<Part>[] {
     ]
   }
   const found = isPlaced ? ` It describes ${outagesText(stated, turn)}, on ${name.value}.` : ''
-  const hasNoShare = isPlaced && share.quotes.length === 0
+  const hasNoImpact = isPlaced && share.quotes.length === 0
   return [
     question(`${NOT_LOGGED}${found} ${openTexts(stated).join(' ')}`),
     isPlaced && detectionCaveat(stated),
     isPlaced && sources,
-    ranked('answer', hasNoShare && logWith('All users', '100%'), button('Log as incident', form)),
+    ranked('answer', hasNoImpact && logWith('All users', '100%'), button('Log as incident', form)),
   ]
 }
 

@@ -12,7 +12,7 @@ import {
 import type { Counted } from '../../../store/record.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { readSeverity } from '../../../values/severity.ts'
-import { saysNothing } from '../../incidents/lines/parse/labels.ts'
+import { saysNothing } from '../../incidents/entries/parse/labels.ts'
 import { stripFormulaGuard } from '../csv.ts'
 import type { FlatIncident } from '../flat-incident.ts'
 import { type Column, type ColumnRole, withRole } from '../table/columns.ts'

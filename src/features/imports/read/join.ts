@@ -50,7 +50,7 @@ function mergeIncidents(first: NewIncident, next: NewIncident, mayOverlap: boole
   if (!first.phases && first.share === next.share)
     return { ...first, endsAt: next.endsAt && Math.max(first.endsAt, next.endsAt), note }
   if (gap < 0) return undefined
-  // Each row keeps its own share, because an average would hide the worst minutes from whatever overlaps them.
+  // Each row keeps its own impact, because an average would hide the worst minutes from whatever overlaps them.
   const phases = [...(first.phases ?? [first]), { ...next, startsAt: first.endsAt }]
   return unlessRefused(() => {
     const { number: _, ...joined } = withPhases({ ...first, note, number: 0 }, phases)

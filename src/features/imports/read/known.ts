@@ -7,12 +7,13 @@ import { compare } from '../../../lib/math/rational.ts'
 import { unlessRefused } from '../../../lib/refusal.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { localOf } from '../../../values/time.ts'
-import type { LoggedRow, Phase } from '../flat-incident.ts'
 import {
   endOrNever,
   haveSamePhases,
+  impactAsRatio,
+  type LoggedRow,
+  type Phase,
   phasesBetween,
-  shareAsRatio,
   splitIntoPhases,
   withPhases,
 } from '../flat-incident.ts'
@@ -41,7 +42,7 @@ export interface Comparison {
 export interface CompareOptions {
   readonly zone: string
   /** Without such columns, a row only counts as full and unplanned by default, so the logged incident knows better. */
-  readonly hasShares: boolean
+  readonly hasImpacts: boolean
   readonly hasPlanned: boolean
   readonly isNinesCsv: boolean
   /** Whether a row is the logged incident that it resembles. Undefined if the asker hasn't said. */
@@ -52,7 +53,7 @@ const phasesOf = (incident: NewIncident): readonly Phase[] => incident.phases ??
 const lengthOf = ({ startsAt, endsAt }: Phase): Ms => (endsAt ?? Infinity) - startsAt
 const haveOtherLengths = ({ row, logged }: Match): boolean => lengthOf(row) !== lengthOf(logged)
 const noteOf = ({ note }: NewIncident): string => note.toLowerCase()
-const worse = (a: Phase, b: Phase): Phase => (compare(shareAsRatio(b), shareAsRatio(a)) > 0 ? b : a)
+const worse = (a: Phase, b: Phase): Phase => (compare(impactAsRatio(b), impactAsRatio(a)) > 0 ? b : a)
 
 /** An incident as it was before each of its changes. */
 const earlierVersions = (logged: LoggedRow): NewIncident[] => logged.earlier.map((before) => ({ ...logged, ...before }))
@@ -156,7 +157,7 @@ function asEdited({ row, logged }: Match): LoggedRow {
 }
 
 /** The logged incident with all that the row adds to it. Can throw a Refusal. */
-function merge({ row, logged }: Match, { hasShares }: CompareOptions): LoggedRow {
+function merge({ row, logged }: Match, { hasImpacts }: CompareOptions): LoggedRow {
   const known = splitIntoPhases(logged)
   const last = known.at(-1) ?? logged
   const isOlder = row.endsAt === null ? logged.endsAt !== null : row.clocked === 1 && row.endsAt <= last.startsAt
@@ -164,11 +165,11 @@ function merge({ row, logged }: Match, { hasShares }: CompareOptions): LoggedRow
   // A larger count of failed events replaces the logged one, which would otherwise keep the cost as it was.
   const counted = Number(row.failed ?? 0) > Number(logged.failed ?? 0) ? { ...logged, failed: row.failed } : logged
   if (!row.clocked) {
-    const { share, shareOf } = hasShares ? worse(logged, row) : logged
+    const { share, shareOf } = hasImpacts ? worse(logged, row) : logged
     return { ...counted, share, shareOf, endsAt: logged.startsAt + Math.max(lengthOf(logged), lengthOf(row)) }
   }
   const ended = phasesBetween(known, logged.startsAt, logged.endsAt ?? row.endsAt ?? Infinity)
-  if (hasShares) return withPhases(counted, worstAtEachTime([...ended, ...phasesOf(row)]))
+  if (hasImpacts) return withPhases(counted, worstAtEachTime([...ended, ...phasesOf(row)]))
   const later = phasesBetween(phasesOf(row), logged.endsAt ?? Infinity, Infinity)
   return withPhases(counted, [
     ...ended,

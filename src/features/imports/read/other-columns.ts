@@ -1,12 +1,12 @@
-// Checks whether a row's other columns could change its figure: with a saved SLO, a share or a time in its note, or a
+// Checks whether a row's other columns could change its figure: with a saved SLO, an impact or a time in its note, or a
 // state that no ended incident has. The preview names the columns that weren't used.
 
 import { quoted } from '../../../lib/refusal.ts'
 import type { SloRow } from '../../../store/schema.ts'
-import { fractionOf } from '../../../values/outage/share.ts'
+import { fractionOf } from '../../../values/outage/impact.ts'
 import { nameKey } from '../../../values/slo-names.ts'
 import { stampsIn } from '../../../values/stamps.ts'
-import { findMentions, isOfTrouble, isStatedShare, type Mention, percentHit } from '../../../values/stated-values.ts'
+import { findMentions, isOfTrouble, isStatedImpact, type Mention, percentHit } from '../../../values/stated-values.ts'
 import type { Clock } from '../../../values/types.ts'
 import { isUsed } from '../../../values/unused.ts'
 import { placeInTime } from '../../incidents/timeline/instants.ts'
@@ -107,14 +107,14 @@ export function createNoteCheck(sheet: Sheet, clock: Clock): (row: Row, figures:
   }
   return (row, figures) => {
     const hasRoom = sheet.remarks.size < MOST_REMARKS
-    const hasShare = sheet.cells(row, 'share').some(({ column }) => sheet.used.has(column))
-    if (!hasRoom && (hasShare || sheet.answers.noted === 'no')) return {}
+    const hasImpact = sheet.cells(row, 'share').some(({ column }) => sheet.used.has(column))
+    if (!hasRoom && (hasImpact || sheet.answers.noted === 'no')) return {}
     const found = sheet
       .cells(row, 'note')
       .filter(({ text }) => /%|\d:\d\d|\b(?:half|third|quarter)/i.test(text))
       .flatMap(({ column, text }) => findMentions(text).map((mention) => ({ column, mention })))
-    const shares = found.filter(({ mention }) => !hasShare && (percentHit(mention) ?? 100) < 100)
-    const stated = shares.length === 1 ? shares.find(({ mention }) => isStatedShare(mention)) : undefined
+    const impacts = found.filter(({ mention }) => !hasImpact && (percentHit(mention) ?? 100) < 100)
+    const stated = impacts.length === 1 ? impacts.find(({ mention }) => isStatedImpact(mention)) : undefined
     if (stated && !sheet.answers.noted)
       throw new ImportQuestion(
         'noted',
@@ -124,7 +124,7 @@ export function createNoteCheck(sheet: Sheet, clock: Clock): (row: Row, figures:
     const times = found.filter(
       ({ mention }) => hasRoom && mention.kind === 'time' && isOfTrouble(mention) && isOutside(mention, figures, clock),
     )
-    for (const { column, mention } of [...(stated ? [] : shares), ...times]) remark(row, column, mention)
+    for (const { column, mention } of [...(stated ? [] : impacts), ...times]) remark(row, column, mention)
     if (!stated || sheet.answers.noted !== 'yes') return {}
     sheet.used.add(stated.column)
     const shareOf = stated.mention.phrase.toLowerCase().includes('request') ? 'requests' : ''

@@ -8,7 +8,7 @@ import { readPhases } from '../../../values/outage/phases.ts'
 import { dateTimeText } from '../../../values/time.ts'
 import type { Clock } from '../../../values/types.ts'
 import { lengthText } from '../../record/describe.ts'
-import { incidentLength, meanShare, outageToPhase, shareAsRatio, withPhases } from '../flat-incident.ts'
+import { impactAsRatio, incidentLength, meanImpact, outageToPhase, withPhases } from '../flat-incident.ts'
 import { readLengths } from '../table/cells.ts'
 import type { ColumnRole } from '../table/columns.ts'
 import { ImportQuestion } from '../table/problems.ts'
@@ -16,8 +16,8 @@ import type { Row } from '../table/table.ts'
 import type { NewIncident } from './join.ts'
 import type { Sheet } from './sheet.ts'
 
-/** A spreadsheet drops the seconds of a time, and rounds a share. */
-const [LEEWAY_MS, LEEWAY_OF_SHARE] = [60_000, 0.006]
+/** A spreadsheet drops the seconds of a time, and rounds an impact. */
+const [LEEWAY_MS, LEEWAY_OF_IMPACT] = [60_000, 0.006]
 
 /** Says which column disagrees with the row's phases, and what each says. Undefined if they agree. */
 function disagreement(plain: NewIncident, phased: NewIncident, row: Row, sheet: Sheet, now: Ms): string | undefined {
@@ -27,14 +27,18 @@ function disagreement(plain: NewIncident, phased: NewIncident, row: Row, sheet: 
   const timeText = (at: Ms | null): string => (at === null ? 'no end' : `${dateTimeText(at, 'UTC')} UTC`)
   const [length] = sheet.cells(row, 'length')
   const lengths = length && Object.values(readLengths(length.text, length.column.unit, sheet.hasDecimalPoints))
-  const [total, share] = [incidentLength(whole, now), meanShare(whole, now)]
-  // The length and the mean share of a running incident change by the minute.
+  const [total, impact] = [incidentLength(whole, now), meanImpact(whole, now)]
+  // The length and the mean impact of a running incident change by the minute.
   const isOver = phased.endsAt !== null
   const checks: readonly (readonly [ColumnRole, isWrong: boolean | undefined, ofPhases: string])[] = [
     ['start', differ(plain.startsAt, phased.startsAt), timeText(phased.startsAt)],
     ['end', differ(plain.endsAt, phased.endsAt), timeText(phased.endsAt)],
     ['length', isOver && lengths?.every((seconds) => differ(seconds * 1000, total)), lengthText(total)],
-    ['share', isOver && Math.abs(toNumber(shareAsRatio(plain)) - toNumber(share)) > LEEWAY_OF_SHARE, shareText(share)],
+    [
+      'share',
+      isOver && Math.abs(toNumber(impactAsRatio(plain)) - toNumber(impact)) > LEEWAY_OF_IMPACT,
+      shareText(impact),
+    ],
   ]
   for (const [role, isWrong, ofPhases] of checks) {
     const column = sheet.columns.find((each) => each.role === role)

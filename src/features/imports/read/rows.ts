@@ -14,12 +14,12 @@ import type { Row } from '../table/table.ts'
 import { createDetailReader } from './details.ts'
 import { readStates, type States } from './health.ts'
 import { noteWithId } from './ids.ts'
+import { createImpactReader } from './impacts.ts'
 import type { IncidentPart } from './join.ts'
 import { findOutageEnds } from './monitor-log.ts'
 import { createNoteCheck, createOtherSloFinder, createRunningCheck } from './other-columns.ts'
 import { withRowPhases } from './phased.ts'
 import { createSloFinder } from './services.ts'
-import { createShareReader } from './shares.ts'
 import type { Cell, Sheet } from './sheet.ts'
 import { filledCells, isLog, isUncountedDegradation, NO, OVER, UP, YES } from './states.ts'
 import { createTimeReader, type Times } from './times.ts'
@@ -134,7 +134,7 @@ export async function createRowReader(
   leave: LeaveOut,
 ): Promise<(row: Row) => readonly IncidentPart[]> {
   const readTimes = createTimeReader(sheet, clock)
-  const readShare = createShareReader(sheet)
+  const readImpact = createImpactReader(sheet)
   const findSlos = createSloFinder(sheet, slos, isNinesCsv)
   const findOtherSlos = createOtherSloFinder(sheet, isNinesCsv ? [] : slos)
   const isRunning = createRunningCheck(sheet)
@@ -184,13 +184,13 @@ export async function createRowReader(
   /** The row's incident, without its SLO yet, or the reason why it's left out. */
   function readIncident(row: Row, note: string): IncidentPart['incident'] | string {
     const times = { ...readTimes(row), ...((endsInLog || isRunning(row)) && { endsAt: endsInLog?.get(row) ?? null }) }
-    const share = readShare(row)
+    const impact = readImpact(row)
     const planned = readCounts(row, sheet)
-    if (typeof share === 'string') return share
+    if (typeof impact === 'string') return impact
     const notCounted = whyNotCounted(row, times, planned > 0)
     if (notCounted) return notCounted
     // The notes in Nines' own CSV were written beside these figures, so they can't add to them.
-    const figures = { ...times, ...share, ...(!isNinesCsv && !endsInLog && checkNotes(row, { ...times, ...share })) }
+    const figures = { ...times, ...impact, ...(!isNinesCsv && !endsInLog && checkNotes(row, { ...times, ...impact })) }
     const [id] = times.clocked ? [] : sheet.cells(row, 'id')
     if (id) sheet.used.add(id.column)
     return withRowPhases(

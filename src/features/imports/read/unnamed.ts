@@ -1,10 +1,10 @@
-// Gives a role to columns whose names aren't known, if their cells show that they hold services, shares or states.
+// Gives a role to columns whose names aren't known, if their cells show that they hold services, impacts or states.
 
 import type { SloRow } from '../../../store/schema.ts'
 import { words } from '../../../values/scan/words.ts'
 import { nameKey } from '../../../values/slo-names.ts'
 import { findMentions } from '../../../values/stated-values.ts'
-import { readShare } from '../table/cells.ts'
+import { readImpact } from '../table/cells.ts'
 import type { Column, ColumnRole } from '../table/columns.ts'
 import type { Table } from '../table/table.ts'
 import { NO_VALUE } from './sheet.ts'
@@ -21,8 +21,8 @@ const isOtherPercentage = ({ name }: Column): boolean =>
   OTHER_PERCENTAGE.test(name) || findMentions(`${name.replaceAll('_', ' ')} 50%`).at(-1)?.role === 'aside'
 
 /** Whether these cells are shares such as "25%", "1/4" or "1 of 4". Some may say "all", or that nobody knows. */
-const holdsShares = (cells: readonly string[]): boolean =>
-  cells.every((cell) => NO_VALUE.test(cell) || /^[\d.,]+ ?%$/.test(cell) || readShare(cell) !== undefined) &&
+const holdsImpacts = (cells: readonly string[]): boolean =>
+  cells.every((cell) => NO_VALUE.test(cell) || /^[\d.,]+ ?%$/.test(cell) || readImpact(cell) !== undefined) &&
   cells.some((cell) => /\d/.test(cell) && !NO_VALUE.test(cell))
 
 const allMatch = (cells: readonly string[], shape: RegExp): boolean =>
@@ -74,7 +74,7 @@ export function withUnnamed(given: Table, slos: readonly SloRow[]): Table {
     // "Resolve time" may be a duration, or the time when it ended.
     if (column.role === 'length') return allMatch(cells, /\b20\d\d\b.*\d:\d\d/) ? 'end' : undefined
     if (column.role) return undefined
-    if (holdsShares(cells)) return isOtherPercentage(column) ? undefined : 'share'
+    if (holdsImpacts(cells)) return isOtherPercentage(column) ? undefined : 'share'
     return holdsKinds(cells, table, column) ? 'kind' : undefined
   }
 

@@ -177,7 +177,7 @@ export function readLengths(
  * Reads a share such as "30%", "half", "2 of 3" or "all" as a number up to 1. Undefined for a bare number or any other
  * word.
  */
-export function readShare(written: string): number | undefined {
+export function readImpact(written: string): number | undefined {
   const cell = highEndOf(written)
   if (/^(?:all(?: \w+)?|everyone|everybody|full|total)$/i.test(cell)) return 1
   const percent = parseNumber(cell.replace(/ ?%$/, ''))

@@ -3,35 +3,35 @@
 import { type Call, sloCall, withArguments } from '../../../core/call.ts'
 import type { Context } from '../../../core/context.ts'
 import { needed, optional } from '../../../core/option.ts'
-import { confirmation } from '../../../core/refusals.ts'
+import { askToConfirm } from '../../../core/refusals.ts'
 import { compact, type Reply } from '../../../core/reply.ts'
 import { subcommand } from '../../../core/subcommand.ts'
 import { ownerField } from '../../../lib/format/owners.ts'
 import { maskSecrets } from '../../../lib/format/secrets.ts'
 import { listText } from '../../../lib/format/text.ts'
 import { quoted, Refusal } from '../../../lib/refusal.ts'
-import type { Line } from '../../../store/record.ts'
+import type { Entry } from '../../../store/record.ts'
 import { dueDay } from '../../../values/due-day.ts'
 import { words } from '../../../values/scan/words.ts'
 import { wordSet } from '../../../values/scan/words-beside.ts'
+import type { Turn } from '../../record/confirmation.ts'
 import { openReader } from '../../record/reader.ts'
-import type { Turn } from '../../record/receipt.ts'
 import { oneOf } from '../../slos/options.ts'
+import { ownReview } from '../entries/destination.ts'
+import type { EntryValues } from '../entries/drafts.ts'
+import { findEntriesNamed, NO_ENTRY } from '../entries/find.ts'
+import { changeEntries } from '../entries/line.ts'
+import { actionCall, entriesRef, namesNoIncident } from '../entries/names.ts'
+import { replaced, STATES } from '../entries/revise.ts'
+import { checkRoom, saveEntries } from '../entries/save.ts'
 import { ACTION_OPTIONS } from '../fields.ts'
 import { findReview, WHICH, type Which } from '../find.ts'
-import { ownReview } from '../lines/destination.ts'
-import type { LineValues } from '../lines/drafts.ts'
-import { findLinesNamed, NO_LINE } from '../lines/find.ts'
-import { changeLines } from '../lines/line.ts'
-import { actionCall, linesRef, namesNoIncident } from '../lines/names.ts'
-import { replaced, STATES } from '../lines/revise.ts'
-import { checkRoom, saveLines } from '../lines/save.ts'
 import { freeText, prose } from '../options.ts'
 import { actionForm, shownOf } from './form.ts'
 import { owners } from './parse/action.ts'
 
 /** It counts from the due day, or from today if that day is over. */
-function postponed({ due }: Line, later: string, { clock }: Turn): string {
+function postponed({ due }: Entry, later: string, { clock }: Turn): string {
   const dueAt = due === null ? clock.now : Temporal.PlainDate.from(due).toZonedDateTime(clock.zone).toInstant()
   const now = Temporal.Instant.compare(dueAt, clock.now) > 0 ? dueAt : clock.now
   return dueDay(`in ${later}`, { ...clock, now }) ?? 'none'
@@ -40,13 +40,13 @@ function postponed({ due }: Line, later: string, { clock }: Turn): string {
 /** People mean either direction by "move it up a week", so they pick the day. */
 const EARLIER = wordSet('up forward earlier')
 
-const askForDay = (action: Line): Refusal =>
+const askForDay = (action: Entry): Refusal =>
   new Refusal(
     'guess',
     `That could be earlier or later, so I've changed nothing. When is ${quoted(action.text)} due?`,
   ).offering([{ label: 'Pick a day', call: actionCall(action) }])
 
-async function move(actions: readonly Line[], to: Which, call: Call, turn: Turn): Promise<Reply> {
+async function move(actions: readonly Entry[], to: Which, call: Call, turn: Turn): Promise<Reply> {
   const apart = namesNoIncident(to) ? await ownReview(turn) : undefined
   const seen = apart?.seen ?? (await findReview(to, call, turn))
   const others = actions.filter(({ review }) => review !== seen.review.id)
@@ -56,7 +56,7 @@ async function move(actions: readonly Line[], to: Which, call: Call, turn: Turn)
     edits.filter(({ before }) => !before),
     seen,
   )
-  return saveLines([...edits, ...(apart?.edits ?? [])], turn)
+  return saveEntries([...edits, ...(apart?.edits ?? [])], turn)
 }
 
 function changeText({ to, owner, ticket, incident }: Record<string, string | undefined>): string {
@@ -72,14 +72,19 @@ function bothOwners({ owner, second }: Record<string, string | undefined>, conte
 }
 
 /** A form's empty field clears its value. */
-function saveForm(actions: readonly [Line, ...Line[]], values: LineValues, shown: string, turn: Turn): Promise<Reply> {
+function saveForm(
+  actions: readonly [Entry, ...Entry[]],
+  values: EntryValues,
+  shown: string,
+  turn: Turn,
+): Promise<Reply> {
   if (shown !== shownOf(actions[0]))
     throw new Refusal(
       'changed-since',
       "Somebody has changed that action since you opened it, so I haven't. Open it again.",
     )
   const { owner = '', due = 'none', ticket = '' } = values
-  return changeLines(actions, { owner, due, ticket }, turn)
+  return changeEntries(actions, { owner, due, ticket }, turn)
 }
 
 const newActionCall = (task: string): Call => sloCall('note', { text: `action: ${task}` })
@@ -106,9 +111,9 @@ export const changeAction = subcommand({
     const turn = await openReader(context)
     const call = withArguments(sloCall('change-action', raw), { or: undefined, unsure: undefined })
     const asNew = or && maskSecrets(or)
-    const actions = await findLinesNamed(line, {}, call, turn, { isAction: true }).catch((error: unknown) => {
-      if (!(asNew && error instanceof Refusal && error.code === NO_LINE)) throw error
-      throw confirmation(
+    const actions = await findEntriesNamed(line, {}, call, turn, { isAction: true }).catch((error: unknown) => {
+      if (!(asNew && error instanceof Refusal && error.code === NO_ENTRY)) throw error
+      throw askToConfirm(
         `I can't find that action. Should I add ${quoted(asNew, 200)} as a new one?`,
         newActionCall(asNew),
       )
@@ -116,9 +121,9 @@ export const changeAction = subcommand({
     const [action] = actions
     if (unsure) {
       const others = asNew ? [{ label: 'Add it as an action', call: newActionCall(asNew) }] : []
-      throw confirmation(
+      throw askToConfirm(
         `Should I ${changeText({ to, owner, ticket, incident })} ${listText(actions.map(({ text }) => quoted(text, 200)))}?`,
-        withArguments(call, { line: linesRef(actions) }),
+        withArguments(call, { line: entriesRef(actions) }),
         others,
       )
     }
@@ -129,7 +134,7 @@ export const changeAction = subcommand({
       throw new Refusal('which', 'I can only postpone one action at a time.', '/slo actions')
     const change = { state: to, owner, due: later ? postponed(action, later, turn) : due, ticket }
     return Object.values(change).some((value) => value !== undefined)
-      ? changeLines(actions, change, turn)
+      ? changeEntries(actions, change, turn)
       : actionForm(action, turn)
   },
 })

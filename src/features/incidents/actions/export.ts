@@ -6,7 +6,7 @@ import { type Block, compact } from '../../../core/reply.ts'
 import { rowsToCsv } from '../../../lib/format/csv.ts'
 import { ownerNames } from '../../../lib/format/owners.ts'
 import type { Reader } from '../../record/reader.ts'
-import { incidentLabel } from '../lines/names.ts'
+import { incidentLabel } from '../entries/names.ts'
 import { slipOf, slipText } from './history.ts'
 import type { ShownActions } from './load.ts'
 

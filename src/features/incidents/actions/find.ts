@@ -4,13 +4,13 @@ import { type Call, withArguments } from '../../../core/call.ts'
 import { mention } from '../../../lib/format/mentions.ts'
 import { shortened } from '../../../lib/format/text.ts'
 import { Refusal } from '../../../lib/refusal.ts'
-import type { Line } from '../../../store/record.ts'
+import type { Entry } from '../../../store/record.ts'
 import { keywords } from '../../../values/keywords.ts'
-import { mayWriteLine } from '../../record/permissions.ts'
+import type { Turn } from '../../record/confirmation.ts'
+import { mayWriteEntry } from '../../record/permissions.ts'
 import { hasOnlyActions, threadReview } from '../../record/reader.ts'
-import type { Turn } from '../../record/receipt.ts'
+import { entryName, entryRef, type IncidentsByReview, namesNoIncident, seenIncidentsOf } from '../entries/names.ts'
 import { findReview, type Which } from '../find.ts'
-import { type IncidentsByReview, lineName, lineRef, namesNoIncident, seenIncidentsOf } from '../lines/names.ts'
 import { type Actions, loadActions, loadActionsApart, loadChannelActions, ownedBy } from './load.ts'
 import type { ActionName } from './parse/name.ts'
 
@@ -19,14 +19,14 @@ const MOST_OFFERED = 5
 export const hasWords = (text: string, wanted: readonly string[]): boolean =>
   new Set(keywords(text)).isSupersetOf(new Set(wanted))
 
-/** Asks which of these lines is meant, and offers `call` for the first few. */
-export function whichLine(lines: readonly Line[], incidents: IncidentsByReview, call: Call, turn: Turn): Refusal {
-  const isOfActions = lines.every(({ kind }) => kind === 'action')
+/** Asks which of these entries is meant, and offers `call` for the first few. */
+export function whichEntry(entries: readonly Entry[], incidents: IncidentsByReview, call: Call, turn: Turn): Refusal {
+  const isOfActions = entries.every(({ kind }) => kind === 'action')
   // One without an incident has no longer name that could be typed instead.
-  const offered = lines.toSorted((a, b) => Number(incidents.has(a.review)) - Number(incidents.has(b.review)))
-  const choices = offered.slice(0, MOST_OFFERED).map((line) => ({
-    label: shortened(`${lineName(line, incidents, turn)}: ${line.text}`, 75),
-    call: withArguments(call, { line: lineRef(line) }),
+  const offered = entries.toSorted((a, b) => Number(incidents.has(a.review)) - Number(incidents.has(b.review)))
+  const choices = offered.slice(0, MOST_OFFERED).map((entry) => ({
+    label: shortened(`${entryName(entry, incidents, turn)}: ${entry.text}`, 75),
+    call: withArguments(call, { line: entryRef(entry) }),
   }))
   return new Refusal(
     'which',
@@ -35,9 +35,9 @@ export function whichLine(lines: readonly Line[], incidents: IncidentsByReview, 
   ).offering(choices)
 }
 
-async function fitting(name: ActionName, { actions, incidents }: Actions, turn: Turn): Promise<readonly Line[]> {
+async function fitting(name: ActionName, { actions, incidents }: Actions, turn: Turn): Promise<readonly Entry[]> {
   if (name.numbers.length > 0) {
-    const isOfIncident = (action: Line): boolean =>
+    const isOfIncident = (action: Entry): boolean =>
       name.mayBeIncident === true &&
       seenIncidentsOf(action, incidents, turn).some(({ number }) => name.numbers.includes(number))
     return actions.filter((each) => name.numbers.includes(each.number) || isOfIncident(each))
@@ -51,7 +51,7 @@ async function fitting(name: ActionName, { actions, incidents }: Actions, turn: 
 }
 
 /** Leaves out what the asker hardly means: earlier ones that are done. The latest come first. */
-function likeliest(fits: readonly Line[], call: Call): readonly Line[] {
+function likeliest(fits: readonly Entry[], call: Call): readonly Entry[] {
   const all = fits.toSorted((a, b) => b.addedAt - a.addedAt)
   const wantsDone = call.raw.to === 'open'
   const inState = all.filter(({ isDone }) => isDone === wantsDone)
@@ -77,7 +77,7 @@ async function loadFits(name: ActionName, which: Which, call: Call, turn: Turn):
     return fitsAmong(loadActions(turn, { review: review.id }))
   }
   const seen = name.mayBeIncident ? undefined : await threadReview(turn)
-  if (seen && seen.incidents.length + seen.lines.length > 0) {
+  if (seen && seen.incidents.length + seen.entries.length > 0) {
     const ofThread = await fitsAmong(loadActions(turn, { review: seen.review.id }))
     const ownsNumbers = name.numbers.length > 0 && !hasOnlyActions(seen)
     if (ofThread.actions.length > 0 || ownsNumbers) return ofThread
@@ -89,16 +89,16 @@ async function loadFits(name: ActionName, which: Which, call: Call, turn: Turn):
 }
 
 /** Empty if none fits. Throws a Refusal that offers `call` for each if several do. */
-export async function findActions(name: ActionName, which: Which, call: Call, turn: Turn): Promise<readonly Line[]> {
+export async function findActions(name: ActionName, which: Which, call: Call, turn: Turn): Promise<readonly Entry[]> {
   const { actions: all, incidents, isGuess } = await loadFits(name, which, call, turn)
   const fits = likeliest(all, call)
   if (isGuess) {
-    const offered = fits.filter((each) => mayWriteLine(each, turn, incidents.get(each.review)))
+    const offered = fits.filter((each) => mayWriteEntry(each, turn, incidents.get(each.review)))
     if (offered.length === 0) return []
-    throw whichLine(offered, incidents, call, turn)
+    throw whichEntry(offered, incidents, call, turn)
   }
   if (name.numbers.length < 2) {
-    if (fits.length > 1) throw whichLine(fits, incidents, call, turn)
+    if (fits.length > 1) throw whichEntry(fits, incidents, call, turn)
     return fits
   }
   const reviews = new Set(fits.map(({ review }) => review))

@@ -3,14 +3,14 @@
 import { digestOf } from '../../../core/overwrite.ts'
 import type { Field, Reply } from '../../../core/reply.ts'
 import { ownersOf } from '../../../lib/format/owners.ts'
-import type { Line } from '../../../store/record.ts'
-import type { Turn } from '../../record/receipt.ts'
-import { actionCall } from '../lines/names.ts'
+import type { Entry } from '../../../store/record.ts'
+import type { Turn } from '../../record/confirmation.ts'
+import { actionCall } from '../entries/names.ts'
 
 /** Stands for the values that a form showed, so that sending it never overwrites a later change. */
-export const shownOf = ({ owner, due, ticket }: Line): string => digestOf([owner, due, ticket])
+export const shownOf = ({ owner, due, ticket }: Entry): string => digestOf([owner, due, ticket])
 
-export function actionForm(action: Line, { context }: Turn): Reply {
+export function actionForm(action: Entry, { context }: Turn): Reply {
   const [first = '', second = ''] = ownersOf(action)
   const fields: Field[] = [
     { name: 'owner', label: 'Owner', optional: true, value: first, picks: 'person' },

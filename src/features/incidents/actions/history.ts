@@ -3,29 +3,29 @@
 import { compact } from '../../../core/reply.ts'
 import { countText } from '../../../lib/format/numbers.ts'
 import { firstIdOf, type Progress } from '../../../store/action-progress.ts'
-import type { Entry, Line } from '../../../store/record.ts'
+import type { AuditEntry, Entry } from '../../../store/record.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { CONVERTED } from '../../../store/to-record/logged.ts'
 import { dateText } from '../../../values/day.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import type { Reader } from '../../record/reader.ts'
 
-type Step = Omit<Entry, 'before' | 'after'> & { readonly before: Progress; readonly after: Progress }
+type Step = Omit<AuditEntry, 'before' | 'after'> & { readonly before: Progress; readonly after: Progress }
 
 /** Each action's changes of day or state, in order. */
 export type History = ReadonlyMap<string, readonly Step[]>
 
 export const NO_HISTORY: History = new Map()
 
-/** It takes one query, or none if no line is an action. */
+/** It takes one query, or none if no entry is an action. */
 export async function loadHistory(
-  lines: readonly Line[],
+  entries: readonly Entry[],
   { queries, workspace }: Pick<Reader, 'queries' | 'workspace'>,
 ): Promise<History> {
-  const action = [...new Set(lines.flatMap((line) => (line.kind === 'action' ? firstIdOf(line) : [])))]
+  const action = [...new Set(entries.flatMap((entry) => (entry.kind === 'action' ? firstIdOf(entry) : [])))]
   if (action.length === 0) return NO_HISTORY
-  const entries = await queries.find('entry', { workspace, action, isWaiting: false })
-  const steps = entries
+  const auditEntries = await queries.find('entry', { workspace, action, isWaiting: false })
+  const steps = auditEntries
     .filter(({ before, after }) => before && after)
     .sort((a, b) => a.sequence - b.sequence || a.nth - b.nth) as readonly Step[]
   return Map.groupBy(steps, ({ after }) => firstIdOf(after))
@@ -44,7 +44,7 @@ interface Slip {
 }
 
 /** Undefined unless the action has had another day than it has now. */
-export function slipOf(action: Line, history: History): Slip | undefined {
+export function slipOf(action: Entry, history: History): Slip | undefined {
   const steps = history.get(firstIdOf(action))
   if (!steps) return undefined
   const all = compact([steps[0]?.before.due, ...lasting(steps).map(({ after }) => after.due), action.due])
@@ -56,7 +56,7 @@ export function slipOf(action: Line, history: History): Slip | undefined {
 const timesText = (count: number): string => ['once', 'twice'][count - 1] ?? `${countText(count)} times`
 
 /** Such as "first 7 May, moved twice". Empty if the action has only had the day that it has now. */
-export function slipText(action: Line, history: History): string {
+export function slipText(action: Entry, history: History): string {
   const slip = slipOf(action, history)
   if (!slip) return ''
   const { firstDue, moves } = slip
@@ -71,7 +71,7 @@ export function slipText(action: Line, history: History): string {
 }
 
 /** False if the log doesn't tell, as for an action that was closed before the upgrade. */
-export function wasOpenAt(action: Line, time: Ms, history: History): boolean {
+export function wasOpenAt(action: Entry, time: Ms, history: History): boolean {
   // An older review may have been typed in or imported later, and its day shows that the action existed.
   const firstDue = slipOf(action, history)?.firstDue ?? action.due
   const wasDueBefore = firstDue !== null && Date.parse(firstDue) + DAY_MS <= time

@@ -1,10 +1,10 @@
 // Asks for the owner or the day that a new action lacks, where nobody else would.
 
 import { type Part, question } from '../../../core/parts.ts'
-import type { Edit, Line } from '../../../store/record.ts'
-import { editsOf, type Turn } from '../../record/receipt.ts'
+import type { Edit, Entry } from '../../../store/record.ts'
+import { editsOf, type Turn } from '../../record/confirmation.ts'
 
-function questionOn({ owner, due }: Line): string {
+function questionOn({ owner, due }: Entry): string {
   if (owner !== null) return 'By when?'
   return due === null ? 'Who takes it, and by when?' : 'Who takes it?'
 }

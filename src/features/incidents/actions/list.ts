@@ -11,21 +11,21 @@ import { mention } from '../../../lib/format/mentions.ts'
 import { plural } from '../../../lib/format/numbers.ts'
 import { listText } from '../../../lib/format/text.ts'
 import { quoted } from '../../../lib/refusal.ts'
-import type { Line } from '../../../store/record.ts'
+import type { Entry } from '../../../store/record.ts'
 import type { SloRow } from '../../../store/schema.ts'
 import { yesOrNo } from '../../../values/choice.ts'
 import { due, dueDay } from '../../../values/due-day.ts'
 import { keywords } from '../../../values/keywords.ts'
 import { count } from '../../../values/literals.ts'
+import type { Turn } from '../../record/confirmation.ts'
 import { actionsElsewhereText } from '../../record/elsewhere.ts'
 import { openReader, type SeenReview, threadReview } from '../../record/reader.ts'
-import type { Turn } from '../../record/receipt.ts'
 import { usualSlos } from '../../slos/choose.ts'
 import { sloMeant } from '../../slos/meant.ts'
 import { oneOf, TEAMS } from '../../slos/options.ts'
+import { isOverdue } from '../entries/json.ts'
+import { namesNoIncident } from '../entries/names.ts'
 import { findReview, refOf, WHICH } from '../find.ts'
-import { isOverdue } from '../lines/json.ts'
-import { namesNoIncident } from '../lines/names.ts'
 import { freeText } from '../options.ts'
 import { actionsFile } from './export.ts'
 import { hasWords } from './find.ts'
@@ -63,7 +63,7 @@ async function reviewMeant(asked: Asked, call: Call, turn: Turn): Promise<SeenRe
     [asked.name, asked.about, asked.teams, asked.owner, asked.due].some((it) => it !== undefined)
   const own = isWide ? undefined : await threadReview(turn)
   // A direct chat goes on for years, so its last review isn't all that it's about.
-  return own && own.incidents.length + own.lines.length > 0 && !turn.context.asker.direct ? own : undefined
+  return own && own.incidents.length + own.entries.length > 0 && !turn.context.asker.direct ? own : undefined
 }
 
 function slosCovered({ name, teams }: Asked, seen: SeenReview | undefined, turn: Turn): readonly SloRow[] {
@@ -89,14 +89,14 @@ function loadCovered(
   return loadActionsOn(slos, asked.teams ? 'all' : othersFor(slos, turn), state, turn)
 }
 
-async function filtered({ actions }: Actions, asked: Asked, turn: Turn): Promise<Line[]> {
+async function filtered({ actions }: Actions, asked: Asked, turn: Turn): Promise<Entry[]> {
   const lastDay = asked.due === undefined ? undefined : dueDay(asked.due, turn.clock)
   const { about = '' } = asked
   const words = keywords(about)
   // "Noor's item" names its owner.
-  const isAbout = ({ text, owner }: Line): boolean =>
+  const isAbout = ({ text, owner }: Entry): boolean =>
     words.length > 0 ? hasWords(`${text} ${owner ?? ''}`, words) : text.toLowerCase().includes(about.toLowerCase())
-  const isDue = (action: Line): boolean =>
+  const isDue = (action: Entry): boolean =>
     lastDay === undefined || (lastDay === null ? action.due === null : action.due !== null && action.due <= lastDay)
   const fits = actions
     .filter((action) => isDue(action) && isAbout(action))

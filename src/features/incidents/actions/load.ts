@@ -5,17 +5,17 @@ import { namesOf } from '../../../core/people.ts'
 import { mention, mentionsIn, personOf } from '../../../lib/format/mentions.ts'
 import { ownersOf } from '../../../lib/format/owners.ts'
 import { WORKSPACE } from '../../../store/audience.ts'
-import type { Line } from '../../../store/record.ts'
+import type { Entry } from '../../../store/record.ts'
 import type { SloRow } from '../../../store/schema.ts'
 import { findPeople } from '../../record/named-owners.ts'
 import type { Filter, OfIncidents } from '../../record/queries.ts'
-import { findLines, type Reader } from '../../record/reader.ts'
-import { type IncidentsByReview, loadIncidentsOf, seenIncidentsOf } from '../lines/names.ts'
+import { findEntries, type Reader } from '../../record/reader.ts'
+import { type IncidentsByReview, loadIncidentsOf, seenIncidentsOf } from '../entries/names.ts'
 import type { History } from './history.ts'
 import { isSamePerson } from './parse/action.ts'
 
 export interface Actions {
-  readonly actions: readonly Line[]
+  readonly actions: readonly Entry[]
   readonly incidents: IncidentsByReview
 }
 
@@ -23,7 +23,7 @@ export interface ShownActions extends Actions {
   readonly history: History
 }
 
-const withIncidents = async (actions: readonly Line[], reader: Reader): Promise<Actions> => ({
+const withIncidents = async (actions: readonly Entry[], reader: Reader): Promise<Actions> => ({
   actions,
   incidents: await loadIncidentsOf(actions, reader),
 })
@@ -32,28 +32,28 @@ type Narrowing = Pick<Filter<'line'>, 'id' | 'review' | 'isDone'>
 
 /** All that fit, of any team. */
 export const loadActions = async (reader: Reader, filter: Narrowing): Promise<Actions> =>
-  withIncidents(await findLines(reader, { kind: 'action', ...filter }), reader)
+  withIncidents(await findEntries(reader, { kind: 'action', ...filter }), reader)
 
 /** Those that belong to no incident. */
 export async function loadActionsApart(reader: Reader, filter: Narrowing = {}): Promise<Actions> {
   const { viewer, workspace, queries } = reader
   const all = await queries.linesApart(viewer, { workspace, kind: 'action', isRemoved: false, ...filter })
-  return { actions: distinct(all.filter((line) => mayRead(viewer, line))), incidents: new Map() }
+  return { actions: distinct(all.filter((entry) => mayRead(viewer, entry))), incidents: new Map() }
 }
 
-async function findActionsOf(incidents: OfIncidents, filter: Narrowing, reader: Reader): Promise<Line[]> {
+async function findActionsOf(incidents: OfIncidents, filter: Narrowing, reader: Reader): Promise<Entry[]> {
   const { viewer, workspace, queries } = reader
   const all = await queries.linesOf(viewer, { workspace, kind: 'action', isRemoved: false, ...filter }, incidents)
-  return all.filter((line) => mayRead(viewer, line))
+  return all.filter((entry) => mayRead(viewer, entry))
 }
 
-const distinct = (lines: readonly Line[]): Line[] =>
-  [...new Map(lines.map((line) => [line.id, line])).values()].sort((a, b) => a.number - b.number)
+const distinct = (entries: readonly Entry[]): Entry[] =>
+  [...new Map(entries.map((entry) => [entry.id, entry])).values()].sort((a, b) => a.number - b.number)
 
-const findWrittenHere = (filter: Narrowing, reader: Reader): Promise<Line[]> =>
-  findLines(reader, { kind: 'action', place: reader.viewer.place, ...filter })
+const findWrittenHere = (filter: Narrowing, reader: Reader): Promise<Entry[]> =>
+  findEntries(reader, { kind: 'action', place: reader.viewer.place, ...filter })
 
-/** Those that the channel has to do with: it wrote them, or their incidents are on its SLOs or were told there. */
+/** Those that the channel has to do with: it wrote them, or their incidents are on its SLOs or were reported there. */
 export async function loadChannelActions(reader: Reader, filter: Narrowing = {}): Promise<Actions> {
   const { place } = reader.viewer
   const all = await Promise.all([
@@ -86,19 +86,19 @@ export async function loadActionsOn(
   ])
   const incidents = await loadIncidentsOf([...onSlos, ...own], reader)
   // What ties a review to the SLO may be a report that only a closed place has.
-  const isCovered = (action: Line): boolean =>
+  const isCovered = (action: Entry): boolean =>
     seenIncidentsOf(action, incidents, reader).some(({ slo }) => slo !== null && ids.includes(slo))
   return { actions: distinct([...onSlos.filter(isCovered), ...own]), incidents }
 }
 
 /** The earliest first, and those without a day last. */
-export const byDueDay = (a: Line, b: Line): number =>
+export const byDueDay = (a: Entry, b: Entry): number =>
   (a.due ?? '9').localeCompare(b.due ?? '9') || a.addedAt - b.addedAt || a.number - b.number
 
 /** Gives a test for whether one of these actions' owners is wanted, whether either was mentioned or their name was typed. */
 export async function loadOwnerTest(
   wanted: string,
-  actions: readonly Line[],
+  actions: readonly Entry[],
   reader: Reader,
 ): Promise<(owner: string) => boolean> {
   const people = mentionsIn([wanted, ...actions.map(({ owner }) => owner)].join(' ')).filter((id) =>
@@ -120,7 +120,7 @@ export async function loadOwnerTest(
 }
 
 /** Keeps the actions of one owner, or of either of two. The empty text stands for nobody. */
-export async function ownedBy(wanted: string, actions: readonly Line[], reader: Reader): Promise<Line[]> {
+export async function ownedBy(wanted: string, actions: readonly Entry[], reader: Reader): Promise<Entry[]> {
   if (wanted === '') return actions.filter(({ owner }) => owner === null)
   const isWanted = await loadOwnerTest(wanted, actions, reader)
   return actions.filter((action) => ownersOf(action).some(isWanted))

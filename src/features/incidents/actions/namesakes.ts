@@ -1,4 +1,4 @@
-// Says in a receipt that an owner's name fits several people, and offers the choice.
+// Says in a confirmation that an owner's name fits several people, and offers the choice.
 
 import { asAnyReader, isConfined } from '../../../core/access/viewer.ts'
 import { sloCall } from '../../../core/call.ts'
@@ -8,17 +8,17 @@ import { mention } from '../../../lib/format/mentions.ts'
 import { ownerField, ownersOf } from '../../../lib/format/owners.ts'
 import { cut } from '../../../lib/format/text.ts'
 import { quoted } from '../../../lib/refusal.ts'
-import type { Line } from '../../../store/record.ts'
+import type { Entry } from '../../../store/record.ts'
+import type { Turn } from '../../record/confirmation.ts'
 import { findPeople } from '../../record/named-owners.ts'
-import type { Turn } from '../../record/receipt.ts'
-import { actionCall, lineRef } from '../lines/names.ts'
+import { actionCall, entryRef } from '../entries/names.ts'
 
 /** Undo is the third button. With more people, the action's form has a picker. */
 const MOST_OFFERED = 2
 const LONGEST_LABEL = 70
 
 interface Unclear {
-  readonly action: Line
+  readonly action: Entry
   readonly name: string
   readonly people: readonly Person[]
 }
@@ -28,7 +28,7 @@ interface Choice {
   readonly buttons: readonly (Button | undefined)[]
 }
 
-async function findUnclear(actions: readonly Line[], turn: Turn): Promise<Unclear[]> {
+async function findUnclear(actions: readonly Entry[], turn: Turn): Promise<Unclear[]> {
   const all = actions.flatMap((action) =>
     ownersOf(action).map(async (name) => ({ action, name, people: await findPeople(name, action, turn) })),
   )
@@ -48,16 +48,16 @@ async function buttonsFor({ action, name, people }: Unclear, { context }: Turn):
     return [context.button('Pick the person', actionCall(action))]
   return people.map((person) => {
     const owner = ownerField(ownersOf(action).map((each) => (each === name ? mention(person.id) : each))) ?? ''
-    return context.button(labelOf(person, people), sloCall('line', { line: lineRef(action), owner }))
+    return context.button(labelOf(person, people), sloCall('line', { line: entryRef(action), owner }))
   })
 }
 
-/** Undefined if no name of these lines fits several people. The buttons are for the first that does. */
-export async function askWhichPerson(lines: readonly Line[], turn: Turn): Promise<Choice | undefined> {
-  const open = lines.filter(({ kind, isDone }) => kind === 'action' && !isDone)
+/** Undefined if no name of these entries fits several people. The buttons are for the first that does. */
+export async function askWhichPerson(entries: readonly Entry[], turn: Turn): Promise<Choice | undefined> {
+  const open = entries.filter(({ kind, isDone }) => kind === 'action' && !isDone)
   const [first, ...others] = await findUnclear(open, turn)
   if (!first) return undefined
-  const which = lines.length > 1 ? ` for action ${first.action.number}` : ''
+  const which = entries.length > 1 ? ` for action ${first.action.number}` : ''
   const rest = [...new Set(others.map(({ action, name }) => `${quoted(name)} in action ${action.number}`))]
   const more = rest.length > 0 ? ` The same goes for ${rest.join(', ')}.` : ''
   return {

@@ -6,9 +6,9 @@ import type { Asker } from '../../../core/asker.ts'
 import { mention } from '../../../lib/format/mentions.ts'
 import { ifAnswered } from '../../../lib/runtime/timeout.ts'
 import { placeStates } from '../../../store/place-states.ts'
-import type { Line } from '../../../store/record.ts'
+import type { Entry } from '../../../store/record.ts'
 import type { Reader } from '../../record/reader.ts'
-import { loadIncidentsOf } from '../lines/names.ts'
+import { loadIncidentsOf } from '../entries/names.ts'
 import { type Actions, ownedBy } from './load.ts'
 import { homeOf } from './reminders.ts'
 
@@ -52,8 +52,8 @@ export async function loadOwnActions(
   const owned = await ownedBy(them, await queries.actionsMaybeOf(them, { workspace, ...filter }), reader)
   const elsewhere = seesWorkspace(asker) ? owned.filter((action) => !mayRead(viewer, action)) : []
   const access = await loadAccess([...new Set(elsewhere.map(homeOf))], asker)
-  const accessOf = (action: Line): Access | undefined => access.get(homeOf(action))
-  const mayShow = (action: Line): boolean =>
+  const accessOf = (action: Entry): Access | undefined => access.get(homeOf(action))
+  const mayShow = (action: Entry): boolean =>
     accessOf(action) === 'yes' || (accessOf(action) === 'unknown' && action.setBy === asker.person)
   const actions = owned.filter((action) => mayRead(viewer, action) || mayShow(action))
   // Somebody else's direct messages have no state, and are none of the asker's business.

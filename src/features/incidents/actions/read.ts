@@ -1,8 +1,8 @@
 // Splits free text into actions with their owners and days, whether it's a sentence, a list or a form's box.
 
 import { findName } from '../../../values/slo-names.ts'
-import type { Turn } from '../../record/receipt.ts'
-import { BULLET, isHeading, saysNothing } from '../lines/parse/labels.ts'
+import type { Turn } from '../../record/confirmation.ts'
+import { BULLET, isHeading, saysNothing } from '../entries/parse/labels.ts'
 import { type Action, actionsIn, owners } from './parse/action.ts'
 import type { IsWord } from './parse/owner.ts'
 

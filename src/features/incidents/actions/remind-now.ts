@@ -11,11 +11,11 @@ import { plural } from '../../../lib/format/numbers.ts'
 import { ownersOf } from '../../../lib/format/owners.ts'
 import { listText } from '../../../lib/format/text.ts'
 import { Refusal } from '../../../lib/refusal.ts'
-import type { Line } from '../../../store/record.ts'
+import type { Entry } from '../../../store/record.ts'
+import type { Turn } from '../../record/confirmation.ts'
 import { openReader } from '../../record/reader.ts'
-import type { Turn } from '../../record/receipt.ts'
-import { isOverdue } from '../lines/json.ts'
-import { lineName, seenIncidentsOf } from '../lines/names.ts'
+import { isOverdue } from '../entries/json.ts'
+import { entryName, seenIncidentsOf } from '../entries/names.ts'
 import { loadHistory } from './history.ts'
 import { findListed, OPTIONS } from './list.ts'
 import { type Actions, byDueDay } from './load.ts'
@@ -60,7 +60,7 @@ const MOST_NAMED = 5
 const { as: _format, page: _page, ...FILTER } = OPTIONS
 
 interface Result {
-  readonly action: Line
+  readonly action: Entry
   readonly owner?: string
   readonly fate: Reason | 'sent'
 }
@@ -88,7 +88,7 @@ async function remindOf(reminder: Reminder, delivery: Delivery): Promise<Result[
 }
 
 /** The longest overdue comes first. */
-async function remindOfAll(actions: readonly Line[], turn: Turn): Promise<Result[]> {
+async function remindOfAll(actions: readonly Entry[], turn: Turn): Promise<Result[]> {
   const { queries, workspace, context } = turn
   const { poster, asker } = context
   if (!poster) throw new Refusal('not-here', "I can't post anything from here.")
@@ -122,7 +122,7 @@ function reasonText(why: Reason, results: readonly Result[], { incidents }: Acti
   const byAction = [...Map.groupBy(results, ({ action }) => action)]
   const names = byAction.slice(0, MOST_NAMED).map(([action, own]) => {
     const owners = listText(own.flatMap(({ owner }) => owner ?? []))
-    return `${lineName(action, incidents, turn)}${owners && ` (${owners})`}`
+    return `${entryName(action, incidents, turn)}${owners && ` (${owners})`}`
   })
   const more = byAction.length > MOST_NAMED && `; and ${byAction.length - MOST_NAMED} more`
   return spans(`${REASONS[why]}: ${names.join('; ')}`, more)

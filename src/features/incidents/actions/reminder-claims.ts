@@ -2,7 +2,7 @@
 
 import { personOf } from '../../../lib/format/mentions.ts'
 import { personHash } from '../../../store/people.ts'
-import type { Line } from '../../../store/record.ts'
+import type { Entry } from '../../../store/record.ts'
 import { HOUR_MS } from '../../../values/time.ts'
 import type { Reader } from '../../record/reader.ts'
 import type { Target } from './reminder-targets.ts'
@@ -17,9 +17,9 @@ export type Obstacle = 'reminded' | 'too-many'
 
 export interface ReminderClaims {
   /** Goes by what's known already, and so saves asking the platform. */
-  obstacleFor(action: Line, owner: string): Obstacle | undefined
+  obstacleFor(action: Entry, owner: string): Obstacle | undefined
   /** Only one replica gets undefined. */
-  claim(action: Line, target: Target): Promise<Obstacle | undefined>
+  claim(action: Entry, target: Target): Promise<Obstacle | undefined>
   /** Its post didn't go out. */
   release(target: Target): Promise<void>
 }
@@ -35,7 +35,7 @@ export async function loadReminderClaims(
   const taken = new Set(recent.map((key) => key.slice(0, key.lastIndexOf('/'))))
   const held = new Map<Target, readonly string[]>()
   const hashOf = (who: string): string => personHash(workspace, personOf(who) ?? who)
-  const keyOf = ({ id, due }: Line, owner: string): string => `${PREFIX}${hashOf(owner)}/${id}/${due}`
+  const keyOf = ({ id, due }: Entry, owner: string): string => `${PREFIX}${hashOf(owner)}/${id}/${due}`
   const slotsOf = (who: string): string[] =>
     Array.from({ length: MOST_ASKED_FOR }, (_, n) => `${PREFIX}${hashOf(who)}/${n}`)
 

@@ -4,7 +4,7 @@ import { type Asker, nobodyIn } from '../../../core/asker.ts'
 import type { Poster, PostOutcome } from '../../../core/platform/adapter.ts'
 import { anyReaderIn } from '../../../core/schedule/any-reader.ts'
 import { personHash } from '../../../store/people.ts'
-import type { Line } from '../../../store/record.ts'
+import type { Entry } from '../../../store/record.ts'
 import type { Store } from '../../../store/store.ts'
 import { withOwnersResolved } from '../../record/named-owners.ts'
 import { openReader, type Reader } from '../../record/reader.ts'
@@ -32,7 +32,7 @@ export const readerFor = (asker: Asker, store: Store): Promise<Reader> =>
   openReader({ asker, store: async () => store, thread: {}, zones: { get: async () => undefined } })
 
 /** The action with people in place of the names that fit one by now. That's stored, so the reminder's buttons work for them. */
-export async function withKnownOwners(action: Line, reader: Reader, patienceMs?: number): Promise<Line> {
+export async function withKnownOwners(action: Entry, reader: Reader, patienceMs?: number): Promise<Entry> {
   const resolved = await withOwnersResolved(action, reader, patienceMs)
   const isStored =
     resolved !== action && (await reader.store.use(reminderQueries).setOwner(action, resolved, reader.now))
@@ -40,7 +40,11 @@ export async function withKnownOwners(action: Line, reader: Reader, patienceMs?:
 }
 
 /** Somebody outside the action's channel only gets what's the workspace's. */
-async function readerOfPost(action: Line, { place, isOutside }: Target, { poster, reader }: Delivery): Promise<Reader> {
+async function readerOfPost(
+  action: Entry,
+  { place, isOutside }: Target,
+  { poster, reader }: Delivery,
+): Promise<Reader> {
   const { store, workspace, clock } = reader
   const asker = isOutside
     ? nobodyIn({ workspace, place }, clock.now)

@@ -1,7 +1,7 @@
 // The queries of the job that reminds owners of their actions. They read across all workspaces.
 
 import { type RawBuilder, sql } from 'kysely'
-import type { Line } from '../../../store/record.ts'
+import type { Entry } from '../../../store/record.ts'
 import type { Db, Ms } from '../../../store/schema.ts'
 import { markCards } from '../../record/cards.ts'
 import { matching } from '../../record/queries.ts'
@@ -16,13 +16,13 @@ function isWaiting(week: number): RawBuilder<boolean> {
 }
 
 export interface Waiting {
-  readonly action: Line
+  readonly action: Entry
   /** 0 on its due day. */
   readonly week: number
 }
 
 export function reminderQueries(db: Db) {
-  const update = ({ workspace, id, due, owner }: Line, remindedOf: string | null) =>
+  const update = ({ workspace, id, due, owner }: Entry, remindedOf: string | null) =>
     untyped(db).updateTable('lines').set({ remindedOf }).where(matching({ workspace, id, due, owner }))
 
   return {
@@ -46,14 +46,14 @@ export function reminderQueries(db: Db) {
       await update(action, action.remindedOf).execute()
     },
     /** Gives a typed name its person, which is no handover. False if somebody has changed the action since it was read. */
-    async setOwner(before: Line, after: Line, now: Ms): Promise<boolean> {
+    async setOwner(before: Entry, after: Entry, now: Ms): Promise<boolean> {
       const { workspace, id, owner, reading } = before
       const lines = untyped(db).updateTable('lines').where(matching({ workspace, id, owner, reading }))
       const { numUpdatedRows } = await lines.set({ owner: after.owner, reading: after.reading }).executeTakeFirst()
       if (numUpdatedRows > 0n) await markCards(db, workspace, [{ kind: 'line', before, after }], now)
       return numUpdatedRows > 0n
     },
-    /** The ids of the reviews whose lines or incidents somebody has changed since then. */
+    /** The ids of the reviews whose entries or incidents somebody has changed since then. */
     async changedSince(workspace: string, since: Ms): Promise<ReadonlySet<string>> {
       const filter = matching({ workspace, isWaiting: false, kind: ['line', 'incident'] })
       const rows = await untyped(db).selectFrom('changes').selectAll().where(filter).where('at', '>', since).execute()

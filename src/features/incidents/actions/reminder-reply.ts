@@ -20,10 +20,10 @@ import { todayOf } from '../../../values/day.ts'
 import { dueText } from '../../../values/due-day.ts'
 import { onDayText } from '../../../values/time-text.ts'
 import { serviceOf } from '../../record/describe.ts'
-import { findIncidents, findLines, type Reader } from '../../record/reader.ts'
+import { findEntries, findIncidents, type Reader } from '../../record/reader.ts'
 import { startOf } from '../../record/size.ts'
-import { titleLineOf } from '../detection.ts'
-import { actionCall, onePerService } from '../lines/names.ts'
+import { titleEntryOf } from '../detection.ts'
+import { actionCall, onePerService } from '../entries/names.ts'
 import { type History, slipText } from './history.ts'
 import { LAST_WEEK } from './reminder-days.ts'
 import type { ActionInReview, Target } from './reminder-targets.ts'
@@ -71,7 +71,7 @@ const numbersText = (incidents: readonly Incident[]): string => listText(inciden
 
 /** Such as "#3 is the outage of checkout on 6 May, “Bad config push”." */
 async function outageText(incidents: readonly Incident[], { review }: Reminder, reader: Reader): Promise<string> {
-  const title = titleLineOf(await findLines(reader, { review: review.id, kind: 'title' }))
+  const title = titleEntryOf(await findEntries(reader, { review: review.id, kind: 'title' }))
   const service = listText(compact(incidents.map((each) => serviceOf(each, reader))))
   const day = onDayText(Math.min(...incidents.map(startOf)), { now: reader.clock.now, zone: review.zone })
   const named = title ? `, ${quoted(title.text, 150)}` : ''

@@ -4,7 +4,7 @@ import { isWorkspaces } from '../../../core/access/rules.ts'
 import type { Viewer } from '../../../core/access/viewer.ts'
 import type { Poster } from '../../../core/platform/adapter.ts'
 import { personOf } from '../../../lib/format/mentions.ts'
-import type { Line, Review } from '../../../store/record.ts'
+import type { Entry, Review } from '../../../store/record.ts'
 import { homeOf } from './reminders.ts'
 
 export interface Target {
@@ -25,7 +25,7 @@ export interface Target {
 }
 
 export interface ActionInReview {
-  readonly action: Line
+  readonly action: Entry
   readonly review: Review
 }
 
@@ -36,7 +36,7 @@ export const threadOf = ({ action, review }: ActionInReview): string =>
 /** Their direct messages, if they can read the action. What's shared outlives its channel. */
 async function directTo(
   person: string,
-  action: Line,
+  action: Entry,
   poster: Poster,
   viewer: Pick<Viewer, 'open'>,
 ): Promise<Pick<Target, 'place' | 'thread' | 'isOutside'> | undefined> {

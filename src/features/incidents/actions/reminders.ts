@@ -1,4 +1,4 @@
-// /slo reminders turns the reminders of actions on or off, and a receipt says if an action won't get one.
+// /slo reminders turns the reminders of actions on or off, and a confirmation says if an action won't get one.
 
 import { z } from 'zod'
 import { isGuest } from '../../../core/access/viewer.ts'
@@ -13,12 +13,12 @@ import { listText } from '../../../lib/format/text.ts'
 import { quoted } from '../../../lib/refusal.ts'
 import { ifAnswered } from '../../../lib/runtime/timeout.ts'
 import { WORKSPACE } from '../../../store/audience.ts'
-import type { Line } from '../../../store/record.ts'
+import type { Entry } from '../../../store/record.ts'
 import { todayOf } from '../../../values/day.ts'
 import { partlyReadDeadline } from '../../../values/due-day.ts'
 import { type Change, saveChange } from '../../record/change.ts'
+import { confirmation, type Turn } from '../../record/confirmation.ts'
 import { hereOf, openReader, type Reader } from '../../record/reader.ts'
-import { receipt, type Turn } from '../../record/receipt.ts'
 import { added, deleted } from '../../record/rows.ts'
 import { oneOf } from '../../slos/options.ts'
 import { LAST_WEEK, LATEST_DAYS, MORNING } from './reminder-days.ts'
@@ -27,10 +27,10 @@ export const remindersAnswer = z.strictObject({ type: z.literal('reminders'), on
 type RemindersAnswer = z.infer<typeof remindersAnswer>
 
 /** The channel or the private thread where an action's reminder goes. */
-export const homeOf = ({ place, privateTo }: Line): string => privateTo ?? place
+export const homeOf = ({ place, privateTo }: Entry): string => privateTo ?? place
 
 /** False for a name, and if the platform doesn't say. */
-async function isShutOut(owner: string, action: Line, asker: Asker): Promise<boolean> {
+async function isShutOut(owner: string, action: Entry, asker: Asker): Promise<boolean> {
   const person = personOf(owner)
   if (person === undefined || person === asker.person) return false
   if (action.sharedWith === WORKSPACE && !(await isGuest(asker, person))) return false
@@ -38,7 +38,7 @@ async function isShutOut(owner: string, action: Line, asker: Asker): Promise<boo
 }
 
 async function whyNoReminder(
-  action: Line,
+  action: Entry,
   muted: readonly string[],
   { clock, context: { asker } }: Reader,
 ): Promise<string | undefined> {
@@ -57,9 +57,9 @@ async function whyNoReminder(
   return shutOut.length > 0 ? `${listText(shutOut)} can't read this, so my reminder won't reach them.` : undefined
 }
 
-/** Says which of these lines are open actions that won't get a reminder, and why. */
-export async function reminderCaveats(lines: readonly Line[], reader: Reader): Promise<string[]> {
-  const open = lines.filter(({ kind, isDone }) => kind === 'action' && !isDone)
+/** Says which of these entries are open actions that won't get a reminder, and why. */
+export async function reminderCaveats(entries: readonly Entry[], reader: Reader): Promise<string[]> {
+  const open = entries.filter(({ kind, isDone }) => kind === 'action' && !isDone)
   if (open.length === 0) return []
   const rows = await reader.queries.find('muted', { workspace: reader.workspace, place: open.map(homeOf) })
   const muted = rows.map(({ place }) => place)
@@ -72,9 +72,9 @@ function stateText(isOn: boolean, { viewer }: Reader): string {
   return `Reminders are on in this ${here}. I remind an action's owner at ${MORNING} on its due day, and then weekly, three times at most.`
 }
 
-export function mutedReceipt(change: Change, turn: Turn): Reply<RemindersAnswer> {
+export function mutedConfirmation(change: Change, turn: Turn): Reply<RemindersAnswer> {
   const on = change.edits[0]?.after === null
-  return receipt(change, [text(stateText(on, turn))], { type: 'reminders', on }, turn)
+  return confirmation(change, [text(stateText(on, turn))], { type: 'reminders', on }, turn)
 }
 
 export const reminders = subcommand({
@@ -96,7 +96,7 @@ export const reminders = subcommand({
     const other = muted ? 'on' : 'off'
     if (wanted === other) {
       const edits = [muted ? deleted('muted', muted) : added('muted', here)]
-      return mutedReceipt(await saveChange({ edits, summary: `turn reminders ${wanted}` }, turn), turn)
+      return mutedConfirmation(await saveChange({ edits, summary: `turn reminders ${wanted}` }, turn), turn)
     }
     const button = context.button(`Turn them ${other}`, sloCall('reminders', { turn: other }))
     return { blocks: [text(stateText(!muted, turn)), ...buttons([button])], answer: { type: 'reminders', on: !muted } }

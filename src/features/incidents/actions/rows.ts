@@ -8,17 +8,17 @@ import { plural } from '../../../lib/format/numbers.ts'
 import { ownersOf } from '../../../lib/format/owners.ts'
 import { capitalized } from '../../../lib/format/text.ts'
 import { Refusal } from '../../../lib/refusal.ts'
-import type { Line } from '../../../store/record.ts'
-import { mayWriteLine } from '../../record/permissions.ts'
-import type { Turn } from '../../record/receipt.ts'
-import { actionState, isOverdue, lineFields, linesJson } from '../lines/json.ts'
-import { actionCall, lineName, lineRef } from '../lines/names.ts'
+import type { Entry } from '../../../store/record.ts'
+import type { Turn } from '../../record/confirmation.ts'
+import { mayWriteEntry } from '../../record/permissions.ts'
+import { actionState, entriesJson, entryFields, isOverdue } from '../entries/json.ts'
+import { actionCall, entryName, entryRef } from '../entries/names.ts'
 import { NO_HISTORY } from './history.ts'
 import type { ShownActions } from './load.ts'
 
 export const actionsAnswer = z.strictObject({
   type: z.literal('actions'),
-  actions: z.array(lineFields),
+  actions: z.array(entryFields),
   /** The SLOs whose reviews can't be read here. */
   unseen: z.array(z.string()).optional(),
   /** Some of the asker's own may be missing. */
@@ -29,19 +29,19 @@ export type ActionsAnswer = z.infer<typeof actionsAnswer>
 /** So many rows with a button each fit into a message on every platform. */
 const PAGE = 10
 
-export const answerOf = (actions: readonly Line[], history = NO_HISTORY): ActionsAnswer => ({
+export const answerOf = (actions: readonly Entry[], history = NO_HISTORY): ActionsAnswer => ({
   type: 'actions',
-  actions: linesJson(actions, history),
+  actions: entriesJson(actions, history),
 })
 
 /** Throws a Refusal if there's no such page. */
-export function pageOf(actions: readonly Line[], page: number): readonly Line[] {
+export function pageOf(actions: readonly Entry[], page: number): readonly Entry[] {
   const pages = Math.ceil(actions.length / PAGE)
   if (page > pages) throw new Refusal('bad-choice', `That list only has ${plural(pages, 'page')}.`, '/slo actions')
   return actions.slice((page - 1) * PAGE, page * PAGE)
 }
 
-function headline(actions: readonly Line[], turn: Turn): Block {
+function headline(actions: readonly Entry[], turn: Turn): Block {
   const late = actions.filter((action) => isOverdue(action, turn)).length
   if (late === actions.length) return text(bold(plural(late, 'overdue action')))
   return text(bold(plural(actions.length, 'open action')), late > 0 && `, ${late} overdue`)
@@ -63,10 +63,11 @@ export function listReply(
 ): Reply<ActionsAnswer> {
   const { context } = turn
   const shown = pageOf(actions, page)
-  const mayFinish = (action: Line): boolean =>
-    mayWriteLine(action, turn, incidents.get(action.review)) || ownersOf(action).includes(mention(context.asker.person))
+  const mayFinish = (action: Entry): boolean =>
+    mayWriteEntry(action, turn, incidents.get(action.review)) ||
+    ownersOf(action).includes(mention(context.asker.person))
   const all = shown.map((action) => ({
-    text: spans(bold(capitalized(lineName(action, incidents, turn))), `: ${action.text}`),
+    text: spans(bold(capitalized(entryName(action, incidents, turn))), `: ${action.text}`),
     note: spans(actionState(action, turn, history), links?.has(action.id) && ' · ', links?.get(action.id)),
     buttons: [mayFinish(action) && context.button('Done', actionCall(action, { to: 'done' }))],
   }))
@@ -80,6 +81,6 @@ export function listReply(
       ...buttons([next]),
     ],
     answer: answerOf(actions, history),
-    thread: { listed: shown.map((action) => ({ line: lineRef(action) })) },
+    thread: { listed: shown.map((action) => ({ line: entryRef(action) })) },
   }
 }

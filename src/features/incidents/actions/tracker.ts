@@ -7,13 +7,13 @@ import { loadMentionReplacer } from '../../../core/people.ts'
 import { type Block, code, compact, link, type Reply, type Span, text } from '../../../core/reply.ts'
 import { subcommand } from '../../../core/subcommand.ts'
 import { ownerNames, ownersOf } from '../../../lib/format/owners.ts'
-import type { Line } from '../../../store/record.ts'
+import type { Entry } from '../../../store/record.ts'
 import type { TrackerRow } from '../../../store/schema.ts'
 import type { ValueKind } from '../../../values/kind.ts'
 import { type Change, saveChange } from '../../record/change.ts'
+import { confirmation, editsOf, type Turn } from '../../record/confirmation.ts'
 import { openReader, type Reader } from '../../record/reader.ts'
-import { editsOf, receipt, type Turn } from '../../record/receipt.ts'
-import { incidentLabel } from '../lines/names.ts'
+import { incidentLabel } from '../entries/names.ts'
 import type { Actions } from './load.ts'
 import { readTracker, TRACKER_EXAMPLE, ticketLink } from './tracker-form.ts'
 
@@ -54,7 +54,7 @@ export async function loadTicketLinks(
       isPrivate: false,
     }),
   ])
-  function linkOf(action: Line): Span | undefined {
+  function linkOf(action: Entry): Span | undefined {
     const { owner, due } = action
     const incident = incidentLabel(action, incidents, reader)
     const details = compact([
@@ -81,10 +81,10 @@ const trackerText = ({ address }: TrackerRow, { context }: Turn): Block =>
     ' has a link for each action without one.',
   )
 
-export function trackerReceipt(change: Change, turn: Turn): Reply<TrackerAnswer> {
+export function trackerConfirmation(change: Change, turn: Turn): Reply<TrackerAnswer> {
   const after = editsOf('tracker', change)[0]?.after
   const block = after ? trackerText(after, turn) : text("I've forgotten your tracker, so actions get no links.")
-  return receipt(change, [block], { type: 'tracker', address: after?.address ?? null }, turn)
+  return confirmation(change, [block], { type: 'tracker', address: after?.address ?? null }, turn)
 }
 
 export const tracker = subcommand({
@@ -112,6 +112,6 @@ export const tracker = subcommand({
     const { workspace, viewer } = turn
     const after = given === OFF ? null : { workspace, place: viewer.place, address: given, setBy: context.asker.person }
     const summary = after ? `send this channel's tickets to ${given}` : "turn off this channel's links to its tracker"
-    return trackerReceipt(await saveChange({ edits: [{ kind: 'tracker', before, after }], summary }, turn), turn)
+    return trackerConfirmation(await saveChange({ edits: [{ kind: 'tracker', before, after }], summary }, turn), turn)
   },
 })

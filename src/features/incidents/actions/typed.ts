@@ -7,7 +7,7 @@ import { hasMention } from '../../../lib/format/mentions.ts'
 import { Refusal } from '../../../lib/refusal.ts'
 import type { UnnamedWords } from '../../../values/kind.ts'
 import { findName } from '../../../values/slo-names.ts'
-import { kindOfLabel } from '../../record/line-kinds.ts'
+import { kindOfLabel } from '../../record/entry-kinds.ts'
 import { ENDED_WORDS } from '../typed-outage.ts'
 import { incidentFirst, nameAndIncident } from '../typed-which.ts'
 

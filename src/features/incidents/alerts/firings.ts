@@ -4,7 +4,7 @@ import type { TimedPhase } from '../../../store/record.ts'
 import type { AlertRow, Ms } from '../../../store/schema.ts'
 import { MOST_PHASES } from '../../../values/outage/report.ts'
 import { HOUR_MS } from '../../../values/time.ts'
-import { shareOf } from '../../record/phases.ts'
+import { impactOf } from '../../record/phases.ts'
 import { FIRING_MS } from '../../record/size.ts'
 
 /** Alerts that come this close are one outage. */
@@ -135,7 +135,7 @@ export function phasesOf(firings: readonly Firing[], most: number = MOST_PHASES)
   const until = firingUntil(firings) ?? 0
   return stretches.map((stretch, at) => {
     const { from: start, to: end, impact } = stretch
-    const share = impact === UNKNOWN_IMPACT ? null : shareOf({ percent: impact / 100 })
+    const share = impact === UNKNOWN_IMPACT ? null : impactOf({ percent: impact / 100 })
     const phase = { kind: 'timed', start, end: seenUntil(start, end), share } as const
     if (at === stretches.length - 1 && until > end) return { ...phase, ending: 'none', firingUntil: until }
     return unended.has(stretch) ? { ...phase, ending: 'unknown' } : { ...phase, end, ending: 'known' }

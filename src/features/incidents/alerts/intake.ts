@@ -15,8 +15,8 @@ import type { Change, Edit } from '../../../store/record.ts'
 import type { AlertRow, IgnoredFor, InPlace, Ms, SloRow } from '../../../store/schema.ts'
 import type { OpenStore } from '../../../store/store.ts'
 import { areOfOneTeam, isOfService, LONGEST_NAME } from '../../../values/slo-names.ts'
+import { editsOf } from '../../record/confirmation.ts'
 import { openReader, type Reader } from '../../record/reader.ts'
-import { editsOf } from '../../record/receipt.ts'
 import { gateSlo } from '../../slos/gate-slo.ts'
 import { FULL_IMPACT } from './firings.ts'
 import { OLDEST_MS } from './plan.ts'
@@ -133,7 +133,7 @@ export async function catchUpWithAlerts(change: Change, { store, asker }: Contex
 export function createIntake(store: OpenStore): Bot['takeAlerts'] {
   const inTurn = createQueue()
 
-  /** It's saved as if the SLO's own channel had told it, since it has no words that another channel could keep to itself. */
+  /** It's saved as if the SLO's own channel had reported it, since it has no words that another channel could keep to itself. */
   async function save(slo: SloRow, rows: readonly AlertRow[], now: Temporal.Instant): Promise<{ isFull: boolean }> {
     const reader = await openReaderIn(slo, store, now, slo.zone)
     const queries = reader.store.use(alertQueries)

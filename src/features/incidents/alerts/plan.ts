@@ -15,7 +15,7 @@ import { isWorse } from '../../record/bad-news.ts'
 import { endOf, inSequence, phasesBetween } from '../../record/phases.ts'
 import type { Reader } from '../../record/reader.ts'
 import { added, addedNews, changed, deleted, naming, newIncident, newReview } from '../../record/rows.ts'
-import { isOpen, shareRatio } from '../../record/size.ts'
+import { impactRatio, isOpen } from '../../record/size.ts'
 import { swallows } from '../log/known.ts'
 import { type Firing, FULL_IMPACT, firingUntil, GAP_MS, lastOf, outagesOf, phasesOf, seenUntil } from './firings.ts'
 
@@ -189,7 +189,7 @@ function saysMore(firing: Firing, outage: Incident, own: readonly Firing[]): boo
   if (!last.share || firing.from >= endOf(last)) return false
   const impact = firing.impact ?? (own.every((each) => each.impact !== null) ? FULL_IMPACT : 0)
   const isLargest = own.every((each) => impact > (each.impact ?? 0))
-  return isLargest && compare(ratio(impact, FULL_IMPACT), shareRatio(last.share.value)) > 0
+  return isLargest && compare(ratio(impact, FULL_IMPACT), impactRatio(last.share.value)) > 0
 }
 
 /** The new alerts that go on from an incident's own. One that was over before people had their say is news to them, and stays apart. */

@@ -45,8 +45,8 @@ async function loadAbsorbable(
     badNews.some((news) => news.incident === outage.id)
   const bare = untouched.filter((each) => each.phases.some(isOpen) && !hasAdditions(each))
   const review = bare.map((each) => each.review)
-  const lines = review.length > 0 ? await queries.find('line', { workspace, review, isRemoved: false }) : []
-  return new Set(bare.filter((each) => !lines.some((line) => line.review === each.review)))
+  const entries = review.length > 0 ? await queries.find('line', { workspace, review, isRemoved: false }) : []
+  return new Set(bare.filter((each) => !entries.some((entry) => entry.review === each.review)))
 }
 
 /** The outages are read before the alerts. So if another replica saves one from later alerts, the edit of that one fails. */

@@ -79,10 +79,10 @@ export async function drawCard(
   if (!seen || !whole) return notice(REMOVED)
   if (seen.incidents.length === 0) {
     if (whole.incidents.length > 0) return hidden
-    // Its SLO may have closed, and the lines alone would say that nobody has told when it happened.
+    // Its SLO may have closed, and the entries alone would say that nobody has stated when it happened.
     const unseen = await reader.queries.find('incident', { workspace, review: id, isRemoved: false })
     if (unseen.length > 0) return notice(CLOSED)
-    if (seen.lines.length === 0) return whole.lines.length > 0 ? hidden : notice(REMOVED)
+    if (seen.entries.length === 0) return whole.entries.length > 0 ? hidden : notice(REMOVED)
     if (hasOnlyActions(seen) && card.ref === null) return notice(NO_OUTAGE)
   }
   const leftOut = smallText(

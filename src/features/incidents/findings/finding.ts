@@ -2,7 +2,7 @@
 
 import type { Choice } from '../../../core/call.ts'
 import type { FieldValues } from '../../../store/incident-fields.ts'
-import type { Figures, Incident, Line, Origin, Review } from '../../../store/record.ts'
+import type { Entry, Figures, Incident, Origin, Review } from '../../../store/record.ts'
 import type { Affected } from '../log/affected.ts'
 
 /** An outage that the record may not have yet. */
@@ -15,7 +15,7 @@ export interface NewOutage {
   readonly review?: string | undefined
   /** What a review that it begins has, if that isn't here. */
   readonly begins?: Partial<Review> | undefined
-  /** Where it was told, if that wasn't by the asker and here. */
+  /** Where it was reported, if that wasn't by the asker and here. */
   readonly origin?: Origin | undefined
   /** The corrections that its report may have meant. They become buttons once there's an incident for them to name. */
   readonly readings?: readonly Choice[]
@@ -40,11 +40,11 @@ export interface OtherFigures {
   readonly origin?: Origin | undefined
 }
 
-export interface FoundLine {
+export interface FoundEntry {
   readonly kind: 'line'
-  readonly values: Pick<Line, 'kind' | 'text'> & Partial<Line>
-  /** The line that it changes. */
-  readonly known?: Line | undefined
+  readonly values: Pick<Entry, 'kind' | 'text'> & Partial<Entry>
+  /** The entry that it changes. */
+  readonly known?: Entry | undefined
   readonly review?: string | undefined
 }
 
@@ -55,4 +55,4 @@ export interface Trouble extends Pick<NewOutage, 'on' | 'figures' | 'details' | 
   readonly incident?: Incident
 }
 
-export type Finding = NewOutage | OtherFigures | FoundLine | Trouble
+export type Finding = NewOutage | OtherFigures | FoundEntry | Trouble

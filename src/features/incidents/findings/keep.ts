@@ -1,4 +1,4 @@
-// Saves what the small reader has found in a message, and words the receipt with whatever has to be asked.
+// Saves what the small reader has found in a message, and words the confirmation with whatever has to be asked.
 
 import { isDeepStrictEqual } from 'node:util'
 import { withArguments } from '../../../core/call.ts'
@@ -8,18 +8,18 @@ import { partsOfReply } from '../../../core/replies/layout.ts'
 import { asChoices, compact, type Reply, text } from '../../../core/reply.ts'
 import type { Incident } from '../../../store/record.ts'
 import type { Change } from '../../record/change.ts'
+import { editsOf, type Turn } from '../../record/confirmation.ts'
 import { figuresOnly, withQuietEnded } from '../../record/phases.ts'
 import { untilSaved } from '../../record/races.ts'
 import { badNewsFor, openReader, threadReview } from '../../record/reader.ts'
-import { editsOf, type Turn } from '../../record/receipt.ts'
 import { shownRefOf } from '../../record/refs.ts'
 import { mayBeWorse, troubleQuestion } from '../../slos/asked-trouble.ts'
-import { linesText } from '../interview/answer.ts'
+import { entriesText } from '../interview/answer.ts'
 import { NOTHING_SAVED } from '../interview/ask.ts'
 import { findSame, knownReply } from '../log/known.ts'
 import { askToUpdate } from '../other-figures.ts'
+import { findingsConfirmation, goodNewsReply } from './confirmation.ts'
 import type { Finding, Trouble } from './finding.ts'
-import { findingsReceipt, goodNewsReply } from './receipt.ts'
 import { saveFindings } from './save.ts'
 
 const KNOWN = "I have that on the record already, so I've changed nothing."
@@ -41,23 +41,23 @@ async function withOwnReview(reply: Reply, { review }: Incident, turn: Turn): Pr
     : { ...reply, thread: { ...reply.thread, review: own ?? review, hasUnsavedReport: true } }
 }
 
-/** An outage's receipt only counts the lines that came with it. */
-function linesCaveat(change: Change, turn: Turn): Part | undefined {
-  const lines = editsOf('line', change).flatMap(({ before, after }) => (!before && after) || [])
-  return caveat(editsOf('incident', change).length > 0 && linesText(lines, turn))
+/** An outage's confirmation only counts the entries that came with it. */
+function entriesCaveat(change: Change, turn: Turn): Part | undefined {
+  const entries = editsOf('line', change).flatMap(({ before, after }) => (!before && after) || [])
+  return caveat(editsOf('incident', change).length > 0 && entriesText(entries, turn))
 }
 
 async function savedReply(findings: readonly Finding[], change: Change, turn: Turn): Promise<Reply> {
   const goodNews = goodNewsReply(findings, change, turn)
   return withParts(
-    await findingsReceipt(change, turn),
+    await findingsConfirmation(change, turn),
     ...(goodNews ? partsOfReply(goodNews, 'change', 'usual') : []),
-    linesCaveat(change, turn),
+    entriesCaveat(change, turn),
     readingButtons(findings, change, turn.context),
   )
 }
 
-/** Good news is only a question, and bad news that is told twice still waits for its Yes. */
+/** Good news is only a question, and bad news that is reported twice still waits for its Yes. */
 async function unsavedQuestion(findings: readonly Finding[], turn: Turn): Promise<Reply | undefined> {
   const told = findings.find((finding) => finding.kind === 'figures')
   const waiting = told ? await badNewsFor(turn, [told.incident]) : []

@@ -17,11 +17,11 @@ import { badNewsFor, loadReview, type Reader, type SeenReview, sloOf, threadRevi
 import { added, addedNews, changed, naming, newIncident, originOf } from '../../record/rows.ts'
 import { isOpen } from '../../record/size.ts'
 import { sizedByPrometheus } from '../../slos/measured/size.ts'
+import { addedEntry } from '../entries/save.ts'
 import { revise } from '../figure-edits.ts'
-import { addedLine } from '../lines/save.ts'
 import { findSame } from '../log/known.ts'
 import { type Destination, reviewFor } from '../log/review-for.ts'
-import type { Finding, FoundLine, NewOutage, OtherFigures } from './finding.ts'
+import type { Finding, FoundEntry, NewOutage, OtherFigures } from './finding.ts'
 
 interface Saving {
   readonly turn: Reader
@@ -44,24 +44,24 @@ async function outageEdits(found: NewOutage, saving: Saving): Promise<Edit[]> {
   const { turn, isReading } = saving
   const figures = isReading ? await sizedByPrometheus(found.figures, sloOf(on, turn), turn) : found.figures
   const same = await findSame(figures, on, turn, found.origin?.toldIn)
-  // Its lines then go to that review, and begin none of their own.
+  // Its entries then go to that review, and begin none of their own.
   if (same && found.review !== undefined && !saving.reviews.has(found.review))
     saving.reviews.set(found.review, await destinationOf(same.review, saving))
   // A resolve mustn't end an outage that people have reported too.
   if (same?.toldBy === 'alert' && same.phases.some(isOpen)) return [changed('incident', same, { toldBy: 'member' })]
   if (same) return []
-  const told = found.origin ?? originOf(sloOf(on, turn), turn)
-  const origin = isReading && told.toldBy === 'member' ? { ...told, toldBy: 'model' as const } : told
+  const reported = found.origin ?? originOf(sloOf(on, turn), turn)
+  const origin = isReading && reported.toldBy === 'member' ? { ...reported, toldBy: 'model' as const } : reported
   const { id: review } = await destinationOf(found.review, saving, found.begins)
   return [added('incident', newIncident({ ...figures, ...on, ...origin, ...details, review }, turn))]
 }
 
 /** Talk that fewer people see, or a guest's, mustn't rewrite what a channel counts. */
-function reachesAll(told: Origin, incident: Origin): boolean {
-  if (told.toldBy === 'guest') return false
-  if (told.audience === 'public') return true
-  if (told.toldIn !== incident.toldIn) return false
-  return told.audience === 'place' || (incident.audience === 'thread' && told.thread === incident.thread)
+function reachesAll(origin: Origin, incident: Origin): boolean {
+  if (origin.toldBy === 'guest') return false
+  if (origin.audience === 'public') return true
+  if (origin.toldIn !== incident.toldIn) return false
+  return origin.audience === 'place' || (incident.audience === 'thread' && origin.thread === incident.thread)
 }
 
 /** A reading may correct what a reading wrote. */
@@ -123,12 +123,12 @@ async function figuresEdits(found: OtherFigures, saving: Saving): Promise<Edit[]
   return [addedNews(incident, figures, origin)]
 }
 
-async function lineEdits({ values, known, review: key }: FoundLine, saving: Saving): Promise<Edit[]> {
+async function entryEdits({ values, known, review: key }: FoundEntry, saving: Saving): Promise<Edit[]> {
   if (known) return [changed('line', known, values)]
   const { review, edits } = await destinationOf(key, saving)
   const begun = edits.find((edit) => edit.kind === 'review')?.after
   const into = review ?? begun
-  return into ? [addedLine(values, { review: into }, saving.turn)] : []
+  return into ? [addedEntry(values, { review: into }, saving.turn)] : []
 }
 
 async function editsFor(finding: Finding, saving: Saving): Promise<Edit[]> {
@@ -138,7 +138,7 @@ async function editsFor(finding: Finding, saving: Saving): Promise<Edit[]> {
     case 'figures':
       return figuresEdits(finding, saving)
     case 'line':
-      return lineEdits(finding, saving)
+      return entryEdits(finding, saving)
     case 'trouble':
       return []
   }
@@ -151,7 +151,7 @@ async function editsForAll(findings: readonly Finding[], saving: Saving): Promis
   return edits
 }
 
-/** The first edit picks the receipt of an Undo. */
+/** The first edit picks the confirmation of an Undo. */
 const BY_WEIGHT: readonly RowKind[] = ['incident', 'news', 'line', 'review']
 
 /** Empty if the record has all of them already. */

@@ -5,12 +5,12 @@ import { plural } from '../../../lib/format/numbers.ts'
 import { quoted } from '../../../lib/refusal.ts'
 import type { Edit } from '../../../store/record.ts'
 import { dueText } from '../../../values/due-day.ts'
-import type { Turn } from '../../record/receipt.ts'
-import { added, newLine } from '../../record/rows.ts'
+import type { Turn } from '../../record/confirmation.ts'
+import { added, newEntry } from '../../record/rows.ts'
 import type { Action } from '../actions/parse/action.ts'
 
 export const actionEdits = (actions: readonly Action[], review: string, turn: Turn): Edit[] =>
-  actions.map((action) => added('line', newLine({ review, kind: 'action', ...action }, turn)))
+  actions.map((action) => added('line', newEntry({ review, kind: 'action', ...action }, turn)))
 
 const MOST_NAMED = 5
 

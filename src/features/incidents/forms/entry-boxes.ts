@@ -7,22 +7,20 @@ import { mentionsIn, mentionText, replaceMentions } from '../../../lib/format/me
 import { maskSecrets } from '../../../lib/format/secrets.ts'
 import { oneLine } from '../../../lib/format/text.ts'
 import { Refusal } from '../../../lib/refusal.ts'
-import type { Edit, Line } from '../../../store/record.ts'
+import type { Edit, Entry } from '../../../store/record.ts'
 import { stampsIn } from '../../../values/stamps.ts'
 import { dateTimeText } from '../../../values/time.ts'
-import { FIELDS, kindOfLabel, LINE_KINDS, type LineKind, lineTitle } from '../../record/line-kinds.ts'
-import { mayWriteLine } from '../../record/permissions.ts'
+import type { Turn } from '../../record/confirmation.ts'
+import { ENTRY_KINDS, type EntryKind, entryTitle, FIELDS, kindOfLabel } from '../../record/entry-kinds.ts'
+import { mayWriteEntry } from '../../record/permissions.ts'
 import type { SeenReview } from '../../record/reader.ts'
-import type { Turn } from '../../record/receipt.ts'
 import { changed } from '../../record/rows.ts'
 import { owners } from '../actions/parse/action.ts'
 import { readTicket } from '../actions/parse/ticket.ts'
-import type { LineDraft } from '../lines/drafts.ts'
-import { actionFields, clockIn, draftsOf, itemsOf } from '../lines/drafts.ts'
-import { saysNothing } from '../lines/parse/labels.ts'
-import type { LineChange } from '../lines/revise.ts'
-import { revisedLine } from '../lines/revise.ts'
-import { addedLine } from '../lines/save.ts'
+import { actionFields, clockIn, draftsOf, type EntryDraft, itemsOf } from '../entries/drafts.ts'
+import { saysNothing } from '../entries/parse/labels.ts'
+import { type EntryChange, revisedEntry } from '../entries/revise.ts'
+import { addedEntry } from '../entries/save.ts'
 import { inField } from './send.ts'
 import { checksum } from './shown.ts'
 
@@ -39,9 +37,9 @@ const BOX_NAMES = Object.keys(BOXES) as Box[]
 /** Every platform can prefill 3,000 characters, and people need room to add some. */
 const LONGEST_BOX = 2400
 
-const OWN_BOXES: Partial<Record<Line['kind'], Box>> = { cause: 'cause', fix: 'fix', action: 'actions' }
+const OWN_BOXES: Partial<Record<Entry['kind'], Box>> = { cause: 'cause', fix: 'fix', action: 'actions' }
 
-const boxOf = ({ kind }: Pick<Line, 'kind'>): Box => OWN_BOXES[kind] ?? 'entries'
+const boxOf = ({ kind }: Pick<Entry, 'kind'>): Box => OWN_BOXES[kind] ?? 'entries'
 
 /** A review, and how its form writes things. */
 interface Page {
@@ -52,77 +50,77 @@ interface Page {
 }
 
 export async function openPage(seen: SeenReview, turn: Turn): Promise<Page> {
-  const texts = seen.lines.flatMap(({ text, owner }) => compact([text, owner]))
+  const texts = seen.entries.flatMap(({ text, owner }) => compact([text, owner]))
   const names = await namesOf(turn.context.asker, mentionsIn(texts.join(' ')))
   return { seen, turn, named: (text) => replaceMentions(text, (id) => mentionText(id, names)) }
 }
 
-const editableLines = ({ seen, turn }: Page): Line[] =>
-  seen.lines
-    .filter((line) => !FIELDS.includes(line.kind) && mayWriteLine(line, turn, seen.incidents))
+const editableEntries = ({ seen, turn }: Page): Entry[] =>
+  seen.entries
+    .filter((entry) => !FIELDS.includes(entry.kind) && mayWriteEntry(entry, turn, seen.incidents))
     .sort((a, b) => a.kind.localeCompare(b.kind) || a.number - b.number)
 
 /** A bar parts an action's cells, so one in its own words is shown as a broken bar. */
 const asCell = (text: string | null): string => oneLine(text ?? '').replaceAll('|', '¦')
 
 /** Such as "2. rotate the keys | Omar | 2027-05-14", or "Lesson: test the failover". */
-function rowOf(line: Line, { seen, turn }: Page): string {
-  const { kind, number, owner, due, ticket, isDone, happenedAt } = line
+function rowOf(entry: Entry, { seen, turn }: Page): string {
+  const { kind, number, owner, due, ticket, isDone, happenedAt } = entry
   if (kind === 'action') {
-    const cells = [line.text, owner, due, ...compact([ticket, isDone && 'done'])]
+    const cells = [entry.text, owner, due, ...compact([ticket, isDone && 'done'])]
     return `${number}. ${cells.map(asCell).join(' | ')}`.trim()
   }
   const time = kind === 'timeline' && happenedAt !== null && dateTimeText(happenedAt, clockIn(seen, turn).zone)
-  return compact([boxOf(line) === 'entries' && `${lineTitle(kind)}:`, time, oneLine(line.text)]).join(' ')
+  return compact([boxOf(entry) === 'entries' && `${entryTitle(kind)}:`, time, oneLine(entry.text)]).join(' ')
 }
 
 const digestOfRow = (row: string, { named }: Page): string => checksum(oneLine(named(row)))
 
-/** The lines that fit into one box. */
-function fitting(lines: readonly Line[], page: Page): Line[] {
+/** The entries that fit into one box. */
+function fitting(entries: readonly Entry[], page: Page): Entry[] {
   let length = 0
-  return lines.filter((line) => {
-    length += page.named(rowOf(line, page)).length + 1
+  return entries.filter((entry) => {
+    length += page.named(rowOf(entry, page)).length + 1
     return length <= LONGEST_BOX
   })
 }
 
 interface Boxes {
   readonly fields: readonly Field[]
-  /** For the form's call: the id and a digest of each line that it shows. */
+  /** For the form's call: the id and a digest of each entry that it shows. */
   readonly shown: string
-  /** How many lines have no room. */
+  /** How many entries have no room. */
   readonly leftOut: number
 }
 
 export function entryBoxes(page: Page): Boxes {
-  const all = editableLines(page)
+  const all = editableEntries(page)
   const shown = BOX_NAMES.flatMap((name) =>
     fitting(
-      all.filter((line) => boxOf(line) === name),
+      all.filter((entry) => boxOf(entry) === name),
       page,
     ),
   )
   const fields = BOX_NAMES.map((name): Field => {
-    const rows = shown.filter((line) => boxOf(line) === name).map((line) => rowOf(line, page))
+    const rows = shown.filter((entry) => boxOf(entry) === name).map((entry) => rowOf(entry, page))
     return { name, ...BOXES[name], long: true, optional: true, ...(rows.length > 0 && { value: rows.join('\n') }) }
   })
-  const digests = shown.map((line) => `${line.id}:${digestOfRow(rowOf(line, page), page)}`)
+  const digests = shown.map((entry) => `${entry.id}:${digestOfRow(rowOf(entry, page), page)}`)
   return { fields, shown: digests.join(' '), leftOut: all.length - shown.length }
 }
 
 /** A row that somebody has typed or changed. */
 interface Typed {
   readonly box: Box
-  readonly kind: LineKind
+  readonly kind: EntryKind
   readonly text: string
   /** The number before an action. */
   readonly number?: number
 }
 
-function kindLabelled(label: string): LineKind | undefined {
-  if (label === lineTitle('unsorted')) return 'unsorted'
-  return LINE_KINDS.find((kind) => kind === kindOfLabel(label))
+function kindLabelled(label: string): EntryKind | undefined {
+  if (label === entryTitle('unsorted')) return 'unsorted'
+  return ENTRY_KINDS.find((kind) => kind === kindOfLabel(label))
 }
 
 /** A label gives a row another kind than its box's. */
@@ -139,7 +137,7 @@ function typedRow(given: string, box: Box): Typed {
 }
 
 /** What the cells of an action's row set. Those that are as `old` has them set nothing. */
-function actionChange(row: string, old: Line | undefined, page: Page): LineChange {
+function actionChange(row: string, old: Entry | undefined, page: Page): EntryChange {
   const [task = '', owner = '', due = '', ...others] = row.split('|').map((cell) => cell.trim())
   const isDone = others.some((cell) => cell.toLowerCase() === 'done')
   const ticket = others.filter((cell) => cell !== '' && cell.toLowerCase() !== 'done').join(' ')
@@ -159,38 +157,38 @@ function addedEdits({ kind, text }: Typed, page: Page): Edit[] {
   const hasCells = kind === 'action' && text.includes('|')
   const { text: task = text, state, ...values } = hasCells ? actionChange(text, undefined, page) : {}
   const inReview = { ...turn.clock, zone: seen.review.zone }
-  const drafts: LineDraft[] = hasCells
+  const drafts: EntryDraft[] = hasCells
     ? [{ kind, text: task, isDone: state === 'done', ...actionFields(values, inReview) }]
     : draftsOf({ kind, text }, {}, seen, turn)
   // A form may be sent twice.
-  const isKnown = (draft: LineDraft): boolean =>
-    seen.lines.some(
-      (line) => line.kind === kind && line.text.toLowerCase() === draft.text.toLowerCase() && kind !== 'timeline',
+  const isKnown = (draft: EntryDraft): boolean =>
+    seen.entries.some(
+      (entry) => entry.kind === kind && entry.text.toLowerCase() === draft.text.toLowerCase() && kind !== 'timeline',
     )
   return drafts
     .filter((draft) => !saysNothing(draft.text) && !isKnown(draft))
-    .map((draft) => addedLine(draft, seen, turn))
+    .map((draft) => addedEntry(draft, seen, turn))
 }
 
-/** The line that a row is the new version of. An action goes by its number, and any other by its words or its place. */
-function earlierOf(row: Typed, typed: readonly Typed[], gone: readonly Line[], page: Page): Line | undefined {
+/** The entry that a row is the new version of. An action goes by its number, and any other by its words or its place. */
+function earlierOf(row: Typed, typed: readonly Typed[], gone: readonly Entry[], page: Page): Entry | undefined {
   if (row.box === 'actions') return gone.find(({ kind, number }) => kind === 'action' && number === row.number)
-  const hasWordsOf = (each: Typed, line: Line): boolean => page.named(oneLine(line.text)) === page.named(each.text)
-  const relabelled = gone.find((line) => hasWordsOf(row, line))
+  const hasWordsOf = (each: Typed, entry: Entry): boolean => page.named(oneLine(entry.text)) === page.named(each.text)
+  const relabelled = gone.find((entry) => hasWordsOf(row, entry))
   if (relabelled) return relabelled
-  const rows = typed.filter((each) => each.kind === row.kind && !gone.some((line) => hasWordsOf(each, line)))
-  const lines = gone.filter((line) => line.kind === row.kind && !typed.some((each) => hasWordsOf(each, line)))
-  return rows.length === lines.length && row.kind !== 'action' ? lines[rows.indexOf(row)] : undefined
+  const rows = typed.filter((each) => each.kind === row.kind && !gone.some((entry) => hasWordsOf(each, entry)))
+  const entries = gone.filter((entry) => entry.kind === row.kind && !typed.some((each) => hasWordsOf(each, entry)))
+  return rows.length === entries.length && row.kind !== 'action' ? entries[rows.indexOf(row)] : undefined
 }
 
-function revisedEdits(line: Line, { box, kind, text }: Typed, page: Page): Edit[] {
-  const isSameText = page.named(oneLine(line.text)) === page.named(text)
-  const change = box === 'actions' ? actionChange(text, line, page) : { kind, text: isSameText ? undefined : text }
-  return revisedLine(line, change, page.seen, page.turn)
+function revisedEdits(entry: Entry, { box, kind, text }: Typed, page: Page): Edit[] {
+  const isSameText = page.named(oneLine(entry.text)) === page.named(text)
+  const change = box === 'actions' ? actionChange(text, entry, page) : { kind, text: isSameText ? undefined : text }
+  return revisedEntry(entry, change, page.seen, page.turn)
 }
 
 /**
- * Throws a Refusal that names the box which it can't read, or if somebody else has changed a line that these rows change too.
+ * Throws a Refusal that names the box which it can't read, or if somebody else has changed an entry that these rows change too.
  * @param shown as `entryBoxes` gave it
  */
 export function entryEdits(sent: Raw, shown: string, page: Page): Edit[] {
@@ -202,14 +200,14 @@ export function entryEdits(sent: Raw, shown: string, page: Page): Edit[] {
     })),
   )
   const before = compact(shown.split(' ')).map((each) => each.split(':') as [id: string, digest: string])
-  const current = editableLines(page)
-  const boxWas = (id: string): Box | undefined => compact([current.find((line) => line.id === id)]).map(boxOf)[0]
+  const current = editableEntries(page)
+  const boxWas = (id: string): Box | undefined => compact([current.find((entry) => entry.id === id)]).map(boxOf)[0]
   const isSame = ([id, was]: (typeof before)[number], { box, digest }: (typeof rows)[number]): boolean =>
     was === digest && (boxWas(id) ?? box) === box
   const gone = before
     .filter((old) => !rows.some((row) => isSame(old, row)))
-    .map(([id, digest]) => current.find((line) => line.id === id && digestOfRow(rowOf(line, page), page) === digest))
-  if (!gone.every((line) => line !== undefined))
+    .map(([id, digest]) => current.find((entry) => entry.id === id && digestOfRow(rowOf(entry, page), page) === digest))
+  if (!gone.every((entry) => entry !== undefined))
     throw new Refusal('changed-since', "Somebody has just changed one of those entries, so I've changed nothing.")
   const typed = rows
     .filter((row) => !before.some((old) => isSame(old, row)))
@@ -217,9 +215,9 @@ export function entryEdits(sent: Raw, shown: string, page: Page): Edit[] {
     .filter(({ text }) => text !== '')
   const earlier = typed.map((row) => earlierOf(row, typed, gone, page))
   const written = typed.flatMap((row, at) => {
-    const line = earlier.indexOf(earlier[at]) === at ? earlier[at] : undefined
-    return inField(row.box, () => (line ? revisedEdits(line, row, page) : addedEdits(row, page)))
+    const entry = earlier.indexOf(earlier[at]) === at ? earlier[at] : undefined
+    return inField(row.box, () => (entry ? revisedEdits(entry, row, page) : addedEdits(row, page)))
   })
-  const dropped = gone.filter((line) => !earlier.includes(line))
-  return [...dropped.map((line) => changed('line', line, { isRemoved: true })), ...written]
+  const dropped = gone.filter((entry) => !earlier.includes(entry))
+  return [...dropped.map((entry) => changed('line', entry, { isRemoved: true })), ...written]
 }

@@ -1,4 +1,4 @@
-// **Log as incident** in a message's menu: the outage's form, with the SLO, times and share that the message gives.
+// **Log as incident** in a message's menu: the outage's form, with the SLO, times and impact that the message gives.
 
 import { defined, sloCall } from '../../../core/call.ts'
 import { compact, type Reply } from '../../../core/reply.ts'
@@ -7,9 +7,9 @@ import { cut } from '../../../lib/format/text.ts'
 import type { Ms, SloRow } from '../../../store/schema.ts'
 import {
   endOfAlert,
+  impactOfAlert,
   localText,
   NAMES_A_SERVICE,
-  shareOfAlert,
   stateOfAlert,
   timeOfAlert,
   titleOfAlert,
@@ -20,8 +20,8 @@ import { sloNamesIn } from '../../../values/slo-names-in.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { clockText } from '../../../values/time-text.ts'
 import type { Clock } from '../../../values/types.ts'
+import type { Turn } from '../../record/confirmation.ts'
 import { incidentsOn } from '../../record/reader.ts'
-import type { Turn } from '../../record/receipt.ts'
 import { isRunning } from '../../record/size.ts'
 import { usualSlos, writableSlo } from '../../slos/choose.ts'
 import { sloMeant } from '../../slos/meant.ts'
@@ -48,7 +48,7 @@ async function endForm(end: number, slos: readonly SloRow[], turn: Turn): Promis
 }
 
 function logForm(text: string, slo: SloRow | undefined, sent: Clock, turn: Turn): Reply {
-  const found = defined({ name: slo?.name, when: timeOfAlert(text, sent), share: shareOfAlert(text) })
+  const found = defined({ name: slo?.name, when: timeOfAlert(text, sent), share: impactOfAlert(text) })
   const lead =
     stateOfAlert(text) === 'resolved' && !found.when
       ? `It was over at ${clockText(endOfAlert(text, sent), sent.zone)}, but I don't know when it began.`

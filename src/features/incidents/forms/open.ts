@@ -9,9 +9,9 @@ import { zoneLabel } from '../../../lib/format/zone.ts'
 import { Refusal } from '../../../lib/refusal.ts'
 import type { Clock } from '../../../values/types.ts'
 import { toLocalTimesText } from '../../../values/unpinned.ts'
+import type { Turn } from '../../record/confirmation.ts'
 import { serviceOf } from '../../record/describe.ts'
 import { openReader, threadReview } from '../../record/reader.ts'
-import type { Turn } from '../../record/receipt.ts'
 import { originOf } from '../../record/rows.ts'
 import { mayLog, usualSlos, writableSlo } from '../../slos/choose.ts'
 import { sloMeant } from '../../slos/meant.ts'
@@ -119,11 +119,11 @@ export const startReview = subcommand({
     const { audience, thread } = originOf(undefined, turn)
     if (audience === 'thread' && thread === null) return delegateTo(formCall({}), context)
     const service = await likelySlo(turn)
-    const [, when, share] = figureFields({}, turn)
+    const [, when, impact] = figureFields({}, turn)
     const fields = compact<Field>([
       { name: 'service', label: 'Service', placeholder: 'checkout', ...(service && { value: service }) },
       when,
-      share,
+      impact,
       turn.slos.length === 0 && {
         name: 'target',
         label: 'Its SLO, if it has one',

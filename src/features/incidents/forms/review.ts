@@ -8,18 +8,17 @@ import { quoted, Refusal } from '../../../lib/refusal.ts'
 import { filledFields, mapFields } from '../../../store/incident-fields.ts'
 import type { Incident } from '../../../store/record.ts'
 import { dateTimeText } from '../../../values/time.ts'
+import type { Turn } from '../../record/confirmation.ts'
 import { figuresText, incidentName } from '../../record/describe.ts'
 import { mayWriteIncident } from '../../record/permissions.ts'
-import type { SeenReview } from '../../record/reader.ts'
-import { loadReview } from '../../record/reader.ts'
-import type { Turn } from '../../record/receipt.ts'
+import { loadReview, type SeenReview } from '../../record/reader.ts'
 import { shownRefOf } from '../../record/refs.ts'
 import { changeCall, reviewFormCall } from '../buttons.ts'
-import { detectionOf, latestOf, titleLineOf } from '../detection.ts'
+import { detectionOf, latestOf, titleEntryOf } from '../detection.ts'
 import { findIncident, findReview, type Which } from '../find.ts'
 import { BOXES, entryBoxes, openPage } from './entry-boxes.ts'
 import { figureFields, zoneText } from './open.ts'
-import { checksum, hasUnknownShare, valuesOf } from './shown.ts'
+import { checksum, hasUnknownImpact, valuesOf } from './shown.ts'
 
 /** The form's fields of one line each, with their labels in a box that holds them all. */
 const SHORT = {
@@ -41,14 +40,14 @@ export const SHORT_NAMES = Object.keys(SHORT) as Short[]
 export const hasOneBox = ({ context }: Turn): boolean =>
   (context.asker.mostFields ?? Infinity) < SHORT_NAMES.length + Object.keys(BOXES).length
 
-function shortValues(incident: Incident, { incidents, lines }: SeenReview, turn: Turn): ShortValues {
+function shortValues(incident: Incident, { incidents, entries }: SeenReview, turn: Turn): ShortValues {
   const { zone, isAssumed } = turn.clock
-  const detected = detectionOf({ incidents, all: incidents, lines })?.happenedAt
-  const repeated = latestOf(lines.filter(({ kind }) => kind === 'repeats'))
+  const detected = detectionOf({ incidents, all: incidents, entries })?.happenedAt
+  const repeated = latestOf(entries.filter(({ kind }) => kind === 'repeats'))
   return {
     ...valuesOf(incident, turn),
     detected: detected === undefined ? '' : `${dateTimeText(detected, zone)}${isAssumed ? ' UTC' : ''}`,
-    title: titleLineOf(lines)?.text,
+    title: titleEntryOf(entries)?.text,
     ...filledFields(incident),
     repeats: repeated?.repeats ? repeated.text : '',
     note: incident.note,
@@ -64,9 +63,9 @@ function shortFields(values: ShortValues, needsFigures: boolean, incident: Incid
     const value = names.map((name) => `${SHORT[name]}: ${values[name] ?? ''}`).join('\n')
     return [{ name: 'outage', label: 'The outage', long: true, value }]
   }
-  const [slo, when, share] = figureFields(values, turn)
-  const { optional: _, ...neededShare } = { ...share, label: 'Share of users or requests' }
-  const unknownShare = needsFigures ? neededShare : { ...neededShare, optional: true as const }
+  const [slo, when, impact] = figureFields(values, turn)
+  const { optional: _, ...neededImpact } = { ...impact, label: 'Share of users or requests' }
+  const unknownImpact = needsFigures ? neededImpact : { ...neededImpact, optional: true as const }
   const others = names
     .filter((name) => !['name', 'when', 'share'].includes(name))
     .map(
@@ -80,7 +79,7 @@ function shortFields(values: ShortValues, needsFigures: boolean, incident: Incid
   return [
     values.name || needsFigures ? slo : { ...slo, optional: true },
     values.when || needsFigures ? when : { ...when, optional: true },
-    hasUnknownShare(incident) ? unknownShare : share,
+    hasUnknownImpact(incident) ? unknownImpact : impact,
     ...others,
   ]
 }

@@ -17,12 +17,11 @@ import { dateOf } from '../../../values/time.ts'
 import { namesDay, valuesIn } from '../../../values/values.ts'
 import type { Change } from '../../record/change.ts'
 import { changesAnything } from '../../record/complete.ts'
-import { FIELDS } from '../../record/line-kinds.ts'
+import { editsOf, type Turn } from '../../record/confirmation.ts'
+import { FIELDS } from '../../record/entry-kinds.ts'
 import { inSequence } from '../../record/phases.ts'
 import { untilSaved } from '../../record/races.ts'
-import type { SeenReview } from '../../record/reader.ts'
-import { loadReview, openReader, sloOf } from '../../record/reader.ts'
-import { editsOf, type Turn } from '../../record/receipt.ts'
+import { loadReview, openReader, type SeenReview, sloOf } from '../../record/reader.ts'
 import { startOf } from '../../record/size.ts'
 import { writableSlo } from '../../slos/choose.ts'
 import { readName } from '../../slos/definition.ts'
@@ -30,24 +29,24 @@ import { sloMeant } from '../../slos/meant.ts'
 import { when } from '../../slos/options.ts'
 import { sloEdit } from '../../slos/set.ts'
 import { exactPhases } from '../corrected-phases.ts'
-import { type EditArgs, edit, fieldsReceipt, planEdit, revisionReceipt } from '../edit.ts'
+import { type EditArgs, edit, fieldsConfirmation, planEdit, revisionConfirmation } from '../edit.ts'
+import { entriesConfirmation } from '../entries/confirmation.ts'
+import { checkedEntries, checkRoom } from '../entries/save.ts'
 import { revisionSummary, saveRevision } from '../figure-edits.ts'
 import { findIncident, WHICH } from '../find.ts'
 import { NOTHING_SAVED } from '../interview/ask.ts'
-import { linesReceipt } from '../lines/receipt.ts'
-import { checkedLines, checkRoom } from '../lines/save.ts'
 import { freeText, prose } from '../options.ts'
 import { BOXES, entryEdits, openPage } from './entry-boxes.ts'
 import { hasOneBox, readOneBox, SHORT_NAMES, type Short, type ShortValues } from './review.ts'
-import { besideField, checkShare, checkZone, inField } from './send.ts'
-import { checksum, hasUnknownShare, type Values, valuesOf } from './shown.ts'
+import { besideField, checkImpact, checkZone, inField } from './send.ts'
+import { checksum, hasUnknownImpact, type Values, valuesOf } from './shown.ts'
 
-/** The values for /slo edit that stand for new times, a new share, or both. */
+/** The values for /slo edit that stand for new times, a new impact, or both. */
 function newFigures(sent: Values, edited: ReadonlySet<Short>, incident: Incident, turn: Turn): EditArgs {
   const { when: times = '', share: given } = sent
-  const hasOwnShare = times.split(';').map((phase) => phase.includes('%'))
-  // The share is then only for the phases that show none.
-  if (hasUnknownShare(incident) && hasOwnShare.includes(true) && !edited.has('when'))
+  const hasOwnImpact = times.split(';').map((phase) => phase.includes('%'))
+  // The impact is then only for the phases that show none.
+  if (hasUnknownImpact(incident) && hasOwnImpact.includes(true) && !edited.has('when'))
     return defined({ phases: times, share: given })
   if (!edited.has('when')) return edited.has('share') ? { share: given ?? '100%', phase: 'all' } : {}
   if (times === '') throw badWhen(when.question ?? '')
@@ -117,10 +116,11 @@ async function outageEdits(
   turn: Turn,
 ): Promise<Edit[]> {
   const { name, when = '', share } = values
-  checkShare(share, turn.clock)
-  const lacksShare =
-    share === undefined && hasUnknownShare(incident) && when.split(';').some((each) => !each.includes('%'))
-  if (lacksShare && logs) throw new Refusal('bad-share', 'What share of users or requests did it hit? For example 30%.')
+  checkImpact(share, turn.clock)
+  const lacksImpact =
+    share === undefined && hasUnknownImpact(incident) && when.split(';').some((each) => !each.includes('%'))
+  if (lacksImpact && logs)
+    throw new Refusal('bad-share', 'What share of users or requests did it hit? For example 30%.')
   const isMoved = edited.has('name') && (incident.slo !== null || !logs)
   const ofIncident: EditArgs = {
     ...newFigures(values, edited, incident, turn),
@@ -134,11 +134,11 @@ async function outageEdits(
   const lacksSlo = service !== null && objective === null && !edited.has('name') && !findName(service, turn.slos)
   if (!own) return []
   if (logs && !lacksSlo && !incident.isLogged) return [...logging(own, name, turn), ...others]
-  return [lacksShare && edited.has('when') ? withoutShare(own, when) : own, ...others]
+  return [lacksImpact && edited.has('when') ? withoutImpact(own, when) : own, ...others]
 }
 
 /** Times without an impact are read as a full outage, but this one's impact stays unknown. */
-function withoutShare(edit: Edit, when: string): Edit {
+function withoutImpact(edit: Edit, when: string): Edit {
   if (edit.kind !== 'incident' || !edit.after) return edit
   const written = when.split(';')
   const phases = edit.after.phases.map((phase, at) => (written[at]?.includes('%') ? phase : { ...phase, share: null }))
@@ -150,13 +150,13 @@ function partEdited(edit: Edit): 'outage' | 'entries' | 'fields' {
   return FIELDS.includes((edit.after ?? edit.before)?.kind ?? 'title') ? 'fields' : 'entries'
 }
 
-/** One receipt for the incident, the review's fields and its entries, of which each has words of its own. */
-async function wholeReceipt(change: Change, turn: Turn): Promise<Reply> {
+/** One confirmation for the incident, the review's fields and its entries, of which each has words of its own. */
+async function wholeConfirmation(change: Change, turn: Turn): Promise<Reply> {
   const { outage = [], entries = [], fields = [] } = Object.groupBy(change.edits, partEdited)
   const [first, ...others] = compact([
-    outage.length > 0 && (await revisionReceipt({ ...change, edits: outage }, turn)),
-    entries.length > 0 && (await linesReceipt({ ...change, edits: entries }, turn)),
-    fields.length > 0 && fieldsReceipt({ ...change, edits: fields }, turn),
+    outage.length > 0 && (await revisionConfirmation({ ...change, edits: outage }, turn)),
+    entries.length > 0 && (await entriesConfirmation({ ...change, edits: entries }, turn)),
+    fields.length > 0 && fieldsConfirmation({ ...change, edits: fields }, turn),
   ])
   return withParts(first as Reply, ...others.flatMap((other) => partsOfReply(withoutButtons(other), 'caveat', 'usual')))
 }
@@ -210,8 +210,8 @@ async function saveForm(raw: Raw, turn: Turn): Promise<Reply> {
   ].filter(changesAnything)
   if (planned.length === 0) return withStated(UNCHANGED, edited, seen, turn)
   const figures = editsOf('incident', { edits: planned }).length > 0 ? revisionSummary(planned, turn) : undefined
-  const change = await saveRevision(await checkedLines(planned, turn, figures), turn)
-  return withStated(await wholeReceipt(change, turn), edited, seen, turn)
+  const change = await saveRevision(await checkedEntries(planned, turn, figures), turn)
+  return withStated(await wholeConfirmation(change, turn), edited, seen, turn)
 }
 
 export const saveReview = subcommand({

@@ -13,8 +13,8 @@ import { badWhen } from '../../../values/outage/report.ts'
 import { isAbsolute } from '../../../values/time.ts'
 import type { Clock } from '../../../values/types.ts'
 import { valuesIn } from '../../../values/values.ts'
+import type { Turn } from '../../record/confirmation.ts'
 import { openReader } from '../../record/reader.ts'
-import type { Turn } from '../../record/receipt.ts'
 import { when } from '../../slos/options.ts'
 import type { Action } from '../actions/parse/action.ts'
 import { readActions } from '../actions/read.ts'
@@ -40,7 +40,7 @@ interface Boxes {
   readonly actions: readonly Action[]
 }
 
-const lineEdits = async ({ cause, actions }: Boxes, review: string, turn: Turn): Promise<Edit[]> => [
+const editsOfBoxes = async ({ cause, actions }: Boxes, review: string, turn: Turn): Promise<Edit[]> => [
   ...(await causeEdits(cause, review, turn)),
   ...actionEdits(actions, review, turn),
 ]
@@ -52,8 +52,8 @@ export function checkZone(times: string, clock: Clock): void {
     throw badWhen("I don't know your time zone. Add it to the times, as in 14:02-14:49 Europe/Berlin.")
 }
 
-export function checkShare(share: string | undefined, clock: Clock): void {
-  if (share !== undefined) inField('share', () => readImpact(share, clock))
+export function checkImpact(impact: string | undefined, clock: Clock): void {
+  if (impact !== undefined) inField('share', () => readImpact(impact, clock))
 }
 
 /** Runs `read`, and puts its refusal beside this field. */
@@ -78,12 +78,12 @@ async function logNew(sent: Sent, raw: Raw, boxes: Boxes, turn: Turn): Promise<R
   if (times === '') throw badWhen(when.question ?? '')
   checkZone(times, turn.clock)
   const args = times.includes(';') ? { ...sent, when: undefined, phases: times } : sent
-  const along = (review: string): Promise<Edit[]> => lineEdits(boxes, review, turn)
+  const along = (review: string): Promise<Edit[]> => editsOfBoxes(boxes, review, turn)
   try {
     return await logOutages(args, raw, turn, { isOnce: true, isApart: joins === 'no', along })
   } catch (error) {
     if (!(error instanceof Refusal) || error.choices.length === 0) throw error
-    // "No, log a second one" has to bring the lines along too.
+    // "No, log a second one" has to bring the entries along too.
     const apart = sendCall({ ...raw, joins: 'no' })
     const choices = error.choices.map((each) => (each.call.raw.joins ? { ...each, call: apart } : each))
     throw error.isForEverybody ? error : error.offering(choices, error.understood)
@@ -97,7 +97,7 @@ export const sendForm = subcommand({
   options: OPTIONS,
   async run(sent, context, raw): Promise<Reply> {
     const turn = await openReader(context)
-    checkShare(sent.share, turn.clock)
+    checkImpact(sent.share, turn.clock)
     const actions = readActions(sent.actions ?? '', turn)
     const cause = readCauseBox(sent.cause ?? '')
     const reply = await logNew(sent, raw, { cause, actions }, turn).catch((error: unknown) => {

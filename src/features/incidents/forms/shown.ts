@@ -4,14 +4,14 @@ import { crc32 } from 'node:zlib'
 import { clean } from '../../../lib/format/text.ts'
 import { mul, ratio, toNumber } from '../../../lib/math/rational.ts'
 import { omitUndefined } from '../../../lib/omit-undefined.ts'
-import type { Incident, Phase, Share } from '../../../store/record.ts'
+import type { Impact, Incident, Phase } from '../../../store/record.ts'
 import { printPhase } from '../../../values/outage/phases.ts'
 import { printChange, printImpact } from '../../../values/outage/print.ts'
 import { localOf } from '../../../values/time.ts'
 import type { Clock } from '../../../values/types.ts'
 import { serviceOf } from '../../record/describe.ts'
 import type { Reader } from '../../record/reader.ts'
-import { hasTimes, isOpen, shareRatio } from '../../record/size.ts'
+import { hasTimes, impactRatio, isOpen } from '../../record/size.ts'
 
 export interface Values {
   readonly name?: string | undefined
@@ -19,9 +19,11 @@ export interface Values {
   readonly share?: string | undefined
 }
 
-function shareValue(share: Share | null): string {
-  if (!share) return ''
-  return printImpact(omitUndefined({ percent: toNumber(mul(shareRatio(share.value), ratio(100))), of: share.of })) ?? ''
+function impactValue(impact: Impact | null): string {
+  if (!impact) return ''
+  return (
+    printImpact(omitUndefined({ percent: toNumber(mul(impactRatio(impact.value), ratio(100))), of: impact.of })) ?? ''
+  )
 }
 
 function timeValue(phase: Phase, { zone, isAssumed }: Clock): string {
@@ -33,18 +35,18 @@ function timeValue(phase: Phase, { zone, isAssumed }: Clock): string {
 
 export function valuesOf(incident: Incident, reader: Reader): Values {
   const times = incident.phases.map((phase) => timeValue(phase, reader.clock))
-  const shares = incident.phases.map(({ share }) => shareValue(share))
-  const hasOneShare = new Set(shares).size === 1
-  const phases = hasOneShare ? times : times.map((time, at) => `${time} ${shares[at]}`.trim())
+  const impacts = incident.phases.map(({ share }) => impactValue(share))
+  const hasOneImpact = new Set(impacts).size === 1
+  const phases = hasOneImpact ? times : times.map((time, at) => `${time} ${impacts[at]}`.trim())
   return {
     name: serviceOf(incident, reader),
     // Sending the form would turn a last sign of trouble into an end.
     when: hasTimes(incident, reader.now) ? phases.join('; ') : '',
-    share: hasOneShare ? shares[0] : '',
+    share: hasOneImpact ? impacts[0] : '',
   }
 }
 
-export const hasUnknownShare = ({ phases }: Incident): boolean => phases.some(({ share }) => share === null)
+export const hasUnknownImpact = ({ phases }: Incident): boolean => phases.some(({ share }) => share === null)
 
 /** Stands for a text that a form has shown. What was left alone mustn't undo what somebody else has changed meanwhile. */
 export const checksum = (value = ''): string => crc32(clean(value).trim()).toString(36)

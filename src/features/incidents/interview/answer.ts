@@ -9,13 +9,14 @@ import { subcommand } from '../../../core/subcommand.ts'
 import type { Assumed, Interview } from '../../../core/thread.ts'
 import { maskSecrets } from '../../../lib/format/secrets.ts'
 import { quoted, Refusal } from '../../../lib/refusal.ts'
-import type { Edit, Figures, Incident, Line, Named } from '../../../store/record.ts'
+import type { Edit, Entry, Figures, Incident, Named } from '../../../store/record.ts'
 import { DAY_MS, dateOf } from '../../../values/time.ts'
 import { timeText } from '../../../values/time-text.ts'
 import { askFirst, NO } from '../../record/change.ts'
+import { editsOf, type Turn } from '../../record/confirmation.ts'
 import { figuresText, incidentName } from '../../record/describe.ts'
-import { lineTitle } from '../../record/line-kinds.ts'
-import { mayWriteLine } from '../../record/permissions.ts'
+import { entryTitle } from '../../record/entry-kinds.ts'
+import { mayWriteEntry } from '../../record/permissions.ts'
 import { checkTimes, inSequence } from '../../record/phases.ts'
 import { untilSaved } from '../../record/races.ts'
 import {
@@ -27,21 +28,20 @@ import {
   sloOf,
   threadReview,
 } from '../../record/reader.ts'
-import { editsOf, type Turn } from '../../record/receipt.ts'
 import { isOutdated } from '../../record/refs.ts'
 import { added, changed, newIncident, originOf } from '../../record/rows.ts'
-import { largerShare, mayOverlap, spellOf, startOf } from '../../record/size.ts'
+import { largerImpact, mayOverlap, spellOf, startOf } from '../../record/size.ts'
 import { ownSlos, usualSlos } from '../../slos/choose.ts'
 import { owners } from '../actions/parse/action.ts'
 import { readActions } from '../actions/read.ts'
-import { planEdit, revisionReceipt } from '../edit.ts'
+import { planEdit, revisionConfirmation } from '../edit.ts'
+import type { EntryDraft } from '../entries/drafts.ts'
+import { saysNothing } from '../entries/parse/labels.ts'
+import { revisedEntry } from '../entries/revise.ts'
+import { addedEntry, checkRoom, LONGEST_ENTRY, saveEntries } from '../entries/save.ts'
 import { revise, revisionSummary, saveRevision, UNSURE } from '../figure-edits.ts'
 import { findIncident } from '../find.ts'
 import { actionsText } from '../forms/actions-box.ts'
-import type { LineDraft } from '../lines/drafts.ts'
-import { saysNothing } from '../lines/parse/labels.ts'
-import { revisedLine } from '../lines/revise.ts'
-import { addedLine, checkRoom, LONGEST_LINE, saveLines } from '../lines/save.ts'
 import { type Affected, affectedBy } from '../log/affected.ts'
 import { covers } from '../log/known.ts'
 import { reviewFor } from '../log/review-for.ts'
@@ -49,7 +49,7 @@ import { NOTE_EXAMPLE } from '../options.ts'
 import { NOTHING_SAVED, withOpenFigure } from './ask.ts'
 import { answeredPhases, assumable, moveTo, phaseOnDay } from './phases.ts'
 import { countedIncidents } from './questions.ts'
-import { ANSWERS, type Answers, readAssigned, readTold, type Told } from './told.ts'
+import { ANSWERS, type Answers, readAssigned, readStated, type Stated } from './stated.ts'
 
 /** A review as a change would leave it, with that change's edits. */
 interface Planned {
@@ -58,14 +58,14 @@ interface Planned {
   readonly edits: readonly Edit[]
 }
 
-/** The lines that the answers add. */
-export function draftsIn({ cause, fix, tried, unsorted, actions }: Answers, turn: Turn): LineDraft[] {
+/** The entries that the answers add. */
+export function draftsIn({ cause, fix, tried, unsorted, actions }: Answers, turn: Turn): EntryDraft[] {
   const worded = Object.entries({ cause: [cause], tried: [tried], fix: [fix], unsorted: unsorted?.split('\n') ?? [] })
   const drafts = [
-    ...worded.flatMap(([kind, all]) => compact(all).map((words) => ({ kind: kind as Line['kind'], text: words }))),
+    ...worded.flatMap(([kind, all]) => compact(all).map((words) => ({ kind: kind as Entry['kind'], text: words }))),
     ...readActions(actions ?? '', turn).map((action) => ({ kind: 'action' as const, ...action })),
   ]
-  const long = drafts.find((draft) => draft.text.length > LONGEST_LINE)
+  const long = drafts.find((draft) => draft.text.length > LONGEST_ENTRY)
   const field = long?.kind === 'action' ? 'actions' : long?.kind
   if (long) throw new Refusal('too-long', 'An entry can have 1,000 characters. Shorten it.', NOTE_EXAMPLE, [], field)
   return drafts
@@ -74,7 +74,7 @@ export function draftsIn({ cause, fix, tried, unsorted, actions }: Answers, turn
 }
 
 /** Another day moves both of its edges. A button or a form that was made for other figures may only fill in what's unknown. */
-function namedIn({ day, half, start, end, length, share }: Told, { incident }: Answers, known: Incident): Named[] {
+function namedIn({ day, half, start, end, length, share }: Stated, { incident }: Answers, known: Incident): Named[] {
   if (isOutdated(incident, known)) return ['unknown']
   const moves = (day ?? half) !== undefined
   const hasEnd = (end ?? length) !== undefined
@@ -91,31 +91,31 @@ async function planKnown(
   known: Incident,
   seen: SeenReview,
   answers: Answers,
-  told: Told,
+  stated: Stated,
   turn: Turn,
 ): Promise<Planned> {
   const { name } = answers
-  const phases = inSequence(answeredPhases(known, told, turn.clock))
+  const phases = inSequence(answeredPhases(known, stated, turn.clock))
   // A guest's report counts beyond its thread once a member has stated its figures, even the same ones.
-  const vouches = isGuests(known) && (told.day ?? told.share) !== undefined && !(await isGuest(turn.context.asker))
+  const vouches = isGuests(known) && (stated.day ?? stated.share) !== undefined && !(await isGuest(turn.context.asker))
   const values = {
     ...((vouches || !isDeepStrictEqual(phases, known.phases)) && { phases }),
     ...(name && known.slo === null && affectedBy({ name }, known, turn)),
   }
   if (Object.keys(values).length === 0) return { seen, incident: known, edits: [] }
   const same = seen.incidents.filter((each) => isDeepStrictEqual(each.phases, known.phases))
-  const revised = await Promise.all(same.map((each) => revise(each, values, turn, namedIn(told, answers, known))))
-  const move = moveTo(told, known, turn.clock)
-  const lines = seen.lines.map((line) => {
-    const isOfIt = line.happenedAt !== null && Math.abs(line.happenedAt - startOf(known)) < DAY_MS / 2
-    return isOfIt && mayWriteLine(line, turn, seen.incidents)
-      ? { ...line, happenedAt: move(line.happenedAt as number) }
-      : line
+  const revised = await Promise.all(same.map((each) => revise(each, values, turn, namedIn(stated, answers, known))))
+  const move = moveTo(stated, known, turn.clock)
+  const entries = seen.entries.map((entry) => {
+    const isOfIt = entry.happenedAt !== null && Math.abs(entry.happenedAt - startOf(known)) < DAY_MS / 2
+    return isOfIt && mayWriteEntry(entry, turn, seen.incidents)
+      ? { ...entry, happenedAt: move(entry.happenedAt as number) }
+      : entry
   })
-  const moved = seen.lines.flatMap((line, at) =>
-    line.happenedAt === lines[at]?.happenedAt ? [] : changed('line', line, lines[at] as Line),
+  const moved = seen.entries.flatMap((entry, at) =>
+    entry.happenedAt === entries[at]?.happenedAt ? [] : changed('line', entry, entries[at] as Entry),
   )
-  return { seen: { ...seen, lines }, incident: { ...known, ...values }, edits: [...revised.flat(), ...moved] }
+  return { seen: { ...seen, entries }, incident: { ...known, ...values }, edits: [...revised.flat(), ...moved] }
 }
 
 function affectedFor({ name }: Answers, turn: Turn): Affected {
@@ -124,10 +124,10 @@ function affectedFor({ name }: Answers, turn: Turn): Affected {
   return affectedBy({ name: meant }, undefined, turn)
 }
 
-/** Whether people have stated no time and no share beyond those of the incident. */
+/** Whether people have stated no time and no impact beyond those of the incident. */
 function addsNothing(figures: Figures, recorded: Incident, now: number): boolean {
-  const largest = recorded.phases.map((phase) => spellOf(phase).share).reduce(largerShare)
-  const isNoLarger = figures.phases.every(({ share }) => !share || largerShare(largest, share.value) === largest)
+  const largest = recorded.phases.map((phase) => spellOf(phase).share).reduce(largerImpact)
+  const isNoLarger = figures.phases.every(({ share }) => !share || largerImpact(largest, share.value) === largest)
   return isNoLarger && covers(recorded, figures, now)
 }
 
@@ -144,13 +144,13 @@ async function findRecorded(figures: Figures, on: Affected, turn: Turn): Promise
   )
 }
 
-async function planFirst(own: SeenReview | undefined, answers: Answers, told: Told, turn: Turn): Promise<Planned> {
+async function planFirst(own: SeenReview | undefined, answers: Answers, stated: Stated, turn: Turn): Promise<Planned> {
   const { id, edits } = await reviewFor(own, turn)
-  const seen = own ?? ({ review: edits[0]?.after, incidents: [], lines: [] } as SeenReview)
-  if (!told.day && (told.share ?? told.detected ?? told.length))
+  const seen = own ?? ({ review: edits[0]?.after, incidents: [], entries: [] } as SeenReview)
+  if (!stated.day && (stated.share ?? stated.detected ?? stated.length))
     throw new Refusal('bad-when', 'Which day was it? I need that first.', NOTE_EXAMPLE, [], 'when')
-  if (!told.day) return { seen, incident: undefined, edits }
-  const phases = inSequence(answeredPhases({ phases: [phaseOnDay(told.day, turn.clock)] }, told, turn.clock))
+  if (!stated.day) return { seen, incident: undefined, edits }
+  const phases = inSequence(answeredPhases({ phases: [phaseOnDay(stated.day, turn.clock)] }, stated, turn.clock))
   const figures: Figures = { phases, failed: null, counts: 'yes' }
   checkTimes(figures, turn.now)
   const on = affectedFor(answers, turn)
@@ -164,11 +164,11 @@ async function planFirst(own: SeenReview | undefined, answers: Answers, told: To
 
 function assignmentEdits(answers: Answers, seen: SeenReview, turn: Turn): Edit[] {
   const byAction = Map.groupBy(readAssigned(answers), ({ id }) => id)
-  return seen.lines.flatMap((line) => {
-    const all = byAction.get(line.id)
+  return seen.entries.flatMap((entry) => {
+    const all = byAction.get(entry.id)
     const who = all?.findLast(({ owner }) => owner)?.owner
     const change = { owner: who && owners.read(who, turn.context), due: all?.findLast(({ due }) => due)?.due }
-    return all ? revisedLine(line, change, seen, turn) : []
+    return all ? revisedEntry(entry, change, seen, turn) : []
   })
 }
 
@@ -176,32 +176,32 @@ async function plan(answers: Answers, call: Call, turn: Turn): Promise<Planned> 
   const named = answers.incident && (await findIncident(answers, call, turn, { isChange: true }))
   const own = named ? await loadReview(turn, named.review) : await threadReview(turn)
   const known = named || countedIncidents(own).at(-1)
-  const told = readTold(answers, turn.clock)
+  const stated = readStated(answers, turn.clock)
   const { seen, incident, edits } =
-    known && own ? await planKnown(known, own, answers, told, turn) : await planFirst(own, answers, told, turn)
+    known && own ? await planKnown(known, own, answers, stated, turn) : await planFirst(own, answers, stated, turn)
   const after = { ...seen, incidents: compact([incident]) }
-  const detection = told.detected ? await planEdit({ detected: told.detected }, undefined, after, call, turn) : []
+  const detection = stated.detected ? await planEdit({ detected: stated.detected }, undefined, after, call, turn) : []
   const happenedAt = editsOf('line', { edits: detection })[0]?.after?.happenedAt ?? null
   const words = happenedAt !== null && maskSecrets(answers.noticed ?? '')
-  const event: Maybe<LineDraft> = words && { kind: 'timeline', text: words, happenedAt, role: 'detected' }
-  const lines = compact<LineDraft>([event, ...draftsIn(answers, turn)])
-    .filter((draft) => !seen.lines.some(({ kind, text }) => kind === draft.kind && text === draft.text))
-    .map((draft) => addedLine(draft, seen, turn))
-  checkRoom(lines, seen)
+  const event: Maybe<EntryDraft> = words && { kind: 'timeline', text: words, happenedAt, role: 'detected' }
+  const entries = compact<EntryDraft>([event, ...draftsIn(answers, turn)])
+    .filter((draft) => !seen.entries.some(({ kind, text }) => kind === draft.kind && text === draft.text))
+    .map((draft) => addedEntry(draft, seen, turn))
+  checkRoom(entries, seen)
   return {
     seen,
     incident,
-    edits: [...lines, ...assignmentEdits(answers, seen, turn), ...editsOf('line', { edits: detection }), ...edits],
+    edits: [...entries, ...assignmentEdits(answers, seen, turn), ...editsOf('line', { edits: detection }), ...edits],
   }
 }
 
-/** A receipt for figures only counts the lines that came with them, and people have to see what each became. */
-export function linesText(lines: readonly Line[], turn: Turn): string {
-  const actions = lines.filter(({ kind }) => kind === 'action')
-  const others = lines.flatMap(({ kind, text, happenedAt, role }) => {
+/** A confirmation for figures only counts the entries that came with them, and people have to see what each became. */
+export function entriesText(entries: readonly Entry[], turn: Turn): string {
+  const actions = entries.filter(({ kind }) => kind === 'action')
+  const others = entries.flatMap(({ kind, text, happenedAt, role }) => {
     if (happenedAt && (kind === 'detected' || role === 'detected'))
       return `Noticed ${timeText(happenedAt, turn.clock)}.`
-    return ['cause', 'tried', 'fix'].includes(kind) ? `${lineTitle(kind)}: ${quoted(text)}.` : []
+    return ['cause', 'tried', 'fix'].includes(kind) ? `${entryTitle(kind)}: ${quoted(text)}.` : []
   })
   return compact([...new Set(others), actions.length > 0 && actionsText(actions, turn)]).join(' ')
 }
@@ -223,16 +223,16 @@ async function save({ incident, edits: planned }: Planned, turn: Turn): Promise<
     const detection =
       fresh.length > 1 &&
       !fresh.some(({ role }) => role === 'detected') &&
-      linesText(
+      entriesText(
         fresh.filter(({ kind }) => kind === 'detected'),
         turn,
       )
-    return withParts(await saveLines(edits, turn), caveat(detection))
+    return withParts(await saveEntries(edits, turn), caveat(detection))
   }
-  const words = linesText(fresh, turn)
-  if (fresh.some((line) => line.text !== '') && (await isGuest(turn.context.asker)))
+  const words = entriesText(fresh, turn)
+  if (fresh.some((entry) => entry.text !== '') && (await isGuest(turn.context.asker)))
     throw await askFirst({ edits, summary: 'keep that in the review' }, turn, `Should I keep that? ${words}`)
-  return withParts(await revisionReceipt(await saveRevision(edits, turn), turn), caveat(words))
+  return withParts(await revisionConfirmation(await saveRevision(edits, turn), turn), caveat(words))
 }
 
 /** Keeps the words of a message, and asks whether its figures are the outage's. */

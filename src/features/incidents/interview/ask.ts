@@ -8,17 +8,17 @@ import { type Button, compact, type Reply, text } from '../../../core/reply.ts'
 import { subcommand } from '../../../core/subcommand.ts'
 import type { Interview } from '../../../core/thread.ts'
 import { oneLine, shortened } from '../../../lib/format/text.ts'
-import type { LineKind } from '../../../store/line-groups.ts'
+import type { EntryKind } from '../../../store/entry-groups.ts'
 import { yesOrNo } from '../../../values/choice.ts'
 import { shortTimeText } from '../../../values/time-text.ts'
+import type { Turn } from '../../record/confirmation.ts'
 import { figuresText, incidentName } from '../../record/describe.ts'
 import { loadReview, type SeenReview } from '../../record/reader.ts'
-import type { Turn } from '../../record/receipt.ts'
-import { lacksShare } from '../../record/size.ts'
+import { lacksImpact } from '../../record/size.ts'
 import { reviewFormCall } from '../buttons.ts'
 import { detectionOf } from '../detection.ts'
-import { lineText } from '../lines/json.ts'
-import { actionCall } from '../lines/names.ts'
+import { entryText } from '../entries/json.ts'
+import { actionCall } from '../entries/names.ts'
 import { freeText } from '../options.ts'
 import { countedIncidents, isOnFigures, missingOf, type Question, type Topic } from './questions.ts'
 
@@ -44,7 +44,7 @@ export function questionButtons(asked: Question, context: Context): Button[] {
   ])
 }
 
-/** Where Nines doesn't lead, a receipt still asks for a figure that its outage lacks, since deploys wait for that. */
+/** Where Nines doesn't lead, a confirmation still asks for a figure that its outage lacks, since deploys wait for that. */
 export async function withOpenFigure(reply: Reply, turn: Turn): Promise<Reply> {
   const review = leadsReviews(turn.context) ? undefined : reply.thread?.review
   const seen = review ? await loadReview(turn, review) : undefined
@@ -67,19 +67,19 @@ const MOST_LINES = 8
 
 /** The whole record in a few lines, for people to check. */
 export function recordText(seen: SeenReview, interview: Interview, turn: Turn): string {
-  const { incidents, lines } = seen
-  function labelled(label: string, kind: LineKind): string {
-    const all = lines
-      .filter((line) => line.kind === kind)
-      .map((line) => ({ ...line, text: shortened(oneLine(line.text), LONGEST_LINE) }))
-      .map((line) => (kind === 'action' ? lineText(line, turn) : line.text))
+  const { incidents, entries } = seen
+  function labelled(label: string, kind: EntryKind): string {
+    const all = entries
+      .filter((entry) => entry.kind === kind)
+      .map((entry) => ({ ...entry, text: shortened(oneLine(entry.text), LONGEST_LINE) }))
+      .map((line) => (kind === 'action' ? entryText(line, turn) : line.text))
     const more = all.length > MOST_LINES && `${all.length - MOST_LINES} more`
     return `${label}: ${compact([...all.slice(0, MOST_LINES), more]).join('; ') || 'not given'}`
   }
   const assumed = missingOf(seen, interview, turn).flatMap(({ topic, incident }) =>
-    topic === 'share' && incident && lacksShare(incident) ? [] : (ASSUMED[topic] ?? []),
+    topic === 'share' && incident && lacksImpact(incident) ? [] : (ASSUMED[topic] ?? []),
   )
-  const detected = detectionOf({ incidents, all: incidents, lines })
+  const detected = detectionOf({ incidents, all: incidents, entries })
   return [
     "That's all my questions. Tell me if anything here is wrong or missing.",
     ...incidents.map((each) => `Outage ${incidentName(each, turn)}: ${figuresText(each, turn.clock)}`),

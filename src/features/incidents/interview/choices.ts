@@ -1,28 +1,28 @@
-// Finds the likely answers to a review's questions, for their buttons. Most come from the review's own lines.
+// Finds the likely answers to a review's questions, for their buttons. Most come from the review's own entries.
 
 import { type Arguments, type Choice, sloCall } from '../../../core/call.ts'
 import { compact } from '../../../core/reply.ts'
 import { capitalized } from '../../../lib/format/text.ts'
-import type { Incident, Line } from '../../../store/record.ts'
+import type { Entry, Incident } from '../../../store/record.ts'
 import { todayOf, weekdayText } from '../../../values/day.ts'
 import { dueText, lastDayIn } from '../../../values/due-day.ts'
-import { GOOD } from '../../../values/outage/share.ts'
+import { GOOD } from '../../../values/outage/impact.ts'
 import { exact } from '../../../values/scan/numbers.ts'
 import { rivalsFor } from '../../../values/slo-names.ts'
 import { DAY_MS, dateOf } from '../../../values/time.ts'
 import { clockText } from '../../../values/time-text.ts'
 import { isShare, valuesIn } from '../../../values/values.ts'
-import type { Turn } from '../../record/receipt.ts'
+import type { Turn } from '../../record/confirmation.ts'
 import { shownRefOf } from '../../record/refs.ts'
 import { isExact, lacksEnd, sizeOf, startOf } from '../../record/size.ts'
 import { ownSlos, usualSlos } from '../../slos/choose.ts'
 import { FEW_SLOS } from '../../slos/meant.ts'
 import { possibleOwners } from '../actions/parse/owner.ts'
 import { knownWords } from '../actions/read.ts'
+import { entryRef } from '../entries/names.ts'
 import { utcText } from '../instants.ts'
-import { lineRef } from '../lines/names.ts'
-import { sharesIn } from '../paste/read.ts'
-import { type ShareFrom, steppedPhases } from '../paste/shares.ts'
+import { type ImpactFrom, steppedPhases } from '../paste/impacts.ts'
+import { impactsIn } from '../paste/read.ts'
 import { cuesOf, START } from '../timeline/cues.ts'
 import type { TimedLine } from '../timeline/instants.ts'
 import { lineLabel } from '../timeline/timeline.ts'
@@ -31,7 +31,7 @@ import { moveTo } from './phases.ts'
 /** What a question is about. Before anybody has given a day, there's no incident. */
 export interface Subject<I = Incident> {
   readonly incident: I
-  readonly lines: readonly Line[]
+  readonly entries: readonly Entry[]
   /** The review's. */
   readonly zone: string
   readonly turn: Turn
@@ -50,8 +50,8 @@ const edit = (label: string, incident: Incident, values: Arguments<'slo', 'edit'
   call: sloCall('edit', { ...values, incident: shownRefOf(incident), asks: 'yes' }),
 })
 
-const eventsOf = (lines: readonly Line[]): TimedLine[] =>
-  lines
+const eventsOf = (entries: readonly Entry[]): TimedLine[] =>
+  entries
     .flatMap(({ kind, text, happenedAt }) => (kind !== 'detected' && happenedAt ? { at: happenedAt, text } : []))
     .toSorted((a, b) => a.at - b.at)
 
@@ -82,11 +82,11 @@ export const halfChoices = ({ incident, turn: { clock } }: Subject): Choice[] =>
     return answer(clockText(start, clock.zone), incident, { half })
   })
 
-export function startChoices({ incident, lines, zone }: Subject): Choice[] {
+export function startChoices({ incident, entries, zone }: Subject): Choice[] {
   const nth = incident.phases.findIndex((phase) => phase.kind === 'timed' && phase.lacksStart)
   const phase = incident.phases[nth]
   if (phase?.kind !== 'timed') return []
-  return eventsOf(lines)
+  return eventsOf(entries)
     .filter(
       ({ at }) => at > phase.start - DAY_MS / 2 && at <= phase.start && !(phase.ending === 'known' && at === phase.end),
     )
@@ -94,13 +94,13 @@ export function startChoices({ incident, lines, zone }: Subject): Choice[] {
     .map((line) => edit(lineLabel(line, zone), incident, { start: utcText(line.at), phase: `${nth + 1}` }))
 }
 
-export function endChoices({ incident, lines, zone, turn }: Subject): Choice[] {
+export function endChoices({ incident, entries, zone, turn }: Subject): Choice[] {
   const nth = incident.phases.findIndex((phase) => phase.kind === 'timed' && phase.ending !== 'known')
   const open = incident.phases[nth]
   if (open?.kind !== 'timed') return []
   const phase = `${nth + 1}`
   const mayBeDown = turn.now - open.end < DAY_MS
-  const choices = eventsOf(lines)
+  const choices = eventsOf(entries)
     .filter(({ at }) => at >= open.end && at > open.start)
     .toSorted((a, b) => cuesOf(b.text).end - cuesOf(a.text).end || b.at - a.at)
     .slice(0, MOST_CHOICES - Number(mayBeDown))
@@ -109,33 +109,33 @@ export function endChoices({ incident, lines, zone, turn }: Subject): Choice[] {
   return mayBeDown ? [...choices, edit('Still down', incident, { end: 'running', phase })] : choices
 }
 
-/** The shares in lines that tell of trouble, each from its line's time on. */
-function sharesOver(events: readonly TimedLine[]): ShareFrom[] {
+/** The impacts in entries that tell of trouble, each from its entry's time on. */
+function impactsOver(events: readonly TimedLine[]): ImpactFrom[] {
   const all = events.flatMap(({ at, text }) => {
-    const [share, other] = valuesIn(text).filter(isShare)
+    const [impact, other] = valuesIn(text).filter(isShare)
     const isOfTrouble = cuesOf(text).start >= START.symptom || cuesOf(text).still
-    const isFailed = share && !other && share.value > 0 && share.value <= 1 && !GOOD.test(text)
-    return isOfTrouble && isFailed ? { at, percent: Number(exact(100 * share.value)) } : []
+    const isFailed = impact && !other && impact.value > 0 && impact.value <= 1 && !GOOD.test(text)
+    return isOfTrouble && isFailed ? { at, percent: Number(exact(100 * impact.value)) } : []
   })
   return all.filter(({ percent }, nth) => percent !== all[nth - 1]?.percent)
 }
 
 /** Such as "100%, then 10%". */
-function stepsChoice(incident: Incident, steps: readonly ShareFrom[]): Choice[] {
+function stepsChoice(incident: Incident, steps: readonly ImpactFrom[]): Choice[] {
   const isFew = steps.length > 1 && steps.length <= MOST_CHOICES + 1
   const stepped = isFew ? steppedPhases(incident.phases, steps) : undefined
   if (!stepped?.every(isExact)) return []
-  const shares = steps.map(({ percent }) => `${percent}%`)
-  const written = stepped.map(({ start, end }, nth) => `${utcText(start)} to ${utcText(end)} ${shares[nth]}`)
-  return [edit(shares.join(', then '), incident, { phases: written.join('; ') })]
+  const impacts = steps.map(({ percent }) => `${percent}%`)
+  const written = stepped.map(({ start, end }, nth) => `${utcText(start)} to ${utcText(end)} ${impacts[nth]}`)
+  return [edit(impacts.join(', then '), incident, { phases: written.join('; ') })]
 }
 
-export function shareChoices({ incident, lines }: Subject): Choice[] {
-  const steps = sharesOver(eventsOf(lines))
-  const inLines = sharesIn(lines.map(({ text }) => text)).flatMap((share) => valuesIn(share)[0]?.value ?? [])
-  const percents = [...inLines.map((value) => 100 * value), ...steps.map(({ percent }) => percent)]
-  const told = percents.map((percent) => `${Number(percent.toPrecision(3))}%`)
-  const named = [...new Set(told)].filter((share) => share !== '100%').slice(0, MOST_CHOICES - 1)
+export function impactChoices({ incident, entries }: Subject): Choice[] {
+  const steps = impactsOver(eventsOf(entries))
+  const inEntries = impactsIn(entries.map(({ text }) => text)).flatMap((impact) => valuesIn(impact)[0]?.value ?? [])
+  const percents = [...inEntries.map((value) => 100 * value), ...steps.map(({ percent }) => percent)]
+  const stated = percents.map((percent) => `${Number(percent.toPrecision(3))}%`)
+  const named = [...new Set(stated)].filter((impact) => impact !== '100%').slice(0, MOST_CHOICES - 1)
   const choices = named.map((share) => answer(share, incident, { share }))
   return [...stepsChoice(incident, steps), ...choices, answer('All failed', incident, { share: '100%' })]
 }
@@ -149,9 +149,9 @@ export function sloChoices({ incident, turn }: Subject): Choice[] {
 }
 
 /** The names and the day in an action's own words, if they weren't clear enough to save. */
-export function actionChoices(action: Line, turn: Turn): Choice[] {
+export function actionChoices(action: Entry, turn: Turn): Choice[] {
   const { clock } = turn
-  const line = lineRef(action)
+  const line = entryRef(action)
   if (action.owner === null)
     return possibleOwners(action.text, knownWords(turn)).map((owner) => ({
       label: owner,
@@ -164,9 +164,9 @@ export function actionChoices(action: Line, turn: Turn): Choice[] {
 }
 
 /** The first events of the outage, since one of them may be how people learned of it. */
-export function detectionChoices({ incident, lines, zone, turn }: Subject): Choice[] {
+export function detectionChoices({ incident, entries, zone, turn }: Subject): Choice[] {
   const end = lacksEnd(incident, turn.now) ? Infinity : (incident.endsAt ?? Infinity)
-  return eventsOf(lines.filter(({ kind, role }) => kind === 'timeline' && role !== 'end'))
+  return eventsOf(entries.filter(({ kind, role }) => kind === 'timeline' && role !== 'end'))
     .filter(({ at }) => at > startOf(incident) && at < end)
     .slice(0, 2)
     .map((line) => answer(lineLabel(line, zone), incident, { detected: utcText(line.at) }))

@@ -1,7 +1,7 @@
-// Puts the answers on an outage's day, times and share into its phases. Whatever nobody has said stays open, and it's all pure.
+// Puts the answers on an outage's day, times and impact into its phases. Whatever nobody has said stays open, and it's all pure.
 
 import type { Assumed } from '../../../core/thread.ts'
-import type { Figures, Phase, Share, TimedPhase, UntimedPhase } from '../../../store/record.ts'
+import type { Figures, Impact, Phase, TimedPhase, UntimedPhase } from '../../../store/record.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { dateOf, localOf } from '../../../values/time.ts'
 import type { Clock } from '../../../values/types.ts'
@@ -11,13 +11,13 @@ import { retimed } from '../corrected-phases.ts'
 
 type Phases = Pick<Figures, 'phases'>
 
-export interface ToldFigures {
+export interface StatedFigures {
   readonly day?: Temporal.PlainDate | undefined
   readonly half?: 'am' | 'pm' | undefined
   readonly start?: Ms | undefined
   readonly end?: Ms | undefined
   readonly length?: Ms | undefined
-  readonly share?: Share | undefined
+  readonly share?: Impact | undefined
 }
 
 /** An outage of which only the day is known. */
@@ -42,7 +42,7 @@ export const assumable = (outage: Phases, { zone }: Clock): Required<Assumed> =>
 })
 
 /** Returns where each of the outage's times goes if it was on that day, and in that half of it. */
-export function moveTo({ day, half }: ToldFigures, outage: Phases, clock: Clock): (at: Ms) => Ms {
+export function moveTo({ day, half }: StatedFigures, outage: Phases, clock: Clock): (at: Ms) => Ms {
   const days = day ? dateOf(startOf(outage), clock.zone).until(day).days : 0
   const isOtherHalf = half !== undefined && half !== assumable(outage, clock).half
   const hours = isOtherHalf ? { am: -12, pm: 12 }[half] : 0
@@ -60,7 +60,7 @@ function withEdges(phase: TimedPhase, start: Ms | undefined, end: Ms | undefined
   }
 }
 
-type Times = Pick<ToldFigures, 'start' | 'end' | 'length'>
+type Times = Pick<StatedFigures, 'start' | 'end' | 'length'>
 
 function statedTimes(phase: Phase): Times {
   if (phase.kind !== 'timed') return { length: phase.length ?? undefined }
@@ -68,15 +68,15 @@ function statedTimes(phase: Phase): Times {
 }
 
 /** Two of its start, its end and its length give the third. */
-function completedTimes(known: Times, told: Times): Times {
-  const { start = known.start, end = known.end, length = known.length } = told
+function completedTimes(known: Times, stated: Times): Times {
+  const { start = known.start, end = known.end, length = known.length } = stated
   if (length === undefined) return { start, end }
-  if (start !== undefined) return { start, end: told.end ?? start + length, length }
+  if (start !== undefined) return { start, end: stated.end ?? start + length, length }
   return { start: end === undefined ? undefined : end - length, end, length }
 }
 
-function withTimes(phase: Phase, told: ToldFigures): Phase {
-  const { start, end, length } = completedTimes(statedTimes(phase), told)
+function withTimes(phase: Phase, stated: StatedFigures): Phase {
+  const { start, end, length } = completedTimes(statedTimes(phase), stated)
   if (phase.kind === 'timed') return withEdges(phase, start, end)
   const edge = start ?? end
   if (edge === undefined) return length === undefined ? phase : { ...phase, length }
@@ -87,17 +87,17 @@ function withTimes(phase: Phase, told: ToldFigures): Phase {
   )
 }
 
-/** A start is the first phase's, and an end the last one's. A share is for those that lack one, or else for all. */
-export function answeredPhases(outage: Phases, told: ToldFigures, clock: Clock): Phase[] {
-  const move = moveTo(told, outage, clock)
-  const lacksShare = outage.phases.some(({ share }) => share === null)
+/** A start is the first phase's, and an end the last one's. An impact is for those that lack one, or else for all. */
+export function answeredPhases(outage: Phases, stated: StatedFigures, clock: Clock): Phase[] {
+  const move = moveTo(stated, outage, clock)
+  const lacksImpact = outage.phases.some(({ share }) => share === null)
   const last = outage.phases.length - 1
   return outage.phases.map((old, at) => {
     const moved =
-      old.kind === 'timed' ? retimed(old, move) : { ...old, ...(told.day && { day: noonOf(told.day, clock) }) }
-    const times = { start: at === 0 ? told.start : undefined, end: at === last ? told.end : undefined }
-    const phase = withTimes(moved, { ...times, length: last === 0 ? told.length : undefined })
-    const keepsShare = lacksShare && phase.share !== null
-    return told.share && !keepsShare ? { ...phase, share: told.share } : phase
+      old.kind === 'timed' ? retimed(old, move) : { ...old, ...(stated.day && { day: noonOf(stated.day, clock) }) }
+    const times = { start: at === 0 ? stated.start : undefined, end: at === last ? stated.end : undefined }
+    const phase = withTimes(moved, { ...times, length: last === 0 ? stated.length : undefined })
+    const keepsImpact = lacksImpact && phase.share !== null
+    return stated.share && !keepsImpact ? { ...phase, share: stated.share } : phase
   })
 }

@@ -4,13 +4,13 @@ import type { Choice } from '../../../core/call.ts'
 import type { Maybe } from '../../../core/reply.ts'
 import type { Assumed, Interview } from '../../../core/thread.ts'
 import { quoted } from '../../../lib/refusal.ts'
-import type { LineKind } from '../../../store/line-groups.ts'
-import type { Incident, Line } from '../../../store/record.ts'
+import type { EntryKind } from '../../../store/entry-groups.ts'
+import type { Entry, Incident } from '../../../store/record.ts'
 import { rivalsFor } from '../../../values/slo-names.ts'
 import { dayText } from '../../../values/time.ts'
+import type { Turn } from '../../record/confirmation.ts'
 import type { SeenReview } from '../../record/reader.ts'
-import type { Turn } from '../../record/receipt.ts'
-import { lacksShare, startOf } from '../../record/size.ts'
+import { lacksImpact, startOf } from '../../record/size.ts'
 import { usualSlos } from '../../slos/choose.ts'
 import { detectionOf } from '../detection.ts'
 import { whichRivalText } from '../rivals.ts'
@@ -20,8 +20,8 @@ import {
   detectionChoices,
   endChoices,
   halfChoices,
+  impactChoices,
   type Subject,
-  shareChoices,
   sloChoices,
   startChoices,
 } from './choices.ts'
@@ -35,11 +35,11 @@ export interface Question {
   /** What the thread remembers it by. */
   readonly key: string
   readonly words: string
-  /** Finding them may read every line, so that's only done for the question that's asked. */
+  /** Finding them may read every entry, so that's only done for the question that's asked. */
   choices(): readonly Choice[]
   /** What it's about. */
   readonly incident?: Incident | undefined
-  readonly action?: Line
+  readonly action?: Entry
 }
 
 interface Asking extends Subject {
@@ -55,7 +55,7 @@ interface Row {
   choices?(subject: Subject): Choice[]
 }
 
-const lacks = ({ lines }: Subject, kind: LineKind): boolean => !lines.some((line) => line.kind === kind)
+const lacks = ({ entries }: Subject, kind: EntryKind): boolean => !entries.some((entry) => entry.kind === kind)
 
 const lacksTimes = ({ incident, turn }: Subject): boolean => !hasStart(incident) && !hasEnd(incident, turn.now)
 
@@ -72,8 +72,8 @@ function sloQuestion({ incident: { service }, turn: { slos, viewer } }: Subject)
   return usualSlos(slos, viewer.place).length > 1 ? 'Which service was it?' : 'Does it count against an SLO here?'
 }
 
-function lacksDetection({ incident, incidents, lines }: Asking): boolean {
-  return hasStart(incident) && !detectionOf({ incidents, all: incidents, lines })
+function lacksDetection({ incident, incidents, entries }: Asking): boolean {
+  return hasStart(incident) && !detectionOf({ incidents, all: incidents, entries })
 }
 
 const ROWS: readonly Row[] = [
@@ -100,10 +100,10 @@ const ROWS: readonly Row[] = [
   {
     topic: 'share',
     ask: ({ incident, isAssumed }) =>
-      lacksShare(incident)
+      lacksImpact(incident)
         ? 'What share of requests failed?'
         : isAssumed('share') && 'Did all requests fail, or what share of them?',
-    choices: shareChoices,
+    choices: impactChoices,
   },
   { topic: 'cause', ask: (asking) => lacks(asking, 'cause') && 'What caused it?' },
   { topic: 'fix', ask: (asking) => lacks(asking, 'fix') && 'What fixed it?' },
@@ -121,7 +121,7 @@ const ROWS: readonly Row[] = [
 export const isOnFigures = ({ topic }: Pick<Question, 'topic'>): boolean => FIGURES.some((each) => each === topic)
 
 /** An action that lacks both gets one question for both. */
-function questionsOn(action: Line, turn: Turn): Question[] {
+function questionsOn(action: Entry, turn: Turn): Question[] {
   const task = quoted(action.text)
   const question = (topic: Topic, words: string): Question => ({
     topic,
@@ -142,21 +142,23 @@ export const countedIncidents = (seen: Pick<SeenReview, 'incidents'> | undefined
 export function missingOf(seen: SeenReview | undefined, { assumed }: Interview, turn: Turn): Question[] {
   const incidents = countedIncidents(seen)
   if (!seen || incidents.length === 0) {
-    const choices = () => dayChoices({ incident: undefined, lines: [], zone: turn.clock.zone, turn })
+    const choices = () => dayChoices({ incident: undefined, entries: [], zone: turn.clock.zone, turn })
     return [{ topic: 'day', key: 'day', words: 'Which day was the outage?', choices }]
   }
-  const { lines, review } = seen
+  const { entries, review } = seen
   function questionFor({ topic, ask, choices }: Row, incident: Incident): Question[] {
     const values = assumable(incident, turn.clock)
     const isAssumed = (what: keyof Assumed): boolean => assumed?.[what] === values[what]
-    const asking = { incident, incidents, lines, zone: review.zone, turn, isAssumed }
+    const asking = { incident, incidents, entries, zone: review.zone, turn, isAssumed }
     const words = ask(asking)
     return words ? [{ topic, key: topic, words, choices: () => choices?.(asking) ?? [], incident }] : []
   }
   const ofOutage = ROWS.flatMap((row) => incidents.flatMap((incident) => questionFor(row, incident)).slice(-1))
   return [
     ...ofOutage,
-    ...lines.filter(({ kind, isDone }) => kind === 'action' && !isDone).flatMap((action) => questionsOn(action, turn)),
+    ...entries
+      .filter(({ kind, isDone }) => kind === 'action' && !isDone)
+      .flatMap((action) => questionsOn(action, turn)),
   ]
 }
 

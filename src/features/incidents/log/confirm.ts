@@ -2,8 +2,7 @@
 
 import { type Call, sloCall } from '../../../core/call.ts'
 import { optional } from '../../../core/option.ts'
-import type { Reply } from '../../../core/reply.ts'
-import { compact } from '../../../core/reply.ts'
+import { compact, type Reply } from '../../../core/reply.ts'
 import { subcommand } from '../../../core/subcommand.ts'
 import { listText } from '../../../lib/format/text.ts'
 import { amendingRefusal, Refusal } from '../../../lib/refusal.ts'
@@ -13,14 +12,14 @@ import { yesOrNo } from '../../../values/choice.ts'
 import { readImpact } from '../../../values/outage/options.ts'
 import { findName, nameKey, rivalsFor } from '../../../values/slo-names.ts'
 import { type Draft, saveChange } from '../../record/change.ts'
+import type { Turn } from '../../record/confirmation.ts'
 import { figuresText, incidentName } from '../../record/describe.ts'
 import { mayWriteIncident } from '../../record/permissions.ts'
-import { inSequence, shareOf } from '../../record/phases.ts'
+import { impactOf, inSequence } from '../../record/phases.ts'
 import { findIncidents, openReader, sloOf } from '../../record/reader.ts'
-import type { Turn } from '../../record/receipt.ts'
 import { isOutdated, shownRefOf } from '../../record/refs.ts'
 import { changed, naming } from '../../record/rows.ts'
-import { isComplete, lacksShare, mayOverlap } from '../../record/size.ts'
+import { isComplete, lacksImpact, mayOverlap } from '../../record/size.ts'
 import { isOnAnySlo } from '../../slos/budget.ts'
 import { writableSlo } from '../../slos/choose.ts'
 import { sloMeant } from '../../slos/meant.ts'
@@ -29,10 +28,9 @@ import { incidentNumber } from '../../slos/options.ts'
 import { sloEdit } from '../../slos/set.ts'
 import { isLoggable } from '../../slos/unconfirmed.ts'
 import { changeCall } from '../buttons.ts'
+import { incidentConfirmation } from '../confirmation.ts'
 import { exactPhases } from '../corrected-phases.ts'
-import type { Which } from '../find.ts'
-import { candidatesToChange, whichIncident } from '../find.ts'
-import { incidentReceipt } from '../receipt.ts'
+import { candidatesToChange, type Which, whichIncident } from '../find.ts'
 import { detailsOf, LOG_OPTIONS, type LogArgs } from './given.ts'
 import { alreadyKnown } from './known.ts'
 
@@ -56,9 +54,9 @@ function sloToLogOn(incident: Incident, name: string | undefined, newSlos: NewSl
   return edit.after
 }
 
-/** @param fillsIn a given share then answers the question for one, so it leaves the stated ones alone */
+/** @param fillsIn a given impact then answers the question for one, so it leaves the stated ones alone */
 async function loggedFigures(incident: Incident, args: LogArgs, fillsIn: boolean, turn: Turn): Promise<Figures> {
-  const given = args.share === undefined ? null : shareOf(readImpact(args.share, turn.clock))
+  const given = args.share === undefined ? null : impactOf(readImpact(args.share, turn.clock))
   const phases = (await phasesAsMeasured(incident, turn)).map((phase) => ({
     ...phase,
     share: fillsIn ? (phase.share ?? given) : (given ?? phase.share),
@@ -92,7 +90,7 @@ export async function loggingDraft(incidents: readonly Incident[], args: LogArgs
   const newSlos: NewSlos = new Map()
   const edits: Edit[] = []
   const named: string[] = []
-  const fillsIn = incidents.some((each) => lacksShare(each) && !sloOf(each, turn)?.indicator)
+  const fillsIn = incidents.some((each) => lacksImpact(each) && !sloOf(each, turn)?.indicator)
   for (const incident of incidents) {
     const figures = await loggedFigures(incident, args, fillsIn, turn)
     const { id } = sloToLogOn(incident, args.name, newSlos, turn)
@@ -150,6 +148,6 @@ export const confirm = subcommand({
       throw whichIncident(unconfirmed, sloCall('confirm', raw), turn)
     const others = args.whole ? await onOtherSlos(unconfirmed[0] as Incident, turn) : []
     const draft = await loggingDraft([...others, ...unconfirmed], args, turn)
-    return incidentReceipt(await saveChange(draft, turn), turn)
+    return incidentConfirmation(await saveChange(draft, turn), turn)
   },
 })

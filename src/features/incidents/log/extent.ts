@@ -1,8 +1,8 @@
 // Tells from the words of a report whether the whole service was down. Errors and timeouts don't say how many were hit.
 
 import { phrasesIn } from '../../../values/outage/clauses.ts'
-import { vagueShares } from '../../../values/outage/doubts.ts'
-import { EVERYBODY } from '../../../values/outage/share.ts'
+import { vagueImpacts } from '../../../values/outage/doubts.ts'
+import { EVERYBODY } from '../../../values/outage/impact.ts'
 import { COMPONENT, PARTIAL, SERVICE } from '../../../values/outage/timeline-words.ts'
 import { isCommonWord, strangerIn, withoutValues } from '../../../values/outage/vocabulary.ts'
 import { words } from '../../../values/scan/words.ts'
@@ -46,7 +46,7 @@ function limitsPeople(phrase: string): boolean {
 
 /** Whether it says that only some users were hit, with or without a word for the trouble. */
 export const leavesSomeOut = (phrase: string): boolean =>
-  PARTIAL.test(phrase) || limitsPeople(phrase) || vagueShares(phrase).length > 0
+  PARTIAL.test(phrase) || limitsPeople(phrase) || vagueImpacts(phrase).length > 0
 
 type Extent = 'whole' | 'part' | 'symptom' | undefined
 

@@ -10,8 +10,8 @@ import { groupedByIncident } from '../../../values/outage/phases.ts'
 import { badWhen } from '../../../values/outage/report.ts'
 import type { Outage } from '../../../values/outage/types.ts'
 import type { Clock } from '../../../values/types.ts'
+import type { Turn } from '../../record/confirmation.ts'
 import { checkTimes, inSequence, phaseOf } from '../../record/phases.ts'
-import type { Turn } from '../../record/receipt.ts'
 import { clockForTimes } from '../../slos/ask-zone.ts'
 import { impact, note, phaseList, sloName, wholeWhen } from '../../slos/options.ts'
 import { readPhaseList } from '../corrected-phases.ts'
@@ -46,7 +46,7 @@ function readTimes({ when = '', phases, share }: LogArgs, clock: Clock): Figures
 
 const COUNTS_IF_PLANNED = { yes: 'planned', no: 'yes' } as const
 
-/** Reads the outages of a call. A command without a share means a full outage. */
+/** Reads the outages of a call. A command without an impact means a full outage. */
 export async function readFigures(args: LogArgs, call: Call, { context, now }: Turn): Promise<Figures[]> {
   if (args.when && args.phases) throw badWhen('Tell me either its time or its phases.')
   const all = readTimes(args, await clockForTimes(args.when ?? args.phases, call, context))

@@ -6,11 +6,11 @@ import { Refusal } from '../../../lib/refusal.ts'
 import type { Figures, Incident } from '../../../store/record.ts'
 import type { Ms, SloRow } from '../../../store/schema.ts'
 import { DAY_MS, HOUR_MS } from '../../../values/time.ts'
+import type { Turn } from '../../record/confirmation.ts'
 import { figuresText, incidentName } from '../../record/describe.ts'
 import { mayWriteIncident } from '../../record/permissions.ts'
 import { allTimed, endOf, phasesBetween } from '../../record/phases.ts'
 import { incidentsOn, isGuests, type Reader, type SeenReview, sloOf } from '../../record/reader.ts'
-import type { Turn } from '../../record/receipt.ts'
 import { audienceFor } from '../../record/rows.ts'
 import {
   EVERYTHING,
@@ -47,7 +47,7 @@ export async function nearby(slo: SloRow, all: readonly Figures[], reader: Reade
 export const hasSameFigures = (a: Figures, b: Figures): boolean =>
   a.counts === b.counts && isDeepStrictEqual(a.phases.map(openSpellOf), b.phases.map(openSpellOf))
 
-/** What people saw of it, whatever its share. */
+/** What people saw of it, whatever its impact. */
 export const timesOf = (outage: Sized, now: Ms): Spell[] =>
   sizeOf(outage, now).map((spell) => ({ ...spell, share: EVERYTHING }))
 
@@ -73,7 +73,7 @@ function coveredBy(known: Incident, now: Ms): Spell[] {
   return statedSizeOf(known, Math.min(now, Math.max(...lastSigns) + LONGEST_UNSEEN_MS))
 }
 
-/** Whether a report lies wholly in a known incident, at no larger share. */
+/** Whether a report lies wholly in a known incident, at no larger impact. */
 export function swallows(known: Incident, report: Figures, now: Ms): boolean {
   if ((report.failed ?? 0) > (known.failed ?? 0)) return false
   const goesOn = report.phases.some(isOpen)
@@ -95,7 +95,7 @@ function standsFor(known: Incident, slo: SloRow, reportedIn: string, reader: Rea
   return audience === 'place' && (toldIn === slo.place || (toldIn === reportedIn && !countsWider))
 }
 
-/** A report that lies wholly in a known incident, at no larger share, is taken for that one. */
+/** A report that lies wholly in a known incident, at no larger impact, is taken for that one. */
 export async function findSame(
   figures: Figures,
   affected: Pick<Incident, 'slo'>,
@@ -123,28 +123,28 @@ export async function findMeant(
   const mayEnd = (known: Incident): boolean => {
     const isOneRun = known.phases.some(isOpen) && known.phases.length === 1 && known.counts === 'yes'
     const isNear = Math.abs(startOf(known) - startOf(figures)) <= SAME_START_MS
-    return isOneRun && isNear && figures.failed === null && retoldFigures(known, figures) !== undefined
+    return isOneRun && isNear && figures.failed === null && repeatedFigures(known, figures) !== undefined
   }
   return (await nearby(slo, [figures], reader)).find(
     (each) => standsFor(each, slo, reader.viewer.place, reader) && mayEnd(each),
   )
 }
 
-function retoldFigures(known: Incident, report: Figures): Figures | undefined {
-  const [told, other] = report.phases
+function repeatedFigures(known: Incident, report: Figures): Figures | undefined {
+  const [reported, other] = report.phases
   const last = known.phases.at(-1)
-  const hasTimes = told?.kind === 'timed' && !told.lacksStart && told.ending === 'known'
+  const hasTimes = reported?.kind === 'timed' && !reported.lacksStart && reported.ending === 'known'
   if (!hasTimes || other || last?.kind !== 'timed' || report.counts !== 'yes') return undefined
-  const ofSeveral = isOpen(last) ? phasesBetween(allTimed(known.phases), -Infinity, endOf(told)) : known.phases
-  const phases = known.phases.length > 1 ? ofSeveral : [{ ...told, share: told.share ?? last.share }]
+  const ofSeveral = isOpen(last) ? phasesBetween(allTimed(known.phases), -Infinity, endOf(reported)) : known.phases
+  const phases = known.phases.length > 1 ? ofSeveral : [{ ...reported, share: reported.share ?? last.share }]
   const figures = { phases, failed: known.failed, counts: known.counts }
   // Only the same outage again stays planned or excluded.
   return hasSameFigures(figures, known) ? undefined : { ...figures, counts: 'yes' }
 }
 
 /** What a report that lies within a known incident would make of that. Undefined if it tells nothing new. */
-export function findRetold(incident: Incident, report: Figures, reader: Reader): OtherFigures | undefined {
-  const figures = retoldFigures(incident, report)
+export function findRepeated(incident: Incident, report: Figures, reader: Reader): OtherFigures | undefined {
+  const figures = repeatedFigures(incident, report)
   const counting = incident.counts === 'yes' ? '' : ', and a Yes makes that count'
   const why = `That lies within #${incident.number} (${figuresText(incident, reader.clock)})${counting}.`
   return figures && { kind: 'figures', incident, figures, isBacked: true, why }

@@ -1,7 +1,7 @@
 // Turns a parsed outage into the calls that log or correct it.
 
 import { type Call, defined, type Raw, sloCall, withArguments } from '../../../core/call.ts'
-import { confirmation } from '../../../core/refusals.ts'
+import { askToConfirm } from '../../../core/refusals.ts'
 import { omitUndefined } from '../../../lib/omit-undefined.ts'
 import { Refusal } from '../../../lib/refusal.ts'
 import { printChange, printImpact, printOutages, printWhen } from '../../../values/outage/print.ts'
@@ -27,7 +27,7 @@ function whetherItGoesOn(outage: Outage, call: Call, { now }: Clock): Refusal {
   const when = printWhen({ seconds: outage.seconds, from, running: true })
   const over = { label: "No, it's over", call: onlyOnce(call) }
   const running = onlyOnce(withArguments(call, { when, note: undefined }))
-  return confirmation("I haven't logged that yet. Is it still going on?", running, [over])
+  return askToConfirm("I haven't logged that yet. Is it still going on?", running, [over])
 }
 
 /** The call that logs a report. Throws a Refusal that asks first if a value went unused, or if the times can't be read. */
@@ -62,7 +62,7 @@ export function logCall(
   }))
   if (choices[0])
     throw new Refusal('which-outage', `${lead} What should I log?`, '/slo log checkout 14:02-14:49').offering(choices)
-  throw confirmation(`${lead} Should I log this: ${describe(outages, clock)}?`, onlyOnce(call))
+  throw askToConfirm(`${lead} Should I log this: ${describe(outages, clock)}?`, onlyOnce(call))
 }
 
 const BETWEEN = wordSet('and since from for')

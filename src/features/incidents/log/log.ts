@@ -3,8 +3,7 @@
 import { type Raw, sloCall } from '../../../core/call.ts'
 import { optional } from '../../../core/option.ts'
 import { delegateTo } from '../../../core/replies/delegate.ts'
-import type { Reply } from '../../../core/reply.ts'
-import { compact } from '../../../core/reply.ts'
+import { compact, type Reply } from '../../../core/reply.ts'
 import { subcommand } from '../../../core/subcommand.ts'
 import { FIELDS_USAGE } from '../../../store/incident-fields.ts'
 import type { Edit, Figures, Incident, Named } from '../../../store/record.ts'
@@ -12,17 +11,17 @@ import type { SloRow } from '../../../store/schema.ts'
 import { yesOrNo } from '../../../values/choice.ts'
 import { findName } from '../../../values/slo-names.ts'
 import { askFirst, type Draft, saveChange } from '../../record/change.ts'
+import { editsOf, type Turn } from '../../record/confirmation.ts'
 import { figuresText, incidentName } from '../../record/describe.ts'
 import { mayWriteIncident } from '../../record/permissions.ts'
 import { untilSaved } from '../../record/races.ts'
 import { badNewsFor, openReader, type Reader, type SeenReview, sloOf, threadReview } from '../../record/reader.ts'
-import { editsOf, type Turn } from '../../record/receipt.ts'
 import { added, changed, deleted, naming, newIncident, originOf } from '../../record/rows.ts'
 import { isOpen, liesWithin, mayOverlap, openSpellOf } from '../../record/size.ts'
 import { writableSlo } from '../../slos/choose.ts'
 import { sloMeant } from '../../slos/meant.ts'
+import { incidentAnswer, incidentConfirmation, timelineAnswer } from '../confirmation.ts'
 import { checkFailed } from '../figure-edits.ts'
-import { incidentAnswer, incidentReceipt, timelineAnswer } from '../receipt.ts'
 import { isSpacedOption } from '../typed-outage.ts'
 import { loggingDraft } from './confirm.ts'
 import { detailsOf, LOG_OPTIONS, type LogArgs, readFigures } from './given.ts'
@@ -35,7 +34,7 @@ export interface LogOptions {
   readonly isOnce?: boolean
   /** Somebody has said that it isn't the unconfirmed outage that it overlaps. */
   readonly isApart?: boolean
-  /** More edits for its review, such as the lines of a form. */
+  /** More edits for its review, such as the entries of a form. */
   readonly along?: (review: string) => readonly Edit[] | Promise<readonly Edit[]>
 }
 
@@ -138,7 +137,7 @@ async function tryLogging(args: LogArgs, raw: Raw, turn: Turn, options: LogOptio
   const answered = options.isApart ? await answeredApart(all, known, turn) : []
   const along = (await options.along?.(review)) ?? []
   const draft = { edits: [...edits, ...answered, ...along], summary, ...sameQuestion(matches, raw, turn) }
-  return incidentReceipt(await saveChange(draft, turn), turn)
+  return incidentConfirmation(await saveChange(draft, turn), turn)
 }
 
 /** Logs outages with their times. One that covers an unconfirmed incident logs that, and adds no second. */

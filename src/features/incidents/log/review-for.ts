@@ -33,5 +33,5 @@ export const takesLogged = ({ incidents }: SeenReview, figures: Figures, slo: Sl
   incidents.length === 0 || incidents.some((each) => each.slo !== slo.id && mayOverlap(each, figures))
 
 /** A thread keeps one review, but a direct chat goes on for years. */
-export const takesTold = ({ incidents }: SeenReview, figures: Figures): boolean =>
+export const takesReport = ({ incidents }: SeenReview, figures: Figures): boolean =>
   incidents.length === 0 || incidents.some((each) => Math.abs(startOf(each) - startOf(figures)) < DAY_MS)

@@ -10,21 +10,21 @@ import { dayOf } from '../../../values/day.ts'
 import { readImpact } from '../../../values/outage/options.ts'
 import { valuesIn } from '../../../values/values.ts'
 import { saveChange } from '../../record/change.ts'
+import type { Turn } from '../../record/confirmation.ts'
 import { figuresText } from '../../record/describe.ts'
-import { checkTimes, noonOf, shareOf } from '../../record/phases.ts'
+import { checkTimes, impactOf, noonOf } from '../../record/phases.ts'
 import { untilSaved } from '../../record/races.ts'
 import { findIncidents, openReader, sloOf, threadReview } from '../../record/reader.ts'
-import type { Turn } from '../../record/receipt.ts'
 import { added, changed, newIncident, originOf } from '../../record/rows.ts'
 import { sloName, wholeWhen, window } from '../../slos/options.ts'
+import { incidentConfirmation } from '../confirmation.ts'
 import { INCIDENT_OPTIONS, REVIEW_OPTIONS } from '../fields.ts'
 import { checkFailed } from '../figure-edits.ts'
-import { incidentReceipt } from '../receipt.ts'
 import { type Affected, affectedBy, asReported, usualAffected } from './affected.ts'
 import { detailsOf, LOG_OPTIONS, readFigures } from './given.ts'
 import { findMeant, findSame } from './known.ts'
-import { reviewFor, takesTold } from './review-for.ts'
-import { answerRetold, tellAgain } from './told-again.ts'
+import { answerRepeated, tellAgain } from './reported-again.ts'
+import { reviewFor, takesReport } from './review-for.ts'
 
 const isOnlyDay = (text: string): boolean =>
   valuesIn(text)
@@ -52,7 +52,7 @@ type TellArgs = Args<typeof OPTIONS>
 function onlyOnDay({ when = '', share }: TellArgs, { clock, now }: Turn): Figures[] | undefined {
   const day = isOnlyDay(when) && dayOf(when, clock)
   if (!day) return undefined
-  const hit = share ? shareOf(readImpact(share, clock)) : null
+  const hit = share ? impactOf(readImpact(share, clock)) : null
   const figures: Figures = {
     phases: [{ kind: 'untimed', day: noonOf(day, clock), length: null, share: hit }],
     failed: null,
@@ -65,17 +65,17 @@ function onlyOnDay({ when = '', share }: TellArgs, { clock, now }: Turn): Figure
 async function tellOutages(args: TellArgs, raw: Raw, turn: Turn): Promise<Reply> {
   const thread = await threadReview(turn)
   const all = onlyOnDay(args, turn) ?? (await readFigures(args, sloCall('tell', raw), turn))
-  const own = thread && all.some((figures) => takesTold(thread, figures)) ? thread : undefined
+  const own = thread && all.some((figures) => takesReport(thread, figures)) ? thread : undefined
   const naming = asReported(args, turn)
   const on = affectedBy(naming, usualAffected(naming, own, turn), turn)
   checkFailed(all[0]?.failed, sloOf(on, turn))
-  const told = all.map((figures) => ({ ...figures, ...on }))
-  const again = told.length === 1 && own && (await tellAgain(told[0] as Figures & Affected, args, own, turn))
+  const reported = all.map((figures) => ({ ...figures, ...on }))
+  const again = reported.length === 1 && own && (await tellAgain(reported[0] as Figures & Affected, args, own, turn))
   if (again) return again
-  const find = told.length === 1 ? findMeant : findSame
-  const same = await Promise.all(told.map((each) => find(each, each, turn)))
-  const fresh = told.filter((_, at) => !same[at])
-  if (fresh.length === 0) return answerRetold(same[0] as Incident, told[0] as Figures, own, turn)
+  const find = reported.length === 1 ? findMeant : findSame
+  const same = await Promise.all(reported.map((each) => find(each, each, turn)))
+  const fresh = reported.filter((_, at) => !same[at])
+  if (fresh.length === 0) return answerRepeated(same[0] as Incident, reported[0] as Figures, own, turn)
 
   const review = await reviewFor(own, turn)
   const values = { ...detailsOf(args), review: review.id }
@@ -84,7 +84,7 @@ async function tellOutages(args: TellArgs, raw: Raw, turn: Turn): Promise<Reply>
   )
   const edits = [...incidents.map((each) => added('incident', each)), ...review.edits]
   const summary = `add this outage: ${fresh.map((each) => figuresText(each, turn.clock)).join('; ')}`
-  return incidentReceipt(await saveChange({ edits, summary }, turn), turn)
+  return incidentConfirmation(await saveChange({ edits, summary }, turn), turn)
 }
 
 /** Without times, the values say what the thread's unconfirmed outages count against. */
@@ -94,7 +94,10 @@ async function tellTarget(args: TellArgs, turn: Turn): Promise<Reply> {
   if (incidents.length === 0 || !(args.name ?? args.service ?? args.target ?? args.window))
     throw new Refusal('missing', wholeWhen.question ?? '', '/slo tell when=14:02-14:49', [], 'when')
   const edits = incidents.map((each) => changed('incident', each, affectedBy(args, each, turn)))
-  return incidentReceipt(await saveChange({ edits, summary: 'change what this outage counts against' }, turn), turn)
+  return incidentConfirmation(
+    await saveChange({ edits, summary: 'change what this outage counts against' }, turn),
+    turn,
+  )
 }
 
 export const tell = subcommand({

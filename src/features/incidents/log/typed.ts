@@ -2,7 +2,7 @@
 
 import type { Call, Raw } from '../../../core/call.ts'
 import { quoted, Refusal } from '../../../lib/refusal.ts'
-import { badShare } from '../../../values/outage/share.ts'
+import { badImpact } from '../../../values/outage/impact.ts'
 import type { Outage } from '../../../values/outage/types.ts'
 import type { Clock } from '../../../values/types.ts'
 import { valuesIn } from '../../../values/values.ts'
@@ -24,7 +24,7 @@ export const readLog = withSeverity((words) => {
   const call = readValuesAndNote(values, words.clock, (report) => logCall(name, report, words.clock, describeOutages))
   checkOneSlo(call, values, words.saved)
   checkExactLength(values)
-  checkShareInNote(call, words.given)
+  checkImpactInNote(call, words.given)
   return call
 })
 
@@ -37,11 +37,11 @@ function checkExactLength(typed: string): void {
 }
 
 /** The impact is 100% by default, which would be wrong after "for some users". Text in `note=` isn't checked, since programs send it. */
-function checkShareInNote(call: Call, given: Raw): void {
+function checkImpactInNote(call: Call, given: Raw): void {
   const { note = '' } = call.raw
   const { share, failed, phases, planned, when = '' } = { ...call.raw, ...given }
   const hasSize = Boolean(share ?? failed ?? phases) || when.includes('%') || planned === 'yes'
   if (hasSize || when === '' || !leavesSomeOut(note)) return
   const question = `I haven't logged that yet, because of ${quoted(note)}. What share of users did it hit?`
-  throw badShare(question).offering([], { call })
+  throw badImpact(question).offering([], { call })
 }

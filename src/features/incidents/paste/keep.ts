@@ -19,33 +19,33 @@ import { reportedNamesIn } from '../../../values/slo-names-in.ts'
 import { targetsIn } from '../../../values/values.ts'
 import { isWorse } from '../../record/bad-news.ts'
 import { askFirst, type Change, saveChange } from '../../record/change.ts'
+import { editsOf, type Turn } from '../../record/confirmation.ts'
 import { figuresText } from '../../record/describe.ts'
 import { checkTimes, inSequence, noonOf } from '../../record/phases.ts'
 import { loadReview, openReader, type SeenReview, sloOf, threadReview } from '../../record/reader.ts'
-import { editsOf, type Turn } from '../../record/receipt.ts'
 import { added, addedNews, newIncident, newReview, originOf } from '../../record/rows.ts'
 import { isComplete, isRunning, lacksLength, liesWithin, mayOverlap, sizeOf, startOf } from '../../record/size.ts'
 import { ownSlos } from '../../slos/choose.ts'
 import { newsButtons } from '../../slos/unconfirmed.ts'
+import { incidentConfirmation } from '../confirmation.ts'
+import { entriesConfirmation } from '../entries/confirmation.ts'
+import { draftsOf } from '../entries/drafts.ts'
+import { checkRoom } from '../entries/save.ts'
 import { revise } from '../figure-edits.ts'
-import { linesText } from '../interview/answer.ts'
+import { entriesText } from '../interview/answer.ts'
 import { withOpenFigure } from '../interview/ask.ts'
-import { draftsOf } from '../lines/drafts.ts'
-import { linesReceipt } from '../lines/receipt.ts'
-import { checkRoom } from '../lines/save.ts'
 import { type Affected, affectedBy } from '../log/affected.ts'
 import { findSame, statedSizeOf, timesOf } from '../log/known.ts'
-import { reviewFor, takesTold } from '../log/review-for.ts'
+import { reviewFor, takesReport } from '../log/review-for.ts'
 import { freeText, instant, NOTE_EXAMPLE, prose } from '../options.ts'
 import { askToUpdate } from '../other-figures.ts'
 import { checkPasted } from '../postmortem/pasted.ts'
-import { incidentReceipt } from '../receipt.ts'
 import { readTimeline, zoneNameOf } from '../timeline/timeline.ts'
-import { eventsOf, leftOutText, newLines } from './lines.ts'
+import { eventsOf, leftOutText, newEntries } from './entries.ts'
 import { type Misfit, misfitsIn } from './misfits.ts'
 import { settleTimes } from './open-times.ts'
 import { phasesOf } from './phases.ts'
-import { type Paste, readPaste, shareIn } from './read.ts'
+import { impactIn, type Paste, readPaste } from './read.ts'
 
 const MOST_MISFITS = 3
 
@@ -81,8 +81,8 @@ interface Home {
 /** Undefined unless the timeline goes beyond the known incident's figures, or has one that it lacks. */
 function updateFor(known: Incident, figures: Figures, { now }: Turn): Figures | undefined {
   const share = known.phases[0]?.share ?? null
-  const hasOneShare = known.phases.every((each) => each.share?.value === share?.value)
-  const phases = figures.phases.map((each) => (hasOneShare && !each.share ? { ...each, share } : each))
+  const hasOneImpact = known.phases.every((each) => each.share?.value === share?.value)
+  const phases = figures.phases.map((each) => (hasOneImpact && !each.share ? { ...each, share } : each))
   const update = { ...figures, phases, failed: known.failed }
   const isInside =
     liesWithin(timesOf(update, now), timesOf(known, now)) && liesWithin(statedSizeOf(update, now), sizeOf(known, now))
@@ -97,9 +97,9 @@ const awaitsTimes = (known: Incident, { review }: SeenReview): boolean =>
 const newsOn = (incident: Incident, figures: Figures, turn: Turn): Edit =>
   addedNews(incident, figures, originOf(sloOf(incident, turn), turn))
 
-/** The review that a paste's lines go to. If the record has its outage already, that keeps its figures until somebody says Yes. */
+/** The review that a paste's entries go to. If the record has its outage already, that keeps its figures until somebody says Yes. */
 async function findHome(paste: Paste, figures: Figures, thread: SeenReview | undefined, turn: Turn): Promise<Home> {
-  const own = thread && takesTold(thread, figures) ? thread : undefined
+  const own = thread && takesReport(thread, figures) ? thread : undefined
   const affected = affectedIn(paste, own, turn)
   const isMeant = (each: Incident): boolean => [each.slo, null].includes(affected.slo) && mayOverlap(each, figures)
   const known = own?.incidents.find(isMeant) ?? (await findSame(figures, affected, turn))
@@ -117,7 +117,10 @@ async function findHome(paste: Paste, figures: Figures, thread: SeenReview | und
   const origin = originOf(sloOf(affected, turn), turn)
   const incident = newIncident({ ...figures, ...affected, ...origin, review: id }, turn)
   const review = own?.review ?? { ...newReview(turn), id }
-  return { seen: { review, incidents: [], lines: own?.lines ?? [] }, edits: [added('incident', incident), ...edits] }
+  return {
+    seen: { review, incidents: [], entries: own?.entries ?? [] },
+    edits: [added('incident', incident), ...edits],
+  }
 }
 
 /** A longer outage that the summary tells of is bad news, until somebody says which is right. */
@@ -129,18 +132,18 @@ function misfitEdits(misfits: readonly Misfit[], { edits }: Home, turn: Turn): E
   )
 }
 
-function withMisfits(receipt: Reply, misfits: readonly Misfit[], change: Change, turn: Turn): Reply {
+function withMisfits(confirmation: Reply, misfits: readonly Misfit[], change: Change, turn: Turn): Reply {
   const incident = editsOf('incident', change)[0]?.after
-  if (!incident || misfits.length === 0) return receipt
+  if (!incident || misfits.length === 0) return confirmation
   const words = `I went by its timeline, but it also says ${listText(misfits.map(({ text }) => quoted(text)))}.`
   const news = editsOf('news', change)[0]?.after
   const choices = news ? newsButtons(news, incident, turn) : []
-  return withParts(receipt, caveat(words), ranked('answer', ...choices))
+  return withParts(confirmation, caveat(words), ranked('answer', ...choices))
 }
 
-async function pasteReceipt(change: Change, { known, update }: Home, turn: Turn): Promise<Reply> {
-  if (!known) return withOpenFigure(await incidentReceipt(change, turn), turn)
-  const reply = await linesReceipt(change, turn)
+async function pasteConfirmation(change: Change, { known, update }: Home, turn: Turn): Promise<Reply> {
+  if (!known) return withOpenFigure(await incidentConfirmation(change, turn), turn)
+  const reply = await entriesConfirmation(change, turn)
   const bound = { ...reply, thread: { ...reply.thread, review: known.review, hasUnsavedReport: true as const } }
   if (!update) return bound
   const asking = askToUpdate(known, editsOf('news', change)[0]?.after ?? update, turn)
@@ -148,9 +151,12 @@ async function pasteReceipt(change: Change, { known, update }: Home, turn: Turn)
 }
 
 /** People go on in the times of their timeline. A direct chat doesn't, since it has no end. */
-function withThreadZone(receipt: Reply, zone: string, { context: { asker }, clock }: Turn): Reply {
-  if (asker.direct || !asker.conversation) return receipt
-  const told = withParts(receipt, caveat(zone !== clock.zone && `Times in this thread are now in ${zoneName(zone)}.`))
+function withThreadZone(confirmation: Reply, zone: string, { context: { asker }, clock }: Turn): Reply {
+  if (asker.direct || !asker.conversation) return confirmation
+  const told = withParts(
+    confirmation,
+    caveat(zone !== clock.zone && `Times in this thread are now in ${zoneName(zone)}.`),
+  )
   return { ...told, thread: { ...told.thread, subject: { told: [], zone } } }
 }
 
@@ -178,19 +184,19 @@ const keep = subcommand({
     if (!timeline) throw new Refusal('bad-when', "I can't read the times of that timeline.", NOTE_EXAMPLE)
 
     const turn = { ...opened, clock: { ...opened.clock, zone: timeline.zone } }
-    const read = phasesOf(timeline, shareIn(paste, timeline, turn.clock))
+    const read = phasesOf(timeline, impactIn(paste, timeline, turn.clock))
     const found = misfitsIn(paste.summary, read, turn.clock).slice(0, MOST_MISFITS)
     const { phases, misfits } = checkPasted(paste.text, { phases: read, misfits: found }, turn)
     const figures: Figures = { phases: inSequence(phases), failed: null, counts: 'yes' }
     checkTimes(figures, turn.now)
     const home = await findHome(paste, figures, thread, turn)
-    const labelled = paste.labelled.flatMap((line) => draftsOf(line, {}, home.seen, turn))
-    const lines = await newLines([...eventsOf(timeline), ...labelled], home.seen, turn)
-    checkRoom(lines, home.seen)
-    if (home.known && lines.length === 0)
+    const labelled = paste.labelled.flatMap((entry) => draftsOf(entry, {}, home.seen, turn))
+    const entries = await newEntries([...eventsOf(timeline), ...labelled], home.seen, turn)
+    checkRoom(entries, home.seen)
+    if (home.known && entries.length === 0)
       throw new Refusal('changed-since', "The review has that already, so I've added nothing.")
 
-    const edits = home.known ? [...lines, ...home.edits] : [...home.edits, ...lines]
+    const edits = home.known ? [...entries, ...home.edits] : [...home.edits, ...entries]
     const news = misfitEdits(misfits, home, turn)
     const draft = {
       edits: [...edits, ...news, ...lifted],
@@ -199,12 +205,12 @@ const keep = subcommand({
     if (await isGuest(context.asker)) throw await askFirst(draft, turn)
     const skipped = timeline.unread > 0 && `I left out ${plural(timeline.unread, 'line')} whose time doesn't exist.`
     const change = await saveChange(draft, turn)
-    const receipt = withParts(
-      withMisfits(await pasteReceipt(change, home, turn), misfits, change, turn),
+    const confirmation = withParts(
+      withMisfits(await pasteConfirmation(change, home, turn), misfits, change, turn),
       caveat(skipped),
       caveat(
         !home.known &&
-          linesText(
+          entriesText(
             editsOf('line', change).flatMap(({ after }) => (after && after.kind !== 'timeline' ? after : [])),
             turn,
           ),
@@ -212,7 +218,7 @@ const keep = subcommand({
       caveat(leftOutText(paste, [...timeline.lines, ...paste.labelled])),
     )
     const setsZone = zoneNameOf(paste.layout) !== undefined && timeline.zone === home.seen.review.zone
-    return setsZone ? withThreadZone(receipt, timeline.zone, opened) : receipt
+    return setsZone ? withThreadZone(confirmation, timeline.zone, opened) : confirmation
   },
 })
 

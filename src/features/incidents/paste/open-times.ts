@@ -2,7 +2,7 @@
 
 import { isGuest } from '../../../core/access/viewer.ts'
 import { type Call, type Choice, type Raw, sloCall } from '../../../core/call.ts'
-import { confirmation } from '../../../core/refusals.ts'
+import { askToConfirm } from '../../../core/refusals.ts'
 import { Refusal } from '../../../lib/refusal.ts'
 import { privateTo } from '../../../store/audience.ts'
 import type { Edit, Hold } from '../../../store/record.ts'
@@ -12,9 +12,9 @@ import { DAY_MS, dayText } from '../../../values/time.ts'
 import { clockText } from '../../../values/time-text.ts'
 import { namesDay, valuesIn } from '../../../values/values.ts'
 import { NO, saveChange } from '../../record/change.ts'
+import type { Turn } from '../../record/confirmation.ts'
 import { figuresText, incidentName } from '../../record/describe.ts'
 import { incidentsOn } from '../../record/reader.ts'
-import type { Turn } from '../../record/receipt.ts'
 import { added, deleted, newId } from '../../record/rows.ts'
 import { startOf } from '../../record/size.ts'
 import { clockForTimes } from '../../slos/ask-zone.ts'
@@ -49,7 +49,7 @@ async function askIfKnown({ text, layout }: Paste, setting: TimelineContext, raw
   if (!known || startOf(known) >= start - DAY_MS / 2) return
   const on = (at: Ms): Call => sloCall('timeline', { ...raw, text: `${dateText(at, timeline.zone)}\n${text}` })
   const question = `Is that ${incidentName(known, turn)} (${figuresText(known, turn.clock)})?`
-  throw confirmation(question, on(startOf(known)), [
+  throw askToConfirm(question, on(startOf(known)), [
     { label: `No, it was ${dayText(start, turn.clock)}`, call: on(start) },
   ])
 }

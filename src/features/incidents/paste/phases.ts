@@ -1,6 +1,6 @@
 // Turns a timeline into an outage's phases. An edge that its lines don't state clearly stays unknown. It's all pure.
 
-import type { Share, TimedPhase } from '../../../store/record.ts'
+import type { Impact, TimedPhase } from '../../../store/record.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { LATE_MS } from '../../record/size.ts'
 import { cuesOf, END, START } from '../timeline/cues.ts'
@@ -58,7 +58,7 @@ function laterStart({ from }: Outline, lastEnd: Ms, earlyStarts: readonly Ms[]):
   return early === undefined ? { start: from } : { start: early, lacksStart: true }
 }
 
-export function phasesOf(timeline: Roles, share: Share | null): TimedPhase[] {
+export function phasesOf(timeline: Roles, share: Impact | null): TimedPhase[] {
   const outlines: readonly Outline[] = timeline.unsettled ?? timeline.stretches
   const { earlyStarts, afterEnds } = strayTrouble(timeline)
   const starts = outlines.map((outline, nth) => {

@@ -1,16 +1,16 @@
 // Reads a paste: its timeline, its labelled lines, and what it says of the outage as a whole. It's all pure.
 
 import { compact } from '../../../core/reply.ts'
-import type { Share } from '../../../store/record.ts'
-import { shareOfAlert } from '../../../values/alert.ts'
+import type { Impact } from '../../../store/record.ts'
+import { impactOfAlert } from '../../../values/alert.ts'
 import { readImpact } from '../../../values/outage/options.ts'
 import { PARTIAL } from '../../../values/outage/timeline-words.ts'
 import { words } from '../../../values/scan/words.ts'
 import { stampsIn } from '../../../values/stamps.ts'
 import type { Clock } from '../../../values/types.ts'
 import { isShare, valuesIn } from '../../../values/values.ts'
-import { shareOf } from '../../record/phases.ts'
-import { BULLET, isHeading, type LineToKeep, linesToKeep } from '../lines/parse/labels.ts'
+import { impactOf } from '../../record/phases.ts'
+import { BULLET, type EntryToKeep, entriesToKeep, isHeading } from '../entries/parse/labels.ts'
 import { saysPartFailed } from '../log/extent.ts'
 import { readPostmortem } from '../postmortem/parse/postmortem.ts'
 import { type Layout, readLayout } from '../timeline/layout.ts'
@@ -20,14 +20,14 @@ export interface Paste {
   readonly text: string
   readonly layout: Layout
   /** Such as "cause: the disk filled up". */
-  readonly labelled: readonly LineToKeep[]
+  readonly labelled: readonly EntryToKeep[]
   /** Its words about the whole outage: the title, the request and the impact. */
   readonly summary: string
 }
 
-function labelledIn(row: string): readonly LineToKeep[] {
+function labelledIn(row: string): readonly EntryToKeep[] {
   if (!row.includes(': ') || stampsIn(row).length > 0) return []
-  return linesToKeep(row).filter(({ kind }) => kind !== 'timeline' && kind !== 'title')
+  return entriesToKeep(row).filter(({ kind }) => kind !== 'timeline' && kind !== 'title')
 }
 
 /**
@@ -35,7 +35,7 @@ function labelledIn(row: string): readonly LineToKeep[] {
  * @param items the same for the row before
  */
 function itemsAt(row: string, items: number | undefined): number | undefined {
-  if (isHeading(row)) return linesToKeep(`${row}\nan item`)[0]?.kind === 'timeline' ? undefined : 0
+  if (isHeading(row)) return entriesToKeep(`${row}\nan item`)[0]?.kind === 'timeline' ? undefined : 0
   if (row.trim() === '') return items === 0 ? 0 : undefined
   const isOver = stampsIn(row.replace(BULLET, ''))[0]?.from === 0 || labelledIn(row).length > 0
   return items === undefined || isOver ? undefined : items + 1
@@ -59,16 +59,16 @@ export function readPaste(text: string): Paste {
   const postmortem = readPostmortem(text)
   if (postmortem?.timeline) {
     const summary = postmortem.passages.flatMap((each) => (each.isSummary ? each.text : [])).join('\n')
-    const labelled = postmortem.lines.filter(({ kind }) => kind !== 'timeline')
+    const labelled = postmortem.entries.filter(({ kind }) => kind !== 'timeline')
     return { text, layout: readLayout(postmortem.timeline), labelled, summary }
   }
   const { sections, others: rows } = splitSections(text.split('\n'))
   const labelled = [
     ...rows.flatMap(labelledIn),
-    ...sections.flatMap(linesToKeep).filter(({ kind }) => kind !== 'title'),
+    ...sections.flatMap(entriesToKeep).filter(({ kind }) => kind !== 'title'),
   ]
   const layout = readLayout(rows.filter((row) => labelledIn(row).length === 0).join('\n'))
-  const impact = labelled.flatMap((line) => (line.kind === 'impact' ? line.text : []))
+  const impact = labelled.flatMap((entry) => (entry.kind === 'impact' ? entry.text : []))
   return { text, layout, labelled, summary: [layout.title, layout.request, ...impact].join('\n') }
 }
 
@@ -80,17 +80,17 @@ export function withoutEntries(text: string): string {
 }
 
 /** The shares of users or requests that these texts name. */
-export const sharesIn = (texts: readonly string[]): string[] => [...new Set(compact(texts.map(shareOfAlert)))]
+export const impactsIn = (texts: readonly string[]): string[] => [...new Set(compact(texts.map(impactOfAlert)))]
 
-/** A timed line's share may only hold for that moment, so it's offered and never taken. */
-export function shareIn({ text, summary }: Paste, { lines }: Roles, clock: Clock): Share | null {
-  const all = sharesIn(text.split('\n'))
+/** A timed line's impact may only hold for that moment, so it's offered and never taken. */
+export function impactIn({ text, summary }: Paste, { lines }: Roles, clock: Clock): Impact | null {
+  const all = impactsIn(text.split('\n'))
   const untimed = text.split('\n').filter((row) => stampsIn(row).length === 0)
-  const [stated] = sharesIn([...summary.split('\n'), ...untimed])
-  if (stated && all.length === 1) return shareOf(readImpact(stated, clock))
+  const [stated] = impactsIn([...summary.split('\n'), ...untimed])
+  if (stated && all.length === 1) return impactOf(readImpact(stated, clock))
   const mayBePartial = PARTIAL.test(text) || lines.some((line) => valuesIn(line.text).some(isShare))
   const start = lines.find(({ role }) => role === 'start') ?? lines.find(({ role }) => role === 'detected')
   const began = start?.text ?? ''
   const isDown = words(began).some((word) => word === 'down' || word === 'outage') && !saysPartFailed(began)
-  return isDown && !mayBePartial && all.length === 0 ? shareOf({}) : null
+  return isDown && !mayBePartial && all.length === 0 ? impactOf({}) : null
 }

@@ -5,8 +5,8 @@ import { linkedDocuments, namesIncident } from '../../../store/document-reviews.
 import type { Edit } from '../../../store/record.ts'
 import type { Db } from '../../../store/schema.ts'
 import type { Change } from '../../record/change.ts'
+import { editsOf } from '../../record/confirmation.ts'
 import type { Reader } from '../../record/reader.ts'
-import { editsOf } from '../../record/receipt.ts'
 import { changed, deleted } from '../../record/rows.ts'
 import { isFromHere } from './kept.ts'
 

@@ -4,12 +4,12 @@ import { digestOf } from '../../../core/overwrite.ts'
 import { oneLine, shortened } from '../../../lib/format/text.ts'
 import { firstIdOf } from '../../../store/action-progress.ts'
 import { fieldFacts, filledFields } from '../../../store/incident-fields.ts'
-import type { Incident, Line, Postmortem } from '../../../store/record.ts'
+import type { Entry, Incident, Postmortem } from '../../../store/record.ts'
 import { dateTimeText } from '../../../values/time.ts'
 import { figuresText } from '../../record/describe.ts'
-import { FIELDS, lineTitle } from '../../record/line-kinds.ts'
+import { entryTitle, FIELDS } from '../../record/entry-kinds.ts'
 import { type Reader, type SeenReview, sloOf } from '../../record/reader.ts'
-import { lineText } from '../lines/json.ts'
+import { entryText } from '../entries/json.ts'
 import type { Kept } from './kept.ts'
 
 const LONGEST_VALUE = 120
@@ -45,26 +45,26 @@ function incidentItem(incident: Incident, reader: Reader): Item {
   }
 }
 
-function lineItem(line: Line, reader: Reader): Item {
-  const { id, kind, number, text, happenedAt, isDone, owner, due, ticket } = line
+function entryItem(entry: Entry, reader: Reader): Item {
+  const { id, kind, number, text, happenedAt, isDone, owner, due, ticket } = entry
   const detection = kind === 'detected' && happenedAt !== null && dateTimeText(happenedAt, reader.clock.zone)
   return {
     id,
-    name: FIELDS.includes(kind) ? lineTitle(kind) : `${lineTitle(kind)} ${number}`,
+    name: FIELDS.includes(kind) ? entryTitle(kind) : `${entryTitle(kind)} ${number}`,
     digest: digestOf([kind, text, happenedAt, isDone, owner, due, ticket]),
-    value: detection || lineText(line, reader),
+    value: detection || entryText(entry, reader),
   }
 }
 
-function itemsOf({ incidents, lines }: SeenReview, reader: Reader): Item[] {
-  const sorted = lines.filter((line) => line.kind !== 'unsorted')
-  return [...incidents.map((each) => incidentItem(each, reader)), ...sorted.map((line) => lineItem(line, reader))]
+function itemsOf({ incidents, entries }: SeenReview, reader: Reader): Item[] {
+  const sorted = entries.filter((entry) => entry.kind !== 'unsorted')
+  return [...incidents.map((each) => incidentItem(each, reader)), ...sorted.map((entry) => entryItem(entry, reader))]
 }
 
 export const basisOf = (seen: SeenReview, reader: Reader): Postmortem['basis'] =>
   Object.fromEntries(itemsOf(seen, reader).map(({ id, name, digest }) => [id, [name, digest]]))
 
-/** One sentence for each incident or line that is new, different or gone. What's hidden from the reader isn't gone. */
+/** One sentence for each incident or entry that is new, different or gone. What's hidden from the reader isn't gone. */
 export function changesSince({ basis, quotes }: Postmortem, { seen, hidden }: Kept, reader: Reader): string[] {
   const items = itemsOf(seen, reader)
   const changed = items

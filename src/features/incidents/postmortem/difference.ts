@@ -4,11 +4,11 @@ import { type Call, sloCall } from '../../../core/call.ts'
 import { type Part, question, ranked } from '../../../core/parts.ts'
 import { type Button, compact, type Maybe } from '../../../core/reply.ts'
 import { unlessRefused } from '../../../lib/refusal.ts'
-import type { Figures, Incident, Phase, Share, TimedPhase } from '../../../store/record.ts'
+import type { Figures, Impact, Incident, Phase, TimedPhase } from '../../../store/record.ts'
 import { readImpact } from '../../../values/outage/options.ts'
+import type { Turn } from '../../record/confirmation.ts'
 import { figuresText, incidentName, serviceOf } from '../../record/describe.ts'
-import { endOf, LEEWAY_MS, shareOf } from '../../record/phases.ts'
-import type { Turn } from '../../record/receipt.ts'
+import { endOf, impactOf, LEEWAY_MS } from '../../record/phases.ts'
 import { shownRefOf } from '../../record/refs.ts'
 import { isExact, isOpen } from '../../record/size.ts'
 import { changeCall } from '../buttons.ts'
@@ -30,7 +30,7 @@ export const differenceParts = ({ words, question: asked, button }: Difference):
 
 const isTimed = (phase: Phase): phase is TimedPhase => phase.kind === 'timed'
 
-/** When it was down, without the cuts at which only its share changed. */
+/** When it was down, without the cuts at which only its impact changed. */
 function edgesOf(phases: readonly TimedPhase[]): number[] {
   const edges = phases.flatMap((phase) => [phase.start, endOf(phase)]).sort((a, b) => a - b)
   return edges.filter((at) => edges.indexOf(at) === edges.lastIndexOf(at))
@@ -42,14 +42,14 @@ function haveSameTimes(stated: readonly TimedPhase[], known: readonly Phase[]): 
   return ours.length === theirs.length && ours.every((at, nth) => Math.abs(at - (theirs[nth] ?? 0)) < LEEWAY_MS)
 }
 
-/** A title's "outage" is enough to offer 100% for a new incident, but it doesn't dispute a share that people have given. */
-function otherShare({ share, hasShares }: StatedOutage, { phases }: Incident, turn: Turn): Share | undefined {
+/** A title's "outage" is enough to offer 100% for a new incident, but it doesn't dispute an impact that people have given. */
+function otherImpact({ share, hasImpacts }: StatedOutage, { phases }: Incident, turn: Turn): Impact | undefined {
   const { value } = share
-  const stated = value && hasShares ? unlessRefused(() => shareOf(readImpact(value, turn.clock))) : undefined
+  const stated = value && hasImpacts ? unlessRefused(() => impactOf(readImpact(value, turn.clock))) : undefined
   return phases.some((phase) => phase.share?.value === stated?.value) ? undefined : stated
 }
 
-/** The call that changes only what differs. Undefined if that takes a form, since a share or a phase would be a guess. */
+/** The call that changes only what differs. Undefined if that takes a form, since an impact or a phase would be a guess. */
 function editCall(stated: StatedOutage, incident: Incident, differs: Differing): Call | undefined {
   const isSimple = incident.phases.length === 1 && (!differs.phases || differs.phases.length === 1)
   const values = { when: differs.phases && stated.when.value, share: differs.share && stated.share.value }
@@ -58,7 +58,7 @@ function editCall(stated: StatedOutage, incident: Incident, differs: Differing):
 
 interface Differing {
   readonly phases: readonly TimedPhase[] | undefined
-  readonly share: Share | undefined
+  readonly share: Impact | undefined
 }
 
 function statedDifference(stated: StatedOutage, incident: Incident, differs: Differing, turn: Turn): Difference {
@@ -112,7 +112,7 @@ export function findDifference(stated: StatedOutage, all: readonly Incident[], t
   if (unsure) return unsure
   const candidates = [meant.flatMap(({ phases }) => phases), ...meant.map(({ phases }) => phases)]
   const phases = times && candidates.some((known) => haveSameTimes(times, known)) ? undefined : times
-  const share = meant.every((each) => otherShare(stated, each, turn)) ? otherShare(stated, incident, turn) : undefined
+  const share = meant.every((each) => otherImpact(stated, each, turn)) ? otherImpact(stated, incident, turn) : undefined
   if (!phases && !share) return undefined
   const difference = statedDifference(stated, incident, { phases, share }, turn)
   return meant.length === 1 ? difference : { ...difference, button: formButton(incident, turn) }

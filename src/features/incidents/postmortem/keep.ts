@@ -6,17 +6,17 @@ import { caveat, note, type Part, ranked, withParts } from '../../../core/parts.
 import { bold, buttons, compact, type Maybe, type Reply, text } from '../../../core/reply.ts'
 import { maskSecrets } from '../../../lib/format/secrets.ts'
 import { privateTo } from '../../../store/audience.ts'
-import type { Edit, Line, Postmortem, Review, Sources } from '../../../store/record.ts'
+import type { Edit, Entry, Postmortem, Review, Sources } from '../../../store/record.ts'
 import { versionOf } from '../../documents/citations.ts'
 import { findDocument } from '../../documents/readable.ts'
 import { type Change, keepForYes, saveChange } from '../../record/change.ts'
+import { type Confirmation, confirmation, editsOf, type Turn } from '../../record/confirmation.ts'
 import { hereOf, loadReview } from '../../record/reader.ts'
-import { editsOf, type Receipt, receipt, type Turn } from '../../record/receipt.ts'
 import { added, changed, deleted, newId, newReview } from '../../record/rows.ts'
 import { currentReply, incidentsText, textReply } from '../views/postmortem.ts'
 import { mayChangeReview, type View, viewOf } from '../views/view.ts'
 import { basisOf } from './changes.ts'
-import { documentId, isOfStore, type Kept, loadKept, NO_SOURCES, restrictedSourcesText, storedLines } from './kept.ts'
+import { documentId, isOfStore, type Kept, loadKept, NO_SOURCES, restrictedSourcesText, storedEntries } from './kept.ts'
 import { measureByCosts } from './owed.ts'
 import { quotesIn } from './quotes.ts'
 import { loadPostmortemStates } from './state.ts'
@@ -25,8 +25,8 @@ export interface Version extends Pick<Postmortem, 'text' | 'isWorded' | 'sources
   /** The version that it was made from. It rests on all that this one did. */
   readonly from?: Postmortem | undefined
   /** If it doesn't tell of the review as that is now. */
-  /** Other reviews' lines whose words it may have. */
-  readonly borrowed?: readonly Line[]
+  /** Other reviews' entries whose words it may have. */
+  readonly borrowed?: readonly Entry[]
   readonly basis?: Postmortem['basis'] | undefined
 }
 
@@ -52,12 +52,12 @@ async function rowOf(version: Version, { seen, own }: Pick<Kept, 'seen' | 'own'>
   const { from } = version
   const words = maskSecrets(version.text)
   const sources = joined(version.sources, from?.sources ?? NO_SOURCES)
-  // The earlier version may have the words of a line that has been dropped since.
+  // The earlier version may have the words of an entry that has been dropped since.
   const [earlier, documents] = await Promise.all([
-    storedLines(Object.keys(from?.quotes ?? {}), reader),
+    storedEntries(Object.keys(from?.quotes ?? {}), reader),
     loadDocuments(sources.documents, reader),
   ])
-  const lines = [...earlier, ...(version.borrowed ?? []), ...seen.lines.filter(({ kind }) => kind !== 'unsorted')]
+  const entries = [...earlier, ...(version.borrowed ?? []), ...seen.entries.filter(({ kind }) => kind !== 'unsorted')]
   return {
     workspace,
     place: viewer.place,
@@ -68,7 +68,7 @@ async function rowOf(version: Version, { seen, own }: Pick<Kept, 'seen' | 'own'>
     isWorded: version.isWorded || from?.isWorded === true,
     sources,
     basis: version.basis ?? basisOf(seen, reader),
-    quotes: quotesIn(words, { lines, documents }),
+    quotes: quotesIn(words, { entries, documents }),
     setBy: context.asker.person,
     writtenAt: now,
   }
@@ -95,8 +95,8 @@ async function withStateNow(view: View<Turn>): Promise<View<Turn>> {
 }
 
 /** Shows the postmortem as it is after a change, with its Undo. */
-async function receiptFor(change: Change, view: View<Turn>): Promise<Reply> {
-  const undo = receipt(change, [], { type: 'quiet' }, view.reader)
+async function confirmationFor(change: Change, view: View<Turn>): Promise<Reply> {
+  const undo = confirmation(change, [], { type: 'quiet' }, view.reader)
   const reply = await currentReply(await withStateNow(view), {
     opening: await outcomeText(change, view),
     first: undo.blocks,
@@ -104,36 +104,36 @@ async function receiptFor(change: Change, view: View<Turn>): Promise<Reply> {
   return { ...withParts(reply, ...(undo.parts ?? [])), public: true, thread: { ...reply.thread, ...undo.thread } }
 }
 
-export const postmortemReceipt: Receipt = async (change, turn) => {
+export const postmortemConfirmation: Confirmation = async (change, turn) => {
   const edit = editOf(change)
   const reader = turn
   const seen = await loadReview(reader, (edit.after ?? edit.before)?.review ?? '')
-  if (seen?.incidents[0]) return receiptFor(change, await viewOf(seen, reader))
+  if (seen?.incidents[0]) return confirmationFor(change, await viewOf(seen, reader))
   const words = text(
     edit.after
       ? "I've kept that postmortem. It has no incident, but /slo postmortems lists it."
       : "I've dropped that postmortem.",
   )
-  const reply = receipt(change, [words], { type: 'review-lines', change: 'none', lines: [] }, turn)
+  const reply = confirmation(change, [words], { type: 'review-lines', change: 'none', lines: [] }, turn)
   // An outage that is logged in this thread later gets it.
   const review = turn.context.thread.review || edit.after?.review
   return { ...reply, thread: { ...reply.thread, ...(review && { review }) } }
 }
 
 const save = async (edit: Edit, summary: string, view: View<Turn>): Promise<Reply> =>
-  receiptFor(await saveChange({ edits: [edit], summary }, view.reader), view)
+  confirmationFor(await saveChange({ edits: [edit], summary }, view.reader), view)
 
-/** Whether it was made from lines or an earlier text that were written somewhere else. */
+/** Whether it was made from entries or an earlier text that were written somewhere else. */
 function restsOnOthers(
   { sources, from, borrowed = [] }: Version,
   { seen }: Pick<Kept, 'seen'>,
   { viewer }: Turn,
 ): boolean {
-  const lines = seen.lines.filter(({ id }) => sources.lines.includes(id))
+  const entries = seen.entries.filter(({ id }) => sources.lines.includes(id))
   const hasOthersSlo = seen.incidents.some(
     ({ slo, place }) => sources.slos.includes(slo ?? '') && place !== viewer.place,
   )
-  return hasOthersSlo || compact([from, ...lines, ...borrowed]).some((row) => !isFromHere(viewer, row))
+  return hasOthersSlo || compact([from, ...entries, ...borrowed]).some((row) => !isFromHere(viewer, row))
 }
 
 /** Who would learn more from it than they can read so far, as a sentence. Empty if nobody would. */
@@ -198,7 +198,7 @@ export async function keepingParts(version: Version, review: Review | undefined,
   const kept = review && (await loadKept({ review, reader }))
   const isApart = kept !== undefined && !mayChangeReview(kept.seen, reader)
   const fresh = kept && !isApart ? undefined : newReview(reader)
-  const seen = { incidents: [], lines: [], ...kept?.seen, review: (fresh ?? review) as Review }
+  const seen = { incidents: [], entries: [], ...kept?.seen, review: (fresh ?? review) as Review }
   const row = await rowOf(version, { seen, own: fresh ? undefined : kept?.own }, reader)
   const isAlone = fresh !== undefined || seen.incidents.length === 0
   const after = { ...row, sources: { ...row.sources, ...(isAlone && { hasNoIncident: true as const }) } }

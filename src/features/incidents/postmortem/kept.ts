@@ -6,10 +6,10 @@ import { compact } from '../../../core/reply.ts'
 import { listText } from '../../../lib/format/text.ts'
 import { privateTo } from '../../../store/audience.ts'
 import { digestOf } from '../../../store/document-rows.ts'
-import type { Line, Postmortem, Sources } from '../../../store/record.ts'
+import type { Entry, Postmortem, Sources } from '../../../store/record.ts'
 import { loadIsWorkspaces, readableRows } from '../../documents/readable.ts'
+import type { Turn } from '../../record/confirmation.ts'
 import { hereOf, hidesNote, loadReview, type Reader, type SeenReview, seesIncident } from '../../record/reader.ts'
-import type { Turn } from '../../record/receipt.ts'
 import { mayChangeReview, type View } from '../views/view.ts'
 
 export const NO_SOURCES: Sources = { lines: [], slos: [], documents: [], hasSeries: false }
@@ -22,7 +22,7 @@ export interface Kept {
   readonly own: Postmortem | undefined
   /** The versions that were shared from here. They stay for the workspace when a new one is written. */
   readonly ownShared: readonly Postmortem[]
-  /** The ids of the review's lines and incidents that the asker can't read in full. A text may know of them. */
+  /** The ids of the review's entries and incidents that the asker can't read in full. A text may know of them. */
   readonly hidden: ReadonlySet<string>
   /** A later one exists here or with one of the outage's teams, and can't be shown. */
   readonly isWithheld: boolean
@@ -32,10 +32,10 @@ export interface Kept {
 export const isFromHere = (row: Postmortem, { viewer }: Reader): boolean =>
   row.place === viewer.place && row.privateTo === privateTo(viewer)
 
-/** Those of these lines that still have their words, whoever may read them. */
-export async function storedLines(ids: readonly string[], { queries, workspace }: Reader): Promise<Line[]> {
-  const lines = ids.length > 0 ? await queries.find('line', { workspace, id: ids }) : []
-  return lines.filter(({ text }) => text !== '')
+/** Those of these entries that still have their words, whoever may read them. */
+export async function storedEntries(ids: readonly string[], { queries, workspace }: Reader): Promise<Entry[]> {
+  const entries = ids.length > 0 ? await queries.find('line', { workspace, id: ids }) : []
+  return entries.filter(({ text }) => text !== '')
 }
 
 export const documentId = (version: string): string => version.split(':')[0] ?? ''
@@ -92,12 +92,12 @@ const isKnownOf = (row: Postmortem, { review, incidents }: SeenReview, reader: R
 
 async function loadHidden(review: string, reader: Reader): Promise<Set<string>> {
   const { queries, workspace, viewer } = reader
-  const [lines, incidents] = await Promise.all([
+  const [entries, incidents] = await Promise.all([
     queries.find('line', { workspace, review }),
     queries.find('incident', { workspace, review }),
   ])
   const hidden = [
-    ...lines.filter((line) => !mayRead(viewer, line)),
+    ...entries.filter((entry) => !mayRead(viewer, entry)),
     ...incidents.filter((each) => !seesIncident(each, reader) || hidesNote(each, reader)),
   ]
   return new Set(hidden.map(({ id }) => id))
@@ -112,7 +112,7 @@ export async function loadOwnPostmortems(reader: Turn): Promise<Postmortem[]> {
 }
 
 export async function loadKept({ review, reader }: Pick<View<Turn>, 'review' | 'reader'>): Promise<Kept> {
-  const seen = (await loadReview(reader, review.id)) ?? { review, incidents: [], lines: [] }
+  const seen = (await loadReview(reader, review.id)) ?? { review, incidents: [], entries: [] }
   const { queries, workspace, viewer, context } = reader
   const hasIncident = seen.incidents.length > 0
   const stored = hasIncident ? await queries.find('postmortem', { workspace, review: review.id }) : []

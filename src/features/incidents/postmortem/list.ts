@@ -13,16 +13,16 @@ import type { Incident, Postmortem } from '../../../store/record.ts'
 import { count } from '../../../values/literals.ts'
 import { isoText } from '../../../values/time-text.ts'
 import { saveChange } from '../../record/change.ts'
+import type { Turn } from '../../record/confirmation.ts'
 import { incidentName } from '../../record/describe.ts'
 import { findIncidents, openReader } from '../../record/reader.ts'
-import type { Turn } from '../../record/receipt.ts'
 import { deleted } from '../../record/rows.ts'
 import { words } from '../../slos/options.ts'
-import { loadWithoutIncident } from '../lines/without-incident.ts'
+import { loadWithoutIncident } from '../entries/without-incident.ts'
 import { MODEL_WROTE_IT, markdownOf } from '../views/postmortem.ts'
 import { fullDateText } from '../views/story.ts'
 import { readIncidentList } from '../views/typed-list.ts'
-import { postmortemReceipt } from './keep.ts'
+import { postmortemConfirmation } from './keep.ts'
 import { loadOwnPostmortems } from './kept.ts'
 
 export const keptAnswer = z.strictObject({
@@ -84,8 +84,8 @@ function rowOf(row: Postmortem, incidents: readonly Incident[], turn: Turn): Row
 async function listReply(page: number, turn: Turn): Promise<KeptReply> {
   const all = await loadOwnPostmortems(turn)
   const shown = all.slice((page - 1) * PAGE_SIZE, page * PAGE_SIZE)
-  const hasStrayLines = (await loadWithoutIncident(turn)).length > 0
-  const lines = hasStrayLines && turn.context.button('Entries without an incident', sloCall('lines-without-incident'))
+  const hasStrayEntries = (await loadWithoutIncident(turn)).length > 0
+  const lines = hasStrayEntries && turn.context.button('Entries without an incident', sloCall('lines-without-incident'))
   const answer = { type: 'kept-postmortems' as const, postmortems: shown.map(jsonOf) }
   if (shown.length === 0) {
     const words = "I have no kept postmortem to show here. /slo postmortem makes one from a review's entries."
@@ -131,6 +131,6 @@ export const dropPostmortem = subcommand({
   async run({ version }, context): Promise<Reply> {
     const turn = await openReader(context)
     const edits = [deleted('postmortem', await findVersion(version, turn))]
-    return postmortemReceipt(await saveChange({ edits, summary: "drop the postmortem's kept text" }, turn), turn)
+    return postmortemConfirmation(await saveChange({ edits, summary: "drop the postmortem's kept text" }, turn), turn)
   },
 })

@@ -8,11 +8,11 @@ import type { Edit, Incident, Postmortem } from '../../../store/record.ts'
 import { THREAD_RETENTION_MS } from '../../../store/threads.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import type { Draft } from '../../record/change.ts'
+import { editsOf, type Turn } from '../../record/confirmation.ts'
 import { figuresText, incidentName } from '../../record/describe.ts'
 import { badNewsFor, incidentsOn, type SeenReview } from '../../record/reader.ts'
-import { editsOf, type Turn } from '../../record/receipt.ts'
 import { changed } from '../../record/rows.ts'
-import { EVERYTHING, hasKnownLength, isRunning, lacksShare, mayOverlap } from '../../record/size.ts'
+import { EVERYTHING, hasKnownLength, isRunning, lacksImpact, mayOverlap } from '../../record/size.ts'
 import { awaitsLogging, isLoggable } from '../../slos/unconfirmed.ts'
 import { ASSUMED } from '../interview/ask.ts'
 import { assumable } from '../interview/phases.ts'
@@ -30,7 +30,7 @@ export interface Logging {
   readonly left: readonly string[]
 }
 
-/** The values that Nines has filled in and asked about, such as "its day". Only the thread where it was told knows those. */
+/** The values that Nines has filled in and asked about, such as "its day". Only the thread where it was reported knows those. */
 async function loadAssumed(
   incident: Incident,
   { store, workspace, clock, now }: Turn,
@@ -55,7 +55,7 @@ async function findOtherAccount(incident: Incident, turn: Turn): Promise<Inciden
 async function obstacleTo(incident: Incident, { review }: SeenReview, turn: Turn): Promise<string | undefined> {
   if (incident.slo === null) return "it isn't on a saved SLO"
   if (isRunning(incident, turn.now)) return "it hasn't ended"
-  if (!hasKnownLength(incident, turn.now) || lacksShare(incident)) return "its figures aren't exact"
+  if (!hasKnownLength(incident, turn.now) || lacksImpact(incident)) return "its figures aren't exact"
   if ((await badNewsFor(turn, [incident])).length > 0) return 'somebody reports that it was worse'
   const other = await findOtherAccount(incident, turn)
   if (other) return `it may be the same outage as #${other.number}`
@@ -66,7 +66,7 @@ async function obstacleTo(incident: Incident, { review }: SeenReview, turn: Turn
   return isLoggable(incident, turn) ? undefined : 'only its team can log it'
 }
 
-/** A report that names no share stands for everybody, which the member has to see before their Yes. */
+/** A report that names no impact stands for everybody, which the member has to see before their Yes. */
 function loggedText(incident: Incident, turn: Turn): string {
   const isTotal = incident.failed === null && incident.phases.every(({ share }) => share?.value === EVERYTHING)
   return `${incidentName(incident, turn)} (${figuresText(incident, turn.clock)}${isTotal ? ', all users' : ''})`

@@ -26,7 +26,7 @@ import { endOf } from '../../record/phases.ts'
 import { lengthLeeway, misfitsIn, TIME_LEEWAY } from '../paste/misfits.ts'
 import { cuesOf, END, START } from '../timeline/cues.ts'
 import type { TimedLine } from '../timeline/instants.ts'
-import type { Passage } from './parse/stated-share.ts'
+import type { Passage } from './parse/stated-impact.ts'
 
 /** One sentence of a passage, with its values. */
 export interface Sentence extends Passage {

@@ -30,10 +30,10 @@ export interface Part {
   /** By the outages that have a length and an impact. */
   readonly seen: Ratio
   /** By all of them and their bad news, at 100% if the impact is unknown. Undefined if one is running or has no length. */
-  readonly feared: Ratio | undefined
+  readonly withUnconfirmed: Ratio | undefined
 }
 
-const UNKNOWN: Part = { seen: ZERO, feared: undefined }
+const UNKNOWN: Part = { seen: ZERO, withUnconfirmed: undefined }
 
 /** What Prometheus shows for one review's incidents on one connected SLO. Undefined if it can't tell. */
 export type Measure = (incidents: readonly Incident[]) => Part | undefined
@@ -45,7 +45,7 @@ export const measureByCosts =
     if (own.length === 0 || own.some(({ budget }) => budget.problem || sign(budget.allowed) === 0)) return undefined
     const limits = own.flatMap(({ atMost, budget }) => (atMost ? div(atMost, budget.allowed) : []))
     const seen = sum(own.map(({ isKnown, spent, budget }) => (isKnown ? div(spent, budget.allowed) : ZERO)))
-    return { seen, feared: limits.length === own.length ? sum(limits) : undefined }
+    return { seen, withUnconfirmed: limits.length === own.length ? sum(limits) : undefined }
   }
 
 /** Why a postmortem is needed, or may be. */
@@ -85,8 +85,8 @@ function recordedPart(slo: SloRow, incidents: readonly Incident[], { reader: { n
     const news = badNews.findLast(({ incident }) => incident === each.id)
     return news ? asOutage(news, each) : each
   })
-  const feared = worse.some(lacksLength) ? undefined : partOf(worse)
-  return { seen, feared: feared && most(seen, feared) }
+  const withUnconfirmed = worse.some(lacksLength) ? undefined : partOf(worse)
+  return { seen, withUnconfirmed: withUnconfirmed && most(seen, withUnconfirmed) }
 }
 
 export const isExcluded = ({ counts }: Incident): boolean => counts === 'excluded'
@@ -116,8 +116,8 @@ export function groundsOf(incidents: readonly Incident[], basis: Basis): Ground[
   const byService = Map.groupBy(outages, ({ slo, service }) => slo ?? service)
   const byCost = [...byService.values()].flatMap((own) => {
     const mayGrow = own.some((each) => isRunning(each, basis.reader.now))
-    const parts = partsOf(own, basis).map((each) => (mayGrow ? { ...each, feared: undefined } : each))
-    const part = parts.find(({ feared }) => reaches(feared))
+    const parts = partsOf(own, basis).map((each) => (mayGrow ? { ...each, withUnconfirmed: undefined } : each))
+    const part = parts.find(({ withUnconfirmed }) => reaches(withUnconfirmed))
     return part ? { isCertain: reaches(part.seen), incidents: own, part } : []
   })
   const bySeverity = incidents.filter(isSevere).map((each) => ({ isCertain: !isGuests(each), incidents: [each] }))

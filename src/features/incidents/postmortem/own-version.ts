@@ -12,7 +12,7 @@ import { countText } from '../../../lib/format/numbers.ts'
 import { clean } from '../../../lib/format/text.ts'
 import { Refusal } from '../../../lib/refusal.ts'
 import { localOf } from '../../../values/time.ts'
-import type { Turn } from '../../record/receipt.ts'
+import type { Turn } from '../../record/confirmation.ts'
 import { startOf } from '../../record/size.ts'
 import { standaloneText } from '../views/document.ts'
 import { postmortemCall, type View } from '../views/view.ts'
@@ -38,7 +38,7 @@ const BY_FILE = 'Send it as a Markdown file instead, with the words "use this as
 function startingPoint({ current, seen }: Kept, view: View<Turn>): Version {
   // Mending a typo mustn't hide that the review has changed.
   if (current) return { text: current.text, isWorded: false, sources: NO_SOURCES, from: current, basis: current.basis }
-  const lines = seen.lines.flatMap(({ id, kind }) => (kind === 'unsorted' ? [] : id))
+  const lines = seen.entries.flatMap(({ id, kind }) => (kind === 'unsorted' ? [] : id))
   const sources = { ...NO_SOURCES, lines, slos: compact(seen.incidents.map(({ slo }) => slo)) }
   return { text: standaloneText(view), isWorded: false, sources }
 }

@@ -26,9 +26,9 @@ export function checkPasted(
   // A misfit says how long the outage may have been, which becomes bad news. Without one, its length is unknown.
   const unexplained = misfits.length === 0 ? disputing.slice(0, 1) : []
   const timed = unexplained.length > 0 ? read.with(-1, { ...last, end: last.start, ending: 'unknown' }) : read
-  const isShareOpen = share.value === undefined && share.quotes.length > 0
+  const isImpactOpen = share.value === undefined && share.quotes.length > 0
   return {
-    phases: isShareOpen ? timed.map((phase) => ({ ...phase, share: null })) : timed,
+    phases: isImpactOpen ? timed.map((phase) => ({ ...phase, share: null })) : timed,
     misfits: [...misfits, ...unexplained.map((words) => ({ text: words }))],
   }
 }

@@ -1,11 +1,11 @@
-// Finds the sentences of a postmortem that have a line's or a document's words, so that they can go once those are deleted. It's all pure.
+// Finds the sentences of a postmortem that have an entry's or a document's words, so that they can go once those are deleted. It's all pure.
 
-import { wordsIn } from '../../../store/line-sources.ts'
+import { wordsIn } from '../../../store/entry-sources.ts'
 import { sentenceKey, sentencesOf } from '../../../store/postmortem-quotes.ts'
-import type { Line, Postmortem } from '../../../store/record.ts'
+import type { Entry, Postmortem } from '../../../store/record.ts'
 import { isCommonWord } from '../../../values/outage/vocabulary.ts'
 
-/** A draft rewords its lines, so this many of a line's own words count as a quote, in any order. */
+/** A draft rewords its entries, so this many of an entry's own words count as a quote, in any order. */
 const ENOUGH_WORDS = 3
 /** A document has so many words that only this many in a row do. */
 const RUN = 6
@@ -25,7 +25,7 @@ function runsIn(text: string): string[] {
   return words.slice(RUN - 1).map((_, at) => words.slice(at, at + RUN).join(' '))
 }
 
-function quotesLine(sentence: ReadonlySet<string>, line: ReadonlySet<string>, codes: readonly string[]): boolean {
+function quotesEntry(sentence: ReadonlySet<string>, line: ReadonlySet<string>, codes: readonly string[]): boolean {
   if (codes.some((code) => sentence.has(code))) return true
   const shared = [...line.intersection(sentence)]
   if (line.size === 1) return shared.some((word) => word.length >= LONG_WORD)
@@ -33,12 +33,12 @@ function quotesLine(sentence: ReadonlySet<string>, line: ReadonlySet<string>, co
 }
 
 export interface Quoted {
-  readonly lines: readonly Pick<Line, 'id' | 'text'>[]
+  readonly entries: readonly Pick<Entry, 'id' | 'text'>[]
   /** Their texts, by their versions. */
   readonly documents: ReadonlyMap<string, string>
 }
 
-export function quotesIn(text: string, { lines, documents }: Quoted): Postmortem['quotes'] {
+export function quotesIn(text: string, { entries, documents }: Quoted): Postmortem['quotes'] {
   const sentences = sentencesOf(text).map((each) => ({
     key: sentenceKey(each),
     terms: termsIn(each),
@@ -46,10 +46,10 @@ export function quotesIn(text: string, { lines, documents }: Quoted): Postmortem
   }))
   const keysOf = (quotes: (sentence: (typeof sentences)[number]) => boolean): string[] =>
     sentences.filter(quotes).map(({ key }) => key)
-  const ofLines = lines.map(({ id, text: words }) => {
+  const ofLines = entries.map(({ id, text: words }) => {
     const terms = termsIn(words)
     const codes = codesIn(words)
-    return [id, keysOf((sentence) => quotesLine(sentence.terms, terms, codes))] as const
+    return [id, keysOf((sentence) => quotesEntry(sentence.terms, terms, codes))] as const
   })
   const ofDocuments = [...documents].map(([version, words]) => {
     const runs = new Set(runsIn(words))

@@ -23,11 +23,11 @@ export const stateJson = (state: PostmortemState): z.infer<typeof stateFields> =
 /** Such as "SEV1", "69% of the budget" or "cost unknown". */
 export function groundText({ part, incidents, isCertain }: Ground): string {
   if (!part) return `${incidents[0]?.severity}${isCertain ? '' : ' by a guest'}`
-  const { seen, feared } = part
+  const { seen, withUnconfirmed } = part
   if (sign(seen) === 0) return 'cost unknown'
   const about = incidents.every(({ isLogged }) => isLogged) ? '' : 'about '
   const ifCounted = incidents.some(isExcluded) ? ' if it counted' : ''
-  return `${feared && equal(seen, feared) ? about : 'at least '}${aboutShare(seen)} of the budget${ifCounted}`
+  return `${withUnconfirmed && equal(seen, withUnconfirmed) ? about : 'at least '}${aboutShare(seen)} of the budget${ifCounted}`
 }
 
 export const draftText = ({ progress }: PostmortemState): string =>

@@ -1,12 +1,12 @@
-// Reads the SLO, the times and the share of a postmortem's outage, each with the sentences that it came from. It's all pure.
+// Reads the SLO, the times and the impact of a postmortem's outage, each with the sentences that it came from. It's all pure.
 //
 // A value that the document doesn't state, or that another of its values disputes, stays empty.
 
 import { compact } from '../../../core/reply.ts'
 import { unlessRefused } from '../../../lib/refusal.ts'
+import { EVERYBODY, GOOD } from '../../../values/outage/impact.ts'
 import { printImpact } from '../../../values/outage/print.ts'
 import { AUDIENCE, TROUBLE } from '../../../values/outage/roles.ts'
-import { EVERYBODY, GOOD } from '../../../values/outage/share.ts'
 import { PARTIAL } from '../../../values/outage/timeline-words.ts'
 import { words } from '../../../values/scan/words.ts'
 import { findName, type SloName } from '../../../values/slo-names.ts'
@@ -33,7 +33,7 @@ import {
 } from './other-times.ts'
 import type { Postmortem } from './parse/postmortem.ts'
 import { splitLabel } from './parse/sections.ts'
-import { isOutageShare, type Passage, shareIn, summariesOf } from './parse/stated-share.ts'
+import { impactIn, isOutageImpact, type Passage, summariesOf } from './parse/stated-impact.ts'
 import { type FoundTimes, findTimes } from './times.ts'
 
 export interface StatedValue {
@@ -47,8 +47,8 @@ export interface StatedOutage {
   readonly name: StatedValue
   readonly when: StatedValue
   readonly share: StatedValue
-  /** It names a share, or says that everybody was hit. */
-  readonly hasShares: boolean
+  /** It names an impact, or says that everybody was hit. */
+  readonly hasImpacts: boolean
   /** The zone of its times. */
   readonly zone: string
   /** What the timeline seems to say, even if that's disputed. */
@@ -152,14 +152,14 @@ function statedTimes(
   }
 }
 
-/** A time or a length inside the outage, beside a share, says that the share only held for a while. */
+/** A time or a length inside the outage, beside an impact, says that the impact only held for a while. */
 function splitsOutage(mention: Mention, outage: Outage | undefined): boolean {
   if (!outage) return false
   if (mention.kind === 'time') return !isEdge(mention, outage)
   return mention.kind === 'length' && !isOfBudget(mention.sentence) && !isWholeLength(mention, outage)
 }
 
-/** The summary's other sentences that may tell of another share: "From 09:10 nobody could log in". */
+/** The summary's other sentences that may tell of another impact: "From 09:10 nobody could log in". */
 function otherExtents(
   stated: Sentence,
   sentences: readonly Sentence[],
@@ -184,8 +184,8 @@ const limitsAudience = ({ text, mentions }: Sentence): boolean =>
 const isLeast = ({ from }: Mention, { text }: Sentence): boolean =>
   ['least', 'than', 'over'].includes(words(text.slice(0, from)).at(-1) ?? '')
 
-/** Without any share, it hit everybody if it says that the service was down, and nowhere that only a part was. */
-function statedWithoutShare(sentences: readonly Sentence[]): StatedValue {
+/** Without any impact, it hit everybody if it says that the service was down, and nowhere that only a part was. */
+function statedWithoutImpact(sentences: readonly Sentence[]): StatedValue {
   const partial = sentences.filter(
     (each) => PARTIAL.test(each.text) || saysPartFailed(each.text) || (each.isSummary && limitsAudience(each)),
   )
@@ -201,25 +201,25 @@ function statedWithoutShare(sentences: readonly Sentence[]): StatedValue {
   return source === undefined ? { quotes: [] } : { value: '100%', quotes: [source] }
 }
 
-function statedShare(
+function statedImpact(
   postmortem: Postmortem,
   sentences: readonly Sentence[],
   outage: Outage | undefined,
   clock: Clock,
 ): StatedValue {
-  const shares = sentences.flatMap((sentence) =>
+  const impacts = sentences.flatMap((sentence) =>
     sentence.mentions.filter((mention) => percentHit(mention) !== undefined).map((mention) => ({ mention, sentence })),
   )
-  if (shares.length === 0) return statedWithoutShare(sentences)
-  const quotes = textsOf(shares.map(({ sentence }) => sentence))
-  // A timed line's share may only hold for that moment.
+  if (impacts.length === 0) return statedWithoutImpact(sentences)
+  const quotes = textsOf(impacts.map(({ sentence }) => sentence))
+  // A timed line's impact may only hold for that moment.
   const summary = summariesOf(postmortem.passages).join('\n')
-  const stated = shares.find(({ mention, sentence }) => summary.includes(sentence.text) && isOutageShare(mention))
-  if (!stated || new Set(shares.map(({ mention }) => percentHit(mention))).size > 1) return { quotes }
+  const stated = impacts.find(({ mention, sentence }) => summary.includes(sentence.text) && isOutageImpact(mention))
+  if (!stated || new Set(impacts.map(({ mention }) => percentHit(mention))).size > 1) return { quotes }
   if (isLeast(stated.mention, stated.sentence)) return { quotes }
   const others = percentHit(stated.mention) === 100 ? [] : otherExtents(stated.sentence, sentences, postmortem, outage)
   if (others.length > 0) return { quotes: [...new Set([...quotes, ...others])] }
-  return { value: printImpact(shareIn(stated.mention, clock)), quotes: [stated.sentence.text] }
+  return { value: printImpact(impactIn(stated.mention, clock)), quotes: [stated.sentence.text] }
 }
 
 /** @param date the document's own, as 'YYYY-MM-DD' */
@@ -231,11 +231,11 @@ export function readStatedOutage(
   const times = unlessRefused(() => findTimes(postmortem, date, clock))
   const outage = times && { phases: times.phases, clock: { ...clock, zone: times.timeline.zone } }
   const sentences = sentencesOf([...postmortem.passages, ...timelinePassages(postmortem, times)])
-  const share = statedShare(postmortem, sentences, outage, clock)
+  const share = statedImpact(postmortem, sentences, outage, clock)
   return {
     name: statedName(sentences, slos),
     share,
-    hasShares: share.quotes.some((text) => EVERYBODY.test(text) || valuesIn(text).some(isShare)),
+    hasImpacts: share.quotes.some((text) => EVERYBODY.test(text) || valuesIn(text).some(isShare)),
     zone: times?.timeline.zone ?? zoneIn(postmortem.timeline) ?? clock.zone,
     ...(times && outage
       ? statedTimes(postmortem, sentences, times, outage)

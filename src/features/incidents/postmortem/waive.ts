@@ -9,10 +9,10 @@ import { listText, withStop } from '../../../lib/format/text.ts'
 import { Refusal } from '../../../lib/refusal.ts'
 import type { Incident } from '../../../store/record.ts'
 import { saveChange } from '../../record/change.ts'
+import { type Confirmation, confirmation, editsOf, type Turn } from '../../record/confirmation.ts'
 import { incidentName } from '../../record/describe.ts'
 import { mayWriteIncident } from '../../record/permissions.ts'
 import { openReader, type Reader, threadReview } from '../../record/reader.ts'
-import { editsOf, type Receipt, receipt, type Turn } from '../../record/receipt.ts'
 import { changed } from '../../record/rows.ts'
 import { reasonKind } from '../../slos/decision.ts'
 import { oneOf } from '../../slos/options.ts'
@@ -37,7 +37,7 @@ export function waiveCall(state: PostmortemState | undefined, reader: Reader): C
   return first && sloCall('waive', { incident: refOf(first) })
 }
 
-export const waiverReceipt: Receipt = async (change, turn) => {
+export const waiverConfirmation: Confirmation = async (change, turn) => {
   const incidents = editsOf('incident', change).flatMap(({ after }) => after ?? [])
   const { review, postmortemWaiver } = incidents[0] as Incident
   const state = (await loadPostmortemStates([review], turn)).get(review)
@@ -48,7 +48,7 @@ export const waiverReceipt: Receipt = async (change, turn) => {
     others.length > 0 && `That doesn't cover ${namesText([...new Set(others)], turn)}, which only its team can waive.`,
   ])
   const answer = { type: 'review-lines', change: 'none', lines: [] } as const
-  return receipt(change, [text(sentences.join(' '))], answer, turn)
+  return confirmation(change, [text(sentences.join(' '))], answer, turn)
 }
 
 const whichOutage = (): Refusal =>
@@ -78,7 +78,7 @@ function reasonForm(incidents: readonly Incident[], turn: Turn): Reply {
 async function saveWaiver(incidents: readonly Incident[], reason: string | undefined, turn: Turn): Promise<Reply> {
   const edits = incidents.map((each) => changed('incident', each, { postmortemWaiver: reason ? 'waived' : null }))
   const summary = `${reason ? 'waive' : 'stop waiving'} the postmortem for ${namesText(incidents, turn)}`
-  return waiverReceipt(await saveChange({ edits, summary, reason, purpose: 'waiver' }, turn), turn)
+  return waiverConfirmation(await saveChange({ edits, summary, reason, purpose: 'waiver' }, turn), turn)
 }
 
 export const waive = subcommand({

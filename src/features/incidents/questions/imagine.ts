@@ -15,7 +15,7 @@ import { targetKind } from '../../../values/target.ts'
 import { DAY_MS, HOUR_MS, localOf } from '../../../values/time.ts'
 import type { Clock } from '../../../values/types.ts'
 import { allTimed, endOf, noonOf, phaseOf, phasesBetween, withQuietEnded } from '../../record/phases.ts'
-import { isOpen, isRunning, shareRatio, sizeOf, startOf } from '../../record/size.ts'
+import { impactRatio, isOpen, isRunning, sizeOf, startOf } from '../../record/size.ts'
 import { oneOf, period, when } from '../../slos/options.ts'
 import { failedCount } from '../../slos/traffic.ts'
 import { correctedPhases, NEW_VALUES, phaseIndex, readPhaseList, retimed } from '../corrected-phases.ts'
@@ -54,7 +54,7 @@ export function isOfIncident(asked: WhatIf): boolean {
 const repeatsOf = ({ times, on, another }: WhatIf): number =>
   times === undefined ? Number(Boolean(on) && !another) : Math.max(0, Number(times) - 1)
 
-/** Then a length, a share or a count is the repeat's. */
+/** Then a length, an impact or a count is the repeat's. */
 const repeatsPhase = (asked: WhatIf): boolean => (asked.phase ?? 'all') !== 'all' && repeatsOf(asked) > 0
 
 /** The phases that a number or a range of times names, and the others. */
@@ -121,7 +121,9 @@ function endAhead(given: string | undefined, incident: Incident, clock: Clock): 
 
 const weightOf = (phases: readonly Phase[], now: Ms): number =>
   toNumber(
-    sum(sizeOf({ phases, isLogged: true }, now).map(({ from, to, share }) => mul(shareRatio(share), ratio(to - from)))),
+    sum(
+      sizeOf({ phases, isLogged: true }, now).map(({ from, to, share }) => mul(impactRatio(share), ratio(to - from))),
+    ),
   )
 
 /** A count of failed events grows and shrinks with the outage. */

@@ -8,10 +8,10 @@ import type { Clock } from '../../../values/types.ts'
 import { valuesIn } from '../../../values/values.ts'
 import type { SeenReview } from '../../record/reader.ts'
 import { startOf } from '../../record/size.ts'
-import { detectionOf, type TimedLine, timedLinesOf } from '../detection.ts'
+import { detectionOf, type TimedEntry, timedEntriesOf } from '../detection.ts'
 import { readInstant } from '../instants.ts'
 import type { LineRole } from '../timeline/roles.ts'
-import { searchWords } from '../views/line-match.ts'
+import { searchWords } from '../views/entry-match.ts'
 import { bestMatches } from './best-matches.ts'
 import { namedEventIn } from './named-event.ts'
 
@@ -19,7 +19,7 @@ import { namedEventIn } from './named-event.ts'
 export interface Story extends SeenReview {
   /** It shows times in the review's zone. */
   readonly clock: Clock
-  /** All the review's incidents, since a line belongs to the nearest. */
+  /** All the review's incidents, since an entry belongs to the nearest. */
   readonly all: readonly Incident[]
 }
 
@@ -37,7 +37,7 @@ export const storyOf = (seen: SeenReview, incidents: readonly Incident[], clock:
   clock: { ...clock, zone: seen.review.zone },
 })
 
-function momentOf({ kind, text, happenedAt: at }: TimedLine, { clock }: Story): Moment {
+function momentOf({ kind, text, happenedAt: at }: TimedEntry, { clock }: Story): Moment {
   return { at, text, label: `${kind === 'detected' ? 'the detection' : quoted(text)} at ${clockText(at, clock.zone)}` }
 }
 
@@ -55,16 +55,16 @@ function edgeOf(edge: 'start' | 'end', { incidents, clock }: Story): Moment | un
 
 export function milestoneOf(role: LineRole, story: Story): Moment | undefined {
   if (role === 'start' || role === 'end') return edgeOf(role, story)
-  const line = role === 'detected' ? detectionOf(story) : timedLinesOf(story).find((each) => each.role === role)
-  return line && momentOf(line, story)
+  const entry = role === 'detected' ? detectionOf(story) : timedEntriesOf(story).find((each) => each.role === role)
+  return entry && momentOf(entry, story)
 }
 
 /** The steps whose words fit best, the earliest first. */
 export const stepsFor = (phrase: string, story: Story): readonly Moment[] =>
   bestMatches(
-    timedLinesOf(story)
+    timedEntriesOf(story)
       .filter(({ kind }) => ['timeline', 'tried', 'fix'].includes(kind))
-      .map((line) => momentOf(line, story)),
+      .map((entry) => momentOf(entry, story)),
     phrase,
   )
 

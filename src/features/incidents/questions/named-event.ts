@@ -27,7 +27,7 @@ export interface NamedEvent {
   readonly role: LineRole | undefined
   /** Completes "The timeline doesn't say when ...". */
   readonly clause: string | undefined
-  /** Its other words, which may stand in a line. */
+  /** Its other words, which may stand in an entry. */
   readonly rest: string
 }
 
@@ -41,5 +41,5 @@ export function namedEventIn(phrase: string): NamedEvent {
   }
 }
 
-/** In the line with which a step is over. */
+/** In the entry with which a step is over. */
 export const STEP_ENDS = /finish|complet|done|\bend|fail/i

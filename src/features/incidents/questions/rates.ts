@@ -1,4 +1,4 @@
-// Measures that need an outage's shares: its burn rate, whether an alert would have paged, what each phase cost, and an SLA's credit.
+// Measures that need an outage's impacts: its burn rate, whether an alert would have paged, what each phase cost, and an SLA's credit.
 
 import { budgetCall, calcCall } from '../../../core/call.ts'
 import { delegateTo } from '../../../core/replies/delegate.ts'
@@ -24,7 +24,7 @@ import type { Incident } from '../../../store/record.ts'
 import { exact } from '../../../values/scan/numbers.ts'
 import { DAY_MS, lengthAsTyped as typedLength } from '../../../values/time.ts'
 import { lengthText, phaseText } from '../../record/describe.ts'
-import { type Spell, shareRatio, sizeOf } from '../../record/size.ts'
+import { impactRatio, type Spell, sizeOf } from '../../record/size.ts'
 import type { Budget } from '../../slos/budget.ts'
 import { isSettled, objectiveText } from '../../slos/budget-text.ts'
 import { spentBy } from '../../slos/ledger.ts'
@@ -55,7 +55,7 @@ export function burnReply(spending: Spending): Reply {
   const allowed = sub(ONE, targetAsRatio(budget.target))
   if (sign(allowed) === 0) return measured({ what: 'burn' }, 'A target of 100% has no budget to burn.')
   const spells = spending.incidents.flatMap((each) => exactSpells(each, budget))
-  const shares = [...new Set(spells.map(({ share }) => share))].map((share) => shareRatio(share))
+  const shares = [...new Set(spells.map(({ share }) => share))].map((share) => impactRatio(share))
   const rates = shares.map((share) => div(share, allowed))
   const runsOut = runningOutText(spending)
   return measured(
@@ -73,7 +73,7 @@ export async function pagedReply(spending: Spending): Promise<Reply> {
   const [first] = spells as [Spell]
   const days = windowDays(slo.window)
   if (spells.length === 1) {
-    const errors = `${exact(toNumber(shareRatio(first.share)) * 100)}%`
+    const errors = `${exact(toNumber(impactRatio(first.share)) * 100)}%`
     const lasts = typedLength(Math.round((first.to - first.from) / 1000))
     return delegateTo(budgetCall('paged', { target, window: `${days}d`, errors, lasts }), spending.turn.context)
   }

@@ -12,8 +12,8 @@ import { dateText } from '../../../values/day.ts'
 import { readChange } from '../../../values/outage/options.ts'
 import { clockText, isoText } from '../../../values/time-text.ts'
 import type { Clock } from '../../../values/types.ts'
+import type { Turn } from '../../record/confirmation.ts'
 import { incidentLine, lengthText } from '../../record/describe.ts'
-import type { Turn } from '../../record/receipt.ts'
 import { EVERYTHING, hasKnownLength, isRunning, type Spell, sizeOf } from '../../record/size.ts'
 import { downtime } from '../../slos/ledger.ts'
 import { measured } from './answer.ts'
@@ -58,12 +58,12 @@ export function extentReply(story: Story, turn: Turn): Reply {
   const isFull = story.incidents.every(
     ({ phases, failed }) => failed === null && phases.every(({ share }) => share?.value === EVERYTHING),
   )
-  const impact = story.lines.filter(({ kind }) => kind === 'impact').slice(0, MOST_IMPACT_LINES)
+  const impact = story.entries.filter(({ kind }) => kind === 'impact').slice(0, MOST_IMPACT_LINES)
   return measured(
     { what: 'extent' },
     figuresOf(story, turn),
     isFull && ' It counts as a full outage.',
-    ...impact.map((line) => `\n${withStop(shortened(line.text, 200))}`),
+    ...impact.map((entry) => `\n${withStop(shortened(entry.text, 200))}`),
   )
 }
 
@@ -96,7 +96,7 @@ export function betweenReply(what: string, first: Moment | string, second: Momen
   return measured({ what, seconds: length / 1000 }, lead, `, from ${from.label} to ${to.label}.`)
 }
 
-/** A step lasts from its first line to its last. If no line fits, the phrase names a moment, which is counted from the start. */
+/** A step lasts from its first entry to its last. If no entry fits, the phrase names a moment, which is counted from the start. */
 export function stepReply(phrase: string, story: Story, { clock }: Turn): Reply {
   const [from, ...later] = stepsFor(phrase, story)
   if (!from) return betweenReply('step', momentFor('start', story, clock), momentFor(phrase, story, clock))
@@ -122,7 +122,7 @@ export async function metricsReply(story: Story, turn: Turn): Promise<Reply> {
     moment && moment.at > after.at && moment.at <= end.at ? moment : undefined
   const detected = during(milestoneOf('detected', story), start)
   const acknowledged = detected && during(milestoneOf('responded', story), detected)
-  // Only a line that says so is an acknowledgement. A rollback is a response too, but comes much later.
+  // Only an entry that says so is an acknowledgement. A rollback is a response too, but comes much later.
   const isAcknowledged = acknowledged && /\back/i.test(acknowledged.text)
   const times = { started: start, detected, acknowledged: isAcknowledged ? acknowledged : undefined, resolved: end }
   const list = Object.entries(times).flatMap(([name, moment]) => (moment ? `${name} ${isoText(moment.at)}` : []))

@@ -13,10 +13,10 @@ import type { Ms } from '../../../store/schema.ts'
 import { dateText } from '../../../values/day.ts'
 import { isOnDayOff } from '../../../values/hours/counted.ts'
 import { DAY_MS } from '../../../values/time.ts'
-import { figuresText, incidentName, lengthText, phaseShareText } from '../../record/describe.ts'
+import type { Turn } from '../../record/confirmation.ts'
+import { figuresText, incidentName, lengthText, phaseImpactText } from '../../record/describe.ts'
 import { inOrder, loadReview, openReader, type SeenReview, threadReview } from '../../record/reader.ts'
-import type { Turn } from '../../record/receipt.ts'
-import { EVERYTHING, isRunning, lacksShare, lengthOf, sizeOf, startOf } from '../../record/size.ts'
+import { EVERYTHING, isRunning, lacksImpact, lengthOf, sizeOf, startOf } from '../../record/size.ts'
 import { type Budget, isUntracked, loadBudget } from '../../slos/budget.ts'
 import { balanceJson } from '../../slos/budget-json.ts'
 import { amountText, balanceSpans, isSettled } from '../../slos/budget-text.ts'
@@ -81,7 +81,7 @@ async function scenarioOf(asked: WhatIf, { incidents, turn }: Subject, today: Bu
   const story = real && storyOf((await loadReview(turn, real.review)) as SeenReview, [real], clock)
   const next = real && story && imagined(asked, real, story, call, clock)
   const extra = added(asked, next, usualDayIn(today), call, clock)
-  if (!next || !lacksShare(next)) return { real, next, extra, ifAllFailed: false }
+  if (!next || !lacksImpact(next)) return { real, next, extra, ifAllFailed: false }
   const phases = next.phases.map((phase) => ({ ...phase, share: phase.share ?? { value: EVERYTHING } }))
   return { real, next: { ...next, phases }, extra, ifAllFailed: true }
 }
@@ -141,12 +141,12 @@ function imaginedBudget(base: Budget, scenario: Scenario, subject: Subject, hasP
 }
 
 function extraText(figures: Figures, hasDay: boolean, { clock, now }: Turn): string {
-  const shares = figures.phases
+  const impacts = figures.phases
     .filter(({ share }) => share?.value !== EVERYTHING)
-    .map(({ share }) => phaseShareText(share))
-  const share = figures.phases.length > 1 ? 'varying percentages' : shares[0]
+    .map(({ share }) => phaseImpactText(share))
+  const impact = figures.phases.length > 1 ? 'varying percentages' : impacts[0]
   const day = hasDay ? ` on ${dateText(startOf(figures), clock.zone)}` : ''
-  return `${lengthText(lengthOf(sizeOf({ ...figures, isLogged: true }, now)))}${shares.length > 0 ? ` at ${share}` : ''}${day}`
+  return `${lengthText(lengthOf(sizeOf({ ...figures, isLogged: true }, now)))}${impacts.length > 0 ? ` at ${impact}` : ''}${day}`
 }
 
 /** Says what was imagined, so that a misread option shows. */

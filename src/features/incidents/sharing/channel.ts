@@ -7,10 +7,10 @@ import { sloCall } from '../../../core/call.ts'
 import { buttons, compact, type Reply, text } from '../../../core/reply.ts'
 import { Refusal } from '../../../lib/refusal.ts'
 import { askFirst, type Change, saveChange } from '../../record/change.ts'
-import { receipt, type Turn } from '../../record/receipt.ts'
+import { confirmation, type Turn } from '../../record/confirmation.ts'
 import { checkDecider } from '../../slos/meant.ts'
 import { choosing, openFreshReader } from './choices.ts'
-import { answersGuestsText, guestsReceipt } from './guests.ts'
+import { answersGuestsText, guestsConfirmation } from './guests.ts'
 import { closedSlosText, namesText, openSlosText, slosOf, WHAT_OPENS } from './texts.ts'
 
 export const sharingAnswer = z.strictObject({ type: z.literal('sharing'), on: z.boolean() })
@@ -56,19 +56,19 @@ function slosText(wasOpen: boolean, { viewer, storedSlos }: Turn): string {
 }
 
 /** It says how things are now, since the channel may have turned private while the button waited. */
-export async function sharingReceipt(change: Change, turn: Turn): Promise<SharingReply> {
-  const ofGuests = guestsReceipt(change, turn)
+export async function sharingConfirmation(change: Change, turn: Turn): Promise<SharingReply> {
+  const ofGuests = guestsConfirmation(change, turn)
   if (ofGuests) return ofGuests
   const after = await openFreshReader(turn.context)
   const lines = compact([stateText(after.viewer), slosText(isOpen(turn.viewer), after)])
-  return receipt(change, [text(lines.join('\n'))], { type: 'sharing', on: isOpen(after.viewer) }, turn)
+  return confirmation(change, [text(lines.join('\n'))], { type: 'sharing', on: isOpen(after.viewer) }, turn)
 }
 
 /** A channel that's closed anyway stores the choice too, so that neither turning public nor an admin opens it. */
 export async function closeChannel(turn: Turn): Promise<SharingReply> {
   if (turn.viewer.here?.state === 'closed') return statusReply(turn)
   const edits = [await choosing({ state: 'closed' }, turn)]
-  return sharingReceipt(await saveChange({ edits, summary: 'close this channel' }, turn), turn)
+  return sharingConfirmation(await saveChange({ edits, summary: 'close this channel' }, turn), turn)
 }
 
 function openingQuestion(isPrivate: boolean, { viewer: { place }, storedSlos }: Turn): string {

@@ -6,8 +6,8 @@ import { ifAnswered } from '../../../lib/runtime/timeout.ts'
 import { placeStates } from '../../../store/place-states.ts'
 import type { Edit } from '../../../store/record.ts'
 import type { SharingRow } from '../../../store/schema.ts'
+import type { Turn } from '../../record/confirmation.ts'
 import { openReader, type Reader } from '../../record/reader.ts'
-import type { Turn } from '../../record/receipt.ts'
 import { added, changed } from '../../record/rows.ts'
 
 /** Asks the platform about these channels first, by default the asker's, since a stored state may be minutes old. */

@@ -17,7 +17,7 @@ import { closeChannel, openChannel, sharingAnswer, statusReply } from './channel
 import { openFreshReader } from './choices.ts'
 import { answerGuests } from './guests.ts'
 import { openAll } from './open-all.ts'
-import { askToShareLines, askToSharePostmortem, shareChoice } from './review.ts'
+import { askToShareEntries, askToSharePostmortem, shareChoice } from './review.ts'
 
 const EXAMPLE = '/slo share reviews'
 
@@ -52,7 +52,7 @@ async function askToShare(incident: string, isPostmortem: boolean, context: Cont
     return new Refusal('not-yours', "I don't take that from a forwarded message. Type it yourself.")
   const turn = await openReader(context)
   const seen = await findReview({ incident }, sloCall('share', { incident }), turn)
-  return isPostmortem ? askToSharePostmortem(seen, turn) : askToShareLines(seen, turn)
+  return isPostmortem ? askToSharePostmortem(seen, turn) : askToShareEntries(seen, turn)
 }
 
 export const share = subcommand({

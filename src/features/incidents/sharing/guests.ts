@@ -4,7 +4,7 @@ import { hasOtherCompany } from '../../../core/access/viewer.ts'
 import { type Block, code, type Reply, text } from '../../../core/reply.ts'
 import { Refusal } from '../../../lib/refusal.ts'
 import { type Change, saveChange } from '../../record/change.ts'
-import { editsOf, receipt, type Turn } from '../../record/receipt.ts'
+import { confirmation, editsOf, type Turn } from '../../record/confirmation.ts'
 import { checkDecider } from '../../slos/meant.ts'
 import { choosing } from './choices.ts'
 
@@ -18,13 +18,13 @@ export const answersGuestsText = ({ context }: Turn): Block =>
 const ONLY_OWN = "If guests read along here, I only post what's this channel's own. A member gets the rest alone."
 
 /** Undefined if the change is about something else. */
-export function guestsReceipt(change: Change, turn: Turn): Reply<{ type: 'sharing'; on: boolean }> | undefined {
+export function guestsConfirmation(change: Change, turn: Turn): Reply<{ type: 'sharing'; on: boolean }> | undefined {
   const [edit] = editsOf('sharing', change)
   const isOn = edit?.after?.answersGuests === 1
   if (isOn === (edit?.before?.answersGuests === 1)) return undefined
   const { open, place } = turn.viewer
   const blocks = [isOn ? answersGuestsText(turn) : text(ONLY_OWN)]
-  return receipt(change, blocks, { type: 'sharing', on: open.has(place) }, turn)
+  return confirmation(change, blocks, { type: 'sharing', on: open.has(place) }, turn)
 }
 
 export async function answerGuests(isOn: boolean, turn: Turn): Promise<Reply> {
@@ -36,5 +36,5 @@ export async function answerGuests(isOn: boolean, turn: Turn): Promise<Reply> {
     throw new Refusal('changed-since', "That's how it is already, so I've changed nothing.")
   const edits = [await choosing({ answersGuests: isOn ? 1 : 0 }, turn)]
   const summary = isOn ? 'always answer here, beside guests' : "only post this channel's own beside guests"
-  return guestsReceipt(await saveChange({ edits, summary }, turn), turn) as Reply
+  return guestsConfirmation(await saveChange({ edits, summary }, turn), turn) as Reply
 }

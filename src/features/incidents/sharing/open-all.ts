@@ -4,7 +4,7 @@ import { reachBeyond } from '../../../core/access/rules.ts'
 import { asWriter } from '../../../core/access/viewer.ts'
 import { homeCall, sloCall } from '../../../core/call.ts'
 import { digestOf } from '../../../core/overwrite.ts'
-import { confirmation } from '../../../core/refusals.ts'
+import { askToConfirm } from '../../../core/refusals.ts'
 import { buttons, compact, text } from '../../../core/reply.ts'
 import { plural } from '../../../lib/format/numbers.ts'
 import { listText } from '../../../lib/format/text.ts'
@@ -13,7 +13,7 @@ import { ifAnswered } from '../../../lib/runtime/timeout.ts'
 import type { Db, PlaceRow } from '../../../store/schema.ts'
 import { table } from '../../../store/table.ts'
 import { saveChange } from '../../record/change.ts'
-import type { Turn } from '../../record/receipt.ts'
+import type { Turn } from '../../record/confirmation.ts'
 import { changed } from '../../record/rows.ts'
 import { checkMember } from '../../slos/choose.ts'
 import { checkDecider } from '../../slos/meant.ts'
@@ -66,7 +66,7 @@ export async function openAll(confirmed: string | undefined, asked: Turn): Promi
   const digest = digestOf([...places])
   if (confirmed !== digest) {
     reachBeyond(viewer)
-    throw confirmation(
+    throw askToConfirm(
       question(channels, confirmed !== undefined),
       sloCall('share', { what: 'all', confirmed: digest }),
     )

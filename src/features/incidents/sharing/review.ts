@@ -1,4 +1,4 @@
-// **Share with the workspace** in a closed place: gives it a review's lines so far, or one version of a postmortem, after a question.
+// **Share with the workspace** in a closed place: gives it a review's entries so far, or one version of a postmortem, after a question.
 
 import { isWorkspaces } from '../../../core/access/rules.ts'
 import { type Choice, sloCall } from '../../../core/call.ts'
@@ -9,31 +9,31 @@ import { Refusal } from '../../../lib/refusal.ts'
 import { WORKSPACE } from '../../../store/audience.ts'
 import type { Edit, Incident, Postmortem } from '../../../store/record.ts'
 import { askFirst, type Change } from '../../record/change.ts'
+import { confirmation, editsOf, type Turn } from '../../record/confirmation.ts'
 import { incidentName } from '../../record/describe.ts'
 import { mayWriteIncident } from '../../record/permissions.ts'
 import { hereOf, type Reader, type SeenReview, sloOf } from '../../record/reader.ts'
-import { editsOf, receipt, type Turn } from '../../record/receipt.ts'
 import { changed, deleted } from '../../record/rows.ts'
+import type { EntriesAnswer } from '../entries/confirmation.ts'
 import { refOf } from '../find.ts'
-import type { LinesAnswer } from '../lines/receipt.ts'
 import { isFromHere, loadKept, restrictedSourcesText } from '../postmortem/kept.ts'
 import { isSeenEverywhere } from '../views/view.ts'
 
-type Shown = Pick<SeenReview, 'incidents' | 'lines'>
+type Shown = Pick<SeenReview, 'incidents' | 'entries'>
 
 const LABEL = 'Share with the workspace'
 
 /** What 2.0 has only passed to this channel isn't its to give, and an unsorted note stays in its thread. */
-function lineEdits({ incidents, lines }: Shown, reader: Reader): Edit[] {
+function entryEdits({ incidents, entries }: Shown, reader: Reader): Edit[] {
   const { viewer } = reader
   const here = hereOf(viewer)
   if (viewer.open.has(here)) return []
-  const own = lines.filter(
-    (line) => line.kind !== 'unsorted' && (line.privateTo ?? line.place) === here && !isWorkspaces(viewer, line),
+  const own = entries.filter(
+    (entry) => entry.kind !== 'unsorted' && (entry.privateTo ?? entry.place) === here && !isWorkspaces(viewer, entry),
   )
   const noted = incidents.filter((each) => each.note && each.notedIn === here && mayWriteIncident(each, reader))
   return [
-    ...own.map((line) => changed('line', line, { sharedWith: WORKSPACE })),
+    ...own.map((entry) => changed('line', entry, { sharedWith: WORKSPACE })),
     ...noted.map((incident) => changed('incident', incident, { notedIn: WORKSPACE })),
   ]
 }
@@ -44,7 +44,7 @@ const isShareable = (row: Postmortem, reader: Reader): boolean =>
 /** Undefined unless the review has words that only this place can read. With a postmortem, it's about that text. */
 export function shareChoice(seen: Shown, reader: Reader, postmortem?: Postmortem): Choice | undefined {
   const [first] = seen.incidents
-  const hasAny = postmortem ? isShareable(postmortem, reader) : lineEdits(seen, reader).length > 0
+  const hasAny = postmortem ? isShareable(postmortem, reader) : entryEdits(seen, reader).length > 0
   if (!first || !hasAny || reader.context.asker.isAlone) return undefined
   return { label: LABEL, call: sloCall('share', { incident: refOf(first), postmortem: postmortem && 'yes' }) }
 }
@@ -89,9 +89,9 @@ async function ask(edits: readonly Edit[], remarks: string, seen: Shown, turn: T
   return askFirst({ edits, summary, purpose: 'share-lines' }, turn, question)
 }
 
-export const askToShareLines = (seen: SeenReview, turn: Turn): Promise<Refusal> =>
+export const askToShareEntries = (seen: SeenReview, turn: Turn): Promise<Refusal> =>
   ask(
-    lineEdits(seen, turn),
+    entryEdits(seen, turn),
     "They'd see corrections too, but no later entries, unsorted notes or postmortem.",
     seen,
     turn,
@@ -115,11 +115,14 @@ export async function askToSharePostmortem({ review }: SeenReview, turn: Turn): 
   return ask(edits, remarks.join(' '), seen, turn)
 }
 
-export function sharedReceipt(change: Change, turn: Turn): Reply<LinesAnswer> {
+export function impactdConfirmation(change: Change, turn: Turn): Reply<EntriesAnswer> {
   const what = sharedText(change)
   const words = change.isUndo
     ? `I've stopped sharing ${what}.`
     : `I've shared ${what} with the workspace. What you write here later stays here.`
   // It needs no caveat on who else reads the change.
-  return { ...receipt(change, [text(words)], { type: 'review-lines', change: 'none', lines: [] }, turn), parts: [] }
+  return {
+    ...confirmation(change, [text(words)], { type: 'review-lines', change: 'none', lines: [] }, turn),
+    parts: [],
+  }
 }

@@ -1,4 +1,4 @@
-// A review's card: its figures, cost, main lines and gaps at a glance.
+// A review's card: its figures, cost, main entries and gaps at a glance.
 
 import type { Choice } from '../../../core/call.ts'
 import { type Block, bold, compact, list, type Reply, smallText, spans, text } from '../../../core/reply.ts'
@@ -7,11 +7,11 @@ import { capitalized, listText, oneLine, shortened } from '../../../lib/format/t
 import { fieldFacts, fieldsOf } from '../../../store/incident-fields.ts'
 import type { Incident } from '../../../store/record.ts'
 import { countedText, incidentName, serviceOf } from '../../record/describe.ts'
-import { LESSONS } from '../../record/line-kinds.ts'
+import { LESSONS } from '../../record/entry-kinds.ts'
 import type { Reader, SeenReview } from '../../record/reader.ts'
 import { isRunning, lacksEnd } from '../../record/size.ts'
 import { earlierOutageText, findRepeated, repeatChoice } from '../earlier.ts'
-import { lineText } from '../lines/json.ts'
+import { entryText } from '../entries/json.ts'
 import { stateText } from '../postmortem/state-text.ts'
 import { type ReviewJson, reviewJson } from './json.ts'
 import { sliceLine } from './measured.ts'
@@ -21,12 +21,12 @@ import {
   costSentences,
   detectionText,
   durationText,
+  impactsText,
   labelledText,
-  sharesText,
   titleOf,
   whenText,
 } from './story.ts'
-import { gapsText, linesOf, unreadText, type View, viewOf } from './view.ts'
+import { entriesOf, gapsText, unreadText, type View, viewOf } from './view.ts'
 
 const MOST_ACTIONS = 5
 const MOST_INCIDENTS = 10
@@ -54,20 +54,22 @@ function incidentText(incident: Incident, { reader }: View): string {
     !isRunning(incident, reader.now) && durationText(incident, reader.now),
     ...fieldFacts(others),
   ])
-  const size = compact([`at ${sharesText(incident)}`, countedText(incident, reader.clock)])
+  const size = compact([`at ${impactsText(incident)}`, countedText(incident, reader.clock)])
   return `${cardHead(incident, reader)}${facts.join(BETWEEN)}\n${capitalized(whenText(incident, reader.clock))}, ${size.join(', ')}.`
 }
 
 function actionBlocks(view: View): Block[] {
-  const open = linesOf(view, 'action').filter(({ isDone }) => !isDone)
+  const open = entriesOf(view, 'action').filter(({ isDone }) => !isDone)
   const rows = open
     .slice(0, MOST_ACTIONS)
-    .map((line) => spans(lineText({ ...line, text: shortened(oneLine(line.text), 150) }, view.reader, view.history)))
+    .map((entry) =>
+      spans(entryText({ ...entry, text: shortened(oneLine(entry.text), 150) }, view.reader, view.history)),
+    )
   return compact([actionsText(view) && text(actionsText(view)), rows.length > 0 && list(rows)])
 }
 
 function countsText(view: View): string {
-  const [events, lessons] = [linesOf(view, 'timeline').length, linesOf(view, ...LESSONS).length]
+  const [events, lessons] = [entriesOf(view, 'timeline').length, entriesOf(view, ...LESSONS).length]
   return compact([
     events > 0 && plural(events, 'timeline entry', 'timeline entries'),
     lessons > 0 && plural(lessons, 'lesson'),
@@ -75,8 +77,8 @@ function countsText(view: View): string {
 }
 
 /** People may have said all that seems to be missing, since their words are only stored when it's logged. */
-const isOnlyRead = ({ incidents, lines }: View): boolean =>
-  lines.length === 0 &&
+const isOnlyRead = ({ incidents, entries }: View): boolean =>
+  entries.length === 0 &&
   incidents.length > 0 &&
   incidents.every(({ isLogged, toldBy }) => !isLogged && toldBy === 'model')
 
@@ -89,7 +91,7 @@ function alsoText({ title = '', incidents, reader }: View): string | false {
 }
 
 /** Whoever gives a cause hears of an outage like it in the reply. A watch gets no reply, so then the card has to say it. */
-const isFoundByWatch = (view: View): boolean => linesOf(view, 'cause').some(({ setBy }) => setBy === '')
+const isFoundByWatch = (view: View): boolean => entriesOf(view, 'cause').some(({ setBy }) => setBy === '')
 
 export interface Card {
   readonly reply: Reply<ReviewJson>
@@ -112,7 +114,7 @@ export async function cardOf(seen: SeenReview, reader: Reader): Promise<Card> {
       detectionText(view),
     ],
     costSentences(view),
-    [labelledText(linesOf(view, 'impact')), causeText(view), labelledText(linesOf(view, 'fix'))],
+    [labelledText(entriesOf(view, 'impact')), causeText(view), labelledText(entriesOf(view, 'fix'))],
     [earlier && earlierOutageText(earlier, view.reader)],
   ]
   const reply: Card['reply'] = {

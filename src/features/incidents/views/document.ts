@@ -20,17 +20,17 @@ import { countText } from '../../../lib/format/numbers.ts'
 import { listText, oneLine } from '../../../lib/format/text.ts'
 import { zoneLabel } from '../../../lib/format/zone.ts'
 import { type Ratio, toNumber } from '../../../lib/math/rational.ts'
+import type { EntryKind } from '../../../store/entry-groups.ts'
 import { fieldFacts } from '../../../store/incident-fields.ts'
-import type { LineKind } from '../../../store/line-groups.ts'
-import type { Incident, Line } from '../../../store/record.ts'
+import type { Entry, Incident } from '../../../store/record.ts'
 import { breakdownSpans } from '../../burns/breakdown-text.ts'
 import { incidentName, serviceOf } from '../../record/describe.ts'
-import { CAUSES, KINDS, LESSONS, lineTitle, NOTES, REMEDIES, SUSPECTS } from '../../record/line-kinds.ts'
+import { CAUSES, entryTitle, KINDS, LESSONS, NOTES, REMEDIES, SUSPECTS } from '../../record/entry-kinds.ts'
 import { startOf } from '../../record/size.ts'
 import { goesByShare, objectiveText } from '../../slos/budget-text.ts'
 import { slipText } from '../actions/history.ts'
 import { type Cost, knownCost } from '../cost.ts'
-import { decidedText } from '../lines/json.ts'
+import { decidedText } from '../entries/json.ts'
 import { type Similar, similarText } from './search.ts'
 import {
   costSentences,
@@ -38,21 +38,21 @@ import {
   detectionText,
   durationText,
   fullDateText,
+  impactsText,
   notesOf,
-  sharesText,
   summaryParagraphs,
   titleOf,
   whenText,
 } from './story.ts'
 import { timelineOf } from './timeline.ts'
-import { gapsText, linesOf, type View } from './view.ts'
+import { entriesOf, gapsText, type View } from './view.ts'
 
 const WORDED_MARK = '†'
 
 /** An address stays a link, which shows where it leads. */
 const words = (given: string): Text => withLinks(spans(oneLine(given)))
 
-const quote = ({ author, text: given, isWorded, link: address }: Line): Text =>
+const quote = ({ author, text: given, isWorded, link: address }: Entry): Text =>
   spans(
     author && `${author}: `,
     ...words(given),
@@ -60,7 +60,7 @@ const quote = ({ author, text: given, isWorded, link: address }: Line): Text =>
     ...(address ? [' (', link('source', address), ')'] : []),
   )
 
-const labelled = (line: Line): Text => spans(bold(`${lineTitle(line.kind)}:`), ' ', ...quote(line))
+const labelled = (entry: Entry): Text => spans(bold(`${entryTitle(entry.kind)}:`), ' ', ...quote(entry))
 
 function section(title: string, items: readonly Maybe<string | Text>[]): Block[] {
   const rows = compact(items).map((item) => (typeof item === 'string' ? words(item) : item))
@@ -78,10 +78,10 @@ function factsText({ incidents, reader }: View): string {
 }
 
 /** The file travels without its reply, so it says itself what isn't settled. */
-function caveatsOf({ incidents, lines }: View): string[] {
+function caveatsOf({ incidents, entries }: View): string[] {
   return compact([
     incidents.some(({ isLogged }) => !isLogged) && "Some of these figures aren't confirmed yet.",
-    lines.some(({ isWorded }) => isWorded) &&
+    entries.some(({ isWorded }) => isWorded) &&
       `Entries with a ${WORDED_MARK} were worded by a language model, from the team's messages.`,
   ])
 }
@@ -104,10 +104,10 @@ function impactItems(view: View): (string | Text)[] {
   const { incidents, costs, reader } = view
   const about = (incident: Incident): string => (incidents.length > 1 ? ` of ${incidentName(incident, reader)}` : '')
   return [
-    ...linesOf(view, 'impact').map(quote),
+    ...entriesOf(view, 'impact').map(quote),
     ...incidents.flatMap((each) => [
       `Duration${about(each)}: ${durationText(each, reader.now)}, ${whenText(each, reader.clock)}`,
-      `Share of ${serviceOf(each, reader) || 'the service'} that failed: ${sharesText(each)}`,
+      `Share of ${serviceOf(each, reader) || 'the service'} that failed: ${impactsText(each)}`,
     ]),
     ...costs.map(objectiveItem),
     ...costSentences(view),
@@ -115,19 +115,19 @@ function impactItems(view: View): (string | Text)[] {
 }
 
 function causeItems(view: View): (string | Text)[] {
-  const causes = linesOf(view, ...CAUSES)
-  const notes = notesOf(view).filter((note) => !causes.some((line) => line.text === note))
+  const causes = entriesOf(view, ...CAUSES)
+  const notes = notesOf(view).filter((note) => !causes.some((entry) => entry.text === note))
   return [...causes.map(labelled), ...notes.map((note) => `Noted at the time: ${note}`)]
 }
 
 function actionBlocks(view: View): Block[] {
-  const rows = linesOf(view, 'action').map((line) => [
-    String(line.number),
-    quote(line),
-    line.owner ?? 'nobody yet',
-    compact([line.due, slipText(line, view.history)]).join(', '),
-    words(line.ticket ?? ''),
-    line.isDone ? 'done' : 'open',
+  const rows = entriesOf(view, 'action').map((entry) => [
+    String(entry.number),
+    quote(entry),
+    entry.owner ?? 'nobody yet',
+    compact([entry.due, slipText(entry, view.history)]).join(', '),
+    words(entry.ticket ?? ''),
+    entry.isDone ? 'done' : 'open',
   ])
   const head = ['No.', 'Action', 'Owner', 'Due', 'Ticket', 'State']
   return rows.length > 0 ? [heading('Actions'), table({ caption: 'Actions', head, rows })] : []
@@ -148,9 +148,9 @@ export interface Findings {
 
 export function postmortemText(view: View, { paging, earlier, breakdown }: Findings): string {
   const { reader } = view
-  const signed = (line: Line): Text =>
-    quote(line.kind === 'decision' ? { ...line, author: decidedText(line, reader) } : line)
-  const ofKind = (kind: LineKind): Block[] => section(KINDS[kind].title, linesOf(view, kind).map(signed))
+  const signed = (entry: Entry): Text =>
+    quote(entry.kind === 'decision' ? { ...entry, author: decidedText(entry, reader) } : entry)
+  const ofKind = (kind: EntryKind): Block[] => section(KINDS[kind].title, entriesOf(view, kind).map(signed))
   const events = timelineOf(view).map(({ time, line, text: told }) =>
     spans(time && `${time}: `, ...(line ? quote(line) : words(told))),
   )
@@ -164,7 +164,7 @@ export function postmortemText(view: View, { paging, earlier, breakdown }: Findi
     ...(breakdown ? [heading('Where it failed'), text(...breakdownSpans(breakdown))] : []),
     ...section('Detection', [detectionText(view), paging]),
     ...section('Causes', causeItems(view)),
-    ...section('What was suspected', linesOf(view, ...SUSPECTS).map(labelled)),
+    ...section('What was suspected', entriesOf(view, ...SUSPECTS).map(labelled)),
     ...REMEDIES.flatMap(ofKind),
     ...section(`Timeline (${zoneLabel(reader.clock.zone)})`, events),
     ...[...LESSONS, ...NOTES].flatMap(ofKind),
@@ -182,6 +182,6 @@ export function postmortemText(view: View, { paging, earlier, breakdown }: Findi
 
 /** For a copy that is stored. It has no links to messages, which lead to their authors, and quotes no other review. */
 export function standaloneText(view: View): string {
-  const lines = view.lines.map((line) => ({ ...line, link: null }))
-  return postmortemText({ ...view, review: { ...view.review, link: null }, lines }, { paging: '', earlier: [] })
+  const entries = view.entries.map((entry) => ({ ...entry, link: null }))
+  return postmortemText({ ...view, review: { ...view.review, link: null }, entries }, { paging: '', earlier: [] })
 }

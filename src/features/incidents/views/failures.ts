@@ -49,7 +49,7 @@ export function rankFailures(
   return [...scores].map(([entry, score]) => ({ entry, score })).sort((a, b) => b.score - a.score)
 }
 
-export function entryFor(cause: string, context: Pick<Context, 'library'>): Concept | undefined {
+export function conceptFor(cause: string, context: Pick<Context, 'library'>): Concept | undefined {
   const [best] = rankFailures(cause, context)
   return best && best.score >= LIKELY ? best.entry : undefined
 }

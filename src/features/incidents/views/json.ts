@@ -6,7 +6,7 @@ import { incidentFields, incidentJson, serviceOf } from '../../record/describe.t
 import { balanceFields, balanceJson } from '../../slos/budget-json.ts'
 import { loadBudgetOf } from '../budget-of.ts'
 import { costFields, costJson } from '../cost.ts'
-import { lineFields, linesJson } from '../lines/json.ts'
+import { entriesJson, entryFields } from '../entries/json.ts'
 import { PARTS, type Part } from '../parts.ts'
 import { stateFields, stateJson } from '../postmortem/state-text.ts'
 import { gapsOf, type View } from './view.ts'
@@ -21,7 +21,7 @@ export const reviewAnswer = z.strictObject({
   /** The number of the earlier incident, or null if somebody has said that it repeats none. */
   repeats: z.number().nullable().optional(),
   incidents: z.array(reviewedFields),
-  lines: z.array(lineFields),
+  lines: z.array(entryFields),
   missing: z.array(z.string()),
   postmortem: stateFields.optional(),
   /** Of its first incident's SLO, today, with whatever is unconfirmed. */
@@ -41,7 +41,7 @@ export function incidentsJson({ incidents, detectedAt, reader }: View): z.infer<
 }
 
 export async function reviewJson(part: Part, view: View): Promise<ReviewJson> {
-  const { incidents, lines, unsorted, title, costs, reader } = view
+  const { incidents, entries, unsorted, title, costs, reader } = view
   const [first] = incidents
   const budget = first && (await loadBudgetOf(first, reader))
   const known = costs.filter((cost) => !cost.budget.problem)
@@ -52,7 +52,7 @@ export async function reviewJson(part: Part, view: View): Promise<ReviewJson> {
     zone: reader.clock.zone,
     ...(view.repeated && { repeats: view.repeated[0]?.number ?? null }),
     incidents: incidentsJson(view),
-    lines: linesJson([...lines, ...(part === 'notes' ? unsorted : [])], view.history),
+    lines: entriesJson([...entries, ...(part === 'notes' ? unsorted : [])], view.history),
     missing: gapsOf(view).map(({ what }) => what),
     ...(view.postmortem && { postmortem: stateJson(view.postmortem) }),
     ...(budget && { budget: balanceJson(budget, budget.spent.seen) }),

@@ -18,8 +18,8 @@ import { tryBreakdown } from '../../burns/load-breakdown.ts'
 import { loadOutageGraph } from '../../burns/load-graph.ts'
 import { marksIn } from '../../burns/marks.ts'
 import { findMeasuredOutage, type MeasuredOutage } from '../../burns/outage.ts'
+import type { Turn } from '../../record/confirmation.ts'
 import { type Reader, sloOf } from '../../record/reader.ts'
-import type { Turn } from '../../record/receipt.ts'
 import { asMeasured } from '../../slos/ledger.ts'
 import { sloMeant } from '../../slos/meant.ts'
 import { isGauge } from '../../slos/measured/series.ts'
@@ -78,14 +78,14 @@ export interface ReviewGraph {
 export async function graphOf(
   outage: MeasuredOutage | string,
   found: SloBreakdown | undefined,
-  { lines, reader }: View,
+  { entries, reader }: View,
   waitMs?: number,
 ): Promise<ReviewGraph | string> {
   const figures = typeof outage === 'string' ? outage : await loadOutageGraph(outage, reader, waitMs)
   if (typeof figures === 'string') return figures
   const { context, clock } = reader
   const slice = await loadGraphSlice(found, figures, context, WAIT_MS)
-  const marks = marksIn(figures.shown, lines, clock.zone)
+  const marks = marksIn(figures.shown, entries, clock.zone)
   const withNames = await loadMentionReplacer(
     context.asker,
     marks.map((mark) => mark.text),

@@ -6,7 +6,6 @@ import { homeCall, sloCall } from '../../../core/call.ts'
 import { caveat, note, type Part, withParts } from '../../../core/parts.ts'
 import { loadMentionReplacer, namesOf } from '../../../core/people.ts'
 import { literal } from '../../../core/replies/markdown.ts'
-import type { Maybe } from '../../../core/reply.ts'
 import {
   type Block,
   type Button,
@@ -15,6 +14,7 @@ import {
   buttonsIn,
   compact,
   list,
+  type Maybe,
   type Reply,
   spans,
   text,
@@ -26,17 +26,17 @@ import { maskSecrets } from '../../../lib/format/secrets.ts'
 import { listText } from '../../../lib/format/text.ts'
 import { Refusal } from '../../../lib/refusal.ts'
 import { mapFields } from '../../../store/incident-fields.ts'
-import type { Incident, Line, Postmortem } from '../../../store/record.ts'
+import type { Entry, Incident, Postmortem } from '../../../store/record.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { localOf } from '../../../values/time.ts'
+import type { Turn } from '../../record/confirmation.ts'
 import { incidentFields, incidentJson, incidentName, serviceOf } from '../../record/describe.ts'
 import { elsewhereText } from '../../record/elsewhere.ts'
-import type { Turn } from '../../record/receipt.ts'
 import { startOf } from '../../record/size.ts'
 import { costFields, costJson } from '../cost.ts'
 import { exclusionText, findRepeated, loadExclusions } from '../earlier.ts'
+import { entriesRef } from '../entries/names.ts'
 import { WHICH } from '../find.ts'
-import { linesRef } from '../lines/names.ts'
 import { failingSpells, firstPage } from '../paging.ts'
 import { changesSince } from '../postmortem/changes.ts'
 import { isPublished, type Kept, loadKept } from '../postmortem/kept.ts'
@@ -90,13 +90,13 @@ function pagingText(after: Ms | null | undefined, name: string): string {
 
 /** Puts names in place of mentions. That has to happen before they're escaped for the file. */
 async function withNames(view: View, earlier: readonly EarlierOutage[]): Promise<[View, EarlierOutage[]]> {
-  const { lines, title, incidents, reader } = view
-  const named = await loadMentionReplacer(reader.context.asker, [JSON.stringify([lines, title, incidents, earlier])])
-  const ofLine = (line: Line): Line => ({
-    ...line,
-    text: named(line.text),
-    owner: line.owner && named(line.owner),
-    author: line.author && named(line.author),
+  const { entries, title, incidents, reader } = view
+  const named = await loadMentionReplacer(reader.context.asker, [JSON.stringify([entries, title, incidents, earlier])])
+  const ofLine = (entry: Entry): Entry => ({
+    ...entry,
+    text: named(entry.text),
+    owner: entry.owner && named(entry.owner),
+    author: entry.author && named(entry.author),
   })
   const ofIncident = (each: Incident): Incident => ({
     ...each,
@@ -104,7 +104,7 @@ async function withNames(view: View, earlier: readonly EarlierOutage[]): Promise
     ...mapFields((name) => each[name] && named(each[name])),
   })
   return [
-    { ...view, title: title && named(title), lines: lines.map(ofLine), incidents: incidents.map(ofIncident) },
+    { ...view, title: title && named(title), entries: entries.map(ofLine), incidents: incidents.map(ofIncident) },
     earlier.map((each) => ({
       ...each,
       text: named(each.text),
@@ -278,7 +278,7 @@ const MOST_SORTED = 50
 function sortOffer(view: View<Turn>): { words: Part | undefined; row: (Button | undefined)[] } {
   const { unsorted, reader } = view
   if (unsorted.length === 0 || reader.context.asker.readOnly) return { words: undefined, row: [] }
-  const asNotes = sloCall('sort-notes', { notes: linesRef(unsorted.slice(0, MOST_SORTED)), plain: 'yes' })
+  const asNotes = sloCall('sort-notes', { notes: entriesRef(unsorted.slice(0, MOST_SORTED)), plain: 'yes' })
   return {
     words: caveat(`It leaves out ${plural(unsorted.length, 'unsorted note')} from this thread.`),
     row: [

@@ -24,9 +24,9 @@ import { askToPublish, refuseGuest, tellTeams } from '../../documents/publish.ts
 import { documentAudience, withDocuments } from '../../documents/readable.ts'
 import { changeReply, newDocument, saveDocuments, storedAnswer } from '../../documents/stored.ts'
 import { type Change, saveChange, undoCall } from '../../record/change.ts'
+import type { Turn } from '../../record/confirmation.ts'
 import { incidentName } from '../../record/describe.ts'
 import { noteRow, openReader, type SeenReview, threadReview } from '../../record/reader.ts'
-import type { Turn } from '../../record/receipt.ts'
 import { startOf } from '../../record/size.ts'
 import { isLoggable, logButton } from '../../slos/unconfirmed.ts'
 import { findReview, WHICH, type Which } from '../find.ts'
@@ -39,7 +39,7 @@ import { nameAndIncident } from '../typed-which.ts'
 import { standaloneText } from './document.ts'
 import { incidentsText } from './postmortem.ts'
 import { titleOf } from './story.ts'
-import { isSeenEverywhere, linesOf, mayChangeReview, pointerTo, unreadText, type View, viewOf } from './view.ts'
+import { entriesOf, isSeenEverywhere, mayChangeReview, pointerTo, unreadText, type View, viewOf } from './view.ts'
 
 /** Mentions stay as they are, so that deleting a person's data reaches the document too. */
 function documentOf(view: View<Turn>, kept: Postmortem | undefined): DocumentRow {
@@ -73,9 +73,9 @@ async function findPublished(view: View<Turn>): Promise<DocumentRow | undefined>
 }
 
 /** What the workspace can't read so far, as a sentence. Empty if there's nothing. */
-function givenAwayText(text: Postmortem | undefined, { incidents, lines }: SeenReview, reader: Turn): string {
+function givenAwayText(text: Postmortem | undefined, { incidents, entries }: SeenReview, reader: Turn): string {
   const { viewer } = reader
-  const closed = lines.filter((line) => line.kind !== 'unsorted' && !isWorkspaces(viewer, line))
+  const closed = entries.filter((entry) => entry.kind !== 'unsorted' && !isWorkspaces(viewer, entry))
   const hasNote = incidents.some(({ note, notedIn }) => note && notedIn && !isWorkspaces(viewer, noteRow(notedIn)))
   const unseen = incidents.filter((each) => !isSeenEverywhere(each, reader)).map((each) => incidentName(each, reader))
   const ofLines = [closed.length > 0 && plural(closed.length, 'entry', 'entries'), hasNote && "the incident's note"]
@@ -90,7 +90,7 @@ function givenAwayText(text: Postmortem | undefined, { incidents, lines }: SeenR
 async function remarksOn(text: Postmortem | undefined, kept: Kept, view: View<Turn>): Promise<string[]> {
   const { reader } = view
   const givenAway = givenAwayText(text, kept.seen, reader)
-  const noCause = linesOf(view, 'cause').length === 0 && 'It names no cause.'
+  const noCause = entriesOf(view, 'cause').length === 0 && 'It names no cause.'
   if (!text) return compact([givenAway, unreadText(view) ? "It leaves out what I can't show here." : noCause])
   return compact([
     givenAway,
@@ -136,7 +136,7 @@ async function planPublishing(which: Which, raw: Raw, context: Context): Promise
   const isCurrent = old?.digest === fresh.digest && view.postmortem?.published && !view.postmortem.hasLaterDraft
   if (isCurrent && !logging.draft) throw new Refusal('changed-since', `${capitalized(what)} is published already.`)
   // The document's own digest changes by the minute while an incident runs.
-  const words = text ? [text.text] : [view.title, view.incidents, view.lines]
+  const words = text ? [text.text] : [view.title, view.incidents, view.entries]
   const confirmed = digestOf([...words, old?.digest, logging.logged])
   // Many outages have the same title, and the latest may not be the one that is meant.
   const isGuessed = which.incident === undefined && (await threadReview(turn))?.review.id !== view.review.id

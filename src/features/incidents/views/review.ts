@@ -21,15 +21,15 @@ import {
 import { subcommand } from '../../../core/subcommand.ts'
 import { capitalized } from '../../../lib/format/text.ts'
 import { zoneLabel } from '../../../lib/format/zone.ts'
-import type { Line } from '../../../store/record.ts'
-import { CAUSES, LESSONS, lineTitle, NOTES, REMEDIES, SUSPECTS } from '../../record/line-kinds.ts'
+import type { Entry } from '../../../store/record.ts'
+import type { Turn } from '../../record/confirmation.ts'
+import { CAUSES, entryTitle, LESSONS, NOTES, REMEDIES, SUSPECTS } from '../../record/entry-kinds.ts'
 import { openReader, threadReview } from '../../record/reader.ts'
-import type { Turn } from '../../record/receipt.ts'
 import { oneOf } from '../../slos/options.ts'
 import { loadChannelActions } from '../actions/load.ts'
 import { cardControls } from '../cards/controls.ts'
+import { decidedText, entryText } from '../entries/json.ts'
 import { findReview, WHICH } from '../find.ts'
-import { decidedText, lineText } from '../lines/json.ts'
 import { isPart, PARTS, type Part } from '../parts.ts'
 import { mayBeOwed } from '../postmortem/state.ts'
 import { stateText } from '../postmortem/state-text.ts'
@@ -40,22 +40,22 @@ import { reviewAnswer, reviewJson } from './json.ts'
 import { breakdownChoice } from './measured.ts'
 import { causeText, customerText, summaryParagraphs } from './story.ts'
 import { timelineOf } from './timeline.ts'
-import { findView, gapsOf, gapsText, linesOf, pointerTo, unreadText, type View } from './view.ts'
+import { entriesOf, findView, gapsOf, gapsText, pointerTo, unreadText, type View } from './view.ts'
 
 type TextPart = Exclude<Part, 'card' | 'times'>
 
-/** A line with its kind in front, and its author behind. */
-export const labelledLine = (line: Line, { reader, history }: View): Text =>
+/** An entry with its kind in front, and its author behind. */
+export const labelledEntry = (entry: Entry, { reader, history }: View): Text =>
   spans(
-    bold(`${lineTitle(line.kind)}${line.kind === 'action' ? ` ${line.number}` : ''}:`),
-    ` ${lineText(line, reader, history)}`,
-    line.kind === 'decision' ? ` (${decidedText(line, reader)})` : line.author && ` (${line.author})`,
+    bold(`${entryTitle(entry.kind)}${entry.kind === 'action' ? ` ${entry.number}` : ''}:`),
+    ` ${entryText(entry, reader, history)}`,
+    entry.kind === 'decision' ? ` (${decidedText(entry, reader)})` : entry.author && ` (${entry.author})`,
   )
 
-/** @param none what to say if there are no such lines */
-function listed(lines: readonly Line[], none: string, view: View): Block[] {
-  if (lines.length === 0) return [text(unreadText(view) || none)]
-  return [list(lines.map((line) => labelledLine(line, view)))]
+/** @param none what to say if there are no such entries */
+function listed(entries: readonly Entry[], none: string, view: View): Block[] {
+  if (entries.length === 0) return [text(unreadText(view) || none)]
+  return [list(entries.map((entry) => labelledEntry(entry, view)))]
 }
 
 function summaryBlocks(view: View): Block[] {
@@ -75,9 +75,9 @@ function timelineBlocks(view: View): Block[] {
 }
 
 function causeBlocks(view: View): Block[] {
-  const causes = linesOf(view, ...CAUSES)
+  const causes = entriesOf(view, ...CAUSES)
   // A note that nobody has sorted may be the cause.
-  const others = [...linesOf(view, ...SUSPECTS, ...REMEDIES), ...(causes.length === 0 ? view.unsorted : [])]
+  const others = [...entriesOf(view, ...SUSPECTS, ...REMEDIES), ...(causes.length === 0 ? view.unsorted : [])]
   if (causes.length > 0) return listed([...causes, ...others], '', view)
   const none = unreadText(view) || "The cause isn't recorded yet."
   return [text(compact([none, causeText(view)]).join(' ')), ...(others.length > 0 ? listed(others, '', view) : [])]
@@ -97,14 +97,14 @@ const BLOCKS: Readonly<Record<TextPart, (view: View) => Block[]>> = {
   summary: summaryBlocks,
   timeline: timelineBlocks,
   cause: causeBlocks,
-  actions: (view) => listed(linesOf(view, 'action'), NO_ACTIONS, view),
-  lessons: (view) => listed(linesOf(view, ...LESSONS), 'There are no lessons yet.', view),
-  notes: (view) => listed([...linesOf(view, ...NOTES), ...view.unsorted], 'There are no notes yet.', view),
+  actions: (view) => listed(entriesOf(view, 'action'), NO_ACTIONS, view),
+  lessons: (view) => listed(entriesOf(view, ...LESSONS), 'There are no lessons yet.', view),
+  notes: (view) => listed([...entriesOf(view, ...NOTES), ...view.unsorted], 'There are no notes yet.', view),
   missing: missingBlocks,
   customers: (view) => [text(customerText(view) ?? NO_TIMES)],
 }
 
-function viewButtons(view: Pick<View, 'incidents' | 'lines'>, turn: Turn): Block[] {
+function viewButtons(view: Pick<View, 'incidents' | 'entries'>, turn: Turn): Block[] {
   if (view.incidents.length === 0) return []
   const { context } = turn
   const where = breakdownChoice(view.incidents, turn)
@@ -130,7 +130,7 @@ async function channelActions(name: string | undefined, context: Context): Promi
   const turn = await openReader(context)
   const own = await threadReview(turn)
   if (!own) return delegateTo(sloCall('actions', { name }), context)
-  if (!context.isInWords || own.lines.some(({ kind }) => kind === 'action')) return undefined
+  if (!context.isInWords || own.entries.some(({ kind }) => kind === 'action')) return undefined
   if ((await loadChannelActions(turn)).actions.every(({ isDone }) => isDone)) return undefined
   return withParts(await delegateTo(sloCall('actions', { incident: 'all' }), context), premise(NO_ACTIONS))
 }

@@ -1,33 +1,33 @@
-// Finds the reviews whose notes and lines fit some words.
+// Finds the reviews whose notes and entries fit some words.
 
 import type { Context } from '../../../core/context.ts'
 import { compact } from '../../../core/reply.ts'
 import { plural } from '../../../lib/format/numbers.ts'
 import { listText, oneLine, shortened, withStop } from '../../../lib/format/text.ts'
-import type { LineKind } from '../../../store/line-groups.ts'
-import type { Incident, Line } from '../../../store/record.ts'
+import type { EntryKind } from '../../../store/entry-groups.ts'
+import type { Entry, Incident } from '../../../store/record.ts'
 import { inBatches } from '../../../store/update-rows.ts'
 import { hasName } from '../../documents/runbooks.ts'
 import { incidentName } from '../../record/describe.ts'
-import { CAUSES, LESSONS, NOTES, REMEDIES } from '../../record/line-kinds.ts'
-import { findIncidents, findLines, type Reader } from '../../record/reader.ts'
+import { CAUSES, LESSONS, NOTES, REMEDIES } from '../../record/entry-kinds.ts'
+import { findEntries, findIncidents, type Reader } from '../../record/reader.ts'
 import { startOf } from '../../record/size.ts'
-import { lineText } from '../lines/json.ts'
-import { findEntries, fitsTest, matchLines, searchWords } from './line-match.ts'
+import { entryText } from '../entries/json.ts'
+import { findConcepts, fitsTest, matchEntries, searchWords } from './entry-match.ts'
 import { searchTexts } from './search-texts.ts'
 import { durationText, fullDateText, notesOf } from './story.ts'
-import { linesOf, type View } from './view.ts'
+import { entriesOf, type View } from './view.ts'
 
 export interface Similar {
   /** The first of its review. */
   readonly incident: Incident
-  /** The note or the line that fits best. */
+  /** The note or the entry that fits best. */
   readonly text: string
   /** It names the same failure, or has most of the words. */
   readonly isClose: boolean
   /** Somebody has recorded that the outage at hand repeats it. */
   readonly isRecorded?: true
-  readonly openActions: readonly Line[]
+  readonly openActions: readonly Entry[]
 }
 
 export interface Search {
@@ -38,33 +38,33 @@ export interface Search {
 }
 
 /** Guesses and what was ruled out aren't what happened. */
-const SEARCHED: readonly LineKind[] = [...CAUSES, 'title', 'impact', 'timeline', ...REMEDIES, ...LESSONS, ...NOTES]
+const SEARCHED: readonly EntryKind[] = [...CAUSES, 'title', 'impact', 'timeline', ...REMEDIES, ...LESSONS, ...NOTES]
 const LONGEST_QUERY = 2000
 const FEW_REVIEWS = 1000
 
 /** What a review says of its cause, or else its notes. */
-export const causeWords = (view: Pick<View, 'lines' | 'incidents'>): string =>
-  linesOf(view, ...CAUSES)
+export const causeWords = (view: Pick<View, 'entries' | 'incidents'>): string =>
+  entriesOf(view, ...CAUSES)
     .map(({ text }) => text)
     .join('. ') || notesOf(view).join('. ')
 
-/** The lines that fit, and the incidents of the reviews that may have such a line or note. */
+/** The entries that fit, and the incidents of the reviews that may have such an entry or note. */
 async function loadSearched(fits: (text: string) => boolean, reader: Reader) {
   const texts = await reader.store.use(searchTexts).load(reader.viewer, SEARCHED)
   const fitting = texts.filter(({ text }) => fits(text))
-  if (fitting.length === 0) return { incidents: [], lines: [] }
+  if (fitting.length === 0) return { incidents: [], entries: [] }
   const ids = compact(fitting.map(({ id }) => id))
-  const [incidents, lines] = await Promise.all([
+  const [incidents, entries] = await Promise.all([
     findIncidents(reader, { review: [...new Set(fitting.map(({ review }) => review))] }),
-    Promise.all(inBatches(ids).map((id) => findLines(reader, { id }))),
+    Promise.all(inBatches(ids).map((id) => findEntries(reader, { id }))),
   ])
-  return { incidents, lines: lines.flat() }
+  return { incidents, entries: entries.flat() }
 }
 
 /** By their reviews. A query for each batch would go through all open actions each time. */
-async function loadOpenActions(reviews: readonly string[], reader: Reader): Promise<Map<string, Line[]>> {
+async function loadOpenActions(reviews: readonly string[], reader: Reader): Promise<Map<string, Entry[]>> {
   const isFew = reviews.length <= FEW_REVIEWS
-  const actions = await findLines(reader, { kind: 'action', isDone: false, ...(isFew && { review: reviews }) })
+  const actions = await findEntries(reader, { kind: 'action', isDone: false, ...(isFew && { review: reviews }) })
   return Map.groupBy(actions, ({ review }) => review)
 }
 
@@ -73,16 +73,16 @@ export async function findSimilar({ words, library, keeps }: Search, reader: Rea
   const query = words.slice(0, LONGEST_QUERY)
   const wanted = searchWords(query, reader.slos)
   if (wanted.length === 0) return []
-  const entries = library ? findEntries(query, { library }) : []
-  const { incidents, lines } = await loadSearched(fitsTest(wanted, entries), reader)
+  const concepts = library ? findConcepts(query, { library }) : []
+  const { incidents, entries } = await loadSearched(fitsTest(wanted, concepts), reader)
   if (incidents.length === 0) return []
-  const linesByReview = Map.groupBy(lines, ({ review }) => review)
+  const entriesByReview = Map.groupBy(entries, ({ review }) => review)
   const byReview = Map.groupBy(incidents.filter(keeps), ({ review }) => review)
   const actions = await loadOpenActions([...byReview.keys()], reader)
   const found = [...byReview].flatMap(([review, ofReview]) => {
-    const own = { lines: linesByReview.get(review) ?? [] }
-    const texts = [...linesOf(own, ...SEARCHED).map(({ text }) => text), ...ofReview.map(({ note }) => note)]
-    const match = matchLines(texts.filter(Boolean), wanted, entries)
+    const own = { entries: entriesByReview.get(review) ?? [] }
+    const texts = [...entriesOf(own, ...SEARCHED).map(({ text }) => text), ...ofReview.map(({ note }) => note)]
+    const match = matchEntries(texts.filter(Boolean), wanted, concepts)
     if (!match) return []
     const openActions = actions.get(review) ?? []
     const { text, isClose, shared: sharedWords } = match
@@ -91,11 +91,11 @@ export async function findSimilar({ words, library, keeps }: Search, reader: Rea
   return found.reverse().sort((a, b) => Number(b.isClose) - Number(a.isClose) || b.sharedWords - a.sharedWords)
 }
 
-/** One incident of each review whose notes or lines have one of an alert's names, the latest first. */
+/** One incident of each review whose notes or entries have one of an alert's names, the latest first. */
 export async function findNaming(names: readonly string[], reader: Reader): Promise<Incident[]> {
   const isNaming = (text: string): boolean => names.some((name) => hasName(text, name))
-  const { incidents, lines } = await loadSearched(isNaming, reader)
-  const reviews = new Set(lines.map(({ review }) => review))
+  const { incidents, entries } = await loadSearched(isNaming, reader)
+  const reviews = new Set(entries.map(({ review }) => review))
   const naming = incidents.filter(({ review, note }) => reviews.has(review) || isNaming(note))
   return [...new Map(naming.map((each) => [each.review, each])).values()].reverse()
 }
@@ -115,7 +115,7 @@ export function similarText({ incident, text, openActions }: Similar, reader: Re
   if (openActions.length === 0) return what
   const named = openActions
     .slice(0, MOST_ACTIONS)
-    .map((action) => lineText({ ...action, text: shortened(oneLine(action.text), 100) }, reader))
+    .map((action) => entryText({ ...action, text: shortened(oneLine(action.text), 100) }, reader))
   const count = `${plural(openActions.length, 'action is', 'actions are')} still open`
   return `${what} ${count}${openActions.length > MOST_ACTIONS ? ', such as' : ''}: ${listText(named)}.`
 }

@@ -17,9 +17,9 @@ import { documentsField, documentToJson, sourceText } from '../../documents/docu
 import { parseQuery, tellingLines } from '../../documents/query.ts'
 import { loadCorpus, notSearchedText } from '../../documents/readable.ts'
 import { type DocumentHit, searchDocuments } from '../../documents/search.ts'
+import type { Turn } from '../../record/confirmation.ts'
 import { incidentFields, incidentJson, serviceOf } from '../../record/describe.ts'
 import { openReader, type Reader, type SeenReview, threadReview } from '../../record/reader.ts'
-import type { Turn } from '../../record/receipt.ts'
 import { startOf } from '../../record/size.ts'
 import { exclusiveEnd } from '../../slos/objective.ts'
 import { period } from '../../slos/options.ts'
@@ -28,7 +28,7 @@ import { refOf } from '../find.ts'
 import { freeText } from '../options.ts'
 import { loadRepeated } from '../repeats.ts'
 import { namesText } from '../sharing/texts.ts'
-import { searchWords } from './line-match.ts'
+import { searchWords } from './entry-match.ts'
 import { causeWords, findSimilar, type Similar, similarText } from './search.ts'
 
 export const similarAnswer = z.strictObject({
@@ -123,7 +123,7 @@ export const similarJson = ({ incident, text: matched, isClose, openActions }: S
   ...incidentJson(incident, serviceOf(incident, reader), reader.now),
   matched,
   close: isClose,
-  openActions: openActions.map((line) => line.text),
+  openActions: openActions.map((entry) => entry.text),
 })
 
 function foundReply(found: Found, scope: Scope, turn: Turn): Reply<z.infer<typeof similarAnswer>> {

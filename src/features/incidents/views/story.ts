@@ -5,13 +5,13 @@ import { aboutText, countText, plural } from '../../../lib/format/numbers.ts'
 import { capitalized, listText, oneLine, shortened, withStop } from '../../../lib/format/text.ts'
 import { zoneLabel } from '../../../lib/format/zone.ts'
 import { ratio } from '../../../lib/math/rational.ts'
-import type { Incident, Line, TimedPhase } from '../../../store/record.ts'
+import type { Entry, Incident, TimedPhase } from '../../../store/record.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { HOUR_MS, localOf, MINUTE_MS } from '../../../values/time.ts'
 import { clockText } from '../../../values/time-text.ts'
 import type { Clock } from '../../../values/types.ts'
-import { countedText, phaseShareText, serviceOf } from '../../record/describe.ts'
-import { CAUSES, lineTitle } from '../../record/line-kinds.ts'
+import { countedText, phaseImpactText, serviceOf } from '../../record/describe.ts'
+import { CAUSES, entryTitle } from '../../record/entry-kinds.ts'
 import {
   EVERYTHING,
   hasKnownLength,
@@ -24,7 +24,7 @@ import {
 } from '../../record/size.ts'
 import { type Cost, costText } from '../cost.ts'
 import { timeBeside } from '../instants.ts'
-import { hasExactStart, linesOf, type View } from './view.ts'
+import { entriesOf, hasExactStart, type View } from './view.ts'
 
 /** Up to three hours it's in minutes with one decimal, because people compare it with their budget. */
 export function minutesText(length: Ms): string {
@@ -65,9 +65,9 @@ function seenTimes({ start, lacksStart }: TimedPhase, { end, ending }: TimedPhas
 const isFull = ({ phases }: Incident): boolean => phases.every(({ share }) => share?.value === EVERYTHING)
 
 /** Such as "100%, then 30% of users". */
-export const sharesText = ({ phases }: Incident): string =>
+export const impactsText = ({ phases }: Incident): string =>
   phases
-    .map(({ share }) => phaseShareText(share))
+    .map(({ share }) => phaseImpactText(share))
     .filter((each, at, all) => each !== all[at - 1])
     .join(', then ')
 
@@ -84,7 +84,7 @@ export function outageText(incident: Incident, view: View): string {
   const { phases, counts, isLogged, severity } = incident
   const details = compact([
     severity,
-    !isFull(incident) && `it hit ${sharesText(incident)}`,
+    !isFull(incident) && `it hit ${impactsText(incident)}`,
     phases.length > 1 && plural(phases.length, 'phase'),
     countedText(incident, clock),
     counts !== 'yes' && counts,
@@ -135,14 +135,14 @@ export function costSentences({ costs, incidents, reader }: View): string[] {
 
 const MOST_QUOTED = 3
 
-/** Such as "Cause: the disk filled up." Empty without lines. */
-export function labelledText(lines: readonly Line[], longest = 300): string {
-  const [first] = lines
+/** Such as "Cause: the disk filled up." Empty without entries. */
+export function labelledText(entries: readonly Entry[], longest = 300): string {
+  const [first] = entries
   if (!first) return ''
-  const ofKind = lines.filter(({ kind }) => kind === first.kind)
+  const ofKind = entries.filter(({ kind }) => kind === first.kind)
   const texts = ofKind.slice(0, MOST_QUOTED).map(({ text }) => shortened(oneLine(text).replace(/\.$/, ''), longest))
   const more = ofKind.length > MOST_QUOTED ? ` (and ${ofKind.length - MOST_QUOTED} more)` : ''
-  return `${lineTitle(first.kind)}: ${withStop(`${texts.join('; ')}${more}`)}`
+  return `${entryTitle(first.kind)}: ${withStop(`${texts.join('; ')}${more}`)}`
 }
 
 export const notesOf = ({ incidents }: Pick<View, 'incidents'>): string[] => [
@@ -152,14 +152,14 @@ export const notesOf = ({ incidents }: Pick<View, 'incidents'>): string[] => [
 /** The cause, or else what was noted when it was logged or in its timeline. Empty if there's neither. */
 export function causeText(view: View): string {
   const notes = notesOf(view).join('; ')
-  const found = linesOf(view, 'timeline').find(({ role }) => role === 'cause')?.text
+  const found = entriesOf(view, 'timeline').find(({ role }) => role === 'cause')?.text
   const noted = compact([notes, found && shortened(oneLine(found), 300)]).join('; ')
-  return labelledText(linesOf(view, ...CAUSES)) || (noted && `Noted at the time: ${withStop(noted)}`)
+  return labelledText(entriesOf(view, ...CAUSES)) || (noted && `Noted at the time: ${withStop(noted)}`)
 }
 
 /** Empty without actions. */
 export function actionsText(view: View): string {
-  const actions = linesOf(view, 'action')
+  const actions = entriesOf(view, 'action')
   const open = actions.filter(({ isDone }) => !isDone).length
   if (actions.length === 0) return ''
   if (open === 0) return 'All actions are done.'
@@ -172,11 +172,11 @@ export function summaryParagraphs(view: View): string[] {
   const paragraphs = [
     [
       ...view.incidents.map((each) => outageText(each, view)),
-      labelledText(linesOf(view, 'impact')),
+      labelledText(entriesOf(view, 'impact')),
       detectionText(view),
     ],
     costSentences(view),
-    [causeText(view), labelledText(linesOf(view, 'fix')), actionsText(view)],
+    [causeText(view), labelledText(entriesOf(view, 'fix')), actionsText(view)],
   ]
   return compact(paragraphs.map((sentences) => compact(sentences).join(' ')))
 }
@@ -187,7 +187,7 @@ function whomText({ phases }: Incident): string {
   return phases.every(({ share }) => share?.of === 'users') ? ' for some users' : ' for some requests'
 }
 
-/** It has no line, no note and no budget, since outsiders read it. Undefined until the outage's times are known. */
+/** It has no entry, no note and no budget, since outsiders read it. Undefined until the outage's times are known. */
 export function customerText(view: View): string | undefined {
   const { incidents, reader } = view
   if (incidents.length === 0 || !incidents.every((each) => hasKnownLength(each, reader.now))) return undefined

@@ -1,23 +1,23 @@
-// A review's timeline: its events in order, with the starts, ends and detection that no line tells of.
+// A review's timeline: its events in order, with the starts, ends and detection that no entry tells of.
 
 import { compact } from '../../../core/reply.ts'
-import type { Incident, Line } from '../../../store/record.ts'
+import type { Entry, Incident } from '../../../store/record.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { dateText } from '../../../values/day.ts'
 import { clockText } from '../../../values/time-text.ts'
-import { atShareText } from '../../record/describe.ts'
+import { atImpactText } from '../../record/describe.ts'
 import { EVERYTHING, lacksEnd } from '../../record/size.ts'
 import { nameOf } from './story.ts'
-import { linesOf, type View } from './view.ts'
+import { entriesOf, type View } from './view.ts'
 
 interface Moment {
   readonly at: Ms
   readonly text: string
-  readonly line?: Line
+  readonly line?: Entry
 }
 
 export interface Event extends Pick<Moment, 'text' | 'line'> {
-  /** With its day, if the timeline has several. Empty for a line without a time. */
+  /** With its day, if the timeline has several. Empty for an entry without a time. */
   readonly time: string
 }
 
@@ -26,7 +26,7 @@ function edgesOf(incident: Incident, view: View): Moment[] {
   const phases = incident.phases.filter((phase) => phase.kind === 'timed')
   return phases.flatMap((phase, nth) => {
     const { start, end, ending, share } = phase
-    const state = share?.value === EVERYTHING ? 'down' : `failing, ${atShareText(share)}`
+    const state = share?.value === EVERYTHING ? 'down' : `failing, ${atImpactText(share)}`
     const isFollowed = phases[nth + 1]?.start === end
     return compact<Moment>([
       !phase.lacksStart && { at: start, text: `${name} was ${state}` },
@@ -41,8 +41,8 @@ function edgesOf(incident: Incident, view: View): Moment[] {
 export function timelineOf(view: View): Event[] {
   const { incidents, detectedAt, reader } = view
   const { zone } = reader.clock
-  const lines = linesOf(view, 'timeline')
-  const told = lines.flatMap((line) => (line.happenedAt === null ? [] : { ...line, at: line.happenedAt, line }))
+  const entries = entriesOf(view, 'timeline')
+  const told = entries.flatMap((line) => (line.happenedAt === null ? [] : { ...line, at: line.happenedAt, line }))
   const isTold = told.some(({ at, role }) => at === detectedAt && role === 'detected')
   const detection = detectedAt === undefined || isTold ? [] : [{ at: detectedAt, text: 'It was detected' }]
   const edges = incidents.flatMap((each) => edgesOf(each, view))
@@ -51,6 +51,6 @@ export function timelineOf(view: View): Event[] {
   const timeOf = (at: Ms): string => `${hasOneDay ? '' : `${dateText(at, zone)} `}${clockText(at, zone)}`
   return [
     ...moments.map((moment) => ({ ...moment, time: timeOf(moment.at) })),
-    ...lines.flatMap((line) => (line.happenedAt === null ? { time: '', text: line.text, line } : [])),
+    ...entries.flatMap((line) => (line.happenedAt === null ? { time: '', text: line.text, line } : [])),
   ]
 }

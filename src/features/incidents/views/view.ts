@@ -1,4 +1,4 @@
-// Gathers what every view of a review shows: its lines, title, detection, costs and gaps.
+// Gathers what every view of a review shows: its entries, title, detection, costs and gaps.
 
 import { mayRead } from '../../../core/access/rules.ts'
 import { type Call, sloCall } from '../../../core/call.ts'
@@ -6,13 +6,14 @@ import type { Context } from '../../../core/context.ts'
 import { type Button, compact } from '../../../core/reply.ts'
 import { listText } from '../../../lib/format/text.ts'
 import { WORKSPACE } from '../../../store/audience.ts'
-import type { LineKind } from '../../../store/line-groups.ts'
-import { sourcesOf } from '../../../store/line-sources.ts'
-import type { Incident, Line, Phase, Review } from '../../../store/record.ts'
+import type { EntryKind } from '../../../store/entry-groups.ts'
+import { sourcesOf } from '../../../store/entry-sources.ts'
+import type { Entry, Incident, Phase, Review } from '../../../store/record.ts'
 import type { Ms } from '../../../store/schema.ts'
+import type { Turn } from '../../record/confirmation.ts'
 import { type Elsewhere, elsewhereText, findElsewhere } from '../../record/elsewhere.ts'
-import { FIELDS } from '../../record/line-kinds.ts'
-import { mayWriteIncident, mayWriteLine } from '../../record/permissions.ts'
+import { FIELDS } from '../../record/entry-kinds.ts'
+import { mayWriteEntry, mayWriteIncident } from '../../record/permissions.ts'
 import {
   hasOutageOutOfSight,
   hereOf,
@@ -22,10 +23,9 @@ import {
   type SeenReview,
   seesIncident,
 } from '../../record/reader.ts'
-import type { Turn } from '../../record/receipt.ts'
 import { type History, loadHistory } from '../actions/history.ts'
 import { type Cost, loadCosts } from '../cost.ts'
-import { detectionOf, titleLineOf } from '../detection.ts'
+import { detectionOf, titleEntryOf } from '../detection.ts'
 import { findReview, refOf, type Which } from '../find.ts'
 import { measureByCosts } from '../postmortem/owed.ts'
 import { loadPostmortemStates, type PostmortemState } from '../postmortem/state.ts'
@@ -35,8 +35,8 @@ export interface View<R extends Reader = Reader> {
   readonly review: Review
   readonly incidents: readonly Incident[]
   /** In the order in which they were added, without the title, the detection and unsorted notes. */
-  readonly lines: readonly Line[]
-  readonly unsorted: readonly Line[]
+  readonly entries: readonly Entry[]
+  readonly unsorted: readonly Entry[]
   readonly title: string | undefined
   readonly detectedAt: Ms | undefined
   /** The outages that it's recorded to repeat, the latest first. Undefined if nobody has said. */
@@ -57,24 +57,27 @@ export const HIDDEN_TEXT = "Its review was written somewhere else, so I can't sh
 
 const PARTLY_HIDDEN = "This review may have more that I can't show here."
 
-export const linesOf = ({ lines }: Pick<View, 'lines'>, ...kinds: readonly LineKind[]): Line[] =>
-  kinds.flatMap((kind) => lines.filter((line) => line.kind === kind))
+export const entriesOf = ({ entries }: Pick<View, 'entries'>, ...kinds: readonly EntryKind[]): Entry[] =>
+  kinds.flatMap((kind) => entries.filter((entry) => entry.kind === kind))
 
 export const hasExactStart = (phase: Phase | undefined): boolean => phase?.kind === 'timed' && !phase.lacksStart
 
 const hasExactEnd = (phase: Phase | undefined): boolean => phase?.kind === 'timed' && phase.ending === 'known'
 
 /** Whether it began in a place that the reader can't read, or one of its teams has written something there. */
-async function hasHiddenPart({ review, incidents, lines }: SeenReview, { viewer, queries }: Reader): Promise<boolean> {
+async function hasHiddenPart(
+  { review, incidents, entries }: SeenReview,
+  { viewer, queries }: Reader,
+): Promise<boolean> {
   if (!mayRead(viewer, { place: review.place, privateTo: review.isPrivate ? review.thread : null })) {
-    const isFromThere = (line: Line): boolean =>
-      !line.privateTo && [line, ...sourcesOf(line)].some(({ place }) => place === review.place)
-    if (review.isPrivate || !lines.some(isFromThere)) return true
+    const isFromThere = (entry: Entry): boolean =>
+      !entry.privateTo && [entry, ...sourcesOf(entry)].some(({ place }) => place === review.place)
+    if (review.isPrivate || !entries.some(isFromThere)) return true
   }
   const closed = [review, ...incidents].map(({ place }) => place).filter((place) => !mayRead(viewer, { place }))
   if (closed.length === 0) return false
   const stored = await queries.find('line', { workspace: review.workspace, review: review.id, isRemoved: false })
-  return stored.some((line) => closed.includes(line.place) && !line.privateTo && !mayRead(viewer, line))
+  return stored.some((entry) => closed.includes(entry.place) && !entry.privateTo && !mayRead(viewer, entry))
 }
 
 /** Whether a member sees it in a channel that has nothing to do with it. */
@@ -86,24 +89,24 @@ export function isSeenEverywhere(incident: Incident, reader: Reader): boolean {
 export async function viewOf<R extends Reader>(seen: SeenReview, reader: R): Promise<View<R>> {
   const { review, incidents } = seen
   const { clock } = reader
-  const lines = seen.lines.filter(({ kind }) => !FIELDS.includes(kind)).sort((a, b) => a.addedAt - b.addedAt)
+  const entries = seen.entries.filter(({ kind }) => !FIELDS.includes(kind)).sort((a, b) => a.addedAt - b.addedAt)
   const [costs, history, elsewhere, isPartHidden, isOutageHidden, repeated] = await Promise.all([
     loadCosts(incidents, reader),
-    loadHistory(lines, reader),
+    loadHistory(entries, reader),
     findElsewhere(incidents.length > 0 ? [review.id] : [], reader),
     hasHiddenPart(seen, reader),
     hasOutageOutOfSight(seen, reader),
     loadRepeated(seen, reader),
   ])
   const states = await loadPostmortemStates(incidents.length > 0 ? [review.id] : [], reader, measureByCosts(costs))
-  // A cost has its incidents with the times and the share that Prometheus shows for them.
+  // A cost has its incidents with the times and the impact that Prometheus shows for them.
   const measured = new Map(costs.flatMap((cost) => cost.incidents).map((each) => [each.id, each]))
   return {
     review,
     incidents: incidents.map((each) => measured.get(each.id) ?? each),
-    lines: lines.filter(({ kind }) => kind !== 'unsorted'),
-    unsorted: linesOf({ lines }, 'unsorted'),
-    title: titleLineOf(seen.lines)?.text,
+    entries: entries.filter(({ kind }) => kind !== 'unsorted'),
+    unsorted: entriesOf({ entries }, 'unsorted'),
+    title: titleEntryOf(seen.entries)?.text,
     detectedAt: detectionOf({ ...seen, all: incidents })?.happenedAt,
     repeated,
     costs,
@@ -153,19 +156,19 @@ export interface Gap {
 export function gapsOf(view: View): Gap[] {
   if (view.isHidden) return []
   const { incidents } = view
-  const isElsewhere = (kind: LineKind): boolean => view.elsewhere.some((part) => part.kind === kind)
-  const lacks = (kind: LineKind, what: string): Gap | false =>
-    linesOf(view, kind).length === 0 && !isElsewhere(kind) && { what, example: `/slo note ${kind}: …` }
+  const isElsewhere = (kind: EntryKind): boolean => view.elsewhere.some((part) => part.kind === kind)
+  const lacks = (kind: EntryKind, what: string): Gap | false =>
+    entriesOf(view, kind).length === 0 && !isElsewhere(kind) && { what, example: `/slo note ${kind}: …` }
   const hasStart = incidents.length > 0 && incidents.every(({ phases }) => hasExactStart(phases[0]))
   const hasEnd = incidents.every((each) => hasExactEnd(each.phases.at(-1)))
-  const hasShare = incidents.every(({ phases }) => phases.every(({ share }) => share !== null))
+  const hasImpact = incidents.every(({ phases }) => phases.every(({ share }) => share !== null))
   return compact([
     !hasStart && {
       what: incidents.length > 0 && hasEnd ? 'when it started' : 'when it started and ended',
       example: incidents.length > 0 ? '/slo edit start=14:02 end=14:49' : '/slo log 14:02-14:49',
     },
     hasStart && !hasEnd && { what: 'when it ended', example: '/slo edit end=14:49' },
-    !hasShare && { what: 'the share that failed', example: '/slo edit share=30%' },
+    !hasImpact && { what: 'the share that failed', example: '/slo edit share=30%' },
     view.detectedAt === undefined && { what: 'when it was detected', example: '/slo edit detected=14:10' },
     lacks('cause', 'the root cause'),
     lacks('fix', 'the fix'),
@@ -174,9 +177,9 @@ export function gapsOf(view: View): Gap[] {
 }
 
 /** Empty if the reader has all of the review, as far as they may know. */
-export function unreadText({ isHidden, elsewhere, lines }: View): string {
+export function unreadText({ isHidden, elsewhere, entries }: View): string {
   if (elsewhere.length > 0 || !isHidden) return elsewhereText(elsewhere)
-  return lines.length > 0 ? PARTLY_HIDDEN : HIDDEN_TEXT
+  return entries.length > 0 ? PARTLY_HIDDEN : HIDDEN_TEXT
 }
 
 /** Empty if nothing is missing. */
@@ -185,12 +188,12 @@ export function gapsText(view: View): string {
   return compact([gaps.length > 0 && `Still missing: ${listText(gaps)}.`, unreadText(view)]).join(' ')
 }
 
-/** Whether the review began here, or the asker may change one of its incidents or lines. */
-export function mayChangeReview({ review, incidents, lines }: SeenReview, reader: Reader): boolean {
+/** Whether the review began here, or the asker may change one of its incidents or entries. */
+export function mayChangeReview({ review, incidents, entries }: SeenReview, reader: Reader): boolean {
   const hasBegunHere = (review.isPrivate ? review.thread : review.place) === hereOf(reader.viewer)
   return (
     hasBegunHere ||
     incidents.some((each) => mayWriteIncident(each, reader)) ||
-    lines.some((line) => mayWriteLine(line, reader, incidents))
+    entries.some((entry) => mayWriteEntry(entry, reader, incidents))
   )
 }

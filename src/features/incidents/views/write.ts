@@ -8,7 +8,7 @@ import { subcommand } from '../../../core/subcommand.ts'
 import { Refusal } from '../../../lib/refusal.ts'
 import { plainText } from '../../../values/literals.ts'
 import { words } from '../../../values/scan/words.ts'
-import type { Turn } from '../../record/receipt.ts'
+import type { Turn } from '../../record/confirmation.ts'
 import { oneOf, period } from '../../slos/options.ts'
 import { WHICH } from '../find.ts'
 import { freeText, prose } from '../options.ts'
@@ -22,7 +22,7 @@ import { findView, POSTMORTEM_ACTS, type PostmortemAct, type View } from './view
 
 const EXAMPLE = '/slo write managers'
 const POSTMORTEM = /\bpost[ -]?mortem\b/i
-/** A text for these never has a line of the review, or the budget. */
+/** A text for these never has an entry of the review, or the budget. */
 const OUTSIDERS = /\b(?:customers?|clients?|users|blog|public|status ?page)\b/i
 
 const withoutDraft = (reply: Reply, instead: string): Reply => ({

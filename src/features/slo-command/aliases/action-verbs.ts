@@ -26,10 +26,10 @@ import { readActionName } from '../../incidents/actions/parse/name.ts'
 import { beginsWithVerb } from '../../incidents/actions/parse/owner.ts'
 import { peopleIn } from '../../incidents/actions/parse/owner-list.ts'
 import { isTicket } from '../../incidents/actions/parse/ticket.ts'
-import { namesIncident } from '../../incidents/lines/parse/label-scope.ts'
-import { withRangesListed } from '../../incidents/lines/parse/line-name.ts'
+import { withRangesListed } from '../../incidents/entries/parse/entry-name.ts'
+import { namesIncident } from '../../incidents/entries/parse/label-scope.ts'
 import { ENDED_WORDS } from '../../incidents/typed-outage.ts'
-import { kindOfLabel } from '../../record/line-kinds.ts'
+import { kindOfLabel } from '../../record/entry-kinds.ts'
 import { DONE, NUMBER, OWN_TEXT, SETS, SLO, SMALL_NUMBER, unlessSlo, VERB } from './words.ts'
 
 const ACTION = ['action', 'actions', 'todo']

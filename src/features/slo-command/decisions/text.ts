@@ -10,32 +10,32 @@ import { anyReaderIn, whoReadsAlong } from '../../../core/schedule/any-reader.ts
 import { postButton } from '../../../core/schedule/post-button.ts'
 import { mention } from '../../../lib/format/mentions.ts'
 import { listText } from '../../../lib/format/text.ts'
-import type { Decision, Edit, Entry } from '../../../store/record.ts'
+import type { AuditEntry, Decision, Edit } from '../../../store/record.ts'
 import { approvalChoices, approversText, loadOversight } from '../../record/approvers.ts'
 import { undoCall } from '../../record/change.ts'
+import type { Turn } from '../../record/confirmation.ts'
 import { hereOf, openReader, type Reader, sloOf } from '../../record/reader.ts'
-import type { Turn } from '../../record/receipt.ts'
 import { seenChanges } from '../../reports/audit.ts'
 import { changeSentence } from '../../reports/audit-text.ts'
 import { AUDITED } from '../../reports/log-queries.ts'
 import { findGains, turnsText } from '../../slos/gains.ts'
 
 /** Whoever saw an SLO until now learns that it's forgotten or private. */
-function withFormerSlos(entries: readonly Entry[], reader: Reader): Reader {
+function withFormerSlos(entries: readonly AuditEntry[], reader: Reader): Reader {
   const former = (entries as readonly Edit[]).flatMap(({ kind, before, after }) =>
     kind === 'slo' ? (before ?? after ?? []) : [],
   )
   return { ...reader, slos: [...reader.slos, ...former.filter((slo) => seesSlo(reader.viewer, slo))] }
 }
 
-function isInSight({ kind, slo, place }: Entry, reader: Reader): boolean {
+function isInSight({ kind, slo, place }: AuditEntry, reader: Reader): boolean {
   const { viewer } = reader
   if (!AUDITED.includes(kind) || (slo !== null && !sloOf({ slo }, reader))) return false
   return place === viewer.place || (viewer.readsWorkspace && reachBeyond(viewer))
 }
 
 /** Empty if the change speaks for itself, as a looser target does. */
-async function effectText(entries: readonly Entry[], reader: Reader): Promise<string> {
+async function effectText(entries: readonly AuditEntry[], reader: Reader): Promise<string> {
   const gains = await findGains(entries as readonly Edit[], reader)
   const enough = gains.flatMap(({ slo, enoughBy }) => (enoughBy ? slo.name : []))
   const turns = turnsText(gains.filter(({ enoughBy }) => !enoughBy))
@@ -47,14 +47,14 @@ async function effectText(entries: readonly Entry[], reader: Reader): Promise<st
 }
 
 /** Such as "@Ben excluded #3 on checkout (2 hours, today 09:00). Reason: the CDN." Empty if the reader may see none of it. */
-async function whatText(entries: readonly Entry[], reader: Reader, hasEffect = true): Promise<string> {
+async function whatText(entries: readonly AuditEntry[], reader: Reader, hasEffect = true): Promise<string> {
   const widened = withFormerSlos(entries, reader)
   const [seen] = await seenChanges([entries.filter((entry) => isInSight(entry, widened))], widened)
   return seen ? `${changeSentence(seen, widened)}${hasEffect ? await effectText(seen, reader) : ''}` : ''
 }
 
 /** Empty if the reader may see none of it. */
-export async function requestText(entries: readonly Entry[], reader: Reader): Promise<string> {
+export async function requestText(entries: readonly AuditEntry[], reader: Reader): Promise<string> {
   const [what, { approvers, place }] = await Promise.all([whatText(entries, reader), loadOversight(reader)])
   const isElsewhere = place !== undefined && place !== hereOf(reader.viewer)
   const asked = isElsewhere ? " I've asked in the channel of the workspace's policy." : ''

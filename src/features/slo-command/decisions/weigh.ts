@@ -3,7 +3,7 @@
 import { viewerOf } from '../../../core/access/viewer.ts'
 import { nobodyIn } from '../../../core/asker.ts'
 import type { Context, Weight } from '../../../core/context.ts'
-import type { Edit, Entry, Incident } from '../../../store/record.ts'
+import type { AuditEntry, Edit, Incident } from '../../../store/record.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { HOUR_MS } from '../../../values/time.ts'
 import { isApprover, loadOversight } from '../../record/approvers.ts'
@@ -15,7 +15,7 @@ import { endedEarliest, findGains, mayLower } from '../../slos/gains.ts'
 import { loosens } from '../../slos/loosening.ts'
 import { requestText } from './text.ts'
 
-const SETTINGS: readonly Entry['kind'][] = ['slo', 'policy', 'sharing']
+const SETTINGS: readonly AuditEntry['kind'][] = ['slo', 'policy', 'sharing']
 
 const mayGiveBack = (edit: Edit, now: Ms): boolean =>
   mayLower(edit, now) || SETTINGS.includes(edit.kind) || edit.kind === 'override'
@@ -48,9 +48,9 @@ const rowKey = ({ kind, before, after }: Edit): string =>
  * The edits as if their author had made them together with their other changes of the last hour, whose rows follow. So correcting or
  * undoing one's own change gives nothing back. Somebody else's change, or an approved one, is as far as a row goes back.
  */
-async function withLastHour(entries: readonly Entry[], { queries, workspace, now }: Reader): Promise<Edit[]> {
+async function withLastHour(entries: readonly AuditEntry[], { queries, workspace, now }: Reader): Promise<Edit[]> {
   const saved = await queries.savedSince(workspace, now - HOUR_MS, ['incident', ...SETTINGS])
-  const isOnSameBudget = (outage: Entry): boolean =>
+  const isOnSameBudget = (outage: AuditEntry): boolean =>
     entries.some(({ kind, slo, place }) => (kind === 'policy' ? place === outage.place : slo === outage.slo))
   const joined = new Map(entries.map((entry) => [rowKey(entry as Edit), entry as Edit]))
   const settled = new Set<string>()
@@ -64,7 +64,7 @@ async function withLastHour(entries: readonly Entry[], { queries, workspace, now
   return [...joined.values()]
 }
 
-async function mustWait(entries: readonly Entry[], reader: Reader): Promise<boolean> {
+async function mustWait(entries: readonly AuditEntry[], reader: Reader): Promise<boolean> {
   const remaining = (edits: readonly Edit[]): Edit[] => edits.map((edit) => withoutExemptPart(edit, reader.now))
   const edits = entries as readonly Edit[]
   const joined = await withLastHour(entries, reader)
@@ -75,7 +75,7 @@ async function mustWait(entries: readonly Entry[], reader: Reader): Promise<bool
 }
 
 /** Undefined unless the change gives budget back. */
-export async function weigh(entries: readonly Entry[], context: Context): Promise<Weight | undefined> {
+export async function weigh(entries: readonly AuditEntry[], context: Context): Promise<Weight | undefined> {
   const { workspace, now, person } = context.asker
   const edits = entries as readonly Edit[]
   if (!edits.some((edit) => mayGiveBack(edit, now.epochMilliseconds))) return undefined

@@ -15,8 +15,8 @@ import { dateOf } from '../../../values/time.ts'
 import { isoText } from '../../../values/time-text.ts'
 import { checkApprover, FOR_ALL_TEAMS, mayApprove } from '../../record/approvers.ts'
 import { askFirst, type Change, type Draft, saveChange } from '../../record/change.ts'
+import { confirmation, editsOf, type Turn } from '../../record/confirmation.ts'
 import { openReader, type Reader, sloOf } from '../../record/reader.ts'
-import { editsOf, receipt, type Turn } from '../../record/receipt.ts'
 import { added, deleted, newId } from '../../record/rows.ts'
 import { clockForTimes } from '../ask-zone.ts'
 import { ownSlos, SET_EXAMPLE } from '../choose.ts'
@@ -78,13 +78,17 @@ function doneText(edits: readonly Edit<'freeze'>[], turn: Turn): string {
 }
 
 /** It names the other freezes too, since the gate goes by all. */
-export async function freezeReceipt(change: Change, turn: Turn, ...more: readonly Maybe<Button>[]): Promise<Reply> {
+export async function freezeConfirmation(
+  change: Change,
+  turn: Turn,
+  ...more: readonly Maybe<Button>[]
+): Promise<Reply> {
   const edits = editsOf('freeze', change)
   const rows = edits.map(({ before, after }) => (after ?? before) as Freeze)
   const all = await loadFreezes(compact(rows.map((each) => sloOf(each, turn))), turn)
   const others = all.filter(({ id }) => !rows.some((row) => row.id === id))
   const besides = others.length > 0 && `\nThere's more: ${freezesText(others, turn)}`
-  return receipt(change, [text(doneText(edits, turn), besides)], freezesJson(all, turn), turn, ...more)
+  return confirmation(change, [text(doneText(edits, turn), besides)], freezesJson(all, turn), turn, ...more)
 }
 
 const OPTIONS = {
@@ -160,7 +164,7 @@ async function setFreeze(args: FreezeArgs, raw: Raw, turn: Turn): Promise<Reply>
   const hint = until === undefined && reason ? 'I found no end in that, such as “until Monday 09:00”. ' : ''
   if (args.unsure) throw await askFirst(draft, turn, `${hint}Should I ${draft.summary}?`)
   const longer = until !== undefined && endsBeforeItsDay(until) && longerButton(first, args, turn)
-  return freezeReceipt(await saveChange(draft, turn), turn, longer)
+  return freezeConfirmation(await saveChange(draft, turn), turn, longer)
 }
 
 function whichToEnd(freezes: readonly Freeze[], { name }: FreezeArgs, turn: Turn): Refusal {
@@ -198,7 +202,7 @@ async function endFreeze(args: FreezeArgs, turn: Turn): Promise<Reply> {
   // A second "off" would otherwise cancel the next freeze.
   const mayBeOther = (isAnothers || isToCome) && !args.replaces
   if (args.unsure || mayBeOther) throw await askFirst(draft, turn)
-  return freezeReceipt(await saveChange(draft, turn), turn)
+  return freezeConfirmation(await saveChange(draft, turn), turn)
 }
 
 /** A channel without SLOs may see too many for a verdict. */

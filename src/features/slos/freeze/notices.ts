@@ -14,9 +14,9 @@ import type { Change, Freeze, Override } from '../../../store/record.ts'
 import { type Db, HAS_THE_APP, type InPlace, type Ms } from '../../../store/schema.ts'
 import type { Store } from '../../../store/store.ts'
 import { undoCall } from '../../record/change.ts'
+import { editsOf } from '../../record/confirmation.ts'
 import { matching, recordQueries } from '../../record/queries.ts'
 import { hereOf, openReader, type Reader, sloOf } from '../../record/reader.ts'
-import { editsOf } from '../../record/receipt.ts'
 import { decode, encode, untyped } from '../../record/tables.ts'
 import {
   endOfFreeze,

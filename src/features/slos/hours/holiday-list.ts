@@ -19,7 +19,7 @@ export interface WrittenDate {
 }
 
 /** A day, or a range of days. */
-export interface Entry<T = WrittenDate> {
+export interface ListedDays<T = WrittenDate> {
   readonly first: T
   readonly last?: T | undefined
 }
@@ -161,7 +161,7 @@ function checkName(name: string, said: string): void {
   if (other) throw wholeDaysOnly(said, other)
 }
 
-interface Found extends Entry<Token> {
+interface Found extends ListedDays<Token> {
   readonly from: number
   readonly to: number
 }
@@ -193,7 +193,7 @@ function mayRelate(gap: string, lead: string): boolean {
 }
 
 /** One item of a list, which may hold several dates if its line breaks were lost. Throws a Refusal for words that aren't names. */
-function namedEntries(found: readonly Found[], item: string, start: number): readonly Entry[] {
+function namedEntries(found: readonly Found[], item: string, start: number): readonly ListedDays[] {
   const gaps = [...found, undefined].map((each, at) =>
     item.slice((found[at - 1]?.to ?? start) - start, each && each.from - start).trim(),
   )
@@ -216,7 +216,7 @@ function namedEntries(found: readonly Found[], item: string, start: number): rea
 }
 
 /** Throws a Refusal for a holiday that only has a name, which would otherwise be dropped. */
-function entriesOfLine(line: string, pattern: RegExp, isTableRow: boolean): readonly Entry[] {
+function entriesOfLine(line: string, pattern: RegExp, isTableRow: boolean): readonly ListedDays[] {
   const found = withRanges(withMonths(tokensIn(line, pattern), line), line)
   if (isTableRow && found.length === 1) return namedEntries(found, line, 0)
   const cuts = [...line.matchAll(/[,&](?! Jr)| and /g)].filter(
@@ -239,7 +239,7 @@ const isHeading = (line: string): boolean =>
   (line.endsWith(':') && !qualifierIn(line) && !/\d/.test(line.replace(/20\d\d/, '')))
 
 /** Throws a Refusal that names whatever isn't a date, a range, a name or a heading. A heading's year goes for the dates below it. */
-export function entriesIn(given: string): readonly Entry[] {
+export function entriesIn(given: string): readonly ListedDays[] {
   const text = given
     .replace(/[–—]/g, '-')
     .replace(/[^\S\n]+/g, ' ')
@@ -266,7 +266,7 @@ export function entriesIn(given: string): readonly Entry[] {
   return entries
 }
 
-function inYear(entry: Entry, year: string | undefined): Entry {
+function inYear(entry: ListedDays, year: string | undefined): ListedDays {
   const { first, last } = entry
   const hasYear = /\d{4}/.test(`${first.text} ${last?.text}`)
   return year && !hasYear ? { first: { ...first, text: `${first.text} ${year}` }, last } : entry

@@ -3,7 +3,7 @@
 import { listText } from '../../../lib/format/text.ts'
 import { quoted, Refusal } from '../../../lib/refusal.ts'
 import { calendarDay, daysMeant, MONTHS, weekdayText } from '../../../values/day.ts'
-import { badDate, type Entry, entriesIn, type WrittenDate } from './holiday-list.ts'
+import { badDate, entriesIn, type ListedDays, type WrittenDate } from './holiday-list.ts'
 
 type Day = Temporal.PlainDate
 
@@ -22,12 +22,12 @@ interface ListedDate extends WrittenDate {
   readonly month: number
   readonly year?: number | undefined
 }
-type Listed = Entry<ListedDate>
+type Listed = ListedDays<ListedDate>
 type Span = readonly [first: Day, last: Day]
 
 const dateText = ({ day, month, year }: Pick<ListedDate, 'day' | 'month' | 'year'>): string =>
   `${day} ${MONTHS[month - 1]} ${year ?? ''}`.trim()
-const rangeText = ({ first, last }: Entry<Pick<ListedDate, 'day' | 'month' | 'year'>>): string =>
+const rangeText = ({ first, last }: ListedDays<Pick<ListedDate, 'day' | 'month' | 'year'>>): string =>
   last && dateText(last) !== dateText(first) ? `${dateText(first)} to ${dateText(last)}` : dateText(first)
 const daysFrom = (from: Day, to: Day): number => from.until(to).days
 
@@ -42,7 +42,7 @@ function readingsOf(date: WrittenDate, today: Day): readonly ListedDate[] {
 }
 
 /** If a list has "25/12", its "3/11" has the day in front too. Throws a Refusal if nothing shows the order. */
-function inOneOrder(entries: readonly Entry[], today: Day): readonly Listed[] {
+function inOneOrder(entries: readonly ListedDays[], today: Day): readonly Listed[] {
   const dates = entries.flatMap(({ first, last }) => (last ? [first, last] : [first]))
   const readings = new Map(dates.map((date) => [date, readingsOf(date, today)]))
   const withInFront = (part: 'day' | 'month', date: WrittenDate): ListedDate | undefined =>

@@ -18,8 +18,8 @@ import { LIMITS } from '../../prometheus/client.ts'
 import { prometheusOf, tooSlow } from '../../prometheus/prometheus.ts'
 import { CONNECT_EXAMPLE } from '../../prometheus/promql.ts'
 import { saveChange } from '../../record/change.ts'
+import { confirmation, type Turn } from '../../record/confirmation.ts'
 import { openReader } from '../../record/reader.ts'
-import { receipt, type Turn } from '../../record/receipt.ts'
 import { tryBudget } from '../budget.ts'
 import { balanceSpans } from '../budget-text.ts'
 import { chooseSlo, correctedNameText, requireChannelSlo } from '../choose.ts'
@@ -28,7 +28,7 @@ import { ownSloMeant, sloMeant, slosMeant } from '../meant.ts'
 import { windowDays } from '../objective.ts'
 import { sloName } from '../options.ts'
 import { outlookText } from '../outlook.ts'
-import { sloEdit, sloReceipt } from '../set.ts'
+import { sloConfirmation, sloEdit } from '../set.ts'
 import { discoveredIndicator, refuseOutsider } from './discover.ts'
 import { discoveredObjective, selector, shownName, toolsName, typedIndicator, whichSeries } from './indicator.ts'
 
@@ -115,7 +115,7 @@ async function connectSlo(args: Args<typeof OPTIONS>, context: Context): Promise
   )
   const blocks = [connected, ...smallText(context.model?.mayWrite === true && MODEL_SEES[context.model.metrics])]
   const working = context.button('Show the working', sloCall('show', { name: slo.name }))
-  return receipt(change, blocks, buildSloAnswer(slo, before ? 'changed' : 'new', turn.clock.now), turn, working)
+  return confirmation(change, blocks, buildSloAnswer(slo, before ? 'changed' : 'new', turn.clock.now), turn, working)
 }
 
 export const connect = subcommand({
@@ -164,6 +164,6 @@ export const disconnect = subcommand({
     if (!slo.indicator)
       throw new Refusal('not-connected', `${slo.name} isn't connected, so it already goes by logged incidents.`, '/slo')
     const edits = [sloEdit(slo.name, { indicator: null }, turn)]
-    return sloReceipt(await saveChange({ edits, summary: `disconnect ${slo.name} from Prometheus` }, turn), turn)
+    return sloConfirmation(await saveChange({ edits, summary: `disconnect ${slo.name} from Prometheus` }, turn), turn)
   },
 })

@@ -54,8 +54,8 @@ export function measuredUntil(
   return add(mul(ratio(bad), measured.secondsEach), spentInGaps(spells, measured.gaps, period))
 }
 
-/** The spell with the share that Prometheus shows for its time, unless that has a gap or nothing unusual. */
-export function atMeasuredShare(spell: Spell, { steps, gaps, allowedRate }: Measured): Spell {
+/** The spell with the impact that Prometheus shows for its time, unless that has a gap or nothing unusual. */
+export function atMeasuredImpact(spell: Spell, { steps, gaps, allowedRate }: Measured): Spell {
   if (!spell.isTimed || partsIn([spell], gaps).length > 0) return spell
   const { bad, total } = countsDuring(steps, [spell])
   if (total < 1 || bad <= allowedRate * total) return spell

@@ -12,7 +12,7 @@ import { type Burn, isFastBurn } from '../../prometheus/burns.ts'
 import { findDataGaps } from '../../prometheus/gaps.ts'
 import { STEP_MS } from '../../prometheus/indicator.ts'
 import { overlapOf, sumOf } from '../../prometheus/steps.ts'
-import { phasesBetween, shareOf, startingAt } from '../../record/phases.ts'
+import { impactOf, phasesBetween, startingAt } from '../../record/phases.ts'
 import { isRunning, type Sized, spellOf } from '../../record/size.ts'
 
 /** How far people's times may lag behind the counters, or run ahead of them. */
@@ -55,8 +55,8 @@ export function spanAround(phase: TimedPhase, { isLogged = false }: Sized, now: 
   return { from, to: Math.min(now, phase.end + (phase.ending === 'known' ? 0 : LAG_MS)) }
 }
 
-/** An outage's times as people told them. */
-interface Told {
+/** An outage's times as people stated them. */
+interface ReportedTimes {
   /** When it may have begun. */
   readonly start: TimeSpan
   /** When they're sure that there was trouble. */
@@ -67,11 +67,11 @@ interface Told {
   readonly hasExactEnd: boolean
 }
 
-export function toldOf(outage: Reported): Told {
+export function reportedTimesOf(outage: Reported): ReportedTimes {
   const first = outage.phases[0] as Phase
   const last = outage.phases.at(-1) as Phase
   if (first.kind === 'untimed' || last.kind === 'untimed') {
-    // Its day stands at noon in its teller's zone, or earlier if it was told before then.
+    // Its day stands at noon in its teller's zone, or earlier if it was reported before then.
     const { from: noon, to } = spellOf(first)
     const start = { from: noon - DAY_MS / 2, to: noon + DAY_MS / 2 }
     return { start, sure: undefined, until: to + DAY_MS / 2, hasAllClear: true, hasExactEnd: false }
@@ -89,7 +89,7 @@ export function toldOf(outage: Reported): Told {
 
 const timeBetween = (a: TimeSpan, b: TimeSpan): Ms => Math.max(0, a.from - b.to, b.from - a.to)
 
-export const burnFits = (burn: Burn, { start, sure }: Told): boolean =>
+export const burnFits = (burn: Burn, { start, sure }: ReportedTimes): boolean =>
   !burn.isResumed &&
   burn.from >= start.from - UNNOTICED_MS &&
   burn.from <= start.to + LAG_MS &&
@@ -105,9 +105,9 @@ function fitsLength({ from, to }: Burn, { phases: [first] }: Reported): boolean 
 }
 
 export const fittingBurns = (outage: Reported, { burns }: Pick<Evidence, 'burns'>): Burn[] =>
-  burns.filter((burn) => !burn.isInGap && burnFits(burn, toldOf(outage)) && fitsLength(burn, outage))
+  burns.filter((burn) => !burn.isInGap && burnFits(burn, reportedTimesOf(outage)) && fitsLength(burn, outage))
 
-/** The options that give an incident a burn's times and share. */
+/** The options that give an incident a burn's times and impact. */
 export function burnOptions(
   { from, to, bad, total }: Burn,
   { isRunning = false } = {},
@@ -120,7 +120,7 @@ export function burnOptions(
 }
 
 /** Whether the service may have been dead after a burn: it had no data, or no requests right away. */
-function isSilentAfter(burn: Burn, { until }: Told, { steps, span }: Evidence): boolean {
+function isSilentAfter(burn: Burn, { until }: ReportedTimes, { steps, span }: Evidence): boolean {
   const answering = steps.filter(({ total }) => total > 0)
   const isBefore = (end: Ms) => (gap: TimeSpan) => gap.to > burn.to && gap.from < end
   const latest = Math.min(until, burn.to + 2 * HOUR_MS)
@@ -130,7 +130,7 @@ function isSilentAfter(burn: Burn, { until }: Told, { steps, span }: Evidence): 
 }
 
 /** Up to five healthy minutes only end an outage if people say that it's over too. They count from the last sign of trouble. */
-function isStillBurning(burn: Burn, { sure, hasAllClear }: Told, { steps, now }: Evidence): boolean {
+function isStillBurning(burn: Burn, { sure, hasAllClear }: ReportedTimes, { steps, now }: Evidence): boolean {
   const latest = steps.at(-1)?.to ?? 0
   const hasRecovered = latest - Math.max(burn.to, sure?.to ?? 0) > STEP_MS
   if (now - burn.to >= LAG_MS) return false
@@ -139,7 +139,7 @@ function isStillBurning(burn: Burn, { sure, hasAllClear }: Told, { steps, now }:
 }
 
 /** Whether an outage can have ended when the data came back: nothing burns then, and nobody saw trouble later. */
-function isOverBy(backAt: Ms, { sure }: Told, { steps, allowedRate }: Evidence): boolean {
+function isOverBy(backAt: Ms, { sure }: ReportedTimes, { steps, allowedRate }: Evidence): boolean {
   const after = steps.filter(({ from }) => from >= backAt && from < backAt + LAG_MS)
   const isCalm = sumOf(after).total > 0 && !after.some((step) => isFastBurn(step, allowedRate))
   return isCalm && (sure?.to ?? 0) <= backAt + LAG_MS
@@ -154,42 +154,59 @@ const phaseAt = ({ from, to }: TimeSpan, share: Phase['share']): TimedPhase => (
 })
 
 /** What people told of the time after a burn. It ends when the data is back, if they gave no later sign. */
-function restAfter(burn: Burn, phases: readonly TimedPhase[], told: Told, evidence: Evidence): TimedPhase[] {
+function restAfter(
+  burn: Burn,
+  phases: readonly TimedPhase[],
+  reported: ReportedTimes,
+  evidence: Evidence,
+): TimedPhase[] {
   const last = phases.at(-1) as TimedPhase
   const gap = findDataGaps(evidence.steps, evidence.span).find(
     (each) => each.to > burn.to && each.from < burn.to + LAG_MS,
   )
-  if (gap && !told.hasExactEnd && isOverBy(gap.to, told, evidence))
+  if (gap && !reported.hasExactEnd && isOverBy(gap.to, reported, evidence))
     return [phaseAt({ from: burn.to, to: gap.to }, last.share)]
   const rest = phasesBetween(phases, burn.to, Infinity)
   return rest.length > 0 || last.ending === 'known' ? rest : [{ ...startingAt(last, burn.to), end: burn.to }]
 }
 
-function phasesWithBurn(burn: Burn, phases: readonly Phase[], told: Told, evidence: Evidence): Phase[] | undefined {
-  const share = shareOf({ percent: Number(((100 * burn.bad) / burn.total).toPrecision(2)) })
-  const own = phaseAt(burn, share)
-  const goesOn = isSilentAfter(burn, told, evidence) || (told.sure?.to ?? 0) > burn.to + LAG_MS
+function phasesWithBurn(
+  burn: Burn,
+  phases: readonly Phase[],
+  reported: ReportedTimes,
+  evidence: Evidence,
+): Phase[] | undefined {
+  const impact = impactOf({ percent: Number(((100 * burn.bad) / burn.total).toPrecision(2)) })
+  const own = phaseAt(burn, impact)
+  const goesOn = isSilentAfter(burn, reported, evidence) || (reported.sure?.to ?? 0) > burn.to + LAG_MS
   if (goesOn)
-    return phases.every((each) => each.kind === 'timed') ? [own, ...restAfter(burn, phases, told, evidence)] : undefined
-  return isStillBurning(burn, told, evidence) ? [{ ...own, ending: 'none' }] : [own]
+    return phases.every((each) => each.kind === 'timed')
+      ? [own, ...restAfter(burn, phases, reported, evidence)]
+      : undefined
+  return isStillBurning(burn, reported, evidence) ? [{ ...own, ending: 'none' }] : [own]
 }
 
 /** Whether a gap agrees with all that people said of an outage's times. */
-function gapFits(gap: TimeSpan, told: Told, evidence: Evidence): boolean {
-  const { start, until } = told
+function gapFits(gap: TimeSpan, reported: ReportedTimes, evidence: Evidence): boolean {
+  const { start, until } = reported
   const begins = gap.from >= start.from - LAG_MS && gap.from <= start.to + LAG_MS
-  return begins && gap.to <= until + LAG_MS && isOverBy(gap.to, told, evidence)
+  return begins && gap.to <= until + LAG_MS && isOverBy(gap.to, reported, evidence)
 }
 
 /** The phase with the times that people left open taken from the one gap that fits. */
-function phaseInGap(phase: TimedPhase, told: Told, others: readonly TimeSpan[], evidence: Evidence): Phase | undefined {
+function phaseInGap(
+  phase: TimedPhase,
+  reported: ReportedTimes,
+  others: readonly TimeSpan[],
+  evidence: Evidence,
+): Phase | undefined {
   const { steps } = evidence
   const gaps = findDataGaps(steps, { from: steps[0]?.from ?? 0, to: steps.at(-1)?.to ?? 0 })
-  const fitting = gaps.filter((each) => gapFits(each, told, evidence))
+  const fitting = gaps.filter((each) => gapFits(each, reported, evidence))
   const [gap] = fitting
   if (!gap || fitting.length > 1 || others.some((each) => overlapOf(each, gap) > 0)) return undefined
-  const from = told.start.from === phase.start ? phase.start : gap.from
-  const to = told.hasExactEnd ? phase.end : gap.to
+  const from = reported.start.from === phase.start ? phase.start : gap.from
+  const to = reported.hasExactEnd ? phase.end : gap.to
   return from < to ? phaseAt({ from, to }, phase.share) : undefined
 }
 
@@ -205,19 +222,19 @@ export const takenTimes = (incidents: readonly Incident[], id: string | undefine
  */
 export function matchPhases(outage: Reported, others: readonly TimeSpan[], evidence: Evidence): Phase[] | undefined {
   const { phases } = outage
-  const told = toldOf(outage)
+  const reported = reportedTimesOf(outage)
   const fitting = fittingBurns(outage, evidence)
   const [burn] = fitting
   if (!burn) {
     const [phase] = phases
-    const inGap = phases.length === 1 && phase?.kind === 'timed' && phaseInGap(phase, told, others, evidence)
+    const inGap = phases.length === 1 && phase?.kind === 'timed' && phaseInGap(phase, reported, others, evidence)
     return inGap ? [inGap] : undefined
   }
   if (fitting.length > 1 || others.some((other) => overlapOf(other, burn) > 0)) return undefined
   // It may have begun in a gap, and nobody knows what failed in one between the burn's edges.
-  const before = { from: Math.min(told.start.from, burn.from), to: burn.to }
+  const before = { from: Math.min(reported.start.from, burn.from), to: burn.to }
   if (findDataGaps(evidence.steps, evidence.span).some((gap) => overlapOf(gap, before) > 0)) return undefined
-  return phasesWithBurn(burn, phases, told, evidence)
+  return phasesWithBurn(burn, phases, reported, evidence)
 }
 
 /** The unconfirmed incidents whose open times Prometheus settles, with those times, by their ids. */

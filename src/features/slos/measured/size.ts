@@ -1,4 +1,4 @@
-// Gives an outage from chat the times and the share of the one burn that fits it, so that they outlast Prometheus' own data.
+// Gives an outage from chat the times and the impact of the one burn that fits it, so that they outlast Prometheus' own data.
 
 import type { Figures, Incident, Phase } from '../../../store/record.ts'
 import type { SloRow } from '../../../store/schema.ts'

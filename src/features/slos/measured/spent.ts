@@ -12,7 +12,7 @@ import { addUp, inCountedTime } from '../../prometheus/counts.ts'
 import { overlapOf, sumOf } from '../../prometheus/steps.ts'
 import { isExact, isOpen, lengthOf, openSpellOf, type Spell, sizeOf, spellOf } from '../../record/size.ts'
 import { asMeasured, partsIn, type Spent, spentByCostliest, spentInGaps } from '../ledger.ts'
-import { burnFits, LAG_MS, type Reported, takenTimes, toldOf } from './match.ts'
+import { burnFits, LAG_MS, type Reported, reportedTimesOf, takenTimes } from './match.ts'
 import type { Measured } from './measure.ts'
 import { withoutWork, workIn } from './work.ts'
 
@@ -32,7 +32,7 @@ function hasBurnOnItsDay(phase: Phase, { measured, incidents }: Spending): boole
   const taken = takenTimes(incidents, undefined)
   return measured.burns.some(
     (burn) =>
-      burnFits(burn, toldOf({ phases: [phase] })) &&
+      burnFits(burn, reportedTimesOf({ phases: [phase] })) &&
       2 * (burn.to - burn.from) >= to - from &&
       !taken.some((each) => overlapOf(each, burn) > 0),
   )
@@ -53,7 +53,7 @@ function isShown(phase: Phase, outage: Reported, spending: Spending): boolean {
   )
   const length = span.to - span.from
   const isAllButEdges = length - covered <= 2 * LAG_MS
-  const hasBurn = measured.burns.some((burn) => burnFits(burn, toldOf(alone)))
+  const hasBurn = measured.burns.some((burn) => burnFits(burn, reportedTimesOf(alone)))
   return hasBurn ? isAllButEdges || covered >= LEAST_SHOWN * length : isAllButEdges && covered > 0
 }
 
@@ -64,7 +64,7 @@ function mostInGaps(phase: Phase, gaps: readonly TimeSpan[]): Spell[] {
     const to = phase.ending !== 'known' && lastGap ? lastGap.to : phase.end
     return partsIn([{ ...spellOf(phase), to }], gaps)
   }
-  const { start, until } = toldOf({ phases: [phase] })
+  const { start, until } = reportedTimesOf({ phases: [phase] })
   const spell = openSpellOf(phase)
   const room = addUp(gaps.map((gap) => overlapOf(gap, { from: start.from, to: until })))
   return [{ ...spell, to: Math.min(spell.to, spell.from + room) }]
@@ -78,7 +78,7 @@ const isFullyStated = ({ toldBy, slo, phases }: Incident): boolean =>
  * What an outage may add to the errors that were counted.
  * @param incident the one that it's bad news about, or else itself
  */
-export function fearedSpells(outage: Figures & Reported, incident: Incident, spending: Spending): Spell[] {
+export function spellsWithUnconfirmed(outage: Figures & Reported, incident: Incident, spending: Spending): Spell[] {
   const { measured, now } = spending
   if (measured.imagined?.ids.has(incident.id)) return partsIn(sizeOf(outage, now), measured.gaps)
   const isBelieved = incident.isLogged || isFullyStated(incident)
@@ -90,21 +90,24 @@ export function fearedSpells(outage: Figures & Reported, incident: Incident, spe
 }
 
 /** Whether the counters and the gaps have all that an incident can have cost. */
-export function isAccountedFor(told: Incident, spending: Spending): boolean {
+export function isAccountedFor(reported: Incident, spending: Spending): boolean {
   const { measured, now } = spending
-  if (measured.imagined?.ids.has(told.id)) return true
-  const incident = asMeasured(told, spending)
+  if (measured.imagined?.ids.has(reported.id)) return true
+  const incident = asMeasured(reported, spending)
   if (!incident.phases.every((phase) => isShown(phase, incident, spending))) return false
-  return lengthOf(fearedSpells(incident, incident, spending)) <= lengthOf(partsIn(sizeOf(incident, now), measured.gaps))
+  return (
+    lengthOf(spellsWithUnconfirmed(incident, incident, spending)) <=
+    lengthOf(partsIn(sizeOf(incident, now), measured.gaps))
+  )
 }
 
 /** What these incidents add to the errors that were counted, each by the costlier of its own figures and its bad news. */
-function fearedAdded(incidents: readonly Incident[], spending: Spending): Ratio {
+function addedByUnconfirmed(incidents: readonly Incident[], spending: Spending): Ratio {
   const newsOf = Map.groupBy(spending.badNews, ({ incident }) => incident)
   const versions = incidents.map((incident) =>
     [asMeasured(incident, spending), ...(newsOf.get(incident.id) ?? [])]
       .filter(isCounted)
-      .map((outage) => ({ spells: fearedSpells(outage, incident, spending), failed: null })),
+      .map((outage) => ({ spells: spellsWithUnconfirmed(outage, incident, spending), failed: null })),
   )
   return spentByCostliest(versions, { period: spending.period })
 }
@@ -133,6 +136,6 @@ export function measuredSpent(spending: Spending, sized: readonly Incident[]): S
   const logged = incidents.filter((each) => each.isLogged && isCounted(each))
   const seen = withGaps([...logged, ...sized])
   const disputed = mul(ratio(disputedErrors(spending)), measured.secondsEach)
-  const feared = most(seen, sum([base, disputed, fearedAdded(incidents, spending)]))
+  const feared = most(seen, sum([base, disputed, addedByUnconfirmed(incidents, spending)]))
   return { logged: withGaps(logged), seen, feared }
 }

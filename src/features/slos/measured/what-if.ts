@@ -8,7 +8,7 @@ import { errorRate } from '../../prometheus/burns.ts'
 import { countsDuring, overlapShare, touches } from '../../prometheus/counts.ts'
 import { STEP_MS } from '../../prometheus/indicator.ts'
 import { sumOf } from '../../prometheus/steps.ts'
-import { type Spell, shareRatio, sizeOf } from '../../record/size.ts'
+import { impactRatio, type Spell, sizeOf } from '../../record/size.ts'
 import { type Basis, type Budget, computeBudget, withData } from '../budget.ts'
 import { asMeasured, spentBy } from '../ledger.ts'
 import type { Measured } from './measure.ts'
@@ -33,21 +33,21 @@ interface Failing extends Spell {
   readonly rate: number
 }
 
-/** If a what-if leaves an incident's share as it was, it goes on failing as Prometheus measured. */
+/** If a what-if leaves an incident's impact as it was, it goes on failing as Prometheus measured. */
 function failingIn(next: Incident, was: readonly Spell[], { steps }: Measured, now: Ms): Failing[] {
   const during = countsDuring(steps, was)
   const isAsItWas = ({ share }: Spell): boolean =>
     during.bad > 0 && was.length > 0 && was.every((each) => each.share === share)
   return sizeOf(next, now).map((spell) => ({
     ...spell,
-    rate: isAsItWas(spell) ? errorRate(during) : toNumber(shareRatio(spell.share)),
+    rate: isAsItWas(spell) ? errorRate(during) : toNumber(impactRatio(spell.share)),
   }))
 }
 
 function withErrors(step: Step, gone: readonly Spell[], added: readonly Failing[]): Step {
   const kept = gone.some((spell) => touches(step, spell)) ? 0 : step.bad
-  const share = added.reduce((total, spell) => total + overlapShare(step, spell) * spell.rate, 0)
-  const bad = Math.max(kept, step.since === undefined ? step.total * Math.min(1, share) : 0)
+  const impact = added.reduce((total, spell) => total + overlapShare(step, spell) * spell.rate, 0)
+  const bad = Math.max(kept, step.since === undefined ? step.total * Math.min(1, impact) : 0)
   return bad === step.bad ? step : { ...step, bad, minutes: undefined, rateNow: undefined }
 }
 

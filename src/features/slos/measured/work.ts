@@ -8,7 +8,7 @@ import { HOUR_MS } from '../../../values/time.ts'
 import type { TimeSpan } from '../../../values/types.ts'
 import { errorRate, findBurns, findWorsening } from '../../prometheus/burns.ts'
 import { touches } from '../../prometheus/counts.ts'
-import { shareRatio, sizeOf } from '../../record/size.ts'
+import { impactRatio, sizeOf } from '../../record/size.ts'
 import { type Evidence, LAG_MS } from './match.ts'
 
 /** The work's share is only a rough mean, so it takes this much more to be an outage. */
@@ -44,10 +44,10 @@ export function workIn(incidents: readonly Incident[], shown: Shown, now: Ms): W
         .map(({ from, to, share }) => ({
           from,
           to: Math.min(to, until),
-          rate: toNumber(shareRatio(share)) + WORK_LEEWAY,
+          rate: toNumber(impactRatio(share)) + WORK_LEEWAY,
         }))
       if (incident.counts !== 'excluded') return spans
-      // An exclusion is about the very errors that had been measured when its outage was told, whatever their rate.
+      // An exclusion is about the very errors that had been measured when its outage was reported, whatever their rate.
       const seen = spans.map(({ from, to }) => ({ from, to: Math.min(to, incident.toldAt), rate: Infinity }))
       return [...spans, ...seen.filter(({ from, to }) => from < to)]
     })

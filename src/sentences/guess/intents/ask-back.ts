@@ -12,7 +12,7 @@ import { scan } from '../../../values/scan/scan.ts'
 import { targetsIn, typedTarget, valuesIn } from '../../../values/values.ts'
 import { knownIn } from '../../sum-facts/thread.ts'
 import type { Rule } from '../intent.ts'
-import { untoldIn } from '../numbers/untold.ts'
+import { unstatedIn } from '../numbers/unstated.ts'
 import { AN_END } from '../sums/left-out.ts'
 import { matchCall } from '../sums/match-call.ts'
 import type { Answerable } from '../sums/question.ts'
@@ -95,14 +95,14 @@ function askRatio(text: string, call: Call, question: Question): void {
 }
 
 /** Throws a Refusal if the words leave open what the answer depends on: "some users", "nobody knows how long". */
-export function askUntold(text: string, call: Call, question: Question): void {
+export function askUnstated(text: string, call: Call, question: Question): void {
   askHowLong(text, call, question)
   askRatio(text, call, question)
-  const untold = untoldIn(text, question.facts)
-  if (!untold) return
-  const isLength = untold.option === 'outages'
-  const likely = isLength ? LENGTHS : untold.option && untold.option in call.raw ? ['1%', '10%', '100%'] : []
-  const refusal = new Refusal('missing', untold.ask, ITS_LINE, likely, likely[0] && untold.option)
+  const unstated = unstatedIn(text, question.facts)
+  if (!unstated) return
+  const isLength = unstated.option === 'outages'
+  const likely = isLength ? LENGTHS : unstated.option && unstated.option in call.raw ? ['1%', '10%', '100%'] : []
+  const refusal = new Refusal('missing', unstated.ask, ITS_LINE, likely, likely[0] && unstated.option)
   // Outages whose length is in doubt must not count in the next answer.
   const rest: Question = { ...question, facts: without(question.facts, ['outages']), awaits: 'outages' }
   throw refusal.offering([], { call, question: isLength ? rest : question })

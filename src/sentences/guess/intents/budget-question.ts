@@ -7,8 +7,7 @@ import { findSubcommand, type Subcommand } from '../../../core/command.ts'
 import type { ReaderContext } from '../../../core/context.ts'
 import type { Candidate } from '../../../core/grammar/candidate.ts'
 import { missingOf } from '../../../core/grammar/take-values.ts'
-import type { Question } from '../../../core/question.ts'
-import { factsIn } from '../../../core/question.ts'
+import { factsIn, type Question } from '../../../core/question.ts'
 import { offerLine } from '../../../features/budgets/typed/offers.ts'
 import { unlessRefused } from '../../../lib/refusal.ts'
 import { readReport } from '../../../values/outage/report.ts'
@@ -20,11 +19,11 @@ import { CORRECTS } from '../../cues.ts'
 import { CHECKS } from '../../sum-facts/claims.ts'
 import { weightedSeconds } from '../../sum-facts/option-texts.ts'
 import { speechOf } from '../models/speech.ts'
-import { markMissingLength } from '../numbers/untold.ts'
+import { markMissingLength } from '../numbers/unstated.ts'
 import { askWhichReading } from '../sums/ask-back.ts'
 import { isBare, toCandidate, unreadOf } from '../sums/candidate.ts'
 import { type Answerable, readQuestion, sameNumbers, verdictOn, type WeighedReading } from '../sums/question.ts'
-import { askUntold, askWindow } from './ask-back.ts'
+import { askUnstated, askWindow } from './ask-back.ts'
 import { ASKS_WHY, routeSentence } from './subcommands.ts'
 
 /** Whether such questions are read here and nowhere else. */
@@ -49,7 +48,7 @@ export function readAsked(text: string, readerContext: ReaderContext): Candidate
   const understood = likeliestCandidate(text, readerContext)
   const { call, next: { question } = {} } = understood
   if (!question) return understood
-  askUntold(text, call, question)
+  askUnstated(text, call, question)
   return { ...understood, next: { question: markMissingLength(question, text) } }
 }
 
@@ -91,13 +90,13 @@ function likeliestCandidate(text: string, readerContext: ReaderContext): Candida
     : fromRouter(offTopicChance, text, readerContext)
 }
 
-/** The rules for outages place every value, and find the same length and share. Then only the SLO is left to ask for. */
+/** The rules for outages place every value, and find the same length and impact. Then only the SLO is left to ask for. */
 function isConfirmedByRules(reading: WeighedReading, text: string, { clock }: ReaderContext): reading is Answerable {
   const { wanted, missing, unused, doubt, facts } = reading
   if (wanted !== 'budget' || !missing.includes('target') || unused.length > 0 || doubt) return false
   const { outages, doubts, aside, problem } = readReport(text, clock)
   if (problem || doubts.length > 0 || aside.length > 0) return false
-  // A length without a share may be that of anything.
+  // A length without an impact may be that of anything.
   return outages.some(({ percent }) => percent) && weightedSeconds(outages) === weightedSeconds(facts.outages ?? [])
 }
 

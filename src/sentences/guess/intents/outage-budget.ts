@@ -9,7 +9,7 @@ import { scan } from '../../../values/scan/scan.ts'
 import { lengthAsTyped } from '../../../values/time.ts'
 import { typedTarget } from '../../../values/values.ts'
 import { questionOf } from '../../sum-facts/recall.ts'
-import { untoldIn } from '../numbers/untold.ts'
+import { unstatedIn } from '../numbers/unstated.ts'
 
 const ASKS_LEFT = /\bbudget\b[^.,]*\b(?:left|used|remain\w*)\b|\bwhat'?s left\b/i
 
@@ -30,7 +30,7 @@ export function budgetOfSentence(message: Message, { clock }: ReaderContext): Ca
   const { report } = message
   const candidate = budgetOf(report, typedTarget(target).replace('%', ''), window && lengthAsTyped(window.value))
   const question = candidate && questionOf(candidate.call, clock)
-  if (!question || untoldIn(text, question.facts)) return undefined
+  if (!question || unstatedIn(text, question.facts)) return undefined
   // The question's own outages already lack their time in planned work.
   if (candidate.call.raw.excluded?.includes(':')) return { ...candidate, isCertain: true, next: { question } }
   const outages = report.outages.filter(({ planned }) => !planned)

@@ -7,8 +7,8 @@ import { askForWindow, restsOnWindow } from '../../../features/budgets/typed/per
 import { phaseOf } from '../../../features/record/phases.ts'
 import { lengthOf, openSpellOf } from '../../../features/record/size.ts'
 import { type BusinessHours, businessHoursIn, isBareRange } from '../../../features/slos/hours/business-hours.ts'
+import { type StatedHours, statedHours } from '../../../features/slos/hours/stated.ts'
 import { hoursText, weekText } from '../../../features/slos/hours/text.ts'
-import { type ToldHours, toldHours } from '../../../features/slos/hours/told.ts'
 import { spentBy } from '../../../features/slos/ledger.ts'
 import { aboutText } from '../../../lib/format/numbers.ts'
 import { equal, type Ratio, ratio, toNumber } from '../../../lib/math/rational.ts'
@@ -34,15 +34,15 @@ export const LIMITS_SLO = /\b(?:only|applies|counts?|covers?|measured)\b/i
 /** Beside one of these, the hours may be those that don't count. */
 const LEAVES_OUT = words('outside except excluding excluded apart minus not don doesn maintenance')
 
-const scheduleIn = ({ hours, maintenance }: ToldHours, zone: string): Schedule => ({
+const scheduleIn = ({ hours, maintenance }: StatedHours, zone: string): Schedule => ({
   zone,
   weeks: [{ since: 0, hours, maintenance }],
   holidays: [],
 })
 
 /** The stretch that a window covers. A rolling one ends now. */
-function stretchOf(window: string, told: ToldHours, clock: Clock): Scheduled & { isFixed: boolean } {
-  const schedule = scheduleIn(told, clock.zone)
+function stretchOf(window: string, stated: StatedHours, clock: Clock): Scheduled & { isFixed: boolean } {
+  const schedule = scheduleIn(stated, clock.zone)
   const days = daysOf(absoluteWindowName(window, clock).replace(/@.*/, ''))
   const midnight = (day: Temporal.PlainDate): Ms => day.toZonedDateTime(clock.zone).epochMilliseconds
   if (days) return { from: midnight(days.first), to: midnight(days.next), schedule, isFixed: true }
@@ -51,10 +51,10 @@ function stretchOf(window: string, told: ToldHours, clock: Clock): Scheduled & {
 }
 
 /** The least and the most that counts of a window. They differ if that depends on the day on which a rolling one starts. */
-function countedRange(stretch: ReturnType<typeof stretchOf>, told: ToldHours): readonly [least: Ms, most: Ms] {
+function countedRange(stretch: ReturnType<typeof stretchOf>, stated: StatedHours): readonly [least: Ms, most: Ms] {
   if (stretch.isFixed) return [countedLength(stretch), countedLength(stretch)]
   const length = stretch.to - stretch.from
-  const schedule = scheduleIn(told, 'UTC')
+  const schedule = scheduleIn(stated, 'UTC')
   const weeks = Math.floor(length / (7 * DAY_MS))
   const each = Array.from({ length: 7 }, (_, day) =>
     countedBetween(day * DAY_MS, day * DAY_MS + (length % (7 * DAY_MS)), schedule),
@@ -80,7 +80,7 @@ function outagesOf({ call }: Candidate, text: string, clock: Clock): readonly Ou
  */
 function withCountedOutages(
   read: Candidate,
-  told: ToldHours,
+  stated: StatedHours,
   stretch: Scheduled,
   outages: readonly Outage[],
   clock: Clock,
@@ -88,7 +88,7 @@ function withCountedOutages(
   const given = read.call.raw.outages ?? ''
   const dated = outages.filter(({ day, from }) => (day ?? from) !== undefined)
   if (dated.length === 0) return given.includes(':') ? undefined : { read, note: '' }
-  if (!told.isPlaced || dated.length < outages.length || read.call.raw.excluded) return undefined
+  if (!stated.isPlaced || dated.length < outages.length || read.call.raw.excluded) return undefined
   if (outages.some(({ running }) => running)) return undefined
   const spells = outages.map((outage) => openSpellOf(phaseOf(outage, clock)))
   const period = { ...stretch, kind: 'rolling', text: '' } as const
@@ -109,7 +109,7 @@ function withCountedOutages(
 /** The sum that the rest of the message asks for. False if there's none, or the hours only say when an outage was. */
 function sumBeside(found: BusinessHours, ownClauses: readonly string[], text: string, readerContext: ReaderContext) {
   const isLimited = ownClauses.some((clause) => LIMITS_SLO.test(clause))
-  const told = toldHours(found)
+  const told = statedHours(found)
   const isClockOnly = found.limits.every(isBareRange)
   if (isClockOnly && !isLimited) return false
   const read = unlessRefused(() => readAsked(found.rest, readerContext))

@@ -3,8 +3,8 @@
 import { printJson, sloCall } from '../../../core/call.ts'
 import { hasAnyOf } from '../../../features/documents/terms.ts'
 import { beginsWithVerb } from '../../../features/incidents/actions/parse/owner.ts'
-import { lineRef } from '../../../features/incidents/lines/names.ts'
-import type { Line } from '../../../store/record.ts'
+import { entryRef } from '../../../features/incidents/entries/names.ts'
+import type { Entry } from '../../../store/record.ts'
 import { keywords } from '../../../values/keywords.ts'
 import { words } from '../../../values/scan/words.ts'
 import { wordSet } from '../../../values/scan/words-beside.ts'
@@ -15,10 +15,10 @@ import { assignmentsIn } from './assignments.ts'
 import { type Clause, saysUnknown, splitAnswer, takesBack, textOf } from './clauses.ts'
 import { type Assignment, assignmentIn, undertakingIn, withoutDue } from './owner.ts'
 
-const actionsOf = ({ seen }: Open): Line[] => seen?.lines.filter(({ kind }) => kind === 'action') ?? []
+const actionsOf = ({ seen }: Open): Entry[] => seen?.entries.filter(({ kind }) => kind === 'action') ?? []
 
 /** Right after an action or its day, "actually Tuesday" is about that. */
-function actionMeant(text: string, open: Open): Line | undefined {
+function actionMeant(text: string, open: Open): Entry | undefined {
   const { question, answered = '' } = open
   const actions = actionsOf(open)
   const last = actions.find(({ id }) => answered.endsWith(id)) ?? (answered === 'actions' ? actions.at(-1) : undefined)
@@ -41,7 +41,7 @@ interface Found extends Assignment {
 }
 
 /** The owner and the day that a message opens with. */
-function openingOf(clauses: readonly Clause[], action: Line, { turn }: Open): Found | undefined {
+function openingOf(clauses: readonly Clause[], action: Entry, { turn }: Open): Found | undefined {
   const ofFirst = clauses.filter(({ sentence }) => sentence === 0)
   const read = (own: readonly Clause[]): Assignment | undefined =>
     assignmentIn(textOf(own), turn) ?? (own === ofFirst ? undertakingIn(textOf(own), action, turn) : undefined)
@@ -56,9 +56,9 @@ function openingOf(clauses: readonly Clause[], action: Line, { turn }: Open): Fo
 }
 
 /** "All by Friday" goes for each action that lacks it. */
-function linesMeant({ owner, isForAll }: Assignment, action: Line, { missing }: Open): string {
+function entriesMeant({ owner, isForAll }: Assignment, action: Entry, { missing }: Open): string {
   const lacking = missing.flatMap((each) => (each.action && (!owner || !each.action.owner) ? each.action.number : []))
-  return isForAll && lacking.length > 1 ? `action ${lacking.join(', ')}` : lineRef(action)
+  return isForAll && lacking.length > 1 ? `action ${lacking.join(', ')}` : entryRef(action)
 }
 
 export function readAssignment(text: string, open: Open): Answer | undefined {
@@ -76,7 +76,7 @@ export function readAssignment(text: string, open: Open): Answer | undefined {
   // In "Amazing. Let's write it up", the first word only looks like a name.
   const mayBeRemark = found.due === undefined && found.others.length + questions.length > 0 && !CORRECTS.test(text)
   if (action.owner !== null && mayBeRemark) return undefined
-  const call = sloCall('line', { line: linesMeant(found, action, open), owner: found.owner, due: found.due })
+  const call = sloCall('line', { line: entriesMeant(found, action, open), owner: found.owner, due: found.due })
   return { call, rest: [textOf(found.others), ...questions].join(' ').trim(), hasValue: true }
 }
 

@@ -1,9 +1,9 @@
 // Reads an answer that gives several of a review's actions their owners or days: "Tom takes the canary, Ana the tests, both by Friday".
 
 import { compact } from '../../../core/reply.ts'
-import type { Assigned } from '../../../features/incidents/interview/told.ts'
-import type { Turn } from '../../../features/record/receipt.ts'
-import type { Line } from '../../../store/record.ts'
+import type { Assigned } from '../../../features/incidents/interview/stated.ts'
+import type { Turn } from '../../../features/record/confirmation.ts'
+import type { Entry } from '../../../store/record.ts'
 import { keywords } from '../../../values/keywords.ts'
 import { words } from '../../../values/scan/words.ts'
 import type { Clause } from './clauses.ts'
@@ -12,7 +12,7 @@ import { assignmentIn, withoutDue } from './owner.ts'
 const ORDINALS = ['first', 'second', 'third']
 
 /** The actions that a word points at: by their place, or because they alone have it. */
-function pointedAt(word: string, next: string, actions: readonly Line[]): Line | undefined {
+function pointedAt(word: string, next: string, actions: readonly Entry[]): Entry | undefined {
   const place = ORDINALS.indexOf(words(word)[0] ?? '')
   if (place >= 0 && words(next)[0] !== 'of') return actions[place]
   const [key] = keywords(word)
@@ -21,7 +21,7 @@ function pointedAt(word: string, next: string, actions: readonly Line[]): Line |
 }
 
 /** What a clause says besides the words that name its action. */
-function splitClause(text: string, actions: readonly Line[]): { readonly named: Line[]; readonly rest: string } {
+function splitClause(text: string, actions: readonly Entry[]): { readonly named: Entry[]; readonly rest: string } {
   const said = text.split(' ')
   const pointed = said.map((word, at) => pointedAt(word, said[at + 1] ?? '', actions))
   const named = [...new Set(pointed.filter((action) => action !== undefined))]
@@ -36,12 +36,12 @@ function splitClause(text: string, actions: readonly Line[]): { readonly named: 
  */
 export function assignmentsIn(
   clauses: readonly Clause[],
-  actions: readonly Line[],
-  asked: Line,
+  actions: readonly Entry[],
+  asked: Entry,
   turn: Turn,
 ): Assigned[] {
   const all: Assigned[] = []
-  let meant: readonly Line[] = [asked]
+  let meant: readonly Entry[] = [asked]
   let namesAny = false
   for (const { text } of clauses) {
     // The words of a day name no action, even if one has them too.

@@ -3,13 +3,13 @@
 import { sloCall, withArguments } from '../../../core/call.ts'
 import type { Context } from '../../../core/context.ts'
 import { questionCandidate } from '../../../core/grammar/candidate.ts'
-import { confirmation, unlessBug } from '../../../core/refusals.ts'
+import { askToConfirm, unlessBug } from '../../../core/refusals.ts'
 import { hasAnyOf } from '../../../features/documents/terms.ts'
 import { leadsReviews } from '../../../features/incidents/interview/ask.ts'
 import { REHEARSAL } from '../../../features/incidents/no-outage.ts'
 import { sentencesOf } from '../../../features/incidents/timeline/lines.ts'
+import type { Turn } from '../../../features/record/confirmation.ts'
 import { incidentsOn } from '../../../features/record/reader.ts'
-import type { Turn } from '../../../features/record/receipt.ts'
 import { isOpen } from '../../../features/record/size.ts'
 import { usualSlos } from '../../../features/slos/choose.ts'
 import { hasSloAtHand } from '../../../features/slos/meant.ts'
@@ -24,8 +24,8 @@ import { chanceOfMeaning, surelyMeans } from '../../meanings/review.ts'
 import { plansPart } from '../../trouble/correction.ts'
 import { FUTURE, OURS, PAST, WHAT_IF } from '../../trouble/cues.ts'
 import { splitMessage } from '../../trouble/split.ts'
-import { toldDay } from '../../trouble/told-day.ts'
-import { saysDown } from '../../trouble/told-share.ts'
+import { statedDay } from '../../trouble/stated-day.ts'
+import { saysDown } from '../../trouble/stated-impact.ts'
 import { isPresent, onlyDenies, tellsOfTrouble } from '../../trouble/trouble.ts'
 import { asksAboutPlan, type Statements } from '../reader/read.ts'
 import { openSetting, readSorted, slosIn } from './read.ts'
@@ -56,7 +56,7 @@ const chanceOfReport = (sentence: string): number => chanceOfMeaning(sentence, [
 
 /** "Time to do the retro" and "let's look at the incident from Monday". */
 function wishesReview(sentence: string, turn: Turn): boolean {
-  const isOfOutage = namesOutage(sentence) || (slosIn(sentence, turn).length > 0 && toldDay(sentence, turn.clock))
+  const isOfOutage = namesOutage(sentence) || (slosIn(sentence, turn).length > 0 && statedDay(sentence, turn.clock))
   const isNamed = namesReview(sentence) || (mayNameReview(sentence) && isOfOutage)
   const isOfTerm = surelyMeans(sentence, 'term') || onlyReads(sentence)
   return Boolean(isNamed) && !isOfTerm && (intends(sentence) || chanceOfReport(sentence) >= 0.8)
@@ -74,7 +74,7 @@ function isSureMention(stated: string, isNamed: boolean, hasDay: boolean): boole
 function mentionsOutage(sentence: string, turn: Turn): boolean {
   const { stated, asked } = splitMessage(sentence)
   const isNamed = slosIn(stated, turn).length > 0
-  const hasDay = toldDay(stated, turn.clock) !== undefined
+  const hasDay = statedDay(stated, turn.clock) !== undefined
   const isPast = (PAST.test(stated) || hasDay) && !isPresent(stated) && !FUTURE.test(sentence)
   if (!isPast || stated === '') return false
   if (isSureMention(stated, isNamed, hasDay)) return true
@@ -114,12 +114,12 @@ const hasRecentOutage = async (turn: Turn): Promise<boolean> =>
 /** The call that puts it on the record, with all else that the message answers. Without a day, it counts for today until somebody says. */
 function reportIn(text: string, name: string | undefined, open: Open): Answer {
   const { clock } = open.turn
-  const told = readSorted(text, open)
-  if (told?.hasValue) return told
-  const day = toldDay(text, clock)
-  const lines = told?.call.form === 'answer-review' ? told.call.raw : {}
+  const stated = readSorted(text, open)
+  if (stated?.hasValue) return stated
+  const day = statedDay(text, clock)
+  const lines = stated?.call.form === 'answer-review' ? stated.call.raw : {}
   const values = { ...lines, name, day: (day ?? todayOf(clock)).toString(), assumed: day ? undefined : 'day' }
-  return { call: sloCall('answer-review', values), rest: told?.rest ?? '', hasValue: false }
+  return { call: sloCall('answer-review', values), rest: stated?.rest ?? '', hasValue: false }
 }
 
 /** Whether the small reader has found an outage, or needs a date or a time zone for one. */
@@ -158,7 +158,7 @@ const hasOwnDay = (report: Answer): boolean => report.hasValue || !report.call.r
 
 /** A day alone puts nothing on the record, so the report waits for a Yes. */
 const asking = (words: string, { call }: Answer): Answer => ({
-  ...questionCandidate(confirmation(`I haven't saved anything. ${words}`, call)),
+  ...questionCandidate(askToConfirm(`I haven't saved anything. ${words}`, call)),
   rest: '',
   hasValue: false,
 })
@@ -185,16 +185,16 @@ function afterMention(opening: Opening, sentences: readonly string[]): Answer | 
 }
 
 /** In a thread that has an outage, the wish to review it takes up the questions again. */
-export async function readBeginning(text: string, told: Statements, context: Context): Promise<Answer | undefined> {
-  if (isSettled(told) || !mayBegin(text, context) || plansPart(text)) return undefined
+export async function readBeginning(text: string, stated: Statements, context: Context): Promise<Answer | undefined> {
+  if (isSettled(stated) || !mayBegin(text, context) || plansPart(text)) return undefined
   const open = await openSetting({}, context).catch(unlessBug)
   if (!open || (await asksAboutPlan(text, context))) return undefined
-  const opening = { text, name: slosIn(text, open.turn)[0]?.name, isTrouble: told.findings.length > 0, open }
+  const opening = { text, name: slosIn(text, open.turn)[0]?.name, isTrouble: stated.findings.length > 0, open }
   const sentences = sentencesOf(text).filter(mayBeOwn)
   const wishes = sentences.filter((sentence) => wishesReview(sentence, open.turn))
   const goesOn = wishes.length > 0 && !opening.isTrouble && valuesIn(text).length === 0
   if (open.incident) return goesOn ? firstQuestion(opening) : undefined
-  const isOfPast = wishes.some((wish) => toldDay(wish, open.turn.clock)) && sentences.length === 1
-  if (mayBeFailing(told) && !isOfPast) return undefined
+  const isOfPast = wishes.some((wish) => statedDay(wish, open.turn.clock)) && sentences.length === 1
+  if (mayBeFailing(stated) && !isOfPast) return undefined
   return wishes.length > 0 ? afterWish(opening, wishes) : afterMention(opening, sentences)
 }

@@ -1,7 +1,7 @@
 // Splits a message into its questions and the clauses of its statements, each of which may answer something else.
 
 import { hasAnyOf } from '../../../features/documents/terms.ts'
-import { BULLET } from '../../../features/incidents/lines/parse/labels.ts'
+import { BULLET } from '../../../features/incidents/entries/parse/labels.ts'
 import { sentencesOf } from '../../../features/incidents/timeline/lines.ts'
 import { keywords } from '../../../values/keywords.ts'
 import { hasOtherTopic, withoutValues } from '../../../values/outage/vocabulary.ts'

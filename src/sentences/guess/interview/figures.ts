@@ -13,8 +13,8 @@ import { isRunning, startOf } from '../../../features/record/size.ts'
 import type { Figures } from '../../../store/record.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { todayOf } from '../../../values/day.ts'
+import { EVERYBODY } from '../../../values/outage/impact.ts'
 import { printImpact } from '../../../values/outage/print.ts'
-import { EVERYBODY } from '../../../values/outage/share.ts'
 import { hasOtherTopic } from '../../../values/outage/vocabulary.ts'
 import { words } from '../../../values/scan/words.ts'
 import { DAY_MS, dateOf } from '../../../values/time.ts'
@@ -25,13 +25,13 @@ import type { Setting } from '../../interview/setting.ts'
 import { chanceOfMeaning, surelyMeans } from '../../meanings/review.ts'
 import { CORRECTS, FUTURE, PAST } from '../../trouble/cues.ts'
 import { isOfOtherEvent } from '../../trouble/edges.ts'
-import { hasSeveralShares } from '../../trouble/parts.ts'
-import { namesOnlyHoliday, toldDay } from '../../trouble/told-day.ts'
-import { deniedSuccess, failedPercent } from '../../trouble/told-share.ts'
-import { hitsEverybody } from '../../trouble/unmarked-share.ts'
+import { hasSeveralImpacts } from '../../trouble/parts.ts'
+import { namesOnlyHoliday, statedDay } from '../../trouble/stated-day.ts'
+import { deniedSuccess, failedPercent } from '../../trouble/stated-impact.ts'
+import { hitsEverybody } from '../../trouble/unmarked-impact.ts'
 import { isOnlyValue } from './certainty.ts'
 import { type Clause, takesBack } from './clauses.ts'
-import { type Moment, type ToldTimes, timesIn } from './times.ts'
+import { type Moment, type StatedTimes, timesIn } from './times.ts'
 
 export interface AnsweredFigures extends Partial<Record<Moment | 'length', Ms | undefined>> {
   readonly day?: Temporal.PlainDate | undefined
@@ -54,12 +54,12 @@ const isLimited = hasAnyOf('not, t, almost, nearly, except, only, some, most, wh
 const hasTimeOfDay = ({ text }: Clause): boolean =>
   valuesIn(text).some(({ kind }) => kind === 'time' || kind === 'range')
 
-/** Whoever is asked for a share may write "30", "a quarter" or "all of them". */
-function askedShare(typed: string): number | undefined {
+/** Whoever is asked for an impact may write "30", "a quarter" or "all of them". */
+function askedImpact(typed: string): number | undefined {
   const text = typed.replaceAll('ish', '')
   const [value, other] = valuesIn(text)
-  const isOfShare = isOnlyValue(text) || chanceOfMeaning(text, ['share', 'outage']) >= 0.5
-  if (!value) return isOfAll(text) && !isLimited(text) && isOfShare ? 100 : undefined
+  const isOfImpact = isOnlyValue(text) || chanceOfMeaning(text, ['share', 'outage']) >= 0.5
+  if (!value) return isOfAll(text) && !isLimited(text) && isOfImpact ? 100 : undefined
   const isOutOf = other?.kind === 'number' && text.slice(value.to, other.from).includes(' out of ')
   if (isOutOf && value.kind === 'number' && value.value <= other.value)
     return Number(((100 * value.value) / other.value).toPrecision(4))
@@ -69,14 +69,14 @@ function askedShare(typed: string): number | undefined {
 }
 
 /** For a clause without a share that the scanner knows, which takes a bare "a quarter" for three months. */
-function shareInWords(text: string, { asked }: Setting): string | undefined {
+function impactInWords(text: string, { asked }: Setting): string | undefined {
   if (valuesIn(text)[0]?.text === 'a quarter' && (asked === 'share' || !hasOtherTopic(text))) return '25%'
-  const percent = asked === 'share' ? askedShare(text) : undefined
+  const percent = asked === 'share' ? askedImpact(text) : undefined
   if (percent) return `${percent}%`
-  return hitsEverybody(text) || (EVERYBODY.test(text) && mayBeShare(text) && !isLimited(text)) ? '100%' : undefined
+  return hitsEverybody(text) || (EVERYBODY.test(text) && mayBeImpact(text) && !isLimited(text)) ? '100%' : undefined
 }
 
-const mayBeShare = (text: string, least = 0.5): boolean => chanceOfMeaning(text, ['share', 'outage', 'start']) >= least
+const mayBeImpact = (text: string, least = 0.5): boolean => chanceOfMeaning(text, ['share', 'outage', 'start']) >= least
 
 /** "10% were still locked out" is only about a part of the outage, and "the disk hit 100%" about something else. */
 const isOfOther = (text: string): boolean =>
@@ -93,40 +93,40 @@ const isOfStage = hasAnyOf(
   'at first, initially, all but, to everybody, to everyone, then all, then everybody, then everyone',
 )
 
-function shareOfClause(clause: Clause, setting: Setting): string | undefined {
+function impactOfClause(clause: Clause, setting: Setting): string | undefined {
   const text = withoutDenied(clause.text)
-  const [share, other] = valuesIn(text).filter(isShare)
+  const [impact, other] = valuesIn(text).filter(isShare)
   if (other || isOfOther(text)) return undefined
-  if (!share) return shareInWords(text, setting)
-  if (isLowerBound(share, text) || mayBeOfWhatWorked(text)) return undefined
-  // "Memory was at 85%" is no answer, even if the share was just asked for.
+  if (!impact) return impactInWords(text, setting)
+  if (isLowerBound(impact, text) || mayBeOfWhatWorked(text)) return undefined
+  // "Memory was at 85%" is no answer, even if the impact was just asked for.
   const isExpected = setting.asked === 'share' || !hasOtherTopic(text)
-  if (!mayBeShare(text, isExpected ? 0.15 : 0.5)) return undefined
-  const percent = deniedSuccess(text).percent ?? failedPercent(share, text)
+  if (!mayBeImpact(text, isExpected ? 0.15 : 0.5)) return undefined
+  const percent = deniedSuccess(text).percent ?? failedPercent(impact, text)
   const of = (['users', 'requests'] as const).find((each) => words(text).includes(each))
   return percent > 0 && percent <= 100 ? printImpact({ percent, ...(of && { of }) }) : undefined
 }
 
 /** A number wins over "all", as in "all EU users, so about 30%". */
-function shareIn(
+function impactIn(
   clauses: readonly Clause[],
   timed: readonly Clause[],
   message: string,
   setting: Setting,
 ): Pick<AnsweredFigures, 'share' | 'used'> {
   const whole = clauses.map(({ typed }) => typed).join(' ')
-  if (!setting.lacks('share') || hasSeveralShares(whole) || isOfStage(whole)) return { used: [] }
+  if (!setting.lacks('share') || hasSeveralImpacts(whole) || isOfStage(whole)) return { used: [] }
   const found = clauses.flatMap((clause) => {
-    const share = shareOfClause(clause, setting)
+    const share = impactOfClause(clause, setting)
     return share ? { share, clause } : []
   })
   const parts = found.filter(({ clause }) => valuesIn(clause.text).length > 0)
   if (parts.length === 0 && found.length > 0 && mayBeLessThanAll(message)) return { used: [] }
   const [share, other] = new Set((parts.length > 0 ? parts : found).map((each) => each.share))
-  const hasShare = (clause: Clause): boolean => valuesIn(withoutDenied(clause.text)).some(isShare)
-  const unread = clauses.filter((clause) => hasShare(clause) && !found.some((each) => each.clause === clause))
+  const hasImpact = (clause: Clause): boolean => valuesIn(withoutDenied(clause.text)).some(isShare)
+  const unread = clauses.filter((clause) => hasImpact(clause) && !found.some((each) => each.clause === clause))
   const hasUnread = unread.some(({ text }) => !surelyMeans(text, 'cause', 'action'))
-  // In "since 14:20 only 30%", it's the share of a phase.
+  // In "since 14:20 only 30%", it's the impact of a phase.
   const isOfPhase = found.some(
     ({ clause }) => hasTimeOfDay(clause) && (!timed.includes(clause) || !setting.lacks('times')),
   )
@@ -158,11 +158,11 @@ function dayIn(clauses: readonly Clause[], setting: Setting): Pick<AnsweredFigur
   if (!(isWanted || isCorrected) || (outage && isRunning(outage, turn.now)) || namesOnlyHoliday(whole))
     return { used: [] }
   // The hours of a night are added to its times later.
-  const told = used.flatMap(({ text }) => valuesIn(withoutDenied(text)).filter(namesDay))
-  const day = toldDay(told[0]?.text ?? '', turn.clock)
-  const isOneDay = told
+  const stated = used.flatMap(({ text }) => valuesIn(withoutDenied(text)).filter(namesDay))
+  const day = statedDay(stated[0]?.text ?? '', turn.clock)
+  const isOneDay = stated
     .filter(({ kind }) => kind === 'day')
-    .every(({ text }) => day && toldDay(text, turn.clock)?.equals(day))
+    .every(({ text }) => day && statedDay(text, turn.clock)?.equals(day))
   return day && isOneDay ? { day, used } : { used: [] }
 }
 
@@ -179,7 +179,7 @@ function halfIn(clauses: readonly Clause[], { asked, lacks }: Setting): 'am' | '
 }
 
 /** Whether a start, an end or the length between them differs from one that people have stated. */
-function corrects({ start, end }: ToldTimes, outage: Figures): boolean {
+function corrects({ start, end }: StatedTimes, outage: Figures): boolean {
   const last = outage.phases.at(-1)
   const isOtherStart = start !== undefined && hasStart(outage) && start !== startOf(outage)
   const isOtherEnd = end !== undefined && last?.kind === 'timed' && last.ending === 'known' && end !== last.end
@@ -190,7 +190,7 @@ function corrects({ start, end }: ToldTimes, outage: Figures): boolean {
 }
 
 /** Without a day they're the thread's for now, or else the last time that the clocks showed them. */
-function firstTimes(clauses: readonly Clause[], setting: Setting): ToldTimes {
+function firstTimes(clauses: readonly Clause[], setting: Setting): StatedTimes {
   const { context, clock, now } = setting.turn
   const today = todayOf(clock)
   const times = timesIn(clauses, context.thread.namedDay?.day ?? today.toString(), true, setting)
@@ -203,12 +203,12 @@ const isCorrection = (clauses: readonly Clause[]): boolean =>
 
 function timesFor(
   clauses: readonly Clause[],
-  told: Pick<AnsweredFigures, 'day' | 'half'>,
+  stated: Pick<AnsweredFigures, 'day' | 'half'>,
   setting: Setting,
-): ToldTimes {
+): StatedTimes {
   const { outage, lacks, answered, turn } = setting
-  if (!outage) return told.day ? timesIn(clauses, told.day.toString(), true, setting) : firstTimes(clauses, setting)
-  const moved = { ...outage, phases: answeredPhases(outage, told, turn.clock) }
+  if (!outage) return stated.day ? timesIn(clauses, stated.day.toString(), true, setting) : firstTimes(clauses, setting)
+  const moved = { ...outage, phases: answeredPhases(outage, stated, turn.clock) }
   const times = timesIn(clauses, assumable(moved, turn.clock).day ?? '', false, { ...setting, outage: moved })
   // Only the small reader ends a running outage, since that has to ask.
   const endsIt = times.end !== undefined && isRunning(moved, turn.now)
@@ -235,7 +235,7 @@ export function figuresIn(clauses: readonly Clause[], message: string, given: Se
   const dated = dayIn(clauses, setting)
   const half = halfIn(clauses, setting)
   const { written, ...times } = timesFor(clauses, { day: dated.day, half }, setting)
-  const shared = shareIn(clauses, times.used, message, setting)
+  const shared = impactIn(clauses, times.used, message, setting)
   const first = times.start ?? times.end
   const isFirstTime = first !== undefined && outage?.phases[0]?.kind !== 'timed'
   const day = isFirstTime ? dateOf(first, turn.clock.zone) : dated.day

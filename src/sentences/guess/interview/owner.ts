@@ -6,11 +6,11 @@ import { withBy } from '../../../features/incidents/actions/parse/day.ts'
 import { isName } from '../../../features/incidents/actions/parse/owner.ts'
 import { subjectsOf } from '../../../features/incidents/actions/parse/owner-list.ts'
 import { knownWords } from '../../../features/incidents/actions/read.ts'
-import type { Turn } from '../../../features/record/receipt.ts'
+import type { Turn } from '../../../features/record/confirmation.ts'
 import { MENTION, withoutMentions } from '../../../lib/format/mentions.ts'
 import { ownerField, splitOwners } from '../../../lib/format/owners.ts'
 import { capitalized } from '../../../lib/format/text.ts'
-import type { Line } from '../../../store/record.ts'
+import type { Entry } from '../../../store/record.ts'
 import { dueDayIn } from '../../../values/due-day.ts'
 import { keywords } from '../../../values/keywords.ts'
 import { isStop, words } from '../../../values/scan/words.ts'
@@ -136,7 +136,7 @@ const MOST_OWN_WORDS = 2
  * For a sentence in which somebody takes on the action that was asked about, in whatever words: "Ines will see to it".
  * It points back at that action or repeats its words, and names no other task.
  */
-export function undertakingIn(text: string, action: Line, turn: Turn): Assignment | undefined {
+export function undertakingIn(text: string, action: Entry, turn: Turn): Assignment | undefined {
   const { due, rest, isPartial } = withoutDue(text, turn)
   const { who } = subjectsOf(rest, knownWords(turn)) ?? {}
   if (!who || isPartial || backsOut(text) || PAST.test(text) || valuesIn(rest).length > 0) return undefined

@@ -3,7 +3,7 @@
 import { type Call, defined, sloCall } from '../../../core/call.ts'
 import type { Context } from '../../../core/context.ts'
 import { type Candidate, questionCandidate } from '../../../core/grammar/candidate.ts'
-import { confirmation, unlessBug } from '../../../core/refusals.ts'
+import { askToConfirm, unlessBug } from '../../../core/refusals.ts'
 import { isNo, isYes } from '../../../core/run/short-answer.ts'
 import type { Interview } from '../../../core/thread.ts'
 import { hasAnyOf } from '../../../features/documents/terms.ts'
@@ -15,9 +15,9 @@ import { countedIncidents, missingOf, type Topic } from '../../../features/incid
 import { REHEARSAL } from '../../../features/incidents/no-outage.ts'
 import { cuesOf, START } from '../../../features/incidents/timeline/cues.ts'
 import { sentencesOf } from '../../../features/incidents/timeline/lines.ts'
+import type { Turn } from '../../../features/record/confirmation.ts'
 import { incidentName } from '../../../features/record/describe.ts'
 import { isGuests, openReader, threadReview } from '../../../features/record/reader.ts'
-import type { Turn } from '../../../features/record/receipt.ts'
 import { shownRefOf } from '../../../features/record/refs.ts'
 import { unlessRefused } from '../../../lib/refusal.ts'
 import type { Incident } from '../../../store/record.ts'
@@ -37,14 +37,13 @@ import { withIanaName, zoneFor } from '../../../values/time-zones.ts'
 import { blankOut, hasTime, namesDay, valuesIn } from '../../../values/values.ts'
 import { isJustNow } from '../../interview/assumed.ts'
 import { deniesAll, mayBeLessThanAll } from '../../interview/not-all.ts'
-import type { Answer, Open } from '../../interview/setting.ts'
-import { ongoingInterview } from '../../interview/setting.ts'
+import { type Answer, type Open, ongoingInterview } from '../../interview/setting.ts'
 import { chanceOfMeaning, surelyMeans } from '../../meanings/review.ts'
 import { CORRECTS, DOWN, OURS, OUTAGE, WHAT_IF } from '../../trouble/cues.ts'
 import { clausesOf } from '../../trouble/edges.ts'
 import { isRelapse } from '../../trouble/relapse.ts'
 import { splitMessage } from '../../trouble/split.ts'
-import { firstDayOf, toldDay } from '../../trouble/told-day.ts'
+import { firstDayOf, statedDay } from '../../trouble/stated-day.ts'
 import { isPresent, tellsOfTrouble } from '../../trouble/trouble.ts'
 import { statedTimes } from '../../trouble/unplaced.ts'
 import { namesAnother } from '../reader/ask-back.ts'
@@ -52,8 +51,8 @@ import { tellsOfGap } from '../reader/gap.ts'
 import { readAssignment, readPartialDue } from './assign.ts'
 import { isOnlyValue, isSigned, isSureAnswer, mayBePause } from './certainty.ts'
 import { isDenial, saysUnknown, splitAnswer, textOf } from './clauses.ts'
+import { isPromise } from './entries.ts'
 import type { AnsweredFigures } from './figures.ts'
-import { isPromise } from './lines.ts'
 import { figureOptions, sortMessage } from './sort.ts'
 import { isIdiom } from './times.ts'
 
@@ -63,7 +62,7 @@ export async function openSetting(interview: Interview, context: Context): Promi
   const missing = missingOf(seen, interview, turn)
   const question = missing.find(({ key }) => key === interview.asked)
   const incident = question?.incident ?? missing[0]?.incident ?? countedIncidents(seen).at(-1)
-  const hasLine = (topic: Topic): boolean => seen?.lines.some(({ kind }) => kind === topic) === true
+  const hasLine = (topic: Topic): boolean => seen?.entries.some(({ kind }) => kind === topic) === true
   const lacks = (...topics: Topic[]): boolean =>
     incident ? missing.some(({ topic }) => topics.includes(topic)) : !topics.every(hasLine)
   const { answered } = interview
@@ -79,7 +78,7 @@ export const slosIn = (text: string, { slos }: Turn): SloRow[] =>
 
 /** Once the outage's day is settled, a whole report with another day is of another outage. */
 function reportsOtherDay(sentence: string, { turn, incident, missing }: Open): boolean {
-  const day = toldDay(sentence, turn.clock)
+  const day = statedDay(sentence, turn.clock)
   if (!day || !incident || missing.some(({ topic }) => topic === 'day') || CORRECTS.test(sentence)) return false
   return DOWN.test(sentence) && hasTime(sentence) && !day.equals(firstDayOf(incident, turn.clock))
 }
@@ -119,7 +118,7 @@ function isOtherMatter(text: string, open: Open): boolean {
 /** "Actually it wasn't the deploy, it was a config change" is a second cause, which asks whether it replaces the first. */
 function readOtherCause(text: string, { seen }: Open): Answer | undefined {
   const { clauses, questions } = splitAnswer(text)
-  const known = new Set(seen?.lines.flatMap((line) => (line.kind === 'cause' ? keywords(line.text) : [])))
+  const known = new Set(seen?.entries.flatMap((entry) => (entry.kind === 'cause' ? keywords(entry.text) : [])))
   const denied = clauses.findIndex((each) => isDenial(each.text) && keywords(each.text).some((word) => known.has(word)))
   const cause = textOf(clauses.slice(denied + 1))
   const isCause = cause.toLowerCase().startsWith('it was ') && valuesIn(cause).length === 0
@@ -186,13 +185,13 @@ const isShort = (text: string): boolean =>
 const hasOtherValue = (text: string, { turn }: Open): boolean =>
   valuesIn(text).some(({ kind }) => kind !== 'number' && kind !== 'percent') || slosIn(text, turn).length > 0
 
-function isVagueShare(text: string, open: Open): boolean {
+function isVagueImpact(text: string, open: Open): boolean {
   if (hasOtherValue(text, open)) return false
-  const isOfShare =
+  const isOfImpact =
     chanceOfMeaning(text, ['share']) >= 0.4 ||
     deniesAll(text) ||
     (isYes(words(text)[0] ?? '') && mayBeLessThanAll(text))
-  return isNo(text) || (valuesIn(text).length > 0 && isShort(text)) || isOfShare
+  return isNo(text) || (valuesIn(text).length > 0 && isShort(text)) || isOfImpact
 }
 
 function isVagueTime(text: string, open: Open): boolean {
@@ -207,7 +206,7 @@ function isVague(text: string, open: Open): boolean {
   const { asked = '' } = open
   if (text.includes('?') || CORRECTS.test(text.replace(/^no\b/, '')) || splitMessage(text).asked !== '') return false
   if (asked === 'day') return valuesIn(text).some(({ kind }) => kind === 'period') || isNo(text)
-  if (asked === 'share') return isVagueShare(text, open)
+  if (asked === 'share') return isVagueImpact(text, open)
   return ['times', 'start', 'end', 'detected'].includes(asked) && isVagueTime(text, open)
 }
 
@@ -215,8 +214,8 @@ function isVague(text: string, open: Open): boolean {
 function correctionTo(at: Ms, incident: Incident, { seen, answered, turn }: Open): Candidate {
   const times = statedTimes(incident)
   const last = incident.phases.at(-1)
-  const lines = seen?.lines ?? []
-  const detected = detectionOf({ incidents: [incident], all: [incident], lines })?.happenedAt
+  const entries = seen?.entries ?? []
+  const detected = detectionOf({ incidents: [incident], all: [incident], entries })?.happenedAt
   const known = Object.entries({
     start: hasStart(incident) ? times[0] : undefined,
     end: last?.kind === 'timed' && last.ending === 'known' ? times.at(-1) : undefined,
@@ -227,7 +226,7 @@ function correctionTo(at: Ms, incident: Incident, { seen, answered, turn }: Open
   const call = sloCall('answer-review', { incident: shownRefOf(incident), [name]: utcText(at) })
   if (name === 'detected') return { call }
   const change = `${name} ${clockText(was, turn.clock.zone)} → ${clockText(at, turn.clock.zone)}`
-  return questionCandidate(confirmation(`Should I change ${incidentName(incident, turn)}: ${change}?`, call))
+  return questionCandidate(askToConfirm(`Should I change ${incidentName(incident, turn)}: ${change}?`, call))
 }
 
 const isOnlyDetection = (values: object): boolean =>

@@ -3,15 +3,15 @@
 import { isDeepStrictEqual } from 'node:util'
 import { isGuest } from '../../../core/access/viewer.ts'
 import type { Context } from '../../../core/context.ts'
-import type { Finding, FoundLine, NewOutage } from '../../../features/incidents/findings/finding.ts'
+import type { Finding, FoundEntry, NewOutage } from '../../../features/incidents/findings/finding.ts'
 import { draftsIn } from '../../../features/incidents/interview/answer.ts'
 import { leadsReviews } from '../../../features/incidents/interview/ask.ts'
 import { answeredPhases, hasEnd, hasStart, phaseOnDay } from '../../../features/incidents/interview/phases.ts'
 import type { Topic } from '../../../features/incidents/interview/questions.ts'
-import { checkTimes, inSequence, shareOf } from '../../../features/record/phases.ts'
+import type { Turn } from '../../../features/record/confirmation.ts'
+import { checkTimes, impactOf, inSequence } from '../../../features/record/phases.ts'
 import { openReader } from '../../../features/record/reader.ts'
-import type { Turn } from '../../../features/record/receipt.ts'
-import { isOpen, lacksShare, startOf } from '../../../features/record/size.ts'
+import { isOpen, lacksImpact, startOf } from '../../../features/record/size.ts'
 import { unlessRefused } from '../../../lib/refusal.ts'
 import type { Figures, Phase } from '../../../store/record.ts'
 import { readImpact } from '../../../values/outage/options.ts'
@@ -43,7 +43,7 @@ function onNamedDay(figures: Figures, text: string, { context, clock }: Turn): F
 const withOpenTimes = (phase: Phase): Phase =>
   phase.kind === 'untimed' ? { ...phase, length: null } : { ...phase, lacksStart: true, ending: 'unknown' }
 
-/** A time or a share that nothing has used may be the outage's, unless its words are of something else. */
+/** A time or an impact that nothing has used may be the outage's, unless its words are of something else. */
 function withoutUnclear(figures: Figures, { rest }: Sorted, { clock, now }: Turn): Figures {
   const doubted = rest
     .split('. ')
@@ -63,7 +63,7 @@ function settingFor(outage: Figures, text: string, turn: Turn): Setting {
     times: hasStart(outage) || hasEnd(outage, turn.now),
     start: hasStart(outage),
     end: hasEnd(outage, turn.now),
-    share: !lacksShare(outage),
+    share: !lacksImpact(outage),
   }
   const part = partOfDayIn(text) ?? turn.context.thread.namedDay?.part
   const lacks = (...topics: Topic[]): boolean => topics.some((topic) => !has[topic])
@@ -80,12 +80,12 @@ function withoutLoneLength(figures: Figures, text: string, { clock }: Turn): Fig
   return { ...figures, phases: [{ ...phaseOnDay(dateOf(phase.day, clock.zone), clock), share: phase.share }] }
 }
 
-function linesOf({ lines, figures }: Sorted, known: readonly FoundLine[], turn: Turn): FoundLine[] {
+function entriesOf({ lines, figures }: Sorted, known: readonly FoundEntry[], turn: Turn): FoundEntry[] {
   const drafts = unlessRefused(() => draftsIn(lines, turn)) ?? []
-  const found = drafts.map((values): FoundLine => ({ kind: 'line', values }))
+  const found = drafts.map((values): FoundEntry => ({ kind: 'line', values }))
   const kept = known.filter(({ values }) => !drafts.some(({ kind }) => kind === values.kind))
   const isDetected = figures.detected !== undefined && !kept.some(({ values }) => values.role === 'detected')
-  const detection: FoundLine = {
+  const detection: FoundEntry = {
     kind: 'line',
     values: { kind: 'detected', text: '', happenedAt: figures.detected ?? null },
   }
@@ -93,27 +93,27 @@ function linesOf({ lines, figures }: Sorted, known: readonly FoundLine[], turn: 
 }
 
 /** A Yes to the question about trouble stores its figures, so those mustn't have such a length either. */
-async function withoutLoneLengths(told: Statements, text: string, context: Context): Promise<Statements> {
-  if (!told.findings.some(({ kind }) => kind === 'trouble') || lengthWithinRange(text)) return told
+async function withoutLoneLengths(stated: Statements, text: string, context: Context): Promise<Statements> {
+  if (!stated.findings.some(({ kind }) => kind === 'trouble') || lengthWithinRange(text)) return stated
   const turn = await openReader(context)
-  const findings = told.findings.map((each) =>
+  const findings = stated.findings.map((each) =>
     each.kind === 'trouble' && !each.incident
       ? { ...each, figures: withoutLoneLength(each.figures, text, turn) }
       : each,
   )
-  return { ...told, findings }
+  return { ...stated, findings }
 }
 
 /** Any other statements stay as they are. */
-export async function completeReport(told: Statements, text: string, context: Context): Promise<Statements> {
-  const outages = told.findings.filter((each): each is NewOutage => each.kind === 'outage')
+export async function completeReport(stated: Statements, text: string, context: Context): Promise<Statements> {
+  const outages = stated.findings.filter((each): each is NewOutage => each.kind === 'outage')
   const [first] = outages
-  if (!first) return withoutLoneLengths(told, text, context)
-  if (!leadsReviews(context) || outages.some(({ figures }) => figures !== first.figures)) return told
+  if (!first) return withoutLoneLengths(stated, text, context)
+  if (!leadsReviews(context) || outages.some(({ figures }) => figures !== first.figures)) return stated
   // Its values are then of the planned part too, which the small reader has taken off.
-  if (PLANNED.test(text)) return told
+  if (PLANNED.test(text)) return stated
   // The ends of that range aren't the outage's.
-  if (first.figures.phases[0]?.kind === 'untimed' && lengthWithinRange(text)) return told
+  if (first.figures.phases[0]?.kind === 'untimed' && lengthWithinRange(text)) return stated
   const turn = await openReader(context)
   const placed = onNamedDay(withoutLoneLength(first.figures, text, turn), text, turn)
   const sorted = sortMessage(text, settingFor(placed, text, turn))
@@ -124,7 +124,7 @@ export async function completeReport(told: Statements, text: string, context: Co
       start,
       end,
       length,
-      share: share === undefined ? undefined : shareOf(readImpact(share, turn.clock)),
+      share: share === undefined ? undefined : impactOf(readImpact(share, turn.clock)),
     }
     const whole = { ...placed, phases: inSequence(answeredPhases(placed, values, turn.clock)) }
     checkTimes(whole, turn.now)
@@ -133,16 +133,16 @@ export async function completeReport(told: Statements, text: string, context: Co
   const figures = withoutUnclear(filled ?? withoutLoneLength(first.figures, text, turn), sorted, turn)
   const hasMoved =
     dateOf(startOf(figures), turn.clock.zone).until(dateOf(startOf(first.figures), turn.clock.zone)).days !== 0
-  const known = told.findings.filter((each): each is FoundLine => each.kind === 'line')
+  const known = stated.findings.filter((each): each is FoundEntry => each.kind === 'line')
   const isAsRead = !hasMoved && startOf(placed) === startOf(first.figures)
   const kept = known.filter(({ values }) => isAsRead || !values.happenedAt)
-  const lines = (await isGuest(context.asker)) ? [] : linesOf(sorted, kept, turn)
+  const entries = (await isGuest(context.asker)) ? [] : entriesOf(sorted, kept, turn)
   // Its other readings are of the figures that it was found with.
   const isAsFound = isDeepStrictEqual(figures, first.figures)
   const findings: Finding[] = [
     ...outages.map((each) => ({ ...each, figures, ...(!isAsFound && { readings: [] }) })),
-    ...lines,
-    ...told.findings.filter(({ kind }) => kind === 'trouble'),
+    ...entries,
+    ...stated.findings.filter(({ kind }) => kind === 'trouble'),
   ]
-  return { ...told, findings, askBack: [] }
+  return { ...stated, findings, askBack: [] }
 }

@@ -13,8 +13,8 @@ import { CORRECTS } from '../../trouble/cues.ts'
 import { unplacedValues } from '../../trouble/unplaced.ts'
 import { doubtedValues, mayChangeInWords } from '../reader/ask-back.ts'
 import { type Clause, isDenial, saysUnknown, splitAnswer, takesBack, textOf } from './clauses.ts'
+import { isAllClear, isPromise, type Kind, type Piece, piecesIn } from './entries.ts'
 import { type AnsweredFigures, figuresIn } from './figures.ts'
-import { isAllClear, isPromise, type Kind, type Piece, piecesIn } from './lines.ts'
 import { assignmentIn } from './owner.ts'
 
 export interface Sorted {

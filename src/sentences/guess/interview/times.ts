@@ -36,7 +36,7 @@ interface Timed {
   readonly offset?: Ms
 }
 
-export interface ToldTimes extends Partial<Record<Moment | 'length' | 'corrected', Ms>> {
+export interface StatedTimes extends Partial<Record<Moment | 'length' | 'corrected', Ms>> {
   /** The clauses that they're from. */
   readonly used: readonly Clause[]
   /** The words that told of the detection, if they say how it came. */
@@ -247,7 +247,7 @@ function instantOf({ role, parts, offset = 0 }: Timed, reading: Reading, setting
   return onDay(parts, day, setting)
 }
 
-function instantsOf(all: readonly Timed[], day: string, isNewDay: boolean, setting: Setting): ToldTimes {
+function instantsOf(all: readonly Timed[], day: string, isNewDay: boolean, setting: Setting): StatedTimes {
   const { outage } = setting
   const knownStart = outage && hasStart(outage) && !isNewDay ? startOf(outage) : undefined
   const found: Partial<Record<Moment | 'corrected', Ms>> = {}
@@ -279,7 +279,7 @@ export function isIdiom({ text, from }: ScannedValue, clause: string): boolean {
 }
 
 /** Such as "it lasted 40 minutes", but not "the rollback took 40 minutes". */
-function lengthIn(clauses: readonly Clause[], { asked }: Setting): Pick<ToldTimes, 'length' | 'used'> {
+function lengthIn(clauses: readonly Clause[], { asked }: Setting): Pick<StatedTimes, 'length' | 'used'> {
   const [found, other] = clauses.flatMap((clause) => {
     const [value, second] = valuesIn(withoutDenied(clause.text)).filter(
       (each) => each.kind === 'length' && !isIdiom(each, clause.text),
@@ -299,7 +299,7 @@ function lengthIn(clauses: readonly Clause[], { asked }: Setting): Pick<ToldTime
  * @param day the outage's, as 'YYYY-MM-DD'
  * @param isNewDay the record has it on another day, or has no outage yet
  */
-export function timesIn(clauses: readonly Clause[], day: string, isNewDay: boolean, setting: Setting): ToldTimes {
+export function timesIn(clauses: readonly Clause[], day: string, isNewDay: boolean, setting: Setting): StatedTimes {
   const all = clauses
     .flatMap((clause) => timesOfClause(clause, setting))
     .map((each, _, found) => inSentence(each, found, clauses))

@@ -68,7 +68,7 @@ export function rivalsOf(before: Question, reading: WeighedReading, message: Sen
   const followUp = { ...message, before, reading, masked, known, next }
   // The other doubts are about the thread's own outages, and a saved SLO's come from its ledger.
   if (before.isSaved) return windowIsInPassing(followUp)
-  const rivals = newNumberIsUnused(followUp) ?? windowIsInPassing(followUp) ?? targetMayBeShare(followUp)
+  const rivals = newNumberIsUnused(followUp) ?? windowIsInPassing(followUp) ?? targetMayBeImpact(followUp)
   if (rivals) return rivals
   const startsOver = ANEW.test(text) || quantities.some((each) => Number.parseFloat(each.text) === next.target)
   return startsOver ? undefined : (totalMayBeFailures(followUp) ?? outageRivals(followUp))
@@ -80,10 +80,10 @@ function newNumberIsUnused({ before, reading, known, quantities }: FollowUp): Ri
   const { target, window, attained, errors, burn, failed, total, outages = [] } = known
   const sizes = outages.map(({ seconds, percent }) => [seconds, percent])
   const written = JSON.stringify([target, window, attained, errors, burn, failed, total, sizes]).match(/[\d.]+/g) ?? []
-  const told = quantities
+  const stated = quantities
     .filter(({ kind, text }) => ['number', 'percent', 'length'].includes(kind) && /\d/.test(text))
     .map(({ text, value }) => ({ text, numbers: [value, 60 * value, Number.parseFloat(text)] }))
-  return unusedValues(told, { numbers: written.map(Number) }).length > 0 ? [] : undefined
+  return unusedValues(stated, { numbers: written.map(Number) }).length > 0 ? [] : undefined
 }
 
 /** "Same procedure as every year" names no window. */
@@ -96,7 +96,7 @@ function windowIsInPassing({ text, masked, known, next }: FollowUp): Rivals {
 }
 
 /** After "90% of users", "95% really" may correct that share, since few targets are that low. */
-function targetMayBeShare({ text, known, next: { target = 100 } }: FollowUp): Rivals {
+function targetMayBeImpact({ text, known, next: { target = 100 } }: FollowUp): Rivals {
   const { outages = [] } = known
   const last = outages.at(-1)
   const isLow = known.target && target !== known.target && target < 99

@@ -24,9 +24,9 @@ import { chanceOfMeaning, surelyMeans } from '../../meanings/review.ts'
 import { CORRECTS, OUTAGE, PAST, WHAT_IF } from '../../trouble/cues.ts'
 import { clausesOf } from '../../trouble/edges.ts'
 import { incidentMeant, type Scene } from '../../trouble/scene.ts'
-import { isNear, percentOf, statedPercent } from '../../trouble/told-share.ts'
+import { isNear, percentOf, statedPercent } from '../../trouble/stated-impact.ts'
 import { tellsOfTrouble } from '../../trouble/trouble.ts'
-import { wholeShare } from '../../trouble/unmarked-share.ts'
+import { wholeImpact } from '../../trouble/unmarked-impact.ts'
 import { instantsOf, statedTimes, unplacedValues } from '../../trouble/unplaced.ts'
 import { allReadings, type Reading } from './readings.ts'
 
@@ -104,7 +104,7 @@ function phaseSetBy({ values: { phase, share }, figures }: Reading, clock: Clock
 function labelOf(reading: Reading, known: Figures, clock: Clock): string {
   const { day, figures, values } = reading
   if (day) return `It was on ${weekdayText(day, todayOf(clock))}`
-  // On a measured SLO, an outage without times gets its burn's along with a share, so the label promises none.
+  // On a measured SLO, an outage without times gets its burn's along with an impact, so the label promises none.
   if (known.phases[0]?.kind === 'untimed' && !values.phase && timesIn(values) === '') return `It hit ${values.share}`
   if (values.phases) return 'It was working then'
   const phase = phaseSetBy(reading, clock)
@@ -116,7 +116,7 @@ function labelOf(reading: Reading, known: Figures, clock: Clock): string {
 export function readingChoices(stated: string, known: Figures, scene: Scene, incident?: Incident): Choice[] {
   const { turn } = scene
   const values = doubtedValues(stated, [known], scene).slice(0, MOST_VALUES)
-  const told = { stated, values, whole: wholeShare(stated, known) }
+  const told = { stated, values, whole: wholeImpact(stated, known) }
   return allReadings(told, known, turn.clock)
     .slice(0, MOST_READINGS)
     .map((reading) => ({
@@ -181,7 +181,7 @@ function leftOutPart(values: readonly ScannedValue[], [figures, other]: readonly
   return caveat(values.some(({ kind }) => kind === 'day' || kind === 'period') && without)
 }
 
-/** For figures that have been read: of each outage, or before and after a correction. If a value is missing, the receipt asks already. */
+/** For figures that have been read: of each outage, or before and after a correction. If a value is missing, the confirmation asks already. */
 export function askWhatIsLeftOut(all: readonly Figures[], scene: Scene): Part[] {
   const values = doubtedValues(scene.stated, all, scene)
   return compact([all.length > 0 && values.length > 0 && leftOutPart(values, all)])

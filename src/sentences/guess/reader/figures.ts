@@ -3,10 +3,10 @@
 import { isDeepStrictEqual } from 'node:util'
 import { isGuest } from '../../../core/access/viewer.ts'
 import { compact } from '../../../core/reply.ts'
+import { entriesToKeep } from '../../../features/incidents/entries/parse/labels.ts'
 import { onlyFills } from '../../../features/incidents/findings/fills.ts'
-import type { Finding, FoundLine } from '../../../features/incidents/findings/finding.ts'
+import type { Finding, FoundEntry } from '../../../features/incidents/findings/finding.ts'
 import { readInstant } from '../../../features/incidents/instants.ts'
-import { linesToKeep } from '../../../features/incidents/lines/parse/labels.ts'
 import { cuesOf } from '../../../features/incidents/timeline/cues.ts'
 import { isNoCheaper } from '../../../features/record/bad-news.ts'
 import { figuresOnly } from '../../../features/record/phases.ts'
@@ -28,19 +28,19 @@ import { findOutages } from '../../trouble/first-report.ts'
 import { latestFigures } from '../../trouble/running.ts'
 import { incidentMeant, type Scene } from '../../trouble/scene.ts'
 import { splitMessage } from '../../trouble/split.ts'
-import { toldCount } from '../../trouble/told-count.ts'
-import { onDay, toldDay } from '../../trouble/told-day.ts'
-import { isNear, statedPercent } from '../../trouble/told-share.ts'
-import { wholeShare } from '../../trouble/unmarked-share.ts'
+import { statedCount } from '../../trouble/stated-count.ts'
+import { onDay, statedDay } from '../../trouble/stated-day.ts'
+import { isNear, statedPercent } from '../../trouble/stated-impact.ts'
+import { wholeImpact } from '../../trouble/unmarked-impact.ts'
 import { statedTimes, unplacedValues } from '../../trouble/unplaced.ts'
 import { doubtedValues } from './ask-back.ts'
 import { findGap, mayBeGap, tellsOfGap } from './gap.ts'
 import { eitherOutage, weighReport } from './new-or-known.ts'
 import { wholeReadings } from './readings.ts'
-import { causeBeside, ledInLine, onlyPromises } from './words.ts'
+import { causeBeside, ledInEntry, onlyPromises } from './words.ts'
 
 /** Such as "paged at 18:12" in a first report. */
-function detectionIn({ stated, turn, incidents }: Scene, near: Ms): FoundLine['values'] | undefined {
+function detectionIn({ stated, turn, incidents }: Scene, near: Ms): FoundEntry['values'] | undefined {
   // "Support says it began at 8:20" has a word for noticing too.
   const isDetection = (clause: string): boolean =>
     surelyMeans(clause, 'detected') || (cuesOf(clause).noticed && !surelyMeans(clause, 'start', 'end'))
@@ -53,11 +53,11 @@ function detectionIn({ stated, turn, incidents }: Scene, near: Ms): FoundLine['v
 }
 
 /** The cause and the detection that stand beside figures or a question. A guest's words aren't kept without a Yes. */
-export async function linesBeside(scene: Scene, near: Ms): Promise<Finding[]> {
+export async function entriesBeside(scene: Scene, near: Ms): Promise<Finding[]> {
   const { asker } = scene.turn.context
   const told = splitMessage(withoutMentions(scene.typed)).stated
-  const lines = compact([ledInLine(told) ?? causeBeside(told), detectionIn(scene, near)]).filter(
-    ({ text }) => !scene.review?.lines.some((line) => line.text === text),
+  const lines = compact([ledInEntry(told) ?? causeBeside(told), detectionIn(scene, near)]).filter(
+    ({ text }) => !scene.review?.entries.some((entry) => entry.text === text),
   )
   if (lines.length === 0 || asker.forwarded !== undefined || (await isGuest(asker))) return []
   return lines.map((values) => ({ kind: 'line', values }))
@@ -76,13 +76,13 @@ async function newOutages(scene: Scene): Promise<Finding[]> {
   const findings: Finding[] = []
   for (const outage of outages) {
     // Among several outages, nothing says whose a count is.
-    const failed = outages.length === 1 ? toldCount(outage.on, scene) : null
+    const failed = outages.length === 1 ? statedCount(outage.on, scene) : null
     findings.push(...withCount(await weighReport(outage, scene), failed))
   }
   const [first] = outages
   if (!first || findings.length === 0) return []
   const isNew = findings.some(({ kind }) => kind !== 'figures')
-  return isNew ? [...findings, ...(await linesBeside(scene, startOf(first.figures)))] : findings
+  return isNew ? [...findings, ...(await entriesBeside(scene, startOf(first.figures)))] : findings
 }
 
 /** In a later review, a time without a day is on its outage's day, and not today. */
@@ -91,7 +91,7 @@ const LATER_MS = 12 * HOUR_MS
 const lacksTimes = ({ phases }: Figures): boolean =>
   phases.some((phase) => phase.kind === 'untimed' && phase.length === null)
 
-/** "It was down again for 10 minutes" and "failing again, for 20%" give the known outage no new length or share. */
+/** "It was down again for 10 minutes" and "failing again, for 20%" give the known outage no new length or impact. */
 function isFurtherOutage({ stated, incidents, turn }: Scene): boolean {
   const comesBack = cuesOf(stated).comesBack && !CORRECTS.test(stated)
   const hasTimeOfDay = valuesIn(stated).some(({ kind }) => kind === 'time' || kind === 'range')
@@ -116,11 +116,11 @@ function isAnotherOutage(scene: Scene): boolean {
   )
 }
 
-/** Whether it's plainly about the outage's own times or share. */
+/** Whether it's plainly about the outage's own times or impact. */
 const isAnswer = ({ stated }: Scene): boolean =>
   !UNSURE.test(stated) && (!hasOtherTopic(stated) || chanceOfMeaning(stated, ['outage', 'start', 'end', 'share']) > 0.7)
 
-/** Whether a single phase gets both another time and quite another share, where it had one. */
+/** Whether a single phase gets both another time and quite another impact, where it had one. */
 function changesBoth(known: Figures, next: Figures): boolean {
   const [before] = known.phases
   const [after, other] = next.phases
@@ -129,19 +129,19 @@ function changesBoth(known: Figures, next: Figures): boolean {
   return isFar && !isDeepStrictEqual(statedTimes(known), statedTimes(next))
 }
 
-/** What cue words have read gives way to a reading that uses more of the values. A time with a share of its own marks a phase. */
+/** What cue words have read gives way to a reading that uses more of the values. A time with an impact of its own marks a phase. */
 function likeliestFigures(scene: Scene, known: Figures): Figures | undefined {
   const { stated, turn } = scene
   const byCues = findCorrection(scene, known)
   if (!byCues) return undefined
-  const whole = hasTime(stated) ? wholeShare(stated, known) : undefined
+  const whole = hasTime(stated) ? wholeImpact(stated, known) : undefined
   const isPhase = !CORRECTS.test(stated) && (changesBoth(known, byCues) || whole !== undefined)
   const leftOut = (figures: Figures): readonly ScannedValue[] => doubtedValues(stated, [known, figures], scene)
   const values = unplacedValues(stated, [known], turn.clock)
   const [reading] = wholeReadings({ stated, values, whole }, known, turn.clock)
   const isBetter = reading && (isPhase || leftOut(reading.figures).length < leftOut(byCues).length)
   const figures = isBetter ? reading.figures : byCues
-  const day = leftOut(figures).some(({ kind }) => kind === 'day') && toldDay(stated, turn.clock)
+  const day = leftOut(figures).some(({ kind }) => kind === 'day') && statedDay(stated, turn.clock)
   return day && !isRunning(figures, turn.now) ? onDay(figures, day, turn.clock) : figures
 }
 
@@ -151,7 +151,7 @@ const isSame = (a: Figures, b: Figures): boolean => {
   return isDeepStrictEqual(bare(a), bare(b))
 }
 
-/** Whether it says that it corrects a time or the share, and only adds a little. Taking that at once can't open the gate. */
+/** Whether it says that it corrects a time or the impact, and only adds a little. Taking that at once can't open the gate. */
 function onlyAdds(scene: Scene, old: Figures, next: Figures): boolean {
   const { stated, turn } = scene
   const isWhole = CORRECTS.test(stated) && doubtedValues(stated, [old, next], scene).length === 0
@@ -170,7 +170,7 @@ async function corrections(scene: Scene): Promise<Finding[]> {
   const known = incident && (await latestFigures(incident, scene))
   if (!incident || !known) return []
   const figures = likeliestFigures(scene, known)
-  const failed = toldCount(incident, scene)
+  const failed = statedCount(incident, scene)
   if (failed !== null && failed !== known.failed)
     return [{ kind: 'figures', incident, figures: { ...figuresOnly(figures ?? known), failed }, isBacked: true }]
   if (!figures || isSame(figures, known)) return []
@@ -182,23 +182,23 @@ async function corrections(scene: Scene): Promise<Finding[]> {
   const settles = known === incident && (fills || onlyAdds(scene, incident, figures))
   return [
     { kind: 'figures', incident, figures, isBacked: true, settles },
-    ...(await linesBeside(scene, startOf(figures))),
+    ...(await entriesBeside(scene, startOf(figures))),
   ]
 }
 
 /** A labelled line may tell of the thread's first outage, or put its start or end at another time than the record does. */
 export async function figuresInLine(scene: Scene): Promise<Finding[]> {
-  const [line, other] = linesToKeep(scene.typed)
+  const [entry, other] = entriesToKeep(scene.typed)
   const mayBeFirst =
-    line && !other && ['impact', 'note', 'timeline'].includes(line.kind) && scene.incidents.length === 0
+    entry && !other && ['impact', 'note', 'timeline'].includes(entry.kind) && scene.incidents.length === 0
   if (mayBeFirst && scene.named.length > 0) return (await figuresIn(scene)).filter(({ kind }) => kind !== 'line')
-  if (!line || other || !['timeline', 'note'].includes(line.kind)) return []
-  const { start, end } = edgesIn(line.text)
-  const tellsEdge = start?.isNamed || end?.isNamed || (hasTime(line.text) && surelyMeans(line.text, 'start', 'end'))
+  if (!entry || other || !['timeline', 'note'].includes(entry.kind)) return []
+  const { start, end } = edgesIn(entry.text)
+  const tellsEdge = start?.isNamed || end?.isNamed || (hasTime(entry.text) && surelyMeans(entry.text, 'start', 'end'))
   const { asker } = scene.turn.context
-  // A guest's line waits for a Yes of its own, and one button can't answer two questions.
+  // A guest's entry waits for a Yes of its own, and one button can't answer two questions.
   if (!tellsEdge || asker.forwarded !== undefined || (await isGuest(asker))) return []
-  const found = await corrections({ ...scene, stated: line.text })
+  const found = await corrections({ ...scene, stated: entry.text })
   return found.flatMap((each) => (each.kind === 'figures' ? { ...each, settles: false } : []))
 }
 

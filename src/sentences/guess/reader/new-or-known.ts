@@ -3,7 +3,7 @@
 import { compact } from '../../../core/reply.ts'
 import { hasAnyOf } from '../../../features/documents/terms.ts'
 import type { Finding, NewOutage } from '../../../features/incidents/findings/finding.ts'
-import { findMeant, findRetold, nearby } from '../../../features/incidents/log/known.ts'
+import { findMeant, findRepeated, nearby } from '../../../features/incidents/log/known.ts'
 import { cuesOf, END } from '../../../features/incidents/timeline/cues.ts'
 import { afterAllClear, timedPhase } from '../../../features/record/phases.ts'
 import { sloOf } from '../../../features/record/reader.ts'
@@ -17,12 +17,12 @@ import { CORRECTS, OURS, PAST } from '../../trouble/cues.ts'
 import { clausesOf } from '../../trouble/edges.ts'
 import { failingOn, goesOn, withRunning } from '../../trouble/running.ts'
 import type { Scene } from '../../trouble/scene.ts'
-import { saysDown } from '../../trouble/told-share.ts'
+import { saysDown } from '../../trouble/stated-impact.ts'
 import { statedTimes } from '../../trouble/unplaced.ts'
 import { mayBeGap } from './gap.ts'
 
 /** A report without times of day is most likely about an outage that its day already has. */
-async function isRetold({ on, figures }: NewOutage, { turn, mayStandFor }: Scene): Promise<boolean> {
+async function isReportedAgain({ on, figures }: NewOutage, { turn, mayStandFor }: Scene): Promise<boolean> {
   const slo = sloOf(on, turn)
   if (!slo || figures.phases.some(({ kind }) => kind === 'timed')) return false
   const lengthIn = (each: Figures): number => lengthOf(sizeOf(each, turn.now))
@@ -77,14 +77,14 @@ async function weighRunning(outage: NewOutage, scene: Scene): Promise<Finding[]>
 }
 
 /** Empty if it only mentions an outage that the record has. */
-export async function weighReport(told: NewOutage, scene: Scene): Promise<Finding[]> {
-  const outage = withAllClear(stillRunning(onNamedService(told, scene), scene), scene)
+export async function weighReport(reported: NewOutage, scene: Scene): Promise<Finding[]> {
+  const outage = withAllClear(stillRunning(onNamedService(reported, scene), scene), scene)
   if (outage.figures.phases.some(isOpen)) return weighRunning(outage, scene)
-  if (await isRetold(outage, scene)) return []
+  if (await isReportedAgain(outage, scene)) return []
   const incident = await findMeant(outage.figures, outage.on, scene.turn)
   const isOfFailure = saysDown(scene.stated) || valuesIn(scene.stated).some(isShare)
   if (!incident || (!isOfFailure && mayBeGap(incident, outage.figures, scene.stated))) return [outage]
-  return [findRetold(incident, outage.figures, scene.turn) ?? outage]
+  return [findRepeated(incident, outage.figures, scene.turn) ?? outage]
 }
 
 const goesOnListing = hasAnyOf('and, again, then, plus')

@@ -3,7 +3,7 @@
 import type { Finding } from '../../../features/incidents/findings/finding.ts'
 import { phaseOnDay } from '../../../features/incidents/interview/phases.ts'
 import { figuresOf } from '../../../features/incidents/log/given.ts'
-import { shareOf } from '../../../features/record/phases.ts'
+import { impactOf } from '../../../features/record/phases.ts'
 import { ownSlos } from '../../../features/slos/choose.ts'
 import { Refusal, unlessRefused } from '../../../lib/refusal.ts'
 import { dayOf, todayOf } from '../../../values/day.ts'
@@ -46,8 +46,8 @@ export function possibleTrouble(scene: Scene): Finding[] {
   const day = (said && unlessRefused(() => dayOf(said.text, clock))) || todayOf(clock)
   if (Temporal.PlainDate.compare(day, todayOf(clock)) > 0) return []
   const { percent } = report.change
-  const share = percent && percent <= 100 ? shareOf({ percent }) : null
-  const told = unlessRefused(() => figuresOf(report.outages, clock))?.[0]?.phases ?? [phaseOnDay(day, clock)]
-  const figures = { phases: told.map((phase) => ({ ...phase, share })), failed: null, counts: 'yes' } as const
+  const share = percent && percent <= 100 ? impactOf({ percent }) : null
+  const reported = unlessRefused(() => figuresOf(report.outages, clock))?.[0]?.phases ?? [phaseOnDay(day, clock)]
+  const figures = { phases: reported.map((phase) => ({ ...phase, share })), failed: null, counts: 'yes' } as const
   return affectedMeant(scene).map((on) => ({ kind: 'trouble', on, figures }))
 }

@@ -4,15 +4,14 @@ import { sloCall } from '../../../core/call.ts'
 import type { Context } from '../../../core/context.ts'
 import { type Candidate, orQuestionBack, questionCandidate } from '../../../core/grammar/candidate.ts'
 import type { Part } from '../../../core/parts.ts'
-import { confirmation } from '../../../core/refusals.ts'
+import { askToConfirm } from '../../../core/refusals.ts'
 import { compact } from '../../../core/reply.ts'
 import { parseDefinition } from '../../../features/concepts/definitions.ts'
 import { hasAnyOf } from '../../../features/documents/terms.ts'
 import { changeCall } from '../../../features/incidents/buttons.ts'
+import { entriesToKeep } from '../../../features/incidents/entries/parse/labels.ts'
 import type { Finding } from '../../../features/incidents/findings/finding.ts'
-import { linesToKeep } from '../../../features/incidents/lines/parse/labels.ts'
-import type { Naming } from '../../../features/incidents/log/affected.ts'
-import { affectedBy } from '../../../features/incidents/log/affected.ts'
+import { affectedBy, type Naming } from '../../../features/incidents/log/affected.ts'
 import { withoutEntries } from '../../../features/incidents/paste/read.ts'
 import { sentencesOf } from '../../../features/incidents/timeline/lines.ts'
 import { incidentName } from '../../../features/record/describe.ts'
@@ -42,13 +41,13 @@ import { findCorrection, plansPart } from '../../trouble/correction.ts'
 import { CORRECTS, OTHER_SIZE, PAST, WHAT_IF } from '../../trouble/cues.ts'
 import { findOutages } from '../../trouble/first-report.ts'
 import { onlyReported } from '../../trouble/is-report.ts'
-import { hasSeveralShares } from '../../trouble/parts.ts'
+import { hasSeveralImpacts } from '../../trouble/parts.ts'
 import { readTrouble, sceneOf, sentenceWithOnlyDay } from '../../trouble/read.ts'
 import { findRecovery } from '../../trouble/recovery.ts'
 import { isRelapse } from '../../trouble/relapse.ts'
 import { respelled } from '../../trouble/respell.ts'
 import { incidentMeant, objectiveIn, type Scene } from '../../trouble/scene.ts'
-import { namesOnlyHoliday, toldDay } from '../../trouble/told-day.ts'
+import { namesOnlyHoliday, statedDay } from '../../trouble/stated-day.ts'
 import {
   findTrouble,
   isBareReport,
@@ -59,7 +58,7 @@ import {
 } from '../../trouble/trouble.ts'
 import { DOWNTIME_AHEAD } from '../record-questions/ahead.ts'
 import { askWhatIsLeftOut, askWhetherItChanges, readingChoices } from './ask-back.ts'
-import { figuresIn, figuresInLine, linesBeside } from './figures.ts'
+import { entriesBeside, figuresIn, figuresInLine } from './figures.ts'
 import { troubleWithMore } from './open-trouble.ts'
 import { denialReply, possibleTrouble } from './possible-report.ts'
 import { isTalkOfDay, tellsNothing } from './small-talk.ts'
@@ -118,7 +117,7 @@ function namesZoneOfTimes(stated: string): boolean {
 /** Whether it corrects something, tells of more downtime, or gives figures for one of several incidents. */
 function isUnclear(scene: Scene): boolean {
   const { stated, incidents } = scene
-  if (plansPart(stated) || isRelapse(stated) || hasSeveralShares(stated) || surelyMeans(stated, 'share')) return true
+  if (plansPart(stated) || isRelapse(stated) || hasSeveralImpacts(stated) || surelyMeans(stated, 'share')) return true
   const told = sentencesOf(stated).filter(hasFigure)
   if (told.some((sentence) => CORRECTS.test(sentence))) return true
   if (incidents.some((each) => findCorrection(scene, each))) return incidents.length > 1
@@ -138,7 +137,7 @@ function wordsOfRequest(text: string): Pick<Statements, 'write'> {
   if (!call || !text.includes('?')) return call ? { write: { call } } : {}
   if (!surelyMeans(text, 'action')) return {}
   const asAction = sloCall('note', { text: `action: ${text}` })
-  return { write: questionCandidate(confirmation('Should I add that as an action?', asAction)) }
+  return { write: questionCandidate(askToConfirm('Should I add that as an action?', asAction)) }
 }
 
 /** What becomes of a statement that gave no figures. Beside a question, its words aren't kept. */
@@ -171,11 +170,11 @@ function zoneQuestion({ stated, report, named, turn, review }: Scene): Candidate
 /** A sum would drop that day, and all that people go on to tell. */
 function askAboutDay({ stated, turn: { clock } }: Scene, naming: Naming): Statements | undefined {
   const sentence = sentenceWithOnlyDay(stated)
-  const day = sentence === undefined ? undefined : toldDay(sentence, clock)
+  const day = sentence === undefined ? undefined : statedDay(sentence, clock)
   if (!day || Temporal.PlainDate.compare(day, todayOf(clock)) > 0) return undefined
   const hasFigures = valuesIn(blankOut(stated, compact(objectiveIn(stated)))).some(isTimed)
   const call = sloCall('tell', { ...naming, when: day.toString() })
-  const ask = confirmation("I haven't saved anything. Should I begin a review of that outage?", call)
+  const ask = askToConfirm("I haven't saved anything. Should I begin a review of that outage?", call)
   return hasFigures ? undefined : { findings: [], write: questionCandidate(ask), rest: '' }
 }
 
@@ -233,7 +232,7 @@ function askBeside(scene: Scene, text: string): Part[] {
   return askWhetherItChanges(told, scene)
 }
 
-/** For a statement that gave no figures: its words, the lines beside its question, and any question about its values. */
+/** For a statement that gave no figures: its words, the entries beside its question, and any question about its values. */
 async function withoutFigures(
   scene: Scene,
   text: string,
@@ -245,7 +244,7 @@ async function withoutFigures(
   const isOnlyNote = !told.write || told.write.call.raw.kind === 'unsorted'
   const kept: typeof told = findings.length > 0 && isOnlyNote ? {} : told
   const [incident] = scene.incidents
-  const lines = incident && scene.asked !== '' && !kept.write ? await linesBeside(scene, incident.startsAt) : []
+  const lines = incident && scene.asked !== '' && !kept.write ? await entriesBeside(scene, incident.startsAt) : []
   const askBack = kept.write?.ask || findings.length > 0 ? [] : askBeside(scene, text)
   // The question has no other reply to stand under.
   if (askBack.length > 0 && scene.asked === '' && !kept.write && !kept.otherwise)
@@ -280,7 +279,7 @@ export async function readStatements(text: string, context: Context): Promise<St
   if (asksAboutPaste(text)) return { findings: await readTrouble(text, context), rest: text }
   const scene = await sceneOf(text, context)
   if (!scene || (!scene.review && parseDefinition(text, context.library))) return { findings: [], rest: text }
-  if (scene.review && !text.includes('?') && linesToKeep(text).length > 0)
+  if (scene.review && !text.includes('?') && entriesToKeep(text).length > 0)
     return { findings: await figuresInLine(scene), write: { call: sloCall('note', { text }) }, rest: '', scene }
   if (scene.review && !scene.incidents.some((each) => isRunning(each, scene.turn.now)) && isTalkOfDay(text))
     return { findings: [], rest: text }
@@ -326,14 +325,14 @@ export async function readFiguresInLine(text: string, context: Context): Promise
 
 /** For what has been kept as it stands: the question about a labelled line's values, or about a day beside a paste's times. */
 export async function askAboutLine(text: string, context: Context): Promise<Part[]> {
-  const [line, other] = linesToKeep(text)
-  // In "small fix: it was 30%, not 20%", the label is no kind of line.
-  const mayBeOfOutage = line && (['impact', 'note', 'timeline'].includes(line.kind) || CORRECTS.test(line.text))
+  const [entry, other] = entriesToKeep(text)
+  // In "small fix: it was 30%, not 20%", the label is no kind of entry.
+  const mayBeOfOutage = entry && (['impact', 'note', 'timeline'].includes(entry.kind) || CORRECTS.test(entry.text))
   const isOfOutage = mayBeOfOutage && !other && !text.includes('\n')
   const beside = withoutEntries(text)
     .split('\n')
-    .filter((row) => !hasTime(row) && linesToKeep(row).length === 0)
-  const told = isOfOutage ? line.text : beside.filter((row) => valuesIn(row).some(namesDay)).join('\n')
+    .filter((row) => !hasTime(row) && entriesToKeep(row).length === 0)
+  const told = isOfOutage ? entry.text : beside.filter((row) => valuesIn(row).some(namesDay)).join('\n')
   const scene = valuesIn(told).length > 0 ? await sceneOf(told, context) : undefined
   return scene ? askWhetherItChanges(scene.stated, scene) : []
 }

@@ -13,8 +13,8 @@ import { words } from '../../../values/scan/words.ts'
 import { HOUR_MS } from '../../../values/time.ts'
 import type { Clock, ScannedValue } from '../../../values/types.ts'
 import { isShare } from '../../../values/values.ts'
-import { pastDayOf } from '../../trouble/told-day.ts'
-import { failedPercent, statedPercent } from '../../trouble/told-share.ts'
+import { pastDayOf } from '../../trouble/stated-day.ts'
+import { failedPercent, statedPercent } from '../../trouble/stated-impact.ts'
 import { instantsOf } from '../../trouble/unplaced.ts'
 import { tellsOfGap } from './gap.ts'
 
@@ -42,7 +42,7 @@ const stretch = (from: Ms, to: Ms): string =>
 /** Trouble that came back longer ago than this is hardly still going on. */
 const LIVE_MS = 2 * HOUR_MS
 
-/** With a share, a time begins or ends a phase. */
+/** With an impact, a time begins or ends a phase. */
 function phasesAt(at: Ms, isUntil: boolean, { start, end, clock }: Around): string[] {
   if (start === undefined || end === undefined) return []
   if (at < start) return [stretch(at, start)]
@@ -103,7 +103,7 @@ function ofLength(length: Ms, share: string | undefined, { start, end, stated }:
   return [{ phase: said.includes('last') ? stretch(end - length, end) : stretch(end, end + length), share }, asWhole]
 }
 
-function ofShare(share: string | undefined, { known: { phases } }: Around): NewValues[] {
+function ofImpact(share: string | undefined, { known: { phases } }: Around): NewValues[] {
   return phases.length > 1 ? phases.map((_, at) => ({ phase: `${at + 1}`, share })) : [{ share }]
 }
 
@@ -113,15 +113,15 @@ function together(values: readonly ScannedValue[], whole: string | undefined, ar
   if (new Set(kinds).size < kinds.length) return []
   const of = (kind: ScannedValue['kind']): ScannedValue | undefined => values[kinds.indexOf(kind)]
   const percent = of('percent')
-  const share = percent ? `${failedPercent(percent, around.stated)}%` : whole
+  const impact = percent ? `${failedPercent(percent, around.stated)}%` : whole
   const seconds = of('length')?.value
   const length = seconds === undefined ? undefined : Math.round(1000 * seconds)
   const range = of('range')
-  if (range) return ofRange(range, share, around)
+  if (range) return ofRange(range, impact, around)
   const time = of('time')
-  if (time) return ofTime(time, length, share, around)
-  if (length !== undefined) return ofLength(length, share, around)
-  return percent ? ofShare(share, around) : []
+  if (time) return ofTime(time, length, impact, around)
+  if (length !== undefined) return ofLength(length, impact, around)
+  return percent ? ofImpact(impact, around) : []
 }
 
 function aroundOf(known: Figures, stated: string, clock: Clock): Around {
@@ -139,10 +139,10 @@ function aroundOf(known: Figures, stated: string, clock: Clock): Around {
 function possible(all: readonly NewValues[], known: Figures, clock: Clock): Reading[] {
   const last = known.phases.at(-1)?.share
   const readings = all.flatMap((given) => {
-    // A further phase keeps the last one's share, and gets none that nobody has stated.
-    const needsShare = given.phase !== undefined && given.share === undefined
-    if (needsShare && !last) return []
-    const values = needsShare && last ? { ...given, share: `${statedPercent(last)}%` } : given
+    // A further phase keeps the last one's impact, and gets none that nobody has stated.
+    const needsImpact = given.phase !== undefined && given.share === undefined
+    if (needsImpact && !last) return []
+    const values = needsImpact && last ? { ...given, share: `${statedPercent(last)}%` } : given
     const figures = unlessRefused(() => {
       const next = { ...known, phases: correctedPhases(known.phases, values, sloCall('edit'), clock) }
       checkTimes(next, clock.now.epochMilliseconds)
@@ -155,7 +155,7 @@ function possible(all: readonly NewValues[], known: Figures, clock: Clock): Read
   )
 }
 
-interface Told {
+interface Stated {
   readonly stated: string
   readonly values: readonly ScannedValue[]
   /** "100%" if it says in words that everything failed. */
@@ -163,11 +163,11 @@ interface Told {
 }
 
 /** The readings that use all of the values, the likeliest first. */
-export const wholeReadings = ({ stated, values, whole }: Told, known: Figures, clock: Clock): Reading[] =>
+export const wholeReadings = ({ stated, values, whole }: Stated, known: Figures, clock: Clock): Reading[] =>
   possible(together(values, whole, aroundOf(known, stated, clock)), known, clock)
 
 /** Those, with the ones that use only a day, or a single value of several. */
-export function allReadings({ stated, values, whole }: Told, known: Figures, clock: Clock): Reading[] {
+export function allReadings({ stated, values, whole }: Stated, known: Figures, clock: Clock): Reading[] {
   const around = aroundOf(known, stated, clock)
   const moves = values.toReversed().flatMap((value) => {
     const day = pastDayOf(value, stated, clock)

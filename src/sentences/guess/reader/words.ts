@@ -1,15 +1,15 @@
 // Keeps a statement in a review as it was typed. A lead-in gives its kind, a time of day makes it an event, and any other is unsorted.
 
 import { type Call, sloCall } from '../../../core/call.ts'
-import { confirmation } from '../../../core/refusals.ts'
+import { askToConfirm } from '../../../core/refusals.ts'
 import { hasAnyOf } from '../../../features/documents/terms.ts'
 import { beginsWithVerb } from '../../../features/incidents/actions/parse/owner.ts'
-import { linesToKeep } from '../../../features/incidents/lines/parse/labels.ts'
+import { entriesToKeep } from '../../../features/incidents/entries/parse/labels.ts'
 import { cuesOf, END } from '../../../features/incidents/timeline/cues.ts'
 import { sentencesOf } from '../../../features/incidents/timeline/lines.ts'
 import { withoutRecordingOffsets } from '../../../features/incidents/timeline/recording.ts'
 import type { Refusal } from '../../../lib/refusal.ts'
-import type { LineKind } from '../../../store/line-groups.ts'
+import type { EntryKind } from '../../../store/entry-groups.ts'
 import { keywords } from '../../../values/keywords.ts'
 import { words } from '../../../values/scan/words.ts'
 import { severityIn } from '../../../values/severity.ts'
@@ -23,7 +23,7 @@ import { clausesOf } from '../../trouble/edges.ts'
 import { isPresent } from '../../trouble/trouble.ts'
 
 /** Such as the cause in "it was down because the pool ran dry". */
-export function ledInLine(stated: string): { readonly kind: LineKind; readonly text: string } | undefined {
+export function ledInEntry(stated: string): { readonly kind: EntryKind; readonly text: string } | undefined {
   for (const [kind, leadIn] of LEAD_INS) {
     const match = leadIn.exec(stated)
     const isDenied = /(?:not|n't|never|maybe|probably|think|thought) (?:\w+ ){0,3}$/i.test(
@@ -49,9 +49,9 @@ const isCause = (sentence: string): boolean =>
   !hasTime(sentence)
 
 /** A report's sentence that only gives its cause. */
-export function causeBeside(stated: string): { readonly kind: LineKind; readonly text: string } | undefined {
+export function causeBeside(stated: string): { readonly kind: EntryKind; readonly text: string } | undefined {
   const text = sentencesOf(stated).find(isCause)
-  return text === undefined ? undefined : { kind: 'cause', text: linesToKeep(text)[0]?.text ?? text }
+  return text === undefined ? undefined : { kind: 'cause', text: entriesToKeep(text)[0]?.text ?? text }
 }
 
 /** A false lead before the cause stays a note. */
@@ -118,7 +118,7 @@ const FEWEST_KEYWORDS = 3
 /** The note takes such a time out of its words by itself. */
 const startsWithTime = (stated: string): boolean => stampsIn(stated)[0]?.from === 0
 
-/** "Paged 09:15, acked 09:17" is two events, since a line has one time and one role. */
+/** "Paged 09:15, acked 09:17" is two events, since an entry has one time and one role. */
 function eventsCall(stated: string): Call | undefined {
   const clauses = clausesOf(stated)
   const lines = clauses.flatMap((clause) => {
@@ -139,7 +139,7 @@ export function keepCall(stated: string): Call | undefined {
   const severity = severityIn(stated)
   const count = keywords(stated).length
   if (severity && count <= FEWEST_KEYWORDS) return sloCall('edit', { severity })
-  const line = ledInLine(stated)
+  const line = ledInEntry(stated)
   if (line) return sloCall('note', line)
   if (decides(stated) && !isAction(stated) && !hasTime(stated) && !PAST.test(stated))
     return sloCall('note', { kind: 'decision', text: stated })
@@ -171,5 +171,5 @@ export function detectionQuestion(stated: string): Refusal | undefined {
   if (value?.kind !== 'length' || other || !countsFromStart(stated) || !surelyMeans(stated, 'detected'))
     return undefined
   const detected = `${value.text} after the start`
-  return confirmation(`Was it detected ${detected}?`, sloCall('edit', { detected }))
+  return askToConfirm(`Was it detected ${detected}?`, sloCall('edit', { detected }))
 }

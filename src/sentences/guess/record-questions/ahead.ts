@@ -7,11 +7,11 @@ import { Refusal } from '../../../lib/refusal.ts'
 import { minutesOf } from '../../../values/clock-time.ts'
 import { dayOf, MONTH_IN, todayOf, weekdayText } from '../../../values/day.ts'
 import { dueDaysMeant } from '../../../values/due-day.ts'
+import { daysInMessage } from '../../../values/messages.ts'
 import { PLANNED, plannedIn } from '../../../values/outage/planned.ts'
 import { TROUBLE } from '../../../values/outage/roles.ts'
 import { words } from '../../../values/scan/words.ts'
 import { wordSet } from '../../../values/scan/words-beside.ts'
-import { daysInTalk } from '../../../values/talk.ts'
 import type { Clock, TextRange } from '../../../values/types.ts'
 import { blankOut, isShare, namesDay } from '../../../values/values.ts'
 import { isReview, sloOf } from '../../thread.ts'
@@ -83,7 +83,7 @@ function isOfDowntime({ text }: Message, when: TextRange, clause: TextRange): bo
 
 /** The days of the downtime, if they're after today. Taking a real outage for a what-if would clear a deploy, so a doubt is a no. */
 function daysAhead(message: Message, length: TextRange, clock: Clock): string[] {
-  const days = daysInTalk(message.text)
+  const days = daysInMessage(message.text)
   const [day, clause] = [days[0], clauseAround(message.text, length)]
   if (!day || !isOfDowntime(message, day, clause)) return []
   const saysItself = day.from >= clause.from && ['next', 'tomorrow'].includes(words(day.day)[0] ?? '')

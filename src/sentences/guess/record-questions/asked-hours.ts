@@ -3,13 +3,13 @@
 import type { Message } from '../../../core/message.ts'
 import { cuesOf, START } from '../../../features/incidents/timeline/cues.ts'
 import { askedFigure } from '../../../values/asked-figure.ts'
+import { clockTimesOf, valuesInMessage } from '../../../values/messages.ts'
 import { TROUBLE } from '../../../values/outage/roles.ts'
 import { hasOtherTopic } from '../../../values/outage/vocabulary.ts'
 import { words } from '../../../values/scan/words.ts'
 import { wordSet } from '../../../values/scan/words-beside.ts'
 import { NAME } from '../../../values/slo-names.ts'
 import { splitPeriods } from '../../../values/split-periods.ts'
-import { clockTimesOf, valuesInTalk } from '../../../values/talk.ts'
 
 const BEFORE_HOURS = wordSet('between from since until')
 const ASKS_WHETHER = wordSet('was were any')
@@ -33,7 +33,7 @@ function onlyAsks(lead: string, { mood, clauses }: Message): boolean {
 /** The "between 9 and 5" that ends "what was the uptime between 9 and 5?" Undefined if the hours may be an outage's. */
 export function askedHours(message: Message): string | undefined {
   const { masked } = message
-  const [start, end = start] = valuesInTalk(masked).filter((value) => clockTimesOf(value).length > 0)
+  const [start, end = start] = valuesInMessage(masked).filter((value) => clockTimesOf(value).length > 0)
   if (!start || !end || words(splitPeriods(masked.slice(end.to)).rest).length > 0) return undefined
   const before = masked.slice(0, start.from).trimEnd()
   const from = before.lastIndexOf(' ') + 1

@@ -25,7 +25,7 @@ function isLost({ call, ask }: Candidate, { masked, values }: Message, { context
   const isEmptySum = isCalculation(context.commands, call) && values.length === 0 && !surelyMeans(masked, 'sum')
   if (ask) return ask.code === 'not-understood' || isEmptySum
   if (isDeclined(call) || call.form === 'no-cause') return true
-  const said = keywords((review?.lines ?? []).map(({ text }) => text).join('. '))
+  const said = keywords((review?.entries ?? []).map(({ text }) => text).join('. '))
   return call.form.startsWith('no-') && keywords(masked).filter((word) => said.includes(word)).length > 1
 }
 

@@ -36,7 +36,7 @@ function namingWords(masked: string): string[] {
 
 /** Undefined unless just one review has all of these words. */
 async function describedBy(naming: string, rest: string, { context, review }: Scene): Promise<Meant | undefined> {
-  const own = [...(review?.lines ?? []).map(({ text }) => text), ...(review?.incidents ?? []).map(({ note }) => note)]
+  const own = [...(review?.entries ?? []).map(({ text }) => text), ...(review?.incidents ?? []).map(({ note }) => note)]
   if (review && keywords(naming).every((word) => keywords(own.join('. ')).includes(word))) return { which: {}, rest }
   const reader = await openReader(context)
   const found = await findSimilar({ words: naming, library: context.library, keeps: () => true }, reader)

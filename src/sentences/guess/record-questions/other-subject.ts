@@ -27,7 +27,7 @@ const OF_FIGURE = /(?:ly|ing|ed|al|er)$/
 export function otherSubjectIn({ masked }: Message, { review, slos }: Scene): string | undefined {
   if (masked.includes(NAME)) return undefined
   const text = withoutValues(masked)
-  const lines = (review?.lines ?? []).map((line) => line.text)
+  const lines = (review?.entries ?? []).map((entry) => entry.text)
   const told = (review?.incidents ?? []).flatMap(({ note, service }) => [note, service])
   const names = namesOfSlos(slos)
   const isAmong = (word: string, texts: readonly unknown[]): boolean =>

@@ -116,8 +116,9 @@ function lastCluster(thread: Thread): Cluster | undefined {
 
 function acrossSites({ members, sites, failed = 1, others }: Counts, said: readonly string[]): Candidate | undefined {
   const [each] = others
-  const told = each && sites && !others[1] && hasAnyOf(said, ['each', 'per']) ? Array<number>(sites).fill(each) : others
-  const groups = each ? told : members && sites && splitEvenly(members, sites)
+  const stated =
+    each && sites && !others[1] && hasAnyOf(said, ['each', 'per']) ? Array<number>(sites).fill(each) : others
+  const groups = each ? stated : members && sites && splitEvenly(members, sites)
   if (!groups || groups.length < 2 || failed > 1) return undefined
   if (groups.length !== (sites ?? groups.length) || sumOf(groups) !== (members ?? sumOf(groups))) return undefined
   const isPartition = hasAnyOf(said, PARTITIONS) && groups.length === 2

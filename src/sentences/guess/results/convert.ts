@@ -115,9 +115,9 @@ function asksOfOwnTarget(text: string): boolean {
 function againstOwnTarget(result: LastResult, { thread, slos }: ReaderContext): Candidate {
   const { availability, target: last } = result
   const [only, other] = slos
-  const told = last || thread.subject?.target?.toString()
+  const stated = last || thread.subject?.target?.toString()
   const saved = only && !other && { target: only.target, window: windowAsTyped(only) }
-  const call = availabilityCall('convert', { availability, ...(told ? { target: told } : saved) })
+  const call = availabilityCall('convert', { availability, ...(stated ? { target: stated } : saved) })
   if (call.raw.target) return { call }
   return {
     call,

@@ -116,9 +116,9 @@ export function parseEditRequest(text: string, whole: SystemPart): EditRequest {
   })
   const isOfPart = pointed.parts.length > 0 || has('standby', 'add', 'region', 'every')
   const goal = figures.find((each) => isGoal(each, said, isOfPart))
-  const told = figures.filter((each) => each !== goal)
+  const stated = figures.filter((each) => each !== goal)
   const partsAt = ({ percent }: Figure): Leaf[] => leavesOf(whole).filter((leaf) => percentOfPart(leaf) === percent)
-  const old = told.find((each) => partsAt(each)[0] && isOldFigure(each, told.length > 1))
+  const old = stated.find((each) => partsAt(each)[0] && isOldFigure(each, stated.length > 1))
   const counts = values.filter(
     ({ kind, value }) => ['number', 'times'].includes(kind) && Number.isInteger(value) && value <= MOST_COPIES,
   )
@@ -127,7 +127,7 @@ export function parseEditRequest(text: string, whole: SystemPart): EditRequest {
     text,
     said,
     parts: old && !pointed.parts[0] ? [partsAt(old)] : pointed.parts,
-    figures: told.flatMap((each) => (each === old ? [] : each.percent)),
+    figures: stated.flatMap((each) => (each === old ? [] : each.percent)),
     goal: goal?.percent,
     counts: counts.flatMap((each) => (isPronoun(each, text) ? [] : each.value)),
     nth: Math.max(0, ...rest.map(ordinalOf)),

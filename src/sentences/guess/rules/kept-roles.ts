@@ -1,4 +1,4 @@
-// Keeps a value in the role that it was told in. A thread only holds figures, so a follow-up could use one for something else.
+// Keeps a value in the role that it was stated in. A thread only holds figures, so a follow-up could use one for something else.
 
 import { type Candidate, questionCandidate } from '../../../core/grammar/candidate.ts'
 import { type Facts, type Question, without } from '../../../core/question.ts'

@@ -28,22 +28,22 @@ import { inDoubt } from '../intents/ask-back.ts'
 import { inWords } from '../sums/paraphrase.ts'
 
 /** A question back may be about a number that's no target, window or share of an outage. */
-function hasOtherNumber({ values, targets }: Message, call: Call, told: readonly Outage[]): boolean {
+function hasOtherNumber({ values, targets }: Message, call: Call, reported: readonly Outage[]): boolean {
   const numbers = values.filter(({ kind, from, value }) =>
     kind === 'length'
       ? `${value / 86_400}d` !== call.raw.window
       : ['number', 'percent', 'part'].includes(kind) && from !== targets[0]?.from,
   )
-  return numbers.length > told.filter(({ percent }) => percent !== undefined).length
+  return numbers.length > reported.filter(({ percent }) => percent !== undefined).length
 }
 
 /** The weights take planned work for an outage of the same length, and drop that outage. So this goes by the clock ranges. */
 function askInsteadOfReadings(call: Call, message: Message, { clock, thread }: ReaderContext): undefined {
   const { text, report } = message
   const { windows, told: ranges } = rangesIn(text, clock)
-  const told = ranges.map((range) => report.outages.find((each) => hasSameTimes(each, range)) ?? range)
-  if (windows.length === 0 || hasOtherNumber(message, call, told)) return undefined
-  const outages = outagesAfter(text, told, (thread.question && knownIn(thread.question).outages) ?? [])
+  const reported = ranges.map((range) => report.outages.find((each) => hasSameTimes(each, range)) ?? range)
+  if (windows.length === 0 || hasOtherNumber(message, call, reported)) return undefined
+  const outages = outagesAfter(text, reported, (thread.question && knownIn(thread.question).outages) ?? [])
   const whole = withArguments(call, { outages: outagesText(outages) })
   askAboutMaintenance(whole, text, clock)
   const isApart = (outage: Outage): boolean =>

@@ -21,8 +21,8 @@ function questionIn(message: Message): string {
 function mayWantHelp(message: Message, thread: Thread): boolean {
   if (message.text.length > LONGEST || message.text.includes('\n')) return false
   if (message.targets.length > 0 && !isRequest(message)) return false
-  const isInTalk = isReview(thread) || thread.answered === 'concept'
-  return !isInTalk || message.asks || message.isCommand || isRequest(message)
+  const isInMessages = isReview(thread) || thread.answered === 'concept'
+  return !isInMessages || message.asks || message.isCommand || isRequest(message)
 }
 
 function fitOf({ entry, score }: HelpHit, message: Message, thread: Thread): SourceOffer['fit'] {

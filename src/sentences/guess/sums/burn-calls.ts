@@ -3,9 +3,9 @@
 import { type Arguments, budgetCall, type Call } from '../../../core/call.ts'
 import type { FactName, Facts } from '../../../core/question.ts'
 import { windowSeconds } from '../../../values/calendar-names.ts'
-import { printShare } from '../../../values/outage/print.ts'
-import type { CallTemplate } from '../../sum-facts/option-texts.ts'
+import { printPercent } from '../../../values/outage/print.ts'
 import {
+  type CallTemplate,
   count,
   goal,
   length,
@@ -66,7 +66,7 @@ export const BURN_CALLS: readonly CallTemplate[] = [
     needs: ['target', 'outages'],
     takes: ['window'],
     call: (f) =>
-      f.outages[0]?.percent && !f.outages[1] ? burnRateCall(f, printShare(f.outages[0].percent)) : undefined,
+      f.outages[0]?.percent && !f.outages[1] ? burnRateCall(f, printPercent(f.outages[0].percent)) : undefined,
   },
   {
     // Which error rate that is.

@@ -248,7 +248,7 @@ function completesThread(before: Question, { wanted, facts }: Question, text: st
       : wanted === 'page' && !facts.target
   if ((isAboutPaging && !mentionsOutage) || !tellsCase(known)) return true
   if (facts.target !== undefined) return false
-  // A share beside an outage weighs it, and a length beside a share says for how long.
+  // An impact beside an outage weighs it, and a length beside an impact says for how long.
   if (known.outages) return facts.errors !== undefined && wanted !== 'burn' && wanted !== 'runout'
   return Boolean(known.errors && facts.outages) && (wanted === 'page' || !mentionsOutage)
 }

@@ -73,7 +73,7 @@ function isPartOfName(value: ScannedValue, message: LabelledMessage): boolean {
 const BY_MEANS_OF = ['with', 'in', 'by', 'during', 'on']
 
 /** In "did we use half the budget with 30 minutes?", the half is what those minutes may have cost, and wasn't spent before them. */
-function shareOfTheOutage(message: LabelledMessage): ScannedValue | undefined {
+function impactOfTheOutage(message: LabelledMessage): ScannedValue | undefined {
   return message.of('used').find((share) => {
     const after = message.after(share)
     const isBeforeOutage = message.of('outage').some(({ from }) => from === share.to + after.length)
@@ -121,7 +121,7 @@ export function unusualRole(message: LabelledMessage, { form }: Call): ReadingDo
   if (bill) return { name: 'a bill whose point may mark thousands', value: bill }
   const deducted = message.of('outage').find((value, at) => at > 0 && takesOff(message.before(value)))
   if (deducted) return { name: 'an outage that is to be taken off', value: deducted }
-  const share = form === 'left' && shareOfTheOutage(message)
+  const share = form === 'left' && impactOfTheOutage(message)
   if (share) return { name: 'a share of the budget that may be the cost of the outage', value: share }
   const agreed = dateOfAgreement(message)
   if (agreed) return { name: 'a period that may date the agreement', value: agreed }

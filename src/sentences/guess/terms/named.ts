@@ -4,7 +4,7 @@ import type { ReaderContext } from '../../../core/context.ts'
 import type { Candidate } from '../../../core/grammar/candidate.ts'
 import type { Message } from '../../../core/message.ts'
 import type { NameInText } from '../../../core/services/library.ts'
-import { findAnswer, isForeignWord, isSpecific, toldIn } from '../../../features/concepts/answer.ts'
+import { findAnswer, isForeignWord, isSpecific, shownIn } from '../../../features/concepts/answer.ts'
 import { isFraming } from '../../../features/concepts/asked-name.ts'
 import { answerCall } from '../../../features/concepts/calls.ts'
 import type { Concept } from '../../../features/concepts/content/entry.ts'
@@ -75,7 +75,7 @@ export function asksInGeneral(message: Message, name: NameInText): boolean {
 }
 
 export const isAnswered = (text: string, { context }: ReaderContext): boolean => {
-  const inquiry = { question: parseQuestion(text), told: toldIn(context) }
+  const inquiry = { question: parseQuestion(text), told: shownIn(context) }
   if (findSystemAnswer(inquiry, context.library)[0]) return true
   const wording = chooseWording(inquiry, context.library.look(text), context.library)
   return !wording || wording.passages.length > 0 || wording.topic !== undefined
@@ -95,7 +95,7 @@ export function followUpOn(message: Message, { context }: ReaderContext): Candid
   const speech = speechIn(message)
   const question = parseQuestion(text)
   if (!context.thread.term || !question.asks || speech.talk > TALK.overNumbers || isOwnState(text)) return undefined
-  const { best } = findAnswer({ question, told: toldIn(context) }, context.library)
+  const { best } = findAnswer({ question, told: shownIn(context) }, context.library)
   const isAsked = best?.by === 'thread' && best.score >= 0 && best.evidence.section && isSpecific(best, question)
   return isAsked ? { call: answerCall({ query: text }) } : undefined
 }

@@ -3,7 +3,7 @@
 import type { ReaderContext } from '../../../core/context.ts'
 import type { Message } from '../../../core/message.ts'
 import type { Library } from '../../../core/services/library.ts'
-import { toldIn } from '../../../features/concepts/answer.ts'
+import { shownIn } from '../../../features/concepts/answer.ts'
 import { answerCall } from '../../../features/concepts/calls.ts'
 import { parseQuestion } from '../../../features/concepts/question.ts'
 import { findSystemAnswer } from '../../../features/concepts/system-answer.ts'
@@ -44,7 +44,7 @@ export const SYSTEM_FOLLOW_UP: Intent = {
     const { unquotedText } = message
     const { context } = readerContext
     if (!isOnSystem(readerContext) || !mayAsk(message)) return undefined
-    const inquiry = { question: parseQuestion(unquotedText), told: toldIn(context) }
+    const inquiry = { question: parseQuestion(unquotedText), told: shownIn(context) }
     const isMine = context.library.systemsIn(unquotedText)[0]
       ? readSystemQuestion(inquiry, context.library)?.isRepeat
       : inquiry.question.asks && !isOwnState(unquotedText) && findSystemAnswer(inquiry, context.library)[0]

@@ -1,7 +1,7 @@
 // An old postmortem becomes a review.
 
 import { expect, test } from 'vitest'
-import { readTranscript } from '../../../../src/assistant/talk/transcript.ts'
+import { readTranscript } from '../../../../src/assistant/messages/transcript.ts'
 import { type Postmortem, readPostmortem } from '../../../../src/features/incidents/postmortem/parse/postmortem.ts'
 import { readLayout } from '../../../../src/features/incidents/timeline/layout.ts'
 import { FRIDAY, openChat } from '../../../support/channel.ts'
@@ -11,7 +11,7 @@ const TIMELINE = '## Timeline (UTC)\n\n- 2026-11-03 08:00 site down\n- 2026-11-0
 const read = (sections: string, top = '# Outage') => readPostmortem(`${top}\n\n${TIMELINE}\n${sections}`) as Postmortem
 const linesOf = (sections: string, top?: string) =>
   read(sections, top)
-    .lines.filter(({ kind }) => kind !== 'title')
+    .entries.filter(({ kind }) => kind !== 'title')
     .map(({ kind, text, owner, done }) => `${kind}: ${text}${owner ? ` <${owner}>` : ''}${done ? ' <done>' : ''}`)
 
 test.each([
@@ -124,7 +124,7 @@ test.each([
   ['[Describe the root cause]\nA full disk.', 'cause'],
   ['What was the root cause? Use the five whys.', undefined],
 ])('under a root cause, %j is a %s', (text, kind) => {
-  const { lines = [] } = readPostmortem(`## Root cause\n${text}\n\n${TIMELINE}`) ?? {}
+  const { entries: lines = [] } = readPostmortem(`## Root cause\n${text}\n\n${TIMELINE}`) ?? {}
   expect(lines).toEqual(kind ? [{ kind, text: text.split('\n').at(-1) }] : [])
 })
 
@@ -173,5 +173,5 @@ test.each([
   '## Actions\n- Add a lock\n- **Suggestion:** audit the jobs',
   '## Actions\n| Action | Owner |\n|---|---|\n| Add a lock | |\n| Suggestion: audit the jobs | |',
 ])('a suggestion is no action: %j', (sections) => {
-  expect(read(sections).lines.flatMap(({ kind, text }) => (kind === 'action' ? text : []))).toEqual(['Add a lock'])
+  expect(read(sections).entries.flatMap(({ kind, text }) => (kind === 'action' ? text : []))).toEqual(['Add a lock'])
 })

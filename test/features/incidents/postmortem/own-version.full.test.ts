@@ -2,10 +2,10 @@
 
 import { dirname } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { erasing } from '../../../../src/assistant/talk/erase.ts'
+import { erasing } from '../../../../src/assistant/messages/erase.ts'
 import { recordQueries } from '../../../../src/features/record/queries.ts'
 import { mention } from '../../../../src/lib/format/mentions.ts'
-import type { Line } from '../../../../src/store/record.ts'
+import type { Entry } from '../../../../src/store/record.ts'
 import { tablesWith } from '../../../store/sample.ts'
 import { ENGINES } from '../../../support/stores.ts'
 import { GUEST } from '../../../support/team.ts'
@@ -210,7 +210,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     const team = await openStored()
     const latest = await team.paste(`${TEXT}\nThe latest version.`)
     const [line] = await team.store.use(recordQueries).find('line', { workspace: 'acme', kind: 'cause' })
-    await team.store.use(erasing).erase(line as Line, 0)
+    await team.store.use(erasing).erase(line as Entry, 0)
     await team.press(latest, 'Undo')
 
     expect([await team.current(), await team.tablesWith('walrus')]).toEqual([expect.stringContaining('led it'), []])

@@ -1,13 +1,13 @@
 // Every kind of line can be typed, edited and read. A new kind joins these tests by itself.
 
 import { describe, expect, test } from 'vitest'
-import { KINDS, LINE_KINDS, lineTitle } from '../../../../src/features/record/line-kinds.ts'
+import { ENTRY_KINDS, entryTitle, KINDS } from '../../../../src/features/record/entry-kinds.ts'
 import { played } from '../../../support/channel.ts'
 
 const WORDS = 'the purple queue'
 
-describe.each(LINE_KINDS)('a line of the kind %s', (kind) => {
-  const line = `${lineTitle(kind)}: ${kind === 'timeline' ? '14:10 ' : ''}${WORDS}`
+describe.each(ENTRY_KINDS)('a line of the kind %s', (kind) => {
+  const line = `${entryTitle(kind)}: ${kind === 'timeline' ? '14:10 ' : ''}${WORDS}`
   const review = () => played(`/slo set checkout 99.9 || /slo log checkout 2026-11-19 14:02-14:49 || ${line}`)
 
   test('is kept if it starts with the title that replies give it', async () => {

@@ -55,7 +55,7 @@ export const owner: ValueKind<string> = {
 
 export const TOO_MANY_OWNERS = 'An action can have two owners at most'
 
-/** One or two, as a line stores them. The empty text stands for nobody. */
+/** One or two, as an entry stores them. The empty text stands for nobody. */
 export const owners: ValueKind<string> = {
   ...owner,
   expects: 'one or two people, a team or "me"',

@@ -4,7 +4,7 @@ import { mentionsIn, withoutMentions } from '../../../../lib/format/mentions.ts'
 import { keywords } from '../../../../values/keywords.ts'
 import { words } from '../../../../values/scan/words.ts'
 import { wordSet } from '../../../../values/scan/words-beside.ts'
-import { limitsNumbers, ORDINALS, withRangesListed } from '../../lines/parse/line-name.ts'
+import { limitsNumbers, ORDINALS, withRangesListed } from '../../entries/parse/entry-name.ts'
 
 export interface ActionName {
   readonly incident?: number

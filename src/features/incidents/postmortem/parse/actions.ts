@@ -2,7 +2,7 @@
 
 import { matchesInAnyScript, struckText } from '../../../../lib/format/text.ts'
 import { BETWEEN_PEOPLE } from '../../actions/parse/owner-list.ts'
-import type { LineToKeep } from '../../lines/parse/labels.ts'
+import type { EntryToKeep } from '../../entries/parse/labels.ts'
 import { type Item, splitLabel, unescapeMarkdown } from './sections.ts'
 
 const COLUMNS = {
@@ -71,7 +71,7 @@ function withoutStrike(text: string): string {
   return text.replace(/^~~(.+?)~~/s, '$1')
 }
 
-function actionOf(written: string, isDone: boolean): LineToKeep {
+function actionOf(written: string, isDone: boolean): EntryToKeep {
   const isOpen = OPEN_MARK.test(written)
   const marked = written.replace(OPEN_MARK, '')
   const bare = withoutStrike(marked.replace(DONE_MARK, '').replace(SHOUTED_DONE, ''))
@@ -93,7 +93,7 @@ export function isActionField(text: string): boolean {
 const flatText = ({ text, children }: Item): string => [text, ...children.map(flatText)].join(' – ')
 
 /** An action, or the text of one that the team has dropped, which is neither open nor done. */
-type Listed = LineToKeep | string
+type Listed = EntryToKeep | string
 
 const droppedText = (text: string): string => text.replace(BOX, '').replaceAll('~~', '').trim()
 

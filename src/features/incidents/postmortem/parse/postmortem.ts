@@ -6,8 +6,16 @@ import { unlessRefused } from '../../../../lib/refusal.ts'
 import { type FieldName, filledFields, mapFields } from '../../../../store/incident-fields.ts'
 import { readSeverity } from '../../../../values/severity.ts'
 import { dayIn, stampsIn, zoneIn, zoneNamesIn } from '../../../../values/stamps.ts'
-import { CAUSES, kindOfLabel, LABEL, LESSONS, LINE_KINDS, type LineKind, SUGGESTS } from '../../../record/line-kinds.ts'
-import { type LineToKeep, saysNothing } from '../../lines/parse/labels.ts'
+import {
+  CAUSES,
+  ENTRY_KINDS,
+  type EntryKind,
+  kindOfLabel,
+  LABEL,
+  LESSONS,
+  SUGGESTS,
+} from '../../../record/entry-kinds.ts'
+import { type EntryToKeep, saysNothing } from '../../entries/parse/labels.ts'
 import { readLayout } from '../../timeline/layout.ts'
 import { isActionField, listedActions, saysDone, tabledActions } from './actions.ts'
 import {
@@ -22,7 +30,7 @@ import {
   splitSections,
   unescapeMarkdown,
 } from './sections.ts'
-import { type Passage, summariesOf } from './stated-share.ts'
+import { type Passage, summariesOf } from './stated-impact.ts'
 import {
   hasTimedFields,
   type KnownSection,
@@ -40,7 +48,7 @@ export interface Postmortem {
   readonly timeline: string
   /** Without a section for it, `timeline` has the sections whose sentences hold times. */
   readonly hasTimeline: boolean
-  readonly lines: readonly LineToKeep[]
+  readonly entries: readonly EntryToKeep[]
   /** From lines such as "Severity: SEV2". Their labels are among the skipped, because only a caller that has an incident can keep them. */
   readonly incidentFields: Partial<Record<FieldName, string>>
   /** Its other texts, which the outage is checked against. */
@@ -53,11 +61,11 @@ export interface Postmortem {
   readonly skipped: readonly string[]
 }
 
-/** In characters. A longer one isn't taken apart into a review's lines. */
+/** In characters. A longer one isn't taken apart into a review's entries. */
 export const LONGEST_POSTMORTEM = 100_000
 
 /** A line, or the name of something that was left out. */
-type Found = LineToKeep | string
+type Found = EntryToKeep | string
 
 const LABEL_IN = new RegExp(String.raw`\b(?:${LABEL})\b`, 'i')
 /** Headings that nobody would type as a label in chat. */
@@ -81,7 +89,7 @@ const isGuess = (text: string): boolean =>
   HEDGED.test(text.split(/[.!?;] |, (?=which|so|and|but|probably|likely|possibly)| because | \(/i)[0] ?? '') &&
   !SETTLES.test(text)
 
-function kindOfHeading(heading: string, parent: KnownSection | undefined, level: number): LineKind | undefined {
+function kindOfHeading(heading: string, parent: KnownSection | undefined, level: number): EntryKind | undefined {
   if (SUGGESTS.test(heading)) return undefined
   const isShort = heading.split(' ').length <= 7
   const label = isShort ? LABEL_IN.exec(heading.replace(/\b(?:is|ai)\b/gi, ''))?.[0] : undefined
@@ -129,7 +137,7 @@ const PLACEHOLDER = /^(?:\[[^\]]*\]|<[^>]*>|\{+[^}]*\}+|(?:todo|tbd|tbc)\b.*|x{3
 const TELLS = /\b(?:was|were|had|did|\w{3,}ed|ran|went|broke|took|held|lost|fell|got)\b/i
 
 /** Whether a text is what a template asks of its writer, and not their answer. */
-function isPrompt(written: string, kind: LineKind, isItem: boolean): boolean {
+function isPrompt(written: string, kind: EntryKind, isItem: boolean): boolean {
   const text = written.replace(/^(?:> ?|[*_]+|\((?=.*\)$))+|[*_]+$/g, '')
   if (matchesInAnyScript(PLACEHOLDER, text.replace(/^\[[ x]?\] /i, '')) && !(kind === 'action' && /^todo/i.test(text)))
     return true
@@ -159,10 +167,10 @@ const itemText = ({ text, children }: Item): string =>
 const plainText = (text: string): string =>
   unescapeMarkdown(text.replace(/^([*_])(?!\1)(.*)\1$/s, '$2').replace(/^> ?|^\[[ xX]\] /, ''))
 
-/** The line that a label such as "**Impact:**" makes of a text. */
-function labelledLine(text: string): LineToKeep | undefined {
+/** The entry that a label such as "**Impact:**" makes of a text. */
+function labelledEntry(text: string): EntryToKeep | undefined {
   const [label = '', rest = ''] = splitLabel(text) ?? []
-  const kind = LINE_KINDS.find((each) => each === kindOfLabel(label) && each !== 'timeline')
+  const kind = ENTRY_KINDS.find((each) => each === kindOfLabel(label) && each !== 'timeline')
   return kind && rest ? { kind, text: unescapeMarkdown(rest) } : undefined
 }
 
@@ -206,7 +214,7 @@ function readActions(parts: readonly SectionPart[], section: KnownSection): Foun
 }
 
 /** Each paragraph, item of a list and row of a table is a line. A list keeps the words that introduce it, since they may take it back. */
-function readStatements(parts: readonly SectionPart[], kind: LineKind, { headings }: KnownSection): Found[] {
+function readStatements(parts: readonly SectionPart[], kind: EntryKind, { headings }: KnownSection): Found[] {
   const doubt = CAUSES.includes(kind) ? headings.find((heading) => UNSURE.test(heading)) : undefined
   const isLeadIn = (part: SectionPart | undefined, next: SectionPart | undefined): boolean =>
     part?.kind === 'paragraph' &&
@@ -222,14 +230,14 @@ function readStatements(parts: readonly SectionPart[], kind: LineKind, { heading
     const before = parts[at - 1]
     const leadIn = before?.kind === 'paragraph' && isLeadIn(before, part) ? before.text : undefined
     const whole = leadIn ? [`${leadIn} ${texts.map((text) => text.replace(/\.$/, '')).join('; ')}.`] : texts
-    const lines = whole.map((text): LineToKeep => {
+    const entries = whole.map((text): EntryToKeep => {
       const hedge = doubt ?? leadIn ?? splitLabel(text)?.[0] ?? ''
       if (CAUSES.includes(kind) && UNSURE.test(hedge))
         return { kind: RULED_OUT.test(hedge) ? 'ruled-out' : 'guess', text: plainText(text) }
       if (CAUSES.includes(kind) && isGuess(text)) return { kind: 'guess', text: plainText(text) }
-      return (text.startsWith('**') && labelledLine(text)) || { kind, text: plainText(text) }
+      return (text.startsWith('**') && labelledEntry(text)) || { kind, text: plainText(text) }
     })
-    return [...prompts, ...lines]
+    return [...prompts, ...entries]
   })
 }
 
@@ -243,17 +251,17 @@ function readFields(parts: readonly SectionPart[], { heading }: KnownSection): F
     part.kind === 'table' && part.rows.every((cells) => cells.length === 2)
       ? part.rows
           .map(([label = '', value]) => `${label.replace(/[*:]/g, '')}: ${value}`)
-          .filter((text, at) => at > 0 || labelledLine(text))
+          .filter((text, at) => at > 0 || labelledEntry(text))
       : textsOf(part),
   )
-  const lines = texts
-    .flatMap((text) => labelledLine(text) ?? [])
+  const entries = texts
+    .flatMap((text) => labelledEntry(text) ?? [])
     .filter(({ kind, text }) => !isPrompt(text, kind, true))
-  if (heading && lines.length === 0) return parts.length > 0 ? [heading] : []
-  const rest = texts.filter((text) => !labelledLine(text)).map((text) => splitLabel(text)?.[0] ?? text)
+  if (heading && entries.length === 0) return parts.length > 0 ? [heading] : []
+  const rest = texts.filter((text) => !labelledEntry(text)).map((text) => splitLabel(text)?.[0] ?? text)
   const isDateOrZone = (text: string): boolean =>
     text.split(' ').length < 9 && (dayIn(text) ?? zoneIn(text)) !== undefined
-  return [...lines, ...rest.filter((text) => !READ_ELSEWHERE.test(text) && !isDateOrZone(text))]
+  return [...entries, ...rest.filter((text) => !READ_ELSEWHERE.test(text) && !isDateOrZone(text))]
 }
 
 function readSection(section: KnownSection): Found[] {
@@ -344,7 +352,7 @@ export function readPostmortem(text: string, isKnown = false, name = ''): Postmo
   const found: Found[] = [
     ...(title ? [{ kind: 'title' as const, text: title }] : []),
     ...[...fields].flatMap(([key, value]): Found[] =>
-      READ_ELSEWHERE.test(key) || !value ? [] : [labelledLine(`${key.replaceAll('_', ' ')}: ${value}`) ?? key],
+      READ_ELSEWHERE.test(key) || !value ? [] : [labelledEntry(`${key.replaceAll('_', ' ')}: ${value}`) ?? key],
     ),
     // A section that stands in for the timeline isn't left out.
     ...sections.flatMap((each) => readSection(each).filter((found) => typeof found !== 'string' || !isTimed.has(each))),
@@ -361,12 +369,12 @@ export function readPostmortem(text: string, isKnown = false, name = ''): Postmo
       ...passages,
       ...untimed.map((each) => ({ text: each, isSummary: false })),
       ...ofPage
-        .filter((each) => labelledLine(each)?.kind === 'impact')
+        .filter((each) => labelledEntry(each)?.kind === 'impact')
         .map((each) => ({ text: each, isSummary: true })),
     ],
     ...(events && day && /\d/.test(day) && { borrowedDay: day }),
     incidentFields: incidentFieldsIn(labelled, SEVERITY.exec(opening)?.[1] ?? fields.get('severity')),
-    lines: found.filter((each) => typeof each !== 'string').filter((line) => !saysNothing(line.text)),
+    entries: found.filter((each) => typeof each !== 'string').filter((entry) => !saysNothing(entry.text)),
     skipped: [...new Set(found.filter((each) => typeof each === 'string').map(plainText))].filter(
       (each) => !saysNothing(each),
     ),

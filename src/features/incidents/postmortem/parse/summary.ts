@@ -2,13 +2,13 @@
 
 import { daysMeant } from '../../../../values/day.ts'
 import { dayIn, stampsIn } from '../../../../values/stamps.ts'
-import { kindOfLabel, type LineKind } from '../../../record/line-kinds.ts'
+import { type EntryKind, kindOfLabel } from '../../../record/entry-kinds.ts'
 import { cuesOf, END, isDetectionField, START } from '../../timeline/cues.ts'
 import { type Section, type SectionPart, splitLabel, splitParts, unescapeMarkdown } from './sections.ts'
-import { type Passage, summariesOf } from './stated-share.ts'
+import { type Passage, summariesOf } from './stated-impact.ts'
 
 export interface KnownSection extends Section {
-  readonly kind: LineKind | undefined
+  readonly kind: EntryKind | undefined
   /** Its heading is an action, whose owner or due day stands below it. */
   readonly isAction: boolean
   /** Its heading and those of the sections that it's part of, innermost first. */

@@ -1,0 +1,178 @@
+// Reads a watched channel or thread from a time on, with its snippets, emails and topic changes.
+
+import { type Attached, isProseFile, withAttached } from '../../src/core/platform/attached-text.ts'
+import { withinLimit } from '../../src/core/platform/channel-source.ts'
+import { type History, isBlank, MOST_MESSAGES, readPages, type ThreadMessage } from '../../src/core/platform/history.ts'
+import type { ChannelHistory, ThreadActivity } from '../../src/core/platform/watching.ts'
+import { DAY_MS } from '../../src/values/time.ts'
+import { reasonOf } from './errors.ts'
+import { downloadFiles } from './files.ts'
+import {
+  createMessageDecoder,
+  fetchReplies,
+  isWrittenMessage,
+  LARGEST_PAGE,
+  msOf,
+  type Reader,
+  type SlackMessage,
+  threadsIn,
+  tsOf,
+} from './history.ts'
+import { messageUrl, WRITTEN } from './markup.ts'
+import type { SlackFile } from './receive.ts'
+
+/** The most that conversations.history takes. */
+const PAGE = LARGEST_PAGE - 1
+/** How far back the free plan shows messages. Slack's answer only says that it hides some. */
+const FREE_PLAN_DAYS = 90
+/** A search that has rested for longer begins again. */
+const RESUME_MS = 60 * 60_000
+/** Incident tools keep the state in the channel's topic. */
+const WATCHED = [...WRITTEN, 'channel_topic', 'channel_purpose', 'group_topic', 'group_purpose']
+
+/** How far earlier reads of a channel got, in epoch milliseconds and without any words. Losing it only costs requests. */
+export interface Progress {
+  readonly bookmarks: Set<number>
+  /** An unfinished search for lost events, with each thread's last message. `at` is by the monotonic clock. */
+  search?: { readonly reached: number; readonly found: ReadonlyMap<string, number>; readonly at: number } | undefined
+}
+
+export const isWatchedMessage = (message: SlackMessage, reader: Pick<Reader, 'context'>): boolean =>
+  isWrittenMessage(message, reader, WATCHED)
+
+interface SharedFile extends SlackFile {
+  readonly mode?: string
+  readonly title?: string
+  readonly preview?: string
+  /** Of an email. */
+  readonly subject?: string
+  readonly plain_text?: string
+  readonly preview_plain_text?: string
+}
+
+function toAttached(file: SharedFile, { client }: Reader): Attached | [] {
+  const { mode, title = file.name ?? '' } = file
+  const mimetype = file.mimetype ?? ''
+  if (mode === 'tombstone' || mimetype.startsWith('image/')) return []
+  if (mode === 'email')
+    return { kind: 'Email', title: file.subject ?? title, text: file.plain_text ?? file.preview_plain_text ?? '' }
+  if (mimetype === 'application/vnd.slack-docs') return { kind: 'canvas', title, text: '' }
+  const isText = mode === 'snippet' || mimetype.startsWith('text/')
+  if (!isText || !isProseFile(file.name ?? '')) return { kind: 'file', title, text: '' }
+  const preview = file.preview ?? ''
+  const whole = { size: file.size ?? 0, download: async () => (await downloadFiles(client, [file]))[0] }
+  return { kind: 'Snippet', title, text: preview, ...(Buffer.byteLength(preview) < whole.size && { whole }) }
+}
+
+function createDecoder(reader: Reader, channel: string, thread: string) {
+  const decode = createMessageDecoder(reader, (ts) => messageUrl(undefined, channel, ts, thread))
+  return async (all: readonly SlackMessage[]): Promise<ThreadMessage[]> => {
+    const messages: ThreadMessage[] = []
+    for (const message of all.filter((each) => isWatchedMessage(each, reader))) {
+      const files = ((message.files ?? []) as SharedFile[]).flatMap((file) => toAttached(file, reader))
+      const decoded = await decode(message)
+      messages.push(decoded.isOutsider ? decoded : await withAttached(decoded, files, Temporal.Now.instant()))
+    }
+    return messages.filter((message) => !isBlank(message))
+  }
+}
+
+/** Slack leaves out the message at `oldest`. */
+const oldestFor = (from: number): string => tsOf(Math.max(0, from - 1))
+
+interface TopLevelPage {
+  /** The latest first. */
+  readonly messages: readonly SlackMessage[]
+  /** The time of its oldest message, if more are to come. */
+  readonly reached: number | undefined
+  /** The workspace is on the free plan, and has older messages than that shows. */
+  readonly isLimited: boolean
+}
+
+/** The top level between two times, both included, with the latest first. */
+async function* pagesBack(
+  { client, limit }: Reader,
+  channel: string,
+  from: number,
+  to = Temporal.Now.instant().epochMilliseconds + DAY_MS,
+): AsyncGenerator<TopLevelPage> {
+  const request = { channel, limit: PAGE, oldest: oldestFor(from), latest: tsOf(to + 1) }
+  let cursor: string | undefined
+  do {
+    await limit.takeUnasked('history')
+    const page = await client.conversations.history({ ...request, ...(cursor && { cursor }) })
+    const all = (page.messages ?? []) as readonly SlackMessage[]
+    cursor = page.response_metadata?.next_cursor || undefined
+    limit.notePage(all.length, cursor !== undefined)
+    const messages = all.filter(({ ts }) => msOf(ts) >= from).sort((a, b) => Number(b.ts) - Number(a.ts))
+    const last = cursor ? messages.at(-1) : undefined
+    yield { messages, reached: last && msOf(last.ts), isLimited: 'is_limited' in page && page.is_limited === true }
+  } while (cursor)
+}
+
+/**
+ * See `ChannelSource.read`. Slack only pages backwards, so the first read of a long backlog has to pass all of it. It leaves a bookmark
+ * at each page, even if a rate limit ends it. Later reads begin two bookmarks ahead, or one if they only get one page.
+ */
+export async function readTopLevel(
+  reader: Reader,
+  channel: string,
+  from: number,
+  { bookmarks }: Progress,
+): Promise<ChannelHistory> {
+  const ahead = [...bookmarks].filter((at) => at > from).sort((a, b) => a - b)
+  const to = ahead[reader.limit.hasFewReads() ? 0 : 1]
+  let oldest: SlackMessage[] = []
+  let count = 0
+  let hiddenUntil: number | undefined
+  for await (const { messages, reached, isLimited } of pagesBack(reader, channel, from, to)) {
+    const isPageFurther = (count % PAGE) + messages.length >= PAGE || reader.limit.hasFewReads()
+    if (reached && isPageFurther) bookmarks.add(reached)
+    if (isLimited) hiddenUntil = Temporal.Now.instant().epochMilliseconds - FREE_PLAN_DAYS * DAY_MS
+    count += messages.length
+    oldest = [...messages.toReversed(), ...oldest].slice(0, MOST_MESSAGES)
+  }
+  const cutAt = count > oldest.length ? msOf(oldest.at(-1)?.ts ?? '0') : to
+  const threads = threadsIn(oldest, reader).map(({ id, lastAt }) => ({ thread: id, lastAt }))
+  return { messages: await createDecoder(reader, channel, '')(oldest), cutAt, threads, hiddenUntil }
+}
+
+/** See `ChannelSource.read`. */
+export async function readReplies(reader: Reader, channel: string, thread: string, from: number): Promise<History> {
+  const decode = createDecoder(reader, channel, thread)
+  const history = readPages(async (cursor) => {
+    await reader.limit.takeUnasked('replies')
+    const request = { channel, ts: thread, limit: LARGEST_PAGE, oldest: oldestFor(from), ...(cursor && { cursor }) }
+    const page = await fetchReplies(reader, request)
+    const all = ((page.messages ?? []) as readonly SlackMessage[]).filter(({ ts }) => !cursor || ts !== thread)
+    reader.limit.notePage(all.length, Boolean(page.response_metadata?.next_cursor))
+    return {
+      messages: await decode(all.filter(({ ts }) => msOf(ts) >= from)),
+      count: all.length,
+      lastAt: Math.max(from, msOf(all.at(-1)?.ts ?? '0')),
+      next: page.response_metadata?.next_cursor || undefined,
+    }
+  })
+  return history.then(withinLimit, (error: unknown) =>
+    reasonOf(error) === 'thread_not_found' ? { messages: [] } : Promise.reject(error),
+  )
+}
+
+/** See `ChannelSource.activity`. With one page a minute, it goes on where the rate limit ended its last try. */
+export async function readActivity(
+  reader: Reader,
+  channel: string,
+  from: number,
+  progress: Progress,
+): Promise<ThreadActivity[]> {
+  const { search } = progress
+  const goesOn = search && search.reached >= from && performance.now() - search.at < RESUME_MS
+  const found = new Map(goesOn ? search.found : [])
+  for await (const { messages, reached } of pagesBack(reader, channel, from, goesOn ? search.reached : undefined)) {
+    const latest = messages.find((each) => isWatchedMessage(each, reader))
+    if (latest && !found.has('')) found.set('', msOf(latest.ts))
+    for (const { id, lastAt } of threadsIn(messages, reader)) found.set(id, lastAt)
+    progress.search = reached && reader.limit.hasFewReads() ? { reached, found, at: performance.now() } : undefined
+  }
+  return [...found].map(([thread, lastAt]) => ({ thread, lastAt })).sort((a, b) => Number(a.thread) - Number(b.thread))
+}

@@ -1,0 +1,181 @@
+// /slo catch-up: has the model read a thread and keeps what the review lacks. What it finds in a transcript waits for a press.
+
+import { isMember } from '../../core/access/checks.ts'
+import { type Call, sloCall } from '../../core/call.ts'
+import type { Context } from '../../core/context.ts'
+import type { Candidate } from '../../core/grammar/candidate.ts'
+import { optional } from '../../core/option.ts'
+import { cannotRead, type History, isBlank, MOST_MESSAGES } from '../../core/platform/history.ts'
+import { groupBySize } from '../../core/replies/plain-text.ts'
+import { buttons, type Reply, text } from '../../core/reply.ts'
+import type { Model } from '../../core/services/model.ts'
+import { subcommand } from '../../core/subcommand.ts'
+import { findingEdits } from '../../features/incidents/findings/save.ts'
+import { openReader } from '../../features/record/reader.ts'
+import { newId } from '../../features/record/rows.ts'
+import { words } from '../../features/slos/options.ts'
+import { maskSecrets } from '../../lib/format/secrets.ts'
+import { Refusal } from '../../lib/refusal.ts'
+import type { Ms } from '../../store/schema.ts'
+import { storedUploads } from '../../store/uploads.ts'
+import { clockOf } from '../../values/asker-zone.ts'
+import { catchUpAnswer } from './catch-up-answer.ts'
+import { toFindings } from './keep-reading.ts'
+import { keptReply, proposalReply } from './proposal.ts'
+import { toSaid } from './reading/read.ts'
+import { roomForItems, sizeForModel } from './reading/request.ts'
+import {
+  findInMessages,
+  keepFound,
+  keepsMembersWords,
+  loadThreadSetting,
+  openThreadReader,
+  type Rules,
+  toOverheard,
+  visiblePartOf,
+} from './thread-setting.ts'
+import { readTranscript } from './transcript.ts'
+
+/** Nothing of a transcript is saved before a press, so all its words may be proposed. */
+const PROPOSING: Rules = { isFresh: () => true, isDirect: () => false, keepsWords: () => true }
+
+function needModel({ model }: Context): Model {
+  if (model) return model
+  throw cannotRead(
+    'I need a language model to catch up, and have none here. Use Add to review on a message, or tell me yourself.',
+  )
+}
+
+interface Source {
+  readonly history: History
+  readonly isTranscript: boolean
+  /** Gives the call that reads what comes after a time. */
+  readOn(until: Ms): Promise<Call>
+}
+
+async function catchUpOn({ history, isTranscript, readOn }: Source, after: Ms, context: Context): Promise<Reply> {
+  const model = needModel(context)
+  const all = history.messages.filter((each) => each.at > after && !isBlank(each)).slice(0, MOST_MESSAGES)
+  const [fitting = []] = groupBySize(all, roomForItems(model), (message) => sizeForModel([message]))
+  const until = fitting.at(-1)?.at ?? after
+  const part = all.filter(({ at }) => at <= until)
+  const before = history.messages.filter(({ at }) => at <= after)
+  const split = isTranscript ? toSaid : toOverheard
+  const messages = { fresh: await split(part, context), earlier: await split(before, context) }
+  const rules = isTranscript ? PROPOSING : { ...PROPOSING, keepsWords: keepsMembersWords(messages) }
+  const toRead = { ...messages, rules }
+  const [turn, isMembers] = await Promise.all([openReader(context), isMember(context.asker)])
+  const reading = isMembers ? await openThreadReader(context) : turn
+  const read = await findInMessages(toRead, model, reading)
+  if (!read)
+    throw new Refusal('not-now', "The language model isn't answering, so I couldn't read that. Try again in a minute.")
+
+  const hasMore = history.cutAt !== undefined || history.messages.some(({ at }) => at > until)
+  const progress = { history, count: part.length, next: hasMore && part.length > 0 ? await readOn(until) : undefined }
+  if (isMembers && !isTranscript) {
+    const { change } = await keepFound(read, toRead, reading, { beginsReview: true })
+    return keptReply(visiblePartOf(change, turn), progress, turn)
+  }
+  const setting = await loadThreadSetting(reading, toRead)
+  const { findings } = toFindings(read, setting, { review: setting.own?.review.id })
+  return proposalReply(await findingEdits(findings, turn, { isReading: true }), progress, turn)
+}
+
+async function ofThread(after: Ms, context: Context): Promise<Reply> {
+  const { asker, messageReader } = context
+  needModel(context)
+  if (!asker.history) throw needsTranscript()
+  if (!messageReader?.readsThreads)
+    throw cannotRead(
+      'Reading threads is off, so I only see messages that mention me. Whoever runs me can turn it on with NINES_READ_THREADS=questions. Until then, paste the messages under “catch up”, or use Add to review on them.',
+    )
+  const readOn = async (until: Ms): Promise<Call> => sloCall('catch-up', { after: `${until}` })
+  return catchUpOn({ history: await asker.history(after), isTranscript: false, readOn }, after, context)
+}
+
+const needsTranscript = (): Refusal =>
+  cannotRead(
+    'I need a transcript with lines like “[14:02] Mia: errors are up”. Paste it under “catch up”, or attach it.',
+  )
+
+async function loadTranscript(texts: readonly string[], context: Context): Promise<History> {
+  const clock = await clockOf(context)
+  const all = texts.map((each) => readTranscript(each, clock, context.messageReader?.readExport))
+  const messages = all.flatMap((each) => each.messages).sort((a, b) => a.at - b.at)
+  if (messages.length === 0) throw needsTranscript()
+  return { messages, taken: [...new Set(all.flatMap(({ taken = [] }) => taken))] }
+}
+
+/** Keeps a transcript for a day, and resolves to its id. */
+async function hold(history: History, { asker: { workspace, place, now }, store }: Context): Promise<string> {
+  const id = newId()
+  // Each text is masked by itself, because JSON's escapes would hide where a secret begins and ends.
+  const text = JSON.stringify(history, (_, value) => (typeof value === 'string' ? maskSecrets(value) : value))
+  await (await store())
+    .use(storedUploads)
+    .hold({ workspace, place, id: `transcript/${id}`, at: now.epochMilliseconds, text })
+  return id
+}
+
+async function ofHeld(upload: string, after: Ms, context: Context): Promise<Reply> {
+  const { workspace, place, now } = context.asker
+  const held = await (await context.store())
+    .use(storedUploads)
+    .held({ workspace, place, id: `transcript/${upload}` }, now.epochMilliseconds)
+  if (!held) throw new Refusal('unknown-button', 'I only keep a transcript for a day. Send it again.')
+  const readOn = async (until: Ms): Promise<Call> => sloCall('catch-up', { upload, after: `${until}` })
+  return catchUpOn({ history: JSON.parse(held), isTranscript: true, readOn }, after, context)
+}
+
+/** A file only goes to the model after a press. */
+async function offerToRead(context: Context): Promise<Reply> {
+  const { name } = needModel(context)
+  const history = await loadTranscript(
+    context.files.map(({ text }) => text),
+    context,
+  )
+  const button = context.button('Read with the model', sloCall('catch-up', { upload: await hold(history, context) }))
+  const question = `Should I send this transcript to the language model (${name}), and propose what it finds?`
+  const answer = { type: 'catch-up', read: 0, by: 'model', proposals: [], changes: [] } as Reply['answer']
+  return { blocks: [text(question), ...buttons([button])], answer }
+}
+
+async function ofPasted(pasted: string, context: Context): Promise<Reply> {
+  const history = await loadTranscript([pasted], context)
+  const readOn = async (until: Ms): Promise<Call> =>
+    sloCall('catch-up', { upload: await hold(history, context), after: `${until}` })
+  return catchUpOn({ history, isTranscript: true, readOn }, 0, context)
+}
+
+export const catchUp = subcommand({
+  about: 'Read this thread, and add what its review lacks',
+  options: {},
+  plumbing: {
+    after: optional(words('time', 'a time'), 'The last message that was read'),
+    upload: optional(words('upload', 'the id of a file'), 'A transcript that was kept'),
+    pasted: optional(words('text', 'a transcript'), 'A transcript that was pasted'),
+  },
+  example: '/slo catch-up',
+  readsFiles: true,
+  asksModel: true,
+  job: 'Review',
+  answers: [catchUpAnswer],
+  run({ after = '0', upload, pasted }, context): Promise<Reply> {
+    if (upload) return ofHeld(upload, Number(after), context)
+    if (pasted) return ofPasted(pasted, context)
+    return context.files.length > 0 ? offerToRead(context) : ofThread(Number(after), context)
+  },
+})
+
+const ASKS =
+  /^(?:please |(?:can|could) you )?catch[ -]up(?: on (?:this|the|that)(?: \w+)?)?(?:,? please)?[.!?:]*[ \t]*(?:\n|$)/i
+
+/** The router's step for "catch up", with any transcript below it. */
+export function readCatchUp(message: string): Candidate | undefined {
+  const [asked] = ASKS.exec(message) ?? []
+  if (asked === undefined) return undefined
+  const pasted = message.slice(asked.length).trim()
+  return { call: sloCall('catch-up', { pasted }) }
+}
+
+export const asksToCatchUp = (message: string): boolean => ASKS.test(message) || /^\/\S+ catch-up\b/.test(message)

@@ -1,0 +1,134 @@
+// Shows what catching up has added to the record, or what it would add with the button that saves exactly that.
+
+import type { z } from 'zod'
+import type { Call } from '../../core/call.ts'
+import type { History } from '../../core/platform/history.ts'
+import { offersOf } from '../../core/refusals.ts'
+import { buttons, compact, link, list, type Reply, spans, type Text, text } from '../../core/reply.ts'
+import { verbOf } from '../../features/incidents/entries/confirmation.ts'
+import { actionState, ownersJson } from '../../features/incidents/entries/json.ts'
+import { askFirst, type Change, undoCall } from '../../features/record/change.ts'
+import { editsOf, type Turn } from '../../features/record/confirmation.ts'
+import { figuresText, incidentName, serviceOf } from '../../features/record/describe.ts'
+import { FIELDS } from '../../features/record/entry-kinds.ts'
+import { plural } from '../../lib/format/numbers.ts'
+import { capitalized, listText } from '../../lib/format/text.ts'
+import { sourcesOf } from '../../store/entry-sources.ts'
+import { fieldFacts } from '../../store/incident-fields.ts'
+import type { Edit, Entry } from '../../store/record.ts'
+import { clockText, isoText } from '../../values/time-text.ts'
+import type { catchUpAnswer } from './catch-up-answer.ts'
+
+export interface Progress {
+  readonly history: History
+  /** How many of its messages were read. */
+  readonly count: number
+  /** Reads the rest, if there's any. */
+  readonly next: Call | undefined
+}
+
+const isNewEntry = ({ kind, before, after }: Edit): boolean =>
+  kind === 'line' && !before && after !== null && !FIELDS.includes(after.kind)
+
+function entryChange({ before, after }: Edit<'line'>, { clock }: Turn): string | undefined {
+  if (after?.kind === 'title') return `Title: ${after.text}`
+  if (after?.kind === 'repeats') return `It repeats ${after.text}`
+  if (after?.kind === 'detected') return `Detected at ${clockText(after.happenedAt ?? 0, clock.zone)}`
+  if (!before || !after) return undefined
+  const verb = verbOf({ kind: 'line', before, after })
+  return `${verb === 'Closed' ? 'Done' : verb}: ${after.text}`
+}
+
+function incidentChange({ before, after }: Edit<'incident'>, turn: Turn): string | undefined {
+  if (!after) return undefined
+  const figures = [figuresText(after, turn.clock), ...fieldFacts(after)].join(', ')
+  if (!before) return `Outage${serviceOf(after, turn) && ` on ${serviceOf(after, turn)}`}: ${figures}`
+  return `${incidentName(before, turn)}: ${after.isRemoved ? 'no outage after all' : figures}`
+}
+
+/** All but the new entries, in words. */
+function changeTexts(edits: readonly Edit[], turn: Turn): string[] {
+  return compact([
+    ...editsOf('incident', { edits }).map((edit) => incidentChange(edit, turn)),
+    ...editsOf('news', { edits }).map(
+      ({ after }) => after && `Other figures, unconfirmed: ${figuresText(after, turn.clock)}`,
+    ),
+    ...editsOf('line', { edits }).map((edit) => entryChange(edit, turn)),
+  ])
+}
+
+function entryRow(entry: Entry, turn: Turn): Text {
+  const { kind, author, happenedAt, link: url } = entry
+  const time = kind === 'timeline' && happenedAt !== null && `${clockText(happenedAt, turn.clock.zone)} `
+  const state = kind === 'action' && actionState(entry, turn)
+  const label = capitalized(kind.replace('-', ' '))
+  return spans(url ? link(label, url) : label, ': ', time, entry.text, state && ` (${state})`, author && ` – ${author}`)
+}
+
+function proposalJson(entry: Entry): z.infer<typeof catchUpAnswer>['proposals'][number] {
+  const { kind, text, author, happenedAt, link, owner, due, addedAt } = entry
+  const at = isoText(happenedAt ?? sourcesOf(entry)[0]?.at ?? addedAt)
+  return {
+    kind,
+    text,
+    author: author ?? '',
+    at,
+    ticked: true,
+    ...(link && { link }),
+    ...ownersJson({ owner }),
+    ...(due && { due }),
+  }
+}
+
+function summaryOf(edits: readonly Edit[], { history, count, next }: Progress, turn: Turn) {
+  const entries = edits.filter(isNewEntry).map(({ after }) => after as Entry)
+  const changes = changeTexts(edits, turn)
+  const answer: z.infer<typeof catchUpAnswer> = {
+    type: 'catch-up',
+    read: count,
+    by: 'model',
+    proposals: entries.map(proposalJson),
+    changes,
+  }
+  return {
+    answer,
+    lead: `I read ${plural(count, 'message')}${next || history.isPart ? ", which isn't all of them" : ''}`,
+    items: list([...changes.map((each) => spans(each)), ...entries.map((entry) => entryRow(entry, turn))]),
+    more: next && turn.context.button('Read on', next),
+  }
+}
+
+function nothingNewReply(progress: Progress, turn: Turn): Reply {
+  const { lead, more, answer } = summaryOf([], progress, turn)
+  return { blocks: [text(`${lead}, and found nothing new for the review.`), ...buttons([more])], answer }
+}
+
+export function keptReply(change: Change | undefined, progress: Progress, turn: Turn): Reply {
+  if (!change) return nothingNewReply(progress, turn)
+  const { lead, items, more, answer } = summaryOf(change.edits, progress, turn)
+  const undo = undoCall(change)
+  const review = [...editsOf('incident', change), ...editsOf('line', change)][0]?.after?.review
+  const words = text(`${lead}, and kept this. It logs nothing.`)
+  return {
+    public: true,
+    blocks: [words, items, ...buttons([turn.context.button('Undo', undo), more])],
+    answer,
+    thread: { undo, ...(review && { review }) },
+  }
+}
+
+export async function proposalReply(edits: readonly Edit[], progress: Progress, turn: Turn): Promise<Reply> {
+  if (edits.length === 0) return nothingNewReply(progress, turn)
+  const { lead, items, more, answer } = summaryOf(edits, progress, turn)
+  const waiting = await askFirst({ edits, summary: 'keep what I found in that discussion', purpose: 'reading' }, turn)
+  const { understood } = offersOf(waiting)
+  const keep = understood && turn.context.answerButton('Keep all', understood.call)
+  const { taken = [] } = progress.history
+  const readings =
+    taken.length > 0 && ` I took ${listText(taken)}. If that's wrong, write it out in the transcript and send it again.`
+  return {
+    public: true,
+    blocks: [text(`${lead}. Should I keep this? It logs nothing.`, readings), items, ...buttons([keep, more])],
+    answer,
+  }
+}

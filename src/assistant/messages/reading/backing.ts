@@ -1,0 +1,203 @@
+// Checks that each value which a language model gives for an outage comes from the record or from people's messages.
+//
+// It can't tell whether a value has the right role. That's why the Log button shows what was counted.
+
+import type { ThreadMessage } from '../../../core/platform/history.ts'
+import { compact } from '../../../core/reply.ts'
+import { saysAllFailed, withoutNames } from '../../../features/incidents/log/extent.ts'
+import { spellOf } from '../../../features/record/size.ts'
+import { inDays, readWindow } from '../../../features/slos/definition.ts'
+import { unlessRefused } from '../../../lib/refusal.ts'
+import type { Figures, Phase } from '../../../store/record.ts'
+import type { Ms } from '../../../store/schema.ts'
+import { dayOf, todayOf } from '../../../values/day.ts'
+import { clockTimesOf, daysInMessage, lowerEndsIn, typedSecondsOf, valuesInMessage } from '../../../values/messages.ts'
+import { scan } from '../../../values/scan/scan.ts'
+import { DAY_MS, dateOf, localOf, MINUTE_MS } from '../../../values/time.ts'
+import { clockText } from '../../../values/time-text.ts'
+import type { Clock } from '../../../values/types.ts'
+import { sharesIn } from '../../check/shares.ts'
+import type { Said, Value } from './items.ts'
+import { percentOf } from './phases.ts'
+
+const HALF_DAY = 720
+/** Of a longer message only this much is searched for values. It's a log, whose times are found as they're written. */
+export const LONGEST_SCANNED = 2000
+
+const wordsOf = ({ text, forwarded = '' }: ThreadMessage): string => `${text}\n${forwarded}`
+const scannedOf = (message: ThreadMessage): string => wordsOf(message).slice(0, LONGEST_SCANNED)
+const valuesIn = (message: ThreadMessage) => valuesInMessage(scannedOf(message))
+
+interface Objective {
+  readonly target?: string | number | undefined
+  readonly window?: string | undefined
+}
+
+/** Whether a message has this time of day. One without a zone may be on the team's clock, or a machine's. */
+export function isTypedIn(at: Ms, messages: readonly ThreadMessage[], { zone }: Pick<Clock, 'zone'>): boolean {
+  const times = messages.flatMap(valuesIn).flatMap(clockTimesOf)
+  return times.some((time) =>
+    (time.zone ? [time.zone] : [zone, 'UTC']).some((each) => {
+      const { hour, minute } = localOf(at, each)
+      const gap = Math.abs(60 * hour + minute - Math.floor(time.minutes))
+      return time.mayBePm ? gap % HALF_DAY === 0 : gap === 0
+    }),
+  )
+}
+
+/** Undefined for "tomorrow", and for words that fit two days, such as "3/11". */
+function pastDateOf(day: string, clock: Clock): string | undefined {
+  const date = dayOf(day, clock)
+  return date && Temporal.PlainDate.compare(date, todayOf(clock)) <= 0 ? date.toString() : undefined
+}
+
+/** The days that a message names, as dates. One that could be any, such as "last week", is undefined. */
+function daysNamedIn(message: ThreadMessage, zone: string): (string | undefined)[] {
+  const clock = { now: Temporal.Instant.fromEpochMilliseconds(message.at), zone }
+  const isVague =
+    valuesIn(message).some((value) => 1000 * (typedSecondsOf(value) ?? 0) >= DAY_MS) ||
+    scan(scannedOf(message)).some(({ kind }) => kind === 'period')
+  const named = daysInMessage(scannedOf(message)).map(({ day }) => pastDateOf(day, clock))
+  return isVague ? [undefined] : named
+}
+
+/**
+ * Whether an outage may have begun on that day: a message names it, or people wrote then. Messages after the last one that
+ * has its time of day don't count, or a question on Monday would move Friday's outage.
+ */
+function isOnKnownDay(at: Ms, messages: readonly ThreadMessage[], zone: string): boolean {
+  const typedAt = messages.flatMap((message) => (isTypedIn(at, [message], { zone }) ? message.at : []))
+  const until = typedAt.length > 0 ? Math.max(...typedAt) : Infinity
+  if (messages.some((each) => each.at <= until && at > each.at - DAY_MS && at < each.at + DAY_MS / 2)) return true
+  // "Thursday night" goes on after midnight.
+  const dates = [at, at - DAY_MS / 4].flatMap((each) => [zone, 'UTC'].map((one) => `${dateOf(each, one)}`))
+  return messages.some(
+    (message) =>
+      dates.some((date) => wordsOf(message).includes(date)) ||
+      daysNamedIn(message, zone).some((day) => day === undefined || dates.includes(day)),
+  )
+}
+
+/** Any language has loose words for the last few days, and a date without its year means one of the last months. */
+const NEEDS = { dateAfterMs: 7 * DAY_MS, yearAfterMs: 330 * DAY_MS }
+
+/**
+ * False for a time long before its messages that nothing in them points to. A wrong month or year would take an outage out of its window.
+ * @param own the messages that the outage rests on
+ */
+export function mayBeThatOld(
+  at: Ms,
+  own: readonly Said[],
+  messages: readonly Said[],
+  known: Figures | undefined,
+  { zone }: Clock,
+): boolean {
+  const recorded = (known?.phases ?? []).map((phase) => spellOf(phase).from)
+  const age = Math.min(...own.map((message) => message.at), ...recorded) - at
+  if (age < NEEDS.dateAfterMs) return true
+  const { year, day } = dateOf(at, zone)
+  const says = (said: readonly Said[], pattern: string): boolean =>
+    said.some((each) => new RegExp(pattern, 'i').test(wordsOf(each)))
+  if (age > NEEDS.yearAfterMs) return says(messages, `${year}|last year|years? ago`)
+  // The day's number alone is enough, as in "am 3. März", unless it's a part of a time or a share.
+  return says(own, `(?<![\\d:])0?${day}(?![\\d:%])`) || isOnKnownDay(at, messages, zone)
+}
+
+const wholeDays = (seconds: number): number => Math.round((seconds * 1000) / DAY_MS)
+
+/** A calendar month and 30 days count as the same here, since people rarely say which they mean. */
+const daysOf = (window: string): number =>
+  wholeDays(scan(unlessRefused(() => readWindow(inDays(window))) ?? '')[0]?.value ?? Number.NaN)
+
+/** Names a target or a window that neither the thread nor one of the known objectives has. */
+export function findUnbackedObjective(
+  given: Objective,
+  known: readonly Objective[],
+  messages: readonly ThreadMessage[],
+) {
+  const texts = messages.map(wordsOf)
+  const { nines = [], length = [] } = Object.groupBy(
+    texts.flatMap((text) => scan(text.slice(0, LONGEST_SCANNED))),
+    ({ kind }) => kind,
+  )
+  const numbers = texts.flatMap((text) => text.replaceAll(',', '.').match(/\d+(?:\.\d+)?/g) ?? [])
+  const inWords = nines.map(({ value }) => (100 * value).toPrecision(12))
+  const targets = [...numbers, ...inWords, ...known.map(({ target }) => target)].map(Number)
+  const windows = [
+    ...known.map(({ window }) => daysOf(window ?? '')),
+    ...length.map(({ value }) => wholeDays(value)),
+    30,
+  ]
+  const { target, window } = given
+  return compact([
+    target !== undefined && !targets.includes(Number(target)) && `${target}%`,
+    window && !windows.includes(daysOf(window)) && window,
+  ])
+}
+
+export const valuesOf = (phases: readonly Phase[]): Value[] =>
+  phases.flatMap((phase) =>
+    compact<Value>([
+      ...(phase.kind === 'timed' ? [phase.start, phase.end].map((amount) => ({ kind: 'time' as const, amount })) : []),
+      phase.kind === 'untimed' && phase.length !== null && { kind: 'length', amount: phase.length },
+      phase.share && { kind: 'share', amount: percentOf(phase.share) },
+    ]),
+  )
+
+/** The model writes whole minutes. "33%" stands for a third, but "30%" doesn't. */
+export function isSameValue(given: Value, { kind, amount }: Value): boolean {
+  const leeway = { time: MINUTE_MS - 1, length: 0, share: Number.isInteger(amount) ? 0.5 : 0.05 }[kind]
+  return given.kind === kind && Math.abs(given.amount - amount) <= leeway
+}
+
+export interface Surroundings {
+  readonly clock: Clock
+  readonly slos: readonly string[]
+}
+
+/** A share may be typed in any spelling, be the rest of one, or the quotient of two counts. "Down" states 100%. */
+function amountsIn(message: ThreadMessage, slos: readonly string[]): Value[] {
+  const text = scannedOf(message)
+  const lengths = compact([...valuesIn(message), ...lowerEndsIn(text)].map(typedSecondsOf))
+  const hasAllFailed = /\b100 ?%/.test(text) || saysAllFailed([withoutNames(text, slos)])
+  return [
+    ...lengths.map((seconds): Value => ({ kind: 'length', amount: Math.round(1000 * seconds) })),
+    ...[...sharesIn(text), ...(hasAllFailed ? [1] : [])].map((part): Value => ({ kind: 'share', amount: 100 * part })),
+  ]
+}
+
+/**
+ * Returns a test of whether a value is known or in the messages. A time may also be a message's own, or a typed length away from another.
+ * @param since a message's own time only counts if it's later than this
+ */
+export function backingOf(
+  messages: readonly ThreadMessage[],
+  known: readonly Value[],
+  { clock, slos }: Surroundings,
+  since: Ms = 0,
+): (value: Value) => boolean {
+  const written = messages.flatMap(({ at, editedAt = at }) => [at, editedAt]).filter((at) => at > since)
+  const typed = messages.flatMap((message) => amountsIn(message, slos))
+  const given = [...known, ...typed, ...written.map((amount): Value => ({ kind: 'time', amount }))]
+  const has = (value: Value): boolean => given.some((each) => isSameValue(each, value))
+  const hasTime = (amount: Ms): boolean => has({ kind: 'time', amount }) || isTypedIn(amount, messages, clock)
+  const isInLog = (at: Ms): boolean =>
+    messages.some((message) => [clock.zone, 'UTC'].some((zone) => wordsOf(message).includes(`${clockText(at, zone)}:`)))
+  const lengths = new Set(typed.flatMap(({ kind, amount }) => (kind === 'length' && amount >= MINUTE_MS ? amount : [])))
+  return (value) => {
+    const { kind, amount } = value
+    if (kind !== 'time') return has(value)
+    const isLengthAway = (length: Ms): boolean => hasTime(amount - length) || hasTime(amount + length)
+    return hasTime(amount) || isInLog(amount) || lengths.values().some(isLengthAway)
+  }
+}
+
+/** In any spelling, such as "21k". */
+export const hasCount = (count: string, messages: readonly ThreadMessage[]): boolean =>
+  messages.some((message) => scan(scannedOf(message)).some(({ value }) => value === Number(count)))
+
+/** Whether a share is written as "120 of 400", and the messages have both counts. */
+export function hasQuotient(written: string, messages: readonly ThreadMessage[]): boolean {
+  const counts = /^([\d.]+)(?:\/| of )([\d.]+)$/.exec(written.replaceAll(',', ''))?.slice(1)
+  return counts?.every((count) => hasCount(count, messages)) === true
+}

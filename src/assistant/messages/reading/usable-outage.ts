@@ -1,0 +1,170 @@
+// Turns an outage that a model has written into a finding. A slip never drops it: the value becomes unknown, and is noted as a problem.
+
+import { isDeepStrictEqual } from 'node:util'
+import { hasMention } from '../../../lib/format/mentions.ts'
+import { oneLine } from '../../../lib/format/text.ts'
+import { unlessRefused } from '../../../lib/refusal.ts'
+import { type FieldKind, LONGEST_FIELD, mapFields } from '../../../store/incident-fields.ts'
+import type { Figures } from '../../../store/record.ts'
+import { readSeverity } from '../../../values/severity.ts'
+import { findName, formerKeysOf, nameKey } from '../../../values/slo-names.ts'
+import { backingOf, findUnbackedObjective, hasCount, valuesOf } from './backing.ts'
+import type { ReadOutage, Said } from './items.ts'
+import { acceptWording, hasWhole, isTimeStated, type Material, pastTime, readPerson, sourcesOf } from './material.ts'
+import { isUnstated, printPhase } from './phases.ts'
+import type { WrittenOutage } from './request.ts'
+import { findTitleSources } from './source-words.ts'
+import { type Evidence, isStillToCome, readPhases } from './usable-phases.ts'
+
+/** "Severity: 1" and "sev-1" are both "sev1". */
+const squeezed = (text: string): string => text.toLowerCase().replace(/erity|[ :-]/g, '')
+
+/** Each gives undefined unless the messages have the value. */
+const READ_FIELD: Readonly<Record<FieldKind, (written: string, material: Material) => string | undefined>> = {
+  person: readPerson,
+  severity(written, material) {
+    const severity = unlessRefused(() => readSeverity(written))
+    return severity && squeezed(material.words).includes(squeezed(severity)) ? severity : undefined
+  },
+  words(written, material) {
+    const words = oneLine(written)
+    return words.length <= LONGEST_FIELD && hasWhole(material, words) ? words : undefined
+  },
+}
+
+/** The values that only a whole reading asks for. Each is dropped unless the messages have it. */
+function readDetails(written: WrittenOutage, known: ReadOutage | undefined, material: Material): Partial<ReadOutage> {
+  const title = oneLine(written.title ?? '')
+  const detected = pastTime(written.detected, material.clock)
+  return {
+    title: acceptWording(written.id, { kind: 'title', text: title }, known?.title, material) ? title : undefined,
+    detected: detected && isTimeStated(detected, written.detected ?? '', material) ? detected : undefined,
+    ...mapFields((name, { kind }) => READ_FIELD[kind](written[name] ?? '', material)),
+  }
+}
+
+/** These don't make it another service, as in "the checkout API". */
+const FILLERS = ['the', 'our', 'api', 'service', 'slo', 'prod', 'production']
+
+const wordsOfName = (name: string): string[] => nameKey(name).match(/[\p{L}\d]+/gu) ?? []
+const coreOf = (name: string): string[] => wordsOfName(name).filter((word) => !FILLERS.includes(word))
+
+/** Undefined unless the name can only mean one of the SLOs. */
+function findSlo(name: string, slos: readonly string[]): string | undefined {
+  function isMeant(slo: string): boolean {
+    const own = wordsOfName(slo)
+    const given = wordsOfName(name).filter((word) => own.includes(word) || !FILLERS.includes(word))
+    return given.length > 0 && [own.join(''), coreOf(slo).join('')].includes(given.join(''))
+  }
+  const meant = slos.filter(isMeant)
+  return slos.find((slo) => nameKey(slo) === nameKey(name)) ?? (meant.length === 1 ? meant[0] : undefined)
+}
+
+/** Whether one name has all the words of the other, as with "payment" and "payments page". */
+function resembles(name: string, slo: string): boolean {
+  const stems = (text: string): string[] => wordsOfName(text).map((word) => word.replace(/s$/, ''))
+  const has = (whole: string, part: string): boolean => stems(part).every((stem) => stems(whole).includes(stem))
+  return has(name, slo) || has(slo, name)
+}
+
+/** The SLO that an outage is on, or else its service with the objective that people gave. */
+function readService(
+  written: WrittenOutage,
+  { material, sources, complain }: Evidence,
+): Pick<ReadOutage, 'slo'> & Partial<ReadOutage> {
+  const { slos, sloRows = [], items } = material
+  const name = written.slo
+  const renamed = sloRows.find((each) => slos.includes(each.name) && findSlo(name, formerKeysOf(each)))
+  const slo = findSlo(name, slos) ?? renamed?.name
+  if (slo) return { slo }
+  const shown = sloRows.filter((each) => slos.includes(each.name))
+  const served = findSlo(name, [...new Set(shown.flatMap((each) => each.service ?? []))])
+  const only = served && findName(served, shown)
+  // Nines asks people which of a service's several SLOs it was.
+  if (served) return only ? { slo: only.name } : { slo: '', service: served }
+  const service = !isUnstated(name) && hasWhole(material, name) && !hasMention(name) ? name : undefined
+  const given = { target: Number.parseFloat(written.target) || undefined, window: written.window || undefined }
+  const hasOwnTarget = given.target && given.target < 100 && !findUnbackedObjective(given, [], items)[0]
+  if (hasOwnTarget) return { slo: '', service, ...given }
+  if (isUnstated(name) || slos.length === 0) return { slo: '', service }
+  const isOtherService = service !== undefined && !slos.some((each) => resembles(name, each))
+  // In "checkout failed because redis did", a model may name the cause.
+  const namesSlo = sources.some(({ text }) => slos.some((each) => hasWhole({ words: text.toLowerCase() }, each)))
+  if (!isOtherService || namesSlo)
+    complain(`${JSON.stringify(name)} isn't one of the SLOs. If one of them failed, give its exact name.`)
+  return isOtherService ? { slo: '', service } : { slo: '', hasLostSlo: true }
+}
+
+/** A count takes the place of the impact, so one that nobody gave could make any outage cheap. */
+function readCount(written: string, { known, material, complain }: Evidence): number | null {
+  const count = /^[1-9]\d{0,14}$/.exec(written.replaceAll(',', ''))?.[0]
+  if (!count) return null
+  if (Number(count) === known?.failed || hasCount(count, material.items)) return Number(count)
+  complain(`No message has the count ${count}. Leave "failed" empty unless people give it.`)
+  return null
+}
+
+/** If it names no message that exists, it may rest on any new one. Those then can't vouch for a lower cost. */
+function findSources(written: WrittenOutage, { known, material, complain }: Omit<Evidence, 'sources'>): Said[] {
+  const { items, earlier, clock } = material
+  if (written.from.some((number) => items[number - 1])) return sourcesOf(written.from, material)
+  const shown = known?.phases.map((phase) => printPhase(phase, clock.zone))
+  const addsNothing =
+    written.state === 'withdrawn' ||
+    isDeepStrictEqual(
+      written.phases.map(({ said, ...values }) => values),
+      shown,
+    )
+  if (addsNothing) return []
+  complain('Give the numbers of its messages in "from".')
+  return items.slice(earlier).flatMap(({ ownWords, ...item }) => (item.isToNines ? [] : item))
+}
+
+/** Whether a start, an end or an amount only has the words of a guest, another company or a forward. They may still give a last sign. */
+function restsOnForeign({ phases, failed }: Figures, { sources, known, material }: Evidence): boolean {
+  const ofMembers = sources.filter(({ isForeign }) => !isForeign)
+  if (ofMembers.length === sources.length) return false
+  const recorded = valuesOf(known?.phases ?? [])
+  const isInAll = backingOf(sources, recorded, material)
+  const isInMembers = backingOf(ofMembers, recorded, material)
+  const values = valuesOf(
+    phases.map((it) => (it.kind === 'timed' && it.ending !== 'known' ? { ...it, end: it.start } : it)),
+  )
+  const isCountForeign = failed !== null && failed !== known?.failed && !hasCount(`${failed}`, ofMembers)
+  return isCountForeign || values.some((value) => value.amount !== 100 && isInAll(value) && !isInMembers(value))
+}
+
+function readFigures(written: WrittenOutage, evidence: Evidence): Figures & Partial<ReadOutage> {
+  const { known, sources } = evidence
+  const figures = {
+    ...(known && written.phases.length === 0 ? { phases: known.phases } : readPhases(written.phases, evidence)),
+    failed: readCount(written.failed, evidence),
+    counts: written.state === 'planned' ? ('planned' as const) : ('yes' as const),
+  }
+  return { ...figures, isForeign: areForeign(sources) || restsOnForeign(figures, evidence) }
+}
+
+const areForeign = (sources: readonly Said[]): boolean => sources.every((each) => each.isForeign || each.isToNines)
+
+/** Undefined if it only repeats the record, was only said to Nines, never was an outage, or is planned work that is still to come. */
+export function readOutage(written: WrittenOutage, material: Material): ReadOutage | undefined {
+  const id = material.idOf(written.id)
+  const known = material.outages.find((each) => each.id === id)
+  const complain = (sentence: string): void =>
+    void material.problems.push({ id: written.id, part: 'figures', sentence })
+  const sources = findSources(written, { known, material, complain })
+  if (sources.length === 0) return undefined
+  if (written.state === 'withdrawn')
+    return known && { ...known, isWithdrawn: true, sources, isForeign: areForeign(sources) }
+  if (written.state === 'planned' && isStillToCome(written.phases, material.clock)) return undefined
+  const evidence = { known, sources, material, complain }
+  return {
+    id,
+    sources,
+    ...readFigures(written, evidence),
+    ...readService(written, evidence),
+    ...readDetails(written, known, material),
+    titleSources: findTitleSources(written.title ?? '', sources, material.items),
+    with: written.with ? material.idOf(written.with) : undefined,
+  }
+}

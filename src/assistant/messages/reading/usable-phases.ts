@@ -1,0 +1,222 @@
+// Reads the phases that a model has written, and puts "unknown" in place of each value that is unreadable, can't be true or that nobody gave.
+
+import { checkTimes, LEEWAY_MS } from '../../../features/record/phases.ts'
+import { impactRatio, LATE_MS, lacksLength, lengthOf, spellOf } from '../../../features/record/size.ts'
+import { ratio, toNumber } from '../../../lib/math/rational.ts'
+import { unlessRefused } from '../../../lib/refusal.ts'
+import type { Phase } from '../../../store/record.ts'
+import type { Ms } from '../../../store/schema.ts'
+import { dateOf, MINUTE_MS } from '../../../values/time.ts'
+import type { Clock } from '../../../values/types.ts'
+import { statedShares, withExactFractions } from '../../check/shares.ts'
+import { backingOf, hasQuotient, isSameValue, isTypedIn, LONGEST_SCANNED, mayBeThatOld, valuesOf } from './backing.ts'
+import type { ReadOutage, Said, Value } from './items.ts'
+import type { Material } from './material.ts'
+import { saidAt } from './message-items.ts'
+import {
+  inUsualSpelling,
+  isUnstated,
+  parseEnd,
+  parsePercent,
+  parsePhases,
+  parseStart,
+  parseTime,
+  percentOf,
+  printPhase,
+  sidesOf,
+  UNKNOWN,
+  type WrittenPhase,
+} from './phases.ts'
+import { FIELDS, type Field, isQuoted } from './said.ts'
+
+/** What one outage's values are checked against. */
+export interface Evidence {
+  readonly material: Material
+  readonly sources: readonly Said[]
+  /** The record's outage with that id. */
+  readonly known: ReadOutage | undefined
+  /** Notes what to tell the model when it's asked once more. */
+  complain(sentence: string): void
+}
+
+type Checking = Evidence & { isBacked(value: Value): boolean }
+
+/** In whole minutes, as the model sees them. */
+const reportedAt = ({ sources }: Evidence): Ms[] =>
+  sources.flatMap((message) => (message.isToNines ? [] : saidAt(message) - (saidAt(message) % MINUTE_MS)))
+
+export function isStillToCome(written: readonly WrittenPhase[], clock: Clock): boolean {
+  return written.map(inUsualSpelling).some(({ start, end }) => {
+    const from = unlessRefused(() => parseStart(start, clock))?.at ?? 0
+    const { at = from, length = 0 } = unlessRefused(() => parseEnd(end, clock)) ?? {}
+    return at + length > clock.now.epochMilliseconds
+  })
+}
+
+/** The scanner doesn't read "ein Drittel", but nobody says 33% in words. */
+const THIRDS = [ratio(1, 3), ratio(2, 3)]
+
+/** Undoes the model's rounding of a fraction that people have stated, now or for the record. */
+function withExactImpact(phase: WrittenPhase, { sources, known }: Evidence): WrittenPhase {
+  const recorded = (known?.phases ?? []).flatMap(({ share }) => (share ? impactRatio(share.value) : []))
+  const typed = sources.flatMap(({ text }) => statedShares(text.slice(0, LONGEST_SCANNED)))
+  const stated = [...typed, ...recorded, ...(phase.said ? THIRDS : [])]
+  return { ...phase, share: withExactFractions(phase.share, stated, (fraction) => `${100 * toNumber(fraction)}%`) }
+}
+
+/** A range that people have typed, as in "from 8:00 or 8:10", counts at its longest. An all-clear only counts if somebody wrote then. */
+function withWidestTimes(phase: WrittenPhase, { material: { clock }, sources, isBacked }: Checking): WrittenPhase {
+  const [earliest] = sidesOf(phase.start)
+  const [lastSign, allClear] = sidesOf(phase.end)
+  const from = parseTime(earliest, clock)
+  const to = parseTime(allClear, clock)
+  const start = from && isTypedIn(from, sources, clock) ? earliest : phase.start
+  if (!to || lastSign === allClear) return { ...phase, start }
+  if (isTypedIn(to, sources, clock)) return { ...phase, start, end: allClear }
+  return { ...phase, start, end: isBacked({ kind: 'time', amount: to }) ? phase.end : `${lastSign}..${UNKNOWN}` }
+}
+
+/** The value that a field counts by. Undefined if it has none, and throws a Refusal if it can't be read. */
+function valueIn(field: Field, written: string, clock: Clock): Value | undefined {
+  if (field === 'share') {
+    const percent = parsePercent(written, clock)
+    return percent ? { kind: 'share', amount: percent } : undefined
+  }
+  if (field === 'start') {
+    const { at, kind } = parseStart(written, clock)
+    return kind === 'day' ? undefined : { kind: 'time', amount: at }
+  }
+  const { length, at, allClear } = parseEnd(written, clock)
+  if (length) return { kind: 'length', amount: length }
+  const amount = at && allClear && allClear - at <= LATE_MS ? allClear : at
+  return amount ? { kind: 'time', amount } : undefined
+}
+
+/** The values that only pass because the model quotes a member's words for them. */
+function valuesInWords(phase: WrittenPhase, { sources, material }: Evidence): Value[] {
+  return FIELDS.flatMap((field) => {
+    const value = unlessRefused(() => valueIn(field, phase[field], material.clock))
+    return value && isQuoted(phase, field, value, sources) ? value : []
+  })
+}
+
+function timeFault(at: Ms, { material, sources, known }: Evidence): string | undefined {
+  const { clock, items } = material
+  if (at > clock.now.epochMilliseconds + LEEWAY_MS) return "It's in the future, so check its day and its zone."
+  return mayBeThatOld(at, sources, items, known, clock) ? undefined : 'No message names that date.'
+}
+
+function startFault(start: string, evidence: Evidence): string | undefined {
+  const parsed = unlessRefused(() => parseStart(start, evidence.material.clock))
+  return parsed ? timeFault(parsed.at, evidence) : 'Give "YYYY-MM-DD HH:MM" or a day.'
+}
+
+function endFault(end: string, evidence: Evidence): string | undefined {
+  const parsed = unlessRefused(() => parseEnd(end, evidence.material.clock))
+  if (!parsed) return 'Give a past "YYYY-MM-DD HH:MM" or a length.'
+  return parsed.at === undefined ? undefined : timeFault(parsed.at, evidence)
+}
+
+function impactFault(impact: string, { material }: Evidence): string | undefined {
+  const isReadable = isUnstated(impact) || unlessRefused(() => parsePercent(impact, material.clock)) !== undefined
+  return isReadable ? undefined : 'Give it in percent, as "30%".'
+}
+
+const FAULTS = { start: startFault, end: endFault, share: impactFault }
+const NOT_GIVEN = 'No message in "from" has it. Name that message, quote its words in "said", or give what people saw.'
+
+/** Whether a value would only make a known phase smaller. */
+function isInside(known: Phase, { kind, amount }: Value): boolean {
+  if (kind === 'share') return known.share !== null && amount <= percentOf(known.share)
+  if (kind === 'length') return amount <= lengthOf([spellOf(known)])
+  return known.kind === 'timed' && known.start <= amount && amount <= known.end
+}
+
+/** The field as it's written, or as the record has it if the model has made up less than that. Undefined if it can't be used. */
+function usableField(field: Field, written: string, known: Phase | undefined, checking: Checking): string | undefined {
+  const { material, sources, isBacked, complain } = checking
+  const fault = FAULTS[field](written, checking)
+  const value = fault ? undefined : valueIn(field, written, material.clock)
+  if (!fault && (!value || isBacked(value) || hasQuotient(written, sources))) return written
+  // An unknown impact counts as 100% anyway.
+  if (written !== '100%') complain(`I can't use the ${field} ${JSON.stringify(written)}. ${fault ?? NOT_GIVEN}`)
+  return known && value && isInside(known, value) ? printPhase(known, material.clock.zone)[field] : undefined
+}
+
+/** A phase at 0% is a pause, but an outage can't be all pauses. */
+function withSomeImpact(phases: readonly WrittenPhase[], { material, complain }: Evidence): readonly WrittenPhase[] {
+  if (phases.length === 0 || phases.some(({ share }) => parsePercent(share, material.clock) !== 0)) return phases
+  complain('An outage has a share above 0%. Give "?" if nobody states it.')
+  return phases.map((phase) => ({ ...phase, share: UNKNOWN }))
+}
+
+/** Undefined unless the phases can have happened together. */
+function parseTogether(written: readonly WrittenPhase[], evidence: Evidence): Phase[] | undefined {
+  const { clock } = evidence.material
+  return unlessRefused(() => {
+    const phases = parsePhases(written, Math.max(...reportedAt(evidence)), clock)
+    checkTimes({ phases, counts: 'yes' }, clock.now.epochMilliseconds)
+    return phases
+  })
+}
+
+/** One phase whose start is only a day. It keeps an end that isn't in doubt, and a sign that it's still going on. */
+function withoutStart(usable: readonly WrittenPhase[], written: readonly WrittenPhase[], evidence: Evidence): Phase[] {
+  const { clock } = evidence.material
+  const starts = written.flatMap(({ start }) => (startFault(start, evidence) ? [] : parseStart(start, clock).at))
+  const day = `${dateOf(Math.min(...starts, ...reportedAt(evidence)), clock.zone)}`
+  const { start, end = UNKNOWN, share = UNKNOWN } = usable.at(-1) ?? {}
+  const isOnly = usable.length === 1
+  const keepsEnd = (isOnly && start === UNKNOWN) || end.endsWith(UNKNOWN) || end.endsWith('running')
+  const phase = { start: day, end: keepsEnd ? end : UNKNOWN, share: isOnly ? share : UNKNOWN }
+  return parsePhases([phase], Math.max(...reportedAt(evidence)), clock)
+}
+
+/** The phases of the record that a finding repeats, as it does for another SLO that the same incident has hit. */
+function repeatedIn(written: readonly WrittenPhase[], { outages, clock }: Material): Phase[] {
+  return outages.flatMap(({ phases }) =>
+    phases.filter((phase) => {
+      const { start, end } = printPhase(phase, clock.zone)
+      return written.some((each) => each.start === start && each.end === end)
+    }),
+  )
+}
+
+/** Given only a length, as in "it lasted 20 minutes", a model may drop the start that people stated earlier. */
+function withKnownStart(phases: readonly WrittenPhase[], { known, material: { clock } }: Evidence) {
+  const [phase, second] = phases
+  const [old, other] = known?.phases ?? []
+  if (!phase || second || other || old?.kind !== 'timed' || old.lacksStart) return phases
+  const { start } = printPhase(old, clock.zone)
+  const hasLength = unlessRefused(() => parseEnd(phase.end, clock))?.length !== undefined
+  const isDropped = isUnstated(phase.start) || [start.slice(0, 10), `${UNKNOWN}..${start}`].includes(phase.start)
+  return hasLength && isDropped ? [{ ...phase, start }] : phases
+}
+
+/** Returns at least one phase, whatever the model has written. An outage that loses a time has no length, so no yes rests on it. */
+export function readPhases(
+  given: readonly WrittenPhase[],
+  evidence: Evidence,
+): Pick<ReadOutage, 'phases' | 'inWords' | 'hasLostTime' | 'unchecked'> {
+  const { sources, known, material, complain } = evidence
+  const whole = withKnownStart(given.map(inUsualSpelling), evidence)
+  const spelled = whole.map((phase) => withExactImpact(phase, evidence))
+  const inWords = spelled.flatMap((phase) => valuesInWords(phase, evidence))
+  const isShown = backingOf(sources, valuesOf([...(known?.phases ?? []), ...repeatedIn(spelled, material)]), material)
+  const isBacked = (value: Value): boolean => isShown(value) || inWords.some((each) => isSameValue(each, value))
+  const checking = { ...evidence, isBacked }
+  const written = spelled.map((phase) => withWidestTimes(phase, checking))
+  const checked = written.map((phase, nth) =>
+    FIELDS.map((field) => usableField(field, phase[field], known?.phases[nth], checking)),
+  )
+  const isTimeLost = checked.some(([start, end]) => start === undefined || end === undefined)
+  const filled = checked.map(([start = UNKNOWN, end = UNKNOWN, share = UNKNOWN]) => ({ start, end, share }))
+  const usable = withSomeImpact(filled, evidence)
+  // The other phases' lengths would hide that one has none.
+  const parsed = isTimeLost && usable.length > 1 ? undefined : parseTogether(usable, evidence)
+  if (!parsed && !isTimeLost)
+    complain('Give at least one phase. Each ends after its start, before the next one, and not after now.')
+  const phases = parsed ?? withoutStart(usable, written, evidence)
+  const hasLostTime = (isTimeLost || !parsed) && lacksLength({ phases })
+  return { phases, inWords, hasLostTime, unchecked: hasLostTime ? parseTogether(written, evidence) : undefined }
+}

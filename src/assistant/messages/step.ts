@@ -1,0 +1,56 @@
+// The router's step before the assistant: reads the messages that an answer may depend on, and puts the confirmation under that answer.
+
+import type { Context } from '../../core/context.ts'
+import type { Part } from '../../core/parts.ts'
+import { partsOfReply } from '../../core/replies/layout.ts'
+import type { Reply } from '../../core/reply.ts'
+import { type Answered, type AnswerTurn, answerError, answerReply, withConfirmation } from '../../core/run/answer.ts'
+import type { Model } from '../../core/services/model.ts'
+import { openReader } from '../../features/record/reader.ts'
+import { usualSlos } from '../../features/slos/choose.ts'
+import { mentionsIn } from '../../values/slo-names.ts'
+import { speaksOfDeploying } from '../verdict.ts'
+import { readWatched } from './read-before.ts'
+import { type Asked, readThread, type ThreadReading } from './read-thread.ts'
+import { TIMEOUT_MS } from './reading/request.ts'
+
+async function readWatchedFor(text: string, { answerMs }: Model, context: Context): Promise<void> {
+  if (!context.messageReader?.watcher.isOn) return
+  const { slos, viewer } = await openReader(context)
+  const named = slos.filter((slo) => mentionsIn(text, [slo]).length > 0)
+  const waitMs = speaksOfDeploying(text) ? context.messageReader.verdictWaitsMs : Math.min(answerMs, TIMEOUT_MS)
+  await readWatched([...usualSlos(slos, viewer.place), ...named], waitMs, context)
+}
+
+const isQuestion = (part: Part): boolean => 'role' in part && part.role === 'question'
+
+/** A reply asks one thing. So beside a question, such as "Should I log #3?", a confirmation only says in words what was saved. */
+function besideQuestion(confirmation: Reply): Reply {
+  const texts = partsOfReply(confirmation, 'change', 'first').filter((part) => 'role' in part)
+  const said = texts.map((part): Part => (part.role === 'bookkeeping' ? { ...part, role: 'change' } : part))
+  return { ...confirmation, blocks: [], parts: said.filter((part) => !isQuestion(part)) }
+}
+
+/** Without a model it only calls `answer`. That gets the thread as the reading has left it. */
+export async function withMessagesRead(
+  text: string,
+  turn: AnswerTurn,
+  tests: Pick<Asked, 'tellsOfTrouble' | 'onlyAsks'>,
+  answer: (turn: AnswerTurn, reading: ThreadReading | undefined) => Promise<Answered>,
+): Promise<Answered> {
+  const { context, input } = turn
+  const { model } = context
+  if (!model) return answer(turn, undefined)
+  await readWatchedFor(text, model, context)
+  const reading = await readThread({ text: 'edited' in input ? undefined : text, model, ...tests }, context)
+  const { confirmation, thread } = reading
+  const next = { ...turn, context: { ...context, thread: { ...context.thread, ...thread } } }
+  // What was saved has to be shown, whatever becomes of the message.
+  const done = await answer(next, reading).catch((error: unknown) => answerError(error, next))
+  const isOnlyConfirmation = confirmation !== undefined && done.event.code === 'not-understood'
+  const shown = confirmation && done.outcome.reply.parts?.some(isQuestion) ? besideQuestion(confirmation) : confirmation
+  const answered = await (isOnlyConfirmation
+    ? answerReply(confirmation, next, { writes: true })
+    : withConfirmation(done, shown, next))
+  return { ...answered, changes: { ...thread, ...answered.changes } }
+}

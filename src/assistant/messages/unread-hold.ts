@@ -1,0 +1,75 @@
+// Holds up deploys for a day if a thread couldn't be read, and lifts that once it has been.
+
+import { hash } from 'node:crypto'
+import { saveChange } from '../../features/record/change.ts'
+import type { Turn } from '../../features/record/confirmation.ts'
+import { othersHeld, placedHold } from '../../features/record/other-teams.ts'
+import { added, deleted } from '../../features/record/rows.ts'
+import { ownSlos, usualSlos } from '../../features/slos/choose.ts'
+import { ifAnswered } from '../../lib/runtime/timeout.ts'
+import type { Hold } from '../../store/record.ts'
+import type { Ms, SloRow } from '../../store/schema.ts'
+import { DAY_MS } from '../../values/time.ts'
+
+const prefixOf = ({ viewer }: Turn): string =>
+  `thread-${hash('sha256', `${viewer.place} ${viewer.thread}`, 'base64url').slice(0, 10)}-`
+
+async function loadOwnHolds(turn: Turn): Promise<Hold[]> {
+  return (await turn.queries.holds(turn.workspace, 0)).filter(({ id }) => id.startsWith(prefixOf(turn)))
+}
+
+type Reach = Pick<Hold, 'place' | 'onlyIn' | 'slo' | 'toldIn' | 'audience'>
+
+/** A channel without SLOs of its own holds those of other teams, but only in the thread. */
+function holdsHere(isOfChannel: boolean, turn: Turn): Reach[] {
+  const { viewer, slos } = turn
+  if (isOfChannel && !viewer.isPrivate && ownSlos(turn).length > 0)
+    return [{ place: viewer.place, onlyIn: null, slo: null }]
+  const teams = [...new Set(usualSlos(slos, viewer.place).map(({ place }) => place))]
+  const onlyIn = viewer.thread
+  return onlyIn === undefined ? [] : teams.map((place) => ({ place, onlyIn, slo: null }))
+}
+
+/** Trouble holds other teams too, if a report from here would. */
+function holdsElsewhere({ hasTrouble, troubled = [] }: Unread, turn: Turn): Reach[] {
+  const { viewer } = turn
+  const unplaced = hasTrouble && troubled.length === 0 ? othersHeld(turn) : []
+  const holds = [...troubled, ...unplaced].map((slo) => ({ ...placedHold(slo, turn), onlyIn: null }))
+  return viewer.isPrivate ? [] : holds.filter(({ toldIn }) => toldIn !== null)
+}
+
+export interface Unread {
+  /** The time of its last message. */
+  readonly until: Ms
+  /** It tells of trouble, so it holds in the whole channel. */
+  readonly hasTrouble: boolean
+  /** So it does if the question is about deploying, or the gate would say yes after the chat has said that it depends. */
+  readonly isOnDeploy?: boolean
+  /** The SLOs that its trouble is about. */
+  readonly troubled?: readonly SloRow[]
+}
+
+/** The same talk only holds once, so it stays answered if a member says that it was nothing. */
+export async function holdForUnread(unread: Unread, turn: Turn): Promise<void> {
+  const { until, hasTrouble, isOnDeploy = false } = unread
+  const { workspace, now, store, context } = turn
+  const prefix = prefixOf(turn)
+  const key = `unread/${prefix}${until}`
+  const places = [...holdsHere(hasTrouble || isOnDeploy, turn), ...holdsElsewhere(unread, turn)]
+  if (places.length === 0 || (await store.claims.has(workspace, key))) return
+  const earlier = await loadOwnHolds(turn)
+  const isOpen = !context.asker.direct && !turn.viewer.isPrivate
+  const link = (isOpen && (await ifAnswered(context.asker.link?.()))) || null
+  const common = { workspace, reason: 'unread', link, since: now, until: now + DAY_MS } as const
+  const holds = places.map((where, nth) => added('hold', { ...common, ...where, id: `${prefix}${now}-${nth}` }))
+  const replaced = earlier.filter(
+    ({ onlyIn, slo }) => onlyIn !== null || places.some((it) => it.onlyIn === null && it.slo === slo),
+  )
+  await saveChange({ edits: [...holds, ...replaced.map((hold) => deleted('hold', hold))], summary: '' }, turn)
+  await store.claims.claim(workspace, key, now)
+}
+
+export async function liftUnread(turn: Turn): Promise<void> {
+  const edits = (await loadOwnHolds(turn)).map((hold) => deleted('hold', hold))
+  if (edits.length > 0) await saveChange({ edits, summary: '', purpose: 'reading' }, turn)
+}

@@ -1,0 +1,188 @@
+// Finds the entries that a message asks to keep: "root cause: …", "add an action to …", "note that …". Their text stays word for word.
+
+import { matchesInAnyScript, oneLine } from '../../../../lib/format/text.ts'
+import { keywords } from '../../../../values/keywords.ts'
+import { BARE_LABELS, type EntryKind, KINDS, kindOfLabel, LABEL } from '../../../record/entry-kinds.ts'
+import type { EntryToKeep } from './entry-to-keep.ts'
+import { withLabelScope } from './label-scope.ts'
+import { withoutTypos } from './slips.ts'
+
+export type { EntryToKeep } from './entry-to-keep.ts'
+
+const KEEP =
+  'add(?:ing)?|put|capture|record|log|note|keep|save|write|jot|stick|create|make|take|track|include|mark|file|pop|set|raise'
+const CORRECTS = 'correction|corrected|actually|real|actual|revised|updated'
+/** Words that may stand before a label without saying anything else. */
+const LEAD = `(?:(?:${KEEP}|${CORRECTS}|ok|okay|oh|so|and|also|right|well|btw|fyi|please|pls|plz|kindly|can|could|would|you|we|let'?s|just|down|an?|the|our|my|one|more|another|new|last|final|first|second|third|other|extra|quick|small|big|biggest|key|likely|probable|suspected|confirmed|this|that|these|it|as|to|for|in|on|under|thing|something|here'?s|is|i|have|got|need)[,.:!]? ){0,9}?`
+/** A remark may come first: "Good point. Action: …" */
+const START = String.raw`^(?<remark>[^:\n]{0,80}?[.!,] )??(?<lead>${LEAD})`
+const OWNER = String.raw`(?: #?\d\d?)?(?: (?:for|on|from) (?<owner>[^:\n]{1,40}?)| \((?<owner>[^)\n]{1,40})\))?(?:,? (?:please|pls|too|here|is|was|found|identified|confirmed))?`
+const PLEASE = '(?:,? (?:please|pls|too|as well|thanks))?[.?!]?$'
+
+const WAYS = [
+  String.raw`(?<label>${LABEL})${OWNER}(?: ?:(?!\d)| [-–—=]>? |—)\s*(?<text>.*)`,
+  `(?:${KEEP}) (?:this |that )?(?:to|on|in|into) (?:the |our )?(?<label>${LABEL}),? (?:that )?(?<text>.+)`,
+  `(?:${KEEP}|(?:have|need|want)(?! an? (?:note|lesson)))(?: down)? (?:an? |another |one more )?(?:new )?(?<label>${KINDS.action.labels}|lesson|note)(?: for (?<owner>.{1,40}?)(?= to ))?(?: to| that| saying| of the fact that|,)? (?!\\d|#|on |of |as )(?<text>.+ .+?)${PLEASE}`,
+  `(?:${KEEP})(?: down)? (?:that )?(?!(?:it|this|that|these|them) (?:to|on|in|as|down) |all )(?<text>.+? .+?)(?: down)? (?:to|on|in|into|as|under) (?:the |our |an? |another )?(?:list of )?(?<label>${LABEL}|review|record|post-?mortem)(?: list)?${PLEASE}`,
+  '(?:note(?: down)?|(?:write|jot|put) (?:this )?down|(?:worth |for )noting|capture|add|record(?! that (?:\\S+ (?:was|went|is)|against|on|for|under|to|as) ))(?: somewhere| for the \\w+)?(?: that|(?<!add|record):) (?<text>.+ .+)',
+  '(?<label>for the record),? (?<text>.+ .+)',
+  `(?<label>(?:root )?cause|trigger|contributing factor|lesson(?: learned)?|takeaway|what went (?:well|wrong|badly))(?: here)? (?:was|is|turned out to be)(?: that)? (?!(?:not|still|un\\w+|found|identified|known|what|wrong|always|being|in|fine|a bit|more|any\\w+)\\b)(?<text>[^?]+)$`,
+  String.raw`(?<label>todo|action item|timeline(?= \d))[, ] ?(?!#?\d\d?\b(?!:)|list|one|two|three)(?<text>[^?]+ [^?]+)$`,
+].map((way) => new RegExp(START + way, 'i'))
+const IS_CORRECTION = new RegExp(String.raw`\b(?:${CORRECTS}|wrong|^no)\b`, 'i')
+export const saysNothing = (text: string): boolean => matchesInAnyScript(/^(?:|none|n\/a|tbd)\W*$/i, text)
+export const BULLET = /^\s*(?:[-*•◦]|\d{1,2}[.)])\s+(?:\[ ?\] )?/
+
+/** The label on a line of its own above a list: "Action items", "## Lessons". */
+const headingKind = (line: string): EntryKind | undefined => kindOfLabel(line.replace(/^[#*_\s]+|[*_:\s]+$/g, ''))
+export const isHeading = (line: string): boolean => line.length < 50 && headingKind(line) !== undefined
+
+const HEAD = /^(?:(?<head>[^:?\d]{2,70})(?<mark>:)|(?<head>[^:,?\d]{2,70}?)(?: [-–—]|,)) (?<text>.+ .+)$/
+const LABEL_IN = new RegExp(String.raw`\b(?:${LABEL})\b`, 'gi')
+
+const LABEL_IN_REMARK = new RegExp(`^(?:the )?(?:${LABEL}),`, 'i')
+
+/** With these, the words around a label are a sentence or an order about that entry. */
+const ABOUT_A_ENTRY = /\b(?:was|were|is|are|no|not|wrong|drop|remove|delete|change|show|list|what|which|thanks)\b/i
+
+/** "Shoutout for the went-well section: …", "new action, …": a label with a few other words that say nothing of the incident. */
+function looselyLabelled(line: string): EntryToKeep | undefined {
+  const { head = '', mark, text = '' } = HEAD.exec(line)?.groups ?? {}
+  const hasColon = mark === ':'
+  const bare = hasColon && BARE_LABELS.get(head.toLowerCase())
+  if (bare) return { kind: bare, text, isLoose: true }
+  // In "the cause, for the notes" it's the cause.
+  const labels = head.match(LABEL_IN) ?? []
+  const label = labels.findLast((each) => kindOfLabel(each) !== 'note') ?? labels[0] ?? ''
+  const kind = kindOfLabel(label)
+  const besideLabel = head.replace(LABEL_IN, ' ')
+  if (!kind || ABOUT_A_ENTRY.test(besideLabel) || keywords(besideLabel).length > (hasColon ? 2 : 1)) return undefined
+  if (hasColon) return { kind, text, isLoose: true }
+  const goesOnOrAsks = /^(?:and|but|which|as|if) |\?$/i.test(text)
+  if (goesOnOrAsks || !head.endsWith(label)) return undefined
+  // In "the handover went badly, because …" the label is part of the sentence.
+  return { kind, text: /^(?:because|since) /i.test(text) ? line : text, isLoose: true }
+}
+
+const ORDER = new RegExp(
+  String.raw`(?:\b(?:please|pls|plz|kindly|can you|could you|we should|let'?s|also|and|just) )*\b(?:${KEEP})\b(?: (?:this|that|it)(?= (?:to|on|in|into|as|under|down) ))?(?: down)?`,
+  'i',
+)
+const DESTINATION = new RegExp(
+  String.raw`\b(?:(?:to|on|in|into|as|under) (?:the |our |an? )?|(?<=^\W*)an? )(?<label>${LABEL})(?: list| section)?\b(?: as when| that| to(?= \w))?(?: too| as well| please| pls)*`,
+  'i',
+)
+
+/** "The bridge opened at 20:11, pls add in timeline": what's left without the order is the entry. */
+function entryFromInstruction(line: string): EntryToKeep | undefined {
+  const order = ORDER.exec(line)
+  if (!order) return undefined
+  const beforeOrder = line.slice(0, order.index)
+  const afterOrder = line.slice(order.index + order[0].length)
+  const beginsClause = /(?:^|[,.;:-])\s*$/.test(beforeOrder)
+  const destination = beginsClause ? DESTINATION.exec(afterOrder) : null
+  const kind = kindOfLabel(destination?.groups?.label ?? '')
+  if (!destination || !kind) return undefined
+  // "Add Di to action 2" changes that entry.
+  if (/^ #?\d+(?![\d:]\d)/.test(afterOrder.slice(destination.index + destination[0].length))) return undefined
+  const text = `${beforeOrder} ${afterOrder.replace(destination[0], '')}`
+    .replace(/\s+/g, ' ')
+    .replace(/^[^\p{L}\p{N}_]+/u, '')
+    .replace(/^(?:also |and |oh )*|[\s,.;:?!-]+$/gi, '')
+  return keywords(text).length > 1 ? { kind, text, isLoose: true } : undefined
+}
+
+/** Takes off a bullet, emoji and emphasis, turns "[cause]" into "cause:", and fixes a typo in the label. */
+const withoutDecoration = (line: string): string =>
+  line
+    .replace(BULLET, '')
+    .replace(/^(?:\s*(?::[\w+-]+:|\p{Extended_Pictographic}\uFE0F?))+/u, '')
+    .trim()
+    .replace(/^([*_]{1,2})([^*_]+)\1/, '$2')
+    .replace(/^[[【(#]([a-z][a-z -]{1,24})[\]】)]:? ?/i, '$1: ')
+    .replace(/^[^:\d]{1,24}(?=: )/, withoutTypos)
+
+/** The named groups of one of the `WAYS`. */
+type Labelled = Partial<Record<'remark' | 'lead' | 'label' | 'owner' | 'text', string>>
+
+/** In "the cause, for the notes: …" the real label is in the remark. */
+const hasLabelInRemark = ({ remark = '', label = '' }: Labelled): boolean =>
+  kindOfLabel(label) === 'note' && LABEL_IN_REMARK.test(remark)
+
+/** In "Finding (root cause): …" the brackets hold no owner, but the better label. */
+function kindOf({ label = 'note', owner = '' }: Labelled): EntryKind {
+  const inBrackets = kindOfLabel(owner)
+  return inBrackets && inBrackets !== 'note' ? inBrackets : (kindOfLabel(label) ?? 'note')
+}
+
+const NO_OWNER = /^(?:th(?:is|at)|it|you|the (?:record|list|review|post-?mortem|write-?up|doc))$/i
+
+/** Only an action has an owner. Any other entry keeps the name in brackets. */
+function textAndOwner(kind: EntryKind, { owner, text: given = '' }: Labelled): ReturnType<typeof withLabelScope> {
+  const text = given.replace(/^"([^"]*)"$/, '$1')
+  if (!owner || text === '' || kindOfLabel(owner) || NO_OWNER.test(owner)) return { text }
+  if (kind === 'action') return withLabelScope(text, owner)
+  return { text: /^(?:me|us)$/i.test(owner) ? text : `${text} (${owner})` }
+}
+
+/** "Actually the cause: …" takes the place of the earlier one, but "actually another cause: …" doesn't. */
+function isCorrection(kind: EntryKind, { remark = '', lead = '', text = '' }: Labelled): boolean {
+  if (!['cause', 'trigger', 'fix'].includes(kind) || /\b(?:another|more|also|second)\b/i.test(lead)) return false
+  const [firstWord] = text.split(' ')
+  return IS_CORRECTION.test(`${remark}${lead}${firstWord}`)
+}
+
+function labelledIn(line: string): EntryToKeep | undefined {
+  const plain = withoutDecoration(line)
+  const labelled: Labelled | undefined = WAYS.values()
+    .map((way) => way.exec(plain)?.groups)
+    .find(Boolean)
+  if (!labelled || hasLabelInRemark(labelled)) return looselyLabelled(plain) ?? entryFromInstruction(plain)
+  // In "down 20 minutes, cause: dns" the outage comes first.
+  if (/\d/.test(labelled.remark ?? '')) return undefined
+  const kind = kindOf(labelled)
+  return { kind, ...textAndOwner(kind, labelled), replaces: isCorrection(kind, labelled) }
+}
+
+const FENCED = /```(?:\w*\n)?([\s\S]*?)```/g
+
+/** Holds a block of code in its line while the message is split. */
+const BREAK_IN_CODE = '\u{e000}'
+
+/** One line of code becomes a quote, and a block stays whole. Under a bare label it's a list, and only loses its fence. */
+const withoutFences = (message: string): string =>
+  message.replace(FENCED, (block, code: string, at: number) => {
+    if (at === 0) return block
+    if (!code.trim().includes('\n')) return `"${oneLine(code)}"`
+    const above = message.slice(0, at).trim()
+    const isUnderBareLabel = above.endsWith(':') && !above.includes(': ')
+    return isUnderBareLabel ? `\n${code}\n` : block.replaceAll('\n', BREAK_IN_CODE)
+  })
+
+/** Empty unless the first line has a label. Under a label, each item of a list is a line of its own. */
+export function entriesToKeep(message: string): readonly EntryToKeep[] {
+  const lines = withoutFences(message)
+    .split('\n')
+    .filter((line) => line.trim() !== '')
+  const mayHaveHeadings = message.trim().includes('\n')
+  const found: EntryToKeep[] = []
+  let isList = false
+  for (const line of lines) {
+    const heading = mayHaveHeadings && isHeading(line) && !BULLET.test(line) ? headingKind(line) : undefined
+    const labelled = heading ? { kind: heading, text: '' } : labelledIn(line)
+    if (labelled) {
+      found.push(labelled)
+      isList = labelled.text === '' || labelled.kind === 'timeline'
+      continue
+    }
+    const last = found.at(-1)
+    if (!last) return []
+    if (isList || BULLET.test(line)) found.push({ kind: last.kind, text: line.replace(BULLET, '').trim() })
+    else found[found.length - 1] = { ...last, text: `${last.text} ${line.trim()}` }
+  }
+  const repeatsLabel = ({ kind, text }: EntryToKeep): boolean =>
+    found.length > 1 && isHeading(text) && headingKind(text) === kind
+  return found
+    .filter((entry) => !saysNothing(entry.text) && !repeatsLabel(entry))
+    .map((entry) => ({ ...entry, text: entry.text.replaceAll(BREAK_IN_CODE, '\n') }))
+}

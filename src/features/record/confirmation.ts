@@ -1,0 +1,69 @@
+// What the replies to all changes share: the channel sees them, and they have an Undo.
+
+import type { Answer } from '../../core/answer.ts'
+import type { Context } from '../../core/context.ts'
+import { caveat, withParts } from '../../core/parts.ts'
+import { type Block, type Button, buttons, compact, type Maybe, type Reply } from '../../core/reply.ts'
+import { listText } from '../../lib/format/text.ts'
+import { FIELD_NAMES } from '../../store/incident-fields.ts'
+import type { Edit, RowKind } from '../../store/record.ts'
+import { type Change, undoCall } from './change.ts'
+import { reachesOthers, spreadsNote } from './permissions.ts'
+import { hereOf, type Reader, sloOf } from './reader.ts'
+import { lapsesWaiver } from './waiver.ts'
+
+/** The reader of a command, whose reply can have buttons. */
+export type Turn = Reader<Context>
+
+/** Words a change, whether it comes from a command, a Yes or an Undo. Its reader has the SLOs as they were before. */
+export type Confirmation = (change: Change, turn: Turn) => Reply | Promise<Reply>
+
+export const editsOf = <K extends RowKind>(kind: K, { edits }: Pick<Change, 'edits'>): Edit<K>[] =>
+  edits.filter((edit) => edit.kind === kind) as Edit<K>[]
+
+/** Whether it's now on an SLO that only this place sees, or has gone back to being this place's own report. */
+function staysHere({ before, after }: Edit<'incident'>, turn: Turn): boolean {
+  const slo = after && sloOf(after, turn)
+  const hasComeBack = after?.place === hereOf(turn.viewer) && !after.isLogged && after.audience !== 'public'
+  if (hasComeBack && before?.place !== after.place && slo?.place !== after.place) return true
+  return !!slo && !slo.shared && slo.place === hereOf(turn.viewer)
+}
+
+function incidentReadersText(edits: readonly Edit<'incident'>[], turn: Turn): string {
+  if (edits.every((edit) => staysHere(edit, turn))) return "can't see the incident any more"
+  if (edits.every(({ after }) => !after || after.isRemoved)) return 'can see that too'
+  const values = compact([
+    ...['times', 'share', ...FIELD_NAMES],
+    edits.some(({ before, after }) => after?.service && after.service !== before?.service) && 'service',
+    edits.some((edit) => spreadsNote(edit, turn)) && 'note',
+  ])
+  return `can see the incident's ${listText(values)}`
+}
+
+/** People in a closed place may take all that they change for as private as their new entries. Empty if it is. */
+function readersText(change: Change, turn: Turn): string {
+  const edits = change.edits.filter((edit) => reachesOthers(edit, turn))
+  const incidents = editsOf('incident', { edits })
+  const hasWords = edits.length > incidents.length
+  const who = turn.viewer.isPrivate ? 'People outside this thread' : 'Other channels'
+  return compact([
+    incidents.length > 0 && `${who} ${incidentReadersText(incidents, turn)}.`,
+    hasWords && `${who} can read that part of the review, so they see your change too.`,
+  ]).join(' ')
+}
+
+const LAPSED = "The postmortem isn't waived any more, because the outage has changed since that decision."
+
+export function confirmation<A extends Answer>(
+  change: Change,
+  blocks: readonly Block[],
+  answer: A,
+  turn: Turn,
+  ...more: readonly Maybe<Button>[]
+): Reply<A> {
+  const undo = undoCall(change)
+  const row = buttons([turn.context.button(change.isUndo ? 'Redo' : 'Undo', undo), ...more])
+  const reply: Reply<A> = { public: true, blocks: [...blocks, ...row], answer, thread: change.isUndo ? {} : { undo } }
+  const lapsed = editsOf('incident', change).some(lapsesWaiver) && LAPSED
+  return withParts(reply, caveat(lapsed), caveat(readersText(change, turn)))
+}

@@ -1,0 +1,76 @@
+// Reads a message about an entry that the review has. No sum, term or new note may take such a message.
+
+import { viewerOf } from '../../../core/access/viewer.ts'
+import { sloCall } from '../../../core/call.ts'
+import type { Context } from '../../../core/context.ts'
+import { type Candidate, questionCandidate } from '../../../core/grammar/candidate.ts'
+import { knownWords } from '../../../features/incidents/actions/read.ts'
+import { FIELDS, kindOfLabel } from '../../../features/record/entry-kinds.ts'
+import { words } from '../../../values/scan/words.ts'
+import { wordSet } from '../../../values/scan/words-beside.ts'
+import { LONGEST_SENTENCE } from '../../analyse.ts'
+import { openMessage } from '../../message.ts'
+import { isPresent, tellsOfTrouble } from '../../trouble/trouble.ts'
+import { askAboutLead, askAboutNumbered, askAboutUnnumbered, type Heard, NUMBERED, namedByNumber } from './action.ts'
+import { askAboutCorrection } from './correction.ts'
+import { askAboutCause, askAboutRetraction, askAboutWord } from './retraction.ts'
+
+const QUESTION_WORDS = wordSet('what whats who whos whose when why how where which is are was has have did does any')
+
+function readAboutAction(heard: Heard): Candidate | undefined {
+  const { named, rest = '' } = namedByNumber(heard) ?? {}
+  const onlyAsks = heard.text.includes('?') && QUESTION_WORDS.has(words(heard.text)[0] ?? '')
+  if (onlyAsks) return named && { call: sloCall('review', { part: 'actions' }) }
+  const ask = named && !tellsOfTrouble(rest) ? askAboutNumbered(named, rest, heard) : askAboutUnnumbered(heard)
+  return ask && questionCandidate(ask)
+}
+
+export async function readAboutEntry(text: string, context: Context): Promise<Candidate | undefined> {
+  const { asker, thread } = context
+  if (asker.readOnly || asker.forwarded !== undefined || text.length > LONGEST_SENTENCE || text.includes('\n'))
+    return undefined
+  const { message, scene } = await openMessage(text, context)
+  if (!scene.review) return undefined
+  const { place: here } = viewerOf(asker)
+  const entries = scene.review.entries.filter(({ kind }) => !FIELDS.includes(kind))
+  const latestFirst = entries.filter(({ place }) => place === here).sort((a, b) => b.addedAt - a.addedAt)
+  const [latest] = latestFirst
+  // A question about it may have come since.
+  const isOnEntries = thread.answered === 'review-lines' || thread.answered === 'refusal'
+  const heard: Heard = {
+    text,
+    speaker: asker.person,
+    clock: scene.clock,
+    isWord: knownWords(scene),
+    actions: entries.filter(({ kind }) => kind === 'action'),
+    justAdded: entries.filter(({ kind, addedAt }) => isOnEntries && kind === 'action' && addedAt === latest?.addedAt),
+  }
+  const ofAction = heard.actions.length > 0 ? readAboutAction(heard) : undefined
+  // The small reader has to hear of trouble, whatever else the message says.
+  if (ofAction || (tellsOfTrouble(text) && isPresent(text))) return ofAction
+  const causes = latestFirst.filter(({ kind }) => kind === 'cause').reverse()
+  const ask =
+    askAboutCause(text, causes) ??
+    askAboutWord(text, latestFirst) ??
+    askAboutRetraction(text, latestFirst) ??
+    askAboutLead(heard) ??
+    (message.names.length > 0 ? undefined : askAboutCorrection(text, latestFirst, isOnEntries ? latest : undefined))
+  return ask && questionCandidate(ask)
+}
+
+/** "Action 2: owner Ines" looks like a labelled line, but the review may have that action. */
+export async function readNumberedLabel(text: string, context: Context): Promise<Candidate | undefined> {
+  const [label = ''] = text.split(':', 1)
+  return NUMBERED.test(label) ? readAboutEntry(text, context) : undefined
+}
+
+/** Whether it calls one of the review's entries by its kind and number, as in "remove cause 1". That number is no figure. */
+export async function namesEntry(text: string, context: Context): Promise<boolean> {
+  const names = [...text.matchAll(/(\p{L}+) #?(\d{1,3})(?![\d%]|[:.]\d)/gu)].filter(([, label = '']) =>
+    kindOfLabel(label),
+  )
+  const { review } = names.length > 0 ? (await openMessage(text, context)).scene : {}
+  return names.some(([, label = '', number]) =>
+    review?.entries.some((entry) => entry.kind === kindOfLabel(label) && entry.number === Number(number)),
+  )
+}

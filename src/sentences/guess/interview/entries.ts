@@ -1,0 +1,314 @@
+// Sorts the words of an answer into the cause, the fix and actions. They answer the open question, unless they're plainly something else.
+
+import { compact } from '../../../core/reply.ts'
+import { hasAnyOf } from '../../../features/documents/terms.ts'
+import { actionsIn } from '../../../features/incidents/actions/parse/action.ts'
+import { beginsWithVerb, subjectOf } from '../../../features/incidents/actions/parse/owner.ts'
+import { knownWords } from '../../../features/incidents/actions/read.ts'
+import { entriesToKeep } from '../../../features/incidents/entries/parse/labels.ts'
+import { cuesOf, END } from '../../../features/incidents/timeline/cues.ts'
+import { isRunning } from '../../../features/record/size.ts'
+import { keywords } from '../../../values/keywords.ts'
+import { withoutValues } from '../../../values/outage/vocabulary.ts'
+import { words } from '../../../values/scan/words.ts'
+import { wordSet } from '../../../values/scan/words-beside.ts'
+import { sloNamesIn } from '../../../values/slo-names-in.ts'
+import { hasTime, isShare, valuesIn } from '../../../values/values.ts'
+import { isHedged, wasInVain } from '../../interview/hedges.ts'
+import type { Setting } from '../../interview/setting.ts'
+import { chanceOfMeaning, type Meaning, surelyMeans } from '../../meanings/review.ts'
+import { CORRECTS, FUTURE, OURS, PAST, PROMISES } from '../../trouble/cues.ts'
+import { isPresent, tellsOfTrouble } from '../../trouble/trouble.ts'
+import { isWordedAsTask, ledInEntry, PLAIN_CAUSE, PLAIN_FIX } from '../reader/words.ts'
+import { type Clause, isChat, saysUnknown, textOf } from './clauses.ts'
+import { assignmentIn } from './owner.ts'
+
+export type Kind = 'cause' | 'fix' | 'tried' | 'action' | 'talk' | 'other'
+
+export interface Piece {
+  readonly kind: Kind
+  readonly text: string
+  readonly clauses: readonly Clause[]
+  /** Only the open question says what it is. */
+  readonly isByQuestion?: boolean
+}
+
+const LIKELY = 0.6
+
+const isRemedy = (text: string): boolean => cuesOf(text).end >= END.fix
+const isFalseLead = hasAnyOf(
+  'at first, initially, thought, suspected, red herring, ruled out, was fine, it wasn t, it wasnt, not the',
+)
+const namesCause = hasAnyOf('cause, caused, culprit, turned out, turns out, due to')
+const takesOn = hasAnyOf(
+  'todo, to do, action, actions, follow up, follow ups, put me down, should, need to, needs to, gonna',
+)
+
+export function isPromise(text: string): boolean {
+  const chance = chanceOfMeaning(text, ['action'])
+  if (PROMISES.test(text) && !isHedged(text)) return chance >= 0.1 && keywords(text).length > 1
+  if (FUTURE.test(text) || takesOn(text)) return chance >= 0.25 && keywords(text).length > 1
+  return chance >= LIKELY && isWordedAsTask(text) && !PAST.test(text) && keywords(text).length > 1
+}
+
+function soundsLikeCause(text: string): boolean {
+  const chance = chanceOfMeaning(text, ['cause'])
+  return namesCause(text) ? chance >= 0.1 : chance >= PLAIN_CAUSE && !isHedged(text) && !hasTime(text)
+}
+
+/** What the words say of themselves, if they do. */
+function ownKind(text: string): Kind | undefined {
+  if (isPromise(text)) return 'action'
+  if (keywords(text).length <= 3 && surelyMeans(text, 'talk')) return 'talk'
+  const led = ledInEntry(text)?.kind
+  if (led === 'cause' || led === 'fix') return led
+  const isFix = chanceOfMeaning(text, ['fix']) >= (cuesOf(text).end === END.fix ? 0.5 : PLAIN_FIX)
+  if (wasInVain(text) && (isFix || surelyMeans(text, 'event', 'fix'))) return 'tried'
+  if (isFix && !namesCause(text)) return 'fix'
+  return soundsLikeCause(text) ? 'cause' : undefined
+}
+
+const isOfOutage = (text: string): boolean => surelyMeans(text, 'outage', 'start', 'end', 'share', 'detected')
+const isRemark = (text: string): boolean => chanceOfMeaning(text, ['note']) >= 0.9 && !isHedged(text)
+
+/** A few words say little of themselves, but a whole sentence has to fit the question at least a bit. */
+const mayBe = (text: string, ...meanings: Meaning[]): boolean =>
+  keywords(text).length <= 3 || chanceOfMeaning(text, meanings) >= 0.05
+
+function answersActions(text: string, own: Kind | undefined): boolean {
+  const isOfPast = PAST.test(text) || (own !== undefined && words(text).some((word) => word.endsWith('ed')))
+  const isOther = isOfPast || isRemark(text) || isOfOutage(text) || CORRECTS.test(text) || namesCause(text)
+  return beginsWithVerb(text) || (!isOther && mayBe(text, 'action'))
+}
+
+/** The learned weights often take a cause for its fix and the other way round, so the question decides between those. */
+function answersCause(text: string, own: Kind | undefined, { turn }: Setting): boolean {
+  // Most sentences with a time tell of some step on the way.
+  if (!own && hasTime(text) && (isRemedy(text) || chanceOfMeaning(text, ['cause', 'event']) < 0.5)) return false
+  if (own) return own === 'cause' || (own === 'fix' && chanceOfMeaning(text, ['fix']) < (isRemedy(text) ? 0.8 : 0.95))
+  // Trouble of something else, such as "card provider timing out", is what caused ours.
+  const isOurs = OURS.test(text) || sloNamesIn(text, turn.slos).length > 0
+  if (
+    tellsOfTrouble(text) &&
+    !(isOurs || isPresent(text) || isFalseLead(text) || hasTime(text) || valuesIn(text).some(isShare))
+  )
+    return true
+  const isDirect = ['it was', 'because'].some((opening) => text.toLowerCase().startsWith(opening))
+  return (
+    !(isOfOutage(text) || (isRemark(text) && !isDirect) || isFalseLead(text)) &&
+    mayBe(text, 'cause', 'fix', 'event', 'note')
+  )
+}
+
+function answersFix(text: string, own: Kind | undefined): boolean {
+  if (own === 'action' || wasInVain(text)) return false
+  if (own === 'fix' || (isRemedy(text) && mayBe(text, 'fix', 'event', 'end'))) return true
+  if (own === 'cause') return !namesCause(text) && !surelyMeans(text, 'cause')
+  const isOther = isRemark(text) || isHedged(text) || surelyMeans(text, 'outage', 'start', 'share', 'detected')
+  return !isOther && mayBe(text, 'fix', 'cause', 'event', 'end')
+}
+
+/** Undefined if it's plainly something else. */
+function kindAsked(text: string, own: Kind | undefined, setting: Setting): Kind | undefined {
+  const { asked } = setting
+  if (own === 'talk' || keywords(withoutValues(text)).length === 0 || surelyMeans(text, 'talk', 'change'))
+    return undefined
+  if (!own && isChat(text)) return undefined
+  if (asked === 'actions' && answersActions(text, own)) return 'action'
+  if (asked === 'cause' && answersCause(text, own, setting)) return 'cause'
+  // The cause may turn up after its question was skipped.
+  if (
+    asked === 'fix' &&
+    setting.lacks('cause') &&
+    ` ${text}`.includes(' it was ') &&
+    cuesOf(text).end !== END.fix &&
+    answersCause(text, undefined, setting)
+  )
+    return 'cause'
+  if (asked === 'fix' && wasInVain(text)) return 'tried'
+  return asked === 'fix' && answersFix(text, own) ? 'fix' : undefined
+}
+
+/** In "add an alert, and Tom will write a runbook", each task is an action with an owner and a day of its own. */
+function beginsAction({ text, typed }: Clause, before: readonly Clause[], { turn }: Setting): boolean {
+  if (assignmentIn(text, turn)?.isForAll) return true
+  const isTask = keywords(text).length > (before.at(-1)?.typed.endsWith(';') ? 0 : 1) && !assignmentIn(text, turn)
+  const hasSubject = subjectOf(text, knownWords(turn)) !== undefined
+  const lead = textOf(before)
+  const isListed = before.at(-1)?.typed.endsWith(typed.startsWith('and ') ? ',' : ';')
+  return (
+    isTask &&
+    keywords(lead).length > 1 &&
+    (hasSubject || isListed || (beginsWithVerb(text) && (beginsWithVerb(lead) || lead.endsWith(')'))))
+  )
+}
+
+const givesFigure = (text: string): boolean => (hasTime(text) || valuesIn(text).some(isShare)) && isOfOutage(text)
+
+/** Only the small reader ends a running outage, since that has to ask. */
+export const isAllClear = (text: string, { outage, turn }: Setting): boolean =>
+  outage !== undefined &&
+  isRunning(outage, turn.now) &&
+  (cuesOf(text).end >= END.works || chanceOfMeaning(text, ['end']) > 0.5)
+
+/** Whether a fix begins here, after words on the cause or the outage. */
+function beginsFix({ text }: Clause, lead: string, { asked }: Setting): boolean {
+  const before = ownKind(lead)
+  const isOther = before === undefined ? asked === 'cause' || isOfOutage(lead) : before !== 'fix'
+  return isOther && isRemedy(text) && surelyMeans(text, 'fix') && keywords(lead).length > 0
+}
+
+/** Whether a clause surely is of another kind than the words before it. */
+function changesKind(clause: Clause, lead: string, setting: Setting): boolean {
+  const before = ownKind(lead)
+  const own = ownKind(clause.text)
+  if (clause.typed.startsWith('because') && !before) return tellsOfTrouble(lead) && isOfOutage(lead)
+  if (own === 'action') return !beginsWithVerb(lead) && !assignmentIn(lead, setting.turn)
+  if (before === 'tried' || wasInVain(lead)) return own === 'fix' || clause.typed.startsWith('then')
+  if (own === 'fix') return beginsFix(clause, lead, setting)
+  return own === 'cause' && (isFalseLead(lead) || before === 'talk' || isOfOutage(lead))
+}
+
+/** A task, a figure and a clause of another kind each begin a piece of their own. */
+function beginsPiece(clause: Clause, last: readonly Clause[], used: readonly Clause[], setting: Setting): boolean {
+  const lead = textOf(last)
+  const before = ownKind(lead)
+  if (before === 'action' || (setting.asked === 'actions' && answersActions(lead, before) && !saysUnknown(lead)))
+    return beginsAction(clause, last, setting)
+  const isApart = (each: Clause): boolean =>
+    used.includes(each) || saysUnknown(each.text) || givesFigure(each.text) || isAllClear(each.text, setting)
+  return isApart(clause) || last.some(isApart) || changesKind(clause, lead, setting)
+}
+
+/** "A canary, better tests, and a runbook" lists three actions. */
+function isListOfTasks(sentence: readonly Clause[], { asked, turn }: Setting): boolean {
+  const isItem = ({ text }: Clause): boolean =>
+    keywords(text).length > 0 && !assignmentIn(text, turn) && !subjectOf(text, knownWords(turn))
+  return (
+    asked === 'actions' &&
+    sentence.length > 2 &&
+    sentence.at(-1)?.typed.startsWith('and ') === true &&
+    sentence.every(isItem)
+  )
+}
+
+/** Each clause is compared with those before it, so reading them all would take quadratic time in a sentence of hundreds. */
+const MOST_IN_LEAD = 8
+
+const leadOf = (group: readonly Clause[]): readonly Clause[] =>
+  group.length > MOST_IN_LEAD ? [...group.slice(0, MOST_IN_LEAD - 1), ...group.slice(-1)] : group
+
+function groupsOf(sentence: readonly Clause[], used: readonly Clause[], setting: Setting): Clause[][] {
+  if (isListOfTasks(sentence, setting)) return sentence.map((clause) => [clause])
+  const groups: Clause[][] = []
+  for (const clause of sentence) {
+    const last = groups.at(-1)
+    if (last && !beginsPiece(clause, leadOf(last), used, setting)) last.push(clause)
+    else groups.push([clause])
+  }
+  return groups
+}
+
+/** The action's text with the owner or the day that the next words give. Undefined if they give none, or one that it has. */
+function withAssignment(action: string, next: string, { turn }: Setting): string | undefined {
+  const { owner, due } = assignmentIn(next, turn) ?? {}
+  const known = actionsIn(action, turn.context.asker.person, turn.clock).at(-1)
+  if (!(owner ?? due) || (owner && known?.owner) || (due && known?.due)) return undefined
+  if (known?.due && owner) return `${known.text}, owner: ${owner}, due ${known.due}`
+  return compact([action, owner && `owner: ${owner}`, due && `due ${due}`]).join(', ')
+}
+
+/** "Sadly that made it worse" takes back the fix before it, and "Tom, by Friday" belongs to the action before it. */
+function joined(last: Piece | undefined, next: Piece, setting: Setting): Piece | undefined {
+  const clauses = [...(last?.clauses ?? []), ...next.clauses]
+  if (last?.kind === 'fix' && wasInVain(next.text) && !isRemedy(next.text))
+    return { kind: 'tried', text: `${last.text}. ${next.text}`, clauses }
+  if (last?.kind !== 'action' || beginsWithVerb(next.text)) return undefined
+  const text = withAssignment(last.text, next.text, setting)
+  return text ? { ...last, clauses, text } : undefined
+}
+
+const OWN_TASK = ['i need to ', 'i have to ', 'i should ', 'put me down for ', 'remind me to ']
+const ADDS = wordSet(
+  'also oh and plus so ok okay yeah yes well then in addition additionally finally lastly first second',
+)
+
+/** In "in addition, Sarah should update it", the owner has to come first. */
+function withoutLeadIn(clauses: readonly Clause[]): string {
+  const said = textOf(clauses).split(' ')
+  const first = said.findIndex((word) => !words(word).every((each) => ADDS.has(each)))
+  const task = said.slice(Math.max(first, 0)).join(' ')
+  // Whoever says what they have to do has taken it on.
+  const opening = OWN_TASK.find((each) => task.toLowerCase().startsWith(each))
+  return opening ? `I'll ${task.slice(opening.length)}` : task
+}
+
+/** In "we heard late, because the page got lost" and "first alarm at 07:44, the pods were being killed", that's not the outage's cause. */
+function belongsToDetection(clauses: readonly Clause[], last: Piece, { asked }: Setting): boolean {
+  const [first] = clauses
+  const text = textOf(clauses)
+  const isSameSentence = first?.sentence === last.clauses[0]?.sentence
+  const isSymptom = isSameSentence && asked !== 'cause' && ownKind(text) === 'cause' && !namesCause(text)
+  return (isSymptom || first?.typed.startsWith('because') === true) && surelyMeans(last.text, 'detected')
+}
+
+/** An entry's words, without those that only lead up to it. */
+function wordsFor(kind: Kind, clauses: readonly Clause[], isBecause: boolean): string {
+  if (kind === 'action') return withoutLeadIn(clauses)
+  const text = textOf(clauses)
+  const led = ledInEntry(text) ?? entriesToKeep(text)[0]
+  if (led?.kind === kind) return led.text
+  return isBecause ? text.replace(/^of /, '') : text
+}
+
+function pieceOf(
+  clauses: readonly Clause[],
+  last: Piece | undefined,
+  used: readonly Clause[],
+  setting: Setting,
+): Piece {
+  const text = textOf(clauses)
+  const followsTrouble = last !== undefined && tellsOfTrouble(last.text)
+  const isBecause = clauses[0]?.typed.startsWith('because') === true && followsTrouble && !isHedged(text)
+  if (last && belongsToDetection(clauses, last, setting)) return { kind: 'other', text, clauses }
+  const own = isBecause ? 'cause' : ownKind(text)
+  const hasFigure = clauses.some((clause) => used.includes(clause))
+  if (isAllClear(text, setting)) return { kind: 'other', text, clauses }
+  if (hasFigure && own !== 'cause' && own !== 'fix') return { kind: 'talk', text, clauses }
+  if (saysUnknown(text) && clauses.length === 1 && !own && valuesIn(text).length === 0)
+    return { kind: 'talk', text, clauses }
+  // Beside a figure, a word or two only lead up to that.
+  const isFiller = used.length > 0 && keywords(text).length < 2
+  const asked = hasFigure || isFiller ? undefined : kindAsked(text, own, setting)
+  const kind = asked ?? own ?? 'other'
+  return { kind, text: wordsFor(kind, clauses, isBecause), clauses, isByQuestion: kind !== own }
+}
+
+/** "Both by Friday" goes for each action before it. */
+function forAll(pieces: readonly Piece[], next: Piece, setting: Setting): Piece[] | undefined {
+  const { owner, due, isForAll } = assignmentIn(next.text, setting.turn) ?? {}
+  const each = { ...next, text: compact([owner, due]).join(', ') }
+  return isForAll
+    ? pieces.map((piece) => (piece.kind === 'action' && joined(piece, each, setting)) || piece)
+    : undefined
+}
+
+/** @param used the clauses that have given a figure */
+export function piecesIn(clauses: readonly Clause[], used: readonly Clause[], setting: Setting): Piece[] {
+  const sentences = Map.groupBy(clauses, ({ sentence }) => sentence).values()
+  const pieces: Piece[] = []
+  for (const group of sentences.flatMap((sentence) => groupsOf(sentence, used, setting))) {
+    // Once one sentence has answered the question, a fix in the next one is no part of that.
+    const isAnswered = pieces.some(({ kind }) => kind === setting.asked) && ownKind(textOf(group)) === 'fix'
+    const piece = pieceOf(group, pieces.at(-1), used, isAnswered ? { ...setting, asked: undefined } : setting)
+    const shared = pieces.at(-1)?.kind === 'action' ? forAll(pieces, piece, setting) : undefined
+    if (shared) {
+      pieces.splice(0, pieces.length, ...shared)
+      continue
+    }
+    const both = joined(pieces.at(-1), piece, setting)
+    if (both) pieces.splice(-1, 1, both)
+    else pieces.push(piece)
+  }
+  return pieces
+}
