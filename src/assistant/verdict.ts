@@ -15,7 +15,7 @@ import { slosToJudge } from '../features/slos/meant.ts'
 import { decide, loadStandings } from '../features/slos/verdict.ts'
 import { listText } from '../lib/format/text.ts'
 import { Refusal } from '../lib/refusal.ts'
-import { words } from '../values/scan/words.ts'
+import { words } from '../lib/search/words.ts'
 import { slosNamedIn } from './named-slos.ts'
 
 const DEPLOYING = ['deploy', 'ship', 'release', 'rollout', 'freeze']

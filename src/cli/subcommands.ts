@@ -4,9 +4,9 @@ import { Unreachable } from '../core/platform/adapter.ts'
 import { ConfigError, UsageError } from '../lib/runtime/config.ts'
 import { shellLine, USAGE } from '../lib/runtime/shell-line.ts'
 import { versionText } from '../lib/runtime/version.ts'
+import { createSpeller } from '../lib/search/words.ts'
 import { StoreError } from '../store/errors.ts'
 import { openStoreLazily } from '../store/lazy-store.ts'
-import { createSpeller } from '../values/scan/words.ts'
 import { type Config, misspeltVariables, readEnvironment } from './config.ts'
 
 interface SubcommandHelp {

@@ -2,8 +2,8 @@
 
 import type { ReaderContext } from '../core/context.ts'
 import type { Clause, Message } from '../core/message.ts'
-import { hasAnyOf } from '../features/documents/terms.ts'
 import { otherServiceIn } from '../features/incidents/log/extent.ts'
+import { hasAnyOf } from '../lib/format/phrases.ts'
 import { addressesIn, withoutAddresses } from '../lib/format/text.ts'
 import { CAUSE, clausesIn, indexOfNoteColon } from '../values/outage/clauses.ts'
 import { readReport } from '../values/outage/report.ts'

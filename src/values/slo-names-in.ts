@@ -1,8 +1,8 @@
 // Finds the names of SLOs in a text.
 
+import { isStop } from '../lib/search/words.ts'
 import { neighboursOf, standsAsName, standsAsNoun, standsAsReported } from './outage/name-place.ts'
 import { isCommonWord } from './outage/vocabulary.ts'
-import { isStop } from './scan/words.ts'
 import { wordSet } from './scan/words-beside.ts'
 import { findName, isOfService, mentionsIn, nameKey, type SloName } from './slo-names.ts'
 import type { TextRange } from './types.ts'

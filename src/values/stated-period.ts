@@ -1,11 +1,11 @@
 // Finds the periods in a sentence that are neither a plain length nor a whole calendar unit, and works out how long they are: "today",
 // "the weekend", "since Monday", "the rest of the year", "per sprint".
 
+import { words } from '../lib/search/words.ts'
 import { absoluteWindowName, calendarName, daysOf, periodOf, WHOLE_UNITS } from './calendar-names.ts'
 import { dayOf, todayOf } from './day.ts'
 import { matchesOf } from './scan/patterns.ts'
 import { scan } from './scan/scan.ts'
-import { words } from './scan/words.ts'
 import type { Clock, ScannedValue, TextRange } from './types.ts'
 
 export interface StatedPeriod extends TextRange {

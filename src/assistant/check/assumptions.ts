@@ -1,7 +1,7 @@
 // Finds the figures that a language model's text only assumes, as in "if it lasts 20 minutes". Nobody takes those for facts.
 
+import { words } from '../../lib/search/words.ts'
 import { scan } from '../../values/scan/scan.ts'
-import { words } from '../../values/scan/words.ts'
 import { speaksOfBudget } from './common-figures.ts'
 
 const ASSUMING = ['if', 'assuming', 'assume', 'suppose', 'supposing', 'say']

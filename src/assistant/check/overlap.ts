@@ -1,6 +1,6 @@
 // Measures how many of its words a text shares with another.
 
-import { keywords } from '../../values/keywords.ts'
+import { keywords } from '../../lib/search/keywords.ts'
 
 const SEGMENTER = new Intl.Segmenter(undefined, { granularity: 'word' })
 

@@ -1,6 +1,6 @@
 // Compares a language model's text with the message that it comes from: where it stands, and what the message denies.
 
-import { keywords } from '../../values/keywords.ts'
+import { keywords } from '../../lib/search/keywords.ts'
 import { clausesIn, phrasesIn } from '../../values/outage/clauses.ts'
 import type { TextRange } from '../../values/types.ts'
 

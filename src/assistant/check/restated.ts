@@ -3,9 +3,9 @@
 // A model reads any spelling better than we do. So the quote only has to be there, have the figure's numbers, and not be something else.
 
 import { quoted } from '../../lib/refusal.ts'
+import { words } from '../../lib/search/words.ts'
 import { minutesOf } from '../../values/clock-time.ts'
 import { scan } from '../../values/scan/scan.ts'
-import { words } from '../../values/scan/words.ts'
 import type { ScannedValue } from '../../values/types.ts'
 import { SMALL } from './common-figures.ts'
 import { COUNTED } from './figures.ts'

@@ -3,9 +3,9 @@
 // An honest rewording keeps most of their words, and an invention brings its own. One wrong word among right ones gets through.
 
 import { distance } from '../../lib/format/distance.ts'
+import { words } from '../../lib/search/words.ts'
 import type { Entry } from '../../store/record.ts'
 import { scan } from '../../values/scan/scan.ts'
-import { words } from '../../values/scan/words.ts'
 import { meaningfulWords } from './overlap.ts'
 
 /** Reports take these for facts. The other kinds often sum up several messages, in words that nobody has used. */

@@ -1,6 +1,6 @@
 // Tells whether the reader of a draft may be outside the company.
 
-import { words } from '../../values/scan/words.ts'
+import { words } from '../../lib/search/words.ts'
 
 export const POSTMORTEM = 'postmortem'
 export const MANAGERS = 'managers'

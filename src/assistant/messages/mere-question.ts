@@ -1,9 +1,9 @@
 // Tells a question about an outage from the report of one, which a language model may mix up.
 
 import { isOpen } from '../../features/record/size.ts'
+import { isStop, words } from '../../lib/search/words.ts'
 import { valuesInMessage } from '../../values/messages.ts'
 import { scan } from '../../values/scan/scan.ts'
-import { isStop, words } from '../../values/scan/words.ts'
 import { speaksOfDeploying } from '../verdict.ts'
 import type { Findings, ReadOutage, Said } from './reading/items.ts'
 

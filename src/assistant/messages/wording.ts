@@ -1,6 +1,6 @@
 // Checks that an entry which a language model has worded has nothing from outside certain messages.
 
-import { isStop } from '../../values/scan/words.ts'
+import { isStop } from '../../lib/search/words.ts'
 import type { Said } from './reading/items.ts'
 
 /** What follows an apostrophe is only grammar. */

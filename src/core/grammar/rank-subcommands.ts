@@ -2,9 +2,9 @@
 // Nothing here is learned, so a line keeps its meaning from one release to the next.
 
 import { cachePerObject } from '../../lib/runtime/recent.ts'
+import { stem, words } from '../../lib/search/words.ts'
 import { hasOwnSpelling } from '../../values/outage/quantities.ts'
 import { quantitiesIn } from '../../values/quantity.ts'
-import { stem, words } from '../../values/scan/words.ts'
 import type { Quantity } from '../../values/types.ts'
 import { valuesIn } from '../../values/values.ts'
 import type { Command, Commands } from '../command.ts'

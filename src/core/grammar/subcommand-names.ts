@@ -2,8 +2,8 @@
 
 import { distance } from '../../lib/format/distance.ts'
 import { quoted, Refusal } from '../../lib/refusal.ts'
+import { isStop, words } from '../../lib/search/words.ts'
 import { compile } from '../../values/scan/patterns.ts'
-import { isStop, words } from '../../values/scan/words.ts'
 import { replaceRange } from '../../values/spots.ts'
 import { type Command, type Commands, listedSubcommands, type Subcommand, shownSubcommands } from '../command.ts'
 import { rankSubcommands } from './rank-subcommands.ts'

@@ -4,11 +4,11 @@
 // word is pointed out, because it may have been meant as a value.
 
 import { quoted, Refusal } from '../../lib/refusal.ts'
+import { isStop, stem, words } from '../../lib/search/words.ts'
 import { isoDay } from '../../values/day.ts'
 import { onlyQuantity } from '../../values/quantity.ts'
 import { nearestUnit } from '../../values/scan/lengths.ts'
 import { compile, matchesOf } from '../../values/scan/patterns.ts'
-import { isStop, stem, words } from '../../values/scan/words.ts'
 import type { Command, Subcommand } from '../command.ts'
 
 interface TypoReason {

@@ -2,10 +2,10 @@
 // "/slo log log 20m".
 
 import { quoted } from '../../lib/refusal.ts'
+import { words } from '../../lib/search/words.ts'
 import { namesFigure } from '../../values/asked-figure.ts'
 import { isPeriod, isPeriodLike } from '../../values/first-value.ts'
 import type { SavedName } from '../../values/kind.ts'
-import { words } from '../../values/scan/words.ts'
 import { mentionsIn, nameKey } from '../../values/slo-names.ts'
 import { blankOut } from '../../values/values.ts'
 import type { Opening } from '../alias.ts'

@@ -1,6 +1,6 @@
 // The team's documents, and the folder and indexes that hold them. src/features/documents/ implements these.
 
-import type { SearchIndex } from '../../lib/runtime/search-index.ts'
+import type { SearchIndex } from '../../lib/search/search-index.ts'
 import type { Audience } from '../../store/audience.ts'
 import type { ListedDocument } from '../../store/document-rows.ts'
 import type { Store } from '../../store/store.ts'

@@ -3,12 +3,13 @@
 import MiniSearch from 'minisearch'
 import type { AnswerIndex } from '../../core/services/library.ts'
 import { cacheRecent } from '../../lib/runtime/recent.ts'
-import { createSpeller } from '../../values/scan/words.ts'
+import { byScore, countTerms } from '../../lib/search/scores.ts'
+import { createTermSearch } from '../../lib/search/term-search.ts'
+import { createSpeller } from '../../lib/search/words.ts'
 import { cueIn } from './aspects.ts'
 import { type Concept, isShort, type LibraryEntry, type System, type Topic, unmarkedText } from './content/entry.ts'
 import { stemsOf } from './question.ts'
 import { joinTexts } from './sentences.ts'
-import { createTermSearch } from './term-search.ts'
 import { createUnknownNames } from './unknown-names.ts'
 
 const MOST_FOUND = 12
@@ -51,8 +52,7 @@ export function createAnswerIndex(
   const texts = concepts.map(({ definition, why, trap, how, examples, questions }) =>
     [definition, why, trap, ...how, ...examples, ...questions.map(({ answer }) => answer)].map(unmarkedText).join('\n'),
   )
-  const entriesWith = new Map<string, number>()
-  for (const stem of texts.flatMap(stemsOf)) entriesWith.set(stem, (entriesWith.get(stem) ?? 0) + 1)
+  const entriesWith = countTerms(texts.map(stemsOf))
   const prose = [...texts, ...written.map(({ question }) => question)].join('\n')
   const ordinary = new Set(prose.match(/(?<=^| )[a-z]+(?=[ ,]|\.\s)/gm))
   const properNames = (text: string): string[] =>
@@ -91,9 +91,7 @@ export function createAnswerIndex(
     },
     ...vocabulary,
     entriesFor: cacheRecent((text) => {
-      const hits = search(stemsOf(text))
-        .sort((a, b) => b.score - a.score)
-        .slice(0, MOST_FOUND)
+      const hits = search(stemsOf(text)).sort(byScore).slice(0, MOST_FOUND)
       const scores = new Map<LibraryEntry, number>()
       for (const { id, score } of hits) {
         const entry = indexed[id]?.entry

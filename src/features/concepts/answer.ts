@@ -1,7 +1,7 @@
 // Finds the few sentences of the library that answer a query, given what the thread has already been told.
 
 import type { Context } from '../../core/context.ts'
-import { words } from '../../values/scan/words.ts'
+import { words } from '../../lib/search/words.ts'
 import { type Inquiry, nameStems, type ShownEntries } from './candidates.ts'
 import { type LibraryEntry, type Topic, unmarkedText, wordCount } from './content/entry.ts'
 import { byLikelyCause, findRunnerUp } from './diagnosis.ts'

@@ -2,7 +2,7 @@
 //
 // "Our" and "the" usually ask for a value, so they're on neither list, and "what's the burn rate again" isn't such a query.
 
-import { words } from '../../values/scan/words.ts'
+import { words } from '../../lib/search/words.ts'
 import type { Names } from './names.ts'
 
 const setOf = (list: string): ReadonlySet<string> => new Set(list.split(/\s+/))

@@ -2,7 +2,7 @@
 
 import type { Thread } from '../../core/thread.ts'
 import { cachePerObject } from '../../lib/runtime/recent.ts'
-import { stem, words } from '../../values/scan/words.ts'
+import { stem, words } from '../../lib/search/words.ts'
 import type { LibraryEntry } from './content/entry.ts'
 import type { Library } from './library.ts'
 import { stemsOf, type TermQuestion } from './question.ts'

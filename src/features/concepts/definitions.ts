@@ -3,7 +3,7 @@
 import { type Call, conceptCall } from '../../core/call.ts'
 import { oneLine } from '../../lib/format/text.ts'
 import { Refusal } from '../../lib/refusal.ts'
-import { isStop, words } from '../../values/scan/words.ts'
+import { isStop, words } from '../../lib/search/words.ts'
 import type { Library } from './library.ts'
 import { isTermName } from './team-entries.ts'
 

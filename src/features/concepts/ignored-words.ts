@@ -1,7 +1,7 @@
 // Keeps a definition from passing for the answer to a longer term: "Kinesis partition" isn't a network partition.
 
 import { bold, spans } from '../../core/reply.ts'
-import { isStop, words } from '../../values/scan/words.ts'
+import { isStop, words } from '../../lib/search/words.ts'
 import { isFraming } from './asked-name.ts'
 import { type Concept, type LibraryEntry, unmarkedText } from './content/entry.ts'
 import type { Library } from './library.ts'

@@ -1,7 +1,7 @@
 // The fields of an entry that search indexes and learns from: its names, example questions and text.
 
 import type { Comparison } from '../../core/services/entry.ts'
-import { isStop, words } from '../../values/scan/words.ts'
+import { isStop, words } from '../../lib/search/words.ts'
 import { type Elsewhere, type LibraryEntry, unmarkedText } from './content/entry.ts'
 import type { Lesson } from './learned-weights.ts'
 

@@ -7,7 +7,7 @@
 
 import { createRandom, hash } from '../../lib/math/random.ts'
 import { firstThat } from '../../lib/math/search.ts'
-import { type Token, tokens } from '../../values/scan/words.ts'
+import { type Token, tokens } from '../../lib/search/words.ts'
 
 /** A line of training text about an entry. */
 export interface Lesson {

@@ -3,7 +3,7 @@
 import type { Hit, Hits, LookupResult, Search } from '../../core/services/library.ts'
 import { oneLine } from '../../lib/format/text.ts'
 import { cachePerObject } from '../../lib/runtime/recent.ts'
-import { isStop, terms, words } from '../../values/scan/words.ts'
+import { isStop, terms, words } from '../../lib/search/words.ts'
 import { askedName, isFraming } from './asked-name.ts'
 import { type LibraryEntry, nameKey } from './content/entry.ts'
 import type { Names } from './names.ts'

@@ -1,7 +1,7 @@
 // Finds the entries that a message mentions, skipping names that mean something else there.
 
 import type { Hits, Mention, NameInText, Search } from '../../core/services/library.ts'
-import { stem, words } from '../../values/scan/words.ts'
+import { stem, words } from '../../lib/search/words.ts'
 import type { Concept } from './content/entry.ts'
 import type { Names } from './names.ts'
 

@@ -3,7 +3,7 @@
 import type { Mention } from '../../core/services/library.ts'
 import { distance } from '../../lib/format/distance.ts'
 import { cachePerObject, cacheRecent } from '../../lib/runtime/recent.ts'
-import { createSpeller, type Speller, stem, words } from '../../values/scan/words.ts'
+import { createSpeller, type Speller, stem, words } from '../../lib/search/words.ts'
 import { type Concept, type LibraryEntry, nameKey } from './content/entry.ts'
 
 /** A term without an entry of its own, and the entry that it leads to. */

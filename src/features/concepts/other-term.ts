@@ -2,8 +2,8 @@
 
 import { distance } from '../../lib/format/distance.ts'
 import { oneLine } from '../../lib/format/text.ts'
+import { isStop, words } from '../../lib/search/words.ts'
 import { compile } from '../../values/scan/patterns.ts'
-import { isStop, words } from '../../values/scan/words.ts'
 import { type LibraryEntry, unmarkedText } from './content/entry.ts'
 import type { Library } from './library.ts'
 import { type LookupResult, stripQuestionWords } from './lookup.ts'

@@ -1,7 +1,7 @@
 // Takes a search query apart: the aspect that it asks for, and the words that say what it's about.
 
 import { cacheRecent } from '../../lib/runtime/recent.ts'
-import { isStop, stem, words } from '../../values/scan/words.ts'
+import { isStop, stem, words } from '../../lib/search/words.ts'
 import { wordSet } from '../../values/scan/words-beside.ts'
 import { type AspectName, cueIn } from './aspects.ts'
 

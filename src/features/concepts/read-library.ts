@@ -18,7 +18,7 @@ export interface ReadOptions {
   readonly onProgress?: (message: string) => void
 }
 
-const CODE = ['src/features/concepts', 'src/lib/math']
+const CODE = ['src/features/concepts', 'src/lib/math', 'src/lib/search']
 
 /** Holds the bare content until it has been indexed. */
 const cacheOf = (directories: readonly string[], caches: readonly string[]) =>

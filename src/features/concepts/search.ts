@@ -7,12 +7,13 @@ import { deflateSync, inflateSync } from 'node:zlib'
 import MiniSearch, { type AsPlainObject, type Options } from 'minisearch'
 import type { Hits, Search } from '../../core/services/library.ts'
 import { cacheRecent } from '../../lib/runtime/recent.ts'
-import { isStop, slips, stem, type Token, terms, tokens, words } from '../../values/scan/words.ts'
+import { totalWeight } from '../../lib/search/scores.ts'
+import { createTermSearch, type Found } from '../../lib/search/term-search.ts'
+import { isStop, slips, stem, type Token, terms, tokens, words } from '../../lib/search/words.ts'
 import type { LibraryEntry } from './content/entry.ts'
 import { describe, entryKey, type Fields, type SearchItem } from './index-fields.ts'
 import { type Lesson, learn, openLearned, type SearchWeights } from './learned-weights.ts'
 import type { Names } from './names.ts'
-import { createTermSearch, type Found } from './term-search.ts'
 
 /** The index and what was learned, as plain data. */
 export interface SavedSearch {
@@ -137,7 +138,7 @@ export function openSearch(
     const fuzzy = (term: string): number => (mistyped.includes(term) ? slips(term.length) : 0)
     return new Map(search(stems, fuzzy).map((result) => [result.id, result]))
   }
-  const weightOf = (stems: readonly string[] = []): number => stems.reduce((sum, term) => sum + weigh(term), 0)
+  const weightOf = (stems: readonly string[] = []): number => totalWeight(stems, weigh)
 
   /** The share of what a text says that is the name of an entry, by the entry's number. */
   const namedIn = (text: string, whole: number): ReadonlyMap<number, number> => {
@@ -147,7 +148,7 @@ export function openSearch(
       const number = numbers.get(concepts.has(id) ? `concept:${id}` : `topic:${id}`)
       if (number === undefined) continue
       const nameWords = list.slice(from, to).filter((word) => !isStop(word))
-      const weight = nameWords.reduce((sum, word) => sum + weigh(stem(word)), 0)
+      const weight = weightOf(nameWords.map(stem))
       out.set(number, Math.max(out.get(number) ?? 0, weight / Math.max(whole, weight)))
     }
     return out

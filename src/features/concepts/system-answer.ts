@@ -4,6 +4,7 @@
 
 import type { Point } from '../../core/services/entry.ts'
 import { cachePerObject } from '../../lib/runtime/recent.ts'
+import { byScore, totalWeight } from '../../lib/search/scores.ts'
 import type { AspectName } from './aspects.ts'
 import type { Inquiry } from './candidates.ts'
 import { isSystem, type LibraryEntry, type System, unmarkedText, wordCount } from './content/entry.ts'
@@ -112,7 +113,7 @@ interface Query {
 
 function toQuery(terms: readonly string[], aspect: AspectName | undefined, library: Library): Query {
   const { weigh: weighOne, isTopical } = library.answers()
-  const weigh = (some: readonly string[]): number => some.reduce((sum, term) => sum + weighOne(term), 0)
+  const weigh = (some: readonly string[]): number => totalWeight(some, weighOne)
   // A word that no name or question of the library has is mostly chat, and a number is the size of somebody's cluster.
   const needed = terms.filter((term) => isTopical(term) && !/^\d+$/.test(term))
   return {
@@ -173,7 +174,7 @@ const coveredBy = ({ asked, answered }: Overlap): string[] => [...asked, ...answ
 
 const isFromOwnEntry = ({ passage }: Match): boolean => isSystem(passage.entries[0])
 
-const bestFirst = (matches: readonly Match[]): Match[] => matches.toSorted((a, b) => b.score - a.score)
+const bestFirst = (matches: readonly Match[]): Match[] => matches.toSorted(byScore)
 
 const lengthOf = (matches: readonly Match[]): number =>
   matches.reduce((sum, { passage }) => sum + wordCount(passage.text) + (passage.question?.split(' ').length ?? 0), 0)

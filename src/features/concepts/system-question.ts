@@ -1,7 +1,7 @@
 // Reads what a message asks of which real systems: what they are, the thread's last question again, or something in its own words.
 
 import { cachePerObject } from '../../lib/runtime/recent.ts'
-import { words } from '../../values/scan/words.ts'
+import { words } from '../../lib/search/words.ts'
 import { wordSet } from '../../values/scan/words-beside.ts'
 import { isFraming } from './asked-name.ts'
 import type { AspectName } from './aspects.ts'

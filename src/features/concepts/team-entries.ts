@@ -1,8 +1,8 @@
 // Turns the terms that a workspace has defined in chat into library entries, and finds them by name or by their words.
 
 import { plain } from '../../core/reply.ts'
+import { terms } from '../../lib/search/words.ts'
 import type { TermRow } from '../../store/schema.ts'
-import { terms } from '../../values/scan/words.ts'
 import { toConcept } from './content/assemble.ts'
 import type { Concept } from './content/entry.ts'
 import type { Names } from './names.ts'

@@ -1,7 +1,7 @@
 // Chooses what to say to a query about a term: its answer, a definition, or that the library has none.
 
 import { bold, spans, type Text } from '../../core/reply.ts'
-import { words } from '../../values/scan/words.ts'
+import { words } from '../../lib/search/words.ts'
 import { findAnswer, type TermAnswer } from './answer.ts'
 import { type Inquiry, nameStems } from './candidates.ts'
 import { MOST_COMPARED } from './cards.ts'

@@ -1,7 +1,7 @@
 // Chooses what a reply shows of a runbook: whole sections with their warnings, and pages that end after a whole step.
 
+import { hasAnyOf } from '../../lib/format/phrases.ts'
 import { hasCommand, isStep, type Outline, type Piece, type Section, TIE, totalSize, trailOf } from './outline.ts'
-import { hasAnyOf } from './terms.ts'
 
 export interface Excerpt {
   /** In the order of the page. */

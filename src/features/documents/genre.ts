@@ -1,9 +1,9 @@
 // Tells a postmortem from a runbook.
 
+import { hasAnyOf } from '../../lib/format/phrases.ts'
 import { cachePerObject } from '../../lib/runtime/recent.ts'
 import type { Document } from './document.ts'
 import { retirementOf } from './retired.ts'
-import { hasAnyOf } from './terms.ts'
 
 const namesIncident = hasAnyOf(
   'postmortem, postmortems, post mortem, post mortems, incident, incidents, outage, outages, rca, inc, pir, retro, reviews',

@@ -2,6 +2,7 @@
 
 import type { Context } from '../../core/context.ts'
 import { type Reply, text } from '../../core/reply.ts'
+import { hasAnyOf, wordsIn } from '../../lib/format/phrases.ts'
 import { cachePerObject } from '../../lib/runtime/recent.ts'
 import { type Document, documentToJson, sourceText } from './document.ts'
 import { type Outline, outlineOf, type Piece, trailOf } from './outline.ts'
@@ -10,7 +11,6 @@ import { parseQuery } from './query.ts'
 import { loadCorpus } from './readable.ts'
 import { searchDocuments } from './search.ts'
 import { showExcerpt } from './show.ts'
-import { hasAnyOf, wordsIn } from './terms.ts'
 
 /** Only a title, a heading or a table's first column with such a word makes a glossary, since "Owner: Ana" defines nothing. */
 const namesGlossary = hasAnyOf('glossary, terms, terminology, acronyms, abbreviations, definitions, jargon, vocabulary')

@@ -1,10 +1,11 @@
 // Finds words of a query that a passage has just as they were written. Only then does a reply claim a match, since no score tells a right
 // hit from a near one.
 
+import { WORD, wordsIn } from '../../lib/format/phrases.ts'
 import { cachePerObject } from '../../lib/runtime/recent.ts'
+import { termsOf, termsOfWord } from '../../lib/search/terms.ts'
 import { matchesOf } from '../../values/scan/patterns.ts'
 import { isSubject, type Query } from './query.ts'
-import { termsOf, termsOfWord, WORD, wordsIn } from './terms.ts'
 
 /** A shorter run of words is common by chance. */
 const LEAST = { words: 4, terms: 3 }

@@ -1,12 +1,13 @@
 // Finds the piece of a document that a query is about.
 
 import { cachePerObject } from '../../lib/runtime/recent.ts'
+import { byScore } from '../../lib/search/scores.ts'
 import type { Document } from './document.ts'
 import { hasIdentifier } from './identifiers.ts'
 import { type Outline, outlineOf, type Piece, pieceAt, squeezed, trailOf } from './outline.ts'
 import { headingsIn, type Passage, termLine } from './passages.ts'
 import { isAskedSection, isSubject, type Query } from './query.ts'
-import { byScore, coverageOf, passageScore } from './rank.ts'
+import { coverageOf, passageScore } from './rank.ts'
 
 const MOST = { passages: 4, pieces: 300 }
 /** Every section of a page is about its title, so those words say little on which one is meant. */

@@ -2,10 +2,10 @@
 
 import { LRUCache } from 'lru-cache'
 import type { Paragraph } from '../../core/services/documents.ts'
+import { hasAnyOf, wordsIn } from '../../lib/format/phrases.ts'
 import type { Document } from './document.ts'
 import { headingText, indentOf, isTableRule, LIST_ITEM, levelOf, parseParagraphs } from './paragraphs.ts'
 import { splitProse, weightOf } from './passages.ts'
-import { hasAnyOf, wordsIn } from './terms.ts'
 
 export interface Section {
   /** Empty for the top of the page. */

@@ -3,9 +3,9 @@
 import { LRUCache } from 'lru-cache'
 import type { Paragraph, Passage } from '../../core/services/documents.ts'
 import { cut } from '../../lib/format/text.ts'
+import { termsOf } from '../../lib/search/terms.ts'
 import { identifierTerms } from './identifiers.ts'
 import { headingText, parseParagraphs, printParagraphs } from './paragraphs.ts'
-import { termsOf } from './terms.ts'
 
 export type { Passage } from '../../core/services/documents.ts'
 

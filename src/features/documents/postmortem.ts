@@ -1,10 +1,10 @@
 // Chooses what a reply shows of a postmortem: its summary, cause and fix in its own words, and the line that matched.
 
+import { hasAnyOf } from '../../lib/format/phrases.ts'
 import { type Excerpt, ROOM } from './excerpt.ts'
 import { type Outline, type Piece, TIE, totalSize, trailOf } from './outline.ts'
 import { indentOf } from './paragraphs.ts'
 import { headingsIn, splitProse } from './passages.ts'
-import { hasAnyOf } from './terms.ts'
 
 export type Role = 'summary' | 'cause' | 'fix'
 

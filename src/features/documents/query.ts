@@ -1,8 +1,10 @@
 // Reads a question or a pasted log as a query: its rarest terms, each weighted by how few of the readable texts have it.
 
 import { withoutMentions } from '../../lib/format/mentions.ts'
+import { hasAnyOf } from '../../lib/format/phrases.ts'
+import { rarity } from '../../lib/search/scores.ts'
+import { isAcronym, termsOf, termsOfWord, wordsToSearch } from '../../lib/search/terms.ts'
 import { identifiersIn, identifierTerms } from './identifiers.ts'
-import { hasAnyOf, isAcronym, termsOf, termsOfWord, wordsToSearch } from './terms.ts'
 
 /** Words that ask, and don't say what about. Documents rarely have them, so they'd pass for the most telling ones. */
 export const ASKING: ReadonlySet<string> = new Set(
@@ -69,10 +71,6 @@ export interface Frequencies {
   readonly documentCount: number
   frequency(term: string): number
 }
-
-/** The inverse document frequency of BM25, as MiniSearch works it out. */
-export const rarity = (frequency: number, count: number): number =>
-  Math.log(1 + (count - frequency + 0.5) / (frequency + 0.5))
 
 const isAspect = (term: string): boolean => ASPECTS.some((aspect) => aspect.includes(term))
 

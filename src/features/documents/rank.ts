@@ -2,9 +2,10 @@
 
 import { setImmediate } from 'node:timers/promises'
 import { cachePerObject } from '../../lib/runtime/recent.ts'
-import type { Searchable, SearchIndex } from '../../lib/runtime/search-index.ts'
+import { byScore, rarity } from '../../lib/search/scores.ts'
+import type { Searchable, SearchIndex } from '../../lib/search/search-index.ts'
 import { type Passage, passagesOf } from './passages.ts'
-import { type Query, type QueryTerm, rarity } from './query.ts'
+import type { Query, QueryTerm } from './query.ts'
 
 export interface Hit<T> {
   readonly item: T
@@ -89,5 +90,3 @@ export async function rank<T extends Searchable>(
   }
   return hits.sort(byScore)
 }
-
-export const byScore = (a: { readonly score: number }, b: { readonly score: number }): number => b.score - a.score

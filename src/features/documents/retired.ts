@@ -1,9 +1,9 @@
 // Finds out whether a page is archived, deprecated or a template, by its path, title or front matter.
 
 import type { FrontMatter } from '../../core/services/documents.ts'
+import { hasAnyOf } from '../../lib/format/phrases.ts'
 import { barePath } from './formats.ts'
 import { fieldsOf } from './front-matter.ts'
-import { hasAnyOf } from './terms.ts'
 
 export type Retirement = 'archived' | 'deprecated' | 'template'
 

@@ -1,7 +1,9 @@
 // Finds an alert's runbook by its link, and then by its exact name. The nearest name is another alert's, so it never counts.
 
 import { compact } from '../../core/reply.ts'
+import { wordsIn } from '../../lib/format/phrases.ts'
 import { cachePerObject } from '../../lib/runtime/recent.ts'
+import { termsOf } from '../../lib/search/terms.ts'
 import { type Alert, type AlertLink, isAlertName, partsOfName, runsIn } from '../../values/alert-names.ts'
 import type { Document } from './document.ts'
 import { barePath, formatOf } from './formats.ts'
@@ -14,7 +16,6 @@ import { MOST_HITS } from './rank.ts'
 import { type Corpus, documentsIn } from './readable.ts'
 import { retirementOf } from './retired.ts'
 import { type DocumentHit, searchWithin } from './search.ts'
-import { termsOf, wordsIn } from './terms.ts'
 
 export interface Runbook {
   readonly item: Document

@@ -1,12 +1,12 @@
 // Creates the search index of documents, and says how much of the heap it may take.
 
 import { getHeapStatistics } from 'node:v8'
-import { SearchIndex } from '../../lib/runtime/search-index.ts'
+import { SearchIndex } from '../../lib/search/search-index.ts'
+import { termsOf } from '../../lib/search/terms.ts'
 import type { Document } from './document.ts'
 import { barePath } from './formats.ts'
 import { fieldsOf } from './front-matter.ts'
 import { identifierTerms } from './identifiers.ts'
-import { termsOf } from './terms.ts'
 
 /** What the rest of the bot needs, with V8's space for young objects. */
 const RESERVED_BYTES = 270e6

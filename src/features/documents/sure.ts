@@ -1,5 +1,6 @@
 // Decides whether the best hit is the answer, or only the first of a list. A score can't tell, so it goes by what has matched.
 
+import { termsOf } from '../../lib/search/terms.ts'
 import type { Document } from './document.ts'
 import { frontMatterText } from './front-matter.ts'
 import { isPostmortem } from './genre.ts'
@@ -12,7 +13,6 @@ import { isSubject, type Query } from './query.ts'
 import { coverageOf, type Hit } from './rank.ts'
 import type { Retirement } from './retired.ts'
 import { namesOf } from './search-index.ts'
-import { termsOf } from './terms.ts'
 
 /** What makes a hit the answer. */
 export type Proof = 'link' | 'identifier' | 'literal' | 'title' | 'heading'

@@ -1,15 +1,16 @@
 // Picks one sentence of a document for a list of hits. It's never a command, because that hit may be about something else.
 
+import { hasAnyOf } from '../../lib/format/phrases.ts'
 import { oneLine, shortened } from '../../lib/format/text.ts'
 import { cachePerObject } from '../../lib/runtime/recent.ts'
+import { byScore } from '../../lib/search/scores.ts'
 import type { Document } from './document.ts'
 import { outlineOf, type Piece } from './outline.ts'
 import { termLine } from './passages.ts'
 import { proseSpans } from './prose.ts'
 import type { Query } from './query.ts'
-import { byScore, coverageOf } from './rank.ts'
+import { coverageOf } from './rank.ts'
 import type { DocumentHit } from './search.ts'
-import { hasAnyOf } from './terms.ts'
 
 const LONGEST = 160
 const MOST_PIECES = 6

@@ -3,7 +3,8 @@
 // Most messages aren't about Nines, so the score has to say how good a match is, which a rank from BM25 doesn't. It's made of TF-IDF
 // cosines. Stop words count a little, since "do you" and "how do I" are what tells these questions from those for the library.
 
-import { isStop, stem, words } from '../../values/scan/words.ts'
+import { byScore, countTerms } from '../../lib/search/scores.ts'
+import { isStop, stem, words } from '../../lib/search/words.ts'
 import { ENTRIES, type HelpEntry, SYNONYMS } from './entries.ts'
 
 export interface HelpHit {
@@ -34,14 +35,11 @@ const termsOf = (text: string): ReadonlySet<string> => new Set(words(text.toLowe
 const vocabularyOf = (entry: HelpEntry): ReadonlySet<string> =>
   termsOf([entry.title, ...entry.asked, ...entry.keywords].join(' '))
 
-const uses = Map.groupBy(
-  ENTRIES.flatMap((entry) => [...vocabularyOf(entry)]),
-  (term) => term,
-)
+const frequencies = countTerms(ENTRIES.map(vocabularyOf))
 
 /** A word that no entry has weighs as much as the rarest, so a question about something else matches badly. */
 function weightOf(term: string): number {
-  const rarity = Math.log(2 + ENTRIES.length / ((uses.get(term)?.length ?? 1) + 1))
+  const rarity = Math.log(2 + ENTRIES.length / ((frequencies.get(term) ?? 1) + 1))
   return isStop(term) ? STOP_WEIGHT * rarity : rarity
 }
 
@@ -62,20 +60,23 @@ const questionsWith = Map.groupBy(
 
 const entriesWith = Map.groupBy(
   ENTRIES.flatMap(({ title, answer, asked, keywords }, entry) => {
-    const terms = [title, answer, ...asked, ...keywords].flatMap((text) => [...termsOf(text)])
+    const mentions = countTerms([title, answer, ...asked, ...keywords].map(termsOf))
     const keyTerms = termsOf(keywords.join(' '))
     // An entry may have a word by chance, and each further mention halves that doubt.
-    return Array.from(
-      Map.groupBy(terms, (term) => term),
-      ([term, { length }]) => ({ term, entry, certainty: 1 - 0.5 ** length, isKeyword: keyTerms.has(term) }),
-    )
+    return Array.from(mentions, ([term, count]) => ({
+      term,
+      entry,
+      certainty: 1 - 0.5 ** count,
+      isKeyword: keyTerms.has(term),
+    }))
   }),
   ({ term }) => term,
 )
 
 /** For each entry, the cosine between the query and its nearest question. */
 function highestCosines(query: Vector): Float64Array {
-  const [cosines, highest] = [new Float64Array(questions.length), new Float64Array(ENTRIES.length)]
+  const cosines = new Float64Array(questions.length)
+  const highest = new Float64Array(ENTRIES.length)
   for (const [term, queryWeight] of query)
     for (const { entry, question, weight } of questionsWith.get(term) ?? []) {
       cosines[question] = (cosines[question] as number) + weight * queryWeight
@@ -118,5 +119,5 @@ export function rankEntries(question: string): HelpHit[] {
     const ofClause = Math.max(ofWhole, ...clauses.map((scores) => scores[at] as number))
     return { entry, score: ofWhole + CLAUSE_WEIGHT * (ofClause - ofWhole) }
   })
-  return hits.sort((a, b) => b.score - a.score)
+  return hits.sort(byScore)
 }

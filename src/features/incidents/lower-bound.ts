@@ -1,9 +1,9 @@
 // Tells whether people only give the least that a length or an impact was, or a range. Taken as exact, the least could open the gate.
 
-import { words } from '../../values/scan/words.ts'
+import { hasAnyOf } from '../../lib/format/phrases.ts'
+import { words } from '../../lib/search/words.ts'
 import type { ScannedValue } from '../../values/types.ts'
 import { valuesIn } from '../../values/values.ts'
-import { hasAnyOf } from '../documents/terms.ts'
 
 const BEFORE = [' at least', ' more than', ' longer than', ' over', ' upwards of']
 const AFTER = ['or more ', 'or longer ', 'at least ']

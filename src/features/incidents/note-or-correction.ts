@@ -2,8 +2,8 @@
 
 import type { Call } from '../../core/call.ts'
 import { quoted, Refusal, unlessRefused } from '../../lib/refusal.ts'
+import { isStop } from '../../lib/search/words.ts'
 import { foreignWords } from '../../values/outage/vocabulary.ts'
-import { isStop } from '../../values/scan/words.ts'
 import { valuesIn, withoutDenied } from '../../values/values.ts'
 
 /** People put a few of these before a correction. */

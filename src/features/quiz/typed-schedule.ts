@@ -3,7 +3,7 @@
 import type { Raw } from '../../core/call.ts'
 import { GuessedName } from '../../core/grammar/subcommand-names.ts'
 import { quoted, Refusal } from '../../lib/refusal.ts'
-import { isStop, words } from '../../values/scan/words.ts'
+import { isStop, words } from '../../lib/search/words.ts'
 import { namesDay, valuesIn } from '../../values/values.ts'
 
 const EXAMPLE = '/quiz daily 21:00 weekdays'

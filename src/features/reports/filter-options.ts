@@ -1,8 +1,8 @@
 // Parses what incidents are picked by: their severities, their length, and words of their cause.
 
 import { quoted, Refusal } from '../../lib/refusal.ts'
+import { keywords } from '../../lib/search/keywords.ts'
 import type { Ms } from '../../store/schema.ts'
-import { keywords } from '../../values/keywords.ts'
 import type { ValueKind } from '../../values/kind.ts'
 import { leadingOwnWord } from '../../values/leading.ts'
 import { readSeverity } from '../../values/severity.ts'

@@ -1,8 +1,8 @@
 // Finds the causes that came back: those that people have recorded, and otherwise those that are clearly alike.
 
 import { createPause } from '../../lib/runtime/time-slices.ts'
+import { keywords } from '../../lib/search/keywords.ts'
 import type { Period } from '../../values/budget-period.ts'
-import { keywords } from '../../values/keywords.ts'
 import { type Cause, isAlike, readCause } from '../incidents/alike.ts'
 import { causesOf } from '../incidents/earlier.ts'
 import { type Repeats, repeatedBy } from '../incidents/repeats.ts'

@@ -1,6 +1,7 @@
 // Reads and words the day on which a new target begins.
 
 import { Refusal, unlessRefused } from '../../lib/refusal.ts'
+import { words } from '../../lib/search/words.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { clockOf } from '../../values/asker-zone.ts'
 import { dateText, daysMeant, todayOf } from '../../values/day.ts'
@@ -8,7 +9,6 @@ import { dueDaysMeant } from '../../values/due-day.ts'
 import type { ValueKind } from '../../values/kind.ts'
 import { scanFully } from '../../values/scan/full-scan.ts'
 import { scan } from '../../values/scan/scan.ts'
-import { words } from '../../values/scan/words.ts'
 import { wordSet } from '../../values/scan/words-beside.ts'
 import { localOf } from '../../values/time.ts'
 import type { Clock } from '../../values/types.ts'

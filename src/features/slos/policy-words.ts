@@ -2,9 +2,9 @@
 
 import { z } from 'zod'
 import { quoted, Refusal } from '../../lib/refusal.ts'
+import { words } from '../../lib/search/words.ts'
 import type { ValueKind } from '../../values/kind.ts'
 import { scan } from '../../values/scan/scan.ts'
-import { words } from '../../values/scan/words.ts'
 import { wordSet } from '../../values/scan/words-beside.ts'
 import type { Policy } from './policies.ts'
 

@@ -2,7 +2,8 @@
 
 import type { Message } from '../../core/message.ts'
 import { isSubject } from '../../features/documents/query.ts'
-import { hasAnyOf, termsOf } from '../../features/documents/terms.ts'
+import { hasAnyOf } from '../../lib/format/phrases.ts'
+import { termsOf } from '../../lib/search/terms.ts'
 
 export const asksOfPast = hasAnyOf('before, last time, familiar, seen this, seen it, seen that')
 export const asksForRunbook = hasAnyOf('runbook, runbooks, playbook')

@@ -3,7 +3,7 @@
 import { homeCall, sloCall } from '../../core/call.ts'
 import { type Candidate, questionCandidate } from '../../core/grammar/candidate.ts'
 import { askToConfirm } from '../../core/refusals.ts'
-import { words } from '../../values/scan/words.ts'
+import { words } from '../../lib/search/words.ts'
 import { findName } from '../../values/slo-names.ts'
 import type { Scene } from '../message.ts'
 import { isReview, sloOf } from '../thread.ts'

@@ -4,7 +4,7 @@ import { homeCall, sloCall } from '../../core/call.ts'
 import { answerCall, passagesCall } from '../../features/concepts/calls.ts'
 import { findHelp, MATCH } from '../../features/help/answers.ts'
 import { leadsReviews } from '../../features/incidents/interview/ask.ts'
-import { isStop, words } from '../../values/scan/words.ts'
+import { isStop, words } from '../../lib/search/words.ts'
 import { isReview } from '../thread.ts'
 import type { PlainForm } from './form.ts'
 

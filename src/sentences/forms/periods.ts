@@ -1,7 +1,7 @@
 // The plain forms for a budget or an uptime without some incidents or over several periods, and for one incident by its day.
 
 import { sloCall } from '../../core/call.ts'
-import { words } from '../../values/scan/words.ts'
+import { words } from '../../lib/search/words.ts'
 import { spanIn } from '../../values/span-in-sentence.ts'
 import { sloOf } from '../thread.ts'
 import { LOGGED, type PlainForm } from './form.ts'

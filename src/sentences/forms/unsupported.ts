@@ -1,7 +1,7 @@
 // The plain forms for what Nines can't do with an SLO. Without them, their numbers and their "down" would be read as an outage.
 
 import { type Call, homeCall } from '../../core/call.ts'
-import { words } from '../../values/scan/words.ts'
+import { words } from '../../lib/search/words.ts'
 import { ASKS_WHEN, RECOVERS } from '../cues.ts'
 import { type PlainForm, SAVED } from './form.ts'
 

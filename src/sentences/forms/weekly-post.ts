@@ -4,9 +4,9 @@ import { type Call, sloCall } from '../../core/call.ts'
 import { takeSpots } from '../../core/grammar/take-values.ts'
 import type { Message } from '../../core/message.ts'
 import { optional } from '../../core/option.ts'
+import { words } from '../../lib/search/words.ts'
 import { zoneBeside } from '../../values/asker-zone.ts'
 import { limitIn } from '../../values/dates.ts'
-import { words } from '../../values/scan/words.ts'
 import { days, readDays, timeOfDay } from '../../values/schedule.ts'
 
 const WEEKLY_VALUES = { days: optional(days, ''), time: optional(timeOfDay, ''), zone: optional(zoneBeside, '') }

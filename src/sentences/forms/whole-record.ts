@@ -1,7 +1,7 @@
 // Gives a question on history its period if it names none.
 
 import { type Call, withArguments } from '../../core/call.ts'
-import { words } from '../../values/scan/words.ts'
+import { words } from '../../lib/search/words.ts'
 
 /** These words point to the SLO's own window. */
 const OF_WINDOW = ['lately', 'recently', 'recent', 'window', 'period', 'budget']

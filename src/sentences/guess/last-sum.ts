@@ -5,8 +5,8 @@ import type { Message } from '../../core/message.ts'
 import type { Question } from '../../core/question.ts'
 import { ASKS_DEPLOY } from '../../features/incidents/option-words.ts'
 import { omitUndefined } from '../../lib/omit-undefined.ts'
+import { words } from '../../lib/search/words.ts'
 import { FELL_BY } from '../../values/outage/impact.ts'
-import { words } from '../../values/scan/words.ts'
 import { LONGEST_SENTENCE } from '../analyse.ts'
 
 /** The question as it was before a reading that nobody confirmed. Undefined if the guess was all that the thread knew. */

@@ -2,7 +2,7 @@
 
 import type { Message } from '../../core/message.ts'
 import { Refusal } from '../../lib/refusal.ts'
-import { words } from '../../values/scan/words.ts'
+import { words } from '../../lib/search/words.ts'
 import { wordSet } from '../../values/scan/words-beside.ts'
 import { surelyMeans } from '../meanings/review.ts'
 import type { Scene } from '../message.ts'

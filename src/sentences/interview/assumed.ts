@@ -1,15 +1,15 @@
 // Tells what a report has left unsaid although the record needs a value: its day, am or pm, and whether everybody was hit.
 
 import type { Assumed, PartOfDay, Thread } from '../../core/thread.ts'
-import { hasAnyOf } from '../../features/documents/terms.ts'
 import { withoutEntries } from '../../features/incidents/paste/read.ts'
 import { EVERYTHING, isOpen, startOf } from '../../features/record/size.ts'
+import { hasAnyOf } from '../../lib/format/phrases.ts'
+import { words } from '../../lib/search/words.ts'
 import type { Figures } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { mayBePm } from '../../values/clock-time.ts'
 import { EVERYBODY } from '../../values/outage/impact.ts'
 import { hasOtherTopic } from '../../values/outage/vocabulary.ts'
-import { words } from '../../values/scan/words.ts'
 import { HOUR_MS, localOf } from '../../values/time.ts'
 import type { Clock } from '../../values/types.ts'
 import { hasTime, isShare, namesDay, valuesIn } from '../../values/values.ts'

@@ -1,7 +1,7 @@
 // Tells a cause that is only suspected, and a fix that didn't help.
 
-import { hasAnyOf } from '../../features/documents/terms.ts'
-import { words } from '../../values/scan/words.ts'
+import { hasAnyOf } from '../../lib/format/phrases.ts'
+import { words } from '../../lib/search/words.ts'
 import { wordSet } from '../../values/scan/words-beside.ts'
 
 /** With one of these, a cause is only suspected, or has been ruled out. The learned weights don't tell those from real ones. */

@@ -1,7 +1,7 @@
 // Tells whether a message leaves room for less than everybody, so that a word such as "all" in it isn't 100%.
 
-import { hasAnyOf } from '../../features/documents/terms.ts'
-import { words } from '../../values/scan/words.ts'
+import { hasAnyOf } from '../../lib/format/phrases.ts'
+import { words } from '../../lib/search/words.ts'
 import { wordSet } from '../../values/scan/words-beside.ts'
 import { hasTime, isShare, valuesIn, withoutDenied } from '../../values/values.ts'
 import { surelyMeans } from '../meanings/review.ts'

@@ -1,7 +1,7 @@
 // Tells what kind of question the assistant is about to get, so that Nines needn't take the model's word for it.
 
+import { words } from '../../lib/search/words.ts'
 import { scan } from '../../values/scan/scan.ts'
-import { words } from '../../values/scan/words.ts'
 import { ASKS } from '../trouble/cues.ts'
 import { asksOfReview, chanceOfMeaning, isAsk, MEANINGS, meaningsOf, surelyMeans, WHAT_IFS } from './review.ts'
 

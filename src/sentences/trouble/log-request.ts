@@ -1,6 +1,6 @@
 // Recognises a request to log or add an outage, however politely it's put.
 
-import { isStop, words } from '../../values/scan/words.ts'
+import { isStop, words } from '../../lib/search/words.ts'
 import { wordSet } from '../../values/scan/words-beside.ts'
 import { blankOut, hasTime, namesDay, valuesIn } from '../../values/values.ts'
 

@@ -1,15 +1,15 @@
 // Splits a statement into clauses, and tells which of them have only the words of an outage's report.
 
-import { hasAnyOf } from '../../features/documents/terms.ts'
 import { entriesToKeep } from '../../features/incidents/entries/parse/labels.ts'
 import type { Affected } from '../../features/incidents/log/affected.ts'
 import { cuesOf, END } from '../../features/incidents/timeline/cues.ts'
 import { sentencesOf } from '../../features/incidents/timeline/lines.ts'
+import { hasAnyOf } from '../../lib/format/phrases.ts'
+import { isStop, words } from '../../lib/search/words.ts'
 import { clausesIn } from '../../values/outage/clauses.ts'
 import { SERVES } from '../../values/outage/name-place.ts'
 import { SYMPTOM } from '../../values/outage/timeline-words.ts'
 import { foreignWords } from '../../values/outage/vocabulary.ts'
-import { isStop, words } from '../../values/scan/words.ts'
 import { wordSet } from '../../values/scan/words-beside.ts'
 import { NAME, slosCalled, withSharedNames } from '../../values/slo-names.ts'
 import { sloNamesIn } from '../../values/slo-names-in.ts'

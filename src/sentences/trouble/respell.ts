@@ -2,7 +2,7 @@
 
 import type { Context } from '../../core/context.ts'
 import { distance } from '../../lib/format/distance.ts'
-import { isStop } from '../../values/scan/words.ts'
+import { isStop } from '../../lib/search/words.ts'
 import { commonWords, isLearnedWord } from '../meanings/review.ts'
 
 /** A word with a capital, a digit or a sign in it may be a name. */

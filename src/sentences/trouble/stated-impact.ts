@@ -2,11 +2,11 @@
 
 import { impactRatio } from '../../features/record/size.ts'
 import { toNumber } from '../../lib/math/rational.ts'
+import { words } from '../../lib/search/words.ts'
 import type { Impact } from '../../store/record.ts'
 import { GOOD, sideOf } from '../../values/outage/impact.ts'
 import type { OutageChange } from '../../values/outage/types.ts'
 import { exact } from '../../values/scan/numbers.ts'
-import { words } from '../../values/scan/words.ts'
 import type { ScannedValue } from '../../values/types.ts'
 import { isShare, namesDay, valuesIn, withoutDenied } from '../../values/values.ts'
 import { chanceOfMeaning, surelyMeans } from '../meanings/review.ts'

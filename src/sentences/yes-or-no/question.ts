@@ -2,9 +2,9 @@
 // wording that leaves any doubt gets the figures alone.
 
 import type { Message } from '../../core/message.ts'
+import { isStop, words } from '../../lib/search/words.ts'
 import { mayNameService, withoutValues } from '../../values/outage/vocabulary.ts'
 import { scan } from '../../values/scan/scan.ts'
-import { isStop, words } from '../../values/scan/words.ts'
 import { NAME } from '../../values/slo-names.ts'
 
 /** The SLO is met or missed, a credit is due, or the budget lasts at its pace or runs out. */

@@ -1,6 +1,6 @@
 // Tells from the words around an everyday word whether it's a service's name: "status was down", but not "what's the status?".
 
-import { words } from '../scan/words.ts'
+import { words } from '../../lib/search/words.ts'
 import { wordSet } from '../scan/words-beside.ts'
 import type { TextRange } from '../types.ts'
 import { FAULT, SYMPTOM } from './timeline-words.ts'

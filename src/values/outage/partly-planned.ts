@@ -2,7 +2,7 @@
 // 10:55". Its last time says which part was planned, or how far the planned work ran over.
 
 import { unlessRefused } from '../../lib/refusal.ts'
-import { words } from '../scan/words.ts'
+import { words } from '../../lib/search/words.ts'
 import { readRange, readTime } from '../time.ts'
 import type { Clock } from '../types.ts'
 import { isShare, isTimed, namesDay, valuesIn } from '../values.ts'

@@ -1,8 +1,8 @@
 // Runs the rules of `role-rules.ts` over the values of a report.
 
+import { keywords } from '../../lib/search/keywords.ts'
+import { words } from '../../lib/search/words.ts'
 import { DAY_MINUTES, minutesOf } from '../clock-time.ts'
-import { keywords } from '../keywords.ts'
-import { words } from '../scan/words.ts'
 import type { ScannedValue, TextRange } from '../types.ts'
 import { isTimed, valuesIn } from '../values.ts'
 import { phrasesIn } from './clauses.ts'

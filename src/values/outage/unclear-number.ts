@@ -1,7 +1,7 @@
 // Finds a number on a typed line that may change the outage's figure, or may only be a part of the note: "20m 95% disk full",
 // "10m each x3", "1h ignoring 10m". After a colon, it's the note for sure.
 
-import { isStop, words } from '../scan/words.ts'
+import { isStop, words } from '../../lib/search/words.ts'
 import { replaceRange } from '../spots.ts'
 import { lengthAsTyped, withReading } from '../time.ts'
 import type { ScannedValue, TextRange } from '../types.ts'

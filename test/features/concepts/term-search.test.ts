@@ -3,7 +3,7 @@
 import * as fc from 'fast-check'
 import MiniSearch from 'minisearch'
 import { expect, test } from 'vitest'
-import { createTermSearch } from '../../../src/features/concepts/term-search.ts'
+import { createTermSearch } from '../../../src/lib/search/term-search.ts'
 
 const word = fc.constantFrom('lock', 'clock', 'block', 'queue', 'quorum', 'lease', 'leader')
 const line = fc.array(word).map((words) => words.join(' '))

@@ -1,7 +1,7 @@
 // Notes which message gave an entry which of its words, so that the entry can go when they do.
 
+import { isStop } from '../../../lib/search/words.ts'
 import { wordKey, wordsIn } from '../../../store/entry-sources.ts'
-import { isStop } from '../../../values/scan/words.ts'
 import { isSameWord } from '../../check/said.ts'
 import type { Said } from './items.ts'
 

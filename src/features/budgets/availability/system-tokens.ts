@@ -2,9 +2,9 @@
 
 import { countText } from '../../../lib/format/numbers.ts'
 import { quoted, Refusal } from '../../../lib/refusal.ts'
+import { isStop } from '../../../lib/search/words.ts'
 import { readNumber, TWO_TO_TEN } from '../../../values/scan/numbers.ts'
 import { compile, matchesOf } from '../../../values/scan/patterns.ts'
-import { isStop } from '../../../values/scan/words.ts'
 
 const BEFORE_FIGURE = String.raw`\s+(?:of|at|with|each)(?![\p{L}])`
 

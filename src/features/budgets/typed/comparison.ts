@@ -1,8 +1,8 @@
 // Reads two targets that are to be compared: "99.9 vs 99.95".
 
 import { availabilityCall, type Call } from '../../../core/call.ts'
+import { isStop, words } from '../../../lib/search/words.ts'
 import { scan } from '../../../values/scan/scan.ts'
-import { isStop, words } from '../../../values/scan/words.ts'
 import { blankOut, targetsIn, typedTarget } from '../../../values/values.ts'
 
 const COMPARING_WORDS = ['compare', 'vs', 'versus']

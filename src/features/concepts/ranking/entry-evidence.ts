@@ -1,7 +1,7 @@
 // The evidence that a query is about an entry at all. It's the same for each of the entry's passages.
 
 import { cachePerObject } from '../../../lib/runtime/recent.ts'
-import { words } from '../../../values/scan/words.ts'
+import { words } from '../../../lib/search/words.ts'
 import { isShort, type LibraryEntry, unmarkedText } from '../content/entry.ts'
 import { stemsOf } from '../question.ts'
 import type { Match } from './match.ts'

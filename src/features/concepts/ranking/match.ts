@@ -2,7 +2,7 @@
 
 import type { NameInText } from '../../../core/services/library.ts'
 import { cachePerObject } from '../../../lib/runtime/recent.ts'
-import { words } from '../../../values/scan/words.ts'
+import { words } from '../../../lib/search/words.ts'
 import { type EntryCandidate, nameStems } from '../candidates.ts'
 import { isShort, unmarkedText } from '../content/entry.ts'
 import { passagesAbout } from '../pairs.ts'

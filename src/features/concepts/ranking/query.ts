@@ -1,6 +1,6 @@
 // Works out what ranking needs to know about a query, once for all of its candidates.
 
-import { words } from '../../../values/scan/words.ts'
+import { words } from '../../../lib/search/words.ts'
 import { ASPECTS, type Aspect, type AspectName, aspectsAkinTo } from '../aspects.ts'
 import { nameStems } from '../candidates.ts'
 import type { Library } from '../library.ts'

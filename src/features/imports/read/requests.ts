@@ -1,6 +1,6 @@
 // The wordings that ask for an import, or for something else to be done with a table.
 
-import { hasAnyOf, words } from '../../../values/scan/words.ts'
+import { hasAnyOf, words } from '../../../lib/search/words.ts'
 import { windowIn } from '../../slos/definition.ts'
 
 export const ASKS_TO_IMPORT = /^(?:\/\S*slo |(?:please|(?:can|could) you|how (?:do|can) (?:i|we)) )*import\b/i

@@ -2,7 +2,7 @@
 
 import { listText } from '../../../lib/format/text.ts'
 import { quoted, unlessRefused } from '../../../lib/refusal.ts'
-import { words } from '../../../values/scan/words.ts'
+import { words } from '../../../lib/search/words.ts'
 import { wordSet } from '../../../values/scan/words-beside.ts'
 import { readWindow } from '../../slos/definition.ts'
 import { hasTimes } from '../table/columns.ts'

@@ -1,7 +1,7 @@
 // Gives a role to columns whose names aren't known, if their cells show that they hold services, impacts or states.
 
+import { words } from '../../../lib/search/words.ts'
 import type { SloRow } from '../../../store/schema.ts'
-import { words } from '../../../values/scan/words.ts'
 import { nameKey } from '../../../values/slo-names.ts'
 import { findMentions } from '../../../values/stated-values.ts'
 import { readImpact } from '../table/cells.ts'

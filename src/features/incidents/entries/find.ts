@@ -2,8 +2,8 @@
 
 import type { Call } from '../../../core/call.ts'
 import { quoted, Refusal } from '../../../lib/refusal.ts'
+import { keywords } from '../../../lib/search/keywords.ts'
 import type { Entry } from '../../../store/record.ts'
-import { keywords } from '../../../values/keywords.ts'
 import { clockText } from '../../../values/time-text.ts'
 import type { Turn } from '../../record/confirmation.ts'
 import { FIELDS } from '../../record/entry-kinds.ts'

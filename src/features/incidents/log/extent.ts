@@ -1,11 +1,11 @@
 // Tells from the words of a report whether the whole service was down. Errors and timeouts don't say how many were hit.
 
+import { words } from '../../../lib/search/words.ts'
 import { phrasesIn } from '../../../values/outage/clauses.ts'
 import { vagueImpacts } from '../../../values/outage/doubts.ts'
 import { EVERYBODY } from '../../../values/outage/impact.ts'
 import { COMPONENT, PARTIAL, SERVICE } from '../../../values/outage/timeline-words.ts'
 import { isCommonWord, strangerIn, withoutValues } from '../../../values/outage/vocabulary.ts'
-import { words } from '../../../values/scan/words.ts'
 import { wordSet } from '../../../values/scan/words-beside.ts'
 import { nameKey } from '../../../values/slo-names.ts'
 import { sloNamesIn } from '../../../values/slo-names-in.ts'

@@ -1,5 +1,6 @@
 // Finds the service that a report says has failed, by where its name stands: "the billing service returned 500s", "a billing outage".
 
+import { isStop } from '../../../lib/search/words.ts'
 import {
   isSaidToBeDown,
   isSaidToFail,
@@ -9,7 +10,6 @@ import {
 } from '../../../values/outage/name-place.ts'
 import { isCommonWord, mayNameService } from '../../../values/outage/vocabulary.ts'
 import { matchesOf } from '../../../values/scan/patterns.ts'
-import { isStop } from '../../../values/scan/words.ts'
 import { wordSet } from '../../../values/scan/words-beside.ts'
 
 const HEADS = wordSet('service api')

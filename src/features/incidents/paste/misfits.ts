@@ -1,9 +1,9 @@
 // Finds the times in a postmortem's summary that its timeline doesn't bear out. It's all pure.
 
 import { unlessRefused } from '../../../lib/refusal.ts'
+import { words } from '../../../lib/search/words.ts'
 import type { TimedPhase } from '../../../store/record.ts'
 import { dayOf } from '../../../values/day.ts'
-import { words } from '../../../values/scan/words.ts'
 import { localOf, readRange } from '../../../values/time.ts'
 import type { Clock } from '../../../values/types.ts'
 import { isUsed } from '../../../values/unused.ts'

@@ -1,11 +1,11 @@
 // Reads a paste: its timeline, its labelled lines, and what it says of the outage as a whole. It's all pure.
 
 import { compact } from '../../../core/reply.ts'
+import { words } from '../../../lib/search/words.ts'
 import type { Impact } from '../../../store/record.ts'
 import { impactOfAlert } from '../../../values/alert.ts'
 import { readImpact } from '../../../values/outage/options.ts'
 import { PARTIAL } from '../../../values/outage/timeline-words.ts'
-import { words } from '../../../values/scan/words.ts'
 import { stampsIn } from '../../../values/stamps.ts'
 import type { Clock } from '../../../values/types.ts'
 import { isShare, valuesIn } from '../../../values/values.ts'

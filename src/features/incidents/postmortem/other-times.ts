@@ -4,11 +4,11 @@
 // may stand for and which ones matter, and `values/unused.ts` compares them.
 
 import { unlessRefused } from '../../../lib/refusal.ts'
+import { words } from '../../../lib/search/words.ts'
 import type { TimedPhase } from '../../../store/record.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { daysMeant } from '../../../values/day.ts'
 import { TROUBLE } from '../../../values/outage/roles.ts'
-import { words } from '../../../values/scan/words.ts'
 import { daysIn, daysLaterIn } from '../../../values/stamps.ts'
 import {
   findMentions,

@@ -4,11 +4,11 @@
 
 import { compact } from '../../../core/reply.ts'
 import { unlessRefused } from '../../../lib/refusal.ts'
+import { words } from '../../../lib/search/words.ts'
 import { EVERYBODY, GOOD } from '../../../values/outage/impact.ts'
 import { printImpact } from '../../../values/outage/print.ts'
 import { AUDIENCE, TROUBLE } from '../../../values/outage/roles.ts'
 import { PARTIAL } from '../../../values/outage/timeline-words.ts'
-import { words } from '../../../values/scan/words.ts'
 import { findName, type SloName } from '../../../values/slo-names.ts'
 import { sloNamesIn } from '../../../values/slo-names-in.ts'
 import { daysIn, zoneIn } from '../../../values/stamps.ts'

@@ -1,6 +1,6 @@
 // Finds the texts that share the most keywords with a phrase.
 
-import { keywords } from '../../../values/keywords.ts'
+import { keywords } from '../../../lib/search/keywords.ts'
 
 export const sharedWords = (a: string, b: string): number =>
   new Set(keywords(a)).intersection(new Set(keywords(b))).size

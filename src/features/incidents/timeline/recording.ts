@@ -1,6 +1,6 @@
 // Blanks the places in a recording that a call's notes cite. "[02:40]" looks like a time of day, but is counted from the call's start.
 
-import { words } from '../../../values/scan/words.ts'
+import { words } from '../../../lib/search/words.ts'
 
 const ANYWHERE = /\[\d\d?(?::\d\d){1,2}\]/g
 /** A chat's export puts its times in front, and a call's notes end each point with one. */

@@ -1,7 +1,7 @@
 // Gives the lines of a timeline their roles, and the incident its stretches of impact. If the lines leave a doubt, it says about what.
 
+import { words } from '../../../lib/search/words.ts'
 import { ALERT, CHANGE, NAME, PEOPLE } from '../../../values/outage/timeline-words.ts'
-import { words } from '../../../values/scan/words.ts'
 import { cuesOf, END, START } from './cues.ts'
 import { type CuedLine, doubtAboutEnd, findEnd, findStart, LONG_MS, splitAtRelapses } from './edges.ts'
 import type { TimedLine } from './instants.ts'

@@ -1,10 +1,10 @@
 // Finds the timed lines that don't fit the outages that were read: trouble outside them, and a recovery or a day's silence inside one.
 
 import { firstThat } from '../../../lib/math/search.ts'
+import { words } from '../../../lib/search/words.ts'
 import { phrasesIn } from '../../../values/outage/clauses.ts'
 import { PLANNED } from '../../../values/outage/planned.ts'
 import { AFTERMATH, AGAIN, CONFIRMS, FINDING, HINDSIGHT } from '../../../values/outage/timeline-words.ts'
-import { words } from '../../../values/scan/words.ts'
 import { cuesOf, END, START } from './cues.ts'
 import { type CuedLine, isAware, LONG_MS } from './edges.ts'
 import type { TimedLine } from './instants.ts'

@@ -5,7 +5,7 @@ import type { Context } from '../../../core/context.ts'
 import { addScores, chancesOf, type LinearModel } from '../../../lib/math/regression.ts'
 import { weightsPath } from '../../../lib/runtime/paths.ts'
 import { openModels } from '../../../lib/runtime/weights.ts'
-import { keywords } from '../../../values/keywords.ts'
+import { keywords } from '../../../lib/search/keywords.ts'
 import type { Concept } from '../../concepts/content/entry.ts'
 
 export const CAUSE_WEIGHTS = weightsPath('causes')

@@ -1,9 +1,9 @@
 // Finds the dates and ranges in a pasted list of holidays, and checks that the words between them are only names.
 
 import { quoted, Refusal } from '../../../lib/refusal.ts'
+import { words } from '../../../lib/search/words.ts'
 import { DAYS } from '../../../values/day.ts'
 import { MONTH, WEEKDAY } from '../../../values/scan/times.ts'
-import { words } from '../../../values/scan/words.ts'
 import { wordSet } from '../../../values/scan/words-beside.ts'
 
 export const HOLIDAYS_EXAMPLE = '/slo set portal 99.5 holidays="2027-05-06, 2027-05-17" zone=UTC'

@@ -1,11 +1,11 @@
 // Turns the words that limit a sum or an SLO to a part of the week into lists of hours and maintenance.
 
 import { unlessRefused } from '../../../lib/refusal.ts'
+import { words } from '../../../lib/search/words.ts'
 import { DAY_MINUTES } from '../../../values/clock-time.ts'
 import { DAYS } from '../../../values/day.ts'
 import { readSpans, spansText, type WeeklySpan } from '../../../values/hours/spans.ts'
 import { compile } from '../../../values/scan/patterns.ts'
-import { words } from '../../../values/scan/words.ts'
 import { wordSet } from '../../../values/scan/words-beside.ts'
 import { ZONE_NAME } from '../../../values/time-zones.ts'
 import { type BusinessHours, hasRange, isBareRange } from './business-hours.ts'

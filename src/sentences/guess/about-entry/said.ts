@@ -3,10 +3,10 @@
 import { type IsWord, isName } from '../../../features/incidents/actions/parse/owner.ts'
 import { MENTION, mention, personOf } from '../../../lib/format/mentions.ts'
 import { capitalized } from '../../../lib/format/text.ts'
+import { keywords } from '../../../lib/search/keywords.ts'
+import { words } from '../../../lib/search/words.ts'
 import { todayOf } from '../../../values/day.ts'
 import { ALSO_NAMES, dueDayIn } from '../../../values/due-day.ts'
-import { keywords } from '../../../values/keywords.ts'
-import { words } from '../../../values/scan/words.ts'
 import { wordSet } from '../../../values/scan/words-beside.ts'
 import type { Clock } from '../../../values/types.ts'
 

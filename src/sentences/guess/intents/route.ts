@@ -7,9 +7,9 @@ import { missingOf, takeSpots, withoutQuantities } from '../../../core/grammar/t
 import { addScores, type LinearModel, toLogs, weigh } from '../../../lib/math/regression.ts'
 import { weightsPath } from '../../../lib/runtime/paths.ts'
 import { openModels } from '../../../lib/runtime/weights.ts'
+import { terms } from '../../../lib/search/words.ts'
 import { quantitiesIn } from '../../../values/quantity.ts'
 import { scan } from '../../../values/scan/scan.ts'
-import { terms } from '../../../values/scan/words.ts'
 import type { Quantity } from '../../../values/types.ts'
 import { hashOf, mix, tokensOf } from '../../meanings/tokens.ts'
 

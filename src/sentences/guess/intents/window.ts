@@ -2,8 +2,8 @@
 
 import { withArguments } from '../../../core/call.ts'
 import type { Candidate } from '../../../core/grammar/candidate.ts'
+import { words } from '../../../lib/search/words.ts'
 import { withoutValues } from '../../../values/outage/vocabulary.ts'
-import { words } from '../../../values/scan/words.ts'
 
 /** The same reading over another window. */
 export function overWindow({ ask, ...candidate }: Candidate, window: string, windowNote: string): Candidate {

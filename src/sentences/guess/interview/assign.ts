@@ -1,12 +1,12 @@
 // Turns the answer to a question on an action's owner or day into the call that saves it.
 
 import { printJson, sloCall } from '../../../core/call.ts'
-import { hasAnyOf } from '../../../features/documents/terms.ts'
 import { beginsWithVerb } from '../../../features/incidents/actions/parse/owner.ts'
 import { entryRef } from '../../../features/incidents/entries/names.ts'
+import { hasAnyOf } from '../../../lib/format/phrases.ts'
+import { keywords } from '../../../lib/search/keywords.ts'
+import { words } from '../../../lib/search/words.ts'
 import type { Entry } from '../../../store/record.ts'
-import { keywords } from '../../../values/keywords.ts'
-import { words } from '../../../values/scan/words.ts'
 import { wordSet } from '../../../values/scan/words-beside.ts'
 import { valuesIn } from '../../../values/values.ts'
 import type { Answer, Open } from '../../interview/setting.ts'

@@ -3,9 +3,9 @@
 import { compact } from '../../../core/reply.ts'
 import type { Assigned } from '../../../features/incidents/interview/stated.ts'
 import type { Turn } from '../../../features/record/confirmation.ts'
+import { keywords } from '../../../lib/search/keywords.ts'
+import { words } from '../../../lib/search/words.ts'
 import type { Entry } from '../../../store/record.ts'
-import { keywords } from '../../../values/keywords.ts'
-import { words } from '../../../values/scan/words.ts'
 import type { Clause } from './clauses.ts'
 import { assignmentIn, withoutDue } from './owner.ts'
 

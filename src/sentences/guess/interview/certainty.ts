@@ -1,8 +1,8 @@
 // Tells an answer to a review's question from a remark that only happens to have a value, such as "refund them 10%".
 
-import { hasAnyOf } from '../../../features/documents/terms.ts'
+import { hasAnyOf } from '../../../lib/format/phrases.ts'
+import { words } from '../../../lib/search/words.ts'
 import { withoutValues } from '../../../values/outage/vocabulary.ts'
-import { words } from '../../../values/scan/words.ts'
 import { wordSet } from '../../../values/scan/words-beside.ts'
 import { chanceOfMeaning } from '../../meanings/review.ts'
 

@@ -1,11 +1,11 @@
 // Splits a message into its questions and the clauses of its statements, each of which may answer something else.
 
-import { hasAnyOf } from '../../../features/documents/terms.ts'
 import { BULLET } from '../../../features/incidents/entries/parse/labels.ts'
 import { sentencesOf } from '../../../features/incidents/timeline/lines.ts'
-import { keywords } from '../../../values/keywords.ts'
+import { hasAnyOf } from '../../../lib/format/phrases.ts'
+import { keywords } from '../../../lib/search/keywords.ts'
+import { words } from '../../../lib/search/words.ts'
 import { hasOtherTopic, withoutValues } from '../../../values/outage/vocabulary.ts'
-import { words } from '../../../values/scan/words.ts'
 import { wordSet } from '../../../values/scan/words-beside.ts'
 import { valuesIn } from '../../../values/values.ts'
 import { isHedged } from '../../interview/hedges.ts'

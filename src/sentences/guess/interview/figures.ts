@@ -1,6 +1,5 @@
 // Reads the figures in an answer that the review lacks. One that differs from the record is a correction, which is left to the small reader.
 
-import { hasAnyOf } from '../../../features/documents/terms.ts'
 import {
   answeredPhases,
   assumable,
@@ -10,13 +9,14 @@ import {
 } from '../../../features/incidents/interview/phases.ts'
 import { isLowerBound } from '../../../features/incidents/lower-bound.ts'
 import { isRunning, startOf } from '../../../features/record/size.ts'
+import { hasAnyOf } from '../../../lib/format/phrases.ts'
+import { words } from '../../../lib/search/words.ts'
 import type { Figures } from '../../../store/record.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { todayOf } from '../../../values/day.ts'
 import { EVERYBODY } from '../../../values/outage/impact.ts'
 import { printImpact } from '../../../values/outage/print.ts'
 import { hasOtherTopic } from '../../../values/outage/vocabulary.ts'
-import { words } from '../../../values/scan/words.ts'
 import { DAY_MS, dateOf } from '../../../values/time.ts'
 import { isShare, namesDay, targetsIn, valuesIn, withoutDenied } from '../../../values/values.ts'
 import { isRecent, mayBeAfternoon, partOfDayIn } from '../../interview/assumed.ts'

@@ -4,7 +4,7 @@ import type { Context } from '../../../core/context.ts'
 import { caveat, type Part } from '../../../core/parts.ts'
 import { openReader } from '../../../features/record/reader.ts'
 import { quoted } from '../../../lib/refusal.ts'
-import { isStop, words } from '../../../values/scan/words.ts'
+import { isStop, words } from '../../../lib/search/words.ts'
 import { findName } from '../../../values/slo-names.ts'
 
 const PLURAL_VERBS = ['are', 'were', 'both', 'went', 'have', 'had']

@@ -1,8 +1,8 @@
 // Tells small talk and questions from what a review should keep. What's unclear isn't kept, and Nines asks about it later.
 
 import type { Call } from '../../../core/call.ts'
-import { keywords } from '../../../values/keywords.ts'
-import { words } from '../../../values/scan/words.ts'
+import { keywords } from '../../../lib/search/keywords.ts'
+import { words } from '../../../lib/search/words.ts'
 import { wordSet } from '../../../values/scan/words-beside.ts'
 import { valuesIn } from '../../../values/values.ts'
 import { chanceOfMeaning, surelyMeans, TELLS } from '../../meanings/review.ts'

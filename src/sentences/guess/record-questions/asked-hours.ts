@@ -2,11 +2,11 @@
 
 import type { Message } from '../../../core/message.ts'
 import { cuesOf, START } from '../../../features/incidents/timeline/cues.ts'
+import { words } from '../../../lib/search/words.ts'
 import { askedFigure } from '../../../values/asked-figure.ts'
 import { clockTimesOf, valuesInMessage } from '../../../values/messages.ts'
 import { TROUBLE } from '../../../values/outage/roles.ts'
 import { hasOtherTopic } from '../../../values/outage/vocabulary.ts'
-import { words } from '../../../values/scan/words.ts'
 import { wordSet } from '../../../values/scan/words-beside.ts'
 import { NAME } from '../../../values/slo-names.ts'
 import { splitPeriods } from '../../../values/split-periods.ts'

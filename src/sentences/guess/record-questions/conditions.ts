@@ -2,10 +2,10 @@
 
 import type { Message } from '../../../core/message.ts'
 import { LEAVES_OUT } from '../../../features/budgets/typed/plain-words.ts'
+import { words } from '../../../lib/search/words.ts'
 import { PLANNED } from '../../../values/outage/planned.ts'
 import { TROUBLE } from '../../../values/outage/roles.ts'
 import { isCommonWord } from '../../../values/outage/vocabulary.ts'
-import { words } from '../../../values/scan/words.ts'
 import { wordSet } from '../../../values/scan/words-beside.ts'
 import { NAME } from '../../../values/slo-names.ts'
 import { splitPeriods } from '../../../values/split-periods.ts'

@@ -1,8 +1,8 @@
 // Answers a question about the saved SLOs as a whole: what's left, whether to deploy, which incidents there were.
 
 import { type Call, homeCall, sloCall } from '../../../core/call.ts'
-import { hasAnyOf } from '../../../features/documents/terms.ts'
-import { words } from '../../../values/scan/words.ts'
+import { hasAnyOf } from '../../../lib/format/phrases.ts'
+import { words } from '../../../lib/search/words.ts'
 import { wordSet } from '../../../values/scan/words-beside.ts'
 import { valuesIn } from '../../../values/values.ts'
 import type { Scene } from '../../message.ts'

@@ -1,7 +1,7 @@
 // Builds the calls that list or export incidents for a question.
 
 import { type Call, sloCall } from '../../../core/call.ts'
-import { words } from '../../../values/scan/words.ts'
+import { words } from '../../../lib/search/words.ts'
 import { NAME } from '../../../values/slo-names.ts'
 import { incidentsCall } from '../../forms/incident-filters.ts'
 import type { Query } from './query.ts'

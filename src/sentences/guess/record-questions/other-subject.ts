@@ -1,7 +1,7 @@
 // Finds what a question is about if that isn't on the record: "AWS's uptime", "the latency SLO", "what did the new cluster cost?".
 
 import type { Message } from '../../../core/message.ts'
-import { keywords } from '../../../values/keywords.ts'
+import { keywords } from '../../../lib/search/keywords.ts'
 import { COMPONENT } from '../../../values/outage/timeline-words.ts'
 import { isCommonWord, withoutValues } from '../../../values/outage/vocabulary.ts'
 import { wordSet } from '../../../values/scan/words-beside.ts'

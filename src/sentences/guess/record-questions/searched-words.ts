@@ -1,7 +1,7 @@
 // Finds what a question about the past looks for, such as the "vault" of "have we had vault incidents before?".
 
+import { isStop, words } from '../../../lib/search/words.ts'
 import { isCommonWord } from '../../../values/outage/vocabulary.ts'
-import { isStop, words } from '../../../values/scan/words.ts'
 import { wordSet } from '../../../values/scan/words-beside.ts'
 
 const OF_SEARCH = wordSet(

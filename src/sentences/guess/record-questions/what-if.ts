@@ -2,9 +2,9 @@
 
 import { type Arguments, sloCall } from '../../../core/call.ts'
 import type { Message } from '../../../core/message.ts'
-import { hasAnyOf } from '../../../features/documents/terms.ts'
 import { latestToHappen, refOf } from '../../../features/incidents/find.ts'
 import { openReader } from '../../../features/record/reader.ts'
+import { hasAnyOf } from '../../../lib/format/phrases.ts'
 import { Refusal } from '../../../lib/refusal.ts'
 import { printOutages } from '../../../values/outage/print.ts'
 import type { ScannedValue } from '../../../values/types.ts'

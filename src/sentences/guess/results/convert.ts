@@ -8,7 +8,7 @@ import { readExpression } from '../../../features/budgets/availability/system.ts
 import { leavesOf } from '../../../features/budgets/math/system-edits.ts'
 import { windowAsTyped } from '../../../features/slos/objective.ts'
 import { ITS_LINE, Refusal, unlessRefused } from '../../../lib/refusal.ts'
-import { hasAnyOf, stem, terms, words } from '../../../values/scan/words.ts'
+import { hasAnyOf, stem, terms, words } from '../../../lib/search/words.ts'
 import type { ScannedValue } from '../../../values/types.ts'
 import { blankOut } from '../../../values/values.ts'
 import type { Intent } from '../intent.ts'

@@ -2,7 +2,7 @@
 
 import type { Leaf, SystemPart } from '../../../features/budgets/math/availability.ts'
 import { leavesOf } from '../../../features/budgets/math/system-edits.ts'
-import { hasAnyOf, words } from '../../../values/scan/words.ts'
+import { hasAnyOf, words } from '../../../lib/search/words.ts'
 import type { ScannedValue } from '../../../values/types.ts'
 import { OPTIONAL } from '../../sum-facts/system.ts'
 import { REACHES, TARGET_NAMES } from './convert.ts'

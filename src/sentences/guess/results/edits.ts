@@ -17,7 +17,7 @@ import {
 import { plural } from '../../../lib/format/numbers.ts'
 import { decimal } from '../../../lib/math/rational.ts'
 import { Refusal } from '../../../lib/refusal.ts'
-import { hasAnyOf, words } from '../../../values/scan/words.ts'
+import { hasAnyOf, words } from '../../../lib/search/words.ts'
 import { joinsIn } from '../../sum-facts/joins.ts'
 import type { EditRequest } from './edit-request.ts'
 import { percentOfPart } from './part-names.ts'

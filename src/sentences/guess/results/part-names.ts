@@ -9,8 +9,8 @@ import { childrenOf, leavesOf, withReplaced } from '../../../features/budgets/ma
 import { stemsOf } from '../../../features/concepts/question.ts'
 import { toNumber } from '../../../lib/math/rational.ts'
 import { unlessRefused } from '../../../lib/refusal.ts'
+import { words } from '../../../lib/search/words.ts'
 import { exact } from '../../../values/scan/numbers.ts'
-import { words } from '../../../values/scan/words.ts'
 import type { Rule } from '../intent.ts'
 import { numbersIn, ordinalOf, percentIn } from './last.ts'
 

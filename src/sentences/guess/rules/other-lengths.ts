@@ -2,8 +2,8 @@
 
 import { LEAVES_OUT } from '../../../features/budgets/typed/plain-words.ts'
 import { ITS_LINE, quoted, Refusal } from '../../../lib/refusal.ts'
+import { words } from '../../../lib/search/words.ts'
 import { AMOUNT_LOST, TROUBLE, UNKNOWN_DIFFERENCE } from '../../../values/outage/roles.ts'
-import { words } from '../../../values/scan/words.ts'
 import { valuesIn } from '../../../values/values.ts'
 import type { Rule } from '../intent.ts'
 import { inWords } from '../sums/paraphrase.ts'

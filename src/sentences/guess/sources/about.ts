@@ -2,7 +2,7 @@
 
 import type { Message } from '../../../core/message.ts'
 import type { Thread } from '../../../core/thread.ts'
-import { isStop, stem, words } from '../../../values/scan/words.ts'
+import { isStop, stem, words } from '../../../lib/search/words.ts'
 import { isReview } from '../../thread.ts'
 import { speechIn } from '../models/speech.ts'
 import type { About } from './offer.ts'

@@ -2,13 +2,13 @@
 // makes the reading unsure, so that it's asked about.
 
 import type { Facts } from '../../../core/question.ts'
+import { isStop, words } from '../../../lib/search/words.ts'
 import { isInWindow } from '../../../values/calendar-names.ts'
 import { MONTH_IN } from '../../../values/day.ts'
 import { placeValues } from '../../../values/outage/place.ts'
 import { JOINS } from '../../../values/outage/placed.ts'
 import { AUDIENCE, TROUBLE } from '../../../values/outage/roles.ts'
 import { foreignWords } from '../../../values/outage/vocabulary.ts'
-import { isStop, words } from '../../../values/scan/words.ts'
 import { overlap } from '../../../values/spots.ts'
 import { DAY_MS, localOf } from '../../../values/time.ts'
 import type { ScannedValue } from '../../../values/types.ts'

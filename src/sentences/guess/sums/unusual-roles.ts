@@ -2,11 +2,11 @@
 // fit a system, and any small number fits a burn rate.
 
 import type { Call } from '../../../core/call.ts'
+import { isStop, words } from '../../../lib/search/words.ts'
 import { hasThousandsPoint } from '../../../values/amount.ts'
 import { takesOff } from '../../../values/outage/roles.ts'
 import { gaugeAround } from '../../../values/outage/unclear-number.ts'
 import { isCommonWord } from '../../../values/outage/vocabulary.ts'
-import { isStop, words } from '../../../values/scan/words.ts'
 import type { ScannedValue } from '../../../values/types.ts'
 import { isBesideOutage } from '../../sum-facts/downtime.ts'
 import { joinsIn, usualJoin } from '../../sum-facts/joins.ts'

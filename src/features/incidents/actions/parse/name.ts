@@ -1,8 +1,8 @@
 // Reads what people call an action: "action 2", "#3, action 1", "the one about fencing" or "Mia's".
 
 import { mentionsIn, withoutMentions } from '../../../../lib/format/mentions.ts'
-import { keywords } from '../../../../values/keywords.ts'
-import { words } from '../../../../values/scan/words.ts'
+import { keywords } from '../../../../lib/search/keywords.ts'
+import { words } from '../../../../lib/search/words.ts'
 import { wordSet } from '../../../../values/scan/words-beside.ts'
 import { limitsNumbers, ORDINALS, withRangesListed } from '../../entries/parse/entry-name.ts'
 

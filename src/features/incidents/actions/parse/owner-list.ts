@@ -2,9 +2,9 @@
 
 import { hasMention, MENTION } from '../../../../lib/format/mentions.ts'
 import { splitOwners } from '../../../../lib/format/owners.ts'
+import { isStop } from '../../../../lib/search/words.ts'
 import { isDayAndNoName, NONE } from '../../../../values/due-day.ts'
 import { isCommonWord } from '../../../../values/outage/vocabulary.ts'
-import { isStop } from '../../../../values/scan/words.ts'
 import {
   type IsWord,
   isCapitalName,

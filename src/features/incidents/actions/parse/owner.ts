@@ -4,9 +4,9 @@
 
 import { hasMention, MENTION, personOf } from '../../../../lib/format/mentions.ts'
 import { capitalized } from '../../../../lib/format/text.ts'
+import { isStop } from '../../../../lib/search/words.ts'
 import { isDayAndNoName, NONE } from '../../../../values/due-day.ts'
 import { isCommonWord, withoutValues } from '../../../../values/outage/vocabulary.ts'
-import { isStop } from '../../../../values/scan/words.ts'
 import { wordSet, wordsOf } from '../../../../values/scan/words-beside.ts'
 
 /** Whether a word in lower case is known as something other than a name. */

@@ -1,7 +1,7 @@
 // Reads the option that names entries of a review: "action 2", "1 and 3", "the last lesson", "the one about fencing".
 
-import { keywords } from '../../../../values/keywords.ts'
-import { words } from '../../../../values/scan/words.ts'
+import { keywords } from '../../../../lib/search/keywords.ts'
+import { words } from '../../../../lib/search/words.ts'
 import { wordSet } from '../../../../values/scan/words-beside.ts'
 import { ENTRY_KINDS, type EntryKind, kindOfLabel, LABEL } from '../../../record/entry-kinds.ts'
 

@@ -1,9 +1,9 @@
 // Reads what stands between an action's label and its text: "for Mia", "for Friday" or "for the DNS incident".
 
 import { hasMention } from '../../../../lib/format/mentions.ts'
+import { words } from '../../../../lib/search/words.ts'
 import { isDayAndNoName } from '../../../../values/due-day.ts'
 import { pointerIn } from '../../../../values/pointer.ts'
-import { words } from '../../../../values/scan/words.ts'
 import { wordSet } from '../../../../values/scan/words-beside.ts'
 import type { EntryToKeep } from './entry-to-keep.ts'
 

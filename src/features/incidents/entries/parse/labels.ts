@@ -1,7 +1,7 @@
 // Finds the entries that a message asks to keep: "root cause: …", "add an action to …", "note that …". Their text stays word for word.
 
 import { matchesInAnyScript, oneLine } from '../../../../lib/format/text.ts'
-import { keywords } from '../../../../values/keywords.ts'
+import { keywords } from '../../../../lib/search/keywords.ts'
 import { BARE_LABELS, type EntryKind, KINDS, kindOfLabel, LABEL } from '../../../record/entry-kinds.ts'
 import type { EntryToKeep } from './entry-to-keep.ts'
 import { withLabelScope } from './label-scope.ts'

@@ -1,4 +1,7 @@
 // Tokenizes, stems and spell-checks words. Indexes and queries share this code, so that their terms match.
+//
+// This folder has what the searches of the library, of help and of documents share. A text becomes terms here, an index finds the texts
+// that have them, and scores.ts weighs them. For example, `terms('Why are the retries failing?')` is ['retri', 'fail'].
 
 import { stemmer } from 'stemmer'
 import { distance } from '../../lib/format/distance.ts'

@@ -1,7 +1,8 @@
-// Turns a text into the terms that it's indexed and searched by.
+// Turns a team's document or incident, in any script, into the terms that it's indexed and searched by.
 
-import { keywords, withPhrasesJoined } from '../../values/keywords.ts'
-import { isStop } from '../../values/scan/words.ts'
+import { wordsIn } from '../format/phrases.ts'
+import { keywords, withPhrasesJoined } from './keywords.ts'
+import { isStop } from './words.ts'
 
 /** Keys and hashes are longer, and nobody searches for those. */
 const LONGEST_WORD = 64
@@ -9,11 +10,6 @@ const MOST_CACHED = 50_000
 
 /** Scripts that put no space around a word, or join particles to it. They're indexed by pairs of characters. */
 const UNSPACED = /([\p{sc=Hani}\p{sc=Hira}\p{sc=Kana}\p{sc=Hang}\p{sc=Thai}ー]+)/u
-
-/** A word in any script. */
-export const WORD = /[\p{L}\p{N}][\p{L}\p{M}\p{N}]*/gu
-
-export const wordsIn = (text: string): string[] => text.match(WORD) ?? []
 
 /** Written as code points. MiniSearch tries the branches of a node one by one, which is slow with thousands of characters. */
 function characterPairs(run: string): string[] {
@@ -61,13 +57,4 @@ export function termsOf(text: string): string[] {
   const terms: string[] = []
   for (const word of wordsToSearch(text)) for (const term of termsOfWord(word)) terms.push(term)
   return terms
-}
-
-/** Returns a test for whether a text has one of these words or phrases. */
-export function hasAnyOf(phrases: string): (text: string) => boolean {
-  const list = phrases.split(/,\s+/).map((phrase) => ` ${phrase} `)
-  return (text) => {
-    const line = ` ${wordsIn(text.toLowerCase()).join(' ')} `
-    return list.some((phrase) => line.includes(phrase))
-  }
 }

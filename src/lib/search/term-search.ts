@@ -24,7 +24,8 @@ export function createTermSearch<T>(index: MiniSearch<T>) {
     const key = `${fuzzy} ${term}`
     const known = cache.get(key)
     if (known) return known
-    const [ids, scores]: [number[], number[]] = [[], []]
+    const ids: number[] = []
+    const scores: number[] = []
     index.search('', {
       tokenize: () => [term],
       fuzzy,

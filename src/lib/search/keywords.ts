@@ -1,6 +1,6 @@
 // The words by which a team's notes are compared: stems, with the usual short forms written out.
 
-import { stem, terms } from './scan/words.ts'
+import { stem, terms } from './words.ts'
 
 const SHORT_FORMS: Readonly<Record<string, string>> = {
   db: 'database',
