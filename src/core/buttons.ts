@@ -9,7 +9,7 @@
 //   1!slo.start-over&<digest>           any call, with a digest of what it would delete or replace
 //   1+budget.burn?target=99.7&^         any call whose values may be another channel's figures
 
-import { createHash } from 'node:crypto'
+import { createHash, hash } from 'node:crypto'
 import { Refusal } from '../lib/refusal.ts'
 import { asCall, type Call } from './call.ts'
 
@@ -35,8 +35,12 @@ export interface StoredPress {
   readonly digest?: string | undefined
 }
 
-export const DIGEST_LENGTH = 6
+const DIGEST_LENGTH = 6
 const DIGEST = new RegExp(`&([\\w-]{${DIGEST_LENGTH}})$`)
+
+/** A short hash of stored values. A button carries it, so that its press can tell whether they have changed since. */
+export const digestOf = (values: readonly unknown[]): string =>
+  hash('sha256', JSON.stringify(values), 'base64url').slice(0, DIGEST_LENGTH)
 
 const BORROWED = '&^'
 

@@ -62,9 +62,6 @@ export const UNCHECKED = "I couldn't check who is here, so I haven't done that. 
 /** The reply if the platform hasn't said what an answer depends on. With `not-now`, a change would count as lost, and hold deploys. */
 export const unchecked = (message = UNCHECKED): Refusal => new Refusal('unchecked', message)
 
-export const askToConfirm = (question: string, call: Call, others: readonly Choice[] = []): Refusal =>
-  new Refusal('confirm', question, `/${call.command}`).offering([{ label: 'Yes', call }, ...others], { call })
-
 /** For the `catch` of a step that a reply can do without. It swallows a refusal, and a store that is slow or down. */
 export function unlessBug(error: unknown): undefined {
   if (!(error instanceof Refusal || error instanceof TimeoutError || isStoreDown(error))) throw error

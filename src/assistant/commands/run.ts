@@ -1,5 +1,6 @@
 // Runs the assistant's commands as the asker could: it looks things up, makes harmless changes at once, and keeps all others for a Yes.
 
+import { Stopped } from '../../core/ask-first.ts'
 import type { Call, ForeignCall } from '../../core/call.ts'
 import { findSubcommand, type Subcommand } from '../../core/command.ts'
 import type { Context, ScreenedChange } from '../../core/context.ts'
@@ -32,7 +33,7 @@ import { isPage, pageHint, wholeText } from './pages.ts'
 import { helpFor, isChange, readLine } from './read.ts'
 import { joinResults, recall, wholeReviewFor } from './reviews.ts'
 import { areSaid } from './unsaid.ts'
-import { isCovered, mayFollow, planAfter, Stopped, type Waiting, type Write } from './waiting.ts'
+import { isCovered, mayFollow, planAfter, type Waiting, type Write } from './waiting.ts'
 
 /** No platform is waiting for these, since a model's answer comes later anyway. */
 const PATIENCE_MS = 20_000

@@ -1,6 +1,7 @@
 // Turns the assistant's writes that have to wait into one question, whose Yes makes exactly what it lists.
 
 import { isGuest } from '../../core/access/viewer.ts'
+import { previewChange } from '../../core/ask-first.ts'
 import { type Call, homeCall, printJson, withArguments } from '../../core/call.ts'
 import { findSubcommand, type Subcommand } from '../../core/command.ts'
 import type { Context, ScreenedChange } from '../../core/context.ts'
@@ -22,15 +23,6 @@ import { capitalized } from '../../lib/format/text.ts'
 import { quoted, Refusal } from '../../lib/refusal.ts'
 import { differingFields, FIELD_NAMES } from '../../store/incident-fields.ts'
 import type { Edit } from '../../store/record.ts'
-
-/** Stops a command at the change that it was about to save. */
-export class Stopped extends Error {
-  readonly change: ScreenedChange
-  constructor(change: ScreenedChange) {
-    super('a change waits for a yes')
-    this.change = change
-  }
-}
 
 /** A command of the model's, and what it was read as. */
 export interface Write {
@@ -99,16 +91,14 @@ async function plan(write: Write, earlier: readonly Planned[], context: Context)
     const isWhole = subcommand.wording?.plan?.(call.raw) !== undefined
     return { ...write, call: effect?.call ?? call, words: planText(call, subcommand), isWhole, question }
   }
-  const screen = (change: ScreenedChange): Promise<never> => Promise.reject(new Stopped(change))
-  const stopped: unknown = await dispatch(call, { ...context, screen }).catch((error: unknown) => error)
-  if (stopped instanceof Error && !(stopped instanceof Stopped)) throw stopped
-  if (!(stopped instanceof Stopped)) return undefined
+  const previewed = await previewChange((screened) => dispatch(call, screened), context)
+  if (!previewed) return undefined
   const before = earlier.flatMap(({ change }) => change?.edits ?? [])
   const reader = await openReader(context)
-  const asked = stopped.change.edits.map((edit) => following(edit, before))
-  const change = { ...stopped.change, edits: asked.map((edit) => loggedByYes(edit, reader)) }
+  const asked = previewed.edits.map((edit) => following(edit, before))
+  const change = { ...previewed, edits: asked.map((edit) => loggedByYes(edit, reader)) }
   const logsToo = change.edits.some((edit, at) => edit !== asked[at])
-  return { ...write, change, words: `${changeText(stopped.change, reader)}${logsToo ? ', and log it' : ''}` }
+  return { ...write, change, words: `${changeText(previewed, reader)}${logsToo ? ', and log it' : ''}` }
 }
 
 /** Its edits of the incident that a later call names. */

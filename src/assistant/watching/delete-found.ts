@@ -1,7 +1,7 @@
 // Deletes what a watch has found and nobody has logged or changed, with the words of its entries.
 
+import { askToConfirm } from '../../core/ask-first.ts'
 import { type Call, withArguments } from '../../core/call.ts'
-import { askToConfirm } from '../../core/refusals.ts'
 import { type Reply, text } from '../../core/reply.ts'
 import { saveChange } from '../../features/record/change.ts'
 import { badNewsFor, findIncidents, type Reader } from '../../features/record/reader.ts'

@@ -5,10 +5,10 @@ import type { Ms } from '../../store/schema.ts'
 import { clockOf } from '../../values/asker-zone.ts'
 import { yesOrNo } from '../../values/choice.ts'
 import { DAY_MS, dayText } from '../../values/time.ts'
+import { askToConfirm } from '../ask-first.ts'
 import { type Call, withArguments } from '../call.ts'
 import type { Context } from '../context.ts'
 import { optional } from '../option.ts'
-import { askToConfirm } from '../refusals.ts'
 
 export const SURE = { sure: optional(yesOrNo, 'Whether somebody has confirmed it') }
 

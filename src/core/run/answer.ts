@@ -6,6 +6,7 @@ import { ifAnswered, TimeoutError } from '../../lib/runtime/timeout.ts'
 import { isStoreDown, lastingProblem } from '../../store/errors.ts'
 import { isOfCompany } from '../access/checks.ts'
 import type { Strangers } from '../access/viewer.ts'
+import { askMembers, confirmingWrite } from '../ask-first.ts'
 import { type Call, homeCall } from '../call.ts'
 import { findSubcommand, isCalculation } from '../command.ts'
 import type { Context } from '../context.ts'
@@ -20,9 +21,8 @@ import type { Reply } from '../reply.ts'
 import type { Shown, Thread } from '../thread.ts'
 import { fitReply } from './brief.ts'
 import { callLogFields, cleanCall } from './calls.ts'
-import { aloud, deliver, takeBack } from './delivery.ts'
+import { aloud, deliver, takeBack, withoutMembersButtons } from './delivery.ts'
 import { dispatch, pinCall, runWithTimeout } from './dispatch.ts'
-import { askMembers, withoutMembersButtons } from './guest-buttons.ts'
 import { numbersForm } from './numbers-form.ts'
 import { borrows, checkedReply, keptFrom, keptOutcome, toMember, withFreshReach, withoutFigures } from './outsiders.ts'
 import { errorReference, errorReply, refusalOutcome } from './refusal-reply.ts'
@@ -30,7 +30,6 @@ import type { CallRequest, Request } from './request.ts'
 import { awaited } from './short-answer.ts'
 import { askIfStale } from './stale-buttons.ts'
 import type { Turn } from './turn.ts'
-import { confirmingWrite } from './typed-command.ts'
 import { wantCard } from './want-card.ts'
 
 /** A turn as the runner hands it to the router. */
@@ -83,7 +82,8 @@ export async function answerRequest(read: Request, turn: AnswerTurn): Promise<An
 
     await checkAccess(request.call, turn)
     const call = await confirmedCall(request, turn)
-    await askMembers(request, turn)
+    // A button or a form is in front of the members already.
+    if (!request.isPress && !('fill' in turn.input)) await askMembers(request.call, context)
     working = { ...withFreshReach(context), isInWords: request.isSentence === true }
     const reply = await dispatch(call, working, turn.tell)
     const made = { ...request, call }

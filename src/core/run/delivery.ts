@@ -1,14 +1,18 @@
 // Decides who sees a reply, in the same way on every platform.
 
 import { Refusal } from '../../lib/refusal.ts'
+import { isGuest } from '../access/viewer.ts'
 import type { Asker } from '../asker.ts'
 import type { Press } from '../buttons.ts'
 import type { Call } from '../call.ts'
+import { findSubcommand } from '../command.ts'
 import type { Input } from '../input.ts'
 import { NOT_PERSONAL, type Outcome, privateOutcome } from '../outcome.ts'
 import { note, ranked, withParts } from '../parts.ts'
+import { offeredButtons, withoutButtons } from '../replies/layout.ts'
 import { type Button, buttons, formOf, person, type Reply, text } from '../reply.ts'
 import type { MakeButton } from './stored-calls.ts'
+import type { Turn } from './turn.ts'
 
 /** The reply without what only the runner needs of it. */
 export const visibleOf = ({ private: isPrivate, look, blocks, parts, answer }: Reply): Reply => ({
@@ -76,4 +80,16 @@ export function takeBack(sharer: string, asker: Asker): Outcome {
   if (sharer !== asker.person) throw new Refusal('not-yours', 'Only the person who shared this can take it back.')
   const reply: Reply = { blocks: [], answer: { type: 'retracted' } }
   return { to: 'place', act: 'retract', reply }
+}
+
+/** In public they stay, since a member may press them. */
+export async function withoutMembersButtons(outcome: Outcome, { context, buttons }: Turn): Promise<Outcome> {
+  const { reply, to } = outcome
+  function isForMembers({ token }: Button): boolean {
+    const call = buttons.pressOf(token)?.call
+    return call !== undefined && findSubcommand(context.commands, call)?.isForMembers?.(call.raw) === true
+  }
+  if (to !== 'asker' && !context.asker.direct) return outcome
+  if (!offeredButtons(reply).some(isForMembers) || !(await isGuest(context.asker))) return outcome
+  return { ...outcome, reply: withoutButtons(reply, isForMembers) }
 }

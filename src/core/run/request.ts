@@ -3,6 +3,7 @@
 import { withoutMentions } from '../../lib/format/mentions.ts'
 import { clean } from '../../lib/format/text.ts'
 import { Refusal } from '../../lib/refusal.ts'
+import { confirmingWrite } from '../ask-first.ts'
 import { type CallPress, isBorrowed, type Press } from '../buttons.ts'
 import type { Call } from '../call.ts'
 import { type Commands, findSubcommand } from '../command.ts'
@@ -10,11 +11,11 @@ import { splitCommand } from '../grammar/aliases.ts'
 import type { Candidate } from '../grammar/candidate.ts'
 import { type Pressed, parsePress } from '../input.ts'
 import { noSuchOption } from '../subcommand.ts'
-import { checkNotExpired } from './expired-buttons.ts'
 import { filledIn, withoutMentioned } from './form-fields.ts'
+import { checkNotExpired } from './stale-buttons.ts'
 import { findStoredCall } from './stored-calls.ts'
 import type { Turn } from './turn.ts'
-import { confirmingWrite, namesLoader, namesSubcommand, parseLine, readAlias, readMenuAlias } from './typed-command.ts'
+import { namesLoader, namesSubcommand, parseLine, readAlias, readMenuAlias } from './typed-command.ts'
 
 export interface CallRequest extends CallPress, Candidate {
   /** It comes from a button, which may have been shown before its data changed. */

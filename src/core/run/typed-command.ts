@@ -7,8 +7,9 @@ import { ANY_TIME } from '../../values/time.ts'
 import type { Clock } from '../../values/types.ts'
 import { valuesIn } from '../../values/values.ts'
 import type { Guess, Meaning } from '../alias.ts'
+import { confirmingWrite } from '../ask-first.ts'
 import type { Call, Choice } from '../call.ts'
-import { findCommand, findSubcommand, isWrite, shownSubcommands } from '../command.ts'
+import { findCommand, shownSubcommands } from '../command.ts'
 import type { Context } from '../context.ts'
 import {
   type CommandLine,
@@ -24,9 +25,6 @@ import { readLine, readTyped } from '../grammar/command-line.ts'
 import { usesClock } from '../grammar/line-head.ts'
 import { firstWord } from '../grammar/tokenize.ts'
 import { openingOf } from '../grammar/verb-or-name.ts'
-import { askToConfirm } from '../refusals.ts'
-import { planText } from '../replies/values-text.ts'
-import { pinRaw } from '../subcommand.ts'
 import { once } from './lookups.ts'
 
 type LoadNames = () => Promise<readonly string[] | undefined>
@@ -106,28 +104,6 @@ async function askAbout({ confirm, question, choices = {} }: Guess, context: Con
   const write = confirm && (await readMeaning(confirm, context))
   if (write) return confirmingWrite(write, context, others, question)
   return questionCandidate(new Refusal('guess', question ?? WHICH_ONE).offering(others))
-}
-
-/** Makes a write wait for a yes. If it can't be made, or not by this person, it says so instead. */
-export async function confirmingWrite<C extends Candidate>(
-  read: C,
-  context: Context,
-  others: readonly Choice[] = [],
-  question?: string,
-): Promise<C> {
-  const { call } = read
-  const subcommand = findSubcommand(context.commands, call)
-  if (read.ask || !subcommand || !isWrite(context.commands, call)) return read
-  try {
-    const pinned = { ...call, raw: await pinRaw(subcommand.options, call.raw, context, subcommand.example) }
-    const effect = await subcommand.effect?.(pinned.raw, context)
-    const asked = question ?? effect?.question ?? `Should I ${planText(call, subcommand)}?`
-    const meant = effect?.call ?? pinned
-    return { ...read, call: meant, ask: askToConfirm(asked, meant, others) }
-  } catch (error) {
-    if (error instanceof Refusal) return { ...read, ask: error }
-    throw error
-  }
 }
 
 /** Whether a line names the subcommand that it was read as. A command with saved names never picks one by its values. */

@@ -5,10 +5,10 @@ import { Refusal } from '../../lib/refusal.ts'
 import { TimeoutError } from '../../lib/runtime/timeout.ts'
 import { Attempt, SETTLE_MS } from '../../store/attempt.ts'
 import { isStoreDown } from '../../store/errors.ts'
+import { askToConfirm } from '../ask-first.ts'
 import type { Asker } from '../asker.ts'
 import type { Call } from '../call.ts'
 import { nameOf } from '../people.ts'
-import { askToConfirm } from '../refusals.ts'
 import { person, type Reply, text } from '../reply.ts'
 
 /** Whoever sends the same change again after waiting this long for its reply is retrying it. */

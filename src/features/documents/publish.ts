@@ -1,10 +1,10 @@
 // Publishes uploads to the whole workspace, after a question that says who will see them.
 
 import { isGuest } from '../../core/access/viewer.ts'
+import { askToConfirm } from '../../core/ask-first.ts'
 import { type Call, homeCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import { optional } from '../../core/option.ts'
-import { askToConfirm } from '../../core/refusals.ts'
 import type { Button, Reply } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { Refusal } from '../../lib/refusal.ts'

@@ -2,11 +2,11 @@
 
 import { isFromHere } from '../../core/access/rules.ts'
 import { viewerOf } from '../../core/access/viewer.ts'
+import { askToConfirm } from '../../core/ask-first.ts'
+import { digestOf } from '../../core/buttons.ts'
 import { homeCall } from '../../core/call.ts'
 import { needed, optional } from '../../core/option.ts'
-import { digestOf } from '../../core/overwrite.ts'
 import { checkOwner } from '../../core/people.ts'
-import { askToConfirm } from '../../core/refusals.ts'
 import type { Reply } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { refuseGuest } from './publish.ts'

@@ -3,11 +3,12 @@
 // Answers are imported when they are used, since every start reads this file and a lookup needs no spaced repetition.
 
 import { z } from 'zod'
+import { askToConfirm } from '../../core/ask-first.ts'
 import { quizCall, type Raw } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import { needed, optional } from '../../core/option.ts'
 import { note, withParts } from '../../core/parts.ts'
-import { askToConfirm, unlessBug } from '../../core/refusals.ts'
+import { unlessBug } from '../../core/refusals.ts'
 import { type Block, bold, buttons, main, type Reply, text } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import type { Sitting } from '../../core/thread.ts'

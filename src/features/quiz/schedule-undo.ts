@@ -1,10 +1,10 @@
 // Tells the channel who changed the daily question and how it was before, and takes such a change back.
 
 import { z } from 'zod'
+import { digestOf } from '../../core/buttons.ts'
 import { type Call, parseJsonAs, printJson, quizCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import { optional } from '../../core/option.ts'
-import { digestOf } from '../../core/overwrite.ts'
 import { note, ranked, withParts } from '../../core/parts.ts'
 import { nameOf } from '../../core/people.ts'
 import { bold, person, type Reply, text } from '../../core/reply.ts'

@@ -2,10 +2,11 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { isGuest, isRoleUnknown } from '../../core/access/viewer.ts'
+import { askToConfirm } from '../../core/ask-first.ts'
 import { expiredButton } from '../../core/buttons.ts'
 import { type Call, type Choice, sloCall } from '../../core/call.ts'
 import { isAdmin, nameOf } from '../../core/people.ts'
-import { askToConfirm, unchecked } from '../../core/refusals.ts'
+import { unchecked } from '../../core/refusals.ts'
 import { compact } from '../../core/reply.ts'
 import { Refusal } from '../../lib/refusal.ts'
 import type { AuditEntry, BadNews, Change, Decision, Edit, Incident, Purpose } from '../../store/record.ts'

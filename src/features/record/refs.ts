@@ -1,6 +1,6 @@
 // How a button points to an incident, and to the figures that it had when the button was made.
 
-import { digestOf } from '../../core/overwrite.ts'
+import { digestOf } from '../../core/buttons.ts'
 import type { Figures, Incident, Phase } from '../../store/record.ts'
 
 export const BY_ID = 'id:'

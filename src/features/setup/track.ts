@@ -1,6 +1,7 @@
 // /nines track: saves all of a team's SLOs from one line, each as /slo set would.
 
 import { several } from '../../assistant/commands/several.ts'
+import { previewChange } from '../../core/ask-first.ts'
 import { type Call, homeCall, printJson } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import { optional } from '../../core/option.ts'
@@ -17,7 +18,6 @@ import { set } from '../slos/set.ts'
 
 export const TRACK_EXAMPLE = '/nines track checkout 99.9, refunds 99.5'
 const MOST_AT_ONCE = 10
-const WOULD_SAVE = new Refusal('later', 'That was only a trial.')
 
 const savedNothing = (why: string): Refusal =>
   new Refusal('bad-choice', `${why} I haven't saved any of them.`, TRACK_EXAMPLE).at('slos')
@@ -29,9 +29,7 @@ async function readSlo(part: string, context: Context): Promise<Call> {
     if (ask) throw ask
     if (call?.form !== 'set' || !call.raw.name || !call.raw.target)
       throw new Refusal('missing', 'Each SLO needs a name and a target.')
-    await set.call(call.raw, { ...context, screen: () => Promise.reject(WOULD_SAVE) }).catch((error: unknown) => {
-      if (error !== WOULD_SAVE) throw error
-    })
+    await previewChange((screened) => set.call(call.raw, screened), context)
     return call
   } catch (error) {
     throw error instanceof Refusal ? savedNothing(`I can't use ${quoted(part)}. ${error.message}`) : error

@@ -1,9 +1,9 @@
 // Makes a typed change ask first if it would be larger than its words say, because a limit or a repetition fits no option.
 
+import { confirmingWrite } from '../../core/ask-first.ts'
 import type { Call } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import type { Candidate } from '../../core/grammar/candidate.ts'
-import { confirmingWrite } from '../../core/run/typed-command.ts'
 import { Refusal } from '../../lib/refusal.ts'
 import { words } from '../../lib/search/words.ts'
 import { doubtText } from '../../values/outage/report.ts'

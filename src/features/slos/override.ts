@@ -1,8 +1,8 @@
 // /slo override: a member opens the gate for a while, with a reason. It changes no figure.
 
+import { askToConfirm } from '../../core/ask-first.ts'
 import { type Call, sloCall } from '../../core/call.ts'
 import { optional } from '../../core/option.ts'
-import { askToConfirm } from '../../core/refusals.ts'
 import { type Reply, text } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { mention } from '../../lib/format/mentions.ts'

@@ -1,8 +1,8 @@
 // The plain forms that go on from an outage which was only tried on a saved SLO.
 
+import { askToConfirm } from '../../core/ask-first.ts'
 import { type Call, sloCall, withArguments } from '../../core/call.ts'
 import { questionCandidate } from '../../core/grammar/candidate.ts'
-import { askToConfirm } from '../../core/refusals.ts'
 import { valuesIn } from '../../values/values.ts'
 import type { Scene } from '../message.ts'
 import { type PlainForm, SAVED } from './form.ts'

@@ -1,8 +1,8 @@
 // The plain forms for looking around the saved SLOs: which there are, what spent a budget, its chart, and the policy.
 
+import { askToConfirm } from '../../core/ask-first.ts'
 import { homeCall, sloCall } from '../../core/call.ts'
 import { type Candidate, questionCandidate } from '../../core/grammar/candidate.ts'
-import { askToConfirm } from '../../core/refusals.ts'
 import { words } from '../../lib/search/words.ts'
 import { findName } from '../../values/slo-names.ts'
 import type { Scene } from '../message.ts'

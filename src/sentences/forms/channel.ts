@@ -1,10 +1,10 @@
 // The plain forms for the quiz, a team's terms and a person's time zone.
 
+import { askToConfirm } from '../../core/ask-first.ts'
 import { type Call, homeCall, quizCall } from '../../core/call.ts'
 import type { ReaderContext } from '../../core/context.ts'
 import type { Candidate } from '../../core/grammar/candidate.ts'
 import type { Message } from '../../core/message.ts'
-import { askToConfirm } from '../../core/refusals.ts'
 import { whyCall } from '../../features/quiz/command-why.ts'
 import { topicNamed } from '../../features/quiz/topics.ts'
 import { readDate } from '../../values/dates.ts'

@@ -1,9 +1,9 @@
 // The plain forms for freezes, a policy's minimum and approvers. They close gates or bind other teams, so each change waits for a Yes.
 
+import { askToConfirm } from '../../core/ask-first.ts'
 import { type Call, sloCall, withArguments } from '../../core/call.ts'
 import type { ReaderContext } from '../../core/context.ts'
 import { toSavedNames } from '../../core/grammar/saved-names.ts'
-import { askToConfirm } from '../../core/refusals.ts'
 import { openReader } from '../../features/record/reader.ts'
 import { isInForce, loadFreezes } from '../../features/slos/freeze/freezes.ts'
 import { OFF, readFreeze } from '../../features/slos/freeze/typed.ts'

@@ -1,7 +1,7 @@
 // The plain forms for the questions about a review that the manual shows. Other wordings are left to the tagger.
 
+import { askToConfirm } from '../../core/ask-first.ts'
 import { type Call, sloCall } from '../../core/call.ts'
-import { askToConfirm } from '../../core/refusals.ts'
 import { shownRefOf } from '../../features/record/refs.ts'
 import { nameKey } from '../../values/slo-names.ts'
 import { isReview, threadSlo } from '../thread.ts'

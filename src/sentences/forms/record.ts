@@ -1,8 +1,8 @@
 // The plain forms for an incident while it runs, its phases, its severity and lead, and an action's ticket.
 
+import { askToConfirm } from '../../core/ask-first.ts'
 import { budgetCall, type Call, defined, sloCall, withArguments } from '../../core/call.ts'
 import type { Candidate } from '../../core/grammar/candidate.ts'
-import { askToConfirm } from '../../core/refusals.ts'
 import { isTicket } from '../../features/incidents/actions/parse/ticket.ts'
 import { hasNoEnd } from '../../features/incidents/end.ts'
 import { utcText } from '../../features/incidents/instants.ts'

@@ -1,9 +1,8 @@
 // Finds the one call that answers free words: a guess, checked against what the library, the documents and help offer.
 
+import { askToConfirm, confirmingWrite } from '../../core/ask-first.ts'
 import { type Candidate, orQuestionBack } from '../../core/grammar/candidate.ts'
 import type { Message } from '../../core/message.ts'
-import { askToConfirm } from '../../core/refusals.ts'
-import { confirmingWrite } from '../../core/run/typed-command.ts'
 import { askAwaited } from '../../features/budgets/awaited.ts'
 import { listPointerIn } from '../forms/list-pointer.ts'
 import type { OpenMessage, Scene } from '../message.ts'

@@ -1,9 +1,9 @@
 // Gives a reply to a message that nothing has answered, unless it's small talk.
 
+import { askToConfirm } from '../../core/ask-first.ts'
 import { homeCall, sloCall } from '../../core/call.ts'
 import { type Candidate, questionCandidate } from '../../core/grammar/candidate.ts'
 import type { Message } from '../../core/message.ts'
-import { askToConfirm } from '../../core/refusals.ts'
 import { buttons, text as textBlock } from '../../core/reply.ts'
 import { lateYes } from '../../core/run/short-answer.ts'
 import { failingNow, troubleCall } from '../../features/slos/asked-trouble.ts'

@@ -1,9 +1,9 @@
 // Changes any of a channel's actions for a button, a form or a verb such as "/slo action postpone dns a week".
 
+import { askToConfirm } from '../../../core/ask-first.ts'
 import { type Call, sloCall, withArguments } from '../../../core/call.ts'
 import type { Context } from '../../../core/context.ts'
 import { needed, optional } from '../../../core/option.ts'
-import { askToConfirm } from '../../../core/refusals.ts'
 import { compact, type Reply } from '../../../core/reply.ts'
 import { subcommand } from '../../../core/subcommand.ts'
 import { ownerField } from '../../../lib/format/owners.ts'

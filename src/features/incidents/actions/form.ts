@@ -1,6 +1,6 @@
 // An action's own form, with its owners, its due day and its ticket.
 
-import { digestOf } from '../../../core/overwrite.ts'
+import { digestOf } from '../../../core/buttons.ts'
 import type { Field, Reply } from '../../../core/reply.ts'
 import { ownersOf } from '../../../lib/format/owners.ts'
 import type { Entry } from '../../../store/record.ts'

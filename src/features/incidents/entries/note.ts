@@ -1,10 +1,10 @@
 // /slo note: adds a cause, an action, a lesson or an event to a review.
 
+import { askToConfirm } from '../../../core/ask-first.ts'
 import { type Call, sloCall, withArguments } from '../../../core/call.ts'
 import type { Context } from '../../../core/context.ts'
 import { type Args, needed, optional } from '../../../core/option.ts'
 import { type Part, ranked, withParts } from '../../../core/parts.ts'
-import { askToConfirm } from '../../../core/refusals.ts'
 import { type Reply, text } from '../../../core/reply.ts'
 import { subcommand } from '../../../core/subcommand.ts'
 import { maskSecrets } from '../../../lib/format/secrets.ts'

@@ -1,7 +1,7 @@
 // Turns a parsed outage into the calls that log or correct it.
 
+import { askToConfirm } from '../../../core/ask-first.ts'
 import { type Call, defined, type Raw, sloCall, withArguments } from '../../../core/call.ts'
-import { askToConfirm } from '../../../core/refusals.ts'
 import { omitUndefined } from '../../../lib/omit-undefined.ts'
 import { Refusal } from '../../../lib/refusal.ts'
 import { words } from '../../../lib/search/words.ts'

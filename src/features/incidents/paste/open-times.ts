@@ -1,8 +1,8 @@
 // Asks whether a timeline is of a drill, and what its times mean if they can be read in two ways. Until those are clear, it counts as unread.
 
 import { isGuest } from '../../../core/access/viewer.ts'
+import { askToConfirm } from '../../../core/ask-first.ts'
 import { type Call, type Choice, type Raw, sloCall } from '../../../core/call.ts'
-import { askToConfirm } from '../../../core/refusals.ts'
 import { Refusal } from '../../../lib/refusal.ts'
 import { privateTo } from '../../../store/audience.ts'
 import type { Edit, Hold } from '../../../store/record.ts'

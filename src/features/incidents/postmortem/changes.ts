@@ -1,6 +1,6 @@
 // Tells what has changed in a review since its postmortem was written. It's all pure.
 
-import { digestOf } from '../../../core/overwrite.ts'
+import { digestOf } from '../../../core/buttons.ts'
 import { oneLine, shortened } from '../../../lib/format/text.ts'
 import { firstIdOf } from '../../../store/action-progress.ts'
 import { fieldFacts, filledFields } from '../../../store/incident-fields.ts'

@@ -1,8 +1,8 @@
 // A member's own version of the postmortem: from the form behind **Edit**, a paste or a file.
 
+import { digestOf } from '../../../core/buttons.ts'
 import { sloCall } from '../../../core/call.ts'
 import type { Context } from '../../../core/context.ts'
-import { digestOf } from '../../../core/overwrite.ts'
 import { caveat, withParts } from '../../../core/parts.ts'
 import { loadMentionReplacer } from '../../../core/people.ts'
 import { compact, type Field, type Reply, text } from '../../../core/reply.ts'

@@ -2,9 +2,9 @@
 
 import { reachBeyond } from '../../../core/access/rules.ts'
 import { asWriter } from '../../../core/access/viewer.ts'
+import { askToConfirm } from '../../../core/ask-first.ts'
+import { digestOf } from '../../../core/buttons.ts'
 import { homeCall, sloCall } from '../../../core/call.ts'
-import { digestOf } from '../../../core/overwrite.ts'
-import { askToConfirm } from '../../../core/refusals.ts'
 import { buttons, compact, text } from '../../../core/reply.ts'
 import { plural } from '../../../lib/format/numbers.ts'
 import { listText } from '../../../lib/format/text.ts'

@@ -1,12 +1,12 @@
 // /slo publish: stores a review's postmortem as a document that the whole workspace may read, logs its exact incidents, and tells the teams.
 
 import { isWorkspaces } from '../../../core/access/rules.ts'
+import { digestOf } from '../../../core/buttons.ts'
 import { type Call, homeCall, type Raw, sloCall, withArguments } from '../../../core/call.ts'
 import type { Effect } from '../../../core/command.ts'
 import type { Context } from '../../../core/context.ts'
 import { takeWord } from '../../../core/grammar/saved-names.ts'
 import { optional } from '../../../core/option.ts'
-import { digestOf } from '../../../core/overwrite.ts'
 import { unlessBug } from '../../../core/refusals.ts'
 import { compact, type Reply } from '../../../core/reply.ts'
 import { subcommand } from '../../../core/subcommand.ts'

@@ -1,7 +1,7 @@
 // A message that names one of a review's actions, or has no words but that action's, is about it. It gets a question, and writes nothing.
 
+import { askToConfirm } from '../../../core/ask-first.ts'
 import { type Choice, sloCall } from '../../../core/call.ts'
-import { askToConfirm } from '../../../core/refusals.ts'
 import { compact } from '../../../core/reply.ts'
 import { hasWords } from '../../../features/incidents/actions/find.ts'
 import { isSamePerson } from '../../../features/incidents/actions/parse/action.ts'

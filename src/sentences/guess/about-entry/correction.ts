@@ -1,7 +1,7 @@
 // A message that corrects something in a review, where no other reader can tell what. It gets a question or the form, and writes nothing.
 
+import { askToConfirm } from '../../../core/ask-first.ts'
 import { sloCall } from '../../../core/call.ts'
-import { askToConfirm } from '../../../core/refusals.ts'
 import { entriesRef } from '../../../features/incidents/entries/names.ts'
 import { type EntryKind, KINDS } from '../../../features/record/entry-kinds.ts'
 import { maskSecrets } from '../../../lib/format/secrets.ts'

@@ -1,7 +1,7 @@
 // A message that takes back the cause or another entry of a review. It gets a question, and writes nothing.
 
+import { askToConfirm } from '../../../core/ask-first.ts'
 import { sloCall } from '../../../core/call.ts'
-import { askToConfirm } from '../../../core/refusals.ts'
 import { entriesRef } from '../../../features/incidents/entries/names.ts'
 import { entriesToKeep } from '../../../features/incidents/entries/parse/labels.ts'
 import { causesText, replaceOrBoth } from '../../../features/incidents/entries/second-cause.ts'

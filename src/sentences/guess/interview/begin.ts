@@ -1,9 +1,10 @@
 // Reads the wish to review an outage, and the mention of one that the small reader has found no figures for.
 
+import { askToConfirm } from '../../../core/ask-first.ts'
 import { sloCall, withArguments } from '../../../core/call.ts'
 import type { Context } from '../../../core/context.ts'
 import { questionCandidate } from '../../../core/grammar/candidate.ts'
-import { askToConfirm, unlessBug } from '../../../core/refusals.ts'
+import { unlessBug } from '../../../core/refusals.ts'
 import { leadsReviews } from '../../../features/incidents/interview/ask.ts'
 import { REHEARSAL } from '../../../features/incidents/no-outage.ts'
 import { sentencesOf } from '../../../features/incidents/timeline/lines.ts'

@@ -1,9 +1,10 @@
 // Reads a message as the answer to a review's open question, or as the wish to begin one. Each becomes the call that a button would make.
 
+import { askToConfirm } from '../../../core/ask-first.ts'
 import { type Call, defined, sloCall } from '../../../core/call.ts'
 import type { Context } from '../../../core/context.ts'
 import { type Candidate, questionCandidate } from '../../../core/grammar/candidate.ts'
-import { askToConfirm, unlessBug } from '../../../core/refusals.ts'
+import { unlessBug } from '../../../core/refusals.ts'
 import { isNo, isYes } from '../../../core/run/short-answer.ts'
 import type { Interview } from '../../../core/thread.ts'
 import { detectionOf } from '../../../features/incidents/detection.ts'

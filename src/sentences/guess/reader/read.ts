@@ -1,10 +1,10 @@
 // The small reader: what a message states about an outage, without a language model. Words are kept at once, and figures ask.
 
+import { askToConfirm } from '../../../core/ask-first.ts'
 import { sloCall } from '../../../core/call.ts'
 import type { Context } from '../../../core/context.ts'
 import { type Candidate, orQuestionBack, questionCandidate } from '../../../core/grammar/candidate.ts'
 import type { Part } from '../../../core/parts.ts'
-import { askToConfirm } from '../../../core/refusals.ts'
 import { compact } from '../../../core/reply.ts'
 import { parseDefinition } from '../../../features/concepts/definitions.ts'
 import { changeCall } from '../../../features/incidents/buttons.ts'

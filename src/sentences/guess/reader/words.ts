@@ -1,7 +1,7 @@
 // Keeps a statement in a review as it was typed. A lead-in gives its kind, a time of day makes it an event, and any other is unsorted.
 
+import { askToConfirm } from '../../../core/ask-first.ts'
 import { type Call, sloCall } from '../../../core/call.ts'
-import { askToConfirm } from '../../../core/refusals.ts'
 import { beginsWithVerb } from '../../../features/incidents/actions/parse/owner.ts'
 import { entriesToKeep } from '../../../features/incidents/entries/parse/labels.ts'
 import { cuesOf, END } from '../../../features/incidents/timeline/cues.ts'
