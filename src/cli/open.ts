@@ -2,16 +2,15 @@
 
 import { randomUUID } from 'node:crypto'
 import { openMessageReader } from '../assistant/watching/open.ts'
-import { sweepPlaces } from '../core/access/places.ts'
 import type { Bot } from '../core/bot.ts'
 import { createNotation } from '../core/run/notation.ts'
+import { chainJobs, logRetry } from '../core/schedule/jobs.ts'
 import { WITHOUT_MODEL } from '../core/services/model.ts'
 import type { Fault } from '../features/concepts/content/faults.ts'
 import type { Library } from '../features/concepts/library.ts'
 import type { ReadOptions } from '../features/concepts/read-library.ts'
 import { wakeThread, withCardUpdates } from '../features/incidents/cards/update.ts'
 import { commands } from '../features/index.ts'
-import { RECORD_JOBS } from '../features/slo-command/scheduled.ts'
 import { createLostMessages } from '../features/slos/lost-messages.ts'
 import type { Event } from '../lib/log.ts'
 import { isTemporary } from '../store/errors.ts'
@@ -20,7 +19,8 @@ import { createBot } from './bot.ts'
 import { readExport } from './chat-exports.ts'
 import type { Config } from './config.ts'
 import { type OpenContent, openContent } from './content.ts'
-import { inOrder, type Job, jobFailed, NOWHERE, openParts, type Parts, type PartsOptions } from './parts.ts'
+import { listAllJobs } from './jobs.ts'
+import { NOWHERE, openParts, type Parts, type PartsOptions } from './parts.ts'
 
 export type Settings = Pick<Config, 'core' | 'store'> & Partial<Config>
 
@@ -81,13 +81,6 @@ export async function open(config: Settings, options: OpenOptions = {}): Promise
   const withModel = config.model
     ? await (await import('../assistant/model.ts')).openModel({ ...options, config: config.model, store })
     : WITHOUT_MODEL
-  const ofRecord = RECORD_JOBS.map(
-    (job): Job =>
-      async (now) =>
-        job({ store: await store(), poster, log, prometheus: base.prometheus, withModel }, now).catch(
-          jobFailed(log, job.name),
-        ),
-  )
   const typed = createNotation(commands, prefix)
   const { messageReader, watcher } = openMessageReader(config.core, {
     ...options,
@@ -100,19 +93,12 @@ export async function open(config: Settings, options: OpenOptions = {}): Promise
     readExport,
   })
   const lost = createLostMessages(store, config.store)
-  // It fails for as long as the database does, which the other jobs report.
-  const saveHolds: Job = (now) => lost.saveHolds(now).catch(() => {})
-  const sweep: Job = async (now) =>
-    sweepPlaces(await store(), (workspace) => poster.channels?.(workspace), now.epochMilliseconds).catch(
-      jobFailed(log, 'checking who can read each channel'),
-    )
   const notePlace: Bot['notePlace'] = (where, facts, now) =>
     store()
       .then((opened) => opened.use(placeStates).note(where, facts, now.epochMilliseconds))
-      .catch(jobFailed(log, 'noting who can read a channel'))
-  // What a reading finds gets its card in the same tick.
-  const jobs = [saveHolds, sweep, ...base.jobs, watcher.tick, watcher.tickPast, ...ofRecord]
-  const parts = { ...base, jobs, tick: inOrder(jobs) }
+      .catch(logRetry(log, 'noting who can read a channel'))
+  const jobs = listAllJobs({ ...base, poster, log }, watcher, lost.saveHolds)
+  const parts = { ...base, jobs, tick: chainJobs(jobs) }
   const bot = createBot({
     ...parts,
     library,
@@ -128,7 +114,7 @@ export async function open(config: Settings, options: OpenOptions = {}): Promise
   const openSender = async () => ({ store: await store(), poster, log, prometheus: base.prometheus })
   const answer: Bot['answer'] = async (input, asker) =>
     withCardUpdates(await bot.answer(input, asker), asker, openSender)
-  await watcher.refresh().catch(jobFailed(log, 'loading the watches'))
+  await watcher.refresh().catch(logRetry(log, 'loading the watches'))
   const watching = watcher.isOn ? watcher : undefined
   return {
     bot: { ...bot, answer, watching, notePlace, wakeThread: wakeThread(openSender) },

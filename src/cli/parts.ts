@@ -4,21 +4,18 @@ import { randomUUID } from 'node:crypto'
 import type { Documents, Services } from '../core/context.ts'
 import type { Poster } from '../core/platform/adapter.ts'
 import type { RunnerOptions } from '../core/run/runner.ts'
-import { sendScheduledPosts } from '../core/schedule/send-posts.ts'
+import { chainJobs, type Job } from '../core/schedule/jobs.ts'
 import type { Library } from '../features/concepts/library.ts'
 import type { Folder } from '../features/documents/folder.ts'
 import { createStoredIndexes } from '../features/documents/stored-indexes.ts'
-import { weeklyReports } from '../features/help/report.ts'
 import type { PrometheusConfig } from '../features/prometheus/config.ts'
 import { openPrometheus } from '../features/prometheus/prometheus.ts'
 import { openQuizLazily } from '../features/quiz/quiz.ts'
 import type { OpenQuiz } from '../features/quiz/store.ts'
-import { RECORD_POSTS } from '../features/slo-command/scheduled.ts'
 import type { LogProblem } from '../lib/log.ts'
 import type { StoreConfig } from '../store/config.ts'
 import { type LazyStore, openStoreLazily } from '../store/lazy-store.ts'
-
-export type Job = (now: Temporal.Instant) => Promise<void>
+import { listPostingJobs } from './jobs.ts'
 
 export interface Parts extends Pick<Services, 'prometheus'>, Pick<RunnerOptions, 'tell'> {
   readonly store: LazyStore
@@ -53,51 +50,15 @@ export const NOWHERE: Poster = {
   edit: async () => ({ outcome: 'refused', reason: 'nothing can be posted here' }),
 }
 
-const POSTS = [weeklyReports, ...RECORD_POSTS]
-
-/** Looking for schedules that a wrong clock has moved reads all of them, so not every tick does it. */
-const REWIND_EVERY_MS = 10 * 60 * 1000
-
-export const inOrder =
-  (jobs: readonly Job[]): Job =>
-  async (now) => {
-    for (const job of jobs) await job(now)
-  }
-
-/** Logs that a job has failed. The next tick tries it again. */
-export const jobFailed =
-  (log: LogProblem | undefined, job: string) =>
-  (error: unknown): void =>
-    log?.('error', `${job} failed, will retry`, error)
-
 /** The store and the quiz are opened on first use, since a lookup needs neither. */
 export function openParts(config: StoreConfig, given: PartsOptions): Parts {
   const { poster = NOWHERE, replica = 'only', log = () => {} } = given
   const store = openStoreLazily(config, (error) => log('warn', 'a connection to the database broke', error))
   const quiz = openQuizLazily({ ...given, store, poster, replica, log })
-  let rewoundAt = 0
   const connection = given.prometheus && openPrometheus(given.prometheus)
   const prometheus = connection?.forWorkspace
 
-  async function tickQuiz(now: Temporal.Instant): Promise<void> {
-    const ms = now.epochMilliseconds
-    const { store: opened, scheduler } = await quiz()
-    const rewind = async (): Promise<void> => {
-      const count = await opened.schedules.rewind(ms)
-      if (count > 0) log('warn', `the clock went back, so I rescheduled the daily question in ${count} channels`)
-      rewoundAt = ms
-    }
-    if (Math.abs(ms - rewoundAt) > REWIND_EVERY_MS) await rewind().catch(jobFailed(log, 'checking the clock'))
-    await scheduler.tick(now)
-    await opened.deleteExpired(ms).catch(jobFailed(log, 'deleting expired rows'))
-  }
-
-  async function tickPosts(now: Temporal.Instant): Promise<void> {
-    const sending = { store: await store(), poster, log, prometheus }
-    await sendScheduledPosts(POSTS, sending, now).catch(jobFailed(log, 'sending scheduled posts'))
-  }
-
-  const jobs = [tickQuiz, tickPosts]
+  const jobs = listPostingJobs({ store, quiz, poster, log, prometheus })
   return {
     store,
     quiz,
@@ -108,7 +69,7 @@ export function openParts(config: StoreConfig, given: PartsOptions): Parts {
       const lost = (error?: unknown): void => log('warn', "a channel wasn't told of a change", error)
       poster.post(workspace, place, reply, randomUUID()).then(({ outcome }) => outcome === 'posted' || lost(), lost)
     },
-    tick: inOrder(jobs),
+    tick: chainJobs(jobs),
     reloadQuestions: quiz.reload,
     close() {
       connection?.close()

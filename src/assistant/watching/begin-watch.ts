@@ -3,7 +3,7 @@
 import { strangersIn } from '../../core/access/viewer.ts'
 import { type Block, buttons, code, type Span, text } from '../../core/reply.ts'
 import { ALWAYS_ANSWER } from '../../core/run/outsiders.ts'
-import { postButton } from '../../core/schedule/post-button.ts'
+import { postButton } from '../../core/schedule/jobs.ts'
 import type { Reader } from '../../features/record/reader.ts'
 import { mention } from '../../lib/format/mentions.ts'
 import type { WatchRow } from '../../store/schema.ts'

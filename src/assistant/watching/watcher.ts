@@ -4,6 +4,7 @@ import type { Context } from '../../core/context.ts'
 import type { Poster } from '../../core/platform/adapter.ts'
 import type { MessageActivity, Watching } from '../../core/platform/watching.ts'
 import { createButtonMaker } from '../../core/run/stored-calls.ts'
+import { logRetry } from '../../core/schedule/jobs.ts'
 import type { Watcher } from '../../core/services/message-reader.ts'
 import type { WithModel } from '../../core/services/model.ts'
 import { holdsSlo } from '../../features/record/unread-holds.ts'
@@ -46,7 +47,7 @@ export interface RunningWatcher extends Watcher, Watching {
 export function createWatcher(options: WatcherOptions): RunningWatcher {
   const { store, prometheus, typed, poster, withModel, isOn, pastDays, log, onEvent = () => {} } = options
   const known = createKnownWatches(store, isOn)
-  const failed = (what: string) => (error: unknown) => log('warn', `${what} failed, will retry`, error)
+  const failed = (what: string) => logRetry(log, what, 'warn')
 
   const asChannel: AsChannel = (channel, now, work) => {
     const asker = { ...watchAsker(channel, watcher, now), ...(channel.canWait && { canWait: true as const }) }

@@ -25,12 +25,13 @@ export async function anyReaderIn(
     poster.hasOutsiders ? poster.hasOutsiders(workspace, place) : false,
     poster.hasGuests ? poster.hasGuests(workspace, place).catch(() => undefined) : false,
   ])
-  const ifSaid = async (isSo: boolean | undefined) => isSo ?? Promise.reject(new Error("The platform didn't say"))
+  const answerOrReject = async (isSo: boolean | undefined) =>
+    isSo ?? Promise.reject(new Error("The platform didn't say"))
   const asker: Asker = {
     ...asAskerIn(nobodyIn(where, now), where),
     hasOutsiders: (other = place) =>
-      other === place ? ifSaid(hasOutsiders) : mayHaveOutsiders(poster, { workspace, place: other }),
-    hasGuests: () => ifSaid(hasGuests),
+      other === place ? answerOrReject(hasOutsiders) : mayHaveOutsiders(poster, { workspace, place: other }),
+    hasGuests: () => answerOrReject(hasGuests),
     names: async (people) => (await poster.names?.(workspace, people)) ?? new Map(),
   }
   return asAnyReader({ asker, store: async () => store })

@@ -6,8 +6,9 @@
 // 30 December 2011, has no post.
 
 import { listText } from '../../lib/format/text.ts'
-import type { Ms, ScheduleRow } from '../../store/schema.ts'
+import type { Ms, ScheduleRow, WeeklyRow } from '../../store/schema.ts'
 import { type Day, dayOf, readDays } from '../../values/schedule.ts'
+import { DAY_MS, HOUR_MS } from '../../values/time.ts'
 
 export interface Recurrence {
   /** Local time, HH:MM from 00:00 to 23:59. */
@@ -29,8 +30,8 @@ const HORIZON = 16
 
 /** The recurrence of a stored schedule; undefined if its days can't be read. */
 export function recurrenceOf({ time, zone, days }: ScheduleRow): Recurrence | undefined {
-  const read = readDays(days)
-  return read && { time, zone, days: read }
+  const weekdays = readDays(days)
+  return weekdays && { time, zone, days: weekdays }
 }
 
 /**
@@ -43,8 +44,8 @@ export function instantOn(recurrence: Recurrence, date: Temporal.PlainDate | str
   // Temporal disambiguates as `compatible` here.
   const local = day.toZonedDateTime({ timeZone: recurrence.zone, plainTime: recurrence.time })
   // A gap can move the time past midnight although the date exists: then the day starts late, but it starts on this date.
-  const isThere = local.day === day.day || day.toZonedDateTime(recurrence.zone).day === day.day
-  return isThere ? local.toInstant() : undefined
+  const dateExists = local.day === day.day || day.toZonedDateTime(recurrence.zone).day === day.day
+  return dateExists ? local.toInstant() : undefined
 }
 
 /** The first occurrence strictly after an instant. Throws a RangeError for a recurrence without days. */
@@ -74,3 +75,31 @@ export const dateText = (date: Temporal.PlainDate | string): string =>
 /** A sentence to append to the question before a change. */
 export const nextDatesText = (next: readonly Occurrence[]): string =>
   next.length === 0 ? '' : ` Next: ${listText(next.map(({ date }) => dateText(date)))}.`
+
+export type PostTime = Pick<WeeklyRow, 'day' | 'time' | 'zone'>
+
+/** When a weekly or monthly post is due, and how late it may be. */
+export interface Rhythm {
+  /** The first post strictly after a time, with its local date. */
+  next(schedule: PostTime, after: Ms): { readonly date: string; readonly at: Ms }
+  /** A post that is later than this is skipped. */
+  readonly maxLate: Ms
+  /** A post that is further away was scheduled while the clock was ahead. */
+  readonly maxAhead: Ms
+  /** Two due times that are at most this far apart belong to the same post. */
+  readonly samePostWithin: Ms
+}
+
+export const weeklyRecurrence = ({ day, time, zone }: PostTime): Recurrence => ({
+  time,
+  zone,
+  days: readDays(day) ?? [],
+})
+
+export const WEEKLY: Rhythm = {
+  next: (schedule, after) => nextAfter(weeklyRecurrence(schedule), after),
+  maxLate: 12 * HOUR_MS,
+  // A week, plus room for daylight saving time.
+  maxAhead: 7 * DAY_MS + 3 * HOUR_MS,
+  samePostWithin: 0,
+}

@@ -1,6 +1,6 @@
 // When the monthly report is due, and how late it may be.
 
-import type { PostTime, Rhythm } from '../../core/schedule/rhythms.ts'
+import type { PostTime, Rhythm } from '../../core/schedule/recurrence.ts'
 import type { Ms, WeeklyRow } from '../../store/schema.ts'
 import { DAY_MS, localOf } from '../../values/time.ts'
 

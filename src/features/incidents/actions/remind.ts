@@ -1,10 +1,8 @@
 // Reminds an action's owners, on the morning of its due day and weekly while it's overdue.
 
 import { nobodyIn } from '../../../core/asker.ts'
-import type { Poster } from '../../../core/platform/adapter.ts'
+import type { Sender } from '../../../core/schedule/jobs.ts'
 import { ownersOf } from '../../../lib/format/owners.ts'
-import type { LogProblem } from '../../../lib/log.ts'
-import type { Store } from '../../../store/store.ts'
 import { HOUR_MS } from '../../../values/time.ts'
 import { recordQueries } from '../../record/queries.ts'
 import { loadHistory } from './history.ts'
@@ -14,12 +12,6 @@ import { type Delivery, readerFor, sendReminder, withKnownOwners } from './remin
 import { reminderQueries, type Waiting } from './reminder-queries.ts'
 import type { Reminder } from './reminder-reply.ts'
 import { homeOf } from './reminders.ts'
-
-interface Sender {
-  readonly store: Store
-  readonly poster: Poster
-  readonly log: LogProblem
-}
 
 /** No reminder goes out for this long after a change to its review, because people are still at it. */
 const QUIET_MS = HOUR_MS

@@ -11,7 +11,7 @@ import {
   spans,
   text,
 } from '../../../core/reply.ts'
-import { postButton } from '../../../core/schedule/post-button.ts'
+import { postButton } from '../../../core/schedule/jobs.ts'
 import { mention, personOf } from '../../../lib/format/mentions.ts'
 import { listText } from '../../../lib/format/text.ts'
 import { quoted } from '../../../lib/refusal.ts'

@@ -1,13 +1,11 @@
 // Asks once about a forgotten incident: whether to log an unconfirmed one, and whether one that has been running for hours is over.
 
 import { sloCall } from '../../../core/call.ts'
-import type { Poster, PostOutcome } from '../../../core/platform/adapter.ts'
+import type { PostOutcome } from '../../../core/platform/adapter.ts'
 import { type Block, bold, buttons, type Reply, text } from '../../../core/reply.ts'
 import { anyReaderIn } from '../../../core/schedule/any-reader.ts'
-import { postButton } from '../../../core/schedule/post-button.ts'
-import type { LogProblem } from '../../../lib/log.ts'
+import { postButton, type Sender } from '../../../core/schedule/jobs.ts'
 import type { Incident } from '../../../store/record.ts'
-import type { Store } from '../../../store/store.ts'
 import { DAY_MS, HOUR_MS } from '../../../values/time.ts'
 import { figuresText, incidentName, lengthText } from '../../record/describe.ts'
 import { openReader, type Reader, sloOf } from '../../record/reader.ts'
@@ -15,12 +13,6 @@ import { startOf } from '../../record/size.ts'
 import { awaitsLogging, dismissButton, logButton } from '../../slos/unconfirmed.ts'
 import { refOf } from '../find.ts'
 import { ASKED_IF_OVER, followUpQueries } from './queries.ts'
-
-interface Sender {
-  readonly store: Store
-  readonly poster: Poster
-  readonly log: LogProblem
-}
 
 const OLDEST_MS = 7 * DAY_MS
 const LONG_RUNNING_MS = 4 * HOUR_MS

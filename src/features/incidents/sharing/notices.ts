@@ -2,10 +2,8 @@
 
 import { sql } from 'kysely'
 import { sloCall } from '../../../core/call.ts'
-import type { Poster } from '../../../core/platform/adapter.ts'
 import { buttons, compact, text } from '../../../core/reply.ts'
-import { postButton } from '../../../core/schedule/post-button.ts'
-import type { LogProblem } from '../../../lib/log.ts'
+import { attemptEach, postButton, type Sender } from '../../../core/schedule/jobs.ts'
 import { placeStates } from '../../../store/place-states.ts'
 import { type Db, HAS_THE_APP, type PlaceRow, type SloRow } from '../../../store/schema.ts'
 import type { Store } from '../../../store/store.ts'
@@ -13,12 +11,6 @@ import { table } from '../../../store/table.ts'
 import { recordQueries } from '../../record/queries.ts'
 import type { SharingReply } from './channel.ts'
 import { closedSlosText, openSlosText, slosOf, WHAT_OPENS } from './texts.ts'
-
-interface Sender {
-  readonly store: Store
-  readonly poster: Poster
-  readonly log: LogProblem
-}
 
 /** So that the upgrade of a large workspace stays within the platform's rate limit. */
 const MOST_A_TICK = 10
@@ -86,6 +78,6 @@ async function send(row: PlaceRow, { store, poster }: Sender, now: Temporal.Inst
 
 /** A notice is claimed in the store first, so neither a restart nor another replica sends it again. */
 export async function sendNotices(sender: Sender, now: Temporal.Instant): Promise<void> {
-  for (const row of await sender.store.use(noticeQueries).due())
-    await send(row, sender, now).catch((error: unknown) => sender.log('error', "a channel's notice failed", error))
+  const due = await sender.store.use(noticeQueries).due()
+  await attemptEach(due, (row) => send(row, sender, now), { log: sender.log, failure: "a channel's notice failed" })
 }

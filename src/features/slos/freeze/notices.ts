@@ -7,12 +7,10 @@ import type { Context } from '../../../core/context.ts'
 import type { Poster } from '../../../core/platform/adapter.ts'
 import { buttons, compact, type Notice, text } from '../../../core/reply.ts'
 import { anyReaderIn } from '../../../core/schedule/any-reader.ts'
-import { postButton } from '../../../core/schedule/post-button.ts'
+import { attemptEach, postButton, type Sender } from '../../../core/schedule/jobs.ts'
 import { mention } from '../../../lib/format/mentions.ts'
-import type { LogProblem } from '../../../lib/log.ts'
 import type { Change, Freeze, Override } from '../../../store/record.ts'
 import { type Db, HAS_THE_APP, type InPlace, type Ms } from '../../../store/schema.ts'
-import type { Store } from '../../../store/store.ts'
 import { undoCall } from '../../record/change.ts'
 import { editsOf } from '../../record/confirmation.ts'
 import { matching, recordQueries } from '../../record/queries.ts'
@@ -31,13 +29,8 @@ import {
   whomText,
 } from './freezes.ts'
 
-interface Sender {
-  readonly store: Store
-  readonly poster: Poster
-}
-
 /** Its times are in the zone of the channel's SLOs, and say so. */
-async function readerIn(where: InPlace, sender: Sender, now: Temporal.Instant): Promise<Reader> {
+async function readerIn(where: InPlace, sender: Omit<Sender, 'log'>, now: Temporal.Instant): Promise<Reader> {
   const asker = await anyReaderIn(where, sender, now)
   const reader = await openReader({
     asker,
@@ -92,7 +85,7 @@ async function endText(order: Order, reader: Reader): Promise<string> {
   return `The freeze for ${whomText(order, reader)} has ended${reasonText(order[0], reader)}.${others && ` But there's another: ${others}`}`
 }
 
-async function announce(order: Order, sender: Sender, now: Temporal.Instant): Promise<void> {
+async function announce(order: Order, sender: Omit<Sender, 'log'>, now: Temporal.Instant): Promise<void> {
   const [first] = order
   const queries = sender.store.use(freezeQueries)
   const reader = await readerIn(first, sender, now)
@@ -107,12 +100,12 @@ async function announce(order: Order, sender: Sender, now: Temporal.Instant): Pr
 }
 
 /** Each post is claimed in the store first, so it goes out once. The gate goes by the clock, and never waits for this. */
-export async function announceFreezes(
-  sender: Sender & { readonly log: LogProblem },
-  now: Temporal.Instant,
-): Promise<void> {
-  for (const order of ordersOf(await sender.store.use(freezeQueries).due(now.epochMilliseconds)))
-    await announce(order, sender, now).catch((error: unknown) => sender.log('error', "a freeze's notice failed", error))
+export async function announceFreezes(sender: Sender, now: Temporal.Instant): Promise<void> {
+  const due = ordersOf(await sender.store.use(freezeQueries).due(now.epochMilliseconds))
+  await attemptEach(due, (order) => announce(order, sender, now), {
+    log: sender.log,
+    failure: "a freeze's notice failed",
+  })
 }
 
 /** A private SLO has no name there. */
