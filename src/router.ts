@@ -30,7 +30,7 @@ import { type CallRequest, type Request, readRequest } from './core/run/request.
 import { readShortAnswer } from './core/run/short-answer.ts'
 import { readTypedLine } from './core/run/typed-line.ts'
 import { type Thread, withZoneKept } from './core/thread.ts'
-import { withAwaitedAsked } from './features/budgets/awaited.ts'
+import { withAwaitedAsked } from './features/budgets/missing-values.ts'
 import { readImport } from './features/imports/recognise.ts'
 import { bringUpEarlier } from './features/incidents/bring-up-earlier.ts'
 import { readLabelledLines } from './features/incidents/entries/labelled.ts'

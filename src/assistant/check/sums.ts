@@ -2,7 +2,7 @@
 //
 // Lengths and times count in minutes. A time is an instant, so a difference is right across midnight and a change of the clocks.
 
-import { budgetFactor } from '../../features/budgets/replies/balance-lead.ts'
+import { budgetFactor } from '../../features/budgets/replies/window.ts'
 import { aboutShare, plural } from '../../lib/format/numbers.ts'
 import { zoneLabel } from '../../lib/format/zone.ts'
 import * as exact from '../../lib/math/rational.ts'

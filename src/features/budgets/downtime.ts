@@ -1,5 +1,6 @@
 // Parses special kinds of outages: downtime for an SLA, planned maintenance, and failed requests without a total.
 
+import { optional } from '../../core/option.ts'
 import type { Ratio } from '../../lib/math/rational.ts'
 import { quoted, Refusal } from '../../lib/refusal.ts'
 import { clockOf } from '../../values/asker-zone.ts'
@@ -26,8 +27,8 @@ function lengths(expects: string, example: string): ValueKind<readonly ParsedOut
     expects,
     example,
     read(text, context) {
-      const found = outages.read(text, context)
-      if (found.basis === 'time') return found.list
+      const parsed = outages.read(text, context)
+      if (parsed.basis === 'time') return parsed.list
       throw new Refusal('bad-outages', `${quoted(text)} isn't a length of time. I need ${expects}.`, example)
     },
   }
@@ -84,7 +85,7 @@ const isPlanned = (passage: ValueSource, quantity: Quantity): boolean => {
   return isTime(quantity) && (BEFORE.test(before) || AFTER.test(after))
 }
 
-export const excluded: ValueKind<readonly ParsedOutage[]> = {
+const plannedWork: ValueKind<readonly ParsedOutage[]> = {
   ...lengths('planned work that does not count, such as 45m or 02:00-04:00', '/budget 99.9 30d 25m excluding 4h'),
   name: 'planned work',
   early: true,
@@ -93,6 +94,11 @@ export const excluded: ValueKind<readonly ParsedOutage[]> = {
   spot: (passage): Spot[] =>
     LEFT_OUT.test(passage.whole) ? passage.quantities.filter((each) => isPlanned(passage, each)) : [],
 }
+
+export const excludedOption = optional(
+  plannedWork,
+  "Planned work besides the outages (2h), or its times, in which they don't count (02:00-04:00)",
+)
 
 /** `refusal` asks for the total, for where it isn't said. */
 export type FailedRequests = { readonly basis: 'failed'; readonly bad: Ratio; readonly refusal: Refusal }
@@ -103,9 +109,9 @@ export const outagesOrFailed: ValueKind<Outages | FailedRequests> = {
     try {
       return outages.read(text, context)
     } catch (error) {
-      const [found] = quantitiesIn(text)
-      if (!(error instanceof Refusal) || error.code !== 'no-total' || found?.kind !== 'number') throw error
-      return { basis: 'failed', bad: found.value, refusal: error }
+      const [parsed] = quantitiesIn(text)
+      if (!(error instanceof Refusal) || error.code !== 'no-total' || parsed?.kind !== 'number') throw error
+      return { basis: 'failed', bad: parsed.value, refusal: error }
     }
   },
 }

@@ -23,7 +23,7 @@ import {
 import { share, wholeNumber } from '../../values/amount.ts'
 import { askIfImplied, withSynonyms } from '../../values/phrases.ts'
 import { askFor, refusal } from '../budgets/replies/calculation.ts'
-import { sizeOf, swappedIf } from '../budgets/typed/swapped-values.ts'
+import { sizeOf, swappedIf } from '../budgets/typed/offers.ts'
 import { calculator } from './calculator.ts'
 import { sensible } from './checks.ts'
 import { speedUpKind } from './options/scaling.ts'

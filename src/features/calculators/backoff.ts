@@ -19,7 +19,7 @@ import { ceil, div, equal, least, mul, type Ratio, ratio, sum, toNumber } from '
 import { duration, real, wholeNumber } from '../../values/amount.ts'
 import { askIfImplied, withSynonyms } from '../../values/phrases.ts'
 import { askFor, outOfRange, refusal } from '../budgets/replies/calculation.ts'
-import { sizeOf, swappedIf } from '../budgets/typed/swapped-values.ts'
+import { sizeOf, swappedIf } from '../budgets/typed/offers.ts'
 import { calculator } from './calculator.ts'
 import { aboveZero } from './checks.ts'
 

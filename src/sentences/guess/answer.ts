@@ -3,7 +3,7 @@
 import { askToConfirm, confirmingWrite } from '../../core/ask-first.ts'
 import { type Candidate, orQuestionBack } from '../../core/grammar/candidate.ts'
 import type { Message } from '../../core/message.ts'
-import { askAwaited } from '../../features/budgets/awaited.ts'
+import { askAwaited } from '../../features/budgets/missing-values.ts'
 import { listPointerIn } from '../forms/list-pointer.ts'
 import type { OpenMessage, Scene } from '../message.ts'
 import { guessCall } from './decide.ts'

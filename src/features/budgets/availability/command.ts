@@ -1,18 +1,16 @@
-// /availability: the downtime an SLO allows, the availability you had, and that of a whole system.
+// /availability: the downtime that an SLO allows, the availability that you had, and that of a whole system.
+// "/availability 99.9 > 99.95" answers with the availability of two parts in series. It only calculates, and stores nothing.
 
 import { z } from 'zod'
 import { alias, TEXT } from '../../../core/alias.ts'
 import { command } from '../../../core/command.ts'
 import { checkable } from '../replies/claims.ts'
-import { isPlainWords } from '../typed/plain-words.ts'
+import { isPlainWords } from '../typed/line.ts'
 import { readCalculation } from '../typed/read.ts'
-import { compare } from './compare.ts'
 import { compose } from './compose.ts'
-import { convert } from './convert.ts'
-import { dependencies } from './dependencies.ts'
-import { allowance } from './downtime-table.ts'
+import { allowance, comparison, convert } from './downtime-table.ts'
 import { observed } from './observed.ts'
-import { redundancy } from './redundancy.ts'
+import { dependencies, redundancy } from './redundancy.ts'
 import { repair } from './repair.ts'
 
 const subcommands = {
@@ -22,7 +20,7 @@ const subcommands = {
   redundancy,
   repair: checkable(repair, { percent: 'availability', duration: 'mttrSeconds' }),
   dependencies,
-  compare,
+  compare: comparison,
   convert,
 }
 

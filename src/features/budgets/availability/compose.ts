@@ -18,8 +18,14 @@ import {
 import { listText } from '../../../lib/format/text.ts'
 import { compare, complement, div, mul, type Ratio } from '../../../lib/math/rational.ts'
 import { share } from '../../../values/amount.ts'
-import { commonCause, type SystemPart, unavailability } from '../math/availability.ts'
-import { bounds, type Contribution, contributions } from '../math/system.ts'
+import {
+  bounds,
+  type Contribution,
+  commonCause,
+  contributions,
+  type SystemPart,
+  unavailability,
+} from '../math/system.ts'
 import { childrenOf, leavesOf } from '../math/system-edits.ts'
 import { calculation, type ResultOf, refusal } from '../replies/calculation.ts'
 import { downtimeSchema, downtimes, keeping, ninesOrNull, ninesText, YEAR } from './downtime-table.ts'
@@ -30,11 +36,12 @@ const PARTS_SHOWN = 8
 /** Above this many written parts the gain of each is not worked out: it would take too long. */
 const MOST_WRITTEN = 60
 
-const nameOf = (part: Contribution, at: number, all: readonly Contribution[]): string =>
-  part.name ??
-  (all.filter(({ name }) => name === undefined).length > 1
-    ? `part ${at + 1}, ${targetText(part.availability)}`
-    : targetText(part.availability))
+/** A part's name. Without one it goes by its availability, and by its position too if several have no name. */
+function nameOf(part: Contribution, at: number, all: readonly Contribution[]): string {
+  if (part.name !== undefined) return part.name
+  const percent = targetText(part.availability)
+  return all.filter(({ name }) => name === undefined).length > 1 ? `part ${at + 1}, ${percent}` : percent
+}
 
 export const composition = z.strictObject({
   type: z.literal('composition'),
@@ -82,11 +89,10 @@ export function composeSystem(
   raw: Raw,
 ): ResultOf<typeof composition> {
   const count = leavesOf(whole).length
-  if (count > MOST_WRITTEN)
-    throw refusal(
-      'too-many',
-      `I can compare up to ${MOST_WRITTEN} parts, and that's ${count}. Group identical ones, such as "99.9 x10".`,
-    )
+  if (count > MOST_WRITTEN) {
+    const message = `I can compare up to ${MOST_WRITTEN} parts, and that's ${count}. Group identical ones, such as "99.9 x10".`
+    throw refusal('too-many', message)
+  }
   const expression = writeExpression(whole)
   const down = unavailability(whole)
   const availability = complement(down)
@@ -98,33 +104,20 @@ export function composeSystem(
   const together = shared && commonCause(whole, shared)
   const exact = exactText(availability)
   const last = context.thread.result
+  const parts = count > PARTS_SHOWN ? `these ${count} parts` : systemText(whole)
+  const independence = whole.kind === 'part' ? 'nothing else fails.' : 'they fail independently.'
   return {
     blocks: [
       text(
         bold(`${availabilityText(complement(together ?? down))} available`),
-        whole.kind === 'part'
-          ? ' at best.\n'
-          : ` with ${count > PARTS_SHOWN ? `these ${count} parts` : systemText(whole)}.\n`,
+        whole.kind === 'part' ? ' at best.\n' : ` with ${parts}.\n`,
         `That's about ${aboutText(mul(together ?? down, YEAR))} down a year, if `,
         shared
           ? `${shareText(shared)} of failures have a shared cause (${availabilityText(availability)} if none do).`
-          : whole.kind === 'part'
-            ? 'nothing else fails.'
-            : 'they fail independently.',
+          : independence,
         worst?.name && ` The weakest part is ${worst.name}.`,
       ),
-      worst &&
-        table({
-          caption: 'Downtime saved a year by improving each part',
-          head: ['part', 'if down half as much', 'if never down', 'share'],
-          rows: ranked
-            .slice(0, PARTS_SHOWN)
-            .map(({ label, halved, perfect }) => [
-              label,
-              ...[halved, perfect].map((gain) => `−${durationText(mul(gain, YEAR))}`),
-              down.n === 0n ? '0%' : shareText(div(perfect, down)),
-            ]),
-        }),
+      worst && gainsTable(ranked, down),
       { kind: 'formula', text: drawExpression(whole) },
     ],
     formula: [
@@ -167,6 +160,17 @@ export function composeSystem(
   }
 }
 
+/** Tabulates the downtime that improving each part would save. `down` is the whole system's unavailability. */
+function gainsTable(ranked: readonly (Contribution & { label: string })[], down: Ratio) {
+  const saved = (gain: Ratio): string => `−${durationText(mul(gain, YEAR))}`
+  const rows = ranked.slice(0, PARTS_SHOWN).map(({ label, halved, perfect }) => {
+    const portion = down.n === 0n ? '0%' : shareText(div(perfect, down))
+    return [label, saved(halved), saved(perfect), portion]
+  })
+  const head = ['part', 'if down half as much', 'if never down', 'share']
+  return table({ caption: 'Downtime saved a year by improving each part', head, rows })
+}
+
 export const ifShared = (context: Context, system: string): Button | undefined =>
   context.button('If 10% of failures hit all copies', availabilityCall('compose', { system, shared: '10%' }))
 
@@ -174,17 +178,17 @@ export const ifShared = (context: Context, system: string): Button | undefined =
 function systemText(part: SystemPart, nested = false): string {
   if (part.kind === 'part') return `${part.name ? `${part.name} at ` : ''}${targetText(part.availability)}`
   if (part.kind === 'repeat' && part.times === 1) return systemText(part.part, nested)
-  const parts = listText(childrenOf(part).map((each) => systemText(each, true)))
+  const parts = listText(childrenOf(part).map((node) => systemText(node, true)))
   const count = part.kind === 'repeat' ? part.times : childrenOf(part).length
-  const how =
-    part.kind === 'series' || part.need === count
-      ? ' in series'
-      : part.need === 1
-        ? ' in parallel'
-        : `, ${part.need} needed`
+  const how = arrangementText(part.kind === 'series' ? count : part.need, count)
   const whole = `${part.kind === 'repeat' ? `${count} × ` : ''}${parts}${how}`
   return nested ? `(${whole})` : whole
 }
 
 const hasCopies = (part: SystemPart): boolean =>
   part.kind === 'choose' || (part.kind === 'repeat' && part.need < part.times) || childrenOf(part).some(hasCopies)
+
+function arrangementText(need: number, count: number): string {
+  if (need === count) return ' in series'
+  return need === 1 ? ' in parallel' : `, ${need} needed`
+}

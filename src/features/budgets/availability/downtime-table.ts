@@ -1,12 +1,15 @@
-// The downtime that a target allows per hour, day, week, month, quarter and year.
+// /availability table, compare and convert: the downtime and the nines that a percentage comes to.
 
 import { z } from 'zod'
 import { availabilityCall, budgetCall, type Call, type Raw } from '../../../core/call.ts'
-import { needed, optional } from '../../../core/option.ts'
+import type { Context } from '../../../core/context.ts'
+import { needed, optional, otherwise } from '../../../core/option.ts'
 import { table } from '../../../core/replies/blocks.ts'
-import { bold, compact, text } from '../../../core/reply.ts'
+import { type Block, bold, compact, spans, type Text, text } from '../../../core/reply.ts'
 import type { LastResult, Thread } from '../../../core/thread.ts'
 import {
+  aboutShare,
+  achievedText,
   availabilityText,
   durationText,
   limitText,
@@ -17,24 +20,36 @@ import {
   USUAL_TARGETS,
 } from '../../../lib/format/numbers.ts'
 import { capitalized } from '../../../lib/format/text.ts'
-import { complement, equal, floor, mul, ONE, type Ratio, ratio, toNumber } from '../../../lib/math/rational.ts'
+import {
+  compare,
+  complement,
+  div,
+  equal,
+  floor,
+  mul,
+  ONE,
+  type Ratio,
+  ratio,
+  round,
+  toNumber,
+} from '../../../lib/math/rational.ts'
 import { choice } from '../../../values/choice.ts'
 import { byName } from '../../../values/phrases.ts'
-import { type Target, target } from '../../../values/target.ts'
-import { mayBeOutage, window } from '../../../values/window.ts'
+import { type Target, target, targetKind } from '../../../values/target.ts'
+import { mayBeOutage, type Window, window } from '../../../values/window.ts'
 import { ninesOf } from '../math/availability.ts'
 import { budgetOf } from '../math/error-budget.ts'
 import { calculation, type ResultOf } from '../replies/calculation.ts'
-import { windowClause, windowName } from '../replies/window.ts'
+import { DAY_SECONDS, windowClause, windowName } from '../replies/window.ts'
 
-const DAY = 86_400
-export const YEAR = ratio(365 * DAY)
+const MONTH = ratio(30 * DAY_SECONDS)
+export const YEAR = ratio(365 * DAY_SECONDS)
 const PERIODS = [
   { name: 'hour', seconds: ratio(3600) },
-  { name: 'day', seconds: ratio(DAY) },
-  { name: 'week', seconds: ratio(7 * DAY) },
-  { name: 'month', seconds: ratio(30 * DAY), days: 30 },
-  { name: 'quarter', seconds: ratio(90 * DAY), days: 90 },
+  { name: 'day', seconds: ratio(DAY_SECONDS) },
+  { name: 'week', seconds: ratio(7 * DAY_SECONDS) },
+  { name: 'month', seconds: MONTH, days: 30 },
+  { name: 'quarter', seconds: ratio(90 * DAY_SECONDS), days: 90 },
   { name: 'year', seconds: YEAR, days: 365 },
 ]
 
@@ -45,7 +60,7 @@ export const downtimes = (availability: Ratio): Record<string, Ratio> =>
   Object.fromEntries(PERIODS.map(({ name, seconds }) => [name, budgetOf(availability, seconds)]))
 
 /** A row for each period, with a cell for each target. */
-export const downtimeRows = (targets: readonly Ratio[]): string[][] =>
+const downtimeRows = (targets: readonly Ratio[]): string[][] =>
   PERIODS.map(({ name, seconds, days }) => [
     days ? `${name} (${days} days)` : name,
     ...targets.map((goal) => durationText(budgetOf(goal, seconds))),
@@ -65,7 +80,7 @@ export function ninesText(unavailability: Ratio): string {
     : `about ${numberText(Math.floor(nines * 100 + 1e-9) / 100)} nines`
 }
 
-const answer = z.strictObject({
+const allowanceAnswer = z.strictObject({
   type: z.literal('availability'),
   target: z.number(),
   targetText: z.string(),
@@ -91,52 +106,39 @@ export const allowance = calculation({
       'To count its nines: show=nines',
     ),
   },
-  answers: [answer],
-  run({ target: given, window: over, show }, context, raw): ResultOf<typeof answer> {
-    const { ratio: goal, fractional } = given
+  answers: [allowanceAnswer],
+  run({ target: slo, window, show }, context, raw): ResultOf<typeof allowanceAnswer> {
+    const { ratio: goal, fractional } = slo
     const missing = complement(goal)
-    const seconds = over?.seconds ?? ratio(30 * DAY)
+    const seconds = window?.seconds ?? MONTH
     const allowed = budgetOf(goal, seconds)
     const shown = fractional ? `about ${availabilityText(goal)}` : targetText(goal)
-    const asked = over && { window: over.text }
-    const percent = percentOf(given)
+    const asked = window && { window: window.text }
+    const percent = percentOf(slo)
     const others = compact([
       fractional?.usual,
       USUAL_TARGETS.findLast((each) => Number(each) < Number(percent)),
       USUAL_TARGETS.find((each) => Number(each) > Number(percent)),
     ])
-    const budget = (more: Raw = {}): Call => budgetCall('left', { target: percent, ...more })
+    const budget = (extra: Raw = {}): Call => budgetCall('left', { target: percent, ...extra })
     return {
       blocks: [
-        equal(goal, ONE)
-          ? text(bold('100% allows no downtime at all'), ', so any failure breaks it.')
-          : text(
-              ...(show && !fractional ? [bold(`${shown} is ${ninesText(missing)}`), '. It'] : [capitalized(shown)]),
-              ' allows ',
-              bold(limitText(allowed)),
-              ` of downtime in ${over ? windowName(over) : `30 days, or ${limitText(budgetOf(goal, YEAR))} a year`}.`,
-              fractional &&
-                `\nThat's ${fractional.nines} nines by the formula, but people often mean ${fractional.usual}%.`,
-            ),
-        table({
-          caption: `Downtime that ${shown} allows`,
-          head: ['per', 'downtime'],
-          rows: downtimeRows([goal]),
-        }),
+        allowanceText(slo, shown, window, show !== undefined),
+        table({ caption: `Downtime that ${shown} allows`, head: ['per', 'downtime'], rows: downtimeRows([goal]) }),
       ],
       formula: [
-        `(1 − ${given.text}) × ${spanText(seconds)} = ${durationText(allowed)}`,
+        `(1 − ${slo.text}) × ${spanText(seconds)} = ${durationText(allowed)}`,
         `${shown} is ${fractional ? `${fractional.nines} nines` : ninesText(missing)}`,
       ],
       assumes: [
         'downtime affects everyone',
-        over?.kind === 'calendar' ? windowClause(over, raw) : 'a month has 30 days and a year 365',
+        window?.kind === 'calendar' ? windowClause(window, raw) : 'a month has 30 days and a year 365',
         fractional && 'the formula for n nines is 1 − 10^−n',
       ],
       sources: ['sre-availability'],
       buttons: [
-        over &&
-          mayBeOutage(over) &&
+        window &&
+          mayBeOutage(window) &&
           context.button(`It was down ${spanText(seconds)}`, budget({ outages: `${toNumber(seconds)}s` })),
         ...[...new Set(others)].map((target) =>
           context.button(`${target}%`, availabilityCall('table', { target, ...asked })),
@@ -147,16 +149,32 @@ export const allowance = calculation({
       answer: {
         type: 'availability' as const,
         target: goal,
-        targetText: given.text,
+        targetText: slo.text,
         unavailability: missing,
         nines: fractional?.nines ?? ninesOrNull(goal),
         downtimeSeconds: downtimes(goal),
         budgetSeconds: allowed,
-        ...(over && { windowSeconds: seconds, allowedSeconds: allowed }),
+        ...(window && { windowSeconds: seconds, allowedSeconds: allowed }),
       },
     }
   },
 })
+
+/** "99.9% allows 43 minutes of downtime in 30 days, …". With `countsNines`, it first says how many nines that is. */
+function allowanceText(target: Target, shown: string, window: Window | undefined, countsNines: boolean): Block {
+  const { ratio: goal, fractional } = target
+  if (equal(goal, ONE)) return text(bold('100% allows no downtime at all'), ', so any failure breaks it.')
+  const subject =
+    countsNines && !fractional ? [bold(`${shown} is ${ninesText(complement(goal))}`), '. It'] : [capitalized(shown)]
+  const period = window ? windowName(window) : `30 days, or ${limitText(budgetOf(goal, YEAR))} a year`
+  return text(
+    ...subject,
+    ' allows ',
+    bold(limitText(budgetOf(goal, window?.seconds ?? MONTH))),
+    ` of downtime in ${period}.`,
+    fractional && `\nThat's ${fractional.nines} nines by the formula, but people often mean ${fractional.usual}%.`,
+  )
+}
 
 /** A target as it is typed: "99.95". */
 export const percentOf = ({ ratio: goal }: Target): string => targetText(goal).replace('%', '')
@@ -168,6 +186,155 @@ export const percentToKeep = (availability: Ratio): string =>
   targetText(ratio(floor(mul(availability, KEPT_DIGITS)), KEPT_DIGITS.n)).replace('%', '')
 
 /** What a thread keeps of a sum that came to this availability, if it has one. */
-export const keeping = (availability: Ratio | null, of: LastResult['of'], more: Partial<LastResult> = {}): Thread => ({
-  result: availability ? { availability: percentToKeep(availability), of, ...more } : undefined,
+export const keeping = (availability: Ratio | null, of: LastResult['of'], extra: Partial<LastResult> = {}): Thread => ({
+  result: availability ? { availability: percentToKeep(availability), of, ...extra } : undefined,
+})
+
+/** The working of a comparison or a conversion, and a button for the same call over a year. */
+function downtimeWorking(
+  form: 'compare' | 'convert',
+  targets: readonly Ratio[],
+  window: Window,
+  context: Context,
+  raw: Raw,
+) {
+  const length = spanText(window.seconds)
+  const overAYear = availabilityCall(form, { ...raw, window: '365d' })
+  return {
+    formula: targets.map(
+      (target) => `(1 − ${targetText(target)}) × ${length} = ${durationText(budgetOf(target, window.seconds))}`,
+    ),
+    assumes: ['downtime affects everyone', windowClause(window, raw)],
+    sources: ['sre-availability'],
+    buttons: [!equal(window.seconds, YEAR) && context.button('In a year', overAYear)],
+  } as const
+}
+
+const comparisonAnswer = z.strictObject({
+  type: z.literal('targets'),
+  windowSeconds: z.number(),
+  targets: z.array(z.strictObject({ target: z.number(), budgetSeconds: z.number() })),
+})
+
+export const comparison = calculation({
+  about: 'The downtime that each of two SLOs allows',
+  explains: 'nines',
+  example: '/availability compare 99.9 99.95',
+  hidden: 'askable',
+  options: {
+    target: needed(target, 'One SLO: 99.9', "What's the first SLO?"),
+    versus: needed({ ...target, name: 'second target' }, 'The other: 99.95', 'Which SLO should I compare it with?'),
+    window: otherwise(window, '30d', 'The window: 30d, Q3'),
+  },
+  answers: [comparisonAnswer],
+  run({ target: first, versus: second, window }, context, raw): ResultOf<typeof comparisonAnswer> {
+    const goals = [first.ratio, second.ratio]
+    const head = ['per', ...goals.map((goal) => targetText(goal))]
+    const allowed = (goal: Ratio): Ratio => budgetOf(goal, window.seconds)
+    return {
+      blocks: [
+        text(
+          `${targetText(first.ratio)} allows `,
+          bold(limitText(allowed(first.ratio))),
+          ` of downtime in ${windowName(window)}, and ${targetText(second.ratio)} allows `,
+          bold(limitText(allowed(second.ratio))),
+          '.',
+        ),
+        table({ caption: 'Downtime that each SLO allows', head, rows: downtimeRows(goals) }),
+      ],
+      ...downtimeWorking('compare', goals, window, context, raw),
+      answer: {
+        type: 'targets',
+        windowSeconds: window.seconds,
+        targets: goals.map((goal) => ({ target: goal, budgetSeconds: allowed(goal) })),
+      },
+    }
+  },
+})
+
+const answer = z.strictObject({
+  type: z.literal('conversion'),
+  availability: z.number(),
+  nines: z.number().nullable(),
+  windowSeconds: z.number(),
+  downSeconds: z.number(),
+  target: z.number().optional(),
+  budgetSeconds: z.number().optional(),
+  met: z.boolean().optional(),
+})
+
+const VIEWS = { downtime: 'Its downtime', nines: 'How many nines it is', budget: 'The error budget that it would be' }
+
+/** To the nearest second, since a kept availability is cut off after some digits. */
+const downText = (seconds: Ratio): string =>
+  compare(seconds, ratio(60)) < 0 ? limitText(seconds, round) : limitText(ratio(round(seconds)), round)
+
+function againstTarget(availability: Ratio, goal: Ratio, window: Window): Text {
+  const down = budgetOf(availability, window.seconds)
+  const allowed = budgetOf(goal, window.seconds)
+  return spans(
+    bold(
+      `${achievedText(availability, goal)} ${compare(availability, goal) >= 0 ? 'meets' : 'misses'} ${targetText(goal)}`,
+    ),
+    `. That's about ${downText(down)} down in ${windowName(window)}`,
+    equal(goal, ONE)
+      ? ', and 100% allows none.'
+      : `, or ${aboutShare(div(down, allowed))} of the error budget of ${limitText(allowed)}.`,
+  )
+}
+
+function inView(availability: Ratio, view: keyof typeof VIEWS, window: Window): Text {
+  const shown = availabilityText(availability)
+  const down = budgetOf(availability, window.seconds)
+  const period = ` in ${windowName(window)}.`
+  if (view === 'nines')
+    return spans(
+      bold(`${shown} is ${ninesText(complement(availability))}`),
+      `, or about ${downText(down)} down${period}`,
+    )
+  if (view === 'budget') return spans(`As an SLO, ${shown} gives you an error budget of `, bold(downText(down)), period)
+  return spans(`${shown} is about `, bold(`${downText(down)} of downtime`), period)
+}
+
+export const convert = calculation({
+  about: 'What an availability comes to: its downtime, its nines, and whether it meets an SLO',
+  explains: 'nines',
+  example: '/availability convert 99.84 target=99.9',
+  hidden: 'askable',
+  options: {
+    availability: needed(targetKind('availability'), 'The availability: 99.84', "What's the availability?"),
+    target: optional(target, 'An SLO to compare it with: 99.9'),
+    window: otherwise(window, '30d', 'The period: 30d, 1y, Q3'),
+    show: otherwise(choice('view', VIEWS, '/availability convert 99.84 show=nines'), 'downtime', 'What to say first'),
+  },
+  answers: [answer],
+  run({ availability: { ratio: availability }, target: goal, window, show }, context, raw): ResultOf<typeof answer> {
+    const down = budgetOf(availability, window.seconds)
+    const kept = percentToKeep(availability)
+    const { result } = context.thread
+    return {
+      blocks: [text(...(goal ? againstTarget(availability, goal.ratio, window) : inView(availability, show, window)))],
+      ...downtimeWorking('convert', [availability], window, context, raw),
+      thread: {
+        // The next message goes on with the sum that had this result.
+        calculation: undefined,
+        result: {
+          ...(result?.availability === kept ? result : { availability: kept, of: 'estimate' }),
+          target: goal && percentOf(goal),
+        },
+      },
+      answer: {
+        type: 'conversion',
+        availability,
+        nines: ninesOrNull(availability),
+        windowSeconds: window.seconds,
+        downSeconds: down,
+        ...(goal && {
+          target: goal.ratio,
+          budgetSeconds: budgetOf(goal.ratio, window.seconds),
+          met: compare(availability, goal.ratio) >= 0,
+        }),
+      },
+    }
+  },
 })

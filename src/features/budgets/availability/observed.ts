@@ -2,6 +2,7 @@
 
 import { z } from 'zod'
 import { availabilityCall, budgetCall, type Raw } from '../../../core/call.ts'
+import type { Context } from '../../../core/context.ts'
 import { optional, otherwise } from '../../../core/option.ts'
 import { bold, compact, text } from '../../../core/reply.ts'
 import {
@@ -17,21 +18,35 @@ import { compare, complement, decimal, div, ONE, type Ratio, sub, toNumber } fro
 import { duration } from '../../../values/amount.ts'
 import { type Outages, outages, type ParsedOutage } from '../../../values/outages.ts'
 import { byName } from '../../../values/phrases.ts'
+import { DAY_MS } from '../../../values/time.ts'
 import { endingAt, type Window, window } from '../../../values/window.ts'
-import { excluded } from '../downtime.ts'
+import { excludedOption } from '../downtime.ts'
 import { askFor, calculation, type ResultOf, refusal } from '../replies/calculation.ts'
-import { allOutside, countedText, endOf, monthOf, totalDowntime, zoneNotes } from '../replies/outage-total.ts'
-import { countPlanned, NOT_IN_COUNTS, plannedText, withoutPlanned } from '../replies/planned-work.ts'
-import { overText, windowClause } from '../replies/window.ts'
+import {
+  allOutside,
+  countedText,
+  countPlanned,
+  endOf,
+  hasClockTime,
+  monthOf,
+  NOT_IN_COUNTS,
+  plannedText,
+  totalDowntime,
+  withoutPlanned,
+  zoneNotes,
+} from '../replies/outage-total.ts'
+import { DAY_SECONDS, overText, windowClause } from '../replies/window.ts'
 import { keeping, ninesOrNull, ninesText } from './downtime-table.ts'
 
 /** "That meets 99.5% but misses 99.9%." */
 function targetsMetText(availability: Ratio): string {
   const isMet = (percent: string): boolean => compare(availability, decimal(`${percent}e-2`)) >= 0
-  const [meets, misses] = [USUAL_TARGETS.findLast(isMet), USUAL_TARGETS.find((each) => !isMet(each))]
+  const meets = USUAL_TARGETS.findLast(isMet)
+  const misses = USUAL_TARGETS.find((percent) => !isMet(percent))
   return `\nThat ${compact([meets && `meets ${meets}%`, misses && `misses ${misses}%`]).join(' but ')}.`
 }
 
+/** The outages that were given, or one outage for the part of the window that wasn't up. */
 function downtimeOf(reported: Outages | undefined, up: Ratio | undefined, { seconds }: Window, raw: Raw): Outages {
   if (reported && up) throw refusal('mixed', 'Give me the time up or the time down, not both.')
   if (reported) return reported
@@ -42,10 +57,11 @@ function downtimeOf(reported: Outages | undefined, up: Ratio | undefined, { seco
 }
 
 /** A window of one day beside outages on another day means that day. */
-function onItsDay(over: Window, list: readonly ParsedOutage[]): Window {
-  const [first, last] = [Math.min(...list.map(({ from = 0 }) => from)), Math.max(...list.map(({ to = 0 }) => to))]
-  const isOneDay = over.kind === 'rolling' && over.ends === undefined && toNumber(over.seconds) === 86_400
-  return isOneDay && last > 0 && last - first <= 86_400_000 ? { ...over, ends: Math.ceil(last / 1000) * 1000 } : over
+function onItsDay(window: Window, list: readonly ParsedOutage[]): Window {
+  const first = Math.min(...list.map(({ from = 0 }) => from))
+  const last = Math.max(...list.map(({ to = 0 }) => to))
+  const isOneDay = window.kind === 'rolling' && window.ends === undefined && toNumber(window.seconds) === DAY_SECONDS
+  return isOneDay && last > 0 && last - first <= DAY_MS ? { ...window, ends: Math.ceil(last / 1000) * 1000 } : window
 }
 
 const answers = [
@@ -74,10 +90,7 @@ export const observed = calculation({
   options: {
     outages: optional(outages, 'Downtime: 43m, 14:02-14:49, "30% for 20m"; or requests: 8300 of 12M, 9990 of 10k good'),
     window: otherwise(window, '30d', "The period: 30d, this month, or 1d for the outage's last day"),
-    excluded: optional(
-      excluded,
-      "Planned work besides the outages (2h), or its times, in which they don't count (02:00-04:00)",
-    ),
+    excluded: excludedOption,
     up: optional(
       byName(duration({ name: 'time up', sample: '167h' })),
       'Instead of outages, how long it was up in the window: 167h',
@@ -85,77 +98,92 @@ export const observed = calculation({
   },
   lacks: (raw) => (raw.outages || raw.up ? [] : ['outages']),
   answers,
-  async run(
-    { outages: reported, window: given, excluded: planned, up },
-    context,
-    raw,
-  ): Promise<ResultOf<(typeof answers)[number]>> {
-    const had = downtimeOf(reported, up, given, raw)
-    if (had.basis === 'events') {
-      const { bad, total } = had
-      const sli = total.n === 0n ? null : complement(div(bad, total))
-      return {
-        blocks: [
-          sli
-            ? text(
-                bold(`${availabilityText(sli)} succeeded`),
-                `: ${countText(bad)} of ${countText(total)} failed (${ninesText(complement(sli))}).${targetsMetText(sli)}${planned ? NOT_IN_COUNTS : ''}`,
-              )
-            : text(bold('There were no requests'), ", so there's no success rate."),
-        ],
-        formula: [
-          sli ? `1 − ${countText(bad)} / ${countText(total)} = ${availabilityText(sli)}` : 'SLI = good / total = 0 / 0',
-        ],
-        assumes: ['every request counts the same'],
-        sources: ['workbook-slo'],
-        thread: keeping(sli, 'measurement'),
-        answer: { type: 'success' as const, bad, total, ratio: sli, availability: sli, nines: sli && ninesOrNull(sli) },
-      }
-    }
-    const over = onItsDay(given, had.list)
-    const clocked = had.list.some(({ from }) => from !== undefined)
-    // As /budget does: what a rolling window was when this was asked, whenever its button is pressed.
-    const pinnedRaw =
-      clocked && over.kind === 'rolling' ? { ...raw, window: endingAt(over.text, endOf(over, context.asker.now)) } : raw
-    const again = availabilityCall('observed', pinnedRaw)
-    const zone = clocked ? await context.zones.get() : undefined
-    const unplanned = withoutPlanned(had.list, planned)
-    const counting = totalDowntime(unplanned, over, context.asker.now)
-    const outside = allOutside(unplanned, over, counting, zone)
-    const [first] = unplanned
-    // "100% available" would be true of the window, and wrong for whoever asks.
-    if (outside && first)
-      throw refusal('outside-window', `${outside} Which window do you mean?`, 'window', [monthOf(first, zone ?? 'UTC')])
-    const { down, notes } = counting
-    if (compare(down, over.seconds) > 0)
-      throw refusal('too-long', `${aboutText(down)} of downtime doesn't fit in ${spanText(over.seconds)}.`)
-    const missing = div(down, over.seconds)
-    const availability = complement(missing)
-    return {
-      blocks: [
-        text(
-          bold(`${availabilityText(availability)} available`),
-          `: ${down.d === 1n ? spanText(down) : aboutText(down)} down${raw.window === undefined ? ',' : ''} ${overText(over, raw)} (${ninesText(missing)}).${targetsMetText(availability)}${countedText(had.list, counting, zone)}${plannedText(planned)}`,
-        ),
-      ],
-      formula: [
-        `1 − ${durationText(down)} / ${spanText(over.seconds)} = ${availabilityText(availability)}, down ${shareText(missing)} of the time`,
-      ],
-      assumes: [windowClause(over, raw), ...notes, ...zoneNotes(had.list, zone)],
-      sources: ['sre-risk'],
-      buttons: [
-        countPlanned(context, again),
-        !up && context.button('Budget left at 99.9%', budgetCall('left', { ...pinnedRaw, target: '99.9' })),
-      ],
-      thread: keeping(availability, 'measurement'),
-      answer: {
-        type: 'downtime' as const,
-        windowSeconds: over.seconds,
-        downSeconds: down,
-        availability,
-        nines: ninesOrNull(availability),
-      },
-      ...(pinnedRaw !== raw && { again }),
-    }
+  run({ outages, window, excluded, up }, context, raw): Observed | Promise<Observed> {
+    const downtime = downtimeOf(outages, up, window, raw)
+    if (downtime.basis === 'events') return fromRequests(downtime.bad, downtime.total, excluded !== undefined)
+    const { list } = downtime
+    return fromOutages({ list, planned: excluded, window: onItsDay(window, list), up }, context, raw)
   },
 })
+
+type Observed = ResultOf<(typeof answers)[number]>
+
+function fromRequests(bad: Ratio, total: Ratio, hasPlannedWork: boolean): Observed {
+  const sli = total.n === 0n ? null : complement(div(bad, total))
+  return {
+    blocks: [
+      sli
+        ? text(
+            bold(`${availabilityText(sli)} succeeded`),
+            `: ${countText(bad)} of ${countText(total)} failed (${ninesText(complement(sli))}).${targetsMetText(sli)}${hasPlannedWork ? NOT_IN_COUNTS : ''}`,
+          )
+        : text(bold('There were no requests'), ", so there's no success rate."),
+    ],
+    formula: [
+      sli ? `1 − ${countText(bad)} / ${countText(total)} = ${availabilityText(sli)}` : 'SLI = good / total = 0 / 0',
+    ],
+    assumes: ['every request counts the same'],
+    sources: ['workbook-slo'],
+    thread: keeping(sli, 'measurement'),
+    answer: { type: 'success', bad, total, ratio: sli, availability: sli, nines: sli && ninesOrNull(sli) },
+  }
+}
+
+interface Downtime {
+  readonly list: readonly ParsedOutage[]
+  readonly planned: readonly ParsedOutage[] | undefined
+  readonly window: Window
+  readonly up: Ratio | undefined
+}
+
+async function fromOutages({ list, planned, window, up }: Downtime, context: Context, raw: Raw): Promise<Observed> {
+  const clocked = list.some(hasClockTime)
+  // As /budget does: what a rolling window was when this was asked, whenever its button is pressed.
+  const pinnedRaw =
+    clocked && window.kind === 'rolling'
+      ? { ...raw, window: endingAt(window.text, endOf(window, context.asker.now)) }
+      : raw
+  const again = availabilityCall('observed', pinnedRaw)
+  const zone = clocked ? await context.zones.get() : undefined
+  const unplanned = withoutPlanned(list, planned)
+  const counting = totalDowntime(unplanned, window, context.asker.now)
+  const outside = allOutside(unplanned, window, counting, zone)
+  const [first] = unplanned
+  // "100% available" would be true of the window, and wrong for whoever asks.
+  if (outside && first)
+    throw refusal('outside-window', `${outside} Which window do you mean?`, 'window', [monthOf(first, zone ?? 'UTC')])
+  const { down, notes } = counting
+  if (compare(down, window.seconds) > 0)
+    throw refusal('too-long', `${aboutText(down)} of downtime doesn't fit in ${spanText(window.seconds)}.`)
+  const missing = div(down, window.seconds)
+  const availability = complement(missing)
+  const downText = down.d === 1n ? spanText(down) : aboutText(down)
+  const comma = raw.window === undefined ? ',' : ''
+  const remarks = targetsMetText(availability) + countedText(list, counting, zone) + plannedText(planned)
+  return {
+    blocks: [
+      text(
+        bold(`${availabilityText(availability)} available`),
+        `: ${downText} down${comma} ${overText(window, raw)} (${ninesText(missing)}).${remarks}`,
+      ),
+    ],
+    formula: [
+      `1 − ${durationText(down)} / ${spanText(window.seconds)} = ${availabilityText(availability)}, down ${shareText(missing)} of the time`,
+    ],
+    assumes: [windowClause(window, raw), ...notes, ...zoneNotes(list, zone)],
+    sources: ['sre-risk'],
+    buttons: [
+      countPlanned(context, again),
+      !up && context.button('Budget left at 99.9%', budgetCall('left', { ...pinnedRaw, target: '99.9' })),
+    ],
+    thread: keeping(availability, 'measurement'),
+    answer: {
+      type: 'downtime',
+      windowSeconds: window.seconds,
+      downSeconds: down,
+      availability,
+      nines: ninesOrNull(availability),
+    },
+    ...(pinnedRaw !== raw && { again }),
+  }
+}

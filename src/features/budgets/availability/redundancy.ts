@@ -1,18 +1,29 @@
-// How many replicas a target needs, and whether a given number is enough.
+// /availability redundancy and dependencies: what a target asks of its parts, in copies side by side or in links of a chain.
 
 import { z } from 'zod'
 import type { Raw } from '../../../core/call.ts'
 import { needed, optional } from '../../../core/option.ts'
-import { bold, text } from '../../../core/reply.ts'
-import { achievedText, availabilityText, numberText, plural, targetText } from '../../../lib/format/numbers.ts'
-import { compare, complement } from '../../../lib/math/rational.ts'
+import { type Block, bold, text } from '../../../core/reply.ts'
+import {
+  aboutShare,
+  achievedText,
+  availabilityText,
+  durationText,
+  limitText,
+  numberText,
+  plural,
+  spanText,
+  targetText,
+} from '../../../lib/format/numbers.ts'
+import { compare, complement, decimal, div, equal, mul, ONE, type Ratio, sign } from '../../../lib/math/rational.ts'
 import { wholeNumber } from '../../../values/amount.ts'
 import { targetKind } from '../../../values/target.ts'
-import { toReplicas as group, replicasFor } from '../math/availability.ts'
-import { askFor, calculation, refusal } from '../replies/calculation.ts'
-import { swappedIf } from '../typed/swapped-values.ts'
+import { allowedPerLink, extraNine, replicasFor, toReplicas } from '../math/availability.ts'
+import { budgetOf } from '../math/error-budget.ts'
+import { askFor, calculation, outOfRange, refusal } from '../replies/calculation.ts'
+import { swappedIf } from '../typed/offers.ts'
 import { composeSystem, composition, ifShared } from './compose.ts'
-import { keeping, percentOf } from './downtime-table.ts'
+import { keeping, percentOf, YEAR } from './downtime-table.ts'
 
 const COPIES = 'replicas?|copies|nodes?|instances?|servers?|machines?|vms?|boxes|pods?|regions?|zones?|of|x|×'
 
@@ -81,35 +92,24 @@ export const redundancy = calculation({
       const one = { kind: 'part', availability: part.ratio } as const
       return composeSystem({ kind: 'repeat', need, times: count, part: one }, undefined, context, {})
     }
-    const least = replicasFor({ target: target.ratio, part: part.ratio, need })
-    const asked = count === undefined ? least : group({ part: part.ratio, count, need })
-    const availability = asked && complement(asked.unavailability)
+    const minimum = replicasFor({ target: target.ratio, part: part.ratio, need })
+    const group = count === undefined ? minimum : toReplicas({ part: part.ratio, count, need })
+    const availability = group && complement(group.unavailability)
     const enough = availability !== null && compare(availability, target.ratio) >= 0
-    const each = `${targetText(part.ratio)}${need > 1 ? ` (${need} must be up)` : ''}`
-    const [wanted, gives] = [targetText(target.ratio), availability && achievedText(availability, target.ratio)]
-    const counted = (many: number): string => plural(many, 'copy', 'copies')
+    const copyText = `${targetText(part.ratio)}${need > 1 ? ` (${need} must be up)` : ''}`
+    const wanted = targetText(target.ratio)
+    const gives = availability && achievedText(availability, target.ratio)
+    const wording = { copyText, wanted, gives }
     return {
       blocks: [
-        count
-          ? text(
-              bold(`${enough ? 'Enough' : 'Not enough'} for ${wanted}`),
-              `: you get ${gives} from ${counted(count)} at ${each}, if copies fail independently.`,
-              least &&
-                (enough ? least.count < count && ` ${counted(least.count)} would do.` : ` You need ${least.count}.`),
-            )
-          : least
-            ? text(
-                bold(`You need ${counted(least.count)}`),
-                ` at ${each} to reach ${wanted}. That gives you ${gives}, if copies fail independently.`,
-              )
-            : text(bold('No number of copies'), ` at ${each} reaches ${wanted}.`),
+        count ? isEnoughText(count, enough, minimum?.count, wording) : copiesNeededText(minimum?.count, wording),
       ],
       formula: [
         need === 1
           ? `n = smallest whole number with (1 − ${part.text})^n ≤ 1 − ${target.text}`
           : `n = fewest copies with P(${need} or more up) ≥ ${target.text}`,
         availability &&
-          `n = ${asked.count}: 1 − A = ${numberText(asked.unavailability)}, A = ${availabilityText(availability)}`,
+          `n = ${group.count}: 1 − A = ${numberText(group.unavailability)}, A = ${availabilityText(availability)}`,
       ],
       assumes: [
         'copies fail independently',
@@ -117,17 +117,136 @@ export const redundancy = calculation({
         'no failure hits all copies at once (if one in ten does, most of the gain is lost)',
       ],
       sources: ['aws-beyond', 'calculus'],
-      buttons: [asked && ifShared(context, copies(asked.count))],
+      buttons: [group && ifShared(context, copies(group.count))],
       thread: keeping(availability, 'estimate'),
       answer: {
         type: 'redundancy' as const,
         target: target.ratio,
         part: part.ratio,
-        count: asked?.count,
+        count: group?.count,
         availability,
-        unavailability: asked?.unavailability,
+        unavailability: group?.unavailability,
         enough,
-        needed: least?.count,
+        needed: minimum?.count,
+      },
+    }
+  },
+})
+
+/** One copy, the target, and the availability that the copies reach, each in words. */
+type Wording = { readonly copyText: string; readonly wanted: string; readonly gives: string | null }
+
+const copiesText = (count: number): string => plural(count, 'copy', 'copies')
+
+function isEnoughText(count: number, enough: boolean, fewest: number | undefined, wording: Wording): Block {
+  return text(
+    bold(`${enough ? 'Enough' : 'Not enough'} for ${wording.wanted}`),
+    `: you get ${wording.gives} from ${copiesText(count)} at ${wording.copyText}, if copies fail independently.`,
+    fewest !== undefined && enough && fewest < count && ` ${copiesText(fewest)} would do.`,
+    fewest !== undefined && !enough && ` You need ${fewest}.`,
+  )
+}
+
+function copiesNeededText(fewest: number | undefined, { copyText, wanted, gives }: Wording): Block {
+  if (fewest === undefined) return text(bold('No number of copies'), ` at ${copyText} reaches ${wanted}.`)
+  return text(
+    bold(`You need ${copiesText(fewest)}`),
+    ` at ${copyText} to reach ${wanted}. That gives you ${gives}, if copies fail independently.`,
+  )
+}
+
+const anyTarget = targetKind('target')
+/** "Ten services at 99.9 each" gives what the parts have, and no target for the whole. */
+const ofWhole: typeof anyTarget = {
+  ...anyTarget,
+  spot: (passage) =>
+    anyTarget.spot?.({
+      ...passage,
+      quantities: passage.quantities.filter(
+        (perDependency) => !/^\s*%?,?\s*(?:each|apiece)(?!\p{L})/iu.test(passage.text.slice(perDependency.to)),
+      ),
+    }) ?? [],
+}
+
+const dependenciesAnswer = z.strictObject({
+  type: z.literal('dependencies'),
+  target: z.number(),
+  count: z.number(),
+  /** The exact root, and what the rule of thumb asks for. */
+  leastEach: z.number(),
+  neededEach: z.number(),
+  theirsSecondsPerYear: z.number(),
+  ownSecondsPerYear: z.number(),
+  availabilityAtTarget: z.number(),
+})
+
+/** To three digits. Rounding up would name an availability that just misses the target. */
+function roundedDown(unavailability: number): Ratio {
+  const [digits = '', exponent] = unavailability.toExponential(12).split('e')
+  return decimal(`${digits.slice(0, 4)}e${Number(exponent)}`)
+}
+
+export const dependencies = calculation({
+  about: 'How available your critical dependencies need to be',
+  explains: 'spof',
+  example: '/availability 99.95 with 6 critical dependencies',
+  options: {
+    target: needed(ofWhole, 'The SLO of your service: 99.95', "What's your SLO?"),
+    count: needed(
+      wholeNumber({
+        name: 'dependencies',
+        sample: '6',
+        likely: ['3', '5', '10'],
+        before: 'depends? on|dependencies|deps|relies on|calls',
+        after:
+          '(?:critical|hard|unique|external|upstream)?\\s*(?:dependenc(?:y|ies)|deps|upstreams?|backends?|services?)',
+        labelledOnly: true,
+      }),
+      "How many you can't run without: 6 dependencies",
+      'How many critical dependencies do you have?',
+    ),
+  },
+  answers: [dependenciesAnswer],
+  run({ target, count }) {
+    if (equal(target.ratio, ONE))
+      throw outOfRange('An SLO of 100% leaves no room for a dependency to fail. Try one below 100%.')
+    const rule = extraNine({ target: target.ratio, dependencies: count })
+    const { needed: perDependency, theirs, leftForService, allAtTarget } = rule
+    const allowed = allowedPerLink(target.ratio, count)
+    const minimum = targetText(count === 1 ? target.ratio : complement(roundedDown(allowed)))
+    return {
+      blocks: [
+        text(
+          bold(`Each needs at least ${minimum}`),
+          ` for ${targetText(target.ratio)} with ${count} in series, if nothing else fails.\n`,
+          `The rule of thumb is one more nine, ${availabilityText(perDependency)}. That uses ${aboutShare(div(theirs, complement(target.ratio)))} of your error budget`,
+          sign(leftForService) > 0
+            ? ` and leaves you ${limitText(mul(leftForService, YEAR))} a year.`
+            : ', so make some of them non-critical.',
+        ),
+      ],
+      formula: [
+        `at least: ${target.text}^(1/${count}) ≈ ${minimum}, rounded up`,
+        `rule of thumb: 1 − (1 − ${target.text}) / 10 = ${availabilityText(perDependency)}`,
+        `together: ${durationText(mul(theirs, YEAR))} of the ${durationText(budgetOf(target.ratio, YEAR))} allowed a year`,
+        `if each only matched your SLO: ${target.text}^${count} = ${availabilityText(allAtTarget)}, before your own failures`,
+      ],
+      assumes: [
+        'your service is down whenever a critical dependency is',
+        'each dependency counts once, however often you call it',
+        'they fail independently, and for the rule of thumb never at the same time',
+        `a year has ${spanText(YEAR)}`,
+      ],
+      sources: ['calculus'],
+      answer: {
+        type: 'dependencies' as const,
+        target: target.ratio,
+        count,
+        leastEach: 1 - allowed,
+        neededEach: perDependency,
+        theirsSecondsPerYear: mul(theirs, YEAR),
+        ownSecondsPerYear: mul(leftForService, YEAR),
+        availabilityAtTarget: allAtTarget,
       },
     }
   },

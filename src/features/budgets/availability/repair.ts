@@ -104,9 +104,9 @@ export const repair = calculation({
   },
   answers: [answer, mttrAnswer],
   run({ mtbf, mttr, target, down, failures, period }) {
-    if (mtbf && mttr) return both(mtbf, mttr, target?.ratio)
-    if (target && mtbf) return resultForTarget('MTTR', target.ratio, mtbf, mttrFor({ mtbf, target: target.ratio }))
-    if (target && mttr) return resultForTarget('MTBF', target.ratio, mttr, mtbfFor({ mttr, target: target.ratio }))
+    if (mtbf && mttr) return fromMeans(mtbf, mttr, target?.ratio)
+    if (target && mtbf) return longestRepair(target.ratio, mtbf)
+    if (target && mttr) return shortestUptime(target.ratio, mttr)
     if (down && failures) return period ? fromPeriod(period, down, failures, target?.ratio) : meanRepair(down, failures)
     const two = 'I need two of MTBF, MTTR and SLO.'
     throw mtbf
@@ -130,10 +130,12 @@ const commonResult = (mtbf: Ratio, mttr: Ratio, availability: Ratio): Omit<Repai
 const verdict = (availability: Ratio, target: Ratio | undefined): string | undefined =>
   target && ` That ${compare(availability, target) >= 0 ? 'meets' : 'misses'} ${targetText(target)}.`
 
-function both(mtbf: Ratio, mttr: Ratio, target: Ratio | undefined): Repair {
+function fromMeans(mtbf: Ratio, mttr: Ratio, target: Ratio | undefined): Repair {
   if (mtbf.n === 0n && mttr.n === 0n) throw outOfRange("MTBF and MTTR can't both be zero.")
   const { availability, strict } = availabilityOf({ mtbf, mttr })
-  const [up, down, shown] = [spanText(mtbf), spanText(mttr), availabilityText(availability)]
+  const up = spanText(mtbf)
+  const down = spanText(mttr)
+  const shown = availabilityText(availability)
   return {
     ...commonResult(mtbf, mttr, availability),
     blocks: [
@@ -150,30 +152,32 @@ function both(mtbf: Ratio, mttr: Ratio, target: Ratio | undefined): Repair {
   }
 }
 
-function resultForTarget(what: 'MTTR' | 'MTBF', target: Ratio, other: Ratio, found: Ratio | null): Repair {
-  const [slo, given] = [targetText(target), spanText(other)]
-  if (found === null) throw outOfRange(`No MTBF reaches ${slo} with repairs of ${given}.`)
-  const result = `with A = ${slo}: ${durationText(found)}`
-  if (what === 'MTTR')
-    return {
-      ...commonResult(other, found, target),
-      blocks: [
-        text(
-          bold(`You need an MTTR of at most ${limitText(found)}`),
-          ` to reach ${slo} with ${given} between failures.`,
-        ),
-      ],
-      formula: [`MTTR = MTBF × (1 − A) / A = ${given} × (1 − A) / A ${result}`],
-    }
+const unreachable = (slo: string, time: string): Refusal =>
+  outOfRange(`No MTBF reaches ${slo} with repairs of ${time}.`)
+
+function longestRepair(target: Ratio, mtbf: Ratio): Repair {
+  const slo = targetText(target)
+  const up = spanText(mtbf)
+  const mttr = mttrFor({ mtbf, target })
+  if (!mttr) throw unreachable(slo, up)
+  const lead = bold(`You need an MTTR of at most ${limitText(mttr)}`)
   return {
-    ...commonResult(found, other, target),
-    blocks: [
-      text(
-        bold(`You need an MTBF of at least ${limitText(found, ceil)}`),
-        ` to reach ${slo} if a repair takes ${given}.`,
-      ),
-    ],
-    formula: [`MTBF = MTTR × A / (1 − A) = ${given} × A / (1 − A) ${result}`],
+    ...commonResult(mtbf, mttr, target),
+    blocks: [text(lead, ` to reach ${slo} with ${up} between failures.`)],
+    formula: [`MTTR = MTBF × (1 − A) / A = ${up} × (1 − A) / A with A = ${slo}: ${durationText(mttr)}`],
+  }
+}
+
+function shortestUptime(target: Ratio, mttr: Ratio): Repair {
+  const slo = targetText(target)
+  const down = spanText(mttr)
+  const mtbf = mtbfFor({ mttr, target })
+  if (!mtbf) throw unreachable(slo, down)
+  const lead = bold(`You need an MTBF of at least ${limitText(mtbf, ceil)}`)
+  return {
+    ...commonResult(mtbf, mttr, target),
+    blocks: [text(lead, ` to reach ${slo} if a repair takes ${down}.`)],
+    formula: [`MTBF = MTTR × A / (1 − A) = ${down} × A / (1 − A) with A = ${slo}: ${durationText(mtbf)}`],
   }
 }
 
@@ -200,7 +204,9 @@ function fromPeriod(period: Ratio, down: Ratio, failures: number, target: Ratio 
     throw new Refusal('too-long', message, '/availability repair 2h down in 24h with 2 failures')
   }
   const up = sub(period, down)
-  const [mtbf, mttr, availability] = [div(up, ratio(failures)), div(down, ratio(failures)), div(up, period)]
+  const mtbf = div(up, ratio(failures))
+  const mttr = div(down, ratio(failures))
+  const availability = div(up, period)
   return {
     ...commonResult(mtbf, mttr, availability),
     blocks: [

@@ -91,16 +91,15 @@ const ALL_ARE_NEEDED =
 /** "If any of them is down we count it as down", "one down means we're down": all are needed. */
 const ONE_DOWN_COUNTS =
   /(?<!\p{L})(?:if |when )?(?:any|one|either|a single one)(?: (?:one )?of (?:them|these|those|which))?(?: (?:is|being|goes|going))? (?:down|fails?|failing|failure|out)(?!\p{L})[^,;.?!]*(?:down|fails?|counts?|out(?:age)?)?(?!\p{L})/giu
-const [EVERY_ENOUGH, EVERY_NEEDED] = [new RegExp(ONE_IS_ENOUGH, 'giu'), new RegExp(ALL_ARE_NEEDED, 'giu')]
+const EVERY_ENOUGH = new RegExp(ONE_IS_ENOUGH, 'giu')
+const EVERY_NEEDED = new RegExp(ALL_ARE_NEEDED, 'giu')
 
 interface SystemTokens {
   readonly list: readonly SystemToken[]
-  /** How parts stand to one another where nothing between them says so. */
-  readonly mode: 'series' | 'parallel'
-  /** Every copy is said to be needed. */
-  readonly all: boolean
-  /** One of the copies is said to be enough. */
-  readonly any: boolean
+  /** The text says that every part is needed, and nowhere that one is enough. */
+  readonly needsAll: boolean
+  /** The text says that one part is enough, and nowhere that all are needed. */
+  readonly needsOne: boolean
 }
 
 const CALL = /\b(parallel|any|serial|series|all) ?\(([^()]*)\)/i
@@ -112,8 +111,8 @@ const SPARE =
   /(?<=[\d%]),? (?:with )?(?:an? )?(?=(?:fallback|failover|standby|(?<=primary .{1,20})(?:backup|secondary))\b[^,;>|]{0,6}\d|[\d.]+%? (?:fallback|failover|standby)$)/gi
 
 /** Formulas in our own signs: "parallel(99, 99)" is "(99 || 99)", and "99.9^5" is five in series. */
-function withSigns(given: string): string {
-  let text = given.replace(GROUP, 'parallel($1)').replace(SPARE, ' || ')
+function withSigns(typed: string): string {
+  let text = typed.replace(GROUP, 'parallel($1)').replace(SPARE, ' || ')
   // Innermost first. Square brackets hide what is done from the next round.
   for (let round = 0; round < MOST_CALLS && CALL.test(text); round++)
     text = text.replace(CALL, (_, name: string, parts: string) =>
@@ -127,12 +126,13 @@ function withSigns(given: string): string {
 const MOST_CALLS = 32
 
 /** The tokens of a text. Throws a Refusal for what is none. */
-export function tokens(given: string): SystemTokens {
-  const text = withSigns(given).replace(ONE_DOWN_COUNTS, ' all needed ')
+export function tokens(typed: string): SystemTokens {
+  const text = withSigns(typed).replace(ONE_DOWN_COUNTS, ' all needed ')
   // After a name it's a dash: "db -99.9".
   const [negative] = /(?<!\S|\p{L} )-\d\S*/u.exec(text) ?? []
   if (negative) throw refuse(`An availability can't be negative, and ${quoted(negative)} is.`)
-  const [enough, row] = [ONE_IS_ENOUGH.test(text), ALL_ARE_NEEDED.test(text)]
+  const saysOne = ONE_IS_ENOUGH.test(text)
+  const saysAll = ALL_ARE_NEEDED.test(text)
   // What stands in brackets without a number is a remark.
   const bare = text
     .replace(/\([^()\d]*\)/g, ' ')
@@ -148,9 +148,10 @@ export function tokens(given: string): SystemTokens {
     list.push(...tokenOf(match.groups ?? {}))
   }
   if (at !== bare.length) throw refuse(`I can't read ${quoted(bare.slice(at))}.`)
-  return { list, mode: enough && !row ? 'parallel' : 'series', all: row && !enough, any: enough && !row }
+  return { list, needsAll: saysAll && !saysOne, needsOne: saysOne && !saysAll }
 }
 
+/** The token for a match of `TOKEN`, by the named group that matched. A space or a filler word gives none. */
 function tokenOf(groups: Readonly<Record<string, string | undefined>>): SystemToken[] {
   const { series, need = groups.needed, k, n, times, count, noun = '', pair, target, word } = groups
   const sign = (['parallel', 'open', 'close'] as const).find((kind) => groups[kind])

@@ -14,7 +14,7 @@ import { amendingRefusal, quoted, Refusal } from '../../../lib/refusal.ts'
 import type { Spot, ValueKind, ValueSource } from '../../../values/kind.ts'
 import { spotsOfOneValue } from '../../../values/spots.ts'
 import { readTarget } from '../../../values/target.ts'
-import type { SystemPart } from '../math/availability.ts'
+import type { SystemPart } from '../math/system.ts'
 import { childrenOf } from '../math/system-edits.ts'
 import { EXPRESSION, MOST_PARTS, refuse, type SystemToken, tokens } from './system-tokens.ts'
 
@@ -33,9 +33,9 @@ export function writeExpression(part: SystemPart, inside = false): string {
       return inside && need !== '' ? `(${one})` : one
     }
     case 'series':
-      return brackets(part.parts.map((each) => writeExpression(each, true)).join(' > '), inside)
+      return brackets(part.parts.map((node) => writeExpression(node, true)).join(' > '), inside)
     case 'choose': {
-      const all = part.of.map((each) => writeExpression(each, true)).join(' || ')
+      const all = part.of.map((node) => writeExpression(node, true)).join(' || ')
       return part.need === 1 ? brackets(all, inside) : `${part.need} of ${part.of.length} (${all})`
     }
   }
@@ -44,25 +44,25 @@ const brackets = (text: string, needed: boolean): string => (needed ? `(${text})
 
 /** The system as a tree of characters. */
 export function drawExpression(part: SystemPart): string {
-  const label = (each: SystemPart): string => {
-    switch (each.kind) {
+  const label = (node: SystemPart): string => {
+    switch (node.kind) {
       case 'part':
-        return [each.name, targetText(each.availability)].filter(Boolean).join(' ')
+        return [node.name, targetText(node.availability)].filter(Boolean).join(' ')
       case 'series':
         return 'all of'
       case 'choose':
-        return each.need === 1 ? 'any one of' : `${each.need} of these ${each.of.length}`
+        return node.need === 1 ? 'any one of' : `${node.need} of these ${node.of.length}`
       case 'repeat':
-        return each.need === 1 ? `any one of ${each.times} ×` : `${each.need} of ${each.times} ×`
+        return node.need === 1 ? `any one of ${node.times} ×` : `${node.need} of ${node.times} ×`
     }
   }
   // `head` stands before its own line, and `indent` before those below it.
-  const draw = (each: SystemPart, head: string, indent: string): string[] => {
-    if (each.kind === 'repeat' && each.part.kind === 'part') return [`${head}${label(each)} ${label(each.part)}`]
-    const below = childrenOf(each).flatMap((child, at, all) =>
+  const draw = (node: SystemPart, head: string, indent: string): string[] => {
+    if (node.kind === 'repeat' && node.part.kind === 'part') return [`${head}${label(node)} ${label(node.part)}`]
+    const below = childrenOf(node).flatMap((child, at, all) =>
       at === all.length - 1 ? draw(child, `${indent}└─ `, `${indent}   `) : draw(child, `${indent}├─ `, `${indent}│  `),
     )
-    return [head + label(each), ...below]
+    return [head + label(node), ...below]
   }
   return draw(part, '', '').join('\n')
 }
@@ -123,9 +123,9 @@ function choose(need: number, of: readonly SystemPart[]): SystemPart {
 
 /** The system that a text describes. Throws a Refusal that says where it stops making sense. */
 export function readExpression(text: string): SystemPart {
-  const { list, mode, all, any } = tokens(text)
+  const { list, needsAll, needsOne } = tokens(text)
   const namesFirst = list.find(({ kind }) => kind === 'word' || kind === 'target')?.kind === 'word'
-  const copies = list.some(({ kind }) => kind === 'ahead' || kind === 'times' || kind === 'of')
+  const hasCopies = list.some(({ kind }) => kind === 'ahead' || kind === 'times' || kind === 'of')
   let at = 0
   let depth = 0
   const peek = (): SystemToken | undefined => list[at]
@@ -153,9 +153,7 @@ export function readExpression(text: string): SystemPart {
     if (parts.length === 0) throw refuse(`I can't find a part in ${quoted(text)}.`)
     if (parts.length === 1) return parts[0] as SystemPart
     // "two copies in parallel behind a proxy": it is the copies that are parallel.
-    return depth === 0 && mode === 'parallel' && !copies
-      ? { kind: 'choose', need: 1, of: parts }
-      : { kind: 'series', parts }
+    return depth === 0 && needsOne && !hasCopies ? choose(1, parts) : { kind: 'series', parts }
   }
 
   function group(): SystemPart {
@@ -176,8 +174,8 @@ export function readExpression(text: string): SystemPart {
     const name = [...ahead, ...words()]
     const part = accept('open') ? bracketed() : single(name)
     const after = accept('times')
-    const needsAll = all || (before?.distinct === true && !any)
-    return withCounts(part, { of, before, after, need: laterNeed() }, needsAll)
+    const needsEveryCopy = needsAll || (before?.distinct === true && !needsOne)
+    return withCounts(part, { of, before, after, need: laterNeed() }, needsEveryCopy)
   }
 
   /** Takes a "need 2" that only words and commas part from here. Without one, it takes nothing. */
@@ -229,8 +227,9 @@ export function readExpression(text: string): SystemPart {
 
 /** How many parts a system has, with every repetition written out. */
 function size(part: SystemPart): number {
-  const below = childrenOf(part).reduce((sum, each) => sum + size(each), 0)
-  return part.kind === 'part' ? 1 : part.kind === 'repeat' ? part.times * below : below
+  if (part.kind === 'part') return 1
+  if (part.kind === 'repeat') return part.times * size(part.part)
+  return childrenOf(part).reduce((sum, child) => sum + size(child), 0)
 }
 
 /** A quick test before parsing: every system has a part that is at least 50% available. */

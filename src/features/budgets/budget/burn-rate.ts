@@ -29,20 +29,20 @@ import type { Quantity } from '../../../values/types.ts'
 import { mayBeOutage, windowOfRate } from '../../../values/window.ts'
 import { budgetOf, burnRate, exhaustion, maximumBurn, shareSpent } from '../math/error-budget.ts'
 import { calculation, type ResultOf } from '../replies/calculation.ts'
-import { sloText, windowClause } from '../replies/window.ts'
+import { windowClause } from '../replies/window.ts'
 import { burnChart } from './chart.ts'
 import {
   alertsToSet,
   type BudgetRequest,
-  goal,
   noBudget,
   otherWindows,
   sameBudget,
   sloAnswer,
+  sloOf,
   sloSchema,
+  targetOption,
 } from './options.ts'
-import type { Prior } from './spent.ts'
-import { budgetLeft, gone } from './spent.ts'
+import { budgetLeft, gone, type Prior } from './spent.ts'
 
 const SO_FAR = '/budget burn 99.5 30d 0.4% errors, 15d gone'
 
@@ -97,20 +97,20 @@ export const burn = calculation({
   explains: 'burn-rate',
   example: '/budget 99.9 30d 1.4% errors',
   options: {
-    target: goal,
+    target: targetOption,
     errors: needed(errorsOrGood, 'Share of requests that fail: 1.4% errors', 'What share of requests failed?'),
     window: otherwise(windowOfRate, '30d', 'The window: 30d, 28d, this month'),
     left: optional(budgetLeft, 'What is left of the budget: 50% left'),
     gone: optional(gone, 'How much of the window has passed with these errors: 15d, half'),
   },
   answers: [answer],
-  run({ target: goal, errors, window: over, left, gone: passed }, context, raw) {
-    const rate = burnRate(errors, goal.ratio)
+  run({ target, errors, window, left, gone: passed }, context, raw) {
+    const rate = burnRate(errors, target.ratio)
     if (rate === null) throw noBudget()
-    const burning = { goal, over, context, raw, errors, rate }
+    const burning = { target, window, context, raw, errors, rate }
     if (passed && left)
       throw new Refusal('mixed', 'The errors so far already say how much is used. Leave one of the two out.', SO_FAR)
-    return passed ? soFar(burning, passed(over.seconds)) : fromNow(burning, left)
+    return passed ? soFar(burning, passed(window.seconds)) : fromNow(burning, left)
   },
 })
 
@@ -120,8 +120,8 @@ interface Burning extends BudgetRequest {
   readonly rate: Ratio
 }
 
-const lastsAt = ({ rate, over }: Burning, remaining: Ratio): Ratio | null =>
-  rate.n === 0n ? null : exhaustion({ window: over.seconds, burn: rate, remaining })
+const lastsAt = ({ rate, window }: Burning, remaining: Ratio): Ratio | null =>
+  rate.n === 0n ? null : exhaustion({ window: window.seconds, burn: rate, remaining })
 
 const answerOf = (burning: Burning, remaining: Ratio): ResultOf<typeof answer>['answer'] => ({
   type: 'burn-rate',
@@ -132,53 +132,55 @@ const answerOf = (burning: Burning, remaining: Ratio): ResultOf<typeof answer>['
   exhaustsInSeconds: lastsAt(burning, remaining),
 })
 
-const wouldPage = (asked: BudgetRequest): Button | undefined =>
-  sameBudget(asked, 'Would it page?', budgetCall('paged', { errors: asked.raw.errors ?? '', lasts: '10m' }))
+const wouldPage = (request: BudgetRequest): Button | undefined =>
+  sameBudget(request, 'Would it page?', budgetCall('paged', { errors: request.raw.errors ?? '', lasts: '10m' }))
 
+/** The share of the budget that's left, from "50% left" or "10m left". It's all of it if nothing was said. */
+function remainingShare({ target, window }: BudgetRequest, left: Prior | undefined): Ratio {
+  if (!left) return ONE
+  return left.basis === 'share' ? complement(left.used) : div(left.left, budgetOf(target.ratio, window.seconds))
+}
+
+function remainingText(left: Prior | undefined, remaining: Ratio): string {
+  if (!left) return 'a full budget'
+  return `the remaining ${left.basis === 'time' ? spanText(left.left) : shareText(remaining)}`
+}
+
+/** Says how long the budget lasts if the errors go on from now. */
 function fromNow(burning: Burning, left: Prior | undefined): ResultOf<typeof answer> {
-  const { goal, over, context, raw, errors, rate } = burning
-  const remaining = !left
-    ? ONE
-    : left.basis === 'share'
-      ? complement(left.used)
-      : div(left.left, budgetOf(goal.ratio, over.seconds))
+  const { target, window, context, raw, errors, rate } = burning
+  const remaining = remainingShare(burning, left)
   const lasts = lastsAt(burning, remaining)
   const runsOut = lasts !== null && lasts.n > 0n
-  const from = left
-    ? `the remaining ${left.basis === 'time' ? spanText(left.left) : shareText(remaining)}`
-    : 'a full budget'
-  const outages = `${toNumber(mul(errors, ratio(100)))}% for ${toNumber(over.seconds)}s`
+  const withoutCountdown = lasts ? "you're burning budget you no longer have" : 'the budget never runs out'
+  const outages = `${toNumber(mul(errors, ratio(100)))}% for ${toNumber(window.seconds)}s`
   return {
     blocks: [
       text(
         bold(`Burn rate ${numberText(rate)}`),
         `: at ${shareText(errors)} errors, `,
-        runsOut
-          ? `${from} lasts about `
-          : lasts
-            ? "you're burning budget you no longer have"
-            : 'the budget never runs out',
+        runsOut ? `${remainingText(left, remaining)} lasts about ` : withoutCountdown,
         runsOut && bold(aboutText(lasts)),
-        ` (${sloText(goal.ratio, over, raw)}).`,
+        ` (${sloOf(burning)}).`,
         lasts && compare(rate, ONE) <= 0 && `\nA whole window at that rate uses ${aboutShare(rate)} of the budget.`,
       ),
       text(
-        `Each hour uses ${aboutShare(shareSpent(rate, ratio(3600), over.seconds))} of the budget. A full outage would have a burn rate of ${numberText(maximumBurn(goal.ratio) ?? ZERO)}.`,
+        `Each hour uses ${aboutShare(shareSpent(rate, ratio(3600), window.seconds))} of the budget. A full outage would have a burn rate of ${numberText(maximumBurn(target.ratio) ?? ZERO)}.`,
       ),
-      runsOut && burnChart(rate, remaining, over.seconds, lasts),
+      runsOut && burnChart(rate, remaining, window.seconds, lasts),
     ],
     formula: [
-      `burn rate = error rate / (1 − target) = ${shareText(errors)} / ${shareText(complement(goal.ratio))} = ${numberText(rate, 6)}`,
+      `burn rate = error rate / (1 − target) = ${shareText(errors)} / ${shareText(complement(target.ratio))} = ${numberText(rate, 6)}`,
       runsOut &&
-        `time left = ${shareText(remaining)} × ${spanText(over.seconds)} / ${numberText(rate, 6)} = ${durationText(lasts)}`,
+        `time left = ${shareText(remaining)} × ${spanText(window.seconds)} / ${numberText(rate, 6)} = ${durationText(lasts)}`,
     ],
-    assumes: [windowClause(over, raw), 'errors continue at this rate', 'traffic stays even'],
+    assumes: [windowClause(window, raw), 'errors continue at this rate', 'traffic stays even'],
     sources: ['workbook-alerts'],
     buttons: [
-      mayBeOutage(over) &&
+      mayBeOutage(window) &&
         !left &&
         context.button(
-          `It lasted ${spanText(over.seconds)}`,
+          `It lasted ${spanText(window.seconds)}`,
           budgetCall('left', { target: raw.target ?? '', outages }),
         ),
       wouldPage(burning),
@@ -190,33 +192,33 @@ function fromNow(burning: Burning, left: Prior | undefined): ResultOf<typeof ans
   }
 }
 
-/** To three digits and never up: what is said to keep the SLO has to keep it. */
+/** Rounds down to three digits, since an error rate that is said to keep the SLO has to keep it. */
 function roundedDown(share: Ratio): Ratio {
   const scale = 10n ** BigInt(Math.max(0, 2 - (magnitude(share) ?? 0)))
   return ratio(floor(mul(share, ratio(scale))), scale)
 }
 
-/** @param passed seconds of the window that have passed with these errors */
+/** Says where the window ends up if the errors of its first `passed` seconds go on. */
 function soFar(burning: Burning, passed: Ratio): ResultOf<typeof answer> {
-  const { goal, over, raw, errors, rate } = burning
-  const window = spanText(over.seconds)
-  if (compare(passed, over.seconds) >= 0)
-    throw new Refusal(
-      'out-of-range',
-      `${spanText(passed)} is the whole window of ${window}. Give me the part that has passed.`,
-      SO_FAR,
-    )
-  const used = shareSpent(rate, passed, over.seconds)
+  const { target, window, raw, errors, rate } = burning
+  const length = spanText(window.seconds)
+  if (compare(passed, window.seconds) >= 0) {
+    const message = `${spanText(passed)} is the whole window of ${length}. Give me the part that has passed.`
+    throw new Refusal('out-of-range', message, SO_FAR)
+  }
+  const used = shareSpent(rate, passed, window.seconds)
   const remaining = complement(used)
   const lasts = lastsAt(burning, remaining)
-  const [makesIt, isGone] = [compare(rate, ONE) <= 0, sign(remaining) < 0]
+  const makesIt = compare(rate, ONE) <= 0
+  const isGone = sign(remaining) < 0
+  const forecast = `${makesIt ? "You'll" : "You won't"} make it at this rate`
   // The error rate that the rest of the window may have.
-  const allowed = div(mul(remaining, budgetOf(goal.ratio, over.seconds)), sub(over.seconds, passed))
+  const allowed = div(mul(remaining, budgetOf(target.ratio, window.seconds)), sub(window.seconds, passed))
   return {
     blocks: [
       text(
-        bold(isGone ? 'The budget is already gone' : `${makesIt ? "You'll" : "You won't"} make it at this rate`),
-        `: ${shareText(errors)} errors for ${spanText(passed)} used ${aboutShare(used)} of the budget (${sloText(goal.ratio, over, raw)}).`,
+        bold(isGone ? 'The budget is already gone' : forecast),
+        `: ${shareText(errors)} errors for ${spanText(passed)} used ${aboutShare(used)} of the budget (${sloOf(burning)}).`,
         !isGone &&
           `\nYou're heading for ${aboutShare(rate)}${lasts && !makesIt ? ` and run out in ${aboutText(lasts)}` : ''}.`,
       ),
@@ -226,11 +228,11 @@ function soFar(burning: Burning, passed: Ratio): ResultOf<typeof answer> {
       ),
     ],
     formula: [
-      `burn rate = ${shareText(errors)} / ${shareText(complement(goal.ratio))} = ${numberText(rate, 6)}`,
-      `used = ${numberText(rate, 6)} × ${spanText(passed)} / ${window} = ${shareText(used)}`,
+      `burn rate = ${shareText(errors)} / ${shareText(complement(target.ratio))} = ${numberText(rate, 6)}`,
+      `used = ${numberText(rate, 6)} × ${spanText(passed)} / ${length} = ${shareText(used)}`,
     ],
     assumes: [
-      windowClause(over, raw),
+      windowClause(window, raw),
       'the window began when you started counting, as a calendar month does',
       'errors and traffic stay as they are',
     ],

@@ -20,9 +20,11 @@ import {
   ZERO,
 } from '../../../lib/math/rational.ts'
 import { MONTHS } from '../../../values/day.ts'
+import { DAY_MS } from '../../../values/time.ts'
 import type { Window } from '../../../values/window.ts'
 import type { Piece } from '../math/outages.ts'
 import { endOf, outageText } from '../replies/outage-total.ts'
+import { DAY_SECONDS } from '../replies/window.ts'
 
 /** Points of a chart over time: few enough for every platform to label. */
 const POINTS = 15
@@ -31,7 +33,7 @@ const BURN_POINTS = 13
 const BARS = 12
 
 interface ChartInput {
-  readonly over: Window
+  readonly window: Window
   readonly counted: readonly { readonly seconds: Ratio; readonly impact: Ratio }[]
   readonly pieces: readonly Piece[]
   readonly whole: Ratio
@@ -40,39 +42,40 @@ interface ChartInput {
   readonly now: Temporal.Instant
 }
 
-export function budgetChart(given: ChartInput): Block | undefined {
-  const { counted, pieces, whole, before } = given
+/** Charts the budget over time if all outages have clock times, and otherwise after each outage, unless there are too many. */
+export function budgetChart(input: ChartInput): Block | undefined {
+  const { counted, pieces, whole: budget, before } = input
   const timed = pieces.length > 0 && pieces.length === counted.length
   if (!timed && counted.length > BARS) return undefined
-  const { spent, ...axes } = timed ? overTime(given) : oneByOne(given)
-  const minutes = compare(whole, ratio(600)) >= 0
-  const start = mul(complement(before), whole)
+  const { spent, ...axes } = timed ? overTime(input) : oneByOne(input)
+  const minutes = compare(budget, ratio(600)) >= 0
+  const start = mul(complement(before), budget)
   const left = spent.map((each) => sub(start, each))
   const end = left.at(-1) ?? start
-  const share = shareText(div(abs(end), whole))
+  const share = shareText(div(abs(end), budget))
+  const outcome = end.n < 0n ? `which is ${share} over` : `so ${share} is left`
   return chart({
     ...axes,
     unit: minutes ? 'minutes left' : 'seconds left',
     series: [
       { name: 'budget left', values: left.map((each) => Number((toNumber(each) / (minutes ? 60 : 1)).toPrecision(4))) },
     ],
-    alt: `The budget goes from ${durationText(start)} to ${durationText(end)}, ${end.n < 0n ? `which is ${share} over` : `so ${share} is left`}.`,
+    alt: `The budget goes from ${durationText(start)} to ${durationText(end)}, ${outcome}.`,
   })
 }
 
 /** The points of a chart, each with the seconds that were spent by then. */
 type Points = Pick<ChartData, 'title' | 'shape' | 'labels'> & { readonly spent: readonly Ratio[] }
 
-function overTime({ over, pieces, now }: ChartInput): Points {
-  const length = toNumber(over.seconds) * 1000
-  const from = over.kind === 'calendar' ? over.from : endOf(over, now) - length
-  const zone = over.kind === 'calendar' ? over.zone : 'UTC'
+function overTime({ window, pieces, now }: ChartInput): Points {
+  const length = toNumber(window.seconds) * 1000
+  const from = window.kind === 'calendar' ? window.from : endOf(window, now) - length
+  const zone = window.kind === 'calendar' ? window.zone : 'UTC'
   const points = Array.from({ length: POINTS }, (_, at) => Math.round(from + at * (length / (POINTS - 1))))
+  const showsDays = length > 3 * DAY_MS
   const label = (ms: number): string => {
     const at = Temporal.Instant.fromEpochMilliseconds(ms).toZonedDateTimeISO(zone)
-    return length > 3 * 86_400_000
-      ? `${MONTHS[at.month - 1]} ${at.day}`
-      : at.toPlainTime().toString({ smallestUnit: 'minute' })
+    return showsDays ? `${MONTHS[at.month - 1]} ${at.day}` : at.toPlainTime().toString({ smallestUnit: 'minute' })
   }
   const spentBy = (ms: number): Ratio =>
     sum(
@@ -98,7 +101,8 @@ export function burnChart(rate: Ratio, remaining: Ratio, window: Ratio, lasts: R
   const at = Array.from({ length: BURN_POINTS }, (_, step) => (span * step) / (BURN_POINTS - 1))
   const left = (burning: number, seconds: number): number =>
     Number((100 * Math.max(0, toNumber(remaining) - (burning * seconds) / toNumber(window))).toPrecision(4))
-  const [unit, size] = span > 2 * 86_400 ? ['d', 86_400] : span > 7200 ? ['h', 3600] : ['m', 60]
+  const { unit, size } = axisUnit(span)
+  const start = equal(remaining, ONE) ? 'a full budget' : `the remaining ${shareText(remaining)} of the budget`
   return chart({
     title: 'Budget left at this rate',
     shape: 'line',
@@ -108,6 +112,11 @@ export function burnChart(rate: Ratio, remaining: Ratio, window: Ratio, lasts: R
       { name: 'at this rate', values: at.map((seconds) => left(toNumber(rate), seconds)) },
       { name: 'at rate 1', values: at.map((seconds) => left(1, seconds)) },
     ],
-    alt: `At a burn rate of ${numberText(rate)} ${equal(remaining, ONE) ? 'a full budget' : `the remaining ${shareText(remaining)} of the budget`} is gone after ${durationText(lasts)}.`,
+    alt: `At a burn rate of ${numberText(rate)} ${start} is gone after ${durationText(lasts)}.`,
   })
+}
+
+function axisUnit(seconds: number): { unit: string; size: number } {
+  if (seconds > 2 * DAY_SECONDS) return { unit: 'd', size: DAY_SECONDS }
+  return seconds > 7200 ? { unit: 'h', size: 3600 } : { unit: 'm', size: 60 }
 }

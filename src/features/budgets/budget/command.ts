@@ -1,17 +1,17 @@
-// /budget: what is left of an error budget, how fast it burns, what to alert on, and whether that would have paged.
+// /budget: what's left of an error budget, how fast it burns, what to alert on, and whether an outage would have paged.
+// "/budget 99.9 30d 47m" answers that 47 minutes down is 4 minutes over the budget. It only calculates, and stores nothing.
+// The formulas are in ../math/, the shared wording in ../replies/, and ../typed/ reads the line.
 
 import { z } from 'zod'
 import { alias, TEXT, WORD } from '../../../core/alias.ts'
 import { command } from '../../../core/command.ts'
 import { checkable } from '../replies/claims.ts'
-import { isPlainWords } from '../typed/plain-words.ts'
+import { isPlainWords } from '../typed/line.ts'
 import { readCalculation } from '../typed/read.ts'
-import { alerts } from './alerts.ts'
+import { alerts, paged } from './alerts.ts'
 import { burn } from './burn-rate.ts'
-import { paged } from './paged.ts'
-import { rate } from './rate.ts'
-import { left } from './remaining.ts'
-import { runway } from './runway.ts'
+import { left } from './left.ts'
+import { rate, runway } from './rate.ts'
 
 const subcommands = {
   left: checkable(left, {

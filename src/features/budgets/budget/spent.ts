@@ -8,6 +8,7 @@ import { onlyQuantity, quantitiesIn, shareOf } from '../../../values/quantity.ts
 import { SPENT } from '../../../values/scan/alternatives.ts'
 import { spotOfMatch } from '../../../values/spots.ts'
 import { refuseStrayWords } from '../../../values/stray-words.ts'
+import type { Quantity } from '../../../values/types.ts'
 import { type Window, windowOfRate } from '../../../values/window.ts'
 
 export type Prior =
@@ -52,13 +53,14 @@ export const prior: ValueKind<Prior> = {
     return []
   },
   read(text) {
-    const found = onlyQuantity(text)
-    if (found) refuseStrayWords(text, [found], OF_BUDGET)
+    const quantity = onlyQuantity(text)
+    if (quantity) refuseStrayWords(text, [quantity], OF_BUDGET)
     const left = /left|remain|unspent/i.test(text)
-    const share = shareOf(found)
+    const share = shareOf(quantity)
     if (share !== undefined && share.n >= 0n && compare(share, MOST) <= 0)
       return { basis: 'share', used: left ? complement(share) : share }
-    if (found?.kind === 'duration' && left && found.seconds.n >= 0n) return { basis: 'time', left: found.seconds }
+    if (quantity?.kind === 'duration' && left && quantity.seconds.n >= 0n)
+      return { basis: 'time', left: quantity.seconds }
     throw new Refusal(
       'bad-prior',
       `I can't read ${quoted(text)}. I need something like "60% used", "40% left" or "10m left".`,
@@ -85,13 +87,7 @@ export const budgetPart: ValueKind<Ratio> = {
   example: PART_EXAMPLE,
   words: 'spends?|spending|spent|uses?|used|burns?|burned|budget|up',
   likely: ['2%', '5%', '10%'],
-  spot(passage: ValueSource): Spot[] {
-    const found = passage.quantities.find((each) => {
-      const { before, after } = wordsAround(passage, each)
-      return shareOf(each) && (PART_BEFORE.test(before) || PART_AFTER.test(after))
-    })
-    return found ? [found] : []
-  },
+  spot: (passage) => spotByWords(passage, (quantity) => shareOf(quantity) !== undefined, PART_BEFORE, PART_AFTER),
   read(text) {
     if (/^(?:all|all of it|the whole budget)$/i.test(text.trim())) return ONE
     const share = shareOf(onlyQuantity(text))
@@ -108,12 +104,12 @@ const BUDGET = /^[\s-]*(?:error )?budget(?!\p{L})/iu
 export const windowOfBudget: ValueKind<Window> = {
   ...windowOfRate,
   spot(passage: ValueSource) {
-    const found = passage.quantities.find(
+    const quantity = passage.quantities.find(
       (each) => each.kind === 'duration' && BUDGET.test(passage.text.slice(each.to)),
     )
     // A single short length is how long it burns: "14.4x 2h".
     const isSingle = quantitiesIn(passage.whole).filter(({ kind }) => kind === 'duration').length === 1
-    return found ? [found] : (windowOfRate.spot?.({ ...passage, sure: passage.sure || isSingle }) ?? [])
+    return quantity ? [quantity] : (windowOfRate.spot?.({ ...passage, sure: passage.sure || isSingle }) ?? [])
   },
 }
 
@@ -137,17 +133,27 @@ export const gone: ValueKind<Gone> = {
   spot(passage: ValueSource): Spot[] {
     const halfway = HALFWAY.exec(passage.text)
     if (halfway) return spotOfMatch(halfway, 'half')
-    const found = passage.quantities.find((each) => {
-      const { before, after } = wordsAround(passage, each)
-      return each.kind === 'duration' && (ELAPSED_AFTER.test(after) || ELAPSED_BEFORE.test(before))
-    })
-    return found ? [found] : []
+    return spotByWords(passage, ({ kind }) => kind === 'duration', ELAPSED_BEFORE, ELAPSED_AFTER)
   },
   read(text) {
-    const found = onlyQuantity(text)
-    if (found?.kind === 'duration' && found.seconds.n > 0n) return () => found.seconds
-    const share = shareOf(found)
+    const quantity = onlyQuantity(text)
+    if (quantity?.kind === 'duration' && quantity.seconds.n > 0n) return () => quantity.seconds
+    const share = shareOf(quantity)
     if (share && share.n > 0n && compare(share, ONE) <= 0) return (window) => mul(share, window)
     throw new Refusal('bad-window', `I can't read ${quoted(text)} as ${ELAPSED_EXPECTS}.`, ELAPSED_EXAMPLE)
   },
+}
+
+/** Spots the first quantity that `fits` and has telling words before or after it, such as the 15d of "15d gone". */
+function spotByWords(
+  passage: ValueSource,
+  fits: (quantity: Quantity) => boolean,
+  before: RegExp,
+  after: RegExp,
+): Spot[] {
+  const first = passage.quantities.find((quantity) => {
+    const words = wordsAround(passage, quantity)
+    return fits(quantity) && (before.test(words.before) || after.test(words.after))
+  })
+  return first ? [first] : []
 }

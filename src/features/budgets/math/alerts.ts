@@ -20,7 +20,6 @@ import {
 } from '../../../lib/math/rational.ts'
 import { burnForShare, shareSpent } from './error-budget.ts'
 
-type Severity = 'page' | 'ticket'
 /** What stays when the window is not 30 days: the alert windows and budget shares, or the burn rates and budget shares. */
 export type Scaling = 'share' | 'burn'
 
@@ -29,17 +28,9 @@ const MONTH = ratio(30n * 24n * HOUR)
 
 /**
  * The pairs of the SRE Workbook, ch. 5, tables 5-6 and 5-8, with the one of its rules (24 h and 2 h, 10%) that the tables
- * leave out. The short window is a twelfth of the long one.
+ * leave out. The short window is a twelfth of the long one, and the burn rates are for 30 days.
  */
-export const workbookPairs: readonly {
-  readonly severity: Severity
-  readonly long: Ratio
-  readonly short: Ratio
-  /** The share of the budget that is gone when it fires. */
-  readonly share: Ratio
-  /** The burn rate over 30 days. */
-  readonly burn: Ratio
-}[] = [
+export const workbookPairs: readonly Pick<Policy, 'severity' | 'long' | 'short' | 'share' | 'burn'>[] = [
   { severity: 'page', long: ratio(HOUR), short: ratio(300n), share: decimal('0.02'), burn: decimal('14.4') },
   { severity: 'page', long: ratio(6n * HOUR), short: ratio(1800n), share: decimal('0.05'), burn: ratio(6n) },
   { severity: 'ticket', long: ratio(24n * HOUR), short: ratio(2n * HOUR), share: decimal('0.1'), burn: ratio(3n) },
@@ -47,7 +38,7 @@ export const workbookPairs: readonly {
 ]
 
 export interface Policy {
-  readonly severity: Severity
+  readonly severity: 'page' | 'ticket'
   readonly long: Ratio
   readonly short: Ratio
   readonly burn: Ratio
@@ -66,22 +57,21 @@ export interface Policy {
   readonly belowOne: boolean
 }
 
+/** A target and a window in seconds. */
+type Slo = { readonly target: Ratio; readonly window: Ratio; readonly scaling?: Scaling }
+
 /**
  * The rows of the Workbook for any window. 'share' keeps alert windows and shares and moves the burn rate, `share * W / long`,
  * as Sloth does; 'burn' keeps the burn rate and stretches the alert windows by W / 30 d, as slokit does. At 30 days they
  * agree. No rows for a target of 1: without a budget there is no burn rate.
  */
-export function alertPolicy(given: {
-  readonly target: Ratio
-  readonly window: Ratio
-  readonly scaling?: Scaling
-}): readonly Policy[] {
-  const { target, window } = given
+export function alertPolicy({ target, window, scaling }: Slo): readonly Policy[] {
   if (compare(target, ONE) >= 0) return []
-  const stretch = given.scaling === 'burn' ? div(window, MONTH) : ONE
+  const stretch = scaling === 'burn' ? div(window, MONTH) : ONE
   return workbookPairs.map((pair) => {
-    const [long, short] = [mul(pair.long, stretch), mul(pair.short, stretch)]
-    const burn = given.scaling === 'burn' ? pair.burn : burnForShare(pair.share, long, window)
+    const long = mul(pair.long, stretch)
+    const short = mul(pair.short, stretch)
+    const burn = scaling === 'burn' ? pair.burn : burnForShare(pair.share, long, window)
     const threshold = mul(burn, complement(target))
     const feasible = compare(threshold, ONE) <= 0
     return {
@@ -124,13 +114,7 @@ export interface AlertResult {
  * Which alerts an outage sets off: `errorRatio` of the traffic fails for `lasts` seconds, evenly, out of a clean past, and is
  * then fixed. Alerts are taken to be evaluated all the time; a rule that runs every minute adds up to a minute.
  */
-export function evaluateAlerts(given: {
-  readonly target: Ratio
-  readonly window: Ratio
-  readonly errorRatio: Ratio
-  readonly lasts: Ratio
-  readonly scaling?: Scaling
-}): readonly AlertResult[] {
+export function evaluateAlerts(given: Slo & Omit<Stretch, 'from'>): readonly AlertResult[] {
   return alertPolicy(given).map((row) => {
     const threshold = mul(row.burn, complement(given.target))
     const reached = compare(given.errorRatio, threshold) >= 0
@@ -140,7 +124,8 @@ export function evaluateAlerts(given: {
       const resetsAfter = clearsAfter(threshold, given.errorRatio, row.short)
       return { row, needs, fires: true, firesAfter: needs, resetsAfter, never: null }
     }
-    const never = !row.feasible ? 'infeasible' : reached ? 'too short' : 'too slow'
+    const ifFeasible = reached ? 'too short' : 'too slow'
+    const never = row.feasible ? ifFeasible : 'infeasible'
     return { row, needs, fires: false, firesAfter: null, resetsAfter: null, never }
   })
 }
@@ -161,7 +146,7 @@ const errorsIn = (all: readonly Stretch[], window: Ratio, at: Ratio): Ratio =>
   )
 
 /** When the first page comes for errors that change over time, out of a clean past. Undefined if none does. */
-export function pagesAfter(slo: { readonly target: Ratio; readonly window: Ratio }, errors: readonly Stretch[]) {
+export function pagesAfter(slo: Slo, errors: readonly Stretch[]) {
   const edges = errors.flatMap(({ from, lasts }) => [from, add(from, lasts)])
   const pages = alertPolicy(slo).filter(({ severity }) => severity === 'page')
   const times = pages.flatMap(({ long, short, burn }) => {
@@ -172,10 +157,10 @@ export function pagesAfter(slo: { readonly target: Ratio; readonly window: Ratio
     const crossings = [long, short].flatMap((window) =>
       bends.slice(1).flatMap((to, nth) => {
         const from = bends[nth] as Ratio
-        const [before, after] = [excess(window, from), excess(window, to)]
-        return sign(before) < 0 && sign(after) >= 0
-          ? add(from, mul(sub(to, from), div(before, sub(before, after))))
-          : []
+        const before = excess(window, from)
+        const after = excess(window, to)
+        const crosses = sign(before) < 0 && sign(after) >= 0
+        return crosses ? add(from, mul(sub(to, from), div(before, sub(before, after)))) : []
       }),
     )
     return crossings.filter((at) => sign(excess(long, at)) >= 0 && sign(excess(short, at)) >= 0)

@@ -1,16 +1,13 @@
-// Availability formulas: nines, allowed downtime and systems of parts. They work on the unavailability, because a
-// floating-point availability loses its digits long before twelve nines.
+// Formulas for nines, replicas, dependencies and repairs. They work on the unavailability, because a floating-point availability
+// loses its digits long before twelve nines.
 
 import {
   add,
-  bits,
   compare,
   complement,
   div,
-  least,
   magnitude,
   mul,
-  ONE,
   pow,
   powerOfTen,
   type Ratio,
@@ -20,7 +17,7 @@ import {
   toNumber,
 } from '../../../lib/math/rational.ts'
 import { firstThat } from '../../../lib/math/search.ts'
-import { plus, shortfall, shortfallOfCopies } from './quorum.ts'
+import { shortfallOfCopies } from './quorum.ts'
 
 /**
  * `-log10(1 - A)`: 3 for 0.001, 3.3 for 0.0005, Infinity for 0, however small the unavailability. Whole numbers of nines come
@@ -31,58 +28,6 @@ export function ninesOf(unavailability: Ratio): number {
   if (power === undefined) return Number.POSITIVE_INFINITY
   const leading = div(unavailability, powerOfTen(power))
   return 0 - power - Math.log10(toNumber(leading))
-}
-
-// What a system is made of: parts in a row, of which every one is needed, and parts side by side, of which some are.
-// Every group is "need of n": a series needs all of them, plain redundancy needs one.
-
-export interface Leaf {
-  readonly kind: 'part'
-  readonly name?: string
-  readonly availability: Ratio
-}
-export type SystemPart =
-  | Leaf
-  | { readonly kind: 'series'; readonly parts: readonly SystemPart[] }
-  | { readonly kind: 'choose'; readonly need: number; readonly of: readonly SystemPart[] }
-  | { readonly kind: 'repeat'; readonly need: number; readonly times: number; readonly part: SystemPart }
-
-/** What to make of a leaf, of a group of different parts, and of one part many times over. */
-interface Fold<T> {
-  leaf(leaf: Leaf): T
-  group(need: number, children: readonly T[]): T
-  repeat(need: number, times: number, child: T): T
-}
-
-/** From the leaves up. */
-export function fold<T>(part: SystemPart, on: Fold<T>): T {
-  if (part.kind === 'part') return on.leaf(part)
-  if (part.kind === 'repeat') return on.repeat(part.need, part.times, fold(part.part, on))
-  const children = part.kind === 'series' ? part.parts : part.of
-  const need = part.kind === 'series' ? children.length : part.need
-  return on.group(
-    need,
-    children.map((child) => fold(child, on)),
-  )
-}
-
-// The availability of a system out of that of its parts, if they fail independently. It is counted in unavailability, where
-// the nines are: 1 - 0.00000001 keeps its digits only as long as nobody asks for the 1. Failures are seldom independent, so
-// an answer goes with `bounds` or `commonCause`: three copies at 99.9% are nine nines in theory only (Treynor, Dahlin, Rau,
-// Beyer, "The Calculus of Service Availability", 2017).
-
-/**
- * 1 - A, exactly. In a row `1 - prod(A)`, side by side `prod(1 - A)`, k of n by summing over how many are up (AWS,
- * "Availability and Beyond"; Azure Well-Architected). A group of nothing that needs nothing is always up; one that needs more
- * parts than it has never is. The work grows with the number of single parts.
- */
-export function unavailability(part: SystemPart): Ratio {
-  const down = fold<Ratio>(part, {
-    leaf: ({ availability }) => complement(availability),
-    group: shortfall,
-    repeat: shortfallOfCopies,
-  })
-  return ratio(down.n, down.d)
 }
 
 // How many copies a target takes, if they fail independently.
@@ -100,11 +45,7 @@ interface Replicas {
  * The fewest copies of a part (its availability) of which `need`, 1 unless given, are up often enough: for one of n, the least
  * n with `q^n <= 1 - S`. Null where 1,000 are too few. 99.95% parts make 99.99% with two.
  */
-export function replicasFor(wanted: {
-  readonly target: Ratio
-  readonly part: Ratio
-  readonly need?: number
-}): Replicas | null {
+export function replicasFor(wanted: { target: Ratio; part: Ratio; need?: number }): Replicas | null {
   const need = wanted.need ?? 1
   const allowed = complement(wanted.target)
   const enough = (count: number): boolean =>
@@ -179,47 +120,4 @@ export const mttrFor = (given: { readonly mtbf: Ratio; readonly target: Ratio })
 export function mtbfFor(given: { readonly mttr: Ratio; readonly target: Ratio }): Ratio | null {
   const allowed = complement(given.target)
   return sign(allowed) === 0 ? null : div(mul(given.mttr, given.target), allowed)
-}
-
-// Copies share power, code and configuration, so some failures take them all at once. The beta-factor model puts one number
-// on it: the share of each copy's unavailability that the others have at the same time.
-
-/**
- * The unavailability where a share `shared` (beta, 0 to 1) of it is common to each redundant group:
- * `Q = beta * q + independent((1 - beta) * q)` (Fleming, 1975; NUREG/CR-4780), at most 1. Two parts at 99% and 10% shared
- * make 99.89%, not 99.99%. A group that needs all its parts has no redundancy to lose and stays as it is.
- *
- * Of unequal parts, the common failure takes beta times the smallest unavailability and each part keeps the rest of its own:
- * the same model for equal ones, the largest share that every part can have, and each part stays as available as was said.
- *
- * Exact for small trees. A group whose denominator passes 256 bits is rounded to 128, some 38 digits: the model is an estimate,
- * and its denominators would go into those of every neighbour.
- */
-export function commonCause(part: SystemPart, shared: Ratio): Ratio {
-  const down = fold<Ratio>(part, {
-    leaf: ({ availability }) => complement(availability),
-    group: (need, downs) =>
-      limitPrecision(
-        need > 0 && need < downs.length ? groupUnavailability(need, downs, shared) : shortfall(need, downs),
-      ),
-    repeat(need, count, down) {
-      if (need <= 0 || need >= count) return limitPrecision(shortfallOfCopies(need, count, down))
-      return limitPrecision(cappedSum(mul(shared, down), shortfallOfCopies(need, count, mul(complement(shared), down))))
-    },
-  })
-  return ratio(down.n, down.d)
-}
-
-function groupUnavailability(need: number, downs: readonly Ratio[], shared: Ratio): Ratio {
-  const common = mul(shared, downs.reduce(least, ONE))
-  const independent = downs.map((down) => sub(down, common))
-  return cappedSum(common, shortfall(need, independent))
-}
-
-const cappedSum = (common: Ratio, independent: Ratio): Ratio => least(ONE, plus(common, independent))
-
-function limitPrecision(down: Ratio): Ratio {
-  if (down.n === 0n || bits(down.d) <= 256) return down
-  const shift = BigInt(128 + bits(down.d) - bits(down.n))
-  return { n: (down.n << shift) / down.d, d: 1n << shift }
 }

@@ -1,4 +1,5 @@
-// Error budgets in time and in events. An overspent budget stays negative, because people ask how far over they are.
+// Error budgets in time and in events: 99.9% over 30 days allows 43m12s. Like all of math/, it's pure and uses exact ratios.
+// An overspent budget stays negative, because people ask how far over they are.
 // Shares run from 0 to 1, times are exact seconds, and windows are longer than zero.
 
 import {
@@ -57,8 +58,8 @@ export function timeBudget(given: {
   readonly prior?: Ratio
 }): TimeBudget {
   const budget = budgetOf(given.target, given.window)
-  const now = sum(given.outages.map(({ seconds, impact }) => mul(seconds, impact)))
-  const spent = add(now, mul(given.prior ?? ZERO, budget))
+  const down = sum(given.outages.map(({ seconds, impact }) => mul(seconds, impact)))
+  const spent = add(down, mul(given.prior ?? ZERO, budget))
   const remaining = sub(budget, spent)
   return {
     budget,
@@ -92,12 +93,7 @@ interface EventBudget {
  * 2-4. `bad` is at most `total`. `prior`, the share of the budget that was gone before, counts as failed events in every
  * figure but `bad`. Without events nothing is known: ratios, `sli` and `met` are null, and nothing is spent.
  */
-export function eventBudget(given: {
-  readonly target: Ratio
-  readonly total: bigint
-  readonly bad: bigint
-  readonly prior?: Ratio
-}): EventBudget {
+export function eventBudget(given: { target: Ratio; total: bigint; bad: bigint; prior?: Ratio }): EventBudget {
   const { target, total, bad } = given
   const budget = budgetOf(target, ratio(total))
   const spent = add(ratio(bad), mul(given.prior ?? ZERO, budget))
@@ -155,11 +151,7 @@ export const burnForShare = (share: Ratio, over: Ratio, window: Ratio): Ratio =>
  * Seconds until the budget is gone at this burn rate: `R * W / burn`, with R the share of it that is left (1 unless given).
  * 0 where it is gone already, whatever the burn rate; null where it never goes, at a burn rate of 0 or less.
  */
-export function exhaustion(given: {
-  readonly window: Ratio
-  readonly burn: Ratio
-  readonly remaining?: Ratio
-}): Ratio | null {
+export function exhaustion(given: { window: Ratio; burn: Ratio; remaining?: Ratio }): Ratio | null {
   const remaining = given.remaining ?? ONE
   if (sign(remaining) <= 0) return ZERO
   return sign(given.burn) <= 0 ? null : div(mul(remaining, given.window), given.burn)
@@ -183,15 +175,7 @@ export function credit(given: { readonly tiers: readonly Tier[]; readonly availa
 }
 
 /** A credit for each full step of downtime, at most the whole bill. `begun` also counts the step that is not full. */
-export function steppedCredit(given: {
-  readonly credit: Ratio
-  readonly step: Ratio
-  readonly down: Ratio
-  readonly cap?: Ratio
-}): {
-  readonly full: Ratio
-  readonly begun: Ratio
-} {
+export function steppedCredit(given: { credit: Ratio; step: Ratio; down: Ratio; cap?: Ratio }) {
   const steps = div(given.down, given.step)
   const worth = (count: bigint): Ratio => least(mul(given.credit, ratio(count)), least(given.cap ?? ONE, ONE))
   return { full: worth(floor(steps)), begun: worth(ceil(steps)) }

@@ -33,28 +33,23 @@ interface Merged {
 export function mergeOutages(list: readonly TimedOutage[], window?: TimeRange): Merged {
   if (list.some(({ from, to }) => to < from)) throw new RangeError('an outage ends before it begins')
   const inside = window === undefined ? list : list.map((outage) => clip(outage, window))
-  const lasting = inside.filter(({ from, to }) => from < to).sort((a, b) => order(a.from, b.from))
-  const edges = [...new Set(lasting.flatMap(({ from, to }) => [from, to]))].sort(order)
+  const lasting = inside.filter(({ from, to }) => from < to)
+  const edges = [...new Set(lasting.flatMap(({ from, to }) => [from, to]))].sort((a, b) => Number(a - b))
 
+  const startingAt = Map.groupBy(lasting, ({ from }) => from)
   const pieces: Piece[] = []
   let overlapped = false
   let active: TimedOutage[] = []
-  let next = 0
   for (const [index, from] of edges.entries()) {
+    active = [...active.filter((outage) => outage.to > from), ...(startingAt.get(from) ?? [])]
     const to = edges[index + 1]
-    if (to === undefined) break
-    active = active.filter((outage) => outage.to > from)
-    for (let outage = lasting[next]; outage !== undefined && outage.from === from; outage = lasting[++next]) {
-      active.push(outage)
-    }
-    const [first, ...others] = active
-    if (first === undefined) continue
-    overlapped ||= others.length > 0
-    const impact = others.reduce((largest, outage) => most(largest, outage.impact), first.impact)
-    const before = pieces.at(-1)
-    const grows = before !== undefined && before.to === from && equal(before.impact, impact)
-    if (grows) pieces.pop()
-    pieces.push(piece({ from: grows ? before.from : from, to, impact }))
+    if (to === undefined || active.length === 0) continue
+    overlapped ||= active.length > 1
+    const impact = active.map((outage) => outage.impact).reduce(most)
+    const previous = pieces.at(-1)
+    const extendsPrevious = previous?.to === from && equal(previous.impact, impact)
+    if (extendsPrevious) pieces.pop()
+    pieces.push(piece({ from: extendsPrevious ? previous.from : from, to, impact }))
   }
   return {
     pieces,
@@ -64,7 +59,6 @@ export function mergeOutages(list: readonly TimedOutage[], window?: TimeRange): 
   }
 }
 
-const order = (a: bigint, b: bigint): number => (a < b ? -1 : a > b ? 1 : 0)
 const piece = (outage: TimedOutage): Piece => ({ ...outage, seconds: ratio(outage.to - outage.from, 1000n) })
 
 /** What of the outage lies in the window; it ends before it begins where nothing does. */

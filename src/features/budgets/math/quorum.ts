@@ -39,11 +39,13 @@ function fewerThan(need: number, downs: readonly Ratio[]): bigint {
   // The parts in two halves, and every split of "fewer than need" between them: half the work of one long row.
   const sorted = alike(downs)
   const middle = sorted.length >> 1
-  const [here, there] = [ways(sorted.slice(0, middle), need - 1), ways(sorted.slice(middle), need - 1)]
-  let [total, atMost] = [0n, 0n]
+  const firstHalf = ways(sorted.slice(0, middle), need - 1)
+  const secondHalf = ways(sorted.slice(middle), need - 1)
+  let total = 0n
+  let atMost = 0n
   for (let up = 0; up < need; up++) {
-    atMost += there[up] ?? 0n
-    total += (here[need - 1 - up] ?? 0n) * atMost
+    atMost += secondHalf[up] ?? 0n
+    total += (firstHalf[need - 1 - up] ?? 0n) * atMost
   }
   return total
 }
@@ -59,10 +61,10 @@ export function shortfallOfCopies(need: number, count: number, down: Ratio): Rat
   if (need <= 0) return ZERO
   if (need > count) return ONE
   const whole = down.d ** BigInt(count)
-  const [n, up] = [down.n, down.d - down.n]
+  const up = down.d - down.n
   return 2 * need <= count
-    ? { n: firstTerms(need, count, n, up), d: whole }
-    : { n: whole - firstTerms(count - need + 1, count, up, n), d: whole }
+    ? { n: firstTerms(need, count, down.n, up), d: whole }
+    : { n: whole - firstTerms(count - need + 1, count, up, down.n), d: whole }
 }
 
 /** `sum over j < terms of C(n, j) b^j a^(n - j)`, each term out of the one before. */
@@ -93,7 +95,8 @@ function ways(downs: readonly Ratio[], most: number): readonly bigint[] {
   if (first === undefined) return [1n]
   const other = downs.findIndex(({ n, d }) => n !== first.n || d !== first.d)
   const same = other < 0 ? downs.length : other
-  const [down, up] = [first.n, first.d - first.n]
+  const down = first.n
+  const up = first.d - first.n
   const length = Math.min(same, most) + 1
   const row: bigint[] = []
   let front = 1n
@@ -129,11 +132,9 @@ function othersUp(count: number, downs: readonly Ratio[]): readonly bigint[] {
   if (count === 0) return others(downs.map(({ n }) => n))
   const row = ways(alike(downs), count + 1)
   const known = new Map<string, bigint>()
-  return downs.map((part) => {
-    const value = known.get(cacheKey(part)) ?? without(row, count, part.n, part.d - part.n)
-    known.set(cacheKey(part), value)
-    return value
-  })
+  return downs.map((part) =>
+    known.getOrInsertComputed(cacheKey(part), () => without(row, count, part.n, part.d - part.n)),
+  )
 }
 
 /** For each number, the product of all the others. */

@@ -1,20 +1,23 @@
 // Changes a system of parts: another figure, more or fewer copies, a part more or less. A part is told by its identity, not by its name.
 
-import type { Leaf, SystemPart } from './availability.ts'
+import type { Leaf, SystemPart } from './system.ts'
 
-export type Copies = Extract<SystemPart, { kind: 'repeat' }>
+type Copies = Extract<SystemPart, { kind: 'repeat' }>
 
-export const childrenOf = (part: SystemPart): readonly SystemPart[] =>
-  part.kind === 'series' ? part.parts : part.kind === 'choose' ? part.of : part.kind === 'repeat' ? [part.part] : []
+export function childrenOf(part: SystemPart): readonly SystemPart[] {
+  if (part.kind === 'series') return part.parts
+  if (part.kind === 'choose') return part.of
+  return part.kind === 'repeat' ? [part.part] : []
+}
 
 /** The part and all that is inside it, in the order in which it's written. */
 export const nodesOf = (part: SystemPart): SystemPart[] => [part, ...childrenOf(part).flatMap(nodesOf)]
 
 /** Copies count once. */
-export const leavesOf = (whole: SystemPart): Leaf[] => nodesOf(whole).filter((each) => each.kind === 'part')
+export const leavesOf = (whole: SystemPart): Leaf[] => nodesOf(whole).filter((node) => node.kind === 'part')
 
 export const parentOf = (whole: SystemPart, part: SystemPart): SystemPart | undefined =>
-  nodesOf(whole).find((each) => childrenOf(each).includes(part))
+  nodesOf(whole).find((node) => childrenOf(node).includes(part))
 
 /** Whether a group works with one of its members down. */
 export const hasSpare = (group: SystemPart | undefined): boolean =>
@@ -28,18 +31,20 @@ export function copiesOf(whole: SystemPart, part: SystemPart): Copies | undefine
 const repeat = (part: SystemPart, times: number, need: number): SystemPart =>
   times === 1 ? part : { kind: 'repeat', part, times, need: Math.min(need, times) }
 
+/** Puts parts in one flat series. A single part stays as it is. */
 function series(members: readonly SystemPart[]): SystemPart | undefined {
-  const parts = members.flatMap((each) => (each.kind === 'series' ? each.parts : each))
+  const parts = members.flatMap((node) => (node.kind === 'series' ? node.parts : node))
   return parts[1] ? { kind: 'series', parts } : parts[0]
 }
 
 const choose = (of: readonly SystemPart[], need: number): SystemPart | undefined =>
   of[1] ? { kind: 'choose', of, need: Math.min(need, of.length) } : of[0]
 
+/** The system with `old` replaced `by` another part, or removed. A group that's left with one member becomes that member. */
 function rebuilt(whole: SystemPart, old: SystemPart, by: SystemPart | undefined): SystemPart | undefined {
   if (whole === old) return by
   if (whole.kind === 'part' || !nodesOf(whole).includes(old)) return whole
-  const children = childrenOf(whole).flatMap((each) => rebuilt(each, old, by) ?? [])
+  const children = childrenOf(whole).flatMap((node) => rebuilt(node, old, by) ?? [])
   if (whole.kind === 'repeat') return children[0] && { ...whole, part: children[0] }
   return whole.kind === 'series' ? series(children) : choose(children, whole.need)
 }
@@ -58,8 +63,9 @@ export const withNeededPart = (whole: SystemPart, group: SystemPart, added: Syst
 /** With so many copies of a part. Unless `need` says otherwise, a chain of copies stays one, and of new copies one is enough. */
 export function withCopies(whole: SystemPart, part: SystemPart, times: number, need?: number): SystemPart {
   const copies = copiesOf(whole, part)
-  const usual = !copies || copies.times === 1 ? 1 : hasSpare(copies) ? copies.need : times
-  return withReplaced(whole, copies ?? part, repeat(part, times, need ?? usual))
+  if (!copies || copies.times === 1) return withReplaced(whole, copies ?? part, repeat(part, times, need ?? 1))
+  const usual = hasSpare(copies) ? copies.need : times
+  return withReplaced(whole, copies, repeat(part, times, need ?? usual))
 }
 
 /** The smallest number of copies of which there can't be two separate groups. */
@@ -67,7 +73,7 @@ export const majorityOf = (copies: number): number => Math.floor(copies / 2) + 1
 
 /** `edited` with a majority needed again, if a group that needed one has another size now and kept its old count. */
 export function withMajorityKept(whole: SystemPart, edited: SystemPart): SystemPart | undefined {
-  for (const { part, times, need } of nodesOf(whole).filter((each) => each.kind === 'repeat')) {
+  for (const { part, times, need } of nodesOf(whole).filter((node) => node.kind === 'repeat')) {
     const now = copiesOf(edited, part)
     const wasMajority = need === majorityOf(times) && need < times
     if (wasMajority && now?.need === need && need !== majorityOf(now.times))

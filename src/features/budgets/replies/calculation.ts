@@ -1,4 +1,5 @@
 // Declares a subcommand that calculates. It returns its sentences, its working and its exact figures, and here they become a reply.
+// The other files of this folder have the wording that calculations share, such as "99.9% over 30 days".
 
 import type { z } from 'zod'
 import type { Answer } from '../../../core/answer.ts'
@@ -6,12 +7,13 @@ import type { Call, Raw } from '../../../core/call.ts'
 import type { Subcommand } from '../../../core/command.ts'
 import type { Context } from '../../../core/context.ts'
 import type { Args, Options } from '../../../core/option.ts'
-import { type Block, type Button, buttons, compact, type Maybe } from '../../../core/reply.ts'
+import { type Block, type Button, bold, buttons, compact, list, type Maybe, spans, text } from '../../../core/reply.ts'
 import { subcommand } from '../../../core/subcommand.ts'
 import type { Thread } from '../../../core/thread.ts'
+import { capitalized } from '../../../lib/format/text.ts'
 import { type Ratio, toNumber } from '../../../lib/math/rational.ts'
 import { Refusal } from '../../../lib/refusal.ts'
-import { type Working, workingBlocks } from './working.ts'
+import { type SourceKey, sourceText } from './sources.ts'
 
 /** An answer before it's JSON: a number may still be exact, and undefined stands for null. */
 export type Exact<T> = T extends number
@@ -22,6 +24,7 @@ export type Exact<T> = T extends number
       ? readonly Exact<Item>[]
       : { readonly [K in keyof T]: Exact<T[K]> }
 
+/** Turns exact numbers into floating-point ones, and undefined into null, at any depth. */
 function toJson(value: unknown): unknown {
   if (typeof value === 'bigint') return Number(value)
   if (typeof value !== 'object' || value === null) return value ?? null
@@ -30,7 +33,7 @@ function toJson(value: unknown): unknown {
   return Object.fromEntries(Object.entries(value).map(([name, each]) => [name, toJson(each)]))
 }
 
-export interface Result<A> extends Working {
+interface Result<A> extends Working {
   /** The answer in words, then whatever stands between it and the working. */
   readonly blocks: readonly Maybe<Block>[]
   readonly buttons?: readonly Maybe<Button>[]
@@ -54,14 +57,15 @@ export interface CalculationSpec<O extends Options, A>
   run(args: Args<O>, context: Context, raw: Raw): Result<A> | Promise<Result<A>>
 }
 
+/** Builds a subcommand from a calculation. A Refusal without an example gets the calculation's own. */
 export function calculation<const O extends Options, S extends z.ZodType<Answer>>(
   declared: CalculationSpec<O, z.infer<NoInfer<S>>> & { readonly example: string; readonly answers: readonly S[] },
 ): CalculationSubcommand<O> {
-  const { answers, run, ...rest } = declared
-  const made = subcommand({
+  const { answers, run, ...declaration } = declared
+  const declaredSubcommand = subcommand({
     // The model writes most sums itself.
     assistant: { kind: 'read', isRare: true },
-    ...rest,
+    ...declaration,
     async run(args, context, raw) {
       try {
         const result = await run(args, context, raw)
@@ -73,11 +77,11 @@ export function calculation<const O extends Options, S extends z.ZodType<Answer>
         }
       } catch (error) {
         if (!(error instanceof Refusal) || error.example !== '') throw error
-        throw new Refusal(error.code, error.message, rest.example, error.likely, error.option)
+        throw new Refusal(error.code, error.message, declaration.example, error.likely, error.option)
       }
     },
   })
-  return { ...made, answers }
+  return { ...declaredSubcommand, answers }
 }
 
 /** Thrown inside a calculation, which adds its example. `likely` are texts to press for the option at fault. */
@@ -88,3 +92,23 @@ export const outOfRange = (message: string): Refusal => refusal('out-of-range', 
 
 export const askFor = (option: string, question: string, likely?: readonly string[]): Refusal =>
   refusal('missing', question, option, likely)
+
+/** How a result came about: its formula with the numbers put in, the assumptions and the sources. */
+interface Working {
+  /** One line each, the numbers put in: "budget = (1 − 0.999) × 30 days = 43m12s". */
+  readonly formula: readonly Maybe<string>[]
+  /** Each a sentence without its full stop: "traffic stays even". */
+  readonly assumes: readonly Maybe<string>[]
+  readonly sources: readonly Maybe<SourceKey>[]
+}
+
+export function workingBlocks({ formula, assumes, sources }: Working): Block[] {
+  const lines = compact(formula)
+  const cited = compact(sources)
+  return compact<Block>([
+    lines.length > 0 && { kind: 'formula', text: lines.join('\n') },
+    text(bold('Assumptions')),
+    list(compact(assumes).map((each) => spans(`${capitalized(each)}.`))),
+    text(bold(cited.length > 1 ? 'Sources' : 'Source'), ': ', ...sourceText(cited), '.'),
+  ])
+}

@@ -25,17 +25,31 @@ const UNRELATED = 70
 
 type Verdict = 'right' | 'about right' | 'wrong'
 
+/** Judges a claimed figure by the actual one. Undefined if it's so far off that it was about something else. */
 function verdictOf({ field, value, rounding }: ClaimedFigure, actual: number): Verdict | undefined {
   // Availabilities are all close to 1, so what they lack is compared.
   const isAvailability = field === 'availability'
-  const [said, real] = isAvailability ? [1 - value, 1 - actual] : [value, actual]
-  const off = Math.abs(said - real) / Math.abs(real)
-  if (off < 1e-6) return 'right'
+  const claimed = isAvailability ? 1 - value : value
+  const real = isAvailability ? 1 - actual : actual
+  const gap = Math.abs(claimed - real)
+  const error = gap / Math.abs(real)
+  if (error < 1e-6) return 'right'
   // A missed target is never rounded into a met one.
-  if (isAvailability && value > actual && USUAL_TARGETS.some((each) => Math.abs(Number(each) / 100 - value) < 1e-9))
-    return 'wrong'
-  if (off <= CLOSE || (off <= ROUGH && Math.abs(said - real) <= rounding)) return 'about right'
-  return !isAvailability && real > 0 && (said > UNRELATED * real || real > UNRELATED * said) ? undefined : 'wrong'
+  if (isAvailability && value > actual && isUsualTarget(value)) return 'wrong'
+  if (error <= CLOSE || (error <= ROUGH && gap <= rounding)) return 'about right'
+  const isUnrelated = !isAvailability && real > 0 && (claimed > UNRELATED * real || real > UNRELATED * claimed)
+  return isUnrelated ? undefined : 'wrong'
+}
+
+const isUsualTarget = (value: number): boolean =>
+  USUAL_TARGETS.some((percent) => Math.abs(Number(percent) / 100 - value) < 1e-9)
+
+/** "That meets 99.9%:" */
+function checkGoal(claim: ClaimedFigure, actual: number) {
+  const { text, value } = claim
+  const meetsGoal = actual >= value - 1e-12
+  const lacksPercentSign = /\d$/.test(text) && text !== `${value}`
+  return { claim, meetsGoal, sentence: `That ${meetsGoal ? 'meets' : 'misses'} ${text}${lacksPercentSign ? '%' : ''}:` }
 }
 
 /** The claim that the answer settles, with a sentence on it. Of several, only one that is right can be told from a number said in passing. */
@@ -46,18 +60,12 @@ export function checkClaims(
   for (const claim of claims) {
     const actual: unknown = Reflect.get(answer, claim.field)
     if (typeof actual !== 'number') continue
-    const { text, value, asks } = claim
-    const meetsGoal = actual >= value - 1e-12
-    if (asks === 'goal')
-      return {
-        claim,
-        meetsGoal,
-        sentence: `That ${meetsGoal ? 'meets' : 'misses'} ${text}${/\d$/.test(text) && text !== `${value}` ? '%' : ''}:`,
-      }
+    if (claim.asks === 'goal') return checkGoal(claim, actual)
     const verdict = verdictOf(claim, actual)
     if (verdict === undefined || (verdict === 'wrong' && claims.length > 1)) continue
-    const lead = asks === 'open' || claims.length > 1 ? '' : verdict === 'wrong' ? 'No, ' : 'Yes, '
-    return { claim, sentence: `${lead}${text} is ${verdict}.` }
+    const sentence = `${claim.text} is ${verdict}.`
+    if (claim.asks === 'open' || claims.length > 1) return { claim, sentence }
+    return { claim, sentence: `${verdict === 'wrong' ? 'No' : 'Yes'}, ${sentence}` }
   }
   return undefined
 }
@@ -72,10 +80,11 @@ export function withVerdict(reply: Reply, sentence: string): Reply {
   }
 }
 
-/** Half a unit of the last digit that was written, as a share of the value. */
+/** Half a unit of the last digit that was written, as a share of the value: 0.5 / 43 for "43m". It's 0 unless the text has one number. */
 export function roundingOf(text: string): number {
+  if (text.match(/[\d.,]+/g)?.length !== 1) return 0
   const [written = '', decimals = ''] = /\d[\d,]*?(?:[.,](\d+))?(?=\D*$)/.exec(text) ?? []
-  return text.match(/[\d.,]+/g)?.length === 1 ? 0.5 / 10 ** decimals.length / Number(written.replace(',', '.')) || 0 : 0
+  return 0.5 / 10 ** decimals.length / Number(written.replace(',', '.')) || 0
 }
 
 /**
@@ -90,23 +99,7 @@ export function checkable<F extends Subcommand>(
     name: 'figure to check',
     expects: 'a figure to check, such as 43m or 99.9%',
     example: calculation.example ?? '/nines help',
-    read(text) {
-      const [found, ...more] = quantitiesIn(text)
-      const kind = found?.kind === 'times' ? 'number' : found?.kind
-      const field = fields[`${kind} ${text.replace(found?.text ?? '', '').trim()}`.trim()]
-      const exact = found && more.length === 0 ? exactOf(found) : undefined
-      if (found && exact && field) {
-        const value = toNumber(exact)
-        return { text, field, value, rounding: value * roundingOf(found.text), asks: 'yes or no' }
-      }
-      const likely = Object.keys(fields).flatMap((key) =>
-        key.startsWith(`${kind} `) ? key.replace(`${kind}`, found?.text ?? '') : [],
-      )
-      const question = likely[0]
-        ? `What is ${quoted(text)} meant to be?`
-        : `I can't check ${quoted(text)} against this answer.`
-      throw new Refusal('unreadable', question, figure.example, likely)
-    },
+    read: (text) => readClaim(text, fields, figure.example),
   }
   const words = [...new Set(Object.keys(fields).flatMap((key) => key.split(' ').slice(1)))]
   const check = optional(figure, `A figure to verify${words[0] ? `, followed by ${listText(words, 'or')}` : ''}`)
@@ -129,4 +122,25 @@ function exactOf(quantity: Quantity): Ratio | undefined {
   if (quantity.kind === 'percent') return quantity.share
   if (quantity.kind === 'times') return quantity.count
   return quantity.kind === 'number' ? quantity.value : undefined
+}
+
+/** Parses "43m left" into a claim about the answer's field for it. If a quantity fits several fields, it asks which. */
+function readClaim(text: string, fields: Readonly<Record<string, string>>, example: string): ClaimedFigure {
+  const [quantity, ...others] = quantitiesIn(text)
+  const kind = quantity?.kind === 'times' ? 'number' : quantity?.kind
+  const written = quantity?.text ?? ''
+  const label = text.replace(written, '').trim()
+  const field = fields[`${kind} ${label}`.trim()]
+  const exact = quantity && others.length === 0 && exactOf(quantity)
+  if (exact && field) {
+    const value = toNumber(exact)
+    return { text, field, value, rounding: value * roundingOf(written), asks: 'yes or no' }
+  }
+  const likely = Object.keys(fields).flatMap((key) =>
+    key.startsWith(`${kind} `) ? key.replace(`${kind}`, written) : [],
+  )
+  const question = likely[0]
+    ? `What is ${quoted(text)} meant to be?`
+    : `I can't check ${quoted(text)} against this answer.`
+  throw new Refusal('unreadable', question, example, likely)
 }

@@ -1,13 +1,17 @@
-// Adds up outages and puts them into words. Those with clock times are clipped to the window, and overlaps count once.
+// Adds up outages, leaves out planned work, and says what was counted. Outages with clock times are clipped to the window, and overlaps count once.
 
+import type { Call } from '../../../core/call.ts'
+import type { Context } from '../../../core/context.ts'
+import { type Button, compact } from '../../../core/reply.ts'
 import { countText, durationText, numberText, plural, shareText, spanText } from '../../../lib/format/numbers.ts'
 import { listText } from '../../../lib/format/text.ts'
 import { zoneName } from '../../../lib/format/zone.ts'
-import { add, compare, mul, ONE, type Ratio, ratio, sum, toNumber } from '../../../lib/math/rational.ts'
+import { add, compare, mul, ONE, type Ratio, ratio, sign, sub, sum, toNumber } from '../../../lib/math/rational.ts'
 import { dateText } from '../../../values/day.ts'
 import type { ParsedOutage } from '../../../values/outages.ts'
 import { localOf } from '../../../values/time.ts'
 import type { Window } from '../../../values/window.ts'
+import { budgetOf } from '../math/error-budget.ts'
 import { mergeOutages, type Piece, type TimeRange } from '../math/outages.ts'
 
 export interface OutageTotal {
@@ -26,24 +30,24 @@ export interface OutageTotal {
 export const endOf = (window: Window, now: Temporal.Instant): number =>
   window.kind === 'calendar' ? window.to : (window.ends ?? Math.floor(now.epochMilliseconds / 1000) * 1000)
 
-/** Those whose times are known. */
-export const onClock = (list: readonly ParsedOutage[]): (TimeRange & { readonly impact: Ratio })[] =>
+export const isPartial = ({ impact }: Pick<ParsedOutage, 'impact'>): boolean => compare(impact, ONE) < 0
+export const hasClockTime = ({ from }: ParsedOutage): boolean => from !== undefined
+
+/** The outages whose times are known, as ranges that can be merged. */
+const onClock = (list: readonly ParsedOutage[]): (TimeRange & { readonly impact: Ratio })[] =>
   list.flatMap(({ from, to, impact }) =>
     from === undefined || to === undefined ? [] : [{ from: BigInt(from), to: BigInt(to), impact }],
   )
 
-/** Times without a date or zone have become instants by now. A rolling window ends with `now`, unless it says when. */
+/** Adds up the outages that lie in a window, each weighted by its impact. A rolling window ends with `now`, unless it says when. */
 export function totalDowntime(list: readonly ParsedOutage[], window: Window, now: Temporal.Instant): OutageTotal {
   const clocked = onClock(list)
   const to = endOf(window, now)
   const span = window.kind === 'calendar' ? window : { from: to - toNumber(window.seconds) * 1000, to }
-  const merged = mergeOutages(
-    clocked,
-    // What lies in the future of a rolling window has been planned, not clipped.
-    window.kind === 'calendar' || clocked.every(({ to }) => to <= BigInt(Math.round(span.to)))
-      ? { from: BigInt(Math.round(span.from)), to: BigInt(Math.round(span.to)) }
-      : undefined,
-  )
+  const range = { from: BigInt(Math.round(span.from)), to: BigInt(Math.round(span.to)) }
+  // What lies in the future of a rolling window has been planned, so it isn't clipped.
+  const clips = window.kind === 'calendar' || clocked.every(({ to }) => to <= range.to)
+  const merged = mergeOutages(clocked, clips ? range : undefined)
   const zone = window.kind === 'calendar' ? window.zone : 'UTC'
   const dayAt = (at: number): string => localOf(at, zone).toPlainDate().toString()
   const undated = list.filter(({ from }) => from === undefined)
@@ -52,21 +56,19 @@ export function totalDowntime(list: readonly ParsedOutage[], window: Window, now
     ({ day }) => !day || (day >= dayAt(span.from) && (window.kind === 'rolling' || day <= dayAt(span.to - 1))),
   )
   const clipped = merged.clipped || loose.length < undated.length
-  const partial = list.some(({ impact }) => compare(impact, ONE) < 0)
+  const isMixed = loose.length > 0 && loose.length < list.length
   return {
     down: add(merged.weightedSeconds, sum(loose.map(({ seconds, impact }) => mul(seconds, impact)))),
     counted: [...merged.pieces, ...loose.map(({ seconds, impact }) => ({ seconds, impact }))],
     pieces: merged.pieces,
     overlapped: merged.overlapped,
     clipped,
-    notes: [
-      partial ? 'a partial outage counts by its share of users or requests' : 'everyone was affected',
-      ...(merged.overlapped ? ['overlapping outages count once, at the larger impact'] : []),
-      ...(clipped ? ["time outside the window doesn't count"] : []),
-      ...(loose.length > 0 && loose.length < list.length
-        ? ["outages without a start time don't overlap the others"]
-        : []),
-    ],
+    notes: compact([
+      list.some(isPartial) ? 'a partial outage counts by its share of users or requests' : 'everyone was affected',
+      merged.overlapped && 'overlapping outages count once, at the larger impact',
+      clipped && "time outside the window doesn't count",
+      isMixed && "outages without a start time don't overlap the others",
+    ]),
   }
 }
 
@@ -94,7 +96,8 @@ const MOST_NAMED = 6
 
 /** "20 Nov 14:02–14:49" */
 function clockText(from: number, to: number, zone: string): string {
-  const [begins, ends] = [localOf(from, zone), localOf(to, zone)]
+  const begins = localOf(from, zone)
+  const ends = localOf(to, zone)
   // If the clocks changed in between, the offsets explain why the length isn't the difference.
   const time = (each: Temporal.ZonedDateTime): string =>
     each.toPlainTime().toString({ smallestUnit: each.second === 0 ? 'minute' : 'second' }) +
@@ -112,34 +115,90 @@ export function countedText(
   list: readonly ParsedOutage[],
   { overlapped, clipped }: Pick<OutageTotal, 'overlapped' | 'clipped'>,
   zone = 'UTC',
-  more: readonly string[] = [],
+  alsoCounted: readonly string[] = [],
 ): string {
-  const isPartial = list.some(({ impact }) => compare(impact, ONE) < 0)
-  const isPlain = !isPartial && list.every(({ from }) => from === undefined)
-  if (list.length <= 1 && isPlain && more.length === 0 && !clipped) return ''
+  const hasPartial = list.some(isPartial)
+  const isPlain = !hasPartial && !list.some(hasClockTime)
+  if (list.length <= 1 && isPlain && alsoCounted.length === 0 && !clipped) return ''
   const groups = [
     ...Map.groupBy(list, ({ from, seconds, impact }) => `${from} ${toNumber(seconds)} ${toNumber(impact)}`).values(),
   ]
-  const named = groups.slice(0, MOST_NAMED).map((group) => {
-    const { from, to, seconds, impact } = group[0] as ParsedOutage
-    const when =
-      from === undefined || to === undefined ? spanText(seconds) : `${clockText(from, to, zone)} ${zoneName(zone)}`
-    return `${group.length > 1 ? `${countText(group.length)} × ` : ''}${when}${compare(impact, ONE) < 0 ? ` at ${numberText(mul(impact, ratio(100)), 4)}% impact` : isPartial ? ' in full' : ''}`
-  })
+  const named = groups.slice(0, MOST_NAMED).map((group) => equalOutagesText(group, zone, hasPartial))
   const others = groups.slice(MOST_NAMED).flat().length
   return [
-    ` I counted ${listText([...named, ...(others > 0 ? [plural(others, 'more outage')] : []), ...more])}.`,
+    ` I counted ${listText([...named, ...(others > 0 ? [plural(others, 'more outage')] : []), ...alsoCounted])}.`,
     overlapped ? ' Overlaps count once.' : '',
     clipped ? ' I left out the time outside the window.' : '',
   ].join('')
 }
 
+/** "2 × 12 minutes at 30% impact". Beside partial outages, a full one is said to be "in full". */
+function equalOutagesText(group: readonly ParsedOutage[], zone: string, hasPartial: boolean): string {
+  const { from, to, seconds, impact } = group[0] as ParsedOutage
+  const when =
+    from === undefined || to === undefined ? spanText(seconds) : `${clockText(from, to, zone)} ${zoneName(zone)}`
+  const outages = group.length > 1 ? `${countText(group.length)} × ${when}` : when
+  if (isPartial({ impact })) return `${outages} at ${numberText(mul(impact, ratio(100)), 4)}% impact`
+  return hasPartial ? `${outages} in full` : outages
+}
+
 /** The assumption behind clock times of somebody whose time zone is unknown. */
 export const zoneNotes = (list: readonly ParsedOutage[], zone: string | undefined): string[] =>
-  zone === undefined && list.some(({ from }) => from !== undefined)
-    ? ["times are in UTC, because I don't know your time zone"]
-    : []
+  zone === undefined && list.some(hasClockTime) ? ["times are in UTC, because I don't know your time zone"] : []
 
 /** "30% for 47m" or "47m". */
 export const outageText = ({ seconds, impact }: Pick<ParsedOutage, 'seconds' | 'impact'>): string =>
   compare(impact, ONE) < 0 ? `${shareText(impact)} for ${durationText(seconds)}` : durationText(seconds)
+
+/** The outages without what lies inside planned work. Only what is on a clock on both sides can overlap. */
+export function withoutPlanned(
+  list: readonly ParsedOutage[],
+  planned: readonly ParsedOutage[] = [],
+): readonly ParsedOutage[] {
+  return planned.reduce((outagesLeft, work) => outagesLeft.flatMap((each) => cut(each, work)), list)
+}
+
+/** The parts of an outage that lie before and after a stretch of planned work. */
+function cut(outage: ParsedOutage, work: ParsedOutage): readonly ParsedOutage[] {
+  const { from, to, impact } = outage
+  if (from === undefined || to === undefined || work.from === undefined || work.to === undefined) return [outage]
+  if (work.to <= from || work.from >= to) return [outage]
+  return [
+    { from, to: Math.min(to, work.from) },
+    { from: Math.max(from, work.to), to },
+  ].flatMap((part) => (part.from < part.to ? [{ ...part, impact, seconds: ratio(part.to - part.from, 1000) }] : []))
+}
+
+/** How long the planned work was; what overlaps on a clock counts once. */
+function plannedLength(planned: readonly ParsedOutage[]): Ratio {
+  const clocked = onClock(planned).map((each) => ({ ...each, impact: ONE }))
+  const loose = planned.flatMap(({ from, seconds }) => (from === undefined ? [seconds] : []))
+  return sum([mergeOutages(clocked).weightedSeconds, ...loose])
+}
+
+/** Planned time can't be subtracted from a count of requests. */
+export const NOT_IN_COUNTS = ' The planned work changes nothing here, since you gave me requests and not time.'
+
+/** " I left out 45 minutes of planned work." Empty without planned work. */
+export const plannedText = (planned: readonly ParsedOutage[] | undefined): string =>
+  planned?.length ? ` I left out ${spanText(plannedLength(planned))} of planned work.` : ''
+
+/** Warns if an SLO that's met would be missed under an agreement that takes planned work out of the window too. */
+export function shorterWindowWarning(
+  target: Ratio,
+  window: Ratio,
+  spent: Ratio,
+  planned: readonly ParsedOutage[] = [],
+): string {
+  if (planned.length === 0) return ''
+  const shorter = sub(window, plannedLength(planned))
+  const isMissed = sign(shorter) > 0 && compare(spent, budgetOf(target, shorter)) > 0
+  return isMissed ? " You've missed the SLO if it takes that time out of the window too." : ''
+}
+
+/** The same call with planned work counted like any other outage. */
+export const countPlanned = (context: Context, { command, form, raw }: Call): Button | undefined => {
+  const { excluded, ...rest } = raw
+  const outages = [rest.outages, excluded].filter((each) => each !== undefined && each !== '').join(';')
+  return excluded ? context.button('Count the planned work', { command, form, raw: { ...rest, outages } }) : undefined
+}

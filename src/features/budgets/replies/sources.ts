@@ -141,11 +141,6 @@ const SOURCES = {
     title: 'Contingency Planning Guide',
     url: 'https://doi.org/10.6028/NIST.SP.800-34r1',
   },
-  iec: {
-    who: 'IEC 60050-192',
-    title: 'Dependability vocabulary',
-    url: 'https://www.electropedia.org/iev/iev.nsf/index?openform&part=192',
-  },
   nygard: { who: 'Nygard 2018', title: 'Release It!, 2nd edition' },
   'hyndman-fan': {
     who: 'Hyndman and Fan 1996',

@@ -15,18 +15,20 @@ import type { Clock } from '../../../values/types.ts'
 import { targetsIn, valuesIn } from '../../../values/values.ts'
 import { isSloWindow } from './outage-words.ts'
 
-/** Throws the question as a Refusal, if the call counts an outage that overlaps a window of the text. */
+/** Throws a Refusal that asks what to count, if the call counts an outage that overlaps a maintenance window of the text. */
 export function askAboutMaintenance(call: Call, text: string, clock: Clock): undefined {
   if (!['left', 'observed'].includes(call.form) || !PLANNED.test(text)) return undefined
   // With the window's times, the calculator leaves the overlap out and says so.
   if (call.raw.excluded?.includes(':')) return undefined
-  const { windows, told } = rangesIn(text, clock)
+  const { windows, told: reported } = rangesIn(text, clock)
   const counted = unlessRefused(() => parseListedOutages(call.raw.outages ?? '', clock)) ?? []
   const isWindow = (outage: Outage): boolean => windows.some((window) => hasSameTimes(window, outage))
   // The call may have counted a window as an outage. A real outage may have the same times too.
   const all = counted.map(({ outage }) => outage)
-  const filling = told.filter(isWindow).map((range) => all.find((outage) => hasSameTimes(outage, range)) ?? range)
-  const outages = [...all.filter((outage) => !isWindow(outage)), ...filling]
+  const fillingAWindow = reported
+    .filter(isWindow)
+    .map((range) => all.find((outage) => hasSameTimes(outage, range)) ?? range)
+  const outages = [...all.filter((outage) => !isWindow(outage)), ...fillingAWindow]
   if (!outages.some((outage) => windows.some((window) => overlapInTime(outage, window)))) return undefined
   const { excluded, ...others } = call.raw
   const whole = { ...call, raw: { ...others, outages: outagesText(outages) } }
@@ -91,8 +93,8 @@ const GOES_ON = ['and', 'then']
 
 /** The thread's outages once the message has added to them or replaced them. */
 export function outagesAfter(text: string, reported: readonly Outage[], earlier: readonly Outage[]): readonly Outage[] {
-  const said = words(text)
-  const adds = GOES_ON.includes(said[0] ?? '') || said.some((word) => ADDS.includes(word))
+  const messageWords = words(text)
+  const adds = GOES_ON.includes(messageWords[0] ?? '') || messageWords.some((word) => ADDS.includes(word))
   const others = earlier.filter((outage) => !reported.some((each) => hasSameTimes(each, outage)))
   const isReportedAgain = others.length < earlier.length
   return adds || isReportedAgain || reported.length === 0 ? [...others, ...reported] : reported

@@ -25,10 +25,10 @@ const OTHER_QUESTION =
 /** "Paged after 4 minutes" tells of the response, and doesn't ask about paging. */
 export function asksForMore(text: string, { roles }: Pick<OutageReport, 'roles'>): boolean {
   const asides = roles.flatMap(({ role, value }) => (role === 'aside' ? value.from : []))
-  const told = phrasesIn(text).filter(
+  const asidePhrases = phrasesIn(text).filter(
     ({ from, to }) => asides.some((at) => from <= at && at < to) && !hasQuestionMark(text.slice(from, to)),
   )
-  return OTHER_QUESTION.test(blankOut(text, told))
+  return OTHER_QUESTION.test(blankOut(text, asidePhrases))
 }
 
 const LONGEST_LABEL = 75
@@ -43,6 +43,18 @@ export const unplacedIn = (doubts: readonly string[], outages: readonly Outage[]
 /** So long a length is rather a window than an outage. */
 export const isSloWindow = ({ kind, value }: ScannedValue): boolean => kind === 'length' && value >= 7 * 86_400
 
+/** The values of a text that its report has found no place for, and that may change the downtime. */
+function unplacedValues(text: string, { outages, doubts, roles }: OutageReport): string[] {
+  // The options would add up every length of a story, and even take the window for an outage.
+  const isStory = TROUBLE.test(text) && foreignWords(text).some((word) => !isCommonWord(word))
+  const isUnplaced = (value: ScannedValue): boolean => {
+    if (value.kind === 'period' || (value.kind === 'length' && Number.isNaN(value.value))) return true
+    const isDoubtful = outages.length > 0 && (isTimed(value) || isShare(value)) && doubts.includes(value.text)
+    return isDoubtful && (isStory || (isSloWindow(value) && /\d/.test(value.text)))
+  }
+  return roles.flatMap(({ value }) => (isUnplaced(value) ? value.text : []))
+}
+
 /** "/budget 99.9 30d down for an hour and a quarter": a target, a window, and the outage in words. */
 export function budgetOfLine(values: string, clock: Clock): Candidate | undefined {
   const [, target, window, rest = ''] = /^(?:left )?(9\d(?:\.\d+)?%?) (\d+[dw]),? (.+)$/.exec(values) ?? []
@@ -52,15 +64,7 @@ export function budgetOfLine(values: string, clock: Clock): Candidate | undefine
   if (target === undefined || !isWords || unclearTimeIn(rest)) return undefined
   const report = readReport(rest, clock)
   if (asksForMore(rest, report)) return undefined
-  // The options would add up every length of a story, and even take the window for an outage.
-  const isStory = TROUBLE.test(rest) && foreignWords(rest).some((word) => !isCommonWord(word))
-  const isUnplaced = (value: ScannedValue): boolean => {
-    if (value.kind === 'period' || (value.kind === 'length' && Number.isNaN(value.value))) return true
-    const isDoubtful =
-      report.outages.length > 0 && (isTimed(value) || isShare(value)) && report.doubts.includes(value.text)
-    return isDoubtful && (isStory || (isSloWindow(value) && /\d/.test(value.text)))
-  }
-  const unplaced = report.roles.flatMap(({ value }) => (isUnplaced(value) ? value.text : []))
+  const unplaced = unplacedValues(rest, report)
   const raw = defined({ target, window, outages: outagesText(report.outages) })
   if (unplaced[0]) return questionCandidate(unplacedIn(unplaced, report.outages, budgetCall('left', raw)))
   if (periodIn(rest)) return undefined
@@ -71,14 +75,16 @@ export function budgetOfLine(values: string, clock: Clock): Candidate | undefine
   return isClean && !unclearNumberIn(rest) ? budgetOf(report, target, window) : undefined
 }
 
+/** The call of /budget for a report's outages. Undefined if it has none, or leaves any doubt about them. */
 export function budgetOf(
   { outages, doubts, problem, aside, plannedSeconds }: OutageReport,
   target: string,
   window?: string,
 ): Candidate | undefined {
-  if (!outages[0] || doubts[0] || problem || outages.some(({ running, written }) => running && written))
-    return undefined
-  const [planned, counted] = [outages.filter((each) => each.planned), outages.filter((each) => !each.planned)]
+  if (!outages[0] || doubts[0] || problem) return undefined
+  if (outages.some(({ running, written }) => running && written)) return undefined
+  const planned = outages.filter((outage) => outage.planned)
+  const counted = outages.filter((outage) => !outage.planned)
   const raw = defined({
     target,
     window,

@@ -1,10 +1,23 @@
-// Finds the words of a typed line that change a figure though they aren't numbers: "5m per day", "after the first day", "718h up".
+// Finds the words of a typed line that change a figure though they aren't numbers ("5m per day", "after the first day", "718h up"),
+// and asks back if its call has dropped them.
 
+import { isDeepStrictEqual } from 'node:util'
+import type { Call } from '../../../core/call.ts'
+import { type Commands, findSubcommand } from '../../../core/command.ts'
+import type { Candidate } from '../../../core/grammar/candidate.ts'
+import { isLabel } from '../../../core/grammar/typos.ts'
+import { Refusal, unlessRefused } from '../../../lib/refusal.ts'
+import { words } from '../../../lib/search/words.ts'
+import { doubtText } from '../../../values/outage/report.ts'
 import { quantitiesIn } from '../../../values/quantity.ts'
+import { secondsOf } from '../../../values/scan/lengths.ts'
+import { scan } from '../../../values/scan/scan.ts'
 import { wordSet } from '../../../values/scan/words-beside.ts'
 import type { TextRange } from '../../../values/types.ts'
+import { blankOut } from '../../../values/values.ts'
+import { askToIgnore } from './offers.ts'
 
-export interface Qualifier extends TextRange {
+interface Qualifier extends TextRange {
   readonly text: string
 }
 
@@ -49,10 +62,10 @@ export const repetitionsIn = (text: string): Qualifier[] => [
 ]
 
 /** "After the first day", "except weekends" */
-export const limitsIn = (text: string): Qualifier[] => cuedUnitsIn(text, LIMITS.union(EXCEPTS))
+const limitsIn = (text: string): Qualifier[] => cuedUnitsIn(text, LIMITS.union(EXCEPTS))
 
 /** A length that is said not to be downtime. */
-export interface NotDown {
+interface NotDown {
   readonly length: string
   /** With its word, as in "718h up" or "not 47m". */
   readonly text: string
@@ -60,6 +73,7 @@ export interface NotDown {
 
 export const saysTimeUp = ({ text }: NotDown): boolean => tokensIn(text).some((token) => UP.has(token.text))
 
+/** Finds the lengths that are said not to be downtime, as in "718h up" or "not 47m". */
 export function notDownIn(text: string): NotDown[] {
   const tokens = tokensIn(text)
   const quantities = quantitiesIn(text)
@@ -77,4 +91,42 @@ export function notDownIn(text: string): NotDown[] {
     const after = tokens.find((token) => token.from >= to)
     return after && saysUp(after) ? { length, text: text.slice(from, after.to) } : []
   })
+}
+
+interface Reader {
+  readonly commands: Commands
+  /** Reads the same command with other values. */
+  readonly read: (values: string) => Candidate | undefined
+}
+
+const makesSameCall = (values: string, call: Call, read: Reader['read']): boolean =>
+  isDeepStrictEqual(unlessRefused(() => read(values))?.call, call)
+
+/** "43m per month" says nothing new if the window is 30 days. */
+function isWindow({ text }: Qualifier, { raw: { window } }: Call): boolean {
+  const unit = words(text).at(-1) ?? ''
+  return window !== undefined && scan(window)[0]?.value === secondsOf(unit)
+}
+
+/** The first qualifier that the call has dropped, which shows in the line making the same call without it. */
+function droppedIn(values: string, call: Call, { read, commands }: Reader): Qualifier | undefined {
+  const subcommand = findSubcommand(commands, call)
+  const repetitions = repetitionsIn(values).filter(
+    (each) => !isWindow(each, call) && !(subcommand && isLabel(each.text, subcommand)),
+  )
+  const without = (qualifier: Qualifier): string => blankOut(values, [qualifier]).replaceAll(/ +/g, ' ').trim()
+  return [...limitsIn(values), ...repetitions].find((each) => makesSameCall(without(each), call, read))
+}
+
+/** The question back, if the call has no place for such words. */
+export function askAboutQualifiers(values: string, call: Call, reader: Reader): Refusal | undefined {
+  const downtime = (call.raw.outages ?? call.raw.downtime)?.split(';') ?? []
+  const notDown = notDownIn(values).find(({ length }) => downtime.includes(length))
+  if (notDown) {
+    const question = `${doubtText([notDown.text])} How long was it down, and in what period?`
+    const example = findSubcommand(reader.commands, call)?.example
+    return new Refusal('mixed', question, example)
+  }
+  const dropped = droppedIn(values, call, reader)
+  return dropped && askToIgnore(dropped.text, call)
 }

@@ -1,26 +1,26 @@
 // Reads a typed line of /budget, /availability or /calc. Their options know their values by their order and a few labels, so the line is
 // checked afterwards: if its words could give the values other parts, it's refused.
+// "/budget 99.9 30d 47m" becomes a call, while "/budget 99.9 9720 of 10000" gets the question whether those succeeded or failed.
 
-import { type Call, withArguments } from '../../../core/call.ts'
+import { availabilityCall, type Call, withArguments } from '../../../core/call.ts'
 import { type Commands, findSubcommand, type Grammar, type Subcommand } from '../../../core/command.ts'
 import type { Candidate } from '../../../core/grammar/candidate.ts'
 import { type Line, readLine } from '../../../core/grammar/command-line.ts'
 import { missingOf } from '../../../core/grammar/take-values.ts'
-import { Refusal } from '../../../lib/refusal.ts'
+import { toNumber } from '../../../lib/math/rational.ts'
+import { ITS_LINE, quoted, Refusal } from '../../../lib/refusal.ts'
+import { isStop, words } from '../../../lib/search/words.ts'
 import { UNSAID } from '../../../values/kind.ts'
 import { quantitiesIn } from '../../../values/quantity.ts'
+import { scan } from '../../../values/scan/scan.ts'
 import type { Clock } from '../../../values/types.ts'
-import { bareComparisonIn } from './comparison.ts'
-import { withCounts } from './counts.ts'
-import { askAboutQualifiers } from './dropped-qualifiers.ts'
-import { type CalculationLine, calculationIn, type SpelledLine, spelledOut } from './line.ts'
+import { blankOut, targetsIn, typedTarget } from '../../../values/values.ts'
+import { DAY_SECONDS } from '../replies/window.ts'
+import { type CalculationLine, calculationIn, IS_SENTENCE, type SpelledLine, spelledOut } from './line.ts'
 import { askAboutMaintenance, askWhichLengthCounts, withPlannedPartOff } from './maintenance.ts'
-import { offer } from './offers.ts'
+import { dropsPeriod, offer, overOwnPeriod } from './offers.ts'
 import { budgetOfLine } from './outage-words.ts'
-import { dropsPeriod, overOwnPeriod } from './period.ts'
-import { IS_SENTENCE } from './plain-words.ts'
-import { notDownIn, saysTimeUp } from './qualifiers.ts'
-import { askIfUp, asTimeUp } from './time-up.ts'
+import { askAboutQualifiers, notDownIn, saysTimeUp } from './qualifiers.ts'
 import { askAboutWords } from './unsure-order.ts'
 
 interface Reading extends Candidate {
@@ -52,6 +52,7 @@ export function readCalculation(text: string, clock: Clock, grammar: Grammar): C
 const readUnlessSentence = (text: string, commands: Commands, prefix: string): Line | undefined =>
   IS_SENTENCE.test(text) ? undefined : readLine(text, commands, prefix)
 
+/** Reads a line's values into a call. A doubt about its words is returned with it, since the caller may have a better question. */
 function readValues(typed: CalculationLine, clock: Clock, commands: Commands): Reading | undefined {
   const budget = typed.hasSlash && typed.command.name === 'budget' && budgetOfLine(typed.values, clock)
   if (budget) return budget
@@ -101,10 +102,87 @@ const WHO_OR_WHY = /^(?:who|whose|why)\b/i
 
 /** The target of "who owns the 99.9 SLO" would fit a subcommand. */
 function refuseWhoOrWhy({ values, hasSlash }: SpelledLine): void {
-  if (hasSlash && WHO_OR_WHY.test(values) && quantitiesIn(values).length === 1 && /9\d/.test(values))
-    throw new Refusal(
-      'not-understood',
-      "I can work out numbers, but I can't tell you who or why.",
-      '/budget 99.9 30d 47m',
-    )
+  if (!hasSlash || !WHO_OR_WHY.test(values)) return
+  const hasOnlyTarget = quantitiesIn(values).length === 1 && /9\d/.test(values)
+  const message = "I can work out numbers, but I can't tell you who or why."
+  if (hasOnlyTarget) throw new Refusal('not-understood', message, '/budget 99.9 30d 47m')
+}
+
+const COMPARING_WORDS = ['compare', 'vs', 'versus']
+
+/** The call that shows two targets side by side, if a text has no other value but a window. */
+function comparisonIn(text: string): Call | undefined {
+  const targets = targetsIn(`SLO ${text}`)
+  const others = scan(text).filter((value) => !targets.some((each) => each.text === value.text))
+  if (targets.length !== 2 || others.length > 1) return undefined
+  const [target, versus] = targets.map(typedTarget)
+  const [window] = others
+  const isWindow = !window || window.kind === 'period' || (window.kind === 'length' && window.value >= DAY_SECONDS)
+  return isWindow ? availabilityCall('compare', { target, versus, window: window?.text }) : undefined
+}
+
+/** The comparison of a line such as "99.9 vs 99.95", if it says nothing else. "99.85 vs an SLO of 99.9" says what was reached. */
+function bareComparisonIn(values: string): Call | undefined {
+  if (!words(values).some((word) => COMPARING_WORDS.includes(word))) return undefined
+  const lineWords = words(blankOut(values, scan(values)))
+  return lineWords.every((word) => COMPARING_WORDS.includes(word) || isStop(word)) ? comparisonIn(values) : undefined
+}
+
+const COUNTED_IN = /^[\d.,]+%? (\d+h) (\d+\/\d{3,})$/
+const FAILED = /fail|err|bad|5xx|down|lost|drop|time[ds]? ?out/i
+const SUCCEEDED = /\d[km]? (?:requests |were |are )*(?:good|ok|succeeded|successful|passed)\b(?!\?)/i
+
+/** In "95 6h 40/900", the requests are counted in that window, and are no share of an outage. */
+function withCountedWindow(call: Call, values: string): Call {
+  const [, window, outages] = COUNTED_IN.exec(values) ?? []
+  return window && outages && call.form === 'left' ? withArguments(call, { window, outages }) : call
+}
+
+/**
+ * The call with a count of failures: "280 of 10000" is one, but "9720 of 10000" hardly is.
+ * Throws a Refusal that offers both readings if the count could be of good or of failed events.
+ */
+function withCounts(call: Call, values: string): Call {
+  const asFailed = withCountedWindow(call, values)
+  const option = asFailed.raw.errors === undefined ? 'outages' : 'errors'
+  const quantities = quantitiesIn(asFailed.raw[option] ?? '')
+  const [count] = quantities
+  if (count?.kind !== 'of' || quantities.length > 1) return asFailed
+  const { part, whole } = count
+  if (FAILED.test(values) || part.n > whole.n) return asFailed
+
+  const asGood = withArguments(asFailed, { [option]: `${whole.n - part.n} of ${whole.n}` })
+  const share = toNumber(part) / toNumber(whole)
+  const asksAvailability = call.form === 'observed'
+  const isGood = SUCCEEDED.test(values) || (asksAvailability && share >= 0.9)
+  if (share > 0 && isGood) return asGood
+  const mayBeGood = share > (asksAvailability ? 0.5 : 0.9)
+  if (!mayBeGood) return asFailed
+  throw new Refusal('which', `Did ${quoted(count.text)} succeed or fail?`, ITS_LINE).offering([
+    { label: 'They succeeded', call: asGood },
+    { label: 'They failed', call: asFailed },
+  ])
+}
+
+/** NaN unless the text is one length and nothing else. */
+function secondsOfLength(text = ''): number {
+  const [first] = scan(text)
+  return first?.kind === 'length' && first.text === text ? first.value : Number.NaN
+}
+
+/** The same call with its one outage as the time up, if that fills over half of the window, as in "available 718h in 30d". */
+function asTimeUp({ command, form, raw: { outages, ...others } }: Call): Call | undefined {
+  if (command !== 'availability' || form !== 'observed') return undefined
+  const fillsMost = secondsOfLength(outages) > secondsOfLength(others.window) / 2
+  return fillsMost ? availabilityCall('observed', { ...others, up: outages }) : undefined
+}
+
+/** An unknown word, as in "healthy 718h in 30d", may well say that it was up. */
+function askIfUp({ call, unread = [] }: Candidate, timeUp: Call): Refusal | undefined {
+  if (unread.length === 0) return undefined
+  const choices = [
+    { label: 'Up', call: timeUp },
+    { label: 'Down', call },
+  ]
+  return new Refusal('which', `Was it up or down for ${timeUp.raw.up}?`, ITS_LINE).offering(choices, { call: timeUp })
 }

@@ -5,14 +5,15 @@ import { type Commands, findSubcommand } from '../../../core/command.ts'
 import { type Line, writeLine } from '../../../core/grammar/command-line.ts'
 import { withoutQuantities } from '../../../core/grammar/take-values.ts'
 import { saysWhatValueIs } from '../../../core/grammar/typos.ts'
-import { ITS_LINE, quoted, Refusal } from '../../../lib/refusal.ts'
+import { ITS_LINE, Refusal } from '../../../lib/refusal.ts'
 import { isStop, terms, words } from '../../../lib/search/words.ts'
 import { hasOwnSpelling } from '../../../values/outage/quantities.ts'
 import { doubtText } from '../../../values/outage/report.ts'
 import { quantitiesIn } from '../../../values/quantity.ts'
 import { scan } from '../../../values/scan/scan.ts'
+import { DAY_SECONDS } from '../replies/window.ts'
 import type { SpelledLine } from './line.ts'
-import { offerLine, UNSURE } from './offers.ts'
+import { askToIgnore, offerLine, UNSURE } from './offers.ts'
 import { asksForMore } from './outage-words.ts'
 
 /** The question back, or undefined if the order of the values can be trusted. */
@@ -34,11 +35,12 @@ function askAboutLooseWords({ call, unread }: Line, line: SpelledLine, commands:
   if (!subcommand || (line.isCalculator && line.named !== undefined) || values < 2) return undefined
   const loose = wordsBeside(call, line).filter((word) => !saysWhatValueIs(word, subcommand))
   const unknown = [...new Set(loose.filter((word) => !isStop(word))), ...unread.filter(isBareNumber)]
-  const isList = call.form === 'compose' ? isListOfParts(loose, values) : isListOfValues(loose, unknown, values)
+  const isSystem = call.form === 'compose'
+  const isList = isSystem ? isListOfParts(loose, values) : isListOfValues(loose, unknown, values)
   if (isList) return undefined
   const question = unknown.length > 0 ? `${doubtText(unknown)} Which numbers should I use?` : UNSURE
   // A system's own line would have the same words again.
-  const example = call.form === 'compose' ? subcommand.example : ITS_LINE
+  const example = isSystem ? subcommand.example : ITS_LINE
   return new Refusal('which', question, example).offering([{ label: writeLine(call, commands), call }], { call })
 }
 
@@ -61,33 +63,33 @@ function wordsBeside({ form, raw }: Call, { values, named }: SpelledLine): strin
   const plain = (text: string): string[] => text.toLowerCase().match(PLAIN_WORD) ?? []
   const { system, ...others } = raw
   if (system && (named || /[|>(]/.test(system))) return []
-  const said = plain(system ? withoutQuantities(values) : values)
+  const lineWords = plain(system ? withoutQuantities(values) : values)
   for (const word of plain([form, ...Object.values(others)].join(' '))) {
-    const at = said.indexOf(word)
-    if (at >= 0) said.splice(at, 1)
+    const at = lineWords.indexOf(word)
+    if (at >= 0) lineWords.splice(at, 1)
   }
-  return said
+  return lineWords
 }
 
 /** "5 services at 99.9" says how good they are, and "99.9 with 5 services" asks for it. */
 const EACH_AT = /\d \p{L}+,? (?:at |of |each )*9\d|9\d[\d.]*%? each\b|\beach[ =]9\d/iu
-const DAY_SECONDS = 86_400
+
 const BEFORE_WINDOW = ['in', 'over', 'per', 'for', 'window']
 
 const secondsIn = (text = ''): number => scan(text).find(({ kind }) => kind === 'length')?.value ?? Infinity
 
 /** Whether a value hardly fits its option, and the line has a word that may say what else it is. */
 function hasUnlikelyValue({ form, raw }: Call, { values, named }: SpelledLine): boolean {
-  const said = words(withoutQuantities(values)).filter((word) => word !== named && word !== 'target')
+  const lineWords = words(withoutQuantities(values)).filter((word) => word !== named && word !== 'target')
   if (form === 'dependencies') return named === undefined && EACH_AT.test(values)
   // The length of "burn 99.9 22m down" is hardly a window.
   if (['burn', 'alerts', 'table'].includes(form)) {
     const isShort = !raw.errors && /^\d/.test(raw.window ?? '') && secondsIn(raw.window) < DAY_SECONDS
-    return isShort && said.some((word) => !BEFORE_WINDOW.includes(word))
+    return isShort && lineWords.some((word) => !BEFORE_WINDOW.includes(word))
   }
   // "current=99.94" and "under 250 ms" are hardly outages.
   const isOddOutage = /^9\d\.\d+$/.test(raw.outages ?? '') || secondsIn(raw.outages) < 1
-  return isOddOutage && !said.every(isStop)
+  return isOddOutage && !lineWords.every(isStop)
 }
 
 /** "/calc gossip 7": the numbers fit some calculator, but the words aren't its own. One number fits nearly any. */
@@ -106,7 +108,5 @@ function askAboutWordBetween({ call, unread }: Line, values: string): Refusal | 
   const lengths = quantitiesIn(values).filter(({ kind }) => kind === 'duration')
   const gaps = lengths.slice(1).map(({ from }, at) => values.slice(lengths[at]?.to, from).trim())
   const word = gaps.find((gap) => unread.includes(gap))
-  if (word === undefined) return undefined
-  const question = `${doubtText([word])} Which numbers should I use?`
-  return new Refusal('which', question, ITS_LINE).offering([{ label: `Ignore ${quoted(word)}`, call }], { call })
+  return word === undefined ? undefined : askToIgnore(word, call, ITS_LINE)
 }

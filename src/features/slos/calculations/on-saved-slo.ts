@@ -6,7 +6,7 @@ import { type Candidate, orQuestionBack } from '../../../core/grammar/candidate.
 import { unlessRefused } from '../../../lib/refusal.ts'
 import type { SloRow } from '../../../store/schema.ts'
 import { outagesOrFailed } from '../../budgets/downtime.ts'
-import { canUseRecord } from '../../budgets/from-record.ts'
+import { canUseRecord } from '../../budgets/missing-values.ts'
 import { calculationOn, type SavedSlos } from './from-record.ts'
 
 export interface Saved extends SavedSlos {

@@ -3,7 +3,7 @@
 import { homeCall, withArguments } from '../../../core/call.ts'
 import type { ReaderContext } from '../../../core/context.ts'
 import type { Candidate } from '../../../core/grammar/candidate.ts'
-import { askForWindow, restsOnWindow } from '../../../features/budgets/typed/period.ts'
+import { askForWindow, restsOnWindow } from '../../../features/budgets/typed/offers.ts'
 import { phaseOf } from '../../../features/record/phases.ts'
 import { lengthOf, openSpellOf } from '../../../features/record/size.ts'
 import { type BusinessHours, businessHoursIn, isBareRange } from '../../../features/slos/hours/business-hours.ts'

@@ -1,7 +1,7 @@
 // Finds a condition that a saved SLO's figure can't take, such as "during business hours".
 
 import type { Message } from '../../../core/message.ts'
-import { LEAVES_OUT } from '../../../features/budgets/typed/plain-words.ts'
+import { LEAVES_OUT } from '../../../features/budgets/typed/line.ts'
 import { words } from '../../../lib/search/words.ts'
 import { PLANNED } from '../../../values/outage/planned.ts'
 import { TROUBLE } from '../../../values/outage/roles.ts'

@@ -2,7 +2,7 @@
 
 import type { Raw } from '../../../core/call.ts'
 import type { Message } from '../../../core/message.ts'
-import type { SystemPart } from '../../../features/budgets/math/availability.ts'
+import type { SystemPart } from '../../../features/budgets/math/system.ts'
 import { leavesOf } from '../../../features/budgets/math/system-edits.ts'
 import { hasAnyOf, words } from '../../../lib/search/words.ts'
 import type { Clock } from '../../../values/types.ts'

@@ -1,6 +1,6 @@
 // Takes apart what a clause asks of a system: the parts that it points at, a figure, a count, and the words for a kind of change.
 
-import type { Leaf, SystemPart } from '../../../features/budgets/math/availability.ts'
+import type { Leaf, SystemPart } from '../../../features/budgets/math/system.ts'
 import { leavesOf } from '../../../features/budgets/math/system-edits.ts'
 import { hasAnyOf, words } from '../../../lib/search/words.ts'
 import type { ScannedValue } from '../../../values/types.ts'

@@ -1,6 +1,6 @@
 // Makes the change that a clause asks of a system, and says it in words. If the clause fits several changes, it returns each.
 
-import type { Leaf, SystemPart } from '../../../features/budgets/math/availability.ts'
+import type { Leaf, SystemPart } from '../../../features/budgets/math/system.ts'
 import {
   copiesOf,
   hasSpare,

@@ -3,7 +3,7 @@
 
 import { type Candidate, WHICH_ONE } from '../../../core/grammar/candidate.ts'
 import type { Facts } from '../../../core/question.ts'
-import { LEAVES_OUT } from '../../../features/budgets/typed/plain-words.ts'
+import { LEAVES_OUT } from '../../../features/budgets/typed/line.ts'
 import { ITS_LINE, quoted, Refusal } from '../../../lib/refusal.ts'
 import { windowSeconds } from '../../../values/calendar-names.ts'
 import type { Rule } from '../intent.ts'

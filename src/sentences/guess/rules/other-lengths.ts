@@ -1,6 +1,6 @@
 // Lengths that aren't an outage's, though a sum would take them for one: a difference, an amount of data, or a minimum for outages.
 
-import { LEAVES_OUT } from '../../../features/budgets/typed/plain-words.ts'
+import { LEAVES_OUT } from '../../../features/budgets/typed/line.ts'
 import { ITS_LINE, quoted, Refusal } from '../../../lib/refusal.ts'
 import { words } from '../../../lib/search/words.ts'
 import { AMOUNT_LOST, TROUBLE, UNKNOWN_DIFFERENCE } from '../../../values/outage/roles.ts'

@@ -3,7 +3,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { type Call, withArguments } from '../../../core/call.ts'
 import type { Candidate } from '../../../core/grammar/candidate.ts'
-import { askForWindow, restsOnWindow } from '../../../features/budgets/typed/period.ts'
+import { askForWindow, restsOnWindow } from '../../../features/budgets/typed/offers.ts'
 import { aboutText } from '../../../lib/format/numbers.ts'
 import { fromNumber } from '../../../lib/math/rational.ts'
 import { ITS_LINE, quoted, Refusal } from '../../../lib/refusal.ts'

@@ -4,12 +4,14 @@
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
+  bounds,
+  type Contribution,
   commonCause,
+  contributions,
   fold,
   type SystemPart,
   unavailability,
-} from '../../../../src/features/budgets/math/availability.ts'
-import { bounds, type Contribution, contributions } from '../../../../src/features/budgets/math/system.ts'
+} from '../../../../src/features/budgets/math/system.ts'
 import {
   add,
   compare,

@@ -1,4 +1,4 @@
-// Asks for a value that a typed command may leave out, but that a question in words needs.
+// Deals with a value that a calculation lacks: a question in words asks back for it, and a saved SLO may supply it.
 
 import type { Call } from '../../core/call.ts'
 import type { Question } from '../../core/question.ts'
@@ -9,7 +9,10 @@ import { Refusal } from '../../lib/refusal.ts'
 
 export const LENGTHS = ['5m', '30m', '1h']
 
-/** @param inThread an answer can follow, so example tiers needn't stand in for those of the contract */
+/**
+ * Asks for a value that a typed command may leave out, but that a question in words needs.
+ * @param inThread an answer can follow, so example tiers needn't stand in for those of the contract
+ */
 export function askAwaited({ awaits, facts }: Question, call: Call, inThread: boolean): Refusal | undefined {
   const { command, form, raw } = call
   if (awaits === 'outages' && command === 'budget' && raw.target !== undefined) {
@@ -37,4 +40,11 @@ export function askAwaited({ awaits, facts }: Question, call: Call, inThread: bo
 export function withAwaitedAsked(request: CallRequest, { question }: Thread): CallRequest {
   const ask = question && !request.call.raw.outages && askAwaited(question, request.call, true)
   return ask ? { ...request, ask } : request
+}
+
+/** Whether a calculation lacks something that a saved SLO has. */
+export function canUseRecord({ command, form, raw }: Call): boolean {
+  if (form === 'sla-credit') return !raw.downtime && !raw.availability
+  if (form === 'repair') return Object.keys(raw).length === 0
+  return command === 'budget' || form === 'table'
 }
