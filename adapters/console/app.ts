@@ -1,10 +1,14 @@
-// The console: a prompt with history, completion and buttons by number.
+// The console adapter: Nines in a terminal. This file is its prompt, with history, completion, and buttons by number.
+//
+//   nines> /concept cap
+//
+// ask.ts answers one question from the command line, and json-lines.ts answers scripts, for which history.ts stands in for a platform.
 
 import { createInterface } from 'node:readline'
 import { Readable } from 'node:stream'
 import type { Bot } from '../../src/core/bot.ts'
 import { asCall } from '../../src/core/call.ts'
-import { findCommand } from '../../src/core/command.ts'
+import { type Command, findCommand } from '../../src/core/command.ts'
 import type { Input } from '../../src/core/input.ts'
 import type { Outcome } from '../../src/core/outcome.ts'
 import { CARD_KEY, PROMPT_THREAD } from '../../src/core/platform/adapter.ts'
@@ -19,23 +23,17 @@ import {
   START_FORM,
   text as textBlock,
 } from '../../src/core/reply.ts'
-import { promptFor, typedValue } from './forms.ts'
+import { hasMention } from '../../src/lib/format/mentions.ts'
 import { operator, typedInput } from './receive.ts'
-import { render, type Terminal } from './render.ts'
-import { saveGraphs } from './save.ts'
+import { render, saveGraphs, terminalOf } from './render.ts'
 import type { Outbox } from './send.ts'
-
-export const terminalOf = (out: NodeJS.WriteStream): Terminal => ({
-  colour: out.isTTY === true && out.hasColors(),
-  width: Math.min(100, out.isTTY === true ? out.columns || 100 : 100),
-  isScreen: out.isTTY === true,
-})
 
 /** Silence suits a chat, but at a prompt it looks like a fault. */
 const NO_ANSWER = 'I have no answer to that. Type "help" to see what I can do.'
 
-/** Asks the terminal to mark where a paste starts and ends, and to stop that. */
-const [MARK_PASTES, STOP_MARKING] = ['\u001b[?2004h', '\u001b[?2004l']
+// These ask the terminal to mark where a paste starts and ends, and to stop that.
+const MARK_PASTES = '\u001b[?2004h'
+const STOP_MARKING = '\u001b[?2004l'
 
 const KEYS = 'Type a number to press a button, or /new for a new conversation. Tab completes, and exit or Ctrl-D quits.'
 const LEAVING = ['exit', 'quit', '/exit', '/quit']
@@ -61,21 +59,45 @@ export async function runPrompt(
   outbox: Outbox,
   greeting = input.isTTY ? usualGreeting(bot) : [],
 ): Promise<number> {
-  const terminal = terminalOf(output)
-  const prompt = terminal.colour ? '\u001b[1mnines>\u001b[0m ' : 'nines> '
-  /** The buttons that were shown last: a number presses one of them. */
-  let shownButtons: readonly Button[] = []
+  const reader = createLineReader(input, output, (line) => complete(bot, line))
+  const chat = createChat(bot, reader, output, outbox)
+  const prompt = terminalOf(output).colour ? '\u001b[1mnines>\u001b[0m ' : 'nines> '
+  if (greeting.length > 0) chat.say([...greeting, textBlock(KEYS)])
+  let isAnswering = false
+  outbox.onPost(() => {
+    if (!isAnswering && chat.showPosts()) reader.prompt(prompt)
+  })
+  for (;;) {
+    reader.prompt(prompt)
+    const line = (await reader.next())?.trim()
+    if (line === undefined) return reader.count()
+    if (LEAVING.includes(line.toLowerCase())) {
+      reader.close()
+      return reader.count()
+    }
+    isAnswering = true
+    if (line !== '') await chat.answerLine(line)
+    isAnswering = false
+  }
+}
+
+/** Reads what is typed, a line at a time. The line breaks of a paste don't send anything, so a timeline is one message. */
+function createLineReader(
+  input: NodeJS.ReadStream,
+  output: NodeJS.WriteStream,
+  completer: (line: string) => Completion,
+) {
+  const isInteractive = input.isTTY === true
   const readline = createInterface({
     input,
     output,
-    terminal: input.isTTY === true && output.isTTY === true,
+    terminal: isInteractive && output.isTTY === true,
     historySize: 200,
     removeHistoryDuplicates: true,
-    completer: (line: string) => complete(bot, line),
+    completer,
   })
   const messages = new Readable({ objectMode: true, read() {} })
   const lines = messages[Symbol.asyncIterator]()
-  // The line breaks of a paste don't send anything, so a timeline is one message.
   let isPasting = false
   const gathered: string[] = []
   input.on('keypress', (_, key?: { name?: string }) => {
@@ -85,67 +107,88 @@ export async function runPrompt(
     gathered.push(line)
     if (!isPasting) messages.push(gathered.splice(0).join('\n'))
   })
-  let ended = false
+  let hasEnded = false
   readline.once('close', () => {
-    ended = true
+    hasEnded = true
     messages.push(null)
     if (readline.terminal) output.write(STOP_MARKING)
   })
   let count = 0
-  /** The input may have ended while its last lines are still being answered. Then nobody is there to be prompted. */
-  const promptWith = (text: string): void => {
-    if (ended || input.isTTY !== true) return
-    // At every prompt, because the shell turns it off after Ctrl-Z.
-    if (readline.terminal) output.write(MARK_PASTES)
-    readline.setPrompt(text)
-    readline.prompt()
+
+  return {
+    isInteractive,
+    count: () => count,
+    close: () => readline.close(),
+    prompt(text: string): void {
+      // The input may have ended while its last lines are still being answered. Then nobody is there to be prompted.
+      if (hasEnded || !isInteractive) return
+      // At every prompt, because the shell turns it off after Ctrl-Z.
+      if (readline.terminal) output.write(MARK_PASTES)
+      readline.setPrompt(text)
+      readline.prompt()
+    },
+    /** Undefined once the input has ended. */
+    async next(): Promise<string | undefined> {
+      const { value, done } = await lines.next()
+      if (done) return undefined
+      count++
+      return value
+    },
   }
-  const readLine = async (): Promise<string | undefined> => {
-    const { value, done } = await lines.next()
-    if (done) return undefined
-    count++
-    return value
-  }
-  const show = (reply: Reply): void => {
+}
+
+/** The operator's conversation with the bot: sends lines, shows replies and posts, and fills in forms by prompts. */
+function createChat(bot: Bot, reader: ReturnType<typeof createLineReader>, output: NodeJS.WriteStream, outbox: Outbox) {
+  const terminal = terminalOf(output)
+  const { isInteractive } = reader
+  /** The buttons that were shown last: a number presses one of them. */
+  let shownButtons: readonly Button[] = []
+
+  function show(reply: Reply): void {
     const { text, buttons } = render(reply, terminal)
     shownButtons = buttons
     output.write(`\n${text}\n\n`)
   }
   const say = (blocks: readonly Block[]): void => show({ blocks, answer: { type: 'help' } })
-  const showPosts = (): boolean => {
+
+  /** Returns whether there were any. */
+  function showPosts(): boolean {
     // A card would take the numbers of a question's buttons while somebody is answering it. It's shown on request.
     const posts = outbox.take().posts.filter(({ key }) => !key.startsWith(CARD_KEY))
     for (const { reply } of posts) show(reply)
     return posts.length > 0
   }
-  const send = (said: Input): Promise<Outcome> =>
-    bot.answer(said, { ...operator(Temporal.Now.instant()), conversation: { id: PROMPT_THREAD } })
+
+  const send = (input: Input): Promise<Outcome> =>
+    bot.answer(input, { ...operator(Temporal.Now.instant()), conversation: { id: PROMPT_THREAD } })
+  const answer = async (input: Input): Promise<void> => showAnswer((await send(input)).reply, 'press' in input)
   const showCard = (): Promise<void> => answer({ say: 'show the review' })
-  const answer = async (said: Input, outcome?: Outcome): Promise<void> => {
-    const { reply } = outcome ?? (await send(said))
+
+  async function showAnswer(reply: Reply, isAfterPress: boolean): Promise<void> {
     const form = formOf(reply)
     // A chat can only open a form after a press. Here, a reply that is nothing but a form opens at once.
-    const opensAtOnce = form && input.isTTY && reply.blocks.length === 1
+    const opensAtOnce = form && isInteractive && reply.blocks.length === 1
     if (opensAtOnce) say([textBlock(form.about, ' Enter skips a field.')])
-    else if (input.isTTY && reply.answer.type === 'quiet') say([textBlock(NO_ANSWER)])
+    else if (isInteractive && reply.answer.type === 'quiet') say([textBlock(NO_ANSWER)])
     else show(await saveGraphs(reply))
-    if (form && (opensAtOnce || 'press' in said)) await fillIn(form)
+    if (form && (opensAtOnce || isAfterPress)) await fillIn(form)
     // A chat posts a review's card by itself and edits it, which a terminal can't. So it's shown when a review is opened.
     if (Reflect.get(reply.answer, 'part') === 'start') await showCard()
     showPosts()
   }
-  /** Undefined if the form is given up. */
-  const askFor = async (field: Field): Promise<string | undefined> => {
-    const [above, asked] = promptFor(field)
-    output.write(above)
-    promptWith(asked)
-    const typed = await readLine()
+
+  /** Resolves to what was typed for a field, or to undefined if the form is given up. */
+  async function askFor(field: Field): Promise<string | undefined> {
+    output.write(textAbove(field))
+    reader.prompt(promptFor(field))
+    const typed = await reader.next()
     // Whoever has asked to start a review may paste its timeline next.
     if (field.long || !typed?.trim().includes('\n')) return typed
     await answer({ say: typed })
     return undefined
   }
-  const fillIn = async (form: BlockOf<'form'>): Promise<void> => {
+
+  async function fillIn(form: BlockOf<'form'>): Promise<void> {
     const values: Record<string, string> = {}
     for (const field of form.fields) {
       const typed = await askFor(field)
@@ -154,64 +197,86 @@ export async function runPrompt(
     }
     if (Object.values(values).some((value) => value.trim() !== '')) await submit(form, values)
   }
-  const submit = async (form: BlockOf<'form'>, values: Record<string, string>): Promise<void> => {
-    const filled = { fill: form.submit, values }
-    const outcome = await send(filled)
-    const { wrong } = outcome
+
+  /** Sends a form, and asks again for a field that the bot refuses. */
+  async function submit(form: BlockOf<'form'>, values: Record<string, string>): Promise<void> {
+    const { reply, wrong } = await send({ fill: form.submit, values })
     // A script's next line isn't meant for the field.
-    const field = input.isTTY && form.fields.find(({ name }) => name === wrong?.field)
+    const field = isInteractive && form.fields.find(({ name }) => name === wrong?.field)
     if (!wrong || !field) {
-      await answer(filled, outcome)
-      if (form.title === START_FORM && outcome.reply.answer.type !== 'refusal') await showCard()
+      await showAnswer(reply, false)
+      if (form.title === START_FORM && reply.answer.type !== 'refusal') await showCard()
       return
     }
     say([textBlock(wrong.message, ' Enter cancels.')])
     const typed = await askFor({ ...field, value: '' })
     if (typed?.trim()) await submit(form, { ...values, [field.name]: typedValue(field, typed) })
   }
-  if (greeting.length > 0) say([...greeting, textBlock(KEYS)])
-  let busy = false
-  outbox.onPost(() => {
-    if (!busy && showPosts()) promptWith(prompt)
-  })
-  for (;;) {
-    promptWith(prompt)
-    const line = await readLine()
-    if (line === undefined) return count
-    const text = line.trim()
-    if (LEAVING.includes(text.toLowerCase())) {
-      readline.close()
-      return count
-    }
-    const button = /^\d{1,2}$/.test(text) ? shownButtons[Number(text) - 1] : undefined
-    busy = true
-    if (text !== '') await answer(button ? { press: button.token, on: 'private' } : typedInput(text))
-    busy = false
+
+  function answerLine(line: string): Promise<void> {
+    const button = /^\d{1,2}$/.test(line) ? shownButtons[Number(line) - 1] : undefined
+    return answer(button ? { press: button.token, on: 'private' } : typedInput(line))
   }
+
+  return { say, showPosts, answerLine }
 }
 
-/** Completes the name of a command or subcommand, or the value of the option that takes the rest of the line. */
-function complete(bot: Bot, line: string): [string[], string] {
+const isLong = (value: string): boolean => value.includes('\n') || value.length > 60
+
+/** What is printed above a field's prompt: its numbered options, or a value that's too long for the prompt. */
+function textAbove({ value = '', options = [] }: Field): string {
+  if (options.length === 0) return isLong(value) ? `${value}\n` : ''
+  return options.map(({ label, about }, at) => `  ${at + 1}. ${label}${about ? ` (${about})` : ''}\n`).join('')
+}
+
+/** Such as "Title [Checkout was down]: ", with what the field holds in brackets. */
+function promptFor(field: Field): string {
+  const label = field.picks === 'ticks' ? `${field.label}, by number` : field.label
+  const current = describeValue(field)
+  if (current) return `${label} [${current}]: `
+  return field.placeholder ? `${label} (such as ${field.placeholder}): ` : `${label}: `
+}
+
+function describeValue({ value = '', options = [] }: Field): string {
+  if (options.length === 0) return isLong(value) || hasMention(value) ? 'Enter keeps it' : value
+  return options.flatMap((option, at) => (value.split(';').includes(option.value) ? at + 1 : [])).join(' ')
+}
+
+/** The value that a typed line gives a field. Enter keeps what it holds, "-" empties it, and "1 3" picks two options. */
+function typedValue({ value = '', options }: Field, typed: string): string {
+  const line = typed.trim()
+  if (line === '') return value
+  if (line === '-') return ''
+  if (!options || !/^[\d, ]+$/.test(line)) return line
+  return (line.match(/\d+/g) ?? []).map((number) => options[Number(number) - 1]?.value ?? number).join(';')
+}
+
+/** The candidates, and the text that one of them would replace. */
+type Completion = [string[], string]
+
+/** Completes the name of a command, or what follows it. A line without a command is completed as a term. */
+function complete(bot: Bot, line: string): Completion {
   const [, slash = '', first = '', rest] = /^(\/?)(\S*)(?:\s+([\s\S]*))?$/.exec(line) ?? []
   const command = bot.commands.find(({ name }) => bot.typed(`/${name}`) === `/${first}`)
-  if (rest === undefined || !command) {
-    const names = bot.commands.map(({ name }) => bot.typed(`/${name}`)).filter((name) => name.startsWith(`/${first}`))
-    if (slash !== '' || names.length > 0) return [names.map((name) => `${name} `), line]
-  }
-  const asker = operator(Temporal.Now.instant())
-  const called = command ?? findCommand(bot.commands, 'concept')
-  const typed = command ? (rest ?? '') : line
-  if (!called) return [[], line]
-  const [, word = '', after] = /^(\S*)(?:\s+([\s\S]*))?$/.exec(typed) ?? []
-  const form = Object.hasOwn(called.subcommands, word) ? word : called.usual
-  const subcommands = Object.keys(called.subcommands).filter(
-    (name) => name !== called.usual && !called.subcommands[name]?.hidden && name.startsWith(typed) && typed !== name,
+  if (command && rest !== undefined) return completeWithin(bot, command, rest)
+  const names = bot.commands.map(({ name }) => bot.typed(`/${name}`)).filter((name) => name.startsWith(`/${first}`))
+  if (slash !== '' || names.length > 0) return [names.map((name) => `${name} `), line]
+  const concept = findCommand(bot.commands, 'concept')
+  return concept ? completeWithin(bot, concept, line) : [[], line]
+}
+
+/** Completes the name of a subcommand, or the value of the option that takes the rest of the line. */
+function completeWithin(bot: Bot, { name: command, subcommands, usual }: Command, typed: string): Completion {
+  const [, word = '', afterWord = ''] = /^(\S*)(?:\s+([\s\S]*))?$/.exec(typed) ?? []
+  const hasSubcommand = Object.hasOwn(subcommands, word)
+  const form = hasSubcommand ? word : usual
+  const value = hasSubcommand ? afterWord : typed
+  const names = Object.keys(subcommands).filter(
+    (name) => name !== usual && !subcommands[name]?.hidden && name.startsWith(typed) && typed !== name,
   )
-  const value = Object.hasOwn(called.subcommands, word) ? (after ?? '') : typed
-  const option = Object.entries(called.subcommands[form]?.options ?? {}).find(([, { kind }]) => kind.rest)?.[0]
-  const values =
-    option === undefined
-      ? []
-      : bot.suggest(asCall({ command: called.name, form, raw: {} }), option, value, asker).map((each) => each.value)
-  return [[...subcommands, ...values], value]
+  const [option] = Object.entries(subcommands[form]?.options ?? {}).find(([, { kind }]) => kind.rest) ?? []
+  if (option === undefined) return [names, value]
+  const call = asCall({ command, form, raw: {} })
+  const suggestions = bot.suggest(call, option, value, operator(Temporal.Now.instant()))
+  return [[...names, ...suggestions.map((suggestion) => suggestion.value)], value]
 }

@@ -5,11 +5,10 @@ import { basename } from 'node:path'
 import type { Bot } from '../../src/core/bot.ts'
 import { readStream, type SentFile, whyUnreadable } from '../../src/core/platform/download.ts'
 import { isUndo } from '../../src/core/replies/layout.ts'
+import type { Button, Reply } from '../../src/core/reply.ts'
 import { UsageError } from '../../src/lib/runtime/config.ts'
-import { terminalOf } from './app.ts'
 import { operator } from './receive.ts'
-import { render } from './render.ts'
-import { saveFiles } from './save.ts'
+import { render, saveFiles, terminalOf } from './render.ts'
 
 export interface Question {
   readonly line: string
@@ -25,10 +24,11 @@ export interface Question {
 
 /** Every word but these flags belongs to the question, even one that starts with a dash. Throws a UsageError. */
 export function readQuestion(words: readonly string[]): Question {
-  const rest = [...words]
+  const remaining = [...words]
+  /** Removes each use of a flag from the words, and returns its values. */
   function take(flag: string): string[] {
-    if (!rest.includes(flag)) return []
-    const [, value] = rest.splice(rest.indexOf(flag), 2)
+    if (!remaining.includes(flag)) return []
+    const [, value] = remaining.splice(remaining.indexOf(flag), 2)
     if (value === undefined || value.startsWith('--')) throw new UsageError(`${flag} needs a value.`)
     return [value, ...take(flag)]
   }
@@ -38,19 +38,19 @@ export function readQuestion(words: readonly string[]): Question {
     folder: take('--out').at(-1),
     store: take('--store').at(-1),
   }
-  return { ...flags, line: rest.join(' ').trim() }
+  return { ...flags, line: remaining.join(' ').trim() }
 }
 
-async function open(path: string): Promise<SentFile> {
+async function openFile(path: string): Promise<SentFile> {
   const name = basename(path)
   const problem = whyUnreadable(name, 0)
   if (problem !== undefined) return { name, problem }
-  return readStream(name, path === '-' ? process.stdin : createReadStream(path)).catch(
-    ({ code }: NodeJS.ErrnoException) => ({
-      name,
-      problem: code === 'ENOENT' ? "there's no such file" : `I can't open it (${code})`,
-    }),
-  )
+  try {
+    return await readStream(name, path === '-' ? process.stdin : createReadStream(path))
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException
+    return { name, problem: code === 'ENOENT' ? "there's no such file" : `I can't open it (${code})` }
+  }
 }
 
 /** Resolves to the exit code: 0, 1 if the bot failed, 2 if the line was refused, a file wasn't read or an answer offers only other buttons. */
@@ -62,23 +62,26 @@ export async function answerOnce(
   const now = Temporal.Now.instant()
   const hasSteps = files.length + presses.length > 0
   const asker = { ...operator(now), ...(hasSteps && { conversation: { id: `ask-${now.epochMilliseconds}` } }) }
-  const left = new Set(presses.map((label) => label.toLowerCase()))
-  const opened = await Promise.all(files.map(open))
-  const hasUnread = opened.some((file) => 'problem' in file)
-  let { reply } = await bot.answer({ say: line, ...(files.length > 0 && { files: opened }) }, asker)
-  for (;;) {
-    const shown = render(folder === undefined ? reply : await saveFiles(reply, folder), terminalOf(out))
-    out.write(`${shown.text}\n`)
-    const button = shown.buttons.find(({ label }) => left.delete(label.toLowerCase()))
-    if (!button) {
-      const [offered] = shown.buttons.filter((button) => !isUndo(button))
-      if (hasSteps && offered)
-        out.write(`\nTo press a button, run this again with its name: --press "${offered.label}"\n`)
-      const { type } = reply.answer
-      if (type === 'bug') return 1
-      return type === 'refusal' || hasUnread || (offered && left.size > 0) ? 2 : 0
-    }
+  const unpressed = new Set(presses.map((label) => label.toLowerCase()))
+  const opened = await Promise.all(files.map(openFile))
+
+  /** Prints a reply, and presses its buttons for as long as it has a wanted one. Resolves to the last reply and its buttons. */
+  async function follow(reply: Reply): Promise<{ reply: Reply; buttons: readonly Button[] }> {
+    const shown = folder === undefined ? reply : await saveFiles(reply, folder)
+    const { text, buttons } = render(shown, terminalOf(out))
+    out.write(`${text}\n`)
+    const button = buttons.find(({ label }) => unpressed.delete(label.toLowerCase()))
+    if (!button) return { reply, buttons }
     out.write(`\n> ${button.label}\n\n`)
-    reply = (await bot.answer({ press: button.token, on: 'private' }, asker)).reply
+    return follow((await bot.answer({ press: button.token, on: 'private' }, asker)).reply)
   }
+
+  const first = await bot.answer({ say: line, ...(files.length > 0 && { files: opened }) }, asker)
+  const { reply, buttons } = await follow(first.reply)
+  const offered = buttons.find((button) => !isUndo(button))
+  if (hasSteps && offered) out.write(`\nTo press a button, run this again with its name: --press "${offered.label}"\n`)
+  if (reply.answer.type === 'bug') return 1
+  const hasUnreadFile = opened.some((file) => 'problem' in file)
+  const lacksButton = offered !== undefined && unpressed.size > 0
+  return reply.answer.type === 'refusal' || hasUnreadFile || lacksButton ? 2 : 0
 }

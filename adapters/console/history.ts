@@ -32,19 +32,6 @@ const LIMITS = {
   ownInThread: 50,
 }
 
-export interface Overheard {
-  add(asker: Asker, message: ThreadMessage): void
-  /** Notes what the bot has posted in a thread. */
-  addOwn(where: InPlace, thread: string, ref: string, message: OwnMessage): void
-  editOwn(workspace: string, ref: string, text: string): void
-  readonly places: Places
-  /** The asker's channel, if it's public, and is new or has been renamed since the last call. */
-  announce(asker: Asker): FoundChannel | undefined
-  readonly channels: ChannelSource
-  /** What reads the asker's thread and channel. If nothing was overheard there, catching up asks for a transcript. */
-  readers(asker: Asker, readsChannels?: boolean): Partial<Asker>
-}
-
 interface Channel {
   announced?: InPlace & FoundChannel
   /** The threads that have messages. */
@@ -63,6 +50,15 @@ interface KeptConversation extends Recent {
   readonly size: number
 }
 
+interface Memory {
+  /** By `keyOf` their channel and thread. A top level has the key of its channel. */
+  readonly threads: LRUCache<string, KeptConversation>
+  readonly channels: LRUCache<string, Channel>
+  readonly places: Places
+}
+
+const keyOf = ({ workspace, place }: InPlace, thread?: string): string => JSON.stringify([workspace, place, thread])
+
 const sizeOf = ({ text }: Pick<ThreadMessage, 'text'>): number => text.length + LIMITS.perMessage
 
 function noteDropped(channel: Channel, messages: readonly ThreadMessage[]): void {
@@ -76,12 +72,16 @@ function recentOf(conversation: KeptConversation | undefined): Recent {
   const messages = [...all.slice(0, 1), ...all.slice(Math.max(1, all.length - MOST_MESSAGES + 1))]
   let size = messages.reduce((sum, each) => sum + sizeOf(each), 0)
   while (size > LIMITS.question) size -= sizeOf(messages.splice(1, 1)[0] as ThreadMessage)
-  return { messages, askedAt, ...((missing || messages.length < all.length) && { missing: 'part' }) }
+  return {
+    messages,
+    askedAt,
+    ...((missing || messages.length < all.length) && { missing: 'part' }),
+  }
 }
 
-const keyOf = ({ workspace, place }: InPlace, thread?: string): string => JSON.stringify([workspace, place, thread])
+export type Overheard = ReturnType<typeof createOverheard>
 
-export function createOverheard(): Overheard {
+export function createOverheard() {
   const threads = new LRUCache<string, KeptConversation>({
     maxSize: LIMITS.all,
     sizeCalculation: ({ size }) => size + LIMITS.perMessage,
@@ -89,78 +89,164 @@ export function createOverheard(): Overheard {
     noDisposeOnSet: true,
   })
   const channels = new LRUCache<string, Channel>({ max: LIMITS.channels, memoMethod: () => ({ threads: new Set() }) })
-
   const places = createPlaces()
-
-  const own = new LRUCache<string, OwnMessage>({ maxSize: LIMITS.allOwn, sizeCalculation: sizeOf })
-  /** The keys of each thread's messages in `own`. */
+  const memory = { threads, channels, places }
+  const ownMessages = new LRUCache<string, OwnMessage>({ maxSize: LIMITS.allOwn, sizeCalculation: sizeOf })
+  /** The keys of each thread's messages in `ownMessages`. */
   const ownKeys = new LRUCache<string, readonly string[]>({ max: LIMITS.channels })
 
-  function channelReader(asker: Asker, isTopLevel: boolean): ChannelReader {
-    const { threads: ids } = channels.memo(keyOf(asker))
-    const recentIn = (id?: string): Recent => recentOf(threads.get(keyOf(asker, id)))
-    async function* pages(from: number, to: number): AsyncGenerator<ChannelPage> {
-      const { messages: all, missing } = recentIn()
-      const messages = all.filter(({ at }) => from <= at && at <= to)
-      const latest = [...ids].map((id) => ({ id, lastAt: recentIn(id).messages.at(-1)?.at ?? 0 }))
-      yield { messages, count: messages.length, threads: latest, hasMore: !!missing && (all[1]?.at ?? from) >= from }
-    }
-    async function* readThread(id: string): AsyncGenerator<Recent> {
-      yield recentIn(id)
-    }
-    return {
-      isTopLevel,
-      async describe(place = asker.place) {
-        // A place that no line has used as a channel may be somebody's direct chat.
-        const { name = '', isDirect, isPrivate = false } = places.of({ ...asker, place })
-        return isDirect === false ? { name, isPrivate } : undefined
-      },
-      readThread: async (id) => recentIn(id),
-      read: (part, ms) =>
-        readInTime(
-          part === 'whole' ? readChannel(pages(0, Infinity), readThread) : readChannel(pages(part.from, part.to)),
-          () => false,
-          ms,
-        ),
-    }
-  }
+  return {
+    places,
+    channels: createSource(memory),
+    add: (asker: Asker, message: ThreadMessage): void => keep(memory, asker, message),
 
-  /** Questions about the top level's talk go on from each other for a day, so that its review can be kept. */
-  function atTopLevel(asker: Asker, readsChannels: boolean): Partial<Asker> {
-    const channel = channels.memo(keyOf(asker))
-    const reader = { channelReader: channelReader(asker, true) }
-    if (!readsChannels || !threads.has(keyOf(asker))) return reader
-    const now = asker.now.epochMilliseconds
-    if (now - (channel.askedAt ?? 0) > DAY_MS) channel.askedAt = now
-    return { ...reader, conversation: { id: `top level/${channel.askedAt}` } }
-  }
+    /** The asker's channel, if it's public, and is new or has been renamed since the last call. */
+    announce({ workspace, place }: Asker): FoundChannel | undefined {
+      const channel = channels.memo(keyOf({ workspace, place }))
+      const facts = places.locate({ workspace, place })
+      if (facts?.visibility !== 'public') {
+        delete channel.announced
+        return undefined
+      }
+      if (channel.announced?.name === facts.name) return undefined
+      const found = { place, name: facts.name, isIn: true }
+      channel.announced = { workspace, ...found }
+      return found
+    },
 
-  const nameOf = (where: InPlace): string => places.of(where).name ?? where.place
+    /** Notes what the bot has posted in a thread. */
+    addOwn(where: InPlace, thread: string, ref: string, message: OwnMessage): void {
+      const key = keyOf(where, thread)
+      const ownKey = JSON.stringify([where.workspace, ref])
+      ownMessages.set(ownKey, message)
+      ownKeys.set(key, [...(ownKeys.get(key) ?? []), ownKey].slice(-LIMITS.ownInThread))
+    },
+
+    editOwn(workspace: string, ref: string, text: string): void {
+      const key = JSON.stringify([workspace, ref])
+      const before = ownMessages.get(key)
+      if (before) ownMessages.set(key, { ...before, text })
+    },
+
+    /** What reads the asker's thread and channel. If nothing was overheard there, catching up asks for a transcript. */
+    readers(asker: Asker, readsChannels = false): Partial<Asker> {
+      if (asker.thread === undefined) return asker.direct ? {} : topLevelReaders(memory, asker, readsChannels)
+      const own = (ownKeys.get(keyOf(asker, asker.thread)) ?? []).flatMap((key) => ownMessages.get(key) ?? [])
+      return { ...threadReaders(memory, asker, own, readsChannels), conversation: { id: asker.thread } }
+    },
+  }
+}
+
+/** Adds a message to the asker's thread or top level, and drops the oldest ones beyond the limit. */
+function keep({ threads, channels }: Memory, asker: Asker, message: ThreadMessage): void {
+  const key = keyOf(asker, asker.thread)
+  const channel = keyOf(asker)
+  const before: KeptConversation = threads.get(key) ?? { channel, messages: [], size: 0 }
+  const kept = { ...message, text: message.text.slice(0, LIMITS.message) }
+  before.messages.push(kept)
+  let size = before.size + sizeOf(kept)
+  const isPart = kept.text !== message.text || size > LIMITS.thread
+  while (size > LIMITS.thread) {
+    const dropped = before.messages.splice(1, 1)
+    noteDropped(channels.memo(channel), dropped)
+    size -= sizeOf(dropped[0] as ThreadMessage)
+  }
+  threads.set(key, { ...before, size, ...(isPart && { missing: 'part' }) })
+  if (asker.thread !== undefined) channels.memo(channel).threads.add(asker.thread)
+}
+
+function threadReaders(memory: Memory, asker: Asker, own: OwnMessage[], readsChannels: boolean): Partial<Asker> {
+  const { threads } = memory
+  const key = keyOf(asker, asker.thread)
+  const isNew = !threads.has(key)
+  if (isNew)
+    threads.set(key, {
+      channel: keyOf(asker),
+      messages: [],
+      size: 0,
+      askedAt: asker.now.epochMilliseconds,
+    })
+  const thread = { ...recentOf(threads.get(key)), ...(own.length > 0 && { own }) }
+  const readers = {
+    recent: async () => thread,
+    // A first question reads the channel in place of its thread, even below a post.
+    recentInThread: async () => thread,
+    ...(!asker.direct && { channelReader: createChannelReader(memory, asker, readsChannels && isNew) }),
+  }
+  if (!thread.messages[0]) return readers
+  return {
+    ...readers,
+    parent: async () => thread.messages[0],
+    history: async (after = 0) => ({ messages: thread.messages.filter(({ at }) => at > after) }),
+  }
+}
+
+/** Questions about the top level's messages go on from each other for a day, so that its review can be kept. */
+function topLevelReaders(memory: Memory, asker: Asker, readsChannels: boolean): Partial<Asker> {
+  const channel = memory.channels.memo(keyOf(asker))
+  const channelReader = createChannelReader(memory, asker, true)
+  if (!readsChannels || !memory.threads.has(keyOf(asker))) return { channelReader }
+  const now = asker.now.epochMilliseconds
+  if (now - (channel.askedAt ?? 0) > DAY_MS) channel.askedAt = now
+  return { channelReader, conversation: { id: `top level/${channel.askedAt}` } }
+}
+
+function createChannelReader({ threads, channels, places }: Memory, asker: Asker, isTopLevel: boolean): ChannelReader {
+  const { threads: ids } = channels.memo(keyOf(asker))
+  const recentIn = (id?: string): Recent => recentOf(threads.get(keyOf(asker, id)))
+  async function* pages(from: number, to: number): AsyncGenerator<ChannelPage> {
+    const { messages: all, missing } = recentIn()
+    const messages = all.filter(({ at }) => from <= at && at <= to)
+    const latest = [...ids].map((id) => ({ id, lastAt: recentIn(id).messages.at(-1)?.at ?? 0 }))
+    yield { messages, count: messages.length, threads: latest, hasMore: !!missing && (all[1]?.at ?? from) >= from }
+  }
+  async function* readThread(id: string): AsyncGenerator<Recent> {
+    yield recentIn(id)
+  }
+  return {
+    isTopLevel,
+    async describe(place = asker.place) {
+      // A place that no line has used as a channel may be somebody's direct chat.
+      const { name = '', isDirect, isPrivate = false } = places.of({ ...asker, place })
+      return isDirect === false ? { name, isPrivate } : undefined
+    },
+    readThread: async (id) => recentIn(id),
+    read(part, ms) {
+      const reading =
+        part === 'whole' ? readChannel(pages(0, Infinity), readThread) : readChannel(pages(part.from, part.to))
+      return readInTime(reading, () => false, ms)
+    },
+  }
+}
+
+/** What `/slo watch` reads channels through. */
+function createSource({ threads, channels, places }: Memory): ChannelSource {
   const messagesIn = (where: InPlace, thread: string): readonly ThreadMessage[] =>
     threads.get(keyOf(where, thread || undefined))?.messages.toSorted((a, b) => a.at - b.at) ?? []
 
-  const source: ChannelSource = {
+  // A place that no line has named counts as a public channel, because a watch in the store outlasts the lines that named it.
+  async function describe(workspace: string, place: string) {
+    const { name = place, isDirect, isPrivate = false } = places.of({ workspace, place })
+    return isDirect ? undefined : { name, isPrivate }
+  }
+
+  return {
+    describe,
     async locate(workspace, ids) {
       const located = ids.map((place) => [place, places.locate({ workspace, place })] as const)
       return new Map(located.flatMap(([place, facts]) => (facts ? [[place, facts]] : [])))
     },
-    // A place that no line has named counts as a public channel, because a watch in the store outlasts the lines that named it.
-    async describe(workspace, place) {
-      const { name = place, isDirect, isPrivate = false } = places.of({ workspace, place })
-      if (isDirect) return undefined
-      return { name, isPrivate }
-    },
-    async lookUp(workspace, given) {
-      const place = /^<?#?([^\s#<>]+)>?$/.exec(given.trim())?.[1]
-      if (place === undefined || (await source.describe(workspace, place))?.isPrivate !== false) return undefined
-      return { place, name: nameOf({ workspace, place }), isIn: true }
+    async lookUp(workspace, typed) {
+      const place = /^<?#?([^\s#<>]+)>?$/.exec(typed.trim())?.[1]
+      if (place === undefined) return undefined
+      const channel = await describe(workspace, place)
+      return channel?.isPrivate === false ? { place, name: channel.name, isIn: true } : undefined
     },
     find: async (workspace, prefix) =>
-      [...channels.values()].flatMap(({ announced: each }) =>
-        each?.workspace === workspace && each.name.toLowerCase().startsWith(prefix.toLowerCase())
-          ? { place: each.place, name: each.name, isIn: true }
-          : [],
-      ),
+      [...channels.values()]
+        .flatMap(({ announced }) => (announced?.workspace === workspace ? announced : []))
+        .filter(({ name }) => name.toLowerCase().startsWith(prefix.toLowerCase()))
+        .map(({ place, name }) => ({ place, name, isIn: true })),
     read: async (workspace, place, thread, from) => ({
       messages: messagesIn({ workspace, place }, thread).filter(({ at }) => at >= from),
       hiddenUntil: channels.get(keyOf({ workspace, place }))?.hiddenUntil,
@@ -174,75 +260,5 @@ export function createOverheard(): Overheard {
     peopleNamed: async (workspace, name, readers) => places.peopleNamed(workspace, name, readers),
     conversationOf: (_, thread) => thread,
     threadBelow: (reference) => reference,
-  }
-
-  return {
-    places,
-    channels: source,
-
-    announce({ workspace, place }) {
-      const channel = channels.memo(keyOf({ workspace, place }))
-      if (places.locate({ workspace, place })?.visibility !== 'public') {
-        delete channel.announced
-        return undefined
-      }
-      const found = { place, name: nameOf({ workspace, place }), isIn: true }
-      if (channel.announced?.name === found.name) return undefined
-      channel.announced = { workspace, ...found }
-      return found
-    },
-
-    add(asker, message) {
-      const key = keyOf(asker, asker.thread)
-      const channel = keyOf(asker)
-      const before: KeptConversation = threads.get(key) ?? { channel, messages: [], size: 0 }
-      const kept = { ...message, text: message.text.slice(0, LIMITS.message) }
-      before.messages.push(kept)
-      let size = before.size + sizeOf(kept)
-      const isPart = kept.text !== message.text || size > LIMITS.thread
-      while (size > LIMITS.thread) {
-        const dropped = before.messages.splice(1, 1)
-        noteDropped(channels.memo(channel), dropped)
-        size -= sizeOf(dropped[0] as ThreadMessage)
-      }
-      threads.set(key, { ...before, size, ...(isPart && { missing: 'part' }) })
-      if (asker.thread !== undefined) channels.memo(channel).threads.add(asker.thread)
-    },
-
-    addOwn(where, thread, ref, message) {
-      const key = keyOf(where, thread)
-      const ownKey = JSON.stringify([where.workspace, ref])
-      own.set(ownKey, message)
-      ownKeys.set(key, [...(ownKeys.get(key) ?? []), ownKey].slice(-LIMITS.ownInThread))
-    },
-
-    editOwn(workspace, ref, text) {
-      const key = JSON.stringify([workspace, ref])
-      const before = own.get(key)
-      if (before) own.set(key, { ...before, text })
-    },
-
-    readers(asker, readsChannels = false) {
-      if (asker.thread === undefined) return asker.direct ? {} : atTopLevel(asker, readsChannels)
-      const key = keyOf(asker, asker.thread)
-      const isMention = readsChannels && !asker.direct && !threads.has(key)
-      if (!threads.has(key))
-        threads.set(key, { channel: keyOf(asker), messages: [], size: 0, askedAt: asker.now.epochMilliseconds })
-      const posts = (ownKeys.get(key) ?? []).flatMap((each) => own.get(each) ?? [])
-      const thread = { ...recentOf(threads.get(key)), ...(posts[0] && { own: posts }) }
-      const readers = {
-        recent: async () => thread,
-        // A first question reads the channel in place of its thread, even below a post.
-        recentInThread: async () => thread,
-        ...(!asker.direct && { channelReader: channelReader(asker, isMention) }),
-        conversation: { id: asker.thread },
-      }
-      if (!thread.messages[0]) return readers
-      return {
-        ...readers,
-        parent: async () => thread.messages[0],
-        history: async (after = 0) => ({ messages: thread.messages.filter(({ at }) => at > after) }),
-      }
-    },
   }
 }

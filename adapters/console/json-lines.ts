@@ -5,52 +5,39 @@ import { createInterface } from 'node:readline'
 import type { Readable, Writable } from 'node:stream'
 import type { Bot } from '../../src/core/bot.ts'
 import { plainReply, unnamedReply } from '../../src/core/replies/plain-text.ts'
-import type { Reply } from '../../src/core/reply.ts'
+import type { Block, Reply } from '../../src/core/reply.ts'
 import { replaceMentions } from '../../src/lib/format/mentions.ts'
 import type { Overheard } from './history.ts'
 import { type JsonLine, NAMELESS, readJsonLine } from './receive.ts'
 import type { Outbox } from './send.ts'
 
-/** What the quiz needs: where it posts, and the call that posts what is due. */
-interface Quiz {
+/** Where the bot posts, and the call that posts what is due. */
+interface Schedule {
   readonly outbox: Outbox
   tick(now: Temporal.Instant): Promise<unknown>
 }
 
 /** Answers the lines in their order until the input ends. */
-export async function answerJsonLines(bot: Bot, input: Readable, output: Writable, quiz: Quiz): Promise<void> {
+export async function answerJsonLines(bot: Bot, input: Readable, output: Writable, schedule: Schedule): Promise<void> {
   for await (const line of createInterface({ input, crlfDelay: Number.POSITIVE_INFINITY })) {
     if (line.trim() === '') continue
     const started = performance.now()
-    const read = readJsonLine(line, Temporal.Now.instant(), bot.commands)
-    const result = 'error' in read ? read : await answerLine(bot, read, started, quiz)
+    const ms = (): number => Math.round((performance.now() - started) * 1000) / 1000
+    const parsed = readJsonLine(line, Temporal.Now.instant(), bot.commands)
+    const result = await answerLine(bot, parsed, schedule, ms)
     if (!output.write(`${JSON.stringify(result)}\n`)) await new Promise((resolve) => output.once('drain', resolve))
   }
 }
 
-async function answerLine(
-  bot: Bot,
-  line: Exclude<JsonLine, { error: unknown }>,
-  started: number,
-  { outbox, tick }: Quiz,
-): Promise<object> {
-  const ms = (): number => Math.round((performance.now() - started) * 1000) / 1000
-  outbox.setTime('tick' in line ? line.tick : line.asker.now)
-  if ('tick' in line) {
-    try {
-      await tick(line.tick)
-    } catch (error) {
-      return { error: { code: 'tick', message: (error as Error).message } }
-    }
-    const { posts, edits } = outbox.take()
-    return { tick: true, posts: posts.map(toJson), edits: edits.map(toJson), ms: ms() }
-  }
-  const { asker, echo } = line
-  if (asker.name !== NAMELESS) outbox.met(asker.person, asker.name)
+/** @param ms says how long the line has taken so far */
+async function answerLine(bot: Bot, line: JsonLine, schedule: Schedule, ms: () => number): Promise<object> {
+  if ('error' in line) return line
+  if ('tick' in line) return runTick(line.tick, schedule, ms)
+  const { outbox } = schedule
   const { overheard } = outbox
-  const isApp = 'overheard' in line && line.overheard.isApp
-  if (asker.name !== NAMELESS && !isApp) overheard.places.meet(asker)
-  overheard.places.setGuest(asker, line.isGuest === true)
+  const { asker, echo } = line
+  outbox.setTime(asker.now)
+  noteSpeaker(line, outbox)
   if ('overheard' in line) overheard.add(asker, line.overheard)
   await sendEvents(bot, line, overheard)
   if ('overheard' in line) return { ...echo, ms: ms() }
@@ -65,7 +52,11 @@ async function answerLine(
   const took = ms()
   if (to === 'place' && asker.thread !== undefined && !asker.direct) {
     const answers = 'say' in line.input ? 'message' : 'control'
-    const own = { text: unnamedReply(reply), at: asker.now.epochMilliseconds, answers } as const
+    const own = {
+      text: unnamedReply(reply),
+      at: asker.now.epochMilliseconds,
+      answers,
+    } as const
     overheard.addOwn(asker, asker.thread, randomUUID(), own)
   }
   await updateCards?.()
@@ -80,8 +71,31 @@ async function answerLine(
   }
 }
 
+async function runTick(now: Temporal.Instant, { outbox, tick }: Schedule, ms: () => number): Promise<object> {
+  outbox.setTime(now)
+  try {
+    await tick(now)
+  } catch (error) {
+    return { error: { code: 'tick', message: (error as Error).message } }
+  }
+  const { posts, edits } = outbox.take()
+  return { tick: true, posts: posts.map(toJson), edits: edits.map(toJson), ms: ms() }
+}
+
+type SpokenLine = Extract<JsonLine, { asker: unknown }>
+
+function noteSpeaker(line: SpokenLine, { met, overheard: { places } }: Outbox): void {
+  const { asker } = line
+  const isApp = 'overheard' in line && line.overheard.isApp
+  if (asker.name !== NAMELESS) {
+    met(asker.person, asker.name)
+    if (!isApp) places.meet(asker)
+  }
+  places.setGuest(asker, line.isGuest === true)
+}
+
 /** Sends the events that a platform would send for this line. */
-async function sendEvents(bot: Bot, line: Extract<JsonLine, { asker: unknown }>, overheard: Overheard): Promise<void> {
+async function sendEvents(bot: Bot, line: SpokenLine, overheard: Overheard): Promise<void> {
   const { asker, ofPlace } = line
   const { workspace, place, thread = '', now } = asker
   const { places } = overheard
@@ -95,18 +109,22 @@ async function sendEvents(bot: Bot, line: Extract<JsonLine, { asker: unknown }>,
     await bot.watching.noteActivity({ workspace, place, thread, at: line.overheard.at, change: 'new' }, now)
 }
 
-function toJson<T extends { readonly reply: Reply }>({ reply, ...more }: T) {
-  const { answer, ...rest } = reply
-  // A picker keeps its mention, which is written as it's read.
-  const blocks = rest.blocks.map((block) =>
-    block.kind === 'form'
-      ? {
-          ...block,
-          fields: block.fields.map((field) =>
-            field.value ? { ...field, value: replaceMentions(field.value, (id) => `<@${id}>`) } : field,
-          ),
-        }
-      : block,
+/** A post, an edit or an answer as it's printed: with its reply's blocks, its figures and its plain text. */
+function toJson<T extends { readonly reply: Reply }>({ reply, ...fields }: T) {
+  const { answer, ...shown } = reply
+  return {
+    ...fields,
+    reply: { ...shown, blocks: shown.blocks.map(withTypedMentions) },
+    answer,
+    text: plainReply(reply),
+  }
+}
+
+/** A form's picker keeps its mention, which is written as it's read: `<@mia>`. */
+function withTypedMentions(block: Block): Block {
+  if (block.kind !== 'form') return block
+  const fields = block.fields.map((field) =>
+    field.value ? { ...field, value: replaceMentions(field.value, (id) => `<@${id}>`) } : field,
   )
-  return { ...more, reply: { ...rest, blocks }, answer, text: plainReply(reply) }
+  return { ...block, fields }
 }

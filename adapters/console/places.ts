@@ -1,4 +1,6 @@
-// Remembers who can read each place that JSON lines have named, who has spoken there, and who is a guest. Nothing is evicted, since that would open a channel.
+// Remembers who can read each place that JSON lines have named, who has spoken there, and who is a guest.
+//
+// Nothing is evicted, since that would open a channel.
 
 import type { Asker } from '../../src/core/asker.ts'
 import { goesBy, type Person, personWith, type Readers } from '../../src/core/platform/people.ts'
@@ -12,37 +14,23 @@ export interface SaidOfPlace {
   readonly isPrivate?: boolean | undefined
 }
 
-export interface Places {
-  /** Returns the place's facts if this has changed them. */
-  note(where: InPlace, said: SaidOfPlace): PlaceFacts | undefined
-  of(where: InPlace): SaidOfPlace
-  /** Undefined until a line has said whether it's a channel. */
-  locate(where: InPlace): PlaceFacts | undefined
-  /** It holds for what they've said or ordered earlier too, as a change of role does on Slack. */
-  setGuest(asker: Asker, isGuest: boolean): void
-  isGuest(workspace: string, person: string): boolean
-  /** Notes that somebody has spoken in their place, and under which name. */
-  meet(asker: Asker): void
-  /** Whoever has spoken in a place is one of its readers. */
-  peopleNamed(workspace: string, name: string, readers: Readers): Person[]
-  /** Whether a guest has ever written there. */
-  hasGuests(where: InPlace): boolean
-}
-
 interface Speaker extends Person {
   readonly workspace: string
   readonly places: Set<string>
 }
 
+export type Places = ReturnType<typeof createPlaces>
+
 const keyOf = (workspace: string, id: string): string => JSON.stringify([workspace, id])
 
-export function createPlaces(): Places {
+export function createPlaces() {
   const known = new Map<string, SaidOfPlace>()
   const guests = new Set<string>()
   const withGuests = new Set<string>()
   const speakers = new Map<string, Speaker>()
   const of = ({ workspace, place }: InPlace): SaidOfPlace => known.get(keyOf(workspace, place)) ?? {}
 
+  /** Undefined until a line has said whether it's a channel. */
   function locate(where: InPlace): PlaceFacts | undefined {
     const { name = where.place, isDirect, isPrivate } = of(where)
     if (isDirect === undefined) return undefined
@@ -53,33 +41,37 @@ export function createPlaces(): Places {
   return {
     of,
     locate,
-    note(where, said) {
+    /** Returns the place's facts if this has changed them. */
+    note(where: InPlace, update: SaidOfPlace): PlaceFacts | undefined {
       const old = of(where)
       const before = locate(where)
-      const { name = old.name, isDirect = old.isDirect, isPrivate = old.isPrivate } = said
+      const { name = old.name, isDirect = old.isDirect, isPrivate = old.isPrivate } = update
       known.set(keyOf(where.workspace, where.place), { name, isDirect, isPrivate })
       // A direct chat is no news, unless it was a channel.
       if (isDirect && !before) return undefined
       const after = locate(where)
       return after?.visibility === before?.visibility && after?.name === before?.name ? undefined : after
     },
-    setGuest({ workspace, place, person }, isGuest) {
+    /** It holds for what they've said or ordered earlier too, as a change of role does on Slack. */
+    setGuest({ workspace, place, person }: Asker, isGuest: boolean): void {
       guests[isGuest ? 'add' : 'delete'](keyOf(workspace, person))
       if (isGuest) withGuests.add(keyOf(workspace, place))
     },
-    isGuest: (workspace, person) => guests.has(keyOf(workspace, person)),
-    meet({ workspace, place, person, name }) {
+    isGuest: (workspace: string, person: string): boolean => guests.has(keyOf(workspace, person)),
+    /** Notes that somebody has spoken in their place, and under which name. */
+    meet({ workspace, place, person, name }: Asker): void {
       const key = keyOf(workspace, person)
       const places = (speakers.get(key)?.places ?? new Set<string>()).add(place)
       speakers.set(key, { ...personWith(person, [name]), workspace, places })
     },
-    peopleNamed(workspace, name, { place, isOpen }) {
+    /** Whoever has spoken in a place is one of its readers. */
+    peopleNamed(workspace: string, name: string, { place, isOpen }: Readers): Person[] {
       const canRead = ({ id, places }: Speaker): boolean =>
         places.has(place) || (isOpen && !guests.has(keyOf(workspace, id)))
-      return [...speakers.values()].filter(
-        (each) => each.workspace === workspace && canRead(each) && goesBy(each, name),
-      )
+      const inWorkspace = [...speakers.values()].filter((speaker) => speaker.workspace === workspace)
+      return inWorkspace.filter((speaker) => canRead(speaker) && goesBy(speaker, name))
     },
-    hasGuests: ({ workspace, place }) => withGuests.has(keyOf(workspace, place)),
+    /** Whether a guest has ever written there. */
+    hasGuests: ({ workspace, place }: InPlace): boolean => withGuests.has(keyOf(workspace, place)),
   }
 }

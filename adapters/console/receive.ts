@@ -17,7 +17,6 @@ const parseMentions = (text: string): string => text.replace(/<@([^\s<>]+)>/g, (
 const parseAllMentions = (values: Raw = {}): Raw =>
   Object.fromEntries(Object.entries(values).map(([name, value]) => [name, parseMentions(value)]))
 
-const raw = z.record(z.string(), z.string())
 const instant = z.string().transform((text, context) => {
   try {
     return Temporal.Instant.from(text)
@@ -27,13 +26,13 @@ const instant = z.string().transform((text, context) => {
   }
 })
 const zone = z.string().transform((text, context) => {
-  const found = zoneNamed(text)
-  if (found !== undefined) return found
+  const name = zoneNamed(text)
+  if (name !== undefined) return name
   context.addIssue({ code: 'custom', message: 'must be a time zone like Europe/Berlin' })
   return z.NEVER
 })
 
-const message = z
+const lineSchema = z
   .strictObject({
     say: z.string(),
     call: z.string().regex(/^[\w-]+(?: [\w-]+)?$/, 'must be a command and a form, like "budget left"'),
@@ -42,7 +41,7 @@ const message = z
     explain: z.string(),
     overhear: z.string(),
     app: z.boolean(),
-    fill: z.strictObject({ token: z.string(), values: raw }),
+    fill: z.strictObject({ token: z.string(), values: z.record(z.string(), z.string()) }),
     files: z.array(z.strictObject({ name: z.string(), text: z.string() })).max(10),
     tick: z.literal(true),
     person: z.string().min(1),
@@ -60,7 +59,7 @@ const message = z
   })
   .partial()
 
-type Line = z.infer<typeof message>
+type Line = z.infer<typeof lineSchema>
 export type LineKey = keyof Line
 
 /** A line has exactly one of these. */
@@ -85,8 +84,8 @@ const OWN_MENTION = '@nines '
 
 /** The console is one endless thread, so it has a command of its own to begin another. Like a platform, it drops a mention of Nines. */
 export function typedInput(text: string): Input {
-  const said = text.toLowerCase().startsWith(OWN_MENTION) ? text.slice(OWN_MENTION.length) : text
-  return said.trim().toLowerCase() === '/new' ? { call: sloCall('move-on') } : { say: said }
+  const say = text.toLowerCase().startsWith(OWN_MENTION) ? text.slice(OWN_MENTION.length) : text
+  return say.trim().toLowerCase() === '/new' ? { call: sloCall('move-on') } : { say }
 }
 
 interface FromAsker {
@@ -107,32 +106,38 @@ const failure = (code: string, message: string): JsonLine => ({ error: { code, m
 /** The places that a line has marked `direct`, by workspace and person. The default doesn't count, or every place would be one. */
 const directPlaces = new Set<string>()
 
-/** Text that is not a JSON object is read as what somebody says. */
+/** Reads a line such as `{"say": "/concept cap", "person": "mia"}`. Text that is not a JSON object is read as what the operator says. */
 export function readJsonLine(line: string, now: Temporal.Instant, commands: Commands): JsonLine {
   const text = line.trim()
-  if (!text.startsWith('{')) return { input: typedInput(text), asker: operator(now), echo: { say: text } }
+  if (!text.startsWith('{'))
+    return {
+      input: typedInput(text),
+      asker: operator(now),
+      echo: { say: text },
+    }
   let data: unknown
   try {
     data = JSON.parse(text)
   } catch (error) {
     return failure('bad-json', `This line isn't valid JSON: ${(error as Error).message}`)
   }
-  const parsed = message.safeParse(data)
-  if (!parsed.success) {
-    const problems = parsed.error.issues.map(({ path, message: problem }) =>
-      path.length > 0 ? `"${path.join('.')}" ${problem}` : problem,
-    )
-    return failure('bad-line', problems.join('; '))
-  }
-  const mismatch = findMismatch(parsed.data)
+  const { data: keys, error } = lineSchema.safeParse(data)
+  if (error) return failure('bad-line', error.issues.map(describeIssue).join('; '))
+  const mismatch = findMismatch(keys)
   if (mismatch) return failure('bad-line', mismatch)
-  const at = parsed.data.now ?? now
-  const { tick, placeName, guest, private: isPrivate } = parsed.data
-  if (tick) return { tick: at }
-  const request = readRequest(parsed.data, createAsker(parsed.data, at), commands)
-  const ofPlace = { name: placeName, isDirect: markedDirect(parsed.data), isPrivate }
-  return 'asker' in request ? { ...request, ofPlace, ...(guest && { isGuest: true }) } : request
+  const at = keys.now ?? now
+  if (keys.tick) return { tick: at }
+  const request = readRequest(keys, createAsker(keys, at), commands)
+  const ofPlace = {
+    name: keys.placeName,
+    isDirect: markedDirect(keys),
+    isPrivate: keys.private,
+  }
+  return 'asker' in request ? { ...request, ofPlace, ...(keys.guest && { isGuest: true }) } : request
 }
+
+const describeIssue = ({ path, message }: z.core.$ZodIssue): string =>
+  path.length > 0 ? `"${path.join('.')}" ${message}` : message
 
 /** Undefined if the line doesn't say. Only a channel can be private or public. */
 const markedDirect = (line: Line): boolean | undefined =>
@@ -141,9 +146,9 @@ const markedDirect = (line: Line): boolean | undefined =>
 /** Why the keys of a line don't go together, if they don't. */
 function findMismatch(line: Line): string | undefined {
   const { say, call, args, files, overhear } = line
-  const given = KINDS.filter((kind) => line[kind] !== undefined)
-  if (given.length !== 1)
-    return `A line needs exactly one of ${KINDS.join(', ')}. This one has ${given.join(' and ') || 'none'}`
+  const kinds = KINDS.filter((kind) => line[kind] !== undefined)
+  if (kinds.length !== 1)
+    return `A line needs exactly one of ${KINDS.join(', ')}. This one has ${kinds.join(' and ') || 'none'}`
   if (files && (say ?? call) === undefined) return '"files" only goes with "say" or "call"'
   if (args && call === undefined) return '"args" only goes with "call"'
   if (line.app && overhear === undefined) return '"app" only goes with "overhear"'
@@ -163,7 +168,6 @@ function createAsker(line: Line, now: Temporal.Instant): Asker {
     place,
     name: line.name ?? usual.name,
     direct: markedDirect(line) ?? usual.direct,
-    ...INSIDER,
     manager: line.manager ?? !line.guest,
     isDirect: async (id) => directPlaces.has(directKey(id)),
     ...(zone !== undefined && { zone: async () => zone }),
@@ -176,18 +180,40 @@ function readRequest(line: Line, asker: Asker, commands: Commands): JsonLine {
   const sent = files && { files: files.map((file) => decodeFile(file.name, Buffer.from(file.text))) }
   if (overhear !== undefined) {
     const by = line.app ? { author: line.name ?? 'An app', isApp: true } : { author: mention(asker.person) }
-    const overheard = { ...by, text: parseMentions(overhear), at: asker.now.epochMilliseconds }
+    const overheard = {
+      ...by,
+      text: parseMentions(overhear),
+      at: asker.now.epochMilliseconds,
+    }
     return { overheard, asker, echo: { overhear } }
   }
-  if (say !== undefined) return { input: { ...typedInput(parseMentions(say)), ...sent }, asker, echo: { say } }
+  if (say !== undefined)
+    return {
+      input: { ...typedInput(parseMentions(say)), ...sent },
+      asker,
+      echo: { say },
+    }
   if (call !== undefined) {
     const [command = '', form = findCommand(commands, command)?.usual ?? ''] = call.split(' ')
-    const found = findSubcommand(commands, { command, form })
-    if (!found || !isAskable(found))
+    const subcommand = findSubcommand(commands, { command, form })
+    if (!subcommand || !isAskable(subcommand))
       return failure('unknown-call', `There's no call "${call}". docs/reference/calls.md lists them all`)
-    return { input: { call: { command, form, raw: parseAllMentions(args) }, ...sent }, asker, echo: { call, args } }
+    return {
+      input: { call: { command, form, raw: parseAllMentions(args) }, ...sent },
+      asker,
+      echo: { call, args },
+    }
   }
-  if (press !== undefined) return { input: { press, on: 'public' }, asker, echo: { press } }
+  if (press !== undefined)
+    return {
+      input: { press, on: 'public' },
+      asker,
+      echo: { press },
+    }
   if (explain !== undefined) return { input: { explain }, asker, echo: { explain } }
-  return { input: { fill: fill?.token ?? '', values: parseAllMentions(fill?.values) }, asker, echo: { fill } }
+  return {
+    input: { fill: fill?.token ?? '', values: parseAllMentions(fill?.values) },
+    asker,
+    echo: { fill },
+  }
 }

@@ -1,9 +1,14 @@
-// Renders a reply as text for a terminal, with colours, tables, charts made of characters, and numbered buttons.
+// Renders a reply for a terminal, with colours, tables, charts made of characters, and numbered buttons. Saves what a terminal can't show.
 
+import { mkdir, mkdtemp, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { basename, join } from 'node:path'
 import { styleText } from 'node:util'
+import { chartPng } from '../../src/core/pictures/chart-png.ts'
 import { plainTime } from '../../src/core/replies/plain-text.ts'
-import { rowsOf } from '../../src/core/replies/rows.ts'
+import { rowsOf, type ShownRow } from '../../src/core/replies/rows.ts'
 import {
+  type Block,
   type Button,
   type ChartData,
   type Renderer,
@@ -12,16 +17,24 @@ import {
   renderSpan,
   type SpanRenderer,
   type Text,
+  text,
 } from '../../src/core/reply.ts'
 import { columns, padded } from '../../src/lib/format/text.ts'
+import { ConfigError } from '../../src/lib/runtime/config.ts'
 
-export interface Terminal {
+interface Terminal {
   readonly colour: boolean
   /** In columns. */
   readonly width: number
   /** Somebody is reading along. Otherwise a file may be on its way to a disk, and keeps its lines. */
   readonly isScreen?: boolean
 }
+
+export const terminalOf = (out: NodeJS.WriteStream): Terminal => ({
+  colour: out.isTTY === true && out.hasColors(),
+  width: Math.min(100, out.isTTY === true ? out.columns || 100 : 100),
+  isScreen: out.isTTY === true,
+})
 
 type Style = Parameters<typeof styleText>[0]
 
@@ -30,6 +43,7 @@ export function render(
   reply: Reply,
   terminal: Terminal,
 ): { readonly text: string; readonly buttons: readonly Button[] } {
+  const { width } = terminal
   const buttons: Button[] = []
   const style = (format: Style, text: string): string =>
     terminal.colour ? styleText(format, text, { validateStream: false }) : text
@@ -42,99 +56,85 @@ export function render(
     person: ({ name }) => style('bold', name),
   }
   const inline = (text: Text): string => text.map((each) => renderSpan(span, each)).join('')
-  const boxed = (text: string): string =>
-    text
-      .split('\n')
-      .map((each) => `  ${style('cyan', each)}`)
-      .join('\n')
+  const boxed = (text: string): string => mapLines(text, (line) => `  ${style('cyan', line)}`)
   // Code, CSV and YAML aren't wrapped, because they're there to be copied.
-  const fitted = (text: string): string => (terminal.isScreen ? wrap(text, terminal.width - 2) : text)
-  const number = (button: Button): string => {
+  const fitted = (text: string): string => (terminal.isScreen ? wrap(text, width - 2) : text)
+  function numbered(button: Button): string {
     buttons.push(button)
     return `${style('dim', `[${buttons.length}]`)} ${button.isMain ? style('bold', button.label) : button.label}`
   }
-  /** A line never breaks inside a button. */
-  const unbroken = (row: readonly Button[]): string[] => row.map((button) => number(button).replaceAll(' ', '\u00a0'))
+  /** Wraps the texts and the buttons behind them. A line never breaks inside a button. */
+  function wrapWithButtons(texts: readonly string[], row: readonly Button[], room: number): string {
+    const unbroken = row.map((button) => numbered(button).replaceAll(' ', '\u00a0'))
+    return wrap([...texts, ...unbroken].join('   '), room).replaceAll('\u00a0', ' ')
+  }
+  function listItem({ text, note, buttons }: ShownRow, mark: string): string {
+    const room = width - mark.length
+    const line = wrapWithButtons([inline(text)], buttons, room)
+    return indent(note.length > 0 ? `${line}\n${style('dim', wrap(inline(note), room))}` : line, mark)
+  }
+  const menuItem = (button: Button): string => hanging(`${numbered(button)}  ${button.about ?? ''}`, 5, width)
+
   const renderer: Renderer<string> = {
-    heading: ({ text }) => style(['bold', 'underline'], wrap(text, terminal.width)),
-    text: ({ text, small }) =>
-      small ? style('dim', wrap(inline(text), terminal.width)) : wrap(inline(text), terminal.width),
-    divider: () => style('dim', '─'.repeat(Math.min(40, terminal.width))),
+    heading: ({ text }) => style(['bold', 'underline'], wrap(text, width)),
+    text: ({ text, small }) => (small ? style('dim', wrap(inline(text), width)) : wrap(inline(text), width)),
+    divider: () => style('dim', '─'.repeat(Math.min(40, width))),
     list: (list) =>
       rowsOf(list)
-        .map(({ text, note, buttons }, index) => {
-          const mark = list.ordered ? `${index + 1}. ` : '• '
-          const room = terminal.width - mark.length
-          const line = wrap([inline(text), ...unbroken(buttons)].join('   '), room).replaceAll('\u00a0', ' ')
-          return indent(note.length > 0 ? `${line}\n${style('dim', wrap(inline(note), room))}` : line, mark)
-        })
+        .map((row, at) => listItem(row, list.ordered ? `${at + 1}. ` : '• '))
         .join('\n'),
     facts: ({ facts }) =>
-      facts
-        .map(({ label, value }) =>
-          indent(wrap(`${style('bold', label)}  ${inline(value)}`, terminal.width - 2), '', '  '),
-        )
-        .join('\n'),
-    table: ({ head, rows }) =>
-      table(
-        head,
-        rows.map((row) => row.map(inline)),
-        terminal.width,
-        (text) => style('bold', text),
-      ),
+      facts.map(({ label, value }) => hanging(`${style('bold', label)}  ${inline(value)}`, 2, width)).join('\n'),
+    table({ head, rows }) {
+      const cells = rows.map((row) => row.map(inline))
+      return drawTable(head, cells, width, (text) => style('bold', text))
+    },
     formula: ({ text }) => boxed(fitted(text)),
-    figure: ({ text, alt }) => `${boxed(text)}\n\n${wrap(alt, terminal.width)}`,
+    figure: ({ text, alt }) => `${boxed(text)}\n\n${wrap(alt, width)}`,
     code: ({ text }) => boxed(text),
     file: ({ name, text }) => `${style('bold', name)}\n${boxed(name.endsWith('.md') ? fitted(text) : text)}`,
-    picture: ({ alt }) => wrap(alt, terminal.width),
-    chart: ({ chart, alt }) => `${wrap(alt, terminal.width)}\n${drawChart(chart, terminal.width)}`,
+    picture: ({ alt }) => wrap(alt, width),
+    chart: ({ chart, alt }) => `${wrap(alt, width)}\n${drawChart(chart, width)}`,
     buttons: ({ buttons, menu }) =>
-      menu !== undefined
-        ? buttons
-            .map((button) => indent(wrap(`${number(button)}  ${button.about ?? ''}`, terminal.width - 5), '', '     '))
-            .join('\n')
-        : wrap(unbroken(buttons).join('   '), terminal.width).replaceAll('\u00a0', ' '),
-    form: ({ title, about, open }) => `${wrap(about, terminal.width)}\n${number({ label: title, token: open })}`,
+      menu === undefined ? wrapWithButtons([], buttons, width) : buttons.map(menuItem).join('\n'),
+    form: ({ title, about, open }) => `${wrap(about, width)}\n${numbered({ label: title, token: open })}`,
   }
-  const text = reply.blocks
-    .map((block) => renderBlock(renderer, block))
-    .filter(Boolean)
-    .join('\n\n')
-  return { text, buttons }
+  const blocks = reply.blocks.map((block) => renderBlock(renderer, block))
+  return { text: blocks.filter(Boolean).join('\n\n'), buttons }
 }
 
-function wrap(text: string, width: number): string {
-  return text
-    .split('\n')
-    .map((line) => {
-      if (columns(line) <= width) return line
-      const lines: string[] = []
-      let now = ''
-      let used = 0
-      for (const word of line.split(' ')) {
-        const size = columns(word)
-        if (used > 0 && used + 1 + size > width) {
-          lines.push(now)
-          now = word
-          used = size
-        } else {
-          now = used > 0 ? `${now} ${word}` : word
-          used += (used > 0 ? 1 : 0) + size
-        }
-      }
-      return [...lines, now].join('\n')
-    })
-    .join('\n')
+const mapLines = (text: string, change: (line: string, at: number) => string): string =>
+  text.split('\n').map(change).join('\n')
+
+const wrap = (text: string, width: number): string => mapLines(text, (line) => wrapLine(line, width))
+
+function wrapLine(text: string, width: number): string {
+  if (columns(text) <= width) return text
+  const lines: string[] = []
+  let line = ''
+  let used = 0
+  for (const word of text.split(' ')) {
+    const size = columns(word)
+    if (used > 0 && used + 1 + size > width) {
+      lines.push(line)
+      used = 0
+    }
+    line = used > 0 ? `${line} ${word}` : word
+    used += (used > 0 ? 1 : 0) + size
+  }
+  return [...lines, line].join('\n')
 }
 
-const indent = (text: string, first: string, rest = ' '.repeat(first.length)): string =>
-  text
-    .split('\n')
-    .map((line, at) => `${at === 0 ? first : rest}${line}`)
-    .join('\n')
+/** Puts a mark such as "• " before the first line, and lines the others up behind it. */
+const indent = (text: string, mark: string, padding = ' '.repeat(mark.length)): string =>
+  mapLines(text, (line, at) => (at === 0 ? mark : padding) + line)
+
+/** Wraps a text, and indents all lines but its first. */
+const hanging = (text: string, depth: number, width: number): string =>
+  indent(wrap(text, width - depth), '', ' '.repeat(depth))
 
 /** Wraps the cells of a table, so that it stays within the width. */
-function table(
+function drawTable(
   head: readonly string[],
   rows: readonly (readonly string[])[],
   width: number,
@@ -143,7 +143,7 @@ function table(
   const all = [head, ...rows]
   const natural = head.map((_, at) => Math.max(...all.map((row) => columns(row[at] ?? ''))))
   const room = width - 3 * (head.length - 1)
-  const sizes = share(natural, room)
+  const sizes = fitColumns(natural, room)
   const draw = (cells: readonly string[], mark: (text: string) => string): string => {
     const wrapped = cells.map((cell, at) => wrap(cell || '–', sizes[at] ?? 10).split('\n'))
     const height = Math.max(...wrapped.map((lines) => lines.length))
@@ -158,32 +158,63 @@ function table(
   return [draw(head, strong), rule, ...rows.map((row) => draw(row, (text) => text))].join('\n')
 }
 
+const sum = (sizes: readonly number[]): number => sizes.reduce((total, size) => total + size, 0)
+
 /** Column widths that fit into the room: narrow columns keep theirs, wide ones share the rest. */
-function share(natural: readonly number[], room: number): number[] {
-  if (natural.reduce((sum, size) => sum + size, 0) <= room) return [...natural]
+function fitColumns(natural: readonly number[], room: number): number[] {
+  if (sum(natural) <= room) return [...natural]
   const fair = Math.floor(room / natural.length)
   const narrow = natural.filter((size) => size <= fair)
-  const wide = natural.length - narrow.length
-  const left = Math.max(8, Math.floor((room - narrow.reduce((sum, size) => sum + size, 0)) / Math.max(1, wide)))
-  return natural.map((size) => (size <= fair ? size : left))
+  const wideCount = Math.max(1, natural.length - narrow.length)
+  const wideSize = Math.max(8, Math.floor((room - sum(narrow)) / wideCount))
+  return natural.map((size) => (size <= fair ? size : wideSize))
 }
 
 const EIGHTHS = ['', '▏', '▎', '▍', '▌', '▋', '▊', '▉']
 
 /** A bar for each label and series. Line charts become bars too: characters can't show a line. */
 function drawChart({ labels, series, unit }: ChartData, width: number): string {
-  const label = Math.min(20, Math.max(...labels.map(columns), 1))
-  const most = Math.max(...series.flatMap(({ values }) => values), 0)
-  const room = Math.max(10, width - label - 24)
-  return labels
-    .flatMap((name, at) =>
-      series.map(({ name: which, values }, index) => {
-        const value = values[at] ?? 0
-        const eighths = most > 0 ? Math.round((Math.max(0, value) / most) * room * 8) : 0
-        const bar = '█'.repeat(Math.floor(eighths / 8)) + (EIGHTHS[eighths % 8] ?? '')
-        const left = index === 0 ? name : ''
-        return `${padded(left, label)} ${bar} ${value} ${unit}${series.length > 1 ? ` ${which}` : ''}`
-      }),
-    )
-    .join('\n')
+  const labelWidth = Math.min(20, Math.max(...labels.map(columns), 1))
+  const highest = Math.max(...series.flatMap(({ values }) => values), 0)
+  const room = Math.max(10, width - labelWidth - 24)
+  const lines = labels.flatMap((label, at) =>
+    series.map(({ name, values }, index) => {
+      const value = values[at] ?? 0
+      const eighths = highest > 0 ? Math.round((Math.max(0, value) / highest) * room * 8) : 0
+      const bar = '█'.repeat(Math.floor(eighths / 8)) + (EIGHTHS[eighths % 8] ?? '')
+      return `${padded(index === 0 ? label : '', labelWidth)} ${bar} ${value} ${unit}${series.length > 1 ? ` ${name}` : ''}`
+    }),
+  )
+  return lines.join('\n')
+}
+
+/** Saves a file or a picture, and resolves to the blocks that stand in its place. A picture keeps its words. */
+async function save(block: Block, folder: string): Promise<Block[]> {
+  if (block.kind !== 'file' && block.kind !== 'picture') return [block]
+  const path = join(folder, basename(block.name))
+  await mkdir(folder, { recursive: true })
+  const content = block.kind === 'file' ? block.text : await chartPng(block.overview)
+  // Somebody may have worked on the postmortem that is already there.
+  await writeFile(path, content, { flag: 'wx' }).catch((error: NodeJS.ErrnoException) => {
+    throw error.code === 'EEXIST'
+      ? new ConfigError([`${path} is already there. Move it, or pick another folder`])
+      : error
+  })
+  return [...(block.kind === 'picture' ? [block] : []), text(`Saved as ${path}`)]
+}
+
+/** Throws a ConfigError if a file is already there. */
+export async function saveFiles(reply: Reply, folder: string): Promise<Reply> {
+  return { ...reply, blocks: (await Promise.all(reply.blocks.map((block) => save(block, folder)))).flat() }
+}
+
+/** Saves each graph in a new temporary folder. One that can't be saved still has its words. */
+export async function saveGraphs(reply: Reply): Promise<Reply> {
+  const blocks = reply.blocks.map(async (block) => {
+    if (block.kind !== 'picture' || !('spells' in block.overview)) return [block]
+    return mkdtemp(join(tmpdir(), 'nines-graph-'))
+      .then((folder) => save(block, folder))
+      .catch(() => [block])
+  })
+  return { ...reply, blocks: (await Promise.all(blocks)).flat() }
 }

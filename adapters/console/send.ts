@@ -35,16 +35,16 @@ export function createOutbox(): Outbox {
   const posts: Post[] = []
   const edits: Edit[] = []
   let onPost = (): void => {}
-  let at = 0
-  const known = new Map<string, string>()
+  let nowMs = 0
+  const namesById = new Map<string, string>()
   const names = async (people: readonly string[]) =>
-    new Map(known.entries().filter(([person]) => people.includes(person)))
+    new Map(namesById.entries().filter(([person]) => people.includes(person)))
   const overheard = createOverheard()
   return {
     overheard,
-    met: (person, name) => known.set(person, name),
+    met: (person, name) => namesById.set(person, name),
     setTime(now) {
-      at = now.epochMilliseconds
+      nowMs = now.epochMilliseconds
     },
     poster: {
       names: (_, people) => names(people),
@@ -55,12 +55,19 @@ export function createOutbox(): Outbox {
       channels: () => overheard.channels,
       async post(workspace, place, reply, key, within) {
         const ref = `${place}/${key}`
-        const room = within?.thread
-        const thread = room && { thread: room }
-        posts.push({ workspace, place, ...thread, key, ref, reply: await withNames(reply, names) })
+        const threadId = within?.thread
+        const thread = threadId && { thread: threadId }
+        posts.push({
+          workspace,
+          place,
+          ...thread,
+          key,
+          ref,
+          reply: await withNames(reply, names),
+        })
         // A post at the top level begins a thread, whose id is its reference.
-        const own = { text: unnamedReply(reply), at, isAbove: !thread }
-        overheard.addOwn({ workspace, place }, room || ref, ref, own)
+        const own = { text: unnamedReply(reply), at: nowMs, isAbove: !thread }
+        overheard.addOwn({ workspace, place }, threadId || ref, ref, own)
         onPost()
         return { outcome: 'posted', reference: ref }
       },

@@ -32,13 +32,11 @@ import { MESSAGE_MENU } from '../../src/core/platform/message-menu.ts'
 import { type MessageHandler, notice } from '../../src/core/platform/respond.ts'
 import type { Conversations } from './conversations.ts'
 import { failureOf, isRefused } from './errors.ts'
-import { downloadFile } from './files.ts'
-import { askerOfForm, reopenForm, withWayBack } from './forms.ts'
-import { authorOf, hasPicture, readOwnMessage, readParent, readThreadMessage } from './history.ts'
-import { lookupsFor } from './profiles.ts'
+import { askerOfForm, fieldText, reopenForm, withWayBack } from './forms.ts'
+import { authorOf, downloadFile, hasPicture, readOwnMessage, readParent, readThreadMessage } from './history.ts'
+import { addLookups, permissionToPost } from './people.ts'
 import {
   type CommandOption,
-  fieldText,
   readAsker,
   readCall,
   readCommand,
@@ -48,7 +46,7 @@ import {
   readWhole,
 } from './receive.ts'
 import { choices, type DiscordMessage } from './render.ts'
-import { mayWrite, respond } from './respond.ts'
+import { respond } from './respond.ts'
 import { nonceOf, send, sendReply } from './send.ts'
 
 const now = (): Temporal.Instant => Temporal.Now.instant()
@@ -65,27 +63,22 @@ interface Answering {
   readonly conversations: Conversations
 }
 
-export async function answerInteraction(
-  interaction: Interaction,
-  bot: Bot,
-  prefix: string,
-  conversations: Conversations,
-): Promise<void> {
-  const answering = { asker: askerOf(interaction), bot, prefix, conversations }
-  if (interaction.isAutocomplete()) await autocomplete(interaction, answering)
-  else if (interaction.isChatInputCommand()) await answerCommand(interaction, answering)
-  else if (interaction.isMessageContextMenuCommand()) await answerMessageMenu(interaction, answering)
-  else if (interaction.isButton() || interaction.isStringSelectMenu()) await answerPress(interaction, answering)
-  else if (interaction.isModalSubmit()) await answerForm(interaction, answering)
+export function answerInteraction(interaction: Interaction, answering: Answering): Promise<void> {
+  if (interaction.isChatInputCommand()) return answerCommand(interaction, answering)
+  if (interaction.isAutocomplete()) return autocomplete(interaction, answering)
+  if (interaction.isMessageContextMenuCommand()) return answerMessageMenu(interaction, answering)
+  if (interaction.isButton() || interaction.isStringSelectMenu()) return answerPress(interaction, answering)
+  return interaction.isModalSubmit() ? answerForm(interaction, answering) : Promise.resolve()
 }
 
 async function autocomplete(interaction: AutocompleteInteraction, { asker, bot, prefix }: Answering): Promise<void> {
   const options = interaction.options.data as readonly CommandOption[]
   const focused = readFocused(options)
+  if (!focused) return interaction.respond([])
   const call = readCall(interaction.commandName, options, bot.commands, prefix)
-  const found = focused ? bot.suggest(call, focused.name, focused.typed, asker) : []
-  const stored = focused ? await bot.suggestStored(call, focused.name, focused.typed, asker) : []
-  await interaction.respond(choices([...stored, ...found]))
+  const builtIn = bot.suggest(call, focused.name, focused.typed, asker)
+  const stored = await bot.suggestStored(call, focused.name, focused.typed, asker)
+  await interaction.respond(choices([...stored, ...builtIn]))
 }
 
 async function answerCommand(interaction: ChatInputCommandInteraction, answering: Answering): Promise<void> {
@@ -139,48 +132,53 @@ async function withFiles(input: Input, attachments: readonly Attachment[], clien
   return { ...input, files: await Promise.all(attachments.map((file) => downloadFile(file, client))) }
 }
 
-async function answerForm(
-  interaction: ModalSubmitInteraction,
-  { asker, bot, conversations }: Answering,
-): Promise<void> {
+async function answerForm(interaction: ModalSubmitInteraction, answering: Answering): Promise<void> {
   const fields = [...interaction.fields.fields.values()]
   const values = Object.fromEntries(
     fields.flatMap((field) => (field.type === ComponentType.FileUpload ? [] : [[field.customId, fieldText(field)]])),
   )
   const uploads = fields.flatMap((field) => ('attachments' in field ? [...field.attachments.values()] : []))
   const input = { fill: interaction.customId, values }
-  const { message, id } = interaction
-  // A public message says which conversation it's in. That beats what we remember, which may be of a form opened on another device.
-  const isOnPublic = message !== null && !message.flags.has(MessageFlags.Ephemeral)
-  const sender =
-    (isOnPublic ? undefined : askerOfForm(asker, input.fill)) ??
-    (await (message ? conversations.ofPress(asker, message, input.fill) : conversations.ofCommand(asker)))
+  const sender = await senderOfForm(interaction, answering)
   const answered = withFiles(input, uploads, interaction.client).then(async (whole) =>
-    withWayBack(sender, id, input, await bot.answer(whole, sender)),
+    withWayBack(sender, interaction.id, input, await answering.bot.answer(whole, sender)),
   )
   await respond(interaction, sender, input, answered)
 }
 
-function askerOf(interaction: Interaction): Asker {
+/** The asker, in the conversation that their form belongs to. */
+async function senderOfForm(
+  { message, customId }: ModalSubmitInteraction,
+  { asker, conversations }: Answering,
+): Promise<Asker> {
+  // A public message says which conversation it's in. That beats what we remember, which may be of a form opened on another device.
+  const isOnPublic = message !== null && !message.flags.has(MessageFlags.Ephemeral)
+  const remembered = isOnPublic ? undefined : askerOfForm(asker, customId)
+  if (remembered) return remembered
+  return message ? conversations.ofPress(asker, message, customId) : conversations.ofCommand(asker)
+}
+
+export function askerOf(interaction: Interaction): Asker {
+  const { user, guildId, channelId, channel, memberPermissions } = interaction
   // If only the asker has installed the app, and not the server, the answer belongs to them and not to the server.
   const inServer = interaction.authorizingIntegrationOwners[ApplicationIntegrationType.GuildInstall] !== undefined
-  const direct = interaction.guildId === null && interaction.context !== InteractionContextType.PrivateChannel
-  const asker = readAsker(
-    {
-      user: interaction.user,
-      guildId: inServer ? interaction.guildId : null,
-      channelId: interaction.channelId,
-      ...threadOf(interaction.channel),
-      direct,
-      manager: interaction.memberPermissions?.has(PermissionFlagsBits.ManageGuild) ?? false,
-    },
-    now(),
-  )
-  const lookups = lookupsFor(asker, interaction.client, inServer ? interaction.guild : null, interaction.appPermissions)
-  const readOnly = mayWrite(interaction)
-    ? undefined
-    : "You're not allowed to write here, so I haven't changed anything."
-  return Object.assign(asker, lookups, { cannotPost: !inServer && !direct, readOnly })
+  const direct = guildId === null && interaction.context !== InteractionContextType.PrivateChannel
+  const manager = memberPermissions?.has(PermissionFlagsBits.ManageGuild) ?? false
+  const from = {
+    user,
+    guildId: inServer ? guildId : null,
+    channelId,
+    direct,
+    manager,
+    ...threadOf(channel),
+  }
+  /** Discord lets people press buttons in channels where they may not write. */
+  const mayWrite = memberPermissions?.has(permissionToPost(channel?.isThread() ?? false).flag) ?? true
+  const asker = Object.assign(readAsker(from, now()), {
+    cannotPost: !inServer && !direct,
+    readOnly: mayWrite ? undefined : "You're not allowed to write here, so I haven't changed anything.",
+  })
+  return addLookups(asker, interaction.client, inServer ? interaction.guild : null, interaction.appPermissions)
 }
 
 /** Discord also reports a message as updated when it's pinned or gets a link preview, however long after its last edit. */
@@ -194,7 +192,7 @@ export async function answerMessage(
   conversations: Conversations,
 ): Promise<void> {
   const { guild, channel, author, guildId, channelId, client } = message
-  // Discord sends it along, so it is in the SDK's cache.
+  // Discord sends the message that is replied to along, so it is in the SDK's cache.
   const repliedTo = channel.messages.cache.get(message.reference?.messageId ?? '')
   const isReplyToBot = repliedTo?.author.id === client.user.id
   const input = readMessage(message, {
@@ -205,18 +203,43 @@ export async function answerMessage(
   const isForOthers = !input && author.id !== client.user.id
   if (isForOthers && message.editedTimestamp === null) return
   const manager = message.member?.permissions.has(PermissionFlagsBits.ManageGuild) ?? false
-  const me = guild?.members.me
-  const permissions = me && !channel.isDMBased() ? channel.permissionsFor(me) : null
   const direct = guildId === null
   const sender = readAsker({ user: author, guildId, channelId, ...threadOf(channel), direct, manager }, now())
   // The edit may have taken the mention out.
   if (isForOthers) return bot.forgetMessages?.(sender, [message.id])
   // The bot hears its own messages too, also the responses to buttons, whose ids it isn't told otherwise.
   if (!input) return conversations.posted(sender, message)
+  const asker = withMessage(sender, message, repliedTo)
+  const attachments = [message, ...message.messageSnapshots.values()].flatMap((each) => [...each.attachments.values()])
+  const editedAfter = message.editedTimestamp ? message.editedTimestamp - message.createdTimestamp : undefined
+  async function answer(text: Input): Promise<Outcome> {
+    if (input === 'unreadable') return unreadable(isReplyToBot)
+    const whole = await withFiles(text, attachments, client)
+    const botMessage = isReplyToBot ? repliedTo : undefined
+    return bot.answer(whole, await conversations.ofMessage(asker, message.id, botMessage))
+  }
+  await handle(
+    { input: input === 'unreadable' ? { say: '' } : input, asker, key: `discord/${message.id}`, editedAfter },
+    {
+      answer,
+      toPlace: (reply) => sendReply(reply, (messages) => replyTo(message, messages)),
+      toAsker: (reply) =>
+        sendReply(reply, (messages) =>
+          send(messages, (options, part) => author.send({ ...options, ...sentOnce(message, 'asker', part) })),
+        ),
+      failureOf,
+    },
+  )
+}
+
+/** Adds what a message brings along: what it forwards or replies to, its picture and its link. */
+function withMessage(sender: Asker, message: Message, repliedTo: Message | undefined): Asker {
+  const { guild, channel, client } = message
+  const isReply = message.type === MessageType.Reply
+  const isReplyToBot = repliedTo?.author.id === client.user.id
   const { forwarded } = readThreadMessage(message)
-  const pointedAt = repliedTo && !isReplyToBot && message.type === MessageType.Reply && readThreadMessage(repliedTo)
-  const hasParent =
-    !isReplyToBot && (message.type === MessageType.Reply || (channel.isThread() && !sender.isPrivateThread))
+  const pointedAt = repliedTo && !isReplyToBot && isReply && readThreadMessage(repliedTo)
+  const hasParent = !isReplyToBot && (isReply || (channel.isThread() && !sender.isPrivateThread))
   const asker: Asker = {
     ...sender,
     messageId: message.id,
@@ -225,31 +248,13 @@ export async function answerMessage(
     ...(pointedAt && !isBlank(pointedAt) && { repliedTo: pointedAt }),
     ...(isReplyToBot && { repliedToOwn: readOwnMessage(repliedTo, true) }),
     ...(hasParent && { parent: () => readParent(message) }),
-    ...lookupsFor(sender, client, guild, permissions),
     canWhisper: false,
     link: async () => message.url,
     showWorking: () => showTyping(channel),
   }
-  const attachments = [message, ...message.messageSnapshots.values()].flatMap((each) => [...each.attachments.values()])
-  const editedAfter = message.editedTimestamp ? message.editedTimestamp - message.createdTimestamp : undefined
-  await handle(
-    { input: input === 'unreadable' ? { say: '' } : input, asker, key: `discord/${message.id}`, editedAfter },
-    {
-      answer: async (said) =>
-        input === 'unreadable'
-          ? unreadable(isReplyToBot)
-          : bot.answer(
-              await withFiles(said, attachments, client),
-              await conversations.ofMessage(asker, message.id, isReplyToBot ? repliedTo : undefined),
-            ),
-      toPlace: (reply) => sendReply(reply, (messages) => replyTo(message, messages)),
-      toAsker: (reply) =>
-        sendReply(reply, (messages) =>
-          send(messages, (each, part) => author.send({ ...each, ...sentOnce(message, 'asker', part) })),
-        ),
-      failureOf,
-    },
-  )
+  const me = guild?.members.me
+  const permissions = me && !channel.isDMBased() ? channel.permissionsFor(me) : null
+  return addLookups(asker, client, guild, permissions)
 }
 
 /** Discord may keep the text of such a message from a bot that hasn't asked for the text of all messages. */
@@ -263,12 +268,9 @@ const unreadable = (isReply: boolean): Outcome => ({
   ),
 })
 
-async function replyTo(
-  message: Message,
-  messages: readonly DiscordMessage[],
-): Promise<readonly (Message | undefined)[]> {
-  return send(messages, async (each, part) => {
-    const options = { ...each, ...sentOnce(message, 'place', part) }
+const replyTo = (message: Message, messages: readonly DiscordMessage[]): Promise<readonly (Message | undefined)[]> =>
+  send(messages, async (content, part) => {
+    const options = { ...content, ...sentOnce(message, 'place', part) }
     if (part > 0) return sendTo(message, options)
     return message.reply(options).catch((error: unknown) => {
       // A reply needs one permission more than a plain message.
@@ -276,7 +278,6 @@ async function replyTo(
       return sendTo(message, options)
     })
   })
-}
 
 const sendTo = async ({ channel }: Message, options: MessageCreateOptions): Promise<Message | undefined> =>
   channel.isSendable() ? channel.send(options) : undefined

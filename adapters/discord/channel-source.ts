@@ -6,41 +6,24 @@ import {
   ChannelType,
   type Client,
   ClientUser,
-  type ForumChannel,
   type Guild,
   type GuildMember,
-  type NewsChannel,
   RESTJSONErrorCodes,
   Routes,
   SnowflakeUtil,
-  type TextChannel,
 } from 'discord.js'
 import { lookUpChannel } from '../../src/core/platform/channel-source.ts'
+import type { History } from '../../src/core/platform/history.ts'
 import type { ChannelSource, FoundChannel, PlaceFacts, WatchedChannel } from '../../src/core/platform/watching.ts'
 import { cachePerObject } from '../../src/lib/runtime/recent.ts'
-import { isRefused } from './errors.ts'
+import { ignoring } from './errors.ts'
 import { isCurrent, waitingAtMost } from './gateway.ts'
 import { peopleNamed } from './people.ts'
-import { factsOf, isPublic, TO_READ } from './public.ts'
-import { readSince } from './watched-messages.ts'
+import { asFound, factsOf, isOpenThreadIn, isPublic, isReadableBy, isWatchable, type Watchable } from './visibility.ts'
+import { readSince } from './watching.ts'
 
 /** Discord's limits are a few requests in a few seconds, so reading several threads in a row has to wait that long. */
 const LONGEST_WAIT_MS = 5000
-
-type Watchable = TextChannel | NewsChannel | ForumChannel
-
-export const isWatchable = (channel: Channel | null | undefined): channel is Watchable =>
-  channel?.type === ChannelType.GuildText ||
-  channel?.type === ChannelType.GuildAnnouncement ||
-  channel?.type === ChannelType.GuildForum
-
-const mayRead = (channel: Watchable, me: GuildMember): boolean => channel.permissionsFor(me).has(TO_READ)
-
-export const asFound = (channel: Watchable, me: GuildMember): FoundChannel => ({
-  place: channel.id,
-  name: channel.name,
-  isIn: mayRead(channel, me),
-})
 
 const inFlight = cachePerObject((_: Guild) => new Map<string, Promise<unknown>>())
 
@@ -61,24 +44,21 @@ const fetchMe = (guild: Guild): Promise<GuildMember> =>
 /** Undefined if it's gone, or of another server. */
 async function fetchIn(guild: Guild, id: string): Promise<Channel | undefined> {
   if (!/^\d{17,20}$/.test(id)) return undefined
-  const channel = await fetchOnce(guild, id, () => guild.client.channels.fetch(id, { force: true })).catch(
-    (error: unknown) => (isRefused(error, RESTJSONErrorCodes.UnknownChannel) ? null : Promise.reject(error)),
-  )
+  const fetching = fetchOnce(guild, id, () => guild.client.channels.fetch(id, { force: true }))
+  const channel = await fetching.catch(ignoring(RESTJSONErrorCodes.UnknownChannel))
   return channel && 'guildId' in channel && channel.guildId === guild.id ? channel : undefined
 }
 
 /** Also undefined if the bot can't see it. */
 async function fetchChannel(guild: Guild, id: string): Promise<Watchable | undefined> {
-  const channel = await fetchIn(guild, id).catch((error: unknown) =>
-    isRefused(error, RESTJSONErrorCodes.MissingAccess) ? undefined : Promise.reject(error),
-  )
+  const channel = await fetchIn(guild, id).catch(ignoring(RESTJSONErrorCodes.MissingAccess))
   return isWatchable(channel) ? channel : undefined
 }
 
 /** Without Read Message History, Discord would answer as if the channel were empty. */
 async function fetchReadable(guild: Guild, id: string): Promise<Watchable | undefined> {
   const [channel, me] = await Promise.all([fetchChannel(guild, id), fetchMe(guild)])
-  return channel && mayRead(channel, me) ? channel : undefined
+  return channel && isReadableBy(me, channel) ? channel : undefined
 }
 
 /** Discord leaves out the channels that the bot can't view. */
@@ -103,6 +83,19 @@ async function findIn(guild: Guild, prefix: string): Promise<FoundChannel[]> {
     .map((channel) => asFound(channel, me))
 }
 
+async function describeChannel(guild: Guild, place: string): Promise<WatchedChannel | undefined> {
+  const channel = await fetchReadable(guild, place)
+  return channel && { name: channel.name, isPrivate: !isPublic(channel) }
+}
+
+async function lookUp(guild: Guild, typed: string): Promise<FoundChannel | undefined> {
+  async function byId(id: string) {
+    const channel = await fetchChannel(guild, id)
+    return channel && asFound(channel, await fetchMe(guild))
+  }
+  return lookUpChannel(typed, byId, (prefix) => findIn(guild, prefix))
+}
+
 async function describePublic(guild: Guild): Promise<Map<string, WatchedChannel>> {
   const readable = (await findIn(guild, '')).filter(({ isIn }) => isIn)
   return new Map(readable.map(({ place, name }) => [place, { name, isPrivate: false }]))
@@ -111,7 +104,9 @@ async function describePublic(guild: Guild): Promise<Map<string, WatchedChannel>
 /** The public threads that may have messages since then, however old they are. Discord lists the last to be archived first. */
 async function threadsSince({ threads }: Watchable, from: number): Promise<AnyThreadChannel[]> {
   const all = [...(await threads.fetchActive()).threads.values()]
-  for (let before: number | undefined, hasMore = true; hasMore;) {
+  let before: number | undefined
+  let hasMore = true
+  while (hasMore) {
     const page = await threads.fetchArchived({ limit: 100, ...(before && { before }) })
     all.push(...page.threads.values())
     before = page.threads.last()?.archiveTimestamp ?? undefined
@@ -124,87 +119,55 @@ const unreadable = (): never => {
   throw new Error("I'm not allowed to read that channel or thread")
 }
 
+/** Reads a thread, or the channel's top level if `threadId` is empty. */
+async function readMessages(guild: Guild, place: string, threadId: string, from: number): Promise<History> {
+  const channel = (await fetchReadable(guild, place)) ?? unreadable()
+  if (!threadId) return channel.isThreadOnly() ? { messages: [] } : readSince(channel, from)
+  const thread = await fetchIn(guild, threadId)
+  if (!thread) return { messages: [] }
+  return isOpenThreadIn(place, thread) ? readSince(thread, from) : unreadable()
+}
+
+/** Lists the top level and the threads that have had a message since then. */
+async function listActivity(guild: Guild, place: string, from: number) {
+  const channel = (await fetchReadable(guild, place)) ?? unreadable()
+  const topLevel = channel.isThreadOnly() ? [] : [channel]
+  return [...topLevel, ...(await threadsSince(channel, from))].flatMap(({ id, lastMessageId }) => {
+    const lastAt = lastMessageId ? SnowflakeUtil.timestampFrom(lastMessageId) : -1
+    return lastAt >= from ? { thread: id === place ? '' : id, lastAt } : []
+  })
+}
+
 /** @param guildOf gives the server with its current roles, or null for a person's own workspace */
 export function createChannelSource(
   client: Client,
   guildOf: (workspace: string) => Promise<Guild | null>,
 ): ChannelSource {
-  const inGuild = <T>(
-    workspace: string,
-    work: (guild: Guild) => Promise<T>,
-    otherwise: () => T | Promise<T>,
-  ): Promise<T> =>
-    waitingAtMost(LONGEST_WAIT_MS, async () => {
-      const guild = await guildOf(workspace)
-      if (!guild) return otherwise()
-      // The SDK only learns who the bot is by logging in.
-      client.user ??= Reflect.construct(ClientUser, [client, await client.rest.get(Routes.user())])
-      return work(guild)
-    })
+  /** Turns work on a server into a method that takes a workspace. In a person's own workspace, `otherwise` answers. */
+  function inGuild<Args extends unknown[], Result>(
+    work: (guild: Guild, ...args: Args) => Promise<Result>,
+    otherwise: NoInfer<(...args: Args) => Result | Promise<Result>>,
+  ) {
+    return (workspace: string, ...args: Args): Promise<Result> =>
+      waitingAtMost(LONGEST_WAIT_MS, async () => {
+        const guild = await guildOf(workspace)
+        if (!guild) return otherwise(...args)
+        // The SDK only learns who the bot is by logging in.
+        client.user ??= Reflect.construct(ClientUser, [client, await client.rest.get(Routes.user())])
+        return work(guild, ...args)
+      })
+  }
 
   return {
     isGuest: async () => false,
-    peopleNamed: (workspace, name, readers) =>
-      inGuild(
-        workspace,
-        (guild) => peopleNamed(guild, name, readers),
-        () => [],
-      ),
     conversationOf: (_, thread) => thread,
-    locate: (workspace, places) =>
-      inGuild(
-        workspace,
-        (guild) => locateIn(guild, places),
-        () => locateIn(undefined, places),
-      ),
-    find: (workspace, prefix) =>
-      inGuild(
-        workspace,
-        (guild) => findIn(guild, prefix),
-        () => [],
-      ),
-
-    describe(workspace, place) {
-      async function describe(guild: Guild) {
-        const channel = await fetchReadable(guild, place)
-        return channel && { name: channel.name, isPrivate: !isPublic(channel) }
-      }
-      return inGuild(workspace, describe, () => undefined)
-    },
-
-    describeAll: (workspace) => inGuild(workspace, describePublic, () => new Map()),
-
-    lookUp(workspace, given) {
-      function lookUp(guild: Guild) {
-        const byId = (id: string) =>
-          fetchChannel(guild, id).then(async (each) => each && asFound(each, await fetchMe(guild)))
-        return lookUpChannel(given, byId, (prefix) => findIn(guild, prefix))
-      }
-      return inGuild(workspace, lookUp, () => undefined)
-    },
-
-    read(workspace, place, id, from) {
-      async function read(guild: Guild) {
-        const channel = (await fetchReadable(guild, place)) ?? unreadable()
-        if (!id) return channel.isThreadOnly() ? { messages: [] } : readSince(channel, from)
-        const thread = await fetchIn(guild, id)
-        if (!thread) return { messages: [] }
-        const isOpen = thread.isThread() && thread.parentId === place && thread.type !== ChannelType.PrivateThread
-        return isOpen ? readSince(thread, from) : unreadable()
-      }
-      return inGuild(workspace, read, unreadable)
-    },
-
-    activity(workspace, place, from) {
-      async function activity(guild: Guild) {
-        const channel = (await fetchReadable(guild, place)) ?? unreadable()
-        const topLevel = channel.isThreadOnly() ? [] : [channel]
-        return [...topLevel, ...(await threadsSince(channel, from))].flatMap(({ id, lastMessageId }) => {
-          const lastAt = lastMessageId ? SnowflakeUtil.timestampFrom(lastMessageId) : -1
-          return lastAt >= from ? { thread: id === place ? '' : id, lastAt } : []
-        })
-      }
-      return inGuild(workspace, activity, unreadable)
-    },
+    peopleNamed: inGuild(peopleNamed, () => []),
+    locate: inGuild(locateIn, (places) => locateIn(undefined, places)),
+    find: inGuild(findIn, () => []),
+    describe: inGuild(describeChannel, () => undefined),
+    describeAll: inGuild(describePublic, () => new Map()),
+    lookUp: inGuild(lookUp, () => undefined),
+    read: inGuild(readMessages, unreadable),
+    activity: inGuild(listActivity, unreadable),
   }
 }

@@ -9,18 +9,6 @@ import type { Asker } from '../../src/core/asker.ts'
 import { isAnswer, isShare } from '../../src/core/buttons.ts'
 import type { ThreadLinks } from '../../src/core/platform/thread-links.ts'
 
-/** The first three methods add the conversation to the asker. */
-export interface Conversations {
-  /** @param answer the bot's message that this one replies to */
-  ofMessage(asker: Asker, id: string, answer: Message | undefined): Promise<Asker>
-  /** @param token of the button that was pressed on the message, or of the form that was opened from it */
-  ofPress(asker: Asker, on: Message, token: string): Promise<Asker>
-  /** @param target the message whose menu was used, if any */
-  ofCommand(asker: Asker, target?: string): Promise<Asker>
-  /** Links one of the bot's messages to the asker's conversation, or to that of the message it answers. */
-  posted(asker: Asker, answer: Message): Promise<void>
-}
-
 const RECENT_MS = 10 * 60 * 1000
 
 /** The message that one of ours answers: the one whose button was pressed, or the one it replies to. */
@@ -29,46 +17,57 @@ const answeredMessageId = ({ interactionMetadata: by, reference }: Message): str
 
 const isInChannel = ({ direct, channel }: Asker): boolean => !direct && channel === undefined
 
-export function createConversations(links: ThreadLinks): Conversations {
-  // Memory is enough, because one replica gets all messages.
+export type Conversations = ReturnType<typeof createConversations>
+
+const inConversation = (asker: Asker, id: string | undefined): Asker =>
+  id === undefined ? asker : { ...asker, conversation: { id } }
+
+/** The methods that begin with `of` return the asker with their conversation. */
+export function createConversations(links: ThreadLinks) {
+  // Each person's last question in a channel. Memory is enough, because one replica gets all messages.
   const recent = new LRUCache<string, string>({ max: 5000, ttl: RECENT_MS })
   const keyOf = ({ workspace, place, person }: Asker): string => `${workspace}/${place}/${person}`
 
-  const within = (asker: Asker, id: string | undefined): Asker =>
-    id === undefined ? asker : { ...asker, conversation: { id } }
-  async function ofPlace(asker: Asker): Promise<Asker> {
+  async function ofThreadOrDirect(asker: Asker): Promise<Asker> {
     const { direct, place } = asker
-    return within(asker, direct ? place : await links.resolve(asker, place))
+    return inConversation(asker, direct ? place : await links.resolve(asker, place))
   }
 
-  async function behind(asker: Asker, answer: Message): Promise<string | undefined> {
+  /** The conversation of one of the bot's messages: by its own link, or else by the message that it answers. */
+  async function conversationOf(asker: Asker, answer: Message): Promise<string | undefined> {
     const linked = await links.resolve(asker, answer.id)
     const question = answeredMessageId(answer)
     return linked !== answer.id ? linked : question && links.resolve(asker, question)
   }
 
   return {
-    async ofMessage(asker, id, answer) {
-      if (!isInChannel(asker)) return ofPlace(asker)
+    /** @param answer the bot's message that this one replies to */
+    async ofMessage(asker: Asker, id: string, answer: Message | undefined): Promise<Asker> {
+      if (!isInChannel(asker)) return ofThreadOrDirect(asker)
       const last = recent.get(keyOf(asker))
-      const before = answer ? await behind(asker, answer) : last && (await links.resolve(asker, last))
+      const before = answer ? await conversationOf(asker, answer) : last && (await links.resolve(asker, last))
       recent.set(keyOf(asker), id)
-      if (before === undefined || before === id) return within(asker, id)
+      if (before === undefined || before === id) return inConversation(asker, id)
       return { ...asker, conversation: { id, before } }
     },
 
-    async ofPress(asker, on, token) {
-      if (!isInChannel(asker)) return ofPlace(asker)
+    /** @param token of the button that was pressed on the message, or of the form that was opened from it */
+    async ofPress(asker: Asker, message: Message, token: string): Promise<Asker> {
+      if (!isInChannel(asker)) return ofThreadOrDirect(asker)
       const goesOn = isShare(token) || isAnswer(token)
-      const id = (await behind(asker, on)) ?? (goesOn ? on.id : undefined)
+      const id = (await conversationOf(asker, message)) ?? (goesOn ? message.id : undefined)
       if (goesOn) recent.set(keyOf(asker), id)
-      return within(asker, id)
+      return inConversation(asker, id)
     },
 
-    ofCommand: async (asker, target) =>
-      isInChannel(asker) ? within(asker, target && (await links.resolve(asker, target))) : ofPlace(asker),
+    /** @param target the message whose menu was used, if any */
+    async ofCommand(asker: Asker, target?: string): Promise<Asker> {
+      if (!isInChannel(asker)) return ofThreadOrDirect(asker)
+      return inConversation(asker, target && (await links.resolve(asker, target)))
+    },
 
-    async posted(asker, answer) {
+    /** Links one of the bot's messages to the asker's conversation, or to that of the message it answers. */
+    async posted(asker: Asker, answer: Message): Promise<void> {
       if (!isInChannel(asker)) return
       const question = answeredMessageId(answer)
       const id = asker.conversation?.id ?? (question && (await links.resolve(asker, question)))

@@ -25,10 +25,18 @@ const MESSAGE_CONTENT = (1 << 18) | (1 << 19)
 
 /** The fields that are read of Discord's answers. They are checked because a proxy may answer with anything. */
 const User = z.object({ id: z.string(), username: z.string() })
-const Application = z.object({ id: z.string(), name: z.string(), flags: z.number().default(0) })
+const Application = z.object({
+  id: z.string(),
+  name: z.string(),
+  flags: z.number().default(0),
+})
 const Gateway = z.object({
   url: z.string(),
-  session_start_limit: z.object({ total: z.number(), remaining: z.number(), reset_after: z.number() }),
+  session_start_limit: z.object({
+    total: z.number(),
+    remaining: z.number(),
+    reset_after: z.number(),
+  }),
 })
 const CommandList = z.array(z.looseObject({ name: z.string() }))
 
@@ -65,17 +73,17 @@ export async function checkDiscord(
 /** The finding from an answer, or that there is none from Discord. */
 function findingFrom<T>(
   about: string,
-  asked: ProbeResponse,
+  response: ProbeResponse,
   { apiUrl }: DiscordConfig,
   shape: z.ZodType<T>,
   finding: (body: T) => Finding,
 ): Finding {
-  const read = shape.safeParse(asked.body)
-  return asked.status === 200 && read.success ? finding(read.data) : refusalFinding(about, asked, apiUrl)
+  const parsed = shape.safeParse(response.body)
+  return response.status === 200 && parsed.success ? finding(parsed.data) : refusalFinding(about, response, apiUrl)
 }
 
-function refusalFinding(about: string, asked: ProbeResponse, apiUrl: string): Finding {
-  const { status } = asked
+function refusalFinding(about: string, response: ProbeResponse, apiUrl: string): Finding {
+  const { status } = response
   if (status === 401)
     return wrong(
       about,
@@ -88,7 +96,7 @@ function refusalFinding(about: string, asked: ProbeResponse, apiUrl: string): Fi
       `Discord doesn't let this token do that (${status})`,
       `Copy ${ID} again from the "General Information" page`,
     )
-  return probeFailureFinding(DISCORD, about, apiUrl, asked)
+  return probeFailureFinding(DISCORD, about, apiUrl, response)
 }
 
 function applicationFinding({ id, name }: z.infer<typeof Application>, { applicationId }: DiscordConfig): Finding {
@@ -115,7 +123,7 @@ function gatewayFinding({ session_start_limit: starts }: z.infer<typeof Gateway>
   )
 }
 
-function commandsFinding(uploaded: readonly object[], commands: Commands, prefix: string): Finding {
+function commandsFinding(uploaded: z.infer<typeof CommandList>, commands: Commands, prefix: string): Finding {
   const wanted = commandList(commands, prefix)
   if (isSameList(uploaded, wanted)) return fine(COMMANDS, `all ${wanted.length} are up to date`)
   return wrong(

@@ -25,7 +25,12 @@ export function failureOf(error: unknown): Failure {
       ...(error.code === RESTJSONErrorCodes.UnknownMessage && { gone: true }),
       ...(FORM_ERRORS.has(error.code) && { form: true }),
     }
-  if (error instanceof DrawingError) return { outcome: 'refused', reason: reasonOf(error), form: true }
+  if (error instanceof DrawingError)
+    return {
+      outcome: 'refused',
+      reason: reasonOf(error),
+      form: true,
+    }
   if (isConnectionError(error)) return TRY_LATER
   return { outcome: 'unknown', reason: reasonOf(error) }
 }
@@ -33,3 +38,13 @@ export function failureOf(error: unknown): Failure {
 /** Whether Discord has said no for one of these reasons. */
 export const isRefused = (error: unknown, ...codes: RESTJSONErrorCodes[]): boolean =>
   error instanceof DiscordAPIError && codes.some((code) => code === error.code)
+
+/** For `.catch`: turns these refusals into undefined, and throws any other error again. */
+export const ignoring =
+  (...codes: RESTJSONErrorCodes[]) =>
+  (error: unknown): undefined => {
+    if (!isRefused(error, ...codes)) throw error
+  }
+
+/** Whether Discord has said no, for whatever reason. */
+export const isRefusal = (error: unknown): boolean => failureOf(error).outcome === 'refused'

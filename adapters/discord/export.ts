@@ -30,30 +30,35 @@ function titleFirst(lines: readonly string[]): readonly string[] {
   return [...lines.slice(title), ...lines.slice(0, title)]
 }
 
-function bodyOf(lines: readonly string[]): Pick<TranscriptMessage, 'text' | 'forwarded' | 'bot'> {
-  const parts: { kind: string; lines: string[] }[] = [{ kind: 'Content', lines: [] }]
+/** Splits a message's lines at marks such as "{Embed}". What stands before the first is its "Content". */
+function splitSections(lines: readonly string[]): { kind: string; lines: string[] }[] {
+  const sections = [{ kind: 'Content', lines: [] as string[] }]
   for (const line of lines) {
     const kind = SECTIONS.find((each) => line === `{${each}}`)
-    if (kind) parts.push({ kind, lines: [] })
-    else if (line !== '' && !line.startsWith('Originally sent: ')) parts.at(-1)?.lines.push(line)
+    if (kind) sections.push({ kind, lines: [] })
+    else if (line !== '' && !line.startsWith('Originally sent: ')) sections.at(-1)?.lines.push(line)
   }
-  const textOf = (...kinds: string[]): string =>
-    decode(
-      parts
-        .filter(({ kind }) => kinds.includes(kind))
-        .flatMap((part) => (part.kind === 'Embed' ? titleFirst(part.lines) : part.lines))
-        .join('\n'),
-    )
-  const [content, written] = [textOf('Content'), textOf('Embed', 'Components')]
-  if (parts.some(({ kind }) => kind === 'Forwarded Message'))
+  return sections
+}
+
+/** Below a person's link, an embed is its preview. */
+function isLinkPreview(embedded: string, content: string): boolean {
+  if (!content.split(/\s/).some(isAddress)) return false
+  const repeatsLink = embedded.split('\n').some((line) => isAddress(line) && content.includes(line))
+  return repeatsLink || !stateOfAlert(content.split('\n', 1)[0] ?? '')
+}
+
+function bodyOf(lines: readonly string[]): Pick<TranscriptMessage, 'text' | 'forwarded' | 'bot'> {
+  const sections = splitSections(lines)
+  function textOf(...kinds: string[]): string {
+    const wanted = sections.filter(({ kind }) => kinds.includes(kind))
+    return decode(wanted.flatMap(({ kind, lines }) => (kind === 'Embed' ? titleFirst(lines) : lines)).join('\n'))
+  }
+  const content = textOf('Content')
+  if (sections.some(({ kind }) => kind === 'Forwarded Message'))
     return { text: content, forwarded: textOf('Forwarded Message', 'Embed') }
-  // Below a person's link, an embed is its preview.
-  const hasLink = content.split(/\s/).some(isAddress)
-  const isPreview =
-    hasLink &&
-    (written.split('\n').some((line) => isAddress(line) && content.includes(line)) ||
-      !stateOfAlert(content.split('\n', 1)[0] ?? ''))
-  const bot = written !== '' && !isPreview
+  const embedded = textOf('Embed', 'Components')
+  const bot = embedded !== '' && !isLinkPreview(embedded, content)
   return { text: bot ? textOf('Content', 'Embed', 'Components') : content, bot }
 }
 

@@ -1,15 +1,19 @@
-// Connects discord.js to the gateway, and keeps its faults from ending the process.
+// Connects discord.js to the gateway, listens to its events, and keeps its faults from ending the process.
 
 import { AsyncLocalStorage } from 'node:async_hooks'
 import {
   Options as CacheOptions,
   Client,
+  type ClientEvents,
   DiscordAPIError,
   DiscordjsError,
   DiscordjsErrorCodes,
   Events,
   GatewayCloseCodes,
+  GatewayDispatchEvents,
   GatewayIntentBits,
+  type GatewayMessageDeleteBulkDispatchData,
+  type GatewayMessageDeleteDispatchData,
   type Guild,
   Partials,
   type RESTOptions,
@@ -91,6 +95,42 @@ function skipUnreadablePackets(client: Client, log: LogProblem): void {
     }
   }
 }
+
+/** Runs work so that a stop waits for it. */
+export type Track = (work: () => Promise<void>) => Promise<void>
+
+type Deletion = GatewayMessageDeleteDispatchData | GatewayMessageDeleteBulkDispatchData
+export type Listeners = ReturnType<typeof createListeners>
+
+/** Adds listeners whose errors are logged as "`what` failed". Otherwise they would end the process. */
+export function createListeners(client: Client, track: Track, log: LogProblem) {
+  const events = new Set<keyof ClientEvents>()
+  const run = (what: string, work: () => Promise<void>): Promise<void> =>
+    track(work).catch((error) => log('error', `${what} failed`, error))
+
+  /** Listens to an event as the gateway sends it, since the SDK drops those about things that it hasn't cached. */
+  function onRaw<Data>(event: GatewayDispatchEvents, what: string, listener: (data: Data) => Promise<void>): void {
+    client.ws.on(event, (data: Data) => run(what, () => listener(data)))
+  }
+
+  return {
+    onRaw,
+    on<E extends keyof ClientEvents>(event: E, what: string, listener: (...args: ClientEvents[E]) => Promise<void>) {
+      events.add(event)
+      client.on(event, (...args) => run(what, () => listener(...args)))
+    },
+    /** Listens for deleted messages: one, or several at once. */
+    onDeletion(what: string, listener: (deletion: Deletion) => Promise<void>) {
+      onRaw(GatewayDispatchEvents.MessageDelete, what, listener)
+      onRaw(GatewayDispatchEvents.MessageDeleteBulk, what, listener)
+    },
+    removeAll() {
+      for (const event of events) client.removeAllListeners(event)
+    },
+  }
+}
+
+export const deletedIds = (deletion: Deletion): string[] => ('ids' in deletion ? deletion.ids : [deletion.id])
 
 /** Resolves once the gateway has let the bot in. Throws a ConfigError if the token is refused, otherwise Unreachable. */
 export async function connect(client: Client, { token, apiUrl }: DiscordConfig, timeoutMs: number): Promise<void> {

@@ -1,10 +1,11 @@
-// Reads the messages of a thread or a channel, when somebody there asks for that.
+// Reads the messages of a thread or a channel when somebody there asks for that, and downloads the files that people send.
 //
 // The Message Content switch of the application is all that this needs. The gateway never asks for that intent, so the text of other
 // messages doesn't reach the bot.
 
 import {
   type AnyThreadChannel,
+  type Attachment,
   ChannelType,
   type Client,
   type Guild,
@@ -18,6 +19,7 @@ import {
 } from 'discord.js'
 import { type Asker, placeOf } from '../../src/core/asker.ts'
 import { type ChannelPage, readChannel } from '../../src/core/platform/channel-history.ts'
+import { download, type SentFile } from '../../src/core/platform/download.ts'
 import {
   type ChannelPart,
   type ChannelReader,
@@ -38,16 +40,24 @@ import {
 } from '../../src/core/platform/history.ts'
 import { mention } from '../../src/lib/format/mentions.ts'
 import { within } from '../../src/lib/runtime/timeout.ts'
-import { failureOf } from './errors.ts'
-import { isPicture } from './files.ts'
+import { isRefusal } from './errors.ts'
 import { withoutWaiting } from './gateway.ts'
-import { factsOf } from './public.ts'
 import { isPreview, readTarget, readWhole } from './receive.ts'
+import { factsOf, isOpenThreadIn } from './visibility.ts'
 
-export const PAGE = 100
+const PAGE = 100
 const NO_PERMISSION = "I'm not allowed to read this thread. An admin can give me Read Message History in this channel."
 export const NO_INTENT =
   "Discord doesn't show me what people wrote. Whoever runs me can turn on Message Content Intent on the application's Bot page."
+const NO_ANSWER = "Discord doesn't answer right now. Ask me again in a few minutes."
+const ORIGINS = ['https://cdn.discordapp.com', 'https://media.discordapp.net']
+
+/** Discord may leave out a file's media type. */
+export const isPicture = ({ contentType, name }: Attachment): boolean =>
+  contentType?.startsWith('image/') ?? /\.(?:png|jpe?g|gif|webp)$/i.test(name)
+
+export const downloadFile = (file: Attachment, { rest }: Client): Promise<SentFile> =>
+  download(file, { origins: [...ORIGINS, new URL(rest.options.api).origin] })
 
 export const authorOf = ({ author }: Message): string => (author.bot ? author.displayName : mention(author.id))
 
@@ -94,7 +104,12 @@ const isOwn = ({ system, type, author, client }: Message): boolean =>
 export function readOwnMessage(message: Message, isAbove: boolean, mentionedAt: readonly number[] = []): OwnMessage {
   const { text, at } = readThreadMessage(message)
   const isReply = message.type === MessageType.Reply || followsMention(at, mentionedAt)
-  return { text, at, answers: whatItAnswers(message.webhookId !== null, isReply), isAbove }
+  return {
+    text,
+    at,
+    answers: whatItAnswers(message.webhookId !== null, isReply),
+    isAbove,
+  }
 }
 
 function ownMessages(all: readonly Message[], thread: string): OwnMessage[] {
@@ -111,45 +126,40 @@ const isEmptied = ({ content, embeds, components, attachments, stickers, message
 const readAll = (messages: readonly Message[]): ThreadMessage[] =>
   messages.map(readThreadMessage).filter((message) => !isBlank(message))
 
-export const oldestFirst = (messages: Iterable<Message>): Message[] =>
+const oldestFirst = (messages: Iterable<Message>): Message[] =>
   [...messages].sort((a, b) => (BigInt(a.id) < BigInt(b.id) ? -1 : 1))
 
-const isRefusal = (error: unknown): boolean => failureOf(error).outcome === 'refused'
+/** Fetches the messages that follow an id, oldest first, and what `readPages` needs in order to go on. */
+export async function fetchPageAfter({ messages }: GuildTextBasedChannel, after: string) {
+  const page = oldestFirst((await messages.fetch({ after, limit: PAGE, cache: false })).values())
+  const last = page.at(-1)
+  const next = page.length === PAGE ? last?.id : undefined
+  return { page, progress: { count: page.length, lastAt: last?.createdTimestamp ?? 0, next } }
+}
 
-const NO_ANSWER = "Discord doesn't answer right now. Ask me again in a few minutes."
-
-/** The SDK waits out rate limits by itself. */
+/** Reads a whole thread, or what was written after `since`. The SDK waits out rate limits by itself. */
 export async function readThread(client: Client, place: string, since?: number): Promise<History> {
   const thread = await client.channels.fetch(place).catch((error: unknown) => {
     if (!isRefusal(error)) throw cannotRead(NO_ANSWER)
   })
   if (!thread?.isThread()) throw notInThread()
-  let [count, emptied] = [0, 0]
-
+  let count = 0
+  let hasEmptied = false
   const start = since && idBefore(since + 1)
-
   const history = await readPages(async (cursor) => {
     const after = cursor ?? start
-    const page = await thread.messages.fetch({ after: after || '0', limit: PAGE, cache: false })
-    const all = oldestFirst(page.values())
-    // A thread's first message stands in its channel, except in a forum.
-    const first = after || page.has(thread.id) ? null : await firstMessageIn(thread)
-    const written = [first ?? [], all].flat().filter(isWrittenMessage)
-    count += all.length
-    emptied += written.filter(isEmptied).length
-    const messages = readAll(written)
-    const last = all.at(-1)
-    return {
-      messages,
-      count: all.length,
-      lastAt: last?.createdTimestamp ?? 0,
-      next: all.length === PAGE ? last?.id : undefined,
-    }
+    const { page, progress } = await fetchPageAfter(thread, after || '0')
+    const lacksFirst = !after && !page.some(({ id }) => id === thread.id)
+    const first = lacksFirst ? await firstMessageIn(thread) : null
+    const written = [first ?? [], page].flat().filter(isWrittenMessage)
+    count += page.length
+    hasEmptied ||= written.some(isEmptied)
+    return { messages: readAll(written), ...progress }
   }).catch((error: unknown) => {
     throw cannotRead(isRefusal(error) ? NO_PERMISSION : NO_ANSWER)
   })
   if (count === 0 && !since && (thread.messageCount ?? 0) > 0) throw cannotRead(NO_PERMISSION)
-  if (emptied > 0 && history.messages.length === 0) throw cannotRead(NO_INTENT)
+  if (hasEmptied && history.messages.length === 0) throw cannotRead(NO_INTENT)
   return history
 }
 
@@ -168,14 +178,18 @@ export const idBefore = (at: number): string => String((BigInt(Math.floor(at) - 
 /** Each page has the oldest first, and the latest page comes first. */
 async function* pagesBack({ messages }: GuildTextBasedChannel, until?: number): AsyncGenerator<Message[]> {
   let before = until === undefined ? undefined : idBefore(until + 1)
-  for (let size = PAGE; size === PAGE;) {
+  for (;;) {
     const page = oldestFirst((await messages.fetch({ limit: PAGE, cache: false, ...(before && { before }) })).values())
     yield page
-    ;[before, size] = [page[0]?.id, page.length]
+    if (page.length !== PAGE) return
+    before = page[0]?.id
   }
 }
 
-/** Discord reports neither: without the permission it sends no messages, and without the intent it sends them empty. */
+/**
+ * Whether Discord keeps the messages from the bot. It reports no error: without the permission it sends no messages, and without the
+ * intent it sends them empty.
+ */
 export function isHidden(all: readonly Message[], hasMessages: boolean): boolean {
   const written = all.filter(isWrittenMessage)
   return readAll(written).length === 0 && (written.some(isEmptied) || (all.length === 0 && hasMessages))
@@ -185,7 +199,10 @@ export function isHidden(all: readonly Message[], hasMessages: boolean): boolean
 const isAsked = (first: Message): boolean =>
   isToBot(first) || (first.author.id === first.client.user.id && first.type === MessageType.Reply)
 
-/** Reads backwards from the latest message. As a part of its channel, a thread needs no first message. */
+/**
+ * Reads a thread backwards from its latest message, and yields all that it has after each page, so that the caller can stop when time
+ * is up. As a part of its channel, a thread needs no first message.
+ */
 async function* readEnd(client: Client, place: string, isOfChannel = false): AsyncGenerator<Recent> {
   const thread = await client.channels.fetch(place)
   if (!thread?.isThread()) return
@@ -255,8 +272,7 @@ export function channelReaderFor(asker: Asker, guild: Guild): ChannelReader | un
     async readThread(id) {
       const thread = await guild.channels.fetch(id).catch((error: unknown) => (isRefusal(error) ? null : undefined))
       if (thread === undefined) return { messages: [], missing: 'part' }
-      const isOpen = thread?.isThread() && thread.parentId === channel.id && thread.type !== ChannelType.PrivateThread
-      return isOpen ? readRecent(guild.client, id) : { messages: [] }
+      return isOpenThreadIn(channel.id, thread) ? readRecent(guild.client, id) : { messages: [] }
     },
     read(part, ms) {
       const reading = readChannel(pagesOf(channel, part), part === 'whole' ? readThread : undefined)
@@ -268,12 +284,10 @@ export function channelReaderFor(asker: Asker, guild: Guild): ChannelReader | un
 /** The message that this one replies to, or that began its thread. The gateway sends the first without its text, so it's fetched again. */
 export async function readParent({ channel, reference, type }: Message): Promise<ThreadMessage | undefined> {
   const id = type === MessageType.Reply ? reference?.messageId : undefined
-  const fetchIt = async (): Promise<Message | null> =>
-    id
-      ? channel.messages.fetch({ message: id, force: true, cache: false })
-      : channel.isThread()
-        ? firstMessageIn(channel)
-        : null
-  const parent = await within(PARENT_MS, withoutWaiting(fetchIt))
+  async function fetchParent(): Promise<Message | null> {
+    if (id) return channel.messages.fetch({ message: id, force: true, cache: false })
+    return channel.isThread() ? firstMessageIn(channel) : null
+  }
+  const parent = await within(PARENT_MS, withoutWaiting(fetchParent))
   return parent && isWrittenMessage(parent) ? readThreadMessage(parent) : undefined
 }

@@ -42,7 +42,7 @@ const MESSAGE = 3
 /** Installed by servers and by people; used in servers, in the bot's direct messages and in other conversations. */
 const EVERYWHERE = { integration_types: [0, 1], contexts: [0, 1, 2] }
 
-/** A group, a subcommand or an option. */
+/** An item of Discord's menu: a group, a subcommand or an option. */
 interface Entry {
   readonly type: number
   readonly name: string
@@ -102,13 +102,12 @@ function entriesOf(command: Command, commands: Commands): Entry[] {
 
 const optionsOf = (command: Command): Entry[] =>
   command.picks === undefined
-    ? subcommandOptions(usual(command))
+    ? subcommandOptions(command.subcommands[command.usual] as Subcommand)
     : [
         { type: TEXT, name: command.picks, description: command.about, required: true, autocomplete: true },
         { type: TEXT, name: VALUES, description: 'The numbers for that calculator', autocomplete: true },
       ]
 
-const usual = (command: Command): Subcommand => command.subcommands[command.usual] as Subcommand
 const subcommandEntry = ([name, subcommand]: readonly [string, Subcommand]): Entry => ({
   type: SUBCOMMAND,
   name,
@@ -121,7 +120,12 @@ const subcommandEntries = (command: Command): Entry[] => menusOf(command)[0].sub
 const nestedCommandEntry = (command: Command): Entry =>
   hasSubcommands(command)
     ? { type: GROUP, name: command.name, description: command.about, options: subcommandEntries(command).map(terse) }
-    : terse({ type: SUBCOMMAND, name: command.name, description: command.about, options: optionsOf(command) })
+    : terse({
+        type: SUBCOMMAND,
+        name: command.name,
+        description: command.about,
+        options: optionsOf(command),
+      })
 
 /** The home command repeats all others within one limit of characters, so there the options of a subcommand go by their names alone. */
 const terse = (entry: Entry): Entry => ({
@@ -135,17 +139,19 @@ const subcommandOptions = (subcommand: Subcommand): Entry[] =>
     .map(([name, option]) => toOption(name, option))
     .sort((a, b) => Number(!a.required) - Number(!b.required))
 
-/** An optional one is not what people type into: what stands behind the command is dropped (discord-api-docs#2626). */
+/** People don't type into an optional option, and Discord drops what stands behind the command (discord-api-docs#2626). */
 function toOption(name: string, { kind, about, needed, none }: Option<unknown>): Entry {
   const choices = kind.choices
     ?.slice(0, LIMITS.choices)
     .map(({ label, value }) => ({ name: cut(label, LIMITS.choiceName), value }))
+  const canComplete = !choices && Boolean(kind.suggest || kind.stored)
   return {
     type: TEXT,
     name,
     description: about,
     ...((needed || none !== undefined) && { required: true }),
-    ...(choices ? { choices } : kind.suggest || kind.stored ? { autocomplete: true } : {}),
+    ...(choices && { choices }),
+    ...(canComplete && { autocomplete: true }),
   }
 }
 
@@ -154,28 +160,31 @@ const restFor = ({ token, apiUrl }: DiscordConfig): REST =>
 
 /** Uploads the list if it differs from Discord's. An upload replaces the whole list. Resolves to a line that says what was done. */
 export async function uploadCommands(config: DiscordConfig, commands: Commands, prefix: string): Promise<string> {
-  const { applicationId, apiUrl } = config
   const rest = restFor(config)
-  const route = Routes.applicationCommands(applicationId)
+  const route = Routes.applicationCommands(config.applicationId)
   const wanted = commandList(commands, prefix)
   try {
-    const uploaded = (await rest.get(route)) as object[]
+    const uploaded = (await rest.get(route)) as Listed[]
     if (isSameList(uploaded, wanted)) return `Discord has these ${wanted.length} commands already: nothing uploaded.`
     await rest.put(route, { body: wanted })
     return `Uploaded ${wanted.length} commands to Discord.`
   } catch (error) {
-    if (error instanceof DiscordAPIError && error.status === 401) throw new ConfigError([TOKEN_REJECTED])
-    if (error instanceof DiscordAPIError && (error.status === 403 || error.status === 404)) {
-      throw new ConfigError([
-        `DISCORD_APPLICATION_ID: this token has no access to application ${applicationId}. Copy the id from the "General Information" page`,
-      ])
-    }
-    if (error instanceof DiscordAPIError)
-      throw new ConfigError([
-        `Discord refused the commands (${error.message.replaceAll('\n', ' ')}). Check that both User Install and Guild Install are on, on the application's "Installation" page`,
-      ])
-    throw new Unreachable('Discord', apiUrl, (error as Error).message || String((error as NodeJS.ErrnoException).code))
+    throw explainUploadError(error as NodeJS.ErrnoException, config)
   }
+}
+
+function explainUploadError(error: NodeJS.ErrnoException, { applicationId, apiUrl }: DiscordConfig): Error {
+  const { message, code } = error
+  if (!(error instanceof DiscordAPIError)) return new Unreachable('Discord', apiUrl, message || String(code))
+  const { status } = error as { status: number }
+  if (status === 401) return new ConfigError([TOKEN_REJECTED])
+  if (status === 403 || status === 404)
+    return new ConfigError([
+      `DISCORD_APPLICATION_ID: this token has no access to application ${applicationId}. Copy the id from the "General Information" page`,
+    ])
+  return new ConfigError([
+    `Discord refused the commands (${message.replaceAll('\n', ' ')}). Check that both User Install and Guild Install are on, on the application's "Installation" page`,
+  ])
 }
 
 const PERMISSIONS = new PermissionsBitField([
@@ -213,15 +222,16 @@ export async function setDefaultInstall(config: DiscordConfig): Promise<string |
 export const installLink = ({ applicationId }: DiscordConfig): string =>
   `https://discord.com/oauth2/authorize?client_id=${applicationId}&scope=bot+applications.commands&permissions=${PERMISSIONS.bitfield}&integration_type=0`
 
+type Listed = { readonly type?: number | undefined; readonly name: string }
+
 /** Whether everything that we set is equal. Discord adds ids, versions and defaults of its own, and changes the order. */
-export function isSameList(uploaded: readonly object[], wanted: readonly object[]): boolean {
-  const normalized = (list: readonly object[]): unknown[] =>
-    [...list].sort((a, b) => keyOf(a).localeCompare(keyOf(b))).map(ownFields)
+export function isSameList(uploaded: readonly Listed[], wanted: readonly Listed[]): boolean {
+  const keyOf = ({ type, name }: Listed): string => `${type ?? CHAT}:${name}`
+  const normalized = (list: readonly Listed[]): unknown[] =>
+    list.toSorted((a, b) => keyOf(a).localeCompare(keyOf(b))).map(ownFields)
   return uploaded.length === wanted.length && isDeepStrictEqual(normalized(uploaded), normalized(wanted))
 }
 
-const keyOf = (command: object): string =>
-  `${(command as { type?: number }).type ?? 1}:${(command as { name?: string }).name}`
 const OWN_FIELDS = [
   'type',
   'name',
@@ -241,9 +251,9 @@ function ownFields(value: unknown): unknown {
     return value.every((each) => typeof each === 'number') ? [...value].sort() : value.map(ownFields)
   if (typeof value !== 'object' || value === null) return value
   const fields = OWN_FIELDS.flatMap((key) => {
-    const given = (value as Record<string, unknown>)[key]
-    const isDefault = !given || (Array.isArray(given) && given.length === 0)
-    return isDefault ? [] : [[key, ownFields(given)]]
+    const field = (value as Record<string, unknown>)[key]
+    const isDefault = !field || (Array.isArray(field) && field.length === 0)
+    return isDefault ? [] : [[key, ownFields(field)]]
   })
   return Object.fromEntries(fields)
 }

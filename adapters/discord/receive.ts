@@ -7,12 +7,10 @@ import { splitMerged } from '../../src/core/grammar/subcommand-values.ts'
 import type { Input } from '../../src/core/input.ts'
 import { stripAddressing } from '../../src/core/platform/formatting.ts'
 import { compact, type Maybe } from '../../src/core/reply.ts'
-import { mention } from '../../src/lib/format/mentions.ts'
 import { stateOfAlert } from '../../src/values/alert.ts'
 import { hasTime } from '../../src/values/values.ts'
 import { LIMITS } from './limits.ts'
 import { decode, withMentions, withTimes } from './markup.ts'
-import { USER_SELECT } from './render.ts'
 
 /** An option of a command as Discord sends it: a value, or a subcommand with options of its own. */
 export interface CommandOption {
@@ -25,6 +23,8 @@ export interface CommandOption {
 /** The workspace of somebody who uses the app outside of the servers that have it. */
 const PERSONAL = 'discord:user:'
 export const isPersonal = (workspace: string): boolean => workspace.startsWith(PERSONAL)
+export const workspaceOf = (serverId: string): string => `discord:${serverId}`
+export const serverIdOf = (workspace: string): string => workspace.replace('discord:', '')
 
 interface From {
   readonly user: { readonly id: string; readonly displayName: string }
@@ -44,7 +44,7 @@ export function readAsker(from: From, now: Temporal.Instant): Asker {
   const { user, guildId, channelId, parentId, isPrivateThread, direct, manager } = from
   return {
     ...INSIDER,
-    workspace: guildId === null ? `${PERSONAL}${user.id}` : `discord:${guildId}`,
+    workspace: guildId === null ? `${PERSONAL}${user.id}` : workspaceOf(guildId),
     person: user.id,
     name: user.displayName,
     place: channelId ?? user.id,
@@ -60,26 +60,29 @@ export function readAsker(from: From, now: Temporal.Instant): Asker {
 }
 
 /**
- * The call that a command makes with its options. A command with several forms has a subcommand for each form.
- * The other commands can be reached through the home command too: as a subcommand, or as a group if they have several subcommands.
- * A subcommand that doesn't fit into its own command's menu comes under a further command.
+ * Reads a command with its options as a call. `/slo show name:checkout` and `/nines slo show name:checkout` give the same call, since
+ * the home command repeats all others. A subcommand that doesn't fit into its own command's menu comes under a further command.
  */
 export function readCall(name: string, options: readonly CommandOption[], commands: Commands, prefix: string): Call {
   const inMenu = prefix !== '' && name.startsWith(prefix) ? name.slice(prefix.length) : name
-  const found =
+  const declared =
     findCommand(commands, inMenu) ?? commands.find((each) => menusOf(each).some((menu) => menu.name === inMenu))
-  const command = found?.name ?? inMenu
+  const command = declared?.name ?? inMenu
   const [first] = options
-  const inner = first?.value === undefined ? first?.options : undefined
-  if (inner === undefined || !first) {
+  if (!first?.options || first.value !== undefined) {
     const raw = readRaw(options)
     // A pasted command brings the label of a completion instead of its value (discord-api-docs#7916): "littles-law: How many ...".
-    const [form = ''] = (raw[found?.picks ?? ''] ?? found?.usual ?? '').split(':')
+    const [form = ''] = (raw[declared?.picks ?? ''] ?? declared?.usual ?? '').split(':')
     return asCall({ command, form, raw })
   }
-  if (command !== HOME || Object.hasOwn(found?.subcommands ?? {}, first.name))
-    return asCall({ command, form: first.name, raw: readRaw(inner) })
-  return readCall(first.name, inner, commands, '')
+  const isSubcommand = command !== HOME || Object.hasOwn(declared?.subcommands ?? {}, first.name)
+  if (isSubcommand)
+    return asCall({
+      command,
+      form: first.name,
+      raw: readRaw(first.options),
+    })
+  return readCall(first.name, first.options, commands, '')
 }
 
 /** A command as input: its call, or a typed line if the subcommand is itself an option. */
@@ -179,8 +182,11 @@ export const isPreview = ({ data }: Pick<TargetFields['embeds'][number], 'data'>
 /** All text of a message, without link previews. */
 export const readTarget = (message: TargetFields): string => textOf(message, false)
 
-/** An embed's author stands on top, but an alert is known by its first line. So it only leads if the title can't, or it has the state. */
-function textsOfEmbed(embed: TargetFields['embeds'][number], isWhole: boolean): Maybe<string>[] {
+/**
+ * The texts of an embed, in the order to read them. Its author stands on top, but an alert is known by its first line. So the author
+ * only leads if there's no title, or if it has the alert's state.
+ */
+function textsOfEmbed(embed: TargetFields['embeds'][number], withAddresses: boolean): Maybe<string>[] {
   const { title, description, fields, url, author, footer, timestamp } = embed
   const leads = !title || stateOfAlert(author?.name ?? '') !== undefined
   const texts = [
@@ -193,23 +199,24 @@ function textsOfEmbed(embed: TargetFields['embeds'][number], isWhole: boolean): 
   ]
   // Nothing says what the timestamp is the time of. Beside another time, it would be taken for the outage's other end.
   const words = compact(texts).join('\n')
-  const at =
-    timestamp && (stateOfAlert(words) === 'firing' || !hasTime(words)) ? new Date(timestamp).toJSON() : undefined
-  return [...texts, at?.replace(/\.\d+/, ''), isWhole && (url ?? undefined)]
+  const addsTime = timestamp && (stateOfAlert(words) === 'firing' || !hasTime(words))
+  const time = addsTime ? new Date(timestamp).toJSON() : undefined
+  return [...texts, time?.replace(/\.\d+/, ''), withAddresses && (url ?? undefined)]
 }
 
 /**
- * If it `isWhole`, it has the addresses of titles and buttons too.
- * @param own is applied to each text that isn't forwarded
+ * Joins the texts of a message's content, embeds and components, and of what it forwards.
+ * @param withAddresses adds the addresses of titles and buttons
+ * @param rewrite is applied to each text that isn't forwarded
  */
-function textOf(message: TargetFields, isWhole: boolean, own = (text: string): string => text): string {
+function textOf(message: TargetFields, withAddresses: boolean, rewrite = (text: string): string => text): string {
   const { content, embeds, components, messageSnapshots } = message
   const texts = [
     content,
-    ...embeds.filter((embed) => !isPreview(embed)).flatMap((embed) => textsOfEmbed(embed, isWhole)),
-    ...components.flatMap((component) => textsIn(component.toJSON(), isWhole)),
-  ].map((text) => text && own(text))
-  const forwarded = [...(messageSnapshots?.values() ?? [])].map((each) => textOf(each, isWhole))
+    ...embeds.filter((embed) => !isPreview(embed)).flatMap((embed) => textsOfEmbed(embed, withAddresses)),
+    ...components.flatMap((component) => textsIn(component.toJSON(), withAddresses)),
+  ].map((text) => text && rewrite(text))
+  const forwarded = [...(messageSnapshots?.values() ?? [])].map((snapshot) => textOf(snapshot, withAddresses))
   return [...texts, ...forwarded].flatMap((text) => (text ? decode(text) : [])).join('\n')
 }
 
@@ -222,21 +229,12 @@ interface Component {
 }
 
 /** The text displays inside of a component, and its buttons that are links. */
-function textsIn(component: unknown, isWhole: boolean): string[] {
+function textsIn(component: unknown, withAddresses: boolean): string[] {
   const { content, label = '', url, components = [], accessory = [] } = component as Component
-  const own = content ?? (isWhole && url ? `${label} (${url})` : [])
-  return [own, ...[components, accessory].flat().map((each) => textsIn(each, isWhole))].flat()
+  const ownText = content ?? (withAddresses && url ? `${label} (${url})` : [])
+  const children = [components, accessory].flat()
+  return [ownText, ...children.map((child) => textsIn(child, withAddresses))].flat()
 }
 
-/** The same with all addresses, and the mentions in its own words. */
+/** All text of a message with its addresses, and with the mentions in its own words. */
 export const readWhole = (message: TargetFields): string => textOf(message, true, withMentions)
-
-/** What discord.js gives for an input of a form. */
-interface FilledField {
-  readonly value?: unknown
-  readonly values?: readonly string[]
-  readonly type: number
-}
-
-export const fieldText = ({ type, value, values }: FilledField): string =>
-  values?.map((each) => (type === USER_SELECT ? mention(each) : each)).join(';') ?? String(value ?? '')

@@ -1,15 +1,8 @@
-// Renders a reply as Discord messages (Components V2) and modals, split where Discord's limits need it.
+// Renders a reply as Discord messages (Components V2), split where Discord's limits need it.
 //
 // Text displays are Markdown, so all text is escaped. Mentions are also turned off for the whole message, in send.ts.
 
-import type {
-  APIComponentInContainer,
-  APIComponentInLabel,
-  APIFileComponent,
-  APIMessageTopLevelComponent,
-  APIModalInteractionResponseCallbackData,
-  SelectMenuDefaultValueType,
-} from 'discord.js'
+import type { APIComponentInContainer, APIFileComponent, APIMessageTopLevelComponent } from 'discord.js'
 import type { Drawable } from '../../src/core/pictures/chart-png.ts'
 import type { IsSpent } from '../../src/core/platform/plan-delivery.ts'
 import { withLinks } from '../../src/core/replies/links.ts'
@@ -38,7 +31,6 @@ import {
   spans,
   type Text,
 } from '../../src/core/reply.ts'
-import { personOf } from '../../src/lib/format/mentions.ts'
 import { cut } from '../../src/lib/format/text.ts'
 import type { Suggestion } from '../../src/values/kind.ts'
 import { LIMITS } from './limits.ts'
@@ -47,18 +39,13 @@ import { codeBlock, escapeMarkdown, inlineCode, link } from './markup.ts'
 // Component types, from components/reference. They are written out so that rendering doesn't load the SDK.
 const ROW = 1
 const BUTTON = 2
-const SELECT = 3
-const TEXT_INPUT = 4
-export const USER_SELECT = 5
+export const SELECT = 3
 const SECTION = 9
-const TEXT = 10
+export const TEXT = 10
 const GALLERY = 12
 const FILE = 13
 const SEPARATOR = 14
 const CONTAINER = 17
-const LABEL = 18
-const FILE_UPLOAD = 19
-const CHECKBOXES = 22
 const PRIMARY = 1
 const SECONDARY = 2
 /** The stripe beside a card. */
@@ -96,8 +83,8 @@ const inline = (text: Text): string => text.map((each) => renderSpan(span, each)
 /** Leaves room for the marks around a text. */
 const MAX_TEXT = LIMITS.characters - 100
 /** Text in pieces that each fit into a message. The first begins with `before`, even if there is no text. */
-function pieces(given: Text, before = ''): string[] {
-  const text = withLinks(given)
+function pieces(unlinked: Text, before = ''): string[] {
+  const text = withLinks(unlinked)
   const whole = before + inline(text)
   if (whole.length <= MAX_TEXT) return [whole]
   const split = splitSpans(text, MAX_TEXT - before.length, (each) => renderSpan(span, each).length)
@@ -148,7 +135,14 @@ function rowParts({ text, note, buttons }: ShownRow): Part[] {
 function menuOf(label: string, buttons: readonly Button[], id: string): Part {
   const options = buttons.map((button) => optionOf({ ...button, value: button.token }))
   // The id only has to differ from others in the message: what is chosen tells all.
-  const select = { type: SELECT, custom_id: id, placeholder: label, options, min_values: 1, max_values: 1 } as const
+  const select = {
+    type: SELECT,
+    custom_id: id,
+    placeholder: label,
+    options,
+    min_values: 1,
+    max_values: 1,
+  } as const
   return { component: { type: ROW, components: [select] } }
 }
 
@@ -157,8 +151,8 @@ function gallery(name: string, chart: Drawable, alt: string): Part {
   return { component: { type: GALLERY, items }, chart: { name, chart } }
 }
 
-/** The functions give each picture, and each menu or row of buttons, its own number. */
-const createRenderer = (nextChart: () => number, nextMenu: () => number): Renderer<readonly Part[]> => ({
+/** @param counts give each picture, and each menu, of a reply its own number */
+const createRenderer = (counts: { charts: number; menus: number }): Renderer<readonly Part[]> => ({
   heading: ({ text }) => displays(pieces([plain(text)], '### ')),
   text: ({ text, small }) => displays(small ? smallPrint(text) : pieces(text)),
   divider: () => [{ component: { type: SEPARATOR } }],
@@ -177,18 +171,18 @@ const createRenderer = (nextChart: () => number, nextMenu: () => number): Render
     const name = file.name.replace(/[^\w.-]+/g, '-')
     return [{ component: { type: FILE, file: { url: `attachment://${name}` } }, file: { ...file, name } }]
   },
-  chart: ({ chart, alt }) => [...displays(pieces([plain(alt)])), gallery(`chart-${nextChart()}.png`, chart, alt)],
-  picture: ({ overview, alt }) => [gallery(`chart-${nextChart()}.png`, overview, alt)],
+  chart: ({ chart, alt }) => [...displays(pieces([plain(alt)])), gallery(`chart-${++counts.charts}.png`, chart, alt)],
+  picture: ({ overview, alt }) => [gallery(`chart-${++counts.charts}.png`, overview, alt)],
   buttons: ({ buttons, menu }) =>
     menu === undefined
-      ? groupBySize(buttons, LIMITS.buttonsInRow).map((some) => rowOf(some))
+      ? groupBySize(buttons, LIMITS.buttonsInRow).map(rowOf)
       : groupBySize(buttons, LIMITS.options).map((options, at) =>
-          menuOf(at === 0 ? menu : `${menu} (more)`, options, `menu-${nextMenu()}`),
+          menuOf(at === 0 ? menu : `${menu} (more)`, options, `menu-${++counts.menus}`),
         ),
   form: ({ title, about, open }) => [...displays(pieces([plain(about)])), rowOf([{ label: title, token: open }])],
 })
 
-const optionOf = ({ label, value, about }: NonNullable<Field['options']>[number]) => ({
+export const optionOf = ({ label, value, about }: NonNullable<Field['options']>[number]) => ({
   label: cut(label, LIMITS.optionText),
   value,
   ...(about && { description: cut(about, LIMITS.optionText) }),
@@ -225,11 +219,10 @@ function rowsAsList({ head: [corner, ...names], rows }: BlockOf<'table'>): Part[
   )
 }
 
-const charactersOf = ({ component }: Part): number =>
-  (component.type === SECTION ? component.components : [component]).reduce(
-    (sum, each) => sum + (each.type === TEXT ? each.content.length : 0),
-    0,
-  )
+function charactersOf({ component }: Part): number {
+  if (component.type === SECTION) return component.components.reduce((sum, { content }) => sum + content.length, 0)
+  return component.type === TEXT ? component.content.length : 0
+}
 
 /** Nested components count too. */
 function countOf({ component }: Part): number {
@@ -241,12 +234,15 @@ function countOf({ component }: Part): number {
 function withLook(components: APIMessageTopLevelComponent[], look: Look | undefined): APIMessageTopLevelComponent[] {
   if (look === 'card')
     return [{ type: CONTAINER, accent_color: ACCENT, components: components as APIComponentInContainer[] }]
-  return components.map((each, at) => (look === 'question' && at === 0 ? { ...each, id: QUESTION_ID } : each))
+  if (look !== 'question') return components
+  return components.map((component, at) => (at === 0 ? { ...component, id: QUESTION_ID } : component))
 }
 
 /** What one of our messages is, by its components as Discord sends them back. */
-export const lookOf = ([first]: readonly APIMessageTopLevelComponent[]): Look | undefined =>
-  first?.type === CONTAINER ? 'card' : first?.id === QUESTION_ID ? 'question' : undefined
+export function lookOf([first]: readonly APIMessageTopLevelComponent[]): Look | undefined {
+  if (first?.type === CONTAINER) return 'card'
+  return first?.id === QUESTION_ID ? 'question' : undefined
+}
 
 /** An upload comes back as an address. An edit has to refer to it by its name again, and list its id, or it's deleted. */
 function keptFile({ file: { url, attachment_id: id } }: APIFileComponent) {
@@ -263,30 +259,33 @@ interface EditedMessage {
   readonly attachments: { readonly id: string; readonly filename: string }[]
 }
 
+/** A section whose button is spent becomes its text, and a row goes with its last button. */
+function withoutSpent(component: APIMessageTopLevelComponent, isSpent: IsSpent): APIMessageTopLevelComponent[] {
+  if (component.type === SECTION) {
+    const { accessory } = component
+    return 'custom_id' in accessory && isSpent(accessory.custom_id) ? component.components : [component]
+  }
+  if (component.type !== ROW) return [component]
+  const controls = component.components.filter((control) => {
+    if ('options' in control) return !control.options.some(({ value }) => isSpent(value))
+    return !('custom_id' in control && isSpent(control.custom_id))
+  })
+  return controls.length > 0 ? [{ ...component, components: controls }] : []
+}
+
 /** A message without the buttons that are spent. Undefined if that can't be sent. */
 export function withoutSpentButtons(
   components: readonly APIMessageTopLevelComponent[],
   isSpent: IsSpent,
 ): EditedMessage | undefined {
-  const unspent = components.flatMap((row): APIMessageTopLevelComponent[] => {
-    if (row.type === SECTION)
-      return 'custom_id' in row.accessory && isSpent(row.accessory.custom_id) ? row.components : [row]
-    if (row.type !== ROW) return [row]
-    const kept = row.components.filter((each) =>
-      'options' in each
-        ? !each.options.some(({ value }) => isSpent(value))
-        : !('custom_id' in each && isSpent(each.custom_id)),
-    )
-    return kept.length > 0 ? [{ ...row, components: kept }] : []
-  })
-  const shown = unspent.map((component) =>
-    component.type === FILE ? keptFile(component) : EDITABLE.includes(component.type) ? { component } : undefined,
-  )
-  if (!shown.every((each) => each !== undefined)) return undefined
-  return {
-    components: shown.map(({ component }) => component),
-    attachments: shown.flatMap((each) => ('attachment' in each ? each.attachment : [])),
+  const edited: EditedMessage = { components: [], attachments: [] }
+  for (const component of components.flatMap((each) => withoutSpent(each, isSpent))) {
+    const file = component.type === FILE ? keptFile(component) : undefined
+    if (!file && !EDITABLE.includes(component.type)) return undefined
+    edited.components.push(file?.component ?? component)
+    if (file) edited.attachments.push(file.attachment)
   }
+  return edited
 }
 
 /** The reply as messages that each stay within every limit. Long text is split over several, never cut. */
@@ -294,84 +293,27 @@ export const render = ({ blocks, look }: Shown): readonly DiscordMessage[] =>
   fitRows(blocks, (fitted) => toMessages(fitted, look))
 
 function toMessages(blocks: Shown['blocks'], look: Look | undefined): DiscordMessage[] {
-  let [charts, menus] = [0, 0]
-  const renderer = createRenderer(
-    () => ++charts,
-    () => ++menus,
-  )
+  const renderer = createRenderer({ charts: 0, menus: 0 })
   const parts = blocks.flatMap((block) => renderBlock(renderer, block))
-  const pings = blocks
-    .flatMap((block) => (block.kind === 'text' ? block.text : block.kind === 'list' ? block.items.flat() : []))
-    .flatMap((each) => (each.kind === 'person' && each.pings) || [])
-  const most = LIMITS.components - (look === 'card' ? 1 : 0)
-  return groupedWithin(parts, [LIMITS.characters, charactersOf], [most, countOf]).map((some) => ({
-    components: withLook(
-      some.map(({ component }) => component),
-      look,
-    ),
-    charts: some.flatMap(({ chart }) => chart ?? []),
-    ...(some.some(({ file }) => file) && { files: some.flatMap(({ file }) => file ?? []) }),
-    ...(pings[0] && { pings }),
-  }))
-}
-
-const UPLOAD = {
-  type: LABEL,
-  label: 'Or upload a file',
-  component: { type: FILE_UPLOAD, custom_id: 'upload', required: false, max_values: 10 },
-} as const
-
-/** Discord has no picker for dates, so those are typed. */
-function inputOf({
-  name,
-  picks,
-  options: given = [],
-  value = '',
-  placeholder,
-  long,
-  optional,
-}: Field): APIComponentInLabel {
-  const input = { custom_id: name, required: !optional }
-  const hint = placeholder ?? (picks === 'date' ? 'Friday, 27 Nov or in 2 weeks' : undefined)
-  const hinted = { ...input, ...(hint !== undefined && { placeholder: cut(hint, LIMITS.placeholder) }) }
-  const options = given.map((each) => ({ ...optionOf(each), default: value.split(';').includes(each.value) }))
-  const count = { min_values: optional ? 0 : 1, max_values: picks === 'ticks' ? options.length : 1 }
-  const id = personOf(value)
-  if (picks === 'person')
+  const pings = blocks.flatMap(peoplePingedBy)
+  // A card's container is a component too.
+  const mostComponents = LIMITS.components - (look === 'card' ? 1 : 0)
+  return groupedWithin(parts, [LIMITS.characters, charactersOf], [mostComponents, countOf]).map((group) => {
+    const components = group.map(({ component }) => component)
+    const files = group.flatMap(({ file }) => file ?? [])
     return {
-      type: USER_SELECT,
-      ...input,
-      ...count,
-      ...(id && { default_values: [{ id, type: 'user' as SelectMenuDefaultValueType.User }] }),
+      components: withLook(components, look),
+      charts: group.flatMap(({ chart }) => chart ?? []),
+      ...(files.length > 0 && { files }),
+      ...(pings.length > 0 && { pings }),
     }
-  if (picks === 'ticks' && options.length <= LIMITS.checkboxes) return { type: CHECKBOXES, ...input, ...count, options }
-  if (picks === 'ticks' || picks === 'choice') return { type: SELECT, ...hinted, ...count, options }
-  return { type: TEXT_INPUT, ...hinted, style: long ? 2 : 1, ...(value && { value }) }
+  })
 }
 
-/** A form as a modal. Its id is the token of the call that it fills in. */
-export function renderForm(form: BlockOf<'form'>): APIModalInteractionResponseCallbackData {
-  // What it's about may say which zone its times are in. A full modal has no room for a text, so that stands under the first labels.
-  const isFull = form.fields.length + Number(form.takesFile ?? 0) >= LIMITS.modalFields
-  const sentences = isFull ? form.about.split(/(?<=\.) /).filter(Boolean) : []
-  const notes = sentences.flatMap((sentence) => splitText(sentence, LIMITS.fieldDescription))
-  return {
-    custom_id: form.submit,
-    title: cut(form.title, LIMITS.modalTitle),
-    components: [
-      ...(form.about && !isFull ? [{ type: TEXT, content: escapeMarkdown(form.about) } as const] : []),
-      ...form.fields.slice(0, LIMITS.modalFields).map(
-        (field, at) =>
-          ({
-            type: LABEL,
-            label: cut(field.label, LIMITS.fieldLabel),
-            ...(notes[at] && { description: notes[at] }),
-            component: inputOf(field),
-          }) as const,
-      ),
-      ...(form.takesFile ? [UPLOAD] : []),
-    ],
-  }
+function peoplePingedBy(block: Shown['blocks'][number]): string[] {
+  if (block.kind !== 'text' && block.kind !== 'list') return []
+  const text = block.kind === 'text' ? block.text : block.items.flat()
+  return text.flatMap((each) => (each.kind === 'person' && each.pings) || [])
 }
 
 /** Suggestions for autocompletion. Too long a value is left out: cut, it would be another value. */
@@ -379,7 +321,4 @@ export const choices = (found: readonly Suggestion[]): { name: string; value: st
   found
     .filter(({ value }) => value.length <= LIMITS.choiceName)
     .slice(0, LIMITS.choices)
-    .map(({ label, value }) => ({
-      name: cut(label, LIMITS.choiceName),
-      value,
-    }))
+    .map(({ label, value }) => ({ name: cut(label, LIMITS.choiceName), value }))

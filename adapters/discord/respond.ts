@@ -18,13 +18,46 @@ import { forChat, type IsSpent, planDelivery } from '../../src/core/platform/pla
 import { acknowledgingIfSlow, notice, share } from '../../src/core/platform/respond.ts'
 import { formOf, type Reply, spendsItsButton } from '../../src/core/reply.ts'
 import { failureOf, isRefused } from './errors.ts'
-import { openerOf, rememberForm, rememberOpener } from './forms.ts'
-import { permissionToPost } from './profiles.ts'
-import { lookOf, render, renderForm, withoutSpentButtons } from './render.ts'
+import { openerOf, rememberForm, rememberOpener, renderForm } from './forms.ts'
+import { type DiscordMessage, lookOf, render, withoutSpentButtons } from './render.ts'
 import { retried, send, sendReply } from './send.ts'
 
 /** An interaction has to be answered within 3 seconds. */
 const FIRST_ANSWER_SECONDS = 2
+const FOR_ALL = MessageFlags.IsComponentsV2
+const FOR_ASKER = MessageFlags.IsComponentsV2 | MessageFlags.Ephemeral
+
+/** In direct messages nobody else is there, and an ephemeral answer would be gone after a restart of the client. */
+const privateFlags = ({ direct }: Asker) => (direct ? FOR_ALL : FOR_ASKER)
+const mayWrite = ({ readOnly }: Asker): boolean => readOnly === undefined
+
+/** An outcome is late if its interaction has been acknowledged already. */
+type Timed = Outcome & { readonly isLate?: true }
+
+type OnMessage = MessageComponentInteraction | ModalMessageModalSubmitInteraction
+
+/** A button, or a form that one has opened. Either can change the button's message. */
+const isOnMessage = (interaction: RepliableInteraction): interaction is RepliableInteraction & OnMessage =>
+  interaction.isMessageComponent() || (interaction.isModalSubmit() && interaction.isFromMessage())
+
+const componentsOf = ({ message }: OnMessage) => message.components.map((each) => each.toJSON())
+
+/** Sends the outcome once it's there. Resolves to the message of an answer that was shared. */
+export async function respond(
+  interaction: RepliableInteraction,
+  asker: Asker,
+  input: Input,
+  answered: Promise<Outcome>,
+): Promise<Message | undefined> {
+  const outcome = await acknowledgingIfSlow(answered, () => defer(interaction, asker))
+  const isFromControl = 'press' in input || 'fill' in input
+  const shared =
+    isFromControl && mayWrite(asker)
+      ? await respondToControl(interaction, asker, input, outcome)
+      : await sendOutcome(interaction, asker, { ...outcome, reply: forChat(outcome) })
+  await outcome.updateCards?.()
+  return shared
+}
 
 /** Waits for the first response to an interaction. Discord refuses a second try if the first got through and only its confirmation was lost. */
 async function awaitAcknowledgement(interaction: RepliableInteraction, response: Promise<unknown>): Promise<void> {
@@ -36,14 +69,6 @@ async function awaitAcknowledgement(interaction: RepliableInteraction, response:
   }
 }
 
-type OnMessage = MessageComponentInteraction | ModalMessageModalSubmitInteraction
-
-/** A button, or a form that one has opened. Either can change the button's message. */
-const isOnMessage = (interaction: RepliableInteraction): interaction is RepliableInteraction & OnMessage =>
-  interaction.isMessageComponent() || (interaction.isModalSubmit() && interaction.isFromMessage())
-
-const componentsOf = ({ message }: OnMessage) => message.components.map((each) => each.toJSON())
-
 /** Acknowledges an interaction whose answer comes later. */
 async function defer(interaction: RepliableInteraction, { direct }: Asker): Promise<void> {
   if (interaction.deferred || interaction.replied) return
@@ -54,31 +79,13 @@ async function defer(interaction: RepliableInteraction, { direct }: Asker): Prom
   await awaitAcknowledgement(interaction, retried(request, FIRST_ANSWER_SECONDS))
 }
 
-const FOR_ALL = MessageFlags.IsComponentsV2
-
-/** Resolves to the message of an answer that was shared. */
-export async function respond(
+/** Responds to a button or a form, and takes the buttons that this has spent off their message. */
+async function respondToControl(
   interaction: RepliableInteraction,
   asker: Asker,
-  input: Input,
-  answered: Promise<Outcome>,
-): Promise<Message | undefined> {
-  const outcome = await acknowledgingIfSlow(answered, () => defer(interaction, asker))
-  const shared = await respondInPlace(interaction, asker, input, outcome)
-  await outcome.updateCards?.()
-  return shared
-}
-
-type Timed = Outcome & { readonly isLate?: true }
-
-async function respondInPlace(
-  interaction: RepliableInteraction,
-  asker: Asker,
-  input: Input,
+  input: Extract<Input, { press: string } | { fill: string }>,
   outcome: Timed,
 ): Promise<Message | undefined> {
-  if (!mayWrite(interaction) || !('press' in input || 'fill' in input))
-    return respondWith(interaction, asker, { ...outcome, reply: forChat(outcome) })
   const on = isOnMessage(interaction) ? interaction : undefined
   const isPrivate = on?.message.flags.has(MessageFlags.Ephemeral)
   const token = 'press' in input ? input.press : on && openerOf(asker, input.fill)
@@ -88,10 +95,10 @@ async function respondInPlace(
     on: isPrivate ? 'private' : on && lookOf(componentsOf(on)),
     token,
   })
-  if (!isSpent) return respondWith(interaction, asker, { ...outcome, ...sent })
+  if (!isSpent) return sendOutcome(interaction, asker, { ...outcome, ...sent })
   await defer(interaction, asker)
   if (on) await removeButtons(on, isSpent)
-  return respondWith(interaction, asker, { ...sent, isLate: true })
+  return sendOutcome(interaction, asker, { ...sent, isLate: true })
 }
 
 /** Takes the spent buttons off the pressed message. If Discord refuses that, they stay. */
@@ -100,69 +107,67 @@ async function removeButtons(interaction: OnMessage, isSpent: IsSpent): Promise<
   if (message) await retried(() => interaction.editReply({ ...message, flags: FOR_ALL, files: [] })).catch(() => {})
 }
 
-async function respondWith(
+/** Opens a form, shares or retracts an answer, or sends a reply. Resolves to the message of an answer that was shared. */
+async function sendOutcome(
   interaction: RepliableInteraction,
   asker: Asker,
-  { to, act, reply, isLate }: Timed,
+  outcome: Timed,
 ): Promise<Message | undefined> {
+  const { act, reply, isLate } = outcome
   const form = formOf(reply)
   if (form && !isLate && !interaction.isModalSubmit()) {
     rememberForm(asker, form)
-    await awaitAcknowledgement(
-      interaction,
-      retried(() => interaction.showModal(renderForm(form)), FIRST_ANSWER_SECONDS),
-    )
-    return
-  }
-  if (interaction.isMessageComponent() && (act === 'share' || act === 'retract')) {
+    const opening = retried(() => interaction.showModal(renderForm(form)), FIRST_ANSWER_SECONDS)
+    await awaitAcknowledgement(interaction, opening)
+  } else if (interaction.isMessageComponent() && (act === 'share' || act === 'retract')) {
     await defer(interaction, asker)
-    if (act === 'share') return shareAnswer(interaction, reply)
+    if (act === 'share') return shareAnswer(interaction, asker, reply)
     await retried(() => interaction.deleteReply())
-    return
+  } else {
+    await sendReply(reply, (messages) => sendMessages(interaction, asker, outcome, messages))
   }
-  const flags = to === 'place' && mayWrite(interaction) ? FOR_ALL : seenBy(asker)
+  return undefined
+}
 
-  const sendFirst = (message: BaseMessageOptions): Promise<unknown> => {
-    if (isLate) return sendLate(message)
-    return act === 'replace' && isOnMessage(interaction)
+/** The first message is the interaction's response, and any others follow it. */
+async function sendMessages(
+  interaction: RepliableInteraction,
+  asker: Asker,
+  { to, act, isLate }: Timed,
+  messages: readonly DiscordMessage[],
+): Promise<void> {
+  const flags = to === 'place' && mayWrite(asker) ? FOR_ALL : privateFlags(asker)
+
+  const sendAtOnce = (message: BaseMessageOptions): Promise<unknown> =>
+    act === 'replace' && isOnMessage(interaction)
       ? interaction.update({ ...message, flags: FOR_ALL })
       : (interaction as Exclude<RepliableInteraction, ModalSubmitInteraction>).reply({ ...message, flags })
-  }
 
   async function sendLate(message: BaseMessageOptions): Promise<unknown> {
     if (isOnMessage(interaction) && act !== 'replace') return interaction.followUp({ ...message, flags })
     await interaction.editReply({ ...message, flags: FOR_ALL })
-    if (isOnMessage(interaction) || flags === seenBy(asker)) return
+    if (isOnMessage(interaction) || flags === privateFlags(asker)) return
     // What was deferred in private stays private, so the channel gets a message of its own.
     await interaction.followUp({ ...message, flags })
     return interaction.deleteReply().catch(() => {})
   }
 
-  await sendReply(reply, async (messages) => {
-    await awaitAcknowledgement(
-      interaction,
-      send(messages.slice(0, 1), sendFirst, isLate ? undefined : FIRST_ANSWER_SECONDS),
-    )
-    if (messages.length > 1) await send(messages.slice(1), (message) => interaction.followUp({ ...message, flags }))
-  })
-  return undefined
+  const first = messages.slice(0, 1)
+  await awaitAcknowledgement(
+    interaction,
+    isLate ? send(first, sendLate) : send(first, sendAtOnce, FIRST_ANSWER_SECONDS),
+  )
+  if (messages.length > 1) await send(messages.slice(1), (message) => interaction.followUp({ ...message, flags }))
 }
-
-/** In direct messages nobody else is there, and an ephemeral answer would be gone after a restart of the client. */
-const seenBy = ({ direct }: Pick<Asker, 'direct'>) =>
-  direct ? MessageFlags.IsComponentsV2 : MessageFlags.IsComponentsV2 | MessageFlags.Ephemeral
-
-/** Discord lets people press buttons in channels where they may not write. */
-export const mayWrite = ({ memberPermissions, channel }: Interaction): boolean =>
-  memberPermissions?.has(permissionToPost(channel?.isThread() ?? false)[0]) ?? true
 
 async function shareAnswer(
   interaction: Extract<Interaction, MessageComponentInteraction>,
+  asker: Asker,
   answer: Reply,
 ): Promise<Message | undefined> {
   const toAsker = (reply: Reply) =>
-    send(render(reply), (message) => interaction.followUp({ ...message, flags: seenBy({ direct: false }) }))
-  if (!mayWrite(interaction)) {
+    send(render(reply), (message) => interaction.followUp({ ...message, flags: FOR_ASKER }))
+  if (!mayWrite(asker)) {
     await toAsker(notice("You're not allowed to write here, so nothing was shared."))
     return
   }

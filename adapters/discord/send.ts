@@ -2,7 +2,11 @@
 
 import { createHash } from 'node:crypto'
 import {
+  type APIChannel,
+  type APIGuildForumTag,
   type BaseMessageOptions,
+  ChannelFlags,
+  ChannelType,
   DefaultRestOptions,
   HTTPError,
   MessageFlags,
@@ -16,8 +20,7 @@ import type { Adapter, PostOutcome } from '../../src/core/platform/adapter.ts'
 import { createSender, TRY_LATER } from '../../src/core/platform/resend.ts'
 import { hasFile, insteadOf, type Reply } from '../../src/core/reply.ts'
 import type { DiscordConfig } from './config.ts'
-import { failureOf, isRefused, reasonOf } from './errors.ts'
-import { beginPost, postTitle } from './forum.ts'
+import { failureOf, isRefusal, isRefused, reasonOf } from './errors.ts'
 import { LIMITS } from './limits.ts'
 import { isPersonal } from './receive.ts'
 import { type DiscordMessage, render, withFallbacks } from './render.ts'
@@ -49,14 +52,19 @@ const uploadsOf = ({ charts, files = [] }: DiscordMessage): Promise<Upload[]> =>
 
 /** A message as the methods of discord.js take it. */
 function toMessageOptions(message: DiscordMessage): BaseMessageOptions | Promise<BaseMessageOptions> {
-  const withFiles = (uploads: readonly Upload[]): BaseMessageOptions => ({
-    components: message.components,
+  const { components } = message
+  if (message.charts.length === 0 && !message.files) return { components, files: [] }
+  return uploadsOf(message).then((uploads) => ({
+    components,
     files: uploads.map(({ name, data }) => ({ name, attachment: data })),
-  })
-  return message.charts.length > 0 || message.files ? uploadsOf(message).then(withFiles) : withFiles([])
+  }))
 }
 
-export const { send, retried } = createSender({ withFallbacks, toPayload: toMessageOptions, failureOf })
+export const { send, retried } = createSender({
+  withFallbacks,
+  toPayload: toMessageOptions,
+  failureOf,
+})
 
 /** Sends the messages of a reply. If Discord refuses a file, it sends them again with code in its place. */
 export async function sendReply<Sent>(
@@ -66,10 +74,9 @@ export async function sendReply<Sent>(
   try {
     return await sendAll(render(reply))
   } catch (error) {
-    if (!hasFile(reply) || failureOf(error).outcome !== 'refused') throw error
-    return sendAll(
-      render({ blocks: reply.blocks.flatMap((block) => (block.kind === 'file' ? insteadOf(block) : block)) }),
-    )
+    if (!hasFile(reply) || !isRefusal(error)) throw error
+    const blocks = reply.blocks.flatMap((block) => (block.kind === 'file' ? insteadOf(block) : block))
+    return sendAll(render({ blocks }))
   }
 }
 
@@ -107,6 +114,7 @@ export function createPosts(
     !place.startsWith('@') &&
     'guild_id' in ((await rest.get(Routes.channel(place))) as { readonly guild_id?: string })
 
+  /** A place such as "@123" is the direct chat with that person. */
   async function channelOf(place: string): Promise<string> {
     if (!place.startsWith('@')) return place
     const opened = await rest.post(Routes.userChannels(), { body: { recipient_id: place.slice(1) } })
@@ -119,6 +127,7 @@ export function createPosts(
   const create = (target: Target, message: DiscordMessage, nonce: string): Promise<readonly string[]> =>
     sender.send([message], (request) => createIn(target, request, nonce), 0)
 
+  /** Discord refuses a plain message in a forum, so then it begins a post there. */
   async function createIn(target: Target, request: MessageRequest, nonce: string): Promise<string> {
     try {
       return await createOne(target, request, nonce)
@@ -155,7 +164,11 @@ export function createPosts(
       let channel: string
       try {
         if (await isOfGuest(place, workspace))
-          return { outcome: 'refused', reason: 'it was set before the bot joined this server', place: true }
+          return {
+            outcome: 'refused',
+            reason: 'it was set before the bot joined this server',
+            place: true,
+          }
         channel = await channelOf(place)
       } catch (error) {
         const failure = failureOf(error)
@@ -214,4 +227,40 @@ async function tryPost(target: Target, run: (ids: string[]) => Promise<void>): P
     const failure = failureOf(error)
     return ids.length === 0 || failure.outcome === 'unknown' ? failure : { outcome: 'unknown', reason: reasonOf(error) }
   }
+}
+
+/** A forum's list of posts may show nothing but their titles. */
+const postTitle = ({ answer }: Reply): string =>
+  answer.type === 'watch-notice' ? 'Notice: what Nines reads here' : 'A message from Nines'
+
+const NEUTRAL = /\b(?:notices?|info|fyi|meta|other|misc|general|announcements?)\b/i
+const OVER = /^\W*(?:resolved|solved|closed|done)\b/i
+/** Such as "SEV1", "P0" or "Ongoing". */
+const ALARMING =
+  /\b(?:(?:sev(?:erity)?|[ps])\W?\d|critical|major|high|urgent|outage|incident|open|active|ongoing|investigating)/i
+
+/** People and tools act on a tag, so a notice mustn't look like an incident. If there are only severities, it takes the lowest. */
+function calmestTag(all: readonly APIGuildForumTag[]): APIGuildForumTag | undefined {
+  const tags = all.filter(({ moderated }) => !moderated)
+  const levelOf = ({ name }: APIGuildForumTag): number => Number(/\d/.exec(name)?.[0] ?? 0)
+  return (
+    tags.find(({ name }) => NEUTRAL.test(name)) ??
+    tags.find(({ name }) => OVER.test(name)) ??
+    tags.findLast(({ name }) => !ALARMING.test(name)) ??
+    tags.toSorted((a, b) => levelOf(a) - levelOf(b)).at(-1)
+  )
+}
+
+/**
+ * A forum has no top level, so a message there has to begin a post. Resolves to the post's id, which is also that of its first message.
+ * Undefined if the channel isn't a forum.
+ */
+async function beginPost(rest: REST, id: string, name: string, request: MessageRequest): Promise<string | undefined> {
+  const { body: message, files } = request
+  const channel = (await rest.get(Routes.channel(id))) as APIChannel
+  if (channel.type !== ChannelType.GuildForum) return undefined
+  const needsTag = ((channel.flags ?? 0) & ChannelFlags.RequireTag) !== 0
+  const tag = needsTag ? calmestTag(channel.available_tags) : undefined
+  const body = { name, message, ...(tag && { applied_tags: [tag.id] }) }
+  return ((await rest.post(Routes.threads(id), { body, files })) as APIChannel).id
 }

@@ -2,15 +2,19 @@
 
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { createMcpHandler, localhostAllowedOrigins } from '@modelcontextprotocol/server'
-import type { Asker } from '../../src/core/asker.ts'
+import { LRUCache } from 'lru-cache'
+import { type Asker, INSIDER } from '../../src/core/asker.ts'
 import type { Bot } from '../../src/core/bot.ts'
 import { sloCall } from '../../src/core/call.ts'
-import { PROMPT_THREAD, TERMINAL } from '../../src/core/platform/adapter.ts'
+import { type Adapter, type Member, PROMPT_THREAD, TERMINAL } from '../../src/core/platform/adapter.ts'
 import { createHttp, HEALTHZ, type HttpOptions } from '../../src/core/platform/http-server.ts'
 import { createInFlight } from '../../src/core/platform/in-flight.ts'
 import type { LogProblem } from '../../src/lib/log.ts'
 import { within } from '../../src/lib/runtime/timeout.ts'
-import { type AccessOptions, createAccess, HttpError } from './access.ts'
+import { createBuckets } from '../../src/lib/runtime/token-buckets.ts'
+import type { TokenRow } from '../../src/store/schema.ts'
+import type { Store } from '../../src/store/store.ts'
+import { hashToken } from '../../src/store/tokens.ts'
 import { createServers } from './app.ts'
 
 export const LIMITS = { bodyBytes: 64 * 1024, alertBytes: 1024 * 1024, atOnce: 20 }
@@ -22,10 +26,113 @@ const WRITE_CHECK_MS = 5000
 /** The saving goes on after this, and the sender's retry finds it done. */
 const SAVING_MS = 20_000
 
+/** Tokens that haven't worked yet share one rate for each address, so that guessing can't keep the database busy. */
+export const RATES = { token: { burst: 60, perMinute: 120 }, unknown: { burst: 100, perMinute: 300 } }
+/** A platform's rate limits are shared with the chat, so it's asked about a token's owner once in this time. */
+const TRUSTED_MS = 60_000
+const PATIENCE_MS = 5000
+
+/** A request that is turned away, with its status. */
+export class HttpError extends Error {
+  readonly status: number
+  readonly headers: Readonly<Record<string, string>>
+
+  constructor(status: number, message: string, headers: Readonly<Record<string, string>> = {}) {
+    super(message)
+    this.status = status
+    this.headers = headers
+  }
+}
+
+export interface AccessOptions {
+  readonly store: () => Promise<Store>
+  /** By the prefix of their workspaces' ids. */
+  readonly platforms: Readonly<Record<string, Pick<Adapter, 'member'>>>
+  readonly now: () => Temporal.Instant
+}
+
 interface ApiOptions extends AccessOptions, HttpOptions {
   readonly bot: Bot
   readonly log: LogProblem
   readonly hasPrometheus?: boolean
+}
+
+const FOR_READING = '/nines token'
+const FOR_ALERTS = '/nines token alerts'
+
+const unauthorized = (message: string, command: string): HttpError =>
+  new HttpError(401, `${message} Type ${command} in your channel to get one.`, { 'www-authenticate': 'Bearer' })
+
+/**
+ * Finds who a request's token stands for, and whether they're still in its channel. A token for alerts stands for nobody.
+ * Its functions reject with an HttpError, or with what the store or the platform threw.
+ */
+function createAccess({ store, platforms, now }: AccessOptions) {
+  const clock = (): number => now().epochMilliseconds
+  const byToken = createBuckets(RATES.token, clock)
+  const byAddress = createBuckets(RATES.unknown, clock)
+  const known = new LRUCache<string, { readonly at: number; readonly member: Partial<Member> }>({ max: 10_000 })
+
+  async function findMember({ workspace, place, person }: TokenRow): Promise<Partial<Member> | undefined> {
+    // The console's workspaces have no prefix, and nobody leaves them.
+    if (!workspace.includes(':')) return {}
+    const platform = platforms[workspace.split(':')[0] ?? '']
+    if (!platform?.member) throw new HttpError(503, "I'm not connected to that token's chat, so I can't check it.")
+    return platform.member(workspace, place, person)
+  }
+
+  async function findToken({ headers, socket }: IncomingMessage, command: string): Promise<TokenRow> {
+    const [scheme, token] = headers.authorization?.split(' ').filter(Boolean) ?? []
+    if (scheme?.toLowerCase() !== 'bearer' || !token)
+      throw unauthorized('Send a token as "Authorization: Bearer …".', command)
+    const hash = hashToken(token)
+    const wait = known.has(hash) ? byToken.take(hash) : byAddress.take(socket.remoteAddress ?? '')
+    if (wait > 0) throw new HttpError(429, `Too many requests. Try again in ${wait} s.`, { 'retry-after': `${wait}` })
+    const row = await (await store()).tokens.find(hash, clock())
+    if (row) return row
+    known.delete(hash)
+    throw unauthorized('That token is wrong, or has ended.', command)
+  }
+
+  async function readerOf(request: IncomingMessage): Promise<Asker> {
+    const row = await findToken(request, FOR_READING)
+    if (row.scope) throw new HttpError(403, `That token only sends alerts. Type ${FOR_READING} for one that reads.`)
+    const { workspace, place, person, hash } = row
+    const last = known.get(hash)
+    const isFresh = last && Math.abs(clock() - last.at) < TRUSTED_MS
+    const member = isFresh ? last.member : await findMember(row)
+    if (!member) {
+      await (await store()).tokens.remove({ workspace, place, person, scope: null })
+      throw unauthorized(
+        'That token has ended, because its owner is no longer a full member of its channel.',
+        FOR_READING,
+      )
+    }
+    if (!isFresh) known.set(hash, { at: clock(), member })
+    return {
+      ...INSIDER,
+      ...member,
+      workspace,
+      place,
+      person,
+      name: '',
+      direct: false,
+      manager: false,
+      now: now(),
+    }
+  }
+
+  async function senderOf(request: IncomingMessage): Promise<TokenRow> {
+    const row = await findToken(request, FOR_ALERTS)
+    if (!row.scope) throw new HttpError(403, `That token only reads. Type ${FOR_ALERTS} for one that sends alerts.`)
+    known.set(row.hash, { at: clock(), member: {} })
+    return row
+  }
+
+  return {
+    readerOf: (request: IncomingMessage): Promise<Asker> => within(PATIENCE_MS, readerOf(request)),
+    senderOf: (request: IncomingMessage): Promise<TokenRow> => within(PATIENCE_MS, senderOf(request)),
+  }
 }
 
 /** Undefined unless the body is JSON. */
@@ -124,10 +231,10 @@ export function createApi({ bot, log, host, port, hasPrometheus, ...access }: Ap
     if (origin !== undefined && !localhostAllowedOrigins().includes(URL.parse(origin)?.hostname ?? ''))
       throw new HttpError(403, "I don't answer web pages.")
     const url = URL.parse(request.url ?? '', 'http://nines')
-    const found = url && routes.get(url.pathname.replace(/\/$/, ''))
-    if (!found) throw new HttpError(404, 'I only serve /mcp, /v1/deploy and /v1/alerts here.')
-    if (request.method !== found.method) throw new HttpError(405, `Use ${found.method}.`, { allow: found.method })
-    return found.answer(request, url)
+    const target = url && routes.get(url.pathname.replace(/\/$/, ''))
+    if (!target) throw new HttpError(404, 'I only serve /mcp, /v1/deploy and /v1/alerts here.')
+    if (request.method !== target.method) throw new HttpError(405, `Use ${target.method}.`, { allow: target.method })
+    return target.answer(request, url)
   }
 
   function refusal(error: unknown): Response {
@@ -137,9 +244,12 @@ export function createApi({ bot, log, host, port, hasPrometheus, ...access }: Ap
   }
 
   async function respond(request: IncomingMessage, response: ServerResponse): Promise<void> {
-    const busy = ++running > LIMITS.atOnce && new HttpError(429, 'Too many requests at once.', { 'retry-after': '1' })
+    running++
     try {
-      const answer = busy ? refusal(busy) : await route(request).catch(refusal)
+      const answer =
+        running > LIMITS.atOnce
+          ? refusal(new HttpError(429, 'Too many requests at once.', { 'retry-after': '1' }))
+          : await route(request).catch(refusal)
       // The SDK answers before its tool has run, so a request only ends with its body.
       const body = await answer.text()
       response

@@ -30,12 +30,10 @@ const calculations = (commands: Commands) =>
     commands
       .filter(({ calculates }) => calculates)
       .flatMap(({ name: command, subcommands }) =>
-        Object.entries(subcommands)
-          .filter(([, each]) => !each.hidden && Object.keys(each.options).length > 0)
-          .map(
-            ([form, each]) => [command === 'calc' ? form : `${command} ${form}`, { command, form, ...each }] as const,
-          ),
-      ),
+        Object.entries(subcommands).map(([form, subcommand]) => ({ command, form, ...subcommand })),
+      )
+      .filter(({ hidden, options }) => !hidden && Object.keys(options).length > 0)
+      .map((each) => [each.command === 'calc' ? each.form : `${each.command} ${each.form}`, each]),
   )
 
 function calculate(commands: Commands): Tool {
@@ -152,7 +150,12 @@ export const toolsOf = (commands: Commands): Readonly<Record<string, Tool>> => (
       overdue: z.boolean().optional().describe('Only those past their due day'),
     },
     calls: ({ slo: name, owner, overdue }) => [
-      sloCall('actions', { as: 'checklist', name, owner, overdue: overdue ? 'yes' : undefined }),
+      sloCall('actions', {
+        as: 'checklist',
+        name,
+        owner,
+        overdue: overdue ? 'yes' : undefined,
+      }),
     ],
   }),
 })

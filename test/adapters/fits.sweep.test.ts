@@ -4,12 +4,9 @@
 import * as fc from 'fast-check'
 import { beforeAll, describe, expect, test } from 'vitest'
 import { render as renderConsole } from '../../adapters/console/render.ts'
+import { renderForm as discordForm } from '../../adapters/discord/forms.ts'
 import { LIMITS as DISCORD } from '../../adapters/discord/limits.ts'
-import {
-  type DiscordMessage,
-  renderForm as discordForm,
-  render as renderDiscord,
-} from '../../adapters/discord/render.ts'
+import { type DiscordMessage, render as renderDiscord } from '../../adapters/discord/render.ts'
 import type { Surface } from '../../adapters/slack/blocks.ts'
 import { renderForm as slackForm } from '../../adapters/slack/forms.ts'
 import { LIMITS as SLACK } from '../../adapters/slack/limits.ts'
@@ -19,8 +16,7 @@ import { LONGEST_TOKEN } from '../../src/core/buttons.ts'
 import type { Input } from '../../src/core/input.ts'
 import { markdownReply } from '../../src/core/replies/markdown.ts'
 import { plainReply } from '../../src/core/replies/plain-text.ts'
-import type { Reply } from '../../src/core/reply.ts'
-import { type Block, type BlockOf, buttonsIn, plain } from '../../src/core/reply.ts'
+import { type Block, type BlockOf, buttonsIn, plain, type Reply } from '../../src/core/reply.ts'
 import { questionMessage, revealMessage } from '../../src/features/quiz/messages.ts'
 import { shuffleOptions } from '../../src/features/quiz/questions.ts'
 import { weekBlock } from '../../src/features/quiz/recap-blocks.ts'

@@ -1,8 +1,7 @@
 // Opens a bot's port for pipelines and assistants, with a token of one channel.
 
 import { onTestFinished } from 'vitest'
-import type { AccessOptions } from '../../adapters/mcp/access.ts'
-import { createApi } from '../../adapters/mcp/http.ts'
+import { type AccessOptions, createApi } from '../../adapters/mcp/http.ts'
 import type { OpenedBot } from '../../src/cli/open.ts'
 
 interface PortOptions extends Partial<Pick<AccessOptions, 'platforms' | 'now'>> {

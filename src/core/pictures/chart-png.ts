@@ -1,4 +1,5 @@
-// Turns a chart into a PNG, in a thread of its own.
+// The pictures in replies: charts (chart-svg.ts), a period's overview (overview.ts) and an outage's graph (outage-graph.ts).
+// `await chartPng(block.chart)` draws any of them as SVG, and turns that into a PNG in a thread of its own.
 //
 // Drawing would block the event loop, and each picture's megabytes of pixels would make V8 collect the bot's whole heap to free them.
 
@@ -8,10 +9,8 @@ import { MessageChannel, Worker } from 'node:worker_threads'
 import type { ChartData } from '../reply.ts'
 import { chartSvg } from './chart-svg.ts'
 import type { Drawing, Drawn } from './chart-worker.ts'
-import { graphSvg } from './graph-svg.ts'
-import type { OutageGraph } from './outage-graph.ts'
-import type { Overview } from './overview.ts'
-import { overviewSvg } from './overview-svg.ts'
+import { graphSvg, type OutageGraph } from './outage-graph.ts'
+import { type Overview, overviewSvg } from './overview.ts'
 
 export type Drawable = ChartData | Overview | OutageGraph
 

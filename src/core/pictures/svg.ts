@@ -1,6 +1,10 @@
-// Puts people's text into an SVG picture.
+// What all pictures share: escaping and fitting people's text, and round numbers for an axis.
 
 export const literal = (text: string): string => text.replace(/[&<>"]/g, (one) => `&#${one.charCodeAt(0)};`)
+
+/** A text whose baseline begins at x and y, unless the attributes anchor it otherwise. */
+export const label = (x: number, y: number, text: string, attributes = ''): string =>
+  `<text x="${x}" y="${y}"${attributes && ` ${attributes}`}>${literal(text)}</text>`
 
 /** Whether our font has all of its characters. Any other would be drawn as a box. */
 export const canDraw = (text: string): boolean =>
@@ -24,4 +28,15 @@ export function fittedText(text: string, fontSize: number, width: number): strin
   for (let kept = (characters.length - 1) >> 1; kept > 1 && textWidth(fitted, fontSize) > width; kept--)
     fitted = [...characters.slice(0, kept), '…', ...characters.slice(-kept)].join('')
   return fitted
+}
+
+/** Three to six round numbers that hold both ends, such as 0, 20, 40 and 60 for 0 and 47. They're whole if what is counted is `whole`. */
+export function niceTicks(low: number, high: number, whole: boolean): number[] {
+  const span = high - low || 1
+  const rough = Math.max(span / 4, whole ? 1 : 0)
+  const power = 10 ** Math.floor(Math.log10(rough))
+  const step = ([1, 2, 5, 10].find((factor) => factor * power >= rough) ?? 10) * power
+  const first = Math.floor(low / step)
+  const last = Math.max(first + 1, Math.ceil(high / step - 1e-9))
+  return Array.from({ length: last - first + 1 }, (_, at) => Number(((first + at) * step).toPrecision(12)))
 }

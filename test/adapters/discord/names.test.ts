@@ -2,7 +2,7 @@
 
 import { ChannelFlagsBitField, ChannelType, type Client, type Guild, PermissionsBitField } from 'discord.js'
 import { expect, test, vi } from 'vitest'
-import { namesIn } from '../../../adapters/discord/profiles.ts'
+import { namesIn } from '../../../adapters/discord/people.ts'
 
 const channel = (name: string, type: ChannelType, isOpen: boolean) => ({
   ...{ name, type, guild: { roles: {} }, flags: new ChannelFlagsBitField() },

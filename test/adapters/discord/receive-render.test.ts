@@ -2,6 +2,7 @@
 
 import { ModalInteractionCallbackRequestSchema } from 'discord-api-spec/zod'
 import { describe, expect, test } from 'vitest'
+import { renderForm } from '../../../adapters/discord/forms.ts'
 import { decode, escapeMarkdown } from '../../../adapters/discord/markup.ts'
 import {
   type CommandOption,
@@ -11,7 +12,7 @@ import {
   readFocused,
   readMessage,
 } from '../../../adapters/discord/receive.ts'
-import { choices, render, renderForm } from '../../../adapters/discord/render.ts'
+import { choices, render } from '../../../adapters/discord/render.ts'
 import { INSIDER } from '../../../src/core/asker.ts'
 import { findSubcommand } from '../../../src/core/command.ts'
 import { chartSvg } from '../../../src/core/pictures/chart-svg.ts'

@@ -1,7 +1,7 @@
 // Tokens and tickets through the real SDKs of Slack and Discord, and the port of the running program.
 
 import { expect, onTestFinished, test } from 'vitest'
-import { RATES } from '../../../adapters/mcp/access.ts'
+import { RATES } from '../../../adapters/mcp/http.ts'
 import { environment, startProgram } from '../../cli/running/child.ts'
 import { run as runCommand } from '../../cli/running/command-line.ts'
 import * as people from '../discord/people.ts'

@@ -2,8 +2,7 @@
 
 import { Client, StreamableHTTPClientTransport } from '@modelcontextprotocol/client'
 import { onTestFinished } from 'vitest'
-import type { AccessOptions } from '../../../adapters/mcp/access.ts'
-import { createApi } from '../../../adapters/mcp/http.ts'
+import { type AccessOptions, createApi } from '../../../adapters/mcp/http.ts'
 import type { Asker } from '../../../src/core/asker.ts'
 import type { Bot } from '../../../src/core/bot.ts'
 import { FRIDAY, openChat } from '../../support/channel.ts'

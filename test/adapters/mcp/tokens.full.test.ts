@@ -1,8 +1,7 @@
 // Who gets a token, what it reads, and when it ends.
 
 import { describe, expect, onTestFinished, test } from 'vitest'
-import { RATES } from '../../../adapters/mcp/access.ts'
-import { LIMITS } from '../../../adapters/mcp/http.ts'
+import { LIMITS, RATES } from '../../../adapters/mcp/http.ts'
 import type { Asker } from '../../../src/core/asker.ts'
 import type { Member } from '../../../src/core/platform/adapter.ts'
 import { maskSecrets } from '../../../src/lib/format/secrets.ts'

@@ -1,8 +1,7 @@
 // What the port for alerts refuses, what its token can do, and that an alert's words reach nobody.
 
 import { describe, expect, test, vi } from 'vitest'
-import { RATES } from '../../../../adapters/mcp/access.ts'
-import { LIMITS } from '../../../../adapters/mcp/http.ts'
+import { LIMITS, RATES } from '../../../../adapters/mcp/http.ts'
 import { hasMention, mention } from '../../../../src/lib/format/mentions.ts'
 import { allStored } from '../../../adapters/whole-bot.ts'
 import { alert, at, group, openAlerted, withAlerts } from '../../../support/alerts.ts'

@@ -1,22 +1,28 @@
-// Decides whether everybody in a server can read a channel, and tells the bot when that may have changed.
+// Decides who can read a channel, and tells the bot when that may have changed.
 
 import {
+  type AnyThreadChannel,
   type Channel,
   ChannelFlags,
   ChannelType,
+  type ForumChannel,
   type GuildBasedChannel,
+  type GuildMember,
+  type NewsChannel,
   PermissionFlagsBits,
   type Role,
+  type TextChannel,
 } from 'discord.js'
 import type { Bot } from '../../src/core/bot.ts'
-import type { PlaceFacts } from '../../src/core/platform/watching.ts'
+import type { FoundChannel, PlaceFacts } from '../../src/core/platform/watching.ts'
+import { workspaceOf } from './receive.ts'
 
-export const TO_READ = [PermissionFlagsBits.ViewChannel, PermissionFlagsBits.ReadMessageHistory]
+const TO_READ = [PermissionFlagsBits.ViewChannel, PermissionFlagsBits.ReadMessageHistory]
 
 /** The gateway sends a channel that the bot can't view with a made-up name and overwrite. */
 const isHidden = ({ flags }: GuildBasedChannel): boolean => flags.has(ChannelFlags.ChannelObfuscated)
 
-/** It is if @everyone may read it, and no role or member is denied that. A denial for the bot hides it from no person. */
+/** A channel is public if @everyone may read it, and no role or member is denied that. A denial for the bot hides it from no person. */
 export function isPublic(channel: GuildBasedChannel): boolean {
   if (isHidden(channel)) return false
   if (channel.isThread())
@@ -28,6 +34,24 @@ export function isPublic(channel: GuildBasedChannel): boolean {
   )
   return !keepsSomebodyOut && channel.permissionsFor(channel.guild.roles.everyone).has(needed)
 }
+
+export const isOpenThreadIn = (place: string, channel: Channel | null): channel is AnyThreadChannel =>
+  channel?.isThread() === true && channel.parentId === place && channel.type !== ChannelType.PrivateThread
+
+export type Watchable = TextChannel | NewsChannel | ForumChannel
+
+export const isWatchable = (channel: Channel | null | undefined): channel is Watchable =>
+  channel?.type === ChannelType.GuildText ||
+  channel?.type === ChannelType.GuildAnnouncement ||
+  channel?.type === ChannelType.GuildForum
+
+export const isReadableBy = (me: GuildMember, channel: Watchable): boolean => channel.permissionsFor(me).has(TO_READ)
+
+export const asFound = (channel: Watchable, me: GuildMember): FoundChannel => ({
+  place: channel.id,
+  name: channel.name,
+  isIn: isReadableBy(me, channel),
+})
 
 /** A thread isn't a place of its own, and nobody writes in a category. */
 const isPlace = (channel: Channel): channel is GuildBasedChannel =>
@@ -41,7 +65,7 @@ export function factsOf(channel: Channel | null | undefined): PlaceFacts {
 /** A category's permissions are copied to the channels that are synced with it, and each of those gets an event of its own. */
 export async function notePlace(bot: Bot, channel: Channel): Promise<void> {
   if (!isPlace(channel)) return
-  const where = { workspace: `discord:${channel.guildId}`, place: channel.id }
+  const where = { workspace: workspaceOf(channel.guildId), place: channel.id }
   await bot.notePlace?.(where, factsOf(channel), Temporal.Now.instant())
 }
 
