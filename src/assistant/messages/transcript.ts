@@ -2,13 +2,13 @@
 
 import type { History, ThreadMessage } from '../../core/platform/history.ts'
 import type { ExportReader, TranscriptMessage } from '../../core/platform/transcript.ts'
-import { placeInTime } from '../../features/incidents/timeline/instants.ts'
-import { openQuestions } from '../../features/incidents/timeline/questions.ts'
 import { clean } from '../../lib/format/text.ts'
 import { AGO, isOnlyDay, isOnlyTime, tidyCopiedChat } from '../../values/copied-chat.ts'
 import { secondsOf } from '../../values/scan/lengths.ts'
 import { dayIn, type Stamp, stampsIn, zoneNamesIn } from '../../values/stamps.ts'
 import { zoneFor } from '../../values/time-zones.ts'
+import { placeInTime } from '../../values/timeline/instants.ts'
+import { openQuestions } from '../../values/timeline/questions.ts'
 import type { Clock } from '../../values/types.ts'
 
 const BADGE = String.raw`(?<app> ?\[?(?:APP|BOT)\]?)?`

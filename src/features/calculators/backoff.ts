@@ -5,7 +5,7 @@ import { z } from 'zod'
 import { type Call, type Choice, calcCall, type Raw } from '../../core/call.ts'
 import { needed, type Options, optional, otherwise } from '../../core/option.ts'
 import { chart, table } from '../../core/replies/blocks.ts'
-import { bold, text } from '../../core/reply.ts'
+import { type Block, bold, text } from '../../core/reply.ts'
 import {
   aboutText,
   countText,
@@ -16,12 +16,12 @@ import {
   spanText,
 } from '../../lib/format/numbers.ts'
 import { ceil, div, equal, least, mul, type Ratio, ratio, sum, toNumber } from '../../lib/math/rational.ts'
-import { duration, real, wholeNumber } from '../../values/amount.ts'
+import { duration, HUNDRED_YEARS, real, wholeNumber } from '../../values/amount.ts'
 import { askIfImplied, withSynonyms } from '../../values/phrases.ts'
 import { askFor, outOfRange, refusal } from '../budgets/replies/calculation.ts'
 import { sizeOf, swappedIf } from '../budgets/typed/offers.ts'
 import { calculator } from './calculator.ts'
-import { aboveZero } from './checks.ts'
+import { checkAboveZero } from './numbers.ts'
 
 /** The ceiling of each wait: min(cap, base * factor^i), i from 0. Brooker, "Exponential Backoff and Jitter", 2015. */
 export function backoffWaits(base: Ratio, factor: Ratio, cap: Ratio, retries: number): Ratio[] {
@@ -34,14 +34,14 @@ export function backoffWaits(base: Ratio, factor: Ratio, cap: Ratio, retries: nu
 const meanJitteredWait = (ceiling: Ratio): Ratio => div(ceiling, ratio(2))
 
 const MOST_RETRIES = 100
-const ROWS = 8
-const BARS = 16
-/** Where no cap is given: past any wait that anybody means. */
-const NO_CAP = ratio(100 * 365 * 86_400)
+const MOST_ROWS = 8
+const MOST_BARS = 16
+/** The cap if none is given, which is past any wait that anybody means. */
+const NO_CAP = HUNDRED_YEARS
 const CAP =
   'cap(?:ped)?(?: at| of)?|max(?:imum)?(?: delay| wait| interval)?|up to|limit|at most|(?:no|never(?: wait\\w*)?) (?:more|longer) than|until|to|ceiling'
 
-/** The other reading of a first wait of "1m 30s". */
+/** A first wait of "1m 30s" may also mean a cap of 1m and a base of 30s. Returns that reading. */
 function asCapAndBase(raw: Raw): Choice | undefined {
   const [, cap, base] = /^([\d.]+ ?[a-z]+) ([\d.]+ ?[a-z]+)$/i.exec(raw.base ?? '') ?? []
   if (!cap || !base || raw.cap) return undefined
@@ -51,9 +51,10 @@ function asCapAndBase(raw: Raw): Choice | undefined {
 const capOrBase = swappedIf('cap', 'base', ({ base, cap }) => sizeOf(base) > sizeOf(cap))
 
 function readingsOf(call: Call, values: string, options: Options): Choice[] {
-  const apart = asCapAndBase(call.raw)
+  const otherReading = asCapAndBase(call.raw)
   // Hardly anybody writes 10.1 seconds as "10s 100ms".
-  if (apart && sizeOf(apart.call.raw.base) < 1) return [apart, { label: `Base ${call.raw.base}, no cap`, call }]
+  if (otherReading && sizeOf(otherReading.call.raw.base) < 1)
+    return [otherReading, { label: `Base ${call.raw.base}, no cap`, call }]
   return capOrBase(call, values, options)
 }
 
@@ -157,7 +158,7 @@ export const backoff = calculator({
     expectedSeconds: z.number(),
   },
   run({ base, cap, factor, attempts, retries }, context, raw) {
-    aboveZero({ 'first wait': base, cap })
+    checkAboveZero({ 'first wait': base, cap })
     if (attempts !== undefined && retries !== undefined)
       throw refusal('too-many', 'Attempts and retries say the same thing: 5 attempts are 4 retries. Leave one out.')
     if (1000n % factor.d !== 0n) throw outOfRange('The factor can have at most 3 decimals.')
@@ -173,39 +174,22 @@ export const backoff = calculator({
         '1h',
       ])
     const total = sum(waits)
-    const bars = waits.slice(0, BARS)
-    const apart = asCapAndBase(raw)
-    const f = numberText(factor, 4)
+    const otherReading = asCapAndBase(raw)
+    const capText = cap ? `capped at ${spanText(cap)}` : 'with no cap'
+    const growth = numberText(factor, 4)
     return {
       blocks: [
         text(
           bold(`You wait up to ${limitText(total, ceil)} in total`),
           `, or ${aboutText(meanJitteredWait(total))} on average with full jitter.\n`,
-          `That's ${plural(count, 'retry', 'retries')}, starting at ${spanText(base)} and growing ${f}× each time, ${cap ? `capped at ${spanText(cap)}` : 'with no cap'}.`,
+          `That's ${plural(count, 'retry', 'retries')}, starting at ${spanText(base)} and growing ${growth}× each time, ${capText}.`,
         ),
-        count > 0 &&
-          table({
-            caption: count > ROWS ? `The first ${ROWS} of ${countText(count)} waits` : 'The waits',
-            head: ['Before retry', 'On average', 'At most'],
-            rows: waits
-              .slice(0, ROWS)
-              .map((wait, at) => [`${at + 1}`, durationText(meanJitteredWait(wait)), durationText(wait)]),
-          }),
+        count > 0 && waitsTable(waits),
         count > 2 &&
-          chart({
-            title: 'Wait before each retry',
-            shape: 'bar',
-            unit: 's',
-            labels: bars.map((_, at) => `${at + 1}`),
-            series: [
-              { name: 'at most', values: bars.map(toNumber) },
-              { name: 'on average', values: bars.map(meanJitteredWait).map(toNumber) },
-            ],
-            alt: `The waits grow by ${f} from ${durationText(base)} to ${durationText(last)} at most.`,
-          }),
+          waitsChart(waits, `The waits grow by ${growth} from ${durationText(base)} to ${durationText(last)} at most.`),
       ],
       formula: [
-        `wait before retry i ≤ min(${cap ? durationText(cap) : 'no cap'}, ${durationText(base)} × ${f}^(i − 1)); average = half`,
+        `wait before retry i ≤ min(${cap ? durationText(cap) : 'no cap'}, ${durationText(base)} × ${growth}^(i − 1)); average = half`,
         `longest total = ${durationText(total)}`,
       ],
       assumes: [
@@ -214,7 +198,7 @@ export const backoff = calculator({
         !cap && "there's no cap, though you should set one",
       ],
       sources: ['aws-backoff'],
-      buttons: [apart && context.button(apart.label, apart.call)],
+      buttons: [otherReading && context.button(otherReading.label, otherReading.call)],
       answer: {
         baseSeconds: base,
         capSeconds: cap,
@@ -231,3 +215,27 @@ export const backoff = calculator({
     }
   },
 })
+
+const waitsTable = (waits: readonly Ratio[]): Block =>
+  table({
+    caption: waits.length > MOST_ROWS ? `The first ${MOST_ROWS} of ${countText(waits.length)} waits` : 'The waits',
+    head: ['Before retry', 'On average', 'At most'],
+    rows: waits
+      .slice(0, MOST_ROWS)
+      .map((wait, at) => [`${at + 1}`, durationText(meanJitteredWait(wait)), durationText(wait)]),
+  })
+
+function waitsChart(waits: readonly Ratio[], alt: string): Block {
+  const bars = waits.slice(0, MOST_BARS)
+  return chart({
+    title: 'Wait before each retry',
+    shape: 'bar',
+    unit: 's',
+    labels: bars.map((_, at) => `${at + 1}`),
+    series: [
+      { name: 'at most', values: bars.map(toNumber) },
+      { name: 'on average', values: bars.map(meanJitteredWait).map(toNumber) },
+    ],
+    alt,
+  })
+}

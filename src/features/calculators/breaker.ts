@@ -13,12 +13,12 @@ import {
   shareText,
   spanText,
 } from '../../lib/format/numbers.ts'
-import { ceil, compare, div, mul, ratio, round } from '../../lib/math/rational.ts'
+import { ceil, compare, div, mul, type Ratio, ratio, round } from '../../lib/math/rational.ts'
 import { duration, share, wholeNumber } from '../../values/amount.ts'
 import { perSecond } from '../../values/rates.ts'
 import { refusal } from '../budgets/replies/calculation.ts'
 import { calculator } from './calculator.ts'
-import { aboveZero, sensible } from './checks.ts'
+import { checkAboveZero, checkMagnitude, perSecondText } from './numbers.ts'
 
 const LARGEST_WINDOW = 1_000_000
 const USUAL_WINDOW = 100
@@ -107,52 +107,17 @@ export const breaker = calculator({
   },
   run({ rate, threshold, failing, window, span, minimum }) {
     if (window !== undefined && span) throw refusal('too-many', 'Is the window in calls or in time? Leave one out.')
-    sensible({ 'rate of calls': rate, threshold, 'share that fails': failing })
-    aboveZero({ 'rate of calls': rate, threshold, 'window of time': span })
+    checkMagnitude({ 'rate of calls': rate, threshold, 'share that fails': failing })
+    checkAboveZero({ 'rate of calls': rate, threshold, 'window of time': span })
     const size = window ?? USUAL_WINDOW
-    const least = minimum ?? size
-    const seen = span ? mul(span, rate) : ratio(size)
-    const [t, f, r] = [shareText(threshold), shareText(failing), `${numberText(rate)}/s`]
-    const held = span ? spanText(span) : plural(size, 'call')
-    const below = compare(failing, threshold) < 0
-    const opens = !below && !(span && compare(seen, ratio(least)) < 0)
-    // So much of the window has to be new before its failures reach the threshold. A window of calls moves by whole ones.
-    const renewed = opens ? mul(seen, div(threshold, failing)) : undefined
-    const calls = renewed && (span ? renewed : ratio(ceil(renewed)))
-    const trip = calls && { calls: ceil(calls), seconds: div(calls, rate), failures: mul(calls, failing) }
-    // A window that starts empty is judged from the minimum on.
-    const early = Math.min(least, size)
+    const setup = { rate, threshold, failing, size, span, minimum: minimum ?? size }
+    const { blocks, formula, figures } = neverOpens(setup) ?? opensAfter(setup)
     return {
-      blocks: [
-        trip
-          ? text(
-              bold(`The breaker opens after ${aboutText(trip.seconds)}`),
-              ` and about ${plural(round(trip.failures), 'failed call')}.\nThat's with ${f} failing at ${r}, and a threshold of ${t} over ${held}.`,
-            )
-          : text(
-              bold('The breaker never opens'),
-              below
-                ? `, because ${f} failing stays below the threshold of ${t}.`
-                : `, because it needs ${countText(least)} calls to decide and only sees ${numberText(seen)} in ${held} at ${r}.`,
-            ),
-        opens &&
-          !span &&
-          text(
-            `Right after a restart it takes ${aboutText(div(ratio(early), rate))}, because it waits for ${plural(early, 'call')}.`,
-          ),
-      ],
-      formula: [
-        trip
-          ? span
-            ? `${durationText(span)} × ${t} / ${f} = ${durationText(trip.seconds)}`
-            : `⌈${countText(size)} × ${t} / ${f}⌉ = ${plural(trip.calls, 'call')}, at ${r} ${durationText(trip.seconds)}`
-          : below
-            ? `${f} < ${t}`
-            : `${held} × ${r} < ${countText(least)}`,
-      ],
+      blocks,
+      formula: [formula],
       assumes: [
         'the window is full of successes when the failures begin',
-        `failures are spread evenly, and it needs ${plural(least, 'call')} to decide`,
+        `failures are spread evenly, and it needs ${plural(setup.minimum, 'call')} to decide`,
         'calls fail at once, so add your timeout if they hang',
         'the rate is what one breaker on one replica sees',
       ],
@@ -163,9 +128,79 @@ export const breaker = calculator({
         failing,
         windowCalls: span ? null : size,
         windowSeconds: span,
-        opens,
-        ...(trip ?? { calls: null, seconds: null, failures: null }),
+        ...figures,
       },
     }
   },
 })
+
+/** A breaker and the calls that go through it. Its window lasts `span`, or without that holds `size` calls. */
+interface Setup {
+  readonly rate: Ratio
+  readonly threshold: Ratio
+  readonly failing: Ratio
+  readonly size: number
+  readonly span: Ratio | undefined
+  /** The calls that it needs before it decides. */
+  readonly minimum: number
+}
+
+/** The reply if too few calls fail, or too few fit in the window. Undefined if the breaker opens. */
+function neverOpens({ rate, threshold, failing, span, minimum }: Setup) {
+  const reply = (reason: string, formula: string) => ({
+    blocks: [text(bold('The breaker never opens'), reason)],
+    formula,
+    figures: {
+      opens: false,
+      calls: null,
+      seconds: null,
+      failures: null,
+    },
+  })
+  if (compare(failing, threshold) < 0)
+    return reply(
+      `, because ${shareText(failing)} failing stays below the threshold of ${shareText(threshold)}.`,
+      `${shareText(failing)} < ${shareText(threshold)}`,
+    )
+  if (!span) return undefined
+  const seen = mul(span, rate)
+  if (compare(seen, ratio(minimum)) >= 0) return undefined
+  return reply(
+    `, because it needs ${countText(minimum)} calls to decide and only sees ${numberText(seen)} in ${spanText(span)} at ${perSecondText(rate)}.`,
+    `${spanText(span)} × ${perSecondText(rate)} < ${countText(minimum)}`,
+  )
+}
+
+/** The reply for a breaker that opens: after how long, and after how many failed calls. */
+function opensAfter({ rate, threshold, failing, size, span, minimum }: Setup) {
+  // So much of the window has to be new before its failures reach the threshold. A window of calls moves by whole ones.
+  const renewed = div(threshold, failing)
+  const calls = span ? mul(mul(span, rate), renewed) : ratio(ceil(mul(ratio(size), renewed)))
+  const seconds = div(calls, rate)
+  const failures = mul(calls, failing)
+  // A window that starts empty is judged from the minimum on.
+  const afterRestart = Math.min(minimum, size)
+  const windowText = span ? spanText(span) : plural(size, 'call')
+  const renewedText = `${shareText(threshold)} / ${shareText(failing)}`
+  return {
+    blocks: [
+      text(
+        bold(`The breaker opens after ${aboutText(seconds)}`),
+        ` and about ${plural(round(failures), 'failed call')}.\nThat's with ${shareText(failing)} failing at ${perSecondText(rate)}, and a threshold of ${shareText(threshold)} over ${windowText}.`,
+      ),
+      !span &&
+        text(
+          `Right after a restart it takes ${aboutText(div(ratio(afterRestart), rate))}, because it waits for ${plural(afterRestart, 'call')}.`,
+        ),
+    ],
+    formula: span
+      ? `${durationText(span)} × ${renewedText} = ${durationText(seconds)}`
+      : `⌈${countText(size)} × ${renewedText}⌉ = ${plural(ceil(calls), 'call')}, at ${perSecondText(rate)} ${durationText(seconds)}`,
+    figures: {
+      opens: true,
+      calls: ceil(calls),
+      seconds,
+      failures,
+    },
+  }
+}

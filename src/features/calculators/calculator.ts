@@ -19,19 +19,20 @@ export interface Calculator<N extends CalculatorName = CalculatorName, O extends
   readonly examples: readonly [string, ...string[]]
 }
 
+/** Adds what all calculators share: the `type` of the answer, and a button that explains the concept. */
 export function calculator<const N extends CalculatorName, const O extends Options, S extends z.ZodRawShape>(
   declared: Omit<Calculator<N>, 'subcommand'> &
     CalculationSpec<O, z.infer<z.ZodObject<NoInfer<S>>>> & { readonly answer: S },
 ): Calculator<N, O> {
-  const { name, asked, examples, answer, run, ...rest } = declared
+  const { name, asked, examples, answer, run, ...spec } = declared
   const schema: z.ZodType<{ type: CalculatorName }> = z.strictObject({ type: z.literal(name), ...(answer as object) })
   const subcommand = calculation({
-    ...rest,
+    ...spec,
     example: examples[0],
     answers: [schema],
     async run(args, context, raw) {
       const result = await run(args, context, raw)
-      const concept = context.library.concept(rest.explains)
+      const concept = context.library.concept(spec.explains)
       const explain = concept && context.button(`Explain: ${concept.title}`, showCall(concept, 'card'))
       return {
         ...result,

@@ -5,26 +5,82 @@ import { z } from 'zod'
 import { needed, optional, otherwise } from '../../core/option.ts'
 import { sentences } from '../../core/replies/blocks.ts'
 import { bold, text } from '../../core/reply.ts'
-import { aboutShare, countText, numberText, plural, shareText } from '../../lib/format/numbers.ts'
-import { ceil, compare, complement, div, equal, mul, ONE, type Ratio, ratio, sub } from '../../lib/math/rational.ts'
+import { aboutShare, countText, plural, shareText } from '../../lib/format/numbers.ts'
+import {
+  ceil,
+  compare,
+  complement,
+  div,
+  equal,
+  mul,
+  ONE,
+  type Ratio,
+  ratio,
+  sub,
+  toFixed,
+} from '../../lib/math/rational.ts'
+import { Refusal } from '../../lib/refusal.ts'
 import { share, wholeNumber } from '../../values/amount.ts'
+import type { Spot, ValueKind } from '../../values/kind.ts'
+import { labelMatcher } from '../../values/nearby-words.ts'
 import { withSynonyms } from '../../values/phrases.ts'
 import { perSecond } from '../../values/rates.ts'
 import { outOfRange, refusal } from '../budgets/replies/calculation.ts'
 import { sizeOf, swappedIf } from '../budgets/typed/offers.ts'
 import { calculator } from './calculator.ts'
-import { aboveZero, sensible } from './checks.ts'
-import { withDigitPatterns } from './options/cluster.ts'
-import { inUse, keptFree } from './options/scaling.ts'
+import { checkAboveZero, checkMagnitude, perSecondText, withDigitPatterns } from './numbers.ts'
 
-const THING =
-  '(?:replica|pod|instance|node|server|host|machine|worker|task|gpu|backend|proxy|box|vm|container|broker|shard)'
-const EACH = `each|(?<!los(?:e|ing) )(?:one|a|an|per|every) ${THING}|${THING}s? (?:can|do|does|handles?|takes?|serves?|manages?)|${THING}s (?:of|with)|one (?:can|does|handles|takes|serves|manages|sustains)`
+/** The part in use; found by its words only. */
+const inUse: ValueKind<Ratio> = {
+  ...share({
+    name: 'utilisation',
+    sample: '70%',
+    likely: ['60%', '70%', '80%'],
+    before:
+      'utili[sz]ation(?: of)?|(?:run|running|load|fill)(?: (?:it|them|each|one))?(?: at| to)?|keep(?: \\w+)? (?:at|to|under|below)|loaded(?: to)?|up to|at most|max(?:imum)?',
+    after: 'utili[sz]ation|utili[sz]ed|load(?:ed)?|max(?:imum)?|full|busy|cpu|in use|used',
+    labelledOnly: true,
+  }),
+  early: true,
+}
+
+/** From here on a bare share is more often what is in use. */
+const HALF = ratio(1, 2)
+const UNSURE = /^(.+) of each$/
 
 const FREE = {
   before: 'headroom(?: of)?|reserve|spare capacity|free|buffer',
   after: 'headroom|reserve|spare capacity|free|buffer',
 }
+const isLabelledFree = labelMatcher(FREE)
+const anyHeadroom = share({ name: 'headroom', sample: '20%', ...FREE, usual: () => true })
+
+/** The part kept free. A bare "80%" may be the part in use, so it's spotted as "80% of each", which reading asks about. */
+const keptFree: ValueKind<Ratio> = {
+  ...anyHeadroom,
+  spot: (passage): Spot[] =>
+    (anyHeadroom.spot?.(passage) ?? []).map((spot) => {
+      const quantity = passage.quantities.find(({ from }) => from === spot.from)
+      const isLarge = quantity?.kind === 'percent' && compare(quantity.share, HALF) > 0
+      return isLarge && !isLabelledFree(passage, quantity) ? { ...spot, text: `${spot.text} of each` } : spot
+    }),
+  read(text, context) {
+    const [, unsure] = UNSURE.exec(text.trim()) ?? []
+    const value = anyHeadroom.read(unsure ?? text, context)
+    if (unsure === undefined) return value
+    throw new Refusal(
+      'ambiguous',
+      `Is ${unsure} kept free, or in use? I need the part that's free.`,
+      '/calc capacity 5000 rps 625 rps each 70% utilisation',
+      [complement(value), value].map((part) => `${toFixed(mul(part, ratio(100)), 6)}% free`),
+    )
+  },
+}
+
+const THING =
+  '(?:replica|pod|instance|node|server|host|machine|worker|task|gpu|backend|proxy|box|vm|container|broker|shard)'
+const EACH = `each|(?<!los(?:e|ing) )(?:one|a|an|per|every) ${THING}|${THING}s? (?:can|do|does|handles?|takes?|serves?|manages?)|${THING}s (?:of|with)|one (?:can|does|handles|takes|serves|manages|sustains)`
+
 const USUAL_HEADROOM = ratio(1, 5)
 
 export const capacity = calculator({
@@ -56,10 +112,7 @@ export const capacity = calculator({
       'What one replica can take: 100 rps each',
       'How much can one replica handle?',
     ),
-    headroom: optional(
-      keptFree(share({ name: 'headroom', sample: '20%', ...FREE, usual: () => true }), FREE),
-      'Share of each replica kept free for peaks, 20% by default',
-    ),
+    headroom: optional(keptFree, 'Share of each replica kept free for peaks, 20% by default'),
     spares: otherwise(
       withSynonyms(
         wholeNumber({
@@ -125,44 +178,35 @@ export const capacity = calculator({
     survivesOne: z.boolean(),
   },
   run({ load, each, headroom: free, spares, utilisation: used, running }) {
-    if (free && used && !equal(free, complement(used)))
-      throw refusal(
-        'mixed',
-        `${shareText(free)} free and ${shareText(used)} in use don't add up to 100%. Leave one of them out.`,
-      )
-    if (used?.n === 0n) throw outOfRange('Utilisation has to be above 0%. How busy can a replica be?')
-    const headroom = free ?? (used ? complement(used) : USUAL_HEADROOM)
-    sensible({ load, headroom, 'capacity of one replica': each })
-    aboveZero({ load, 'capacity of one replica': each })
+    const headroom = headroomOf(free, used)
+    checkMagnitude({ load, headroom, 'capacity of one replica': each })
+    checkAboveZero({ load, 'capacity of one replica': each })
     if (compare(headroom, ONE) >= 0) throw outOfRange('Headroom has to be below 100%.')
     const usable = mul(each, complement(headroom))
     const needed = ceil(div(load, usable))
     const total = needed + BigInt(spares)
-    const busy = (replicas: bigint): Ratio => div(load, mul(each, ratio(replicas)))
-    const oneLost = total > 1n ? busy(total - 1n) : null
+    const utilisationOf = (replicas: bigint): Ratio => div(load, mul(each, ratio(replicas)))
+    const oneLost = total > 1n ? utilisationOf(total - 1n) : null
     const survivesOne = oneLost !== null && compare(oneLost, ONE) <= 0
-    const most = mul(each, ratio(running ?? 1))
-    const room =
-      compare(load, most) > 0
-        ? `you're ${numberText(sub(load, most))}/s short`
-        : `you have ${aboutShare(complement(div(load, most)))} headroom`
-    const [l, e, h] = [`${numberText(load)}/s`, `${numberText(each)}/s`, shareText(headroom)]
+    const overload = survivesOne ? '' : ', which overloads the rest'
+    const loadText = perSecondText(load)
+    const eachText = perSecondText(each)
+    const freeText = shareText(headroom)
+    const withSpares = spares > 0 ? ` and including ${plural(spares, 'spare')}` : ''
     return {
       blocks: [
         text(
-          running !== undefined && `With ${plural(running, 'replica')} ${room}.\n`,
+          running !== undefined && `With ${plural(running, 'replica')} ${roomText(load, mul(each, ratio(running)))}.\n`,
           bold(`You need ${plural(total, 'replica')}`),
-          ` for ${l} at ${e} each, with ${h} headroom${spares > 0 ? ` and including ${plural(spares, 'spare')}` : ''}.`,
+          ` for ${loadText} at ${eachText} each, with ${freeText} headroom${withSpares}.`,
         ),
         sentences(
-          `${running ? `Those ${countText(total)}` : 'They'} run at ${aboutShare(busy(total))} of capacity.`,
-          oneLost === null
-            ? "If you lose that one, you're down."
-            : `If you lose one, that's ${aboutShare(oneLost)}${survivesOne ? '' : ', which overloads the rest'}.`,
+          `${running ? `Those ${countText(total)}` : 'They'} run at ${aboutShare(utilisationOf(total))} of capacity.`,
+          oneLost ? `If you lose one, that's ${aboutShare(oneLost)}${overload}.` : "If you lose that one, you're down.",
         ),
       ],
       formula: [
-        `⌈${l} / (${e} × (1 − ${h}))⌉ = ⌈${l} / ${numberText(usable)}/s⌉ = ${countText(needed)}`,
+        `⌈${loadText} / (${eachText} × (1 − ${freeText}))⌉ = ⌈${loadText} / ${perSecondText(usable)}⌉ = ${countText(needed)}`,
         spares > 0 && `${countText(needed)} + ${countText(spares)} = ${countText(total)}`,
       ],
       assumes: [
@@ -178,10 +222,27 @@ export const capacity = calculator({
         needed,
         spares,
         total,
-        utilisation: busy(total),
+        utilisation: utilisationOf(total),
         utilisationOneLost: oneLost,
         survivesOne,
       },
     }
   },
 })
+
+/** The headroom from the part kept free or the part in use. Refuses two that disagree. */
+function headroomOf(free: Ratio | undefined, used: Ratio | undefined): Ratio {
+  if (!used) return free ?? USUAL_HEADROOM
+  if (free && !equal(free, complement(used)))
+    throw refusal(
+      'mixed',
+      `${shareText(free)} free and ${shareText(used)} in use don't add up to 100%. Leave one of them out.`,
+    )
+  if (used.n === 0n) throw outOfRange('Utilisation has to be above 0%. How busy can a replica be?')
+  return complement(used)
+}
+
+const roomText = (load: Ratio, available: Ratio): string =>
+  compare(load, available) > 0
+    ? `you're ${perSecondText(sub(load, available))} short`
+    : `you have ${aboutShare(complement(div(load, available)))} headroom`

@@ -85,21 +85,23 @@ export const connectionDrain = calculator({
     const need = add(delay, longest)
     const spare = sub(grace, need)
     const met = sign(spare) >= 0
-    const [l, g, d, n] = [longest, grace, delay, need].map(durationText)
+    const lateStart = delay.n === 0n ? '' : ` and can start ${spanText(delay)} after the signal`
     const gap = spanText(abs(spare))
     return {
       blocks: [
         text(
           bold(met ? `Requests finish with ${gap} to spare` : `Requests get cut off ${gap} too early`),
-          `: the longest takes ${spanText(longest)}${delay.n === 0n ? '' : ` and can start ${spanText(delay)} after the signal`}, and the grace period is ${spanText(grace)}.`,
+          `: the longest takes ${spanText(longest)}${lateStart}, and the grace period is ${spanText(grace)}.`,
           !met && `\nRaise the grace period to at least ${spanText(need)}.`,
         ),
       ],
-      formula: [`delay + longest request = ${d} + ${l} = ${n} ${met ? '≤' : '>'} ${g}`],
+      formula: [
+        `delay + longest request = ${durationText(delay)} + ${durationText(longest)} = ${durationText(need)} ${met ? '≤' : '>'} ${durationText(grace)}`,
+      ],
       assumes: [
         delay.n === 0n
           ? 'no request starts after the signal, so add a delay if your load balancer reacts late'
-          : `new requests may still start within ${d} of the signal, which counts towards the grace period`,
+          : `new requests may still start within ${durationText(delay)} of the signal, which counts towards the grace period`,
         'a request begins just before the server stops taking them',
         'idle and streaming connections end only if the server closes them',
       ],

@@ -9,8 +9,7 @@ import { type Ratio, toNumber } from '../../lib/math/rational.ts'
 import { duration, share, wholeNumber } from '../../values/amount.ts'
 import { withSynonyms, withTrailingWords } from '../../values/phrases.ts'
 import { calculator } from './calculator.ts'
-import { withBounds } from './checks.ts'
-import { rough } from './format.ts'
+import { roughText, withBounds } from './numbers.ts'
 
 // The chance to lose data that is kept in r copies: all of them must be down at once, before any is rebuilt. Copies are taken
 // to fail independently and at a constant rate, each being rebuilt at once and beside the others, in exponential times. Shared
@@ -22,19 +21,9 @@ import { rough } from './format.ts'
 /** A year of 365 days, in seconds. */
 export const YEAR = 31_536_000
 
-interface Durability {
-  /** The mean time to data loss, years. */
-  readonly meanYears: number
-  /** The chance that a year loses the data. */
-  readonly yearlyLoss: number
-  /** -log10 of that: 11 for eleven nines. */
-  readonly nines: number
-  /** The rule of thumb r * lambda^r * T^(r-1), losses per year: close if a repair is much shorter than a lifetime. */
-  readonly thumb: number
-}
-
 /**
- * Mean time to data loss and its chance in a year, 1 - exp(-1 / mean), with lambda = -ln(1 - afr) per year. Floats.
+ * The mean years to data loss, its chance in a year (1 - exp(-1 / mean), with lambda = -ln(1 - afr)), and that chance in nines.
+ * `thumb` is the rule of thumb r * lambda^r * T^(r-1) for losses a year, which is close if a repair is much shorter than a lifetime.
  *
  * The chance takes losses as evenly spread over time. A system that starts whole is safer for its first few repairs' time, so
  * this errs to the careful side, by about that share of a year. With one copy it is the annual failure itself. The rule of thumb is for
@@ -42,19 +31,19 @@ interface Durability {
  * Source: Patterson, Gibson & Katz, "A Case for Redundant Arrays of Inexpensive Disks (RAID)", SIGMOD 1988, for two copies
  * MTTF^2 / (2 * MTTR); the chain generalises it.
  */
-export function lossOfAllCopies(replicas: number, annualFailure: Ratio, repair: Ratio): Durability {
+export function lossOfAllCopies(replicas: number, annualFailure: Ratio, repair: Ratio) {
   const lambda = -Math.log1p(-toNumber(annualFailure))
-  const years = toNumber(repair) / YEAR
+  const repairYears = toNumber(repair) / YEAR
   let step = 0
   let meanYears = 0
   for (let lost = 0; lost < replicas; lost++) {
     // The mean time from `lost` to one more: to leave at all, and the way back up where a repair came first.
     const failing = (replicas - lost) * lambda
-    step = (1 + (lost / years) * step) / failing
+    step = (1 + (lost / repairYears) * step) / failing
     meanYears += step
   }
   const yearlyLoss = -Math.expm1(-1 / meanYears)
-  const thumb = replicas * lambda ** replicas * years ** (replicas - 1)
+  const thumb = replicas * lambda ** replicas * repairYears ** (replicas - 1)
   return { meanYears, yearlyLoss, nines: -Math.log10(yearlyLoss), thumb }
 }
 
@@ -146,15 +135,15 @@ export const durability = calculator({
     meanYears: z.number(),
   },
   run({ replicas, afr, repair }) {
-    const { thumb, ...found } = lossOfAllCopies(replicas, afr, repair)
+    const { thumb, ...loss } = lossOfAllCopies(replicas, afr, repair)
     const counts = [1, 2, 3, 4, 5]
     const nines = counts.map((count) => lossOfAllCopies(count, afr, repair).nines)
     const [one = 0, two = 0] = nines
     return {
       blocks: [
         text(
-          bold(`About ${numberText(Math.floor(found.nines * 10) / 10)} nines of durability`),
-          `, or one data loss in ${rough(found.meanYears)} years.\nThat's with ${plural(replicas, 'independent copy', 'independent copies')}, ${shareText(afr)} failing a year and ${spanText(repair)} to rebuild one.`,
+          bold(`About ${numberText(Math.floor(loss.nines * 10) / 10)} nines of durability`),
+          `, or one data loss in ${roughText(loss.meanYears)} years.\nThat's with ${plural(replicas, 'independent copy', 'independent copies')}, ${shareText(afr)} failing a year and ${spanText(repair)} to rebuild one.`,
         ),
         chart({
           title: 'Nines of durability by copies',
@@ -167,7 +156,7 @@ export const durability = calculator({
       ],
       formula: [
         `λ = −ln(1 − ${shareText(afr)}) a year; repair = ${durationText(repair)}`,
-        `rule of thumb n × λⁿ × repairⁿ⁻¹ = ${rough(thumb)} a year; full chain: ${rough(found.yearlyLoss)}`,
+        `rule of thumb n × λⁿ × repairⁿ⁻¹ = ${roughText(thumb)} a year; full chain: ${roughText(loss.yearlyLoss)}`,
       ],
       assumes: [
         'copies fail independently, so the real risk is higher (one bug or wrong delete can take them all)',
@@ -175,7 +164,7 @@ export const durability = calculator({
         "there's no backup",
       ],
       sources: ['raid'],
-      answer: { replicas, annualFailure: afr, repairSeconds: repair, ...found },
+      answer: { replicas, annualFailure: afr, repairSeconds: repair, ...loss },
     }
   },
 })

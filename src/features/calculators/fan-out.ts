@@ -7,14 +7,18 @@ import { chart, sentences } from '../../core/replies/blocks.ts'
 import { bold, text } from '../../core/reply.ts'
 import { aboutShare, countText, plural, shareText } from '../../lib/format/numbers.ts'
 import { capitalized } from '../../lib/format/text.ts'
-import { compare, complement, pow, type Ratio, ratio, toNumber } from '../../lib/math/rational.ts'
+import { compare, complement, decimal, pow, type Ratio, ratio, toNumber } from '../../lib/math/rational.ts'
 import { firstThat } from '../../lib/math/search.ts'
-import { wholeNumber } from '../../values/amount.ts'
+import { Refusal } from '../../lib/refusal.ts'
+import { share, wholeNumber } from '../../values/amount.ts'
+import type { Spot, ValueKind } from '../../values/kind.ts'
+import { readNumber } from '../../values/scan/numbers.ts'
+import { spotOfMatch } from '../../values/spots.ts'
 import { calculator } from './calculator.ts'
-import { slowShare } from './options/latency.ts'
 
 /** The widest fan-out that is answered exactly. */
 export const WIDEST = 10_000
+const CHARTED_CALLS = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000, WIDEST]
 
 /** The share of requests that meet at least one slow call: 1 - (1 - p)^n. Dean and Barroso, "The Tail at Scale", 2013. */
 export const anySlow = (slow: Ratio, calls: number): Ratio => complement(pow(complement(slow), calls))
@@ -27,7 +31,53 @@ export const callsFor = (slow: Ratio, overall: Ratio): number | null =>
   firstThat(1, WIDEST, (calls) => compare(anySlow(slow, calls), overall) > 0)
 
 /** `anySlow` as a float, which is all that a chart can show. */
-const drawn = (slow: Ratio, calls: number): number => -Math.expm1(calls * Math.log1p(-toNumber(slow)))
+const anySlowAsFloat = (slow: Ratio, calls: number): number => -Math.expm1(calls * Math.log1p(-toNumber(slow)))
+
+/** "p99", "p999", "p99.9"; two digits at least, as p5 is nobody's slow end. */
+const PERCENTILE = /(?<![\p{L}\p{N}_])p(\d{2})(?:\.?(\d{1,4}))?(?![\p{L}\p{N}_])/iu
+/** "one in 1000" */
+const ONE_IN =
+  /(?<![\p{L}\p{N}.,])(?:one|an?|1) (?:in|out of) (?:every )?(\d{1,3}(?:,\d{3})+|\d{1,9}|ten|a hundred|a thousand)(?![\p{L}\p{N}%]|[.,]\d)/iu
+/** Its powers go into the ten thousands, where more digits would only be digits. */
+const FINEST = 10n ** 6n
+
+const bareShare = share({ name: 'share of slow calls', sample: '1%', likely: ['1%', '0.1%', '5%'] })
+
+const slowShare: ValueKind<Ratio> = {
+  ...bareShare,
+  expects: 'a share such as 1%, 1 of 100 or p99',
+  read(text, context) {
+    const value = shareOfPercentile(text) ?? bareShare.read(text, context)
+    if (value.d > FINEST)
+      throw new Refusal(
+        'out-of-range',
+        'The share of slow calls has more than 6 decimals. I need a share such as 0.1%.',
+        '/nines help',
+      )
+    return value
+  },
+  spot(passage): readonly Spot[] {
+    const match = ONE_IN.exec(passage.text)
+    if (match) return spotOfMatch(match)
+    const spots = bareShare.spot?.(passage) ?? []
+    const name = PERCENTILE.exec(passage.text)
+    // "Are 63% slow with 100 calls at p99?": a share that disagrees with the percentile is left over, and so asked about.
+    const tail = name && passage.origin === 'sentence' && shareOfPercentile(name[0])
+    const disagrees =
+      tail && passage.quantities.some((quantity) => quantity.kind === 'percent' && compare(quantity.share, tail) !== 0)
+    return spots.length > 0 && !disagrees ? spots : spotOfMatch(name)
+  },
+}
+
+/** "p99" and "one in 100" both leave a share of 1%. Undefined for any other text. */
+function shareOfPercentile(text: string): Ratio | undefined {
+  const percentile = PERCENTILE.exec(text)
+  if (percentile?.[0] === text.trim()) return complement(decimal(`0.${percentile[1]}${percentile[2] ?? ''}`))
+  const one = ONE_IN.exec(text)
+  if (one?.[0] !== text.trim()) return undefined
+  const whole = readNumber(one[1] ?? '')
+  return whole?.n ? ratio(1, whole.n) : undefined
+}
 
 export const fanOut = calculator({
   name: 'fan-out',
@@ -79,36 +129,35 @@ export const fanOut = calculator({
     callsForHalf: z.number().nullable(),
   },
   run({ slow, calls }) {
-    const any = anySlow(slow, calls)
-    const a = shareText(any)
-    const leaf = leafFor(ratio(1, 100), calls)
-    const half = callsFor(slow, ratio(1, 2))
-    const points = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000, WIDEST]
-    const shown = [...new Set([...points.filter((n) => n <= Math.max(100, calls)), calls])].sort((a, b) => a - b)
+    const slowRequests = anySlow(slow, calls)
+    const leafFor1Percent = leafFor(ratio(1, 100), calls)
+    const callsForHalf = callsFor(slow, ratio(1, 2))
+    const usualPoints = CHARTED_CALLS.filter((n) => n <= Math.max(100, calls))
+    const points = [...new Set([...usualPoints, calls])].sort((a, b) => a - b)
     return {
       blocks: [
         text(
-          bold(`${capitalized(aboutShare(any))} of requests are slow`),
+          bold(`${capitalized(aboutShare(slowRequests))} of requests are slow`),
           ` if each waits for ${plural(calls, 'call')} and ${shareText(slow)} of calls are slow.`,
         ),
         sentences(
-          `To keep slow requests to 1%, only about 1 call in ${countText(Math.floor(1 / leaf))} can be slow.`,
-          half !== null && `At ${plural(half, 'call')}, over half of your requests are slow.`,
+          `To keep slow requests to 1%, only about 1 call in ${countText(Math.floor(1 / leafFor1Percent))} can be slow.`,
+          callsForHalf !== null && `At ${plural(callsForHalf, 'call')}, over half of your requests are slow.`,
         ),
         calls > 1 &&
           chart({
             title: 'Slow requests by number of calls',
             shape: 'line',
             unit: '%',
-            labels: shown.map(countText),
-            series: [{ name: 'slow requests', values: shown.map((n) => 100 * drawn(slow, n)) }],
-            alt: `Slow requests rise from ${shareText(slow)} with one call to ${a} with ${countText(calls)}.`,
+            labels: points.map(countText),
+            series: [{ name: 'slow requests', values: points.map((n) => 100 * anySlowAsFloat(slow, n)) }],
+            alt: `Slow requests rise from ${shareText(slow)} with one call to ${shareText(slowRequests)} with ${countText(calls)}.`,
           }),
       ],
-      formula: [`1 − (1 − ${shareText(slow)})^${calls} = ${a}`],
+      formula: [`1 − (1 − ${shareText(slow)})^${calls} = ${shareText(slowRequests)}`],
       assumes: ['calls are slow independently of each other', 'a request waits for every call'],
       sources: ['tail-at-scale'],
-      answer: { slow, calls, anySlow: any, leafFor1Percent: leaf, callsForHalf: half },
+      answer: { slow, calls, anySlow: slowRequests, leafFor1Percent, callsForHalf },
     }
   },
 })

@@ -7,15 +7,51 @@ import { bold, spans, type Text, text } from '../../core/reply.ts'
 import { numberText, plural } from '../../lib/format/numbers.ts'
 import { wholeNumber } from '../../values/amount.ts'
 import { choice } from '../../values/choice.ts'
+import type { Spot, ValueKind } from '../../values/kind.ts'
+import { unlabelledIf } from '../../values/labelled-values.ts'
 import { askIfImplied, byName } from '../../values/phrases.ts'
+import { quantitiesIn } from '../../values/quantity.ts'
 import { majorityOf } from '../budgets/math/system-edits.ts'
 import { outOfRange } from '../budgets/replies/calculation.ts'
 import { calculator } from './calculator.ts'
-import { clusterSize, withDigitPatterns, withSizeFromFailures } from './options/cluster.ts'
+import { withDigitPatterns } from './numbers.ts'
+
+/** "how many nodes to survive 2 failures": as many as have a majority without these, 2f + 1. */
+const SURVIVING =
+  /how many (?:[\p{L}-]+ )?(?:nodes|members|voters|brokers|replicas|copies|managers|masters|peers) (?:[\p{L}-]+ ){0,5}?(?:survive|tolerate|lose|withstand|outlive)s? (?:the (?:loss|failure) of )?(?<count>\d{1,3}|one|two|three|four|five)(?: [\p{L}-]+){0,3}\W*$/iu
+const withSizeFromFailures = (kind: ValueKind<number>): ValueKind<number> => ({
+  ...kind,
+  spot(passage): readonly Spot[] {
+    const count = passage.sure ? SURVIVING.exec(passage.whole)?.groups?.count : undefined
+    const failures = passage.quantities.find(({ text }) => text === count)
+    if (failures?.kind !== 'number' || quantitiesIn(passage.whole).length !== 1) return kind.spot?.(passage) ?? []
+    return [{ from: failures.from, to: failures.to, text: String(2n * failures.value.n + 1n) }]
+  },
+})
+
+/** Without a number of copies beside it, the number of nodes is that. */
+const COPIES = /(?<!\p{L})(?:rf\s?[=:]?\s?\d|replication factor|replicated|(?:\d|three|five) (?:copies|replicas))/iu
+
+const nodeCount = wholeNumber({
+  name: 'number of nodes',
+  sample: '7',
+  likely: ['5', '7', '9'],
+  most: 100_000,
+  before: 'cluster of',
+  after: '(?:[\\p{L}-]+ )?(?:nodes?|servers?|machines?|brokers?|hosts?|cluster)',
+  labelledOnly: true,
+})
+
+const clusterSize: ValueKind<number> = {
+  ...nodeCount,
+  ...unlabelledIf(nodeCount, (text) => !COPIES.test(text)),
+  early: true,
+  spot: (passage) => (COPIES.test(passage.whole) ? (nodeCount.spot?.(passage) ?? []) : []),
+}
 
 const size = { least: 1, most: 1000 }
 
-const FREE = '(?<![\\p{L}\\p{N}])'
+const WORD_START = '(?<![\\p{L}\\p{N}])'
 
 const VIEWS = {
   overlap: 'Whether reads see the last write',
@@ -32,44 +68,59 @@ interface Sizes {
 
 const areMajorities = ({ n, r, w }: Sizes): boolean => r === majorityOf(n) && w === r
 
-function withNodesDown(sizes: Sizes, down: number): Text {
+const copiesText = (n: number): string => plural(n, 'copy', 'copies')
+
+/** Says what still works while `down` of the copies are down. */
+function nodesDownText(sizes: Sizes, down: number): Text {
   const { n, r, w } = sizes
   const up = n - down
   const state = ` with ${up} of ${plural(n, 'node')} up.`
-  if (areMajorities(sizes))
-    return spans(
-      bold(up >= w ? 'You still have quorum' : 'You lose quorum'),
-      `${state} A majority is ${w}`,
-      up < w ? '.' : up === w ? ", so you can't lose another." : `, so you can lose ${up - w} more.`,
-    )
-  const [reads, writes] = [r, w].map((needed) => (up >= needed ? 'still work' : 'stop'))
+  if (areMajorities(sizes)) {
+    const majority = `${state} A majority is ${w}`
+    if (up < w) return spans(bold('You lose quorum'), majority, '.')
+    const margin = up === w ? ", so you can't lose another." : `, so you can lose ${up - w} more.`
+    return spans(bold('You still have quorum'), majority, margin)
+  }
+  const reads = up >= r ? 'still work' : 'stop'
+  const writes = up >= w ? 'still work' : 'stop'
   const verdict = reads === writes ? `Reads and writes ${reads}` : `Reads ${reads}, but writes ${writes}`
   return spans(bold(verdict), `${state} A read needs ${r}, and a write ${w}.`)
 }
 
-function inView(sizes: Sizes, view: keyof typeof VIEWS): Text {
+function overlapText({ n, r, w }: Sizes): Text {
+  const overlaps = r + w > n
+  return spans(
+    bold(overlaps ? 'Reads see the last finished write' : 'Reads can miss the last write'),
+    `, because reading ${r} and writing ${w} of ${copiesText(n)} ${overlaps ? 'always overlap' : "don't always overlap"}.\nYou can lose ${n - r} and still read, or ${n - w} and still write.`,
+  )
+}
+
+const writeFailuresText = ({ n, w }: Sizes): Text =>
+  spans(bold(`You can lose ${n - w} and still write`), `, because a write needs ${w} of ${copiesText(n)}.`)
+
+function failuresText(sizes: Sizes): Text {
   const { n, r, w } = sizes
-  const copies = plural(n, 'copy', 'copies')
-  if (view === 'overlap')
-    return spans(
-      bold(r + w > n ? 'Reads see the last finished write' : 'Reads can miss the last write'),
-      `, because reading ${r} and writing ${w} of ${copies} ${r + w > n ? 'always overlap' : "don't always overlap"}.\nYou can lose ${n - r} and still read, or ${n - w} and still write.`,
-    )
-  if (view === 'writes' || (view === 'failures' && !areMajorities(sizes)))
-    return spans(
-      bold(`You can lose ${n - w} and still write`),
-      `, because a write needs ${w} of ${copies}.`,
-      view === 'failures' && ` Reads need ${r}, so they survive the loss of ${n - r}.`,
-    )
-  if (view === 'size')
-    return areMajorities(sizes)
-      ? spans(bold(`The quorum is ${w}`), `, a majority of ${n}. So you can lose ${plural(n - w, 'node')}.`)
-      : spans(bold(`A write needs ${w} and a read ${r}`), ` of the ${copies}.`)
+  if (!areMajorities(sizes))
+    return spans(...writeFailuresText(sizes), ` Reads need ${r}, so they survive the loss of ${n - r}.`)
   return spans(
     bold(`You can lose ${plural(n - w, 'node')}`),
     `, because a majority of ${n} is ${w}.`,
     n % 2 === 0 && ` That's no better than with ${plural(n - 1, 'node')}.`,
   )
+}
+
+function quorumSizeText(sizes: Sizes): Text {
+  const { n, r, w } = sizes
+  return areMajorities(sizes)
+    ? spans(bold(`The quorum is ${w}`), `, a majority of ${n}. So you can lose ${plural(n - w, 'node')}.`)
+    : spans(bold(`A write needs ${w} and a read ${r}`), ` of the ${copiesText(n)}.`)
+}
+
+const TEXT_OF_VIEW = {
+  overlap: overlapText,
+  failures: failuresText,
+  writes: writeFailuresText,
+  size: quorumSizeText,
 }
 
 export const quorum = calculator({
@@ -81,10 +132,10 @@ export const quorum = calculator({
       withSizeFromFailures(
         withDigitPatterns(
           [
-            `${FREE}(?:rf|replication factor)(?: of)?\\s*[=:]?\\s*#`,
-            `${FREE}n\\s*[=:]?\\s*#`,
-            `${FREE}(?<!\\b[rw]\\s*[=:]?\\s*)#(?=\\s*[rw]\\s*[=:]?\\s*\\d)`,
-            `${FREE}(?<!(?:read|write|[rw]) quorum )(?:out )?of(?: the| our| all)?\\s*#`,
+            `${WORD_START}(?:rf|replication factor)(?: of)?\\s*[=:]?\\s*#`,
+            `${WORD_START}n\\s*[=:]?\\s*#`,
+            `${WORD_START}(?<!\\b[rw]\\s*[=:]?\\s*)#(?=\\s*[rw]\\s*[=:]?\\s*\\d)`,
+            `${WORD_START}(?<!(?:read|write|[rw]) quorum )(?:out )?of(?: the| our| all)?\\s*#`,
           ],
           wholeNumber({
             ...size,
@@ -101,7 +152,7 @@ export const quorum = calculator({
     ),
     r: optional(
       withDigitPatterns(
-        [`${FREE}(?:r\\s*[=:]?|reads?(?: from| of| quorum(?: of)?)*)\\s*#`],
+        [`${WORD_START}(?:r\\s*[=:]?|reads?(?: from| of| quorum(?: of)?)*)\\s*#`],
         askIfImplied(
           wholeNumber({
             ...size,
@@ -118,7 +169,7 @@ export const quorum = calculator({
     ),
     w: optional(
       withDigitPatterns(
-        [`${FREE}(?:w\\s*[=:]?|writes?(?: still| go| need| to| of| quorum(?: of)?)*)\\s*#`],
+        [`${WORD_START}(?:w\\s*[=:]?|writes?(?: still| go| need| to| of| quorum(?: of)?)*)\\s*#`],
         askIfImplied(
           wholeNumber({
             ...size,
@@ -176,32 +227,30 @@ export const quorum = calculator({
   },
   run({ n, r: read, w: write, nodes, down, show }) {
     if (nodes !== undefined && nodes < n)
-      throw outOfRange(`${plural(n, 'copy', 'copies')} don't fit on ${plural(nodes, 'node')}. Which of the two is it?`)
-    const [r, w] = [read ?? majorityOf(n), write ?? majorityOf(n)]
+      throw outOfRange(`${copiesText(n)} don't fit on ${plural(nodes, 'node')}. Which of the two is it?`)
+    const r = read ?? majorityOf(n)
+    const w = write ?? majorityOf(n)
     if (r > n || w > n)
       throw outOfRange(
         `${r > n ? `R = ${r}` : `W = ${w}`} can't be more than N = ${n}. I read plain numbers as N, R and W, in that order.`,
       )
     if (down !== undefined && down > n) throw outOfRange(`There are only ${n}, so ${down} can't be down.`)
-    const [overlaps, writesOverlap] = [r + w > n, 2 * w > n]
-    const given = read !== undefined || write !== undefined
-    const spread =
-      nodes !== undefined &&
-      nodes > n &&
-      ` Having ${nodes} nodes doesn't change that, because each record is on only ${n}.`
+    const writesOverlap = 2 * w > n
+    const hasQuorums = read !== undefined || write !== undefined
+    const view = show ?? (hasQuorums ? 'overlap' : 'failures')
+    const verdict = down === undefined ? TEXT_OF_VIEW[view]({ n, r, w }) : nodesDownText({ n, r, w }, down)
+    const hasMoreNodes = nodes !== undefined && nodes > n
     return {
       blocks: [
         text(
-          ...(down === undefined
-            ? inView({ n, r, w }, show ?? (given ? 'overlap' : 'failures'))
-            : withNodesDown({ n, r, w }, down)),
-          spread,
+          ...verdict,
+          hasMoreNodes && ` Having ${nodes} nodes doesn't change that, because each record is on only ${n}.`,
         ),
         !writesOverlap && text('Two writes at once can succeed on different copies, and then one is lost.'),
       ],
       formula: [`R + W − N = ${r} + ${w} − ${n} = ${numberText(r + w - n)}`],
       assumes: [
-        given && !(read && write) && `${read ? 'W' : 'R'} is a majority, because you didn't give it`,
+        hasQuorums && !(read && write) && `${read ? 'W' : 'R'} is a majority, because you didn't give it`,
         'nodes can crash, but never give false answers',
         "there's no sloppy quorum, and no copy is restored from an older state",
         "something else orders concurrent and half-failed writes, because overlap alone isn't linearizability",
@@ -211,7 +260,7 @@ export const quorum = calculator({
         n,
         r,
         w,
-        overlaps,
+        overlaps: r + w > n,
         writesOverlap,
         shared: Math.max(0, r + w - n),
         survivesRead: n - r,

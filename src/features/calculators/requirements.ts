@@ -3,20 +3,137 @@
 import { z } from 'zod'
 import { optional } from '../../core/option.ts'
 import { bold, compact, list, spans, text } from '../../core/reply.ts'
-import { numberText, plural, spanText, targetText } from '../../lib/format/numbers.ts'
+import {
+  aboutText,
+  achievedText,
+  limitText,
+  numberText,
+  plural,
+  spanText,
+  targetText,
+} from '../../lib/format/numbers.ts'
+import { add, compare, complement, div, mul, ONE, type Ratio, ratio, sign } from '../../lib/math/rational.ts'
 import { distance, duration, rate, wholeNumber } from '../../values/amount.ts'
 import type { ValueKind } from '../../values/kind.ts'
 import { orNothing } from '../../values/phrases.ts'
 import { targetKind } from '../../values/target.ts'
 import type { Quantity } from '../../values/types.ts'
 import { window } from '../../values/window.ts'
+import { majorityOf } from '../budgets/math/system-edits.ts'
 import { askFor } from '../budgets/replies/calculation.ts'
 import { windowName } from '../budgets/replies/window.ts'
 import { calculator } from './calculator.ts'
-import { withBounds } from './checks.ts'
-import { conflicts } from './requirement-conflicts.ts'
+import { roundTrip } from './network.ts'
+import { withBounds } from './numbers.ts'
 
-const time = (name: string, sample: string, before: string, after?: string) =>
+/** All times in seconds; everything may be left out. */
+export interface Requirements {
+  readonly availability?: Ratio | undefined
+  /** What the availability is measured over; 30 days by default. */
+  readonly window?: Ratio | undefined
+  readonly rto?: Ratio | undefined
+  readonly rpo?: Ratio | undefined
+  /** Of the latency of a write. */
+  readonly p99?: Ratio | undefined
+  /** Between the places that must hold every write. */
+  readonly regionsKm?: Ratio | undefined
+  readonly mttr?: Ratio | undefined
+  /** The mean time between the end of one failure and the next one. */
+  readonly mttf?: Ratio | undefined
+  /** Writes per second on the busiest single key. */
+  readonly throughput?: Ratio | undefined
+  /** Copies that vote on a write. */
+  readonly replicas?: number | undefined
+}
+
+interface Conflict {
+  /** `contradicts`: they can't all be kept. `tension`: they can, at a price. */
+  readonly severity: 'contradicts' | 'tension'
+  readonly kind: string
+  readonly between: readonly (keyof Requirements)[]
+  readonly says: string
+}
+
+function contradiction(kind: string, between: Conflict['between'], says: string): Conflict {
+  return { severity: 'contradicts', kind, between, says }
+}
+
+function tension(kind: string, between: Conflict['between'], says: string): Conflict {
+  return { severity: 'tension', kind, between, says }
+}
+
+const MONTH = ratio(30 * 86_400)
+const ONE_OUTAGE = {
+  rto: 'One outage as long as your RTO',
+  mttr: 'One average repair',
+}
+
+/** Finds the requirements that contradict each other. The kinds of conflict follow Mairiza, Zowghi and Nurmuliani, ENASE 2010. */
+export const conflicts = (wanted: Requirements): Conflict[] => [
+  ...budgetConflicts(wanted, 'rto'),
+  ...budgetConflicts(wanted, 'mttr'),
+  ...repairConflicts(wanted),
+  ...distanceConflicts(wanted),
+  ...copyConflicts(wanted),
+]
+
+/** Checks that two outages as long as the RTO, or the MTTR, fit in the error budget. */
+function* budgetConflicts(wanted: Requirements, name: 'rto' | 'mttr'): Generator<Conflict> {
+  const { availability, window = MONTH, [name]: outage } = wanted
+  if (!availability || !outage) return
+  const budget = mul(complement(availability), window)
+  const allowed = `error budget of ${limitText(budget)}`
+  if (compare(outage, budget) > 0) {
+    const breaks = sign(budget) === 0 ? 'breaks an SLO that allows no downtime' : `is more than your whole ${allowed}`
+    yield contradiction('outage-over-budget', [name, 'availability'], `${ONE_OUTAGE[name]} ${breaks}.`)
+  } else if (compare(mul(ratio(2), outage), budget) > 0) {
+    const says = `${ONE_OUTAGE[name]} fits in your ${allowed}, but a second one doesn't.`
+    yield tension('few-outages', [name, 'availability'], says)
+  }
+}
+
+function* repairConflicts({ availability, rto, mttr, mttf }: Requirements): Generator<Conflict> {
+  if (!mttr) return
+  const reached = mttf && sign(add(mttr, mttf)) > 0 && div(mttf, add(mttf, mttr))
+  if (availability && reached && compare(reached, availability) < 0) {
+    const says = `Your MTBF and MTTR only give you ${achievedText(reached, availability)}.`
+    yield contradiction('too-little-uptime', ['mttf', 'mttr', 'availability'], says)
+  }
+  if (rto && compare(mttr, rto) > 0)
+    yield contradiction('repair-over-rto', ['mttr', 'rto'], 'An average repair takes longer than your RTO.')
+}
+
+function* distanceConflicts({ availability, rpo, p99, regionsKm, throughput }: Requirements): Generator<Conflict> {
+  if (!rpo || !regionsKm) return
+  const rtt = roundTrip(regionsKm)
+  // Only an RPO below the one-way delay forces synchronous copies, because no later copy can keep it.
+  if (compare(mul(ratio(2), rpo), rtt) >= 0) return
+  const waits = `To meet the RPO, each write has to wait ${aboutText(rtt)} for the other region`
+  yield p99 && compare(p99, rtt) < 0
+    ? contradiction('sync-over-p99', ['rpo', 'regionsKm', 'p99'], `${waits}, which is over your p99.`)
+    : tension('sync-cost', ['rpo', 'regionsKm'], `${waits}.`)
+  const perKey = div(ONE, rtt)
+  if (throughput && compare(perKey, throughput) < 0) {
+    const says = `At that distance one key can only take about ${numberText(perKey)} writes a second.`
+    yield tension('sync-over-throughput', ['rpo', 'regionsKm', 'throughput'], says)
+  }
+  if (availability) {
+    const says = "If the regions can't reach each other, you either stop writes or risk losing some (CAP)."
+    yield tension('partition', ['rpo', 'regionsKm', 'availability'], says)
+  }
+}
+
+function* copyConflicts({ availability, rpo, replicas }: Requirements): Generator<Conflict> {
+  if (replicas === undefined || !rpo || sign(rpo) > 0) return
+  if (replicas === 1)
+    yield contradiction('single-copy', ['rpo', 'replicas'], 'If you lose your only copy, you lose everything.')
+  else if (availability && majorityOf(replicas) === replicas) {
+    const says = `A majority of ${replicas} is all of them, so writes stop if one is down.`
+    yield tension('no-spare', ['rpo', 'replicas', 'availability'], says)
+  }
+}
+
+const labelledTime = (name: string, sample: string, before: string, after?: string) =>
   duration({ name, sample, before, labelledOnly: true, ...(after !== undefined && { after }) })
 
 /** A pasted list of thousands must not be searched pair by pair. */
@@ -29,18 +146,18 @@ const withQuantityFilter = <T>(
   spot: (passage) =>
     kind.spot?.({
       ...passage,
-      quantities: passage.quantities.slice(0, MOST_VALUES).filter((each) => fits(each, passage.text)),
+      quantities: passage.quantities.slice(0, MOST_VALUES).filter((quantity) => fits(quantity, passage.text)),
     }) ?? [],
 })
 /** A bare "30m" is an RTO or an MTTR sooner than a window. */
-const mayBeWindow = (each: Quantity, text: string): boolean =>
-  /(?:\b(?:over|per|window(?: of)?)|% in) $/i.test(text.slice(0, each.from)) ||
-  /^ window/i.test(text.slice(each.to)) ||
-  each.kind !== 'duration' ||
-  each.seconds.n >= 86_400n * each.seconds.d
+const mayBeWindow = (quantity: Quantity, text: string): boolean =>
+  /(?:\b(?:over|per|window(?: of)?)|% in) $/i.test(text.slice(0, quantity.from)) ||
+  /^ window/i.test(text.slice(quantity.to)) ||
+  quantity.kind !== 'duration' ||
+  quantity.seconds.n >= 86_400n * quantity.seconds.d
 
 /** Other options know their own length by its words, so the window is looked for after them. */
-const { early: _, ...late } = window
+const { early: _, ...lateWindow } = window
 
 export const nfrs = calculator({
   name: 'nfrs',
@@ -48,7 +165,7 @@ export const nfrs = calculator({
   explains: 'conflicting-nfrs',
   options: {
     rto: optional(
-      time(
+      labelledTime(
         'RTO',
         '4h',
         'rto|recovery time(?: objective)?|(?:back(?: up)?|recover\\w*) (?:with)?in',
@@ -58,7 +175,7 @@ export const nfrs = calculator({
     ),
     rpo: optional(
       orNothing(
-        time(
+        labelledTime(
           'RPO',
           '5m',
           'rpo|recovery point(?: objective)?|(?:data )?loss(?: of)?|lose(?: at most)?',
@@ -68,7 +185,7 @@ export const nfrs = calculator({
       'Recovery point objective: RPO 0, RPO 5m, no data loss',
     ),
     p99: optional(
-      time(
+      labelledTime(
         'p99 latency',
         '200ms',
         'p99|p95|p999|99th percentile|latency|writes?(?: in)?|respon\\w+(?: in| within)?',
@@ -77,11 +194,16 @@ export const nfrs = calculator({
       'The 99th percentile of write latency: p99 200ms',
     ),
     mttr: optional(
-      time('MTTR', '30m', 'mttr|time to repair|repairs?', 'mttr|to repair'),
+      labelledTime('MTTR', '30m', 'mttr|time to repair|repairs?', 'mttr|to repair'),
       'Mean time to repair: MTTR 30m',
     ),
     mttf: optional(
-      time('MTTF', '1000h', 'mttf|mtbf|time (?:to|between) failures?|fails every', 'mttf|mtbf|between failures'),
+      labelledTime(
+        'MTTF',
+        '1000h',
+        'mttf|mtbf|time (?:to|between) failures?|fails every',
+        'mttf|mtbf|between failures',
+      ),
       'Mean time between failures, as uptime: MTBF 1000h',
     ),
     km: optional(
@@ -111,7 +233,7 @@ export const nfrs = calculator({
       'Share of time or requests that is good: 99.99%',
     ),
     window: optional(
-      withQuantityFilter(late, mayBeWindow),
+      withQuantityFilter(lateWindow, mayBeWindow),
       'The window of the availability: year (30 days by default)',
     ),
   },
@@ -149,15 +271,15 @@ export const nfrs = calculator({
   run({ availability: slo, window: over, km: regionsKm, rate: throughput, rto, rpo, p99, mttr, mttf, replicas }) {
     const wanted = { availability: slo?.ratio, rto, rpo, p99, mttr, mttf, regionsKm, throughput, replicas }
     const given = Object.entries(wanted).flatMap(([name, value]) => (value ? name : []))
-    const two = 'I need at least two requirements to compare, such as availability, RTO, RPO or p99.'
+    const needsTwo = 'I need at least two requirements to compare, such as availability, RTO, RPO or p99.'
     if (given.length < 2)
       throw slo
-        ? askFor('rpo', `What's your RPO? ${two}`, ['0', '5m', '1h'])
-        : askFor('availability', `What's your availability target? ${two}`, ['99.9', '99.95', '99.99'])
-    const found = conflicts({ ...wanted, window: over?.seconds })
-    const hard = found.filter(({ severity }) => severity === 'contradicts').length
-    const soft = found.length - hard
-    const [worst, ...rest] = found.toSorted((a, b) => a.severity.localeCompare(b.severity))
+        ? askFor('rpo', `What's your RPO? ${needsTwo}`, ['0', '5m', '1h'])
+        : askFor('availability', `What's your availability target? ${needsTwo}`, ['99.9', '99.95', '99.99'])
+    const allConflicts = conflicts({ ...wanted, window: over?.seconds })
+    const contradictions = allConflicts.filter(({ severity }) => severity === 'contradicts').length
+    const tensions = allConflicts.length - contradictions
+    const [worst, ...others] = allConflicts.toSorted((a, b) => a.severity.localeCompare(b.severity))
     const times = { RTO: rto, RPO: rpo, p99, MTTR: mttr, MTBF: mttf }
     const values = compact([
       slo && `${targetText(slo.ratio)} over ${over ? windowName(over) : '30 days'}`,
@@ -169,12 +291,12 @@ export const nfrs = calculator({
     return {
       blocks: [
         text(
-          bold(hard === 0 ? 'No contradiction' : plural(hard, 'contradiction')),
-          soft > 0 && `${hard === 0 ? ', but' : ' and'} ${plural(soft, 'trade-off')}`,
+          bold(contradictions === 0 ? 'No contradiction' : plural(contradictions, 'contradiction')),
+          tensions > 0 && `${contradictions === 0 ? ', but' : ' and'} ${plural(tensions, 'trade-off')}`,
           ` (${values.join(', ')}).`,
           worst && `\n${worst.says}`,
         ),
-        rest.length > 0 && list(rest.map(({ says }) => spans(says))),
+        others.length > 0 && list(others.map(({ says }) => spans(says))),
       ],
       formula: [
         'allowed downtime = (1 − availability) × window',
@@ -185,8 +307,13 @@ export const nfrs = calculator({
         regionsKm && 'the fibre runs in a straight line',
         'only the numbers matter here, though cost, security and usability can conflict too',
       ],
-      sources: ['mairiza', found.some(({ kind }) => kind === 'partition') && 'gilbert-lynch'],
-      answer: { given, contradictions: hard, tensions: soft, conflicts: found.map(({ says: _, ...each }) => each) },
+      sources: ['mairiza', allConflicts.some(({ kind }) => kind === 'partition') && 'gilbert-lynch'],
+      answer: {
+        given,
+        contradictions,
+        tensions,
+        conflicts: allConflicts.map(({ says: _, ...conflict }) => conflict),
+      },
     }
   },
 })

@@ -11,7 +11,7 @@ import { rate, share, wholeNumber } from '../../values/amount.ts'
 import { askIfImplied } from '../../values/phrases.ts'
 import { askFor, refusal } from '../budgets/replies/calculation.ts'
 import { calculator } from './calculator.ts'
-import { sensible } from './checks.ts'
+import { checkMagnitude, perSecondText } from './numbers.ts'
 
 /** At most this many layers: their tries are multiplied. */
 const DEEPEST = 20
@@ -111,7 +111,7 @@ export const retries = calculator({
     'retries over several layers',
     'amplification from retries in every tier',
   ],
-  lacks: ({ attempts, retries: again }) => (attempts === undefined && again === undefined ? ['retries'] : []),
+  lacks: ({ attempts, retries }) => (attempts === undefined && retries === undefined ? ['retries'] : []),
   examples: [
     '/calc retries 3 retries 3 layers',
     '/calc retries 4 attempts 2 layers 1000 rps',
@@ -126,48 +126,47 @@ export const retries = calculator({
     failed: z.number().nullable(),
     worstPerSecond: z.number().nullable(),
   },
-  run({ attempts, retries: again, layers, inner, failure, load }) {
-    if (attempts && again !== undefined)
+  run({ attempts, retries, layers, inner, failure, load }) {
+    if (attempts && retries !== undefined)
       throw refusal(
         'too-many',
         'Attempts and retries say the same thing: 4 attempts are 3 retries. Leave one out.',
         'retries',
       )
-    const each = attempts ? attempts - 1 : again
-    if (each === undefined) throw askFor('retries', 'How many times does each layer retry?', ['3', '2', '1'])
-    sensible({ load, 'share of tries that fail': failure })
-    const most = mostCalls(each, layers) * BigInt(inner ?? 1)
+    const perLayer = attempts ? attempts - 1 : retries
+    if (perLayer === undefined) throw askFor('retries', 'How many times does each layer retry?', ['3', '2', '1'])
+    checkMagnitude({ load, 'share of tries that fail': failure })
+    const most = mostCalls(perLayer, layers) * BigInt(inner ?? 1)
     const mean = failure && most <= BigInt(MEAN_UP_TO) ? expectedCalls(failure, Number(most)) : undefined
     const worst = load && mul(load, ratio(most))
+    const where = layers > 1 ? `each of ${layers} layers` : 'one layer'
+    const below = inner ? ` and ${plural(inner - 1, 'retry', 'retries')} below` : ''
     const depths = Array.from({ length: Math.min(6, layers) }, (_, i) => i + 1)
     return {
       blocks: [
         text(
           bold(`One request can become ${plural(most, 'call')}`),
-          ` with ${plural(each, 'retry', 'retries')} at ${layers > 1 ? `each of ${layers} layers` : 'one layer'}${inner ? ` and ${plural(inner - 1, 'retry', 'retries')} below` : ''}, if every try fails.`,
+          ` with ${plural(perLayer, 'retry', 'retries')} at ${where}${below}, if every try fails.`,
           worst && ` That turns ${numberText(load)}/s into ${numberText(worst)}/s.`,
-          failure &&
-            (mean
-              ? `\nIf ${shareText(failure)} of tries fail, it's ${numberText(mean.calls)} calls on average${load ? ` (${numberText(mul(load, mean.calls))}/s)` : ''}.`
-              : `\nI ignored the ${shareText(failure)}, because I only work out averages up to ${countText(MEAN_UP_TO)} tries.`),
+          failure && meanText(failure, mean?.calls, load),
         ),
         sentences(
           mean && `Even with retries, ${aboutShare(mean.failed)} of requests fail.`,
-          layers > 1 && `If only one layer retried, it would be ${plural(each + 1, 'call')} at most.`,
+          layers > 1 && `If only one layer retried, it would be ${plural(perLayer + 1, 'call')} at most.`,
         ),
         layers > 1 &&
-          each > 0 &&
+          perLayer > 0 &&
           !inner &&
           chart({
             title: 'Calls at the bottom by layers that retry',
             shape: 'bar',
             unit: 'calls',
             labels: depths.map((n) => plural(n, 'layer')),
-            series: [{ name: 'calls', values: depths.map((n) => Number(mostCalls(each, n))) }],
-            alt: `Each layer multiplies by ${countText(each + 1)}: ${countText(most)} calls after ${plural(layers, 'layer')}.`,
+            series: [{ name: 'calls', values: depths.map((n) => Number(mostCalls(perLayer, n))) }],
+            alt: `Each layer multiplies by ${countText(perLayer + 1)}: ${countText(most)} calls after ${plural(layers, 'layer')}.`,
           }),
       ],
-      formula: [`(1 + ${each})^${layers}${inner ? ` × ${inner}` : ''} = ${countText(most)}`],
+      formula: [`(1 + ${perLayer})^${layers}${inner ? ` × ${inner}` : ''} = ${countText(most)}`],
       assumes: [
         'every layer retries whatever fails, without a budget or a breaker',
         mean && 'tries fail independently, but in an outage you get the worst case',
@@ -175,7 +174,7 @@ export const retries = calculator({
       ],
       sources: ['sre-cascading'],
       answer: {
-        retries: each,
+        retries: perLayer,
         layers,
         mostCalls: most,
         failure,
@@ -186,3 +185,11 @@ export const retries = calculator({
     }
   },
 })
+
+/** Gives the average calls, or says why there's no average. */
+function meanText(failure: Ratio, meanCalls: Ratio | undefined, load: Ratio | undefined): string {
+  if (!meanCalls)
+    return `\nI ignored the ${shareText(failure)}, because I only work out averages up to ${countText(MEAN_UP_TO)} tries.`
+  const meanLoad = load ? ` (${perSecondText(mul(load, meanCalls))})` : ''
+  return `\nIf ${shareText(failure)} of tries fail, it's ${numberText(meanCalls)} calls on average${meanLoad}.`
+}

@@ -28,8 +28,8 @@ import { askFor, outOfRange, refusal } from '../budgets/replies/calculation.ts'
 import { countedText, monthOf, totalDowntime } from '../budgets/replies/outage-total.ts'
 import { windowName } from '../budgets/replies/window.ts'
 import { calculator } from './calculator.ts'
-import { sensible } from './checks.ts'
-import { billingPeriod, type CreditSteps, creditSteps, isPartOfMonth, money, tiers } from './options/sla.ts'
+import { checkMagnitude } from './numbers.ts'
+import { billingPeriod, type CreditSteps, creditSteps, isPartOfMonth, money, tiers } from './sla-terms.ts'
 
 /** Words that show that a sentence is about a credit. */
 const SUBJECT =
@@ -49,6 +49,7 @@ const monthsAvailability: typeof anyAvailability = {
   spot: (passage) => anyAvailability.spot?.(passage).filter(({ to }) => !/^[-–]\d/.test(passage.text.slice(to))) ?? [],
 }
 
+/** Shortens the month to its service hours, if the SLA only counts those. */
 function withCountedTime(month: Window, seconds = month.seconds): Window {
   if (compare(seconds, month.seconds) > 0)
     throw outOfRange(`${aboutText(seconds)} don't fit in ${spanText(month.seconds)}.`)
@@ -131,7 +132,7 @@ export const slaCredit = calculator({
     const month = withCountedTime(billed, hours)
     checkOneGiven(downtime, availability)
     const counted = downtime && countDowntime(downtime, billed, context.asker.now)
-    sensible({ bill, availability: availability?.ratio, downtime: counted?.down })
+    checkMagnitude({ bill, availability: availability?.ratio, downtime: counted?.down })
     const down = counted?.down ?? mul(complement(availability?.ratio ?? ONE), month.seconds)
     if (compare(down, month.seconds) > 0)
       throw outOfRange(`${aboutText(down)} of downtime doesn't fit in ${spanText(month.seconds)}.`)
@@ -161,7 +162,7 @@ function countDowntime(outages: readonly ParsedOutage[], month: Window, now: Tem
   if (outside.n <= 0n) return { down, leftOut: '' }
   if (down.n !== 0n) return { down, leftOut: ` I left out ${spanText(outside)} outside that period or overlapping.` }
   const { name, zone } = month.kind === 'calendar' ? month : { name: 'that time', zone: 'UTC' }
-  const likely = outages.slice(0, 1).map((each) => monthOf(each, zone))
+  const likely = outages.slice(0, 1).map((outage) => monthOf(outage, zone))
   throw refusal('out-of-range', `None of that downtime is in ${name}. Which month is billed?`, 'month', likely)
 }
 
@@ -194,17 +195,19 @@ const figures = ({ month, bill, down, reached }: Claim, credit: Ratio) => ({
 function creditBySteps(claim: Claim, steps: CreditSteps) {
   const { month, down, leftOut } = claim
   const { full, begun } = steppedCredit({ ...steps, down })
-  const [each, step, cap] = [shareText(steps.credit), spanText(steps.step), shareText(steps.cap ?? ONE)]
+  const perStep = shareText(steps.credit)
+  const step = spanText(steps.step)
+  const cap = shareText(steps.cap ?? ONE)
   return {
     blocks: [
       text(
         headline(claim, full),
-        ` for ${spanText(down)} down, at ${each} for each full ${step}${steps.cap ? `, up to ${cap}` : ''}.`,
+        ` for ${spanText(down)} down, at ${perStep} for each full ${step}${steps.cap ? `, up to ${cap}` : ''}.`,
         compare(begun, full) > 0 && ` It's ${shareText(begun)} if your contract counts a started ${step} too.`,
         leftOut,
       ),
     ],
-    formula: [`min(⌊${durationText(down)} / ${step}⌋ × ${each}, ${cap}) = ${shareText(full)}`],
+    formula: [`min(⌊${durationText(down)} / ${step}⌋ × ${perStep}, ${cap}) = ${shareText(full)}`],
     assumes: [
       'credits start with the first minute, so if some downtime is free, give me only the rest',
       'you never get more than the whole bill back',
@@ -234,9 +237,9 @@ function creditByTiers(
   const missed = limits.findLast(({ below }) => compare(reached, below) < 0)
   const deciding = missed ?? limits[0]
   const edge = limits.find(({ below }) => equal(below, reached))
-  const shown = deciding ? achievedText(reached, deciding.below) : shareText(reached)
+  const reachedText = deciding ? achievedText(reached, deciding.below) : shareText(reached)
   const subject =
-    outagesText === undefined ? shown : `${spanText(down)} down in ${windowName(month)} is ${shown}, which`
+    outagesText === undefined ? reachedText : `${spanText(down)} down in ${windowName(month)} is ${reachedText}, which`
   const tierName = deciding ? `the ${targetText(deciding.below)} tier` : 'any tier'
   const length = spanText(month.seconds)
   const period = month.kind === 'calendar' ? `${month.name} (${length})` : length
@@ -261,7 +264,7 @@ function creditByTiers(
         ]),
       }),
     ],
-    formula: [`availability = 1 − ${durationText(down)} / ${length} = ${shown}`],
+    formula: [`availability = 1 − ${durationText(down)} / ${length} = ${reachedText}`],
     assumes: [
       compare(month.seconds, LONGEST_MONTH) > 0
         ? `the billing period is ${period}, so use the tiers for a quarter`

@@ -6,16 +6,9 @@ import { bold, text } from '../../core/reply.ts'
 import { plural } from '../../lib/format/numbers.ts'
 import { quoted, Refusal } from '../../lib/refusal.ts'
 import type { ValueKind } from '../../values/kind.ts'
+import { spotOfMatch } from '../../values/spots.ts'
 import { calculator } from './calculator.ts'
-import { guardSql } from './guard-sql.ts'
-import { EXAMPLE, machine, type Transition } from './options/state-machine.ts'
-
-interface Declared {
-  /** Where it starts; the `from` of the first move by default. */
-  readonly initial?: string
-  /** Where it may end; every state without a way out by default. */
-  readonly finals?: readonly string[]
-}
+import { type Declared, EXAMPLE, machine, type Transition } from './transitions.ts'
 
 interface Review {
   /** Every state, in the order of its first mention. */
@@ -41,28 +34,27 @@ interface Review {
 
 /** Reviews a list of moves. An empty list has no states, and nothing wrong with it. */
 export function review(moves: readonly Transition[], { initial = moves[0]?.from, finals }: Declared = {}): Review {
-  const named = [...(initial === undefined ? [] : [initial]), ...moves.flatMap(({ from, to }) => [from, to])]
-  const states = [...new Set([...named, ...(finals ?? [])])]
-  const left = new Set(moves.map((one) => one.from))
-  const terminals = states.filter((one) => !left.has(one))
+  const starts = initial === undefined ? [] : [initial]
+  const states = [...new Set([...starts, ...moves.flatMap(({ from, to }) => [from, to]), ...(finals ?? [])])]
+  const withExit = new Set(moves.map(({ from }) => from))
+  const withTimeout = new Set(moves.filter(({ timeout }) => timeout).map(({ from }) => from))
+  const terminals = states.filter((state) => !withExit.has(state))
   const ends = new Set([...terminals, ...(finals ?? [])])
-  const timed = new Set(moves.filter((one) => one.timeout).map((one) => one.from))
-  const reached = closure(initial === undefined ? [] : [initial], moves, 'from', 'to')
-  const ending = closure(ends, moves, 'to', 'from')
+  const reachable = closure(starts, moves, 'from', 'to')
+  const canEnd = closure(ends, moves, 'to', 'from')
   return {
     states,
     initial,
     terminals,
-    deadEnds: finals ? terminals.filter((one) => !finals.includes(one)) : [],
-    leavable: [...new Set(finals)].filter((one) => left.has(one)),
-    unreachable: states.filter((one) => !reached.has(one)),
-    trapped: states.filter((one) => !ending.has(one)),
-    withoutTimeout: states.filter((one) => !ends.has(one) && !timed.has(one)),
-    duplicates: groupByKey(moves, ({ from, event, to }) => [from, event ?? null, to]).flatMap((same) =>
-      same[0] && same.length > 1 ? [same[0]] : [],
-    ),
-    ambiguous: groupByKey(moves, ({ from, event }) => [from, event ?? null]).flatMap((same) => {
-      const [first, to] = [same[0], [...new Set(same.map((one) => one.to))]]
+    deadEnds: finals ? terminals.filter((state) => !finals.includes(state)) : [],
+    leavable: [...new Set(finals)].filter((state) => withExit.has(state)),
+    unreachable: states.filter((state) => !reachable.has(state)),
+    trapped: states.filter((state) => !canEnd.has(state)),
+    withoutTimeout: states.filter((state) => !ends.has(state) && !withTimeout.has(state)),
+    duplicates: groupMoves(moves, ['from', 'event', 'to']).flatMap(([first, repeat]) => (first && repeat ? first : [])),
+    ambiguous: groupMoves(moves, ['from', 'event']).flatMap((alike) => {
+      const [first] = alike
+      const to = [...new Set(alike.map((move) => move.to))]
       return first?.event !== undefined && to.length > 1 ? [{ from: first.from, event: first.event, to }] : []
     }),
   }
@@ -72,37 +64,59 @@ type End = 'from' | 'to'
 
 /** The starts, and all that can be reached from them by following moves from their `tail` to their `head`. */
 function closure(starts: Iterable<string>, moves: readonly Transition[], tail: End, head: End): ReadonlySet<string> {
-  const found = new Set(starts)
-  for (const state of found) for (const move of moves) if (move[tail] === state) found.add(move[head])
-  return found
+  const reached = new Set(starts)
+  for (const state of reached) for (const move of moves) if (move[tail] === state) reached.add(move[head])
+  return reached
 }
 
-const groupByKey = <T>(list: readonly T[], key: (one: T) => unknown): readonly (readonly T[])[] => [
-  ...Map.groupBy(list, (one) => JSON.stringify(key(one))).values(),
+/** Groups the moves that are alike in these fields. */
+const groupMoves = (moves: readonly Transition[], fields: readonly (keyof Transition)[]): Transition[][] => [
+  ...Map.groupBy(moves, (move) => JSON.stringify(fields.map((field) => move[field]))).values(),
 ]
+
+/** Up to here each move has its own statement; past it a table of moves is shorter. */
+const MOST_STATEMENTS = 5
+
+/** Databases don't agree on backslashes and control characters, and the parser lets none of them into a state's name. */
+const literal = (state: string): string => `'${state.replaceAll("'", "''")}'`
+
+/**
+ * Writes SQL that only allows these moves. Read, check, then write is a race, but one UPDATE that names the expected state isn't. If it
+ * changes no row, somebody else was first or the move isn't allowed.
+ *
+ * There's one compare-and-set UPDATE for each pair of states, `$1` being the key. Many pairs get a table instead, and one UPDATE that asks it
+ * about the expected state `$2` and the next one `$3`.
+ * @param table a plain identifier, with its schema if it has one
+ */
+export function guardSql(table: string, moves: readonly Transition[]): string[] {
+  const quoted = moves.map(({ from, to }) => [literal(from), literal(to)] as const)
+  const rows = new Map(quoted.map((pair) => [`(${pair.join(', ')})`, pair]))
+  if (rows.size <= MOST_STATEMENTS)
+    return [...rows.values()].map(([from, to]) => `UPDATE ${table} SET state = ${to} WHERE id = $1 AND state = ${from}`)
+  const allowed = `${table}_transitions`
+  return [
+    `CREATE TABLE ${allowed} (from_state text NOT NULL, to_state text NOT NULL, PRIMARY KEY (from_state, to_state))`,
+    `INSERT INTO ${allowed} (from_state, to_state) VALUES ${[...rows.keys()].join(', ')}`,
+    `UPDATE ${table} SET state = $3 WHERE id = $1 AND state = $2 AND EXISTS (SELECT 1 FROM ${allowed} WHERE from_state = $2 AND to_state = $3)`,
+  ]
+}
 
 const MOST_LINES = 30
 const MOST_NAMED = 8
 
-const table: ValueKind<string> = {
+const tableName: ValueKind<string> = {
   name: 'table',
   expects: 'the name of a table, such as orders or shop.orders',
   example: EXAMPLE,
   spot({ text, origin }) {
-    const found =
-      origin === 'sentence'
-        ? /\btable(?:=| (?:is )?(?!please)(?=[\w.]+\s*(?:[,:;?]|$)))(\w+(?:\.\w+)?)/i.exec(text)
-        : null
-    return found ? [{ from: found.index, to: found.index + found[0].length, text: found[1] ?? '' }] : []
+    if (origin !== 'sentence') return []
+    const match = /\btable(?:=| (?:is )?(?!please)(?=[\w.]+\s*(?:[,:;?]|$)))(\w+(?:\.\w+)?)/i.exec(text)
+    return spotOfMatch(match, match?.[1])
   },
-  read(given) {
-    if (!/^[a-z_][a-z0-9_]{0,40}(?:\.[a-z_][a-z0-9_]{0,40})?$/i.test(given.trim()))
-      throw new Refusal(
-        'bad-table',
-        `${quoted(given)} isn't a plain table name, such as orders or shop.orders.`,
-        EXAMPLE,
-      )
-    return given.trim()
+  read(text) {
+    const name = text.trim()
+    if (/^[a-z_][a-z0-9_]{0,40}(?:\.[a-z_][a-z0-9_]{0,40})?$/i.test(name)) return name
+    throw new Refusal('bad-table', `${quoted(text)} isn't a plain table name, such as orders or shop.orders.`, EXAMPLE)
   },
 }
 
@@ -116,7 +130,7 @@ export const states = calculator({
       'The transitions: pending > paid > shipped; paid > refunded',
       'What are the states and transitions?',
     ),
-    table: otherwise(table, 'orders', 'The table that the SQL is for: table=orders'),
+    table: otherwise(tableName, 'orders', 'The table that the SQL is for: table=orders'),
   },
   asked: [
     'check this state machine',
@@ -149,28 +163,34 @@ export const states = calculator({
     ambiguous: z.array(z.strictObject({ from: z.string(), event: z.string(), to: z.array(z.string()) })),
     duplicates: z.number(),
   },
-  run({ moves: { moves, ...declared }, table: name }) {
-    const found = review(moves, declared)
-    const { leavable: _, ...lists } = found
-    const faults = found.unreachable.length + found.deadEnds.length + found.trapped.length + found.ambiguous.length
+  run({ moves: { moves, ...declared }, table }) {
+    const checked = review(moves, declared)
+    const { leavable: _, ...lists } = checked
+    const faults =
+      checked.unreachable.length + checked.deadEnds.length + checked.trapped.length + checked.ambiguous.length
     return {
       blocks: [
         text(
           bold(`I found ${faults === 0 ? 'no problems' : plural(faults, 'problem')}`),
-          ` in ${plural(found.states.length, 'state')} and ${plural(moves.length, 'transition')}.`,
-          ...findings(found),
+          ` in ${plural(checked.states.length, 'state')} and ${plural(moves.length, 'transition')}.`,
+          ...findingSentences(checked),
         ),
-        { kind: 'code', text: `${guardSql(name, moves).join(';\n')};` },
-        { kind: 'formula', text: drawn(moves, found) },
+        { kind: 'code', text: `${guardSql(table, moves).join(';\n')};` },
+        { kind: 'formula', text: drawMachine(moves, checked) },
       ],
       formula: [],
       assumes: [
-        `it starts in ${found.initial}${declared.initial === undefined ? ', the first state you named' : ''}`,
+        `it starts in ${checked.initial}${declared.initial === undefined ? ', the first state you named' : ''}`,
         !declared.finals && 'a state without a way out is final (add “final: …” to have me find dead ends)',
         'if an UPDATE changes no row, you read the state again before you retry',
       ],
       sources: ['harel'],
-      answer: { ...lists, initial: found.initial ?? '', moves: moves.length, duplicates: found.duplicates.length },
+      answer: {
+        ...lists,
+        initial: checked.initial ?? '',
+        moves: moves.length,
+        duplicates: checked.duplicates.length,
+      },
     }
   },
 })
@@ -178,32 +198,36 @@ export const states = calculator({
 const shortListText = (list: readonly string[]): string =>
   `${list.slice(0, MOST_NAMED).join(', ')}${list.length > MOST_NAMED ? ` and ${list.length - MOST_NAMED} more` : ''}`
 
-function findings(found: Review): string[] {
+function findingSentences(checked: Review): string[] {
   const all: [string, readonly string[]][] = [
-    ["You can't reach", found.unreachable],
-    ["There's no way out of", found.deadEnds],
-    ["You can't get to a final state from", found.trapped],
-    ['One event leads two ways from', found.ambiguous.map(({ from, event }) => `${from} on ${event}`)],
-    ['You can leave the final state', found.leavable],
-    ['You repeated', found.duplicates.map(({ from, to }) => `${from} > ${to}`)],
-    ["There's no timeout on", found.withoutTimeout],
+    ["You can't reach", checked.unreachable],
+    ["There's no way out of", checked.deadEnds],
+    ["You can't get to a final state from", checked.trapped],
+    ['One event leads two ways from', checked.ambiguous.map(({ from, event }) => `${from} on ${event}`)],
+    ['You can leave the final state', checked.leavable],
+    ['You repeated', checked.duplicates.map(({ from, to }) => `${from} > ${to}`)],
+    ["There's no timeout on", checked.withoutTimeout],
   ]
   return all.flatMap(([says, list]) => (list.length > 0 ? ` ${says} ${shortListText(list)}.` : []))
 }
 
-/** Each state with the moves that leave it, one to a line. */
-function drawn(moves: readonly Transition[], { states: all, initial, terminals }: Review): string {
-  const lines = all
-    .filter((state) => !terminals.includes(state) || state === initial)
-    .flatMap((state) => {
-      const out = moves.filter(({ from }) => from === state)
-      const head = `${state === initial ? '● ' : '  '}${state} `
-      return out.map(({ to, event }, at) => {
-        const branch = out.length === 1 ? '──' : at === 0 ? '─┬' : at === out.length - 1 ? ' └' : ' ├'
-        const label = event === undefined ? '' : ` ${event} ─`
-        return `${at === 0 ? head : ' '.repeat(head.length)}${branch}─${label}> ${to}${terminals.includes(to) ? ' ■' : ''}`
-      })
+/** Draws each state with the moves that leave it, one to a line: "● pending ───> paid ■". */
+function drawMachine(moves: readonly Transition[], { states, initial, terminals }: Review): string {
+  const lines = states.flatMap((state) => {
+    const exits = moves.filter(({ from }) => from === state)
+    const head = `${state === initial ? '● ' : '  '}${state} `
+    return exits.map(({ to, event }, at) => {
+      const indent = at === 0 ? head : ' '.repeat(head.length)
+      const label = event === undefined ? '' : ` ${event} ─`
+      return `${indent}${branchOf(at, exits.length)}─${label}> ${to}${terminals.includes(to) ? ' ■' : ''}`
     })
-  const left = lines.length - MOST_LINES
-  return [...lines.slice(0, MOST_LINES), ...(left > 0 ? [`… ${left} more`] : [])].join('\n')
+  })
+  const hidden = lines.length - MOST_LINES
+  return [...lines.slice(0, MOST_LINES), ...(hidden > 0 ? [`… ${hidden} more`] : [])].join('\n')
+}
+
+function branchOf(at: number, count: number): string {
+  if (count === 1) return '──'
+  if (at === 0) return '─┬'
+  return at === count - 1 ? ' └' : ' ├'
 }

@@ -1,7 +1,7 @@
 // The JSON answers of /slo import and /slo export.
 
 import { z } from 'zod'
-import { DOUBTS } from './table/problems.ts'
+import { DOUBTS } from '../../values/table/problems.ts'
 
 export const importAnswer = z.strictObject({
   type: z.literal('slo-import'),

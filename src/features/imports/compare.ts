@@ -5,6 +5,7 @@ import { plural } from '../../lib/format/numbers.ts'
 import { cut } from '../../lib/format/text.ts'
 import type { Incident } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
+import { type Answers, ImportQuestion } from '../../values/table/problems.ts'
 import { figuresText, incidentLine } from '../record/describe.ts'
 import { findIncidents, type Reader } from '../record/reader.ts'
 import { figuresOfRow, flatten } from './convert.ts'
@@ -13,7 +14,6 @@ import type { ParsedIncidentTable } from './read/incidents.ts'
 import type { NewIncident } from './read/join.ts'
 import { type Comparison, compareWithLog } from './read/known.ts'
 import { MAY_SAY_PLANNED } from './read/notes.ts'
-import { type Answers, ImportQuestion } from './table/problems.ts'
 
 export interface Compared extends Comparison {
   /** The logged incidents, by the numbers that the comparison has for them. */

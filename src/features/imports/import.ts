@@ -13,6 +13,7 @@ import { plural } from '../../lib/format/numbers.ts'
 import { listText } from '../../lib/format/text.ts'
 import { Refusal } from '../../lib/refusal.ts'
 import { storedUploads } from '../../store/uploads.ts'
+import { type Answers, badFile, DOUBTS, ImportQuestion, UnknownLayout } from '../../values/table/problems.ts'
 import { saveChange } from '../record/change.ts'
 import type { Turn } from '../record/confirmation.ts'
 import { openReader } from '../record/reader.ts'
@@ -30,7 +31,6 @@ import { definesSlos } from './read/recognise.ts'
 import { askedWindow } from './read/requests.ts'
 import { askForColumns, fileText, leftOutText, refuseOtherFormats } from './read/sent-file.ts'
 import { meanings } from './read/state-question.ts'
-import { type Answers, badFile, DOUBTS, ImportQuestion, UnknownLayout } from './table/problems.ts'
 
 /** A file's times don't go by the zone of the thread that it was sent in. */
 const openTurn = (context: Context): Promise<Turn> => openReader({ ...context, thread: {} })

@@ -8,6 +8,7 @@ import { createPause, mapInSlices } from '../../lib/runtime/time-slices.ts'
 import { fieldsOf } from '../../store/incident-fields.ts'
 import type { Edit, Incident, Origin } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
+import type { Answers } from '../../values/table/problems.ts'
 import { revise } from '../incidents/figure-edits.ts'
 import { editsOf } from '../record/confirmation.ts'
 import { figuresText, incidentName } from '../record/describe.ts'
@@ -25,7 +26,6 @@ import type { NewIncident } from './read/join.ts'
 import { readingNotes, totalText } from './read/notes.ts'
 import { parseTable } from './read/recognise.ts'
 import { pickedTexts, withPickedColumns } from './read/unknown-layout.ts'
-import type { Answers } from './table/problems.ts'
 
 /** The edits for one outage, whose rows are on different SLOs if there are several. */
 function outageEdits(rows: readonly NewIncident[], origin: Origin, reader: Reader): Edit[] {

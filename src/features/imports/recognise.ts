@@ -5,13 +5,13 @@ import type { Context, TextFile } from '../../core/context.ts'
 import type { Candidate } from '../../core/grammar/candidate.ts'
 import { isWebPage } from '../../lib/format/decode.ts'
 import { hasQuestionMark } from '../../lib/format/text.ts'
+import { findHeader } from '../../values/table/table.ts'
 import { readPastedTimeline } from '../incidents/paste/recognise.ts'
 import { isMostlyTimed, isPostmortem } from '../incidents/postmortem/parse/postmortem.ts'
 import { isDocumentFile } from './documents/document-file.ts'
 import { definesSlos, isCalendarFile, isImportable, isLogFile, unsupportedFormat } from './read/recognise.ts'
 import { ASKS_RECOVERY, ASKS_TO_IMPORT, askedWindow, ONLY_ASKS } from './read/requests.ts'
 import { isSloFile } from './read/slo-files.ts'
-import { findHeader } from './table/table.ts'
 
 /** Unless somebody asks for the import, even Nines' own CSV gets a preview. */
 const importOf = (text: string | undefined, isAsked: boolean, window?: string): Candidate => ({

@@ -1,6 +1,5 @@
 // The outages of a question: lengths and clock ranges, each with the share of users or requests that it hit, and planned work.
 
-import { cuesOf } from '../../features/incidents/timeline/cues.ts'
 import { unlessRefused } from '../../lib/refusal.ts'
 import { dayOf } from '../../values/day.ts'
 import { buildOutages } from '../../values/outage/build.ts'
@@ -10,6 +9,7 @@ import { INSIDE } from '../../values/outage/roles.ts'
 import type { Outage } from '../../values/outage/types.ts'
 import { exact, numberOf } from '../../values/scan/numbers.ts'
 import { isAbsolute, readRange } from '../../values/time.ts'
+import { cuesOf } from '../../values/timeline/cues.ts'
 import type { ScannedValue } from '../../values/types.ts'
 import { impactsOf } from './impacts.ts'
 import { COUNTED, impossible, isQuarter, type LabelledMessage, percentOf, secondsOf, wantsPace } from './parts.ts'

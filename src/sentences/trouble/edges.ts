@@ -1,10 +1,10 @@
 // Finds which of a statement's times of day are an outage's start and its end, by the words of each one's clause.
 
-import { cuesOf, END, START } from '../../features/incidents/timeline/cues.ts'
 import { hasAnyOf } from '../../lib/format/phrases.ts'
 import { isStop, words } from '../../lib/search/words.ts'
 import type { Ms } from '../../store/schema.ts'
 import { foreignWords, hasOtherTopic, withoutValues } from '../../values/outage/vocabulary.ts'
+import { cuesOf, END, START } from '../../values/timeline/cues.ts'
 import type { ScannedValue } from '../../values/types.ts'
 import { hasTime, valuesIn, withoutDenied } from '../../values/values.ts'
 import { chanceOfMeaning, surelyMeans } from '../meanings/review.ts'

@@ -1,9 +1,9 @@
 // Tells whether a statement says that an outage isn't over, whatever else it says. Such words mustn't end as an entry of a review.
 
-import { cuesOf, END, START } from '../../features/incidents/timeline/cues.ts'
 import { words } from '../../lib/search/words.ts'
 import { hasOtherTopic } from '../../values/outage/vocabulary.ts'
 import { wordSet } from '../../values/scan/words-beside.ts'
+import { cuesOf, END, START } from '../../values/timeline/cues.ts'
 import { valuesIn } from '../../values/values.ts'
 import { DOWN, FUTURE, PAST, WHAT_IF } from './cues.ts'
 import { clausesOf } from './edges.ts'

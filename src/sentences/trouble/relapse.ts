@@ -1,12 +1,12 @@
 // Reads "then it fell over again at 10:15" as a further phase of the thread's incident. It moves no edge of the ones before.
 
 import { readInstant } from '../../features/incidents/instants.ts'
-import { cuesOf } from '../../features/incidents/timeline/cues.ts'
 import { checkTimes } from '../../features/record/phases.ts'
 import { unlessRefused } from '../../lib/refusal.ts'
 import { words } from '../../lib/search/words.ts'
 import type { Figures, TimedPhase } from '../../store/record.ts'
 import { HOUR_MS } from '../../values/time.ts'
+import { cuesOf } from '../../values/timeline/cues.ts'
 import { isShare, isTimed, valuesIn } from '../../values/values.ts'
 import { surelyMeans } from '../meanings/review.ts'
 import type { Scene } from './scene.ts'

@@ -1,7 +1,6 @@
 // Compares trouble that is going on with the incidents that are failing already, so that a smaller one never swallows it.
 
 import type { Finding } from '../../features/incidents/findings/finding.ts'
-import { cuesOf } from '../../features/incidents/timeline/cues.ts'
 import { isWorse } from '../../features/record/bad-news.ts'
 import { allTimed, failingPhase, impactOf, merged, startingAt } from '../../features/record/phases.ts'
 import { badNewsFor, incidentsOn } from '../../features/record/reader.ts'
@@ -11,6 +10,7 @@ import type { Figures, Incident, TimedPhase } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { hasOtherTopic } from '../../values/outage/vocabulary.ts'
 import { sloNamesIn } from '../../values/slo-names-in.ts'
+import { cuesOf } from '../../values/timeline/cues.ts'
 import { blankOut } from '../../values/values.ts'
 import type { Scene } from './scene.ts'
 import { saysDown } from './stated-impact.ts'

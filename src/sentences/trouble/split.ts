@@ -1,12 +1,12 @@
 // Splits a message into what it states and what it asks, since only a statement may leave anything on the record.
 
 import { REHEARSAL } from '../../features/incidents/no-outage.ts'
-import { sentencesOf } from '../../features/incidents/timeline/lines.ts'
-import { withoutRecordingOffsets } from '../../features/incidents/timeline/recording.ts'
 import { words } from '../../lib/search/words.ts'
 import { clausesIn } from '../../values/outage/clauses.ts'
 import { PLANNED } from '../../values/outage/planned.ts'
 import { wordSet } from '../../values/scan/words-beside.ts'
+import { sentencesOf } from '../../values/timeline/lines.ts'
+import { withoutRecordingOffsets } from '../../values/timeline/recording.ts'
 import { hasTime, valuesIn } from '../../values/values.ts'
 import { ASKS, AWAY, BEFORE_QUESTION, FUTURE, MEANWHILE, ORDERS, PAST, PRESENT, WHAT_IF } from './cues.ts'
 import { requestToLog } from './log-request.ts'

@@ -1,11 +1,11 @@
 // Reads a corrected impact that the rules for outages miss: "it's 35, not 40", "make it a quarter", "nobody could log in".
 
-import { cuesOf, END, START } from '../../features/incidents/timeline/cues.ts'
 import { EVERYTHING, impactRatio } from '../../features/record/size.ts'
 import { hasAnyOf } from '../../lib/format/phrases.ts'
 import { toNumber } from '../../lib/math/rational.ts'
 import { words } from '../../lib/search/words.ts'
 import type { Figures } from '../../store/record.ts'
+import { cuesOf, END, START } from '../../values/timeline/cues.ts'
 import { isShare, valuesIn, withoutDenied } from '../../values/values.ts'
 import { chanceOfMeaning, surelyMeans } from '../meanings/review.ts'
 import { clausesOf } from './edges.ts'

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { collision, FORMATS, idsFor } from '../../../src/features/calculators/id-collisions.ts'
+import { collision, ID_FORMATS, idsFor } from '../../../src/features/calculators/collisions.ts'
 
 test('23 people share a birthday with a chance of 50.7 %, 22 with 47.6 %', () => {
   expect(collision(23, 365)).toBeCloseTo(0.5073, 4)
@@ -48,7 +48,7 @@ test('more values than there are must collide, one alone cannot', () => {
 })
 
 test('the identifiers have the bits of their definitions', () => {
-  expect(Object.fromEntries(FORMATS.map((one) => [one.name, one.bits]))).toEqual({
+  expect(Object.fromEntries(ID_FORMATS.map((one) => [one.name, one.bits]))).toEqual({
     UUIDv4: 128 - 4 - 2,
     UUIDv7: 128 - 48 - 4 - 2,
     ULID: 128 - 48,

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { coordination, roundTrip, waitFor } from '../../../src/features/calculators/coordination.ts'
+import { coordination, roundTrip, waitFor } from '../../../src/features/calculators/network.ts'
 import { decimal, ratio } from '../../../src/lib/math/rational.ts'
 import { answerOf } from './answer-of.ts'
 

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
-import { dataLoss } from '../../../src/features/calculators/data-loss.ts'
+import { dataLoss } from '../../../src/features/calculators/recovery.ts'
 import { answerOf, replyOf } from './answer-of.ts'
 
 const loss = (interval: number, taking: number, lag: number, rpo: number) =>

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { connectionDrain } from '../../../src/features/calculators/connection-drain.ts'
-import { drain } from '../../../src/features/calculators/drain.ts'
+import { drain } from '../../../src/features/calculators/queues.ts'
 import { answerOf } from './answer-of.ts'
 
 const drained = (backlog: number, arrival: number, out: number) =>

@@ -1,8 +1,7 @@
 import { DatabaseSync } from 'node:sqlite'
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { guardSql } from '../../../src/features/calculators/guard-sql.ts'
-import { states } from '../../../src/features/calculators/state-machine.ts'
+import { guardSql, states } from '../../../src/features/calculators/state-machine.ts'
 import { replyOf } from './answer-of.ts'
 
 const moves = [

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { latencySlo } from '../../../src/features/calculators/latency-slo.ts'
+import { latencySlo } from '../../../src/features/calculators/latency.ts'
 import { answerOf } from './answer-of.ts'
 
 const judged = (fast: number, slow: number, target: string) =>

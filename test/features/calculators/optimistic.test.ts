@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { collisions } from '../../../src/features/calculators/optimistic-locking.ts'
+import { collisions } from '../../../src/features/calculators/collisions.ts'
 import { answerOf } from './answer-of.ts'
 
 const contention = async (rate: number, time: number) =>

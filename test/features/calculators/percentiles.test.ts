@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { percentileOf, percentiles } from '../../../src/features/calculators/percentiles.ts'
+import { percentileOf, percentiles } from '../../../src/features/calculators/latency.ts'
 import { compare, decimal, ratio } from '../../../src/lib/math/rational.ts'
 import { answerOf } from './answer-of.ts'
 

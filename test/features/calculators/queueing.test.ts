@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { littlesLaw } from '../../../src/features/calculators/littles-law.ts'
+import { littlesLaw } from '../../../src/features/calculators/queues.ts'
 import { answerOf } from './answer-of.ts'
 
 test('2,000 requests a second at 250 ms are 500 in flight, and each of the three follows from the other two', async () => {

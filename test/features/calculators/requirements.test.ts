@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { conflicts, type Requirements } from '../../../src/features/calculators/requirement-conflicts.ts'
+import { conflicts, type Requirements } from '../../../src/features/calculators/requirements.ts'
 import { complement, decimal, mul, ratio } from '../../../src/lib/math/rational.ts'
 
 const hours = (n: number) => ratio(3600 * n)

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
-import { rto } from '../../../src/features/calculators/rto.ts'
+import { rto } from '../../../src/features/calculators/recovery.ts'
 import { answerOf, replyOf } from './answer-of.ts'
 
 test('5 min to detect, 20 to decide and 2 to switch miss an RTO of 15 min by 12, and deciding is the part to cut', async () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { entropy } from '../../../src/features/calculators/entropy.ts'
+import { entropy } from '../../../src/features/calculators/secrets.ts'
 import { answerOf } from './answer-of.ts'
 
 test.each([

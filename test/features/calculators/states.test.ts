@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import type { Transition } from '../../../src/features/calculators/options/state-machine.ts'
 import { review } from '../../../src/features/calculators/state-machine.ts'
+import type { Transition } from '../../../src/features/calculators/transitions.ts'
 
 /** "new>paid" pairs, with "!" at the end of those that time makes. */
 const moves = (text: string): Transition[] =>

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { token } from '../../../src/features/calculators/token-exposure.ts'
+import { token } from '../../../src/features/calculators/secrets.ts'
 import { answerOf } from './answer-of.ts'
 
 test('a token of an hour that nobody revokes is of use for an hour at worst and half on average', async () => {

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
-import { transfer } from '../../../src/features/calculators/transfer.ts'
+import { transfer } from '../../../src/features/calculators/network.ts'
 import { answerOf, replyOf } from './answer-of.ts'
 
 const far = { bandwidth: '1 Gbit/s', rtt: '100ms' }

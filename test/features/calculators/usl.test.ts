@@ -1,7 +1,6 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { speedUp } from '../../../src/features/calculators/amdahl.ts'
-import { peakLoad, throughput, usl } from '../../../src/features/calculators/universal-scalability.ts'
+import { peakLoad, speedUp, throughput, usl } from '../../../src/features/calculators/scaling.ts'
 import { ratio, toNumber } from '../../../src/lib/math/rational.ts'
 import { answerOf, replyOf } from './answer-of.ts'
 

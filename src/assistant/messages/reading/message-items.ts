@@ -3,15 +3,15 @@
 import type { ThreadMessage } from '../../../core/platform/history.ts'
 import type { EntryToKeep } from '../../../features/incidents/entries/parse/entry-to-keep.ts'
 import { BULLET, entriesToKeep } from '../../../features/incidents/entries/parse/labels.ts'
-import { LOGGED } from '../../../features/incidents/timeline/find.ts'
-import { placeInTime } from '../../../features/incidents/timeline/instants.ts'
-import { withoutStamp } from '../../../features/incidents/timeline/lines.ts'
 import { cut } from '../../../lib/format/text.ts'
 import type { EntryKind } from '../../../store/entry-groups.ts'
 import type { Entry } from '../../../store/record.ts'
 import type { Flag, Ms } from '../../../store/schema.ts'
 import { impactOfAlert, stateOfAlert, titleOfAlert } from '../../../values/alert.ts'
 import { stampsIn } from '../../../values/stamps.ts'
+import { LOGGED } from '../../../values/timeline/find.ts'
+import { placeInTime } from '../../../values/timeline/instants.ts'
+import { withoutStamp } from '../../../values/timeline/lines.ts'
 
 /** A message, or one of its lines if it has several that stand by themselves. A part of a document has no author. */
 export interface Item extends ThreadMessage {

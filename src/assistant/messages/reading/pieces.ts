@@ -1,8 +1,8 @@
 // Splits a long message into pieces that the model gets whole. Only a pasted log is shortened.
 
 import type { ThreadMessage } from '../../../core/platform/history.ts'
-import { LOGGED } from '../../../features/incidents/timeline/find.ts'
 import { cut } from '../../../lib/format/text.ts'
+import { LOGGED } from '../../../values/timeline/find.ts'
 import { type Item, splitIntoItems } from './message-items.ts'
 import { FOR_MODEL } from './request.ts'
 

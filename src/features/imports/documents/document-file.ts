@@ -3,10 +3,10 @@
 import { extname } from 'node:path'
 import type { TextFile } from '../../../core/context.ts'
 import { isWebPage } from '../../../lib/format/decode.ts'
+import { hasTimes } from '../../../values/table/columns.ts'
+import { findHeader } from '../../../values/table/table.ts'
 import { DATA_FILE, isPostmortem, isProse } from '../../incidents/postmortem/parse/postmortem.ts'
 import { isCalendarFile, isImportable, isLogFile, isUnknownTable, unsupportedFormat } from '../read/recognise.ts'
-import { hasTimes } from '../table/columns.ts'
-import { findHeader } from '../table/table.ts'
 
 /** Whether a file is text to keep whole, and not a table or a list of SLOs. */
 export function isDocumentFile(file: TextFile): boolean {

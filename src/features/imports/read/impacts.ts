@@ -2,11 +2,11 @@
 
 import { quoted } from '../../../lib/refusal.ts'
 import { fractionOf } from '../../../values/outage/impact.ts'
+import { parseNumber, readImpact } from '../../../values/table/cells.ts'
+import { type Column, withRole } from '../../../values/table/columns.ts'
+import { badFile, ImportQuestion } from '../../../values/table/problems.ts'
+import type { Row } from '../../../values/table/table.ts'
 import type { Phase } from '../flat-incident.ts'
-import { parseNumber, readImpact } from '../table/cells.ts'
-import { type Column, withRole } from '../table/columns.ts'
-import { badFile, ImportQuestion } from '../table/problems.ts'
-import type { Row } from '../table/table.ts'
 import { cellText, type Sheet } from './sheet.ts'
 import { BY_CELLS } from './unnamed.ts'
 

@@ -2,8 +2,8 @@
 
 import { plural } from '../../../lib/format/numbers.ts'
 import { quoted, unlessRefused } from '../../../lib/refusal.ts'
+import type { Row } from '../../../values/table/table.ts'
 import { type FlatIncident, withPhases } from '../flat-incident.ts'
-import type { Row } from '../table/table.ts'
 import type { Findings } from './details.ts'
 import type { Sheet } from './sheet.ts'
 

@@ -1,8 +1,8 @@
 // Turns a JSON list of incidents into a table, so that its keys are read like the columns of a CSV file.
 
-import { type Column, hasTimes, recogniseColumn } from '../table/columns.ts'
-import { badFile, MOST_ROWS, tooManyRows } from '../table/problems.ts'
-import { type Table, trimCell } from '../table/table.ts'
+import { type Column, hasTimes, recogniseColumn } from '../../../values/table/columns.ts'
+import { badFile, MOST_ROWS, tooManyRows } from '../../../values/table/problems.ts'
+import { type Table, trimCell } from '../../../values/table/table.ts'
 import { withOwnColumns } from './own-json.ts'
 
 type Fields = Readonly<Record<string, unknown>>

@@ -1,8 +1,8 @@
 // Tells from its content whether a file can be imported, and names the formats that only look as if they could.
 
 import { unlessRefused } from '../../../lib/refusal.ts'
-import { hasTimes } from '../table/columns.ts'
-import { findHeader, readTable, type Table } from '../table/table.ts'
+import { hasTimes } from '../../../values/table/columns.ts'
+import { findHeader, readTable, type Table } from '../../../values/table/table.ts'
 import { isJson, readJson } from './json.ts'
 import { isSloFile } from './slo-files.ts'
 import { isSloTable } from './slo-table.ts'

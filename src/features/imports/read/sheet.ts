@@ -1,9 +1,9 @@
 // A table while it's being read: gives the cells of a row by their role, and keeps track of what the preview has to tell.
 
 import { clean } from '../../../lib/format/text.ts'
-import { type Column, type ColumnRole, withRole } from '../table/columns.ts'
-import type { Answers } from '../table/problems.ts'
-import type { Row, Table } from '../table/table.ts'
+import { type Column, type ColumnRole, withRole } from '../../../values/table/columns.ts'
+import type { Answers } from '../../../values/table/problems.ts'
+import type { Row, Table } from '../../../values/table/table.ts'
 
 export interface Cell {
   readonly column: Column

@@ -3,11 +3,11 @@
 import { z } from 'zod'
 import { listText } from '../../../lib/format/text.ts'
 import { quoted, Refusal, unlessRefused } from '../../../lib/refusal.ts'
+import { at, badFile } from '../../../values/table/problems.ts'
 import { zoneNamed } from '../../../values/time-zones.ts'
 import { readName, readService, readWindow } from '../../slos/definition.ts'
 import { TRAFFIC_ANNOTATION } from '../../slos/traffic.ts'
 import { slug } from '../slug.ts'
-import { at, badFile } from '../table/problems.ts'
 
 /** An SLO as its file has it, before its name and its target are checked. */
 export interface WrittenSlo {

@@ -4,10 +4,10 @@ import { listText } from '../../../lib/format/text.ts'
 import { quoted, unlessRefused } from '../../../lib/refusal.ts'
 import { words } from '../../../lib/search/words.ts'
 import { wordSet } from '../../../values/scan/words-beside.ts'
+import { hasTimes } from '../../../values/table/columns.ts'
+import { at, badFile } from '../../../values/table/problems.ts'
+import { readTable, refuseWideRows, type Table } from '../../../values/table/table.ts'
 import { readWindow } from '../../slos/definition.ts'
-import { hasTimes } from '../table/columns.ts'
-import { at, badFile } from '../table/problems.ts'
-import { readTable, refuseWideRows, type Table } from '../table/table.ts'
 import { asPercent, checkedSlo, inService, type WrittenSlo } from './slo-files.ts'
 
 /** The better names come first. A column called "SLO" is the target unless another one is. */

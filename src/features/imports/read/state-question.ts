@@ -6,9 +6,9 @@
 import { listText } from '../../../lib/format/text.ts'
 import { quoted } from '../../../lib/refusal.ts'
 import type { ValueKind } from '../../../values/kind.ts'
+import type { Column } from '../../../values/table/columns.ts'
+import { ImportQuestion } from '../../../values/table/problems.ts'
 import { note } from '../../slos/options.ts'
-import type { Column } from '../table/columns.ts'
-import { ImportQuestion } from '../table/problems.ts'
 import { firstFew } from './first-few.ts'
 import { DOWN, wordsOf } from './states.ts'
 

@@ -1,9 +1,9 @@
 // Reads what a row says about a service's health, and recognises a monitor's log.
 
 import { quoted } from '../../../lib/refusal.ts'
-import { type Column, hasTimes, recogniseColumn, withRole } from '../table/columns.ts'
-import { ImportQuestion } from '../table/problems.ts'
-import type { Row, Table } from '../table/table.ts'
+import { type Column, hasTimes, recogniseColumn, withRole } from '../../../values/table/columns.ts'
+import { ImportQuestion } from '../../../values/table/problems.ts'
+import type { Row, Table } from '../../../values/table/table.ts'
 import type { Sheet } from './sheet.ts'
 
 export const YES = /^(?:y|yes|true|t|1|1\.0|x|checked|✓|✔|✅|ja|wahr|oui)$/i

@@ -2,9 +2,9 @@
 
 import { quoted, unlessRefused } from '../../../lib/refusal.ts'
 import { FIELD_NAMES } from '../../../store/incident-fields.ts'
-import { readLengths, readTimestamp } from '../table/cells.ts'
-import type { Column, ColumnRole } from '../table/columns.ts'
-import type { Table } from '../table/table.ts'
+import { readLengths, readTimestamp } from '../../../values/table/cells.ts'
+import type { Column, ColumnRole } from '../../../values/table/columns.ts'
+import type { Table } from '../../../values/table/table.ts'
 
 export const PICKABLE = [
   'slo',

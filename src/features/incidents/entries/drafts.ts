@@ -6,6 +6,8 @@ import type { Entry } from '../../../store/record.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { dueDay } from '../../../values/due-day.ts'
 import { type Stamp, stampsIn } from '../../../values/stamps.ts'
+import { withoutStamp } from '../../../values/timeline/lines.ts'
+import { roleOf } from '../../../values/timeline/roles.ts'
 import type { Clock } from '../../../values/types.ts'
 import { namesDay, valuesIn } from '../../../values/values.ts'
 import type { Turn } from '../../record/confirmation.ts'
@@ -17,8 +19,6 @@ import { type Action, owners, withinMostOwners } from '../actions/parse/action.t
 import { readActions } from '../actions/read.ts'
 import { readInstant } from '../instants.ts'
 import { NOTE_EXAMPLE } from '../options.ts'
-import { withoutStamp } from '../timeline/lines.ts'
-import { roleOf } from '../timeline/roles.ts'
 import { BULLET, type EntryToKeep, entriesToKeep } from './parse/labels.ts'
 
 export type EntryDraft = Pick<Entry, 'kind' | 'text'> & Partial<Entry>

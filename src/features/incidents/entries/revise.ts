@@ -4,12 +4,12 @@ import { Refusal } from '../../../lib/refusal.ts'
 import { nextIdOf } from '../../../store/action-progress.ts'
 import { readingOf } from '../../../store/entry-sources.ts'
 import type { Edit, Entry } from '../../../store/record.ts'
+import { roleOf } from '../../../values/timeline/roles.ts'
 import type { Turn } from '../../record/confirmation.ts'
 import { changedFields } from '../../record/permissions.ts'
 import type { Reader, SeenReview } from '../../record/reader.ts'
 import { added, changed, newEntry, newId } from '../../record/rows.ts'
 import { readActions } from '../actions/read.ts'
-import { roleOf } from '../timeline/roles.ts'
 import {
   actionFields,
   checkValuesFit,

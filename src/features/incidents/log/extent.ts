@@ -10,8 +10,8 @@ import { wordSet } from '../../../values/scan/words-beside.ts'
 import { nameKey } from '../../../values/slo-names.ts'
 import { sloNamesIn } from '../../../values/slo-names-in.ts'
 import { replaceRange } from '../../../values/spots.ts'
+import { cuesOf, START } from '../../../values/timeline/cues.ts'
 import { hasTime } from '../../../values/values.ts'
-import { cuesOf, START } from '../timeline/cues.ts'
 import { failingServiceIn } from './failing-service.ts'
 
 const DOWN = wordSet('down downtime outage outages offline unavailable unreachable dark dead')

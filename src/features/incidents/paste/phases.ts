@@ -2,11 +2,11 @@
 
 import type { Impact, TimedPhase } from '../../../store/record.ts'
 import type { Ms } from '../../../store/schema.ts'
+import { cuesOf, END, START } from '../../../values/timeline/cues.ts'
+import type { TimedLine } from '../../../values/timeline/instants.ts'
+import type { Roles } from '../../../values/timeline/roles.ts'
+import { stretchAt, uncountedLines } from '../../../values/timeline/uncounted.ts'
 import { LATE_MS } from '../../record/size.ts'
-import { cuesOf, END, START } from '../timeline/cues.ts'
-import type { TimedLine } from '../timeline/instants.ts'
-import type { Roles } from '../timeline/roles.ts'
-import { stretchAt, uncountedLines } from '../timeline/uncounted.ts'
 
 interface Outline {
   readonly from: Ms

@@ -7,14 +7,14 @@ import { impactOfAlert } from '../../../values/alert.ts'
 import { readImpact } from '../../../values/outage/options.ts'
 import { PARTIAL } from '../../../values/outage/timeline-words.ts'
 import { stampsIn } from '../../../values/stamps.ts'
+import { type Layout, readLayout } from '../../../values/timeline/layout.ts'
+import type { Roles } from '../../../values/timeline/roles.ts'
 import type { Clock } from '../../../values/types.ts'
 import { isShare, valuesIn } from '../../../values/values.ts'
 import { impactOf } from '../../record/phases.ts'
 import { BULLET, type EntryToKeep, entriesToKeep, isHeading } from '../entries/parse/labels.ts'
 import { saysPartFailed } from '../log/extent.ts'
 import { readPostmortem } from '../postmortem/parse/postmortem.ts'
-import { type Layout, readLayout } from '../timeline/layout.ts'
-import type { Roles } from '../timeline/roles.ts'
 
 export interface Paste {
   readonly text: string

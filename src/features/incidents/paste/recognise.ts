@@ -6,9 +6,9 @@ import type { Candidate } from '../../../core/grammar/candidate.ts'
 import { clean, LONGEST_PASTE } from '../../../lib/format/text.ts'
 import { stateOfAlert } from '../../../values/alert.ts'
 import { stampsIn } from '../../../values/stamps.ts'
+import { findTimeline } from '../../../values/timeline/find.ts'
+import { withoutRecordingOffsets } from '../../../values/timeline/recording.ts'
 import { readPostmortem } from '../postmortem/parse/postmortem.ts'
-import { findTimeline } from '../timeline/find.ts'
-import { withoutRecordingOffsets } from '../timeline/recording.ts'
 
 function isTimeline(text: string): boolean {
   const [first = '', second] = text.split('\n', 2)

@@ -19,13 +19,13 @@ import {
   sentencesIn,
 } from '../../../values/stated-values.ts'
 import { localOf, readRange, readTimeOption } from '../../../values/time.ts'
+import { cuesOf, END, START } from '../../../values/timeline/cues.ts'
+import type { TimedLine } from '../../../values/timeline/instants.ts'
 import type { Clock } from '../../../values/types.ts'
 import { isUsed, type Meaning, type Result } from '../../../values/unused.ts'
 import { targetsIn } from '../../../values/values.ts'
 import { endOf } from '../../record/phases.ts'
 import { lengthLeeway, misfitsIn, TIME_LEEWAY } from '../paste/misfits.ts'
-import { cuesOf, END, START } from '../timeline/cues.ts'
-import type { TimedLine } from '../timeline/instants.ts'
 import type { Passage } from './parse/stated-impact.ts'
 
 /** One sentence of a passage, with its values. */

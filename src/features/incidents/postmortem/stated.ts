@@ -14,13 +14,13 @@ import { sloNamesIn } from '../../../values/slo-names-in.ts'
 import { daysIn, zoneIn } from '../../../values/stamps.ts'
 import { isOfBudget, isOfTrouble, type Mention, percentHit, sentencesIn } from '../../../values/stated-values.ts'
 import { clockText } from '../../../values/time-text.ts'
+import type { TimedLine } from '../../../values/timeline/instants.ts'
+import { readLayout } from '../../../values/timeline/layout.ts'
 import type { Clock } from '../../../values/types.ts'
 import { isShare, valuesIn } from '../../../values/values.ts'
 import { checkTimes, endOf } from '../../record/phases.ts'
 import { extentsIn, saysPartFailed } from '../log/extent.ts'
 import { IMPACT_COLUMNS, NO_IMPACT, NOT_PRODUCTION } from '../no-outage.ts'
-import type { TimedLine } from '../timeline/instants.ts'
-import { readLayout } from '../timeline/layout.ts'
 import {
   isDuring,
   isEdge,

@@ -2,12 +2,12 @@
 
 import type { TimedPhase } from '../../../store/record.ts'
 import { DAY_MS, dateTimeText } from '../../../values/time.ts'
+import { cuesOf, END, isDetectionField, START } from '../../../values/timeline/cues.ts'
+import { type Layout, readLayout } from '../../../values/timeline/layout.ts'
+import { openQuestions } from '../../../values/timeline/questions.ts'
+import { readTimeline, type Timeline, zoneNameOf } from '../../../values/timeline/timeline.ts'
 import type { Clock } from '../../../values/types.ts'
 import { phasesOf } from '../paste/phases.ts'
-import { cuesOf, END, isDetectionField, START } from '../timeline/cues.ts'
-import { type Layout, readLayout } from '../timeline/layout.ts'
-import { openQuestions } from '../timeline/questions.ts'
-import { readTimeline, type Timeline, zoneNameOf } from '../timeline/timeline.ts'
 import type { Postmortem } from './parse/postmortem.ts'
 
 export interface FoundTimes {

@@ -1,6 +1,6 @@
 // Reads the option that names a moment of an incident: "detected", "the page", "the start of the rollback".
 
-import type { LineRole } from '../timeline/roles.ts'
+import type { LineRole } from '../../../values/timeline/roles.ts'
 
 /** The words for the moments that every incident has. */
 const EVENT_WORDS: readonly (readonly [LineRole, RegExp, string])[] = [

@@ -1,12 +1,12 @@
 // Splits a message into its questions and the clauses of its statements, each of which may answer something else.
 
 import { BULLET } from '../../../features/incidents/entries/parse/labels.ts'
-import { sentencesOf } from '../../../features/incidents/timeline/lines.ts'
 import { hasAnyOf } from '../../../lib/format/phrases.ts'
 import { keywords } from '../../../lib/search/keywords.ts'
 import { words } from '../../../lib/search/words.ts'
 import { hasOtherTopic, withoutValues } from '../../../values/outage/vocabulary.ts'
 import { wordSet } from '../../../values/scan/words-beside.ts'
+import { sentencesOf } from '../../../values/timeline/lines.ts'
 import { valuesIn } from '../../../values/values.ts'
 import { isHedged } from '../../interview/hedges.ts'
 import { asksOfReview, chanceOfMeaning, surelyMeans } from '../../meanings/review.ts'

@@ -1,7 +1,6 @@
 // Reads "it was working from 11:00 to 11:20" as a time that an outage didn't have, and never as the outage's own.
 
 import type { Finding } from '../../../features/incidents/findings/finding.ts'
-import { cuesOf, END, START } from '../../../features/incidents/timeline/cues.ts'
 import { phasesBetween } from '../../../features/record/phases.ts'
 import { incidentsOn } from '../../../features/record/reader.ts'
 import { extentOf, isExact, isOpen, startOf } from '../../../features/record/size.ts'
@@ -13,6 +12,7 @@ import type { Ms } from '../../../store/schema.ts'
 import { DENIED, NONE_WELL } from '../../../values/outage/timeline-words.ts'
 import { hasOtherTopic } from '../../../values/outage/vocabulary.ts'
 import { DAY_MS } from '../../../values/time.ts'
+import { cuesOf, END, START } from '../../../values/timeline/cues.ts'
 import { isShare, isTimed, valuesIn, withoutDenied } from '../../../values/values.ts'
 import { CORRECTS } from '../../trouble/cues.ts'
 import { clausesOf } from '../../trouble/edges.ts'

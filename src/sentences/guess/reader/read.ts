@@ -12,7 +12,6 @@ import { entriesToKeep } from '../../../features/incidents/entries/parse/labels.
 import type { Finding } from '../../../features/incidents/findings/finding.ts'
 import { affectedBy, type Naming } from '../../../features/incidents/log/affected.ts'
 import { withoutEntries } from '../../../features/incidents/paste/read.ts'
-import { sentencesOf } from '../../../features/incidents/timeline/lines.ts'
 import { incidentName } from '../../../features/record/describe.ts'
 import { isRunning } from '../../../features/record/size.ts'
 import { mayBeWorse } from '../../../features/slos/asked-trouble.ts'
@@ -24,6 +23,7 @@ import type { Figures } from '../../../store/record.ts'
 import { todayOf } from '../../../values/day.ts'
 import { hasOtherTopic } from '../../../values/outage/vocabulary.ts'
 import { DAY_MS, isAbsolute } from '../../../values/time.ts'
+import { sentencesOf } from '../../../values/timeline/lines.ts'
 import {
   blankOut,
   hasTime,

@@ -1,7 +1,6 @@
 // Tells the hours that a message asks about from those of an outage, which would be stored and hold deploys.
 
 import type { Message } from '../../../core/message.ts'
-import { cuesOf, START } from '../../../features/incidents/timeline/cues.ts'
 import { words } from '../../../lib/search/words.ts'
 import { askedFigure } from '../../../values/asked-figure.ts'
 import { clockTimesOf, valuesInMessage } from '../../../values/messages.ts'
@@ -10,6 +9,7 @@ import { hasOtherTopic } from '../../../values/outage/vocabulary.ts'
 import { wordSet } from '../../../values/scan/words-beside.ts'
 import { NAME } from '../../../values/slo-names.ts'
 import { splitPeriods } from '../../../values/split-periods.ts'
+import { cuesOf, START } from '../../../values/timeline/cues.ts'
 
 const BEFORE_HOURS = wordSet('between from since until')
 const ASKS_WHETHER = wordSet('was were any')

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { readTranscript } from '../../../../src/assistant/messages/transcript.ts'
 import { type Postmortem, readPostmortem } from '../../../../src/features/incidents/postmortem/parse/postmortem.ts'
-import { readLayout } from '../../../../src/features/incidents/timeline/layout.ts'
+import { readLayout } from '../../../../src/values/timeline/layout.ts'
 import { FRIDAY, openChat } from '../../../support/channel.ts'
 import { effort } from '../../../support/effort.ts'
 

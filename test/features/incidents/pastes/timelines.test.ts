@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { findTimeline, readTimeline } from '../../../../src/features/incidents/timeline/timeline.ts'
+import { findTimeline, readTimeline } from '../../../../src/values/timeline/timeline.ts'
 import { asker, openBot } from '../../../support/world.ts'
 
 const SETTING = { now: Temporal.Instant.from('2026-11-20T16:00:00Z'), zone: 'Europe/Berlin' }

@@ -6,6 +6,7 @@ import { unlessRefused } from '../../../../lib/refusal.ts'
 import { type FieldName, filledFields, mapFields } from '../../../../store/incident-fields.ts'
 import { readSeverity } from '../../../../values/severity.ts'
 import { dayIn, stampsIn, zoneIn, zoneNamesIn } from '../../../../values/stamps.ts'
+import { readLayout } from '../../../../values/timeline/layout.ts'
 import {
   CAUSES,
   ENTRY_KINDS,
@@ -16,7 +17,6 @@ import {
   SUGGESTS,
 } from '../../../record/entry-kinds.ts'
 import { type EntryToKeep, saysNothing } from '../../entries/parse/labels.ts'
-import { readLayout } from '../../timeline/layout.ts'
 import { isActionField, listedActions, saysDone, tabledActions } from './actions.ts'
 import {
   BOLD,

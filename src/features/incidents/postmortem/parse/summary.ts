@@ -2,8 +2,8 @@
 
 import { daysMeant } from '../../../../values/day.ts'
 import { dayIn, stampsIn } from '../../../../values/stamps.ts'
+import { cuesOf, END, isDetectionField, START } from '../../../../values/timeline/cues.ts'
 import { type EntryKind, kindOfLabel } from '../../../record/entry-kinds.ts'
-import { cuesOf, END, isDetectionField, START } from '../../timeline/cues.ts'
 import { type Section, type SectionPart, splitLabel, splitParts, unescapeMarkdown } from './sections.ts'
 import { type Passage, summariesOf } from './stated-impact.ts'
 

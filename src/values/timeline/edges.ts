@@ -1,0 +1,333 @@
+// Finds the lines of a timeline at which the impact may have started and ended.
+//
+// Words alone mislead: "errors" stands in most lines, and "healthy" may come before the outage. So each edge is looked for only where
+// the order allows it. The start is at or before the detection, and the end is after the last line that says it's still broken.
+// Both functions return their candidates, the likeliest first. Anything but exactly one is a doubt.
+
+import {
+  AFTERMATH,
+  ALERT_ENDS,
+  CHANGE,
+  COMPONENT,
+  CONFIRMS,
+  FINDING,
+  FIRES,
+  HINDSIGHT,
+  REMEDY,
+  RESERVATION,
+  SERVICE,
+  SETTLED,
+  STILL,
+  THE_REST,
+  UNDER_WAY,
+  UNSURE,
+  WARNING,
+  WHOLE,
+} from '../outage/timeline-words.ts'
+import { MINUTE_MS } from '../time.ts'
+import { type Cues, END, START } from './cues.ts'
+import type { TimedLine } from './instants.ts'
+
+export type CuedLine = TimedLine & Cues
+
+/** A line that doesn't say so is taken as an edge only if a line that does is this close. */
+const SOON_MS = 30 * MINUTE_MS
+/** What happened so long before the next line is background. */
+export const LONG_MS = 180 * MINUTE_MS
+
+export const isAware = ({ noticed, responded, causeFound }: Cues): boolean => noticed || responded || causeFound
+
+export function findStart(lines: readonly CuedLine[]): readonly CuedLine[] {
+  const starts = likeliestStart(lines)
+  const [first, second] = starts
+  if (!first || second || first.start === START.stated || isAware(first)) return starts
+  // A change may only have caused what a later line tells of, and trouble a day earlier may only have been a warning.
+  const later = lines.slice(lines.indexOf(first) + 1)
+  const upTo = later.slice(0, later.findIndex((line) => isAware(line) || line.end > END.none) + 1)
+  const rival = upTo.find(({ start, at, end }) => start >= START.fault && end === END.none && at > first.at)
+  const isChange =
+    CHANGE.test(first.text) && !/[,;] | and /.test(first.text) && !(first.onset && first.start === START.symptom)
+  const isRival = rival && ((isChange && !isAware(rival)) || rival.at - first.at > 8 * LONG_MS)
+  return isRival ? [rival, first] : starts
+}
+
+function likeliestStart(lines: readonly CuedLine[]): readonly CuedLine[] {
+  const awareAt = lines.findIndex(isAware)
+  const aware = lines[awareAt]
+  const stated = lines.find(({ start }) => start === START.stated)
+  // "The second outage begins" doesn't undo one that had ended by then.
+  const earlier = lines.slice(0, Math.max(0, lines.indexOf(stated as CuedLine)))
+  const hit = earlier.find(({ start }) => start === START.symptom)
+  if (hit && earlier.some(({ at, end }) => at > hit.at && end >= END.service)) return likeliestStart(earlier)
+  // After an alert, "incident started" is when somebody opened one.
+  if (stated && !(aware && stated.at > aware.at && /\bincident\b/i.test(stated.text))) return [stated]
+
+  const lastEnd = lines.findLastIndex(({ end }) => end > END.none)
+  const upTo = lines.slice(0, aware ? awareAt : Math.max(1, lastEnd))
+  const symptom = upTo.find(({ start }) => start === START.symptom)
+  if (symptom) return [symptom]
+  const impact = aware && impactAfterEarlyAlert(aware, lines.slice(awareAt + 1))
+  if (impact) return [impact]
+  // What was well before anybody knew is history, and so is a change that looked fine.
+  const before = upTo.slice(upTo.findLastIndex(({ end, start }) => end >= END.works && start < START.fault) + 1)
+  if (aware) return startBeforeDetection(aware, before, lines[0])
+  const fault = before.find(({ start }) => start === START.fault)
+  if (fault) return [fault]
+  return before.length > 0 ? before : upTo
+}
+
+/** The line at which users were hit, if the alert came before that: a disk warns, and users get errors only later. */
+function impactAfterEarlyAlert(alert: CuedLine, later: readonly CuedLine[]): CuedLine | undefined {
+  if (alert.start >= START.symptom) return undefined
+  const next = later.find(({ start, end }) => start === START.symptom || end > END.better)
+  const isNewSymptom = next?.start === START.symptom && next.end === END.none && !next.still && !next.causeFound
+  if (!next || !isNewSymptom) return undefined
+  const isOnset = WARNING.test(alert.text)
+    ? !isAware(next) || next.at - alert.at > SOON_MS
+    : next.onset && !isAware(next)
+  return isOnset ? next : undefined
+}
+
+/**
+ * The start, if no line before the detection says that users were hit.
+ * @param aware the first line at which somebody knew
+ * @param opening the first line of the timeline
+ */
+function startBeforeDetection(
+  aware: CuedLine,
+  before: readonly CuedLine[],
+  opening: CuedLine | undefined,
+): readonly CuedLine[] {
+  const near = before.filter(({ at }) => aware.at - at < LONG_MS)
+  const last = before.at(-1)
+  const fault = near.find(({ start }) => start === START.fault) ?? (last?.start === START.fault ? last : undefined)
+  const unknown = near.find(({ isUnknown, onset }) => isUnknown && onset)
+  if (fault) return unknown && fault.at - unknown.at > SOON_MS ? [fault, unknown] : [fault]
+  if (!last || (aware.onset && aware.start === START.symptom && !aware.isReport)) return [aware]
+  // Of two lines in unknown words, the second may be the impact or the first report of it.
+  const previous = near.at(-2)
+  if (previous?.isUnknown && last.isUnknown && !aware.noticed) return [previous, last]
+  // A change may be harmless for hours. Any other line that a timeline opens with is there because it's the trouble.
+  const isOpening = last === opening && last.isUnknown
+  if (aware.at - last.at <= (isOpening ? 2 * SOON_MS : SOON_MS)) return [last]
+  // Days after a deploy, nobody means the deploy.
+  return aware.at - last.at > 8 * LONG_MS ? [aware] : [...before.slice(-2).toReversed(), aware]
+}
+
+const tellsOfTrouble = ({ start, end, causeFound, text }: CuedLine): boolean =>
+  start >= START.symptom && end === END.none && !causeFound && !AFTERMATH.test(text)
+
+const isWork = ({ end, causeFound }: Cues): boolean => end === END.fix || causeFound
+
+/** Whether a line speaks of what broke, and not as trouble. */
+const answers = (line: CuedLine, start: CuedLine): boolean =>
+  line.start < START.fault && line.neutral.some((stem) => start.broken.includes(stem))
+
+/** As stems. */
+const OF_RECOVERY = ['back', 'again', 'onlin', 'normal', 'recove', 'restor']
+
+const namesNoPart = ({ end, stems }: CuedLine, start: CuedLine): boolean =>
+  end >= END.service && stems.every((stem) => start.stems.includes(stem) || OF_RECOVERY.includes(stem))
+
+/** The first line that says users are fine, unless a later one shows that it spoke too soon or only for some. */
+function findRecovery(start: CuedLine, open: readonly CuedLine[]): readonly CuedLine[] {
+  const well = open.filter(({ end }) => end >= END.works)
+  const firstFix = open.find(({ end, text }) => end === END.fix || (end > END.fix && REMEDY.test(text)))
+  // Before anything is fixed, "the dashboard looks fine" is a finding and "Ian is online" is no recovery.
+  const isEarly = (line: CuedLine): boolean =>
+    line.at < ((firstFix ?? open.findLast(isWork))?.at ?? 0) &&
+    (FINDING.test(line.text) ||
+      (line.end === END.works && open.some(({ at, end }) => at > line.at && end > END.better)))
+  const [first, ...later] = well.filter((line) => !isEarly(line))
+  if (!first) return []
+  // "Reads are back" is overtaken by "everything is back", but "errors are gone" isn't.
+  const isForSome = !SERVICE.test(first.text) || /\b(?:in|for) /.test(first.text)
+  const rest = later.findLast(
+    ({ text, closes }) => !closes && !CONFIRMS.test(text) && (THE_REST.test(text) || (isForSome && WHOLE.test(text))),
+  )
+  // A plain "back up" may already mean the whole service, so both lines are offered.
+  if (rest && !WHOLE.test(first.text)) return namesNoPart(first, start) ? [first, rest] : [rest]
+  // "The limit is restored" is overtaken by a line about errors or users soon after.
+  const measured = later.find(({ text, closes }) => SERVICE.test(text) && !closes && !CONFIRMS.test(text))
+  const isOfAPart = !SERVICE.test(first.text) && REMEDY.test(first.text) && !/[,;.] \w| and /.test(first.text)
+  if (measured && isOfAPart && measured.at - first.at <= SOON_MS) return [measured]
+  const trouble = open.find((line) => line.at > first.at && tellsOfTrouble(line))
+  const next = trouble && later.find(({ at }) => at > trouble.at)
+  return next ? [next, first] : [first]
+}
+
+/** No line says that users are fine, so the last step towards it stands in, or the line that closes the incident. */
+function findLastStep(start: CuedLine, steps: readonly CuedLine[], closed: CuedLine | undefined): readonly CuedLine[] {
+  const all = steps.filter(({ end }) => end > END.none)
+  const taken = all.filter(({ end, text }) => end > END.fix || !AFTERMATH.test(text))
+  // A part that is well after the work on it says more than a later fix, which is likely the lasting one.
+  const well = taken.findLast(
+    ({ end, text }, at) => end === END.part && (REMEDY.test(text) || taken.slice(0, at).some(isWork)),
+  )
+  const step = well ?? taken.at(-1) ?? all.at(-1)
+  const implied = findImpliedRecovery(start, steps)
+  if (implied.length > 0 && (step || !closed)) return implied
+
+  const work = step ?? steps.findLast(isWork)
+  const reach = well ? SOON_MS : LONG_MS
+  const later = steps.filter((line) => work && line.at > work.at && line.at - work.at < reach && mayBeStep(line))
+  const [settled, other] = later.filter((line) => SETTLED.test(line.text))
+  if (settled && !other) return [settled]
+  if (!step) return closed ? [closed] : []
+  if (step.end > END.better && later.length === 0) return [step]
+  if (closed) return stepOrClosing(settled ?? later[0] ?? step, closed)
+  const likely = [...new Set([settled, later[0], step])].filter((line) => line !== undefined)
+  return likely.length > 1 ? likely : withEarlierRival(step, steps)
+}
+
+/** Its words are unknown, and it doesn't say that something is still being done. */
+const mayBeStep = ({ isUnknown, text }: CuedLine): boolean => isUnknown && !UNDER_WAY.test(text)
+
+/** Once the work has begun, a line in unknown words may be the recovery. It is if it speaks again of what broke. */
+function findImpliedRecovery(start: CuedLine, steps: readonly CuedLine[]): readonly CuedLine[] {
+  const begun = steps.find(isWork)?.at ?? steps.at(-1)?.at ?? 0
+  const implied = steps.filter(
+    (line) =>
+      (line.end > END.none || line.at >= begun) && !UNDER_WAY.test(line.text) && !isAware(line) && answers(line, start),
+  )
+  const [first, last] = [implied[0], implied.at(-1)]
+  return first && last && last.at - first.at <= SOON_MS ? [last] : implied
+}
+
+/** An incident is often closed well after users were fine, but "resolved" is about the impact. So the word decides how long a gap is a doubt. */
+function stepOrClosing(step: CuedLine, closed: CuedLine): readonly CuedLine[] {
+  const afterResolved = step.end === END.fix ? LONG_MS : SOON_MS
+  const longestGap = /\bclos/i.test(closed.text) ? SOON_MS / 3 : afterResolved
+  return closed.at - step.at > longestGap ? [step, closed] : [closed]
+}
+
+/** Nothing confirms that this fix was the one that worked, so a much earlier step may have been. */
+function withEarlierRival(fix: CuedLine, steps: readonly CuedLine[]): readonly CuedLine[] {
+  const isAfterWork = (line: CuedLine): boolean => steps.some((each) => each.at <= line.at && isWork(each))
+  const rival = steps.findLast(
+    (line) => line.at < fix.at && (line.end > END.none || (mayBeStep(line) && isAfterWork(line))),
+  )
+  return rival && fix.at - rival.at > SOON_MS ? [rival, fix] : [fix]
+}
+
+/** @param after the lines after the start */
+export function findEnd(start: CuedLine, after: readonly CuedLine[]): readonly CuedLine[] {
+  const stated = after.find(({ end }) => end === END.stated)
+  if (stated) return [stated]
+  const lastEnd = after.findLastIndex(({ end }) => end > END.better)
+  const broken = after.findLastIndex(({ still, relapse }, at) => (still || relapse) && (lastEnd < 0 || at < lastEnd))
+  const open = after.slice(broken + 1)
+  const closed = open.find(({ closes }) => closes)
+  const recovered = findRecovery(
+    start,
+    open.filter(({ at }) => !closed || at <= closed.at + SOON_MS),
+  )
+  if (recovered.length > 0) return recovered
+  // "Up, but slow" may be the end if the incident is closed only hours later.
+  const eased = after[broken]
+  if (eased?.end === END.better && closed && closed.at - eased.at > LONG_MS) return [eased, closed]
+  return findLastStep(start, closed ? open.slice(0, open.indexOf(closed)) : open, closed)
+}
+
+const sharesWords = (line: CuedLine, earlier: readonly CuedLine[]): boolean =>
+  earlier.some(({ broken }) => broken.some((stem) => line.stems.includes(stem)))
+
+/** Whether its good news is about users, or about what broke, or so plain that it can only mean them: "back to normal". */
+const speaksForService = (line: CuedLine, earlier: readonly CuedLine[]): boolean =>
+  SERVICE.test(line.text) ||
+  sharesWords(line, earlier) ||
+  ALERT_ENDS.test(line.text) ||
+  (line.end >= END.service && (line.stems.length <= 2 || line.closes))
+
+/**
+ * The lines to ask about if `end` doesn't clearly say that the impact is over, the likeliest first. Empty if it does.
+ * @param after the lines after the start
+ */
+export function doubtAboutEnd(start: CuedLine, end: CuedLine, after: readonly CuedLine[]): readonly CuedLine[] {
+  const before = after.filter(({ at }) => at < end.at)
+  const later = after.filter(({ at }) => at > end.at)
+  const isOfWhatBroke = (line: CuedLine): boolean => sharesWords(line, [start, ...before])
+  const mayBeEnd = (line: CuedLine): boolean =>
+    (line.isUnknown || line.end > END.none) && !AFTERMATH.test(line.text) && !UNDER_WAY.test(line.text)
+
+  // The service was said to be back and then broke again, but it isn't clear where one outage ends and the next begins.
+  const back = before.find((line) => line.end >= END.service && !FINDING.test(line.text) && isOfWhatBroke(line))
+  if (back && before.some((line) => line.at > back.at && (line.relapse || isNewTrouble(line)))) return [back, end]
+  if (end.end === END.stated) return []
+
+  const next = later.filter((line) => line.at - end.at < LONG_MS && mayBeEnd(line))
+  const isHedged = UNSURE.test(end.text) || end.text.endsWith('?')
+  if (end.end <= END.better || isHedged) return [end, ...next, ...before.filter(mayBeEnd).slice(-1)]
+  if (end.end === END.closed) {
+    // An incident is closed some time after users are fine, and a line since the fix may say so in unknown words.
+    const step = before.findLast(mayBeEnd)
+    if (!step || end.at - step.at <= SOON_MS / 3) return []
+    const isAfterWork = step.end !== END.fix && before.some((line) => line.at <= step.at && isWork(line))
+    return isAfterWork || !/resol|fixed|\bend|over/i.test(end.text) ? [step, end] : []
+  }
+  const goesOn = !end.closes && !later.some((line) => line.end > END.better) && later.some(tellsOfWork)
+  // "Europe is fine, Asia is still dropping"
+  const isForSome = end.start >= START.fault || RESERVATION.test(end.text)
+  if (goesOn || (isForSome && next.some(({ closes }) => !closes))) return [end, ...next]
+  const twin = next.findLast((line) => line.end >= END.works && differInOneWord(end, line))
+  if (twin) return [twin, end]
+  if (speaksForService(end, [start, ...before])) return []
+  // "The connector resumed" is the end only if no line around it can be.
+  const others = [...next.filter(({ closes }) => !closes), ...before.slice(-1).filter(mayBeEnd).filter(isOfWhatBroke)]
+  return others.length > 0 || end.end === END.part ? [end, ...others, ...next.filter(({ closes }) => closes)] : []
+}
+
+/** "EU recovered" and "US recovered" each speak for a part. */
+function differInOneWord(a: CuedLine, b: CuedLine): boolean {
+  const [words = [], other = []] = [a, b].map(({ text }) => text.toLowerCase().match(/[\p{L}\d-]+/gu) ?? [])
+  const differing = words.filter((word, at) => word !== other[at])
+  return !b.closes && words.length > 1 && words.length === other.length && differing.length === 1
+}
+
+/** It says that the trouble, or the search for its cause, goes on. */
+const tellsOfWork = (line: CuedLine): boolean =>
+  !AFTERMATH.test(line.text) &&
+  !HINDSIGHT.test(line.text) &&
+  (line.still || tellsOfTrouble(line) || (line.responded && STILL.test(line.text)))
+
+/** Users are hit or an alert fires, and the line doesn't look back. */
+const isNewTrouble = (line: CuedLine): boolean =>
+  !line.still &&
+  !HINDSIGHT.test(line.text) &&
+  (tellsOfTrouble(line) || (line.noticed && line.end === END.none && FIRES.test(line.text)))
+
+/** Splits the lines, the first of which is the start, where the trouble comes back after the service had recovered. */
+export function splitAtRelapses(lines: readonly CuedLine[]): (readonly CuedLine[])[] {
+  const first = lines[0] as CuedLine
+  const back = lines.findIndex(({ end }, at) => at > 0 && end >= END.closed)
+  const lastBack = lines.findLastIndex(({ end }) => end > END.better)
+  const again = lines.findIndex((line, at) => {
+    if (at === 0) return false
+    const recoversLater = at < lastBack
+    const hasEnd = recoversLater || line.until !== undefined
+    // "10:00 to 10:20 site down" brings its own recovery.
+    const isAfterRange = first.start >= START.symptom && line.at > (first.until ?? line.at)
+    // Nobody goes quiet for hours after a fix that didn't work. If the fix isn't clearly the end, that's asked about.
+    const previous = lines[at - 1] as CuedLine
+    const isAfterPause = at > 1 && previous.end === END.fix && line.at - previous.at > LONG_MS
+    const isAfterBreak = (isAfterRange && hasEnd) || (isAfterPause && recoversLater)
+    if (isAfterBreak && (line.relapse || isNewTrouble(line))) return true
+    return back >= 0 && at > back && breaksAfterRecovery(line, first, lines.slice(1, at), hasEnd)
+  })
+  return again > 0 ? [lines.slice(0, again), ...splitAtRelapses(lines.slice(again))] : [lines]
+}
+
+/**
+ * Whether a line starts a new outage, after the lines between `start` and it have clearly ended the one before.
+ * @param hasEnd the timeline says when the new outage would end
+ */
+function breaksAfterRecovery(line: CuedLine, start: CuedLine, between: readonly CuedLine[], hasEnd: boolean): boolean {
+  const wasOver = between.some(({ closes, end }) => closes || end === END.stated)
+  const isNew = hasEnd && (isNewTrouble(line) || (tellsOfTrouble(line) && !line.still && (line.onset || wasOver)))
+  if (!line.relapse && !isNew) return false
+  const [end, other] = findEnd(start, between)
+  // "Consul is healthy" and "Consul is down again" lie within one outage, because no line said that users were fine.
+  if (!end || other || end.end < END.closed || (end.end === END.part && COMPONENT.test(end.text))) return false
+  const wasBack = end.end >= END.service && !FINDING.test(end.text) && speaksForService(end, [start, ...between])
+  return line.relapse || wasOver || (line.onset && tellsOfTrouble(line)) || wasBack
+}

@@ -1,0 +1,180 @@
+// Turns the rows of a pasted timeline into lines: without markup, joined where an editor wrapped them, and apart from any request.
+
+import { matchesInAnyScript } from '../../lib/format/text.ts'
+import { WITHOUT_COLON } from '../clock-time.ts'
+import { DAY_AFTER } from '../scan/alternatives.ts'
+import { dayIn, type Stamp, stampsIn } from '../stamps.ts'
+import { withRelativeTimes } from './relative.ts'
+
+export interface Line {
+  readonly text: string
+  readonly stamps: readonly Stamp[]
+  readonly isIndented: boolean
+  /** It has no bullet and starts in lower case, as the rest of a sentence does. */
+  readonly goesOn?: boolean
+  readonly isHeading?: boolean
+  /** It's all in bold, ends in a colon or is a short paragraph without a full stop, as a heading without its marks does. */
+  readonly isCaption?: boolean
+}
+
+const BULLET = /^(?:[\s>#|•◦▪●·*–—-]|\+(?!\d)|\d{1,3}[.)] |:[a-z_]+: |\p{Extended_Pictographic}\ufe0f?)+/u
+const MARKUP = /```|<\/?(?:b|br|strong|em)\/?>/g
+const EMPHASIS = /(?<![\p{L}\d*_`])(\*\*|__|[*_`])(?=\S)(.{1,200}?)(?<=\S)\1(?![\p{L}\d*_`]|\.\w)/gu
+/** "14.02", "14h02" and "1402" are times only at the start of a line. */
+const LEADING_TIME = new RegExp(
+  String.raw`^(?:${WITHOUT_COLON}|(?:[01]\d|2[0-3])[0-5]\d)(?=Z?(?::?\s|\|)|[ap]m\b)(?! ?(?:%|req|min|sec|hours|ms\b))`,
+  'i',
+)
+
+/** Emphasis on a time, a name or a heading is layout. Anywhere else it's what somebody wrote, as in `rm *.tmp *.bak`. */
+function withoutLayout(whole: string, mark: string, inner: string, at: number, line: string): string {
+  const isFirst = !/[\p{L}\d]/u.test(line.slice(0, at).replace(/^\s*\d{1,3}[.)] /, ''))
+  const isName = inner.endsWith(':') || line[at + whole.length] === ':'
+  const isTime = LEADING_TIME.test(`${inner} `) || (stampsIn(inner).length > 0 && (isFirst || mark !== '`'))
+  return isTime || (mark !== '`' && (isFirst || isName)) ? inner : whole
+}
+
+/** @param isApart the rows above and below it are empty */
+function lineOf(pasted: string, isApart = false): Line {
+  const text = pasted
+    .replace(/[\u2010\u2011]/g, '-')
+    .replace(MARKUP, '')
+    .replace(EMPHASIS, withoutLayout)
+    .replace(BULLET, '')
+    .replace(LEADING_TIME, (time) => time.replace(/[.h]?(?=\d\d$)/i, ':'))
+    .trim()
+  return {
+    text,
+    stamps: stampsIn(text),
+    isIndented: /^\s/.test(pasted),
+    goesOn: /^\s*\p{Ll}/u.test(pasted),
+    isHeading: /^#{1,6} /.test(pasted),
+    isCaption:
+      (isApart && /^\p{Lu}.{0,78}[^.!?\s]\s*$/u.test(pasted)) ||
+      /^(?:(\*\*?|__?)\p{L}[^*_]{1,80}\1:?|\p{L}.{1,80}:)\s*$/u.test(pasted),
+  }
+}
+
+/** A clause of a sentence, without what joined it to the others. */
+export const tidy = (text: string): string =>
+  text.replace(/^(?:[\s|:,;.)\]=>→·–—-]|and |but |then )+/, '').replace(/(?<![\s|:,;([=→–—-])[\s|:,;([=→–—-]+$/, '')
+
+/** The cells of a table's row. A bar in backticks or after a backslash is text. */
+const cellsOf = (row: string): string[] =>
+  (row.match(/(?:`[^`]*`|\\\||[^|\t])+/g) ?? []).map((cell) => cell.trim().replaceAll('\\|', '|')).filter(Boolean)
+
+/** What a text says besides its time, character for character. */
+export function withoutStamp(text: string, { from, to }: Pick<Stamp, 'from' | 'to'>): string {
+  const [before, after] = [text.slice(0, from), text.slice(to)]
+  if (/[|\t] *$/.test(before) || /^ *[|\t]/.test(after)) return cellsOf(`${before}|${after}`).join(' – ')
+  const rest = after.replace(/^[:,;.)\]-]*(?:[\s→·–—]|[:,;.)\]=>|-]+(?=\s|$))*/, '').trimEnd()
+  return [tidy(before), rest].filter(Boolean).join(/^[,.;] /.test(after) ? after.slice(0, 2) : ' ')
+}
+
+export const startsWithTime = ({ text, stamps: [first] }: Line): boolean =>
+  first !== undefined && !/\p{L}/u.test(text.slice(0, first.from)) && !/^(?:at|on|by|from|between) [^\t|]*$/i.test(text)
+
+export const sentencesOf = (text: string): string[] =>
+  text.split(/(?<=[.?!])(?<!\b(?:[ap]\.m|approx|e\.g)\.) +(?=\D|\d\d?:\d\d)/i)
+
+const REQUEST =
+  /\?$|^(?:(?:ok|so|and|now|please|pls),? )*(?:(?:log|record|book) (?:it|this|that|on|against)|how (?:long|much|many)|what(?:'s| did| was| is)|write|draft|summari[sz]e|calculate|work out|give me|tell me|(?:can|could) you)\b|^m?tt[adr]\b\D*$|\b(?:slo|target|budget)\b.*\b9\d|\b9\d(?:\.\d+)?%? (?:slo|over|monthly)/i
+
+/** The headings of a postmortem ask too, but not the bot. */
+const TEMPLATE =
+  /^(?:what (?:happened|went|could|can we)|how (?:did|are|do) we (?:respond|detect|fix|mak|prevent)|why did)/i
+
+/** Takes the requests out of the lines up to the first time and from the last one on. */
+function splitRequest(all: readonly Line[]): { readonly lines: Line[]; readonly request: string } {
+  const isTimed = ({ stamps }: Line): boolean => stamps.length > 0
+  const [first, last] = [all.findIndex(isTimed), all.findLastIndex(isTimed)]
+  const asked: string[] = []
+  const lines = all.flatMap((line, at) => {
+    if (at > first && at < last) return line
+    const sentences = sentencesOf(line.text)
+    const asks = (sentence: string): boolean => REQUEST.test(sentence) && !TEMPLATE.test(sentence)
+    // "About 20% of users were hit. What's left?" gives the question its share.
+    const isShare = (sentence: string): boolean => !isTimed(line) && sentence.includes('%') && sentences.some(asks)
+    const { request = [], rest = [] } = Object.groupBy(sentences, (sentence, nth) =>
+      (asks(sentence) || isShare(sentence)) && !(startsWithTime(line) && (nth === 0 || at < all.length - 1))
+        ? 'request'
+        : 'rest',
+    )
+    asked.push(...request)
+    return request.length === 0 ? line : rest.length === 0 ? [] : lineOf(rest.join(' '))
+  })
+  return { lines, request: asked.join(' ') }
+}
+
+export const STATUS = /^(?:resolved|monitoring|identified|investigating|update|completed)\b/i
+export const POSTED = /^(?:posted|updated)\b(?:.*\bago\b)?\W*$/i
+/** A heading between the lines, which belongs to none of them. */
+export const PHASE = new RegExp(
+  String.raw`^(?:lead-?up|impact|detection|response|investigation|diagnosis|mitigation|recovery|resolution|aftermath|follow-?up|(?:incident|outage|phase|day) #?\d|(?:the )?${DAY_AFTER})\W*$`,
+  'i',
+)
+export const AUTHOR = /^@?\p{L}[\p{L}\d._-]*(?: \p{Lu}[\p{L}.-]*){0,2}$/u
+
+/** Whether a line is just a time, perhaps with a status or with who wrote the message below it. */
+export function isBare(line: Line, hasTextBelow: boolean): boolean {
+  const [stamp, second] = line.stamps
+  if (!stamp || second) return false
+  const rest = withoutStamp(line.text, stamp).replace(/ (?:added a comment|commented|wrote|APP|BOT)$/, '')
+  const isLabel = STATUS.test(rest) ? !rest.includes(' ') : AUTHOR.test(rest) && !startsWithTime(line)
+  return rest === '' || matchesInAnyScript(POSTED, rest) || (isLabel && hasTextBelow)
+}
+
+/** The day that a line stands for: the date of a heading, or any day that stands nearly alone. */
+export function headingOf({ text, isHeading, isCaption }: Line): string | undefined {
+  const day = dayIn(text)
+  if (day === undefined) return undefined
+  const isAlone = (text.replace(day, '').match(/\p{L}+/gu) ?? []).length < 3
+  return isAlone || ((isHeading || isCaption) && /\d/.test(day)) ? day : undefined
+}
+
+const LIST_ITEM = /^\s*(?:[-*•◦▪●+]|\d{1,3}[.)]) /
+/** A row that opens something of its own: an item, a heading, a row of a table, a quote or a label. */
+const OPENS = /^\s*(?:[-*•◦▪●+] |\d{1,3}[.)] |[#|>`]|\*\*|\p{L}[\p{L} ]{0,24}: )/u
+/** No sentence ends on these. */
+const DANGLING = /(?:,|\b(?:the|an?|of|to|and|or|but|that|with|for|from|by|at|as|is|are|were|was|their|its|our))$/
+/** Editors wrap at 72 or 80 columns, and before a long word a little earlier. */
+const WRAPS_FROM = 60
+
+/** Whether an editor broke one line into these two rows. `opening` is the first row of that line. */
+function isWrapped(opening: string, above: string, row: string): boolean {
+  const isProse = /\p{L}/u.test(above) && !/^\s*[#|`]/.test(opening)
+  if (!isProse || !/[\p{L}\d]/u.test(row) || OPENS.test(row)) return false
+  const line = lineOf(row)
+  // In a list with bullets, a row without one belongs to the item above, even if it has a time.
+  const isInItem = LIST_ITEM.test(opening) && lineOf(opening).stamps.length > 0
+  if (startsWithTime(line)) return isInItem && DANGLING.test(above.trimEnd())
+  if (line.stamps.length > 0 && (isBare(line, true) || !(isInItem || /^\s*\p{Ll}/u.test(row)))) return false
+  if (REQUEST.test(line.text) || matchesInAnyScript(PHASE, line.text)) return false
+  if (DANGLING.test(above.trimEnd())) return isInItem || line.stamps.length === 0
+  if (headingOf(line) || /[.!?:]\s*$/.test(above)) return false
+  return (
+    isInItem ||
+    (line.stamps.length === 0 && above.length >= WRAPS_FROM && !AUTHOR.test(line.text.replace(/^\p{Ll}.*/u, '')))
+  )
+}
+
+function joinWrappedRows(rows: readonly string[]): readonly string[] {
+  const lines: string[] = []
+  let opening = ''
+  for (const [at, row] of rows.entries()) {
+    if (isWrapped(opening, rows[at - 1] ?? '', row)) lines.push(`${lines.pop()?.trimEnd()} ${row.trim()}`)
+    else {
+      lines.push(row)
+      opening = row
+    }
+  }
+  return lines
+}
+
+/** The lines that have any text, and the questions and instructions around them. */
+export function readLines(pasted: string): { readonly lines: readonly Line[]; readonly request: string } {
+  const all = joinWrappedRows(pasted.split(/\r\n?|\n/)).map((row, at, rows) =>
+    lineOf(row, rows[at - 1] === '' && rows[at + 1] === ''),
+  )
+  return splitRequest(withRelativeTimes(all.filter(({ text }) => /[\p{L}\d]/u.test(text))))
+}

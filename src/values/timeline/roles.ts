@@ -1,0 +1,157 @@
+// Gives the lines of a timeline their roles, and the incident its stretches of impact. If the lines leave a doubt, it says about what.
+
+import { words } from '../../lib/search/words.ts'
+import { ALERT, CHANGE, NAME, PEOPLE } from '../outage/timeline-words.ts'
+import { cuesOf, END, START } from './cues.ts'
+import { type CuedLine, doubtAboutEnd, findEnd, findStart, LONG_MS, splitAtRelapses } from './edges.ts'
+import type { TimedLine } from './instants.ts'
+
+export type LineRole = 'start' | 'detected' | 'responded' | 'cause' | 'end'
+
+export interface TimelineLine extends TimedLine {
+  readonly role?: LineRole | undefined
+}
+
+/** A stretch of impact, in epoch milliseconds. A relapse is another. */
+export interface Stretch {
+  readonly from: number
+  readonly to: number
+}
+
+/** What the lines don't settle, with the lines that it may be, the likeliest first. */
+export interface UnclearEdge {
+  readonly about: 'start' | 'end'
+  readonly choices: readonly TimelineLine[]
+  /** If the timeline has several outages: the start of the one whose end is open. */
+  readonly from?: number | undefined
+}
+
+/** An outage as far as it's known. */
+interface Unsettled {
+  readonly from: number
+  readonly to: number | undefined
+  /** The lines that may be its end, the likeliest first. */
+  readonly choices: readonly TimelineLine[]
+}
+
+export interface Roles {
+  readonly lines: readonly TimelineLine[]
+  /** Empty if there's a doubt. */
+  readonly stretches: readonly Stretch[]
+  readonly doubt?: UnclearEdge
+  /** With a doubt, each outage as far as it's known. */
+  readonly unsettled?: readonly Unsettled[]
+  /** Lines that were taken as the start or the end although they don't say so. */
+  readonly guessed: readonly TimelineLine[]
+}
+
+/** An alert that fires this shortly before the impact is its detection. An earlier one was probably overlooked. */
+const JUST_BEFORE_MS = 900_000
+
+/** @param during the lines from the start on */
+function findDetection(during: readonly CuedLine[], wasKnown: boolean): CuedLine | undefined {
+  const [start] = during
+  // In "the outage begins, and the database reports errors", nobody has noticed yet.
+  const lines =
+    start?.start === START.stated && during.slice(1).some(({ noticed }) => noticed) ? during.slice(1) : during
+  const at = lines.findIndex(({ noticed, responded }) => noticed || (responded && !wasKnown))
+  const aware = lines[at]
+  if (aware?.noticed && (aware === start || ALERT.test(aware.text) || /\bpage/i.test(aware.text))) return aware
+  // People come into a timeline when they learn of the trouble, in whatever words.
+  const working = lines.findIndex((line) => line !== start && (line.end > END.none || line.causeFound))
+  const before = lines.slice(0, aware ? at : working < 0 ? undefined : working)
+  const unknown = before.filter((line) => line.isUnknown && line !== start)
+  const human = wasKnown ? undefined : unknown.find(({ text }) => PEOPLE.test(text) || NAME.test(text))
+  return human ?? (unknown.length === 0 || aware?.noticed ? aware : undefined)
+}
+
+function withCues(line: TimedLine, nth: number): CuedLine {
+  const cues = cuesOf(line.text)
+  if (line.isRecalled) return { ...line, ...cues, noticed: false, responded: false, causeFound: false }
+  // Whoever writes in a chat that something is wrong has noticed it.
+  const reports = line.isReport === true && (cues.start >= START.fault || (cues.isUnknown && nth === 0))
+  return { ...line, ...cues, noticed: cues.noticed || reports }
+}
+
+/**
+ * @param timed at least one line, in the order in which they happened
+ * @param mayGuess an unclear end is taken and listed in `guessed`, for a caller that offers the whole reading anyway
+ */
+export function findRoles(timed: readonly TimedLine[], mayGuess = false): Roles {
+  const cued = timed.map(withCues)
+  const starts = findStart(cued)
+  const start = starts[0] as CuedLine
+  const since = cued.filter((line) => line !== start && line.at >= start.at)
+  const parts = splitAtRelapses([start, ...since]).map(([first = start, ...rest]) => {
+    const after = rest.filter(({ at }) => at > first.at)
+    const ends = findEnd(first, after)
+    // "Requests failed from 14:02 to 14:49" has its own end, unless another line tells of the recovery.
+    const until = first.until ?? Number.POSITIVE_INFINITY
+    const endsLater = ends.some(({ at, end }) => (end > END.closed && at > until) || first.start < START.symptom)
+    const isWhole = first.until !== undefined && (first.start === START.stated || first.isRecalled || !endsLater)
+    if (isWhole) return { first, after, ends: [], to: first.until }
+    const [end, other] = ends
+    if (!end || other) return { first, after, ends, to: undefined }
+    const doubted = mayGuess ? [] : doubtAboutEnd(first, end, after)
+    return doubted.length > 0
+      ? { first, after, ends: doubted, to: undefined }
+      : { first, after, ends, to: end.until ?? end.at }
+  })
+  const during = [start, ...since].filter(({ at }) => at < (parts[0]?.to ?? Number.POSITIVE_INFINITY))
+  const warnings = cued.filter((line) => line.at < start.at && start.at - line.at < LONG_MS && line.noticed)
+  const early = warnings.find(({ at, text }) => start.at - at <= JUST_BEFORE_MS && ALERT.test(text))
+  const detected = findDetection(during, warnings.length > 0) ?? early
+
+  const roles = new Map<CuedLine | undefined, LineRole>([
+    [since.find(({ causeFound }) => causeFound), 'cause'],
+    [during.find((line) => line.responded && line !== detected), 'responded'],
+  ])
+  for (const { first, ends, to } of parts) {
+    if (first !== start || starts.length === 1) roles.set(first, 'start')
+    if (to !== undefined) roles.set(ends[0], 'end')
+    const duringOutage = since.filter(({ at }) => at > first.at && at < (to ?? at))
+    if (first !== start)
+      roles.set(
+        duringOutage.find(({ noticed }) => noticed),
+        'detected',
+      )
+  }
+  roles.set(detected, 'detected')
+  const lineOf = (line: CuedLine): TimelineLine => ({
+    ...(timed[cued.indexOf(line)] as TimedLine),
+    role: roles.get(line),
+  })
+  const lines = cued.map(lineOf)
+
+  const unsettled = parts.map(({ first, after, ends, to }) => ({
+    from: first.at,
+    to,
+    choices: (ends.length > 0 ? ends : after.toReversed()).map(lineOf),
+  }))
+  const unended = unsettled.find(({ to }) => to === undefined)
+  const doubt: UnclearEdge | undefined =
+    starts.length > 1
+      ? { about: 'start', choices: starts.map(lineOf) }
+      : unended && { about: 'end', choices: unended.choices, from: parts.length > 1 ? unended.from : undefined }
+  if (doubt) return { lines, stretches: [], guessed: [], unsettled, doubt }
+  const guessed = [
+    ...(start !== detected && start.start < START.symptom && start.until === undefined ? [start] : []),
+    ...parts.flatMap(({ ends }) => ends.filter(({ end }) => end <= END.better)),
+  ]
+  return {
+    lines,
+    stretches: parts.map(({ first, to }) => ({ from: first.at, to: to as number })),
+    guessed: guessed.map(lineOf),
+  }
+}
+
+/** The role of a line that stands by itself. Whoever declares an incident has noticed it. */
+export function roleOf(line: string): LineRole | null {
+  const { noticed, responded, causeFound } = cuesOf(line)
+  if (causeFound) return 'cause'
+  if (/\back/i.test(line)) return 'responded'
+  // In "deployed the new alert rules", nobody was alerted.
+  const [verb = '', ...rest] = words(line)
+  if (verb.endsWith('ed') && CHANGE.test(verb) && noticed && !line.includes(',') && !rest.includes('and')) return null
+  return noticed || /\bdeclar/i.test(line) ? 'detected' : responded ? 'responded' : null
+}
