@@ -1,7 +1,7 @@
 // Draws the manual's pictures: a thread in Slack's look, from the blocks that the Slack adapter would send.
 
 import { z } from 'zod'
-import { render } from '../adapters/slack/render.ts'
+import { render } from '../adapters/slack/render/render.ts'
 import type { Reply } from '../src/core/reply.ts'
 
 const run = z.object({

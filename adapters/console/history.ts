@@ -2,12 +2,13 @@
 
 import { LRUCache } from 'lru-cache'
 import type { Asker } from '../../src/core/asker.ts'
-import { type ChannelPage, readChannel } from '../../src/core/platform/channel-history.ts'
 import {
+  type ChannelPage,
   type ChannelReader,
   MOST_MESSAGES,
   type OwnMessage,
   type Recent,
+  readChannel,
   readInTime,
   type ThreadMessage,
 } from '../../src/core/platform/history.ts'

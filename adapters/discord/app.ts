@@ -5,7 +5,7 @@
 
 import { Events, type Guild, type Message, Status } from 'discord.js'
 import type { Adapter } from '../../src/core/platform/adapter.ts'
-import { createInFlight } from '../../src/core/platform/in-flight.ts'
+import { createInFlight } from '../../src/core/platform/deduplicate.ts'
 import { reportingRateLimits } from '../../src/core/platform/resend.ts'
 import { type AdapterOptions, createMessageHandler } from '../../src/core/platform/respond.ts'
 import { createThreadLinks } from '../../src/core/platform/thread-links.ts'

@@ -12,9 +12,14 @@ import {
   Routes,
   SnowflakeUtil,
 } from 'discord.js'
-import { lookUpChannel } from '../../src/core/platform/channel-source.ts'
 import type { History } from '../../src/core/platform/history.ts'
-import type { ChannelSource, FoundChannel, PlaceFacts, WatchedChannel } from '../../src/core/platform/watching.ts'
+import {
+  type ChannelSource,
+  type FoundChannel,
+  lookUpChannel,
+  type PlaceFacts,
+  type WatchedChannel,
+} from '../../src/core/platform/watching.ts'
 import { cachePerObject } from '../../src/lib/runtime/recent.ts'
 import { ignoring } from './errors.ts'
 import { isCurrent, waitingAtMost } from './gateway.ts'

@@ -3,7 +3,7 @@
 // A message is "[time] name", its text, and sections such as "{Embed}" and "{Reactions}". Nothing marks a bot, so an app is told by
 // its embeds.
 
-import type { TranscriptMessage } from '../../src/core/platform/transcript.ts'
+import type { TranscriptMessage } from '../../src/core/platform/history.ts'
 import { clean } from '../../src/lib/format/text.ts'
 import { stateOfAlert } from '../../src/values/alert.ts'
 import { isOnlyTime } from '../../src/values/copied-chat.ts'

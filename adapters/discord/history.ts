@@ -18,9 +18,9 @@ import {
   type TextChannel,
 } from 'discord.js'
 import { type Asker, placeOf } from '../../src/core/asker.ts'
-import { type ChannelPage, readChannel } from '../../src/core/platform/channel-history.ts'
 import { download, type SentFile } from '../../src/core/platform/download.ts'
 import {
+  type ChannelPage,
   type ChannelPart,
   type ChannelReader,
   cannotRead,
@@ -33,6 +33,7 @@ import {
   type OwnMessage,
   PARENT_MS,
   type Recent,
+  readChannel,
   readInTime,
   readPages,
   type ThreadMessage,

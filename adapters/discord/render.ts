@@ -4,7 +4,7 @@
 
 import type { APIComponentInContainer, APIFileComponent, APIMessageTopLevelComponent } from 'discord.js'
 import type { Drawable } from '../../src/core/pictures/chart-png.ts'
-import type { IsSpent } from '../../src/core/platform/plan-delivery.ts'
+import type { IsSpent } from '../../src/core/platform/respond.ts'
 import { withLinks } from '../../src/core/replies/links.ts'
 import {
   alignedTable,

@@ -14,8 +14,14 @@ import {
 import type { Asker } from '../../src/core/asker.ts'
 import type { Input } from '../../src/core/input.ts'
 import type { Outcome } from '../../src/core/outcome.ts'
-import { forChat, type IsSpent, planDelivery } from '../../src/core/platform/plan-delivery.ts'
-import { acknowledgingIfSlow, notice, share } from '../../src/core/platform/respond.ts'
+import {
+  acknowledgingIfSlow,
+  forChat,
+  type IsSpent,
+  notice,
+  planDelivery,
+  share,
+} from '../../src/core/platform/respond.ts'
 import { formOf, type Reply, spendsItsButton } from '../../src/core/reply.ts'
 import { failureOf, isRefused } from './errors.ts'
 import { openerOf, rememberForm, rememberOpener, renderForm } from './forms.ts'

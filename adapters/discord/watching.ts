@@ -16,11 +16,16 @@ import {
   MessageType,
   SnowflakeUtil,
 } from 'discord.js'
-import { type Attached, isProseFile, withAttached } from '../../src/core/platform/attached-text.ts'
-import { withinLimit } from '../../src/core/platform/channel-source.ts'
 import { CLAIMED_MS } from '../../src/core/platform/deduplicate.ts'
+import { type Attached, isProseFile, withAttached } from '../../src/core/platform/download.ts'
 import { type History, isBlank, nameParts, readPages, type ThreadMessage } from '../../src/core/platform/history.ts'
-import { type FoundChannel, isWanted, type MessageActivity, type Watching } from '../../src/core/platform/watching.ts'
+import {
+  type FoundChannel,
+  isWanted,
+  type MessageActivity,
+  type Watching,
+  withinLimit,
+} from '../../src/core/platform/watching.ts'
 import { mention, withoutMentions } from '../../src/lib/format/mentions.ts'
 import { deletedIds, type Listeners } from './gateway.ts'
 import {

@@ -1,36 +1,39 @@
 // The Slack adapter: connects @slack/bolt to the bot.
+//
+// Somebody types `/concept cap`. connection/ checks the payload, and receive.ts turns it into an input and its sender. lookups/ adds
+// what the payload doesn't say, answer.ts asks the bot, render/ turns the reply into blocks, and send.ts sends those.
 
+import { setTimeout as pause } from 'node:timers/promises'
 import { App, webApi } from '@slack/bolt'
 import { type Adapter, Unreachable } from '../../src/core/platform/adapter.ts'
+import { createInFlight } from '../../src/core/platform/deduplicate.ts'
 import type { HttpOptions } from '../../src/core/platform/http-server.ts'
-import { createInFlight } from '../../src/core/platform/in-flight.ts'
 import { reportingRateLimits } from '../../src/core/platform/resend.ts'
 import type { AdapterOptions } from '../../src/core/platform/respond.ts'
 import { createThreadLinks } from '../../src/core/platform/thread-links.ts'
 import { ConfigError } from '../../src/lib/runtime/config.ts'
 import { placeStates } from '../../src/store/place-states.ts'
-import { type AnswerInput, addListeners, createCommandListener } from './answer.ts'
-import { createChannelSource } from './channel-source.ts'
-import { createChannels, isInChannel } from './channels.ts'
-import { isGuestUser } from './company.ts'
+import type { Store } from '../../src/store/store.ts'
+import { type AnswerInput, addMessageListeners, answerCommand, type PublishHome } from './answer.ts'
+import { addControlListeners } from './answer-controls.ts'
 import type { SlackConfig } from './config.ts'
-import { createBoltLogger } from './connection.ts'
-import { isHidden, reasonOf, tokenProblem } from './errors.ts'
-import { createFetch } from './fetch.ts'
-import { downloadFiles, postWithPictures } from './files.ts'
-import { addJoins, createGuests, keepPeopleFresh, listMembers } from './guests.ts'
-import { createHomePublisher } from './home.ts'
-import { connectByHttp } from './http.ts'
-import { addPlaceChanges, createInfos, isChannelId, isShared } from './locate.ts'
+import { createBoltLogger, createFetch } from './connection/connection.ts'
+import { connectByHttp } from './connection/http.ts'
+import { connectBySocket } from './connection/socket.ts'
+import { reasonOf, tokenProblem } from './errors.ts'
+import { followChannels, followRemovals } from './events.ts'
+import { downloadFile, postWithPictures } from './files.ts'
+import { createChannelSource } from './history/channel-source.ts'
+import { addGreetings, buildAndPublishHome } from './home.ts'
+import { createInfos } from './lookups/channels.ts'
+import { createGuests } from './lookups/people.ts'
+import { createProfiles, createUnaskedLookups } from './lookups/profiles.ts'
+import { createSenders } from './lookups/senders.ts'
 import { scopesOf } from './manifest.ts'
-import { addGreetings, addRemovals, keepIfInstalled } from './membership.ts'
-import { createInstall } from './oauth/install.ts'
-import { createWithClient, type WithClient } from './oauth/tokens.ts'
-import { createProfiles, fetchRole } from './profiles.ts'
-import { isTeamId, threadOf, workspaceOf } from './receive.ts'
+import { createInstall, createWithClient, type WithClient } from './oauth/install.ts'
+import { isSlackWorkspace, isTeamId, threadOf, workspaceOf } from './receive.ts'
+import type { Client } from './send.ts'
 import { createRespond, post, updateIn } from './send.ts'
-import { connectBySocket } from './socket.ts'
-import { addWatching } from './watching.ts'
 
 /** The port and its pages are only served if Slack's requests come by HTTP. */
 interface SlackOptions extends AdapterOptions, HttpOptions {
@@ -44,6 +47,27 @@ export interface SlackAdapter extends Adapter {
   port(): number
   /** Resolves once everything that has arrived is answered. */
   idle(): Promise<void>
+}
+
+const INSTALL_CHECK_EVERY_MS = 10 * 60_000
+const PRELOAD_EVERY_MS = 60_000
+/** The other workspaces' people are listed when they're needed. */
+const MOST_PRELOADED = 100
+
+/** Does some work again and again until `signal` aborts. A failure is left to the next round. */
+async function repeat(everyMs: number, signal: AbortSignal, work: () => Promise<void>): Promise<void> {
+  while (!signal.aborted) {
+    await work().catch(() => {})
+    await pause(everyMs, undefined, { signal, ref: false }).catch(() => {})
+  }
+}
+
+/** Slack sends no event when an app with a single token is installed again, so a token that works is the proof. */
+async function keepIfInstalled(client: Client, store: Store): Promise<void> {
+  const removed = await store.removedWorkspaces()
+  if (!removed.some(isSlackWorkspace)) return
+  const { team_id } = await client.auth.test()
+  await store.appAdded(workspaceOf(team_id ?? ''))
 }
 
 export function createSlackAdapter(options: SlackOptions): SlackAdapter {
@@ -79,80 +103,83 @@ export function createSlackAdapter(options: SlackOptions): SlackAdapter {
   app.error(async (error) => log('error', 'a listener failed', error))
 
   const stopping = new AbortController()
-  const guests = createGuests(clientOf, stopping.signal)
+  const { signal } = stopping
+  const installations = install?.installations
+  const guests = createGuests(clientOf, signal)
   const infos = createInfos()
   const lookUp = createProfiles(guests, infos)
   const links = createThreadLinks(store)
+  const { locate, storedUnder, limitOf } = createSenders(store, !install, { guests, infos }, log)
   /** Adds what the payload lacks (the conversation, the files' contents and profile lookups), and asks the bot. */
   const answer: AnswerInput = async (client, input, sender, files) => {
     const thread = threadOf(sender)
     const linked = thread && { thread, conversation: { id: await links.resolve(sender, thread) } }
-    const whole = files ? { ...input, files: await downloadFiles(client, files) } : input
-    return bot.answer(whole, { ...sender, ...linked, ...lookUp(client, sender) })
+    const downloaded = files && (await Promise.all(files.map((file) => downloadFile(client, file))))
+    const asker = { ...sender, ...linked, ...lookUp(client, sender) }
+    return bot.answer(downloaded ? { ...input, files: downloaded } : input, asker)
   }
-  const channels = createChannels(store, !install, { guests, infos }, log)
-  const { forgetMessages } = bot
-  const publishHome = createHomePublisher(bot, answer, (client, sender) => ({ ...sender, ...lookUp(client, sender) }))
-  const listening = {
+  const publishHome: PublishHome = (client, sender) => buildAndPublishHome(bot, answer, lookUp, client, sender)
+  const services = {
+    bot,
     answer,
     publishHome,
-    forgetMessages,
-    locate: channels.locate,
-    home: channels.home,
-    fetchUser: guests.fetchUser,
+    locate,
+    storedUnder,
+    guests,
+    infos,
     respond,
     claims,
     links,
   }
-  const onCommand = createCommandListener(listening)
   const inFlight = createInFlight()
   // Commands are answered here because Bolt would first ask every listener whether it wants them.
-  app.use((args) => inFlight.run(() => ('command' in args ? onCommand(args) : args.next())))
-  addJoins(app, guests, infos)
-  addPlaceChanges(app, bot, channels.home, infos)
-  addWatching(app, bot.watching, channels.home, claims, infos)
-  addListeners(app, listening)
-  addGreetings(app, answer, claims, publishHome)
-  if (store) addRemovals(app, store, install?.installations, claims, channels)
-  const withClient: WithClient = install
-    ? createWithClient(install.installations, clientOptions)
+  app.use((args) => inFlight.run(() => ('command' in args ? answerCommand(services, args) : args.next())))
+  followChannels(app, services)
+  addMessageListeners(app, services)
+  addControlListeners(app, services)
+  addGreetings(app, services)
+  if (store) followRemovals(app, store, installations, services)
+
+  const withClient: WithClient = installations
+    ? createWithClient(installations, clientOptions)
     : (_, work) => work(app.client)
-  async function clientOf(workspace: string): Promise<webApi.WebClient> {
-    const token = await install?.installations.token(workspace)
+
+  async function clientOf(workspace: string): Promise<Client> {
+    const token = await installations?.token(workspace)
     return token === undefined ? app.client : new webApi.WebClient(token, clientOptions)
   }
-  /** Those with a stored channel. Before the first one, that of the app's only token. */
+
+  /** The workspaces with a stored channel. Before the first one, that of the app's only token. */
   async function workspacesInUse(): Promise<string[]> {
     const stored = (await (await store?.())?.use(placeStates).due(Number.MAX_SAFE_INTEGER)) ?? []
-    const own = stored.filter((workspace) => workspace.startsWith(workspaceOf('')))
-    if (install || own.length > 0) return own
+    const onSlack = stored.filter(isSlackWorkspace)
+    if (install || onSlack.length > 0) return onSlack
     return [(await app.client.auth.test()).team_id].filter(isTeamId).map(workspaceOf)
   }
-  /** Looks something up when nobody is asking. */
-  async function about<T>(
-    workspace: string,
-    person: string,
-    read: (lookups: ReturnType<typeof lookUp>, client: webApi.WebClient) => Promise<T>,
-  ) {
-    const client = await clientOf(workspace)
-    return read(lookUp(client, { workspace, person, place: '', direct: false }), client)
+
+  /** Loads the lists of people ahead, so that no answer has to wait for one. */
+  async function preloadPeople(): Promise<void> {
+    for (const workspace of (await workspacesInUse()).slice(0, MOST_PRELOADED)) guests.preload(workspace)
   }
 
   return {
-    port: () => connection.port(),
-    idle: () => inFlight.idle(),
-    connected: () => connection.connected(),
-    channels: createChannelSource(clientOf, channels.limitOf, claims, { guests, infos }, stopping.signal),
+    ...createUnaskedLookups(clientOf, guests, infos),
+    port: connection.port,
+    idle: inFlight.idle,
+    connected: connection.connected,
+    channels: createChannelSource(clientOf, limitOf, claims, { guests, infos }, signal),
 
     async start() {
       // First, so that the health pages are up while the database is away.
       await connection.listen()
-      await install?.installations.check()
+      await installations?.check()
       try {
         await app.init()
         await connection.open()
-        if (store && !install) void keepIfInstalled(app.client, store, stopping.signal)
-        if (options.preloadsPeople) void keepPeopleFresh(guests, workspacesInUse, stopping.signal)
+        // It's repeated because the database may be away at first.
+        if (store && !install)
+          void repeat(INSTALL_CHECK_EVERY_MS, signal, async () => keepIfInstalled(app.client, await store()))
+        if (options.preloadsPeople) void repeat(PRELOAD_EVERY_MS, signal, preloadPeople)
       } catch (error) {
         const problem = tokenProblem(error, 'SLACK_BOT_TOKEN')
         if (problem !== undefined) throw new ConfigError([problem])
@@ -162,41 +189,9 @@ export function createSlackAdapter(options: SlackOptions): SlackAdapter {
 
     async stop() {
       stopping.abort()
-      await connection.close(() => inFlight.idle())
+      await connection.close(inFlight.idle)
       await install?.idle()
     },
-
-    names: (workspace, people) => about(workspace, '', ({ names }) => names(people)),
-    isIn: (workspace, place, person) => about(workspace, person, ({ isIn }) => isIn(place)),
-    canOpen: (workspace, place, person) => about(workspace, person, ({ canOpen }) => canOpen(place)),
-    roleOf: async (workspace, person) => fetchRole(await clientOf(workspace), workspace, person),
-    async hasOutsiders(workspace, place) {
-      if (!isInChannel({ place, person: '' })) return false
-      return about(workspace, '', (_, client) => infos.forPost(client, workspace, place)).then(
-        isShared,
-        // Asking again wouldn't clear a channel that Slack refuses to describe.
-        (error: unknown) => isHidden(error) || undefined,
-      )
-    },
-    hasGuests: async (workspace, place) =>
-      isChannelId(place) && guests.areIn(await clientOf(workspace), workspace, place),
-    member: (workspace, place, person) =>
-      about(workspace, person, async ({ zone, names }, client) => {
-        // A no ends the person's tokens for good, and `isIn` also gives one if the bot can't see the channel.
-        const [channel, { user }, members] = await Promise.all([
-          infos.refresh(client, workspace, place),
-          client.users.info({ user: person }),
-          listMembers(client, place),
-        ])
-        if (!user) throw new Error("Slack didn't say who is in the channel")
-        if (!members.includes(person) || user.deleted || isGuestUser(user, workspace)) return undefined
-        return {
-          zone,
-          names,
-          hasOutsiders: async () => isShared(channel),
-          hasGuests: () => guests.areIn(client, workspace, place),
-        }
-      }),
 
     async post(place, reply, _, workspace, within) {
       const thread = within?.thread || undefined
@@ -204,12 +199,10 @@ export function createSlackAdapter(options: SlackOptions): SlackAdapter {
         postWithPictures(client, reply, place.replace(/^@/, ''), thread),
       )
       // The thread under a message in the channel goes on with its conversation.
-      if (posted.outcome === 'posted' && workspace && within?.conversation && !within.thread)
-        await links.link(
-          { workspace, place, now: Temporal.Now.instant() },
-          posted.reference.split('/')[1] ?? '',
-          within.conversation,
-        )
+      if (posted.outcome === 'posted' && workspace && within?.conversation && !thread) {
+        const [, ts = ''] = posted.reference.split('/')
+        await links.link({ workspace, place, now: Temporal.Now.instant() }, ts, within.conversation)
+      }
       return posted
     },
 

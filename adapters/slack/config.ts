@@ -102,41 +102,48 @@ export const slackConfig = part(
     },
   },
   (values, report): SlackConfig | undefined => {
-    const {
-      SLACK_BOT_TOKEN: botToken,
-      SLACK_APP_TOKEN: appToken,
-      SLACK_SIGNING_SECRET: signingSecret,
-      SLACK_CLIENT_ID: clientId,
-      SLACK_CLIENT_SECRET: clientSecret,
-      SLACK_STATE_SECRET: stateSecret,
-      NINES_SECRET_KEY: keys,
-      SLACK_API_URL: apiUrl,
-    } = values
-    if (clientId !== undefined) {
-      if (botToken !== undefined)
-        report(
-          'SLACK_CLIENT_ID and SLACK_BOT_TOKEN: only one can be set. The first is for many workspaces, the second for one',
-        )
-      if (appToken !== undefined)
-        report('SLACK_APP_TOKEN: not used with SLACK_CLIENT_ID, because many workspaces need HTTP. Remove it')
-      for (const [name, hint] of Object.entries(NEEDED_WITH_CLIENT_ID))
-        if (values[name as keyof typeof NEEDED_WITH_CLIENT_ID] === undefined)
-          report(`${name}: missing, and SLACK_CLIENT_ID needs it. ${hint}`)
-      if (!clientSecret || !stateSecret || !signingSecret || !keys) return undefined
-      return { apiUrl, mode: { kind: 'oauth', signingSecret, clientId, clientSecret, stateSecret, keys } }
-    }
-    for (const name of ['SLACK_CLIENT_SECRET', 'SLACK_STATE_SECRET'] as const)
-      if (values[name] !== undefined) report(`SLACK_CLIENT_ID: missing, and ${name} needs it. ${BASIC_INFORMATION}`)
-    if (botToken === undefined) {
-      for (const name of ['SLACK_APP_TOKEN', 'SLACK_SIGNING_SECRET'] as const)
-        if (values[name] !== undefined) report(`SLACK_BOT_TOKEN: missing, and ${name} needs it. ${OAUTH_PAGE}`)
-      return undefined
-    }
-    if (appToken !== undefined) return { botToken, apiUrl, mode: { kind: 'socket', appToken } }
-    if (signingSecret !== undefined) return { botToken, apiUrl, mode: { kind: 'http', signingSecret } }
-    report(
-      'SLACK_APP_TOKEN or SLACK_SIGNING_SECRET: SLACK_BOT_TOKEN needs one of them, the first for Socket Mode or the second for HTTP',
-    )
-    return undefined
+    if (values.SLACK_CLIENT_ID !== undefined) return forManyWorkspaces(values, values.SLACK_CLIENT_ID, report)
+    return forOneWorkspace(values, report)
   },
 )
+
+type Secret = `SLACK_${'BOT_TOKEN' | 'APP_TOKEN' | 'SIGNING_SECRET' | 'CLIENT_SECRET' | 'STATE_SECRET'}`
+type Values = Readonly<Record<Secret, string | undefined>> & {
+  readonly NINES_SECRET_KEY: readonly Buffer[] | undefined
+  readonly SLACK_API_URL: string
+}
+type Report = (problem: string) => void
+
+function forManyWorkspaces(values: Values, clientId: string, report: Report): SlackConfig | undefined {
+  if (values.SLACK_BOT_TOKEN !== undefined)
+    report(
+      'SLACK_CLIENT_ID and SLACK_BOT_TOKEN: only one can be set. The first is for many workspaces, the second for one',
+    )
+  if (values.SLACK_APP_TOKEN !== undefined)
+    report('SLACK_APP_TOKEN: not used with SLACK_CLIENT_ID, because many workspaces need HTTP. Remove it')
+  for (const [name, hint] of Object.entries(NEEDED_WITH_CLIENT_ID))
+    if (values[name as keyof Values] === undefined) report(`${name}: missing, and SLACK_CLIENT_ID needs it. ${hint}`)
+  const { SLACK_CLIENT_SECRET: clientSecret, SLACK_STATE_SECRET: stateSecret } = values
+  const { SLACK_SIGNING_SECRET: signingSecret, NINES_SECRET_KEY: keys, SLACK_API_URL: apiUrl } = values
+  if (!clientSecret || !stateSecret || !signingSecret || !keys) return undefined
+  return { apiUrl, mode: { kind: 'oauth', signingSecret, clientId, clientSecret, stateSecret, keys } }
+}
+
+/** Undefined if Slack is off, or a variable is missing. */
+function forOneWorkspace(values: Values, report: Report): SlackConfig | undefined {
+  const { SLACK_BOT_TOKEN: botToken, SLACK_APP_TOKEN: appToken, SLACK_API_URL: apiUrl } = values
+  const signingSecret = values.SLACK_SIGNING_SECRET
+  for (const name of ['SLACK_CLIENT_SECRET', 'SLACK_STATE_SECRET'] as const)
+    if (values[name] !== undefined) report(`SLACK_CLIENT_ID: missing, and ${name} needs it. ${BASIC_INFORMATION}`)
+  if (botToken === undefined) {
+    for (const name of ['SLACK_APP_TOKEN', 'SLACK_SIGNING_SECRET'] as const)
+      if (values[name] !== undefined) report(`SLACK_BOT_TOKEN: missing, and ${name} needs it. ${OAUTH_PAGE}`)
+    return undefined
+  }
+  if (appToken !== undefined) return { botToken, apiUrl, mode: { kind: 'socket', appToken } }
+  if (signingSecret !== undefined) return { botToken, apiUrl, mode: { kind: 'http', signingSecret } }
+  report(
+    'SLACK_APP_TOKEN or SLACK_SIGNING_SECRET: SLACK_BOT_TOKEN needs one of them, the first for Socket Mode or the second for HTTP',
+  )
+  return undefined
+}

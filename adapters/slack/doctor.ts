@@ -48,21 +48,25 @@ export async function checkSlack(
 ): Promise<CheckResult> {
   const { apiUrl, botToken, mode } = config
   if (mode.kind === 'oauth') {
-    const form = { client_id: mode.clientId, client_secret: mode.clientSecret, code: 'doctor' }
-    const asked = await call(apiUrl, 'oauth.v2.access', undefined, form)
+    const form = {
+      client_id: mode.clientId,
+      client_secret: mode.clientSecret,
+      code: 'doctor',
+    }
+    const response = await call(apiUrl, 'oauth.v2.access', undefined, form)
     return {
-      findings: [clientFinding(asked, apiUrl), SIGNING_SECRET, await keyFinding(mode, countByKey)],
-      date: asked.headers.get('date'),
+      findings: [clientFinding(response, apiUrl), SIGNING_SECRET, await keyFinding(mode, countByKey)],
+      date: response.headers.get('date'),
     }
   }
-  const asked = await call(apiUrl, 'auth.test', botToken)
+  const response = await call(apiUrl, 'auth.test', botToken)
   const last =
     mode.kind === 'socket'
       ? appFinding(await call(apiUrl, 'apps.connections.open', mode.appToken), apiUrl)
       : SIGNING_SECRET
   return {
-    findings: [...botFindings(asked, apiUrl, scopesOf(readsThreads, watches)), last],
-    date: asked.headers.get('date'),
+    findings: [...botFindings(response, apiUrl, scopesOf(readsThreads, watches)), last],
+    date: response.headers.get('date'),
   }
 }
 
@@ -72,10 +76,10 @@ const WRONG_VARIABLE: Readonly<Record<string, string>> = {
   bad_client_secret: 'SLACK_CLIENT_SECRET',
 }
 
-function clientFinding(asked: ProbeResponse, apiUrl: string): Finding {
-  const { error } = asked.body
+function clientFinding(response: ProbeResponse, apiUrl: string): Finding {
+  const { error } = response.body
   // With an invalid code the call can't have worked.
-  if (!isFromSlack(asked) || typeof error !== 'string') return probeFailureFinding(SLACK, 'Slack', apiUrl, asked)
+  if (!isFromSlack(response) || typeof error !== 'string') return probeFailureFinding(SLACK, 'Slack', apiUrl, response)
   const variable = WRONG_VARIABLE[error]
   if (variable !== undefined)
     return wrong(variable, `Slack rejected it (${error})`, 'Copy it again from the "Basic Information" page of the app')
@@ -90,14 +94,16 @@ async function keyFinding({ keys }: OAuthMode, countByKey: CountByKey): Promise<
   const needed = await countByKey().catch(() => undefined)
   if (needed === undefined) return fine(about, "is set, but I can't read the stored tokens to check it")
   const unknown = [...needed].filter(([id]) => !keyIds.includes(id))
+  const listed = unknown.map(([id, count]) => `key ${id} (${count})`).join(', ')
   if (unknown.length > 0)
     return wrong(
       about,
-      `tokens in the store were encrypted with ${unknown.map(([id, many]) => `key ${id} (${many})`).join(', ')}, which isn't one of your keys (${keyIds.join(', ')})`,
+      `tokens in the store were encrypted with ${listed}, which isn't one of your keys (${keyIds.join(', ')})`,
       'Add that key after the others, with a comma. If you lost it, those workspaces have to install the app again',
     )
   const all = [...needed.values()].reduce((sum, many) => sum + many, 0)
-  return fine(about, all === 0 ? 'is set, and nobody has installed the app yet' : `decrypts the stored tokens (${all})`)
+  if (all === 0) return fine(about, 'is set, and nobody has installed the app yet')
+  return fine(about, `decrypts the stored tokens (${all})`)
 }
 
 const SIGNING_SECRET = fine(
@@ -105,35 +111,33 @@ const SIGNING_SECRET = fine(
   'is set, but only a request from Slack can prove it ("Verify" on the "Event Subscriptions" page)',
 )
 
-function* botFindings(asked: ProbeResponse, apiUrl: string, scopes: readonly string[]): Iterable<Finding> {
+function botFindings(response: ProbeResponse, apiUrl: string, scopes: readonly string[]): Finding[] {
   const about = 'SLACK_BOT_TOKEN'
-  if (!isFromSlack(asked)) return yield probeFailureFinding(SLACK, about, apiUrl, asked)
-  const { ok, error, team, user } = asked.body
-  if (ok !== true) return yield wrong(about, `Slack rejected it (${String(error)})`, HOW_TO_FIX.SLACK_BOT_TOKEN)
-  if (typeof user !== 'string' || typeof team !== 'string')
-    return yield probeFailureFinding(SLACK, about, apiUrl, asked)
-  yield fine(about, `works as ${user} in ${team}`)
-  const given = asked.headers.get('x-oauth-scopes')
-  if (given === null) return yield fine('Slack scopes', "Slack doesn't say which scopes the token has")
-  const held = new Set(given.split(',').map((scope) => scope.trim()))
-  const missing = scopes.filter((scope) => !held.has(scope))
-  if (missing.length === 0) return yield fine('Slack scopes', 'the token has every scope it needs')
-  if (missing.every((scope) => FILE_SCOPES.includes(scope)))
-    return yield fine(
-      'Slack scopes',
-      `the token works, but for files you need to reinstall the app with ${missing.join(' and ')}`,
-    )
-  yield wrong(
-    'Slack scopes',
-    `the token lacks ${missing.join(', ')}`,
-    `Paste the manifest (\`${shellLine('manifest')}\`) into the app again and reinstall it, because scopes only change when you install`,
-  )
+  if (!isFromSlack(response)) return [probeFailureFinding(SLACK, about, apiUrl, response)]
+  const { ok, error, team, user } = response.body
+  if (ok !== true) return [wrong(about, `Slack rejected it (${String(error)})`, HOW_TO_FIX.SLACK_BOT_TOKEN)]
+  if (typeof user !== 'string' || typeof team !== 'string') return [probeFailureFinding(SLACK, about, apiUrl, response)]
+  return [fine(about, `works as ${user} in ${team}`), scopesFinding(response.headers.get('x-oauth-scopes'), scopes)]
 }
 
-function appFinding(asked: ProbeResponse, apiUrl: string): Finding {
+/** Compares the header that lists a token's scopes, such as "commands,chat:write", with those that the app needs. */
+function scopesFinding(header: string | null, needed: readonly string[]): Finding {
+  const about = 'Slack scopes'
+  if (header === null) return fine(about, "Slack doesn't say which scopes the token has")
+  const held = new Set(header.split(',').map((scope) => scope.trim()))
+  const missing = needed.filter((scope) => !held.has(scope))
+  if (missing.length === 0) return fine(about, 'the token has every scope it needs')
+  if (missing.every((scope) => FILE_SCOPES.includes(scope)))
+    return fine(about, `the token works, but for files you need to reinstall the app with ${missing.join(' and ')}`)
+  const fix = `Paste the manifest (\`${shellLine('manifest')}\`) into the app again and reinstall it, because scopes only change when you install`
+  return wrong(about, `the token lacks ${missing.join(', ')}`, fix)
+}
+
+function appFinding(response: ProbeResponse, apiUrl: string): Finding {
   const about = 'SLACK_APP_TOKEN'
-  const { ok, url } = asked.body
-  if (!isFromSlack(asked) || (ok && typeof url !== 'string')) return probeFailureFinding(SLACK, about, apiUrl, asked)
+  const { ok, url } = response.body
+  if (!isFromSlack(response) || (ok && typeof url !== 'string'))
+    return probeFailureFinding(SLACK, about, apiUrl, response)
   if (ok) return fine(about, 'opens a socket, so Socket Mode is on')
-  return wrong(about, `Slack won't open a socket for it (${String(asked.body.error)})`, HOW_TO_FIX.SLACK_APP_TOKEN)
+  return wrong(about, `Slack won't open a socket for it (${String(response.body.error)})`, HOW_TO_FIX.SLACK_APP_TOKEN)
 }

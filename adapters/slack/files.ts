@@ -1,15 +1,15 @@
 // Downloads the files that people send on Slack, and uploads those of a reply.
 
-import type { webApi } from '@slack/bolt'
+import type { Outcome } from '../../src/core/outcome.ts'
 import { chartPng } from '../../src/core/pictures/chart-png.ts'
 import type { PostOutcome } from '../../src/core/platform/adapter.ts'
 import { download, type SentFile } from '../../src/core/platform/download.ts'
 import { type Block, type BlockOf, code, compact, hasFile, type Reply, text } from '../../src/core/reply.ts'
 import { cut } from '../../src/lib/format/text.ts'
 import { ResponseError, retryAfterIn } from './errors.ts'
-import { LIMITS } from './limits.ts'
 import { type Sender, type SlackFile, threadOf } from './receive.ts'
-import { post, postTo, retried } from './send.ts'
+import { LIMITS } from './render/limits.ts'
+import { type Client, post, postTo, retried } from './send.ts'
 
 /** On Enterprise Grid, the first is reported to redirect to files-origin, which needs the token too. */
 const ORIGINS = ['slack.com', 'slack-gov.com'].flatMap((host) => [
@@ -21,31 +21,31 @@ const NO_SCOPE =
 /** How long each request about a file may be retried, since the answer waits for it. */
 const PATIENCE_SECONDS = 30
 
-export const downloadFiles = (client: webApi.WebClient, files: readonly SlackFile[]): Promise<readonly SentFile[]> =>
-  Promise.all(
-    files.map(async (given) => {
-      // In Slack Connect an event has only the file's id.
-      const file =
-        (given.url_private_download ?? given.url_private)
-          ? given
-          : (await retried(() => client.files.info({ file: given.id }), PATIENCE_SECONDS).catch(() => undefined))?.file
-      const name = file?.name ?? given.name ?? 'your file'
-      if (!file) return { name, problem: NO_SCOPE }
-      return download(
-        {
-          name,
-          size: file.size ?? 0,
-          isPage: /html|slack-docs/.test(`${file.mimetype} ${name.split('.').at(-1)}`),
-          url: file.url_private_download ?? file.url_private ?? '',
-        },
-        {
-          origins: [...ORIGINS, new URL(client.slackApiUrl).origin],
-          headers: { authorization: `Bearer ${client.token}` },
-          denied: NO_SCOPE,
-        },
-      )
-    }),
+/** In Slack Connect an event has only a file's id, so Slack is asked for the rest. Undefined if it doesn't say. */
+async function withAddress(client: Client, file: SlackFile) {
+  if (file.url_private_download ?? file.url_private) return file
+  const info = await retried(() => client.files.info({ file: file.id }), PATIENCE_SECONDS).catch(() => undefined)
+  return info?.file
+}
+
+export async function downloadFile(client: Client, shared: SlackFile): Promise<SentFile> {
+  const file = await withAddress(client, shared)
+  const name = file?.name ?? shared.name ?? 'your file'
+  if (!file) return { name, problem: NO_SCOPE }
+  const url = file.url_private_download ?? file.url_private ?? ''
+  const isPage = /html|slack-docs/.test(`${file.mimetype} ${name.split('.').at(-1)}`)
+  const origins = [...ORIGINS, new URL(client.slackApiUrl).origin]
+  const headers = { authorization: `Bearer ${client.token}` }
+  return download(
+    {
+      name,
+      size: file.size ?? 0,
+      isPage,
+      url,
+    },
+    { origins, headers, denied: NO_SCOPE },
   )
+}
 
 const UPLOAD_TIMEOUT_MS = 30_000
 
@@ -61,14 +61,18 @@ interface Upload {
 }
 
 async function upload(
-  client: webApi.WebClient,
+  client: Client,
   block: BlockOf<'file' | 'picture'>,
   patience = PATIENCE_SECONDS,
 ): Promise<Upload> {
   const body = block.kind === 'file' ? Buffer.from(block.text) : Buffer.from(await chartPng(block.overview))
   // Slack's reference calls it `alt_txt`, and its SDK `alt_text`.
   const alt = block.kind === 'picture' && cut(block.alt, LIMITS.fileAlt)
-  const described = { filename: block.name, length: body.length, ...(alt && { alt_txt: alt, alt_text: alt }) }
+  const described = {
+    filename: block.name,
+    length: body.length,
+    ...(alt && { alt_txt: alt, alt_text: alt }),
+  }
   const { upload_url = '', file_id = '' } = await retried(() => client.files.getUploadURLExternal(described), patience)
   await retried(() => sendBytes(upload_url, body), patience)
   return { id: file_id, title: block.name }
@@ -79,15 +83,17 @@ type Destination = { readonly channels: string } | { readonly channel_id: string
 const sharedIn = (channel: string, thread: string | undefined): Destination =>
   thread === undefined ? { channel_id: channel } : { channel_id: channel, thread_ts: thread }
 
+/** Shows uploaded files in a channel, a thread or a direct message. */
+async function completeUploads(client: Client, uploads: Upload[], where: Destination, patience: number) {
+  const [first, ...others] = uploads
+  if (first) await retried(() => client.files.completeUploadExternal({ files: [first, ...others], ...where }), patience)
+}
+
 /** Never rejects, since a picture only repeats the figures beside it. */
-async function sharePictures(client: webApi.WebClient, { blocks }: Reply, where: Destination, patience: number) {
+async function sharePictures(client: Client, { blocks }: Reply, where: Destination, patience: number) {
   const pictures = blocks.filter((block) => block.kind === 'picture')
-  const uploads = await Promise.all(pictures.map((each) => upload(client, each, patience).catch(() => undefined)))
-  const [first, ...more] = compact(uploads)
-  if (!first) return
-  await retried(() => client.files.completeUploadExternal({ files: [first, ...more], ...where }), patience).catch(
-    () => {},
-  )
+  const uploads = await Promise.all(pictures.map((picture) => upload(client, picture, patience).catch(() => undefined)))
+  await completeUploads(client, compact(uploads), where, patience).catch(() => {})
 }
 
 const isUpload = ({ kind }: Block): boolean => kind === 'file' || kind === 'picture'
@@ -97,34 +103,29 @@ const isUpload = ({ kind }: Block): boolean => kind === 'file' || kind === 'pict
  * that Slack doesn't take are shown as code in the post's thread.
  */
 export async function postWithPictures(
-  client: webApi.WebClient,
+  client: Client,
   reply: Reply,
   place: string,
   thread?: string,
 ): Promise<PostOutcome> {
-  const posted = await post(
-    { ...reply, blocks: reply.blocks.filter((block) => !isUpload(block)) },
-    postTo(client, place, thread),
-  )
+  const words = reply.blocks.filter((block) => !isUpload(block))
+  const posted = await post({ ...reply, blocks: words }, postTo(client, place, thread))
   if (posted.outcome !== 'posted') return posted
   const [channel = place, ts] = posted.reference.split('/')
+  const where = sharedIn(channel, thread)
   // Other posts are waiting, so no picture is tried twice.
-  await sharePictures(client, reply, sharedIn(channel, thread), 0)
-  if (!(await shareFiles(client, reply, sharedIn(channel, thread))))
-    await post(
-      { ...reply, blocks: reply.blocks.filter(({ kind }) => kind === 'file') },
-      postTo(client, channel, thread ?? ts),
-    )
+  await sharePictures(client, reply, where, 0)
+  if (await shareFiles(client, reply, where)) return posted
+  const files = reply.blocks.filter(({ kind }) => kind === 'file')
+  await post({ ...reply, blocks: files }, postTo(client, channel, thread ?? ts))
   return posted
 }
 
 /** Resolves to whether Slack took all of them. */
-async function shareFiles(client: webApi.WebClient, { blocks }: Reply, where: Destination): Promise<boolean> {
+async function shareFiles(client: Client, { blocks }: Reply, where: Destination): Promise<boolean> {
   try {
     const uploads = blocks.filter((block) => block.kind === 'file').map((file) => upload(client, file))
-    const [first, ...more] = await Promise.all(uploads)
-    if (first)
-      await retried(() => client.files.completeUploadExternal({ files: [first, ...more], ...where }), PATIENCE_SECONDS)
+    await completeUploads(client, await Promise.all(uploads), where, PATIENCE_SECONDS)
     return true
   } catch {
     return false
@@ -133,27 +134,31 @@ async function shareFiles(client: webApi.WebClient, { blocks }: Reply, where: De
 
 export const hasUploads = ({ blocks }: Reply): boolean => blocks.some(isUpload)
 
-export interface Uploaded {
-  /** What is left to say. */
-  readonly reply: Reply
-  /** To be called once that is said. Never rejects. */
-  sendPictures(): Promise<void>
+type Addressed = Pick<Outcome, 'to' | 'reply'>
+
+/** Uploads a reply's files, has `sendText` send what's left of it, and then uploads its pictures. */
+export async function withUploads(
+  client: Client,
+  asker: Sender,
+  outcome: Addressed,
+  sendText: (reply: Reply) => Promise<unknown>,
+): Promise<void> {
+  const { reply, sendPictures } = await uploadFiles(client, asker, outcome)
+  await sendText(reply)
+  await sendPictures()
 }
 
 /**
  * Uploads a reply's files. Its text never travels with an upload, because some are confirmed and then never show
  * (slackapi/python-slack-sdk#1818). Files that Slack doesn't take stay in the reply and are shown as code: the app may lack the scope,
  * an admin may forbid uploads, or the bot may not be in the channel.
+ * @returns what's left to say, and `sendPictures`, which is called after that and never rejects
  */
-export async function uploadFiles(
-  client: webApi.WebClient,
-  asker: Sender,
-  to: 'asker' | 'place',
-  reply: Reply,
-): Promise<Uploaded> {
+export async function uploadFiles(client: Client, asker: Sender, { to, reply }: Addressed) {
   // A file can't be ephemeral. Only `channels` takes a user id, which is why this doesn't use the SDK's filesUploadV2.
   const where = to === 'asker' ? { channels: asker.person } : sharedIn(asker.place, threadOf(asker))
-  if (!hasUploads(reply) || !(await shareFiles(client, reply, where))) return { reply, sendPictures: async () => {} }
+  const isUploaded = hasUploads(reply) && (await shareFiles(client, reply, where))
+  if (!isUploaded) return { reply, sendPictures: async () => {} }
   const isOnlyPictures = reply.blocks.every(({ kind }) => kind === 'picture')
   function inPlaceOf(block: Block): Block[] {
     if (block.kind !== 'file' && block.kind !== 'picture') return [block]

@@ -5,9 +5,6 @@ import type { Input } from '../../src/core/input.ts'
 import { MESSAGE_MENU, type MenuItem } from '../../src/core/platform/message-menu.ts'
 import type { Look } from '../../src/core/reply.ts'
 import { mention } from '../../src/lib/format/mentions.ts'
-import type { SlackBlock } from './blocks.ts'
-import { BUTTON_ID } from './blocks.ts'
-import { FORM_VIEW, inputState, inputText } from './forms.ts'
 import { decodeMessage, messageUrl } from './markup.ts'
 import {
   DIRECT,
@@ -20,7 +17,8 @@ import {
   teamOf,
   type WithFiles,
 } from './receive.ts'
-import type { SlackMessage } from './render.ts'
+import { BUTTON_ID, type SlackBlock } from './render/blocks.ts'
+import { FORM_VIEW, inputState, type SlackMessage } from './render/render.ts'
 
 /** The workspace stands beside the user, or in the user if an organisation has installed the app. Bolt reads the last two fields. */
 const interaction = z
@@ -37,27 +35,17 @@ const interaction = z
   })
   .refine(({ team, user }) => team?.id !== undefined || user.team_id !== undefined)
 
-interface Interaction extends z.infer<typeof interaction> {
-  readonly view?:
-    | {
-        readonly app_installed_team_id?: string | null | undefined
-        readonly private_metadata?: z.infer<typeof metadata> | undefined
-      }
-    | undefined
-}
-
 const isDirectChannel = (id: string): boolean => id.startsWith('D')
 
 /** Says who used a button, a shortcut or a form, and where. */
-const senderOfInteraction = (
-  { user, team, view }: Interaction,
+function senderOfInteraction(
+  { user, team, view }: z.infer<typeof interaction> & { readonly view?: z.infer<typeof anyView> | undefined },
   place: string,
   conversationId: string | undefined,
   now: Temporal.Instant,
-): Sender => {
-  const teamId =
-    [view?.app_installed_team_id, view?.private_metadata?.team, team?.id].find(isTeamId) ?? user.team_id ?? ''
-  return senderOf(teamId, user.id, place, now, {
+): Sender {
+  const teamId = [view?.app_installed_team_id, view?.private_metadata?.team, team?.id].find(isTeamId)
+  return senderOf(teamId ?? user.team_id ?? '', user.id, place, now, {
     name: user.username ?? user.name ?? '',
     // A view that names no channel has the person's id as its place.
     direct: isDirectChannel(place) || place === user.id,
@@ -72,24 +60,39 @@ export interface Source {
   readonly ts: string
 }
 
-/** Slack doesn't say which workspace, channel and thread a modal was opened in, nor from which message, so the first line of its metadata does. */
+/**
+ * Slack doesn't say which workspace, channel and thread a modal was opened in, nor from which message. So this puts that into the first
+ * line of its metadata, as in "#C123@T456/1700000000.000100 card 1700000000.000200".
+ */
 export function openedIn<View extends { private_metadata?: string }>(
   { workspace, place, person, conversation }: Sender,
   view: View,
   source?: Source,
 ): View {
-  const line = `#${place}@${teamOf(workspace)}${conversation ? `/${conversation.id}` : ''}${source ? ` ${source.look} ${source.ts}` : ''}`
-  return place === person ? view : { ...view, private_metadata: `${line}\n${view.private_metadata ?? ''}` }
+  if (place === person) return view
+  const thread = conversation ? `/${conversation.id}` : ''
+  const message = source ? ` ${source.look} ${source.ts}` : ''
+  const line = `#${place}@${teamOf(workspace)}${thread}${message}`
+  return { ...view, private_metadata: `${line}\n${view.private_metadata ?? ''}` }
 }
 
 const sourceOf = (look: string | undefined, ts: string | undefined): Source | undefined =>
   (look === 'card' || look === 'question') && ts ? { look, ts } : undefined
 
+/** Reads back the line that `openedIn` wrote. The lines after it are tokens. */
 const metadata = z.string().transform((text) => {
   const [line = '', place, team, conversation, look, ts] =
     /^#(\w+)(?:@(\w+))?(?:\/(\S+))?(?: (\w+) (\S+))?\n?/.exec(text) ?? []
-  return { place, team, conversation, source: sourceOf(look, ts), tokens: text.slice(line.length) }
+  return {
+    place,
+    team,
+    conversation,
+    source: sourceOf(look, ts),
+    tokens: text.slice(line.length),
+  }
 })
+
+const anyView = z.object({ app_installed_team_id: z.string().nullish(), private_metadata: metadata.optional() })
 
 export const action = interaction.safeExtend({
   channel: z.object({ id: z.string() }).optional(),
@@ -100,14 +103,7 @@ export const action = interaction.safeExtend({
     channel_id: z.string().optional(),
     message_ts: z.string().optional(),
   }),
-  view: z
-    .object({
-      id: z.string(),
-      type: z.string(),
-      app_installed_team_id: z.string().nullish(),
-      private_metadata: metadata.optional(),
-    })
-    .optional(),
+  view: anyView.extend({ id: z.string(), type: z.string() }).optional(),
   message: z
     .object({
       thread_ts: z.string().optional(),
@@ -145,32 +141,41 @@ export interface ButtonPress extends Used {
   readonly trail: readonly string[]
 }
 
+function surfaceOf(view: { readonly type: string } | undefined): ButtonPress['on'] {
+  if (!view) return 'message'
+  return view.type === 'home' ? 'home' : 'modal'
+}
+
+/** Adds a token to a modal's trail. Back has the token of the page before, so "a\nb" and "a" give ["a"]. */
+function trailAfter(tokens: string, token: string): string[] {
+  const trail = tokens.split('\n').filter(Boolean)
+  return token === trail.at(-2) ? trail.slice(0, -1) : [...trail, token]
+}
+
 /** Parses the payload of a pressed button or menu item: its token, who pressed it, and the message or view that it's on. */
 export function readAction(payload: unknown, now: Temporal.Instant): ButtonPress {
-  const it = action.parse(payload)
-  const on = it.view === undefined ? 'message' : it.view.type === 'home' ? 'home' : 'modal'
-  const place = it.channel?.id ?? it.container.channel_id ?? it.view?.private_metadata?.place ?? it.user.id
-  const thread = it.message?.thread_ts ?? it.container.thread_ts
-  const [pressed] = it.actions
+  const press = action.parse(payload)
+  const { view, message, container } = press
+  const opened = view?.private_metadata
+  const on = surfaceOf(view)
+  const place = press.channel?.id ?? container.channel_id ?? opened?.place ?? press.user.id
+  const thread = message?.thread_ts ?? container.thread_ts
+  const [button] = press.actions
   // Slack may not name the thread, so a modal's metadata or the button's id ("nines:card:0@thread") carries it.
-  const carried = it.view?.private_metadata?.conversation ?? pressed?.action_id.split('@')[1]
-  const conversation = thread ?? carried ?? (isDirectChannel(place) ? DIRECT : undefined)
-  const token = pressed?.selected_option?.value ?? pressed?.value ?? ''
-  const trail = on === 'modal' ? (it.view?.private_metadata?.tokens ?? '').split('\n').filter(Boolean) : []
+  const carriedThread = opened?.conversation ?? button?.action_id.split('@')[1]
+  const conversation = thread ?? carriedThread ?? (isDirectChannel(place) ? DIRECT : undefined)
+  const token = button?.selected_option?.value ?? button?.value ?? ''
   return {
-    // Back has the token of the page before, and shortens the trail.
-    trail: token === trail.at(-2) ? trail.slice(0, -1) : [...trail, token],
-    input: { press: token, on: on === 'modal' || it.container.is_ephemeral === true ? 'private' : 'public' },
-    asker: senderOfInteraction(it, place, conversation, now),
+    trail: on === 'modal' ? trailAfter(opened?.tokens ?? '', token) : [token],
+    input: { press: token, on: on === 'modal' || container.is_ephemeral ? 'private' : 'public' },
+    asker: senderOfInteraction(press, place, conversation, now),
     on,
     thread,
-    view: it.view?.id,
-    source:
-      it.view?.private_metadata?.source ??
-      (it.message && sourceOf(pressed?.action_id.split(':')[1], it.container.message_ts)),
-    pressed: it.message && { text: it.message.text, blocks: it.message.blocks },
-    trigger: it.trigger_id,
-    url: it.response_url,
+    view: view?.id,
+    source: opened?.source ?? (message && sourceOf(button?.action_id.split(':')[1], container.message_ts)),
+    pressed: message && { text: message.text, blocks: message.blocks },
+    trigger: press.trigger_id,
+    url: press.response_url,
   }
 }
 
@@ -195,24 +200,33 @@ export const shortcut = interaction.safeExtend({
   response_url: z.string(),
 })
 
+/** Parses the payload of an item in a message's menu, such as "Explain terms". */
 export function readShortcut(payload: unknown, now: Temporal.Instant): Used {
-  const it = shortcut.parse(payload)
-  const { callback_id: item, channel, message_ts } = it
-  const conversation =
-    it.message.thread_ts ?? (isDirectChannel(channel.id) ? DIRECT : item.inThread ? message_ts : undefined)
+  const use = shortcut.parse(payload)
+  const { callback_id: item, channel, message, message_ts: ts } = use
+  const thread = message.thread_ts
+  const newThread = item.inThread ? ts : undefined
+  const conversation = thread ?? (isDirectChannel(channel.id) ? DIRECT : newThread)
   return {
-    trigger: it.trigger_id,
-    url: it.response_url,
+    trigger: use.trigger_id,
+    url: use.response_url,
     input: item.input({
-      text: decodeMessage(it.message),
-      whole: decodeMessage(it.message, true),
-      sent: Number(message_ts) * 1000,
-      author: it.message.username ?? (it.message.user && mention(it.message.user)),
-      link: message_ts && messageUrl(it.team?.domain, channel.id, message_ts, it.message.thread_ts),
+      text: decodeMessage(message),
+      whole: decodeMessage(message, true),
+      sent: Number(ts) * 1000,
+      author: message.username ?? (message.user && mention(message.user)),
+      link: ts && messageUrl(use.team?.domain, channel.id, ts, thread),
     }),
-    asker: senderOfInteraction(it, channel.id, conversation, now),
-    thread: it.message.thread_ts,
+    asker: senderOfInteraction(use, channel.id, conversation, now),
+    thread,
   }
+}
+
+/** What was entered, as it would be typed. Ticked boxes become "a;b". */
+function inputText(state: Partial<z.infer<typeof inputState>>): string {
+  if (state.selected_user) return mention(state.selected_user)
+  const ticked = state.selected_options?.map(({ value }) => value).join(';')
+  return state.value ?? state.selected_date ?? state.selected_option?.value ?? ticked ?? ''
 }
 
 export const submission = interaction.safeExtend({
@@ -228,21 +242,25 @@ export const submission = interaction.safeExtend({
   }),
 })
 
-export function readSubmission(
-  payload: unknown,
-  now: Temporal.Instant,
-): { input: Extract<Input, { fill: string }>; asker: Sender; title: string; source: Source | undefined } & WithFiles {
-  const it = submission.parse(payload)
-  const { view } = it
-  const inputs = Object.entries(view.state.values).map(([field, state]) => ({ field, ...Object.values(state)[0] }))
-  const values = Object.fromEntries(
-    inputs.filter(({ type }) => type !== 'file_input').map((input) => [input.field, inputText(input)]),
-  )
+export interface Submission extends WithFiles {
+  readonly input: Extract<Input, { fill: string }>
+  readonly asker: Sender
+  readonly title: string
+  readonly source: Source | undefined
+}
+
+/** Parses the payload of a form that was sent. */
+export function readSubmission(payload: unknown, now: Temporal.Instant): Submission {
+  const form = submission.parse(payload)
+  const { state, title, private_metadata: opened } = form.view
+  const inputs = Object.entries(state.values).map(([field, elements]) => ({ field, ...Object.values(elements)[0] }))
+  const typed = inputs.filter(({ type }) => type !== 'file_input')
+  const values = Object.fromEntries(typed.map((input) => [input.field, inputText(input)]))
   return {
-    input: { fill: view.private_metadata.tokens, values },
-    asker: senderOfInteraction(it, view.private_metadata.place ?? it.user.id, view.private_metadata.conversation, now),
-    title: view.title.text,
-    source: view.private_metadata.source,
+    input: { fill: opened.tokens, values },
+    asker: senderOfInteraction(form, opened.place ?? form.user.id, opened.conversation, now),
+    title: title.text,
+    source: opened.source,
     ...filesOf(inputs),
   }
 }

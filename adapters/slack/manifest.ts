@@ -69,7 +69,11 @@ export function manifest(
       background_color: '#1f2937',
     },
     features: {
-      app_home: { home_tab_enabled: true, messages_tab_enabled: true, messages_tab_read_only_enabled: false },
+      app_home: {
+        home_tab_enabled: true,
+        messages_tab_enabled: true,
+        messages_tab_read_only_enabled: false,
+      },
       bot_user: { display_name: 'nines', always_online: true },
       slash_commands: commands.map((command) => ({
         command: `/${menuName(command.name, prefix)}`,
@@ -112,11 +116,11 @@ function usageHint(command: Commands[number]): string {
   return [example, ...[...others].slice(0, 3), 'help'].join(' | ')
 }
 
-export const manifestText = (...given: Parameters<typeof manifest>): string =>
-  `${JSON.stringify(manifest(...given), null, 2)}\n`
+export const manifestText = (...settings: Parameters<typeof manifest>): string =>
+  `${JSON.stringify(manifest(...settings), null, 2)}\n`
 
 /** Opens Slack's "create an app" with the manifest filled in. Brackets and quotes are escaped too, or a terminal would end the link there. */
-export function manifestLink(...given: Parameters<typeof manifest>): string {
-  const query = new URLSearchParams({ new_app: '1', manifest_json: JSON.stringify(manifest(...given)) })
+export function manifestLink(...settings: Parameters<typeof manifest>): string {
+  const query = new URLSearchParams({ new_app: '1', manifest_json: JSON.stringify(manifest(...settings)) })
   return `https://api.slack.com/apps?${query.toString().replaceAll('+', '%20')}\n`
 }

@@ -1,11 +1,8 @@
-// Slack's own markup in text: undone in what people write, escaped in what they are sent.
+// Decodes what people write in Slack: the markup of a text, the blocks and attachments of a message, and a day of Slack's JSON export.
 
 import { stripFormatting } from '../../src/core/platform/formatting.ts'
-import { mention } from '../../src/lib/format/mentions.ts'
-
-/** Escapes everything that Slack could read as markup. There's no other way to escape in it, no backslash. */
-export const escapeMarkup = (text: string): string =>
-  text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;')
+import type { TranscriptMessage } from '../../src/core/platform/history.ts'
+import { mention, replaceMentions } from '../../src/lib/format/mentions.ts'
 
 /** "~47 minutes~" is struck out, but "~47 minutes or ~50" has two estimates. */
 const STRUCK = /(?<=^|[\s(*_])~(?=\S)[^~\n]*(?<=\S)~(?=$|[\s.,;:!?)*_]) ?/g
@@ -49,11 +46,15 @@ export function decode(text: string, isWhole = false): string {
 }
 
 /** The address of a message. Without the workspace's domain, Slack finds that by itself. */
-export const messageUrl = (domain: string | undefined, channel: string, ts: string, thread?: string): string =>
-  `https://${domain ? `${domain}.` : ''}slack.com/archives/${channel}/p${ts.replace('.', '')}${thread && thread !== ts ? `?thread_ts=${thread}&cid=${channel}` : ''}`
+export function messageUrl(domain: string | undefined, channel: string, ts: string, thread?: string): string {
+  const host = domain ? `${domain}.slack.com` : 'slack.com'
+  const query = thread && thread !== ts ? `?thread_ts=${thread}&cid=${channel}` : ''
+  return `https://${host}/archives/${channel}/p${ts.replace('.', '')}${query}`
+}
 
 type Fields = Readonly<Record<string, unknown>>
 const listOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : [])
+const typeOf = (part: unknown): unknown => (part as Fields | null)?.type
 const lines = (texts: readonly string[]): string => texts.filter((text) => text.trim() !== '').join('\n')
 
 /** What people can read in a block or an attachment, from top to bottom. Its other texts are ids and colours. */
@@ -81,7 +82,7 @@ const NO_FALLBACK = '[no preview available]'
 
 /** Some alerts only have words in the attachment's text for notifications. */
 function onlyFallback(part: Fields): unknown {
-  if (!part.fallback || part.fallback === NO_FALLBACK || isShared(part)) return undefined
+  if (!part.fallback || part.fallback === NO_FALLBACK || isForward(part)) return undefined
   return READABLE_FIELDS.some((field) => shownText(part[field])) ? undefined : part.fallback
 }
 
@@ -89,31 +90,31 @@ function onlyFallback(part: Fields): unknown {
 const forwardedBlocks = ({ message_blocks, text }: Fields): readonly unknown[] =>
   listOf(message_blocks)
     .flatMap((each) => listOf(((each as Fields | null)?.message as Fields | undefined)?.blocks))
-    .filter((block) => !text || (block as Fields | null)?.type !== 'rich_text')
+    .filter((block) => !text || typeOf(block) !== 'rich_text')
 
 /** What a text keeps besides its words. With its mentions it keeps its addresses too. */
 type Keeps = 'words' | 'addresses' | 'mentions'
 
-/** The text of blocks or attachments. A table has a line for each row, with tabs between its cells. */
+/** The text of blocks or attachments, or of any part of them. What's struck out is left out. */
 function shownText(value: unknown, keeps: Keeps = 'words'): string {
-  const isWhole = keeps !== 'words'
-  const inner = (each: unknown): string => shownText(each, keeps)
-  const mentioned = (id: string): string => (keeps === 'mentions' ? mention(id) : '')
-  if (typeof value === 'string')
-    return decodeFormatted(
-      keeps === 'addresses' ? value.replace(LABELLED_LINK, withAddress) : value,
-      keeps === 'mentions',
-    )
-  if (Array.isArray(value)) return lines(value.map(inner))
+  if (typeof value === 'string') {
+    const text = keeps === 'addresses' ? value.replace(LABELLED_LINK, withAddress) : value
+    return decodeFormatted(text, keeps === 'mentions')
+  }
+  if (Array.isArray(value)) return lines(value.map((part) => shownText(part, keeps)))
   if (typeof value !== 'object' || value === null) return ''
   const part = value as Fields
   if ((part.style as Fields | undefined)?.strike) return ''
-  const address = isWhole && typeof part.url === 'string' ? part.url : undefined
+  return inlineText(part, keeps) ?? blockText(part, keeps)
+}
+
+/** The text of something that stands within a line, such as a link or a mention. Undefined for any other part. */
+function inlineText(part: Fields, keeps: Keeps): string | undefined {
+  const mentioned = (id: string): string => (keeps === 'mentions' ? mention(id) : '')
+  const address = keeps !== 'words' && typeof part.url === 'string' ? part.url : undefined
   switch (part.type) {
-    case 'actions':
-      return isWhole ? inner(listOf(part.elements).filter((each) => (each as Fields | null)?.type === 'button')) : ''
     case 'button':
-      return address ? `${inner(part.text)} (${address})` : ''
+      return address ? `${shownText(part.text, keeps)} (${address})` : ''
     case 'date':
       return isoTime(part.timestamp)
     case 'user':
@@ -133,28 +134,41 @@ function shownText(value: unknown, keeps: Keeps = 'words'): string {
       const words = String(part.text ?? part.url ?? part.value ?? '')
       return address ? withAddress(words, address, words) : words
     }
+    default:
+      return undefined
+  }
+}
+
+const cellText = (cell: unknown): string => shownText(cell).replace(/\s+/g, ' ')
+
+/** The text of a block or an attachment. A table has a line for each row, with tabs between its cells. */
+function blockText(part: Fields, keeps: Keeps): string {
+  const keepsAddresses = keeps !== 'words'
+  const elements = listOf(part.elements)
+  switch (part.type) {
+    case 'actions': {
+      const buttons = elements.filter((element) => typeOf(element) === 'button')
+      return keepsAddresses ? shownText(buttons, keeps) : ''
+    }
     case 'rich_text_section':
     case 'rich_text_preformatted':
     case 'rich_text_quote':
-      return listOf(part.elements).map(inner).join('')
+      return elements.map((element) => shownText(element, keeps)).join('')
     case 'table':
     case 'data_table':
-      return lines(
-        listOf(part.rows).map((row) =>
-          listOf(row)
-            .map((cell) => shownText(cell).replace(/\s+/g, ' '))
-            .join('\t'),
-        ),
-      )
+      return lines(listOf(part.rows).map((row) => listOf(row).map(cellText).join('\t')))
     default: {
       // The footer of a forward only says where it's from.
-      const fields = [...READABLE_FIELDS, ...(isWhole && !isShared(part) ? LINKING_FIELDS : [])]
+      const fields = [...READABLE_FIELDS, ...(keepsAddresses && !isForward(part) ? LINKING_FIELDS : [])]
       const shown: Fields = { ...part, title: part.rich_text_title ?? part.title }
+      const contents = [
+        onlyFallback(part),
+        ...fields.map((field) => shown[field]),
+        forwardedBlocks(part),
+        part.attachments,
+      ]
       // Whom a forward mentions isn't addressed by it.
-      return shownText(
-        [onlyFallback(part), ...fields.map((field) => shown[field]), forwardedBlocks(part), part.attachments],
-        isWhole && isShared(part) ? 'addresses' : keeps,
-      )
+      return shownText(contents, keepsAddresses && isForward(part) ? 'addresses' : keeps)
     }
   }
 }
@@ -163,6 +177,7 @@ interface MessageFields {
   readonly text: string
   readonly blocks?: unknown
   readonly attachments?: unknown
+  readonly files?: unknown
   readonly bot_id?: unknown
 }
 
@@ -173,12 +188,11 @@ const lettersOf = (text: string): string => text.replace(/[^\p{L}]/gu, '')
 
 const attachmentsIn = (attachments: unknown): readonly Fields[] =>
   listOf(attachments).filter((each): each is Fields => typeof each === 'object' && each !== null)
-const isShared = ({ is_share, is_msg_unfurl }: Fields): boolean => Boolean(is_share || is_msg_unfurl)
+const isForward = ({ is_share, is_msg_unfurl }: Fields): boolean => Boolean(is_share || is_msg_unfurl)
 /** What Slack or an app has added below a link. */
 const isPreview = (attachment: Fields): boolean =>
-  !isShared(attachment) && ['from_url', 'original_url', 'app_unfurl_url'].some((field) => field in attachment)
-const tablesIn = (blocks: unknown): readonly unknown[] =>
-  listOf(blocks).filter((block) => (block as Fields | null)?.type === 'table')
+  !isForward(attachment) && ['from_url', 'original_url', 'app_unfurl_url'].some((field) => field in attachment)
+const tablesIn = (blocks: unknown): readonly unknown[] => listOf(blocks).filter((block) => typeOf(block) === 'table')
 
 /**
  * All text of a message, without link previews. Beside blocks, `text` is only for notifications, but an alert may say there alone that
@@ -188,7 +202,7 @@ export function decodeMessage({ text, blocks, attachments, bot_id }: MessageFiel
   const decodedText = decodeFormatted(text)
   // What a person types comes twice: as text, and as rich text. An app's text may be only a summary of it.
   const isRepeated = (block: unknown): boolean =>
-    (block as Fields | null)?.type === 'rich_text' &&
+    typeOf(block) === 'rich_text' &&
     decodedText !== '' &&
     (!bot_id || lettersOf(decodedText).includes(lettersOf(shownText(block))))
   const own = listOf(blocks).filter((block) => !isRepeated(block))
@@ -202,25 +216,21 @@ export function decodeMessage({ text, blocks, attachments, bot_id }: MessageFiel
 /** A message's own words, and those that it forwards. What a person attaches is a table or somebody else's, but an app writes there. */
 export function decodeByAuthor(message: MessageFields, isApp: boolean): { text: string; forwarded: string } {
   const all = attachmentsIn(message.attachments)
-  const authorsAttachments = all.filter((each) => !isShared(each) && (isApp || tablesIn(each.blocks).length > 0))
+  const authorsAttachments = all.filter((each) => !isForward(each) && (isApp || tablesIn(each.blocks).length > 0))
   return {
     text: decodeMessage({ ...message, attachments: authorsAttachments }, true),
-    forwarded: shownText(all.filter(isShared), 'addresses'),
+    forwarded: shownText(all.filter(isForward), 'addresses'),
   }
 }
 
 /** The tables that somebody pasted into a message and the messages that they forwarded with it, but no link previews. */
 export function decodeEnclosed({ blocks, attachments }: Omit<MessageFields, 'text'>): string {
-  const enclosed = attachmentsIn(attachments).flatMap((each) => (isShared(each) ? [each] : tablesIn(each.blocks)))
+  const enclosed = attachmentsIn(attachments).flatMap((each) => (isForward(each) ? [each] : tablesIn(each.blocks)))
   return shownText([tablesIn(blocks), enclosed], 'addresses')
 }
 
 /** Whether a message has a picture, of its own or in what it forwards. */
-export function hasPicture({
-  files,
-  blocks,
-  attachments,
-}: Omit<MessageFields, 'text'> & { readonly files?: unknown }): boolean {
+export function hasPicture({ files, blocks, attachments }: Omit<MessageFields, 'text'>): boolean {
   const isPicture = (part: unknown): boolean => {
     const { type, mimetype, image_url } = (part ?? {}) as Fields
     return type === 'image' || image_url !== undefined || String(mimetype).startsWith('image/')
@@ -229,4 +239,55 @@ export function hasPicture({
   return [files, blocks, attached, ...attached.flatMap((each) => [each.files, each.blocks])]
     .flatMap(listOf)
     .some(isPicture)
+}
+
+interface Exported {
+  readonly ts: string | number
+  readonly subtype?: string
+  readonly text?: unknown
+  readonly user?: string
+  readonly user_profile?: { readonly real_name?: string; readonly display_name?: string }
+  readonly bot_id?: string | null
+  readonly bot?: boolean
+  readonly outsider?: boolean
+  readonly username?: string
+  readonly bot_profile?: { readonly name?: string }
+  readonly edited?: { readonly ts?: string }
+}
+
+/** Nines' own format names an author. */
+const isExported = (each: unknown): each is Exported =>
+  typeof each === 'object' && each !== null && 'ts' in each && !('author' in each)
+
+/** Rewrites a day of Slack's JSON export as a transcript. Undefined for anything else. */
+export function readSlackExport(objects: readonly unknown[]): TranscriptMessage[] | undefined {
+  if (objects.length === 0 || !objects.every(isExported)) return undefined
+  // Older exports have a name in each mention, also of people who wrote nothing.
+  const labels = objects.flatMap(({ text }) => [...String(text).matchAll(/<@(\w+)\|([^<>]+)>/g)])
+  const names = new Map([
+    ...labels.map(([, id = '', name = '']) => [id, name] as const),
+    ...objects.flatMap(({ user, user_profile: profile }) => {
+      const name = profile?.real_name || profile?.display_name
+      return user && name ? [[user, name] as const] : []
+    }),
+  ])
+  // The export may be from another workspace than the one that it's read in.
+  const named = (text: string): string =>
+    replaceMentions(text, (id) => (names.has(id) ? `@${names.get(id)}` : mention(id)))
+  return objects
+    .filter(({ subtype }) => WRITTEN.includes(subtype))
+    .map((message) => {
+      const { ts, user, user_profile, username, bot_profile, edited } = message
+      const bot = Boolean(message.bot ?? message.bot_id ?? message.subtype === 'bot_message')
+      const { text, forwarded } = decodeByAuthor({ ...message, text: String(message.text ?? '') }, bot)
+      return {
+        author: user_profile?.real_name || names.get(user ?? '') || (username ?? bot_profile?.name ?? user),
+        time: ts,
+        edited: edited?.ts,
+        text: named(text),
+        forwarded,
+        bot,
+        outsider: message.outsider,
+      }
+    })
 }

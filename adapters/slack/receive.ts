@@ -7,7 +7,7 @@ import { stripAddressing } from '../../src/core/platform/formatting.ts'
 import type { ChatMessage } from '../../src/core/platform/respond.ts'
 import { decode, decodeByAuthor, decodeEnclosed, decodeFormatted, hasPicture } from './markup.ts'
 
-/** Who sent a payload, as far as it says; profiles.ts looks up the rest. */
+/** Who sent a payload, as far as it says. lookups/ adds the rest. */
 export type Sender = Omit<Asker, 'zone' | 'manages' | 'names' | 'barred' | 'isIn' | 'canOpen'>
 
 /** Direct messages outside of threads are one conversation. */
@@ -18,24 +18,25 @@ export const threadOf = ({ conversation }: Sender): string | undefined =>
   conversation?.id === DIRECT ? undefined : conversation?.id
 
 export const workspaceOf = (team: string): string => `slack:${team}`
+export const isSlackWorkspace = (workspace: string): boolean => workspace.startsWith('slack:')
 /** Where a workspace's id belongs, Enterprise Grid may give the organisation's, which begins with E (bolt-js#1720). */
 export const isTeamId = (id: string | null | undefined): id is string => Boolean(id) && !id?.startsWith('E')
-export const teamOf = (workspace: string): string => workspace.replace(workspaceOf(''), '')
+export const teamOf = (workspace: string): string => workspace.replace('slack:', '')
 
 /** Slackbot, and the user that Slack's own notices come from. Neither is marked as a bot. */
 export const isSystemUser = (id: string): boolean => id === 'USLACKBOT' || id === 'USLACK'
 
 const assumeSo = async (): Promise<boolean> => true
-/** Until channels.ts and profiles.ts have looked them up, strangers may be asking or reading along. */
+/** Until it has been looked up, strangers may be asking or reading along. */
 const UNKNOWN = { ...INSIDER, hasOutsiders: assumeSo, isRestricted: assumeSo }
 
-/** Builds a sender from Slack's ids, with cautious defaults for anything that `more` leaves out. */
+/** Builds a sender from Slack's ids, with cautious defaults for anything that `details` leaves out. */
 export const senderOf = (
   team: string,
   person: string,
   place: string,
   now: Temporal.Instant,
-  more: Partial<Sender>,
+  details: Partial<Sender>,
 ): Sender => ({
   workspace: workspaceOf(team),
   person,
@@ -45,7 +46,7 @@ export const senderOf = (
   manager: false,
   now,
   ...UNKNOWN,
-  ...more,
+  ...details,
 })
 
 export const command = z.object({
@@ -71,13 +72,13 @@ export interface ReceivedInput {
 
 /** Parses a slash command's payload into the typed line, its sender, and the means to answer it. */
 export function readCommand(payload: unknown, now: Temporal.Instant): ReceivedInput {
-  const it = command.parse(payload)
-  const direct = it.channel_name === 'directmessage'
+  const from = command.parse(payload)
+  const direct = from.channel_name === 'directmessage'
   return {
-    trigger: it.trigger_id,
-    url: it.response_url,
-    input: { command: `${it.command} ${decode(it.text, true)}` },
-    asker: senderOf(it.team_id, it.user_id, it.channel_id, now, { name: it.user_name, direct }),
+    trigger: from.trigger_id,
+    url: from.response_url,
+    input: { command: `${from.command} ${decode(from.text, true)}` },
+    asker: senderOf(from.team_id, from.user_id, from.channel_id, now, { name: from.user_name, direct }),
   }
 }
 
@@ -171,14 +172,25 @@ export function readDeletion(
   const { data } = deletion.safeParse(event)
   const team = data && eventTeam.safeParse(body).data
   if (!data || team === undefined) return undefined
-  return { workspace: workspaceOf(team), place: data.channel, ts: data.deleted_ts }
+  return {
+    workspace: workspaceOf(team),
+    place: data.channel,
+    ts: data.deleted_ts,
+  }
 }
 
-const author = z.object({ user: z.string(), bot_id: z.string(), subtype: z.string().exactOptional() })
+const author = z.object({
+  user: z.string(),
+  bot_id: z.string(),
+  subtype: z.string().exactOptional(),
+})
 
 /** The author of a message that came through an app. That may still be a person. */
 export const readAppAuthor = (event: unknown): z.infer<typeof author> | undefined =>
   author.safeParse(changed.safeParse(event).data ?? event).data
+
+/** A join isn't a question. A message with a file, or one that is also sent to the channel, may be. */
+const ASKING_SUBTYPES = [undefined, 'file_share', 'thread_broadcast']
 
 /** A mention or a direct message; undefined if it isn't from a person to the bot. */
 export function readMessage(
@@ -188,32 +200,29 @@ export function readMessage(
   now: Temporal.Instant,
   isKnownPerson = false,
 ): ReceivedMessage | undefined {
-  const read = message.safeParse(changed.safeParse(event).data ?? event)
-  const teamId = eventTeam.safeParse(body)
-  if (!read.success || !teamId.success) return undefined
-  const it = read.data
-  const direct = it.channel_type === 'im'
-  if (it.type === 'message' && !direct) return undefined
-  if ((it.bot_id !== undefined && !isKnownPerson) || it.user === botUser || isSystemUser(it.user)) return undefined
-  // A join isn't a question; a message with a file, or one that is also sent to the channel, may be.
-  if (it.subtype !== undefined && it.subtype !== 'file_share' && it.subtype !== 'thread_broadcast') return undefined
-  const text = botUser === undefined ? it.text : it.text.replaceAll(new RegExp(`<@${botUser}(?:\\|[^>]*)?>`, 'g'), ' ')
-  const { forwarded } = decodeByAuthor(it, false)
+  const posted = message.safeParse(changed.safeParse(event).data ?? event).data
+  const team = eventTeam.safeParse(body).data
+  if (!posted || team === undefined) return undefined
+  const { user, channel, ts, thread_ts, edited } = posted
+  const direct = posted.channel_type === 'im'
+  const isToBot = direct || posted.type === 'app_mention'
+  const isFromApp = (posted.bot_id !== undefined && !isKnownPerson) || user === botUser || isSystemUser(user)
+  if (!isToBot || isFromApp || !ASKING_SUBTYPES.includes(posted.subtype)) return undefined
+  const botMention = new RegExp(`<@${botUser}(?:\\|[^>]*)?>`, 'g')
+  const text = botUser === undefined ? posted.text : posted.text.replaceAll(botMention, ' ')
+  const { forwarded } = decodeByAuthor(posted, false)
   // In direct messages an answer doesn't start a thread.
-  const replyThread = direct ? it.thread_ts : (it.thread_ts ?? it.ts)
+  const replyThread = direct ? thread_ts : (thread_ts ?? ts)
+  const conversation = { id: replyThread ?? DIRECT }
   return {
-    input: { say: `${stripAddressing(decodeFormatted(text, true))}\n${decodeEnclosed(it)}`.trim() },
-    asker: senderOf(teamId.data, it.user, it.channel, now, {
-      direct,
-      conversation: { id: replyThread ?? DIRECT },
-      ...(forwarded && { forwarded }),
-    }),
-    ts: it.ts,
-    ...(hasPicture(it) && { hasPicture: true }),
+    input: { say: `${stripAddressing(decodeFormatted(text, true))}\n${decodeEnclosed(posted)}`.trim() },
+    asker: senderOf(team, user, channel, now, { direct, conversation, ...(forwarded && { forwarded }) }),
+    ts,
+    ...(hasPicture(posted) && { hasPicture: true }),
     replyThread,
-    currentThread: it.thread_ts,
-    ...filesOf([it, ...forwardedFiles.parse(it.attachments ?? [])]),
-    key: `${teamId.data}/${it.channel}/${it.ts}`,
-    ...(it.edited && { editedAfter: Math.round((Number(it.edited.ts) - Number(it.ts)) * 1000) }),
+    currentThread: thread_ts,
+    ...filesOf([posted, ...forwardedFiles.parse(posted.attachments ?? [])]),
+    key: `${team}/${channel}/${ts}`,
+    ...(edited && { editedAfter: Math.round((Number(edited.ts) - Number(ts)) * 1000) }),
   }
 }

@@ -3,17 +3,20 @@
 import type { types, webApi } from '@slack/bolt'
 import type { Outcome } from '../../src/core/outcome.ts'
 import type { PostOutcome } from '../../src/core/platform/adapter.ts'
-import type { IsSpent } from '../../src/core/platform/plan-delivery.ts'
 import { createSender } from '../../src/core/platform/resend.ts'
-import { notice, share } from '../../src/core/platform/respond.ts'
+import { type IsSpent, notice, share } from '../../src/core/platform/respond.ts'
 import type { Reply } from '../../src/core/reply.ts'
 import { notAllowedToPost } from '../../src/core/run/delivery.ts'
 import { cut } from '../../src/lib/format/text.ts'
 import type { LogProblem } from '../../src/lib/log.ts'
 import { failureOf, isRefused, ResponseError, reasonOf, retryAfterIn } from './errors.ts'
-import { LIMITS } from './limits.ts'
 import { type Sender, threadOf } from './receive.ts'
-import { render, type SlackMessage, withFallbacks, withoutSpentButtons } from './render.ts'
+import { LIMITS } from './render/limits.ts'
+import type { SlackMessage } from './render/render.ts'
+import { render, withFallbacks, withoutSpentButtons } from './render/render.ts'
+
+/** Slack's Web API, with a workspace's token. */
+export type Client = webApi.WebClient
 
 /** A message as every method of the SDK takes it. */
 interface MessageArguments {
@@ -27,56 +30,58 @@ export const toArguments = ({ text, blocks }: SlackMessage): MessageArguments =>
   blocks: blocks as types.KnownBlock[],
 })
 /** Without `parse`, Slack links the addresses in a message that has no blocks, also those that stood as code. */
-const NO_UNFURL = { unfurl_links: false, unfurl_media: false, parse: 'none' } as const
+const NO_UNFURL = {
+  unfurl_links: false,
+  unfurl_media: false,
+  parse: 'none',
+} as const
 const inThread = (thread: string | undefined): { thread_ts?: string } =>
   thread === undefined ? {} : { thread_ts: thread }
 
 export const { send, retried } = createSender({ withFallbacks, toPayload: toArguments, failureOf })
 
 /** Slack doesn't promise to name the thread when a button of an ephemeral message is pressed, so the button's id does. */
-function renderEphemeral(reply: Reply, asker: Sender): readonly SlackMessage[] {
-  const thread = threadOf(asker)
-  if (thread === undefined) return render(reply)
-  return render(reply, { thread })
-}
+const renderEphemeral = (reply: Reply, asker: Sender) => render(reply, { thread: threadOf(asker) })
+
+/** Makes a handler for `catch` that runs the fallback if Slack has refused the request, and rethrows any other error. */
+const ifRefused =
+  <T>(fallback: () => T) =>
+  (error: unknown): T => {
+    if (!isRefused(error)) throw error
+    return fallback()
+  }
 
 /** Sends an ephemeral message. If Slack refuses that, it does `otherwise`, which by default sends a direct message. */
 export async function sendPrivately(
-  client: webApi.WebClient,
+  client: Client,
   asker: Sender,
   thread: string | undefined,
   reply: Reply,
   otherwise: () => Promise<unknown> = () => postReply(client, asker.person, reply),
 ): Promise<void> {
-  try {
-    await send(renderEphemeral(reply, asker), (message) =>
-      client.chat.postEphemeral({ channel: asker.place, user: asker.person, ...inThread(thread), ...message }),
-    )
-  } catch (error) {
-    if (!isRefused(error)) throw error
-    await otherwise()
+  const address = {
+    channel: asker.place,
+    user: asker.person,
+    ...inThread(thread),
   }
+  const postOne = (message: MessageArguments) => client.chat.postEphemeral({ ...address, ...message })
+  await send(renderEphemeral(reply, asker), postOne).catch(ifRefused(otherwise))
 }
 
 /** Posts one message. A person's id as the channel makes it a direct message. */
-export const postTo = (client: webApi.WebClient, channel: string, thread?: string) => (message: MessageArguments) =>
+export const postTo = (client: Client, channel: string, thread?: string) => (message: MessageArguments) =>
   client.chat.postMessage({ channel, ...inThread(thread), ...message, ...NO_UNFURL })
 
-export const updateIn = (client: webApi.WebClient, channel: string, ts: string) => (message: MessageArguments) =>
+export const updateIn = (client: Client, channel: string, ts: string) => (message: MessageArguments) =>
   client.chat.update({ channel, ts, ...message, text: cut(message.text, LIMITS.updatedText), parse: NO_UNFURL.parse })
 
-export const postReply = (client: webApi.WebClient, channel: string, reply: Reply, thread?: string) =>
+export const postReply = (client: Client, channel: string, reply: Reply, thread?: string) =>
   send(render(reply), postTo(client, channel, thread))
 
 /** Posts in the asker's thread or channel. Resolves to the message's id, or undefined if the bot may not post there. */
-export async function postToPlace(client: webApi.WebClient, asker: Sender, reply: Reply): Promise<string | undefined> {
-  try {
-    const [first] = await postReply(client, asker.place, reply, threadOf(asker))
-    return first?.ts
-  } catch (error) {
-    if (!isRefused(error)) throw error
-    return undefined
-  }
+export async function postToPlace(client: Client, asker: Sender, reply: Reply): Promise<string | undefined> {
+  const posted = await postReply(client, asker.place, reply, threadOf(asker)).catch(ifRefused(() => []))
+  return posted[0]?.ts
 }
 
 const RESPONSE_TIMEOUT_MS = 10_000
@@ -96,36 +101,35 @@ export const createRespond =
     })
     const body = await response.text()
     const [, code] = /^\s*\{[\s\S]*?"error"\s*:\s*"([\w-]+)"/.exec(body) ?? []
-    if (!response.ok || code !== undefined)
-      throw new ResponseError(
-        response.status,
-        code ?? (/^[\w\s-]{1,80}$/.test(body) ? body : 'no reason given'),
-        retryAfterIn(response),
-      )
+    if (response.ok && code === undefined) return
+    const reason = code ?? (/^[\w\s-]{1,80}$/.test(body) ? body : 'no reason given')
+    throw new ResponseError(response.status, reason, retryAfterIn(response))
   }
 
-/** Sends messages to a response URL. `extra` says who sees it and what it replaces. */
-export const respondWith = (
+/** It isn't documented how a response URL refuses a table or a chart, so any error may mean that, except a rate limit or a used URL. */
+const mayBlameBlocks = (error: unknown): boolean =>
+  error instanceof ResponseError && error.retryAfter === undefined && !error.code.endsWith('_url')
+
+/** Sends messages to a response URL. `options` say who sees them, and what the first one replaces. */
+export function respondWith(
   respond: Respond,
   url: string,
   messages: readonly SlackMessage[],
-  extra: { readonly response_type?: 'ephemeral' | 'in_channel'; readonly [more: string]: unknown },
-): Promise<unknown> =>
-  send(messages, (message, index) =>
-    respond(url, { ...message, ...NO_UNFURL, ...extra, ...(index > 0 && { replace_original: false }) }).catch(
-      (error: unknown) => {
-        // It isn't documented how a response URL refuses a table or a chart, so any error may mean that, except an expired or used URL.
-        const isDrawn = messages[index]?.undrawn !== undefined && message.blocks === messages[index].blocks
-        const mayBeBlocks =
-          isDrawn && error instanceof ResponseError && error.retryAfter === undefined && !error.code.endsWith('_url')
-        throw mayBeBlocks ? new ResponseError(400, 'invalid_blocks') : error
-      },
-    ),
-  )
+  options: { readonly response_type?: 'ephemeral' | 'in_channel'; readonly replace_original?: boolean },
+): Promise<unknown> {
+  return send(messages, async (message, index) => {
+    try {
+      await respond(url, { ...message, ...NO_UNFURL, ...options, ...(index > 0 && { replace_original: false }) })
+    } catch (error) {
+      const hasTableOrChart = messages[index]?.undrawn !== undefined && message.blocks === messages[index].blocks
+      throw hasTableOrChart && mayBlameBlocks(error) ? new ResponseError(400, 'invalid_blocks') : error
+    }
+  })
+}
 
 /** Where a button or a shortcut was used. */
 export interface Origin {
-  readonly client: webApi.WebClient
+  readonly client: Client
   readonly respond: Respond
   readonly asker: Sender
   readonly url: string
@@ -135,54 +139,62 @@ export interface Origin {
   readonly onShared?: ((message: string) => Promise<void>) | undefined
 }
 
+function respondPublicly({ respond, url, asker }: Origin, messages: readonly SlackMessage[]): Promise<unknown> {
+  const options = {
+    response_type: 'in_channel',
+    replace_original: false,
+    ...inThread(threadOf(asker)),
+  } as const
+  return respondWith(respond, url, messages, options)
+}
+
+/** A response URL reaches a thread only in public (slackapi/bolt-js#963), but it works in channels that the bot isn't in. */
+function respondPrivately({ client, respond, url, asker, thread }: Origin, reply: Reply): Promise<unknown> {
+  const byUrl = () =>
+    respondWith(respond, url, renderEphemeral(reply, asker), { response_type: 'ephemeral', replace_original: false })
+  return thread === undefined ? byUrl() : sendPrivately(client, asker, thread, reply, byUrl)
+}
+
+function replaceOriginal(origin: Origin, { to, reply }: Outcome): Promise<unknown> {
+  const { client, respond, url, asker } = origin
+  const replace = (messages: readonly SlackMessage[]) => respondWith(respond, url, messages, { replace_original: true })
+  if (to === 'asker') return replace(renderEphemeral(reply, asker))
+  const messages = render(reply)
+  return replace(messages.slice(0, 1)).then(
+    () => respondPublicly(origin, messages.slice(1)),
+    // The change is made by now, so its reply is posted if Slack won't replace the question.
+    ifRefused(() => postToPlace(client, asker, reply)),
+  )
+}
+
+/** Posts an answer for everybody. A response URL doesn't tell the id of what it posts, so it's second choice if that's needed. */
+async function postShared(origin: Origin, reply: Reply): Promise<true> {
+  const { client, asker, onShared } = origin
+  const message = onShared && (await postToPlace(client, asker, reply))
+  await (message === undefined ? respondPublicly(origin, render(reply)) : onShared?.(message))
+  return true
+}
+
 /**
  * Sends an outcome to where a button, shortcut or command was used. `act` says whether it posts a new message, or
  * replaces, removes or shares the one with the button.
  */
-export async function respondAs(origin: Origin, { act, to, reply }: Outcome): Promise<unknown> {
-  const { client, respond, asker, url, thread, onShared } = origin
-  const remove = (): Promise<void> => retried(() => respond(url, { delete_original: true }))
-  const toPlace = (messages = render(reply)) =>
-    respondWith(respond, url, messages, {
-      response_type: 'in_channel',
-      replace_original: false,
-      ...inThread(threadOf(asker)),
-    })
-  // A response URL reaches a thread only in public (slackapi/bolt-js#963), but it works in channels that the bot isn't in.
-  const toAsker = (said: Reply): Promise<unknown> => {
-    const byUrl = () =>
-      respondWith(respond, url, renderEphemeral(said, asker), { response_type: 'ephemeral', replace_original: false })
-    return thread === undefined ? byUrl() : sendPrivately(client, asker, thread, said, byUrl)
-  }
+export async function respondAs(origin: Origin, outcome: Outcome): Promise<unknown> {
+  const { act, to, reply } = outcome
+  const removeOriginal = () => retried(() => origin.respond(origin.url, { delete_original: true }))
+  const toAsker = (privateReply: Reply) => respondPrivately(origin, privateReply)
   switch (act) {
     case 'retract':
-      return remove()
-    case 'replace': {
-      const replace = (messages: readonly SlackMessage[]) =>
-        respondWith(respond, url, messages, { replace_original: true })
-      if (to === 'asker') return replace(renderEphemeral(reply, asker))
-      // The change is made by now, so its reply is posted if Slack won't replace the question.
-      const messages = render(reply)
-      return replace(messages.slice(0, 1)).then(
-        () => toPlace(messages.slice(1)),
-        (error: unknown) => (isRefused(error) ? postToPlace(client, asker, reply) : Promise.reject(error)),
-      )
-    }
+      return removeOriginal()
+    case 'replace':
+      return replaceOriginal(origin, outcome)
     case 'post':
       if (to === 'asker') return toAsker(reply)
-      return toPlace().catch((error: unknown) => {
-        if (!isRefused(error)) throw error
-        return toAsker(notAllowedToPost(reply))
-      })
+      return respondPublicly(origin, render(reply)).catch(ifRefused(() => toAsker(notAllowedToPost(reply))))
     case 'share':
       return share({
-        async post() {
-          // A response URL doesn't tell the id of what it posts.
-          const message = onShared && (await postToPlace(client, asker, reply))
-          await (message === undefined ? toPlace() : onShared?.(message))
-          return true
-        },
-        removePrivateCopy: remove,
+        post: () => postShared(origin, reply),
+        removePrivateCopy: removeOriginal,
         toAsker,
         failureOf,
       })
@@ -191,7 +203,11 @@ export async function respondAs(origin: Origin, { act, to, reply }: Outcome): Pr
 
 /** Takes the spent buttons off the pressed message. If Slack refuses that, they stay. */
 export async function removeButtons({ respond, url }: Origin, message: SlackMessage, isSpent: IsSpent): Promise<void> {
-  const changed = { ...toArguments(withoutSpentButtons(message, isSpent)), ...NO_UNFURL, replace_original: true }
+  const changed = {
+    ...toArguments(withoutSpentButtons(message, isSpent)),
+    ...NO_UNFURL,
+    replace_original: true,
+  }
   await retried(() => respond(url, changed)).catch(() => {})
 }
 
@@ -230,7 +246,7 @@ export function createStatusWarning(log: LogProblem): OnError {
  * show that, the sender gets a line of their own once the answer takes a while. The method's successor needs the scope of an agent.
  */
 export function showWaiting(
-  client: webApi.WebClient,
+  client: Client,
   sender: Sender,
   messageTs: string | undefined,
   onError: OnError,

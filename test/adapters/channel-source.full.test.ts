@@ -1,7 +1,7 @@
 // What Slack and Discord tell a watch, and what it can read there without an event.
 
 import { describe, expect, test, vi } from 'vitest'
-import { createReadLimits } from '../../adapters/slack/read-limit.ts'
+import { createReadLimits } from '../../adapters/slack/history/read-limit.ts'
 import type { Bot } from '../../src/core/bot.ts'
 import { MOST_MESSAGES } from '../../src/core/platform/history.ts'
 import type { ChannelSource } from '../../src/core/platform/watching.ts'

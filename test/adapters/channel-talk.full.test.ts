@@ -1,7 +1,7 @@
 // What a question reads of its channel with NINES_READ_THREADS=channels, through the real SDKs.
 
 import { describe, expect, test } from 'vitest'
-import { createReadLimits } from '../../adapters/slack/read-limit.ts'
+import { createReadLimits } from '../../adapters/slack/history/read-limit.ts'
 import { withChannelMessages } from '../../src/assistant/messages/channel.ts'
 import { isIncidentChannel } from '../../src/core/platform/history.ts'
 import { HOUR_MS } from '../../src/values/time.ts'

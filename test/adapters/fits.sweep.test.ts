@@ -7,10 +7,14 @@ import { render as renderConsole } from '../../adapters/console/render.ts'
 import { renderForm as discordForm } from '../../adapters/discord/forms.ts'
 import { LIMITS as DISCORD } from '../../adapters/discord/limits.ts'
 import { type DiscordMessage, render as renderDiscord } from '../../adapters/discord/render.ts'
-import type { Surface } from '../../adapters/slack/blocks.ts'
-import { renderForm as slackForm } from '../../adapters/slack/forms.ts'
-import { LIMITS as SLACK } from '../../adapters/slack/limits.ts'
-import { render as renderSlack, type SlackMessage, textOf } from '../../adapters/slack/render.ts'
+import type { Surface } from '../../adapters/slack/render/blocks.ts'
+import { LIMITS as SLACK } from '../../adapters/slack/render/limits.ts'
+import {
+  render as renderSlack,
+  type SlackMessage,
+  renderForm as slackForm,
+  textOf,
+} from '../../adapters/slack/render/render.ts'
 import type { Bot } from '../../src/core/bot.ts'
 import { LONGEST_TOKEN } from '../../src/core/buttons.ts'
 import type { Input } from '../../src/core/input.ts'

@@ -1,7 +1,7 @@
 // What a channel's readers get to see once it has another company or has turned private, through Bolt and discord.js.
 
 import { describe, expect, test } from 'vitest'
-import { READERS_KEPT_MS } from '../../adapters/slack/locate.ts'
+import { READERS_KEPT_MS } from '../../adapters/slack/lookups/channels.ts'
 import { finds } from '../support/readings.ts'
 import { skipAhead } from '../support/skip-ahead.ts'
 import { openWorkspace, PLATFORMS } from './channels.ts'

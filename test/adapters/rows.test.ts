@@ -3,7 +3,11 @@
 import { describe, expect, test } from 'vitest'
 import { render as renderConsole } from '../../adapters/console/render.ts'
 import { withoutSpentButtons as editDiscord, render as renderDiscord } from '../../adapters/discord/render.ts'
-import { withoutSpentButtons as editSlack, renderHome, render as renderSlack } from '../../adapters/slack/render.ts'
+import {
+  withoutSpentButtons as editSlack,
+  renderHome,
+  render as renderSlack,
+} from '../../adapters/slack/render/render.ts'
 import { buttonsOf, layOut, withoutButtons } from '../../src/core/replies/layout.ts'
 import { plainReply } from '../../src/core/replies/plain-text.ts'
 import {

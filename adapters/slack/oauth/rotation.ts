@@ -11,7 +11,7 @@ import { within } from '../../../src/lib/runtime/timeout.ts'
 import type { Seal, Sealed } from '../../../src/store/encryption.ts'
 import type { Store } from '../../../src/store/store.ts'
 import type { OAuthMode } from '../config.ts'
-import type { Wiring } from '../connection.ts'
+import type { Wiring } from '../connection/connection.ts'
 
 interface BotToken {
   readonly id: string
@@ -39,15 +39,9 @@ export interface StoredInstallation {
   readonly data: InstallationData
 }
 
-export interface Rotation {
-  /**
-   * The installation with a token that works for a while. `reread` reads it from the store again. Throws if its token has expired
-   * and can't be refreshed.
-   */
-  refresh(installation: StoredInstallation, reread: () => Promise<StoredInstallation>): Promise<StoredInstallation>
-  /** Resolves once no refresh is under way. */
-  idle(): Promise<void>
-}
+export type Rotation = ReturnType<typeof createRotation>
+/** Reads an installation from the store again. */
+type Reread = () => Promise<StoredInstallation>
 
 /** A token with less than this left is refreshed. */
 const REFRESH_BEFORE_MS = 2 * 60 * 60 * 1000
@@ -85,7 +79,7 @@ export function createRotation(
   { store, seal, now }: TokenStorage,
   { clientId, clientSecret }: OAuthMode,
   { clientOptions, log }: Wiring,
-): Rotation {
+) {
   const client = new webApi.WebClient(undefined, clientOptions)
   /** By workspace. */
   const refreshes = new Map<string, Promise<StoredInstallation>>()
@@ -104,7 +98,12 @@ export function createRotation(
     const { access_token: token, refresh_token: refreshToken, expires_in: seconds } = answer
     if (token === undefined || refreshToken === undefined || seconds === undefined)
       throw new Error('the token refresh returned no token')
-    const bot: BotToken = { ...data.bot, token, refreshToken, expiresAt: Math.floor(now() / 1000) + seconds }
+    const bot: BotToken = {
+      ...data.bot,
+      token,
+      refreshToken,
+      expiresAt: Math.floor(now() / 1000) + seconds,
+    }
     const renewed = { ...data, bot }
     const resealed = seal.seal(JSON.stringify(renewed), workspace)
     // The old refresh token is used up. If the new one were lost, the app would have to be installed again.
@@ -113,10 +112,7 @@ export function createRotation(
     return { workspace, sealed: resealed, data: renewed }
   }
 
-  async function refreshUnderLease(
-    installation: StoredInstallation,
-    reread: () => Promise<StoredInstallation>,
-  ): Promise<StoredInstallation> {
+  async function refreshUnderLease(installation: StoredInstallation, reread: Reread): Promise<StoredInstallation> {
     const { workspace } = installation
     const { leases } = await store()
     const holder = randomUUID()
@@ -140,7 +136,8 @@ export function createRotation(
   }
 
   return {
-    async refresh(installation, reread) {
+    /** The installation with a token that works for a while. Throws if its token has expired and can't be refreshed. */
+    async refresh(installation: StoredInstallation, reread: Reread): Promise<StoredInstallation> {
       if (timeLeft(installation) > REFRESH_BEFORE_MS) return installation
       const { workspace } = installation
       let refresh = refreshes.get(workspace)
@@ -153,7 +150,8 @@ export function createRotation(
       return within(REFRESH_TIMEOUT_MS, refresh).catch(() => installation)
     },
 
-    async idle() {
+    /** Resolves once no refresh is under way. */
+    async idle(): Promise<void> {
       await Promise.allSettled(refreshes.values())
     },
   }

@@ -1,7 +1,6 @@
 // Reads the transcript of a chat: who wrote what, and when.
 
-import type { History, ThreadMessage } from '../../core/platform/history.ts'
-import type { ExportReader, TranscriptMessage } from '../../core/platform/transcript.ts'
+import type { ExportReader, History, ThreadMessage, TranscriptMessage } from '../../core/platform/history.ts'
 import { clean } from '../../lib/format/text.ts'
 import { AGO, isOnlyDay, isOnlyTime, tidyCopiedChat } from '../../values/copied-chat.ts'
 import { secondsOf } from '../../values/scan/lengths.ts'

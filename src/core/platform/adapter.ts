@@ -1,4 +1,7 @@
-// The interface between an adapter and the rest of the program. Everything else about a platform stays inside its folder.
+// The interface between an adapter and the rest of the program.
+//
+// platform/ has what adapters share, and everything else about a platform stays inside its own folder. For example, the quiz calls
+// `poster.post('slack:T1', 'C1', reply, key)`. The prefix picks Slack's adapter, whose outcome says whether a retry is safe.
 
 import type { LogProblem } from '../../lib/log.ts'
 import type { InPlace } from '../../store/schema.ts'
@@ -125,22 +128,8 @@ export interface Adapter extends Pick<Poster, 'names' | 'isIn' | 'canOpen' | 'ha
   readonly channels?: ChannelSource
 }
 
-// Posting works the same on all platforms. The prefix of a workspace's id picks the adapter.
-
-export type Route = Pick<
-  Adapter,
-  | 'post'
-  | 'edit'
-  | 'repeatableMs'
-  | 'isDirectApart'
-  | 'names'
-  | 'isIn'
-  | 'canOpen'
-  | 'hasOutsiders'
-  | 'hasGuests'
-  | 'roleOf'
-  | 'channels'
->
+/** The part of an adapter that posts. */
+export type Route = Omit<Adapter, 'start' | 'stop' | 'connected' | 'member'>
 
 /** The result for a workspace whose adapter isn't running. */
 const ABSENT: PostOutcome = { outcome: 'later', seconds: 600 }
@@ -152,13 +141,13 @@ const ABSENT: PostOutcome = { outcome: 'later', seconds: 600 }
  */
 export function createPoster(routes: Readonly<Record<string, Route>>, log?: LogProblem): Poster {
   const routeOf = (workspace: string): Route | undefined => {
-    const [beginning = ''] = workspace.split(':')
-    return Object.hasOwn(routes, beginning) ? routes[beginning] : undefined
+    const [prefix = ''] = workspace.split(':')
+    return Object.hasOwn(routes, prefix) ? routes[prefix] : undefined
   }
-  const names = async (workspace: string, people: readonly string[]) =>
-    (await routeOf(workspace)
-      ?.names?.(workspace, people)
-      .catch(() => undefined)) ?? new Map<string, string>()
+  async function names(workspace: string, people: readonly string[]): Promise<ReadonlyMap<string, string>> {
+    const lookup = routeOf(workspace)?.names?.(workspace, people)
+    return (await lookup?.catch(() => undefined)) ?? new Map()
+  }
   const named = (workspace: string, reply: Reply) => withNames(reply, (people) => names(workspace, people))
   return {
     async post(workspace, place, reply, key, within) {

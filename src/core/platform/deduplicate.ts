@@ -1,5 +1,7 @@
-// Deduplicates deliveries: platforms send a message more than once, and to any replica, and it is answered once.
+// Keeps track of what a platform delivers. A message may come more than once, and to any replica, but it's answered once. Stopping waits
+// for the answers that are in flight.
 
+import { setImmediate as nextTurn } from 'node:timers/promises'
 import { createFirstSeen } from '../../lib/runtime/seen.ts'
 import { within } from '../../lib/runtime/timeout.ts'
 import type { Store } from '../../store/store.ts'
@@ -44,6 +46,29 @@ export function createSharedClaims(
         onProblem(error)
         return true
       }
+    },
+  }
+}
+
+/** Counts the requests that an adapter is answering, so that stopping can wait for them. */
+export function createInFlight() {
+  let running = 0
+  const waiting: (() => void)[] = []
+  return {
+    async run<T>(work: () => Promise<T>): Promise<T> {
+      running++
+      try {
+        return await work()
+      } finally {
+        if (--running === 0) for (const resolve of waiting.splice(0)) resolve()
+      }
+    },
+
+    /** Resolves once nothing is in flight, and what failed has been logged. */
+    async idle(): Promise<void> {
+      if (running > 0) await new Promise<void>((resolve) => waiting.push(resolve))
+      // Bolt only reports an error after its listener has ended, so wait one more turn of the event loop.
+      await nextTurn()
     },
   }
 }

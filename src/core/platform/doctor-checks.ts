@@ -16,17 +16,17 @@ export const fine = (about: string, says: string): Finding => ({ about, ok: true
 
 export const wrong = (about: string, says: string, fix: string): Finding => ({ about, ok: false, says, fix })
 
-/** What a platform was found to be, with the time that it says it is: that of its `Date` header. */
+/** The findings about a platform, with the time in its `Date` header. */
 export interface CheckResult {
   readonly findings: readonly Finding[]
   readonly date: string | null
 }
 
 export interface ProbeResponse {
-  /** 0 where nothing came back that can be read. */
+  /** 0 if nothing readable came back. */
   readonly status: number
   readonly headers: Headers
-  /** Empty where it is no object; whose answer it is, is for whoever asked to tell. */
+  /** Empty if it isn't an object. The caller has to tell whether it's from the platform or from a proxy. */
   readonly body: Readonly<Record<string, unknown>>
   /** Why nothing came back. */
   readonly failure?: string
@@ -41,7 +41,11 @@ export async function probe(url: string, init: RequestInit = {}): Promise<ProbeR
     const { status, headers } = response
     try {
       const body: unknown = await response.json()
-      return { status, headers, body: typeof body === 'object' && body !== null ? (body as ProbeResponse['body']) : {} }
+      return {
+        status,
+        headers,
+        body: typeof body === 'object' && body !== null ? (body as ProbeResponse['body']) : {},
+      }
     } catch {
       return { status: 0, headers, body: {}, failure: `it answered ${status} with something other than JSON` }
     }
@@ -62,15 +66,8 @@ export function probeFailureFinding(
 ): Finding {
   const check = `${name} may be down (${statusPage}). If it's up, check ${name.toUpperCase()}_API_URL, your proxy and your firewall`
   if (failure !== undefined) return wrong(about, `can't reach ${url}: ${failure}`, check)
-  if (status === 429)
-    return wrong(
-      about,
-      `${name} is rate limiting this bot`,
-      `Try again in ${headers.get('retry-after') ?? '60'} seconds`,
-    )
-  return wrong(
-    about,
-    status === 200 ? `the answer from ${url} doesn't look like ${name}'s` : `${url} answers ${status}`,
-    check,
-  )
+  const seconds = headers.get('retry-after') ?? '60'
+  if (status === 429) return wrong(about, `${name} is rate limiting this bot`, `Try again in ${seconds} seconds`)
+  if (status === 200) return wrong(about, `the answer from ${url} doesn't look like ${name}'s`, check)
+  return wrong(about, `${url} answers ${status}`, check)
 }

@@ -1,7 +1,10 @@
-// Downloads the files that people send, from the platform's own hosts only, and decodes them as text.
+// Downloads the files that people send, from the platform's own hosts only, decodes them as text, and adds them to a watched message.
 
 import { decodeText, isWebPage } from '../../lib/format/decode.ts'
+import { withoutMentions } from '../../lib/format/mentions.ts'
+import { cut } from '../../lib/format/text.ts'
 import type { TextFile } from '../context.ts'
+import type { ThreadMessage } from './history.ts'
 
 /** `problem` completes "I didn't read notes.pdf, because ...". */
 export interface UnreadFile {
@@ -14,8 +17,8 @@ const MOST_BYTES = 5 * 1024 * 1024
 const TOO_LARGE = "it's over 5 MB"
 const NOT_TEXT = 'I can only read text files. If it is one, save it as UTF-8'
 const ELSEWHERE = "it's stored somewhere else. Upload the file itself"
-export const WEB_PAGE = "it's a web page or a canvas. Paste its text"
-export const FAILED = "I couldn't download it. Send it again, or paste its text"
+const WEB_PAGE = "it's a web page or a canvas. Paste its text"
+const FAILED = "I couldn't download it. Send it again, or paste its text"
 const TIMEOUT_MS = 20_000
 const MOST_REDIRECTS = 3
 
@@ -90,7 +93,8 @@ export async function download(
       await body?.cancel()
       const location = sent.get('location')
       // A token without access may get the sign-in page, with status 200.
-      if (!location) return { name, problem: ok && isPage ? WEB_PAGE : status < 404 ? denied : FAILED }
+      if (!location && ok && isPage) return { name, problem: WEB_PAGE }
+      if (!location) return { name, problem: status < 404 ? denied : FAILED }
       if (redirects === MOST_REDIRECTS) return { name, problem: FAILED }
       address = URL.parse(location, address.href)
     }
@@ -98,5 +102,63 @@ export async function download(
     return { name, problem: denied }
   } catch {
     return { name, problem: FAILED }
+  }
+}
+
+/** For all files of one message. A message's own text can be as long. */
+const MOST_CHARACTERS = 40_000
+/** A download is tried again for this long. After that, one file mustn't keep its channel from being read. */
+const RETRY_MS = 60 * 60_000
+
+/** A file that isn't a picture. */
+export interface Attached {
+  readonly kind: 'Snippet' | 'Email' | 'canvas' | 'file'
+  readonly title: string
+  /** As much of its text as came with the message. */
+  readonly text: string
+  /** Its size in bytes and a way to get it, unless `text` is all of it. */
+  readonly whole?: { readonly size: number; download(): Promise<SentFile | undefined> }
+}
+
+/** Code, keys and exports are text files too, but they aren't talk. */
+export const isProseFile = (name: string): boolean => /\.(?:txt|md|log)$/i.test(name) || !/\.[a-z]\w*$/i.test(name)
+
+/** Undefined if it's too long or can't be opened. */
+async function wholeText({ text, whole }: Attached, room: number, ageMs: number): Promise<string | undefined> {
+  if (!whole) return text.length <= room ? text : undefined
+  const file = whole.size <= room ? await whole.download() : undefined
+  if (file && 'text' in file) return file.text
+  if (file?.problem === FAILED && ageMs < RETRY_MS) throw new Error("a snippet couldn't be downloaded")
+  return undefined
+}
+
+/**
+ * Adds the text of a message's snippets and emails to it, and notes the files that stay unread. The text stands in a code block, so it
+ * doesn't count as its sender's own words. Rejects if a download is worth another try.
+ */
+export async function withAttached(
+  message: ThreadMessage,
+  files: readonly Attached[],
+  now: Temporal.Instant,
+): Promise<ThreadMessage> {
+  const texts = [message.text]
+  let unseen: ThreadMessage['unseen']
+  let room = MOST_CHARACTERS
+  for (const file of files) {
+    if (file.kind === 'canvas' || file.kind === 'file') {
+      unseen = file.kind
+      continue
+    }
+    const whole = await wholeText(file, room, now.epochMilliseconds - message.at)
+    if (!whole) unseen = 'file'
+    const text = cut(whole ?? file.text, room)
+    room -= text.length
+    const block = `${file.kind}: ${file.title}\n${text}`.replaceAll('```', '').trim()
+    texts.push(`\`\`\`\n${withoutMentions(block)}\n\`\`\``)
+  }
+  return {
+    ...message,
+    text: texts.filter(Boolean).join('\n'),
+    ...(unseen && { unseen }),
   }
 }

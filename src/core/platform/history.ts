@@ -86,17 +86,16 @@ export const nameParts = (name: string): string[] =>
     .filter(Boolean)
 
 /** A channel's name with each number apart from the letters before it, since some tools write `inc0012345`. */
-export const channelParts = (name: string): string[] => nameParts(name.replace(/(?<=\p{L})(?=\d)/gu, ' '))
-
-export const beginsAsIncident = (name: string): boolean => INCIDENT_PREFIXES.includes(channelParts(name)[0] ?? '')
+const channelParts = (name: string): string[] => nameParts(name.replace(/(?<=\p{L})(?=\d)/gu, ' '))
 
 /** As incident tools name them: `inc-2026-12-21-checkout`, `incident-123` and `inc0012345`, but not `incident-response` or `sev-1-alerts`. */
 export function isIncidentChannel(name: string): boolean {
-  const [prefix = '', ...rest] = channelParts(name)
-  const parts = prefix === 'sev' ? rest.slice(1) : rest
+  const [prefix = '', ...afterPrefix] = channelParts(name)
+  if (!INCIDENT_PREFIXES.includes(prefix)) return false
+  const parts = prefix === 'sev' ? afterPrefix.slice(1) : afterPrefix
   const numbers = parts.filter((part) => /^\d+$/.test(part))
   // A year alone isn't a date, as in `incident-reviews-2026`.
-  return beginsAsIncident(name) && (/^\d/.test(parts[0] ?? '') || numbers.join('').length >= 6)
+  return /^\d/.test(parts[0] ?? '') || numbers.join('').length >= 6
 }
 
 /** A stretch of a channel's top level in epoch milliseconds, or all of it with its public threads. */
@@ -138,7 +137,7 @@ export const cannotRead = (why: string): Refusal =>
 export const notInThread = (): Refusal =>
   cannotRead('I only read the thread that I am asked in. Mention me there and say “catch up on this thread”.')
 
-export interface Page {
+interface Page {
   readonly messages: readonly ThreadMessage[]
   /** How many messages it had before any was left out. */
   readonly count: number
@@ -174,7 +173,8 @@ export const isBlank = ({ text, forwarded, hasPicture, unseen }: ThreadMessage):
 
 /** A thread's first message stands at the top level too, and so may a reply. */
 export function mergeMessages(...parts: readonly (readonly ThreadMessage[])[]): ThreadMessage[] {
-  const byWords = new Map(parts.flat().map((message) => [`${message.at} ${message.author} ${message.text}`, message]))
+  const keyOf = ({ at, author, text }: ThreadMessage) => `${at} ${author} ${text}`
+  const byWords = new Map(parts.flat().map((message) => [keyOf(message), message]))
   return [...byWords.values()].sort((a, b) => a.at - b.at)
 }
 
@@ -196,10 +196,85 @@ export async function readInTime(
   }
   return within(ms, read()).catch((error: unknown) => {
     isOver = true
-    return { ...latest, missing: isRefusal(error) ? 'refused' : latest.messages[0] ? 'part' : 'slow' }
+    if (isRefusal(error)) return { ...latest, missing: 'refused' }
+    return { ...latest, missing: latest.messages.length > 0 ? 'part' : 'slow' }
   })
 }
 
 /** Whether a text or a channel's name has this name as whole words. */
 export const namesWhole = (text: string, name: string): boolean =>
   nameParts(name).length > 0 && ` ${nameParts(text).join(' ')} `.includes(` ${nameParts(name).join(' ')} `)
+
+const MOST_THREADS = 20
+
+/** A page of a channel's top level. Both platforms give the latest first. */
+export interface ChannelPage {
+  readonly messages: readonly ThreadMessage[]
+  /** How many it had before any was left out. */
+  readonly count: number
+  /** The public threads in which people may have talked, each with the time of its last message. */
+  readonly threads: readonly { readonly id: string; readonly lastAt: number }[]
+  readonly hasMore: boolean
+}
+
+/** What a reading ends with. If it fails, what it has so far counts as a part. */
+async function lastOf(reading: AsyncIterable<Recent>): Promise<Recent> {
+  let latest: Recent = { messages: [], missing: 'part' }
+  try {
+    for await (latest of reading);
+    return latest
+  } catch {
+    return { ...latest, missing: 'part' }
+  }
+}
+
+/**
+ * Puts a channel's top level and its latest threads together, in the order of time. It yields all that it has after each request, for
+ * `readInTime`.
+ * @param readThread missing if only the top level is wanted
+ */
+export async function* readChannel(
+  pages: AsyncIterable<ChannelPage>,
+  readThread?: (id: string) => AsyncIterable<Recent>,
+): AsyncGenerator<Recent> {
+  let messages: readonly ThreadMessage[] = []
+  let count = 0
+  let isPart = false
+  const threads = new Map<string, number>()
+  const soFar = (isLast: boolean): Recent => ({
+    messages: messages.slice(-MOST_MESSAGES),
+    ...((!isLast || isPart || messages.length > MOST_MESSAGES) && { missing: 'part' }),
+  })
+  for await (const page of pages) {
+    messages = mergeMessages(page.messages, messages)
+    count += page.count
+    isPart = page.hasMore
+    for (const { id, lastAt } of readThread ? page.threads : []) threads.set(id, lastAt)
+    yield soFar(threads.size === 0)
+    if (count >= MOST_MESSAGES) break
+  }
+  isPart ||= threads.size > MOST_THREADS
+  const latest = [...threads].sort((a, b) => b[1] - a[1]).slice(0, MOST_THREADS)
+  const readings = readThread ? latest.map(([id]) => lastOf(readThread(id))) : []
+  for (const reading of readings) {
+    const thread = await reading
+    messages = mergeMessages(thread.messages, messages)
+    isPart ||= thread.missing !== undefined
+    yield soFar(reading === readings.at(-1))
+  }
+}
+
+/** A transcript's message as JSON. A platform's own export is rewritten to these before it's read. */
+export interface TranscriptMessage {
+  readonly author?: string | undefined
+  /** Seconds or milliseconds since 1970, or a day and a time as they're written. Without a zone, it's in the asker's. */
+  readonly time: string | number
+  readonly edited?: string | number | undefined
+  readonly text?: string | undefined
+  readonly forwarded?: string | undefined
+  readonly bot?: boolean | undefined
+  readonly outsider?: boolean | undefined
+}
+
+/** The messages of a file that a platform has exported. Undefined for any other file. */
+export type ExportReader = (text: string) => readonly TranscriptMessage[] | undefined

@@ -14,15 +14,6 @@ export interface HttpOptions {
   readonly setting?: string
 }
 
-interface Http {
-  /** Throws a ConfigError where the port can't be had. */
-  start(): Promise<void>
-  /** Takes no new connections, and cuts the open ones once `drain` has resolved. `closed` resolves if none is left before that. */
-  stop(drain?: (closed: Promise<unknown>) => Promise<unknown>): Promise<void>
-  /** The port that is listened on; undefined where none is. */
-  port(): number | undefined
-}
-
 /** Writes a page; a page that fails is a 500 without a reason, which is for the log. Never throws. */
 async function writePage(page: Page, request: IncomingMessage, response: ServerResponse): Promise<void> {
   const { status, type, body } = await page
@@ -40,7 +31,7 @@ async function writePage(page: Page, request: IncomingMessage, response: ServerR
 export function createHttp(
   { pages = [], host, port, setting = 'PORT' }: HttpOptions,
   others: RequestListener = (_, response) => response.writeHead(404).end(),
-): Http {
+) {
   const server = createServer({ requestTimeout: 10_000, headersTimeout: 5000 }, (request, response) => {
     const [path] = (request.url ?? '').split('?')
     const page = pages.find((each) => each.path === path || `${each.path}/` === path)
@@ -51,9 +42,11 @@ export function createHttp(
   })
 
   return {
+    /** Undefined unless it's listening. */
     port: () => (server.address() as AddressInfo | null)?.port,
 
-    async start() {
+    /** Throws a ConfigError if the port can't be had. */
+    async start(): Promise<void> {
       if (server.listening) return
       await once(server.listen(port, host), 'listening').catch(({ code = 'unknown' }: NodeJS.ErrnoException) => {
         throw new ConfigError([`${setting}: can't listen on ${host}:${port} (${code})`])
@@ -62,7 +55,8 @@ export function createHttp(
       server.on('error', () => {})
     },
 
-    async stop(drain) {
+    /** Takes no new connections, and cuts the open ones once `drain` has resolved. `closed` resolves if none is left before that. */
+    async stop(drain?: (closed: Promise<unknown>) => Promise<unknown>): Promise<void> {
       if (!server.listening) return
       const closed = new Promise((resolve) => server.close(resolve))
       await drain?.(closed)

@@ -23,57 +23,54 @@ interface ElectionOptions {
   readonly everyMs: number
 }
 
-interface LeaderElection {
-  /** Tries to take the lease, and keeps trying or renewing. Rethrows an error of `gained` on the first try. */
-  start(): Promise<void>
-  /** Whether we certainly hold the lease right now. */
-  held(): boolean
-  /** Whether another replica is known to hold the lease. */
-  others(): boolean
-  /** Calls `lost`, and then releases the lease. */
-  stop(): Promise<void>
-}
-
 type Holder = 'ours' | 'others' | 'unknown'
 
-export function createLeaderElection(parts: ElectionOptions): LeaderElection {
+export function createLeaderElection(parts: ElectionOptions) {
   const { forMs, everyMs, onError } = parts
   let holder: Holder = 'unknown'
   /** Until when the lease is certainly ours, by the monotonic clock. */
   let until = 0
   let isStoreSilent = false
 
-  /** Tries once to take or renew the lease, and calls `gained` or `lost` if the holder has changed. */
-  async function step(first: boolean): Promise<void> {
-    const asked = performance.now()
-    let ours: boolean
+  /** Asks the store for the lease. Resolves to whether it's ours, or to undefined if the store doesn't answer. */
+  async function askForLease(): Promise<boolean | undefined> {
     try {
-      ours = await within(forMs / 3, parts.take())
+      const isOurs = await within(forMs / 3, parts.take())
       isStoreSilent = false
+      return isOurs
     } catch (error) {
       isStoreSilent = true
       onError("can't check who holds the lease", error)
-      if (!first) return
-      // At a start without the store, two leaders until it's back are better than none.
-      ours = true
+      return undefined
     }
-    if (!ours) {
-      const was = holder
-      holder = 'others'
-      if (was === 'ours') await parts.lost()
-      return
-    }
-    until = asked + forMs
-    if (holder === 'ours') return
+  }
+
+  async function lead(isFirstTry: boolean): Promise<void> {
     holder = 'ours'
     try {
       await parts.gained()
     } catch (error) {
       holder = 'unknown'
       await giveBack()
-      if (first) throw error
+      if (isFirstTry) throw error
       onError('what the lease is for could not be begun', error)
     }
+  }
+
+  /** Tries once to take or renew the lease, and calls `gained` or `lost` if the holder has changed. */
+  async function step(isFirstTry: boolean): Promise<void> {
+    const askedAt = performance.now()
+    const isOurs = await askForLease()
+    // At a start without the store, two leaders until it's back are better than none.
+    if (isOurs === undefined && !isFirstTry) return
+    const wasOurs = holder === 'ours'
+    if (isOurs === false) {
+      holder = 'others'
+      if (wasOurs) await parts.lost()
+      return
+    }
+    until = askedAt + forMs
+    if (!wasOurs) await lead(isFirstTry)
   }
 
   const giveBack = (): Promise<void> =>
@@ -89,16 +86,20 @@ export function createLeaderElection(parts: ElectionOptions): LeaderElection {
   let isStopped = false
 
   return {
+    /** Whether we certainly hold the lease right now. */
     held: () => holder === 'ours' && (isStoreSilent || performance.now() < until),
+    /** Whether another replica is known to hold the lease. */
     others: () => holder === 'others',
 
-    async start() {
+    /** Tries to take the lease, and keeps trying or renewing. Rethrows an error of `gained` on the first try. */
+    async start(): Promise<void> {
       isStopped = false
       await step(true)
       if (!isStopped) ticker.start()
     },
 
-    async stop() {
+    /** Calls `lost`, and then releases the lease. */
+    async stop(): Promise<void> {
       isStopped = true
       await ticker.stop()
       if (holder !== 'ours') return

@@ -5,7 +5,7 @@ import { homeCall, sloCall } from '../call.ts'
 import type { Input } from '../input.ts'
 
 /** The message whose menu is used. */
-export interface MenuTarget {
+interface MenuTarget {
   /** `text` has only the message's words. `whole` also has its mentions and the addresses of its links. */
   readonly text: string
   readonly whole: string

@@ -33,15 +33,6 @@ export interface Limits {
  */
 const MOST_UPLOADED = 8_000_000
 
-/** Limits how much work runs at once, how much waits, and for how long. */
-interface Queue {
-  /**
-   * Runs the work when there's room. Resolves to undefined if there was none in time, and then the work never starts.
-   * `isLight` is only called if there's no room. Light work needs nothing that the others wait for, so it skips the queue.
-   */
-  run<T>(work: () => Promise<T>, isLight: () => boolean): Promise<T | undefined>
-}
-
 /** More calls than this in one turn of the event loop are a backlog. */
 const MOST_IN_TURN = 10
 
@@ -72,7 +63,8 @@ function createTurns(): () => Promise<void> | undefined {
   }
 }
 
-export function createQueue({ atOnce, waiting, waitMs }: Limits['work']): Queue {
+/** Limits how much work runs at once, how much waits, and for how long. */
+export function createQueue({ atOnce, waiting, waitMs }: Limits['work']) {
   let running = 0
   const queue = new Set<(hasRoom: boolean) => void>()
 
@@ -104,7 +96,11 @@ export function createQueue({ atOnce, waiting, waitMs }: Limits['work']): Queue 
     })
 
   return {
-    run(work, isLight) {
+    /**
+     * Runs the work when there's room. Resolves to undefined if there was none in time, and then the work never starts.
+     * `isLight` is only called if there's no room. Light work needs nothing that the others wait for, so it skips the queue.
+     */
+    run<T>(work: () => Promise<T>, isLight: () => boolean): Promise<T | undefined> {
       if (running < atOnce) {
         running++
         return counted(work)
@@ -123,6 +119,8 @@ interface RateLimitOptions {
   readonly now?: () => number
 }
 
+const tryAgainIn = (seconds: number): string => `Try again in ${plural(seconds, 'second')}.`
+
 /** Wraps a bot in the limits. Completions aren't counted, because they come with every keystroke. */
 export function withRateLimits<B extends Bot>(
   bot: B,
@@ -135,8 +133,17 @@ export function withRateLimits<B extends Bot>(
 
   function turnedAway(limit: NonNullable<Event['limit']>, code: string, message: string): Outcome {
     onEvent({ outcome: 'refusal', code, limit, ms: 0 })
-    const answer = { type: 'refusal', code, message, example: bot.typed('/nines help') } as const
-    return { to: 'asker', act: 'post', reply: { private: true, blocks: [text(message)], answer } }
+    const answer = {
+      type: 'refusal',
+      code,
+      message,
+      example: bot.typed('/nines help'),
+    } as const
+    return {
+      to: 'asker',
+      act: 'post',
+      reply: { private: true, blocks: [text(message)], answer },
+    }
   }
 
   return {
@@ -145,30 +152,23 @@ export function withRateLimits<B extends Bot>(
     async answer(input, asker) {
       const personWait = people.take(`${asker.workspace} ${asker.person}`)
       if (personWait > 0)
-        return turnedAway(
-          'person',
-          'too-many',
-          `Too many questions at once. Try again in ${plural(personWait, 'second')}.`,
-        )
-      const workspaceWait = workspaces.take(asker.workspace)
-      if (workspaceWait > 0)
+        return turnedAway('person', 'too-many', `Too many questions at once. ${tryAgainIn(personWait)}`)
+      const wait = workspaces.take(asker.workspace)
+      if (wait > 0)
         return turnedAway(
           'workspace',
           'too-many',
-          `Your workspace is asking too many questions at once. Try again in ${plural(workspaceWait, 'second')}.`,
+          `Your workspace is asking too many questions at once. ${tryAgainIn(wait)}`,
         )
       const size = (input.files ?? []).reduce((sum, file) => sum + ('text' in file ? file.text.length : 0), 0)
       if (size > 0 && uploaded > 0 && uploaded + size > MOST_UPLOADED)
         return turnedAway('load', 'busy', "I'm reading too many large files at once. Send yours again in a moment.")
       uploaded += size
-      const outcome = await gate
-        .run(
-          () => bot.answer(input, asker),
-          () => bot.fromMemory(input),
-        )
-        .finally(() => {
-          uploaded -= size
-        })
+      const work = () => bot.answer(input, asker)
+      const isLight = () => bot.fromMemory(input)
+      const outcome = await gate.run(work, isLight).finally(() => {
+        uploaded -= size
+      })
       return outcome ?? turnedAway('load', 'busy', "I'm getting too many questions at once. Try again in a moment.")
     },
   }

@@ -1,4 +1,5 @@
-// What every chat platform does with an outcome: answers a message once, shares an answer, and says what's wrong with a form.
+// What every chat platform does with an outcome: answers a message once, shares an answer, says what's wrong with a form, and decides
+// what a button does to its message. The console and JSON lines get every reply whole, without any of this.
 
 import { hash } from 'node:crypto'
 import { LRUCache } from 'lru-cache'
@@ -9,12 +10,13 @@ import type { Bot } from '../bot.ts'
 import { homeCall } from '../call.ts'
 import type { Input } from '../input.ts'
 import type { Outcome } from '../outcome.ts'
+import { note, withParts } from '../parts.ts'
+import { layOut } from '../replies/layout.ts'
 import { plainReply } from '../replies/plain-text.ts'
-import { type Block, type Reply, text } from '../reply.ts'
+import { type Block, hasFile, type Look, person, type Reply, text } from '../reply.ts'
 import { notAllowedToPost } from '../run/delivery.ts'
 import type { Failure } from './adapter.ts'
 import { CLAIMED_MS, type Claims } from './deduplicate.ts'
-import { forChat } from './plan-delivery.ts'
 
 /** What the adapter of every platform is given. */
 export interface AdapterOptions {
@@ -50,6 +52,12 @@ interface MessageActions {
 
 export type MessageHandler = (message: ChatMessage, actions: MessageActions) => Promise<void>
 
+/** A hash of a message's words. A language model would word its answer anew, even if an edit only adds a question mark. */
+function hashOfWords(message: string): string {
+  const withoutStops = message.replace(/[?!.](?=\s|$)/g, '')
+  return hash('sha256', withoutStops.trim().toLowerCase())
+}
+
 /** Answers each message once where it was asked, and again if an edit changes what it asks for. */
 export function createMessageHandler(claims: Claims): MessageHandler {
   // This cache holds hashes of the latest messages' words, and of their answers.
@@ -81,14 +89,7 @@ export function createMessageHandler(claims: Claims): MessageHandler {
     const { input, key } = message
     const isEdit = delivery === 'edit'
     const before = answers.get(key)
-    // A language model would word its answer anew, even if the edit only adds a question mark.
-    const words = hash(
-      'sha256',
-      input.say
-        .replace(/[?!.](?=\s|$)/g, '')
-        .trim()
-        .toLowerCase(),
-    )
+    const words = hashOfWords(input.say)
     if (isEdit && before?.words === words) return
     const outcome = await actions.answer(isEdit ? { ...input, edited: true } : input)
     const { updateCards, isCard } = outcome
@@ -107,10 +108,10 @@ export function createMessageHandler(claims: Claims): MessageHandler {
 const ACKNOWLEDGE_MS = 2000
 
 /** Waits for an outcome. If that takes long, it calls `acknowledge` in the meantime and reports `isLate`. */
-export async function acknowledgingIfSlow(
-  answered: Promise<Outcome>,
+export async function acknowledgingIfSlow<Answered extends Outcome>(
+  answered: Promise<Answered>,
   acknowledge: () => Promise<unknown>,
-): Promise<Outcome & { readonly isLate?: true }> {
+): Promise<Answered & { readonly isLate?: true }> {
   let acknowledged: Promise<unknown> | undefined
   const timer = setTimeout(() => {
     acknowledged = acknowledge()
@@ -149,7 +150,8 @@ export function formError({ values }: Extract<Input, { fill: string }>, { reply,
   if (wrong && wrong.field in values) return wrong
   const [field] = Object.keys(values)
   // A refusal with buttons is a question, and its buttons carry what was typed.
-  const isDeadEnd = ['refusal', 'bug'].includes(reply.answer.type) && reply.blocks.every(({ kind }) => kind === 'text')
+  const isOnlyText = reply.blocks.every(({ kind }) => kind === 'text')
+  const isDeadEnd = isOnlyText && ['refusal', 'bug'].includes(reply.answer.type)
   return isDeadEnd && field !== undefined ? { field, message: plainReply(reply) } : undefined
 }
 
@@ -160,4 +162,39 @@ const WORTH_A_FILE = 300
 export function typedAsFile({ values }: Extract<Input, { fill: string }>): Block[] {
   const typed = Object.values(values).filter(Boolean).join('\n\n')
   return typed.length < WORTH_A_FILE ? [] : [{ kind: 'file', name: 'your-text.md', text: typed }]
+}
+
+/** Whether a button of the pressed message is used up, by its token. */
+export type IsSpent = (token: string) => boolean
+
+export interface DeliveryPlan {
+  /** What to post or replace. */
+  readonly sent: Outcome
+  /** Undefined if the pressed message keeps all its buttons. */
+  readonly isSpent?: IsSpent
+}
+
+/** A reply as everybody in a chat sees it, with who pressed. */
+export const forChat = ({ reply, to, by }: Outcome): Reply =>
+  to === 'place' && by ? layOut(withParts(reply, note('Changed by ', person(by), '.'))) : reply
+
+/** The button or form that led to an outcome. */
+interface PressSource {
+  /** What the button's message is. Undefined for an ordinary answer that everybody sees. */
+  readonly on?: Look | 'private' | undefined
+  /** The button, or the one that opened the form. Undefined if that isn't known. */
+  readonly token?: string | undefined
+}
+
+/** Decides what a button or a form does to its message: an answer replaces a question, and a button that has changed something goes. */
+export function planDelivery(outcome: Outcome, { on, token }: PressSource): DeliveryPlan {
+  const { to, act, writes, isUndo } = outcome
+  const sent = { ...outcome, reply: forChat(outcome) }
+  if (to !== 'place' || act !== 'post') return { sent }
+  // A file can't be put into a message that is there already.
+  if (on === 'question' && !hasFile(sent.reply)) return { sent: { ...sent, act: 'replace' } }
+  if (token === undefined) return { sent }
+  if (on === 'question') return { sent, isSpent: () => true }
+  if (on !== undefined || !writes) return { sent }
+  return { sent, isSpent: (button) => isUndo === true || button === token }
 }

@@ -21,7 +21,12 @@ const TIMEOUT_MS = 400
 const UNLINKED_MS = 2000
 
 export function createThreadLinks(store: (() => Promise<Store>) | undefined): ThreadLinks {
-  const cache = new LRUCache<string, string>({ max: 5000, ttl: 3_600_000, allowStale: true, noDeleteOnStaleGet: true })
+  const cache = new LRUCache<string, string>({
+    max: 5000,
+    ttl: 3_600_000,
+    allowStale: true,
+    noDeleteOnStaleGet: true,
+  })
   const withStore = store && createStoreBreaker(store, () => {})
   // Links are stored as threads, so they expire and are deleted with them.
   const linkKey = (where: Where, message: string): ThreadKey => threadKey(where, `link/${message}`)

@@ -1,6 +1,7 @@
 // What adapters and `/slo watch` need from each other: events that say where people have talked, and a way to read it later.
 
-import type { ChannelFacts, History } from './history.ts'
+import { replaceMentions } from '../../lib/format/mentions.ts'
+import { type ChannelFacts, type History, MOST_MESSAGES } from './history.ts'
 import type { Person, Readers } from './people.ts'
 
 export interface FoundChannel {
@@ -130,3 +131,25 @@ export interface Watching {
 /** Whether an adapter has to pass on an event about a message. */
 export const isWanted = (watching: Watching, workspace: string, place: string, isNew: boolean): boolean =>
   isNew ? watching.isWatched(workspace, place) : watching.wasWatched(workspace, place)
+
+/**
+ * Finds a channel by its mention, its id or its name.
+ * @param byId gives undefined for a text that isn't an id
+ */
+export async function lookUpChannel(
+  given: string,
+  byId: (id: string) => Promise<FoundChannel | undefined>,
+  byPrefix: (prefix: string) => Promise<readonly FoundChannel[]>,
+): Promise<FoundChannel | undefined> {
+  const text = replaceMentions(given, (id) => `<${id}>`).trim()
+  const mentioned = /^<#(\w+)(?:\|[^<>]*)?>$/.exec(text)?.[1]
+  if (mentioned) return byId(mentioned)
+  const name = text.replace(/^#/, '').toLowerCase()
+  return (await byId(text)) ?? (await byPrefix(name)).find((each) => each.name.toLowerCase() === name)
+}
+
+/** Keeps as many of the oldest messages as one read may give. */
+export function withinLimit(history: History): History {
+  const messages = history.messages.slice(0, MOST_MESSAGES)
+  return messages.length < history.messages.length ? { messages, cutAt: messages.at(-1)?.at } : history
+}

@@ -3,7 +3,7 @@
 import type { InPlace, Ms, SloRow } from '../../store/schema.ts'
 import type { Call } from '../call.ts'
 import type { Poster } from '../platform/adapter.ts'
-import type { ExportReader } from '../platform/transcript.ts'
+import type { ExportReader } from '../platform/history.ts'
 
 /** `C` is always `Context`, which has this and so can't be imported here. */
 export interface MessageReader<C> {

@@ -1,7 +1,7 @@
 // Holds what was sent against the sizes that Slack documents, which its emulator doesn't check.
 
-import { LIMITS } from '../../../adapters/slack/limits.ts'
-import { textOf } from '../../../adapters/slack/render.ts'
+import { LIMITS } from '../../../adapters/slack/render/limits.ts'
+import { textOf } from '../../../adapters/slack/render/render.ts'
 import { walk } from '../discord/check.ts'
 import type { Sent } from './server.ts'
 import type { Fields } from './web-api.ts'

@@ -3,7 +3,7 @@
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import { expect, onTestFinished, test } from 'vitest'
-import { createFetch } from '../../../adapters/slack/fetch.ts'
+import { createFetch } from '../../../adapters/slack/connection/connection.ts'
 
 async function fetchCutOff(status: number) {
   const server = createServer((_, response) => {

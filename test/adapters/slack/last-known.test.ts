@@ -2,9 +2,9 @@
 
 import { webApi } from '@slack/bolt'
 import { expect, test } from 'vitest'
-import { createGuests } from '../../../adapters/slack/guests.ts'
-import { createLastKnown } from '../../../adapters/slack/last-known.ts'
-import { createInfos, isShared } from '../../../adapters/slack/locate.ts'
+import { createLastKnown } from '../../../adapters/slack/lookups/cache.ts'
+import { createInfos, isShared } from '../../../adapters/slack/lookups/channels.ts'
+import { createGuests } from '../../../adapters/slack/lookups/people.ts'
 import { skipAhead } from '../../support/skip-ahead.ts'
 
 const WORKSPACE = 'slack:T1'

@@ -3,12 +3,31 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { LIMITS } from '../../../adapters/slack/limits.ts'
 import { HISTORY_SCOPES, manifest, manifestText } from '../../../adapters/slack/manifest.ts'
+import { LIMITS as SLACK } from '../../../adapters/slack/render/limits.ts'
 import { commands } from '../../../src/features/index.ts'
 import { coreConfig, readConfig } from '../../../src/lib/runtime/config.ts'
 import { openBot } from '../../support/world.ts'
 import { onSlack } from './run-bot.ts'
+
+/** From docs.slack.dev/reference/app-manifest. */
+const LIMITS = {
+  ...SLACK,
+  name: 35,
+  description: 140,
+  longDescriptionLeast: 174,
+  longDescription: 4000,
+  botName: 80,
+  commands: 50,
+  commandName: 32, // with the slash
+  usageHint: 1000,
+  shortcuts: 10,
+  shortcutName: 24,
+  shortcutDescription: 150,
+  callbackId: 255,
+  scopes: 255,
+  events: 100,
+}
 
 const LONGEST_PREFIX = 'abcdefghijklmno-'
 const URL = 'https://nines.example.org'

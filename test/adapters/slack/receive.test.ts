@@ -1,9 +1,9 @@
 // Reading Slack's payloads: the text as it was typed, who sent it, and which messages are not for the bot.
 
 import { describe, expect, test } from 'vitest'
+import { readJoined, readOpened } from '../../../adapters/slack/home.ts'
 import { readAction, readShortcut, readSubmission } from '../../../adapters/slack/interactions.ts'
 import { decode } from '../../../adapters/slack/markup.ts'
-import { readJoined, readOpened } from '../../../adapters/slack/membership.ts'
 import { readCommand, readMessage } from '../../../adapters/slack/receive.ts'
 import { INSIDER } from '../../../src/core/asker.ts'
 import { mention } from '../../../src/lib/format/mentions.ts'

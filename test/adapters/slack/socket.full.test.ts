@@ -52,7 +52,7 @@ test(
     const failed = { status: 500, body: {} }
     const limited = { status: 429, headers: { 'retry-after': '1' }, body: {} }
     for (const answer of [limited, failed]) slack.slack.api.next('apps.connections.open', answer)
-    const pauses = watchPauses('adapters/slack/socket.ts')
+    const pauses = watchPauses('adapters/slack/connection/socket.ts')
     await slack.slack.socket.refresh()
 
     expect(await slack.command('/concept quorum')).toHaveLength(1)

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { render as renderDiscord } from '../../../adapters/discord/render.ts'
-import { render as renderSlack } from '../../../adapters/slack/render.ts'
+import { render as renderSlack } from '../../../adapters/slack/render/render.ts'
 import { marked } from '../../../src/assistant/model-words.ts'
 import { markdownReply } from '../../../src/core/replies/markdown.ts'
 import { checked } from './checked.ts'

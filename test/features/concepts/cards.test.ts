@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { render as renderDiscord } from '../../../adapters/discord/render.ts'
-import { render as renderSlack } from '../../../adapters/slack/render.ts'
+import { render as renderSlack } from '../../../adapters/slack/render/render.ts'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
 import { library } from '../../support/library.ts'
 import { asker, openBot } from '../../support/world.ts'

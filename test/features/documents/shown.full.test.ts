@@ -3,7 +3,7 @@
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { render as renderDiscord } from '../../../adapters/discord/render.ts'
-import { render as renderSlack } from '../../../adapters/slack/render.ts'
+import { render as renderSlack } from '../../../adapters/slack/render/render.ts'
 import { homeCall } from '../../../src/core/call.ts'
 import { pageFrom, sectionExcerpt } from '../../../src/features/documents/excerpt.ts'
 import { outlineOf } from '../../../src/features/documents/outline.ts'

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { render as renderDiscord } from '../../../../adapters/discord/render.ts'
-import { render as renderSlack } from '../../../../adapters/slack/render.ts'
+import { render as renderSlack } from '../../../../adapters/slack/render/render.ts'
 import type { Asker } from '../../../../src/core/asker.ts'
 import { sloCall } from '../../../../src/core/call.ts'
 import { checkMessage } from '../../../adapters/discord/check.ts'

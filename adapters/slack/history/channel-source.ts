@@ -1,17 +1,18 @@
 // Reads and describes a workspace's channels when nobody is asking.
 
-import type { Context, webApi } from '@slack/bolt'
+import type { Context } from '@slack/bolt'
 import { LRUCache } from 'lru-cache'
-import { lookUpChannel } from '../../src/core/platform/channel-source.ts'
-import type { Claims } from '../../src/core/platform/deduplicate.ts'
-import type { ChannelSource, FoundChannel, WatchedChannel } from '../../src/core/platform/watching.ts'
-import { DAY_MS } from '../../src/values/time.ts'
-import { authorLookups } from './channels.ts'
-import { isGuestUser } from './company.ts'
-import type { Guests } from './guests.ts'
-import type { Reader } from './history.ts'
-import { createListings } from './listings.ts'
+import type { Claims } from '../../../src/core/platform/deduplicate.ts'
 import {
+  type ChannelSource,
+  type FoundChannel,
+  lookUpChannel,
+  type WatchedChannel,
+} from '../../../src/core/platform/watching.ts'
+import { DAY_MS } from '../../../src/values/time.ts'
+import { createListings } from '../lookups/cache.ts'
+import {
+  type ClientOf,
   type Infos,
   isShared,
   listChannels,
@@ -19,9 +20,13 @@ import {
   PAGE,
   pageOfChannels,
   type SlackChannel,
-} from './locate.ts'
+} from '../lookups/channels.ts'
+import { type Guests, isGuestUser } from '../lookups/people.ts'
+import { authorLookups } from '../lookups/senders.ts'
+import type { Client } from '../send.ts'
+import type { Reader } from './history.ts'
 import type { ReadLimit } from './read-limit.ts'
-import { type Progress, readActivity, readReplies, readTopLevel } from './watched-messages.ts'
+import { type Progress, readActivity, readReplies, readTopLevel } from './watched.ts'
 
 const CACHE = { max: 5000, ttl: 10 * 60 * 1000 }
 /** A list of one page is always loaded again, and each further page keeps it for so long. */
@@ -31,15 +36,9 @@ const LIST_WAITS_MS = { ifNeeded: 8000, forHints: 1500 }
 /** Claimed by whoever makes the bot join, so that it doesn't greet a channel that gets a notice anyway. */
 export const joinKey = (place: string): string => `slack/joined/${place}`
 
-export const asFound = ({
-  id = '',
-  name = '',
-  is_member = false,
-}: Pick<SlackChannel, 'id' | 'name' | 'is_member'>) => ({
-  place: id,
-  name,
-  isIn: is_member,
-})
+export function asFound({ id = '', name = '', is_member = false }: SlackChannel): FoundChannel {
+  return { place: id, name, isIn: is_member }
+}
 
 const asWatched = (channel: SlackChannel): WatchedChannel => ({
   name: channel.name ?? '',
@@ -49,7 +48,7 @@ const asWatched = (channel: SlackChannel): WatchedChannel => ({
 })
 
 export function createChannelSource(
-  clientOf: (workspace: string) => Promise<webApi.WebClient>,
+  clientOf: ClientOf,
   limitOf: (workspace: string) => ReadLimit,
   claims: Claims,
   { guests, infos }: { readonly guests: Guests; readonly infos: Infos },
@@ -63,15 +62,22 @@ export function createChannelSource(
     memoMethod: () => ({ bookmarks: new Set() }),
   })
 
+  /** Asks who the bot is in a workspace, which Bolt would say with an event. */
+  async function fetchContext(client: Client, workspace: string): Promise<Context> {
+    const { user_id = '', bot_id = '', enterprise_id = '' } = await client.auth.test()
+    const context = {
+      botUserId: user_id,
+      botId: bot_id,
+      enterpriseId: enterprise_id,
+      isEnterpriseInstall: false,
+    }
+    contexts.set(workspace, context)
+    return context
+  }
+
   async function readerOf(workspace: string, canWait = false): Promise<Reader> {
     const client = await clientOf(workspace)
-    async function identify(): Promise<Context> {
-      const { user_id = '', bot_id = '', enterprise_id = '' } = await client.auth.test()
-      const found = { botUserId: user_id, botId: bot_id, enterpriseId: enterprise_id, isEnterpriseInstall: false }
-      contexts.set(workspace, found)
-      return found
-    }
-    const context = contexts.get(workspace) ?? (await identify())
+    const context = contexts.get(workspace) ?? (await fetchContext(client, workspace))
     const limit = limitOf(workspace)
     const takeUnasked: ReadLimit['takeUnasked'] = (method) => limit.takeUnasked(method, canWait)
     return {
@@ -82,29 +88,27 @@ export function createChannelSource(
     }
   }
 
-  const listsOf = (withArchived: boolean) =>
-    createListings(
-      async (workspace, cursor) => {
-        const page = await pageOfChannels(await clientOf(workspace), workspace, 'conversations.list', cursor, {
-          withArchived,
-        })
-        const items = page.items.map((each) => ({
-          id: each.id ?? '',
-          found: { ...asFound(each), ...(each.is_archived && { isArchived: true as const }) },
-        }))
-        return { ...page, items }
-      },
-      (length) => Math.floor(length / PAGE) * LIST_FRESH_MS,
-      signal,
-    )
-  const lists = { inUse: listsOf(false), all: listsOf(true) }
+  function createPublicLists(withArchived: boolean) {
+    async function fetchPage(workspace: string, cursor: string) {
+      const client = await clientOf(workspace)
+      const page = await pageOfChannels(client, workspace, 'conversations.list', cursor, { withArchived })
+      const items = page.items.map((channel) => ({
+        id: channel.id ?? '',
+        found: { ...asFound(channel), ...(channel.is_archived && { isArchived: true as const }) },
+      }))
+      return { ...page, items }
+    }
+    return createListings(fetchPage, (length) => Math.floor(length / PAGE) * LIST_FRESH_MS, signal)
+  }
+  const lists = { inUse: createPublicLists(false), all: createPublicLists(true) }
 
   /** A long list goes on loading, so the same call works a little later. */
   async function find(workspace: string, prefix: string, withArchived = false): Promise<FoundChannel[]> {
     const { ifNeeded } = LIST_WAITS_MS
     const { items, isFresh } = await lists[withArchived ? 'all' : 'inUse'].get(workspace, ifNeeded, ifNeeded)
     if (!isFresh) throw new Error("Slack didn't list the channels")
-    return Array.from(items.values(), ({ found }) => found).filter(({ name }) => name.startsWith(prefix.toLowerCase()))
+    const channels = Array.from(items.values(), ({ found }) => found)
+    return channels.filter(({ name }) => name.startsWith(prefix.toLowerCase()))
   }
 
   return {
@@ -140,10 +144,10 @@ export function createChannelSource(
     },
 
     async describeAll(workspace) {
-      const own = listChannels(await clientOf(workspace), workspace, 'users.conversations', { withArchived: false })
-      const all = new Map<string, WatchedChannel>()
-      for await (const channel of own) all.set(channel.id ?? '', asWatched(channel))
-      return all
+      const channels = listChannels(await clientOf(workspace), workspace, 'users.conversations', {
+        withArchived: false,
+      })
+      return new Map(await Array.fromAsync(channels, (channel) => [channel.id ?? '', asWatched(channel)] as const))
     },
 
     async lookUp(workspace, given) {

@@ -7,13 +7,12 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { type App, type ReceiverEvent, SocketModeReceiver } from '@slack/bolt'
 import { EnvHttpProxyAgent } from 'undici'
 import { z } from 'zod'
-import type { LogProblem } from '../../src/lib/log.ts'
-import { ConfigError } from '../../src/lib/runtime/config.ts'
-import { usesProxy } from '../../src/lib/runtime/proxy.ts'
-import { CLOSE_TIMEOUT_MS, type Connection, type Wiring } from './connection.ts'
-import { EVENTS_DROPPED, retryAfterOf, tokenProblem } from './errors.ts'
-import { type Respond, retried } from './send.ts'
-import { isReadable } from './validate.ts'
+import type { LogProblem } from '../../../src/lib/log.ts'
+import { ConfigError } from '../../../src/lib/runtime/config.ts'
+import { usesProxy } from '../../../src/lib/runtime/proxy.ts'
+import { EVENTS_DROPPED, retryAfterOf, tokenProblem } from '../errors.ts'
+import { type Respond, retried } from '../send.ts'
+import { CLOSE_TIMEOUT_MS, type Connection, isReadable, type Wiring } from './connection.ts'
 
 /** How long Slack may take to say hello on a new socket. */
 const HELLO_TIMEOUT_MS = 15_000
@@ -22,8 +21,8 @@ const STABLE_MS = 60_000
 const FIRST_RETRY_MS = 500
 const MAX_RETRY_MS = 30_000
 
-type Client = SocketModeReceiver['client']
-type Socket = NonNullable<Client['websocket']>
+type SocketClient = SocketModeReceiver['client']
+type Socket = NonNullable<SocketClient['websocket']>
 
 const refresh = z.object({ type: z.literal('disconnect'), reason: z.enum(['warning', 'refresh_requested']) })
 
@@ -37,7 +36,7 @@ function isRefresh(data: unknown): boolean {
 }
 
 /** Calls `onRefresh` in place of the SDK when Slack says that it will soon close a socket. */
-function takeOverRefreshes(client: Client, onRefresh: (socket: Socket) => void): void {
+function takeOverRefreshes(client: SocketClient, onRefresh: (socket: Socket) => void): void {
   const listeners = client.listeners('ws_message')
   client.removeAllListeners('ws_message')
   client.on('ws_message', (data: unknown, isBinary: boolean, socket: Socket) => {
@@ -49,7 +48,7 @@ function takeOverRefreshes(client: Client, onRefresh: (socket: Socket) => void):
 /** The SDK doesn't await the listeners of these events, so a payload that they can't read would end the process. */
 const UNAWAITED_EVENTS = ['ws_message', 'slack_event']
 
-function catchListenerErrors(client: Client, log: LogProblem): void {
+function catchListenerErrors(client: SocketClient, log: LogProblem): void {
   for (const name of UNAWAITED_EVENTS) {
     const listeners = client.listeners(name)
     client.removeAllListeners(name)
@@ -100,7 +99,7 @@ export function connectBySocket(
   catchListenerErrors(client, log)
   passOnReadable(receiver, respond, log)
   const stopping = new AbortController()
-  let wanted = false
+  let isRunning = false
   let reconnecting: Promise<void> | undefined
   /** When the open socket was greeted; undefined while none is open. */
   let connectedAt: number | undefined
@@ -119,7 +118,7 @@ export function connectBySocket(
     // A try that fails ends here too, without a socket that could have been stable.
     if (connectedAt !== undefined && performance.now() - connectedAt > STABLE_MS) failures = 0
     connectedAt = undefined
-    if (wanted) reconnect()
+    if (isRunning) reconnect()
   }
 
   /** Resolves once Slack has said hello. */
@@ -146,18 +145,18 @@ export function connectBySocket(
     reconnecting ??= retryUntilConnected().finally(() => {
       reconnecting = undefined
       const isLasting = client.websocket?.isActive() && client.websocket !== expiring
-      if (wanted && !isLasting) reconnect()
+      if (isRunning && !isLasting) reconnect()
     })
   }
 
   /** The first try is made at once, the later ones after ever longer pauses, and never before Slack wants them. */
   async function retryUntilConnected(): Promise<void> {
     let askedToWait = 0
-    while (wanted) {
+    while (isRunning) {
       const wait = failures === 0 ? 0 : Math.min(MAX_RETRY_MS, FIRST_RETRY_MS * 2 ** (failures - 1))
       failures++
       await pause(Math.max(wait, askedToWait), undefined, { signal: stopping.signal }).catch(() => {})
-      if (!wanted) return
+      if (!isRunning) return
       try {
         return await connect()
       } catch (error) {
@@ -172,12 +171,12 @@ export function connectBySocket(
     receiver,
     port: () => 0,
     listen: async () => {},
-    connected: () => wanted && [client.websocket, expiring].some((socket) => socket?.isActive()),
+    connected: () => isRunning && [client.websocket, expiring].some((socket) => socket?.isActive()),
 
     async open() {
       try {
         await connect()
-        wanted = true
+        isRunning = true
       } catch (error) {
         const problem = tokenProblem(error, 'SLACK_APP_TOKEN')
         throw problem === undefined ? error : new ConfigError([problem])
@@ -185,10 +184,10 @@ export function connectBySocket(
     },
 
     async close(idle) {
-      if (!wanted) return
+      if (!isRunning) return
       // Acknowledgements go through the socket, so it stays open until they are out.
       await idle()
-      wanted = false
+      isRunning = false
       stopping.abort()
       // The second call doesn't wait for the other side.
       for (let tries = 0; tries < 2; tries++)

@@ -1,17 +1,15 @@
-// Finds out who somebody is, whether a guest is in a channel, and who goes by a name. Slack has no call for the last two, so they use a
-// list of the workspace's people.
+// Finds out who somebody is, whether they're a guest or from another company, and who goes by a name. Slack has no call that finds
+// a channel's guests or a name, so those come from a list of the workspace's people.
 
-import { setTimeout as pause } from 'node:timers/promises'
-import type { App, webApi } from '@slack/bolt'
+import type { webApi } from '@slack/bolt'
 import { LRUCache } from 'lru-cache'
-import { goesBy, type Person, personWith, type Readers } from '../../src/core/platform/people.ts'
-import { DAY_MS } from '../../src/values/time.ts'
-import { isGuestUser, type SlackUser } from './company.ts'
-import { reasonOf } from './errors.ts'
-import { createLastKnown, type Known } from './last-known.ts'
-import { createListings, type Listing, type Page } from './listings.ts'
-import { type Infos, isChannelId, PAGE, READERS_KEPT_MS } from './locate.ts'
-import { isSystemUser, teamOf } from './receive.ts'
+import { goesBy, type Person, personWith, type Readers } from '../../../src/core/platform/people.ts'
+import { DAY_MS } from '../../../src/values/time.ts'
+import { reasonOf } from '../errors.ts'
+import { isSystemUser, teamOf, workspaceOf } from '../receive.ts'
+import type { Client } from '../send.ts'
+import { createLastKnown, createListings, type Known, type Listing, type Page } from './cache.ts'
+import { type ClientOf, isChannelId, PAGE, READERS_KEPT_MS } from './channels.ts'
 
 /** For each page of members. A join ends it at once, but Slack only tells one replica, and only if the bot is in the channel. */
 const MEMBERS_FRESH_MS = 10_000
@@ -24,35 +22,30 @@ const LIST_WAITS_MS = 8000
 /** users.info allows 100 calls a minute, and those who ask something need the rest. */
 const MOST_ASKED = { atOnce: 30, inAMinute: 60 }
 
-export interface Guests {
-  /** Undefined if Slack doesn't know them. It rejects if Slack fails and has never said, since a member mustn't be taken for a stranger. */
-  fetchUser(
-    client: webApi.WebClient,
-    workspace: string,
-    person: string,
-    freshMs?: number,
-  ): Promise<SlackUser | undefined>
-  /** Rejects unless Slack has said who all its members are, or that one is a guest. */
-  areIn(client: webApi.WebClient, workspace: string, channel: string): Promise<boolean>
-  /** See `ChannelSource.peopleNamed`. */
-  named(client: webApi.WebClient, workspace: string, name: string, readers: Readers): Promise<Person[]>
-  noteJoin(channel: string, person: string): void
-  /** Begins to load the workspace's people, unless their list is fresh. */
-  preload(workspace: string): void
-}
+export type Guests = ReturnType<typeof createGuests>
 
-/** A profile is a few kilobytes, and a workspace may have 100,000. */
+/** The few fields that are kept. A profile is a few kilobytes, and a workspace may have 100,000. */
 function essentialsOf(user: SlackUser): SlackUser {
-  const { id, team_id, name, real_name, tz, deleted, is_bot, is_admin, is_owner, profile, enterprise_user: grid } = user
-  const { is_restricted, is_ultra_restricted, is_stranger } = user
+  const { profile, enterprise_user: grid } = user
   return {
-    ...{ id, team_id, name, real_name, tz, deleted, is_bot, is_admin, is_owner },
-    ...{ is_restricted, is_ultra_restricted, is_stranger },
+    id: user.id,
+    team_id: user.team_id,
+    name: user.name,
+    real_name: user.real_name,
+    tz: user.tz,
+    deleted: user.deleted,
+    is_bot: user.is_bot,
+    is_admin: user.is_admin,
+    is_owner: user.is_owner,
+    is_restricted: user.is_restricted,
+    is_ultra_restricted: user.is_ultra_restricted,
+    is_stranger: user.is_stranger,
     profile: { real_name: profile?.real_name, display_name: profile?.display_name },
     enterprise_user: grid && { enterprise_id: grid.enterprise_id, teams: grid.teams },
   } as SlackUser
 }
 
+/** Whether somebody is a guest who can still read along. A bot or a deactivated account isn't. */
 function readsAsGuest(user: SlackUser | undefined, workspace: string): boolean {
   // Somebody who has only left this workspace is marked as deleted too, and still reads the channels that it shares.
   const isDeactivated = user?.deleted && !user.enterprise_user?.teams?.length
@@ -66,7 +59,7 @@ function asPerson({ id = '', deleted, is_bot, real_name, profile, name }: SlackU
 }
 
 /** Rejects unless Slack lists them all. */
-export async function listMembers(client: webApi.WebClient, channel: string): Promise<string[]> {
+export async function listMembers(client: Client, channel: string): Promise<string[]> {
   const all: string[] = []
   for await (const page of client.paginate('conversations.members', { channel, limit: PAGE })) {
     const { members } = page as webApi.ConversationsMembersResponse
@@ -76,13 +69,14 @@ export async function listMembers(client: webApi.WebClient, channel: string): Pr
   return all
 }
 
-async function pageOfPeople(client: webApi.WebClient, workspace: string, cursor: string): Promise<Page<SlackUser>> {
+async function pageOfPeople(client: Client, workspace: string, cursor: string): Promise<Page<SlackUser>> {
   const page = await client.users.list({ limit: PAGE, team_id: teamOf(workspace), ...(cursor && { cursor }) })
   if (!page.members) throw new Error("Slack didn't list the people")
-  return { items: (page.members as SlackUser[]).map(essentialsOf), cursor: page.response_metadata?.next_cursor ?? '' }
+  const items = (page.members as SlackUser[]).map(essentialsOf)
+  return { items, cursor: page.response_metadata?.next_cursor ?? '' }
 }
 
-async function askForUser(client: webApi.WebClient, person: string): Promise<SlackUser | undefined> {
+async function askForUser(client: Client, person: string): Promise<SlackUser | undefined> {
   try {
     const { user } = await client.users.info({ user: person })
     if (!user) throw new Error("Slack didn't describe the person")
@@ -102,7 +96,7 @@ const unlessGone =
   }
 
 /** @param signal ends a listing that is under way */
-export function createGuests(clientOf: (workspace: string) => Promise<webApi.WebClient>, signal: AbortSignal): Guests {
+export function createGuests(clientOf: ClientOf, signal: AbortSignal) {
   // A person's id is unique within their workspace only, so the keys have both.
   const users = createLastKnown<SlackUser | undefined>(DAY_MS)
   const members = createLastKnown<readonly string[]>(READERS_KEPT_MS)
@@ -119,11 +113,18 @@ export function createGuests(clientOf: (workspace: string) => Promise<webApi.Web
 
   /** What Slack has said of them last, in their profile or in the list. */
   function lastKnown(workspace: string, person: string): Known<SlackUser | undefined> | undefined {
-    const [asked, listed] = [users.peek(`${workspace}/${person}`), people.find(workspace, person)]
+    const asked = users.peek(`${workspace}/${person}`)
+    const listed = people.find(workspace, person)
     return asked && listed && listed.at > asked.at ? listed : (asked ?? listed)
   }
 
-  const fetchUser: Guests['fetchUser'] = async (client, workspace, person, freshMs = PEOPLE_FRESH_MS) => {
+  /** Undefined if Slack doesn't know them. It rejects if Slack fails and has never said, since a member mustn't be taken for a stranger. */
+  async function fetchUser(
+    client: Client,
+    workspace: string,
+    person: string,
+    freshMs = PEOPLE_FRESH_MS,
+  ): Promise<SlackUser | undefined> {
     const user = await users
       .get(`${workspace}/${person}`, () => askForUser(client, person), { freshMs, waitsMs: WAITS_MS })
       .catch((error: unknown) => people.find(workspace, person)?.value ?? Promise.reject(error))
@@ -131,15 +132,18 @@ export function createGuests(clientOf: (workspace: string) => Promise<webApi.Web
     return last && isGuestUser(last, workspace) ? last : user
   }
 
-  function membersOf(client: webApi.WebClient, workspace: string, channel: string): Promise<readonly string[]> {
+  function membersOf(client: Client, workspace: string, channel: string): Promise<readonly string[]> {
     const key = `${workspace}/${channel}`
     const freshMs = MEMBERS_FRESH_MS * Math.ceil((members.peek(key)?.value.length || 1) / PAGE)
     return members.get(key, () => listMembers(client, channel), { freshMs, waitsMs: LIST_WAITS_MS })
   }
 
-  /** The list lacks newcomers, the people of sister workspaces and those of other companies. Resolves to whether all are known now. */
+  /**
+   * Asks Slack about those whom the list lacks: newcomers, and people of sister workspaces or other companies. Resolves to whether all
+   * are known now.
+   */
   async function askAbout(
-    client: webApi.WebClient,
+    client: Client,
     workspace: string,
     unlisted: readonly string[],
     { isWhole }: Listing<SlackUser>,
@@ -156,22 +160,26 @@ export function createGuests(clientOf: (workspace: string) => Promise<webApi.Web
 
   return {
     fetchUser,
-    preload: (workspace) => void people.get(workspace, 0, 0),
+    /** Begins to load the workspace's people, unless their list is fresh. */
+    preload: (workspace: string) => void people.get(workspace, 0, 0),
 
-    noteJoin(channel, person) {
+    noteJoin(channel: string, person: string): void {
       members.forget((key) => key.endsWith(`/${channel}`))
       // A guest's profile stays, since the list may still have them as a member.
       users.forget((key) => key.endsWith(`/${person}`) && !users.peek(key)?.value?.is_restricted)
     },
 
-    async areIn(client, workspace, channel) {
+    /** Whether a guest is in a channel. Rejects unless Slack has said who all its members are, or that one is a guest. */
+    async areIn(client: Client, workspace: string, channel: string): Promise<boolean> {
       const [present, list] = await Promise.all([
         membersOf(client, workspace, channel),
         people.get(workspace, WAITS_MS),
       ])
       function isKnownGuest(person: string): boolean {
-        const [listed, last] = [list.items.get(person), lastKnown(workspace, person)]
-        return Boolean((listed && readsAsGuest(listed, workspace)) || (last && readsAsGuest(last.value, workspace)))
+        const listed = list.items.get(person)
+        const last = lastKnown(workspace, person)
+        if (listed && readsAsGuest(listed, workspace)) return true
+        return last !== undefined && readsAsGuest(last.value, workspace)
       }
       const unlisted = present.filter((person) => !list.items.has(person))
       if (present.some((person) => list.items.has(person) && isKnownGuest(person))) return true
@@ -181,7 +189,8 @@ export function createGuests(clientOf: (workspace: string) => Promise<webApi.Web
       return false
     },
 
-    async named(client, workspace, name, { place, isOpen }) {
+    /** See `ChannelSource.peopleNamed`. */
+    async named(client: Client, workspace: string, name: string, { place, isOpen }: Readers): Promise<Person[]> {
       const [list, present] = await Promise.all([
         people.get(workspace, LIST_WAITS_MS),
         // The app's scopes don't show who is in a direct chat.
@@ -199,30 +208,57 @@ export function createGuests(clientOf: (workspace: string) => Promise<webApi.Web
   }
 }
 
-const PRELOAD_EVERY_MS = 60_000
-/** The others' lists are loaded when they're needed. */
-const MOST_PRELOADED = 100
+export type SlackUser = NonNullable<webApi.UsersInfoResponse['user']>
 
-/** Loads the lists of people until `signal` aborts, so that no answer has to wait for one. */
-export async function keepPeopleFresh(
-  guests: Guests,
-  workspacesInUse: () => Promise<readonly string[]>,
-  signal: AbortSignal,
-): Promise<void> {
-  while (!signal.aborted) {
-    const workspaces = await workspacesInUse().catch(() => [])
-    for (const workspace of workspaces.slice(0, MOST_PRELOADED)) guests.preload(workspace)
-    await pause(PRELOAD_EVERY_MS, undefined, { signal, ref: false }).catch(() => {})
-  }
+export interface Author {
+  /** A webhook has none. */
+  readonly person: string | undefined
+  /** Slack leaves it out of some messages, such as those with a file. */
+  readonly team: string | undefined
 }
 
-/** Whoever joins a channel may be a guest or from another company, which the event doesn't say. */
-export function addJoins(app: App, guests: Guests, infos: Infos): void {
-  app.use(async (args) => {
-    if ('event' in args && args.event.type === 'member_joined_channel') {
-      guests.noteJoin(args.event.channel, args.event.user)
-      infos.forget(args.event.channel)
-    }
-    await args.next()
-  })
+interface Company {
+  readonly workspace: string
+  /** In Enterprise Grid, all the organisation's workspaces are one company. */
+  readonly enterpriseId: string | undefined
+}
+
+/** Somebody whom Slack doesn't know counts as a guest, and so do the people of a sister workspace in Enterprise Grid. */
+export function isGuestUser(user: SlackUser | undefined, workspace: string): boolean {
+  if (!user || user.is_restricted || user.is_ultra_restricted || user.is_stranger) return true
+  if (!user.enterprise_user) return false
+  // `team_id` only names one of their workspaces.
+  const { teams } = user.enterprise_user
+  return !(teams?.length ? teams : [user.team_id]).includes(teamOf(workspace))
+}
+
+/**
+ * Whether a message's author is from another company. A channel keeps their messages after it has stopped being shared.
+ * @param fetchUser only called if the message doesn't settle it. Without a profile, any other workspace is another company.
+ */
+export async function isOfOtherCompany(
+  { person, team }: Author,
+  { workspace, enterpriseId }: Company,
+  fetchUser: (person: string) => Promise<SlackUser | undefined>,
+): Promise<boolean> {
+  const isOwn = (id: string): boolean => workspaceOf(id) === workspace || id === enterpriseId
+  if (team && isOwn(team)) return false
+  if (team && !enterpriseId) return true
+  const user = person ? await fetchUser(person) : undefined
+  if (enterpriseId && user?.enterprise_user?.enterprise_id === enterpriseId) return false
+  const authorTeam = team || user?.team_id
+  return authorTeam ? !isOwn(authorTeam) : user?.is_stranger === true
+}
+
+/**
+ * Whether a person wrote a message. One who posts through an app has its `bot_id` beside their own id, just like the app's bot user,
+ * so only their profile tells. It rejects if that can't be had.
+ */
+export async function isPerson(
+  fetchUser: (person: string) => Promise<SlackUser | undefined>,
+  { user, bot_id, subtype }: { readonly user?: string; readonly bot_id?: string; readonly subtype?: string },
+): Promise<boolean> {
+  if (bot_id === undefined) return true
+  if (user === undefined || isSystemUser(user) || subtype === 'bot_message') return false
+  return (await fetchUser(user))?.is_bot === false
 }

@@ -1,10 +1,95 @@
-// Keeps a list of each workspace's people or channels in memory. Slack allows 20 pages a minute, so a large one takes minutes to load.
+// Caches Slack's answers and its long lists, so that the last one stands if a call fails or is slow.
 
 import { setTimeout as pause } from 'node:timers/promises'
 import { LRUCache } from 'lru-cache'
-import { DAY_MS } from '../../src/values/time.ts'
-import { reasonOf, retryAfterOf } from './errors.ts'
-import { type Known, PATIENCE_MS, waitFor } from './last-known.ts'
+import { within } from '../../../src/lib/runtime/timeout.ts'
+import { DAY_MS } from '../../../src/values/time.ts'
+import { isHidden, reasonOf, retryAfterOf } from '../errors.ts'
+
+/** How long an answer waits for a call that it can do without. */
+const PATIENCE_MS = 800
+
+interface Wishes {
+  /** An answer that is younger than this needs no call. */
+  readonly freshMs: number
+  /** How long to wait if there's no earlier answer. */
+  readonly waitsMs: number
+}
+
+export interface Known<T> {
+  readonly value: T
+  /** When Slack was asked, by `performance.now`. */
+  readonly at: number
+}
+
+interface Request<T> {
+  readonly began: number
+  readonly answer: Promise<T>
+}
+
+/** Waits until `ms` after a request began, so that one slow call doesn't hold up each step of a reply in turn. */
+const waitFor = <T>({ began, answer }: Request<T>, ms: number): Promise<T> =>
+  within(Math.max(0, Math.ceil(began + ms - performance.now())), answer)
+
+/**
+ * Remembers single answers by their keys. If a call fails and there's no earlier answer, the failure is passed on.
+ * @param keptMs an answer that is older no longer stands
+ */
+export function createLastKnown<T>(keptMs: number) {
+  const known = new LRUCache<string, Known<T>>({ max: 5000, ttl: keptMs })
+  const running = new Map<string, Request<T>>()
+
+  /** Notes that a request has ended. Returns false if a later one has overtaken it, or it was forgotten. */
+  const finish = (key: string, request: Request<T>): boolean => running.get(key) === request && running.delete(key)
+
+  function start(key: string, ask: () => Promise<T>): Request<T> {
+    const request = { began: performance.now(), answer: ask() }
+    running.set(key, request)
+    request.answer.then(
+      (value) => {
+        if (finish(key, request)) known.set(key, { value, at: request.began })
+        // An answer that has been overtaken isn't kept, but an even older one mustn't stand in its place.
+        else if ((known.get(key)?.at ?? 0) < request.began) known.delete(key)
+      },
+      (error: unknown) => {
+        // That the bot can't see a channel any more is an answer too.
+        if (finish(key, request) && isHidden(error)) known.delete(key)
+      },
+    )
+    return request
+  }
+
+  function peek(key: string, freshMs = keptMs): Known<T> | undefined {
+    const last = known.get(key)
+    return last && performance.now() - last.at < freshMs ? last : undefined
+  }
+
+  return {
+    peek,
+    /** Asks in any case, and rejects if that fails. Others may use its answer. */
+    refresh: (key: string, ask: () => Promise<T>): Promise<T> => start(key, ask).answer,
+
+    async get(key: string, ask: () => Promise<T>, { freshMs, waitsMs }: Wishes): Promise<T> {
+      const fresh = peek(key, freshMs)
+      if (fresh) return fresh.value
+      try {
+        return await waitFor(running.get(key) ?? start(key, ask), known.has(key) ? PATIENCE_MS : waitsMs)
+      } catch (error) {
+        const last = peek(key)
+        if (!last) throw error
+        return last.value
+      }
+    },
+
+    /** Also ignores the answers to calls that are under way. */
+    forget(isOutdated: (key: string) => boolean): void {
+      for (const key of [...known.keys(), ...running.keys()].filter(isOutdated)) {
+        known.delete(key)
+        running.delete(key)
+      }
+    },
+  }
+}
 
 export interface Page<T> {
   readonly items: readonly T[]
@@ -25,12 +110,13 @@ interface Progress<T> {
   whole?: { readonly items: ReadonlyMap<string, T>; readonly began: number }
   /** It outlasts a failure, so the next try goes on at the same page. */
   next?: { readonly items: Map<string, T>; readonly began: number; cursor: string } | undefined
-  loading?: { readonly began: number; readonly answer: Promise<void> } | undefined
+  loading?: Request<void> | undefined
 }
 
 const MOST_PAUSES = 20
 
 /**
+ * Keeps a list of each workspace's people or channels in memory. Slack allows 20 pages a minute, so a large one takes minutes to load.
  * @param freshMs how long a list of this length isn't loaded again
  * @param signal ends what is under way
  */
@@ -47,6 +133,7 @@ export function createListings<T extends { readonly id?: string }>(
     memoMethod: () => ({}),
   })
 
+  /** Fetches a page, and waits out rate limits. */
   async function patiently(workspace: string, cursor: string): Promise<Page<T>> {
     for (let pauses = 0; ; pauses++) {
       signal.throwIfAborted()
@@ -96,7 +183,11 @@ export function createListings<T extends { readonly id?: string }>(
       if (progress.loading) await waitFor(progress.loading, lastWhole() ? patienceMs : waitsMs).catch(() => {})
       const items = lastWhole()
       const isFresh = !isDue || progress.whole !== before
-      return { items: items ?? progress.next?.items ?? new Map(), isWhole: items !== undefined, isFresh }
+      return {
+        items: items ?? progress.next?.items ?? new Map(),
+        isWhole: items !== undefined,
+        isFresh,
+      }
     },
 
     /** What a list of the last day has. Neither asks Slack nor waits. */

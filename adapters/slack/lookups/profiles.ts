@@ -1,14 +1,15 @@
-// Looks up what a payload doesn't say: time zone, names, who is an admin, and whether the bot may post in the channel.
+// Looks up what a payload doesn't say of a person: their time zone and name, whether they're an admin, and which channels they can open.
 
 import type { webApi } from '@slack/bolt'
-import type { Asker } from '../../src/core/asker.ts'
-import type { Role } from '../../src/core/platform/adapter.ts'
-import { ifAnswered } from '../../src/lib/runtime/timeout.ts'
-import { isGuestUser, isOfOtherCompany, type SlackUser } from './company.ts'
-import { CHANNEL_ERRORS, isHidden, reasonOf } from './errors.ts'
-import { type Guests, listMembers } from './guests.ts'
-import { type Infos, listChannels, type SlackChannel } from './locate.ts'
-import { isSystemUser, type Sender, workspaceOf } from './receive.ts'
+import type { Asker } from '../../../src/core/asker.ts'
+import type { Adapter, Role } from '../../../src/core/platform/adapter.ts'
+import { ifAnswered } from '../../../src/lib/runtime/timeout.ts'
+import { CHANNEL_ERRORS, isHidden, reasonOf } from '../errors.ts'
+import { type Sender, workspaceOf } from '../receive.ts'
+import type { Client } from '../send.ts'
+import { type ClientOf, type Infos, isChannelId, isShared, listChannels, type SlackChannel } from './channels.ts'
+import { type Guests, isGuestUser, isOfOtherCompany, listMembers } from './people.ts'
+import { isInChannel } from './senders.ts'
 
 /** A command must be acknowledged within 3 s. */
 const TIMEOUT_MS = 1500
@@ -23,11 +24,10 @@ type Lookups = Required<
   >
 >
 
+export type LookUp = (client: Client, sender: Pick<Sender, 'workspace' | 'person' | 'place' | 'direct'>) => Lookups
+
 /** Time zones and names are cached; who is an admin is asked each time, since it may change any day. */
-export function createProfiles(
-  guests: Guests,
-  infos: Infos,
-): (client: webApi.WebClient, sender: Pick<Sender, 'workspace' | 'person' | 'place' | 'direct'>) => Lookups {
+export function createProfiles(guests: Guests, infos: Infos): LookUp {
   return (client, { workspace, person: sender, place, direct }) => {
     const fetchUser = (person: string, freshMs?: number) => guests.fetchUser(client, workspace, person, freshMs)
     const describe: Describe = (channel) => infos.refresh(client, workspace, channel)
@@ -54,26 +54,66 @@ export function createProfiles(
         return user?.is_admin === true || user?.is_owner === true
       },
       async names(people) {
-        const found = await Promise.all(people.map(async (each) => [each, await inTime(nameOf(each))] as const))
-        return new Map(found.flatMap(([each, name]) => (name === undefined ? [] : [[each, name] as const])))
+        const names = await Promise.all(people.map(async (id) => [id, await inTime(nameOf(id))] as const))
+        return new Map(names.filter((pair): pair is [string, string] => pair[1] !== undefined))
       },
       isIn: (channel, person = sender) => isMember(client, channel, person),
       ownChannels: () => (ownChannels ??= listOwn(client, workspace, sender)),
       async canOpen(channel, person = sender) {
         const isIn = await isMember(client, channel, person)
-        return isIn === false ? isOpenTo(client, { workspace, place: channel }, person, describe) : isIn
+        return isIn === false ? isOpenTo(client, workspace, person, describe(channel)) : isIn
       },
       async barred() {
         if (place.startsWith('D') && !direct)
           return "I can't post in other people's direct messages. Use a channel, or message me directly."
-        return (await inTime(isOutside(place, describe))) ? INVITE : undefined
+        return (await inTime(isBotMissing(place, describe))) ? INVITE : undefined
       },
     }
   }
 }
 
+/** The adapter's lookups for when nobody is asking, such as before a scheduled post. */
+export function createUnaskedLookups(clientOf: ClientOf, guests: Guests, infos: Infos) {
+  const lookUp = createProfiles(guests, infos)
+  const about = async (workspace: string, person = '') =>
+    lookUp(await clientOf(workspace), { workspace, person, place: '', direct: false })
+
+  return {
+    names: async (workspace, people) => (await about(workspace)).names(people),
+    isIn: async (workspace, place, person) => (await about(workspace, person)).isIn(place),
+    canOpen: async (workspace, place, person) => (await about(workspace, person)).canOpen(place),
+    roleOf: async (workspace, person) => fetchRole(await clientOf(workspace), workspace, person),
+    hasGuests: async (workspace, place) =>
+      isChannelId(place) && guests.areIn(await clientOf(workspace), workspace, place),
+
+    async hasOutsiders(workspace, place) {
+      if (!isInChannel({ place, person: '' })) return false
+      try {
+        return isShared(await infos.forPost(await clientOf(workspace), workspace, place))
+      } catch (error) {
+        // Asking again wouldn't clear a channel that Slack refuses to describe.
+        return isHidden(error) || undefined
+      }
+    },
+
+    async member(workspace, place, person) {
+      const client = await clientOf(workspace)
+      // A no ends the person's tokens for good, and `isIn` also gives one if the bot can't see the channel.
+      const [channel, { user }, members] = await Promise.all([
+        infos.refresh(client, workspace, place),
+        client.users.info({ user: person }),
+        listMembers(client, place),
+      ])
+      if (!user) throw new Error("Slack didn't say who is in the channel")
+      if (!members.includes(person) || user.deleted || isGuestUser(user, workspace)) return undefined
+      const { zone, names, hasGuests } = lookUp(client, { workspace, person, place, direct: false })
+      return { zone, names, hasGuests, hasOutsiders: async () => isShared(channel) }
+    },
+  } satisfies Partial<Adapter>
+}
+
 /** Undefined if Slack no longer knows them. */
-async function findUser(client: webApi.WebClient, person: string): Promise<webApi.UsersInfoResponse['user']> {
+async function findUser(client: Client, person: string): Promise<webApi.UsersInfoResponse['user']> {
   try {
     return (await client.users.info({ user: person })).user
   } catch (error) {
@@ -82,7 +122,7 @@ async function findUser(client: webApi.WebClient, person: string): Promise<webAp
   }
 }
 
-export async function fetchRole(client: webApi.WebClient, workspace: string, person: string): Promise<Role> {
+async function fetchRole(client: Client, workspace: string, person: string): Promise<Role> {
   const [user, { enterprise_id }] = await Promise.all([findUser(client, person), client.auth.test()])
   if (!user || user.deleted || isGuestUser(user, workspace)) return 'other'
   const company = { workspace, enterpriseId: enterprise_id }
@@ -90,9 +130,14 @@ export async function fetchRole(client: webApi.WebClient, workspace: string, per
   return user.is_admin || user.is_owner ? 'manager' : 'member'
 }
 
-async function listOwn(client: webApi.WebClient, workspace: string, user: string): Promise<ReadonlySet<string>> {
-  const own = listChannels(client, workspace, 'users.conversations', { user, withPrivate: true, withArchived: true })
-  return new Set(await Array.fromAsync(own, ({ id = '' }) => id))
+/** The channels that a person is in, as far as the bot can see them. */
+async function listOwn(client: Client, workspace: string, user: string): Promise<ReadonlySet<string>> {
+  const channels = listChannels(client, workspace, 'users.conversations', {
+    user,
+    withPrivate: true,
+    withArchived: true,
+  })
+  return new Set(await Array.fromAsync(channels, ({ id = '' }) => id))
 }
 
 const inTime = <T>(work: Promise<T>): Promise<T | undefined> => ifAnswered(work, TIMEOUT_MS)
@@ -100,7 +145,7 @@ const inTime = <T>(work: Promise<T>): Promise<T | undefined> => ifAnswered(work,
 const INVITE = "I'm not in this channel. Type /invite @nines to add me."
 
 /** Whether the place is a channel that the bot isn't in. */
-async function isOutside(channel: string, describe: Describe): Promise<boolean> {
+async function isBotMissing(channel: string, describe: Describe): Promise<boolean> {
   if (!/^[CG]/.test(channel)) return false
   try {
     return (await describe(channel)).is_member === false
@@ -110,7 +155,7 @@ async function isOutside(channel: string, describe: Describe): Promise<boolean> 
 }
 
 /** Undefined for direct messages and group messages, whose members the app's scopes don't show. */
-async function isMember(client: webApi.WebClient, channel: string, person: string): Promise<boolean | undefined> {
+async function isMember(client: Client, channel: string, person: string): Promise<boolean | undefined> {
   if (!/^[CG]/.test(channel)) return undefined
   try {
     return (await listMembers(client, channel)).includes(person)
@@ -124,13 +169,13 @@ async function isMember(client: webApi.WebClient, channel: string, person: strin
 
 /** A workspace's public channels are open to its full members, but not to guests or the people of a sister workspace. */
 async function isOpenTo(
-  client: webApi.WebClient,
-  { workspace, place }: Pick<Sender, 'workspace' | 'place'>,
+  client: Client,
+  workspace: string,
   person: string,
-  describe: Describe,
+  channel: Promise<SlackChannel>,
 ): Promise<boolean> {
   try {
-    if ((await describe(place)).is_private !== false) return false
+    if ((await channel).is_private !== false) return false
     const { user } = await client.users.info({ user: person })
     const isOwn = user?.enterprise_user !== undefined || workspaceOf(user?.team_id ?? '') === workspace
     return isOwn && !isGuestUser(user, workspace) && !user?.deleted
@@ -140,18 +185,5 @@ async function isOpenTo(
   }
 }
 
-export const linkTo = async (client: webApi.WebClient, channel: string, ts: string): Promise<string | undefined> =>
+export const linkTo = async (client: Client, channel: string, ts: string): Promise<string | undefined> =>
   (await inTime(client.chat.getPermalink({ channel, message_ts: ts })))?.permalink
-
-/**
- * Whether a person wrote a message. One who posts through an app has its `bot_id` beside their own id, just like the app's bot user,
- * so only their profile tells. It rejects if that can't be had.
- */
-export async function isPerson(
-  fetchUser: (person: string) => Promise<SlackUser | undefined>,
-  { user, bot_id, subtype }: { readonly user?: string; readonly bot_id?: string; readonly subtype?: string },
-): Promise<boolean> {
-  if (bot_id === undefined) return true
-  if (user === undefined || isSystemUser(user) || subtype === 'bot_message') return false
-  return (await fetchUser(user))?.is_bot === false
-}

@@ -5,8 +5,8 @@
 
 import { randomUUID } from 'node:crypto'
 import { LRUCache } from 'lru-cache'
-import { within } from '../../src/lib/runtime/timeout.ts'
-import type { Store } from '../../src/store/store.ts'
+import { within } from '../../../src/lib/runtime/timeout.ts'
+import type { Store } from '../../../src/store/store.ts'
 
 const MINUTE_MS = 60_000
 /** Slack allows about 50 a minute for conversations.replies. The rest is for questions that only need their own thread. */
@@ -26,25 +26,13 @@ type Method = 'history' | 'replies'
 type Counter = 'threads' | Method
 
 /** It's for one input or one reading, since it keeps what the other replicas had read at the last `refresh`. */
-export interface ReadLimit {
-  /** Loads the other replicas' counts. Never rejects. */
-  refresh(): Promise<void>
-  count(): void
-  /** Whether one more of a channel's threads may be read now. */
-  hasRoom(): boolean
-  /** Counts a read that nobody has asked for. Rejects if that would take what questions need. */
-  takeUnasked(method: Method, canWait?: boolean): Promise<void>
-  /** Learns from a page that was asked to be large, since Slack doesn't say which limit an app has. */
-  notePage(size: number, hasMore: boolean): void
-  /** See `ChannelSource.hasFewReads`. */
-  hasFewReads(): boolean
-}
+export type ReadLimit = ReturnType<ReturnType<typeof createReadLimits>>
 
 /** @param now a monotonic clock in milliseconds */
 export function createReadLimits(
   store: (() => Promise<Pick<Store, 'claims'>>) | undefined,
   now = (): number => performance.now(),
-): (workspace: string) => ReadLimit {
+) {
   const times = new LRUCache<string, readonly number[]>({ max: 5000 })
   const withFewReads = new LRUCache<string, true>({ max: 5000 })
   const replica = randomUUID()
@@ -56,19 +44,22 @@ export function createReadLimits(
       store().then(({ claims }) => query(claims)),
     ).catch(() => undefined)
 
-  return (workspace) => {
+  return (workspace: string) => {
     let others: readonly string[] = []
     const own = (counter: Counter): number[] =>
       (times.get(`${workspace} ${counter}`) ?? []).filter((at) => now() - at < MINUTE_MS)
     const total = (counter: Counter): number =>
       own(counter).length + others.filter((key) => key.startsWith(`${MARK}${counter}/`)).length
+    /** Whether one more of a channel's threads may be read now. */
     const hasRoom = (): boolean => total('threads') < MOST_FOR_CHANNELS
 
     function count(counter: Counter): Promise<unknown> {
       times.set(`${workspace} ${counter}`, [...own(counter), now()].slice(-MOST_FOR_CHANNELS))
-      return withClaims(({ claim }) => claim(workspace, `${MARK}${counter}/${replica}/${randomUUID()}`, wallClock()))
+      const mark = `${MARK}${counter}/${replica}/${randomUUID()}`
+      return withClaims(({ claim }) => claim(workspace, mark, wallClock()))
     }
 
+    /** Loads the other replicas' counts. Never rejects. */
     async function refresh(): Promise<void> {
       const marks = await withClaims(({ keys }) => keys(workspace, MARK, wallClock() - MINUTE_MS))
       others = marks?.filter((key) => !key.includes(replica)) ?? []
@@ -78,14 +69,17 @@ export function createReadLimits(
       refresh,
       count: () => void count('threads'),
       hasRoom,
-      notePage(size, hasMore) {
+      /** Learns from a page that was asked to be large, since Slack doesn't say which limit an app has. */
+      notePage(size: number, hasMore: boolean): void {
         if (size > SMALL_PAGE + 1) withFewReads.delete(workspace)
         else if (size >= SMALL_PAGE && hasMore) withFewReads.set(workspace, true)
       },
       hasFewReads: () => withFewReads.has(workspace),
-      async takeUnasked(method, canWait) {
+      /** Counts a read that nobody has asked for. Rejects if that would take what questions need. */
+      async takeUnasked(method: Method, canWait = false): Promise<void> {
         await refresh()
-        if (total(method) >= (canWait ? MOST_FOR_PAST : MOST_FOR_WATCHING) || (method === 'replies' && !hasRoom()))
+        const most = canWait ? MOST_FOR_PAST : MOST_FOR_WATCHING
+        if (total(method) >= most || (method === 'replies' && !hasRoom()))
           throw new Error("watching has used its share of Slack's rate limit for this minute")
         await count(method)
       },

@@ -13,13 +13,12 @@ import {
   HTTPModuleFunctions as http,
   type ReceiverEvent,
 } from '@slack/bolt'
-import { createHttp, type HttpOptions } from '../../src/core/platform/http-server.ts'
-import { createFirstSeen } from '../../src/lib/runtime/seen.ts'
-import { CLOSE_TIMEOUT_MS, type Connection, type Wiring } from './connection.ts'
-import { EVENTS_DROPPED } from './errors.ts'
-import { EVENTS_PATH } from './manifest.ts'
-import type { Install } from './oauth/install.ts'
-import { isObject, isReadable } from './validate.ts'
+import { createHttp, type HttpOptions } from '../../../src/core/platform/http-server.ts'
+import { createFirstSeen } from '../../../src/lib/runtime/seen.ts'
+import { EVENTS_DROPPED } from '../errors.ts'
+import { EVENTS_PATH } from '../manifest.ts'
+import type { Install } from '../oauth/install.ts'
+import { CLOSE_TIMEOUT_MS, type Connection, isObject, isReadable, type Wiring } from './connection.ts'
 
 /** The port also serves `pages` for the operator, and with `install` the installation in further workspaces. */
 export function connectByHttp(
@@ -32,8 +31,8 @@ export function connectByHttp(
   const receiver = new HTTPReceiver({ signingSecret, endpoints: [], logger, ...install?.options })
   let answering = false
   let app: App | undefined
-  receiver.init = (given) => {
-    app = given
+  receiver.init = (signature) => {
+    app = signature
   }
   const handleRequest = createRequestHandler({ signingSecret, logger, log })
   const server = createHttp(address, (request, response) => {
@@ -81,9 +80,11 @@ const MAX_SKEW_MS = 5 * 60 * 1000
 function faultOfSignature({ headers, rawBody }: BufferedIncomingMessage, secret: string): string | undefined {
   const time = String(headers['x-slack-request-timestamp'])
   if (!(Math.abs(Number(time) * 1000 - Date.now()) <= MAX_SKEW_MS)) return 'its timestamp is more than 5 minutes off'
-  const given = Buffer.from(String(headers['x-slack-signature']))
-  const due = Buffer.from(`v0=${createHmac('sha256', secret).update(`v0:${time}:`).update(rawBody).digest('hex')}`)
-  return given.length === due.length && timingSafeEqual(given, due) ? undefined : 'signature mismatch'
+  const signature = Buffer.from(String(headers['x-slack-signature']))
+  const hmac = createHmac('sha256', secret).update(`v0:${time}:`).update(rawBody)
+  const expected = Buffer.from(`v0=${hmac.digest('hex')}`)
+  const isEqual = signature.length === expected.length && timingSafeEqual(signature, expected)
+  return isEqual ? undefined : 'signature mismatch'
 }
 
 /**

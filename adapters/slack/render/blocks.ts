@@ -3,7 +3,7 @@
 // Text becomes rich text, whose elements are literal: nothing in them can turn into a mention or formatting, so nothing is escaped.
 
 import type { types } from '@slack/bolt'
-import { withLinks, withoutLinks } from '../../src/core/replies/links.ts'
+import { withLinks, withoutLinks } from '../../../src/core/replies/links.ts'
 import {
   alignedTable,
   chartTable,
@@ -13,8 +13,8 @@ import {
   splitSpans,
   splitText,
   tableWidth,
-} from '../../src/core/replies/plain-text.ts'
-import { hasRows, rowsOf, type ShownRow } from '../../src/core/replies/rows.ts'
+} from '../../../src/core/replies/plain-text.ts'
+import { hasRows, rowsOf, type ShownRow } from '../../../src/core/replies/rows.ts'
 import {
   type BlockOf,
   type Button,
@@ -28,10 +28,9 @@ import {
   type Span,
   type SpanRenderer,
   type Text,
-} from '../../src/core/reply.ts'
-import { cut } from '../../src/lib/format/text.ts'
+} from '../../../src/core/reply.ts'
+import { cut } from '../../../src/lib/format/text.ts'
 import { LIMITS } from './limits.ts'
-import { DATE_FORMAT, linkMarkup, toMrkdwn } from './mrkdwn.ts'
 
 /** @slack/types doesn't have the native chart yet. */
 interface ChartBlock {
@@ -53,11 +52,11 @@ export interface RenderOptions {
   /** False if Slack has refused its own charts or tables: text takes their place. */
   readonly drawn?: boolean
   /** The thread that the buttons name in their ids. */
-  readonly thread?: string
+  readonly thread?: string | undefined
 }
 
 type Inline = types.RichTextElement
-const span: SpanRenderer<Inline> = {
+const richRenderer: SpanRenderer<Inline> = {
   plain: ({ text }) => ({ type: 'text', text }),
   bold: ({ text }) => ({ type: 'text', text, style: { bold: true } }),
   code: ({ text }) => ({ type: 'text', text, style: { code: true } }),
@@ -72,16 +71,20 @@ const span: SpanRenderer<Inline> = {
     pings ? { type: 'user', user_id: pings } : { type: 'text', text: name, style: { bold: true } },
 }
 
-const size = (each: Text[number]): number =>
-  'text' in each ? each.text.length : 'name' in each ? each.name.length : 24
-const pieces = (text: Text): Text[] => splitSpans(withLinks(text), LIMITS.sectionText, size)
-/** An empty item stays in the list. */
-const orEmpty = (split: readonly Text[]): readonly Text[] => (split.length > 0 ? split : [[]])
-const section = (text: Text): types.RichTextSection => ({ type: 'rich_text_section', elements: inline(text) })
-const inline = (text: Text): Inline[] => {
-  const elements = text.filter((each) => !('text' in each) || each.text !== '').map((each) => renderSpan(span, each))
-  return elements.length > 0 ? elements : [{ type: 'text', text: '–' }]
+/** About how many characters a time takes. */
+const TIME_SIZE = 24
+const spanSize = (span: Span): number => wordsOf(span)?.length ?? TIME_SIZE
+const textSize = (text: Text): number => text.reduce((sum, span) => sum + spanSize(span), 0)
+/** Splits a text into pieces that each fit into a section. */
+const pieces = (text: Text): Text[] => splitSpans(withLinks(text), LIMITS.sectionText, spanSize)
+
+/** An empty section would make Slack refuse the message, so it gets a dash. */
+function section(text: Text): types.RichTextSection {
+  const shown = text.filter((span) => !('text' in span) || span.text !== '')
+  const elements = shown.map((span) => renderSpan(richRenderer, span))
+  return { type: 'rich_text_section', elements: elements.length > 0 ? elements : [{ type: 'text', text: '–' }] }
 }
+
 const rich = (...elements: types.RichTextBlockElement[]): types.RichTextBlock => ({ type: 'rich_text', elements })
 const paragraphs = (text: Text): types.RichTextBlock[] => pieces(text).map((piece) => rich(section(piece)))
 const preformatted = (text: string): types.RichTextBlock[] =>
@@ -95,19 +98,20 @@ const wouldBeFormatted = (each: Span): boolean => each.kind === 'link' && /[*_~`
 /** A context block takes no rich text. So its words are plain text, which is literal too, and only a link is markup. */
 function smallPrint(text: Text): SlackBlock[] {
   const elements: (types.PlainTextElement | types.MrkdwnElement)[] = []
-  for (const each of withLinks(text)) {
+  const spans = withLinks(text)
+  for (const each of spans) {
     if (each.kind === 'link') {
       elements.push({ type: 'mrkdwn', text: linkMarkup(each), verbatim: true })
       continue
     }
     const before = elements.at(-1)?.type === 'plain_text' ? elements.pop()?.text : ''
-    elements.push({ type: 'plain_text', text: before + plainBlock({ kind: 'text', text: [each] }), emoji: false })
+    const words = plainBlock({ kind: 'text', text: [each] })
+    elements.push({ type: 'plain_text', text: before + words, emoji: false })
   }
   const shown = elements.filter((each) => each.text.trim() !== '')
-  const fits = shown.every((each) => each.text.length <= LIMITS.contextText) && !withLinks(text).some(wouldBeFormatted)
-  return fits
-    ? groupBySize(shown, LIMITS.contextElements).map((some) => ({ type: 'context', elements: some }))
-    : paragraphs(text)
+  if (shown.some((element) => element.text.length > LIMITS.contextText) || spans.some(wouldBeFormatted))
+    return paragraphs(text)
+  return groupBySize(shown, LIMITS.contextElements).map((group) => ({ type: 'context', elements: group }))
 }
 
 /** Action ids of the bot's buttons. render.ts appends their numbers. */
@@ -117,7 +121,7 @@ const buttonOf = ({ label, token, isMain }: Button): types.Button => ({
   type: 'button',
   // Numbered in render.ts, over the whole reply: Slack refuses a message with two equal ids.
   action_id: '',
-  text: words(label, LIMITS.buttonText),
+  text: plainLabel(label, LIMITS.buttonText),
   value: token,
   ...(isMain && { style: 'primary' }),
 })
@@ -126,13 +130,15 @@ const actions = (buttons: readonly Button[]): types.ActionsBlock[] =>
   groupBySize(buttons, LIMITS.buttonsInBlock).map((row) => ({ type: 'actions', elements: row.map(buttonOf) }))
 
 /** A text for a section, which takes no rich text. Undefined if a section would spoil it, or lose a link or a ping. */
-function sectionText(given: Text): types.SectionBlock['text'] {
-  const text = withLinks(given)
-  const markup = toMrkdwn(text)
-  const needsMarkup = text.some((each) => each.kind === 'link' || each.kind === 'time' || 'pings' in each)
-  const shown = markup ?? (needsMarkup ? '' : plainBlock({ kind: 'text', text }))
+function sectionText(text: Text): types.SectionBlock['text'] {
+  const spans = withLinks(text)
+  const markup = toMrkdwn(spans)
+  const needsMarkup = spans.some((span) => span.kind === 'link' || span.kind === 'time' || 'pings' in span)
+  if (markup === undefined && needsMarkup) return undefined
+  const shown = markup ?? plainBlock({ kind: 'text', text: spans })
   if (shown.trim() === '' || shown.length > LIMITS.sectionText) return undefined
-  return markup ? { type: 'mrkdwn', text: shown, verbatim: true } : { type: 'plain_text', text: shown, emoji: false }
+  if (markup) return { type: 'mrkdwn', text: shown, verbatim: true }
+  return { type: 'plain_text', text: shown, emoji: false }
 }
 
 /** Only a section can have a button beside it. */
@@ -143,12 +149,25 @@ function rowBlocks({ text, note, buttons }: ShownRow): SlackBlock[] {
   return [...paragraphs(text), ...smallPrint(note), ...actions(buttons)]
 }
 
-export function createBlockRenderer({
-  surface = 'message',
-  drawn = true,
-}: RenderOptions): Renderer<readonly SlackBlock[]> {
-  const draws = drawn && surface === 'message'
-  const blockRenderer: Renderer<readonly SlackBlock[]> = {
+/** A list that is too long for one block goes on in the next, and so does its numbering. An empty item stays in the list. */
+function listBlocks({ items, ordered }: BlockOf<'list'>): SlackBlock[] {
+  const parts = items.flatMap((item, index) => {
+    const split = pieces(item)
+    return (split.length > 0 ? split : [[]]).map((piece) => ({ piece, index }))
+  })
+  return groupBySize(parts, LIMITS.sectionText, ({ piece }) => textSize(piece)).map((group) =>
+    rich({
+      type: 'rich_text_list',
+      style: ordered ? 'ordered' : 'bullet',
+      elements: group.map(({ piece }) => section(piece)),
+      ...(ordered && group[0]?.index && { offset: group[0].index }),
+    }),
+  )
+}
+
+/** @param draws whether it may use Slack's own tables and charts */
+function createBlockRenderer(draws: boolean): Renderer<readonly SlackBlock[]> {
+  const renderer: Renderer<readonly SlackBlock[]> = {
     heading: ({ text }) =>
       splitText(text, LIMITS.header).map((piece) => ({
         type: 'header',
@@ -156,87 +175,69 @@ export function createBlockRenderer({
       })),
     text: ({ text, small }) => (small ? smallPrint(text) : paragraphs(text)),
     divider: () => [{ type: 'divider' }],
-    list(block) {
-      if (hasRows(block)) return rowsOf(block).flatMap(rowBlocks)
-      const { items, ordered } = block
-      const parts = items.flatMap((item, index) => orEmpty(pieces(item)).map((piece) => ({ piece, index })))
-      return groupBySize(parts, LIMITS.sectionText, ({ piece }) => cellSize(piece)).map((group) =>
-        rich({
-          type: 'rich_text_list',
-          style: ordered ? 'ordered' : 'bullet',
-          elements: group.map(({ piece }) => section(piece)),
-          ...(ordered && group[0]?.index && { offset: group[0].index }),
-        }),
-      )
+    list: (block) => (hasRows(block) ? rowsOf(block).flatMap(rowBlocks) : listBlocks(block)),
+    facts({ facts }) {
+      const lines = facts.flatMap(({ label, value }) => pieces([{ kind: 'bold', text: `${label}: ` }, ...value]))
+      return groupBySize(lines, LIMITS.sectionText, textSize).map((group) => rich(...group.map(section)))
     },
-    facts: ({ facts }) =>
-      groupBySize(
-        facts.flatMap(({ label, value }) => pieces([{ kind: 'bold', text: `${label}: ` }, ...value])),
-        LIMITS.sectionText,
-        cellSize,
-      ).map((group) => rich(...group.map(section))),
     table(block) {
       if (draws && fitsTable(block)) return [nativeTable(block)]
       return preformatted(tableWidth(block) <= LIMITS.codeColumns ? alignedTable(block) : plainBlock(block))
     },
     formula: ({ text }) => preformatted(text),
     // As one block, its plain text is `alt`, so a screen reader doesn't spell out the drawing.
-    figure: ({ text, alt }) => [
-      rich(...[...preformatted(text), ...paragraphs([plain(alt)])].flatMap(({ elements }) => elements)),
-    ],
+    figure({ text, alt }) {
+      const blocks = [...preformatted(text), ...paragraphs([plain(alt)])]
+      return [rich(...blocks.flatMap(({ elements }) => elements))]
+    },
     code: ({ text }) => preformatted(text),
     // files.ts has taken out the files and pictures that could be uploaded.
-    file: (block) => insteadOf(block).flatMap((each) => renderBlock(blockRenderer, each)),
+    file: (block) => insteadOf(block).flatMap((standIn) => renderBlock(renderer, standIn)),
     // A graph's words may hold label values.
     picture: ({ alt }) => paragraphs(withoutLinks([plain(alt)])),
-    chart: ({ chart: given, alt }) => {
-      const chart = { ...given, labels: distinct(given.labels) }
-      if (draws && fitsChart(chart)) return [...paragraphs([plain(alt)]), nativeChart(chart)]
+    chart(block) {
+      const chart = { ...block.chart, labels: distinct(block.chart.labels) }
+      const summary = paragraphs([plain(block.alt)])
+      if (draws && fitsChart(chart)) return [...summary, nativeChart(chart)]
       const { caption, head, rows } = chartTable(chart)
-      return [
-        ...paragraphs([plain(alt)]),
-        ...blockRenderer.table({
-          kind: 'table',
-          caption,
-          head,
-          rows: rows.map((row) => row.map((cell) => [plain(cell)])),
-        }),
-      ]
+      const cells = rows.map((row) => row.map((cell) => [plain(cell)]))
+      return [...summary, ...renderer.table({ kind: 'table', caption, head, rows: cells })]
     },
     buttons: ({ buttons, menu }) =>
       menu === undefined ? actions(buttons) : [{ type: 'actions', elements: [select(menu, buttons)] }],
-    form: ({ title, about, open }) => [
-      ...paragraphs([plain(about)]),
-      ...blockRenderer.buttons({ kind: 'buttons', buttons: [{ label: title, token: open }] }),
-    ],
+    form: ({ title, about, open }) => [...paragraphs([plain(about)]), ...actions([{ label: title, token: open }])],
   }
-  return blockRenderer
+  return renderer
 }
 
-export const words = (text: string, most: number): types.PlainTextElement => ({
+export const drawingRenderer = createBlockRenderer(true)
+/** Shows tables and charts as text. */
+export const undrawnRenderer = createBlockRenderer(false)
+
+/** A label, cut to `most` characters. */
+export const plainLabel = (text: string, most: number): types.PlainTextElement => ({
   type: 'plain_text',
   text: cut(text, most),
 })
 
 export const optionOf = ({ label, value, about }: NonNullable<Field['options']>[number]): types.PlainTextOption => ({
-  text: words(label, LIMITS.optionText),
+  text: plainLabel(label, LIMITS.optionText),
   value,
-  ...(about && { description: words(about, LIMITS.optionText) }),
+  ...(about && { description: plainLabel(about, LIMITS.optionText) }),
 })
 
 /** A menu in which choosing an option does what pressing the button would do. */
 const select = (label: string, buttons: readonly Button[]): types.StaticSelect => ({
   type: 'static_select',
   action_id: '',
-  placeholder: words(label, LIMITS.placeholder),
+  placeholder: plainLabel(label, LIMITS.placeholder),
   options: buttons.slice(0, LIMITS.options).map((button) => optionOf({ ...button, value: button.token })),
 })
 
-const cellSize = (text: Text): number => text.reduce((sum, each) => sum + size(each), 0)
 const fitsTable = ({ head, rows }: BlockOf<'table'>): boolean =>
   head.length <= LIMITS.tableColumns &&
   rows.length < LIMITS.tableRows &&
-  rows.flat().reduce((sum, cell) => sum + cellSize(cell), head.join('').length) <= LIMITS.tableCharacters
+  rows.flat().reduce((sum, cell) => sum + textSize(cell), head.join('').length) <= LIMITS.tableCharacters
 
 function nativeTable({ head, rows }: BlockOf<'table'>): SlackBlock {
   // An empty cell makes Slack refuse the message.
@@ -276,3 +277,46 @@ const nativeChart = ({ title, shape, unit, labels, series }: ChartData): ChartBl
     axis_config: { categories: labels, y_label: cut(unit, LIMITS.chartTitle) },
   },
 })
+
+const DATE_FORMAT = '{date_short_pretty} {time}'
+
+/** Escapes everything that Slack could read as markup. There's no other way to escape in it, no backslash. */
+export const escapeMarkup = (text: string): string =>
+  text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;')
+
+/** What Slack could take for formatting, an emoji or a quote. An underscore inside a word is safe. */
+const MARKS = /[*~`]|(?<![a-z\d])_|_(?![a-z\d])|:[\w+'-]+:|^\s*>/im
+
+/** Marks only work right beside the words. */
+const marked = (mark: string, text: string): string =>
+  escapeMarkup(text).replace(/\S(?:.*\S)?/g, (plainLabel) => `${mark}${plainLabel}${mark}`)
+
+const linkMarkup = ({ text, url }: Extract<Span, { kind: 'link' }>): string =>
+  `<${escapeMarkup(url).replaceAll('|', '%7C')}|${escapeMarkup(text)}>`
+
+const markupRenderer: SpanRenderer<string> = {
+  plain: ({ text }) => escapeMarkup(text),
+  bold: ({ text }) => marked('*', text),
+  code: ({ text }) => marked('`', text),
+  link: linkMarkup,
+  time: ({ at }) => `<!date^${Math.floor(at / 1000)}^${DATE_FORMAT}|${plainTime(at)}>`,
+  person: ({ name, pings }) => (pings ? `<@${pings}>` : marked('*', name)),
+}
+
+/** A span's words. Undefined for a time, which Slack words by itself. */
+function wordsOf(span: Span): string | undefined {
+  if ('text' in span) return span.text
+  return 'name' in span ? span.name : undefined
+}
+
+/**
+ * Writes spans as Slack's markup, for the blocks that take no rich text. The markup can't escape its own marks, so this is undefined
+ * if Slack would show the text differently than it's meant.
+ */
+function toMrkdwn(text: Text): string | undefined {
+  const breaksLink = text.some((each) => each.kind === 'link' && each.text.includes('\n'))
+  if (breaksLink || MARKS.test(text.map((span) => wordsOf(span) ?? ' ').join(''))) return undefined
+  const markup = text.map((span) => renderSpan(markupRenderer, span)).join('')
+  // A mark inside a word, or beside another, is shown as it is.
+  return /[\p{L}\p{N}_*`][*`][\p{L}\p{N}_]|[*`]{2}/u.test(markup) ? undefined : markup
+}
