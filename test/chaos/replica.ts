@@ -3,7 +3,7 @@
 import { flushCompileCache } from 'node:module'
 import { type Adapter, createPoster, type Poster } from '../../src/core/platform/adapter.ts'
 import type { Scheduler } from '../../src/core/services/quiz.ts'
-import { createScheduler } from '../../src/features/quiz/scheduler.ts'
+import { createScheduler } from '../../src/features/quiz/posting/scheduler.ts'
 import { type QuizStore, withQuizQueries } from '../../src/features/quiz/store.ts'
 import type { StoreConfig } from '../../src/store/config.ts'
 import { openStore, type Store } from '../../src/store/store.ts'

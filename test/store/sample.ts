@@ -3,7 +3,7 @@
 import { copyFileSync, mkdirSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { storedReports } from '../../src/features/help/queries.ts'
-import { storedCards } from '../../src/features/quiz/queries/cards.ts'
+import { storedCards } from '../../src/features/quiz/queries/answers.ts'
 import { storedSchedules } from '../../src/features/quiz/queries/schedules.ts'
 import type { StoreConfig } from '../../src/store/config.ts'
 import type { Store } from '../../src/store/store.ts'

@@ -2,8 +2,7 @@
 
 import { beforeEach, describe, expect, test } from 'vitest'
 import { storedReports } from '../../src/features/help/queries.ts'
-import { storedAnswers } from '../../src/features/quiz/queries/answers.ts'
-import { storedCards } from '../../src/features/quiz/queries/cards.ts'
+import { storedAnswers, storedCards } from '../../src/features/quiz/queries/answers.ts'
 import { storedPosts } from '../../src/features/quiz/queries/posts.ts'
 import { storedSchedules } from '../../src/features/quiz/queries/schedules.ts'
 import type { StoreConfig } from '../../src/store/config.ts'

@@ -1,8 +1,8 @@
 // Checks a person's answer to a posted or a practice question, and records it. Only the first answer counts.
 
-import { questionOf } from './bank.ts'
+import type { QuizQuestion } from '../../core/services/quiz.ts'
 import type { PersonKey } from './practice.ts'
-import { type LetteredOption, letteredOptions, type QuizQuestion, shuffleOptions } from './questions.ts'
+import { type LetteredOption, letteredOptions, questionOf, shuffleOptions } from './questions.ts'
 import { gradeOfAnswer, updateCard } from './spaced-repetition.ts'
 import type { QuizData } from './store.ts'
 
@@ -29,8 +29,8 @@ export function checkAnswer(question: QuizQuestion, optionIndex: number | 'none'
 export interface AnswerResult {
   /** With its options in the order they were shown. */
   readonly question: QuizQuestion
-  /** The answer given now. */
-  readonly given: CheckedAnswer
+  /** The answer of this press. */
+  readonly current: CheckedAnswer
   /** The answer that counts; undefined if none does, since the question is over or was answered before. */
   readonly counted: CheckedAnswer | undefined
   readonly first: boolean
@@ -50,23 +50,23 @@ export async function answerPost(
   const { workspace, person } = who
   const post = await store.posts.find(workspace, postId)
   const question = post && questionOf(post, bank)
-  const given = question && checkAnswer(question, optionIndex)
-  if (!given) return undefined
-  if (post.state === 'revealed') return { question, given, counted: undefined, first: false }
+  const current = question && checkAnswer(question, optionIndex)
+  if (!current) return undefined
+  if (post.state === 'revealed') return { question, current, counted: undefined, first: false }
   const at = now.epochMilliseconds
   const recorded = await store.answers.add({
     workspace,
     post: postId,
     person,
     option: optionIndex,
-    correct: given.right,
+    correct: current.right,
     at,
     editAt: at + EDIT_AFTER_MS,
   })
   if (!recorded) return undefined
   const { first, option } = recorded
-  if (first) await updateCard(store, who, question.id, gradeOfAnswer(given.right), at)
-  return { question, given, counted: first ? given : checkAnswer(question, option), first }
+  if (first) await updateCard(store, who, question.id, gradeOfAnswer(current.right), at)
+  return { question, current, counted: first ? current : checkAnswer(question, option), first }
 }
 
 /** Answers a practice question, whose options were shown in the order of `seed`. Undefined if there is no such question or option. */
@@ -77,13 +77,13 @@ export async function answerPractice(
   optionIndex: number | 'none',
   now: Temporal.Instant,
 ): Promise<AnswerResult | undefined> {
-  const found = bank.byId(practice.question)
-  const question = found && shuffleOptions(found, practice.seed)
-  const given = question && checkAnswer(question, optionIndex)
-  if (!given) return undefined
+  const written = bank.byId(practice.question)
+  const question = written && shuffleOptions(written, practice.seed)
+  const current = question && checkAnswer(question, optionIndex)
+  if (!current) return undefined
   const at = now.epochMilliseconds
   const claim = `practice/${who.person}/${practice.question}/${practice.seed}`
   const first = await store.claims.claim(who.workspace, claim, at)
-  if (first) await updateCard(store, who, question.id, gradeOfAnswer(given.right), at)
-  return { question, given, counted: first ? given : undefined, first }
+  if (first) await updateCard(store, who, question.id, gradeOfAnswer(current.right), at)
+  return { question, current, counted: first ? current : undefined, first }
 }

@@ -3,13 +3,13 @@
 // The choice follows from what the channel was asked and how it answered; the date and a seed decide ties. So two replicas that see the
 // same history choose the same question.
 
-import type { Bank, QuestionRequest, Wish } from '../../core/services/quiz.ts'
+import { compact } from '../../core/reply.ts'
+import type { Bank, Level, QuestionRequest, QuizQuestion, Wish } from '../../core/services/quiz.ts'
 import { createRandom, hash } from '../../lib/math/random.ts'
 import type { Post } from '../../store/schema.ts'
-import { topicsOf } from './daily-schedule.ts'
-import { isDaily } from './due.ts'
-import { DIFFICULTIES } from './levels.ts'
-import type { QuizQuestion } from './questions.ts'
+import { topicsOf } from './daily/schedule.ts'
+import { DIFFICULTIES } from './focus.ts'
+import { isDaily } from './posting/due.ts'
 import { getCards, type ReviewCard, recall } from './spaced-repetition.ts'
 import type { QuizData } from './store.ts'
 
@@ -23,14 +23,11 @@ export async function chooseForPost(
   history: readonly Post[],
   { store, bank }: QuizData,
 ): Promise<QuizQuestion | undefined> {
-  const chosen = bank.byId(post.question ?? '')
-  if (chosen || post.sendingAt !== null) return chosen
+  const question = bank.byId(post.question ?? '')
+  if (question || post.sendingAt !== null) return question
+  const earlier = history.filter(({ id, state }) => id !== post.id && state !== 'skipped')
   const id = chooseQuestion(bank, {
-    asked: history.flatMap((each) =>
-      each.question !== null && each.id !== post.id && each.state !== 'skipped'
-        ? [{ id: each.question, at: each.postedAt ?? each.dueAt }]
-        : [],
-    ),
+    asked: earlier.flatMap(({ question: id, postedAt, dueAt }) => (id === null ? [] : { id, at: postedAt ?? dueAt })),
     cards: await getCards(store, post),
     topics: topics ?? (schedule ? topicsOf(schedule) : []),
     terms,
@@ -62,8 +59,8 @@ interface PlaceHistory extends Pick<QuestionRequest, 'terms' | 'level' | 'wishes
 }
 
 /** A topic rests for so many posts, as long as there are others. */
-const REST = 3
-/** So many of its first questions are no traps for experts. */
+const RESTING_POSTS = 3
+/** So many of a channel's first questions are no traps for experts. */
 const WARM_UP = 10
 /** A topic comes about every so many posts at least, and never waits longer than the limit. */
 const GAP = { usual: 30, limit: 35 }
@@ -75,48 +72,57 @@ const GAP = { usual: 30, limit: 35 }
  * but none is left out for long.
  */
 export function chooseQuestion(bank: Bank, place: PlaceHistory): string | undefined {
-  const used = [...place.asked].sort((a, b) => a.at - b.at || (a.id < b.id ? -1 : 1)).map(({ id }) => id)
-  const level = DIFFICULTIES[place.level ?? 'mixed']
-  const onTopic = questionsOn(bank, place)
-  const all = narrow(onTopic, [({ difficulty }) => difficulty !== level?.never])
-  if (all.length === 0) return undefined
-  const seed = `${place.seed}\n${place.date}\n${used.length}`
-  const now = Temporal.PlainDate.from(place.date).toZonedDateTime({ timeZone: 'UTC', plainTime: '12:00' })
-  const weakness = (topic: string): number => {
+  const leftOut = DIFFICULTIES[place.level ?? 'mixed']?.never
+  const allowed = narrow(questionsOn(bank, place), [({ difficulty }) => difficulty !== leftOut])
+  if (allowed.length === 0) return undefined
+  const askedIds = place.asked.toSorted((a, b) => a.at - b.at || (a.id < b.id ? -1 : 1)).map(({ id }) => id)
+  const allowedIds = allowed.map(({ id }) => id)
+  const openIds = new Set(openInRound(allowedIds, askedIds))
+  const open = allowed.filter(({ id }) => openIds.has(id))
+  const asked = askedIds.map((id) => bank.byId(id))
+  const offered = narrow(open, [...(place.wishes ?? []), ...varietyWishes(open, asked, place.level)])
+
+  const noon = Temporal.PlainDate.from(place.date).toZonedDateTime({ timeZone: 'UTC', plainTime: '12:00' })
+  function weakness(topic: string): number {
     const card = place.cards.get(topic)
-    return card ? 1 - recall(card, now.epochMilliseconds) : UNKNOWN_WEAKNESS
+    return card ? 1 - recall(card, noon.epochMilliseconds) : UNKNOWN_WEAKNESS
   }
-  const recent = used.slice(-REST).flatMap((id) => bank.byId(id) ?? [])
-  const resting = new Set(recent.map(({ topic }) => topic))
-  const ids = all.map(({ id }) => id)
-  const fresh = new Set(openInRound(ids, used))
-  const open = all.filter(({ id }) => fresh.has(id))
-  const seen = new Set(used.map((id) => bank.byId(id)?.topic))
-  const isNew = used.length < WARM_UP
+  const resting = new Set(compact(asked.slice(-RESTING_POSTS)).map(({ topic }) => topic))
+  const seed = `${place.seed}\n${place.date}\n${asked.length}`
+  return createRandom(seed).pick(ofWeakestTopic(offered, allowed, weakness, resting, seed)).id
+}
+
+/** What keeps a channel's questions varied, the most important first. `asked` is oldest first, and undefined for a removed question. */
+function varietyWishes(
+  open: readonly QuizQuestion[],
+  asked: readonly (QuizQuestion | undefined)[],
+  levelName: Level = 'mixed',
+): Wish[] {
+  const level = DIFFICULTIES[levelName]
+  const lastTwo = compact(asked.slice(-RESTING_POSTS)).slice(-2)
+  const askedTopics = asked.map((question) => question?.topic)
+  const seenTopics = new Set(askedTopics)
+  const openByTopic = Map.groupBy(open, ({ topic }) => topic)
+  const waits = new Map(openByTopic.keys().map((topic) => [topic, asked.length - 1 - askedTopics.lastIndexOf(topic)]))
   const hasFewSums = 3 * open.filter(isSum).length < open.length
-  const waits = waitsByTopic(
-    open,
-    used.map((id) => bank.byId(id)?.topic),
-  )
-  const left = Map.groupBy(open, ({ topic }) => topic)
-  const offered = narrow(open, [
-    ...(place.wishes ?? []),
+  const isWarmingUp = !level && asked.length < WARM_UP
+  return [
     // A new channel gets the openers first, and then meets each of the other core topics.
-    ({ opener, topic }) => opener === true && !seen.has(topic),
-    ({ starter, topic }) => starter === true && !seen.has(topic),
+    ({ opener, topic }) => opener === true && !seenTopics.has(topic),
+    ({ starter, topic }) => starter === true && !seenTopics.has(topic),
     hasWaited(GAP.limit, waits),
-    (each) => !isSum(each) || !recent.slice(-2).some(isSum),
+    (question) => !isSum(question) || !lastTwo.some(isSum),
     hasWaited(GAP.usual, waits),
     // A topic keeps enough questions for the rest of the round.
-    ({ topic }) => ((left.get(topic)?.length ?? 0) - 1) * GAP.usual >= open.length - GAP.usual / 2,
+    ({ topic }) => ((openByTopic.get(topic)?.length ?? 0) - 1) * GAP.usual >= open.length - GAP.usual / 2,
     // Sums that were put off would otherwise be all that's left at the end of a round.
-    (each) => isSum(each) || hasFewSums,
-    ({ difficulty }) => !level || difficulty === level.most || recent.at(-1)?.difficulty === level.most,
-    ({ difficulty }) => !isNew || level !== undefined || difficulty < 3,
+    (question) => isSum(question) || hasFewSums,
+    // At least every other question has the level's own difficulty.
+    ({ difficulty }) => !level || difficulty === level.most || lastTwo.at(-1)?.difficulty === level.most,
+    ({ difficulty }) => !isWarmingUp || difficulty < 3,
     // A log or a config takes more than common sense. Only a fifth of the questions have one, so more would use them up too soon.
-    (each) => hasCode(each) || recent.slice(-2).some(hasCode),
-  ])
-  return createRandom(seed).pick(ofWeakestTopic(offered, all, weakness, resting, seed)).id
+    (question) => hasCode(question) || lastTwo.some(hasCode),
+  ]
 }
 
 export const questionsOn = (
@@ -127,13 +133,7 @@ export const questionsOn = (
     ({ topic, concept }) => topics.length === 0 || topics.includes(topic) || terms.includes(concept),
   )
 
-/** For each topic that has an open question, how many posts have gone out since its last one. */
-function waitsByTopic(open: readonly QuizQuestion[], asked: readonly (string | undefined)[]): Map<string, number> {
-  const topics = new Set(open.map(({ topic }) => topic))
-  return new Map([...topics].map((topic) => [topic, asked.length - 1 - asked.lastIndexOf(topic)]))
-}
-
-/** Wishes for the topics that have to start taking turns now, so that none of them is left out for `most` posts. */
+/** Wishes for the topics that have to start taking turns now, so that none of them is left out for `most` posts. `waits` are the posts since each topic's last. */
 function hasWaited(most: number, waits: ReadonlyMap<string, number>): Wish {
   const longestFirst = [...waits.values()].sort((a, b) => b - a)
   const least = longestFirst.find((wait, before) => wait + before + 1 >= most) ?? 0
@@ -147,7 +147,7 @@ const isSum = ({ working, options }: QuizQuestion): boolean =>
 
 /** Applies each wish in turn, unless no question would be left. */
 export const narrow = (questions: readonly QuizQuestion[], wishes: readonly Wish[]): readonly QuizQuestion[] =>
-  wishes.reduce((left, wish) => (left.some(wish) ? left.filter(wish) : left), questions)
+  wishes.reduce((kept, wish) => (kept.some(wish) ? kept.filter(wish) : kept), questions)
 
 /**
  * The questions of `all` that may come next, given those asked before, oldest first. Never empty unless `all` is.
@@ -170,11 +170,6 @@ export function openInRound(all: readonly string[], asked: readonly string[]): r
   return rested.length > 0 ? rested : open
 }
 
-export interface QuestionCandidate {
-  readonly id: string
-  readonly topic: string
-}
-
 /**
  * The weakness of a topic that was never answered, from 0 (well known) to 1: topics that are being forgotten come before it, fresh ones
  * after it.
@@ -189,12 +184,12 @@ export const UNKNOWN_WEAKNESS = 0.25
  * `resting` wait as long as there are others. The seed decides ties.
  */
 export function ofWeakestTopic(
-  open: readonly QuestionCandidate[],
-  all: readonly QuestionCandidate[],
+  open: readonly QuizQuestion[],
+  all: readonly QuizQuestion[],
   weakness: (topic: string) => number,
   resting: ReadonlySet<string>,
   seed: string,
-): readonly QuestionCandidate[] {
+): readonly QuizQuestion[] {
   const byTopic = Map.groupBy(open, ({ topic }) => topic)
   const total = Map.groupBy(all, ({ topic }) => topic)
   const need = (topic: string): number =>

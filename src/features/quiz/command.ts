@@ -1,21 +1,127 @@
-// The /quiz command: its subcommands, examples, and the plain words that mean them.
+// The /quiz command: its subcommands and aliases, and the plain words that mean them.
+//
+// The quiz asks multiple-choice questions on the library's topics. "/quiz daily 09:00 weekdays" posts one each morning, everybody answers
+// in private, and the next post reveals the answer. daily/ has the schedule, posting/ sends and edits the posts, and commands/ has the
+// rest: asking now, answering, practice and scores.
 
 import { z } from 'zod'
+import {
+  type Alias,
+  alias,
+  EDIT,
+  maybe,
+  REMOVE,
+  REST,
+  SHOW,
+  slot,
+  TEXT,
+  TURN_OFF,
+  TURN_ON,
+  wordOf,
+} from '../../core/alias.ts'
 import { quizCall, type SubcommandName } from '../../core/call.ts'
 import { command } from '../../core/command.ts'
+import { usageCall } from '../../core/grammar/aliases.ts'
 import { buttons, code, type Reply, text } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
+import { readDays, readTimeOfDay } from '../../values/schedule.ts'
 import { privacy, privacyAnswer } from '../privacy/command.ts'
-import { ALIASES, USAGE } from './aliases.ts'
-import { answer, markAnswer, now, postedAnswer } from './command-ask.ts'
-import { change, daily, leaveOut, level, move, off, omit, pause, resume, show, skip } from './command-daily.ts'
-import { board, boardAnswer, me, reachedAnswer, topics, topicsAnswer } from './command-people.ts'
-import { mistakes, next, noMistakesAnswer, practice } from './command-practice.ts'
-import { reveal } from './command-reveal.ts'
-import { complain, offerLevel, stuck, why, whyAnswer } from './command-why.ts'
+import { answer, markAnswer, now, postedAnswer } from './commands/ask.ts'
+import { board, boardAnswer, me, reachedAnswer, topics, topicsAnswer } from './commands/people.ts'
+import { mistakes, next, noMistakesAnswer, practice } from './commands/practice.ts'
+import { complain, offerLevel, stuck, why, whyAnswer } from './commands/why.ts'
+import { undo } from './daily/change.ts'
+import { off, omit, pause, resume, skip } from './daily/pause.ts'
+import { scheduleAnswer } from './daily/reply.ts'
+import { change, daily, leaveOut, level, move, reveal, show, WITH_NEXT } from './daily/settings.ts'
+import { levelNamed, subjectNamed } from './focus.ts'
 import { questionShown } from './messages.ts'
-import { scheduleAnswer } from './schedule-reply.ts'
-import { undo } from './schedule-undo.ts'
+
+const USAGE = [
+  '/quiz practice',
+  '/quiz now',
+  '/quiz daily 09:00 Europe/Berlin weekdays',
+  '/quiz time 10:00',
+  '/quiz reveal 16:00',
+  '/quiz status',
+  '/quiz stats',
+  '/quiz board',
+  '/quiz pause',
+  '/quiz answer B',
+]
+
+const LETTER = wordOf(['a', 'b', 'c', 'd'])
+const COUNT = slot((text) => /^[1-9]\d?$/.test(text))
+const TIME = slot((text, known) => readTimeOfDay(text) !== undefined || COUNT.fits(text, known))
+const DAYS = slot((text) => readDays(text) !== undefined)
+const LEVEL = slot((text) => levelNamed(text) !== undefined)
+const SUBJECT = slot((text, { library }) => library !== undefined && subjectNamed(text, library) !== undefined)
+const SET = ['set', ...EDIT, '']
+const OR_DAILY = ['daily', 'schedule', '']
+
+/** The verbs of /quiz, such as "status", "time 10:00" and "answer B". The first alias that matches wins. */
+const ALIASES: readonly Alias[] = [
+  alias([OR_DAILY, [...SHOW, 'schedule', 'settings']], '/quiz show'),
+  alias(
+    [
+      ['my', ''],
+      ['stats', 'score', 'streak', 'results', 'progress'],
+    ],
+    '/quiz me',
+  ),
+  alias([['leaderboard', 'scoreboard', 'scores', 'ranking', 'top'], REST], (span) => `/quiz board ${span}`),
+  alias([SHOW, 'topics'], '/quiz topics'),
+
+  alias([['answer', ''], LETTER], (choice) => quizCall('answer', { choice })),
+  alias([['answer', 'explain']], () => quizCall('why')),
+  alias(
+    [
+      ['show', ''],
+      ['answer', 'reveal', 'solution'],
+    ],
+    () => quizCall('answer', { choice: 'none' }),
+  ),
+  alias(['answer', slot((text) => text.length < 3)], (choice) => quizCall('answer', { choice })),
+  alias([['hint', 'clue']], () => quizCall('stuck')),
+  alias([['play', 'question', 'random', 'new', 'another', 'practise'], maybe(SUBJECT)], (topics) =>
+    quizCall('next', { topics }),
+  ),
+  alias([['me', 'start', 'topic'], ['on', 'about', ''], SUBJECT], (topics) => quizCall('practice', { topics })),
+  alias([COUNT, 'questions', REST], (count, rest) => `/quiz practice ${count} ${rest}`),
+  alias([COUNT], (count) => ({
+    question: `Do you want a round of ${count} questions, or another time for the daily one?`,
+    choices: { 'Start the round': quizCall('practice', { count }), 'Change the time': quizCall('move') },
+  })),
+  alias([LEVEL], (level) => quizCall('offer-level', { level })),
+  alias(['start'], () => ({
+    question: 'Do you want a question for yourself, one for everybody now, or one every day?',
+    choices: { 'For me': '/quiz practice', 'For everybody': '/quiz now', 'Every day': '/quiz resume' },
+  })),
+
+  alias([SET, ['reveal', 'close'], ['at', ''], TIME], (time) => quizCall('reveal', { time })),
+  alias(['reveal', [WITH_NEXT, ...TURN_OFF]], () => quizCall('reveal', { time: WITH_NEXT })),
+  alias([SET, 'time'], () => quizCall('move')),
+  alias([SET, 'time', ['to', ''], TIME], (time) => quizCall('change', { time })),
+  alias([SET, ['time', 'schedule', 'start'], ['at', ''], TIME, REST], (time, rest) => `/quiz change ${time} ${rest}`),
+  alias([['set', 'start', 'schedule'], 'daily', REST], (rest) => `/quiz daily ${rest}`),
+  alias([SET, ['days', 'weekly', 'schedule'], DAYS, REST], (days, rest) => `/quiz change ${days} ${rest}`),
+  alias([SET, ['zone', 'timezone', 'tz'], TEXT], (zone) => quizCall('change', { zone })),
+  alias([SET, 'difficulty', REST], (level) => `/quiz level ${level}`),
+  alias([SET, 'topics', SUBJECT], (topics) => ({
+    confirm: quizCall('change', { topics }),
+    choices: { 'Only practise it': quizCall('practice', { topics }) },
+  })),
+  alias([SET, 'topics', slot((text) => text.includes(','))], (topics) => ({ confirm: quizCall('change', { topics }) })),
+  alias([['set', ''], TIME], (time) => ({ confirm: quizCall('change', { time }) })),
+  alias([OR_DAILY, TURN_ON], '/quiz resume'),
+  alias(['daily', wordOf(['pause', 'resume', 'skip'])], (name) => `/quiz ${name}`),
+  alias(['off'], '/quiz off'),
+  // Somebody who is practising may only want to stop that.
+  alias([OR_DAILY, [...TURN_OFF, ...REMOVE, 'end'], OR_DAILY], () => ({ confirm: '/quiz off' })),
+  alias(['undo'], '/nines undo'),
+  alias(['undo', TEXT], () => usageCall('quiz')),
+  alias(['privacy', SHOW], '/quiz privacy'),
+]
 
 const help = subcommand({
   about: 'Says what can be done with the quiz',

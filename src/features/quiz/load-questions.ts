@@ -3,13 +3,12 @@
 // Every fault of every file is collected, with its line, before anything is refused.
 
 import { z } from 'zod'
-import type { LoadedQuestions } from '../../core/services/quiz.ts'
+import type { LoadedQuestions, QuizQuestion } from '../../core/services/quiz.ts'
 import { checkEquation } from '../concepts/content/equations.ts'
 import { ContentError, type Fault, type ReportFault } from '../concepts/content/faults.ts'
 import type { ContentFile } from '../concepts/content/files.ts'
 import { parseYaml, SAY_MISSING, type Yaml } from '../concepts/content/yaml.ts'
-import type { EntryLookup } from './bank.ts'
-import type { QuizQuestion } from './questions.ts'
+import type { EntryLookup } from './questions.ts'
 
 // The keys that a question file may have and what may stand in them: the rules of the format, as data.
 
@@ -94,7 +93,8 @@ const quizFile = z.strictObject(
  * left out and named.
  */
 export function loadQuestions(files: readonly ContentFile[], library: EntryLookup): LoadedQuestions {
-  const [ours, theirs]: [Fault[], Fault[]] = [[], []]
+  const ours: Fault[] = []
+  const theirs: Fault[] = []
   const byId = new Map<string, { readonly question: QuizQuestion; readonly isTeams: boolean }>()
   const asked = new Set<string>()
   for (const file of files) {

@@ -1,28 +1,33 @@
-// The messages that the scheduler posts: an open question, the revealed answer, and the notice that a schedule was paused.
+// Renders a question: while it's open, with the recap of earlier ones under it, and once its answer is revealed.
 
 import { z } from 'zod'
-import type { Answer } from '../../core/answer.ts'
 import { quizCall } from '../../core/call.ts'
 import { chart } from '../../core/replies/blocks.ts'
 import {
   asChoices,
   type Block,
+  type Button,
   bold,
   buttons,
-  code,
+  compact,
   divider,
   link,
+  person,
   type Reply,
+  type Row,
   rows,
   spans,
   type Text,
   text,
 } from '../../core/reply.ts'
+import { postButton } from '../../core/schedule/jobs.ts'
+import type { QuizQuestion } from '../../core/services/quiz.ts'
 import { plural } from '../../lib/format/numbers.ts'
+import type { Post } from '../../store/schema.ts'
 import { reportCall } from '../concepts/calls.ts'
-import { type LetteredOption, letteredOptions, MIN_PLAYERS, type QuizQuestion } from './questions.ts'
-import type { Recap } from './recap.ts'
-import { recapBlocks, rightShare, toButton } from './recap-blocks.ts'
+import { mondayOf } from './posting/due.ts'
+import type { Group, PastQuestion, Recap, Week } from './posting/recap.ts'
+import { type LetteredOption, letteredOptions, MIN_PLAYERS } from './questions.ts'
 
 export const questionShown = z.strictObject({
   type: z.literal('quiz-question'),
@@ -36,50 +41,34 @@ export const questionShown = z.strictObject({
 })
 type QuestionAnswer = z.infer<typeof questionShown>
 
-interface RevealAnswer extends Answer {
-  readonly type: 'quiz-reveal'
-  readonly question: string
-  readonly topic: string
-  readonly concept: string
-  /** A to D. */
-  readonly right: string
-  /** By place. */
-  readonly counts: readonly number[]
-  readonly answered: number
-}
-
 /** An open question with its answer buttons. The options of `question` are in the order shown. */
-export function questionMessage(given: {
-  readonly post: { readonly id: string; readonly key: string }
+export function questionMessage(shown: {
+  readonly post: Pick<Post, 'id' | 'key'>
   readonly question: QuizQuestion
   readonly answered: number
   readonly recap?: Recap
 }): Reply<QuestionAnswer> {
-  const { post, question, answered, recap = {} } = given
+  const { post, question, answered, recap = {} } = shown
+  const count =
+    answered === 0 ? 'Nobody has answered yet.' : `${plural(answered, 'person has', 'people have')} answered.`
   return {
     blocks: [
       ...questionBlocks(question),
-      ...buttons(
-        asChoices(
-          letteredOptions(question).map(({ letter }) =>
-            toButton(letter, quizCall('answer', { post: post.id, choice: letter })),
-          ),
-        ),
-      ),
-      questionFooter(
-        question,
-        answered === 0 ? 'Nobody has answered yet.' : `${plural(answered, 'person has', 'people have')} answered.`,
-        'Your first answer counts, and only you see the result.',
-      ),
+      ...letterButtons(question, (choice) => postButton(choice, quizCall('answer', { post: post.id, choice }))),
+      questionFooter(question, count, 'Your first answer counts, and only you see the result.'),
       ...recapBlocks(recap, post),
     ],
     answer: questionAnswer(question, post.id, answered),
   }
 }
 
+/** The row of buttons from A to D. */
+export const letterButtons = (question: QuizQuestion, buttonFor: (letter: string) => Button | undefined): Block[] =>
+  buttons(asChoices(letteredOptions(question).map(({ letter }) => buttonFor(letter))))
+
 /** The line under the letters. Report stands beside it, because in their row it would look like a fifth option. */
 export const questionFooter = (question: QuizQuestion, line: string, note?: string): Block =>
-  rows([{ text: spans(line), note: spans(note), buttons: [toButton('Report', reportCall(question.id))] }])
+  rows([{ text: spans(line), note: spans(note), buttons: [postButton('Report', reportCall(question.id))] }])
 
 export const optionWithReason = ({ letter, text: option, why }: LetteredOption): Text =>
   spans(bold(`${letter}: ${option}`), `${/[.!?]$/.test(option) ? '' : '.'} ${why}`)
@@ -95,16 +84,16 @@ export const questionAnswer = (question: QuizQuestion, post: string | null, answ
 })
 
 /** The same message once the question is over: the answer, how many chose what, and why. It has no buttons. */
-export function revealMessage(given: {
+export function revealMessage(closed: {
   readonly question: QuizQuestion
   readonly counts: readonly number[]
   readonly answered: number
   /** What else the message said, and keeps saying. */
   readonly after?: Block | undefined
-}): Reply<RevealAnswer> {
-  const { question, answered } = given
+}) {
+  const { question, answered } = closed
   const options = letteredOptions(question)
-  const counts = options.map((_, optionIndex) => given.counts[optionIndex] ?? 0)
+  const counts = options.map((_, optionIndex) => closed.counts[optionIndex] ?? 0)
   const right = options.find((option) => option.right)
   return {
     blocks: [
@@ -112,9 +101,9 @@ export function revealMessage(given: {
       ...(right ? [text('The answer is ', bold(`${right.letter}: ${right.text}`), '\n', right.why)] : []),
       ...workingBlocks(question),
       ...answerChart(options, counts, answered),
-      reasons(options.filter((option) => !option.right)),
+      wrongOptionsBlock(options.filter((option) => !option.right)),
       sourceBlock(question),
-      ...(given.after ? [divider, given.after] : []),
+      ...(closed.after ? [divider, closed.after] : []),
     ],
     answer: {
       type: 'quiz-reveal',
@@ -124,7 +113,7 @@ export function revealMessage(given: {
       right: right?.letter ?? '',
       counts,
       answered,
-    },
+    } as const,
   }
 }
 
@@ -144,7 +133,7 @@ export const workingBlocks = ({ options, working: sum }: QuizQuestion): Block[] 
     : [{ kind: 'formula', text: sum }]
 
 /** Why each of these is wrong. */
-const reasons = (wrong: readonly LetteredOption[]): Block => ({
+const wrongOptionsBlock = (wrong: readonly LetteredOption[]): Block => ({
   kind: 'facts',
   facts: wrong.map(({ letter, text: option, why }) => ({
     label: `Why not ${letter}`,
@@ -165,22 +154,18 @@ export const codeBlocks = ({ code: shown }: QuizQuestion): Block[] => (shown ? [
 /** A chart of fewer people would count half ones on its axis. */
 const LEAST_CHARTED = 4
 
-/** Undefined if enough people have answered to show how. */
-function fewAnswersText(answered: number): string | undefined {
-  if (answered === 0) return 'Nobody answered.'
-  if (answered >= MIN_PLAYERS) return undefined
-  return `${plural(answered, 'person', 'people')} answered. I show results from ${MIN_PLAYERS} answers on, so that each stays private.`
-}
-
 /** How many chose which option. */
 function answerChart(options: readonly LetteredOption[], counts: readonly number[], answered: number): Block[] {
-  const few = fewAnswersText(answered)
-  if (few) return [text(few)]
-  const said = describeCounts(options, counts, answered)
-  if (Math.max(...counts) < LEAST_CHARTED) return [text(said)]
+  if (answered === 0) return [text('Nobody answered.')]
+  if (answered < MIN_PLAYERS) {
+    const people = plural(answered, 'person', 'people')
+    return [text(`${people} answered. I show results from ${MIN_PLAYERS} answers on, so that each stays private.`)]
+  }
+  const description = describeCounts(options, counts, answered)
+  if (Math.max(...counts) < LEAST_CHARTED) return [text(description)]
   const labels = options.map(({ letter, right }) => (right ? `${letter} (right)` : letter))
   const series = [{ name: 'People', values: counts }]
-  return [chart({ title: 'Who chose what', shape: 'bar', unit: 'people', labels, series, alt: said })]
+  return [chart({ title: 'Who chose what', shape: 'bar', unit: 'people', labels, series, alt: description })]
 }
 
 /** "5 of 8 got it right", with the wrong answer that most chose, if there is one. `counts` are in the order of the options. */
@@ -194,27 +179,72 @@ function describeCounts(options: readonly LetteredOption[], counts: readonly num
   return `${rightShare(right, answered)}.${mistake}`
 }
 
-interface PausedAnswer extends Answer {
-  readonly type: 'quiz-paused'
-  readonly place: string
-  readonly reason: string
+function rightShare(right: number, answered: number): string {
+  if (right === 0) return 'Nobody got it right'
+  return right === answered ? 'Everybody got it right' : `${right} of ${answered} got it right`
 }
 
-/** For the person who set the schedule. The platform refused `tries` posts in a row, with this `reason`. */
-export const pausedMessage = (given: {
-  readonly place: string
-  readonly reason: string
-  readonly tries: number
-}): Reply<PausedAnswer> => ({
-  private: true,
-  blocks: [
-    text(bold('The daily question is paused'), ' in the channel ', code(given.place), ', where you set it.'),
-    text(
-      `I tried to post there ${given.tries} times and was turned away (${given.reason}). The channel may be archived or deleted, `,
-      "or I may not be in it. Once that's fixed, type ",
-      code('/quiz resume'),
-      ' in that channel.',
-    ),
-  ],
-  answer: { type: 'quiz-paused', place: given.place, reason: given.reason },
-})
+const weekdayOf = ({ post }: { readonly post: Pick<Post, 'key'> }): string =>
+  Temporal.PlainDate.from(post.key).toLocaleString('en', { weekday: 'long' })
+
+/** What stands under a daily question: the last answer, the week's result and an offer to pause. People see the new question, not the older message in which the answer is revealed. */
+function recapBlocks({ last, week, quietPosts }: Recap, post: Pick<Post, 'key'>): Block[] {
+  const explain = (past: PastQuestion) => postButton('Explain', quizCall('why', { post: past.post.id }))
+  const hardest = week?.hardest
+  const all = compact<Row>([
+    last && { text: lastLine(last, post), buttons: [explain(last)] },
+    week && { text: weekText(week, post), buttons: [postButton('Board', quizCall('board', { span: 'month' }))] },
+    hardest && { text: spans(hardestLine(hardest)), buttons: [hardest.post.id !== last?.post.id && explain(hardest)] },
+    quietPosts
+      ? {
+          text: spans(`Nobody answered the last ${quietPosts} questions.`),
+          note: spans('Whoever set up the quiz can pause it.'),
+          buttons: [postButton('Pause the quiz', quizCall('pause'))],
+        }
+      : undefined,
+  ])
+  return all.length > 0 ? [divider, rows(all)] : []
+}
+
+/** Repeating the question would crowd out today's, so that waits behind the button. */
+function lastLine(last: PastQuestion, { key }: Pick<Post, 'key'>): Text {
+  const { question, right, answered } = last
+  const day = Temporal.PlainDate.from(last.post.key).add({ days: 1 }).equals(key) ? 'Yesterday' : weekdayOf(last)
+  const answer = question.options.find((each) => each.right)?.text.replace(/\.$/, '') ?? ''
+  const share = answered >= MIN_PLAYERS && ` ${rightShare(right, answered)}.`
+  return spans(`${day}'s answer${termText(last)}: `, bold(answer), '.', share)
+}
+
+const termText = ({ question: { term } }: PastQuestion): string => (term ? ` (${term})` : '')
+
+function hardestLine(hardest: PastQuestion): string {
+  const who = hardest.right === 0 ? 'nobody' : `${hardest.right} of ${hardest.answered}`
+  return `The hardest question was ${weekdayOf(hardest)}'s${termText(hardest)}, which ${who} got right.`
+}
+
+/** "Ana, Ben and 2 others". Names ping nobody. */
+function groupText({ names, size }: Group): Text {
+  const unnamed = size - names.length
+  const members = compact([...names.map(person), unnamed > 0 && plural(unnamed, names.length > 0 ? 'other' : 'player')])
+  const separatorBefore = (at: number): string => (at === members.length - 1 ? ' and ' : ', ')
+  return members.flatMap((member, at) => spans(at > 0 && separatorBefore(at), member))
+}
+
+/** "Ana has played 5 quiz days in a row. Ben is at 3." */
+function streakText(group: Group, rank: number): Text {
+  const { size, figure } = group
+  if (rank === 0)
+    return spans(...groupText(group), ` ${size > 1 ? 'have' : 'has'} played ${figure} quiz days in a row.`)
+  return spans(' ', ...groupText(group), ` ${size > 1 ? 'are' : 'is'} at ${figure}.`)
+}
+
+function weekText({ monday, questions, best, streaks }: Week, post: Pick<Post, 'key'>): Text {
+  const since = monday.toLocaleString('en-GB', { day: 'numeric', month: 'long' })
+  const title = monday.add({ weeks: 1 }).equals(mondayOf(post)) ? 'Last week' : `The week of ${since}`
+  const bestLine = best ? ['\n', ...groupText(best), ` did best, with ${best.figure} of ${questions} right.`] : []
+  return spans(bold(title), ...bestLine, streaks.length > 0 && '\n', ...streaks.flatMap(streakText))
+}
+
+/** The week's result without buttons, for a question that is over. */
+export const weekBlock = (week: Week, post: Pick<Post, 'key'>): Block =>
+  text(...weekText(week, post), week.hardest && `\n${hardestLine(week.hardest)}`)

@@ -3,11 +3,11 @@
 //
 // A person's card belongs to a question, so that the question they got wrong comes back.
 
-import type { Bank, Wish } from '../../core/services/quiz.ts'
+import type { Bank, QuizQuestion, Wish } from '../../core/services/quiz.ts'
 import { createRandom, hash } from '../../lib/math/random.ts'
-import { narrow, ofWeakestTopic, type QuestionCandidate, questionsOn, UNKNOWN_WEAKNESS } from './choose-question.ts'
+import { narrow, ofWeakestTopic, questionsOn, UNKNOWN_WEAKNESS } from './choose-question.ts'
 import { type Focus, requestOf } from './focus.ts'
-import { type QuizQuestion, shuffleOptions } from './questions.ts'
+import { shuffleOptions } from './questions.ts'
 import { getCards, hardness, isDue, type ReviewCard, recall, wasMissed } from './spaced-repetition.ts'
 import type { QuizData } from './store.ts'
 
@@ -16,9 +16,11 @@ export interface PersonKey {
   readonly person: string
 }
 
+/** A person's cards, by question id. */
+type Cards = ReadonlyMap<string, ReviewCard>
+
 interface PracticeOptions {
-  /** The person's cards, by question id. */
-  readonly cards: ReadonlyMap<string, ReviewCard>
+  readonly cards: Cards
   /** The topics to practise; empty means all. */
   readonly topics: readonly string[]
   readonly terms?: readonly string[]
@@ -45,7 +47,7 @@ const WARM_UP = 5
 /** After so many repeats in a row comes a new question. */
 const MOST_REPEATS = 4
 
-function needsNew(cards: PracticeOptions['cards']): boolean {
+function needsNew(cards: Cards): boolean {
   const latest = [...cards.values()].sort((a, b) => b.reviewed - a.reviewed).slice(0, MOST_REPEATS)
   return latest.filter(({ reps }) => reps > 1).length === MOST_REPEATS
 }
@@ -54,39 +56,49 @@ function needsNew(cards: PracticeOptions['cards']): boolean {
 export function choosePractice(bank: Bank, options: PracticeOptions): PracticeChoice | undefined {
   const { cards, wishes = [], now, seed } = options
   const all = questionsOn(bank, options)
-  const recalled = (id: string): number => {
-    const card = cards.get(id)
-    return card ? recall(card, now) : 1
-  }
-  const weakest = (list: readonly QuestionCandidate[]): QuestionCandidate | undefined =>
-    [...list].sort(
-      (a, b) =>
-        recalled(a.id) - recalled(b.id) ||
-        (cards.get(a.id)?.reviewed ?? 0) - (cards.get(b.id)?.reviewed ?? 0) ||
-        (a.id < b.id ? -1 : 1),
-    )[0]
-  const mixed = (list: readonly QuestionCandidate[]): readonly QuestionCandidate[] => ofLeastPractised(list, all, cards)
   const isNew: Wish = ({ id }) => !cards.has(id)
-  const left = all.filter((each) => isNew(each) || isDueIn(cards, each.id, now))
-  const wanted = narrow(left, wishes)
-  const open = narrow(wanted.filter(isNew), [({ difficulty }) => cards.size >= WARM_UP || difficulty === 1])
-  const due = weakest(mixed(wanted.filter((each) => !isNew(each))))
-  if (due && !(open.length > 0 && needsNew(cards))) return { id: due.id, because: 'due' }
-  if (open.length > 0) {
-    // Right after an answer, recall is high whether it was right or wrong. How hard the topic has proved says more here.
-    const answered = all.filter(({ id }) => cards.has(id))
-    const hard = (topic: string): number =>
-      mean(answered.flatMap(({ id, topic: of }) => (of === topic ? (cards.get(id) ?? []) : [])).map(hardness))
-    const lot = `${seed}\n${open.length}`
-    const fresh = createRandom(lot).pick(ofWeakestTopic(mixed(open), all, hard, new Set(), lot))
-    return { id: fresh.id, because: 'new' }
+  const candidates = narrow(
+    all.filter((question) => isNew(question) || isDueIn(cards, question.id, now)),
+    wishes,
+  )
+  const unseen = narrow(candidates.filter(isNew), [({ difficulty }) => cards.size >= WARM_UP || difficulty === 1])
+  const repeats = candidates.filter((question) => !isNew(question))
+  const due = leastRemembered(ofLeastPractised(repeats, all, cards), options)
+  if (unseen.length > 0 && (!due || needsNew(cards))) {
+    const draw = `${seed}\n${unseen.length}`
+    const hardnessOf = (topic: string): number => topicHardness(topic, all, cards)
+    const ofTopic = ofWeakestTopic(ofLeastPractised(unseen, all, cards), all, hardnessOf, new Set(), draw)
+    return { id: createRandom(draw).pick(ofTopic).id, because: 'new' }
   }
-  const early = weakest(all)
+  if (due) return { id: due.id, because: 'due' }
+  const early = leastRemembered(all, options)
   return early && { id: early.id, because: 'early' }
 }
 
+/** The question that is closest to being forgotten, or else the one that was answered longest ago. */
+function leastRemembered(
+  questions: readonly QuizQuestion[],
+  { cards, now }: PracticeOptions,
+): QuizQuestion | undefined {
+  function recallOf({ id }: QuizQuestion): number {
+    const card = cards.get(id)
+    return card ? recall(card, now) : 1
+  }
+  const reviewedAt = ({ id }: QuizQuestion): number => cards.get(id)?.reviewed ?? 0
+  return questions.toSorted(
+    (a, b) => recallOf(a) - recallOf(b) || reviewedAt(a) - reviewedAt(b) || (a.id < b.id ? -1 : 1),
+  )[0]
+}
+
+/** How hard a topic has proved, from 0 to 1. Recall wouldn't say that, since it's high just after a wrong answer too. */
+function topicHardness(topic: string, all: readonly QuizQuestion[], cards: Cards): number {
+  const ofTopic = all.flatMap((question) => (question.topic === topic ? (cards.get(question.id) ?? []) : []))
+  if (ofTopic.length === 0) return UNKNOWN_WEAKNESS
+  return ofTopic.reduce((sum, card) => sum + hardness(card), 0) / ofTopic.length
+}
+
 /** The oldest mistake, so that one that is made again goes to the back. */
-function chooseMistake(bank: Bank, cards: PracticeOptions['cards']): PracticeChoice | undefined {
+function chooseMistake(bank: Bank, cards: Cards): PracticeChoice | undefined {
   const [oldest] = [...cards]
     .filter(([id, card]) => wasMissed(card) && bank.byId(id))
     .sort(([, a], [, b]) => a.reviewed - b.reviewed || a.reps - b.reps)
@@ -98,39 +110,30 @@ const SITTING_MS = 3_600_000
 
 /** Those of `list` whose topics came up least in the latest sitting, so that one weak topic doesn't fill all of it. */
 function ofLeastPractised(
-  list: readonly QuestionCandidate[],
-  all: readonly QuestionCandidate[],
-  cards: PracticeOptions['cards'],
-): readonly QuestionCandidate[] {
+  list: readonly QuizQuestion[],
+  all: readonly QuizQuestion[],
+  cards: Cards,
+): readonly QuizQuestion[] {
   const since = Math.max(0, ...[...cards.values()].map(({ reviewed }) => reviewed - SITTING_MS))
   const sitting = all.filter(({ id }) => (cards.get(id)?.reviewed ?? 0) > since)
   const byTopic = Map.groupBy(sitting, ({ topic }) => topic)
-  const times = ({ topic }: QuestionCandidate): number => byTopic.get(topic)?.length ?? 0
+  const times = ({ topic }: QuizQuestion): number => byTopic.get(topic)?.length ?? 0
   const least = Math.min(...list.map(times))
-  return list.filter((each) => times(each) === least)
+  return list.filter((question) => times(question) === least)
 }
 
-const isDueIn = (cards: ReadonlyMap<string, ReviewCard>, id: string, now: number): boolean => {
+function isDueIn(cards: Cards, id: string, now: number): boolean {
   const card = cards.get(id)
   return card !== undefined && isDue(card, now)
 }
 
-const mean = (list: readonly number[]): number =>
-  list.length === 0 ? UNKNOWN_WEAKNESS : list.reduce((sum, each) => sum + each, 0) / list.length
-
-interface PracticeQuestion extends Pick<PracticeChoice, 'because'> {
-  /** With its options in the order of `seed`. */
-  readonly question: QuizQuestion
-  readonly seed: string
-}
-
-/** The next question for a person to practise; undefined if there's none of the kind. */
+/** The next question for a person to practise, with its options in the order of `seed`. Undefined if there's none of the kind. */
 export async function nextPractice(
   { store, bank }: QuizData,
   who: PersonKey,
   wanted: Focus | 'mistakes',
   now: Temporal.Instant,
-): Promise<PracticeQuestion | undefined> {
+): Promise<{ question: QuizQuestion; seed: string; because: PracticeChoice['because'] } | undefined> {
   const at = now.epochMilliseconds
   const cards = await getCards(store, who)
   const chosen =

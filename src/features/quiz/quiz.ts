@@ -5,8 +5,7 @@
 import type { Services } from '../../core/context.ts'
 import type { Bank } from '../../core/services/quiz.ts'
 import type { Store } from '../../store/store.ts'
-import type { PostingServices } from './bank.ts'
-import { type OpenQuiz, type QuizData, withQuizQueries } from './store.ts'
+import { type OpenQuiz, type PostingServices, type QuizData, withQuizQueries } from './store.ts'
 
 interface QuizOptions extends Omit<PostingServices, keyof QuizData> {
   readonly store: () => Promise<Store>
@@ -18,20 +17,20 @@ interface QuizOptions extends Omit<PostingServices, keyof QuizData> {
 }
 
 /** Opens the quiz at the first call. If that fails, the next call tries again. */
-export function openQuizLazily(given: QuizOptions) {
+export function openQuizLazily(options: QuizOptions) {
   let bank: Bank | undefined
   let opening: Promise<OpenQuiz> | undefined
 
   const readBank = async (library: Services['library']): Promise<Bank> =>
-    (await import('./read-questions.ts')).openQuizFiles(given.content, library, given.caches)
+    (await import('./read-questions.ts')).openQuizFiles(options.content, library, options.caches)
 
   async function open(): Promise<OpenQuiz> {
     const [{ createScheduler }, store] = await Promise.all([
-      import('./scheduler.ts'),
-      given.store().then(withQuizQueries),
+      import('./posting/scheduler.ts'),
+      options.store().then(withQuizQueries),
     ])
-    bank = await readBank(given.library())
-    return { store, bank, scheduler: createScheduler({ ...given, store, bank }) }
+    bank = await readBank(options.library())
+    return { store, bank, scheduler: createScheduler({ ...options, store, bank }) }
   }
 
   const get = (): Promise<OpenQuiz> => {

@@ -4,7 +4,7 @@ import type { Bank, LoadedQuestions } from '../../core/services/quiz.ts'
 import { CACHES } from '../../lib/runtime/paths.ts'
 import { cached } from '../concepts/content/cache.ts'
 import { readQuizFiles } from '../concepts/content/files.ts'
-import { type EntryLookup, openBank } from './bank.ts'
+import { type EntryLookup, openBank } from './questions.ts'
 
 const CODE = ['src/features/quiz', 'src/features/concepts/content']
 

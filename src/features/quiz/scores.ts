@@ -6,11 +6,10 @@ import { plural } from '../../lib/format/numbers.ts'
 import { capitalized } from '../../lib/format/text.ts'
 import type { InPlace } from '../../store/schema.ts'
 import { DAY_MS } from '../../values/time.ts'
-import { isDaily } from './due.ts'
+import { isDaily } from './posting/due.ts'
 import { dueCount, type PersonKey } from './practice.ts'
 import type { Score } from './queries/answers.ts'
 import { MIN_PLAYERS } from './questions.ts'
-import { retiredTopic } from './retired.ts'
 import { getCards, wasMissed } from './spaced-repetition.ts'
 import type { QuizData, QuizStore } from './store.ts'
 
@@ -45,7 +44,7 @@ export interface TopicScore extends Omit<Score, 'person'> {
 }
 
 /** The topic with the most answers first. */
-function byTopic(answers: readonly { question: string | null; correct: boolean }[], bank: Bank): TopicScore[] {
+function scoreByTopic(answers: readonly { question: string | null; correct: boolean }[], bank: Bank): TopicScore[] {
   const topicOf = (id: string | null): string => (id && (bank.byId(id)?.topic ?? retiredTopic(id))) ?? ''
   return [...Map.groupBy(answers, ({ question }) => topicOf(question))]
     .filter(([topic]) => topic !== '')
@@ -70,10 +69,10 @@ export async function getTopicScores(
   const answers = [...Map.groupBy(counted, ({ post }) => post)].flatMap(([post, all]) =>
     all.length < MIN_PLAYERS ? [] : all.map(({ correct }) => ({ question: questions.get(post) ?? null, correct })),
   )
-  return weakestFirst(byTopic(answers, bank))
+  return weakestFirst(scoreByTopic(answers, bank))
 }
 
-interface PersonalResults {
+export interface PersonalResults {
   /** In the place where they asked; undefined if it has had no daily question. */
   readonly streak: Streak | undefined
   readonly right: number
@@ -107,8 +106,8 @@ export async function getPersonalResults(
   return {
     streak: await getStreak(store, who, place),
     ...tally(answers),
-    topics: byTopic(answers, bank),
-    latest: weakestFirst(byTopic(latest, bank)),
+    topics: scoreByTopic(answers, bank),
+    latest: weakestFirst(scoreByTopic(latest, bank)),
     due: dueCount(bank, { cards, topics: [], now: now.epochMilliseconds }),
     seen: cards.size,
     hidden: await store.people.hidden(who.workspace, who.person),
@@ -142,11 +141,11 @@ export async function standingText(
     store.answers.exceed(who.workspace, place, since, MAX_RANKED_ANSWERS),
   ])
   const ranks = isCrowded ? undefined : rankPlayers(await store.answers.scores(who.workspace, place, since, at + 1))
-  const own = ranks?.find(({ person, right }) => person === who.person && right > 0)
-  const isTied = ranks?.some((each) => each !== own && each.rank === own?.rank)
+  const score = ranks?.find(({ person, right }) => person === who.person && right > 0)
+  const isTied = ranks?.some((each) => each !== score && each.rank === score?.rank)
   const parts = compact([
     streak && streak.current > 0 && `your streak is ${plural(streak.current, 'day')}`,
-    own && `you're ${isTied ? 'tied for' : 'in'} place ${own.rank} of ${ranks?.length} over the last 7 days`,
+    score && `you're ${isTied ? 'tied for' : 'in'} place ${score.rank} of ${ranks?.length} over the last 7 days`,
   ])
   return parts[0] ? `${capitalized(parts.join(', and '))}.` : ''
 }
@@ -162,12 +161,9 @@ async function getStreak(
   // A post with an answer was posted, whatever its state says.
   const days = daily.filter(({ state, key }) => state === 'posted' || state === 'revealed' || answered.has(key))
   if (days.length === 0) return undefined
-  const open = days.filter(({ state }) => state === 'posted').map(({ key }) => key)
-  return countStreak(
-    days.map(({ key }) => key),
-    answered,
-    new Set(open),
-  )
+  const dates = days.map(({ key }) => key)
+  const openDates = days.filter(({ state }) => state === 'posted').map(({ key }) => key)
+  return countStreak(dates, answered, new Set(openDates))
 }
 
 /**
@@ -190,4 +186,44 @@ export function countStreak(
     best = Math.max(best, current)
   }
   return { current, best }
+}
+
+/** An early release generated questions from these templates. Their ids are `made/<template>/<seed>`. */
+const TEMPLATES: Readonly<Record<string, readonly string[]>> = {
+  availability: [
+    'common-cause',
+    'parallel-availability',
+    'replicas-for-target',
+    'series-availability',
+    'site-headroom',
+    'two-of-three',
+  ],
+  'cap-theorem': ['sides-with-majority'],
+  'concurrency-and-locking': ['lost-updates'],
+  'consistency-models': ['slowest-replica'],
+  durability: ['lost-acknowledged-writes'],
+  'fault-tolerance': ['retry-amplification'],
+  'network-partitions': ['majority-tolerance', 'quorum-overlap'],
+  nfrs: ['failovers-in-budget'],
+  pacelc: ['coordinated-write', 'majority-latency'],
+  'performance-metrics': ['backlog-drain', 'fan-out-tail', 'littles-law', 'percentile-averaging'],
+  reliability: ['repair-availability', 'rpo-worst-case'],
+  scalability: ['amdahl', 'autoscaler'],
+  security: ['token-exposure'],
+  'service-levels': [
+    'budget-left',
+    'burn-rate',
+    'downtime-calendar-month',
+    'downtime-thirty-days',
+    'low-traffic',
+    'partial-outage',
+    'time-to-exhaustion',
+  ],
+  'state-machines': ['flags-and-states'],
+}
+
+/** The topic of a question that is no longer in the bank, so that old answers still count under it. */
+function retiredTopic(id: string): string | undefined {
+  const [topic, template = ''] = id.split('/')
+  return topic === 'made' ? Object.keys(TEMPLATES).find((each) => TEMPLATES[each]?.includes(template)) : topic
 }

@@ -6,7 +6,7 @@
 import { DefaultScheduler, type DefaultSchedulerCardInput, Rating } from 'ts-fsrs'
 import { z } from 'zod'
 import { DAY_MS } from '../../values/time.ts'
-import type { CardOwner } from './queries/cards.ts'
+import type { CardOwner } from './queries/answers.ts'
 import type { QuizStore } from './store.ts'
 
 // Moving a stored card to FSRS-7, the library's default, takes all its answers, and a card doesn't keep those.
@@ -60,18 +60,18 @@ export function review(before: ReviewCard | undefined, grade: Grade, now: number
 }
 
 /** The chance of a right answer at `now`, 0 to 1: 1 on the day of a review, 0.9 after as many days as the card is stable. */
-export function recall(known: ReviewCard, now: number): number {
-  const wholeDays = Math.floor(Math.max(0, now - known.reviewed) / DAY_MS)
-  return scheduler.model.forgettingCurve(known, wholeDays)
+export function recall(card: ReviewCard, now: number): number {
+  const wholeDays = Math.floor(Math.max(0, now - card.reviewed) / DAY_MS)
+  return scheduler.model.forgettingCurve(card, wholeDays)
 }
 
 /** How hard it has proved so far, 0 to 1, whenever that was: about 0.6 after a wrong first answer, 0.1 after a right one. */
-export const hardness = (known: ReviewCard): number => (known.difficulty - 1) / 9
+export const hardness = (card: ReviewCard): number => (card.difficulty - 1) / 9
 
 /** If the card doesn't say, it was missed if it wouldn't last a day: a right first answer lasts two. */
-export const wasMissed = (known: ReviewCard): boolean => known.missed ?? known.stability < 1
+export const wasMissed = (card: ReviewCard): boolean => card.missed ?? card.stability < 1
 
-export const isDue = (known: ReviewCard, now: number): boolean => known.due <= now
+export const isDue = (card: ReviewCard, now: number): boolean => card.due <= now
 
 /** Parses a stored card; undefined if the text is invalid, so that a damaged card is forgotten and not fatal. */
 export function readCard(text: string): ReviewCard | undefined {
@@ -115,17 +115,17 @@ export function gradeOfChannel(right: number, answered: number): Grade | undefin
   return share < 0.9 || answered < 3 ? 'good' : 'easy'
 }
 
-const toFsrs = (known: ReviewCard): DefaultSchedulerCardInput<'FSRS-6'> => ({
+const toFsrs = (card: ReviewCard): DefaultSchedulerCardInput<'FSRS-6'> => ({
   // The id only seeds the fuzz.
   cardId: 'card',
-  dueAt: new Date(known.due),
-  stability: known.stability,
-  difficulty: known.difficulty,
-  scheduledDays: known.scheduled,
+  dueAt: new Date(card.due),
+  stability: card.stability,
+  difficulty: card.difficulty,
+  scheduledDays: card.scheduled,
   learningStep: 0,
-  reps: known.reps,
-  lapses: known.lapses,
-  state: known.state,
-  scheduleStatus: known.state === 2 ? 'review' : 'learning',
-  lastReviewAt: new Date(known.reviewed),
+  reps: card.reps,
+  lapses: card.lapses,
+  state: card.state,
+  scheduleStatus: card.state === 2 ? 'review' : 'learning',
+  lastReviewAt: new Date(card.reviewed),
 })

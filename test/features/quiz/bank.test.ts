@@ -2,11 +2,10 @@
 
 import { describe, expect, test } from 'vitest'
 import { ContentError, describeFault } from '../../../src/features/concepts/content/faults.ts'
-import type { ContentFile } from '../../../src/features/concepts/content/files.ts'
-import { readQuizFiles } from '../../../src/features/concepts/content/files.ts'
-import { type EntryLookup, openBank } from '../../../src/features/quiz/bank.ts'
+import { type ContentFile, readQuizFiles } from '../../../src/features/concepts/content/files.ts'
 import { loadQuestions } from '../../../src/features/quiz/load-questions.ts'
 import { questionBlocks, revealMessage } from '../../../src/features/quiz/messages.ts'
+import { type EntryLookup, openBank } from '../../../src/features/quiz/questions.ts'
 import { library } from '../../support/library.ts'
 
 const loadBank = (files: readonly ContentFile[], known: EntryLookup) => openBank(loadQuestions(files, known), known)

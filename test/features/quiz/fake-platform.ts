@@ -4,7 +4,7 @@ import type { EditOutcome, Poster, PostOutcome } from '../../../src/core/platfor
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
 import type { Reply } from '../../../src/core/reply.ts'
 import type { Scheduler } from '../../../src/core/services/quiz.ts'
-import { createScheduler } from '../../../src/features/quiz/scheduler.ts'
+import { createScheduler } from '../../../src/features/quiz/posting/scheduler.ts'
 import type { QuizStore } from '../../../src/features/quiz/store.ts'
 import type { ScheduleRow } from '../../../src/store/schema.ts'
 import { schedule } from '../../support/stores.ts'

@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Asker } from '../../../src/core/asker.ts'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
-import type { QuizQuestion } from '../../../src/features/quiz/questions.ts'
+import type { QuizQuestion } from '../../../src/core/services/quiz.ts'
 import { at, labelsOf, openQuizWorld } from './world.ts'
 
 const world = await openQuizWorld()

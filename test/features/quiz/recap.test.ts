@@ -4,8 +4,8 @@ import { expect, test } from 'vitest'
 import { render as renderDiscord } from '../../../adapters/discord/render.ts'
 import { render as renderSlack } from '../../../adapters/slack/render/render.ts'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
+import type { QuizQuestion } from '../../../src/core/services/quiz.ts'
 import { questionMessage } from '../../../src/features/quiz/messages.ts'
-import type { QuizQuestion } from '../../../src/features/quiz/questions.ts'
 import { remembering } from '../../support/world.ts'
 
 const parts = remembering()

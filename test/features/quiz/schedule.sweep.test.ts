@@ -7,7 +7,7 @@
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { instantOn, nextOccurrence, type Occurrence, type Recurrence } from '../../../src/core/schedule/recurrence.ts'
-import { isLate } from '../../../src/features/quiz/due.ts'
+import { isLate } from '../../../src/features/quiz/posting/due.ts'
 import { DAYS } from '../../../src/values/day.ts'
 import { type Day, readDays, writeDays } from '../../../src/values/schedule.ts'
 import { zoneNames } from '../../../src/values/time-zones.ts'

@@ -1,8 +1,7 @@
 // A small bank without files, and a channel that answers it day by day.
 
-import type { Bank, Level } from '../../../src/core/services/quiz.ts'
+import type { Bank, Level, QuizQuestion } from '../../../src/core/services/quiz.ts'
 import { type AskedQuestion, chooseQuestion } from '../../../src/features/quiz/choose-question.ts'
-import type { QuizQuestion } from '../../../src/features/quiz/questions.ts'
 import { gradeOfChannel, type ReviewCard, review } from '../../../src/features/quiz/spaced-repetition.ts'
 
 export const DAY = 24 * 60 * 60 * 1000

@@ -1,8 +1,8 @@
 // What a channel gets from the real bank over the months: sums spaced out, code now and then, and the level that it chose.
 
 import { expect, test } from 'vitest'
+import type { QuizQuestion } from '../../../src/core/services/quiz.ts'
 import { type AskedQuestion, chooseQuestion } from '../../../src/features/quiz/choose-question.ts'
-import type { QuizQuestion } from '../../../src/features/quiz/questions.ts'
 import { openQuizFiles } from '../../../src/features/quiz/read-questions.ts'
 import { CONTENT, library } from '../../support/library.ts'
 import { days, START } from './small.ts'

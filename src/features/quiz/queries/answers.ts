@@ -1,12 +1,12 @@
-// Answers to quiz posts. A person's first answer counts, however many times they press, on whichever replica.
+// Answers to quiz posts, and the spaced-repetition cards that follow from them. A person's first answer counts, however many times they press, on whichever replica.
 
 import { sql } from 'kysely'
-import type { AnswerRow, Db, Ms, Post } from '../../../store/schema.ts'
+import type { AnswerRow, CardRow, Db, InPlace, Ms, Post } from '../../../store/schema.ts'
 import { table } from '../../../store/table.ts'
 
-type Given = Pick<AnswerRow, 'option' | 'at'> & { readonly correct: boolean }
+type StoredAnswer = Pick<AnswerRow, 'option' | 'at'> & { readonly correct: boolean }
 
-interface NewAnswer extends Given, Pick<AnswerRow, 'workspace' | 'post' | 'person'> {
+interface NewAnswer extends StoredAnswer, Pick<AnswerRow, 'workspace' | 'post' | 'person'> {
   /** When the message may be edited to count this answer, unless an earlier time is set already. */
   readonly editAt: Ms
 }
@@ -18,7 +18,7 @@ export interface Score {
 }
 
 /** An answer together with its post. */
-type PastAnswer = Given & Pick<AnswerRow, 'post' | 'place'> & Pick<Post, 'key' | 'question'>
+type PastAnswer = StoredAnswer & Pick<AnswerRow, 'post' | 'place'> & Pick<Post, 'key' | 'question'>
 
 export interface PostAnswer {
   readonly post: string
@@ -33,7 +33,7 @@ export function storedAnswers(db: Db) {
   const answers = table(db, 'answers')
   return {
     /** Undefined if there is no such post. If it isn't the person's `first`, the other fields are their earlier answer. */
-    add: ({ editAt, ...answer }: NewAnswer): Promise<(Given & { readonly first: boolean }) | undefined> =>
+    add: ({ editAt, ...answer }: NewAnswer): Promise<(StoredAnswer & { readonly first: boolean }) | undefined> =>
       db.transaction().execute(async (step) => {
         const { workspace, post, person, option, correct, at } = answer
         // The place comes from the post, so that an answer to a deleted post is not stored.
@@ -103,5 +103,27 @@ export function storedAnswers(db: Db) {
       if (limit !== undefined) query = query.limit(limit)
       return (await query.execute()).map((row) => ({ ...row, correct: row.correct === 1 }))
     },
+  }
+}
+
+/** A person, even if it names their place too, or else a place. */
+export type CardOwner = InPlace | { readonly workspace: string; readonly person: string }
+
+type StoredCard = Pick<CardRow, 'key' | 'due' | 'state'>
+
+const ownerColumns = ({ workspace, ...of }: CardOwner): Omit<CardRow, keyof StoredCard> =>
+  'person' in of ? { workspace, kind: 'person', owner: of.person } : { workspace, kind: 'place', owner: of.place }
+
+/** What a place or a person should be asked again, and when. The state of a card is opaque JSON here. */
+export function storedCards(db: Db) {
+  const cards = table(db, 'cards', 'kind', 'owner', 'key')
+  const of = (owner: CardOwner) => cards.select(ownerColumns(owner)).clearSelect().select(['key', 'due', 'state'])
+  return {
+    get: (owner: CardOwner, key: string): Promise<StoredCard | undefined> =>
+      of(owner).where('key', '=', key).executeTakeFirst(),
+    /** Creates or replaces the card; of two writes at once the later one wins. */
+    put: (owner: CardOwner, card: StoredCard): Promise<unknown> => cards.put({ ...card, ...ownerColumns(owner) }),
+    /** All cards of an owner, ordered by key. */
+    all: (owner: CardOwner): Promise<StoredCard[]> => of(owner).orderBy('key').execute(),
   }
 }

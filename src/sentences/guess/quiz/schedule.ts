@@ -4,8 +4,7 @@
 
 import { defined, type Raw } from '../../../core/call.ts'
 import type { Context } from '../../../core/context.ts'
-import { levelNamed } from '../../../features/quiz/levels.ts'
-import { topicNamed, topics as topicsKind } from '../../../features/quiz/topics.ts'
+import { levelNamed, topicNamed, topics as topicsKind } from '../../../features/quiz/focus.ts'
 import { unlessRefused } from '../../../lib/refusal.ts'
 import { hasAnyOf } from '../../../lib/search/words.ts'
 import { DAY_MINUTES, mayBePm, minutesOf, timeOfDayText } from '../../../values/clock-time.ts'

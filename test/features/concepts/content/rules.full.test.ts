@@ -6,9 +6,9 @@ import { copiedQueryFaults, entryFaults, phraseFaults } from '../../../../script
 import { quizFaults, ranksBySize } from '../../../../scripts/content-rules/quiz.ts'
 import { QUERIES } from '../../../../scripts/queries.ts'
 import { spans } from '../../../../src/core/reply.ts'
+import type { QuizQuestion } from '../../../../src/core/services/quiz.ts'
 import type { Concept } from '../../../../src/features/concepts/content/entry.ts'
 import { describeFault } from '../../../../src/features/concepts/content/faults.ts'
-import type { QuizQuestion } from '../../../../src/features/quiz/questions.ts'
 import { openQuizFiles } from '../../../../src/features/quiz/read-questions.ts'
 import { CONTENT, library } from '../../../support/library.ts'
 

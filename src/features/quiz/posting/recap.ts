@@ -2,15 +2,15 @@
 //
 // It follows from the earlier posts alone. So the weekly result goes out exactly once because its post does, and an edit keeps it.
 
-import { ifAnswered } from '../../lib/runtime/timeout.ts'
-import type { Post } from '../../store/schema.ts'
-import { DAY_MS } from '../../values/time.ts'
-import type { PostingServices } from './bank.ts'
+import type { Bank, QuizQuestion } from '../../../core/services/quiz.ts'
+import { ifAnswered } from '../../../lib/runtime/timeout.ts'
+import type { Post } from '../../../store/schema.ts'
+import { DAY_MS } from '../../../values/time.ts'
+import type { PostAnswer } from '../queries/answers.ts'
+import { MIN_PLAYERS } from '../questions.ts'
+import { tally } from '../scores.ts'
+import type { PostingServices, QuizStore } from '../store.ts'
 import { isDaily, mondayOf } from './due.ts'
-import type { PostAnswer } from './queries/answers.ts'
-import { MIN_PLAYERS, type QuizQuestion } from './questions.ts'
-import { tally } from './scores.ts'
-import type { QuizStore } from './store.ts'
 
 export interface PastQuestion {
   readonly post: Pick<Post, 'id' | 'key'>
@@ -55,51 +55,63 @@ const MOST_NAMED = 3
 const BATCH = 30
 
 /** `history` are the posts of the place, newest first. Empty for a post that isn't a daily one. */
-export async function findRecap(sources: PostingServices, post: Post, history?: readonly Post[]): Promise<Recap> {
+export async function findRecap(services: PostingServices, post: Post, history?: readonly Post[]): Promise<Recap> {
   if (!isDaily(post)) return {}
-  const { store, bank } = sources
+  const { store, bank } = services
   const all = history ?? (await store.posts.ofPlace(post.workspace, post.place, { limit: HISTORY }))
   // A post whose outcome is unknown may have carried the weekly result.
   const sent = all.filter((each) => isDaily(each) && each.key < post.key && (each.postedAt ?? each.sendingAt) !== null)
-  const earlier = sent.filter(({ postedAt }) => postedAt !== null)
-  const [previous] = earlier
+  const posted = sent.filter(({ postedAt }) => postedAt !== null)
+  const [previous] = posted
   if (!previous || !sent[0]) return {}
   const monday = mondayOf(previous)
   const isNewWeek = monday.equals(mondayOf(sent[0])) && !monday.equals(mondayOf(post))
-  const posts = isNewWeek ? earlier.filter(({ key }) => key >= monday.toString()) : [previous]
-  const answers = await answersTo(store, post, posts)
-  const past = posts.flatMap((each): PastQuestion[] => {
-    const question = bank.byId(each.question ?? '')
-    return question ? [{ post: each, question, ...tally(answers.filter(({ post: id }) => id === each.id)) }] : []
-  })
-  const last = past.find((each) => each.post === previous && post.dueAt - previous.dueAt <= REMEMBERED_MS)
+  const recapped = isNewWeek ? posted.filter(({ key }) => key >= monday.toString()) : [previous]
+  const answers = await answersTo(store, post, recapped)
+  const questions = recapped.flatMap((earlier) => pastQuestionOf(earlier, answers, bank) ?? [])
+  const isRemembered = post.dueAt - previous.dueAt <= REMEMBERED_MS
+  const last = isRemembered ? questions.find((question) => question.post === previous) : undefined
   if (answers.length === 0)
     return { last, quietPosts: (await hasJustGoneQuiet(store, post, sent)) ? QUIET_POSTS : undefined }
   if (!isNewWeek) return { last }
 
-  const players = Map.groupBy(
-    answers.filter(({ hidden }) => !hidden),
-    ({ person }) => person,
-  )
-  const scores = new Map([...players].map(([person, playerAnswers]) => [person, tally(playerAnswers).right]))
-  const [best] = players.size < MIN_PLAYERS ? [] : await topGroups(sources, post, scores, 1, 1)
-  const streaks = await topGroups(sources, post, await countStreaks(store, post, earlier), LEAST_STREAK, 2)
-  const [hardest] = past
-    .filter(({ right, answered }) => past.length > 1 && answered >= MIN_PLAYERS && right < answered)
-    .sort((a, b) => a.right / a.answered - b.right / b.answered || b.answered - a.answered)
+  const best = await findBestPlayers(services, post, answers)
+  const streaks = await topGroups(services, post, await countStreaks(store, post, posted), LEAST_STREAK, 2)
+  const hardest = hardestOf(questions)
   if (!best && !hardest && streaks.length === 0) return { last }
-  return { last, week: { monday, questions: posts.length, best, streaks, hardest } }
+  return { last, week: { monday, questions: recapped.length, best, streaks, hardest } }
 }
 
-const answersTo = (
-  { answers }: QuizStore,
-  { workspace }: Post,
-  posts: readonly Post[],
-): Promise<readonly PostAnswer[]> =>
-  answers.toPosts(
-    workspace,
-    posts.map(({ id }) => id),
-  )
+function pastQuestionOf(post: Post, answers: readonly PostAnswer[], bank: Bank): PastQuestion | undefined {
+  const question = bank.byId(post.question ?? '')
+  return question && { post, question, ...tally(answers.filter((answer) => answer.post === post.id)) }
+}
+
+/** Those on the board with the most right answers. Undefined with too few players for a board. */
+async function findBestPlayers(
+  services: PostingServices,
+  post: Post,
+  answers: readonly PostAnswer[],
+): Promise<Group | undefined> {
+  const onBoard = answers.filter(({ hidden }) => !hidden)
+  const byPlayer = Map.groupBy(onBoard, ({ person }) => person)
+  if (byPlayer.size < MIN_PLAYERS) return undefined
+  const scores = new Map(byPlayer.entries().map(([person, theirs]) => [person, tally(theirs).right]))
+  return (await topGroups(services, post, scores, 1, 1))[0]
+}
+
+/** The question with the smallest share of right answers, if there were several and enough people played. */
+function hardestOf(questions: readonly PastQuestion[]): PastQuestion | undefined {
+  if (questions.length < 2) return undefined
+  return questions
+    .filter(({ right, answered }) => answered >= MIN_PLAYERS && right < answered)
+    .sort((a, b) => a.right / a.answered - b.right / b.answered || b.answered - a.answered)[0]
+}
+
+function answersTo(store: QuizStore, { workspace }: Post, posts: readonly Post[]): Promise<readonly PostAnswer[]> {
+  const ids = posts.map(({ id }) => id)
+  return store.answers.toPosts(workspace, ids)
+}
 
 /** `sent` are the daily posts before this one, newest first. Those that may have been lost count, so that no two posts say it. */
 async function hasJustGoneQuiet(store: QuizStore, post: Post, sent: readonly Post[]): Promise<boolean> {
@@ -112,6 +124,7 @@ async function hasJustGoneQuiet(store: QuizStore, post: Post, sent: readonly Pos
 /** How many of these posts each person on the board has answered in a row, from the first, which is the newest. */
 async function countStreaks(store: QuizStore, post: Post, earlier: readonly Post[]): Promise<Map<string, number>> {
   const streaks = new Map<string, number>()
+  // The next batch is only needed if somebody has answered all posts so far.
   for (let from = 0; from === 0 || [...streaks.values()].includes(from); from += BATCH) {
     const batch = earlier.slice(from, from + BATCH)
     const byPost = Map.groupBy(await answersTo(store, post, batch), ({ post: id }) => id)

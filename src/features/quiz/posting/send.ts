@@ -4,17 +4,18 @@
 // may have been posted, and is sent again only if the platform drops a second message with the same key, and only for as long as it
 // does. Every step updates the row only if it is still exactly what this replica read, so a replica that has lost a post stops.
 
-import type { Poster, PostOutcome } from '../../core/platform/adapter.ts'
-import type { Reply } from '../../core/reply.ts'
-import type { QuestionRequest } from '../../core/services/quiz.ts'
-import type { Ms, Post, ScheduleRow } from '../../store/schema.ts'
-import { DAY_MS } from '../../values/time.ts'
-import type { PostingServices } from './bank.ts'
-import { chooseForPost } from './choose-question.ts'
+import type { Poster, PostOutcome } from '../../../core/platform/adapter.ts'
+import { bold, code, type Reply, text } from '../../../core/reply.ts'
+import { MAX_REFUSALS } from '../../../core/schedule/jobs.ts'
+import type { QuestionRequest, QuizQuestion } from '../../../core/services/quiz.ts'
+import type { Ms, Post, ScheduleRow } from '../../../store/schema.ts'
+import { DAY_MS } from '../../../values/time.ts'
+import { chooseForPost } from '../choose-question.ts'
+import { questionMessage } from '../messages.ts'
+import type { PostChange } from '../queries/posts.ts'
+import { shuffleOptions } from '../questions.ts'
+import type { PostingServices } from '../store.ts'
 import { findSameDayPost, isDaily, isLate, reasonToSkip, revealTime } from './due.ts'
-import { pausedMessage, questionMessage } from './messages.ts'
-import type { PostChange } from './queries/posts.ts'
-import { shuffleOptions } from './questions.ts'
 import { findRecap, HISTORY } from './recap.ts'
 
 type SkipReason = 'late' | 'paused' | 'schedule-gone' | 'no-question' | 'same-day' | 'abandoned' | 'busy'
@@ -25,17 +26,16 @@ export interface SendRequest extends QuestionRequest {
   readonly once?: true
 }
 
-/** The answer of the platform to a post. `resent`: it was sent before, and nobody knows the outcome of that. */
-interface PostResult {
+/** One try to send a post, with the platform's answer. */
+interface Attempt {
   readonly post: Post
   readonly posted: PostOutcome
-  readonly resent: boolean
+  /** It was sent before, and nobody knows the outcome of that. */
+  readonly isResend: boolean
   readonly request: SendRequest
   readonly history: readonly Post[]
 }
 
-/** After so many refusals in a row the schedule of the place is paused. */
-const MAX_REFUSALS = 3
 /** The shortest wait before a refused post is tried again; the wait doubles. */
 const RETRY_MS = 5 * 60_000
 /** When the platform's answer was lost: the wait before sending again with the same key. */
@@ -47,14 +47,29 @@ const SAME_DAY_RETRY_MS = 90_000
 export const resendWindow = (poster: Poster, { workspace }: Pick<Post, 'workspace'>): Ms =>
   poster.repeatable?.(workspace) ?? 0
 
-/** A question that went out after its closing time stays open until the next one. */
+/** When a question that is posted now closes. One that went out after its closing time stays open until the next one. */
 function closingOf(post: Post, schedule: ScheduleRow | undefined, now: Ms): Ms {
   const planned = revealTime(post, schedule)
   return planned > now ? planned : Math.max(now, revealTime(post, schedule && { ...schedule, revealTime: null }))
 }
 
-export function createSender(given: PostingServices) {
-  const { store, poster, log } = given
+/** Tells the person who set a schedule that the platform keeps refusing its posts. */
+const pausedMessage = (place: string, reason: string) => ({
+  private: true as const,
+  blocks: [
+    text(bold('The daily question is paused'), ' in the channel ', code(place), ', where you set it.'),
+    text(
+      `I tried to post there ${MAX_REFUSALS} times and was turned away (${reason}). The channel may be archived or deleted, `,
+      "or I may not be in it. Once that's fixed, type ",
+      code('/quiz resume'),
+      ' in that channel.',
+    ),
+  ],
+  answer: { type: 'quiz-paused', place, reason } as const,
+})
+
+export function createSender(services: PostingServices) {
+  const { store, poster, log } = services
   const { posts, schedules } = store
   let unfinished: { readonly at: Ms; run(now: Ms): Promise<unknown> }[] = []
 
@@ -78,29 +93,24 @@ export function createSender(given: PostingServices) {
    * platform's answer, or to the reason why it will never go out. Undefined if it's tried again later, or another replica has it.
    */
   async function send(post: Post, request: SendRequest, now: Ms, clock: () => Ms): Promise<PostOutcome | undefined> {
-    const resent = post.sendingAt !== null
+    const isResend = post.sendingAt !== null
     const history = await posts.ofPlace(post.workspace, post.place, { limit: HISTORY })
-    const reason = resent ? undefined : reasonToSkip(post, request.schedule, history, now)
-    const question = reason ? undefined : await chooseForPost(post, request, history, given)
+    const reason = isResend ? undefined : reasonToSkip(post, request.schedule, history, now)
+    const question = reason ? undefined : await chooseForPost(post, request, history, services)
     if (!question) return drop(post, reason)
     // Before the mark, because it may wait for people's names.
-    const recap = await findRecap(given, post, history)
-    const at = clock()
-    const marked = resent
-      ? post
-      : await update(post, { question: question.id, seed: post.id, sendingAt: at, claimedAt: at })
-    if (!marked || (!resent && request.schedule && (await yieldsToSameDayPost(marked, request.schedule, now))))
-      return undefined
-    const reply = questionMessage({
-      post,
-      question: shuffleOptions(question, marked.seed ?? post.id),
-      answered: 0,
-      recap,
-    })
-    const posted = await deliver(marked, reply)
-    await untilDone(now, (at) => record({ post: marked, posted, resent, request, history }, at))
+    const recap = await findRecap(services, post, history)
+    const marked = isResend ? post : await markAsSending(post, question, clock())
+    if (!marked) return undefined
+    if (!isResend && request.schedule && (await yieldsToSameDayPost(marked, request.schedule, now))) return undefined
+    const shuffled = shuffleOptions(question, marked.seed ?? post.id)
+    const posted = await deliver(marked, questionMessage({ post, question: shuffled, answered: 0, recap }))
+    await untilDone(now, (at) => recordOutcome({ post: marked, posted, isResend, request, history }, at))
     return posted
   }
+
+  const markAsSending = (post: Post, question: QuizQuestion, at: Ms): Promise<Post | undefined> =>
+    update(post, { question: question.id, seed: post.id, sendingAt: at, claimedAt: at })
 
   /** Checked after the mark is set: if two posts of one day are sent at once, at least one of them sees the other, and waits. */
   async function yieldsToSameDayPost(post: Post, schedule: ScheduleRow, now: Ms): Promise<boolean> {
@@ -127,32 +137,37 @@ export function createSender(given: PostingServices) {
     }
   }
 
-  async function record(result: PostResult, now: Ms): Promise<void> {
-    const { post, posted, resent, request } = result
-    if (posted.outcome === 'posted') return recordPosted(result, posted.reference, now)
-    if (posted.outcome === 'unknown') {
-      const reason = `no-answer: ${posted.reason}`
-      // Sent again soon, since the platform remembers the key for minutes only.
-      if (resendWindow(poster, post) > 0) await update(post, { state: 'due', retryAt: now + RESEND_MS, reason })
-      else await giveUp(post, reason)
-      return
-    }
-    if (posted.outcome === 'later') {
-      if (request.once && !resent) return skip(post, 'busy')
-      const retryAt = now + Math.max(1, posted.seconds) * 1000
-      // That this attempt was not posted says nothing about the first one.
-      await update(post, { state: 'due', retryAt, ...(!resent && { sendingAt: null }) })
-      return
-    }
-    const reason = `refused: ${posted.reason}` as const
-    if (resent) return giveUp(post, reason)
-    const { schedule } = request
-    if (!schedule) return skip(post, reason)
-    const refusals = posted.place && (await schedules.countFailure(post.workspace, post.place, now))
+  function recordOutcome(attempt: Attempt, now: Ms): Promise<unknown> {
+    const { post, posted } = attempt
+    if (posted.outcome === 'posted') return recordPosted(attempt, posted.reference, now)
+    if (posted.outcome === 'unknown') return recordNoAnswer(post, `no-answer: ${posted.reason}`, now)
+    if (posted.outcome === 'later') return recordRateLimit(attempt, now + Math.max(1, posted.seconds) * 1000)
+    return recordRefusal(attempt, posted.reason, Boolean(posted.place), now)
+  }
+
+  /** It's sent again soon or never, since a platform remembers a post's key for minutes at most. */
+  function recordNoAnswer(post: Post, reason: string, now: Ms): Promise<unknown> {
+    if (resendWindow(poster, post) > 0) return update(post, { state: 'due', retryAt: now + RESEND_MS, reason })
+    return giveUp(post, reason)
+  }
+
+  function recordRateLimit({ post, isResend, request }: Attempt, retryAt: Ms): Promise<unknown> {
+    // That this attempt wasn't posted says nothing about the first one, so the mark stays.
+    if (isResend) return update(post, { state: 'due', retryAt })
+    return request.once ? skip(post, 'busy') : update(post, { state: 'due', retryAt, sendingAt: null })
+  }
+
+  /** Tries a daily post again until it's too late. Refusals that are the channel's fault count towards a pause. */
+  async function recordRefusal(attempt: Attempt, why: string, isPlacesFault: boolean, now: Ms): Promise<unknown> {
+    const { post, isResend, request } = attempt
+    const reason = `refused: ${why}` as const
+    if (isResend) return giveUp(post, reason)
+    if (!request.schedule) return skip(post, reason)
+    const refusals = isPlacesFault && (await schedules.countFailure(post.workspace, post.place, now))
+    if (refusals && refusals >= MAX_REFUSALS) return pauseSchedule(post, request.schedule, why, now)
     const retryAt = now + Math.max(RETRY_MS, now - post.dueAt)
-    if (refusals && refusals >= MAX_REFUSALS) await pause(post, schedule, posted.reason, now)
-    else if (isLate(post.dueAt, retryAt)) await skip(post, reason)
-    else await update(post, { state: 'due', retryAt, sendingAt: null, reason })
+    if (isLate(post.dueAt, retryAt)) return skip(post, reason)
+    return update(post, { state: 'due', retryAt, sendingAt: null, reason })
   }
 
   /** It may have been posted, and nobody will ever know. */
@@ -160,7 +175,7 @@ export function createSender(given: PostingServices) {
     if (await update(post, { state: 'unknown', reason })) log('warn', `a post may stand or not (${reason})`)
   }
 
-  async function recordPosted({ post, request, history }: PostResult, ref: string, now: Ms): Promise<void> {
+  async function recordPosted({ post, request, history }: Attempt, ref: string, now: Ms): Promise<void> {
     const { schedule } = request
     const to: PostChange = {
       state: 'posted',
@@ -178,20 +193,21 @@ export function createSender(given: PostingServices) {
       (await posts.updateIf(post.workspace, post.id, { ...asClaimed(post), state: 'unknown' }, to))
     if (!recorded) return
     // A new question reveals the answers of those before it. A daily one stays open until the next daily one, whoever asks for more.
-    for (const each of history)
-      if (each.state === 'posted' && each.id !== post.id && (isDaily(post) || !isDaily(each)))
-        await posts.updateIf(each.workspace, each.id, { state: 'posted' }, { revealAt: now })
+    const stillOpen = history.filter(({ state, id }) => state === 'posted' && id !== post.id)
+    for (const earlier of stillOpen)
+      if (isDaily(post) || !isDaily(earlier))
+        await posts.updateIf(earlier.workspace, earlier.id, { state: 'posted' }, { revealAt: now })
     if (schedule && schedule.failures > 0) await schedules.update(post.workspace, post.place, { failures: 0 }, now)
   }
 
   /** Pauses the schedule of a place that refuses every post, and tells whoever set it. */
-  async function pause(post: Post, { setBy }: ScheduleRow, reason: string, now: Ms): Promise<void> {
+  async function pauseSchedule(post: Post, { setBy }: ScheduleRow, reason: string, now: Ms): Promise<void> {
     const { workspace, place } = post
     const pausedReason = `I failed to post here ${MAX_REFUSALS} times in a row (${reason})`
     await schedules.update(workspace, place, { pausedReason, pausedFrom: null, pausedUntil: null, nextAt: null }, now)
     await skip(post, `refused: ${reason}`)
     if (setBy === '') return
-    const message = pausedMessage({ place, reason, tries: MAX_REFUSALS })
+    const message = pausedMessage(place, reason)
     const notify = async (at: Ms): Promise<void> => {
       const sent = await poster.post(workspace, `@${setBy}`, message, `paused/${place}/${post.key}`)
       if (sent.outcome === 'later' && !isLate(post.dueAt, at))

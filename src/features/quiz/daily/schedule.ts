@@ -1,20 +1,21 @@
-// The daily question of a channel: get and save its schedule, list its next dates, and skip one.
+// A channel's daily question. This file loads and saves its schedule, and the others here have the subcommands that change it.
 //
+// "/quiz daily 09:00 weekdays" on a Friday evening saves those settings, and lists Monday to Wednesday as the next dates.
 // `nextAt` of the stored schedule, which makes it due, is worked out here. It never falls on a date that has had its post.
 
-import { nextOccurrence, type Occurrence, type Recurrence, recurrenceOf } from '../../core/schedule/recurrence.ts'
-import type { InPlace, ScheduleRow } from '../../store/schema.ts'
-import { isDaily, revealTime } from './due.ts'
-import type { QuizStore } from './store.ts'
+import { nextOccurrence, type Occurrence, type Recurrence, recurrenceOf } from '../../../core/schedule/recurrence.ts'
+import type { InPlace, Ms, ScheduleRow } from '../../../store/schema.ts'
+import { isDaily, revealTime } from '../posting/due.ts'
+import type { QuizStore } from '../store.ts'
 
 /** `from` is set while the pause is still ahead, `until` if it ends by itself, and `reason` if nobody asked for it. */
-export interface Pause {
+interface Pause {
   readonly from?: Temporal.Instant | undefined
   readonly until?: Temporal.Instant | undefined
   readonly reason?: string | undefined
 }
 
-export interface ScheduleInput extends Recurrence {
+export interface ScheduleSettings extends Recurrence {
   /** Empty means all topics. */
   readonly topics: readonly string[]
   readonly level: ScheduleRow['level']
@@ -25,7 +26,7 @@ export interface ScheduleInput extends Recurrence {
   readonly setBy: string
 }
 
-export interface DailySchedule extends ScheduleInput {
+export interface DailySchedule extends ScheduleSettings {
   /** The next posts; fewer or none before a pause without an end. */
   readonly next: readonly Occurrence[]
 }
@@ -45,30 +46,30 @@ export async function getSchedule(
   const row = await store.schedules.get(place.workspace, place.place)
   const recurrence = row && recurrenceOf(row)
   if (!recurrence) return undefined
-  const { pausedReason, pausedFrom, pausedUntil, level, setBy } = row
-  const ahead = (at: number | null): Temporal.Instant | undefined =>
-    at !== null && at > now.epochMilliseconds ? Temporal.Instant.fromEpochMilliseconds(at) : undefined
-  const [from, until] = [ahead(pausedFrom), ahead(pausedUntil)]
-  const pause =
-    pausedReason !== null && (pausedUntil === null || until)
-      ? { from, until, reason: pausedReason === ASKED ? undefined : pausedReason }
-      : undefined
-  const schedule = {
+  const settings = {
     ...recurrence,
     topics: topicsOf(row),
-    level,
+    level: row.level,
     revealTime: row.revealTime ?? undefined,
-    setBy,
-    pause,
+    setBy: row.setBy,
+    pause: pauseOf(row, now.epochMilliseconds),
   }
-  return { ...schedule, next: await nextDates(store, place, schedule, now) }
+  return { ...settings, next: await nextDates(store, place, settings, now) }
+}
+
+/** The pause that is on or ahead. Undefined if there's none, or if it's over. */
+function pauseOf({ pausedReason, pausedFrom, pausedUntil }: ScheduleRow, now: Ms): Pause | undefined {
+  if (pausedReason === null || (pausedUntil !== null && pausedUntil <= now)) return undefined
+  const ifAhead = (at: Ms | null) => (at !== null && at > now ? Temporal.Instant.fromEpochMilliseconds(at) : undefined)
+  const reason = pausedReason === ASKED ? undefined : pausedReason
+  return { from: ifAhead(pausedFrom), until: ifAhead(pausedUntil), reason }
 }
 
 /** Creates or replaces the schedule. */
 export async function saveSchedule(
   store: QuizStore,
   { workspace, place }: InPlace,
-  input: ScheduleInput,
+  input: ScheduleSettings,
   now: Temporal.Instant,
 ): Promise<DailySchedule> {
   const { time, zone, days, topics, level, pause, setBy } = input
@@ -115,8 +116,8 @@ export async function findPost(
 ): Promise<Occurrence | undefined> {
   const [first] = schedule.next
   if (!day || !first) return first
-  const [found] = await nextDates(store, place, schedule, justBefore(day.toZonedDateTime(schedule.zone).toInstant()), 1)
-  return found && found.date >= first.date && day.equals(found.date) ? found : undefined
+  const [post] = await nextDates(store, place, schedule, justBefore(day.toZonedDateTime(schedule.zone).toInstant()), 1)
+  return post && post.date >= first.date && day.equals(post.date) ? post : undefined
 }
 
 /** Marks the date of a post as done, however the schedule changes later. */
@@ -163,22 +164,22 @@ export const topicsOf = ({ topics }: Pick<ScheduleRow, 'topics'>): readonly stri
 export async function nextDates(
   { posts }: QuizStore,
   { workspace, place }: InPlace,
-  schedule: ScheduleInput,
+  schedule: ScheduleSettings,
   after: Temporal.Instant,
   count = LISTED,
 ): Promise<readonly Occurrence[]> {
   const { pause } = schedule
-  const found: Occurrence[] = []
+  const dates: Occurrence[] = []
   let next = nextOccurrence(schedule, after)
-  for (let tried = 0; found.length < count && tried < MAX_DATES; tried++) {
+  for (let tried = 0; dates.length < count && tried < MAX_DATES; tried++) {
     if (pause && Temporal.Instant.compare(next.at, pause.from ?? next.at) >= 0) {
       if (!pause.until) break
       if (Temporal.Instant.compare(next.at, pause.until) < 0) next = nextOccurrence(schedule, justBefore(pause.until))
     }
-    if (!(await posts.exists(workspace, place, next.date))) found.push(next)
+    if (!(await posts.exists(workspace, place, next.date))) dates.push(next)
     next = nextOccurrence(schedule, next.at)
   }
-  return found
+  return dates
 }
 
 const justBefore = (instant: Temporal.Instant): Temporal.Instant => instant.subtract({ milliseconds: 1 })

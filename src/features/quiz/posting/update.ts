@@ -3,20 +3,18 @@
 // A lease on the row (`claimedBy`, `claimedAt`; free again once a post is sent) lets one replica edit a message at a time, so an older
 // text never overwrites a newer one. An edit that was cut short is repeated, which does no harm.
 
-import pLimit from 'p-limit'
-import type { EditOutcome } from '../../core/platform/adapter.ts'
-import type { Reply } from '../../core/reply.ts'
-import type { Ms, Post } from '../../store/schema.ts'
-import { DAY_MS } from '../../values/time.ts'
-import { type PostingServices, questionOf } from './bank.ts'
+import type { EditOutcome } from '../../../core/platform/adapter.ts'
+import type { Reply } from '../../../core/reply.ts'
+import { attemptEach } from '../../../core/schedule/jobs.ts'
+import type { QuizQuestion } from '../../../core/services/quiz.ts'
+import type { Ms, Post } from '../../../store/schema.ts'
+import { DAY_MS } from '../../../values/time.ts'
+import { questionMessage, revealMessage, weekBlock } from '../messages.ts'
+import { questionOf } from '../questions.ts'
+import { gradeOfChannel, updateCard } from '../spaced-repetition.ts'
+import type { PostingServices, QuizStore } from '../store.ts'
 import { revealTime } from './due.ts'
-import { createEditLimit } from './edit-limit.ts'
-import { questionMessage, revealMessage } from './messages.ts'
-import type { QuizQuestion } from './questions.ts'
 import { findRecap } from './recap.ts'
-import { weekBlock } from './recap-blocks.ts'
-import { gradeOfChannel, updateCard } from './spaced-repetition.ts'
-import type { QuizStore } from './store.ts'
 
 /** Between two edits of one message, in milliseconds. */
 const EDIT_EVERY_MS = 5000
@@ -47,8 +45,8 @@ function closingState({ ref }: Post, edited: EditOutcome): Pick<Post, 'reason' |
   return { reason: `not revealed: ${'reason' in edited ? edited.reason : 'busy'}`, ref }
 }
 
-export function createPostUpdater(given: PostingServices) {
-  const { store, bank, poster, replica, log } = given
+export function createPostUpdater(services: PostingServices) {
+  const { store, bank, poster, replica, log } = services
   const { posts, schedules } = store
   const limit = createEditLimit(store.claims)
 
@@ -69,23 +67,19 @@ export function createPostUpdater(given: PostingServices) {
     waiting: readonly Post[],
     now: Ms,
     due: 'revealAt' | 'editAt',
-    update: (leased: Post, now: Ms) => Promise<void>,
+    update: (leased: Post, now: Ms) => Promise<unknown>,
   ): Promise<unknown> {
-    return pLimit(CONCURRENT_EDITS).map(waiting, async ({ workspace, id, claimedAt, editAt, revealAt }) => {
-      if (claimedAt !== null && claimedAt > now - LEASE_MS) return undefined
-      try {
-        const expected = { state: 'posted', claimedAt, editAt, revealAt } as const
-        const leased = await posts.updateIf(workspace, id, expected, { claimedBy: replica, claimedAt: now })
-        if (!leased) return undefined
-        // After the lease, so that no permit is taken for an edit that another replica makes.
-        const until = await limit.take(workspace, now)
-        if (until === undefined) return await update(leased, now)
-        await release(leased, { [due]: until })
-      } catch (error) {
-        log('error', 'a post could not be brought up to date; it is tried again', error)
-      }
-      return undefined
-    })
+    async function leaseAndUpdate({ workspace, id, claimedAt, editAt, revealAt }: Post): Promise<unknown> {
+      if (claimedAt !== null && claimedAt > now - LEASE_MS) return
+      const expected = { state: 'posted', claimedAt, editAt, revealAt } as const
+      const leased = await posts.updateIf(workspace, id, expected, { claimedBy: replica, claimedAt: now })
+      if (!leased) return
+      // After the lease, so that no permit is taken for an edit that another replica makes.
+      const waitUntil = await limit.take(workspace, now)
+      return waitUntil === undefined ? update(leased, now) : release(leased, { [due]: waitUntil })
+    }
+    const failure = 'a post could not be brought up to date; it is tried again'
+    return attemptEach(waiting, leaseAndUpdate, { log, failure, atOnce: CONCURRENT_EDITS })
   }
 
   /** Unlike an edit, a new post isn't retried if it may have arrived. */
@@ -103,33 +97,28 @@ export function createPostUpdater(given: PostingServices) {
   }
 
   async function showAnswer(post: Post, question: QuizQuestion, votes: Votes, now: Ms): Promise<EditOutcome> {
-    const { week } = await findRecap(given, post)
+    const { week } = await findRecap(services, post)
     const reply = revealMessage({ question, ...votes, after: week && weekBlock(week, post) })
     const edited = await edit(post, reply, now)
     // An archived thread lets nobody change its messages, and a new one opens it again.
     return edited.outcome === 'refused' && edited.place ? postAnew(post, reply) : edited
   }
 
-  const end = (post: Post, to: Partial<Post>, now: Ms): Promise<Post | undefined> =>
+  const markRevealed = (post: Post, to: Partial<Post>, now: Ms): Promise<Post | undefined> =>
     release(post, { state: 'revealed', revealedAt: now, editAt: null, ...to })
 
-  async function close(post: Post, now: Ms): Promise<void> {
+  /** Reveals a question's answer and ends its post, or puts that off if the platform fails. */
+  async function close(post: Post, now: Ms): Promise<unknown> {
     const question = questionOf(post, bank)
-    if (!question) {
-      await end(post, { reason: 'the question is gone' }, now)
-      return
-    }
+    if (!question) return markRevealed(post, { reason: 'the question is gone' }, now)
     const votes = await loadVotes(store, post)
     const edited = await showAnswer(post, question, votes, now)
     const revealAt = await retryTime(post, edited, now)
-    if (revealAt !== undefined) {
-      await release(post, { revealAt })
-      return
-    }
+    if (revealAt !== undefined) return release(post, { revealAt })
     const { reason, ref } = closingState(post, edited)
     if (reason !== null) log('warn', `a post was ${reason}`)
-    const closed = await end(post, { reason, ref, shown: votes.answered }, now)
-    if (closed) await settle(closed, question, now)
+    const closed = await markRevealed(post, { reason, ref, shown: votes.answered }, now)
+    return closed && settle(closed, question, now)
   }
 
   /** Shows the answers that came while the message was edited, and grades the channel on the question's topic. */
@@ -140,29 +129,30 @@ export function createPostUpdater(given: PostingServices) {
     if (grade) await updateCard(store, closed, question.topic, grade, now)
   }
 
-  async function updateCount(post: Post, now: Ms): Promise<void> {
-    const { workspace, id, shown } = post
+  /** Ends the edits of a post whose count is up to date. */
+  async function stopCounting(post: Post, now: Ms): Promise<void> {
+    await release(post, { editAt: null })
+    // An answer that came since the count found `editAt` still set, so it did not set it.
+    if ((await loadVotes(store, post)).answered !== post.shown)
+      await posts.updateIf(post.workspace, post.id, { state: 'posted', editAt: null }, { editAt: now + EDIT_EVERY_MS })
+  }
+
+  async function updateCount(post: Post, now: Ms): Promise<unknown> {
     const question = questionOf(post, bank)
     const { answered } = await loadVotes(store, post)
-    if (!question || answered === shown) {
-      await release(post, { editAt: null })
-      // An answer that came since the count found `editAt` still set, so it did not set it.
-      if (question && (await loadVotes(store, post)).answered !== answered)
-        await posts.updateIf(workspace, id, { state: 'posted', editAt: null }, { editAt: now + EDIT_EVERY_MS })
-      return
-    }
+    if (!question) return release(post, { editAt: null })
+    if (answered === post.shown) return stopCounting(post, now)
 
-    const reply = questionMessage({ post, question, answered, recap: await findRecap(given, post) })
+    const reply = questionMessage({ post, question, answered, recap: await findRecap(services, post) })
     const edited = await edit(post, reply, now)
     if (edited.outcome === 'posted')
-      await release(post, { shown: answered, ref: edited.reference, editAt: now + EDIT_EVERY_MS })
-    else if (edited.outcome === 'refused') {
+      return release(post, { shown: answered, ref: edited.reference, editAt: now + EDIT_EVERY_MS })
+    if (edited.outcome === 'refused') {
       log('warn', `a count could not be shown (${edited.reason})`)
-      await release(post, { editAt: null, reason: `not counted: ${edited.reason}` })
-    } else {
-      const wait = edited.outcome === 'later' ? Math.max(EDIT_EVERY_MS, edited.seconds * 1000) : RETRY_MS
-      await release(post, { editAt: now + wait })
+      return release(post, { editAt: null, reason: `not counted: ${edited.reason}` })
     }
+    const wait = edited.outcome === 'later' ? Math.max(EDIT_EVERY_MS, edited.seconds * 1000) : RETRY_MS
+    return release(post, { editAt: now + wait })
   }
 
   return {
@@ -174,6 +164,43 @@ export function createPostUpdater(given: PostingServices) {
     async updateCounts(now: Ms): Promise<void> {
       const open = (await posts.toEdit(now, BATCH)).filter(({ revealAt }) => revealAt === null || revealAt > now)
       await updateEach(open, now, 'editAt', updateCount)
+    },
+  }
+}
+
+/** The strictest known limit is 50 a minute in a workspace; any minute touches three windows. */
+const WINDOW_MS = 30_000
+const PERMITS = 16
+
+/**
+ * Limits the edits of all replicas together. Platforms limit edits per workspace and per channel, and a workspace may have a question in
+ * every channel. Each edit takes one permit, which is a claim in the store.
+ */
+function createEditLimit(claims: QuizStore['claims']) {
+  /** For the current window, by workspace: the first permit that is not known to be taken. */
+  const nextPermit = new Map<string, number>()
+  let currentWindow = 0
+  const pausedUntil = new Map<string, Ms>()
+  return {
+    /** Takes one permit. If none is left, resolves to the time at which to ask again, else to undefined. */
+    async take(workspace: string, now: Ms): Promise<Ms | undefined> {
+      const until = pausedUntil.get(workspace) ?? 0
+      if (until > now) return until
+      pausedUntil.delete(workspace)
+      const window = Math.floor(now / WINDOW_MS)
+      if (window !== currentWindow) nextPermit.clear()
+      currentWindow = window
+      for (;;) {
+        const permit = nextPermit.get(workspace) ?? 0
+        if (permit >= PERMITS) return (window + 1) * WINDOW_MS
+        // Counted before the claim, so that two calls at once try different permits.
+        nextPermit.set(workspace, permit + 1)
+        if (await claims.claim(workspace, `edit/${window}/${permit}`, now)) return undefined
+      }
+    },
+    /** The platform wants no edits in this workspace until then. */
+    pause(workspace: string, until: Ms): void {
+      pausedUntil.set(workspace, Math.max(until, pausedUntil.get(workspace) ?? 0))
     },
   }
 }

@@ -3,30 +3,28 @@
 // Answers are imported when they are used, since every start reads this file and a lookup needs no spaced repetition.
 
 import { z } from 'zod'
-import { askToConfirm } from '../../core/ask-first.ts'
-import { quizCall, type Raw } from '../../core/call.ts'
-import type { Context } from '../../core/context.ts'
-import { needed, optional } from '../../core/option.ts'
-import { note, withParts } from '../../core/parts.ts'
-import { unlessBug } from '../../core/refusals.ts'
-import { type Block, bold, buttons, main, type Reply, text } from '../../core/reply.ts'
-import { subcommand } from '../../core/subcommand.ts'
-import type { Sitting } from '../../core/thread.ts'
-import { plural } from '../../lib/format/numbers.ts'
-import { quoted, Refusal } from '../../lib/refusal.ts'
-import { ifAnswered, TimeoutError, within } from '../../lib/runtime/timeout.ts'
-import { plainText } from '../../values/literals.ts'
-import { reportCall, showCall } from '../concepts/calls.ts'
-import type { AnswerResult, CheckedAnswer } from './answer.ts'
-import { questionOf } from './bank.ts'
-import { postingProblem, withQuiz } from './command-context.ts'
-import { answerCall, nextCall, ownPractice, practiceThread, SITTING, sittingIn } from './command-practice.ts'
-import { type WhyReply, why } from './command-why.ts'
-import { type Focus, focus, requestOf, shortfallOf } from './focus.ts'
-import { questionLevel } from './levels.ts'
-import { optionWithReason, sourceBlock, workingBlocks } from './messages.ts'
-import { findOpenQuestion } from './open-question.ts'
-import { withQuizQueries } from './store.ts'
+import { askToConfirm } from '../../../core/ask-first.ts'
+import { quizCall, type Raw } from '../../../core/call.ts'
+import type { Context } from '../../../core/context.ts'
+import { needed, optional } from '../../../core/option.ts'
+import { note, withParts } from '../../../core/parts.ts'
+import { unlessBug } from '../../../core/refusals.ts'
+import { type Block, bold, buttons, compact, main, type Reply, text } from '../../../core/reply.ts'
+import { subcommand } from '../../../core/subcommand.ts'
+import type { Sitting } from '../../../core/thread.ts'
+import { plural } from '../../../lib/format/numbers.ts'
+import { quoted, Refusal } from '../../../lib/refusal.ts'
+import { ifAnswered, TimeoutError, within } from '../../../lib/runtime/timeout.ts'
+import { plainText } from '../../../values/literals.ts'
+import { reportCall } from '../../concepts/calls.ts'
+import type { AnswerResult, CheckedAnswer } from '../answer.ts'
+import { type Focus, focus, questionLevel, requestOf, shortfallOf } from '../focus.ts'
+import { optionWithReason, sourceBlock, workingBlocks } from '../messages.ts'
+import { questionOf } from '../questions.ts'
+import { postingProblem, withQuiz, withQuizQueries } from '../store.ts'
+import { answerCall, nextCall, ownPractice, practiceThread, SITTING, sittingIn } from './practice.ts'
+import { findOpenQuestion } from './recent-posts.ts'
+import { moreButton, noExplanationReply, type WhyReply, why } from './why.ts'
 
 export const postedAnswer = z.strictObject({
   type: z.literal('quiz-posted'),
@@ -37,7 +35,7 @@ export const markAnswer = z.strictObject({
   /** Null for a practice question. */
   post: z.string().nullable(),
   question: z.string(),
-  /** Of the answer given now. */
+  /** Of the answer of this press. */
   right: z.boolean(),
   /** "none" if the person said that they don't know. */
   chosen: z.string(),
@@ -81,20 +79,23 @@ export const now = subcommand({
       const wait = plural(Math.max(1, Math.ceil(posted.seconds)), 'second')
       throw new Refusal('later', `I can't post here right now. Try again in ${wait}.`, '/quiz now')
     }
-    if (posted.outcome === 'refused') {
-      if (posted.reason === 'no-question')
-        throw new Refusal('no-question', "I don't have any questions on that topic yet.", '/quiz now')
-      const reason = `I can't post here (${posted.reason}). Check that I'm in this channel and allowed to send messages.`
-      throw new Refusal('barred', (await postingProblem(context)) ?? reason, EXAMPLE)
-    }
+    if (posted.outcome === 'refused') throw await postRefusal(posted.reason, context)
     const { outcome } = posted
     const hasWishes = outcome === 'posted' && (wanted.level || wanted.subjects?.some(({ term }) => term))
     const shortfall = hasWishes ? await ifAnswered(shortfallOfPost(wanted, context)) : undefined
-    const said = [OUTCOMES[outcome], shortfall ?? []].flat().join(' ')
-    return { private: true, blocks: [text(said)], answer: { type: 'quiz-posted', outcome } }
+    const message = compact([OUTCOMES[outcome], shortfall]).join(' ')
+    return { private: true, blocks: [text(message)], answer: { type: 'quiz-posted', outcome } }
   },
 })
 
+async function postRefusal(reason: string, context: Context): Promise<Refusal> {
+  if (reason === 'no-question')
+    return new Refusal('no-question', "I don't have any questions on that topic yet.", '/quiz now')
+  const guess = `I can't post here (${reason}). Check that I'm in this channel and allowed to send messages.`
+  return new Refusal('barred', (await postingProblem(context)) ?? guess, EXAMPLE)
+}
+
+/** Says so if the question that has just been posted isn't what was asked for. */
 async function shortfallOfPost(wanted: Focus, { asker, quiz, store }: Context): Promise<string | undefined> {
   const { bank } = await quiz()
   const { posts } = withQuizQueries(await store())
@@ -117,7 +118,7 @@ const retiredQuestionRefusal = (): Refusal =>
   ).offering([{ label: 'Try another question', call: quizCall('practice') }])
 
 /** The arguments that a letter's button would have. Only the first answer counts, so it throws a Refusal that asks if in doubt. */
-async function onOpenQuestion(choice: string, context: Context): Promise<Raw> {
+async function argsForOpenQuestion(choice: string, context: Context): Promise<Raw> {
   const practice = choice === 'none' && ownPractice(context)
   const open = practice ? { practice } : await findOpenQuestion(context)
   if ('practice' in open) return answerCall(open.practice, choice).raw
@@ -142,38 +143,46 @@ export const answer = subcommand({
     ...SITTING,
   },
   example: EXAMPLE,
-  async run({ choice }, context, given): Promise<Reply> {
+  async run({ choice }, context, args): Promise<Reply> {
     const { asker } = context
     const optionIndex = ['A', 'B', 'C', 'D'].indexOf(choice.trim().toUpperCase())
-    const isPass = choice === 'none' && given.post === undefined
+    const isPass = choice === 'none' && args.post === undefined
     if (optionIndex < 0 && !isPass) throw new Refusal('not-a-choice', 'Pick A, B, C or D.', '/quiz answer B')
-    const isTyped = !given.post && !given.question
+    const isTyped = !args.post && !args.question
     if (isTyped && isPass && ownPractice(context)?.isAnswered !== false) return why.call({}, context)
-    const raw = isTyped ? await onOpenQuestion(choice, context) : given
+    const raw = isTyped ? await argsForOpenQuestion(choice, context) : args
     const { post, question, seed = '' } = raw
     const result = await withQuiz(context, async (quiz) => {
-      const { answerPost, answerPractice } = await import('./answer.ts')
+      const { answerPost, answerPractice } = await import('../answer.ts')
       if (post !== undefined) return answerPost(quiz, asker, post, optionIndex, asker.now)
       if (question === undefined) return undefined
       return answerPractice(quiz, asker, { question, seed }, isPass ? 'none' : optionIndex, asker.now)
     })
     if (!result) throw retiredQuestionRefusal()
-    if (post !== undefined && asker.canWhisper === false && !asker.direct) return discreetReply(result, post, context)
-    if (post !== undefined) {
-      const reply = { ...answerReply(result, post, context), thread: { practice: undefined } }
-      return withParts<Reply>(reply, note(result.counted && (await loadStanding(context))))
-    }
-    const round = scoreRound(sittingIn(raw), result)
-    const shown = { ...round.sitting, question: result.question.id, seed, isAnswered: true }
-    const term = { ids: [result.question.concept], shown: [] }
-    return { ...answerReply(result, null, context, round), thread: { ...practiceThread(shown, context), term } }
+    return post === undefined
+      ? practiceReply(result, sittingIn(raw), seed, context)
+      : postedReply(result, post, context)
   },
 })
+
+async function postedReply(result: AnswerResult, post: string, context: Context): Promise<Reply> {
+  const { canWhisper, direct } = context.asker
+  if (canWhisper === false && !direct) return discreetReply(result, post, context)
+  const reply = { ...answerReply(result, post, context), thread: { practice: undefined } }
+  return withParts<Reply>(reply, note(result.counted && (await loadStanding(context))))
+}
+
+function practiceReply(result: AnswerResult, sitting: Sitting, seed: string, context: Context): Reply {
+  const round = scoreRound(sitting, result)
+  const shown = { ...round.sitting, question: result.question.id, seed, isAnswered: true }
+  const term = { ids: [result.question.concept], shown: [] }
+  return { ...answerReply(result, null, context, round), thread: { ...practiceThread(shown, context), term } }
+}
 
 /** The answer is recorded by now, so a slow store only costs this line. */
 const loadStanding = (context: Context): Promise<string | undefined> =>
   withQuiz(context, async ({ store }) => {
-    const { standingText } = await import('./scores.ts')
+    const { standingText } = await import('../scores.ts')
     return standingText(store, context.asker, context.asker.place, context.asker.now)
   }).catch(unlessBug)
 
@@ -184,9 +193,10 @@ interface Round {
   readonly ending?: string
 }
 
-function scoreRound(sitting: Sitting, { first, given }: AnswerResult): Round {
+function scoreRound(sitting: Sitting, { first, current }: AnswerResult): Round {
   if (!sitting.count || !first) return { sitting }
-  const [answered, right] = [Number(sitting.answered ?? 0) + 1, Number(sitting.right ?? 0) + Number(given.right)]
+  const answered = Number(sitting.answered ?? 0) + 1
+  const right = Number(sitting.right ?? 0) + Number(current.right)
   if (answered < Number(sitting.count))
     return { sitting: { ...sitting, answered: String(answered), right: String(right) } }
   return {
@@ -196,41 +206,36 @@ function scoreRound(sitting: Sitting, { first, given }: AnswerResult): Round {
 }
 
 /** Everybody would see the reply, so the result waits behind a button, which only works for those who have answered. */
-const discreetReply = ({ first, counted, given }: AnswerResult, post: string, context: Context): WhyReply => ({
-  blocks: [
-    text(
-      first ? "I've counted your answer." : counted ? 'Your first answer counts.' : CLOSED,
-      ' Only you will see the result.',
-    ),
-    ...buttons([
-      context.button('Show my result', quizCall('why', { post, letter: given.chosen?.letter.toLowerCase() })),
-    ]),
-  ],
-  answer: { type: 'quiz-why', question: null },
-})
+function discreetReply({ first, counted, current }: AnswerResult, post: string, context: Context): WhyReply {
+  const notCounted = counted ? 'Your first answer counts.' : CLOSED
+  const letter = current.chosen?.letter.toLowerCase()
+  return noExplanationReply(
+    text(first ? "I've counted your answer." : notCounted, ' Only you will see the result.'),
+    ...buttons([context.button('Show my result', quizCall('why', { post, letter }))]),
+  )
+}
 
 const CLOSED = "This question is closed, so your answer doesn't count."
 
 /** For the person who answered, and nobody else. */
 function answerReply(
-  { question, given, counted, first }: AnswerResult,
+  { question, current, counted, first }: AnswerResult,
   post: string | null,
   context: Context,
   round?: Round,
 ): Reply<z.infer<typeof markAnswer>> {
   const over = post === null ? "You've already answered this one." : CLOSED
   const repeated = counted ? `You already picked ${counted.chosen?.letter}, and your first answer counts.` : over
-  const entry = context.library.entry(question.concept)
   return {
     private: true,
     blocks: [
       ...(first ? [] : [text(repeated)]),
-      verdictBlock(counted ?? given),
+      verdictBlock(counted ?? current),
       ...workingBlocks(question),
       sourceBlock(question),
       ...(round?.ending ? [text(bold(round.ending))] : []),
       ...buttons([
-        entry && context.button(`More: ${entry.title}`, showCall(entry, 'card')),
+        moreButton(question, context),
         round && main(context.button(round.ending ? 'Another round' : 'Next question', nextCall(round.sitting))),
         context.button('Report', reportCall(question.id)),
       ]),
@@ -239,9 +244,9 @@ function answerReply(
       type: 'quiz-mark',
       post,
       question: question.id,
-      right: given.right,
-      chosen: given.chosen?.letter ?? 'none',
-      answer: given.answer.letter,
+      right: current.right,
+      chosen: current.chosen?.letter ?? 'none',
+      answer: current.answer.letter,
       counted: counted ? (counted.chosen?.letter ?? 'none') : null,
     },
   }

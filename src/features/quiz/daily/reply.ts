@@ -1,8 +1,8 @@
 // Renders the daily question's schedule: its time, the next posts, and buttons to change it.
 
 import { z } from 'zod'
-import { type Call, quizCall, type SubcommandName } from '../../core/call.ts'
-import type { Context } from '../../core/context.ts'
+import { quizCall } from '../../../core/call.ts'
+import type { Context } from '../../../core/context.ts'
 import {
   type Block,
   type Button,
@@ -15,13 +15,13 @@ import {
   type Span,
   spans,
   text,
-} from '../../core/reply.ts'
-import type { Occurrence } from '../../core/schedule/recurrence.ts'
-import { capitalized } from '../../lib/format/text.ts'
-import { zoneLabel } from '../../lib/format/zone.ts'
-import { DAYS } from '../../values/day.ts'
-import { writeDays } from '../../values/schedule.ts'
-import type { DailySchedule, ScheduleInput } from './daily-schedule.ts'
+} from '../../../core/reply.ts'
+import type { Occurrence } from '../../../core/schedule/recurrence.ts'
+import { capitalized } from '../../../lib/format/text.ts'
+import { zoneLabel } from '../../../lib/format/zone.ts'
+import { DAYS } from '../../../values/day.ts'
+import { writeDays } from '../../../values/schedule.ts'
+import type { DailySchedule, ScheduleSettings } from './schedule.ts'
 
 export const scheduleAnswer = z.strictObject({
   type: z.literal('quiz-schedule'),
@@ -58,36 +58,41 @@ function topicsText(ids: readonly string[], library: Context['library']): string
   return ids.map((id) => library.topic(id)?.title ?? id).join(', ')
 }
 
-const daysText = ({ days }: ScheduleInput): string =>
+const daysText = ({ days }: ScheduleSettings): string =>
   writeDays(days)
     .replace(/\b[a-z]{3}\b/g, capitalized)
     .replace('-', ' to ')
     .replaceAll(',', ', ')
 
-const long = (day: Temporal.PlainDate): string => day.toLocaleString('en-GB', { dateStyle: 'long' })
-const through = (until: Temporal.PlainDate): string => `through ${long(until.subtract({ days: 1 }))}`
+export const longDate = (day: Temporal.PlainDate): string => day.toLocaleString('en-GB', { dateStyle: 'long' })
+const throughText = (until: Temporal.PlainDate): string => `through ${longDate(until.subtract({ days: 1 }))}`
 
-const pauseDays = ({ pause, zone }: ScheduleInput): (Temporal.PlainDate | undefined)[] =>
+const pauseDays = ({ pause, zone }: ScheduleSettings): (Temporal.PlainDate | undefined)[] =>
   [pause?.from, pause?.until].map((at) => at?.toZonedDateTimeISO(zone).toPlainDate())
 
 /** "One question at 09:00 Berlin time, weekdays, from all topics.", with a pause that's on or ahead. */
-export function summary(schedule: ScheduleInput, { library }: Context): string {
-  const { time, zone, topics: about, level, revealTime, pause } = schedule
+export function describeSchedule(schedule: ScheduleSettings, { library }: Context): string {
+  const { time, zone, topics, level, revealTime, pause } = schedule
+  const question = level === 'mixed' ? 'question' : `${level} question`
   const closing = revealTime ? ` It closes at ${revealTime}, and its thread then gets the answer.` : ''
-  const usual = `One ${level === 'mixed' ? '' : `${level} `}question at ${time} ${zoneLabel(zone)}, ${daysText(schedule)}, from ${topicsText(about, library)}.${closing}`
-  if (!pause) return usual
+  const usual = `${question} at ${time} ${zoneLabel(zone)}, ${daysText(schedule)}, from ${topicsText(topics, library)}.${closing}`
+  if (!pause) return `One ${usual}`
   const [from, until] = pauseDays(schedule)
-  const end = until ? through(until) : 'until you resume it'
-  if (from) return `${usual} Paused from ${long(from)} ${end}.`
-  return `Paused${pause.reason ? `: ${pause.reason}` : ` ${until ? `until ${long(until)}` : end}`}. After that, ${usual.replace('One', 'one')}`
+  if (from) return `One ${usual} Paused from ${longDate(from)} ${until ? throughText(until) : 'until you resume it'}.`
+  if (pause.reason) return `Paused: ${pause.reason}. After that, one ${usual}`
+  return `Paused until ${until ? longDate(until) : 'you resume it'}. After that, one ${usual}`
 }
 
 /** The old settings that a new schedule doesn't have, as in "09:00 Berlin time, weekdays". */
-export function replacedText(old: ScheduleInput, saved: ScheduleInput | undefined, { library }: Context): string {
-  function settings(schedule: ScheduleInput): string[] {
+export function replacedText(old: ScheduleSettings, saved: ScheduleSettings | undefined, { library }: Context): string {
+  function settings(schedule: ScheduleSettings): string[] {
     const { time, zone, topics, level, revealTime, pause } = schedule
     const [from, until] = pauseDays(schedule)
-    const paused = compact([pause ? 'paused' : 'no pause', from && `from ${long(from)}`, until && through(until)])
+    const paused = compact([
+      pause ? 'paused' : 'no pause',
+      from && `from ${longDate(from)}`,
+      until && throughText(until),
+    ])
     return [
       `${time} ${zoneLabel(zone)}`,
       daysText(schedule),
@@ -121,8 +126,16 @@ const USUAL_CLOSING = '16:00'
 const LATEST_FOR_USUAL = '13:00'
 
 /** Offers to close questions on their own day, so that the team can talk about the answer while it's fresh. */
-export const sameDayButton = ({ time }: ScheduleInput, context: Context): Maybe<Button> =>
+export const sameDayButton = ({ time }: ScheduleSettings, context: Context): Maybe<Button> =>
   time <= LATEST_FOR_USUAL && context.button(`Reveal at ${USUAL_CLOSING}`, quizCall('reveal', { time: USUAL_CLOSING }))
+
+/** The likeliest next change: ending a pause, leaving out the weekends of a new schedule, or else a pause. */
+function changeButton(act: ScheduleAction, schedule: ScheduleSettings, context: Context): Button | undefined {
+  const { time, zone, days, topics, pause } = schedule
+  if (pause) return context.button(pause.from ? 'Cancel the pause' : 'Resume', quizCall('resume'))
+  if (act !== 'set' || days.length !== DAYS.length) return context.button('Pause', quizCall('pause'))
+  return context.button('Weekdays only', quizCall('daily', { time, zone, days: 'weekdays', topics: topics.join(', ') }))
+}
 
 export function scheduleReply(
   act: ScheduleAction,
@@ -131,24 +144,13 @@ export function scheduleReply(
   lead: Block[],
   { skipped, offer }: { readonly skipped?: Occurrence; readonly offer?: Maybe<Button> } = {},
 ): ScheduleReply {
-  const { next, time, zone, topics, level, revealTime, pause, days: on } = schedule
-  const button = (label: string, name: SubcommandName<'quiz'>) => context.button(label, quizCall(name))
+  const { next, time, zone, topics, level, revealTime, pause, days } = schedule
   return {
     blocks: [
       ...lead,
       ...(next.length > 0 ? [text('Coming up:'), list(next.map((each) => occurrenceSpans(each, zone)))] : []),
-      ...buttons([
-        // With Undo, that makes three.
-        pause
-          ? button(pause.from ? 'Cancel the pause' : 'Resume', 'resume')
-          : act === 'set' && on.length === DAYS.length
-            ? context.button(
-                'Weekdays only',
-                quizCall('daily', { time, zone, days: 'weekdays', topics: topics.join(', ') }),
-              )
-            : button('Pause', 'pause'),
-        offer || button('Ask one now', 'now'),
-      ]),
+      // With Undo, that makes three.
+      ...buttons([changeButton(act, schedule, context), offer || context.button('Ask one now', quizCall('now'))]),
     ],
     answer: {
       type: 'quiz-schedule',
@@ -156,7 +158,7 @@ export function scheduleReply(
       schedule: {
         time,
         zone,
-        days: writeDays(on),
+        days: writeDays(days),
         topics: [...topics],
         level,
         ...(revealTime && { revealTime }),
@@ -172,14 +174,13 @@ export function scheduleReply(
 }
 
 export function noScheduleReply(act: ScheduleAction, context: Context, lead = NO_SCHEDULE): ScheduleReply {
-  const button = (label: string, call: Call) => context.button(label, call)
   return {
     blocks: [
       text(lead, ' Set one with ', code(context.typed('/quiz daily 09:00 Europe/Berlin weekdays')), '.'),
       ...buttons([
-        button('Weekdays at 09:00', quizCall('daily', { time: '09:00', days: 'weekdays' })),
-        button('Ask one now', quizCall('now')),
-        button('Practise', quizCall('practice')),
+        context.button('Weekdays at 09:00', quizCall('daily', { time: '09:00', days: 'weekdays' })),
+        context.button('Ask one now', quizCall('now')),
+        context.button('Practise', quizCall('practice')),
       ]),
     ],
     answer: { type: 'quiz-schedule', act, schedule: null, next: [], skipped: null },

@@ -3,18 +3,17 @@
 // `planDue` is pure and never throws: it runs inside the transaction that takes the due schedules, where a single bad schedule would
 // block all others for ever.
 
-import { instantOn, nextAfter, type Recurrence, recurrenceOf } from '../../core/schedule/recurrence.ts'
-import type { Ms, Post, ScheduleRow } from '../../store/schema.ts'
-import { DAY_MS } from '../../values/time.ts'
-import type { SchedulePlan } from './queries/schedules.ts'
+import { instantOn, nextAfter, type Recurrence, recurrenceOf } from '../../../core/schedule/recurrence.ts'
+import type { Ms, Post, ScheduleRow } from '../../../store/schema.ts'
+import { DAY_MS, HOUR_MS } from '../../../values/time.ts'
+import type { SchedulePlan } from '../queries/schedules.ts'
 
-const HOUR = 3_600_000
 /** If the bot was down, a post may be this late; after that it is skipped. */
-const MAX_LATE = 2 * HOUR
+const MAX_LATE = 2 * HOUR_MS
 /** Missed days are recorded as far back as this, since one statement takes only so many rows. */
 const MAX_BACK = 14 * DAY_MS
 /** If the rules of a zone changed since `nextAt` was worked out, the post may have moved by this much. */
-const MAX_ZONE_SHIFT = 3 * HOUR
+const MAX_ZONE_SHIFT = 3 * HOUR_MS
 
 /**
  * Plans a due schedule at `now`. The latest occurrence whose time has come is claimed for `replica`, or skipped if it is more than two
@@ -23,7 +22,7 @@ const MAX_ZONE_SHIFT = 3 * HOUR
 export function planDue(schedule: ScheduleRow, now: Ms, replica: string): SchedulePlan {
   try {
     const recurrence = recurrenceOf(schedule)
-    return recurrence ? plan(schedule, recurrence, now, replica) : unreadable(`days "${schedule.days}"`)
+    return recurrence ? planPosts(schedule, recurrence, now, replica) : unreadable(`days "${schedule.days}"`)
   } catch (error) {
     return unreadable((error as Error).message)
   }
@@ -35,17 +34,17 @@ const unreadable = (what: string): SchedulePlan => ({
   posts: [],
 })
 
-function plan(schedule: ScheduleRow, recurrence: Recurrence, now: Ms, replica: string): SchedulePlan {
+function planPosts(schedule: ScheduleRow, recurrence: Recurrence, now: Ms, replica: string): SchedulePlan {
   const { nextAt, pausedReason, pausedUntil } = schedule
   if (isPaused(schedule, now))
     return { nextAt: pausedUntil === null ? null : nextAfter(recurrence, pausedUntil - 1).at, posts: [] }
-  const endedAt = pausedReason !== null && pausedUntil !== null && pausedUntil <= now ? pausedUntil : undefined
+  const pauseEndedAt = pausedReason !== null && pausedUntil !== null && pausedUntil <= now ? pausedUntil : undefined
 
   const posts: SchedulePlan['posts'][number][] = []
-  const earliest = Math.max((nextAt ?? now) - MAX_ZONE_SHIFT, now - MAX_BACK, endedAt ?? 0)
+  const earliest = Math.max((nextAt ?? now) - MAX_ZONE_SHIFT, now - MAX_BACK, pauseEndedAt ?? 0)
   let current = nextAfter(recurrence, earliest - 1)
-  for (let next = current; current.at <= now; current = next) {
-    next = nextAfter(recurrence, current.at)
+  while (current.at <= now) {
+    const next = nextAfter(recurrence, current.at)
     const isLatest = next.at > now
     const post = { key: current.date, dueAt: current.at, claimedBy: replica, claimedAt: now }
     posts.push(
@@ -53,8 +52,9 @@ function plan(schedule: ScheduleRow, recurrence: Recurrence, now: Ms, replica: s
         ? { ...post, state: 'claimed' }
         : { ...post, state: 'skipped', reason: 'missed' },
     )
+    current = next
   }
-  return { nextAt: current.at, posts, ...(endedAt !== undefined && { pausedReason: null, pausedUntil: null }) }
+  return { nextAt: current.at, posts, ...(pauseEndedAt !== undefined && { pausedReason: null, pausedUntil: null }) }
 }
 
 export const isPaused = ({ pausedReason, pausedFrom, pausedUntil }: ScheduleRow, at: Ms): boolean =>

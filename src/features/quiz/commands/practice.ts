@@ -3,20 +3,18 @@
 // The choice of a question is imported when it's used, since every start reads this file and a lookup needs no spaced repetition.
 
 import { z } from 'zod'
-import { type Call, defined, quizCall } from '../../core/call.ts'
-import type { Context } from '../../core/context.ts'
-import { type Args, optional } from '../../core/option.ts'
-import { asChoices, buttons, type Reply, text } from '../../core/reply.ts'
-import { readArgs, subcommand } from '../../core/subcommand.ts'
-import type { Practice, ShownQuestion, Sitting, Thread } from '../../core/thread.ts'
-import { Refusal } from '../../lib/refusal.ts'
-import { choice } from '../../values/choice.ts'
-import { count } from '../../values/literals.ts'
-import { withQuiz } from './command-context.ts'
-import { focus, shortfallOf } from './focus.ts'
-import { questionLevel } from './levels.ts'
-import { questionAnswer, questionBlocks, questionFooter } from './messages.ts'
-import { letteredOptions } from './questions.ts'
+import { type Call, defined, quizCall } from '../../../core/call.ts'
+import type { Context } from '../../../core/context.ts'
+import { type Args, optional } from '../../../core/option.ts'
+import { buttons, type Reply, text } from '../../../core/reply.ts'
+import { readArgs, subcommand } from '../../../core/subcommand.ts'
+import type { Practice, ShownQuestion, Sitting, Thread } from '../../../core/thread.ts'
+import { Refusal } from '../../../lib/refusal.ts'
+import { choice } from '../../../values/choice.ts'
+import { count } from '../../../values/literals.ts'
+import { focus, questionLevel, shortfallOf } from '../focus.ts'
+import { letterButtons, questionAnswer, questionBlocks, questionFooter } from '../messages.ts'
+import { withQuiz } from '../store.ts'
 
 export const noMistakesAnswer = z.strictObject({ type: z.literal('quiz-no-mistakes') })
 
@@ -57,9 +55,11 @@ export const practiceThread = (shown: Omit<Practice, 'at' | 'waitsFor'>, { asker
   practice: { ...shown, at: asker.now.epochMilliseconds, waitsFor: asker.person },
 })
 
+/** The practice question that this thread has put to the asker. */
 export const ownPractice = ({ thread: { practice }, asker }: Context): Practice | undefined =>
   practice?.waitsFor === asker.person ? practice : undefined
 
+/** The practice question that was answered last: this one, or else the one before it. */
 export const lastAnswered = (practice: Practice | undefined): ShownQuestion | undefined =>
   practice?.isAnswered ? { question: practice.question, seed: practice.seed } : practice?.before
 
@@ -73,13 +73,13 @@ const BECAUSE = {
 async function askNext(args: Partial<Args<typeof SITTING>>, context: Context, raw: Sitting): Promise<Reply> {
   const { asker } = context
   const wanted = { ...args.topics, level: args.level ?? args.topics?.level }
-  const found = await withQuiz(context, async (quiz) => {
-    const { nextPractice } = await import('./practice.ts')
+  const chosen = await withQuiz(context, async (quiz) => {
+    const { nextPractice } = await import('../practice.ts')
     return nextPractice(quiz, asker, args.only ?? wanted, asker.now)
   })
-  if (!found && args.only) return noMistakesReply(context)
-  if (!found) throw new Refusal('no-question', "I don't have any questions on those topics yet.", EXAMPLE)
-  const { question, seed, because } = found
+  if (!chosen && args.only) return noMistakesReply(context)
+  if (!chosen) throw new Refusal('no-question', "I don't have any questions on those topics yet.", EXAMPLE)
+  const { question, seed, because } = chosen
   const length = args.count ?? Number(wanted.count ?? 0)
   const sitting = { ...sittingIn(raw), count: length > 1 ? String(length) : undefined }
   const shown = { question: question.id, seed, ...sitting }
@@ -88,13 +88,7 @@ async function askNext(args: Partial<Args<typeof SITTING>>, context: Context, ra
     private: true,
     blocks: [
       ...questionBlocks(question),
-      ...buttons(
-        asChoices(
-          letteredOptions(question).map(({ letter }) =>
-            context.button(letter, quizCall('answer', { ...shown, choice: letter })),
-          ),
-        ),
-      ),
+      ...letterButtons(question, (letter) => context.button(letter, quizCall('answer', { ...shown, choice: letter }))),
       questionFooter(question, `${progress}${shortfallOf(wanted, question) ?? BECAUSE[because]}`),
     ],
     answer: questionAnswer(question, null, 0),
@@ -123,8 +117,8 @@ export const next = subcommand({
   example: EXAMPLE,
   run(args, context, raw): Promise<Reply> {
     // A typed line doesn't carry the round and its topics, as a button does.
-    const going = Object.keys(raw).length === 0 && defined(sittingIn(ownPractice(context) ?? {}))
-    return going ? askNext(readArgs(SITTING, going, context), context, going) : askNext(args, context, raw)
+    const ongoing = Object.keys(raw).length === 0 && defined(sittingIn(ownPractice(context) ?? {}))
+    return ongoing ? askNext(readArgs(SITTING, ongoing, context), context, ongoing) : askNext(args, context, raw)
   },
 })
 

@@ -1,27 +1,25 @@
 // Explains a quiz question ("why not B?", "what was yesterday's answer?") without giving an open one away, and replies to remarks on it.
 
 import { z } from 'zod'
-import { type Call, quizCall } from '../../core/call.ts'
-import type { Context } from '../../core/context.ts'
-import { needed, optional, otherwise } from '../../core/option.ts'
-import { type Block, type Button, buttons, type Reply, text } from '../../core/reply.ts'
-import { subcommand } from '../../core/subcommand.ts'
-import type { Practice } from '../../core/thread.ts'
-import { Refusal } from '../../lib/refusal.ts'
-import type { Post } from '../../store/schema.ts'
-import { choice } from '../../values/choice.ts'
-import { plainText } from '../../values/literals.ts'
-import { reportCall, showCall } from '../concepts/calls.ts'
-import { questionOf } from './bank.ts'
-import { withQuiz } from './command-context.ts'
-import { answerCall, lastAnswered, nextCall, ownPractice } from './command-practice.ts'
-import { isDaily } from './due.ts'
-import { questionLevel } from './levels.ts'
-import { codeBlocks, optionWithReason, sourceBlock, workingBlocks } from './messages.ts'
-import { findOpenQuestion } from './open-question.ts'
-import { letteredOptions, type QuizQuestion, shuffleOptions } from './questions.ts'
-import { MOST_POSTS, type RecentPosts, recentPosts } from './recent-posts.ts'
-import type { OpenQuiz } from './store.ts'
+import { type Call, quizCall } from '../../../core/call.ts'
+import type { Context } from '../../../core/context.ts'
+import { needed, optional, otherwise } from '../../../core/option.ts'
+import { type Block, type Button, buttons, type Reply, text } from '../../../core/reply.ts'
+import type { QuizQuestion } from '../../../core/services/quiz.ts'
+import { subcommand } from '../../../core/subcommand.ts'
+import type { Practice } from '../../../core/thread.ts'
+import { Refusal } from '../../../lib/refusal.ts'
+import type { Post } from '../../../store/schema.ts'
+import { choice } from '../../../values/choice.ts'
+import { plainText } from '../../../values/literals.ts'
+import { reportCall, showCall } from '../../concepts/calls.ts'
+import { questionLevel } from '../focus.ts'
+import { codeBlocks, optionWithReason, sourceBlock, workingBlocks } from '../messages.ts'
+import { isDaily } from '../posting/due.ts'
+import { letteredOptions, questionOf, shuffleOptions } from '../questions.ts'
+import { type OpenQuiz, withQuiz } from '../store.ts'
+import { answerCall, lastAnswered, nextCall, ownPractice } from './practice.ts'
+import { findOpenQuestion, MOST_POSTS, type RecentPosts, recentPosts } from './recent-posts.ts'
 
 export const whyAnswer = z.strictObject({
   type: z.literal('quiz-why'),
@@ -49,33 +47,43 @@ export const why = subcommand({
   example: EXAMPLE,
   run: ({ letter, which, post: id }, context) =>
     withQuiz(context, async (quiz): Promise<WhyReply> => {
-      const { workspace, person, canWhisper } = context.asker
       const recent = await recentPosts(quiz.store, context)
-      const { open, closed } = recent
-      const post = id === undefined ? postMeant(which, recent) : await quiz.store.posts.find(workspace, id)
+      const post =
+        id === undefined ? postMeant(which, recent) : await quiz.store.posts.find(context.asker.workspace, id)
       const practice = id === undefined && ['latest', 'previous'].includes(which) ? ownPractice(context) : undefined
       if (practice && practice.at >= (recent.latest?.postedAt ?? 0))
         return explainPractice(practice, which, letter, quiz, context)
       if (!post) return noExplanationReply(text("I haven't posted a quiz question here yet."))
-      if (post.state === 'revealed' && !open.has(post.question))
-        return explain(questionOf(post, quiz.bank), [letter], context)
-
-      const answers = await quiz.store.answers.ofPerson(workspace, person, { place: post.place, limit: MOST_POSTS })
-      const hasAnswered = answers.some((each) => each.post === post.id)
-      if (hasAnswered && canWhisper !== false)
-        return { ...explain(questionOf(post, quiz.bank), [letter], context), private: true }
-      return noExplanationReply(
-        text(
-          "That question is still open, so I won't give it away.",
-          hasAnswered ? '' : " Pick a letter under it, and I'll explain in private.",
-        ),
-        ...buttons([
-          hasAnswered ? context.button('Tell me in private', whyCall('latest', letter)) : undefined,
-          closed[0] && context.button('The question before', whyCall('closed', letter)),
-        ]),
-      )
+      const isOver = post.state === 'revealed' && !recent.open.has(post.question)
+      if (isOver) return explain(questionOf(post, quiz.bank), [letter], context)
+      return explainOpenPost(post, letter, recent, quiz, context)
     }),
 })
+
+/** Only somebody who has answered an open question gets its explanation, and only in private. */
+async function explainOpenPost(
+  post: Post,
+  letter: string | undefined,
+  { closed }: RecentPosts,
+  { store, bank }: OpenQuiz,
+  context: Context,
+): Promise<WhyReply> {
+  const { workspace, person, canWhisper } = context.asker
+  const answers = await store.answers.ofPerson(workspace, person, { place: post.place, limit: MOST_POSTS })
+  const hasAnswered = answers.some((answer) => answer.post === post.id)
+  if (hasAnswered && canWhisper !== false)
+    return { ...explain(questionOf(post, bank), [letter], context), private: true }
+  return noExplanationReply(
+    text(
+      "That question is still open, so I won't give it away.",
+      !hasAnswered && " Pick a letter under it, and I'll explain in private.",
+    ),
+    ...buttons([
+      hasAnswered && context.button('Tell me in private', whyCall('latest', letter)),
+      closed[0] && context.button('The question before', whyCall('closed', letter)),
+    ]),
+  )
+}
 
 export const complain = subcommand({
   about: 'Offers to report a posted question as wrong or unfair',
@@ -153,10 +161,23 @@ export const offerLevel = subcommand({
   },
 })
 
-const postMeant = (which: Which, { latest, closed }: RecentPosts): Post | undefined =>
-  which === 'latest' ? latest : ((which === 'daily' ? closed.find(isDaily) : undefined) ?? closed[0] ?? latest)
+/** The post that `which` names. If there's none of that kind, it's the last closed one, or else the latest. */
+function postMeant(which: Which, { latest, closed }: RecentPosts): Post | undefined {
+  if (which === 'latest') return latest
+  const daily = which === 'daily' ? closed.find(isDaily) : undefined
+  return daily ?? closed[0] ?? latest
+}
 
-const noExplanationReply = (...blocks: Block[]): WhyReply => ({ blocks, answer: { type: 'quiz-why', question: null } })
+export const noExplanationReply = (...blocks: Block[]): WhyReply => ({
+  blocks,
+  answer: { type: 'quiz-why', question: null },
+})
+
+/** Opens the library's entry that explains a question. */
+export function moreButton({ concept }: QuizQuestion, context: Context): Button | undefined {
+  const entry = context.library.entry(concept)
+  return entry && context.button(`More: ${entry.title}`, showCall(entry, 'card'))
+}
 
 /** The verdict has already given the reason for the right option, so a bare "why?" gets those of all the others too. */
 function explainPractice(
@@ -174,7 +195,7 @@ function explainPractice(
   return { ...explain(question && shuffleOptions(question, shown.seed), letters, context, next), private: true }
 }
 
-/** @param letters the wrong options to explain too, in lower case */
+/** Explains the right option, and the wrong ones among `letters`, which are in lower case. */
 function explain(
   question: QuizQuestion | undefined,
   letters: readonly (string | undefined)[],
@@ -184,7 +205,6 @@ function explain(
   if (!question) return noExplanationReply(text("Sorry, I don't have that question any more."))
   const options = letteredOptions(question)
   const wrong = options.filter((option) => !option.right && letters.includes(option.letter.toLowerCase()))
-  const entry = context.library.entry(question.concept)
   return {
     blocks: [
       text(
@@ -195,11 +215,7 @@ function explain(
       ...codeBlocks(question),
       ...workingBlocks(question),
       sourceBlock(question),
-      ...buttons([
-        entry && context.button(`More: ${entry.title}`, showCall(entry, 'card')),
-        next,
-        context.button('Report', reportCall(question.id)),
-      ]),
+      ...buttons([moreButton(question, context), next, context.button('Report', reportCall(question.id))]),
     ],
     answer: { type: 'quiz-why', question: question.id },
   }
