@@ -1,4 +1,9 @@
-// The path of an input. Each step may answer a message, and the first that does wins.
+// The path of an input. A button, a form or a menu is a call already. A message goes down `STEPS`, and the first that answers wins:
+//
+//   "yes"                       answerShortAnswer    presses the Yes of the last reply
+//   "/budget 99.9 30d"          answerCommand        is read by the grammar
+//   "cause: the disk was full"  answerExactThing     is kept as an entry
+//   "how is checkout doing?"    answerWithModel      goes to the assistant, or without a model to answerWithoutModel
 
 import { askAssistant, readStartOver, withModelFailure } from './assistant/assistant.ts'
 import { readCatchUp } from './assistant/messages/catch-up.ts'
@@ -15,20 +20,18 @@ import { isAboutWords, unlessBug } from './core/refusals.ts'
 import { hasQuestion, layOut } from './core/replies/layout.ts'
 import { plainReply } from './core/replies/plain-text.ts'
 import type { Reply } from './core/reply.ts'
+import { afterConfirmation, answerCall, answerRequest, withConfirmation, withReadParts } from './core/run/answer.ts'
+import { answerError } from './core/run/refusal-reply.ts'
+import { readRequest, readTypedLine } from './core/run/request.ts'
+import { readShortAnswer } from './core/run/short-answer.ts'
 import {
   type Answered,
   type AnswerTurn,
-  afterConfirmation,
-  answerCall,
-  answerError,
-  answerRequest,
-  type OpenTurn,
-  withConfirmation,
-  withReadParts,
-} from './core/run/answer.ts'
-import { type CallRequest, type Request, readRequest } from './core/run/request.ts'
-import { readShortAnswer } from './core/run/short-answer.ts'
-import { readTypedLine } from './core/run/typed-line.ts'
+  type CallRequest,
+  type Request,
+  remembering,
+  type Turn,
+} from './core/run/turn.ts'
 import { type Thread, withZoneKept } from './core/thread.ts'
 import { withAwaitedAsked } from './features/budgets/missing-values.ts'
 import { readImport } from './features/imports/recognise.ts'
@@ -60,11 +63,21 @@ import { tellsOfTrouble } from './sentences/trouble/trouble.ts'
 import { holdUnchecked } from './sentences/trouble/unchecked.ts'
 import { valuesIn } from './values/values.ts'
 
-/** Commands and buttons never load what lies behind it. */
-const openDoor = async (): Promise<Door> => (await import('./sentences/guess/index.ts')).door
+/** Undefined if the message isn't for this step. */
+type MessageStep = (message: string, turn: AnswerTurn) => Promise<Answered | undefined>
 
-/** A refusal, a failure of the store or a bug becomes a reply. */
-export async function route(opened: OpenTurn): Promise<Answered> {
+const STEPS: readonly MessageStep[] = [answerShortAnswer, answerCommand, answerExactThing, answerWithModel]
+
+async function firstAnswer(message: string, turn: AnswerTurn): Promise<Answered> {
+  for (const step of STEPS) {
+    const answered = await step(message, turn)
+    if (answered) return answered
+  }
+  return answerWithoutModel(sentenceOf(message), turn)
+}
+
+/** Answers any input, and then adds what a review has to say. A refusal, a failure of the store or a bug becomes a reply. */
+export async function route(opened: Turn): Promise<Answered> {
   const saved: Change[] = []
   async function onSaved(change: Change): Promise<void> {
     saved.push(change)
@@ -79,120 +92,179 @@ export async function route(opened: OpenTurn): Promise<Answered> {
 async function answerInput(turn: AnswerTurn): Promise<Answered> {
   const { input, context } = turn
   checkLength(input)
-  if ('say' in input) return answerMessage(clean(input.say).trim(), turn)
-  if ('command' in input) return answerMessage(clean(input.command).trim(), turn)
+  if ('say' in input) return answerMessage(input.say, turn)
+  if ('command' in input) return answerMessage(input.command, turn)
   const request = await readRequest(input, turn)
   if (request.act === 'answer') return answerRequest(withAwaitedAsked(request, context.thread), turn)
-  return answerRequest(request.act === 'call' ? await completeCall(request, context) : request, turn)
+  if (request.act === 'call') return answerRequest(await completeCall(request, context), turn)
+  return answerRequest(request, turn)
 }
 
-async function answerMessage(typed: string, given: AnswerTurn): Promise<Answered> {
-  const turn = { ...given, context: { ...given.context, said: typed } }
+async function answerMessage(typed: string, turn: AnswerTurn): Promise<Answered> {
+  const message = clean(typed).trim()
+  const context = { ...turn.context, said: message }
   try {
-    return withUnreadThread(await firstAnswer(typed, turn), turn.context)
+    return withUnreadThread(await firstAnswer(message, { ...turn, context }), context)
   } finally {
-    if (!typed.startsWith('/')) await holdUnchecked(typed, turn.context, readFindings).catch(unlessBug)
+    // A report of an outage that couldn't be saved has to hold deploys, even if a step has thrown.
+    if (!message.startsWith('/')) await holdUnchecked(message, context, readFindings).catch(unlessBug)
   }
 }
 
-async function firstAnswer(typed: string, turn: AnswerTurn): Promise<Answered> {
-  const request = (await readShortAnswer(typed, turn)) ?? (await readCommandLine(typed, turn))
-  if (request) return answerTyped(request, typed, turn)
-  // A sentence may follow /nines.
-  const text = typed.replace(/^\/\S+\s+/, '')
-  const exact = await readBy(EXACT, text, turn.context)
-  if (exact) return answerExact(exact, text, turn)
-  return withMessagesRead(text, turn, { tellsOfTrouble, onlyAsks }, (next, reading) =>
-    reading ? withModel(text, next, reading) : withoutModel(text, next),
-  )
+/** All guessing lies behind this door. Commands and buttons never load it. */
+async function openDoor(): Promise<Door> {
+  const { door } = await import('./sentences/guess/index.ts')
+  return door
+}
+
+async function readFindings(text: string, context: Context): Promise<readonly Finding[]> {
+  const door = await openDoor()
+  return (await door.readFindings(text, context)) ?? []
+}
+
+/** A sentence may follow a command's name: "/nines what is mttr?" gives "what is mttr?". */
+const sentenceOf = (message: string): string => message.replace(/^\/\S+\s+/, '')
+
+// Steps 1 and 2: a short answer, or a typed command
+
+async function answerShortAnswer(message: string, turn: AnswerTurn): Promise<Answered | undefined> {
+  const request = await readShortAnswer(message, turn)
+  return request && answerTyped(request, message, turn)
+}
+
+async function answerCommand(message: string, turn: AnswerTurn): Promise<Answered | undefined> {
+  const request = await readCommandLine(message, turn)
+  return request && answerTyped(request, message, turn)
 }
 
 /** The grammar alone reads a typed line. Only one whose words it couldn't place gets a guess. */
-async function readCommandLine(typed: string, turn: AnswerTurn): Promise<Request | undefined> {
+async function readCommandLine(message: string, turn: AnswerTurn): Promise<Request | undefined> {
   const { context, prefix } = turn
-  const line = withOwningCommand(typed, context.commands, prefix)
-  const own = await readTypedLine(line, turn)
-  if (context.asker.forwarded !== undefined) return own
+  const line = withOwningCommand(message, context.commands, prefix)
+  const typed = await readTypedLine(line, turn)
+  if (context.asker.forwarded !== undefined) return typed
+
   const split = splitCommand(line, context.commands, prefix)
-  const read = (split && (await readAfterHome(split, own, context))) ?? own
-  if (!read) return undefined
-  const checked = await askIfLargerThanSaid(read, line, context)
+  const parsed = (split && (await readAfterHome(split, typed, context))) ?? typed
+  if (!parsed) return undefined
+  const checked = await askIfLargerThanSaid(parsed, line, context)
   const request = split ? await completeLine(checked, split, context) : checked
-  const isRefusedLine = request === read && read.ask && isAboutWords(read.ask)
-  const guess = isRefusedLine && (await (await openDoor()).offerReading(read.ask, line, turn))
+  if (request !== parsed || !parsed.ask || !isAboutWords(parsed.ask)) return request
+
+  const door = await openDoor()
+  const guess = await door.offerReading(parsed.ask, line, turn)
   return guess ? { act: 'call', ...guess } : request
 }
 
-/** "/slo note still down" is kept like any note, and gets the question whether it's failing. */
-async function answerTyped(request: Request, typed: string, turn: AnswerTurn): Promise<Answered> {
-  const isNote = request.act === 'call' && request.call.form === 'note' && !request.ask
-  const { text = '', kind = 'note' } = isNote ? request.call.raw : {}
-  const signs = kind === 'note' && text !== '' ? await readRelapse(text, turn.context) : []
-  if (signs.length === 0) return answerRequest(request, turn)
-  const asked = await keep(signs, typed, turn)
-  return withConfirmation(await answerRequest(request, afterConfirmation(turn, asked)), asked, turn)
+/** Runs a request. "/slo note still down" is kept like any note, and also gets the question whether it's failing. */
+async function answerTyped(request: Request, message: string, turn: AnswerTurn): Promise<Answered> {
+  const noteText = plainNoteOf(request)
+  const relapse = noteText ? await readRelapse(noteText, turn.context) : []
+  if (relapse.length === 0) return answerRequest(request, turn)
+  const confirmation = await keep(relapse, message, turn)
+  const answered = await answerRequest(request, afterConfirmation(turn, confirmation))
+  return withConfirmation(answered, confirmation, turn)
 }
 
-/** What needs no understanding, and so never reaches a language model. */
-const EXACT: readonly Step[] = [
+/** The text of a request that adds a note, and no other kind of entry. */
+function plainNoteOf(request: Request): string | undefined {
+  if (request.act !== 'call' || request.call.form !== 'note' || request.ask) return undefined
+  const { text, kind = 'note' } = request.call.raw
+  return kind === 'note' ? text : undefined
+}
+
+// Step 3: what needs no understanding, and so never reaches a language model
+
+const EXACT_READERS: readonly Step[] = [
   readStartOver,
   readCatchUp,
   readPostmortemRequest,
   readImport,
   readAlertQuestion,
   readPastedTimeline,
-  readLines,
+  readLabelledEntries,
   readGreeting,
   readTermName,
 ]
 
-async function readLines(text: string, context: Context): Promise<Candidate | undefined> {
-  const lines = readLabelledLines(text)
-  return lines && ((await (await openDoor()).readNumberedLabel(text, context)) ?? lines)
+async function readLabelledEntries(text: string, context: Context): Promise<Candidate | undefined> {
+  const entries = readLabelledLines(text)
+  if (!entries) return undefined
+  const door = await openDoor()
+  return (await door.readNumberedLabel(text, context)) ?? entries
 }
 
 async function readTermName(text: string, context: Context): Promise<Candidate | undefined> {
   const { library, thread } = context
   // In a review or after a sum, a word such as "postmortem" or "uptime" asks for the thread's own.
-  if (thread.review || thread.question || thread.about || !library.isName(text) || valuesIn(text).length > 0)
-    return undefined
-  return (await openDoor()).readTermName(text, context)
+  if (thread.review || thread.question || thread.about) return undefined
+  if (!library.isName(text) || valuesIn(text).length > 0) return undefined
+  const door = await openDoor()
+  return door.readTermName(text, context)
 }
 
-async function answerExact(exact: Candidate, text: string, turn: AnswerTurn): Promise<Answered> {
+async function answerExactThing(message: string, turn: AnswerTurn): Promise<Answered | undefined> {
   const { context } = turn
+  const text = sentenceOf(message)
+  const exact = await readBy(EXACT_READERS, text, context)
+  if (!exact) return undefined
+
   const isPasted = context.asker.forwarded === undefined && quotesStranger(text, context.asker)
-  const read = isPasted ? await confirmingWrite(exact, context) : exact
-  const writes = isWrite(context.commands, read.call) && read === exact
-  if (writes && ['note', 'timeline'].includes(read.call.form)) return answerLines(read, text, turn)
-  const asked = writes || context.model ? undefined : await keep(await readTrouble(text, context), text, turn)
-  const answered = await answerCall(read, afterConfirmation(turn, asked))
-  // An alert that may have been an outage has its own question, so the thread only remembers its trouble.
-  if (asked?.thread?.askedTrouble && asked.blocks.length === 0 && hasQuestion(answered.outcome.reply))
-    return { ...answered, changes: { ...asked.thread, ...answered.changes } }
-  return withConfirmation(answered, asked, turn)
+  const candidate = isPasted ? await confirmingWrite(exact, context) : exact
+  const writesAtOnce = candidate === exact && isWrite(context.commands, candidate.call)
+  const addsEntries = ['note', 'timeline'].includes(candidate.call.form)
+  if (writesAtOnce && addsEntries) return answerEntries(candidate, text, turn)
+  if (writesAtOnce || context.model) return answerCall(candidate, turn)
+  return answerBesideTrouble(candidate, text, turn)
 }
 
-/** Lines are kept as they are, but the record has to show what they say of the outage. */
-async function answerLines(read: Candidate, text: string, turn: AnswerTurn): Promise<Answered> {
+/** Without a model, nothing else would notice the trouble that an exact thing tells of, as a pasted alert does. */
+async function answerBesideTrouble(candidate: Candidate, text: string, turn: AnswerTurn): Promise<Answered> {
+  const confirmation = await keep(await readTrouble(text, turn.context), text, turn)
+  const answered = await answerCall(candidate, afterConfirmation(turn, confirmation))
+  const onlyAsksOfTrouble = confirmation?.thread?.askedTrouble && confirmation.blocks.length === 0
+  // An alert that may have been an outage has its own question, so the thread only remembers its trouble.
+  if (onlyAsksOfTrouble && hasQuestion(answered.outcome.reply)) return remembering(confirmation.thread, answered)
+  return withConfirmation(answered, confirmation, turn)
+}
+
+/** Entries are kept as they are, but the record has to show what they say of the outage, as in "note: back up at 14:30". */
+async function answerEntries(candidate: Candidate, text: string, turn: AnswerTurn): Promise<Answered> {
   const { context } = turn
   const door = await openDoor()
-  const beginsReview = read.call.form === 'timeline' && !context.thread.review
-  const figures = beginsReview ? [] : await door.readFiguresInLine(text, context)
-  const findings = beginsReview || figures.length > 0 ? figures : await readTroubleInLine(text, context)
+  const beginsReview = candidate.call.form === 'timeline' && !context.thread.review
+  const findings = beginsReview ? [] : await readFindingsInEntries(text, door, context)
   const confirmation = await keep(findings, text, turn)
-  const answered = await withConfirmation(
-    await answerCall(read, afterConfirmation(turn, confirmation)),
-    confirmation,
-    turn,
-  )
+  const kept = await answerCall(candidate, afterConfirmation(turn, confirmation))
+  const answered = await withConfirmation(kept, confirmation, turn)
   if (confirmation) return answered
-  const after = { ...context, thread: { ...context.thread, ...answered.changes } }
-  return withReadParts(answered, await door.askAboutLine(text, after), turn)
+
+  const thread = { ...context.thread, ...answered.changes }
+  return withReadParts(answered, await door.askAboutLine(text, { ...context, thread }), turn)
 }
 
-async function withModel(text: string, turn: AnswerTurn, reading: ThreadReading): Promise<Answered> {
-  const { confirmation, isOfMessage, found } = reading
+async function readFindingsInEntries(text: string, door: Door, context: Context): Promise<readonly Finding[]> {
+  const figures = await door.readFiguresInLine(text, context)
+  return figures.length > 0 ? figures : readTroubleInLine(text, context)
+}
+
+// Steps 4 and 5: plain words
+
+/** Unread messages are read first, and then the assistant answers. If it can't, the answer is the one without a model. */
+function answerWithModel(message: string, turn: AnswerTurn): Promise<Answered | undefined> {
+  const text = sentenceOf(message)
+  return withMessagesRead(text, turn, { tellsOfTrouble, onlyAsks }, async (afterReading, reading) => {
+    const answered = await tryAssistant(text, reading, afterReading)
+    if (answered) return answered
+    const fallback = await answerWithoutModel(text, afterReading).catch((error) => answerError(error, afterReading))
+    return withModelFailure(fallback, text, afterReading)
+  })
+}
+
+async function tryAssistant(text: string, reading: ThreadReading, turn: AnswerTurn): Promise<Answered | undefined> {
+  // The assistant would answer such a report, and nobody would have recorded it.
+  if (await isUnrecordedReport(text, reading, turn.context)) return undefined
+  const { confirmation, isOfMessage } = reading
   const recorded = confirmation && isOfMessage ? plainReply(layOut(confirmation)) : undefined
   const gist = {
     asksToDeploy: asksToDeploy(text),
@@ -200,28 +272,28 @@ async function withModel(text: string, turn: AnswerTurn, reading: ThreadReading)
     onlyAsks: isMereQuestion(text),
     draft: draftOrdered(text),
   }
-  // The assistant would answer such a report, and nobody would have recorded it.
-  const isLost =
-    found !== 'outage' && tellsOfTrouble(text) && (found === 'failed' || (await isPlainReport(text, turn.context)))
-  return (
-    (isLost ? undefined : await askAssistant(text, turn, { gist, recorded })) ??
-    withModelFailure(await withoutModel(text, turn).catch((error) => answerError(error, turn)), text, turn)
-  )
+  return askAssistant(text, turn, { gist, recorded })
 }
 
-async function withoutModel(text: string, turn: AnswerTurn): Promise<Answered> {
+async function isUnrecordedReport(text: string, { found }: ThreadReading, context: Context): Promise<boolean> {
+  if (found === 'outage' || !tellsOfTrouble(text)) return false
+  return found === 'failed' || isPlainReport(text, context)
+}
+
+/** The documented sentences, which are called forms, stand between two rounds of guessing. */
+async function answerWithoutModel(text: string, turn: AnswerTurn): Promise<Answered> {
   const door = await openDoor()
   const beforeForms = await door.answerBeforeForms(text, turn)
   if (beforeForms) return beforeForms
   const byForm = await answerForm(text, turn)
   if (byForm && !isReportWithoutSlo(byForm)) return byForm
-  return (await door.answerAfterForms(text, turn, byForm)) ?? byForm ?? answerCall({ call: homeCall('unsure') }, turn)
+  const afterForms = await door.answerAfterForms(text, turn, byForm)
+  return afterForms ?? byForm ?? answerCall({ call: homeCall('unsure') }, turn)
 }
 
-const readFindings = async (text: string, context: Context): Promise<readonly Finding[]> =>
-  (await (await openDoor()).readFindings(text, context)) ?? []
+// After any answer
 
-/** A program is part of no thread's talk, and a command outside a review begins none. */
+/** A program takes part in no conversation, and a command outside a review begins none. */
 function mayLeadReview({ changes = {} }: Answered, { input, context, isWhole }: AnswerTurn): boolean {
   const touchesReview = Boolean(context.thread.interview ?? changes.interview ?? changes.review)
   return !isWhole && (touchesReview || isSentence(input))

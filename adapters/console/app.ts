@@ -6,11 +6,10 @@
 
 import { createInterface } from 'node:readline'
 import { Readable } from 'node:stream'
-import type { Bot } from '../../src/core/bot.ts'
+import type { Bot, Outcome } from '../../src/core/bot.ts'
 import { asCall } from '../../src/core/call.ts'
 import { type Command, findCommand } from '../../src/core/command.ts'
 import type { Input } from '../../src/core/input.ts'
-import type { Outcome } from '../../src/core/outcome.ts'
 import { CARD_KEY, PROMPT_THREAD } from '../../src/core/platform/adapter.ts'
 import {
   type Block,

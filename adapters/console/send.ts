@@ -1,6 +1,6 @@
 // Collects what is posted in the console: the prompt shows it at once, a script reads it with its next line.
 
-import { withNames } from '../../src/core/names.ts'
+import { withNames } from '../../src/core/people.ts'
 import type { Poster } from '../../src/core/platform/adapter.ts'
 import { unnamedReply } from '../../src/core/replies/plain-text.ts'
 import type { Reply } from '../../src/core/reply.ts'

@@ -23,9 +23,8 @@ import {
   type StringSelectMenuInteraction,
 } from 'discord.js'
 import type { Asker } from '../../src/core/asker.ts'
-import type { Bot } from '../../src/core/bot.ts'
+import type { Bot, Outcome } from '../../src/core/bot.ts'
 import type { Input } from '../../src/core/input.ts'
-import type { Outcome } from '../../src/core/outcome.ts'
 import { CLAIMED_MS } from '../../src/core/platform/deduplicate.ts'
 import { isBlank } from '../../src/core/platform/history.ts'
 import { MESSAGE_MENU } from '../../src/core/platform/message-menu.ts'

@@ -12,8 +12,8 @@ import {
   type RepliableInteraction,
 } from 'discord.js'
 import type { Asker } from '../../src/core/asker.ts'
+import type { Outcome } from '../../src/core/bot.ts'
 import type { Input } from '../../src/core/input.ts'
-import type { Outcome } from '../../src/core/outcome.ts'
 import {
   acknowledgingIfSlow,
   forChat,

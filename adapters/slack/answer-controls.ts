@@ -3,8 +3,8 @@
 import { randomUUID } from 'node:crypto'
 import type { App, types, ViewOutput, ViewResponseAction } from '@slack/bolt'
 import { LRUCache } from 'lru-cache'
+import type { Outcome } from '../../src/core/bot.ts'
 import { isShare } from '../../src/core/buttons.ts'
-import type { Outcome } from '../../src/core/outcome.ts'
 import {
   acknowledgingIfSlow,
   type DeliveryPlan,

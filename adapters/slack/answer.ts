@@ -1,9 +1,8 @@
 // Answers slash commands, mentions, direct messages and the items of a message's menu.
 
 import type { AllMiddlewareArgs, App, SlackCommandMiddlewareArgs } from '@slack/bolt'
-import type { Bot } from '../../src/core/bot.ts'
+import type { Bot, Outcome } from '../../src/core/bot.ts'
 import type { Input } from '../../src/core/input.ts'
-import type { Outcome } from '../../src/core/outcome.ts'
 import type { Claims } from '../../src/core/platform/deduplicate.ts'
 import { acknowledgingIfSlow, createMessageHandler, forChat } from '../../src/core/platform/respond.ts'
 import type { ThreadLinks } from '../../src/core/platform/thread-links.ts'

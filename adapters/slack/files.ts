@@ -1,6 +1,6 @@
 // Downloads the files that people send on Slack, and uploads those of a reply.
 
-import type { Outcome } from '../../src/core/outcome.ts'
+import type { Outcome } from '../../src/core/bot.ts'
 import { chartPng } from '../../src/core/pictures/chart-png.ts'
 import type { PostOutcome } from '../../src/core/platform/adapter.ts'
 import { download, type SentFile } from '../../src/core/platform/download.ts'

@@ -1,19 +1,17 @@
 // Sends replies to Slack: to a channel, to one person, or to the response URL of a command or button.
 
 import type { types, webApi } from '@slack/bolt'
-import type { Outcome } from '../../src/core/outcome.ts'
+import { notAllowedToPost, type Outcome } from '../../src/core/bot.ts'
 import type { PostOutcome } from '../../src/core/platform/adapter.ts'
 import { createSender } from '../../src/core/platform/resend.ts'
 import { type IsSpent, notice, share } from '../../src/core/platform/respond.ts'
 import type { Reply } from '../../src/core/reply.ts'
-import { notAllowedToPost } from '../../src/core/run/delivery.ts'
 import { cut } from '../../src/lib/format/text.ts'
 import type { LogProblem } from '../../src/lib/log.ts'
 import { failureOf, isRefused, ResponseError, reasonOf, retryAfterIn } from './errors.ts'
 import { type Sender, threadOf } from './receive.ts'
 import { LIMITS } from './render/limits.ts'
-import type { SlackMessage } from './render/render.ts'
-import { render, withFallbacks, withoutSpentButtons } from './render/render.ts'
+import { render, type SlackMessage, withFallbacks, withoutSpentButtons } from './render/render.ts'
 
 /** Slack's Web API, with a workspace's token. */
 export type Client = webApi.WebClient

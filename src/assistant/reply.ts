@@ -2,11 +2,10 @@
 
 import { conceptCall } from '../core/call.ts'
 import type { Context } from '../core/context.ts'
-import { caveat, note, type Part, ranked, withParts } from '../core/parts.ts'
 import { partsOfReply, withoutButtons } from '../core/replies/layout.ts'
 import { markdownReply } from '../core/replies/markdown.ts'
 import { plainBlock } from '../core/replies/plain-text.ts'
-import { compact, type Maybe, type Reply } from '../core/reply.ts'
+import { caveat, compact, type Maybe, note, type Part, type Reply, ranked, withParts } from '../core/reply.ts'
 import { AlreadyKnown } from '../features/incidents/log/known.ts'
 import type { Work } from './commands/run.ts'
 import { joinConfirmations } from './commands/several.ts'

@@ -2,9 +2,20 @@
 
 import { type Call, sloCall } from '../core/call.ts'
 import type { Context } from '../core/context.ts'
-import { caveat, note, type Part, ranked } from '../core/parts.ts'
 import { buttonsOf } from '../core/replies/layout.ts'
-import { type Block, bold, compact, type Reply, spans, type Text, text } from '../core/reply.ts'
+import {
+  type Block,
+  bold,
+  caveat,
+  compact,
+  note,
+  type Part,
+  type Reply,
+  ranked,
+  spans,
+  type Text,
+  text,
+} from '../core/reply.ts'
 import { dispatch } from '../core/run/dispatch.ts'
 import { checkedReply, withFreshReach } from '../core/run/outsiders.ts'
 import type { Turn } from '../features/record/confirmation.ts'

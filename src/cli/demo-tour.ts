@@ -1,6 +1,6 @@
 // The demo's tour: an introduction that fits a terminal of 80 by 24, and a hint at the next step after each one.
 
-import type { Outcome } from '../core/outcome.ts'
+import type { Outcome } from '../core/bot.ts'
 import { type Block, bold, code, list, type Reply, spans, text } from '../core/reply.ts'
 
 interface Step {

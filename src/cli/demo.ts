@@ -1,9 +1,8 @@
 // How the demo goes: it opens in a team's channel with a tour, and `/new` leaves that for a direct chat.
 
 import type { Asker } from '../core/asker.ts'
-import type { Bot } from '../core/bot.ts'
+import type { Bot, Outcome } from '../core/bot.ts'
 import type { Input } from '../core/input.ts'
-import type { Outcome } from '../core/outcome.ts'
 import { type Block, code, list, text } from '../core/reply.ts'
 import { addDemoChannel, addDemoTeam, STORY, SUGGESTIONS } from './demo-team.ts'
 import { createGuide, INTRODUCTION } from './demo-tour.ts'

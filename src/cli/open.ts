@@ -3,7 +3,7 @@
 import { randomUUID } from 'node:crypto'
 import { openMessageReader } from '../assistant/watching/open.ts'
 import type { Bot } from '../core/bot.ts'
-import { createNotation } from '../core/run/notation.ts'
+import { createNotation } from '../core/run/examples.ts'
 import { chainJobs, logRetry } from '../core/schedule/jobs.ts'
 import { WITHOUT_MODEL } from '../core/services/model.ts'
 import type { Fault } from '../features/concepts/content/faults.ts'

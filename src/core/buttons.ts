@@ -1,5 +1,5 @@
-// A button -> Call, and back. A token is the call itself, at most 100 characters, so a button works after a restart, on
-// every replica, years later.
+// Encodes a call as a button's token, and decodes it again. A token is the call itself, at most 100 characters, so a button works
+// after a restart, on every replica, years later.
 //
 //   1:concept.show?term=cap&part=more   make this call           1+concept.show?term=cap   show it to everybody here
 //   1!budget.left?target=99.9           answer a question back, where the whole thread sees it
@@ -50,8 +50,11 @@ const suffix = ({ digest, isBorrowed }: CallPress): string =>
 /** Whether a token's values may be another channel's figures. */
 export const isBorrowed = (token: string): boolean => token.includes(BORROWED)
 
-const percentEncode = (text: string): string =>
-  text.replace(/[%&=?+\n]/g, (one) => `%${one.charCodeAt(0).toString(16).padStart(2, '0')}`).replaceAll(' ', '+')
+function percentEncode(text: string): string {
+  const asHex = (sign: string): string => sign.charCodeAt(0).toString(16).padStart(2, '0')
+  return text.replace(/[%&=?+\n]/g, (sign) => `%${asHex(sign)}`).replaceAll(' ', '+')
+}
+
 const percentDecode = (text: string): string =>
   text
     .replaceAll('+', ' ')
@@ -103,14 +106,22 @@ export function decodePress(token: string): Press | StoredPress {
   if (version !== '1')
     throw new Refusal('other-version', 'This button is from another version of me. Ask again to get a new one.')
   if (mark === '-') return { act: 'take-back', person: percentDecode(body) }
-  const as = mark === ':' ? 'call' : mark === '+' ? 'share' : mark === '*' ? 'edit' : 'answer'
-  if (/^~[\w-]{22}$/.test(body)) return { act: 'kept', as, hash: body.slice(1), ...(digest && { digest }) }
-  const call = /^([a-z][a-z0-9-]*)\.([a-z][a-z0-9-]*)(?:\?([\s\S]*))?$/.exec(body)
-  if (!call) throw badButton()
+
+  const act = (Object.keys(MARKS) as Act[]).find((name) => MARKS[name] === mark) ?? 'answer'
+  const withDigest = digest && { digest }
+  if (/^~[\w-]{22}$/.test(body)) return { act: 'kept', as: act, hash: body.slice(1), ...withDigest }
+  return { act, call: unpackCall(body), ...withDigest }
+}
+
+/** Reads a call such as "concept.show?term=cap&part=more". */
+function unpackCall(packed: string): Call {
+  const match = /^([a-z][a-z0-9-]*)\.([a-z][a-z0-9-]*)(?:\?([\s\S]*))?$/.exec(packed)
+  if (!match) throw badButton()
+  const [, command = '', form = '', query = ''] = match
   const raw: Record<string, string> = {}
-  for (const pair of (call[3] ?? '').split('&').filter(Boolean)) {
+  for (const pair of query.split('&')) {
     const at = pair.indexOf('=')
     if (at > 0) raw[pair.slice(0, at)] = percentDecode(pair.slice(at + 1))
   }
-  return { act: as, call: asCall({ command: call[1] ?? '', form: call[2] ?? '', raw }), ...(digest && { digest }) }
+  return asCall({ command, form, raw })
 }

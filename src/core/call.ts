@@ -1,4 +1,6 @@
-// The call: a command, a subcommand and its arguments. Typed commands, buttons and plain English all become one.
+// The core runs calls, and knows no feature. A call is a command, a subcommand and its arguments as text. Typed commands, buttons and
+// plain English all become one: "/slo remove 3" is `sloCall('remove', { incident: '3' })`. Its subcommand (subcommand.ts) gets the
+// arguments and a context (context.ts), and returns a reply (reply.ts).
 //
 // `sloCall` and its siblings only take the subcommands and options in known-names.ts.
 
@@ -73,7 +75,7 @@ export type ForeignCall = { readonly command: string; readonly form: string; rea
 /** The compiler can't check such names, so `dispatch` refuses those that aren't declared. */
 export const asCall = (call: ForeignCall): Call => call as Call
 
-export const callSchema: z.ZodType<Call> = z
+const callSchema: z.ZodType<Call> = z
   .object({ command: z.string(), form: z.string(), raw: z.record(z.string(), z.string()) })
   .transform(asCall)
 
@@ -97,9 +99,10 @@ export function parseJsonAs<T>(schema: z.ZodType<T>, json: string): T | undefine
 export const callsIn = (json: string): readonly Call[] => parseJsonAs(z.array(callSchema), json) ?? []
 
 /** The calls that a call stands for, which is mostly just itself. */
-export const partsOf = (call: Call): readonly Call[] => (isSeveral(call) ? callsIn(call.raw.calls ?? '') : [call])
-
-export const isSeveral = ({ command, form }: Call): boolean => command === HOME && form === 'several'
+export function partsOf(call: Call): readonly Call[] {
+  const isSeveral = call.command === HOME && call.form === 'several'
+  return isSeveral ? callsIn(call.raw.calls ?? '') : [call]
+}
 
 /** Whether the call means that a message wasn't understood, or needs no answer. */
 export const isDeclined = ({ command, form }: Call): boolean =>

@@ -67,7 +67,8 @@ export function findSubcommand(commands: Commands, call: Omit<ForeignCall, 'raw'
 /** Its options, with the plumbing that these arguments have. A refusal that lists the options then names no other plumbing. */
 export function optionsFor({ options, plumbing }: Pick<Subcommand, 'options' | 'plumbing'>, raw: Raw): Options {
   if (!plumbing) return options
-  return { ...options, ...Object.fromEntries(Object.entries(plumbing).filter(([name]) => Object.hasOwn(raw, name))) }
+  const used = Object.entries(plumbing).filter(([name]) => Object.hasOwn(raw, name))
+  return { ...options, ...Object.fromEntries(used) }
 }
 
 export function findOption(commands: Commands, call: ForeignCall, name: string): Options[string] | undefined {
@@ -109,12 +110,14 @@ export const MENU_SIZE = 25
 /** The command's own menu, and as many further ones as its listed subcommands need. */
 export function menusOf(declared: Command): [Menu, ...Menu[]] {
   const listed = listedSubcommands(declared)
-  const inFirst = declared.picks === undefined ? Math.min(shownSubcommands(declared).length, MENU_SIZE) : listed.length
-  const further = Array.from({ length: Math.ceil((listed.length - inFirst) / MENU_SIZE) }, (_, at) => ({
-    name: at === 0 ? `${declared.name}-more` : `${declared.name}-more-${at + 1}`,
-    subcommands: listed.slice(inFirst + at * MENU_SIZE, inFirst + (at + 1) * MENU_SIZE),
-  }))
-  return [{ name: declared.name, subcommands: listed.slice(0, inFirst) }, ...further]
+  const fitting = Math.min(shownSubcommands(declared).length, MENU_SIZE)
+  const inFirst = declared.picks === undefined ? fitting : listed.length
+  const menus: [Menu, ...Menu[]] = [{ name: declared.name, subcommands: listed.slice(0, inFirst) }]
+  for (let start = inFirst; start < listed.length; start += MENU_SIZE) {
+    const name = menus.length === 1 ? `${declared.name}-more` : `${declared.name}-more-${menus.length}`
+    menus.push({ name, subcommands: listed.slice(start, start + MENU_SIZE) })
+  }
+  return menus
 }
 
 /** Whether a menu names the subcommands of a command one by one. More subcommands than a menu holds are chosen by an option, with another for their values. */

@@ -1,5 +1,6 @@
 // The context: what a command may use besides its arguments.
 
+import { unlessSlow } from '../store/attempt.ts'
 import type { AuditEntry, Change, Edit } from '../store/record.ts'
 import type { SloRow } from '../store/schema.ts'
 import type { OpenStore } from '../store/store.ts'
@@ -127,3 +128,12 @@ export interface ReaderContext {
   readonly slos: readonly SloRow[]
   readonly clock: Clock
 }
+
+/** Platforms wait three seconds for an answer. */
+const STORE_TIMEOUT_MS = 1800
+
+/** Runs a query on the store. Throws a TimeoutError if it takes longer than a platform waits, and whatever the store throws. */
+export const withStore = <S, T>(
+  { store }: { readonly store: OpenStore<S> },
+  use: (store: S) => Promise<T>,
+): Promise<T> => unlessSlow(STORE_TIMEOUT_MS, store().then(use))

@@ -24,20 +24,26 @@ export type Input = (
 
 export const readableFiles = ({ files = [] }: Input): readonly TextFile[] => files.filter((file) => 'text' in file)
 
+const PASTE_LINES = 10
+
 /** Throws a Refusal for input past the limit. An answer to only its first part could be wrong. */
 export function checkLength(input: Input): void {
-  const values = 'call' in input ? input.call.raw : 'fill' in input ? { ...input.values, token: input.fill } : input
-  for (const text of Object.values(values)) {
-    if (typeof text !== 'string' || text.length <= LONGEST_TEXT) continue
-    if (text.length <= LONGEST_PASTE && text.split('\n').length >= PASTE_LINES) continue
-    throw new Refusal(
-      'over-limit',
-      `That's too long, so I haven't read it. I can take ${countText(LONGEST_TEXT)} characters, or ${countText(LONGEST_PASTE)} in a paste of ${PASTE_LINES} lines or more.`,
-    )
-  }
+  if (!valuesOf(input).some((value) => typeof value === 'string' && isTooLong(value))) return
+  throw new Refusal(
+    'over-limit',
+    `That's too long, so I haven't read it. I can take ${countText(LONGEST_TEXT)} characters, or ${countText(LONGEST_PASTE)} in a paste of ${PASTE_LINES} lines or more.`,
+  )
 }
 
-const PASTE_LINES = 10
+function valuesOf(input: Input): unknown[] {
+  if ('call' in input) return Object.values(input.call.raw)
+  return Object.values('fill' in input ? { ...input.values, token: input.fill } : input)
+}
+
+function isTooLong(text: string): boolean {
+  if (text.length <= LONGEST_TEXT) return false
+  return text.length > LONGEST_PASTE || text.split('\n').length < PASTE_LINES
+}
 
 export type Pressed = Exclude<Input, { say: string } | { command: string }>
 
@@ -48,10 +54,10 @@ export type Pressed = Exclude<Input, { say: string } | { command: string }>
 export function parsePress(input: Pressed): Press | StoredPress {
   if ('call' in input) return { act: 'call', call: asCall(input.call) }
   if ('explain' in input) return { act: 'call', call: homeCall('explain', { text: input.explain }) }
-  const token = 'press' in input ? input.press : input.fill
-  const press = decodePress(token)
-  if ('press' in input) return press
-  if (['call', 'answer'].includes(press.act === 'kept' ? press.as : press.act)) return press
+  if ('press' in input) return decodePress(input.press)
+  const press = decodePress(input.fill)
+  const act = press.act === 'kept' ? press.as : press.act
+  if (act === 'call' || act === 'answer') return press
   throw badButton('form')
 }
 

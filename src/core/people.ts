@@ -1,10 +1,11 @@
-// Asks the platform about people: their names, and whether the asker may change what somebody else has set up.
+// Asks the platform about people: whether the asker may change what somebody else has set up, and the names behind mentions.
 
-import { mention, mentionsIn, mentionText, replaceMentions } from '../lib/format/mentions.ts'
+import { hasMention, mention, mentionsIn, mentionText, replaceMentions } from '../lib/format/mentions.ts'
 import { Refusal } from '../lib/refusal.ts'
 import { cachePerObject } from '../lib/runtime/recent.ts'
 import { ifAnswered } from '../lib/runtime/timeout.ts'
 import type { Asker } from './asker.ts'
+import type { Reply } from './reply.ts'
 
 /** Whether they manage the workspace. If the platform doesn't say, they don't. */
 export const isAdmin = async (asker: Asker): Promise<boolean> =>
@@ -26,8 +27,10 @@ export const isDirectMessage = async ({ direct, isAlone, isDirect, place }: Aske
 
 /** People's names by their ids, as far as the platform tells them in time. */
 export async function namesOf(asker: Asker, people: readonly string[]): Promise<ReadonlyMap<string, string>> {
-  const found = people.length > 0 ? await ifAnswered(asker.names?.(people)) : undefined
-  return new Map([...(asker.name !== '' ? [[asker.person, asker.name] as const] : []), ...(found ?? [])])
+  const lookedUp = people.length > 0 ? await ifAnswered(asker.names?.(people)) : undefined
+  const names = new Map<string, string>(asker.name === '' ? [] : [[asker.person, asker.name]])
+  for (const [id, name] of lookedUp ?? []) names.set(id, name)
+  return names
 }
 
 /** What the asker is called now. A press may come with a handle that they haven't used for years. */
@@ -58,8 +61,39 @@ export async function loadMentionReplacer(asker: Asker, texts: readonly string[]
 /** Takes back all that `loadMentionReplacer` has done for this input, also in escaped Markdown. Namesakes become "somebody". */
 export function withoutPrintedNames(text: string, asker: Asker): string {
   const longestFirst = [...printedFor(asker)].sort(([a], [b]) => b.length - a.length)
-  return longestFirst.reduce((rest, [name, [id = '', other]]) => {
+  let restored = text
+  for (const [name, [id = '', namesake]] of longestFirst) {
+    // Markdown may have put a backslash before any letter.
     const letters = Array.from(name, (letter) => RegExp.escape(letter)).join('\\\\?')
-    return rest.replace(new RegExp(`${letters}(?![\\p{L}\\p{N}])`, 'gu'), other ? 'somebody' : mention(id))
-  }, text)
+    const wholeName = new RegExp(`${letters}(?![\\p{L}\\p{N}])`, 'gu')
+    restored = restored.replace(wholeName, namesake ? 'somebody' : mention(id))
+  }
+  return restored
+}
+
+/** What the bot gets back keeps its mentions: a button's call, and the value of a picker. */
+function keepsMentions(holder: object, key: string): boolean {
+  if (key === 'value') return 'picks' in holder && holder.picks === 'person'
+  return ['token', 'submit', 'open'].includes(key)
+}
+
+/** Most replies have none, and looking is quicker than printing them as JSON. */
+function holdsMention(value: unknown): boolean {
+  if (typeof value === 'string') return hasMention(value)
+  if (typeof value !== 'object' || value === null) return false
+  return (Array.isArray(value) ? value : Object.values(value)).some(holdsMention)
+}
+
+/** Puts names in place of the mentions in a reply, just before it's sent. */
+export async function withNames(
+  reply: Reply,
+  lookUpNames: (people: readonly string[]) => Promise<ReadonlyMap<string, string>>,
+): Promise<Reply> {
+  if (!holdsMention(reply)) return reply
+  const whole = JSON.stringify(reply)
+  const names = await lookUpNames(mentionsIn(whole))
+  return JSON.parse(whole, function (this: object, key, value: unknown) {
+    if (typeof value !== 'string' || keepsMentions(this, key)) return value
+    return replaceMentions(value, (id) => mentionText(id, names))
+  }) as Reply
 }

@@ -4,8 +4,8 @@
 // people is data all the way: there is no markup in a span that could turn into a mention or into formatting.
 
 import type { Strangers } from './access/viewer.ts'
-import type { Answer } from './answer.ts'
 import type { Call } from './call.ts'
+import type { AnswerType } from './known-names.ts'
 import type { OutageGraph } from './pictures/outage-graph.ts'
 import type { Overview } from './pictures/overview.ts'
 import type { Thread } from './thread.ts'
@@ -171,6 +171,22 @@ export interface ButtonPart {
 
 export type Part = TextPart | ButtonPart
 
+/** A reply as data. Each command declares its answers as a schema, and these are the fields that the bot itself reads or adds. */
+export interface Answer {
+  readonly type: AnswerType
+  /** A refusal's reason, its sentence, and a line that works. */
+  readonly code?: string | undefined
+  readonly message?: string | undefined
+  readonly example?: string | undefined
+  /** The answer in a language model's words. */
+  readonly words?: string | undefined
+  readonly documents?: readonly object[] | number | undefined
+  /** The facts of a review that has no incident yet. */
+  readonly facts?: object | undefined
+  /** Its figures are those of a what-if. */
+  readonly hypothetical?: boolean | undefined
+}
+
 /** What a subcommand returns. Most replies only have `blocks` and `answer`. */
 export interface Reply<A extends Answer = Answer> {
   // What is shown
@@ -244,8 +260,12 @@ export const list = (items: readonly Text[], ordered?: true): Block =>
  * still needs pages.
  */
 export function rows(all: readonly Row[]): Block {
-  const made = all.flatMap((row, item) => compact(row.buttons ?? []).map((button) => ({ ...button, item })))
-  return { kind: 'list', items: all.map((row) => row.text), notes: all.map((row) => row.note || []), buttons: made }
+  return {
+    kind: 'list',
+    items: all.map((row) => row.text),
+    notes: all.map((row) => row.note || []),
+    buttons: all.flatMap((row, item) => compact(row.buttons ?? []).map((button) => ({ ...button, item }))),
+  }
 }
 
 export const divider: Block = { kind: 'divider' }
@@ -294,8 +314,8 @@ export function spans(...parts: readonly Maybe<string | Span>[]): Text {
 
 /** A row of buttons, without those that can't be made; no block if there are none. */
 export function buttons(row: readonly Maybe<Button>[]): Block[] {
-  const made = compact(row)
-  return made.length === 0 ? [] : [{ kind: 'buttons', buttons: made }]
+  const shown = compact(row)
+  return shown.length === 0 ? [] : [{ kind: 'buttons', buttons: shown }]
 }
 
 export const asChoices = (row: readonly Maybe<Button>[]): Button[] =>
@@ -304,6 +324,31 @@ export const asChoices = (row: readonly Maybe<Button>[]): Button[] =>
 /** The same as a menu with this label. */
 export const menu = (label: string, row: readonly Maybe<Button>[]): Block[] =>
   buttons(row).map((block) => ({ ...block, menu: label }))
+
+// Parts, which a turn adds to a reply. Each says what it is, and replies/layout.ts decides where it goes.
+
+const sentencePart =
+  (role: Role) =>
+  (...words: readonly Maybe<string | Span>[]): Part | undefined =>
+    compact(words).length > 0 ? { role, blocks: [text(...words)] } : undefined
+
+/** Each of these is undefined without words. */
+export const premise = sentencePart('premise')
+export const caveat = sentencePart('caveat')
+export const bookkeeping = sentencePart('bookkeeping')
+export const question = sentencePart('question')
+export const note = sentencePart('note')
+
+export const ranked = (rank: Rank, ...row: readonly Maybe<Button>[]): ButtonPart => ({ rank, buttons: compact(row) })
+
+/** Returns the same reply if there's nothing to add. */
+export function withParts<R extends Pick<Reply, 'parts'>>(reply: R, ...parts: readonly Maybe<Part>[]): R {
+  const added = compact(parts).filter((part) => ('role' in part ? part.blocks : part.buttons).length > 0)
+  return added.length > 0 ? { ...reply, parts: [...(reply.parts ?? []), ...added] } : reply
+}
+
+/** Whether a reply means that a message needs no answer. */
+export const isSilent = ({ answer, blocks }: Reply): boolean => answer.type === 'quiet' && blocks.length === 0
 
 /** The title of the form that promises a review's card. */
 export const START_FORM = 'Start a review'

@@ -13,14 +13,12 @@ import type { Reply } from './reply.ts'
 
 export function noSuchOption(name: string, options: Options, example: string | undefined): Refusal {
   const names = Object.keys(options)
-  return new Refusal(
-    'unknown-option',
-    `There's no option ${quoted(name)} here. ${names.length ? `You can use ${listText(names, 'or')}.` : 'Leave it out.'}`,
-    example,
-  )
+  const advice = names.length > 0 ? `You can use ${listText(names, 'or')}.` : 'Leave it out.'
+  return new Refusal('unknown-option', `There's no option ${quoted(name)} here. ${advice}`, example)
 }
 
-const isAsked = (text: string): boolean => text === UNSAID || /^\? .+\|/.test(text)
+/** Whether a text only stands for a value that has to be asked for: `UNSAID`, or readings to choose from, such as "? 5m|5h". */
+const isPlaceholder = (text: string): boolean => text === UNSAID || /^\? .+\|/.test(text)
 
 /**
  * Parses a call's arguments from text into values, which nothing else does. Throws a Refusal that names any unknown,
@@ -30,29 +28,36 @@ export function readArgs<O extends Options>(options: O, raw: Raw, context: Conte
   const unknown = Object.keys(raw).find((name) => !Object.hasOwn(options, name))
   if (unknown !== undefined) throw noSuchOption(unknown, options, example)
   const entries = Object.entries(options).map(([name, option]) => {
-    const given = (option.kind.mentions ? (raw[name] ?? '') : withoutMentions(raw[name] ?? '')).trim()
-    const text = (given.toLowerCase() === option.none ? '' : given) || (option.fallback ?? '')
-    const read = (): unknown => option.kind.read(text, context)
-    if (text !== '' && !isAsked(text)) return [name, amendingRefusal(read, (refusal) => refusal.at(name, example))]
-    if (text === '' && !option.needed) return [name, undefined]
-    // The value is missing or a placeholder (see `UNSAID`), so ask for it.
-    const { expects, likely = [], question = option.question } = option.kind
-    const readings = text
-      .slice(1)
-      .split('|')
-      .map((each) => each.trim())
-      .filter(Boolean)
-    const refusal = readings[0]
-      ? new Refusal(
-          'which',
-          `Do you mean ${readings.map((each) => quoted(each)).join(' or ')}?`,
-          option.kind.example,
-          readings,
-        )
-      : new Refusal('missing', question ?? `I need ${expects}.`, option.kind.example, likely)
-    throw refusal.at(name, example)
+    const value = amendingRefusal(
+      () => readOption(option, raw[name] ?? '', context),
+      (refusal) => refusal.at(name, example),
+    )
+    return [name, value]
   })
   return Object.fromEntries(entries) as Args<O>
+}
+
+/** Parses one argument. Undefined if it's left out, and may be. */
+function readOption(option: Options[string], argument: string, context: Context): unknown {
+  const typed = (option.kind.mentions ? argument : withoutMentions(argument)).trim()
+  const isLeftOut = typed === '' || typed.toLowerCase() === option.none
+  const text = isLeftOut ? (option.fallback ?? '') : typed
+  if (text === '' && !option.needed) return undefined
+  if (text === '' || isPlaceholder(text)) throw askForValue(option, text)
+  return option.kind.read(text, context)
+}
+
+/** Asks which of a placeholder's readings is meant, or else for the value. */
+function askForValue(option: Options[string], placeholder: string): Refusal {
+  const { expects, example, likely = [], question = option.question } = option.kind
+  const readings = placeholder
+    .slice(1)
+    .split('|')
+    .map((reading) => reading.trim())
+    .filter(Boolean)
+  if (readings.length === 0) return new Refusal('missing', question ?? `I need ${expects}.`, example, likely)
+  const alternatives = readings.map((reading) => quoted(reading)).join(' or ')
+  return new Refusal('which', `Do you mean ${alternatives}?`, example, readings)
 }
 
 /**
@@ -63,7 +68,7 @@ export async function pinRaw(options: Options, raw: Raw, context: Context, examp
   const pinned: Record<string, string> = { ...raw }
   for (const [name, { kind }] of Object.entries(options)) {
     const text = raw[name]
-    if (text === undefined || text === '' || isAsked(text) || !kind.pin) continue
+    if (text === undefined || text === '' || isPlaceholder(text) || !kind.pin) continue
     try {
       pinned[name] = await kind.pin(text, context)
     } catch (error) {
@@ -99,6 +104,8 @@ interface SubcommandSpec<O extends Options, P extends Options>
 }
 
 /**
+ * Declares a subcommand, whose `run`, `effect` and `overwrites` get their arguments parsed.
+ *
  * A function of the subcommand that makes calls needs its return type written out. A call's type comes from the subcommands, so the compiler would
  * otherwise go round in a circle, and report that the subcommand "implicitly has type 'any'".
  */
@@ -110,8 +117,10 @@ export function subcommand<const O extends Options, const P extends Options = Re
 }: SubcommandSpec<O, P>): Subcommand<O> {
   const withArgs =
     <T>(use: (args: Args<O> & Args<P>, context: Context, raw: Raw) => T | Promise<T>) =>
-    async (raw: Raw, context: Context): Promise<T> =>
-      use(readArgs(optionsFor(declared, raw), raw, context, declared.example) as Args<O> & Args<P>, context, raw)
+    async (raw: Raw, context: Context): Promise<T> => {
+      const args = readArgs(optionsFor(declared, raw), raw, context, declared.example)
+      return use(args as Args<O> & Args<P>, context, raw)
+    }
   return {
     ...declared,
     ...(effect && { effect: withArgs(effect) }),

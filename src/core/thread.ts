@@ -25,7 +25,7 @@ export interface LastResult {
 }
 
 /** An SLO, an incident, an action or a document, as the options that name it. */
-export type ListedItem = {
+type ListedItem = {
   readonly name?: string
   readonly incident?: string
   readonly line?: string

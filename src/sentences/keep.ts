@@ -1,7 +1,8 @@
 // Saves what a message states before it's answered, so that the answer counts it.
 
 import type { Reply } from '../core/reply.ts'
-import { type AnswerTurn, writeFor } from '../core/run/answer.ts'
+import { writeFor } from '../core/run/answer.ts'
+import type { AnswerTurn } from '../core/run/turn.ts'
 import type { Finding } from '../features/incidents/findings/finding.ts'
 import { keepFindings } from '../features/incidents/findings/keep.ts'
 

@@ -3,7 +3,7 @@
 import type { Context, ReaderContext } from '../core/context.ts'
 import type { Message } from '../core/message.ts'
 import { unlessStoreDown } from '../core/refusals.ts'
-import { clockFor } from '../core/run/typed-command.ts'
+import { clockFor } from '../core/run/request.ts'
 import type { Subject } from '../core/thread.ts'
 import { openReader, type Reader, type SeenReview, sloOf, threadReview } from '../features/record/reader.ts'
 import { hasSloAtHand } from '../features/slos/meant.ts'

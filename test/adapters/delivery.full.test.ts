@@ -1,9 +1,8 @@
 // Files, slow answers and forms reach the right people in the right thread, through the real SDKs.
 
 import { describe, expect, test, vi } from 'vitest'
-import type { Bot } from '../../src/core/bot.ts'
+import type { Bot, Outcome } from '../../src/core/bot.ts'
 import type { Input } from '../../src/core/input.ts'
-import type { Outcome } from '../../src/core/outcome.ts'
 import { type Block, text } from '../../src/core/reply.ts'
 import { mention as mentionOf } from '../../src/lib/format/mentions.ts'
 import { openBot } from '../support/world.ts'

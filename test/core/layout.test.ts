@@ -7,10 +7,20 @@ import { render as renderConsole } from '../../adapters/console/render.ts'
 import { render as renderDiscord } from '../../adapters/discord/render.ts'
 import { render as renderSlack } from '../../adapters/slack/render/render.ts'
 import { budgetCall } from '../../src/core/call.ts'
-import { note, type Part, ranked, withParts } from '../../src/core/parts.ts'
 import { buttonsOf, layOut } from '../../src/core/replies/layout.ts'
 import { plainReply } from '../../src/core/replies/plain-text.ts'
-import { type Block, buttons, link, list, type Reply, text } from '../../src/core/reply.ts'
+import {
+  type Block,
+  buttons,
+  link,
+  list,
+  note,
+  type Part,
+  type Reply,
+  ranked,
+  text,
+  withParts,
+} from '../../src/core/reply.ts'
 import { brief, withoutWorking } from '../../src/core/run/brief.ts'
 
 const button = (label: string) => ({ label, token: `1:${label}` })

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { plainReply } from '../../src/core/replies/plain-text.ts'
-import { createNotation } from '../../src/core/run/notation.ts'
+import { createNotation } from '../../src/core/run/examples.ts'
 import { commands } from '../../src/features/index.ts'
 import { asker, openBot } from '../support/world.ts'
 

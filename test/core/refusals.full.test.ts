@@ -2,10 +2,10 @@
 // pasted back, and its buttons give the answer or ask for the next value that is missing.
 
 import { describe, expect, test } from 'vitest'
+import type { Outcome } from '../../src/core/bot.ts'
 import { encodePress } from '../../src/core/buttons.ts'
 import { asCall, type Call, type Raw } from '../../src/core/call.ts'
 import type { Input } from '../../src/core/input.ts'
-import type { Outcome } from '../../src/core/outcome.ts'
 import { plainReply } from '../../src/core/replies/plain-text.ts'
 import type { Reply } from '../../src/core/reply.ts'
 import { asker, openBot } from '../support/world.ts'

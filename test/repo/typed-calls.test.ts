@@ -3,7 +3,6 @@
 import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import type { Answer } from '../../src/core/answer.ts'
 import { type Asker, INSIDER } from '../../src/core/asker.ts'
 import {
   availabilityCall,
@@ -16,6 +15,7 @@ import {
   withArguments,
 } from '../../src/core/call.ts'
 import { findSubcommand } from '../../src/core/command.ts'
+import type { Answer } from '../../src/core/reply.ts'
 import { commands } from '../../src/features/index.ts'
 
 test("a subcommand that isn't declared doesn't compile", () => {

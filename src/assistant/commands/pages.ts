@@ -2,9 +2,8 @@
 
 import type { Call } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
-import { type Part, ranked } from '../../core/parts.ts'
 import { unnamedReply } from '../../core/replies/plain-text.ts'
-import type { Reply } from '../../core/reply.ts'
+import { type Part, type Reply, ranked } from '../../core/reply.ts'
 import type { Round } from '../prompt.ts'
 
 const NOUNS: Readonly<Partial<Record<Call['form'], string>>> = {

@@ -6,9 +6,8 @@ import type { Context } from '../../core/context.ts'
 import { splitCommand } from '../../core/grammar/aliases.ts'
 import { labelsIn, tokenize } from '../../core/grammar/tokenize.ts'
 import { compact } from '../../core/reply.ts'
-import { cleanCall } from '../../core/run/calls.ts'
-import { pinCall } from '../../core/run/dispatch.ts'
-import { parseLine, readAlias } from '../../core/run/typed-command.ts'
+import { cleanCall, pinCall } from '../../core/run/dispatch.ts'
+import { parseLine, readAlias } from '../../core/run/request.ts'
 import { LONGEST_TEXT } from '../../lib/format/text.ts'
 import { Refusal } from '../../lib/refusal.ts'
 import { unlistedForms } from '../prompt.ts'
@@ -80,7 +79,5 @@ export async function readLine(line: string, context: Context): Promise<Call> {
   // A typed line takes the name of a subcommand that it doesn't know for a value of the usual one.
   if (head && call.form !== head.call.form && call.form === findCommand(context.commands, call.command)?.usual)
     throw new Refusal('not-understood', `Name each value.\n${optionsText(head.subcommand)}`)
-  const pinned = await pinCall({ call: cleanCall(call) }, context)
-  if (pinned instanceof Refusal) throw pinned
-  return pinned
+  return pinCall(cleanCall(call), context)
 }

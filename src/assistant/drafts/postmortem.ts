@@ -1,9 +1,18 @@
 // Has the language model revise the kept postmortem, and keeps what it writes.
 
 import { sloCall } from '../../core/call.ts'
-import { note, type Part, ranked } from '../../core/parts.ts'
 import { markdownReply } from '../../core/replies/markdown.ts'
-import { type Block, compact, heading, type Maybe, type Reply, text } from '../../core/reply.ts'
+import {
+  type Block,
+  compact,
+  heading,
+  type Maybe,
+  note,
+  type Part,
+  type Reply,
+  ranked,
+  text,
+} from '../../core/reply.ts'
 import { changesSince } from '../../features/incidents/postmortem/changes.ts'
 import { keepingParts, keepVersion, type Version } from '../../features/incidents/postmortem/keep.ts'
 import { type Kept, loadKept } from '../../features/incidents/postmortem/kept.ts'

@@ -1,8 +1,7 @@
 // Tells the language model of earlier outages: those with the same cause for a postmortem, and the nearest ones for a new cause.
 
 import { isWorkspaces } from '../../core/access/rules.ts'
-import type { Part } from '../../core/parts.ts'
-import { compact } from '../../core/reply.ts'
+import { compact, type Part } from '../../core/reply.ts'
 import { earlierParts } from '../../features/incidents/bring-up-earlier.ts'
 import {
   type Earlier,

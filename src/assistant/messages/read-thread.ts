@@ -3,11 +3,19 @@
 import { seesWorkspace } from '../../core/access/checks.ts'
 import { isGuest, strangersIn } from '../../core/access/viewer.ts'
 import type { Context } from '../../core/context.ts'
-import { question as asking, bookkeeping, note, type Part, ranked, withParts } from '../../core/parts.ts'
 import { isAtTopLevel, isBlank, type ThreadMessage } from '../../core/platform/history.ts'
 import { unlessBug } from '../../core/refusals.ts'
 import { partsOfReply, withoutButtons } from '../../core/replies/layout.ts'
-import type { Maybe, Reply } from '../../core/reply.ts'
+import {
+  question as asking,
+  bookkeeping,
+  type Maybe,
+  note,
+  type Part,
+  type Reply,
+  ranked,
+  withParts,
+} from '../../core/reply.ts'
 import { checkedReply, withFreshReach } from '../../core/run/outsiders.ts'
 import type { Model } from '../../core/services/model.ts'
 import type { Thread } from '../../core/thread.ts'

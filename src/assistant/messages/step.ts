@@ -1,10 +1,11 @@
 // The router's step before the assistant: reads the messages that an answer may depend on, and puts the confirmation under that answer.
 
 import type { Context } from '../../core/context.ts'
-import type { Part } from '../../core/parts.ts'
 import { partsOfReply } from '../../core/replies/layout.ts'
-import type { Reply } from '../../core/reply.ts'
-import { type Answered, type AnswerTurn, answerError, answerReply, withConfirmation } from '../../core/run/answer.ts'
+import type { Part, Reply } from '../../core/reply.ts'
+import { answerReply, withConfirmation } from '../../core/run/answer.ts'
+import { answerError } from '../../core/run/refusal-reply.ts'
+import type { Answered, AnswerTurn } from '../../core/run/turn.ts'
 import type { Model } from '../../core/services/model.ts'
 import { openReader } from '../../features/record/reader.ts'
 import { usualSlos } from '../../features/slos/choose.ts'
@@ -31,16 +32,16 @@ function besideQuestion(confirmation: Reply): Reply {
   return { ...confirmation, blocks: [], parts: said.filter((part) => !isQuestion(part)) }
 }
 
-/** Without a model it only calls `answer`. That gets the thread as the reading has left it. */
+/** Undefined without a model. `answer` gets the thread as the reading has left it. */
 export async function withMessagesRead(
   text: string,
   turn: AnswerTurn,
   tests: Pick<Asked, 'tellsOfTrouble' | 'onlyAsks'>,
-  answer: (turn: AnswerTurn, reading: ThreadReading | undefined) => Promise<Answered>,
-): Promise<Answered> {
+  answer: (turn: AnswerTurn, reading: ThreadReading) => Promise<Answered>,
+): Promise<Answered | undefined> {
   const { context, input } = turn
   const { model } = context
-  if (!model) return answer(turn, undefined)
+  if (!model) return undefined
   await readWatchedFor(text, model, context)
   const reading = await readThread({ text: 'edited' in input ? undefined : text, model, ...tests }, context)
   const { confirmation, thread } = reading

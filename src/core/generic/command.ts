@@ -8,22 +8,51 @@ import type { OpenStore } from '../../store/store.ts'
 import type { UnnamedWords } from '../../values/kind.ts'
 import type { Clock } from '../../values/types.ts'
 import type { Alias } from '../alias.ts'
-import type { Answer } from '../answer.ts'
 import type { Asker } from '../asker.ts'
 import type { Call, Choice, Raw } from '../call.ts'
 import type { Candidate } from '../grammar/candidate.ts'
 import type { Label } from '../grammar/tokenize.ts'
 import type { AnswerType } from '../known-names.ts'
-import type { Reply } from '../reply.ts'
+import type { Answer, Reply } from '../reply.ts'
 import type { Thread } from '../thread.ts'
 import type { Options } from './option.ts'
 
-/** One way to use a command. `call` reads the arguments and runs it. */
-export interface Subcommand<C, O extends Options<C> = Options<C>> {
+/**
+ * One way to use a command, such as "/slo remove". It only needs a description, its options and a handler. The four groups below are
+ * optional, and most subcommands only take a field or two from them.
+ */
+export interface Subcommand<C, O extends Options<C> = Options<C>> extends Listed, Typed<C>, Writing<C>, Running {
   readonly about: string
   readonly options: O
   /** Options that only its own buttons and forms give. No menu or help has them, and nobody can type them, not even the assistant. */
   readonly plumbing?: Options<C>
+  /** Parses the arguments and runs it. `subcommand()` makes this from the declaration's `run`. */
+  call(raw: Raw, context: C): Promise<Reply>
+}
+
+/** Where people and the assistant find a subcommand: menus, help, the reference and the library's cards. */
+interface Listed {
+  /**
+   * Why menus and help leave it out. Buttons reach it in any case.
+   * - `askable`: people may ask for it, like any subcommand that isn't hidden. With a `job`, it's in the help and in a further menu.
+   * - `fixed`: it's a fixed reply, such as "I can't predict outages".
+   * - `plumbing`: only a button or another subcommand makes this call, with values that nobody could know.
+   */
+  readonly hidden?: 'askable' | 'fixed' | 'plumbing'
+  /** Its heading in its command's help, such as "Look back". */
+  readonly job?: string
+  /** A complete command line, which is shown if a value can't be read. */
+  readonly example?: string
+  /** The id of the concept that this subcommand calculates. That concept's card links to this subcommand. */
+  readonly explains?: string
+  /** The shapes of the JSON answers that it adds to its command's. */
+  readonly answers?: readonly z.ZodType<Answer>[]
+  /** The assistant may only use a subcommand that has this. */
+  readonly assistant?: ForAssistant
+}
+
+/** How a typed line or a sentence is read as a subcommand's values, and how missing ones are asked for. */
+interface Typed<C> {
   /**
    * The options that get a typed line's values without a name, in their order. An odd subcommand has its own reader instead, which throws
    * `noPlaceFor` for a tail that it can't use. Without this, each option's kind spots its own value, unless the command has `names`.
@@ -35,62 +64,52 @@ export interface Subcommand<C, O extends Options<C> = Options<C>> {
   readonly verbs?: readonly string[]
   /** Its values, if a line without any subcommand's name is one of its own. "cause: the disk" is a note. */
   implied?(line: string): string | undefined
+  /** A line without any subcommand's name is only one of its own if it has this, however well the values fit. */
+  readonly cue?: RegExp
   /** Whether a label with an option's name is that option, and not words of a text. Undefined leaves it to the grammar. */
   isOption?(label: Label, values: string): boolean | undefined
   /** Throws a Refusal if these values don't say what their line does. With the code `left-over`, a line without a slash is then plain words. */
   checkLine?(raw: Raw, afterCommand: string, hasSlash: boolean): void
-  /** A line without any subcommand's name is only one of its own if it has this, however well the values fit. */
-  readonly cue?: RegExp
   /** What a line may mean if the order of its values is in doubt, the likelier first. Lines that Nines writes then name their options. */
   readingsOf?(call: Call, values: string, options: Options<C>): readonly Choice[]
-  /** Without a value it only shows how it's set, although it `changes` that otherwise. */
-  readonly isSetting?: true
-  readonly wording?: Wording
-  /** Its heading in its command's help, such as "Look back". */
-  readonly job?: string
-  /** The shapes of the JSON answers that it adds to its command's. */
-  readonly answers?: readonly z.ZodType<Answer>[]
-  /** A complete command line, which is shown if a value can't be read. */
-  readonly example?: string
-  /** The id of the concept that this subcommand calculates. That concept's card links to this subcommand. */
-  readonly explains?: string
+  /** Numbers in a sentence don't count against this subcommand, although it has no options for them. */
+  readonly regardless?: true
   /** Lists the missing options, for a subcommand that needs some of its options but no particular one. */
   lacks?(raw: Raw): readonly string[]
   /** The options that **Fill it in** shows. A calculation needs no list. */
   readonly fields?: readonly string[]
-  /**
-   * Why menus and help leave it out. Buttons reach it in any case.
-   * - `askable`: people may ask for it, like any subcommand that isn't hidden. With a `job`, it's in the help and in a further menu.
-   * - `fixed`: it's a fixed reply, such as "I can't predict outages".
-   * - `plumbing`: only a button or another subcommand makes this call, with values that nobody could know.
-   */
-  readonly hidden?: 'askable' | 'fixed' | 'plumbing'
+}
+
+/** What a subcommand changes, who may do that, and what it asks first. */
+interface Writing<C> {
   /** It writes something that others see. A sentence that asks a question is never read as this subcommand. */
   readonly changes?: true
+  /** Without a value it only shows how it's set, although it `changes` that otherwise. */
+  readonly isSetting?: true
   /** Whether this call refuses a guest, who then isn't offered its button in private. It still has to check that itself. */
   isForMembers?(raw: Raw): boolean
-  /** The assistant may only use a subcommand that has this. */
-  readonly assistant?: ForAssistant
-  /** With a language model, it waits for that, and so has no time limit of its own. */
-  readonly asksModel?: true
-  /** It reads the files that come with its call. Any other subcommand's reply says that they weren't read. */
-  readonly readsFiles?: true
-  /** It asks for a Yes itself before it keeps a forward's words, and that Yes runs what it has worked out. */
-  readonly asksIfForwarded?: true
-  /** Numbers in a sentence don't count against this subcommand, although it has no options for them. */
-  readonly regardless?: true
-  /** The reply depends on neither the time nor the store, so it needs no time limit. */
-  readonly timeless?: true
-  /** It may read a long record, so it gets as much time as a write. */
-  readonly takesLong?: true
   /**
    * What a write would do, and the question before it's made. Changes nothing, and may throw the Refusal that the call would. Without
    * it, the question lists the call's values.
    */
   effect?(raw: Raw, context: C): Promise<Effect | undefined>
+  readonly wording?: Wording
   /** What the call would delete or replace. A button asks again if that has changed since it was shown. */
   overwrites?(raw: Raw, context: C): Promise<Overwrite | undefined>
-  call(raw: Raw, context: C): Promise<Reply>
+  /** It asks for a Yes itself before it keeps a forward's words, and that Yes runs what it has worked out. */
+  readonly asksIfForwarded?: true
+}
+
+/** How much time a subcommand gets, and what it reads besides its options. */
+interface Running {
+  /** The reply depends on neither the time nor the store, so it needs no time limit. */
+  readonly timeless?: true
+  /** It may read a long record, so it gets as much time as a write. */
+  readonly takesLong?: true
+  /** With a language model, it waits for that, and so has no time limit of its own. */
+  readonly asksModel?: true
+  /** It reads the files that come with its call. Any other subcommand's reply says that they weren't read. */
+  readonly readsFiles?: true
 }
 
 /** How a question such as "Should I log the incident with the time “47m”?" words a call, if the defaults don't fit. */

@@ -4,9 +4,8 @@ import { listText } from '../../lib/format/text.ts'
 import { quoted, Refusal } from '../../lib/refusal.ts'
 import { type Call, type Choice, homeCall } from '../call.ts'
 import type { Message } from '../message.ts'
-import { caveat, type Part } from '../parts.ts'
 import { offersOf } from '../refusals.ts'
-import type { Reply } from '../reply.ts'
+import { caveat, type Part, type Reply } from '../reply.ts'
 import type { Thread } from '../thread.ts'
 
 /** One way to understand a line: a call to make, or a question back. */

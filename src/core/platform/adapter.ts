@@ -6,7 +6,7 @@
 import type { LogProblem } from '../../lib/log.ts'
 import type { InPlace } from '../../store/schema.ts'
 import type { Asker } from '../asker.ts'
-import { withNames } from '../names.ts'
+import { withNames } from '../people.ts'
 import type { Reply } from '../reply.ts'
 import type { ChannelSource } from './watching.ts'
 

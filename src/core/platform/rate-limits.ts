@@ -4,8 +4,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises'
 import { plural } from '../../lib/format/numbers.ts'
 import type { Event } from '../../lib/log.ts'
 import { createBuckets, type Rate } from '../../lib/runtime/token-buckets.ts'
-import type { Bot } from '../bot.ts'
-import type { Outcome } from '../outcome.ts'
+import type { Bot, Outcome } from '../bot.ts'
 import { text } from '../reply.ts'
 
 /** People who read and click never reach these limits, but a script in a loop does. */

@@ -5,7 +5,7 @@ import { createStoreBreaker } from '../../store/lazy-store.ts'
 import type { Store } from '../../store/store.ts'
 import type { ThreadKey } from '../../store/threads.ts'
 import type { Asker } from '../asker.ts'
-import { threadKey } from '../run/thread.ts'
+import { threadKey } from '../run/lookups.ts'
 
 type Where = Pick<Asker, 'workspace' | 'place' | 'channel' | 'now'>
 
@@ -21,12 +21,7 @@ const TIMEOUT_MS = 400
 const UNLINKED_MS = 2000
 
 export function createThreadLinks(store: (() => Promise<Store>) | undefined): ThreadLinks {
-  const cache = new LRUCache<string, string>({
-    max: 5000,
-    ttl: 3_600_000,
-    allowStale: true,
-    noDeleteOnStaleGet: true,
-  })
+  const cache = new LRUCache<string, string>({ max: 5000, ttl: 3_600_000, allowStale: true, noDeleteOnStaleGet: true })
   const withStore = store && createStoreBreaker(store, () => {})
   // Links are stored as threads, so they expire and are deleted with them.
   const linkKey = (where: Where, message: string): ThreadKey => threadKey(where, `link/${message}`)

@@ -1,8 +1,6 @@
 // The one way of saying "I don't know".
 
-import type { Answer } from '../answer.ts'
-import { ranked } from '../parts.ts'
-import { type Button, type Reply, text } from '../reply.ts'
+import { type Answer, type Button, type Reply, ranked, text } from '../reply.ts'
 
 export const DONT_KNOW = "Sorry, I don't know that one."
 

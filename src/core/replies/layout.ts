@@ -3,21 +3,24 @@
 // Only this file orders parts and cuts buttons. Everybody else adds parts, so no feature can bury another's answer.
 
 import { isDeepStrictEqual } from 'node:util'
-import type { Part, Role } from '../parts.ts'
-import type { ButtonPart, Rank, TextPart } from '../reply.ts'
 import {
   asChoices,
   type Block,
   type BlockOf,
   type Button,
+  type ButtonPart,
   bold,
   buttons,
   buttonsIn,
   compact,
   mapButtons,
   menu,
+  type Part,
+  type Rank,
   type Reply,
+  type Role,
   spans,
+  type TextPart,
 } from '../reply.ts'
 import { hasRows } from './rows.ts'
 

@@ -1,106 +1,64 @@
-// The path of a call: check it, run it, and decide who sees the reply.
+// The path of a call: check it, run it, decide who sees the reply, and add what reading its message has led to.
 
-import type { Event } from '../../lib/log.ts'
 import { Refusal } from '../../lib/refusal.ts'
-import { ifAnswered, TimeoutError } from '../../lib/runtime/timeout.ts'
-import { isStoreDown, lastingProblem } from '../../store/errors.ts'
+import { within } from '../../lib/runtime/timeout.ts'
+import { privateTo } from '../../store/audience.ts'
+import { cardQueue } from '../../store/card-queue.ts'
+import { lastingProblem } from '../../store/errors.ts'
+import { STORE_TIMEOUT_MS } from '../../store/lazy-store.ts'
 import { isOfCompany } from '../access/checks.ts'
-import type { Strangers } from '../access/viewer.ts'
+import { viewerOf } from '../access/viewer.ts'
 import { askMembers, confirmingWrite } from '../ask-first.ts'
+import { type Asker, roomOf } from '../asker.ts'
+import { type Outcome, privateOutcome } from '../bot.ts'
 import { type Call, homeCall } from '../call.ts'
 import { findSubcommand, isCalculation } from '../command.ts'
 import type { Context } from '../context.ts'
 import { type Candidate, ignoredCaveat } from '../grammar/candidate.ts'
 import { EDIT_NOT_USED } from '../input.ts'
-import { type Outcome, privateOutcome } from '../outcome.ts'
-import { type Part, withParts } from '../parts.ts'
-import { isDirectMessage, nameOf } from '../people.ts'
-import { offersOf, storeIsDown } from '../refusals.ts'
-import { hasQuestion, partsOfReply, withoutButtons } from '../replies/layout.ts'
-import type { Reply } from '../reply.ts'
-import type { Shown, Thread } from '../thread.ts'
+import { storeIsDown } from '../refusals.ts'
+import { hasQuestion, partsOfReply } from '../replies/layout.ts'
+import { isSilent, note, type Part, question, type Reply, ranked, withParts } from '../reply.ts'
 import { fitReply } from './brief.ts'
-import { callLogFields, cleanCall } from './calls.ts'
-import { aloud, deliver, takeBack, withoutMembersButtons } from './delivery.ts'
-import { dispatch, pinCall, runWithTimeout } from './dispatch.ts'
-import { numbersForm } from './numbers-form.ts'
-import { borrows, checkedReply, keptFrom, keptOutcome, toMember, withFreshReach, withoutFigures } from './outsiders.ts'
-import { errorReference, errorReply, refusalOutcome } from './refusal-reply.ts'
-import type { CallRequest, Request } from './request.ts'
-import { awaited } from './short-answer.ts'
+import { address, keepingFrom, withoutFigures } from './delivery.ts'
+import { cleanCall, dispatch, pinCall, runWithTimeout } from './dispatch.ts'
+import { numbersForm } from './forms.ts'
+import { borrows, checkedReply, keptFrom, withFreshReach } from './outsiders.ts'
+import { answerError } from './refusal-reply.ts'
 import { askIfStale } from './stale-buttons.ts'
-import type { Turn } from './turn.ts'
-import { wantCard } from './want-card.ts'
+import {
+  type Answered,
+  type AnswerTurn,
+  type CallRequest,
+  callLogFields,
+  MOVED_ON,
+  type Request,
+  remembering,
+  type Turn,
+} from './turn.ts'
 
-/** A turn as the runner hands it to the router. */
-export interface OpenTurn extends Turn {
-  /** The reply is for a program, so it isn't shortened. */
-  readonly isWhole?: boolean
-  /** Returns the call that a typed one really means, such as saving a term for "/concept FOO means our service". */
-  meantBy(call: Call, context: Context): Call
-  /** Posts in the asker's channel. */
-  tell(reply: Reply): void
-  onStoreProblem(error: Error): void
-}
-
-export interface AnswerTurn extends OpenTurn {
-  /** What a thread needs of an answer to understand a follow-up. */
-  remember(request: CallRequest, reply: Reply, context: Context, refusal?: Refusal): Thread
-}
-
-export interface Answered {
-  readonly outcome: Outcome
-  readonly event: Event
-  /** What the thread remembers of it. */
-  readonly changes?: Thread
-  /** What a language model gets of the reply later, if that's not the usual. */
-  readonly remembered?: string | undefined
-  /** The value that its reply asks for. */
-  readonly awaits?: Shown['awaits']
-}
-
-/** "Undo" and "it" only mean the last reply, so every reply clears them, even a refusal. */
-const MOVED_ON: Thread = { undo: undefined, document: undefined, isOnOutage: undefined }
-
-const ONLY_MEMBERS = 'That has figures from another channel, so only a member of this workspace can open it.'
-
-/** Checks and runs a request's call. It never rejects. */
-export async function answerRequest(read: Request, turn: AnswerTurn): Promise<Answered> {
-  const { context } = turn
-  let request: CallRequest | undefined
-  // A refusal is checked by what was read on the way to it.
-  let working = context
+/** Checks and runs a request's call. Whatever goes wrong becomes a reply. */
+export async function answerRequest(request: Request, turn: AnswerTurn): Promise<Answered> {
+  // A refusal is worded and checked by these two, as far as the request has come.
+  let meant: CallRequest | undefined
+  let { context } = turn
   try {
-    if (read.act === 'take-back')
-      return { outcome: takeBack(read.person, context.asker), event: { outcome: 'retract' } }
-    const isBorrowed = read.isBorrowed || (await borrows(read.usedSlo, context))
-    if (isBorrowed && !(await isOfCompany(context.asker))) throw new Refusal('not-yours', ONLY_MEMBERS)
-    // A guest may have joined by the time one of its buttons is pressed.
-    if (isBorrowed) turn.buttons.markBorrowed()
-    request = { ...read, isBorrowed, call: cleanCall(turn.meantBy(read.call, context)) }
-    if (request.act === 'edit') return await openForm(request.call, turn)
-
-    await checkAccess(request.call, turn)
-    const call = await confirmedCall(request, turn)
-    // A button or a form is in front of the members already.
-    if (!request.isPress && !('fill' in turn.input)) await askMembers(request.call, context)
-    working = { ...withFreshReach(context), isInWords: request.isSentence === true }
-    const reply = await dispatch(call, working, turn.tell)
-    const made = { ...request, call }
-    const work = { call, isBorrowed, shorten: (whole: Reply) => fitForRequest(whole, made, turn) }
-    // A sum has got its figures while its message was read.
-    const checked = await checkedReply(reply, work, isCalculation(context.commands, call) ? context : working)
-    return await finishReply(checked, made, turn)
+    if (request.act === 'take-back') return takeBack(request.person, context.asker)
+    meant = await meantRequest(request, turn)
+    if (meant.act === 'edit') return await openForm(meant.call, turn)
+    const call = await checkedCall(meant, turn)
+    context = { ...withFreshReach(context), isInWords: meant.isSentence === true }
+    return await runCall({ ...meant, call }, context, turn)
   } catch (error) {
-    return refuse(error, request, { ...turn, context: working })
+    return answerError(error, { ...turn, context }, meant)
   }
 }
 
 /** The same for a call that was read from plain words. Somebody else may have written a forward, so its write waits for a Yes. */
-export async function answerCall(read: Candidate, turn: AnswerTurn): Promise<Answered> {
+export async function answerCall(candidate: Candidate, turn: AnswerTurn): Promise<Answered> {
   const { asker, commands } = turn.context
-  const mustAsk = asker.forwarded !== undefined && !findSubcommand(commands, read.call)?.asksIfForwarded
-  const meant = mustAsk ? await confirmingWrite(read, turn.context) : read
+  const mustAsk = asker.forwarded !== undefined && !findSubcommand(commands, candidate.call)?.asksIfForwarded
+  const meant = mustAsk ? await confirmingWrite(candidate, turn.context) : candidate
   return answerRequest({ ...meant, act: 'call', isSentence: true }, turn)
 }
 
@@ -109,103 +67,24 @@ export function answerReply(reply: Reply, turn: AnswerTurn, { writes = false } =
   return finishReply(reply, { act: 'call', call: homeCall('unsure') }, { ...turn, isWhole: true }, writes)
 }
 
-/** Turns a Refusal, a failure of the store or a bug into a reply. */
-export const answerError = (error: unknown, turn: AnswerTurn): Promise<Answered> => refuse(error, undefined, turn)
-
-async function finishReply(
-  reply: Reply,
-  request: CallRequest,
-  turn: AnswerTurn,
-  writes = findSubcommand(turn.context.commands, request.call)?.changes === true,
-): Promise<Answered> {
-  const { context } = turn
-  const addressed = await withoutMembersButtons(await address(reply, request, writes, turn), turn)
-  const isCard = reply.look === 'card' && addressed.to === 'place' && 'say' in turn.input
-  // A change whose confirmation is private still outdates the cards that are posted, but it asks for no new one.
-  const outcome: Outcome = { ...addressed, ...(writes && { writes }), ...(isCard && { isCard }) }
-  const review = reply.thread?.review
-  // The change is saved, so its confirmation has to go out even if this fails.
-  if (review && (addressed.writes || isCard))
-    await wantCard(review, context, { isAgain: isCard }).catch(turn.onStoreProblem)
-  const event = { ...callLogFields(context.commands, request.call), outcome: reply.answer.type }
-  const changes = { ...MOVED_ON, ...request.next, ...forFollowUps(request, reply, outcome, turn), ...reply.thread }
-  return {
-    outcome,
-    event,
-    remembered: reply.remembered,
-    awaits: reply.asksFor,
-    changes: outcome.keptFrom ? withoutFigures(changes) : changes,
-  }
-}
-
-/** Whoever presses a button for a private look doesn't change the sum that the others go on from. */
-function forFollowUps(request: CallRequest, reply: Reply, { to }: Outcome, { context, remember }: AnswerTurn): Thread {
-  const isAside = request.isPress && to === 'asker' && !context.asker.direct && context.thread.question !== undefined
-  return isAside ? {} : remember(request, reply, context)
-}
-
 /** Makes a write that a message has led to without a call, under the same checks and limits. Resolves to its confirmation. */
 export async function writeFor(
   text: string,
   write: (context: Context) => Promise<Reply>,
   turn: AnswerTurn,
 ): Promise<Reply> {
-  if ('edited' in turn.input) throw new Refusal('edited', EDIT_NOT_USED)
+  if ('edited' in turn.input) throw editNotUsed()
   await checkWrite(turn)
-  const work = { changes: true, call: (_: unknown, context: Context) => write(context) } as const
+  const subcommand = { changes: true, call: (_: unknown, context: Context) => write(context) } as const
   const context = withFreshReach(turn.context)
-  return checkedReply(await runWithTimeout(work, homeCall('explain', { text }), context, turn.tell), {}, context)
+  const confirmation = await runWithTimeout(subcommand, homeCall('explain', { text }), context, turn.tell)
+  return checkedReply(confirmation, {}, context)
 }
 
-/** The turn as a confirmation leaves its thread, for the answer that follows. */
-export const afterConfirmation = (turn: AnswerTurn, confirmation: Reply | undefined): AnswerTurn => ({
-  ...turn,
-  context: { ...turn.context, thread: { ...turn.context.thread, ...confirmation?.thread } },
-})
-
-/** Adds a confirmation for what was saved before a message was answered. The answer keeps its own Undo, if it has one. */
-export async function withConfirmation(
-  answered: Answered,
-  confirmation: Reply | undefined,
-  turn: AnswerTurn,
-): Promise<Answered> {
-  if (!confirmation || confirmation.answer.type === 'refusal')
-    return { ...answered, changes: { ...confirmation?.thread, ...answered.changes } }
-  const saved = await answerReply(confirmation, turn, { writes: true })
-  const { outcome, changes } = answered
-  if (outcome.reply.answer.type === 'quiet' && outcome.reply.blocks.length === 0) {
-    const added = withParts(saved.outcome.reply, ...(outcome.reply.parts ?? []))
-    return { ...saved, outcome: { ...saved.outcome, reply: added } }
-  }
-  // People get one question at a time. The one about an outage comes first, unless a sum has only mentioned errors.
-  if (outcome.reply.answer.type === 'refusal' && hasQuestion(outcome.reply) && hasQuestion(confirmation)) {
-    const isSum = answered.event.command !== 'slo' && confirmation.blocks.length === 0
-    return isSum ? { ...answered, changes: { ...confirmation.thread, ...changes } } : saved
-  }
-  const reply = withParts(outcome.reply, ...partsOfReply(confirmation, 'change', 'first'))
-  const joined: Answered = {
-    ...answered,
-    outcome: { ...outcome, reply, writes: true, to: saved.outcome.to === 'asker' ? 'asker' : outcome.to },
-    changes: { ...saved.changes, ...changes, undo: changes?.undo ?? saved.changes?.undo },
-  }
-  return keeping(joined, saved.outcome.keptFrom, turn)
-}
-
-/** Keeps an answer from these strangers, since something that was added to it isn't for them. */
-function keeping(answered: Answered, strangers: Strangers | undefined, turn: Turn): Answered {
-  const { outcome, changes = {} } = answered
-  if (!strangers || outcome.keptFrom) return answered
-  const kept = { ...toMember(outcome, strangers, turn), ...(outcome.writes && { writes: true }) }
-  return { ...answered, outcome: kept, changes: withoutFigures(changes) }
-}
-
-/** Adds parts that come from reading the message, and not from its answer. */
-export async function withReadParts(answered: Answered, parts: readonly Part[], turn: Turn): Promise<Answered> {
-  // A reply that can't tell what a value corrects has asked about it already.
-  if (parts.length === 0 || (answered.event.code === 'guess' && hasQuestion(answered.outcome.reply))) return answered
-  const { outcome } = answered
-  const strangers = await keptFrom({ blocks: [], parts, answer: { type: 'quiet' } }, {}, turn.context)
-  return keeping({ ...answered, outcome: { ...outcome, reply: withParts(outcome.reply, ...parts) } }, strangers, turn)
+function takeBack(sharer: string, asker: Asker): Answered {
+  if (sharer !== asker.person) throw new Refusal('not-yours', 'Only the person who shared this can take it back.')
+  const reply: Reply = { blocks: [], answer: { type: 'retracted' } }
+  return { outcome: { to: 'place', act: 'retract', reply }, event: { outcome: 'retract' } }
 }
 
 async function openForm(call: Call, { input, context, buttons }: Turn): Promise<Answered> {
@@ -214,14 +93,38 @@ async function openForm(call: Call, { input, context, buttons }: Turn): Promise<
   return { outcome: privateOutcome(input, reply), event }
 }
 
-/** Throws a Refusal if this asker may not make the call, or not now. */
-async function checkAccess(call: Call, turn: Turn): Promise<void> {
-  const { input } = turn
-  const { commands } = turn.context
-  const subcommand = findSubcommand(commands, call)
-  const canBeRepeated = subcommand?.timeless || isCalculation(commands, call)
-  if ('edited' in input && !canBeRepeated) throw new Refusal('edited', EDIT_NOT_USED)
+const ONLY_MEMBERS = 'That has figures from another channel, so only a member of this workspace can open it.'
+
+/** The request with the call that it really means, cleaned. Throws a Refusal if it has figures that aren't for this asker. */
+async function meantRequest(request: CallRequest, { context, buttons, meantBy }: Turn): Promise<CallRequest> {
+  const isBorrowed = request.isBorrowed || (await borrows(request.usedSlo, context))
+  if (isBorrowed && !(await isOfCompany(context.asker))) throw new Refusal('not-yours', ONLY_MEMBERS)
+  // A guest may have joined by the time one of its buttons is pressed.
+  if (isBorrowed) buttons.markBorrowed()
+  return { ...request, isBorrowed, call: cleanCall(meantBy(request.call, context)) }
+}
+
+const editNotUsed = (): Refusal => new Refusal('edited', EDIT_NOT_USED)
+
+/** The call with values such as "tomorrow" pinned. Throws a Refusal if it can't be made, or if a question has to be answered first. */
+async function checkedCall(request: CallRequest, turn: Turn): Promise<Call> {
+  const { input, context } = turn
+  const subcommand = findSubcommand(context.commands, request.call)
+  const canBeRepeated = subcommand?.timeless || isCalculation(context.commands, request.call)
+  if ('edited' in input && !canBeRepeated) throw editNotUsed()
   if (subcommand?.changes) await checkWrite(turn)
+  if (request.ask) throw request.ask
+  // The thread still has the values of the old text, so they'd count twice.
+  if ('edited' in input && request.carried?.length) throw editNotUsed()
+  // A platform's menu may be older or newer than this bot.
+  if (!subcommand)
+    throw new Refusal('unknown-command', "I can't do that yet, so I've changed nothing.", '/nines commands')
+
+  if (request.isPress) await askIfStale(request, context)
+  const pinned = await pinCall(request.call, context)
+  // A button or a form is in front of the members already.
+  if (!request.isPress && !('fill' in input)) await askMembers(request.call, context)
+  return pinned
 }
 
 async function checkWrite({ context: { asker }, lookups }: Turn): Promise<void> {
@@ -231,104 +134,143 @@ async function checkWrite({ context: { asker }, lookups }: Turn): Promise<void> 
   if (lookups.failure) throw storeIsDown(lastingProblem(lookups.failure))
 }
 
-/** The call with values such as "tomorrow" pinned. Throws the question that has to be answered first, if there is one. */
-async function confirmedCall(request: CallRequest, { input, context }: Turn): Promise<Call> {
-  if (request.ask) throw request.ask
-  // The thread still has the values of the old text, so they'd count twice.
-  if ('edited' in input && request.carried?.length) throw new Refusal('edited', EDIT_NOT_USED)
-  // A platform's menu may be older or newer than this bot.
-  if (!findSubcommand(context.commands, request.call))
-    throw new Refusal('unknown-command', "I can't do that yet, so I've changed nothing.", '/nines commands')
-  if (request.isPress) await askIfStale(request, context)
-  const pinned = await pinCall(request, context)
-  if (pinned instanceof Refusal) throw pinned
-  return pinned
+/** @param context is the call's own, and so tells how far the call has read */
+async function runCall(request: CallRequest, context: Context, turn: AnswerTurn): Promise<Answered> {
+  const { call, isBorrowed } = request
+  const reply = await dispatch(call, context, turn.tell)
+  const work = { call, isBorrowed, shorten: (whole: Reply) => fitReply(whole, request, turn) }
+  // A sum has got its figures while its message was read.
+  const readIn = isCalculation(context.commands, call) ? turn.context : context
+  const checked = await checkedReply(reply, work, readIn)
+  return finishReply(checked, request, turn, findSubcommand(context.commands, call)?.changes === true)
 }
 
-/** Shortens a reply, and adds what its reading has to say. */
-function fitForRequest(whole: Reply, request: CallRequest, turn: AnswerTurn): Reply {
-  const { act, call, unread = [], isSentence = false, wantsWorking, finish } = request
-  const calculates = isCalculation(turn.context.commands, call)
-  // A typed "show the working" asks for all that its button would show.
-  const isTypedLabel = request.isPress && act === 'call' && 'say' in turn.input
-  const short =
-    turn.isWhole || wantsWorking || isTypedLabel ? whole : fitReply(whole, { act, call, calculates, isSentence }, turn)
-  return withParts(finish?.(short) ?? short, ignoredCaveat(unread))
-}
+/** Addresses a reply, asks for its review's card, and works out what the thread remembers. */
+async function finishReply(reply: Reply, request: CallRequest, turn: AnswerTurn, writes: boolean): Promise<Answered> {
+  const { context } = turn
+  const fitted = { ...fitReply(reply, request, turn), keptFrom: reply.keptFrom }
+  const addressed = await address(fitted, request, writes, turn)
+  const isCard = reply.look === 'card' && addressed.to === 'place' && 'say' in turn.input
+  // A change whose confirmation is private still outdates the cards that are posted, but it asks for no new one.
+  const outcome: Outcome = { ...addressed, ...(writes && { writes }), ...(isCard && { isCard }) }
+  const review = reply.thread?.review
+  // The change is saved, so its confirmation has to go out even if this fails.
+  if (review && (addressed.writes || isCard))
+    await wantCard(review, context, { isAgain: isCard }).catch(turn.onStoreProblem)
 
-/** Decides where a reply goes. */
-async function address(whole: Reply, request: CallRequest, writes: boolean, turn: AnswerTurn): Promise<Outcome> {
-  const { act, call } = request
-  const { input, context, buttons } = turn
-  const { asker } = context
-  const fitted = fitForRequest(whole, request, turn)
-  const kept = keptOutcome({ ...fitted, keptFrom: whole.keptFrom }, request, turn)
-  if (kept) return kept
-  const lacksPrivateReplies = asker.canWhisper === false && !asker.direct
-  const reply = lacksPrivateReplies && !writes ? aloud(fitted, call, buttons.button) : fitted
-  const named = act === 'share' ? { ...asker, name: await nameOf(asker) } : asker
-  const outcome = deliver(input, act, call, reply, named, buttons.button)
-  if (outcome.to === 'asker' || !writes) return outcome
-  // A chat doesn't show who pressed a button or sent a form.
-  const isSigned = ('press' in input || 'fill' in input) && !(await isDirectMessage(asker))
-  return { ...outcome, writes, isUndo: call.form.startsWith('undo'), ...(isSigned && { by: await nameOf(asker) }) }
-}
-
-/** What's left of a platform's three seconds after a call has timed out. */
-const STORE_CHECK_MS = 200
-
-async function isStoreWell({ store }: Context): Promise<boolean> {
-  const checked = store().then((opened) => opened.ready(STORE_CHECK_MS))
-  return (await ifAnswered(checked, STORE_CHECK_MS))?.ready === true
-}
-
-/** A failure of the store is reported, and becomes a Refusal, as does a call that took too long. Any other error stays as it is. */
-async function unlessStoreIsDown(error: unknown, turn: AnswerTurn): Promise<unknown> {
-  if (!(isStoreDown(error) || error instanceof TimeoutError)) return error
-  if (error instanceof TimeoutError && (await isStoreWell(turn.context)))
-    return new Refusal('not-now', "That took me too long, so I haven't done it. Try again in a minute.")
-  turn.onStoreProblem(error as Error)
-  return storeIsDown(lastingProblem(error))
-}
-
-async function refuse(error: unknown, request: CallRequest | undefined, turn: AnswerTurn): Promise<Answered> {
-  const refusal = await unlessStoreIsDown(error, turn)
-  // A line that wasn't understood has this call in place of its own.
-  const read = request?.call.form === 'unsure' ? undefined : request?.call
-  if (!(refusal instanceof Refusal)) {
-    const event = { ...callLogFields(turn.context.commands, read), ...bugEvent(error) }
-    return { outcome: privateOutcome(turn.input, errorReply(error)), event }
-  }
-
-  const call = offersOf(refusal).understood?.call ?? read
-  const isInChat = request?.isSentence === true && turn.context.asker.conversation !== undefined
-  const refused = { call, usage: request?.usage, isInChat, isAnswer: request?.act === 'answer' }
-  const bare = await refusalOutcome(refusal, refused, turn)
-  const outcome = { ...bare, reply: request?.finish?.(bare.reply) ?? bare.reply }
-  const isSum = call !== undefined && isCalculation(turn.context.commands, call)
-  const work = { call, isBorrowed: request?.isBorrowed }
-  const strangers = outcome.to === 'place' ? await keptFrom(outcome.reply, work, turn.context) : undefined
-  const event = { ...callLogFields(turn.context.commands, call), outcome: 'refusal', code: refusal.code }
-  // An edit that wasn't used leaves nothing for a follow-up either.
-  if (refusal.code === 'edited') return { outcome: strangers ? toMember(outcome, strangers, turn) : outcome, event }
-  // Its buttons and a typed answer would finish the sum for everybody.
-  if (strangers && isSum)
-    return { outcome: toMember({ ...outcome, reply: withoutButtons(outcome.reply) }, strangers, turn), event }
-  const answered: Answered = {
+  const forFollowUps = isPrivateLook(request, outcome, context) ? {} : turn.remember(request, reply, context)
+  const changes = { ...MOVED_ON, ...request.next, ...forFollowUps, ...reply.thread }
+  return {
     outcome,
-    event,
-    changes: {
-      ...MOVED_ON,
-      ...request?.next,
-      ...(request && turn.remember(request, outcome.reply, turn.context, refusal)),
-    },
-    ...(call && refusal.option !== undefined && { awaits: awaited(call, refusal.option, turn.context) }),
+    event: { ...callLogFields(context.commands, request.call), outcome: reply.answer.type },
+    remembered: reply.remembered,
+    awaits: reply.asksFor,
+    changes: outcome.keptFrom ? withoutFigures(changes) : changes,
   }
-  return keeping(answered, strangers, turn)
 }
 
-export const bugEvent = (error: unknown): Event => ({
-  outcome: 'bug',
-  reference: errorReference(error),
-  error: error as Error,
-})
+/** Whoever presses a button for a private look doesn't change the sum that the others go on from. */
+function isPrivateLook({ isPress }: CallRequest, { to }: Outcome, { asker, thread }: Context): boolean {
+  return isPress === true && to === 'asker' && !asker.direct && thread.question !== undefined
+}
+
+/**
+ * Notes which thread a review's card belongs in. Only a turn knows the platform's id of its thread, and a job posts the card.
+ * With `isAgain`, a card that stands elsewhere or further up is posted again here.
+ */
+async function wantCard(review: string, { asker, store }: Context, { isAgain }: { isAgain: boolean }): Promise<void> {
+  if (asker.cannotPost || asker.readOnly) return
+  const viewer = viewerOf(asker)
+  const card = {
+    workspace: asker.workspace,
+    place: viewer.place,
+    id: review,
+    room: roomOf(asker),
+    thread: asker.conversation?.id ?? null,
+    privateTo: privateTo(viewer),
+  }
+  const now = asker.now.epochMilliseconds
+  const wanted = store().then(async (opened) => {
+    await opened.use(cardQueue).want(card, now)
+    if (isAgain) await opened.use(cardQueue).move(card, now)
+  })
+  await within(STORE_TIMEOUT_MS, wanted)
+}
+
+// What reading a message adds to its answer. "Checkout was down 20 minutes, can we deploy?" first saves the outage, and its reply
+// is the verdict with that confirmation below.
+
+/** The turn as a confirmation leaves its thread, for the answer that follows. */
+export function afterConfirmation(turn: AnswerTurn, confirmation: Reply | undefined): AnswerTurn {
+  const thread = { ...turn.context.thread, ...confirmation?.thread }
+  return { ...turn, context: { ...turn.context, thread } }
+}
+
+/** Adds a confirmation for what was saved before a message was answered. The answer keeps its own Undo, if it has one. */
+export async function withConfirmation(
+  answered: Answered,
+  confirmation: Reply | undefined,
+  turn: AnswerTurn,
+): Promise<Answered> {
+  if (!confirmation || confirmation.answer.type === 'refusal') return remembering(confirmation?.thread, answered)
+  const confirmed = await answerReply(confirmation, turn, { writes: true })
+  const { outcome, changes } = answered
+  const { reply } = outcome
+  if (isSilent(reply)) return addingParts(confirmed, reply.parts ?? [])
+  // People get one question at a time. The one about an outage comes first, unless a sum has only mentioned errors.
+  if (reply.answer.type === 'refusal' && hasQuestion(reply) && hasQuestion(confirmation)) {
+    const isSum = answered.event.command !== 'slo' && confirmation.blocks.length === 0
+    return isSum ? remembering(confirmation.thread, answered) : confirmed
+  }
+
+  const joined: Answered = {
+    ...answered,
+    outcome: {
+      ...outcome,
+      reply: withParts(reply, ...partsOfReply(confirmation, 'change', 'first')),
+      writes: true,
+      to: confirmed.outcome.to === 'asker' ? 'asker' : outcome.to,
+    },
+    changes: { ...confirmed.changes, ...changes, undo: changes?.undo ?? confirmed.changes?.undo },
+  }
+  return keepingFrom(confirmed.outcome.keptFrom, joined, turn)
+}
+
+/** Adds parts that come from reading the message, and not from its answer. */
+export async function withReadParts(answered: Answered, parts: readonly Part[], turn: Turn): Promise<Answered> {
+  if (parts.length === 0) return answered
+  // A reply that can't tell what a value corrects has asked about it already.
+  if (answered.event.code === 'guess' && hasQuestion(answered.outcome.reply)) return answered
+  const strangers = await keptFrom({ blocks: [], parts, answer: { type: 'quiet' } }, {}, turn.context)
+  return keepingFrom(strangers, addingParts(answered, parts), turn)
+}
+
+function addingParts(answered: Answered, parts: readonly Part[]): Answered {
+  const { outcome } = answered
+  return { ...answered, outcome: { ...outcome, reply: withParts(outcome.reply, ...parts) } }
+}
+
+/**
+ * Makes a candidate's reply say where its figures are from, what it carried over, and what it left undone.
+ * @param begin adds what stands before the notes. By default that's the words that were ignored.
+ */
+export function withReadingNotes(
+  candidate: Candidate,
+  context: Context,
+  begin = (reply: Reply): Reply => withParts(reply, ignoredCaveat(candidate.unread ?? [])),
+): Candidate {
+  const { carried = [], readings = [], windowNote, also, finish = (reply) => reply } = candidate
+  function addNotes(reply: Reply): Reply {
+    const howItWasRead = note(readings.join(' '))
+    if (reply.answer.type === 'refusal') return withParts(reply, howItWasRead)
+    return withParts(
+      begin(reply),
+      note(windowNote),
+      carried.length > 0 && note(`From earlier: ${carried.join(', ')}.`),
+      howItWasRead,
+      also && question(also.question),
+      also && ranked('answer', context.answerButton(also.label, also.call)),
+    )
+  }
+  return { ...candidate, unread: [], finish: (reply) => finish(addNotes(reply)) }
+}

@@ -3,43 +3,41 @@
 import { clean, cut, LONGEST_TEXT } from '../../lib/format/text.ts'
 import type { Suggestion } from '../../values/kind.ts'
 import type { Asker } from '../asker.ts'
+import type { Bot } from '../bot.ts'
 import type { Call } from '../call.ts'
-import { type Command, findCommand, findSubcommand, type Subcommand, shownSubcommands, VALUES } from '../command.ts'
+import { type Command, findCommand, findSubcommand, shownSubcommands, VALUES } from '../command.ts'
 import type { Context } from '../context.ts'
 
-export interface Autocomplete {
-  /** Returns at most 25 completions of one option. */
-  suggest(call: Pick<Call, 'command' | 'form'>, option: string, typed: string, asker: Asker): readonly Suggestion[]
-  /** Completes an option that names something stored. Returns no completions if the store is down. */
-  suggestStored(...asked: Parameters<Autocomplete['suggest']>): Promise<readonly Suggestion[]>
-}
+const MOST_SUGGESTIONS = 25
+/** The longest completion that every platform can show. */
+const LONGEST_LABEL = 100
+
+const asSuggestion = (value: string): Suggestion => ({ label: value, value })
 
 export function createAutocomplete(
   { commands, store, termCache }: Pick<Context, 'commands' | 'store' | 'termCache'>,
   libraryFor: (asker: Asker) => Context['library'],
   onBug: (error: unknown, call: Pick<Call, 'command' | 'form'>) => void,
-): Autocomplete {
+): Pick<Bot, 'suggest' | 'suggestStored'> {
   return {
-    async suggestStored(call, option, given, asker) {
+    async suggestStored(call, option, typed, asker) {
       if (!findSubcommand(commands, call)?.options[option]?.kind.stored) return []
       const command = findCommand(commands, call.command)
       const names = (await command?.names?.({ asker, store }).catch(() => [])) ?? []
-      return names
-        .filter((name) => name.toLowerCase().includes(given.toLowerCase()))
-        .slice(0, 25)
-        .map((name) => ({ label: name, value: name }))
+      const matching = names.filter((name) => name.toLowerCase().includes(typed.toLowerCase()))
+      return matching.slice(0, MOST_SUGGESTIONS).map(asSuggestion)
     },
 
-    suggest(call, option, given, asker) {
+    suggest(call, option, keystrokes, asker) {
       // This loads the team's terms for the next keystroke. The current keystroke doesn't wait for them.
       void termCache.load(asker.workspace)
       const command = findCommand(commands, call.command)
-      const found = findSubcommand(commands, call)?.options[option]
+      const kind = findSubcommand(commands, call)?.options[option]?.kind
       try {
-        const typed = clean(given.slice(0, LONGEST_TEXT))
-        if (command?.picks === option) return matchingSubcommands(command, typed)
-        if (command?.picks !== undefined && option === VALUES) return exampleValues(command, call.form, typed)
-        return found?.kind.suggest?.(typed, { library: libraryFor(asker) }).slice(0, 25) ?? []
+        const typed = clean(keystrokes.slice(0, LONGEST_TEXT))
+        if (command?.picks === option) return matchingSubcommands(command, typed.trim().toLowerCase())
+        if (command?.picks !== undefined && option === VALUES) return exampleValues(command, call.form, typed.trim())
+        return kind?.suggest?.(typed, { library: libraryFor(asker) }).slice(0, MOST_SUGGESTIONS) ?? []
       } catch (error) {
         onBug(error, call)
         return []
@@ -48,31 +46,27 @@ export function createAutocomplete(
   }
 }
 
-/** The subcommands of a command that match what was typed. Those whose name starts with it come first. */
-function matchingSubcommands(command: Command, given: string): Suggestion[] {
-  const low = given.trim().toLowerCase()
-  const rank = ([name, { about }]: [string, Subcommand]): number =>
-    name.startsWith(low) ? 0 : name.includes(low) ? 1 : about.toLowerCase().includes(low) ? 2 : 3
-  return shownSubcommands(command)
-    .filter((each) => rank(each) < 3)
-    .sort((a, b) => rank(a) - rank(b))
-    .slice(0, 25)
+/** The subcommands whose name starts with what was typed, then those whose name has it, and then those whose description does. */
+function matchingSubcommands(command: Command, typed: string): Suggestion[] {
+  const shown = shownSubcommands(command)
+  const matching = new Map([
+    ...shown.filter(([name]) => name.startsWith(typed)),
+    ...shown.filter(([name]) => name.includes(typed)),
+    ...shown.filter(([, { about }]) => about.toLowerCase().includes(typed)),
+  ])
+  return [...matching]
+    .slice(0, MOST_SUGGESTIONS)
     .map(([name, { about }]) => ({ label: cutWords(`${name}: ${about}`, LONGEST_LABEL), value: name }))
 }
-
-/** The longest completion that every platform can show. */
-const LONGEST_LABEL = 100
 
 /** Shortens a text to `most` characters, cutting between two words. */
 const cutWords = (text: string, most: number): string =>
   text.length <= most ? text : `${cut(text, most - 1).replace(/[\s,;:]+\S*$/, '')}…`
 
 /** Suggests the values from a subcommand's examples. What was typed comes first, so that it can be sent as it is. */
-function exampleValues(command: Command, form: string, given: string): Suggestion[] {
-  const begin = `/${command.name} ${form} `
-  const values = command.examples.flatMap((line) => (line.startsWith(begin) ? line.slice(begin.length) : []))
-  const typed = given.trim()
-  return [...new Set([...(typed === '' ? [] : [typed]), ...values.filter((each) => each.startsWith(typed))])].map(
-    (value) => ({ label: value, value }),
-  )
+function exampleValues(command: Command, form: string, typed: string): Suggestion[] {
+  const head = `/${command.name} ${form} `
+  const examples = command.examples.filter((line) => line.startsWith(head)).map((line) => line.slice(head.length))
+  const matching = examples.filter((values) => values.startsWith(typed))
+  return [...new Set(typed === '' ? matching : [typed, ...matching])].map(asSuggestion)
 }

@@ -2,33 +2,67 @@
 //
 // A reply's parts are never touched, so its caveats and changes always show.
 
-import type { CallPress } from '../buttons.ts'
 import type { Call } from '../call.ts'
-import { type Brief, type Commands, findCommand, findSubcommand } from '../command.ts'
+import { type Brief, type Commands, findCommand, findSubcommand, isCalculation } from '../command.ts'
 import type { Context } from '../context.ts'
+import { ignoredCaveat } from '../grammar/candidate.ts'
 import { typableLine } from '../grammar/command-line.ts'
 import type { AnswerType } from '../known-names.ts'
-import { note, ranked, withParts } from '../parts.ts'
 import { buttonsOf, MOST_BUTTONS, withRunInHeading } from '../replies/layout.ts'
-import { type Block, type Button, buttons, code, formOf, hasFile, menu, type Reply, text } from '../reply.ts'
-import { changeButton } from './numbers-form.ts'
+import {
+  type Block,
+  type Button,
+  buttons,
+  code,
+  formOf,
+  hasFile,
+  menu,
+  note,
+  type Reply,
+  ranked,
+  text,
+  withParts,
+} from '../reply.ts'
+import { formButton } from './forms.ts'
 import type { MakeButton } from './stored-calls.ts'
-import type { Turn } from './turn.ts'
+import type { CallRequest, Turn } from './turn.ts'
 
-const MOST_IN_MENU = 5
+/** Shortens a reply, unless all of it was asked for, and adds what the reading of its request has to say. */
+export function fitReply(whole: Reply, request: CallRequest, turn: Turn): Reply {
+  // A typed "show the working" asks for all that its button would show.
+  const isTypedLabel = request.isPress && request.act === 'call' && 'say' in turn.input
+  const staysWhole = turn.isWhole || request.wantsWorking || isTypedLabel
+  const short = staysWhole ? whole : shorten(whole, request, turn)
+  return withParts(request.finish?.(short) ?? short, ignoredCaveat(request.unread ?? []))
+}
+
+/** Decides how much of a reply shows at first. In a conversation that's a few lines, and a typed calculation hides its working. */
+function shorten(reply: Reply, { act, call, isSentence }: CallRequest, turn: Turn): Reply {
+  const { input, context } = turn
+  const { commands } = context
+  const toButton = turn.buttons.button
+  const calculates = isCalculation(commands, call)
+  const isFromWords = isSentence || act === 'answer'
+  const mayHaveMisreadNumbers = isFromWords && calculates && !findSubcommand(commands, call)?.changes
+  const change = mayHaveMisreadNumbers ? formButton('Change the numbers', call, commands, toButton) : undefined
+
+  const isChatMessage = context.asker.conversation && (isSentence || (calculates && 'say' in input))
+  if (act === 'answer' || isChatMessage)
+    return brief(reply, call, toButton, change, briefOf(reply.answer.type, commands))
+  if (!calculates) return reply
+  if ('press' in input && act === 'call') return withCommandLine(reply, call, context)
+  return withoutWorking(reply, call, toButton, change)
+}
 
 /** The kind of block that stays besides the first. */
 const KEPT: { readonly [Each in Brief]?: Block['kind'] } = { list: 'list', card: 'facts' }
 /** Any command may give these, and they're short already. */
 const SHORT: readonly AnswerType[] = ['refusal', 'quiet', 'bug']
 
-const briefOf = (type: AnswerType, commands: Commands): Brief | undefined =>
-  SHORT.includes(type) ? 'whole' : commands.find((each) => each.brief?.[type])?.brief?.[type]
-
-function keptButtons(blocks: Reply['blocks'], isCard: boolean): readonly Button[] {
-  const rows = blocks.flatMap((block) => (block.kind === 'buttons' && !block.menu ? [block.buttons] : []))
-  // A card's first button leads to its next page. A second row has the other terms that may have been meant.
-  return isCard && rows.length > 1 ? [...(rows[0]?.slice(0, 1) ?? []), ...(rows.at(-1) ?? [])] : (rows[0] ?? [])
+/** How much a conversation shows of an answer of this type, if any command has declared that. */
+function briefOf(type: AnswerType, commands: Commands): Brief | undefined {
+  if (SHORT.includes(type)) return 'whole'
+  return commands.find((command) => command.brief?.[type])?.brief?.[type]
 }
 
 /**
@@ -38,20 +72,32 @@ function keptButtons(blocks: Reply['blocks'], isCard: boolean): readonly Button[
  * @param change the button that opens the call's numbers as a form
  */
 export function brief(reply: Reply, call: Call, toButton: MakeButton, change?: Button, shows?: Brief): Reply {
-  const { type } = reply.answer
+  const isPersonal = reply.private && reply.answer.type !== 'cannot'
+  if (isPersonal || shows === 'whole' || 'draft' in reply.answer) return reply
   const isCard = shows === 'card'
-  const [first, ...rest] = isCard ? withRunInHeading(reply.blocks) : reply.blocks
-  if ((reply.private && type !== 'cannot') || shows === 'whole' || 'draft' in reply.answer) return reply
+  const [first, ...below] = isCard ? withRunInHeading(reply.blocks) : reply.blocks
   if (first?.kind !== 'text' || formOf(reply) || hasFile(reply)) return reply
-  const kept = rest.filter(({ kind }) => shows && kind === KEPT[shows]).slice(0, 1)
-  const menus = rest.filter((block) => block.kind === 'buttons' && block.menu)
-  const label = shows !== 'diagram' && rest.some(({ kind }) => kind === 'formula') ? 'Show the working' : 'More'
-  const hasMore = rest.some((block) => block.kind !== 'buttons' && !kept.includes(block))
-  const whole = isCard || !hasMore ? undefined : toButton(label, { act: 'call', call: reply.again ?? call })
-  const others = keptButtons(rest, isCard)
+
+  const kept = below.filter(({ kind }) => shows && kind === KEPT[shows]).slice(0, 1)
+  const menus = below.filter((block) => block.kind === 'buttons' && block.menu)
+  const hidden = below.filter((block) => block.kind !== 'buttons' && !kept.includes(block))
+  const hidesWorking = shows !== 'diagram' && hidden.some(({ kind }) => kind === 'formula')
+  const label = hidesWorking ? 'Show the working' : 'More'
+  const showAll = !isCard && hidden.length > 0 && toButton(label, { act: 'call', call: reply.again ?? call })
+
   const { look: _, ...withoutLook } = reply
   const short = { ...(isCard ? withoutLook : reply), blocks: [first, ...kept, ...menus] }
-  return withParts(short, ranked('first', whole), ranked('usual', ...others), ranked('last', change))
+  const usual = keptButtons(below, isCard)
+  return withParts(short, ranked('first', showAll), ranked('usual', ...usual), ranked('last', change))
+}
+
+/** The first row of buttons, without any menu. */
+function keptButtons(blocks: Reply['blocks'], isCard: boolean): readonly Button[] {
+  const rows = blocks.flatMap((block) => (block.kind === 'buttons' && !block.menu ? [block.buttons] : []))
+  const [firstRow = [], ...otherRows] = rows
+  const lastRow = otherRows.at(-1)
+  // A card's first button leads to its next page. A second row has the other terms that may have been meant.
+  return isCard && lastRow ? [...firstRow.slice(0, 1), ...lastRow] : firstRow
 }
 
 /** Shortens a calculation outside a conversation to its answer and the next block. The working goes behind a button. */
@@ -64,28 +110,6 @@ export function withoutWorking(reply: Reply, call: Call, toButton: MakeButton, c
   return withParts(short, ranked('first', whole), ranked('usual', ...others), ranked('last', change))
 }
 
-/** Shortens a question back for a conversation to one line that everybody sees, with the likely answers as buttons. */
-export function questionBack(reply: Reply, direct: boolean, fill?: Button): Reply {
-  const { private: _, ...open } = reply
-  const [first] = reply.blocks
-  const asked = reply.answer.message
-  if (first?.kind !== 'text' || asked === undefined) return open
-  const likely = buttonsOf(reply)
-  const { code } = reply.answer
-  const isConfirm = code === 'confirm'
-  const how = direct
-    ? ''
-    : isConfirm
-      ? ' Press Yes, or mention me with a yes.'
-      : ` ${likely.length > 1 ? 'Pick one' : 'Press the button'}, or mention me with the answer.`
-  const choices = likely.filter((each) => each !== fill)
-  const room = MOST_BUTTONS - (fill ? 1 : 0)
-  // Any of several services or incidents may be the one that is meant, so none is left out.
-  const others = code === 'which' ? choices.slice(room, room + MOST_IN_MENU) : []
-  const row = buttons([...choices.slice(0, room), fill])
-  return { ...open, blocks: [text(`${asked}${how}`), ...row, ...menu('Another one', others)] }
-}
-
 /** Adds the command line to a calculator that was opened by a button, so that people can type other numbers. */
 function withCommandLine(reply: Reply, call: Call, { typed, commands }: Context): Reply {
   const isOneOfMany = findCommand(commands, call.command)?.picks !== undefined
@@ -93,25 +117,24 @@ function withCommandLine(reply: Reply, call: Call, { typed, commands }: Context)
   return line ? withParts(reply, note('Try your own numbers: ', code(typed(line)))) : reply
 }
 
-interface Asked extends Pick<CallPress, 'act' | 'call'> {
-  readonly calculates: boolean
-  /** The call was read from plain words. */
-  readonly isSentence: boolean
+const MOST_IN_MENU = 5
+
+/** Shortens a question back for a conversation to one line that everybody sees, with the likely answers as buttons. */
+export function questionBack(reply: Reply, isDirect: boolean, fill?: Button): Reply {
+  const { private: _, ...open } = reply
+  const { message, code: reason } = reply.answer
+  if (reply.blocks[0]?.kind !== 'text' || message === undefined) return open
+  const offered = buttonsOf(reply)
+  const words = isDirect ? message : `${message} ${howToAnswer(reason, offered)}`
+  const choices = offered.filter((button) => button !== fill)
+  const room = fill ? MOST_BUTTONS - 1 : MOST_BUTTONS
+  // Any of several services or incidents may be the one that is meant, so none is left out.
+  const inMenu = reason === 'which' ? choices.slice(room, room + MOST_IN_MENU) : []
+  const row = buttons([...choices.slice(0, room), fill])
+  return { ...open, blocks: [text(words), ...row, ...menu('Another one', inMenu)] }
 }
 
-/** Decides how much of a reply shows at first. In a conversation that's a few lines, and a typed calculation hides its working. */
-export function fitReply(
-  reply: Reply,
-  { act, call, calculates, isSentence }: Asked,
-  { input, context, buttons }: Turn,
-): Reply {
-  const isFromWords = isSentence || act === 'answer'
-  const mayHaveMisreadNumbers = isFromWords && calculates && !findSubcommand(context.commands, call)?.changes
-  const change = mayHaveMisreadNumbers ? changeButton(call, context.commands, buttons.button) : undefined
-  const isChatMessage = context.asker.conversation && (isSentence || (calculates && 'say' in input))
-  if (act === 'answer' || isChatMessage)
-    return brief(reply, call, buttons.button, change, briefOf(reply.answer.type, context.commands))
-  if (!calculates) return reply
-  if ('press' in input && act === 'call') return withCommandLine(reply, call, context)
-  return withoutWorking(reply, call, buttons.button, change)
+function howToAnswer(reason: string | undefined, offered: readonly Button[]): string {
+  if (reason === 'confirm') return 'Press Yes, or mention me with a yes.'
+  return `${offered.length > 1 ? 'Pick one' : 'Press the button'}, or mention me with the answer.`
 }

@@ -1,75 +1,26 @@
-// Runs a call within a time limit, and pins the values that depend on the time or the asker, such as "yesterday" and "me".
+// Runs a call within a time limit, and makes sure that its reply tells the truth about a write: it was stored, it wasn't, or we'll say
+// which as soon as we know.
 
+import { LRUCache } from 'lru-cache'
+import { clean } from '../../lib/format/text.ts'
 import { Refusal } from '../../lib/refusal.ts'
 import { TimeoutError, within } from '../../lib/runtime/timeout.ts'
-import type { Attempt } from '../../store/attempt.ts'
+import { Attempt, SETTLE_MS } from '../../store/attempt.ts'
+import { isStoreDown } from '../../store/errors.ts'
+import { askToConfirm } from '../ask-first.ts'
+import type { Asker } from '../asker.ts'
 import type { Call } from '../call.ts'
 import { findSubcommand, optionsFor, type Subcommand } from '../command.ts'
 import type { Context } from '../context.ts'
-import type { Candidate } from '../grammar/candidate.ts'
-import type { Reply } from '../reply.ts'
-import { pinRaw, readArgs } from '../subcommand.ts'
-import { cleanCall } from './calls.ts'
-import { runTrackedWrite } from './writes.ts'
+import { nameOf } from '../people.ts'
+import { person, type Reply, text } from '../reply.ts'
+import { pinRaw } from '../subcommand.ts'
 
 /** Platforms hang up after three seconds. A call times out before that, so that there's still time to say so. */
 const PATIENCE_MS = 2500
 
-/** A call that writes, asks Prometheus or reads a long record is acknowledged first and answered later. `atOnce` keeps these from crowding out the other calls. */
-export const SLOW = { moreMs: 27_000, atOnce: 100 }
-let slowCalls = 0
-
-/** For each write that waits for a slow database, the function that ends its wait. */
-const waitingWrites = new Set<(error: Error) => void>()
-
-/** Called before the process stops, so that everybody still hears whether their change was stored. */
-export function stopWaitingForWrites(): void {
-  for (const reject of waitingWrites) reject(new TimeoutError('the process is stopping'))
-}
-
-const tooManyWaiting = (what: string): Refusal =>
-  new Refusal('no-data', `Too many questions are waiting for ${what}. Ask again in a minute.`, '/slo')
-
 /** Posts in the asker's channel without waiting for the post to go out. */
 type Post = (reply: Reply) => void
-
-/** Runs a call within its time limit. A call that is writing or waiting for Prometheus gets more time. */
-export function runWithTimeout(
-  subcommand: Pick<Subcommand, 'call' | 'changes' | 'takesLong'>,
-  call: Call,
-  context: Context,
-  tell: Post,
-  patienceMs = PATIENCE_MS,
-): Promise<Reply> {
-  const { prometheus, asker } = context
-  let usesPrometheus = false
-  const watched: Context['prometheus'] =
-    prometheus &&
-    ((workspace) => {
-      usesPrometheus = true
-      return prometheus(workspace)
-    })
-  /** Waits for the reply, and extends the limit once if the call turns out to be writing or querying Prometheus. */
-  async function wait(answered: Promise<Reply>, attempt: Attempt): Promise<Reply> {
-    try {
-      return await within(patienceMs, answered)
-    } catch (error) {
-      // A change may still go through, so its asker has to hear how it ends.
-      const isWriting = attempt.isChange || attempt.commits > 0
-      if (!(error instanceof TimeoutError) || !(usesPrometheus || isWriting || subcommand.takesLong)) throw error
-      if (slowCalls >= SLOW.atOnce && !isWriting) throw tooManyWaiting(usesPrometheus ? 'Prometheus' : 'my database')
-      const stopped = Promise.withResolvers<never>()
-      if (isWriting) waitingWrites.add(stopped.reject)
-      slowCalls++
-      return within(SLOW.moreMs, Promise.race([answered, stopped.promise])).finally(() => {
-        slowCalls--
-        waitingWrites.delete(stopped.reject)
-      })
-    }
-  }
-  const run = (): Promise<Reply> => subcommand.call(call.raw, { ...context, prometheus: watched })
-  return runTrackedWrite({ call, asker, isChange: subcommand.changes === true, run, wait, tell })
-}
 
 /**
  * Runs a call and returns its reply. Throws a Refusal, or a TimeoutError if a lookup takes too long.
@@ -91,22 +42,176 @@ export async function dispatch(
     : runWithTimeout(subcommand, call, context, tell, patienceMs)
 }
 
-/**
- * Pins a call's values, so that "yesterday" and "me" mean the same later, or returns the Refusal that says why they
- * can't be read. A write is checked before anybody is asked to confirm it. A call that waits for any other answer stays
- * as it is.
- */
-export async function pinCall({ call, ask }: Candidate, context: Context): Promise<Call | Refusal> {
-  if (ask && ask.code !== 'confirm') return call
-  const [subcommand, cleaned] = [findSubcommand(context.commands, call), cleanCall(call)]
+/** Cleans and trims a call's values, and drops the blank ones. */
+export function cleanCall(call: Call): Call {
+  const raw = Object.entries(call.raw).map(([name, value]) => [clean(name).trim(), clean(value).trim()] as const)
+  return { ...call, raw: Object.fromEntries(raw.filter(([, value]) => value !== '')) }
+}
+
+/** Pins a call's values, so that "yesterday" and "me" mean the same later. Throws a Refusal if one of them can't be read. */
+export async function pinCall(call: Call, context: Context): Promise<Call> {
+  const cleaned = cleanCall(call)
+  const subcommand = findSubcommand(context.commands, call)
   if (!subcommand) return cleaned
+  const options = optionsFor(subcommand, cleaned.raw)
+  return { ...call, raw: await pinRaw(options, cleaned.raw, context, subcommand.example) }
+}
+
+type Runnable = Pick<Subcommand, 'call' | 'changes' | 'takesLong'>
+
+const STILL_SAVING = "I'm still saving that, because my database is slow. You don't need to send it again."
+const UNKNOWN =
+  "My database stopped answering while I was saving that, so I can't tell yet if it's stored. Don't send it again. I'll say here how it ended, and if I haven't in ten minutes, check for yourself."
+const PARTLY_STORED =
+  'My database failed while I was saving that. Some of it may be stored, so check before you send it again.'
+
+/**
+ * Runs a call within its time limit, and tells the asker if it's unclear whether its write was stored. If this function throws a
+ * TimeoutError or an error of the store, nothing is stored or will be.
+ */
+export async function runWithTimeout(
+  subcommand: Runnable,
+  call: Call,
+  context: Context,
+  tell: Post,
+  patienceMs = PATIENCE_MS,
+): Promise<Reply> {
+  const { asker } = context
+  // Only a change to what others see is tracked. Other calls may still write, such as a quiz answer.
+  const settle = subcommand.changes ? trackChange(call, asker) : () => {}
+  const running = startCall(subcommand, call, context)
+  const { attempt } = running
   try {
-    const options = optionsFor(subcommand, cleaned.raw)
-    const raw = await pinRaw(options, cleaned.raw, context, subcommand.example)
-    if (ask) readArgs(options, raw, context, subcommand.example)
-    return { ...call, raw }
+    const reply = await waitForReply(running, subcommand, patienceMs)
+    settle({ isStoredUnsaid: false })
+    return reply
   } catch (error) {
-    if (error instanceof Refusal) return error
-    throw error
+    const isFault = error instanceof TimeoutError || isStoreDown(error)
+    if (!isFault || attempt.cancel()) {
+      settle({ isStoredUnsaid: false })
+      throw error
+    }
+    if (running.hasEnded()) {
+      settle({ isStoredUnsaid: true })
+      throw new Refusal('unsettled', PARTLY_STORED)
+    }
+    reportEnding(running, asker, settle, tell).catch(() => {})
+    throw new Refusal('unsettled', UNKNOWN)
   }
+}
+
+interface RunningCall {
+  readonly reply: Promise<Reply>
+  /** Counts the call's commits, and can keep it from making any. */
+  readonly attempt: Attempt
+  usesPrometheus(): boolean
+  hasEnded(): boolean
+}
+
+/** Starts a call, and watches what it does. */
+function startCall(subcommand: Runnable, call: Call, context: Context): RunningCall {
+  let usesPrometheus = false
+  let hasEnded = false
+  const { prometheus } = context
+  const watched: Context['prometheus'] =
+    prometheus &&
+    ((workspace) => {
+      usesPrometheus = true
+      return prometheus(workspace)
+    })
+  const attempt = new Attempt(subcommand.changes === true)
+  const reply = attempt
+    .run(() => subcommand.call(call.raw, { ...context, prometheus: watched }))
+    .finally(() => {
+      hasEnded = true
+    })
+  return { reply, attempt, usesPrometheus: () => usesPrometheus, hasEnded: () => hasEnded }
+}
+
+/** A call that writes, asks Prometheus or reads a long record is acknowledged first and answered later. `atOnce` keeps these from crowding out the other calls. */
+export const SLOW = { moreMs: 27_000, atOnce: 100 }
+let slowCalls = 0
+
+/** For each write that waits for a slow database, the function that ends its wait. */
+const waitingWrites = new Set<(error: Error) => void>()
+
+/** Called before the process stops, so that everybody still hears whether their change was stored. */
+export function stopWaitingForWrites(): void {
+  for (const reject of waitingWrites) reject(new TimeoutError('the process is stopping'))
+}
+
+const tooManyWaiting = (what: string): Refusal =>
+  new Refusal('no-data', `Too many questions are waiting for ${what}. Ask again in a minute.`, '/slo')
+
+/** Waits for the reply, and extends the limit once if the call turns out to be writing, querying Prometheus or reading a long record. */
+async function waitForReply(running: RunningCall, { takesLong }: Runnable, patienceMs: number): Promise<Reply> {
+  try {
+    return await within(patienceMs, running.reply)
+  } catch (error) {
+    if (!(error instanceof TimeoutError)) throw error
+    // A change may still go through, so its asker has to hear how it ends.
+    const isWriting = running.attempt.isChange || running.attempt.commits > 0
+    if (isWriting) return waitLonger(running.reply, { isWriting })
+    if (!running.usesPrometheus() && !takesLong) throw error
+    if (slowCalls >= SLOW.atOnce) throw tooManyWaiting(running.usesPrometheus() ? 'Prometheus' : 'my database')
+    return waitLonger(running.reply, { isWriting })
+  }
+}
+
+function waitLonger(reply: Promise<Reply>, { isWriting }: { isWriting: boolean }): Promise<Reply> {
+  const stopped = Promise.withResolvers<never>()
+  if (isWriting) waitingWrites.add(stopped.reject)
+  slowCalls++
+  return within(SLOW.moreMs, Promise.race([reply, stopped.promise])).finally(() => {
+    slowCalls--
+    waitingWrites.delete(stopped.reject)
+  })
+}
+
+/** Whoever sends the same change again after waiting this long for its reply is retrying it. */
+const RETRY_AFTER_MS = 2500
+
+/**
+ * The changes that have no clear reply yet, keyed by asker and call. An entry is `stored` if the change was stored but
+ * its asker may not have heard so.
+ */
+const unanswered = new LRUCache<string, { readonly since: number } | 'stored'>({ max: 5000, ttl: 2 * SETTLE_MS })
+
+/** Notes that a change has ended. With `isStoredUnsaid`, it was stored without a reply that said so. */
+type Settle = (ending: { isStoredUnsaid: boolean }) => void
+
+/** Notes that a change is on its way. Throws a Refusal if it's a retry of one that is still on its way, or that was stored unsaid. */
+function trackChange(call: Call, asker: Asker): Settle {
+  const key = JSON.stringify([asker.workspace, asker.place, asker.person, call])
+  const earlier = unanswered.get(key)
+  if (earlier === 'stored') {
+    unanswered.delete(key)
+    throw askToConfirm(
+      'My database was failing when you last sent that, but I stored some or all of it. Should I do it again?',
+      call,
+    )
+  }
+  const pending = { since: performance.now() }
+  if (earlier && pending.since - earlier.since > RETRY_AFTER_MS) throw new Refusal('unsettled', STILL_SAVING)
+  if (!earlier) unanswered.set(key, pending)
+
+  return ({ isStoredUnsaid }) => {
+    if (isStoredUnsaid) unanswered.set(key, 'stored')
+    else if (unanswered.get(key) === pending) unanswered.delete(key)
+  }
+}
+
+/** Waits for a slow write, and posts how it ended. Everybody in the channel may read that, so it doesn't say what the change was. */
+async function reportEnding({ reply, attempt }: RunningCall, asker: Asker, settle: Settle, tell: Post): Promise<void> {
+  const [{ status }] = await Promise.allSettled([reply])
+  settle({ isStoredUnsaid: attempt.commits > 0 })
+  const ending = endingText(status === 'fulfilled', attempt)
+  const notice = text(person(await nameOf(asker)), `, the change that my database held up ${ending}`)
+  tell({ blocks: [notice], answer: { type: 'refusal' } })
+}
+
+function endingText(isDone: boolean, { commits }: Attempt): string {
+  if (isDone) return "is stored now. You don't need to send it again."
+  if (commits === 0) return "wasn't stored. Please send it again."
+  return 'may be stored in part. Check before you send it again.'
 }

@@ -1,50 +1,51 @@
-// Reads what an input depends on (its thread, the channel's SLOs, the asker's zone), and remembers whether any of it was missing.
+// Reads what an input depends on, such as its thread and the asker's zone, and remembers whether any of it was missing. It also saves
+// the thread again.
 
+import { z } from 'zod'
 import { STORE_TIMEOUT_MS, type StoreBreaker } from '../../store/lazy-store.ts'
 import type { Store } from '../../store/store.ts'
+import type { ThreadKey } from '../../store/threads.ts'
 import type { Asker } from '../asker.ts'
+import { parseJsonAs } from '../call.ts'
 import type { Zones } from '../context.ts'
+import type { Thread } from '../thread.ts'
 
 /**
  * The store reads of one input. After a failed read, terms and calculations can still be answered, but a write would
  * land in the wrong place.
  */
-export interface Lookups<S = Store> {
+export interface Lookups {
   /** Runs a query. Resolves to undefined if the store fails. */
-  read<T>(query: (store: S) => Promise<T>): Promise<T | undefined>
+  read<T>(query: (store: Store) => Promise<T>): Promise<T | undefined>
   /** Why a read has failed, if one has. */
   readonly failure: Error | undefined
   readonly zones: Zones
 }
 
-export function createLookups<S extends Store>(
-  store: () => Promise<S>,
-  breaker: StoreBreaker<S>,
-  asker: Asker,
-): Lookups<S> {
+export function createLookups(store: () => Promise<Store>, breaker: StoreBreaker, asker: Asker): Lookups {
   const { workspace, person } = asker
   let failure: Error | undefined
   let zone: Promise<string | undefined> | undefined
-  const read: Lookups<S>['read'] = (query) =>
+  const read: Lookups['read'] = (query) =>
     breaker(STORE_TIMEOUT_MS, query).catch((error: Error) => {
       failure = error
       return undefined
     })
+  async function loadZone(): Promise<string | undefined> {
+    const chosen = await read(({ zones }) => zones.get(workspace, person))
+    // The profile is no fallback after a failure, because the person may have set another zone.
+    return failure ? chosen : (chosen ?? asker.zone?.())
+  }
   return {
     read,
     get failure() {
       return failure
     },
     zones: {
-      get() {
-        // The profile is no fallback after a failure, because the person may have set another zone.
-        zone ??= read(({ zones }) => zones.get(workspace, person)).then((set) =>
-          failure ? set : (set ?? asker.zone?.()),
-        )
-        return zone
-      },
+      get: () => (zone ??= loadZone()),
       async set(name) {
-        await (await store()).zones.set(workspace, person, name)
+        const { zones } = await store()
+        await zones.set(workspace, person, name)
         zone = Promise.resolve(name)
       },
     },
@@ -61,4 +62,48 @@ export function once<T>(load: () => Promise<T>): () => Promise<T> {
 export function readingOnce(asker: Asker): Asker {
   const { recent, parent } = asker
   return { ...asker, ...(recent && { recent: once(recent) }), ...(parent && { parent: once(parent) }) }
+}
+
+export function threadKey(asker: Pick<Asker, 'workspace' | 'place' | 'channel'>, thread: string): ThreadKey {
+  return { workspace: asker.workspace, place: asker.channel ?? asker.place, thread }
+}
+
+/** The format of a thread's JSON. */
+export const THREAD_VERSION = 3
+
+const ROW = z.looseObject({ version: z.literal(THREAD_VERSION) })
+
+/** Schema 30 kept the outages of a thread's last sum, but not its target or window. So a follow-up offers them, and asks. */
+function withUpgradedSum(thread: Thread): Thread {
+  const outages = thread.subject?.told ?? []
+  if (thread.question || thread.calculation || outages.length === 0) return thread
+  return { ...thread, question: { wanted: 'budget', facts: { outages }, unsure: true } }
+}
+
+/** A damaged row or one of an earlier format counts as empty, so that the next message writes over it. */
+export function parseRow(row: string | undefined): Thread | undefined {
+  const thread = parseJsonAs(ROW, row ?? '') as Thread | undefined
+  return thread && withUpgradedSum(thread)
+}
+
+/** Never rejects. The thread is empty outside a conversation, and if the store fails. */
+export async function loadThread({ read }: Lookups, asker: Asker): Promise<Thread> {
+  const { conversation, now } = asker
+  if (!conversation) return {}
+  const key = threadKey(asker, conversation.before ?? conversation.id)
+  return parseRow(await read(({ threads }) => threads.find(key, now.epochMilliseconds))) ?? {}
+}
+
+/** Merges the changes into the latest row, since somebody else may have been answered meanwhile. */
+export async function saveThread({ threads }: Store, asker: Asker, before: Thread, changes: Thread): Promise<void> {
+  const { conversation, now } = asker
+  if (!conversation) return
+  // Each link of a chain of replies passes the thread on, even one that changes nothing.
+  if (!conversation.before && JSON.stringify({ ...before, ...changes }) === JSON.stringify(before)) return
+  const key = threadKey(asker, conversation.id)
+  for (;;) {
+    const row = await threads.find(key, now.epochMilliseconds)
+    const next = JSON.stringify({ version: THREAD_VERSION, ...(parseRow(row) ?? before), ...changes })
+    if (await threads.swap(key, row, next, now.epochMilliseconds)) return
+  }
 }

@@ -1,4 +1,4 @@
-// The third rule: beside guests or another company, an answer that needs more than the channel's own goes to the member alone.
+// Finds out whether a reply has to be kept from guests or another company, because it needs more than the channel's own data.
 //
 // Work often loads more than it shows. So a reply that may have used more is worded again for a reader who only has the channel's own,
 // and everybody gets that one if it says the same.
@@ -6,20 +6,14 @@
 import { isDeepStrictEqual } from 'node:util'
 import { Refusal } from '../../lib/refusal.ts'
 import { isMember, seesChannel } from '../access/checks.ts'
-import { confined, isConfined, type Strangers, strangersIn, WHO_READS_ALONG, withOwnReach } from '../access/viewer.ts'
+import { confined, isConfined, type Strangers, strangersIn, withOwnReach } from '../access/viewer.ts'
 import { ONLY_READS } from '../bot.ts'
-import type { CallPress } from '../buttons.ts'
 import { type Call, sloCall } from '../call.ts'
 import { findCommand, findSubcommand, isCalculation } from '../command.ts'
 import type { Context } from '../context.ts'
-import { type Outcome, privateOutcome } from '../outcome.ts'
-import { note, ranked, withParts } from '../parts.ts'
 import { withoutButtons } from '../replies/layout.ts'
-import { type Button, buttons, type Reply, text } from '../reply.ts'
-import type { Thread } from '../thread.ts'
-import { shareButtonFor, visibleOf } from './delivery.ts'
+import { type Button, note, type Reply, ranked, withParts } from '../reply.ts'
 import { dispatch } from './dispatch.ts'
-import type { Turn } from './turn.ts'
 
 /** With room for a term's id. Looking up longer texts would only cost time. */
 const LONGEST_NAME = 80
@@ -28,8 +22,11 @@ const NO_TERMS = [] as const
 
 export const ALWAYS_ANSWER: Call = sloCall('share', { what: 'guests' })
 
-const textsIn = (value: unknown): string[] =>
-  typeof value === 'string' ? [value] : typeof value === 'object' && value ? Object.values(value).flatMap(textsIn) : []
+/** All strings in a value, however deep. */
+function textsIn(value: unknown): string[] {
+  if (typeof value === 'string') return [value]
+  return typeof value === 'object' && value ? Object.values(value).flatMap(textsIn) : []
+}
 
 /** The same context for somebody who only gets what's the channel's own. */
 const confinedContext = (context: Context, strangers: Strangers): Context => ({
@@ -43,23 +40,29 @@ const confinedContext = (context: Context, strangers: Strangers): Context => ({
 /** The context for a piece of work whose reply is checked by itself, whatever was read before it. */
 export const withFreshReach = (context: Context): Context => ({ ...context, asker: withOwnReach(context.asker) })
 
-/** Undefined if the answer can't reach any: it's for a direct chat or a program, or was read for them in the first place. */
+/** The strangers who read along. Undefined if the answer is for a direct chat or a program, or was read for them in the first place. */
 export async function strangersFor(context: Context): Promise<Strangers | undefined> {
   const { asker } = context
-  return asker.direct || asker.readOnly === ONLY_READS || isConfined(asker) ? undefined : strangersIn(context)
+  if (asker.direct || asker.readOnly === ONLY_READS || isConfined(asker)) return undefined
+  return strangersIn(context)
 }
 
-/** A term only counts as a whole value or label, since sentences may have any word. */
-const hasTeamTerm = (reply: Reply, work: Work, { library }: Context): boolean =>
-  library.teamTerms.length > 0 &&
-  shownTexts(reply, work).some((each) => each.length <= LONGEST_NAME && library.teamTerm(each))
+/** Whether a reply shows one of the team's own terms. A term only counts as a whole value or label, since sentences may have any word. */
+function hasTeamTerm(reply: Reply, work: Work, { library }: Context): boolean {
+  if (library.teamTerms.length === 0) return false
+  return shownTexts(reply, work).some((shown) => shown.length <= LONGEST_NAME && library.teamTerm(shown))
+}
 
-const storedNames = async (context: Context): Promise<readonly string[]> =>
-  (await context.commands.find(({ names }) => names)?.names?.(context)) ?? []
+/** The names of the SLOs that this context's asker may see. */
+async function storedNames(context: Context): Promise<readonly string[]> {
+  const command = context.commands.find(({ names }) => names)
+  return (await command?.names?.(context)) ?? []
+}
 
 /** Whether these texts name something that another channel has stored, such as an SLO. */
 async function namesOthers(texts: readonly string[], context: Context, strangers: Strangers): Promise<boolean> {
-  const [all, own] = await Promise.all([storedNames(context), storedNames(confinedContext(context, strangers))])
+  const forStrangers = confinedContext(context, strangers)
+  const [all, own] = await Promise.all([storedNames(context), storedNames(forStrangers)])
   const hidden = new Set(all.filter((name) => !own.includes(name)).map((name) => name.toLowerCase()))
   if (hidden.size === 0) return false
   // The longest comes first, so that the channel's own "api-gateway" isn't taken for another's "api".
@@ -75,6 +78,7 @@ export async function borrows(usedSlo: string | undefined, context: Context): Pr
   return !own.includes(usedSlo)
 }
 
+/** What has led to a reply. */
 interface Work {
   readonly call?: Call | undefined
   /** It has figures from another channel's SLO. */
@@ -86,19 +90,19 @@ interface Work {
 const shownTexts = ({ blocks, parts, answer }: Reply, { call }: Work): string[] =>
   textsIn([blocks, parts, answer, call?.raw])
 
-/** Undefined if the work has stayed within the channel, or if only members read along. It asks nobody unless something stored was read. */
+/** The strangers whom a reply may concern. Undefined if the work has stayed within the channel, or if only members read along. It asks nobody unless something stored was read. */
 async function concernedBy(reply: Reply, work: Work, context: Context): Promise<Strangers | undefined> {
   const { reach } = context.asker
   const mayHaveMore = work.isBorrowed || reach?.hasReadWorkspace || hasTeamTerm(reply, work, context)
   return mayHaveMore ? strangersFor(context) : undefined
 }
 
-/** It errs towards yes, also if the store can't say. */
+/** Whether the work has used more than the channel's own. It errs towards yes, also if the store can't say. */
 async function hasUsedMore(reply: Reply, work: Work, context: Context, strangers: Strangers): Promise<boolean> {
   // A sum only gets stored figures by an SLO's name.
   const isSum = work.call !== undefined && isCalculation(context.commands, work.call)
-  if (work.isBorrowed || hasTeamTerm(reply, work, context) || (!isSum && context.asker.reach?.isBeyondPlace))
-    return true
+  if (work.isBorrowed || hasTeamTerm(reply, work, context)) return true
+  if (!isSum && context.asker.reach?.isBeyondPlace) return true
   return namesOthers(shownTexts(reply, work), context, strangers).catch(() => true)
 }
 
@@ -139,8 +143,8 @@ export async function checkedReply(reply: Reply, work: Work, context: Context): 
   return retold && saysTheSame(reply, retold, work) ? retold : { ...reply, keptFrom: strangers }
 }
 
-/** A private thread can't change its channel's settings. */
-const alwaysButton = ({ asker, button }: Context): Button | undefined =>
+/** **Always answer here**. A private thread gets none, since it can't change its channel's settings. */
+export const alwaysButton = ({ asker, button }: Context): Button | undefined =>
   seesChannel(asker) ? button('Always answer here', ALWAYS_ANSWER) : undefined
 
 /** Adds **Always answer here** to the confirmation of something that will post by itself, if guests would limit those posts. */
@@ -148,56 +152,4 @@ export async function offerAlwaysAnswer<R extends Reply>(reply: R, context: Cont
   if ((await strangersFor(context)) !== 'guests' || !(await isMember(context.asker))) return reply
   const why = note("Guests read along here, so I'll leave out what's from other channels.")
   return withParts(reply, why, ranked('first', alwaysButton(context)))
-}
-
-/** Sends an outcome to its asker alone, and says why. */
-export function toMember(
-  { act, reply }: Pick<Outcome, 'act' | 'reply'>,
-  strangers: Strangers,
-  { input, context }: Turn,
-): Outcome {
-  const why = `it's from outside this channel, and ${WHO_READS_ALONG[strangers]}`
-  const always = strangers === 'guests' && alwaysButton(context)
-  const withheld = (words: string): Outcome => {
-    const blocks = [text(words), ...buttons([always])]
-    return {
-      to: 'asker',
-      act: 'post',
-      keptFrom: strangers,
-      reply: { private: true, blocks, answer: { type: 'refusal' } },
-    }
-  }
-  if (act === 'share') return withheld(`I can't share that here, because ${why}.`)
-  if (context.asker.canWhisper === false)
-    return withheld(`I can't show that here, because ${why}. Use a slash command.`)
-  const explained = withParts<Reply>(reply, note(`Only you see this, because ${why}.`), ranked('extra', always))
-  return { ...privateOutcome(input, explained), keptFrom: strangers }
-}
-
-/** Undefined if the reply is for everybody, or if a member is sharing it with guests. Nobody can share it with another company. */
-export function keptOutcome(reply: Reply, { act, call }: CallPress, turn: Turn): Outcome | undefined {
-  const { keptFrom: strangers } = reply
-  const { asker, commands } = turn.context
-  const mayShare = strangers === 'guests'
-  if (!strangers || (act === 'share' && mayShare)) return undefined
-  // A sum's buttons hold its figures.
-  const own = visibleOf(isCalculation(commands, call) ? withoutButtons(reply) : reply)
-  const share = mayShare && shareButtonFor(reply, call, asker, turn.buttons.button)
-  return toMember(
-    { act: act === 'share' ? act : 'post', reply: withParts(own, ranked('extra', share)) },
-    strangers,
-    turn,
-  )
-}
-
-/** What a thread remembers of an answer that only its asker got. Anybody's follow-up would repeat names and figures. */
-export function withoutFigures({ subject: _, ...changes }: Thread): Thread {
-  return {
-    ...changes,
-    question: undefined,
-    calculation: undefined,
-    result: undefined,
-    about: undefined,
-    listed: undefined,
-  }
 }

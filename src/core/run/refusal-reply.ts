@@ -1,120 +1,77 @@
 // Turns what couldn't be done into a reply: what to try for a refusal, and a reference for a bug.
+//
+// "/budget 120" gets what's wrong with it, a line that works, and the likely values as buttons.
 
 import { createHash } from 'node:crypto'
 import { periodName } from '../../lib/format/period-name.ts'
-import { ITS_LINE, type Refusal, unlessRefused } from '../../lib/refusal.ts'
-import type { Call } from '../call.ts'
-import { type Commands, findSubcommand } from '../command.ts'
+import type { Event } from '../../lib/log.ts'
+import { ITS_LINE, Refusal, unlessRefused } from '../../lib/refusal.ts'
+import { ifAnswered, TimeoutError } from '../../lib/runtime/timeout.ts'
+import { isStoreDown, lastingProblem } from '../../store/errors.ts'
+import { type Outcome, privateOutcome } from '../bot.ts'
+import type { Call, Choice } from '../call.ts'
+import { type Commands, findSubcommand, isCalculation } from '../command.ts'
 import type { Context } from '../context.ts'
 import { readExample, typableLine } from '../grammar/command-line.ts'
-import { type Outcome, privateOutcome } from '../outcome.ts'
-import { note, withParts } from '../parts.ts'
-import { hasExample, offersOf } from '../refusals.ts'
-import { buttonsOf } from '../replies/layout.ts'
-import { type Button, buttons as buttonRow, code, link, type Maybe, type Reply, text } from '../reply.ts'
+import { hasExample, offersOf, storeIsDown } from '../refusals.ts'
+import { buttonsOf, withoutButtons } from '../replies/layout.ts'
+import {
+  type Button,
+  buttons as buttonRow,
+  code,
+  link,
+  type Maybe,
+  note,
+  type Part,
+  type Reply,
+  text,
+  withParts,
+} from '../reply.ts'
 import { pinSome } from '../subcommand.ts'
 import { questionBack } from './brief.ts'
-import { cleanCall } from './calls.ts'
-import { fillButton } from './numbers-form.ts'
-import type { MakeButton } from './stored-calls.ts'
-import type { Turn } from './turn.ts'
-
-/** Options that go by another name in the JSON field `asks`. */
-const ASKS: Readonly<Record<string, string>> = { system: 'parts', list: 'outages' }
-
-/** How many of the likely values are offered to press. */
-const LIKELY_SHOWN = 4
-/** Longer input isn't repeated as the line to try: it would bury the question. In characters. */
-const LONGEST_REPEATED = 300
+import { keepingFrom, toMember } from './delivery.ts'
+import { cleanCall } from './dispatch.ts'
+import { fillButton } from './forms.ts'
+import { keptFrom } from './outsiders.ts'
+import { awaited } from './short-answer.ts'
+import { type Answered, type AnswerTurn, type CallRequest, callLogFields, MOVED_ON, type Turn } from './turn.ts'
 
 /**
- * Writes a call as a complete command line, with a likely value for each missing one. Returns undefined if the line
- * would still be incomplete.
+ * Turns a Refusal, a failure of the store or a bug into a reply.
+ * @param request is the one that failed, if the input could be read
  */
-function wholeLine(call: Call, commands: Commands): string | undefined {
-  const raw: Record<string, string> = { ...call.raw }
-  const subcommand = findSubcommand(commands, call)
-  for (const [name, { kind, needed }] of Object.entries(subcommand?.options ?? {})) {
-    const [likely] = kind.likely ?? []
-    if (!needed || raw[name] !== undefined) continue
-    if (likely === undefined) return undefined
-    raw[name] = likely
-  }
-  return (subcommand?.lacks?.(raw) ?? []).length > 0 ? undefined : typableLine({ ...call, raw }, commands)
+export async function answerError(error: unknown, turn: AnswerTurn, request?: CallRequest): Promise<Answered> {
+  const refusal = await refusalFor(error, turn)
+  // A line that wasn't understood has this call in place of its own.
+  const call = request?.call.form === 'unsure' ? undefined : request?.call
+  if (refusal) return answerRefusal(refusal, offersOf(refusal).understood?.call ?? call, request, turn)
+  const event = { ...callLogFields(turn.context.commands, call), ...bugEvent(error) }
+  return { outcome: privateOutcome(turn.input, errorReply(error)), event }
 }
 
-const exampleCall = (line: string, { commands }: Context): Call | undefined =>
-  unlessRefused(() => readExample(line, commands))
-
-/** Whether the refusal's example leaves out the option at fault, and so doesn't show how to fix that option. */
-function missesOption({ option, example }: Refusal, call: Call | undefined, context: Context): boolean {
-  if (option === undefined || !call?.raw[option]) return false
-  const shown = exampleCall(example, context)
-  return shown?.form === call.form && shown.raw[option] === undefined
+/** A failure of the store is reported, and becomes a Refusal, as does a call that took too long. Undefined for a bug. */
+async function refusalFor(error: unknown, turn: Turn): Promise<Refusal | undefined> {
+  const isTimeout = error instanceof TimeoutError
+  if (!isTimeout && !isStoreDown(error)) return error instanceof Refusal ? error : undefined
+  if (isTimeout && (await isStoreWell(turn.context)))
+    return new Refusal('not-now', "That took me too long, so I haven't done it. Try again in a minute.")
+  turn.onStoreProblem(error as Error)
+  return storeIsDown(lastingProblem(error))
 }
 
-/**
- * Finds a value that works for the option at fault: the likeliest one, or else one from the example of the option's
- * kind.
- */
-function workingValue(refusal: Refusal, call: Call | undefined, context: Context): string | undefined {
-  const { option = '', likely, code } = refusal
-  if (likely[0] !== undefined) return likely[0]
-  if (code === 'bad-target' && option === 'target') return '99.9'
-  const kind =
-    call && missesOption(refusal, call, context) && findSubcommand(context.commands, call)?.options[option]?.kind
-  return kind ? exampleCall(kind.example, context)?.raw[option] : undefined
+/** What's left of a platform's three seconds after a call has timed out. */
+const STORE_CHECK_MS = 200
+
+async function isStoreWell({ store }: Context): Promise<boolean> {
+  const checked = store().then((opened) => opened.ready(STORE_CHECK_MS))
+  return (await ifAnswered(checked, STORE_CHECK_MS))?.ready === true
 }
 
-/**
- * Builds the reply to a refusal. It says what's wrong, shows a line that works (the person's own, if that can be
- * fixed), and offers the likely values as buttons.
- */
-async function refusalReply(
-  refusal: Refusal,
-  call: Call | undefined,
-  context: Context,
-  toButton: MakeButton,
-  fill: Button | undefined,
-): Promise<Reply> {
-  const { option, likely, code: reason, message } = refusal
-  const { choices } = offersOf(refusal)
-  const first = workingValue(refusal, call, context)
-  const offered: (Button | undefined)[] = []
-  let line: string | undefined
-  if (call && option !== undefined) {
-    const { options = {}, plumbing } = findSubcommand(context.commands, call) ?? {}
-    // A button may be pressed twice.
-    const once = plumbing?.once && { once: 'yes' }
-    if (first !== undefined && Object.values(call.raw).join('').length <= LONGEST_REPEATED)
-      line = wholeLine({ ...call, raw: { ...call.raw, [option]: first } }, context.commands)
-    for (const value of likely.slice(0, LIKELY_SHOWN)) {
-      const raw = { ...(await pinSome(options, { ...call.raw, [option]: value }, context)), ...once }
-      offered.push(toButton(periodName(value) ?? value, { act: 'call', call: cleanCall({ ...call, raw }) }))
-    }
-  }
-  if (call && refusal.example === ITS_LINE)
-    line ??= wholeLine(call, context.commands) ?? typableLine(call, context.commands)
-  const example = context.typed(line ?? refusal.example)
-  // Pasting such an example would change something else.
-  const isMisleading =
-    !line && call && findSubcommand(context.commands, call)?.changes && missesOption(refusal, call, context)
-  const isHelpful = hasExample(refusal) && !isMisleading && example !== ITS_LINE
-  return {
-    private: true,
-    blocks: [
-      text(message, ...(isHelpful ? ['\nTry ', code(example)] : [])),
-      ...buttonRow([...offered, ...choices.map(({ label, call }) => toButton(label, { act: 'call', call })), fill]),
-    ],
-    answer: {
-      type: 'refusal',
-      code: reason,
-      message,
-      example,
-      ...(option !== undefined && likely.length + choices.length > 0 && { asks: [ASKS[option] ?? option] }),
-    } as Reply['answer'],
-  }
-}
+export const bugEvent = (error: unknown): Event => ({
+  outcome: 'bug',
+  reference: errorReference(error),
+  error: error as Error,
+})
 
 export function errorReply(error: unknown): Reply {
   const reference = errorReference(error)
@@ -131,40 +88,161 @@ export function errorReference(error: unknown): string {
   return createHash('sha256').update(trace).digest('hex').slice(0, 8)
 }
 
-const withUsage = (reply: Reply, usage: Maybe<string>, { typed }: Context): Reply =>
-  usage ? withParts(reply, note('For what else you can type, see ', code(typed(usage)))) : reply
+async function answerRefusal(
+  refusal: Refusal,
+  call: Call | undefined,
+  request: CallRequest | undefined,
+  turn: AnswerTurn,
+): Promise<Answered> {
+  const { context } = turn
+  const bare = await refusalOutcome(refusal, call && cleanCall(call), request, turn)
+  const reply = request?.finish?.(bare.reply) ?? bare.reply
+  const outcome = { ...bare, reply }
+  const work = { call, isBorrowed: request?.isBorrowed }
+  const strangers = outcome.to === 'place' ? await keptFrom(reply, work, context) : undefined
+  const event = { ...callLogFields(context.commands, call), outcome: 'refusal', code: refusal.code }
+  // An edit that wasn't used leaves nothing for a follow-up either.
+  if (refusal.code === 'edited') return { outcome: strangers ? toMember(outcome, strangers, turn) : outcome, event }
+  // A sum's buttons and a typed answer would finish it for everybody.
+  if (strangers && call && isCalculation(context.commands, call))
+    return { outcome: toMember({ ...outcome, reply: withoutButtons(reply) }, strangers, turn), event }
 
-interface Refused {
-  readonly call: Call | undefined
-  /** A line that shows what else can be typed. */
-  readonly usage: Maybe<string>
-  /** A question back goes to the whole thread, where a message may answer it. */
-  readonly isInChat: boolean
-  /** The call was the answer to a question that the whole thread saw. */
-  readonly isAnswer: boolean
+  const forFollowUps = request && turn.remember(request, reply, context, refusal)
+  const changes = { ...MOVED_ON, ...request?.next, ...forFollowUps }
+  const awaits = call && refusal.option !== undefined ? awaited(call, refusal.option, context) : undefined
+  return keepingFrom(strangers, { outcome, event, changes, awaits }, turn)
 }
 
-export async function refusalOutcome(
+/** A question back goes to the whole thread, where a message may answer it. Most other refusals are for the asker alone. */
+async function refusalOutcome(
   refusal: Refusal,
-  { call, usage, isInChat, isAnswer }: Refused,
+  call: Call | undefined,
+  request: CallRequest | undefined,
   { input, context, buttons }: Turn,
 ): Promise<Outcome> {
-  const { option, message } = refusal
-  const toButton: MakeButton = (label, press) =>
-    buttons.button(label, (isInChat || isAnswer) && press.act === 'call' ? { ...press, act: 'answer' } : press)
-  const cleaned = call && cleanCall(call)
-  const fill = cleaned && fillButton(refusal, cleaned, context.commands, buttons.button)
-  const whole = await refusalReply(refusal, cleaned, context, toButton, fill)
+  const isInChat = request?.isSentence === true && context.asker.conversation !== undefined
+  const act = isInChat || request?.act === 'answer' ? 'answer' : 'call'
+  const fill = call && fillButton(refusal, call, context.commands, buttons.button)
+  const choices = [...(await likelyChoices(refusal, call, context)), ...offersOf(refusal).choices]
+  const row = choices.map((choice) => buttons.button(choice.label, { act, call: choice.call }))
+  const whole = refusalReply(refusal, call, [...row, fill], context)
+
   const asksBack = isInChat && buttonsOf(whole).length > 0 && refusal.code !== 'approval'
-  const shown = withUsage(
+  const reply = withParts(
     asksBack ? questionBack(whole, context.asker.direct, fill) : whole,
-    !['no-data', 'not-now', 'unchecked'].includes(refusal.code) && usage,
-    context,
+    usageNote(refusal, request?.usage, context),
+    refusal.link && note(link('The message', refusal.link)),
   )
-  const reply = refusal.link ? withParts(shown, note(link('The message', refusal.link))) : shown
   if (asksBack) return { to: 'place', act: 'post', reply }
   if (refusal.isForEverybody)
     return { to: 'place', act: 'post', reply: { blocks: reply.blocks, answer: reply.answer }, isForOthers: true }
   const outcome = privateOutcome(input, reply)
-  return 'fill' in input && option !== undefined ? { ...outcome, wrong: { field: option, message } } : outcome
+  const { option, message } = refusal
+  if (!('fill' in input) || option === undefined) return outcome
+  return { ...outcome, wrong: { field: option, message } }
+}
+
+/** Points to what else can be typed, unless the refusal has nothing to do with the line. */
+function usageNote({ code: reason }: Refusal, usage: string | undefined, { typed }: Context): Part | undefined {
+  if (!usage || ['no-data', 'not-now', 'unchecked'].includes(reason)) return undefined
+  return note('For what else you can type, see ', code(typed(usage)))
+}
+
+/** How many of the likely values are offered to press. */
+const LIKELY_SHOWN = 4
+
+/** The refused call with each likely value in place of the one at fault. */
+async function likelyChoices({ option, likely }: Refusal, call: Call | undefined, context: Context): Promise<Choice[]> {
+  if (!call || option === undefined) return []
+  const { options = {}, plumbing } = findSubcommand(context.commands, call) ?? {}
+  // A button may be pressed twice.
+  const once = plumbing?.once && { once: 'yes' }
+  const choices: Choice[] = []
+  for (const value of likely.slice(0, LIKELY_SHOWN)) {
+    const pinned = await pinSome(options, { ...call.raw, [option]: value }, context)
+    const fixed = cleanCall({ ...call, raw: { ...pinned, ...once } })
+    choices.push({ label: periodName(value) ?? value, call: fixed })
+  }
+  return choices
+}
+
+/** Options that go by another name in the JSON field `asks`. */
+const ASKS: Readonly<Record<string, string>> = { system: 'parts', list: 'outages' }
+
+/** Says what's wrong, and shows a line that works: the asker's own, if that can be fixed. */
+function refusalReply(
+  refusal: Refusal,
+  call: Call | undefined,
+  row: readonly Maybe<Button>[],
+  context: Context,
+): Reply {
+  const { option, likely, choices, message } = refusal
+  const line = call && fixedLine(refusal, call, context)
+  const example = context.typed(line ?? refusal.example)
+  const isChange = call && findSubcommand(context.commands, call)?.changes
+  // Pasting such an example would change something else.
+  const isMisleading = !line && isChange && missesOption(refusal, call, context)
+  const isHelpful = hasExample(refusal) && !isMisleading && example !== ITS_LINE
+  const asksForOption = option !== undefined && likely.length + choices.length > 0
+  return {
+    private: true,
+    blocks: [isHelpful ? text(message, '\nTry ', code(example)) : text(message), ...buttonRow(row)],
+    answer: {
+      type: 'refusal',
+      code: refusal.code,
+      message,
+      example,
+      ...(asksForOption && { asks: [ASKS[option] ?? option] }),
+    } as Reply['answer'],
+  }
+}
+
+/** Longer input isn't repeated as the line to try: it would bury the question. In characters. */
+const LONGEST_REPEATED = 300
+
+/** The asker's own line with a value that works, or as it is if the refusal asks about it. Undefined if there's no such line. */
+function fixedLine(refusal: Refusal, call: Call, context: Context): string | undefined {
+  const { commands } = context
+  const { option } = refusal
+  const value = workingValue(refusal, call, context)
+  const isShort = Object.values(call.raw).join('').length <= LONGEST_REPEATED
+  if (option !== undefined && value !== undefined && isShort) {
+    const fixed = wholeLine({ ...call, raw: { ...call.raw, [option]: value } }, commands)
+    if (fixed !== undefined) return fixed
+  }
+  if (refusal.example !== ITS_LINE) return undefined
+  return wholeLine(call, commands) ?? typableLine(call, commands)
+}
+
+/** Finds a value that works for the option at fault: the likeliest one, or else one from the example of the option's kind. */
+function workingValue(refusal: Refusal, call: Call, context: Context): string | undefined {
+  const { option = '', likely } = refusal
+  if (likely[0] !== undefined) return likely[0]
+  if (refusal.code === 'bad-target' && option === 'target') return '99.9'
+  if (!missesOption(refusal, call, context)) return undefined
+  const kind = findSubcommand(context.commands, call)?.options[option]?.kind
+  return kind && exampleCall(kind.example, context)?.raw[option]
+}
+
+/** Writes a call as a complete command line, with a likely value for each missing one. Undefined if it would still be incomplete. */
+function wholeLine(call: Call, commands: Commands): string | undefined {
+  const raw: Record<string, string> = { ...call.raw }
+  const subcommand = findSubcommand(commands, call)
+  for (const [name, { kind, needed }] of Object.entries(subcommand?.options ?? {})) {
+    const [likely] = kind.likely ?? []
+    if (!needed || raw[name] !== undefined) continue
+    if (likely === undefined) return undefined
+    raw[name] = likely
+  }
+  return (subcommand?.lacks?.(raw) ?? []).length > 0 ? undefined : typableLine({ ...call, raw }, commands)
+}
+
+const exampleCall = (line: string, { commands }: Context): Call | undefined =>
+  unlessRefused(() => readExample(line, commands))
+
+/** Whether the refusal's example leaves out the option at fault, and so doesn't show how to fix that option. */
+function missesOption({ option, example }: Refusal, call: Call, context: Context): boolean {
+  if (option === undefined || !call.raw[option]) return false
+  const shown = exampleCall(example, context)
+  return shown?.form === call.form && shown.raw[option] === undefined
 }

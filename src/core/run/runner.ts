@@ -1,40 +1,39 @@
-// The runner: the bot as adapters get it. It opens a turn for each input, and stores what its reply leaves behind.
+// This folder runs a call, and this file is the bot as adapters get it. For "/budget 99.9 30d":
+//
+//   runner.ts          opens a turn, which has the context, and hands it to src/router.ts
+//   request.ts         reads the line into a call
+//   answer.ts          checks that the asker may make the call, and has dispatch.ts run it in time
+//   brief.ts           shortens the reply, and delivery.ts decides who sees it
+//   runner.ts          lays the reply out, and stores its long buttons and what the thread remembers
 
 import type { Event } from '../../lib/log.ts'
+import { quoted } from '../../lib/refusal.ts'
 import { createQueue } from '../../lib/runtime/queue.ts'
 import { ifAnswered, within } from '../../lib/runtime/timeout.ts'
-import { createStoreBreaker, STORE_TIMEOUT_MS } from '../../store/lazy-store.ts'
+import { createStoreBreaker, STORE_TIMEOUT_MS, type StoreBreaker } from '../../store/lazy-store.ts'
 import type { AuditEntry, Change } from '../../store/record.ts'
 import { isOfCompany, seesWorkspace } from '../access/checks.ts'
 import { checkingOnce, withOwnReach } from '../access/viewer.ts'
-import type { Asker } from '../asker.ts'
-import { type Bot, ONLY_READS } from '../bot.ts'
-import { type Commands, findSubcommand, isCalculation } from '../command.ts'
+import type { Asker, Notation } from '../asker.ts'
+import { type Bot, ONLY_READS, type Outcome, privateOutcome } from '../bot.ts'
+import { type Commands, findSubcommand, isCalculation, type Subcommand } from '../command.ts'
 import type { Context, Services, Weight } from '../context.ts'
 import { type Input, readableFiles } from '../input.ts'
-import { withNames } from '../names.ts'
-import { type Outcome, privateOutcome } from '../outcome.ts'
-import { caveat, withParts } from '../parts.ts'
-import { namesOf } from '../people.ts'
+import { namesOf, withNames } from '../people.ts'
 import type { Poster } from '../platform/adapter.ts'
 import { UNCHECKED } from '../refusals.ts'
 import { layOut } from '../replies/layout.ts'
 import { plainReply } from '../replies/plain-text.ts'
-import type { Notice, Reply } from '../reply.ts'
-import { type Model, WITHOUT_MODEL, type WithModel } from '../services/model.ts'
-import { type Answered, bugEvent, type OpenTurn } from './answer.ts'
+import { caveat, type Notice, type Reply, withParts } from '../reply.ts'
+import { WITHOUT_MODEL, type WithModel } from '../services/model.ts'
 import { createAutocomplete } from './autocomplete.ts'
-import { callLogFields } from './calls.ts'
-import { createLookups, readingOnce } from './lookups.ts'
-import { createNotation } from './notation.ts'
-import { errorReference, errorReply } from './refusal-reply.ts'
+import { createNotation, createWorked } from './examples.ts'
+import { createLookups, loadThread, readingOnce, saveThread, threadKey } from './lookups.ts'
+import { bugEvent, errorReference, errorReply } from './refusal-reply.ts'
 import { shownAfter } from './short-answer.ts'
 import { addDigests } from './stale-buttons.ts'
 import { type ButtonMaker, createButtonMaker } from './stored-calls.ts'
-import { loadThread, saveThread, threadKey } from './thread.ts'
-import { controlsFor } from './turn.ts'
-import { namingUnread } from './unread-files.ts'
-import { createWorked } from './worked-examples.ts'
+import { type Answered, callLogFields, controlsFor, type Turn } from './turn.ts'
 
 const WITHOUT_THREAD = "I couldn't load all that I know of this thread, so I've only gone by your last message."
 const WITHOUT_ROLE = "I couldn't check who is here, so I've only done what I'd do for anybody. Try again in a minute."
@@ -42,9 +41,9 @@ const WITHOUT_ROLE = "I couldn't check who is here, so I've only done what I'd d
 export interface RunnerOptions
   extends Omit<Services, 'library'>,
     Pick<Context, 'termCache' | 'allowsOverrides' | 'messageReader' | 'poster'>,
-    Pick<OpenTurn, 'meantBy'> {
+    Pick<Turn, 'meantBy'> {
   /** Answers any input. */
-  route(turn: OpenTurn): Promise<Answered>
+  route(turn: Turn): Promise<Answered>
   readonly commands: Commands
   /** Returns the current library, which may be reloaded while the bot runs. */
   readonly library: () => Services['library']
@@ -60,7 +59,7 @@ export interface RunnerOptions
   /** Hears of each input that the database has failed, and that may have been a change. The command is unknown if it couldn't be read. */
   onUnsaved?(asker: Asker, command: string | undefined): void
   /** Keeps an input and its reply for a language model, and resolves to what the thread has to remember for that. */
-  keep?(answered: Answered, turn: OpenTurn): Promise<Answered['changes']>
+  keep?(answered: Answered, turn: Turn): Promise<Answered['changes']>
   /** Whether a message may wait minutes for the platform. It changes nothing, so its thread's next message needn't wait too. */
   isLengthy?(text: string): boolean
   /** What the operator has put before each command's name. */
@@ -68,141 +67,169 @@ export interface RunnerOptions
   readonly onEvent?: ((event: Event) => void) | undefined
 }
 
+/** What all turns share. */
+interface Runner extends RunnerOptions, Pick<Context, 'worked'>, Pick<Turn, 'onStoreProblem'> {
+  readonly breaker: StoreBreaker
+  readonly onEvent: (event: Event) => void
+  typed(line: string, notation?: Notation): string
+}
+
 export function createRunner(options: RunnerOptions): Omit<Bot, 'fromMemory' | 'takeAlerts'> {
-  const {
-    commands,
-    store,
-    quiz,
-    prometheus,
-    documents,
-    termCache,
-    meantBy,
-    route,
-    prefix,
-    messageReader,
-    withModel = WITHOUT_MODEL,
-    onEvent = () => {},
-  } = options
+  const { commands, messageReader, withModel = WITHOUT_MODEL, onEvent = () => {} } = options
   const onStoreProblem = (error: Error): void => onEvent({ outcome: 'store', reference: errorReference(error), error })
-  const breaker = createStoreBreaker(store, onStoreProblem)
-  const typed = createNotation(commands, prefix)
-  const worked = createWorked(commands)
+  const runner: Runner = {
+    ...options,
+    onEvent,
+    onStoreProblem,
+    breaker: createStoreBreaker(options.store, onStoreProblem),
+    typed: createNotation(commands, options.prefix),
+    worked: createWorked(commands),
+  }
   // With a language model a message takes seconds, and the thread's next one has to see what it changed.
   const inOrder = createQueue()
-
-  /** The library with the workspace's own terms, which only its members get. */
-  const libraryFor = (asker: Asker, isMember = seesWorkspace(asker)): Services['library'] =>
-    options.library().withTerms(isMember ? termCache.peek(asker.workspace) : [])
-
-  /** They go out as soon as the change is saved, whatever becomes of its confirmation. */
-  async function sendNotices(change: Change, context: Context): Promise<void> {
-    const { asker } = context
-    for (const { place, ...notice } of await options.noticesOf(change, context))
-      options.tell(asker.workspace, place, await withNames(notice, (people) => namesOf(asker, people)))
-  }
-
-  async function openTurn(input: Input, asker: Asker, model: Model | undefined): Promise<OpenTurn> {
-    const lookups = createLookups(store, breaker, asker)
-    const [thread] = await Promise.all([loadThread(lookups, asker), termCache.load(asker.workspace)])
-    const getsTerms = termCache.peek(asker.workspace).length > 0 && (await ifAnswered(isOfCompany(asker))) === true
-    const buttons = onlyDeclared(createButtonMaker(breaker, asker, 'press' in input ? input.press : ''), commands)
-    const context: Context = {
-      asker,
-      thread,
-      commands,
-      store,
-      quiz,
-      prometheus,
-      documents,
-      termCache,
-      worked,
-      model,
-      allowsOverrides: options.allowsOverrides,
-      weigh: (entries) => options.weigh(entries, context),
-      async onSaved(change) {
-        await sendNotices(change, context).catch(onStoreProblem)
-        await options.followUp?.(change, context).catch(onStoreProblem)
-      },
-      channels: options.channels?.(asker.workspace),
-      poster: options.poster,
-      files: readableFiles(input),
-      messageReader,
-      overhears: messageReader?.overhears ?? false,
-      isCommand: 'command' in input,
-      library: libraryFor(asker, getsTerms),
-      zones: lookups.zones,
-      typed: (line) => typed(line, asker.notation),
-      ...controlsFor(asker, commands, buttons),
-    }
-    const tell = (reply: Reply): void => options.tell(asker.workspace, asker.place, reply)
-    return { input, context, buttons, lookups, prefix, meantBy, tell, onStoreProblem }
-  }
-
-  /** Lays out the reply, and stores its long buttons and the thread. */
-  async function finishTurn(answered: Answered, turn: OpenTurn): Promise<Outcome> {
-    const { outcome, changes, awaits } = answered
-    const { context, buttons, lookups } = turn
-    const { asker, thread } = context
-    const after = { ...context, thread: { ...thread, ...changes } }
-    // A follow-up may have been taken for a whole question.
-    const lacksThread =
-      asker.conversation && lookups.failure && 'say' in turn.input && outcome.reply.answer.type !== 'refusal'
-    const whole = lacksThread ? withParts(outcome.reply, caveat(WITHOUT_THREAD)) : outcome.reply
-    const reply = await addDigests(await buttons.keep(layOut(whole)), after, buttons)
-    // A thread that couldn't be loaded mustn't be overwritten, nor one that has lost the asker's data meanwhile.
-    if (asker.conversation && !lookups.failure && !context.model?.isAskerGone()) {
-      const lastReply = shownAfter({ ...outcome, reply }, awaits, context)
-      const saved = Promise.all([store(), options.keep?.(answered, turn).catch(onStoreProblem)]).then(
-        ([opened, kept]) => saveThread(opened, asker, thread, { ...changes, ...kept, lastReply }),
-      )
-      await within(STORE_TIMEOUT_MS, saved).catch(onStoreProblem)
-    }
-    return { ...outcome, reply }
-  }
-
-  async function answer(input: Input, asker: Asker, model: Model | undefined, isWhole = false): Promise<Outcome> {
-    const began = performance.now()
-    try {
-      const { checked, hasFailed } = checkingOnce(readingOnce(asker))
-      const turn = { ...(await openTurn(input, withOwnReach(checked), model)), isWhole }
-      const routed = await route(turn)
-      const answered = hasFailed() ? sayingUnchecked(routed, commands) : routed
-      // A program presses no buttons, and isn't part of any thread's talk.
-      const outcome = isWhole ? answered.outcome : await finishTurn(answered, turn)
-      const reply = await withNames(outcome.reply, (people) => namesOf(asker, people))
-      onEvent({ ...answered.event, ms: performance.now() - began })
-      if (!asker.readOnly && isUnsaved(commands, answered.event)) options.onUnsaved?.(asker, answered.event.command)
-      return namingUnread({ ...outcome, reply }, readsFiles(commands, answered.event) ? input : withFilesUnread(input))
-    } catch (error) {
-      onEvent({ ...bugEvent(error), ms: performance.now() - began })
-      return privateOutcome(input, errorReply(error))
-    }
-  }
 
   return {
     commands,
     readsThreads: messageReader?.readsThreads ?? false,
     readsChannels: messageReader?.readsChannels ?? false,
-    typed: (line) => typed(line),
+    typed: (line) => runner.typed(line),
     answer(input, asker) {
-      const run = (): Promise<Outcome> => withModel(asker, (model) => answer(input, asker, model))
+      const run = (): Promise<Outcome> => withModel(asker, (model) => takeTurn({ input, asker, model }, runner))
       const { conversation } = asker
       const isQueued = 'say' in input && conversation && !options.isLengthy?.(input.say)
       return isQueued ? inOrder(JSON.stringify(threadKey(asker, conversation.id)), run) : run()
     },
-    read: async (call, asker) => (await answer({ call }, { ...asker, readOnly: ONLY_READS }, undefined, true)).reply,
-    ...createAutocomplete({ commands, store, termCache }, libraryFor, (error, call) =>
-      onEvent({ ...callLogFields(commands, call), ...bugEvent(error) }),
+    async read(call, asker) {
+      const program = { ...asker, readOnly: ONLY_READS }
+      const { reply } = await takeTurn({ input: { call }, asker: program, isWhole: true }, runner)
+      return reply
+    },
+    ...createAutocomplete(
+      options,
+      (asker) => libraryFor(asker, seesWorkspace(asker), runner),
+      (error, call) => onEvent({ ...callLogFields(commands, call), ...bugEvent(error) }),
     ),
   }
 }
 
-/** A feature may offer another's command, which this bot may not have. */
-const onlyDeclared = (buttons: ButtonMaker, commands: Commands): ButtonMaker => ({
-  ...buttons,
-  button: (label, press) =>
-    'call' in press && !findSubcommand(commands, press.call) ? undefined : buttons.button(label, press),
-})
+/** An input as it arrives. */
+interface Arrival extends Pick<Turn, 'input' | 'isWhole'>, Pick<Context, 'asker' | 'model'> {}
+
+/** Answers one input from start to end, and never rejects. */
+async function takeTurn(arrival: Arrival, runner: Runner): Promise<Outcome> {
+  const { input, asker } = arrival
+  const { commands } = runner
+  const began = performance.now()
+  try {
+    const { checked, hasFailed } = checkingOnce(readingOnce(asker))
+    const turn = await openTurn({ ...arrival, asker: withOwnReach(checked) }, runner)
+    const routed = await runner.route(turn)
+    const answered = hasFailed() ? sayingUnchecked(routed, commands) : routed
+    // A program presses no buttons, and takes part in no conversation.
+    const outcome = turn.isWhole ? answered.outcome : await finishTurn(answered, turn, runner)
+    const reply = await withNames(outcome.reply, (people) => namesOf(asker, people))
+
+    const { event } = answered
+    runner.onEvent({ ...event, ms: performance.now() - began })
+    if (!asker.readOnly && mayBeLostChange(event, commands)) runner.onUnsaved?.(asker, event.command)
+    return { ...outcome, reply: namingUnreadFiles(reply, input, subcommandOf(event, commands)) }
+  } catch (error) {
+    runner.onEvent({ ...bugEvent(error), ms: performance.now() - began })
+    return privateOutcome(input, errorReply(error))
+  }
+}
+
+/** Loads the thread and the team's terms, and puts the context together. */
+async function openTurn({ input, asker, model, isWhole = false }: Arrival, runner: Runner): Promise<Turn> {
+  const { commands, store, termCache, messageReader, breaker, prefix, meantBy, onStoreProblem } = runner
+  const lookups = createLookups(store, breaker, asker)
+  const [thread] = await Promise.all([loadThread(lookups, asker), termCache.load(asker.workspace)])
+  const hasTeamTerms = termCache.peek(asker.workspace).length > 0
+  const getsTeamTerms = hasTeamTerms && (await ifAnswered(isOfCompany(asker))) === true
+  const pressedToken = 'press' in input ? input.press : undefined
+  const buttons = onlyDeclared(createButtonMaker(breaker, asker, pressedToken), commands)
+  const context: Context = {
+    asker,
+    thread,
+    commands,
+    store,
+    termCache,
+    model,
+    messageReader,
+    quiz: runner.quiz,
+    prometheus: runner.prometheus,
+    documents: runner.documents,
+    worked: runner.worked,
+    poster: runner.poster,
+    allowsOverrides: runner.allowsOverrides,
+    weigh: (entries) => runner.weigh(entries, context),
+    async onSaved(change) {
+      await sendNotices(change, context, runner).catch(onStoreProblem)
+      await runner.followUp?.(change, context).catch(onStoreProblem)
+    },
+    channels: runner.channels?.(asker.workspace),
+    files: readableFiles(input),
+    overhears: messageReader?.overhears ?? false,
+    isCommand: 'command' in input,
+    library: libraryFor(asker, getsTeamTerms, runner),
+    zones: lookups.zones,
+    typed: (line) => runner.typed(line, asker.notation),
+    ...controlsFor(asker, commands, buttons),
+  }
+  const tell = (reply: Reply): void => runner.tell(asker.workspace, asker.place, reply)
+  return { input, context, buttons, lookups, prefix, isWhole, meantBy, tell, onStoreProblem }
+}
+
+/** The library with the workspace's own terms, which only its members get. */
+function libraryFor({ workspace }: Asker, isMember: boolean, { library, termCache }: Runner): Services['library'] {
+  return library().withTerms(isMember ? termCache.peek(workspace) : [])
+}
+
+/** A feature may offer another's command, which this bot may not have. Such a button is left out. */
+function onlyDeclared(buttons: ButtonMaker, commands: Commands): ButtonMaker {
+  return {
+    ...buttons,
+    button(label, press) {
+      const isUndeclared = 'call' in press && !findSubcommand(commands, press.call)
+      return isUndeclared ? undefined : buttons.button(label, press)
+    },
+  }
+}
+
+/** Tells other channels of a change as soon as it's saved, whatever becomes of its confirmation. */
+async function sendNotices(change: Change, context: Context, runner: Runner): Promise<void> {
+  const { asker } = context
+  for (const { place, ...notice } of await runner.noticesOf(change, context)) {
+    const named = await withNames(notice, (people) => namesOf(asker, people))
+    runner.tell(asker.workspace, place, named)
+  }
+}
+
+/** Lays out the reply, and stores its long buttons and the thread. */
+async function finishTurn(answered: Answered, turn: Turn, runner: Runner): Promise<Outcome> {
+  const { outcome, changes, awaits } = answered
+  const { context, buttons, lookups, onStoreProblem } = turn
+  const { asker, thread } = context
+  const laidOut = await buttons.keep(layOut(sayingThreadIsLost(outcome.reply, turn)))
+  const reply = await addDigests(laidOut, { ...context, thread: { ...thread, ...changes } }, buttons)
+  const finished = { ...outcome, reply }
+  // A thread that couldn't be loaded mustn't be overwritten, nor one that has lost the asker's data meanwhile.
+  if (!asker.conversation || lookups.failure || context.model?.isAskerGone()) return finished
+
+  const lastReply = shownAfter(finished, awaits, context)
+  async function save(): Promise<void> {
+    const [store, forModel] = await Promise.all([runner.store(), runner.keep?.(answered, turn).catch(onStoreProblem)])
+    await saveThread(store, asker, thread, { ...changes, ...forModel, lastReply })
+  }
+  await within(STORE_TIMEOUT_MS, save()).catch(onStoreProblem)
+  return finished
+}
+
+/** Says so if the thread couldn't be loaded, since a follow-up may then have been taken for a whole question. */
+function sayingThreadIsLost(reply: Reply, { input, context, lookups }: Turn): Reply {
+  const isLost = context.asker.conversation && lookups.failure && 'say' in input
+  return isLost && reply.answer.type !== 'refusal' ? withParts(reply, caveat(WITHOUT_THREAD)) : reply
+}
 
 /** Says why a member may have got less than usual. A sum is the same for everybody. */
 function sayingUnchecked(answered: Answered, commands: Commands): Answered {
@@ -214,21 +241,24 @@ function sayingUnchecked(answered: Answered, commands: Commands): Answered {
   return { ...answered, outcome: { ...outcome, reply: withParts(outcome.reply, caveat(WITHOUT_ROLE)) } }
 }
 
-function isUnsaved(commands: Commands, { code, command, form = '' }: Event): boolean {
-  if (code !== 'not-now') return false
-  return command === undefined || findSubcommand(commands, { command, form })?.changes === true
+/** The subcommand that has answered, if the event names one. */
+function subcommandOf({ command = '', form = '' }: Event, commands: Commands): Subcommand | undefined {
+  return findSubcommand(commands, { command, form })
 }
 
-/** Whether the subcommand that answered has declared `readsFiles`. */
-function readsFiles(commands: Commands, { command = '', form = '' }: Event): boolean {
-  const subcommand = findSubcommand(commands, { command, form })
-  return subcommand?.readsFiles === true
+/** Whether the database has failed a change, or an input that couldn't even be read. */
+function mayBeLostChange(event: Event, commands: Commands): boolean {
+  if (event.code !== 'not-now') return false
+  return event.command === undefined || subcommandOf(event, commands)?.changes === true
 }
 
-/** The reply of any other has to say that the files weren't read. */
-const withFilesUnread = (input: Input): Input => ({
-  ...input,
-  files: (input.files ?? []).map((file) =>
-    'problem' in file ? file : { name: file.name, problem: 'I only take files for an import' },
-  ),
-})
+/** Adds a line for each file that wasn't read: "I didn't read “a.pdf”, because I only take files for an import." */
+function namingUnreadFiles(reply: Reply, { files = [] }: Input, subcommand: Subcommand | undefined): Reply {
+  const unread = subcommand?.readsFiles ? files.filter((file) => 'problem' in file) : files
+  if (unread.length === 0 || reply.answer.code === 'unread-file') return reply
+  const sentences = unread.map((file) => {
+    const problem = 'problem' in file ? file.problem : 'I only take files for an import'
+    return `I didn't read ${quoted(file.name)}, because ${problem}.`
+  })
+  return layOut(withParts(reply, caveat(sentences.join(' '))))
+}

@@ -7,16 +7,16 @@ import { cachePerObject } from '../../lib/runtime/recent.ts'
 import { words } from '../../lib/search/words.ts'
 import { bareValue } from '../../values/answer.ts'
 import { blankOut, valuesIn } from '../../values/values.ts'
+import { NOT_PERSONAL, type Outcome } from '../bot.ts'
 import { encodePress } from '../buttons.ts'
 import type { Call } from '../call.ts'
 import { type Commands, findOption, findSubcommand } from '../command.ts'
 import type { Context } from '../context.ts'
-import { NOT_PERSONAL, type Outcome } from '../outcome.ts'
 import { buttonsOf } from '../replies/layout.ts'
-import type { Button } from '../reply.ts'
+import { type Button, isSilent } from '../reply.ts'
 import type { Shown } from '../thread.ts'
-import { type Request, readRequest } from './request.ts'
-import type { Turn } from './turn.ts'
+import { readRequest } from './request.ts'
+import type { Request, Turn } from './turn.ts'
 
 const LONGEST_ANSWER = 100
 /** After this, a typed "yes" may be meant for something else. */
@@ -48,17 +48,17 @@ function labelsMeant(key: string): string[] {
   return YES.has(key) ? [key, ...keysOf('Yes, Import')] : [key]
 }
 
-/** "More: Quorum" may also be typed as "more". A label that two buttons share is left out, since it could mean either. */
+/** How a label may be typed: "More: Quorum" also as "More", and "Log 47 minutes" or "Publish" as "Log it" or "Publish it". */
+function spellingsOf(label: string): string[] {
+  return [label, label.split(/[:,] /)[0] ?? label, label.replace(/^(Log(?= \d)|Publish$).*/, '$1 it')]
+}
+
+/** The buttons' tokens by the keys of their labels. A label that two buttons share is left out, since it could mean either. */
 function tokensByLabel(row: readonly Button[]): Record<string, string> {
-  const named = row.flatMap(({ label, token }) =>
-    [label, label.split(/[:,] /)[0] ?? label, label.replace(/^(Log(?= \d)|Publish$).*/, '$1 it')].map((each) => ({
-      key: labelKey(each),
-      token,
-    })),
-  )
-  const byKey = Map.groupBy(named, ({ key }) => key)
-  const clear = named.filter(({ key, token }) => byKey.get(key)?.every((each) => each.token === token))
-  return Object.fromEntries(clear.map(({ key, token }) => [key, token]))
+  const keyed = row.flatMap(({ label, token }) => spellingsOf(label).map((typed) => ({ key: labelKey(typed), token })))
+  const byKey = Map.groupBy(keyed, ({ key }) => key)
+  const unambiguous = keyed.filter(({ key, token }) => byKey.get(key)?.every((other) => other.token === token))
+  return Object.fromEntries(unambiguous.map(({ key, token }) => [key, token]))
 }
 
 /** These work anywhere, whatever was said before. */
@@ -77,11 +77,13 @@ export function awaited(call: Call, option: string, { commands }: Context): Show
 /** What the thread remembers of a reply. After "Sorry, I don't know that one" the buttons above still count, but decide nothing. */
 export function shownAfter({ reply, to }: Outcome, awaits: Shown['awaits'], context: Context): Shown | undefined {
   const { asker, thread } = context
-  if (reply.answer.type === 'quiet' && reply.blocks.length === 0) return thread.lastReply
+  if (isSilent(reply)) return thread.lastReply
   const standing = standingTokens(context.commands)
   const row = buttonsOf(reply).filter(({ label, token }) => standing[labelKey(label)] !== token)
-  if (row.length === 0 && !awaits)
-    return NOT_PERSONAL.has(reply.answer.type) && thread.lastReply ? { ...thread.lastReply, waitsUntil: 0 } : undefined
+  if (row.length === 0 && !awaits) {
+    if (!thread.lastReply || !NOT_PERSONAL.has(reply.answer.type)) return undefined
+    return { ...thread.lastReply, waitsUntil: 0 }
+  }
   return {
     tokens: tokensByLabel(row),
     awaits,
@@ -104,6 +106,7 @@ function isSentence(text: string): boolean {
   return said.length > MOST_WORDS || (values.length === 0 && said.indexOf('the') > 0)
 }
 
+/** The call that was waiting, with a message such as "99.9" as its missing value. Undefined if the message is no such value. */
 function withAwaitedValue(
   text: string,
   { call, option }: NonNullable<Shown['awaits']>,
@@ -139,8 +142,8 @@ const LATE_YES =
 export const lateYes = (): Refusal => new Refusal('not-yours', LATE_YES)
 
 /**
- * Undefined for any other message. Only the person who was asked can decide something in this way, while the question is fresh, and
- * without a question mark of their own.
+ * Reads a short answer into its request. Undefined for any other message. Only the person who was asked can decide something
+ * in this way, while the question is fresh, and without a question mark of their own.
  */
 export async function readShortAnswer(text: string, turn: Turn): Promise<Request | undefined> {
   const { context } = turn
@@ -148,8 +151,8 @@ export async function readShortAnswer(text: string, turn: Turn): Promise<Request
   const shown = shownTo(context)
   const mayDecide = isWaitingFor(shown, context) && !hasQuestionMark(text)
   const key = labelKey(text)
-  const token =
-    labelsMeant(key).flatMap((label) => shown?.tokens[label] ?? [])[0] ?? standingTokens(context.commands)[key]
+  const [shownToken] = labelsMeant(key).flatMap((label) => shown?.tokens[label] ?? [])
+  const token = shownToken ?? standingTokens(context.commands)[key]
   if (token !== undefined) {
     const request = await readRequest({ press: token, on: 'public' }, turn)
     if (mayDecide || !decides(request, context)) return request

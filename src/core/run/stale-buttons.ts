@@ -11,7 +11,7 @@ import { type Commands, findOption, findSubcommand, type Overwrite } from '../co
 import type { Context } from '../context.ts'
 import { unlessBug } from '../refusals.ts'
 import { buttonsIn, compact, mapButtons, type Reply } from '../reply.ts'
-import { shownOptions } from './numbers-form.ts'
+import { shownOptions } from './forms.ts'
 import type { ButtonMaker } from './stored-calls.ts'
 
 /** Throws a Refusal unless today's commands could have made this press. */

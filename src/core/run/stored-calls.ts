@@ -37,60 +37,64 @@ export interface ButtonMaker {
 
 /** @param pressed the token that the reply is to. Its call is stored already, and storing it again would always renew it. */
 export function createButtonMaker(storeBreaker: StoreBreaker, asker: Where, pressed = ''): ButtonMaker {
-  const long = new Map<string, { readonly hash: string; readonly text: string }>()
+  const longCalls = new Map<string, { readonly hash: string; readonly text: string }>()
   const presses = new Map<string, CallPress>()
   const storedHashes = new Set<string>()
   let isBorrowed = false
+
   function encode(press: CallPress): string {
     const short = encodePress(press)
     // A call with a mention is always stored, so that it can be deleted with that person's data. A token in a posted
     // message can't be deleted.
     if (short !== undefined && !hasMention(short)) return short
-    const { token: made, hash, text } = encodeStored(press)
-    long.set(made, { hash, text })
-    return made
+    const stored = encodeStored(press)
+    longCalls.set(stored.token, stored)
+    return stored.token
   }
-  function token(press: CallPress): string {
-    const made = encode({ ...press, isBorrowed })
-    presses.set(made, press)
-    return made
+
+  function tokenFor(press: CallPress): string {
+    const token = encode({ ...press, isBorrowed })
+    presses.set(token, press)
+    return token
   }
+
+  async function keep(reply: Reply): Promise<Reply> {
+    if (longCalls.size === 0) return reply
+    const shown = new Set(reply.blocks.flatMap(tokensIn))
+    const isStored = (hash: string): boolean => storedHashes.has(hash) || pressed.includes(hash)
+    const unstored = new Map([...longCalls].filter(([token, { hash }]) => shown.has(token) && !isStored(hash)))
+    if (unstored.size === 0) return reply
+    try {
+      const { workspace, now } = asker
+      await storeBreaker(PATIENCE_MS, async ({ calls }) => {
+        for (const { hash, text } of unstored.values()) await calls.keep(workspace, hash, text, now.epochMilliseconds)
+      })
+      for (const { hash } of unstored.values()) storedHashes.add(hash)
+      return reply
+    } catch {
+      return { ...reply, blocks: reply.blocks.flatMap((block) => withoutTokens(block, unstored)) }
+    }
+  }
+
   return {
-    token,
+    keep,
+    token: tokenFor,
+    pressOf: (token) => presses.get(token),
     markBorrowed() {
       isBorrowed = true
     },
-    pressOf: (made) => presses.get(made),
     button(label, press) {
-      if (press.act !== 'take-back') return { label, token: token(press) }
-      const made = encodePress(press)
-      return made === undefined ? undefined : { label, token: made }
-    },
-    async keep(reply) {
-      const shown = new Set(long.size === 0 ? [] : reply.blocks.flatMap(blockTokens))
-      const isStored = (hash: string): boolean => storedHashes.has(hash) || pressed.includes(hash)
-      const needed = new Map([...long].filter(([each, { hash }]) => shown.has(each) && !isStored(hash)))
-      if (needed.size === 0) return reply
-      try {
-        const { workspace, now } = asker
-        await storeBreaker(PATIENCE_MS, async ({ calls }) => {
-          for (const { hash, text } of needed.values()) await calls.keep(workspace, hash, text, now.epochMilliseconds)
-        })
-        for (const { hash } of needed.values()) storedHashes.add(hash)
-        return reply
-      } catch {
-        return { ...reply, blocks: reply.blocks.flatMap((block) => withoutTokens(block, needed)) }
-      }
+      const token = press.act === 'take-back' ? encodePress(press) : tokenFor(press)
+      return token === undefined ? undefined : { label, token }
     },
   }
 }
 
-const blockTokens = (block: Block): string[] =>
-  block.kind === 'form'
-    ? [block.submit, block.open]
-    : block.kind === 'file'
-      ? (block.instead ?? []).flatMap(blockTokens)
-      : buttonsIn(block).map(({ token }) => token)
+function tokensIn(block: Block): string[] {
+  if (block.kind === 'form') return [block.submit, block.open]
+  if (block.kind === 'file') return (block.instead ?? []).flatMap(tokensIn)
+  return buttonsIn(block).map(({ token }) => token)
+}
 
 function withoutTokens(block: Block, lost: ReadonlyMap<string, unknown>): Block[] {
   if (block.kind === 'form') return lost.has(block.submit) ? [] : [block]

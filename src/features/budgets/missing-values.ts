@@ -2,7 +2,7 @@
 
 import type { Call } from '../../core/call.ts'
 import type { Question } from '../../core/question.ts'
-import type { CallRequest } from '../../core/run/request.ts'
+import type { CallRequest } from '../../core/run/turn.ts'
 import type { Thread } from '../../core/thread.ts'
 import { listText } from '../../lib/format/text.ts'
 import { Refusal } from '../../lib/refusal.ts'

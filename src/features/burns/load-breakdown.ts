@@ -1,8 +1,8 @@
 // Loads where a measured SLO failed during an outage or a period.
 
 import { seesSeries } from '../../core/access/checks.ts'
+import { withStore } from '../../core/context.ts'
 import type { BreakdownSpan, Indicator, SloBreakdown, Step } from '../../core/services/prometheus.ts'
-import { withStore } from '../../core/with-store.ts'
 import { asUpkeep } from '../../store/attempt.ts'
 import type { Ms, SloRow } from '../../store/schema.ts'
 import { DAY_MS, HOUR_MS } from '../../values/time.ts'

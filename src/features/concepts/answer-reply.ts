@@ -1,9 +1,8 @@
 // Words the reply to a question about a term: the sentences that answer it under the entry's name, and what the library doesn't say.
 
 import type { Context } from '../../core/context.ts'
-import { note, withParts } from '../../core/parts.ts'
 import { dontKnow } from '../../core/replies/dont-know.ts'
-import { type Block, bold, buttons, compact, spans, type Text, text } from '../../core/reply.ts'
+import { type Block, bold, buttons, compact, note, spans, type Text, text, withParts } from '../../core/reply.ts'
 import { capitalized } from '../../lib/format/text.ts'
 import { words } from '../../lib/search/words.ts'
 import type { ConceptReply } from './answer-types.ts'

@@ -1,8 +1,7 @@
 // Words the answer to a question about a real system, and has the thread remember the question for "what about Mongo?".
 
 import type { Context } from '../../core/context.ts'
-import { note, withParts } from '../../core/parts.ts'
-import { bold, spans } from '../../core/reply.ts'
+import { bold, note, spans, withParts } from '../../core/reply.ts'
 import { listText } from '../../lib/format/text.ts'
 import { correctSpelling, findAnswer } from './answer.ts'
 import { answerReply, noAnswer } from './answer-reply.ts'

@@ -1,8 +1,19 @@
 // The reply to an alert: its runbook's steps, or that there's none.
 
 import type { Context } from '../../core/context.ts'
-import { caveat, type Part, ranked, withParts } from '../../core/parts.ts'
-import { type Block, compact, list, menu, type Reply, spans, text } from '../../core/reply.ts'
+import {
+  type Block,
+  caveat,
+  compact,
+  list,
+  menu,
+  type Part,
+  type Reply,
+  ranked,
+  spans,
+  text,
+  withParts,
+} from '../../core/reply.ts'
 import { listText } from '../../lib/format/text.ts'
 import { quoted } from '../../lib/refusal.ts'
 import { type Alert, partsOfName } from '../../values/alert-names.ts'

@@ -2,8 +2,7 @@
 
 import type { Context } from '../../core/context.ts'
 import { needed } from '../../core/option.ts'
-import { caveat, withParts } from '../../core/parts.ts'
-import { type Reply, text } from '../../core/reply.ts'
+import { caveat, type Reply, text, withParts } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { passage } from '../../values/literals.ts'
 import { documentToJson, SEARCH_EXAMPLE } from './document.ts'

@@ -2,8 +2,7 @@
 
 import { homeCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
-import { caveat, note, type Part } from '../../core/parts.ts'
-import { type Block, type Button, compact, text } from '../../core/reply.ts'
+import { type Block, type Button, caveat, compact, note, type Part, text } from '../../core/reply.ts'
 import { plural } from '../../lib/format/numbers.ts'
 import { cut, listText, shortened } from '../../lib/format/text.ts'
 import type { Document } from './document.ts'

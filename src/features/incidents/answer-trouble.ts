@@ -2,8 +2,7 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { type Args, needed, optional } from '../../core/option.ts'
-import { caveat, withParts } from '../../core/parts.ts'
-import { type Reply, text } from '../../core/reply.ts'
+import { caveat, type Reply, text, withParts } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { Refusal } from '../../lib/refusal.ts'
 import type { Edit, Figures, Incident, Phase } from '../../store/record.ts'

@@ -2,9 +2,8 @@
 
 import { asAnyReader } from '../../core/access/viewer.ts'
 import type { Context } from '../../core/context.ts'
-import { caveat, type Part, ranked, withParts } from '../../core/parts.ts'
-import { compact } from '../../core/reply.ts'
-import type { Answered } from '../../core/run/answer.ts'
+import { caveat, compact, type Part, ranked, withParts } from '../../core/reply.ts'
+import type { Answered } from '../../core/run/turn.ts'
 import type { Incident } from '../../store/record.ts'
 import type { Change } from '../record/change.ts'
 import { editsOf, type Turn } from '../record/confirmation.ts'

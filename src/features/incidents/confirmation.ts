@@ -3,10 +3,18 @@
 import { isDeepStrictEqual } from 'node:util'
 import { z } from 'zod'
 import { mayRead } from '../../core/access/rules.ts'
-import type { Answer } from '../../core/answer.ts'
-import { withParts } from '../../core/parts.ts'
 import { MOST_BUTTONS } from '../../core/replies/layout.ts'
-import { type Button, compact, type Maybe, type Reply, type Span, spans, text } from '../../core/reply.ts'
+import {
+  type Answer,
+  type Button,
+  compact,
+  type Maybe,
+  type Reply,
+  type Span,
+  spans,
+  text,
+  withParts,
+} from '../../core/reply.ts'
 import type { Assumed } from '../../core/thread.ts'
 import { mention } from '../../lib/format/mentions.ts'
 import { plural } from '../../lib/format/numbers.ts'

@@ -1,8 +1,7 @@
 // Asks which SLO a report was about if its name fits several, and says if it holds teams until somebody answers.
 
 import { sloCall } from '../../core/call.ts'
-import { caveat, type Part, question, ranked } from '../../core/parts.ts'
-import { compact } from '../../core/reply.ts'
+import { caveat, compact, type Part, question, ranked } from '../../core/reply.ts'
 import type { Incident } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { UNNAMED } from '../../store/settle-reports.ts'

@@ -1,9 +1,8 @@
 // **Same as #3**: a report turns out to be of a known incident. Its entries go to that review, and worse figures become bad news about it.
 
 import { needed } from '../../core/option.ts'
-import { withParts } from '../../core/parts.ts'
 import { partsOfReply } from '../../core/replies/layout.ts'
-import { type Reply, text } from '../../core/reply.ts'
+import { type Reply, text, withParts } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { Refusal } from '../../lib/refusal.ts'
 import type { Edit, Incident } from '../../store/record.ts'

@@ -1,9 +1,17 @@
 // What the replies to all changes share: the channel sees them, and they have an Undo.
 
-import type { Answer } from '../../core/answer.ts'
 import type { Context } from '../../core/context.ts'
-import { caveat, withParts } from '../../core/parts.ts'
-import { type Block, type Button, buttons, compact, type Maybe, type Reply } from '../../core/reply.ts'
+import {
+  type Answer,
+  type Block,
+  type Button,
+  buttons,
+  caveat,
+  compact,
+  type Maybe,
+  type Reply,
+  withParts,
+} from '../../core/reply.ts'
 import { listText } from '../../lib/format/text.ts'
 import { FIELD_NAMES } from '../../store/incident-fields.ts'
 import type { Edit, RowKind } from '../../store/record.ts'

@@ -4,7 +4,6 @@ import { isDeepStrictEqual } from 'node:util'
 import { z } from 'zod'
 import { type Raw, sloCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
-import { note } from '../../core/parts.ts'
 import { withoutButtons } from '../../core/replies/layout.ts'
 import {
   type Block,
@@ -12,6 +11,7 @@ import {
   compact,
   divider,
   list,
+  note,
   type Reply,
   type Row,
   rows,

@@ -1,7 +1,7 @@
 // /slo monthly, and the post that it schedules: last month's report, on the 1st.
 
 import { sloCall } from '../../core/call.ts'
-import type { Context } from '../../core/context.ts'
+import { type Context, withStore } from '../../core/context.ts'
 import { optional } from '../../core/option.ts'
 import { type Block, buttons, code, type Reply, text } from '../../core/reply.ts'
 import { offerAlwaysAnswer } from '../../core/run/outsiders.ts'
@@ -9,7 +9,6 @@ import { postButton } from '../../core/schedule/jobs.ts'
 import type { ScheduledPost } from '../../core/schedule/send-posts.ts'
 import { scheduleAnswer, scheduleAnswerOf } from '../../core/schedule/weekly.ts'
 import { goAhead, subcommand } from '../../core/subcommand.ts'
-import { withStore } from '../../core/with-store.ts'
 import { zoneLabel } from '../../lib/format/zone.ts'
 import { Refusal } from '../../lib/refusal.ts'
 import { ifAnswered } from '../../lib/runtime/timeout.ts'

@@ -2,9 +2,20 @@
 
 import { sloCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
-import { caveat, note, withParts } from '../../core/parts.ts'
-import type { Reply } from '../../core/reply.ts'
-import { type Block, bold, buttons, compact, list, menu, spans, text } from '../../core/reply.ts'
+import {
+  type Block,
+  bold,
+  buttons,
+  caveat,
+  compact,
+  list,
+  menu,
+  note,
+  type Reply,
+  spans,
+  text,
+  withParts,
+} from '../../core/reply.ts'
 import { countText, plural } from '../../lib/format/numbers.ts'
 import { readPeriod } from '../../values/asked-period.ts'
 import { clockOf } from '../../values/asker-zone.ts'

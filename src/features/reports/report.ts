@@ -4,13 +4,13 @@ import { z } from 'zod'
 import { type Call, sloCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import { optional } from '../../core/option.ts'
-import { caveat, withParts } from '../../core/parts.ts'
 import { loadMentionReplacer } from '../../core/people.ts'
 import {
   type Block,
   type Button,
   bold,
   buttons,
+  caveat,
   code,
   compact,
   list,
@@ -18,6 +18,7 @@ import {
   smallText,
   spans,
   text,
+  withParts,
 } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { toNumber } from '../../lib/math/rational.ts'

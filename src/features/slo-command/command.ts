@@ -3,7 +3,7 @@
 import { z } from 'zod'
 import { loadViewer } from '../../core/access/viewer.ts'
 import { type Command, command } from '../../core/command.ts'
-import { withStore } from '../../core/with-store.ts'
+import { withStore } from '../../core/context.ts'
 import { formerKeysOf, namesOfSlos } from '../../values/slo-names.ts'
 import { loadSlos } from '../record/reader.ts'
 import { ALIASES, GROUPS, USAGE } from './aliases/aliases.ts'

@@ -1,8 +1,7 @@
 // Asks whether some trouble was an outage. Only its thread remembers the question, and gets it in place of a yes to deploying.
 
 import { type Call, type Choice, sloCall, withArguments } from '../../core/call.ts'
-import { type Part, question, ranked } from '../../core/parts.ts'
-import { compact } from '../../core/reply.ts'
+import { compact, type Part, question, ranked } from '../../core/reply.ts'
 import type { AskedTrouble, Thread } from '../../core/thread.ts'
 import { cut } from '../../lib/format/text.ts'
 import type { Figures, Incident } from '../../store/record.ts'

@@ -5,13 +5,13 @@ import { isFromHere, mayRead, takesIncidents } from '../../core/access/rules.ts'
 import { sloCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import { optional } from '../../core/option.ts'
-import { caveat, withParts } from '../../core/parts.ts'
 import { plainBlock } from '../../core/replies/plain-text.ts'
 import {
   type Block,
   type Button,
   bold,
   buttons,
+  caveat,
   compact,
   list,
   type Maybe,
@@ -19,6 +19,7 @@ import {
   type Span,
   spans,
   text,
+  withParts,
 } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { mention } from '../../lib/format/mentions.ts'

@@ -2,8 +2,20 @@
 
 import { sloCall } from '../../core/call.ts'
 import { optional } from '../../core/option.ts'
-import { caveat, note, withParts } from '../../core/parts.ts'
-import { bold, buttons, compact, list, type Reply, smallText, spans, type Text, text } from '../../core/reply.ts'
+import {
+  bold,
+  buttons,
+  caveat,
+  compact,
+  list,
+  note,
+  type Reply,
+  smallText,
+  spans,
+  type Text,
+  text,
+  withParts,
+} from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { listText } from '../../lib/format/text.ts'
 import { quoted, Refusal } from '../../lib/refusal.ts'

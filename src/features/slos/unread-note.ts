@@ -1,7 +1,6 @@
 // Says under a budget or a list that an outage may be missing: some messages weren't read.
 
-import { caveat, withParts } from '../../core/parts.ts'
-import type { Reply } from '../../core/reply.ts'
+import { caveat, type Reply, withParts } from '../../core/reply.ts'
 import type { Hold } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { countsOn } from '../record/counts-on.ts'

@@ -1,8 +1,8 @@
 // Says under an answer on the budget or on deploying that Nines hasn't read what people said to each other in the thread.
 
 import type { Context } from '../../core/context.ts'
-import { caveat, withParts } from '../../core/parts.ts'
-import type { Answered } from '../../core/run/answer.ts'
+import { caveat, withParts } from '../../core/reply.ts'
+import type { Answered } from '../../core/run/turn.ts'
 
 const UNREAD = "I haven't read what you said to each other here, so an outage may be missing."
 

@@ -3,7 +3,7 @@
 import { homeCall, sloCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import type { Candidate } from '../../core/grammar/candidate.ts'
-import { withReadingNotes } from '../../core/run/notes.ts'
+import { withReadingNotes } from '../../core/run/answer.ts'
 import { tellingLines } from '../../features/documents/query.ts'
 import { stateOfAlert } from '../../values/alert.ts'
 import { searchableText } from '../../values/alert-names.ts'

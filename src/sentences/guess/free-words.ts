@@ -1,19 +1,18 @@
 // The path of free words without a language model: an answer to a review's question, a request, what they state, and what they ask.
 
 import type { Context } from '../../core/context.ts'
-import { withParts } from '../../core/parts.ts'
 import { delegateTo } from '../../core/replies/delegate.ts'
+import { withParts } from '../../core/reply.ts'
 import {
-  type Answered,
-  type AnswerTurn,
   afterConfirmation,
   answerCall,
-  answerError,
   answerReply,
   withConfirmation,
   withReadParts,
   writeFor,
 } from '../../core/run/answer.ts'
+import { answerError } from '../../core/run/refusal-reply.ts'
+import type { Answered, AnswerTurn } from '../../core/run/turn.ts'
 import { parseDefinition } from '../../features/concepts/definitions.ts'
 import { asReport } from '../forms/announcement.ts'
 import { isReportWithoutSlo } from '../forms/answer.ts'

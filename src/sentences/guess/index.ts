@@ -2,8 +2,8 @@
 
 import type { Context } from '../../core/context.ts'
 import type { Candidate } from '../../core/grammar/candidate.ts'
-import type { Part } from '../../core/parts.ts'
-import type { Answered, AnswerTurn } from '../../core/run/answer.ts'
+import type { Part } from '../../core/reply.ts'
+import type { Answered, AnswerTurn } from '../../core/run/turn.ts'
 import type { Finding } from '../../features/incidents/findings/finding.ts'
 import type { Refusal } from '../../lib/refusal.ts'
 import type { Step } from '../step.ts'

@@ -3,7 +3,7 @@
 import { asAnyReader } from '../../core/access/viewer.ts'
 import { messageOf } from '../../core/input.ts'
 import { unlessBug } from '../../core/refusals.ts'
-import type { Answered, AnswerTurn } from '../../core/run/answer.ts'
+import type { Answered, AnswerTurn } from '../../core/run/turn.ts'
 import type { Assumed, Interview, Thread } from '../../core/thread.ts'
 import { leadsReviews } from '../../features/incidents/interview/ask.ts'
 import { assumable } from '../../features/incidents/interview/phases.ts'

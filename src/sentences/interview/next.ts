@@ -1,10 +1,23 @@
 // Adds a review's next question to a reply, stops if people ignore it twice, and ends with the record.
 
 import { type Call, sloCall } from '../../core/call.ts'
-import { note, type Part, question, ranked, withParts } from '../../core/parts.ts'
 import { buttonsOf, isUndo, MOST_BUTTONS } from '../../core/replies/layout.ts'
-import { asChoices, type Button, buttons, compact, formOf, hasFile, type Reply, text } from '../../core/reply.ts'
-import type { Answered } from '../../core/run/answer.ts'
+import {
+  asChoices,
+  type Button,
+  buttons,
+  compact,
+  formOf,
+  hasFile,
+  note,
+  type Part,
+  question,
+  type Reply,
+  ranked,
+  text,
+  withParts,
+} from '../../core/reply.ts'
+import type { Answered } from '../../core/run/turn.ts'
 import type { Interview } from '../../core/thread.ts'
 import { HELP_BUTTONS } from '../../features/help/buttons.ts'
 import { replyButtons } from '../../features/incidents/buttons.ts'

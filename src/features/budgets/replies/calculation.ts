@@ -2,12 +2,22 @@
 // The other files of this folder have the wording that calculations share, such as "99.9% over 30 days".
 
 import type { z } from 'zod'
-import type { Answer } from '../../../core/answer.ts'
 import type { Call, Raw } from '../../../core/call.ts'
 import type { Subcommand } from '../../../core/command.ts'
 import type { Context } from '../../../core/context.ts'
 import type { Args, Options } from '../../../core/option.ts'
-import { type Block, type Button, bold, buttons, compact, list, type Maybe, spans, text } from '../../../core/reply.ts'
+import {
+  type Answer,
+  type Block,
+  type Button,
+  bold,
+  buttons,
+  compact,
+  list,
+  type Maybe,
+  spans,
+  text,
+} from '../../../core/reply.ts'
 import { subcommand } from '../../../core/subcommand.ts'
 import type { Thread } from '../../../core/thread.ts'
 import { capitalized } from '../../../lib/format/text.ts'

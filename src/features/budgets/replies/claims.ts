@@ -1,12 +1,11 @@
 // Says whether a figure that somebody wanted checked agrees with the answer.
 
-import type { Answer } from '../../../core/answer.ts'
 import type { Raw } from '../../../core/call.ts'
 import type { Subcommand } from '../../../core/command.ts'
 import type { Context } from '../../../core/context.ts'
 import type { ClaimedFigure } from '../../../core/grammar/candidate.ts'
 import { type Option, optional } from '../../../core/option.ts'
-import { type Reply, text } from '../../../core/reply.ts'
+import { type Answer, type Reply, text } from '../../../core/reply.ts'
 import { readArgs } from '../../../core/subcommand.ts'
 import { USUAL_TARGETS } from '../../../lib/format/numbers.ts'
 import { listText } from '../../../lib/format/text.ts'

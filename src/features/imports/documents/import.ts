@@ -2,9 +2,8 @@
 
 import { sloCall } from '../../../core/call.ts'
 import type { Context } from '../../../core/context.ts'
-import { withParts } from '../../../core/parts.ts'
 import { unlessBug } from '../../../core/refusals.ts'
-import { type Button, menu, type Reply } from '../../../core/reply.ts'
+import { type Button, menu, type Reply, withParts } from '../../../core/reply.ts'
 import { cut } from '../../../lib/format/text.ts'
 import { Refusal } from '../../../lib/refusal.ts'
 import type { ListedDocument } from '../../../store/document-rows.ts'

@@ -2,8 +2,7 @@
 
 import { sloCall } from '../../../core/call.ts'
 import type { Context } from '../../../core/context.ts'
-import { caveat, note, type Part, question, ranked } from '../../../core/parts.ts'
-import { bold, type Maybe } from '../../../core/reply.ts'
+import { bold, caveat, type Maybe, note, type Part, question, ranked } from '../../../core/reply.ts'
 import { listText } from '../../../lib/format/text.ts'
 import type { Figures, Incident } from '../../../store/record.ts'
 import { readImpact } from '../../../values/outage/options.ts'

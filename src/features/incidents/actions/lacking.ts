@@ -1,6 +1,6 @@
 // Asks for the owner or the day that a new action lacks, where nobody else would.
 
-import { type Part, question } from '../../../core/parts.ts'
+import { type Part, question } from '../../../core/reply.ts'
 import type { Edit, Entry } from '../../../store/record.ts'
 import { editsOf, type Turn } from '../../record/confirmation.ts'
 

@@ -1,7 +1,7 @@
 // Queues a review's card that nobody has asked for.
 
 import { nobodyIn } from '../../../core/asker.ts'
-import { saveThread } from '../../../core/run/thread.ts'
+import { saveThread } from '../../../core/run/lookups.ts'
 import { cardQueue } from '../../../store/card-queue.ts'
 import type { InPlace } from '../../../store/schema.ts'
 import type { Store } from '../../../store/store.ts'

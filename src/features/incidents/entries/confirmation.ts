@@ -3,18 +3,21 @@
 import { z } from 'zod'
 import { isWorkspaces, mayRead } from '../../../core/access/rules.ts'
 import { sloCall } from '../../../core/call.ts'
-import { caveat, type Part, ranked, withParts } from '../../../core/parts.ts'
 import {
   type Block,
   type Button,
   bold,
+  caveat,
   compact,
   list,
+  type Part,
   type Reply,
+  ranked,
   smallText,
   spans,
   type Text,
   text,
+  withParts,
 } from '../../../core/reply.ts'
 import { hasMention } from '../../../lib/format/mentions.ts'
 import { plural } from '../../../lib/format/numbers.ts'

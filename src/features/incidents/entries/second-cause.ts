@@ -2,8 +2,7 @@
 
 import { type Choice, sloCall } from '../../../core/call.ts'
 import { needed, optional } from '../../../core/option.ts'
-import { type Part, question, ranked } from '../../../core/parts.ts'
-import { type Maybe, type Reply, text } from '../../../core/reply.ts'
+import { type Maybe, type Part, question, type Reply, ranked, text } from '../../../core/reply.ts'
 import { subcommand } from '../../../core/subcommand.ts'
 import { maskSecrets } from '../../../lib/format/secrets.ts'
 import { listText } from '../../../lib/format/text.ts'

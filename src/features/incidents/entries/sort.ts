@@ -2,8 +2,7 @@
 
 import { type Raw, sloCall } from '../../../core/call.ts'
 import { optional } from '../../../core/option.ts'
-import { withParts } from '../../../core/parts.ts'
-import { type Field, type Reply, text } from '../../../core/reply.ts'
+import { type Field, type Reply, text, withParts } from '../../../core/reply.ts'
 import { subcommand } from '../../../core/subcommand.ts'
 import { plural } from '../../../lib/format/numbers.ts'
 import { capitalized, oneLine, shortened } from '../../../lib/format/text.ts'

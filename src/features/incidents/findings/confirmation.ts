@@ -1,8 +1,7 @@
 // Words what findings have become, with the buttons that settle each: a new outage, bad news and entries.
 
-import { bookkeeping, ranked, withParts } from '../../../core/parts.ts'
 import { buttonsOf, partsOfReply, withoutButtons } from '../../../core/replies/layout.ts'
-import { type Button, compact, type Maybe, type Reply } from '../../../core/reply.ts'
+import { type Button, bookkeeping, compact, type Maybe, type Reply, ranked, withParts } from '../../../core/reply.ts'
 import { plural } from '../../../lib/format/numbers.ts'
 import { cut } from '../../../lib/format/text.ts'
 import { sourcesOf } from '../../../store/entry-sources.ts'

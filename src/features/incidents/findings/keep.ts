@@ -3,9 +3,18 @@
 import { isDeepStrictEqual } from 'node:util'
 import { withArguments } from '../../../core/call.ts'
 import type { Context } from '../../../core/context.ts'
-import { caveat, type Part, premise, ranked, withParts } from '../../../core/parts.ts'
 import { partsOfReply } from '../../../core/replies/layout.ts'
-import { asChoices, compact, type Reply, text } from '../../../core/reply.ts'
+import {
+  asChoices,
+  caveat,
+  compact,
+  type Part,
+  premise,
+  type Reply,
+  ranked,
+  text,
+  withParts,
+} from '../../../core/reply.ts'
 import type { Incident } from '../../../store/record.ts'
 import type { Change } from '../../record/change.ts'
 import { editsOf, type Turn } from '../../record/confirmation.ts'

@@ -2,9 +2,8 @@
 
 import { type Call, defined, type Raw, sloCall } from '../../../core/call.ts'
 import { optional } from '../../../core/option.ts'
-import { withParts } from '../../../core/parts.ts'
 import { partsOfReply, withoutButtons } from '../../../core/replies/layout.ts'
-import { compact, type Reply, text } from '../../../core/reply.ts'
+import { compact, type Reply, text, withParts } from '../../../core/reply.ts'
 import { subcommand } from '../../../core/subcommand.ts'
 import { Refusal, unlessRefused } from '../../../lib/refusal.ts'
 import { FIELD_NAMES } from '../../../store/incident-fields.ts'

@@ -2,8 +2,7 @@
 
 import type { Raw } from '../../../core/call.ts'
 import { type Args, optional } from '../../../core/option.ts'
-import { caveat, withParts } from '../../../core/parts.ts'
-import { compact, type Reply } from '../../../core/reply.ts'
+import { caveat, compact, type Reply, withParts } from '../../../core/reply.ts'
 import { subcommand } from '../../../core/subcommand.ts'
 import { amendingRefusal, quoted, Refusal } from '../../../lib/refusal.ts'
 import type { Edit } from '../../../store/record.ts'

@@ -2,9 +2,8 @@
 
 import { isGuest } from '../../../core/access/viewer.ts'
 import { needed, optional } from '../../../core/option.ts'
-import { caveat, ranked, withParts } from '../../../core/parts.ts'
 import { partsOfReply } from '../../../core/replies/layout.ts'
-import type { Reply } from '../../../core/reply.ts'
+import { caveat, type Reply, ranked, withParts } from '../../../core/reply.ts'
 import { subcommand } from '../../../core/subcommand.ts'
 import { plural } from '../../../lib/format/numbers.ts'
 import { maskSecrets } from '../../../lib/format/secrets.ts'

@@ -1,8 +1,7 @@
 // Compares what a postmortem says of its outage with the record, and offers the change.
 
 import { type Call, sloCall } from '../../../core/call.ts'
-import { type Part, question, ranked } from '../../../core/parts.ts'
-import { type Button, compact, type Maybe } from '../../../core/reply.ts'
+import { type Button, compact, type Maybe, type Part, question, ranked } from '../../../core/reply.ts'
 import { unlessRefused } from '../../../lib/refusal.ts'
 import type { Figures, Impact, Incident, Phase, TimedPhase } from '../../../store/record.ts'
 import { readImpact } from '../../../values/outage/options.ts'

@@ -2,8 +2,19 @@
 
 import { isFromHere, isWorkspaces } from '../../../core/access/rules.ts'
 import { isGuest, strangersIn } from '../../../core/access/viewer.ts'
-import { caveat, note, type Part, ranked, withParts } from '../../../core/parts.ts'
-import { bold, buttons, compact, type Maybe, type Reply, text } from '../../../core/reply.ts'
+import {
+  bold,
+  buttons,
+  caveat,
+  compact,
+  type Maybe,
+  note,
+  type Part,
+  type Reply,
+  ranked,
+  text,
+  withParts,
+} from '../../../core/reply.ts'
 import { maskSecrets } from '../../../lib/format/secrets.ts'
 import { privateTo } from '../../../store/audience.ts'
 import type { Edit, Entry, Postmortem, Review, Sources } from '../../../store/record.ts'

@@ -2,7 +2,7 @@
 
 import { mayRead } from '../../../core/access/rules.ts'
 import { unlessBug } from '../../../core/refusals.ts'
-import { parseRow } from '../../../core/run/thread.ts'
+import { parseRow } from '../../../core/run/lookups.ts'
 import { capitalized, listText } from '../../../lib/format/text.ts'
 import type { Edit, Incident, Postmortem } from '../../../store/record.ts'
 import { THREAD_RETENTION_MS } from '../../../store/threads.ts'

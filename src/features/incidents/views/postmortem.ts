@@ -3,7 +3,6 @@
 import { z } from 'zod'
 import { mayRead } from '../../../core/access/rules.ts'
 import { homeCall, sloCall } from '../../../core/call.ts'
-import { caveat, note, type Part, withParts } from '../../../core/parts.ts'
 import { loadMentionReplacer, namesOf } from '../../../core/people.ts'
 import { literal } from '../../../core/replies/markdown.ts'
 import {
@@ -12,12 +11,16 @@ import {
   bold,
   buttons,
   buttonsIn,
+  caveat,
   compact,
   list,
   type Maybe,
+  note,
+  type Part,
   type Reply,
   spans,
   text,
+  withParts,
 } from '../../../core/reply.ts'
 import { subcommand } from '../../../core/subcommand.ts'
 import { mention, mentionsIn, replaceMentions } from '../../../lib/format/mentions.ts'

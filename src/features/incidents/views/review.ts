@@ -3,7 +3,6 @@
 import { type Call, sloCall } from '../../../core/call.ts'
 import type { Context } from '../../../core/context.ts'
 import { optional } from '../../../core/option.ts'
-import { premise, withParts } from '../../../core/parts.ts'
 import { delegateTo } from '../../../core/replies/delegate.ts'
 import {
   type Block,
@@ -12,11 +11,13 @@ import {
   code,
   compact,
   list,
+  premise,
   type Reply,
   smallText,
   spans,
   type Text,
   text,
+  withParts,
 } from '../../../core/reply.ts'
 import { subcommand } from '../../../core/subcommand.ts'
 import { capitalized } from '../../../lib/format/text.ts'

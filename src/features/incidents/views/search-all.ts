@@ -3,9 +3,20 @@
 import { z } from 'zod'
 import { sloCall } from '../../../core/call.ts'
 import type { Context } from '../../../core/context.ts'
-import { caveat, ranked, withParts } from '../../../core/parts.ts'
 import { unlessBug } from '../../../core/refusals.ts'
-import { type Block, bold, type Reply, rows, smallText, spans, type Text, text } from '../../../core/reply.ts'
+import {
+  type Block,
+  bold,
+  caveat,
+  type Reply,
+  ranked,
+  rows,
+  smallText,
+  spans,
+  type Text,
+  text,
+  withParts,
+} from '../../../core/reply.ts'
 import { subcommand } from '../../../core/subcommand.ts'
 import { listText } from '../../../lib/format/text.ts'
 import { quoted } from '../../../lib/refusal.ts'

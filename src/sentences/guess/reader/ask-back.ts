@@ -1,8 +1,7 @@
 // Asks about the values of a statement that the record doesn't show afterwards, with a button for each thing that they could mean.
 
 import { type Choice, defined, sloCall } from '../../../core/call.ts'
-import { caveat, type Part, question, ranked } from '../../../core/parts.ts'
-import { compact } from '../../../core/reply.ts'
+import { caveat, compact, type Part, question, ranked } from '../../../core/reply.ts'
 import { changeCall } from '../../../features/incidents/buttons.ts'
 import { readPhaseList, timesIn } from '../../../features/incidents/corrected-phases.ts'
 import { namesPhase } from '../../../features/incidents/option-words.ts'

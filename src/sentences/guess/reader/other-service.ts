@@ -1,7 +1,7 @@
 // Names a service that a report lists beside an SLO, if it has none itself. Nothing would be counted for it.
 
 import type { Context } from '../../../core/context.ts'
-import { caveat, type Part } from '../../../core/parts.ts'
+import { caveat, type Part } from '../../../core/reply.ts'
 import { openReader } from '../../../features/record/reader.ts'
 import { quoted } from '../../../lib/refusal.ts'
 import { isStop, words } from '../../../lib/search/words.ts'

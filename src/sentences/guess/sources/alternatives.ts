@@ -1,10 +1,9 @@
 // Adds a button for the sources that didn't answer, so that a wrong choice costs one press.
 
 import type { Context } from '../../../core/context.ts'
-import { caveat, note, ranked, withParts } from '../../../core/parts.ts'
 import { isDontKnow } from '../../../core/replies/dont-know.ts'
 import { buttonsOf, MOST_BUTTONS } from '../../../core/replies/layout.ts'
-import { compact, type Reply } from '../../../core/reply.ts'
+import { caveat, compact, note, type Reply, ranked, withParts } from '../../../core/reply.ts'
 import type { Alternatives, SourceOffer } from './offer.ts'
 
 export function withAlternatives<R extends Reply>(reply: R, { offers, gap }: Alternatives, context: Context): R {

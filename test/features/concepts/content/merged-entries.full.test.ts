@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { plainReply } from '../../../../src/core/replies/plain-text.ts'
-import { THREAD_VERSION } from '../../../../src/core/run/thread.ts'
+import { THREAD_VERSION } from '../../../../src/core/run/lookups.ts'
 import { readContentFiles } from '../../../../src/features/concepts/content/files.ts'
 import { loadContent } from '../../../../src/features/concepts/content/load.ts'
 import { loadQuestions } from '../../../../src/features/quiz/load-questions.ts'
