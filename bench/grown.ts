@@ -3,7 +3,8 @@
 
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { type LibraryEntry, unmarkedText } from '../src/features/concepts/content/entry.ts'
+import type { LibraryEntry } from '../src/core/services/entry.ts'
+import { unmarkedText } from '../src/features/concepts/content/entry.ts'
 
 export interface Grown {
   /** Titles and aliases that were written. */

@@ -4,7 +4,7 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import type { Library } from '../src/features/concepts/library.ts'
+import type { Library } from '../src/core/services/library.ts'
 import { readLibrary } from '../src/features/concepts/read-library.ts'
 import { type Grown, writeGrown } from './grown.ts'
 import { time } from './lookup.ts'

@@ -1,9 +1,9 @@
 // `npm run bench -- search`: how often the library finds what was meant, by the style of the question.
 
 import { BLIND, FIELD, ids, QUERIES, type Query, type Score, score } from '../scripts/queries.ts'
+import type { LookupResult } from '../src/core/services/library.ts'
 import { readContentFiles } from '../src/features/concepts/content/files.ts'
 import { loadContent } from '../src/features/concepts/content/load.ts'
-import type { LookupResult } from '../src/features/concepts/lookup.ts'
 import { readLibrary } from '../src/features/concepts/read-library.ts'
 import { CONTENT } from '../src/lib/runtime/paths.ts'
 import type { Row } from './rows.ts'

@@ -2,8 +2,7 @@
 
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { Library } from '../src/features/concepts/library.ts'
-import type { LookupResult } from '../src/features/concepts/lookup.ts'
+import type { Library, LookupResult } from '../src/core/services/library.ts'
 
 export interface Query {
   readonly q: string

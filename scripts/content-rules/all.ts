@@ -1,10 +1,10 @@
 // Checks every rule for our own content that the loaders don't. `npm run content` and the tests both call this.
 
+import type { Fault } from '../../src/core/services/entry.ts'
+import type { Library } from '../../src/core/services/library.ts'
 import type { QuizQuestion } from '../../src/core/services/quiz.ts'
-import type { Fault } from '../../src/features/concepts/content/faults.ts'
 import { readContentFiles } from '../../src/features/concepts/content/files.ts'
 import { loadContent } from '../../src/features/concepts/content/load.ts'
-import type { Library } from '../../src/features/concepts/library.ts'
 import { CONTENT } from '../../src/lib/runtime/paths.ts'
 import { copiedQueryFaults, entryFaults, phraseFaults } from './entries.ts'
 import { quizFaults } from './quiz.ts'

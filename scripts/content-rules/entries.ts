@@ -2,10 +2,10 @@
 
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { type Concept, isSystem, type LibraryEntry, unmarkedText } from '../../src/features/concepts/content/entry.ts'
-import type { Fault } from '../../src/features/concepts/content/faults.ts'
+import type { Concept, Fault, LibraryEntry } from '../../src/core/services/entry.ts'
+import type { Library } from '../../src/core/services/library.ts'
+import { isSystem, unmarkedText } from '../../src/features/concepts/content/entry.ts'
 import type { ContentFile } from '../../src/features/concepts/content/files.ts'
-import type { Library } from '../../src/features/concepts/library.ts'
 import { ROOT } from '../../src/lib/runtime/paths.ts'
 import { BLIND, FIELD, ids, QUERIES } from '../queries.ts'
 

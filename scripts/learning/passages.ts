@@ -4,9 +4,9 @@
 
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { Library } from '../../src/features/concepts/library.ts'
-import { passageKey } from '../../src/features/concepts/passages.ts'
-import { parseQuestion } from '../../src/features/concepts/question.ts'
+import type { Library } from '../../src/core/services/library.ts'
+import { passageKey } from '../../src/features/concepts/answers/passages.ts'
+import { parseQuestion } from '../../src/features/concepts/answers/question.ts'
 import { rankPassages } from '../../src/features/concepts/ranking/rank-passages.ts'
 import { type Evidence, WEIGHTS } from '../../src/features/concepts/ranking/weights.ts'
 import { readLibrary } from '../../src/features/concepts/read-library.ts'
@@ -31,8 +31,8 @@ function readQuestion(line: string, library: Library): Question[] {
   const keys = labels.split(' ').filter(Boolean)
   const [text = '', before] = said.split(' > ').reverse()
   const found = before === undefined ? undefined : library.look(before)
-  const told = found?.type === 'entry' ? { entries: [found.entry], shown: [] } : undefined
-  const passages = rankPassages({ question: parseQuestion(text), told }, library).map(({ passage, evidence }) => ({
+  const lastShown = found?.type === 'entry' ? { entries: [found.entry], shown: [] } : undefined
+  const passages = rankPassages({ question: parseQuestion(text), lastShown }, library).map(({ passage, evidence }) => ({
     values: NAMES.map((name, index) => ({ index, value: Number(evidence[name]) })).filter(({ value }) => value !== 0),
     isRight: keys.some((key) => passageKey(passage).startsWith(key)),
   }))

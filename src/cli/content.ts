@@ -1,7 +1,8 @@
 // Opens the library, and reads it again while the bot runs.
 
-import { ContentError, type Fault } from '../features/concepts/content/faults.ts'
-import type { Library } from '../features/concepts/library.ts'
+import type { Fault } from '../core/services/entry.ts'
+import type { Library } from '../core/services/library.ts'
+import { ContentError } from '../features/concepts/content/faults.ts'
 import { type ReadOptions, readLibrary, readLibraryAside } from '../features/concepts/read-library.ts'
 import { CONTENT } from '../lib/runtime/paths.ts'
 import type { Config } from './config.ts'

@@ -5,7 +5,7 @@ import { type Commands, findSubcommand, type Grammar, isCalculation } from '../c
 import { needsNames, resolveAlias, splitCommand } from '../core/grammar/aliases.ts'
 import { readTyped } from '../core/grammar/command-line.ts'
 import { checkLength, type Input, parsePress } from '../core/input.ts'
-import type { Library } from '../features/concepts/library.ts'
+import type { Library } from '../core/services/library.ts'
 import { clean } from '../lib/format/text.ts'
 import { ANY_TIME } from '../values/time.ts'
 import { targetsIn } from '../values/values.ts'

@@ -2,8 +2,8 @@
 
 import { setTimeout as pause } from 'node:timers/promises'
 import { type Adapter, Unreachable } from '../core/platform/adapter.ts'
+import type { Library } from '../core/services/library.ts'
 import { ContentError } from '../features/concepts/content/faults.ts'
-import type { Library } from '../features/concepts/library.ts'
 import { createQueue } from '../lib/runtime/queue.ts'
 import { TimeoutError, within } from '../lib/runtime/timeout.ts'
 import { isTemporary } from '../store/errors.ts'

@@ -5,8 +5,8 @@
 
 import { setImmediate } from 'node:timers/promises'
 import { INSIDER } from '../core/asker.ts'
+import type { Library } from '../core/services/library.ts'
 import { unmarkedText } from '../features/concepts/content/entry.ts'
-import type { Library } from '../features/concepts/library.ts'
 import { commands } from '../features/index.ts'
 import { IN_MEMORY } from '../store/lazy-store.ts'
 import { createBot } from './bot.ts'

@@ -4,8 +4,7 @@ import { ADD, type Alias, alias, EDIT, REMOVE, slot, TEXT, WORD } from '../../co
 import { conceptCall } from '../../core/call.ts'
 import { usageCall } from '../../core/grammar/aliases.ts'
 import { firstWord, labelsIn, tokenize } from '../../core/grammar/tokenize.ts'
-import { oneAtATime } from './definitions.ts'
-import { isTermName } from './team-entries.ts'
+import { isTermName, oneAtATime } from './team/definitions.ts'
 
 export const USAGE = [
   '/concept cap',
@@ -27,7 +26,8 @@ function namedValues(text: string): Readonly<Record<string, string>> | undefined
   const labels = labelsIn(text).filter(({ name }) => name === 'name' || name === 'meaning')
   if (labels[0]?.from !== 0) return undefined
   const { values } = tokenize(text, labels)
-  return Object.fromEntries(values.map(({ label, text: value, after }) => [label.name, `${value} ${after}`.trim()]))
+  const pairs = values.map(({ label, text, after }) => [label.name, `${text} ${after}`.trim()])
+  return Object.fromEntries(pairs)
 }
 
 /** Splits "PDP = product detail page", also at a colon, a dash or the end of a name in quotes. */
@@ -45,10 +45,11 @@ const DEFINITIONS = slot((text) => listedDefinitions(text).length > 1)
 const DEFINITION = slot((text) => splitDefinition(text) !== undefined)
 /** `term=PDP definition=…` has options that don't exist, so what it would save is shown first. */
 const hasUnknownOptions = (text: string): boolean => !namedValues(text) && labelsIn(text).length > 1
-const NEW_DEFINITION = slot(
-  (text, known) =>
-    DEFINITION.fits(text, known) && !hasUnknownOptions(text) && !ENTRY.fits(splitDefinition(text)?.name ?? '', known),
-)
+const NEW_DEFINITION = slot((text, known) => {
+  const definition = splitDefinition(text)
+  if (!definition || hasUnknownOptions(text)) return false
+  return !ENTRY.fits(definition.name, known)
+})
 
 export const ALIASES: readonly Alias[] = [
   alias([slot((text, known) => VERBS.includes(firstWord(text)[0]) && ENTRY.fits(text, known))], (term) =>

@@ -3,7 +3,7 @@
 import { z } from 'zod'
 import type { Reply } from '../../core/reply.ts'
 import { documentsField } from '../documents/document.ts'
-import { termAnswer, termsAnswer } from './team-terms.ts'
+import { termAnswer, termsAnswer } from './team/subcommands.ts'
 
 export const modelWordsAnswer = z.strictObject({ type: z.literal('model-words'), text: z.string() })
 

@@ -4,6 +4,7 @@ import { type Call, conceptCall, homeCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import type { Button } from '../../core/reply.ts'
 import type { LibraryEntry } from '../../core/services/entry.ts'
+import { maskSecrets } from '../../lib/format/secrets.ts'
 
 export type EntryPart = 'card' | 'more' | 'sources' | 'copy'
 
@@ -39,3 +40,11 @@ export function opens(entries: readonly LibraryEntry[], context: Context): (Butt
 /** What is typed for an entry: a topic is named as one, since a concept of the same name would answer instead. */
 export const termOf = (entry: Pick<LibraryEntry, 'id' | 'type'>): string =>
   entry.type === 'topic' ? `topic ${entry.id}` : entry.id
+
+export const LONGEST_QUESTION = 500
+
+/** Offers to pass on a question that the library can't answer. Undefined if no model may write here. */
+export const askModelButton = (question: string, context: Context): Button | undefined =>
+  context.model?.mayWrite && question.trim() !== '' && question.length <= LONGEST_QUESTION
+    ? context.button('Ask the model', conceptCall('ask-model', { question: maskSecrets(question) }))
+    : undefined

@@ -1,22 +1,21 @@
 // The library: entries by id and by what people type. Built from content that has been checked, or from its snapshot.
 
-import type { AnswerIndex, Hit, Library, Search } from '../../core/services/library.ts'
+import { compact } from '../../core/reply.ts'
+import type { Concept, LibraryEntry } from '../../core/services/entry.ts'
+import type { Hit, Library, LookupResult, Search } from '../../core/services/library.ts'
 import { distance } from '../../lib/format/distance.ts'
 import { oneLine } from '../../lib/format/text.ts'
 import { cachePerObject, cacheRecent } from '../../lib/runtime/recent.ts'
 import { isStop, stem, words } from '../../lib/search/words.ts'
 import type { TermRow } from '../../store/schema.ts'
-import { createAnswerIndex } from './answer-index.ts'
-import { askedName } from './asked-name.ts'
-import { type Concept, type Content, type LibraryEntry, nameKey, unmarkedText } from './content/entry.ts'
-import { isName, isNearName, type LookupResult, look, pairOfHit, stripQuestionWords, type Tools } from './lookup.ts'
-import { mentionedIds, namesIn } from './mentions.ts'
-import { createNames, type Names } from './names.ts'
-import { buildSearch, openSearch, type SavedSearch } from './search.ts'
-import { createSystemNames } from './system-names.ts'
-import { isTermName, joinNames, matchingTeamTerms, teamEntry, teamId } from './team-entries.ts'
-
-export type { Library } from '../../core/services/library.ts'
+import { type Content, nameKey, unmarkedText } from './content/entry.ts'
+import { isName, isNearName, lookUp, pairOfHit, stripQuestionWords, type Tools } from './lookup/lookup.ts'
+import { askedName, mentionedIds, namesIn } from './lookup/mentions.ts'
+import { createNames, type Names } from './lookup/names.ts'
+import { createAnswerIndex } from './search/answer-index.ts'
+import { buildSearch, openSearch, type SavedSearch } from './search/search.ts'
+import { createSystemNames } from './systems/names.ts'
+import { isTermName, joinNames, matchingTeamTerms, teamEntry, teamId } from './team/definitions.ts'
 
 /** Everything that takes time to make, as plain data. Of the fields elsewhere only the index is kept: nobody is shown them. */
 export interface Snapshot {
@@ -40,6 +39,7 @@ export function makeSnapshot({ elsewhere, ...content }: Content): Snapshot {
 /** A short stem says too little: that of "Ines" is "in". */
 const vocabularyKey = (word: string): string => (stem(word).length > 3 ? stem(word) : word)
 
+/** The words that the entries write in lower case, which leaves out people's names. */
 function lowerCaseStems(concepts: readonly Concept[]): ReadonlySet<string> {
   const found = new Set<string>()
   for (const { definition, why, trap, how, check, doNow, prevent, examples, asked, aliases } of concepts) {
@@ -49,34 +49,33 @@ function lowerCaseStems(concepts: readonly Concept[]): ReadonlySet<string> {
   return new Set([...found].map(vocabularyKey))
 }
 
+/** Calls `create` when the value is first needed. */
+function lazy<Value>(create: () => Value): () => Value {
+  let value: Value | undefined
+  return () => {
+    value ??= create()
+    return value
+  }
+}
+
 /** `snapshot.saved` is read once, by the first search. */
 export function openLibrary(snapshot: Snapshot): Library {
   const { content } = snapshot
   const names = createNames(content.concepts, content.topics)
   const full = fullEntries(content)
-  let index: Omit<Search, 'isOrdinary'> | undefined
-  const opened = (): Omit<Search, 'isOrdinary'> => {
-    index ??= openSearch(snapshot.saved, [...full, ...content.topics], createNames(full, content.topics))
-    return index
-  }
-  let ordinary: ReadonlySet<string> | undefined
+  const index = lazy(() => openSearch(snapshot.saved, [...full, ...content.topics], createNames(full, content.topics)))
+  const ordinaryWords = lazy(() => lowerCaseStems(content.concepts))
   const search: Search = {
-    hits: (text) => opened().hits(text),
-    knows: (word) => opened().knows(word),
-    isOrdinary(word) {
-      ordinary ??= lowerCaseStems(content.concepts)
-      return ordinary.has(vocabularyKey(word))
-    },
-    company: (...given) => opened().company(...given),
+    hits: (text) => index().hits(text),
+    knows: (word) => index().knows(word),
+    company: (text, entry, name) => index().company(text, entry, name),
+    isOrdinary: (word) => ordinaryWords().has(vocabularyKey(word)),
   }
-  let written: AnswerIndex | undefined
-  const answers = (): AnswerIndex => {
-    written ??= createAnswerIndex(content.concepts, content.topics, content.systems)
-    return written
-  }
+  const answers = lazy(() => createAnswerIndex(content.concepts, content.topics, content.systems))
   return createLibrary(content, names, { search, answers }, [])
 }
 
+/** The library as a workspace with these terms of its own sees it. All workspaces share our names and the two indexes. */
 function createLibrary(
   content: Snapshot['content'],
   shared: Names,
@@ -98,11 +97,11 @@ function createLibrary(
       .map((id) => entry(id)?.id ?? id)
       .sort()
       .join(' ')
-  const pairs = new Map(content.comparisons.map((each) => [pairOf(each.pair), each]))
+  const pairs = new Map(content.comparisons.map((comparison) => [pairOf(comparison.pair), comparison]))
   const byKey = ({ key }: Hit): LibraryEntry[] => {
     const [kind, id = ''] = key.split(':')
-    const found = kind === 'concept' ? concepts.get(id) : kind === 'topic' ? topics.get(id) : undefined
-    return found ? [found] : []
+    if (kind === 'concept') return compact([concepts.get(id)])
+    return kind === 'topic' ? compact([topics.get(id)]) : []
   }
   const tools: Tools = { names, search, byKey, entry }
   const withSystems: Tools = {
@@ -110,11 +109,13 @@ function createLibrary(
     names: { ...names, exact: (text) => names.exact(text) ?? systemNames.exact(text) },
   }
   const find = cacheRecent((text): LookupResult => {
-    const found = look(text, withSystems)
-    if (team.length === 0 || found.type === 'pair' || found.type === 'several' || isName(text, names)) return found
+    const found = lookUp(text, withSystems)
+    const isComparison = found.type === 'pair' || found.type === 'several'
+    if (team.length === 0 || isComparison || isName(text, names)) return found
     const [first, ...others] = matchingTeamTerms(text, teamTerms).slice(0, 3).map(teamEntry)
     return first ? { type: 'entry', entry: first, matched: 'search', others } : found
   })
+  const namesInText = cacheRecent((text) => namesIn(words(text), concepts, names))
   const withTerms = cachePerObject((rows: readonly TermRow[]) =>
     createLibrary(content, shared, { search, answers }, rows),
   )
@@ -136,7 +137,7 @@ function createLibrary(
     // A team's word counts in any message, also in one that the search takes for another field's.
     mentioned: (text) => [
       ...new Set([
-        ...mentionedIds(text, concepts, names, search),
+        ...mentionedIds(text, namesInText(text), search),
         ...teamNames.mentions(words(text)).map(({ id }) => id),
       ]),
     ],
@@ -144,12 +145,13 @@ function createLibrary(
     search,
     entriesOfHit: (hit) => pairOfHit(hit, tools) ?? byKey(hit),
     answers,
-    namesIn: cacheRecent((text) => namesIn(words(text), concepts, names)),
+    namesIn: namesInText,
     teamTerms,
     withTerms: (rows) => (rows.length + teamTerms.length === 0 ? library : withTerms(rows)),
     teamTerm(text) {
       if (team.length === 0) return undefined
-      const keys = [text, askedName(oneLine(text), names) ?? text, stripQuestionWords(oneLine(text))].map(nameKey)
+      const line = oneLine(text)
+      const keys = [text, askedName(line, names) ?? text, stripQuestionWords(line)].map(nameKey)
       return teamTerms.find((row) => keys.includes(row.key) || teamId(row) === text)
     },
     newName(text) {
@@ -172,29 +174,30 @@ const lowerCaseNames = cachePerObject(({ title, id, aliases }: LibraryEntry) =>
   [title, id, ...aliases].map((name) => name.toLowerCase()),
 )
 
-function complete(
-  typed: string,
-  count: number,
-  content: Snapshot['content'],
-  { names, search, byKey }: Tools,
-): LibraryEntry[] {
-  const all: readonly LibraryEntry[] = [...content.concepts, ...content.topics]
+/** Suggests entries for what has been typed so far: first those whose name begins with it, then those that have it, or else similar ones. */
+function complete(typed: string, count: number, content: Snapshot['content'], tools: Tools): LibraryEntry[] {
   const text = typed.trim().toLowerCase()
   if (text === '') return content.topics.slice(0, count)
-  const some = (fits: (name: string) => boolean): LibraryEntry[] =>
-    all.filter((entry) => lowerCaseNames(entry).some(fits))
+  const all = [...content.concepts, ...content.topics]
+  const withName = (fits: (name: string) => boolean) => all.filter((entry) => lowerCaseNames(entry).some(fits))
   // The shortest title is closest to what was typed: Quorum before Quorum loss.
-  const begin = all
+  const byTitle = all
     .filter(({ title }) => title.toLowerCase().startsWith(text))
     .sort((a, b) => a.title.length - b.title.length)
-  const found = [...begin, ...some((name) => name.startsWith(text)), ...some((name) => name.includes(text))]
-  const begun = (word: string): boolean => distance(word.slice(0, text.length), text, 1) <= 1
-  const rest = (): LibraryEntry[] => [
-    ...names.near(text).map((each) => each.entry),
-    ...(text.length > 3 ? all.filter(({ title }) => title.toLowerCase().split(/[ -]/).some(begun)) : []),
+  const byStart = withName((name) => name.startsWith(text))
+  const byPart = withName((name) => name.includes(text))
+  const matches = [...byTitle, ...byStart, ...byPart]
+  const suggestions = matches.length > 0 ? matches : similarEntries(text, all, tools)
+  // The first is what Enter takes, so a whole name comes before all that begin so.
+  return [...new Set(compact([tools.names.exact(text)?.entry, ...suggestions]))].slice(0, count)
+}
+
+/** The entries whose name, or the start of a word in their title, is a slip away from a text, and then the search's hits. */
+function similarEntries(text: string, all: readonly LibraryEntry[], { names, search, byKey }: Tools): LibraryEntry[] {
+  const beginsAlike = (word: string): boolean => distance(word.slice(0, text.length), text, 1) <= 1
+  return [
+    ...names.near(text).map(({ entry }) => entry),
+    ...(text.length > 3 ? all.filter(({ title }) => title.toLowerCase().split(/[ -]/).some(beginsAlike)) : []),
     ...search.hits(text).entries.flatMap(byKey),
   ]
-  // The first is what Enter takes, so a whole name comes before all that begin so.
-  const exact = names.exact(text)?.entry ?? []
-  return [...new Set([exact, ...found, ...(found.length > 0 ? [] : rest())].flat())].slice(0, count)
 }

@@ -3,12 +3,13 @@
 import { once } from 'node:events'
 import { extname } from 'node:path'
 import { Worker } from 'node:worker_threads'
+import type { Library } from '../../core/services/library.ts'
 import { CACHES } from '../../lib/runtime/paths.ts'
 import { openCache } from './content/cache.ts'
 import type { Content } from './content/entry.ts'
 import { ContentError } from './content/faults.ts'
 import { type ContentFile, readContentFiles } from './content/files.ts'
-import { type Library, makeSnapshot, openLibrary, type Snapshot } from './library.ts'
+import { makeSnapshot, openLibrary, type Snapshot } from './library.ts'
 import type { Built } from './library-worker.ts'
 
 export interface ReadOptions {
@@ -18,7 +19,15 @@ export interface ReadOptions {
   readonly onProgress?: (message: string) => void
 }
 
-const CODE = ['src/features/concepts', 'src/lib/math', 'src/lib/search']
+/** The folders whose code decides what is cached. */
+const CODE = [
+  'src/features/concepts',
+  'src/features/concepts/content',
+  'src/features/concepts/lookup',
+  'src/features/concepts/search',
+  'src/lib/math',
+  'src/lib/search',
+]
 
 /** Holds the bare content until it has been indexed. */
 const cacheOf = (directories: readonly string[], caches: readonly string[]) =>

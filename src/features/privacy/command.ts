@@ -14,7 +14,7 @@ import { listText } from '../../lib/format/text.ts'
 import { unlessSlow } from '../../store/attempt.ts'
 import type { Store } from '../../store/store.ts'
 import { namedChoice } from '../../values/choice.ts'
-import { storedTerms } from '../concepts/queries.ts'
+import { storedTerms } from '../concepts/team/queries.ts'
 
 export const privacyAnswer = z.strictObject({
   type: z.literal('quiz-privacy'),

@@ -3,9 +3,10 @@
 // Every fault of every file is collected, with its line, before anything is refused.
 
 import { z } from 'zod'
+import type { Fault } from '../../core/services/entry.ts'
 import type { LoadedQuestions, QuizQuestion } from '../../core/services/quiz.ts'
 import { checkEquation } from '../concepts/content/equations.ts'
-import { ContentError, type Fault, type ReportFault } from '../concepts/content/faults.ts'
+import { ContentError, type ReportFault } from '../concepts/content/faults.ts'
 import type { ContentFile } from '../concepts/content/files.ts'
 import { parseYaml, SAY_MISSING, type Yaml } from '../concepts/content/yaml.ts'
 import type { EntryLookup } from './questions.ts'

@@ -13,7 +13,7 @@ import {
 } from '../../core/run/answer.ts'
 import { answerError } from '../../core/run/refusal-reply.ts'
 import type { Answered, AnswerTurn } from '../../core/run/turn.ts'
-import { parseDefinition } from '../../features/concepts/definitions.ts'
+import { parseDefinition } from '../../features/concepts/team/definitions.ts'
 import { asReport } from '../forms/announcement.ts'
 import { isReportWithoutSlo } from '../forms/answer.ts'
 import { hasChoices, quotesNothing } from '../interview/next.ts'

@@ -1,6 +1,6 @@
 // Tells whether a statement says that the team's own service is failing or has failed, so that Nines asks if nothing else records that.
 
-import { parseDefinition } from '../../features/concepts/definitions.ts'
+import { parseDefinition } from '../../features/concepts/team/definitions.ts'
 import type { Finding } from '../../features/incidents/findings/finding.ts'
 import { phaseOnDay } from '../../features/incidents/interview/phases.ts'
 import type { Affected } from '../../features/incidents/log/affected.ts'

@@ -2,13 +2,13 @@
 
 import { describe, expect, test } from 'vitest'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
-import { findAnswer } from '../../../src/features/concepts/answer.ts'
+import { findAnswer } from '../../../src/features/concepts/answers/answer.ts'
+import { passageByKey } from '../../../src/features/concepts/answers/pairs.ts'
+import { passageKey, passagesOf } from '../../../src/features/concepts/answers/passages.ts'
+import { parseQuestion } from '../../../src/features/concepts/answers/question.ts'
 import { unmarkedText } from '../../../src/features/concepts/content/entry.ts'
 import { loadContent } from '../../../src/features/concepts/content/load.ts'
 import { makeSnapshot, openLibrary } from '../../../src/features/concepts/library.ts'
-import { passageKey, passagesOf } from '../../../src/features/concepts/passages.ts'
-import { parseQuestion } from '../../../src/features/concepts/question.ts'
-import { passageByKey } from '../../../src/features/concepts/shortlist.ts'
 import { openChat } from '../../support/channel.ts'
 import { library } from '../../support/library.ts'
 import { asker, openBot } from '../../support/world.ts'
@@ -120,7 +120,10 @@ describe('a question', () => {
   test('that is written down gets its answer after its entry was shown', () => {
     const written = library.concepts.flatMap((entry) => entry.questions.slice(0, 1).map((each) => ({ entry, ...each })))
     const missed = written.filter(({ entry, question, answer }) => {
-      const found = findAnswer({ question: parseQuestion(question), told: { entries: [entry], shown: [] } }, library)
+      const found = findAnswer(
+        { question: parseQuestion(question), lastShown: { entries: [entry], shown: [] } },
+        library,
+      )
       return ![found.best?.passage, found.second].some(
         (passage) => passage && unmarkedText(passage.text) === unmarkedText(answer),
       )

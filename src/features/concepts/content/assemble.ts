@@ -2,8 +2,8 @@
 
 import type { z } from 'zod'
 import type { Text } from '../../../core/reply.ts'
-import type { Comparison, WrittenAnswer } from '../../../core/services/entry.ts'
-import { type Concept, type Elsewhere, type System, splitQuestion, type Topic, unmarkedText } from './entry.ts'
+import type { Comparison, Concept, System, Topic, WrittenAnswer } from '../../../core/services/entry.ts'
+import { type Elsewhere, splitQuestion, unmarkedText } from './entry.ts'
 import type { comparisonFront, conceptFront, elsewhereFront, systemFront, topicFront } from './front-matter.ts'
 import type { Sections } from './sections.ts'
 
@@ -19,7 +19,8 @@ export const toConcept = (
 ): Omit<Concept, 'asked'> => {
   const one = (name: string): Text => section(name).items[0] ?? []
   const assumes = section('Assumes').items[0]
-  const [drawing, alt] = [section('Figure').figure, unmarkedText(one('Figure'))]
+  const drawing = section('Figure').figure
+  const alt = unmarkedText(one('Figure'))
   return {
     type: 'concept',
     id,
@@ -44,7 +45,7 @@ export const toConcept = (
     confusedWith: section('Confused with').items,
     confusedIds: section('Confused with')
       .links.filter(({ lead }) => lead)
-      .map((each) => each.id),
+      .map((link) => link.id),
     ...(assumes && { assumes }),
     plainWords: one('In plain words'),
     check: section('Check').items,

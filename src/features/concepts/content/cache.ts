@@ -41,9 +41,9 @@ export function openCache<T>(options: CacheKey) {
     files: () => files ?? options.files(),
     /** What each cache folder holds, read one at a time. */
     found: () => caches.values().flatMap((folder) => read<T>(join(folder, name))),
-    save<M extends T>(made: M): M {
-      write(caches.at(-1) ?? '', kind, name, made)
-      return made
+    save<M extends T>(value: M): M {
+      write(caches.at(-1) ?? '', kind, name, value)
+      return value
     },
   }
 }
@@ -64,7 +64,7 @@ export const cacheName = (kind: string, hash = ''): string => `${kind}-${hash.sl
 
 function fingerprint(files: readonly ContentFile[], code: readonly string[]): string {
   const hash = createHash('sha1').update(PACKAGED ?? readFileSync(join(ROOT, 'package.json')))
-  for (const folder of code.map((each) => resolve(ROOT, each)))
+  for (const folder of code.map((path) => resolve(ROOT, path)))
     for (const entry of readdirSync(folder, { withFileTypes: true }).sort((a, b) => (a.name < b.name ? -1 : 1)))
       if (entry.isFile()) hash.update(`${entry.name}\0${readFileSync(join(folder, entry.name), 'utf8')}\0`)
   // The faults of a team's files are cached too, and they name paths.
@@ -84,14 +84,14 @@ function read<T>(file: string): T[] {
   }
 }
 
-function write(cache: string, kind: string, name: string, made: unknown): void {
+function write(cache: string, kind: string, name: string, value: unknown): void {
   try {
     mkdirSync(cache, { recursive: true })
     // Whoever reads meanwhile finds all of it or nothing.
     const draft = join(cache, `${name}.${process.pid}`)
     const writer = new Serializer()
     writer.writeHeader()
-    writer.writeValue(made)
+    writer.writeValue(value)
     writeFileSync(draft, writer.releaseBuffer())
     renameSync(draft, join(cache, name))
     const kept = readdirSync(cache)

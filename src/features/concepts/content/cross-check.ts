@@ -1,7 +1,7 @@
 // Checks ids, names, links and relations across all content files.
 
-import type { Comparison } from '../../../core/services/entry.ts'
-import { type Concept, type Elsewhere, nameKey, type Topic } from './entry.ts'
+import type { Comparison, Concept, Topic } from '../../../core/services/entry.ts'
+import { type Elsewhere, nameKey } from './entry.ts'
 import type { ReportFault } from './faults.ts'
 import type { Sections } from './sections.ts'
 import type { Yaml } from './yaml.ts'
@@ -25,8 +25,12 @@ function checkAliases(concepts: Drafts<Concept>, topics: Drafts<Topic>): void {
   const aliases = [...concepts, ...topics].flatMap((draft) =>
     draft.entry.aliases.map((alias, index): NameClaim<Concept | Topic> => [nameKey(alias), draft, ['aliases', index]]),
   )
-  unique(aliases, 'is an alias of another entry too')
-  const owners = new Map(concepts.flatMap(({ entry: { id, title } }) => [title, id].map((name) => [nameKey(name), id])))
+  checkUnique(aliases, 'is an alias of another entry too')
+  const owners = new Map<string, string>()
+  for (const { entry } of concepts) {
+    owners.set(nameKey(entry.title), entry.id)
+    owners.set(nameKey(entry.id), entry.id)
+  }
   for (const [alias, draft, path] of aliases) {
     const owner = owners.get(alias)
     if (owner !== undefined && owner !== draft.entry.id)
@@ -73,14 +77,14 @@ export function crossCheck(
   comparisons: Drafts<Comparison>,
   elsewhere: Drafts<Elsewhere>,
 ): void {
-  unique(idClaims(concepts), 'is the id of another concept too')
-  unique(idClaims(topics), 'is the id of another topic too')
-  unique(idClaims(elsewhere), 'is the id of another field elsewhere too')
-  unique(
+  checkUnique(idClaims(concepts), 'is the id of another concept too')
+  checkUnique(idClaims(topics), 'is the id of another topic too')
+  checkUnique(idClaims(elsewhere), 'is the id of another field elsewhere too')
+  checkUnique(
     comparisons.map((draft) => [[...draft.entry.pair].sort().join(' vs '), draft, ['pair']]),
     'is compared in another file too',
   )
-  unique(
+  checkUnique(
     topics.filter(({ entry }) => entry.number > 0).map((draft) => [String(draft.entry.number), draft, ['number']]),
     'is the number of another topic too',
   )
@@ -100,7 +104,8 @@ export function crossCheck(
 /** What a file claims for itself alone, and the key of its front matter that does; undefined where the file's name does. */
 type NameClaim<E = unknown> = readonly [string, EntryDraft<E>, readonly PropertyKey[] | undefined]
 
-function unique(claims: readonly NameClaim[], problem: string): void {
+/** Reports each claim of a name after the first. */
+function checkUnique(claims: readonly NameClaim[], problem: string): void {
   const first = new Map<string, EntryDraft<unknown>>()
   for (const [name, draft, path] of claims) {
     const other = first.get(name)

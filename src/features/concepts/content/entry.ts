@@ -1,18 +1,22 @@
 // The library's content as a whole, and helpers for its entries' names and texts.
 
-import { bold, plain, spans, type Text } from '../../../core/reply.ts'
+import { bold, plain, type Span, spans, type Text } from '../../../core/reply.ts'
 import type {
   Comparison,
   Concept,
+  Fault,
   LibraryEntry,
   SearchText,
   System,
   Topic,
   WrittenAnswer,
 } from '../../../core/services/entry.ts'
-import type { Fault } from './faults.ts'
 
-export type { Concept, LibraryEntry, System, Topic } from '../../../core/services/entry.ts'
+/** Two entries to compare. */
+export type Pair = readonly [LibraryEntry, LibraryEntry]
+
+/** More terms than this don't fit into a few lines. */
+export const MOST_COMPARED = 4
 
 /** A field that the library does not explain, so that a question from it is told from one of ours. Shown to nobody. */
 export interface Elsewhere extends SearchText {
@@ -37,10 +41,12 @@ export interface Entries {
 }
 
 /** A text of an entry without its marks. */
-export const unmarkedText = (text: Text): string =>
-  text
-    .map((span) => ('text' in span ? span.text : span.kind === 'person' ? span.name : new Date(span.at).toISOString()))
-    .join('')
+export const unmarkedText = (text: Text): string => text.map(spanText).join('')
+
+function spanText(span: Span): string {
+  if ('text' in span) return span.text
+  return span.kind === 'person' ? span.name : new Date(span.at).toISOString()
+}
 
 export const wordCount = (text: Text): number => unmarkedText(text).split(/\s+/).filter(Boolean).length
 
@@ -50,6 +56,12 @@ export function splitQuestion([first, next, ...rest]: Text): WrittenAnswer | und
   const answer = [next.kind === 'plain' ? plain(next.text.trimStart()) : next, ...rest]
   return { question: first.text, answer: answer.filter((span) => unmarkedText([span]) !== '') }
 }
+
+/** An entry's title and its aliases. */
+export const titleAndAliases = (entry: LibraryEntry): string[] => [entry.title, ...entry.aliases]
+
+/** An entry's id, and those of the entries that it stands for. */
+export const allIdsOf = ({ id, standsFor = [] }: LibraryEntry): string[] => [id, ...standsFor]
 
 export const isShort = (entry: LibraryEntry): boolean => entry.type === 'concept' && entry.isShort === true
 

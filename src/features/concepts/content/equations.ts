@@ -112,6 +112,7 @@ export function checkEquation(text: string): Checked | undefined {
   return {}
 }
 
+/** Whether a written result, such as "43.2 min", is this value. Undefined if it's neither a number nor arithmetic. */
 function agrees(value: number, result: string): boolean | undefined {
   const match = RESULT.exec(result)
   if (match && (match[2] !== undefined || match[3] !== undefined)) {

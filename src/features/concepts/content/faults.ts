@@ -2,18 +2,18 @@
 
 import type { Fault } from '../../../core/services/entry.ts'
 
-export type { Fault } from '../../../core/services/entry.ts'
-
 export type ReportFault = (line: number, problem: string) => void
 
 export const describeFault = (fault: Fault): string => `${fault.file}:${fault.line}: ${fault.problem}`
+
+const byPlace = (a: Fault, b: Fault): number => a.file.localeCompare(b.file) || a.line - b.line
 
 /** How many faults are listed. The rest are counted. */
 const MOST_NAMED = 20
 
 /** A line for each fault, by file and line, and how many more there are. */
 export function describeFaults(faults: readonly Fault[]): string[] {
-  const lines = [...faults].sort((a, b) => a.file.localeCompare(b.file) || a.line - b.line).map(describeFault)
+  const lines = faults.toSorted(byPlace).map(describeFault)
   const more = lines.length - MOST_NAMED
   return more > 0 ? [...lines.slice(0, MOST_NAMED), `and ${more} more`] : lines
 }
@@ -24,9 +24,8 @@ export class ContentError extends Error {
   readonly faults: readonly Fault[]
 
   constructor(faults: readonly Fault[]) {
-    super(
-      `${faults.length} fault${faults.length === 1 ? '' : 's'} in the content:\n${describeFaults(faults).join('\n')}`,
-    )
-    this.faults = [...faults].sort((a, b) => a.file.localeCompare(b.file) || a.line - b.line)
+    const count = faults.length === 1 ? '1 fault' : `${faults.length} faults`
+    super(`${count} in the content:\n${describeFaults(faults).join('\n')}`)
+    this.faults = faults.toSorted(byPlace)
   }
 }

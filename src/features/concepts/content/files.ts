@@ -79,7 +79,7 @@ function readFolder(directory: string, folder: string, kind: FileType): ContentF
   const folders = folder
     .split('/')
     .reduce((above, name) => above.flatMap((parent) => foldersNamed(parent, name)), [directory])
-  const paths = folders.flatMap((each) => [...filesIn(each)]).sort()
+  const paths = folders.flatMap((path) => [...filesIn(path)]).sort()
   // Nothing of a folder that is over the limit is read: it's probably the wrong folder, and would hold up the start for minutes.
   const tooMuch = (problem: string) => [skippedFile(folder, folders[0] ?? directory, problem)]
   if (paths.length > MOST_FILES) return tooMuch(`has ${paths.length} files, and the limit is ${MOST_FILES}`)

@@ -12,8 +12,10 @@ export const day = z.union([z.string(), z.date()], 'must be a date like 2026-11-
     return z.NEVER
   }
 })
-const phrases = (least: number, most: number) =>
-  z.array(z.coerce.string().trim().min(1).max(140)).min(least, `has at least ${least}`).max(most, `has at most ${most}`)
+function phrases(least: number, most: number) {
+  const phrase = z.coerce.string().trim().min(1).max(140)
+  return z.array(phrase).min(least, `has at least ${least}`).max(most, `has at most ${most}`)
+}
 
 export const source = z
   .strictObject({

@@ -1,23 +1,18 @@
 // Parses and checks all content. A fault in ours is an error, while a fault in a team's is left out and reported.
+//
+// This folder turns files into entries. content/concepts/quorum.md is read (files.ts), split into front matter and sections
+// (parse-markdown.ts), checked against the rules (front-matter.ts, sections.ts), and put together as the concept `quorum` (assemble.ts).
 
 import type { z } from 'zod'
 import type { Text } from '../../../core/reply.ts'
-import type { Comparison } from '../../../core/services/entry.ts'
+import type { Comparison, Concept, Fault, System, Topic } from '../../../core/services/entry.ts'
 import { toComparison, toConcept, toElsewhere, toSystem, toTopic } from './assemble.ts'
 import { crossCheck, type EntryDraft } from './cross-check.ts'
-import {
-  type Concept,
-  type Content,
-  type Elsewhere,
-  type Entries,
-  nameKey,
-  type System,
-  type Topic,
-  wordCount,
-} from './entry.ts'
+import { allIdsOf, type Content, type Elsewhere, type Entries, nameKey, wordCount } from './entry.ts'
 import { checkEquation } from './equations.ts'
-import { ContentError, type Fault, type ReportFault } from './faults.ts'
+import { ContentError, type ReportFault } from './faults.ts'
 import type { ContentFile } from './files.ts'
+import type { SectionRule } from './front-matter.ts'
 import {
   CARD_MOST,
   CARD_SECTIONS,
@@ -40,6 +35,7 @@ import {
 } from './front-matter.ts'
 import { joinTeams } from './join.ts'
 import { type MarkdownFile, parsePage, shownLength } from './parse-markdown.ts'
+import type { Sections } from './sections.ts'
 import { readFence, readPhrases, readSections } from './sections.ts'
 import { readTeamFile } from './team.ts'
 
@@ -51,15 +47,18 @@ type Reader<E> = (
 
 /** Reads and checks all files. Throws a ContentError that names every fault of our own; those of a team's are in what it returns. */
 export function loadContent(files: readonly ContentFile[]): Content {
-  const [ours, theirs] = [files.filter(({ isTeams }) => !isTeams), files.filter(({ isTeams }) => isTeams)]
-  const builtIn = loadOurs(ours)
-  if (theirs.length === 0) return { ...linkEntries(builtIn), faults: [], taken: [] }
+  const builtIn = loadOurs(files.filter(({ isTeams }) => !isTeams))
+  const theirs = files.filter(({ isTeams }) => isTeams)
+  const content = theirs.length > 0 ? addTeamFiles(builtIn, theirs) : { ...builtIn, faults: [], taken: [] }
+  return { ...content, ...linkEntries(content) }
+}
+
+/** Reads a team's files leniently, and merges their entries with ours. */
+function addTeamFiles(ours: Entries, files: readonly ContentFile[]): Content {
   const faults: Fault[] = []
   const reportFor = reporter(faults)
-  const readable = theirs.filter((file) => {
-    if (file.problem !== undefined) reportFor(file)(1, file.problem)
-    return file.problem === undefined
-  })
+  for (const file of files) if (file.problem !== undefined) reportFor(file)(1, file.problem)
+  const readable = files.filter(({ problem }) => problem === undefined)
   const drafts = <D>(folder: string, read: (file: ContentFile, report: ReportFault) => D | undefined): D[] =>
     readable.flatMap((file) => {
       try {
@@ -70,13 +69,13 @@ export function loadContent(files: readonly ContentFile[]): Content {
         return []
       }
     })
-  const { taken, ...joined } = joinTeams(builtIn, {
+  const { taken, ...joined } = joinTeams(ours, {
     concepts: drafts('concepts', readTeamFile.concepts),
     topics: drafts('topics', readTeamFile.topics),
     comparisons: drafts('comparisons', readTeamFile.comparisons),
     elsewhere: drafts('elsewhere', readTeamFile.elsewhere),
   })
-  return { ...linkEntries(withPhrases(joined, readable, reportFor)), faults, taken }
+  return { ...withPhrases(joined, readable, reportFor), faults, taken }
 }
 
 const reporter =
@@ -85,17 +84,18 @@ const reporter =
   (line, problem) =>
     faults.push({ file: path, line, problem })
 
+const isPhraseFile = ({ folder }: ContentFile): boolean => folder.startsWith('asked/')
+
+/** The entry that a file of phrases is for: `concepts/slo` for `asked/concepts/slo.txt`. */
+const entryPathOf = ({ folder, id }: ContentFile): string => `${folder.slice('asked/'.length)}/${id}`
+
 /** What a team's people say of an entry, one of ours or of theirs: `asked/concepts/slo.txt`. */
 function withPhrases(
   entries: Entries,
   files: readonly ContentFile[],
   reportFor: (file: ContentFile) => ReportFault,
 ): Entries {
-  const added = new Map(
-    files
-      .filter(({ folder }) => folder.startsWith('asked/'))
-      .map((file) => [`${file.folder.slice('asked/'.length)}/${file.id}`, file]),
-  )
+  const added = new Map(files.filter(isPhraseFile).map((file) => [entryPathOf(file), file]))
   if (added.size === 0) return entries
   const add = <E extends { readonly asked: readonly string[] }>(
     folder: string,
@@ -103,27 +103,28 @@ function withPhrases(
     ids: readonly string[],
   ): E => {
     const paths = ids.map((id) => `${folder}/${id}`).filter((path) => added.has(path))
-    const more = paths.flatMap((path) => (added.get(path)?.source ?? '').split('\n'))
+    const extra = paths.flatMap((path) => (added.get(path)?.source ?? '').split('\n'))
     for (const path of paths) added.delete(path)
-    const phrases = more.map((line) => line.trim()).filter((line) => line !== '' && line.length <= LONGEST_PHRASE)
-    return more.length === 0
+    const phrases = extra.map((line) => line.trim()).filter((line) => line !== '' && line.length <= LONGEST_PHRASE)
+    return extra.length === 0
       ? entry
       : { ...entry, asked: [...new Set([...entry.asked, ...phrases])].slice(0, MOST_ASKED) }
   }
-  const out = {
+  const extended = {
     ...entries,
-    concepts: entries.concepts.map((each) => add('concepts', each, [each.id, ...(each.standsFor ?? [])])),
-    topics: entries.topics.map((each) => add('topics', each, [each.id, ...(each.standsFor ?? [])])),
-    comparisons: entries.comparisons.map((each) => add('comparisons', each, [each.pair.join('-vs-')])),
-    elsewhere: entries.elsewhere.map((each) => add('elsewhere', each, [each.id])),
+    concepts: entries.concepts.map((entry) => add('concepts', entry, allIdsOf(entry))),
+    topics: entries.topics.map((entry) => add('topics', entry, allIdsOf(entry))),
+    comparisons: entries.comparisons.map((entry) => add('comparisons', entry, [entry.pair.join('-vs-')])),
+    elsewhere: entries.elsewhere.map((entry) => add('elsewhere', entry, [entry.id])),
   }
   for (const [path, file] of added) reportFor(file)(1, `there is no ${path}.md that people ask for`)
-  return out
+  return extended
 }
 
 /** An entry learns no more from more. */
 const MOST_ASKED = 500
 
+/** Reads our own files by the strict rules. Throws a ContentError with all of their faults. */
 function loadOurs(files: readonly ContentFile[]): Entries {
   const faults: Fault[] = []
   const reportFor = reporter(faults)
@@ -133,12 +134,12 @@ function loadOurs(files: readonly ContentFile[]): Entries {
   const askedOf = (folder: keyof typeof PHRASES, file: ContentFile, page: MarkdownFile): string[] => {
     const section = page.sections.find(({ name }) => name === 'Asked as')
     const phrases = section?.nodes[0] ? readFence(section.nodes[0], reportFor(file)) : []
-    const more = byPath.get(`asked/${folder}/${file.id}`) ?? []
-    for (const each of more) phrases.push(...readPhrases(each.source, reportFor(each), phrases))
+    const extra = byPath.get(`asked/${folder}/${file.id}`) ?? []
+    for (const phraseFile of extra) phrases.push(...readPhrases(phraseFile.source, reportFor(phraseFile), phrases))
     const [least, most] = isShortPage(page) ? [0, PHRASES.concepts[1]] : PHRASES[folder]
     if (phrases.length < least || phrases.length > most) {
       const problem = `"Asked as" has ${least} to ${most} phrases, here ${phrases.length}`
-      if (more[0]) reportFor(more[0])(1, problem)
+      if (extra[0]) reportFor(extra[0])(1, problem)
       else if (section) reportFor(file)(section.line, problem)
       else
         reportFor(file)(1, `create content/asked/${folder}/${file.id}.txt with ${least} to ${most} phrases, one a line`)
@@ -173,8 +174,8 @@ function loadOurs(files: readonly ContentFile[]): Entries {
       })
   for (const file of files) {
     if (file.problem !== undefined) reportFor(file)(1, file.problem)
-    const entry = file.folder.startsWith('asked/') ? `${file.folder.slice('asked/'.length)}/${file.id}` : undefined
-    if (entry !== undefined && !byPath.has(entry)) reportFor(file)(1, `there is no ${entry}.md that people ask for`)
+    if (isPhraseFile(file) && !byPath.has(entryPathOf(file)))
+      reportFor(file)(1, `there is no ${entryPathOf(file)}.md that people ask for`)
   }
   const concepts = read('concepts', readConcept)
   const topics = read('topics', readTopic)
@@ -207,11 +208,26 @@ function readFront<S extends z.ZodType>(schema: S, page: MarkdownFile, report: R
 
 const isShortPage = ({ front }: MarkdownFile): boolean => Object.hasOwn(front.data ?? {}, 'nearest')
 
-const readShort: Reader<Concept> = (id, page, report) => {
-  const front = readFront(shortFront, page, report)
-  const { section, links } = readSections(page.sections, SHORT_SECTIONS, report)
-  return front && { entry: { ...toConcept(id, { ...front, related: [front.nearest] }, section), isShort: true }, links }
-}
+/** The reader of a kind of file that needs no checks beyond its front matter and its sections. */
+const plainReader =
+  <S extends z.ZodType, E>(
+    schema: S,
+    rules: readonly SectionRule[],
+    toEntry: (id: string, front: z.output<S>, section: Sections['section']) => E,
+  ) =>
+  (id: string, page: MarkdownFile, report: ReportFault) => {
+    const front = readFront(schema, page, report)
+    const { section, links } = readSections(page.sections, rules, report)
+    return front ? { entry: toEntry(id, front, section), links } : undefined
+  }
+
+const readSystem: Reader<System> = plainReader(systemFront, SYSTEM_SECTIONS, toSystem)
+const readTopic: Reader<Topic> = plainReader(topicFront, TOPIC_SECTIONS, toTopic)
+const readElsewhere: Reader<Elsewhere> = plainReader(elsewhereFront, ELSEWHERE_SECTIONS, toElsewhere)
+const readShort: Reader<Concept> = plainReader(shortFront, SHORT_SECTIONS, (id, front, section) => ({
+  ...toConcept(id, { ...front, related: [front.nearest] }, section),
+  isShort: true,
+}))
 
 const readConcept: Reader<Concept> = (id, page, report) => {
   if (isShortPage(page)) return readShort(id, page, report)
@@ -220,18 +236,6 @@ const readConcept: Reader<Concept> = (id, page, report) => {
   checkNumber(section('Number').line, section('Number').items[0] ?? [], report)
   checkSizes(front?.title ?? '', (name) => section(name).items, report)
   return front && { entry: toConcept(id, front, section), links }
-}
-
-const readSystem: Reader<System> = (id, page, report) => {
-  const front = readFront(systemFront, page, report)
-  const { section, links } = readSections(page.sections, SYSTEM_SECTIONS, report)
-  return front && { entry: toSystem(id, front, section), links }
-}
-
-const readTopic: Reader<Topic> = (id, page, report) => {
-  const front = readFront(topicFront, page, report)
-  const { section, links } = readSections(page.sections, TOPIC_SECTIONS, report)
-  return front && { entry: toTopic(id, front, section), links }
 }
 
 const readComparison: Reader<Comparison> = (id, page, report) => {
@@ -243,49 +247,44 @@ const readComparison: Reader<Comparison> = (id, page, report) => {
   return { entry: toComparison(front, section), links }
 }
 
-const readElsewhere: Reader<Elsewhere> = (id, page, report) => {
-  const front = readFront(elsewhereFront, page, report)
-  const { links } = readSections(page.sections, ELSEWHERE_SECTIONS, report)
-  return front && { entry: toElsewhere(id, front), links }
-}
-
+/** A worked example needs an equation, and each has to come out. */
 function checkNumber(line: number, number: Text, report: ReportFault): void {
   const equations = number.flatMap((span) => (span.kind === 'code' && / = (?!~)/.test(span.text) ? span.text : []))
-  for (const { problem } of equations.flatMap((each) => checkEquation(each) ?? [])) if (problem) report(line, problem)
+  for (const { problem } of equations.flatMap((equation) => checkEquation(equation) ?? []))
+    if (problem) report(line, problem)
   if (number.length > 0 && equations.length === 0)
     report(line, '"Number" holds at least one piece of code like `0.001 * 43200 = 43.2 min`')
 }
 
 function checkSizes(title: string, items: (name: string) => readonly Text[], report: ReportFault): void {
-  const card =
-    title.length + CARD_SECTIONS.flatMap(({ name }) => items(name)).reduce((sum, text) => sum + shownLength(text), 0)
+  const cardTexts = CARD_SECTIONS.flatMap(({ name }) => items(name))
+  const card = title.length + shownLength(cardTexts.flat())
   if (card > CARD_MOST) report(1, `the card has at most ${CARD_MOST} characters with the title, here ${card}`)
   const words = MORE_SECTIONS.flatMap(({ name }) => items(name)).reduce((sum, text) => sum + wordCount(text), 0)
   if (words > MORE_WORDS) report(1, `the sections after the card have at most ${MORE_WORDS} words, here ${words}`)
 }
 
-/** What only shows once all entries are there: relations in both directions, and the terms of each topic. */
-function linkEntries({ concepts, topics, ...rest }: Entries): Entries {
+/** Adds what only shows once all entries are there: relations in both directions, and the terms of each topic. */
+function linkEntries({ concepts, topics }: Entries): Pick<Entries, 'concepts' | 'topics'> {
   const full = concepts.filter(({ isShort }) => !isShort)
   const claimed = new Set(concepts.flatMap(({ id, title, aliases }) => [id, title, ...aliases].map(nameKey)))
   const relations = full.flatMap(({ id, related }) => related.map((to) => ({ from: id, to })))
-  const namedBy = Map.groupBy(relations, ({ to }) => to)
-  const rankOf = ({ number }: Topic): number => number || Number.POSITIVE_INFINITY
+  const relationsTo = Map.groupBy(relations, ({ to }) => to)
   const byTopic = Map.groupBy(full, ({ topic }) => topic)
-  return {
-    ...rest,
-    concepts: concepts.map((entry) => {
-      const names = [entry.id, ...(entry.standsFor ?? [])]
-        .flatMap((id) => namedBy.get(id) ?? [])
-        .map(({ from }) => from)
-      const neighbours = entry.neighbours.filter((name) => !claimed.has(nameKey(name)))
-      return { ...entry, neighbours, related: [...new Set([...entry.related, ...names])] }
-    }),
-    topics: topics
-      .map((entry) => ({
-        ...entry,
-        terms: [...new Set([...entry.terms, ...(byTopic.get(entry.id) ?? []).map(({ id }) => id)])],
-      }))
-      .sort((a, b) => rankOf(a) - rankOf(b) || (a.id < b.id ? -1 : 1)),
+
+  function linkConcept(entry: Concept): Concept {
+    const incoming = allIdsOf(entry).flatMap((id) => relationsTo.get(id) ?? [])
+    const related = new Set([...entry.related, ...incoming.map(({ from }) => from)])
+    const neighbours = entry.neighbours.filter((name) => !claimed.has(nameKey(name)))
+    return { ...entry, neighbours, related: [...related] }
   }
+  function linkTopic(topic: Topic): Topic {
+    const members = (byTopic.get(topic.id) ?? []).map(({ id }) => id)
+    return { ...topic, terms: [...new Set([...topic.terms, ...members])] }
+  }
+  return { concepts: concepts.map(linkConcept), topics: topics.map(linkTopic).sort(byNumber) }
 }
+
+/** A team's topics have no number, and come last. */
+const byNumber = (a: Topic, b: Topic): number =>
+  (a.number || Infinity) - (b.number || Infinity) || (a.id < b.id ? -1 : 1)

@@ -54,7 +54,8 @@ export function parsePage(source: string, report: ReportFault, style = report): 
   for (const node of hasFront ? rest : tree.children) {
     if (node.type === 'heading') {
       if (node.depth !== 2) style(lineOf(node), 'a section is headed with two number signs: ## Name')
-      sections.push({ name: node.children.map(flat).join(''), depth: node.depth, line: lineOf(node), nodes: [] })
+      const name = node.children.map(textOf).join('')
+      sections.push({ name, depth: node.depth, line: lineOf(node), nodes: [] })
       continue
     }
     const current = sections.at(-1)
@@ -68,9 +69,9 @@ export function parsePage(source: string, report: ReportFault, style = report): 
 }
 
 /** The characters a node shows. */
-export function flat(node: Nodes): string {
+export function textOf(node: Nodes): string {
   if ('value' in node) return node.value
-  if ('children' in node) return (node.children as Nodes[]).map(flat).join('')
+  if ('children' in node) return (node.children as Nodes[]).map(textOf).join('')
   return ''
 }
 
@@ -90,13 +91,13 @@ export function toSpans(
         break
       case 'strong':
         if (node.children.some((child) => child.type !== 'text')) style(line, 'bold text holds plain text only')
-        out.push(bold(node.children.map(flat).join('')))
+        out.push(bold(node.children.map(textOf).join('')))
         break
       case 'inlineCode':
         out.push(code(node.value))
         break
       case 'link': {
-        const shown = node.children.map(flat).join('')
+        const shown = node.children.map(textOf).join('')
         if (/^https?:\/\//.test(node.url)) out.push(link(shown, node.url))
         else {
           if (!/^[a-z0-9-]+$/.test(node.url))
@@ -106,17 +107,26 @@ export function toSpans(
         }
         break
       }
-      default: {
-        const isText = 'children' in node || (node.type === 'html' && !FORMATTING.test(node.value))
-        const words = node.type === 'break' || /^<br\b/i.test(flat(node)) ? ' ' : isText ? flat(node) : ''
-        // Dropping a formatting tag loses nothing, because the text between the tags stays.
-        const tell = words === '' && node.type !== 'html' ? report : style
-        tell(line, `${NAMES[node.type] ?? node.type} isn't supported. Use plain text, **bold**, \`code\` or links`)
-        if (words !== '') out.push(plain(words))
-      }
+      default:
+        out.push(...unsupportedText(node, report, style))
     }
   }
-  return merge(out)
+  return mergePlain(out)
+}
+
+/** Reports what a chat can't show, such as an image or emphasis, and returns whatever text it has. */
+function unsupportedText(node: PhrasingContent, report: ReportFault, style: ReportFault): Text {
+  const words = readableText(node)
+  // Dropping a formatting tag loses nothing, because the text between the tags stays.
+  const tell = words === '' && node.type !== 'html' ? report : style
+  tell(lineOf(node), `${NAMES[node.type] ?? node.type} isn't supported. Use plain text, **bold**, \`code\` or links`)
+  return words === '' ? [] : [plain(words)]
+}
+
+function readableText(node: PhrasingContent): string {
+  if (node.type === 'break' || /^<br\b/i.test(textOf(node))) return ' '
+  const isText = 'children' in node || (node.type === 'html' && !FORMATTING.test(node.value))
+  return isText ? textOf(node) : ''
 }
 
 /** Any other tag is a placeholder that people mean literally: "drain <region>". */
@@ -131,7 +141,8 @@ const NAMES: Record<string, string> = {
   linkReference: 'a link by reference',
 }
 
-function merge(spans: readonly Span[]): Span[] {
+/** Joins neighbouring spans of plain text. */
+function mergePlain(spans: readonly Span[]): Span[] {
   const out: Span[] = []
   for (const span of spans) {
     const last = out.at(-1)

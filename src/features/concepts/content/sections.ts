@@ -1,13 +1,21 @@
 // The sections of one content file, checked against their rules and turned into spans.
 
-import type { Paragraph, RootContent, Table as TableNode } from 'mdast'
+import type { Code, Paragraph, RootContent, Table as TableNode } from 'mdast'
 import type { Text } from '../../../core/reply.ts'
 import type { Table } from '../../../core/services/entry.ts'
+import { columns } from '../../../lib/format/text.ts'
 import { splitQuestion, unmarkedText, wordCount } from './entry.ts'
 import type { ReportFault } from './faults.ts'
-import { drawingProblems, readFigure } from './figure.ts'
-import { ANSWER_WORDS, BANNED, LONGEST_PHRASE, LONGEST_QUESTION, type SectionRule, type Shape } from './front-matter.ts'
-import { flat, lineOf, type Section, shownLength, toSpans } from './parse-markdown.ts'
+import {
+  ANSWER_WORDS,
+  BANNED,
+  type FigureSize,
+  LONGEST_PHRASE,
+  LONGEST_QUESTION,
+  type SectionRule,
+  type Shape,
+} from './front-matter.ts'
+import { lineOf, type Section, shownLength, textOf, toSpans } from './parse-markdown.ts'
 
 /** A link to an entry. `lead` marks one that begins its item. */
 export interface Link {
@@ -16,7 +24,7 @@ export interface Link {
   readonly lead: boolean
 }
 
-export interface Read {
+export interface SectionContent {
   readonly line: number
   readonly items: readonly Text[]
   readonly table?: Table
@@ -24,15 +32,15 @@ export interface Read {
   readonly links: readonly Link[]
 }
 
-const NOTHING: Read = { line: 1, items: [], links: [] }
+const NOTHING: SectionContent = { line: 1, items: [], links: [] }
 
 export interface Sections {
-  section(name: string): Read
+  section(name: string): SectionContent
   /** Every link to an entry, in all sections. */
   readonly links: readonly Link[]
 }
 
-export const sectionsOf = (read: ReadonlyMap<string, Read>): Sections => ({
+export const sectionsOf = (read: ReadonlyMap<string, SectionContent>): Sections => ({
   section: (name) => read.get(name) ?? NOTHING,
   links: [...read.values()].flatMap(({ links }) => links),
 })
@@ -43,13 +51,14 @@ export function readSections(
   rules: readonly SectionRule[],
   report: ReportFault,
 ): Sections {
-  const read = new Map<string, Read>()
+  const read = new Map<string, SectionContent>()
   let last = -1
   for (const section of sections) {
     const index = rules.findIndex(({ name }) => name === section.name)
     const rule = rules[index]
     if (!rule) {
-      report(section.line, `unknown section "${section.name}": there are ${rules.map(({ name }) => name).join(', ')}`)
+      const known = rules.map(({ name }) => name).join(', ')
+      report(section.line, `unknown section "${section.name}": there are ${known}`)
       continue
     }
     if (read.has(section.name)) report(section.line, `section "${section.name}" stands twice`)
@@ -61,7 +70,8 @@ export function readSections(
     for (const text of parts.items ?? []) reportBannedPhrases(text, section.name, section.line, report)
     read.set(section.name, { line: section.line, items: [], links, ...parts })
   }
-  for (const { name, optional } of rules) if (!optional && !read.has(name)) report(1, `section "${name}" is missing`)
+  const missing = rules.filter(({ name, optional }) => !optional && !read.has(name))
+  for (const { name } of missing) report(1, `section "${name}" is missing`)
   return sectionsOf(read)
 }
 
@@ -73,35 +83,36 @@ export function readText({ children }: Paragraph, links: Link[], report: ReportF
 }
 
 /** A section that is being read. */
-interface Work extends Section {
+interface OpenSection extends Section {
   readonly links: Link[]
   readonly report: ReportFault
 }
 
-const wrong = ({ name, report }: Work, node: RootContent, expected: string): void =>
+const reportUnexpected = ({ name, report }: OpenSection, node: RootContent, expected: string): void =>
   report(lineOf(node), `section "${name}" holds ${expected}`)
 
 /** The section's one node, if it's of this type. */
-function onlyNode<T extends RootContent['type']>(work: Work, type: T, what: string, detail = '') {
-  const [node, extra] = work.nodes
+function onlyNode<T extends RootContent['type']>(section: OpenSection, type: T, what: string, detail = '') {
+  const [node, extra] = section.nodes
   if (node?.type === type && !(node.type === 'list' && node.ordered)) {
-    if (extra) wrong(work, extra, `one ${what}, and nothing after it`)
+    if (extra) reportUnexpected(section, extra, `one ${what}, and nothing after it`)
     return node as Extract<RootContent, { type: T }>
   }
-  if (node) wrong(work, node, `one ${what}${detail}`)
+  if (node) reportUnexpected(section, node, `one ${what}${detail}`)
   return undefined
 }
 
-function paragraph(node: Paragraph | undefined, most: number, { name, links, report }: Work): Text[] {
+function paragraph(node: Paragraph | undefined, most: number, { name, links, report }: OpenSection): Text[] {
   if (!node) return []
   const text = readText(node, links, report)
-  tooLong(text, most, lineOf(node), name, report)
+  checkLength(text, most, lineOf(node), name, report)
   return [text]
 }
 
-function listItems(work: Work): { readonly text: Text; readonly line: number }[] {
-  const { name, links, report } = work
-  return (onlyNode(work, 'list', 'list', ' of items that begin with a hyphen')?.children ?? []).flatMap((item) => {
+function listItems(section: OpenSection): { readonly text: Text; readonly line: number }[] {
+  const { name, links, report } = section
+  const list = onlyNode(section, 'list', 'list', ' of items that begin with a hyphen')
+  return (list?.children ?? []).flatMap((item) => {
     const [content, more] = item.children
     if (content?.type === 'paragraph' && !more) return { text: readText(content, links, report), line: lineOf(item) }
     report(lineOf(item), `an item of "${name}" is one line of text`)
@@ -109,40 +120,45 @@ function listItems(work: Work): { readonly text: Text; readonly line: number }[]
   })
 }
 
-const SHAPES: { readonly [S in Shape['shape']]: (shape: Extract<Shape, { shape: S }>, work: Work) => Partial<Read> } = {
-  paragraph: ({ most }, work) => ({ items: paragraph(onlyNode(work, 'paragraph', 'paragraph'), most, work) }),
+const SHAPES: {
+  readonly [S in Shape['shape']]: (shape: Extract<Shape, { shape: S }>, section: OpenSection) => Partial<SectionContent>
+} = {
+  paragraph({ most }, section) {
+    const node = onlyNode(section, 'paragraph', 'paragraph')
+    return { items: paragraph(node, most, section) }
+  },
 
-  list(shape, work) {
-    const { name, links, report } = work
-    const items = listItems(work)
+  list(shape, section) {
+    const { name, links, report } = section
+    const items = listItems(section)
     if (items.length > 0 && (items.length < shape.least || items.length > shape.items))
-      report(work.line, `"${name}" has ${shape.least} to ${shape.items} items, here ${items.length}`)
+      report(section.line, `"${name}" has ${shape.least} to ${shape.items} items, here ${items.length}`)
     for (const { text, line } of items) {
       if (shape.form === 'question') checkQuestion(text, shape.most, line, report)
-      else tooLong(text, shape.most, line, name, report)
+      else checkLength(text, shape.most, line, name, report)
       if (shape.form === 'pair' && unmarkedText(text).split(' / ').length !== 2)
         report(line, `an item of "${name}" is "gain / what it costs", with one " / "`)
     }
     if (shape.form === 'linked' && links.filter(({ lead }) => lead).length !== items.length)
-      report(work.line, `each item of "${name}" begins with a link to the other entry and a colon`)
+      report(section.line, `each item of "${name}" begins with a link to the other entry and a colon`)
     return { items: items.map(({ text }) => text) }
   },
 
-  how({ words }, work) {
-    const { name, line, nodes, report } = work
+  how({ words }, section) {
+    const { name, line, nodes, report } = section
     const items =
       nodes[0]?.type === 'list'
-        ? listItems(work).map(({ text }) => text)
-        : paragraph(onlyNode(work, 'paragraph', 'paragraph'), Number.POSITIVE_INFINITY, work)
+        ? listItems(section).map(({ text }) => text)
+        : paragraph(onlyNode(section, 'paragraph', 'paragraph'), Number.POSITIVE_INFINITY, section)
     if (items.length === 2 || items.length > 5) report(line, `a list under "${name}" has 3 to 5 items`)
     const count = items.reduce((sum, text) => sum + wordCount(text), 0)
     if (count > words) report(line, `"${name}" has at most ${words} words, here ${count}`)
     return { items }
   },
 
-  table(shape, work) {
-    const { name, report } = work
-    const node = onlyNode(work, 'table', 'table')
+  table(shape, section) {
+    const { name, report } = section
+    const node = onlyNode(section, 'table', 'table')
     if (!node) return {}
     const table = readTable(node, report)
     if (table.head.length !== shape.columns)
@@ -150,34 +166,34 @@ const SHAPES: { readonly [S in Shape['shape']]: (shape: Extract<Shape, { shape: 
     if (table.rows.length < shape.least || table.rows.length > shape.items)
       report(lineOf(node), `the table has ${shape.least} to ${shape.items} rows, here ${table.rows.length}`)
     table.rows.forEach((row, index) => {
-      for (const cell of row) tooLong(cell, shape.most, lineOf(node) + 2 + index, 'a cell', report)
+      for (const cell of row) checkLength(cell, shape.most, lineOf(node) + 2 + index, 'a cell', report)
       for (const cell of row) reportBannedPhrases(cell, name, lineOf(node) + 2 + index, report)
     })
     return { table }
   },
 
-  figure(size, work) {
-    const read = readFigure(work.nodes, size, work.report)
-    return read ? { figure: read.drawing, items: paragraph(read.sentence, size.most, work) } : {}
+  figure(size, section) {
+    const read = readFigure(section.nodes, size, section.report)
+    return read ? { figure: read.drawing, items: paragraph(read.sentence, size.most, section) } : {}
   },
 
-  overview(size, work) {
-    const { nodes, report } = work
+  overview(size, section) {
+    const { nodes, report } = section
     const [node, after, extra] = nodes
     if (node?.type !== 'table' && node?.type !== 'code') {
-      if (node) wrong(work, node, 'a table or a fenced figure')
+      if (node) reportUnexpected(section, node, 'a table or a fenced figure')
       return {}
     }
-    if (after && after.type !== 'paragraph') wrong(work, after, 'at most one paragraph after the figure')
-    if (extra) wrong(work, extra, 'a table or figure and at most one paragraph')
-    const items = after?.type === 'paragraph' ? paragraph(after, size.most, work) : []
+    if (after && after.type !== 'paragraph') reportUnexpected(section, after, 'at most one paragraph after the figure')
+    if (extra) reportUnexpected(section, extra, 'a table or figure and at most one paragraph')
+    const items = after?.type === 'paragraph' ? paragraph(after, size.most, section) : []
     if (node.type === 'table') return { items, table: readTable(node, report) }
     for (const problem of drawingProblems(node, size)) report(...problem)
     return { items, figure: node.value }
   },
 
-  phrases(_, work) {
-    onlyNode(work, 'code', 'fence', ' with a phrase on each line')
+  phrases(_, section) {
+    onlyNode(section, 'code', 'fence', ' with a phrase on each line')
     return {}
   },
 }
@@ -211,7 +227,7 @@ export function readTable(node: TableNode, report: ReportFault): Table {
   rows.forEach((row, index) => {
     if (cells[index]?.length !== width) report(lineOf(row), `a row has as many cells as the head: ${width}`)
   })
-  return { head: (head?.children ?? []).map((cell) => cell.children.map(flat).join('')), rows: cells }
+  return { head: (head?.children ?? []).map((cell) => cell.children.map(textOf).join('')), rows: cells }
 }
 
 export const QUESTION_LAYOUT = 'an item of "Questions" is a question in bold, then its answer'
@@ -222,13 +238,13 @@ function checkQuestion(item: Text, most: number, line: number, report: ReportFau
     report(line, QUESTION_LAYOUT)
     return
   }
-  tooLong(item.slice(0, 1), LONGEST_QUESTION, line, 'a question', report)
-  tooLong(written.answer, most, line, 'an answer', report)
+  checkLength(item.slice(0, 1), LONGEST_QUESTION, line, 'a question', report)
+  checkLength(written.answer, most, line, 'an answer', report)
   const count = wordCount(written.answer)
   if (count > ANSWER_WORDS) report(line, `an answer has at most ${ANSWER_WORDS} words, here ${count}`)
 }
 
-function tooLong(text: Text, most: number, line: number, what: string, report: ReportFault): void {
+function checkLength(text: Text, most: number, line: number, what: string, report: ReportFault): void {
   const length = shownLength(text)
   if (length > most) report(line, `"${what}" has at most ${most} characters, here ${length}`)
   if (length === 0) report(line, `"${what}" is empty`)
@@ -243,8 +259,33 @@ const BANNED_WORDS = BANNED.map((phrase) => ({
 function reportBannedPhrases(text: Text, section: string, line: number, report: ReportFault): void {
   if (section === 'Trap') return
   // A question may quote the misconception that its answer corrects.
-  const said = unmarkedText(section === 'Questions' ? text.slice(1) : text)
+  const prose = unmarkedText(section === 'Questions' ? text.slice(1) : text)
   for (const { phrase, pattern } of BANNED_WORDS) {
-    if (pattern.test(said)) report(line, `"${phrase}" may stand only in a trap, which denies it`)
+    if (pattern.test(prose)) report(line, `"${phrase}" may stand only in a trap, which denies it`)
   }
+}
+
+type Problem = readonly [line: number, problem: string]
+
+function* drawingProblems(node: Code, size: FigureSize): Generator<Problem> {
+  const lines = node.value.split('\n')
+  if (node.value.trim() === '') yield [lineOf(node), 'the figure is empty']
+  if (lines.length > size.lines) yield [lineOf(node), `a figure has at most ${size.lines} lines, here ${lines.length}`]
+  for (const [at, text] of lines.entries()) {
+    const line = lineOf(node) + 1 + at
+    if (/\p{Cc}/u.test(text)) yield [line, 'a figure needs spaces instead of tabs or control characters']
+    else if (columns(text) > size.columns)
+      yield [line, `a line of a figure has at most ${size.columns} columns, here ${columns(text)}`]
+  }
+}
+
+/** Returns the drawing and its sentence, or reports the first problem. A drawing that wraps says something else, so a team's has to fit too. */
+export function readFigure([drawing, sentence, extra]: readonly RootContent[], size: FigureSize, report: ReportFault) {
+  if (drawing?.type !== 'code' || sentence?.type !== 'paragraph' || extra) {
+    if (drawing) report(lineOf(drawing), '"Figure" needs a fenced drawing, then one paragraph that says the same')
+    return undefined
+  }
+  const [problem] = drawingProblems(drawing, size)
+  if (problem) report(...problem)
+  return problem ? undefined : { drawing: drawing.value, sentence }
 }

@@ -9,7 +9,6 @@ import type { EntryDraft } from './cross-check.ts'
 import { splitQuestion, unmarkedText } from './entry.ts'
 import { checkEquation } from './equations.ts'
 import type { ReportFault } from './faults.ts'
-import { readFigure } from './figure.ts'
 import type { ContentFile } from './files.ts'
 import {
   COMPARISON_SECTIONS,
@@ -20,8 +19,17 @@ import {
   source,
   TOPIC_SECTIONS,
 } from './front-matter.ts'
-import { flat, lineOf, type MarkdownFile, parsePage } from './parse-markdown.ts'
-import { type Link, QUESTION_LAYOUT, type Read, readTable, readText, type Sections, sectionsOf } from './sections.ts'
+import { lineOf, type MarkdownFile, parsePage, textOf } from './parse-markdown.ts'
+import {
+  type Link,
+  QUESTION_LAYOUT,
+  readFigure,
+  readTable,
+  readText,
+  type SectionContent,
+  type Sections,
+  sectionsOf,
+} from './sections.ts'
 import { SAY_MISSING } from './yaml.ts'
 
 /** A draft of a team's, and its file. */
@@ -36,15 +44,15 @@ const MOST_PHRASES = 240
 
 const text = z
   .union([z.string(), z.number(), z.boolean()], 'has to be text')
-  .transform((given) => String(given).trim())
+  .transform((input) => String(input).trim())
   .pipe(z.string())
 /** One name, or several with commas between, or a list. */
 const names = z
-  .union([z.array(text), text.transform((given) => given.split(','))], 'has to be a list of names')
-  .transform((list) => [...new Set(list.map((each) => each.trim()).filter((each) => each !== ''))])
+  .union([z.array(text), text.transform((input) => input.split(','))], 'has to be a list of names')
+  .transform((list) => [...new Set(list.map((name) => name.trim()).filter((name) => name !== ''))])
   .default([])
 const title = text.pipe(z.string().min(1, 'is empty').max(LONGEST_TITLE, `is longer than ${LONGEST_TITLE} characters`))
-const id = text.transform((given) => given.toLowerCase())
+const id = text.transform((input) => input.toLowerCase())
 
 const FRONT = {
   concepts: z.strictObject({
@@ -93,12 +101,20 @@ const reader =
     const { section, links } = readSections(page, rules, report)
     const entry = toEntry(id, front, section, report)
     const asked = section('Asked as').items.map(unmarkedText)
-    return entry && { entry: { ...entry, asked, isTeams: true }, links, lineOf: page.front.lineOf, report, path }
+    if (!entry) return undefined
+    return {
+      entry: { ...entry, asked, isTeams: true },
+      links,
+      lineOf: page.front.lineOf,
+      report,
+      path,
+    }
   }
 
 export const readTeamFile = {
   concepts: reader(FRONT.concepts, CONCEPT_SECTIONS, (id, front, read, report) => {
-    const section = (name: string): Read => (name === 'Number' ? checkedNumber(read(name), report) : read(name))
+    const section = (name: string): SectionContent =>
+      name === 'Number' ? checkedNumber(read(name), report) : read(name)
     const questions = read('Questions')
     if (!questions.items.every(splitQuestion)) report(questions.line, `${QUESTION_LAYOUT}, so I left the others out`)
     const related = front.nearest ? [front.nearest, ...front.related] : front.related
@@ -122,35 +138,34 @@ function readFront<S extends z.ZodType>(schema: S, page: MarkdownFile, report: R
   const { data, lineOf } = page.front
   const [first] = page.sections
   const heading = first?.depth === 1 ? { title: first.name } : {}
-  const given: Record<string, unknown> = { ...heading, ...(typeof data === 'object' ? data : {}) }
+  const input: Record<string, unknown> = { ...heading, ...(typeof data === 'object' ? data : {}) }
   for (;;) {
-    const result = schema.safeParse(given, SAY_MISSING)
+    const result = schema.safeParse(input, SAY_MISSING)
     if (result.success) return result.data
     const problems = problemsByKey(result.error.issues)
     for (const [key, problem] of problems) {
-      if (key in given) report(lineOf([key]), problem)
+      if (key in input) report(lineOf([key]), problem)
       else report(1, `the ${key} is missing. Start the file with ---, "${key}: ..." and ---`)
     }
-    if (![...problems.keys()].every((key) => key in given)) return undefined
-    for (const key of problems.keys()) delete given[key]
+    if (![...problems.keys()].every((key) => key in input)) return undefined
+    for (const key of problems.keys()) delete input[key]
   }
 }
 
 /** The first problem with each key of the front matter, in words. */
 function problemsByKey(issues: readonly z.core.$ZodIssue[]): Map<string, string> {
   const problems = new Map<string, string>()
-  const add = (key: string, problem: string) => problems.has(key) || problems.set(key, problem)
   for (const issue of issues) {
     if (issue.code === 'unrecognized_keys' && issue.path.length === 0)
-      for (const key of issue.keys) add(key, `"${key}" isn't a key I know`)
-    else add(String(issue.path[0] ?? ''), `"${issue.path.join('.')}" ${issue.message}`)
+      for (const key of issue.keys) problems.getOrInsert(key, `"${key}" isn't a key I know`)
+    else problems.getOrInsert(String(issue.path[0] ?? ''), `"${issue.path.join('.')}" ${issue.message}`)
   }
   return problems
 }
 
 /** All sections by name, whatever the form of their text. Text before the first one is the first section, unless that is there too. */
 function readSections(page: MarkdownFile, rules: readonly SectionRule[], report: ReportFault): Sections {
-  const read = new Map<string, Read>()
+  const read = new Map<string, SectionContent>()
   const [opening] = rules
   const [first, ...rest] = page.sections
   const isTitled = first?.depth === 1
@@ -161,9 +176,9 @@ function readSections(page: MarkdownFile, rules: readonly SectionRule[], report:
     ...(lead[0] && opening && page.hasFront ? [{ name: opening.name, line: lineOf(lead[0]), nodes: lead }] : []),
   ]
   for (const { name, line, nodes } of sections) {
-    const rule = rules.find((each) => each.name.toLowerCase() === name.replace(/\s*:\s*$/, '').toLowerCase())
+    const rule = rules.find((known) => known.name.toLowerCase() === name.replace(/\s*:\s*$/, '').toLowerCase())
     if (!rule || read.has(rule.name)) {
-      const known = rules.map((each) => each.name).join(', ')
+      const known = rules.map((rule) => rule.name).join(', ')
       report(line, rule ? `"${name}" appears twice` : `"${name}" isn't a section I know. Use ${known}`)
       continue
     }
@@ -172,6 +187,7 @@ function readSections(page: MarkdownFile, rules: readonly SectionRule[], report:
   return sectionsOf(read)
 }
 
+/** Reads a section's text in whatever form it has, and cuts it to what a chat can show. */
 function readNodes(nodes: readonly RootContent[], { name, rule }: SectionRule, report: ReportFault) {
   const { shape } = rule
   const items: Text[] = []
@@ -185,7 +201,7 @@ function readNodes(nodes: readonly RootContent[], { name, rule }: SectionRule, r
     else if (node.type === 'code' && shape === 'overview') drawn.figure = node.value
     else if (node.type === 'code')
       items.push(...node.value.split('\n').flatMap((text): Text[] => (text.trim() ? [[{ kind, text }]] : [])))
-    else if (flat(node) !== '') report(lineOf(node), `"${name}" can only hold text, so I left this part out`)
+    else if (textOf(node) !== '') report(lineOf(node), `"${name}" can only hold text, so I left this part out`)
   }
   if (shape === 'figure') {
     const read = readFigure(nodes, rule, (line, problem) => report(line, `${problem}, so I left it out`))
@@ -193,18 +209,25 @@ function readNodes(nodes: readonly RootContent[], { name, rule }: SectionRule, r
     drawn.figure = read.drawing
     take(read.sentence)
   } else nodes.forEach(take)
-  const isOne = shape === 'paragraph' && items.length > 1
-  const whole = isOne ? [items.flatMap((each, at) => (at > 0 ? [plain(' '), ...each] : each))] : items
-  const fitting = whole.filter((each) => unmarkedText(each).length <= LONGEST_TEXT)
+  const whole = shape === 'paragraph' && items.length > 1 ? [asOneParagraph(items)] : items
   const line = nodes[0] ? lineOf(nodes[0]) : 1
-  if (fitting.length < whole.length) report(line, `"${name}" is longer than ${LONGEST_TEXT} characters`)
+  return { items: withinLimits(whole, name, line, report), links, ...drawn }
+}
+
+const asOneParagraph = (items: readonly Text[]): Text =>
+  items.flatMap((item, at) => (at > 0 ? [plain(' '), ...item] : item))
+
+/** Leaves out the items that are too long or too many, and reports that. */
+function withinLimits(items: readonly Text[], name: string, line: number, report: ReportFault): Text[] {
+  const fitting = items.filter((item) => unmarkedText(item).length <= LONGEST_TEXT)
+  if (fitting.length < items.length) report(line, `"${name}" is longer than ${LONGEST_TEXT} characters`)
   if (fitting.length > MOST_PHRASES)
     report(line, `"${name}" has ${fitting.length} lines, and I only read the first ${MOST_PHRASES}`)
-  return { items: fitting.slice(0, MOST_PHRASES), links, ...drawn }
+  return fitting.slice(0, MOST_PHRASES)
 }
 
 /** Leaves the section out if its arithmetic is wrong. */
-function checkedNumber(read: Read, report: ReportFault): Read {
+function checkedNumber(read: SectionContent, report: ReportFault): SectionContent {
   const wrong = read.items
     .flat()
     .flatMap((span) => (span.kind === 'code' ? (checkEquation(span.text) ?? []) : []))

@@ -1,14 +1,15 @@
 // Scores how well each passage answers a query. A score is the log of its odds against "the library has no answer".
+//
+// For "why do retries make it worse?", evidence.ts notes of each passage whether its entry is named, which words it shares, and so on.
+// Each piece of evidence adds its learned weight from weights.ts.
 
 import { isDeepStrictEqual } from 'node:util'
+import type { Library } from '../../../core/services/library.ts'
 import { omitUndefined } from '../../../lib/omit-undefined.ts'
-import { candidatesFor, type EntryCandidate, type Inquiry } from '../candidates.ts'
-import type { Library } from '../library.ts'
-import type { Passage } from '../passages.ts'
-import { entryEvidence } from './entry-evidence.ts'
-import { matchCandidate } from './match.ts'
-import { passageEvidence } from './passage-evidence.ts'
-import { describeQuery, type Query } from './query.ts'
+import { candidatesFor, type EntryCandidate, type Inquiry } from '../answers/candidates.ts'
+import type { Passage } from '../answers/passages.ts'
+import { entryEvidence, passageEvidence } from './evidence.ts'
+import { describeQuery, matchCandidate, type Query } from './query.ts'
 import { type Evidence, WEIGHTS } from './weights.ts'
 
 const NO_EVIDENCE = Object.fromEntries(Object.keys(WEIGHTS).map((name) => [name, 0])) as Evidence

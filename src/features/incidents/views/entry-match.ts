@@ -1,9 +1,9 @@
 // Matches a query against an incident's entries, also under the library's other names for the same thing.
 
 import type { Context } from '../../../core/context.ts'
+import type { Concept } from '../../../core/services/entry.ts'
 import { keywords, tracesOf } from '../../../lib/search/keywords.ts'
 import type { SloRow } from '../../../store/schema.ts'
-import type { Concept } from '../../concepts/content/entry.ts'
 import { ASKING } from '../../documents/query.ts'
 import { conceptFor } from './failures.ts'
 

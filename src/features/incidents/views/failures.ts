@@ -2,11 +2,11 @@
 
 import { crc32 } from 'node:zlib'
 import type { Context } from '../../../core/context.ts'
+import type { Concept } from '../../../core/services/entry.ts'
 import { addScores, chancesOf, type LinearModel } from '../../../lib/math/regression.ts'
 import { weightsPath } from '../../../lib/runtime/paths.ts'
 import { openModels } from '../../../lib/runtime/weights.ts'
 import { keywords } from '../../../lib/search/keywords.ts'
-import type { Concept } from '../../concepts/content/entry.ts'
 
 export const CAUSE_WEIGHTS = weightsPath('causes')
 /** Only this many characters of a cause are read, since it has named its failure by then. */

@@ -6,7 +6,7 @@ import { readExpression, writeExpression } from '../../../features/budgets/avail
 import { isNameWord } from '../../../features/budgets/availability/system-tokens.ts'
 import type { Leaf, SystemPart } from '../../../features/budgets/math/system.ts'
 import { childrenOf, leavesOf, withReplaced } from '../../../features/budgets/math/system-edits.ts'
-import { stemsOf } from '../../../features/concepts/question.ts'
+import { stemsOf } from '../../../features/concepts/answers/question.ts'
 import { toNumber } from '../../../lib/math/rational.ts'
 import { unlessRefused } from '../../../lib/refusal.ts'
 import { words } from '../../../lib/search/words.ts'

@@ -5,10 +5,10 @@ import type { Context, ReaderContext } from '../../../core/context.ts'
 import { type Candidate, questionCandidate } from '../../../core/grammar/candidate.ts'
 import { type Message, SPEECH, type Speech } from '../../../core/message.ts'
 import type { Question } from '../../../core/question.ts'
+import type { Library } from '../../../core/services/library.ts'
 import type { Thread } from '../../../core/thread.ts'
-import { findAnswer, isSpecific, shownIn } from '../../../features/concepts/answer.ts'
-import type { Library } from '../../../features/concepts/library.ts'
-import { parseQuestion } from '../../../features/concepts/question.ts'
+import { findAnswer, isSpecific, shownIn } from '../../../features/concepts/answers/answer.ts'
+import { parseQuestion } from '../../../features/concepts/answers/question.ts'
 import type { RankedPassage } from '../../../features/concepts/ranking/rank-passages.ts'
 import { isLimit } from '../../../features/help/answers.ts'
 import { words } from '../../../lib/search/words.ts'
@@ -142,7 +142,7 @@ function isDoubtfulMatch(passage: RankedPassage, isAsked: boolean): boolean {
 function hasGoodPassage(text: string, speech: Likely, context: Context, before: Question | undefined): boolean {
   const { library, asker } = context
   const question = parseQuestion(text)
-  const { best, nearest, missing } = findAnswer({ question, told: shownIn(context) }, library)
+  const { best, nearest, missing } = findAnswer({ question, lastShown: shownIn(context) }, library)
   const isAsked = question.asks || (question.aspect !== undefined && !question.isSymptom)
   // Without a passage the library says so, and offers the nearest entries.
   if (!best) return (isAsked || asker.direct) && nearest.length > 0 && speech.term > CLEARLY_TERM

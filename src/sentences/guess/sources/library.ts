@@ -4,10 +4,10 @@ import type { Call } from '../../../core/call.ts'
 import type { Context } from '../../../core/context.ts'
 import type { Message } from '../../../core/message.ts'
 import { spans } from '../../../core/reply.ts'
-import { findAnswer, likelyEntries, shownIn } from '../../../features/concepts/answer.ts'
+import { findAnswer, likelyEntries, shownIn } from '../../../features/concepts/answers/answer.ts'
+import { parseQuestion } from '../../../features/concepts/answers/question.ts'
 import { answerCall, opens } from '../../../features/concepts/calls.ts'
-import { parseQuestion } from '../../../features/concepts/question.ts'
-import { findSystemAnswer } from '../../../features/concepts/system-answer.ts'
+import { findSystemAnswer } from '../../../features/concepts/systems/answer.ts'
 import { isReview } from '../../thread.ts'
 import { speechIn } from '../models/speech.ts'
 import { LONGEST } from '../terms/concepts.ts'
@@ -42,9 +42,9 @@ export function lookUpOffer(call: Call, message: Message, context: Context): Sou
   const { unquotedText } = message
   const { library } = context
   const question = parseQuestion(unquotedText)
-  if (findSystemAnswer({ question, told: shownIn(context) }, library)[0])
+  if (findSystemAnswer({ question, lastShown: shownIn(context) }, library)[0])
     return { source: 'library', fit: 'good', call, buttons: (each) => [each.button('General answer', call)] }
-  const { best, topic, nearest } = findAnswer({ question, told: shownIn(context) }, library)
+  const { best, topic, nearest } = findAnswer({ question, lastShown: shownIn(context) }, library)
   const isSameQuestion = best?.passage.question?.toLowerCase() === unquotedText.toLowerCase()
   if (!best && !topic && !call.raw.aspect) {
     // Its other guesses only share a word, which is too little beside another source's answer.

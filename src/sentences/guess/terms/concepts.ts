@@ -3,10 +3,10 @@
 import { type Call, HOME, homeCall } from '../../../core/call.ts'
 import type { ReaderContext } from '../../../core/context.ts'
 import type { Message } from '../../../core/message.ts'
-import { findAnswer, likelyEntries, namesNumber, shownIn } from '../../../features/concepts/answer.ts'
+import type { Library } from '../../../core/services/library.ts'
+import { findAnswer, likelyEntries, namesNumber, shownIn } from '../../../features/concepts/answers/answer.ts'
+import { parseQuestion } from '../../../features/concepts/answers/question.ts'
 import { answerCall } from '../../../features/concepts/calls.ts'
-import type { Library } from '../../../features/concepts/library.ts'
-import { parseQuestion } from '../../../features/concepts/question.ts'
 import type { Intent, Rule } from '../intent.ts'
 import { ownSentence, routesIn } from '../intents/subcommands.ts'
 import { speechIn } from '../models/speech.ts'
@@ -54,8 +54,8 @@ function isAnswered(message: Message, readerContext: ReaderContext): boolean {
   // So is a target in words, if a length stands beside it: "seconds a day at four nines".
   const kinds = message.values.map(({ kind }) => kind)
   if (kinds.includes('nines') && kinds.includes('length')) return false
-  const told = followsTerm(readerContext) ? shownIn(readerContext.context) : undefined
-  const { best } = findAnswer({ question, told }, readerContext.context.library)
+  const lastShown = followsTerm(readerContext) ? shownIn(readerContext.context) : undefined
+  const { best } = findAnswer({ question, lastShown }, readerContext.context.library)
   if (!best || best.score < SURE.other) return false
   if (figures.some((figure) => !best.passage.question?.includes(figure))) return false
   if (isApplied) return best.by === 'name' && !canBeCalculated(best) && best.passage.section !== 'definition'

@@ -3,15 +3,14 @@
 import type { ReaderContext } from '../../../core/context.ts'
 import type { Candidate } from '../../../core/grammar/candidate.ts'
 import type { Message } from '../../../core/message.ts'
-import type { NameInText } from '../../../core/services/library.ts'
-import { findAnswer, isForeignWord, isSpecific, shownIn } from '../../../features/concepts/answer.ts'
-import { isFraming } from '../../../features/concepts/asked-name.ts'
+import type { Concept } from '../../../core/services/entry.ts'
+import type { Library, NameInText } from '../../../core/services/library.ts'
+import { findAnswer, isForeignWord, isSpecific, shownIn } from '../../../features/concepts/answers/answer.ts'
+import { parseQuestion } from '../../../features/concepts/answers/question.ts'
+import { chooseWording } from '../../../features/concepts/answers/wording.ts'
 import { answerCall } from '../../../features/concepts/calls.ts'
-import type { Concept } from '../../../features/concepts/content/entry.ts'
-import type { Library } from '../../../features/concepts/library.ts'
-import { parseQuestion } from '../../../features/concepts/question.ts'
-import { findSystemAnswer } from '../../../features/concepts/system-answer.ts'
-import { chooseWording } from '../../../features/concepts/wording.ts'
+import { isFraming } from '../../../features/concepts/lookup/mentions.ts'
+import { findSystemAnswer } from '../../../features/concepts/systems/answer.ts'
 import { isStop, words } from '../../../lib/search/words.ts'
 import { asksWhatToDo } from '../intents/guesses.ts'
 import { speechIn } from '../models/speech.ts'
@@ -75,7 +74,7 @@ export function asksInGeneral(message: Message, name: NameInText): boolean {
 }
 
 export const isAnswered = (text: string, { context }: ReaderContext): boolean => {
-  const inquiry = { question: parseQuestion(text), told: shownIn(context) }
+  const inquiry = { question: parseQuestion(text), lastShown: shownIn(context) }
   if (findSystemAnswer(inquiry, context.library)[0]) return true
   const wording = chooseWording(inquiry, context.library.look(text), context.library)
   return !wording || wording.passages.length > 0 || wording.topic !== undefined
@@ -95,7 +94,7 @@ export function followUpOn(message: Message, { context }: ReaderContext): Candid
   const speech = speechIn(message)
   const question = parseQuestion(text)
   if (!context.thread.term || !question.asks || speech.talk > TALK.overNumbers || isOwnState(text)) return undefined
-  const { best } = findAnswer({ question, told: shownIn(context) }, context.library)
+  const { best } = findAnswer({ question, lastShown: shownIn(context) }, context.library)
   const isAsked = best?.by === 'thread' && best.score >= 0 && best.evidence.section && isSpecific(best, question)
   return isAsked ? { call: answerCall({ query: text }) } : undefined
 }

@@ -3,11 +3,11 @@
 import type { ReaderContext } from '../../../core/context.ts'
 import type { Message } from '../../../core/message.ts'
 import type { Library } from '../../../core/services/library.ts'
-import { shownIn } from '../../../features/concepts/answer.ts'
+import { shownIn } from '../../../features/concepts/answers/answer.ts'
+import { parseQuestion } from '../../../features/concepts/answers/question.ts'
 import { answerCall } from '../../../features/concepts/calls.ts'
-import { parseQuestion } from '../../../features/concepts/question.ts'
-import { findSystemAnswer } from '../../../features/concepts/system-answer.ts'
-import { asksInPassing, readSystemQuestion, systemsCompared } from '../../../features/concepts/system-question.ts'
+import { findSystemAnswer } from '../../../features/concepts/systems/answer.ts'
+import { asksInPassing, readSystemQuestion, systemsCompared } from '../../../features/concepts/systems/question.ts'
 import { cachePerObject } from '../../../lib/runtime/recent.ts'
 import { words } from '../../../lib/search/words.ts'
 import { wordSet } from '../../../values/scan/words-beside.ts'
@@ -44,7 +44,7 @@ export const SYSTEM_FOLLOW_UP: Intent = {
     const { unquotedText } = message
     const { context } = readerContext
     if (!isOnSystem(readerContext) || !mayAsk(message)) return undefined
-    const inquiry = { question: parseQuestion(unquotedText), told: shownIn(context) }
+    const inquiry = { question: parseQuestion(unquotedText), lastShown: shownIn(context) }
     const isMine = context.library.systemsIn(unquotedText)[0]
       ? readSystemQuestion(inquiry, context.library)?.isRepeat
       : inquiry.question.asks && !isOwnState(unquotedText) && findSystemAnswer(inquiry, context.library)[0]

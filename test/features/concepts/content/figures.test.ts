@@ -2,11 +2,11 @@
 
 import { describe, expect, test } from 'vitest'
 import { plainReply } from '../../../../src/core/replies/plain-text.ts'
-import type { Concept } from '../../../../src/features/concepts/content/entry.ts'
+import type { Concept } from '../../../../src/core/services/entry.ts'
+import { passagesOf } from '../../../../src/features/concepts/answers/passages.ts'
 import { describeFault } from '../../../../src/features/concepts/content/faults.ts'
 import { loadContent } from '../../../../src/features/concepts/content/load.ts'
 import { makeSnapshot } from '../../../../src/features/concepts/library.ts'
-import { passagesOf } from '../../../../src/features/concepts/passages.ts'
 import { library } from '../../../support/library.ts'
 import { asker, openBot } from '../../../support/world.ts'
 

@@ -1,0 +1,221 @@
+// Gathers the entries that a query may be about, each with the evidence for it: its name, the thread, and the two indexes.
+
+import type { LibraryEntry } from '../../../core/services/entry.ts'
+import type { Library } from '../../../core/services/library.ts'
+import type { Thread } from '../../../core/thread.ts'
+import { cachePerObject } from '../../../lib/runtime/recent.ts'
+import { stem, words } from '../../../lib/search/words.ts'
+import { stemsOf, type TermQuestion } from './question.ts'
+
+/** The entries that a thread was shown last, and the keys of the sentences that it has been told. */
+export interface ShownEntries {
+  readonly entries: readonly LibraryEntry[]
+  readonly shown: readonly string[]
+  /** The entry was only guessed from the noted cause of an incident. */
+  readonly isGuess?: boolean
+  /** The id of the entry that was shown before these. */
+  readonly before?: string | undefined
+  readonly asked?: NonNullable<Thread['term']>['asked']
+}
+
+/** A query, and what is known besides its words. */
+export interface Inquiry {
+  readonly question: TermQuestion
+  /** The entries that a call names. No others are considered then. */
+  readonly terms?: readonly LibraryEntry[]
+  readonly lastShown?: ShownEntries | undefined
+}
+
+/** An entry, or two to compare. */
+export interface EntryCandidate {
+  readonly entries: readonly LibraryEntry[]
+  /** `word` is a name that is an ordinary word too. `kin` is a named entry's topic or nearest entry, or the other way round. */
+  readonly by: 'name' | 'word' | 'thread' | 'kin' | 'search'
+  /** How likely the learned search finds it: 0 to 1. */
+  readonly share: number
+  /** Its score in the index of answers, as a share of the best. */
+  readonly match: number
+  /** The query may be a follow-up on another entry. */
+  readonly leavesThread: boolean
+  /** The query names another entry. */
+  readonly hasRival: boolean
+}
+
+const MOST_HITS = 5
+const MOST_IN_FOLLOW_UP = 4
+
+const namesOf = cachePerObject(({ title, aliases }: LibraryEntry) => [title, ...aliases].map(stemsOf))
+
+/** The stems of the titles, and of the aliases that stand in `stems` as a whole. */
+export function nameStems(entries: readonly LibraryEntry[], stems: readonly string[]): string[] {
+  const isWhole = (alias: readonly string[]): boolean => alias.every((stem) => stems.includes(stem))
+  return entries.flatMap((entry) => {
+    const [title = [], ...aliases] = namesOf(entry)
+    return title.concat(...aliases.filter(isWhole))
+  })
+}
+
+/** The entries that a query names, and those that it may name by an ordinary word. */
+function namedIn(
+  { text, subject, stems }: TermQuestion,
+  library: Library,
+): Record<'name' | 'word', readonly LibraryEntry[]> {
+  if (subject.length === 0) return { name: [], word: [] }
+  const lookup = library.look(text)
+  const isWholeName =
+    lookup.type === 'entry' &&
+    (lookup.matched !== 'search' || library.isNearName(text) || library.teamTerm(lookup.entry.id))
+  if (isWholeName) return { name: [lookup.entry], word: [] }
+  // In "how do I monitor it?" the name is only the cue.
+  const all = library.namesIn(text).filter(({ name }) => stemsOf(name).some((stem) => subject.includes(stem)))
+  const names = nameStems(
+    all.map(({ entry }) => entry),
+    stems,
+  )
+  const saysNoMore = subject.every((stem) => names.includes(stem))
+  const name = all.filter(({ isEveryday }) => saysNoMore || !isEveryday).map(({ entry }) => entry)
+  const word = all.map(({ entry }) => entry).filter((entry) => !name.includes(entry))
+  return { name: [...new Set(name)], word }
+}
+
+/** "And a sloppy one?" after Quorum leaves out the end of the name. */
+function entriesByCompletedName({ text }: TermQuestion, { title }: LibraryEntry, library: Library): LibraryEntry[] {
+  const end = words(title).at(-1)
+  const names = words(text).flatMap((word) => library.namesIn(`${word} ${end}`))
+  return names.flatMap(({ from, to, entry }) => (to - from > 1 ? entry : []))
+}
+
+/** The entries that a query points to without a search. */
+interface Leads {
+  readonly name: readonly LibraryEntry[]
+  readonly word: readonly LibraryEntry[]
+  /** Those of `name` and `word` together. */
+  readonly named: readonly LibraryEntry[]
+  /** The thread's entries, if the query may be a follow-up on them. */
+  readonly thread: readonly LibraryEntry[]
+}
+
+/** A symptom is no follow-up on the thread's entries, and nor is a long query that names another entry. */
+function findLeads({ question, terms = [], lastShown }: Inquiry, library: Library): Leads {
+  const shown = lastShown?.entries ?? []
+  const { name, word } = terms.length > 0 ? { name: terms, word: [] } : namedIn(question, library)
+  const namesNoOther = name.every((entry) => shown.includes(entry))
+  const isShortEnough = question.subject.length <= MOST_IN_FOLLOW_UP || namesNoOther
+  const mayFollowUp = terms.length === 0 && !question.isSymptom && isShortEnough
+  return { name, word, named: [...new Set([...name, ...word])], thread: mayFollowUp ? shown : [] }
+}
+
+/** A candidate before its evidence is added. */
+type FoundEntries = Pick<EntryCandidate, 'entries' | 'by'>
+
+const oneByOne = (entries: readonly LibraryEntry[], by: EntryCandidate['by']): FoundEntries[] =>
+  entries.map((entry) => ({ entries: [entry], by }))
+
+/** The pairs that the query may want compared. */
+function proposePairs(
+  { question, terms = [], lastShown }: Inquiry,
+  { name, named }: Leads,
+  library: Library,
+): FoundEntries[] {
+  const { text, subject, aspect, isSymptom } = question
+  const pairs: FoundEntries[] = []
+  const lookup = terms.length === 0 && subject.length > 0 ? library.look(text) : undefined
+  if (lookup?.type === 'pair' && lookup.pair.every((entry) => named.includes(entry)))
+    pairs.push({ entries: lookup.pair, by: 'name' })
+
+  const compares = aspect === 'difference' || aspect === 'when' || aspect === 'choice'
+  const pair = name.length === 2 ? name : named
+  const isComparable = compares || (!isSymptom && library.comparison(pair[0]?.id ?? '', pair[1]?.id ?? ''))
+  if (pair.length === 2 && isComparable) pairs.push({ entries: pair, by: 'name' })
+
+  // "How is that different from RPO?" takes one side from the thread, and "what's the difference?" both.
+  const earlier = aspect === 'difference' && named.length === 0 ? library.entry(lastShown?.before ?? '') : undefined
+  const sides = [...new Set([...(lastShown?.entries ?? []), ...named, ...(earlier ? [earlier] : [])])]
+  if (terms.length === 0 && sides.length === 2 && (named.length === 0 || compares))
+    pairs.push({ entries: sides, by: 'thread' })
+  return pairs
+}
+
+/** A topic and a concept of the same name are one subject to whoever asks. */
+const namesakesOf = (entries: readonly LibraryEntry[], { topics }: Library): LibraryEntry[] =>
+  topics.filter((topic) => entries.some((entry) => entry !== topic && entry.title === topic.title))
+
+/** A topic's questions span its terms, so they may answer for each of them. */
+const topicsOf = (entries: readonly LibraryEntry[], library: Library): LibraryEntry[] =>
+  entries.flatMap((entry) => (entry.type === 'concept' && library.topic(entry.topic)) || [])
+
+/** Running text only names concepts, so a topic's name counts like an everyday word. */
+function topicsNamed({ text }: TermQuestion, { topics }: Library): LibraryEntry[] {
+  const line = spaced(text)
+  return topics.filter((topic) => spacedNamesOf(topic).some((name) => line.includes(name)))
+}
+
+const spaced = (text: string): string => ` ${words(text).map(stem).join(' ')} `
+const spacedNamesOf = cachePerObject(({ title, aliases }: LibraryEntry) => [title, ...aliases].map(spaced))
+
+/** What the query may be about. If two proposals have the same entries, the first one counts. */
+function propose(inquiry: Inquiry, leads: Leads, searched: readonly FoundEntries[], library: Library): FoundEntries[] {
+  const { question, terms = [] } = inquiry
+  const { name, word, named, thread } = leads
+  if (terms.length === 2) return [{ entries: terms, by: 'name' }]
+  const completions = thread.flatMap((entry) => entriesByCompletedName(question, entry, library))
+  const hasSubject = question.subject.length > 0
+  const isOpen = terms.length === 0
+  const meant = [...thread, ...name]
+  const kin = hasSubject ? [...library.answers().familyOf(meant), ...topicsOf(meant, library)] : []
+  const staysInThread =
+    thread.length > 0 && named.length === 0 && (question.refersBack || question.subject.length === 1)
+  return [
+    ...oneByOne(thread, 'thread'),
+    ...oneByOne(name, 'name'),
+    ...oneByOne(word, 'word'),
+    ...oneByOne(hasSubject ? namesakesOf(thread, library) : [], 'thread'),
+    ...oneByOne(namesakesOf(name, library), 'name'),
+    ...oneByOne(namesakesOf(word, library), 'word'),
+    ...oneByOne(isOpen ? topicsNamed(question, library) : [], 'word'),
+    ...oneByOne(completions, 'thread'),
+    ...proposePairs(inquiry, leads, library),
+    ...oneByOne(kin, 'kin'),
+    ...(isOpen && !staysInThread ? searched : []),
+  ]
+}
+
+/** The entry or the two entries behind a key of the search index. */
+const entriesOfHit = (key: string, library: Library): LibraryEntry[] =>
+  key
+    .replace(/^\w+:/, '')
+    .split(' ')
+    .flatMap((id) => library.entry(id) ?? [])
+
+/** Each entry or pair that the query may be about, once, with what the two indexes say of it. */
+export function candidatesFor(inquiry: Inquiry, library: Library): EntryCandidate[] {
+  const { text, subject } = inquiry.question
+  const found = subject.length > 0 ? library.search.hits(text).entries : []
+  const hits = found.map(({ key, share }) => ({
+    entries: entriesOfHit(key, library),
+    by: 'search' as const,
+    share,
+  }))
+  const matches: ReadonlyMap<LibraryEntry, number> = library.answers().entriesFor(subject.length > 0 ? text : '')
+  const searched = [...hits.slice(0, MOST_HITS), ...oneByOne([...matches.keys()], 'search')]
+  const leads = findLeads(inquiry, library)
+
+  const candidates = new Map<string, EntryCandidate>()
+  for (const { entries, by } of propose(inquiry, leads, searched, library)) {
+    const key = entries
+      .map(({ type, id }) => `${type} ${id}`)
+      .sort()
+      .join()
+    if (candidates.has(key) || entries.length === 0) continue
+    const itsHits = hits.filter((hit) => hit.entries.every((entry) => entries.includes(entry)))
+    candidates.set(key, {
+      entries,
+      by,
+      share: itsHits.reduce((sum, hit) => sum + hit.share, 0),
+      match: Math.max(...entries.map((entry) => matches.get(entry) ?? 0)),
+      leavesThread: leads.thread.length > 0 && by !== 'thread',
+      hasRival: leads.name.some(({ title }) => !entries.some((entry) => entry.title === title)),
+    })
+  }
+  return [...candidates.values()]
+}
