@@ -1,7 +1,7 @@
 // The interface between an adapter and the rest of the program.
 //
 // platform/ has what adapters share, and everything else about a platform stays inside its own folder. For example, the quiz calls
-// `poster.post('slack:T1', 'C1', reply, key)`. The prefix picks Slack's adapter, whose outcome says whether a retry is safe.
+// `poster.post(workspace, channel, reply, key)`. The workspace's prefix picks the adapter, whose outcome says whether a retry is safe.
 
 import type { LogProblem } from '../../lib/log.ts'
 import type { InPlace } from '../../store/schema.ts'
