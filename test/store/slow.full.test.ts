@@ -3,7 +3,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { beforeEach, expect, test, vi } from 'vitest'
 import { recordQueries } from '../../src/features/record/queries.ts'
-import { recordWrites } from '../../src/features/record/writes.ts'
+import { recordWrites } from '../../src/features/record/saving/writes.ts'
 import { StoreError } from '../../src/store/errors.ts'
 import { openChat } from '../support/channel.ts'
 import { expectFaults } from '../support/faults.ts'

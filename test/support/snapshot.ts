@@ -2,7 +2,7 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { sql } from 'kysely'
-import { type Stored, untyped } from '../../src/features/record/tables.ts'
+import { type Stored, untyped } from '../../src/features/record/queries.ts'
 import type { Db } from '../../src/store/schema.ts'
 import type { Store } from '../../src/store/store.ts'
 

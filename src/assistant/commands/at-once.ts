@@ -1,7 +1,7 @@
 // Decides which of the assistant's edits may be saved without a Yes. It's all pure.
 
 import { LINKABLE } from '../../core/replies/links.ts'
-import { changedFields, changesOnly } from '../../features/record/permissions.ts'
+import { changedFields, changesOnly } from '../../features/record/rows.ts'
 import { mention } from '../../lib/format/mentions.ts'
 import { ownersOf } from '../../lib/format/owners.ts'
 import { FIELD_NAMES } from '../../store/incident-fields.ts'

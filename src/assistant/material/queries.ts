@@ -1,7 +1,6 @@
 // Reads what only the language model is told: a channel's schedules, and who has changed its incidents.
 
-import { matching } from '../../features/record/queries.ts'
-import { untyped } from '../../features/record/tables.ts'
+import { matching, untyped } from '../../features/record/queries.ts'
 import type { Incident } from '../../store/record.ts'
 import type { Db, InPlace } from '../../store/schema.ts'
 import { table } from '../../store/table.ts'

@@ -2,10 +2,10 @@
 
 import type { Model } from '../../core/services/model.ts'
 import { saveFindings } from '../../features/incidents/findings/save.ts'
-import type { Change } from '../../features/record/change.ts'
-import { untilSaved } from '../../features/record/races.ts'
+import { untilSaved } from '../../features/record/change.ts'
 import type { Reader } from '../../features/record/reader.ts'
 import { ownSlos } from '../../features/slos/choose.ts'
+import type { Change } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { slosNamedIn } from '../named-slos.ts'
 import { entryFindings } from './entry-findings.ts'

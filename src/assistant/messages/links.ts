@@ -3,14 +3,13 @@
 import { type Call, sloCall } from '../../core/call.ts'
 import { refOf } from '../../features/incidents/find.ts'
 import { areDaysApart, saveOneReview } from '../../features/incidents/join.ts'
-import type { Change } from '../../features/record/change.ts'
+import { untilSaved } from '../../features/record/change.ts'
 import { incidentName, serviceOf } from '../../features/record/describe.ts'
 import { mayWriteIncident } from '../../features/record/permissions.ts'
-import { untilSaved } from '../../features/record/races.ts'
 import { findIncidents, type Reader } from '../../features/record/reader.ts'
 import { mayOverlap } from '../../features/record/size.ts'
 import { isAsRead } from '../../store/entry-sources.ts'
-import type { Incident } from '../../store/record.ts'
+import type { Change, Incident } from '../../store/record.ts'
 import { isReadings } from './load-record.ts'
 
 /** The ids of two incidents that members' messages treat as one outage. */

@@ -1,11 +1,10 @@
 // Asks for the cards of what a watch has found: one in the thread that told of it, and one for each team that it has hit.
 
 import { wantUnaskedCard } from '../../features/incidents/cards/unasked.ts'
-import type { Change } from '../../features/record/change.ts'
 import { editsOf } from '../../features/record/confirmation.ts'
 import { isOpen } from '../../features/record/size.ts'
 import { periodAt, withSchedule } from '../../features/slos/objective.ts'
-import type { BadNews, Incident } from '../../store/record.ts'
+import type { BadNews, Change, Incident } from '../../store/record.ts'
 import { isInMaintenance } from '../../values/hours/counted.ts'
 import type { Findings } from '../messages/reading/items.ts'
 import type { Watched } from './scope.ts'

@@ -2,8 +2,8 @@
 
 import { compact } from '../../core/reply.ts'
 import { saveChange } from '../../features/record/change.ts'
+import { holdsSlo } from '../../features/record/holds.ts'
 import { added, newId } from '../../features/record/rows.ts'
-import { holdsSlo } from '../../features/record/unread-holds.ts'
 import type { CursorRow, EndReason, MissedMessagesRow, Ms, WatchRow } from '../../store/schema.ts'
 import type { WatchGap } from '../../store/watches.ts'
 import { clockOf } from '../../values/asker-zone.ts'

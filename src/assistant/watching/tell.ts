@@ -3,7 +3,7 @@
 import { strangersIn } from '../../core/access/viewer.ts'
 import { type Block, compact, type Span, text } from '../../core/reply.ts'
 import { newId } from '../../features/record/rows.ts'
-import { recordWrites } from '../../features/record/writes.ts'
+import { recordWrites } from '../../features/record/saving/writes.ts'
 import type { InPlace, WatchRow } from '../../store/schema.ts'
 import { type Scope, watchAsker } from './scope.ts'
 import { isPattern } from './watch.ts'

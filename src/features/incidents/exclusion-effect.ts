@@ -2,8 +2,9 @@
 
 import { Refusal } from '../../lib/refusal.ts'
 import type { Incident } from '../../store/record.ts'
-import { askFirst, type Draft, NO } from '../record/change.ts'
+import { askFirst, type Draft } from '../record/change.ts'
 import type { Reader } from '../record/reader.ts'
+import { NO } from '../record/refs.ts'
 import { changed } from '../record/rows.ts'
 import { findGains, turnsText } from '../slos/gains.ts'
 

@@ -18,15 +18,23 @@ import { listText } from '../../lib/format/text.ts'
 import { quoted } from '../../lib/refusal.ts'
 import { ifAnswered } from '../../lib/runtime/timeout.ts'
 import { firstIdOf } from '../../store/action-progress.ts'
-import type { BadNews, Edit, Entry, Incident } from '../../store/record.ts'
-import { type Change, undoCall } from '../record/change.ts'
+import type { BadNews, Change, Edit, Entry, Incident } from '../../store/record.ts'
 import { editsOf } from '../record/confirmation.ts'
+import { changesWaiver } from '../record/coverage.ts'
 import { figuresText, incidentName } from '../record/describe.ts'
-import { changesOnly } from '../record/permissions.ts'
 import { recordQueries } from '../record/queries.ts'
-import { hereOf, openReader, type Reader, seesIncident, seesNews, sloOf } from '../record/reader.ts'
-import { asSeenBy, type IncidentEdit } from '../record/seen-edits.ts'
-import { changesWaiver } from '../record/waiver.ts'
+import {
+  asSeenBy,
+  hereOf,
+  type IncidentEdit,
+  openReader,
+  type Reader,
+  seesIncident,
+  seesNews,
+  sloOf,
+} from '../record/reader.ts'
+import { undoCall } from '../record/refs.ts'
+import { changesOnly } from '../record/rows.ts'
 import { tryBudget } from '../slos/budget.ts'
 import { balanceSpans } from '../slos/budget-text.ts'
 import { closedGateText } from './closed-gate.ts'

@@ -5,8 +5,8 @@ import { Refusal } from '../../lib/refusal.ts'
 import type { Ms } from '../../store/schema.ts'
 import { saveChange } from '../record/change.ts'
 import { confirmation, type Turn } from '../record/confirmation.ts'
+import { loadUnreadHolds, passedKey } from '../record/holds.ts'
 import { added, deleted, newId } from '../record/rows.ts'
-import { loadUnreadHolds, passedKey } from '../record/unread-holds.ts'
 import { checkDecider } from '../slos/meant.ts'
 
 /** @param until the last unread message that the button knew of */

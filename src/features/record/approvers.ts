@@ -1,18 +1,23 @@
-// Who decides for the whole workspace: its admins, its approvers, and the channel that has set its policy.
+// Who has to agree to a change: an approver or an admin if it decides for the whole workspace, and a member if it's a guest's.
 
 import { isOfCompany } from '../../core/access/checks.ts'
-import { type Choice, sloCall } from '../../core/call.ts'
 import { isAdmin } from '../../core/people.ts'
 import { mention, SOMEBODY } from '../../lib/format/mentions.ts'
 import { listText } from '../../lib/format/text.ts'
 import { Refusal } from '../../lib/refusal.ts'
 import { WORKSPACE } from '../../store/audience.ts'
 import type { Edit } from '../../store/record.ts'
-import type { PolicyRow } from '../../store/schema.ts'
+import { withDueTarget } from '../../store/revisions.ts'
+import type { Ms, PolicyRow, SloRow } from '../../store/schema.ts'
+import { findName } from '../../values/slo-names.ts'
 import { HOUR_MS } from '../../values/time.ts'
+import { isNoCheaper } from './bad-news.ts'
+import { changesWaiver } from './coverage.ts'
+import { OF_OUTAGE } from './permissions.ts'
 import type { Reader } from './reader.ts'
+import { changesOnly } from './rows.ts'
 
-export interface Oversight {
+interface Oversight {
   /** The channel that hears of decisions. Undefined if the workspace has no policy. */
   readonly place: string | undefined
   /** Their mentions. One who has deleted their data stays as "somebody", so that changes still wait for an admin. */
@@ -31,8 +36,8 @@ export const NEVER_WAITS =
 
 export async function loadOversight({ queries, workspace }: Reader): Promise<Oversight> {
   const [policy] = await queries.policies(workspace, [WORKSPACE])
-  if (!policy || (policy.text ?? policy.minimum ?? policy.approvers ?? null) === null)
-    return { place: undefined, approvers: [] }
+  const isSet = policy && (policy.text ?? policy.minimum ?? policy.approvers ?? null) !== null
+  if (!isSet) return { place: undefined, approvers: [] }
   return { place: policy.setIn ?? undefined, approvers: approversOf(policy) }
 }
 
@@ -48,7 +53,7 @@ export async function mayApprove(reader: Reader): Promise<boolean> {
 
 export const FOR_ALL_TEAMS = 'set or end a freeze for all teams'
 
-/** @param what follows "can" */
+/** Throws a Refusal unless the asker is an approver or an admin. `what` follows "can", as in "approve that". */
 export async function checkApprover(what: string, reader: Reader): Promise<void> {
   if (!(await mayApprove(reader))) throw new Refusal('not-yours', `Only an approver or an admin can ${what}.`)
 }
@@ -66,7 +71,75 @@ export async function checkFreezes(edits: readonly Edit[], reader: Reader): Prom
   }
 }
 
-export const approvalChoices = (change: string): Choice[] => [
-  { label: 'Approve', call: sloCall('approve', { change }) },
-  { label: 'Decline', call: sloCall('approve', { change, answer: 'no' }) },
-]
+/** Whether an edit only adds an outage that counts, or makes one cost more. */
+export function onlyEnlarges({ before, after }: Edit<'incident'>, now: Ms): boolean {
+  if (!after) return false
+  if (!before || before.isRemoved) return after.counts === 'yes'
+  const isKept = !after.isRemoved && after.slo === before.slo && after.service === before.service
+  const isAsWidelySeen = after.isLogged || (!before.isLogged && after.audience === before.audience)
+  if (!isKept || !isAsWidelySeen) return false
+  if (before.counts === 'yes') return isNoCheaper(before, after, now)
+  // Planned and excluded time is left out of a measured budget, so all of it is a decision.
+  return after.counts === before.counts && changesOnly(before, after, [...OF_OUTAGE, 'note', 'expiresAt'])
+}
+
+/** Whether an edit only raises an SLO's target, or adds a private SLO in a direct chat. */
+function onlyTightens({ before: stored, after }: Edit<'slo'>, { slos, now, context }: Reader): boolean {
+  if (!after || after.removed) return false
+  // Pipelines may still ask for a forgotten, a shared or a renamed SLO, whose name a new one would take.
+  if (stored?.removed) return false
+  // In a channel, a new one could take the reports on another team's, of which a guest mustn't learn.
+  if (!stored) {
+    const hasFreeName = findName(after.name, slos) === undefined
+    return context.asker.direct && hasFreeName && after.shared === 0
+  }
+  const before = withDueTarget(stored, now)
+  const bookkeeping: (keyof SloRow)[] = ['setBy', 'since', 'revision', 'history']
+  const ofRollingWindow: (keyof SloRow)[] =
+    before.schedule || Number.isNaN(Number.parseInt(before.window, 10)) ? [] : ['zone']
+  return (
+    Number(after.target) >= Number(before.target) &&
+    changesOnly(before, after, ['target', ...bookkeeping, ...ofRollingWindow])
+  )
+}
+
+function onlyRaisesMinimum({ before, after }: Edit<'policy'>): boolean {
+  if (!before || !after || before.minimum === null || after.minimum === null) return false
+  return after.minimum >= before.minimum && changesOnly(before, after, ['minimum', 'setBy', 'setIn'])
+}
+
+function sharesWords({ kind, before, after }: Edit): boolean {
+  if (!before || !after) return false
+  if (kind === 'incident') return before.notedIn !== WORKSPACE && after.notedIn === WORKSPACE
+  return kind === 'line' && !!after.sharedWith && after.sharedWith !== before.sharedWith
+}
+
+/**
+ * Whether a guest's edit waits for a member. That goes by its kind, and never by today's budget. Adding or enlarging a counted outage,
+ * or raising a target or an existing minimum, doesn't wait, and nor do people's words.
+ */
+export function needsMember(edit: Edit, reader: Reader): boolean {
+  if (sharesWords(edit)) return true
+  switch (edit.kind) {
+    case 'incident':
+      return changesWaiver(edit) || !onlyEnlarges(edit, reader.now)
+    case 'slo':
+      return !onlyTightens(edit, reader)
+    case 'policy':
+      return !onlyRaisesMinimum(edit)
+    case 'news':
+    case 'hold':
+      return edit.before !== null
+    case 'line':
+      return edit.after !== null && edit.after.place !== reader.viewer.place
+    case 'review':
+    case 'muted':
+      return false
+    case 'postmortem':
+    case 'override':
+    case 'freeze':
+    case 'tracker':
+    case 'sharing':
+      return true
+  }
+}

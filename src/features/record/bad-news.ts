@@ -1,18 +1,20 @@
-// Tells bad news about an incident from good, and keeps it in step with that incident. It's all pure.
+// Bad news is a report that an incident was worse than its figures. This tells it from good news, and keeps it in step with that incident.
+// It's all pure.
 
 import { isDeepStrictEqual } from 'node:util'
-import { type Call, sloCall } from '../../core/call.ts'
 import { unlessRefused } from '../../lib/refusal.ts'
 import type { BadNews, Figures, Incident, Phase } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { countedAfter, countsAfter } from './coverage.ts'
 import { inSequence, merged, withQuietEnded } from './phases.ts'
-import { shownRefOf } from './refs.ts'
 import { extentOf, fullSizeOf, isOpen, isRunning, liesWithin, NOTHING, type Sized, sizeOf, spellOf } from './size.ts'
 
 type Outage = Figures & Sized
 
-/** An unconfirmed outage only counts up to its last sign once it has gone quiet, so it has to cover the other that way too. */
+/**
+ * Whether one outage spends at least as much as another at every moment. An unconfirmed one only counts up to its last sign once it has
+ * gone quiet, so it has to cover the other that way too.
+ */
 const covers = (outer: Sized, inner: Sized, now: Ms): boolean =>
   liesWithin(fullSizeOf(inner, now), fullSizeOf(outer, now)) &&
   (outer.isLogged || liesWithin(inner.phases.map(spellOf), outer.phases.map(spellOf)))
@@ -36,13 +38,13 @@ export function isWorse(figures: Outage, outage: Outage, now: Ms): boolean {
 
 /** Bad news without an end lasts as long as its incident, if that went on beyond the news' last sign. */
 function withEndOf(incident: Incident, phases: readonly Phase[], now: Ms): readonly Phase[] {
-  const last = phases.at(-1)
-  const own = incident.phases.at(-1)
-  if (last?.kind !== 'timed' || own?.kind !== 'timed' || !isOpen(last)) return phases
-  const end = incident.isLogged && isOpen(own) ? now : own.end
-  const sinceSign = { from: last.end, to: end, share: NOTHING, isTimed: true }
-  const goesOn = last.end < end && end <= now && liesWithin([sinceSign], sizeOf(incident, now))
-  return goesOn ? phases.with(-1, { ...last, end, ending: own.ending }) : phases
+  const ofNews = phases.at(-1)
+  const ofIncident = incident.phases.at(-1)
+  if (ofNews?.kind !== 'timed' || ofIncident?.kind !== 'timed' || !isOpen(ofNews)) return phases
+  const end = incident.isLogged && isOpen(ofIncident) ? now : ofIncident.end
+  const sinceSign = { from: ofNews.end, to: end, share: NOTHING, isTimed: true }
+  const goesOn = ofNews.end < end && end <= now && liesWithin([sinceSign], sizeOf(incident, now))
+  return goesOn ? phases.with(-1, { ...ofNews, end, ending: ofIncident.ending }) : phases
 }
 
 /** The news with the figures that it would give the incident now. Its count only matters if it's the higher one. */
@@ -54,17 +56,20 @@ export function inStepWith(incident: Incident, news: BadNews, now: Ms): BadNews 
   return { ...figures, counted: countedAfter(incident, figures, now) }
 }
 
-/** A phase of bad news after its incident's phase has gone from `old` to `next`. */
+/** A phase of bad news after its incident's phase has gone from `old` to `next`. Each value that only repeated the old one follows. */
 function withCorrection(phase: Phase, old: Phase, next: Phase, isLogged: boolean): Phase {
   const share = phase.share?.value === old.share?.value ? next.share : phase.share
-  if (phase.kind !== 'timed' || old.kind !== 'timed' || next.kind !== 'timed')
-    return { ...(isDeepStrictEqual({ ...phase, share }, { ...old, share }) ? next : phase), share }
+  if (phase.kind !== 'timed' || old.kind !== 'timed' || next.kind !== 'timed') {
+    const repeatsTimes = isDeepStrictEqual({ ...phase, share }, { ...old, share })
+    return { ...(repeatsTimes ? next : phase), share }
+  }
+  const repeatsStart = phase.start === old.start
   const repeatsEnd = phase.ending === old.ending && (phase.end === old.end || (isLogged && isOpen(old)))
   const isMoved = next.start !== old.start && next.end !== old.end
   // With one time of its own and one of a moved incident, it would have a length that nobody has reported.
-  if (isMoved && !(repeatsEnd && phase.start === old.start)) return { ...phase, share }
+  if (isMoved && !(repeatsStart && repeatsEnd)) return { ...phase, share }
   const { end, ending } = repeatsEnd ? next : phase
-  return { ...(phase.start === old.start ? next : phase), end, ending, share }
+  return { ...(repeatsStart ? next : phase), end, ending, share }
 }
 
 /** The phases of bad news together with others of its incident. They stay as they are if one has no time of day. */
@@ -88,12 +93,3 @@ export function correctedNews(news: BadNews, before: Incident, after: Incident, 
 export function asOutage(news: BadNews, incident: Incident): Incident {
   return { ...incident, ...news, ...extentOf(news), id: incident.id, place: incident.place, isLogged: false }
 }
-
-/** Gives an incident other figures, whether those are bad news or good. It remembers the figures that it was shown beside. */
-export function updateCall(incident: Incident, { phases, failed, counts }: Figures): Call {
-  // A late press mustn't bring back a plan or an exclusion that its question didn't mention.
-  const figures = { phases, failed, ...(counts !== incident.counts && { counts }) }
-  return sloCall('take-figures', { incident: shownRefOf(incident), figures: JSON.stringify(figures) })
-}
-
-export const dismissCall = ({ id }: BadNews): Call => sloCall('drop-news', { news: id })

@@ -14,11 +14,12 @@ import {
 } from '../../core/reply.ts'
 import { listText } from '../../lib/format/text.ts'
 import { FIELD_NAMES } from '../../store/incident-fields.ts'
-import type { Edit, RowKind } from '../../store/record.ts'
-import { type Change, undoCall } from './change.ts'
+import type { Change, Edit, RowKind } from '../../store/record.ts'
+import { lapsesWaiver } from './coverage.ts'
 import { reachesOthers, spreadsNote } from './permissions.ts'
 import { hereOf, type Reader, sloOf } from './reader.ts'
-import { lapsesWaiver } from './waiver.ts'
+import { undoCall } from './refs.ts'
+import { othersText } from './saving/exposure.ts'
 
 /** The reader of a command, whose reply can have buttons. */
 export type Turn = Reader<Context>
@@ -31,10 +32,12 @@ export const editsOf = <K extends RowKind>(kind: K, { edits }: Pick<Change, 'edi
 
 /** Whether it's now on an SLO that only this place sees, or has gone back to being this place's own report. */
 function staysHere({ before, after }: Edit<'incident'>, turn: Turn): boolean {
-  const slo = after && sloOf(after, turn)
-  const hasComeBack = after?.place === hereOf(turn.viewer) && !after.isLogged && after.audience !== 'public'
-  if (hasComeBack && before?.place !== after.place && slo?.place !== after.place) return true
-  return !!slo && !slo.shared && slo.place === hereOf(turn.viewer)
+  if (!after) return false
+  const here = hereOf(turn.viewer)
+  const slo = sloOf(after, turn)
+  if (slo?.place === here) return !slo.shared
+  const isLocalReport = !after.isLogged && after.audience !== 'public'
+  return isLocalReport && after.place === here && before?.place !== here
 }
 
 function incidentReadersText(edits: readonly Edit<'incident'>[], turn: Turn): string {
@@ -48,12 +51,12 @@ function incidentReadersText(edits: readonly Edit<'incident'>[], turn: Turn): st
   return `can see the incident's ${listText(values)}`
 }
 
-/** People in a closed place may take all that they change for as private as their new entries. Empty if it is. */
+/** Says who else sees a change from a closed place, since people there may take it for private. Empty if nobody does. */
 function readersText(change: Change, turn: Turn): string {
   const edits = change.edits.filter((edit) => reachesOthers(edit, turn))
   const incidents = editsOf('incident', { edits })
   const hasWords = edits.length > incidents.length
-  const who = turn.viewer.isPrivate ? 'People outside this thread' : 'Other channels'
+  const who = othersText(turn)
   return compact([
     incidents.length > 0 && `${who} ${incidentReadersText(incidents, turn)}.`,
     hasWords && `${who} can read that part of the review, so they see your change too.`,
@@ -62,16 +65,18 @@ function readersText(change: Change, turn: Turn): string {
 
 const LAPSED = "The postmortem isn't waived any more, because the outage has changed since that decision."
 
+/** The reply to a saved change. It adds **Undo**, and says if a waiver has lapsed, or if people outside a closed place see the change. */
 export function confirmation<A extends Answer>(
   change: Change,
   blocks: readonly Block[],
   answer: A,
   turn: Turn,
-  ...more: readonly Maybe<Button>[]
+  ...otherButtons: readonly Maybe<Button>[]
 ): Reply<A> {
   const undo = undoCall(change)
-  const row = buttons([turn.context.button(change.isUndo ? 'Redo' : 'Undo', undo), ...more])
-  const reply: Reply<A> = { public: true, blocks: [...blocks, ...row], answer, thread: change.isUndo ? {} : { undo } }
+  const row = buttons([turn.context.button(change.isUndo ? 'Redo' : 'Undo', undo), ...otherButtons])
+  const thread = change.isUndo ? {} : { undo }
+  const reply: Reply<A> = { public: true, blocks: [...blocks, ...row], answer, thread }
   const lapsed = editsOf('incident', change).some(lapsesWaiver) && LAPSED
   return withParts(reply, caveat(lapsed), caveat(readersText(change, turn)))
 }

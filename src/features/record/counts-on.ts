@@ -9,7 +9,7 @@ import { isCalled, isOfService } from '../../values/slo-names.ts'
 import { DAY_MS } from '../../values/time.ts'
 
 /** Who asks, and when. A reader has both. */
-export interface Standpoint {
+interface Standpoint {
   readonly viewer: Viewer
   readonly now: Ms
 }
@@ -22,7 +22,7 @@ export function reaches({ toldIn, thread, audience }: Origin, slo: SloRow, viewe
   return viewer.place === toldIn && !viewer.isPrivate
 }
 
-/** Nobody else is held by what's reported there, so it may as well be on any SLO in sight. */
+/** Whether it was reported here, and this place isn't public. It blocks nobody else then, so it may as well be on any SLO in sight. */
 const isReportedInPrivate = (place: string, { place: here, here: channel, isPrivate }: Viewer): boolean =>
   place === here && (isPrivate || channel?.visibility !== 'public')
 
@@ -38,12 +38,16 @@ function isPassedOnTo(incident: Incident, { id }: SloRow, now: Ms): boolean {
 }
 
 function outageCountsOn(incident: Incident, slo: SloRow, { viewer, now }: Standpoint): boolean {
-  const { toldIn, service } = incident
-  if (incident.slo !== null) return incident.slo === slo.id && (incident.isLogged || reaches(incident, slo, viewer))
-  const isOwn = toldIn === slo.place && (service === null || isCalled(slo, service) || isOfService(slo, service))
+  const { toldIn, service, isLogged } = incident
+  if (incident.slo === slo.id) return isLogged || reaches(incident, slo, viewer)
+  if (incident.slo !== null) return false
+  const isOwn = toldIn === slo.place && mayBeOf(service, slo)
   const mayBeAny = service === null && isReportedInPrivate(toldIn, viewer)
   return (isOwn || mayBeAny || isPassedOnTo(incident, slo, now)) && reaches(incident, slo, viewer)
 }
+
+const mayBeOf = (service: string | null, slo: SloRow): boolean =>
+  service === null || isCalled(slo, service) || isOfService(slo, service)
 
 function holdCountsOn(hold: Hold, slo: SloRow, viewer: Viewer): boolean {
   const { place, slo: id, onlyIn } = hold
@@ -62,9 +66,10 @@ export const countsAtHome = (incident: Incident, slo: SloRow, { viewer, now }: S
 /** Whether it would count if its channel turned out to be public, which the platform hasn't said yet. */
 export function waitsOn(reported: Incident | Hold, slo: SloRow, from: Standpoint): boolean {
   if (reported.audience !== 'unknown' || countsOn(reported, slo, from)) return false
-  return 'phases' in reported ? countsOn({ ...reported, audience: 'public' }, slo, from) : reported.slo === slo.id
+  if (!('phases' in reported)) return reported.slo === slo.id
+  return countsOn({ ...reported, audience: 'public' }, slo, from)
 }
 
-/** A logged one has happened even if it's excluded. Planned work and a dismissed report are no outages. */
+/** Whether it has really happened. A logged one has even if it's excluded, but planned work and a dismissed report are no outages. */
 export const isOutage = ({ counts, isLogged }: Incident): boolean =>
   counts === 'yes' || (counts === 'excluded' && isLogged)

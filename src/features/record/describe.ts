@@ -77,10 +77,9 @@ export function incidentJson(incident: Incident, name: string, now: Ms): Inciden
   const spells = sizeOf(incident, now)
   const running = isRunning(incident, now)
   const phases = spells.flatMap(({ from, to, share, isTimed }, at) => {
+    if (!isTimed) return []
     const hasEnded = !running || at < spells.length - 1
-    return isTimed
-      ? { from: isoText(from), ...(hasEnded && { to: isoText(to) }), share: toNumber(impactRatio(share)) }
-      : []
+    return { from: isoText(from), ...(hasEnded && { to: isoText(to) }), share: toNumber(impactRatio(share)) }
   })
   const first = phases[0]
   const last = phases.at(-1)
@@ -107,8 +106,11 @@ export function incidentJson(incident: Incident, name: string, now: Ms): Inciden
 export const lengthText = (length: Ms): string => aboutText(ratio(Math.round(length), 1000))
 
 /** Such as "30% of users" or "an unknown percentage". */
-export const phaseImpactText = (impact: Impact | null): string =>
-  impact ? `${shareText(impactRatio(impact.value))}${impact.of ? ` of ${impact.of}` : ''}` : 'an unknown percentage'
+export function phaseImpactText(impact: Impact | null): string {
+  if (!impact) return 'an unknown percentage'
+  const percentage = shareText(impactRatio(impact.value))
+  return impact.of ? `${percentage} of ${impact.of}` : percentage
+}
 
 /** Such as "at 30% of users". */
 export const atImpactText = (impact: Impact | null): string =>
@@ -116,7 +118,7 @@ export const atImpactText = (impact: Impact | null): string =>
 
 const MOST_IMPACTS = 4
 
-/** Empty for a full outage. */
+/** Such as "30% of users" or "100%, then 20% affected". Empty for a full outage. */
 function extentText({ phases }: Pick<Figures, 'phases'>): string {
   if (phases.every(({ share }) => share?.value === EVERYTHING)) return ''
   if (phases.every(({ share }) => share === null)) return 'impact unknown'
@@ -158,26 +160,32 @@ export function figuresText(figures: Figures & Sized, clock: Clock): string {
   return compact([...times, extentText(figures), countedText(figures, clock), counts !== 'yes' && counts]).join(', ')
 }
 
-/** Such as "end 08:42 → 08:47". With several phases, it gives all of both figures. */
+/** Such as "end 08:42 → 08:47, impact 30% → 50%". Empty if both phases read the same. */
+function phaseDifferenceText(old: TimedPhase, next: TimedPhase, showsLastSign: boolean, clock: Clock): string {
+  const time = (at: Ms): string =>
+    dayText(at, clock) === dayText(old.start, clock) ? clockText(at, clock.zone) : timeText(at, clock)
+  const endText = ({ end, ending }: TimedPhase): string =>
+    ({ known: time(end), unknown: 'unknown', none: 'running' })[ending]
+  const impactText = ({ share }: TimedPhase): string => (share ? phaseImpactText(share) : 'unknown')
+  const change = (label: string, from: string, to: string) => from !== to && `${label} ${from} → ${to}`
+  const changes = compact([
+    change('start', time(old.start), time(next.start)),
+    change('end', endText(old), endText(next)),
+    change('impact', impactText(old), impactText(next)),
+  ])
+  if (changes.length > 0) return changes.join(', ')
+  return showsLastSign && old.end !== next.end ? `last sign ${time(old.end)} → ${time(next.end)}` : ''
+}
+
+/** Such as "end 08:42 → 08:47". If more than one timed phase has changed, it gives all of both figures. */
 export function differenceText(before: Figures & Sized, after: Figures, clock: Clock): string {
   const whole = `${figuresText(before, clock)} → ${figuresText(after, clock)}`
   const [old] = before.phases
   const [next] = after.phases
-  const areSingle = before.phases.length + after.phases.length === 2 && before.counts === after.counts
-  if (!areSingle || old?.kind !== 'timed' || next?.kind !== 'timed' || before.failed !== after.failed) return whole
-  const isOnItsDay = (at: Ms): boolean => dayText(at, clock) === dayText(old.start, clock)
-  const time = (at: Ms): string => (isOnItsDay(at) ? clockText(at, clock.zone) : timeText(at, clock))
-  const valuesOf = ({ start, end, ending, share }: TimedPhase): string[] => [
-    time(start),
-    { known: time(end), unknown: 'unknown', none: 'running' }[ending],
-    share ? phaseImpactText(share) : 'unknown',
-  ]
-  const was = valuesOf(old)
-  const changes = valuesOf(next).flatMap((value, at) =>
-    value === was[at] ? [] : `${['start', 'end', 'impact'][at]} ${was[at]} → ${value}`,
-  )
-  const sign = !before.isLogged && old.end !== next.end && `last sign ${time(old.end)} → ${time(next.end)}`
-  return changes.join(', ') || sign || whole
+  if (before.phases.length > 1 || after.phases.length > 1) return whole
+  if (before.counts !== after.counts || before.failed !== after.failed) return whole
+  if (old?.kind !== 'timed' || next?.kind !== 'timed') return whole
+  return phaseDifferenceText(old, next, !before.isLogged, clock) || whole
 }
 
 /** What a change does to an incident, with both figures, to follow "Should I". */
@@ -187,8 +195,9 @@ export function revisionText(before: Incident, after: Incident, reader: Reader):
   if (after.isRemoved) return `remove ${name} (${was})`
   const isMoved = after.slo !== before.slo || after.service !== before.service
   const moved = isMoved ? `, as ${incidentName({ ...after, number: 0 }, reader)}` : ''
-  const now = figuresText(after, reader.clock)
-  return now === was && !isMoved ? `change ${name} (${was})` : `change ${name} from ${was} to ${now}${moved}`
+  const next = figuresText(after, reader.clock)
+  if (next === was && !isMoved) return `change ${name} (${was})`
+  return `change ${name} from ${was} to ${next}${moved}`
 }
 
 /** Such as "19:02–23:20 at 100%" or "since 01:00 at 10%". */
@@ -199,17 +208,18 @@ export function phaseText(phase: Phase, clock: Clock): string {
   if (isOpen(phase)) return `since ${from}${impact}`
   if (phase.ending === 'unknown') return `from ${from}${impact}`
   const isNextDay = localOf(phase.end, clock.zone).day !== localOf(phase.start, clock.zone).day
-  return `${from}–${isNextDay ? timeText(phase.end, clock) : clockText(phase.end, clock.zone)}${impact}`
+  const to = isNextDay ? timeText(phase.end, clock) : clockText(phase.end, clock.zone)
+  return `${from}–${to}${impact}`
 }
 
 /** Asks for what an unconfirmed outage lacks. Undefined if it has all its figures. */
 export function questionOn(incident: Incident, now: Ms): string | undefined {
   if (incident.slo === null) return 'Which service was it?'
   if (isRunning(incident, now)) return 'Is it over?'
-  if (hasTimes(incident, now)) return lacksImpact(incident) ? 'What percentage of requests failed?' : undefined
-  return lacksImpact(incident)
-    ? 'How long did it last, and what percentage of requests failed?'
-    : 'How long did it last?'
+  const lacksTimes = !hasTimes(incident, now)
+  if (!lacksImpact(incident)) return lacksTimes ? 'How long did it last?' : undefined
+  if (lacksTimes) return 'How long did it last, and what percentage of requests failed?'
+  return 'What percentage of requests failed?'
 }
 
 /** A row of a list, such as "#3 on checkout: 47 minutes, yesterday 14:02, unconfirmed – database failover". */

@@ -2,8 +2,6 @@
 
 import { ENTRY_GROUPS, type EntryKind } from '../../store/entry-groups.ts'
 
-export type { EntryKind }
-
 interface Naming {
   /** A pattern for what people type before the colon. If two kinds match, the first in `KINDS` wins. */
   readonly labels: string
@@ -158,16 +156,14 @@ export const kindOfLabel = (label: string): EntryKind | undefined =>
 
 /** Everyday words, which are labels only if they stand alone before a colon. Keep, Problem and Try are the columns of a retrospective. */
 export const BARE_LABELS: ReadonlyMap<string, EntryKind> = new Map(
-  (
-    [
-      ['cause', 'why'],
-      ['well', 'good keep win kudos highlight'],
-      ['badly', 'bad problem gap'],
-      ['lesson', 'insight moral til'],
-      ['action', 'try prevention improvement'],
-      ['note', 'context fyi background'],
-    ] as const
-  ).flatMap(([kind, words]) => words.split(' ').map((word) => [word, kind] as const)),
+  Object.entries({
+    cause: ['why'],
+    well: ['good', 'keep', 'win', 'kudos', 'highlight'],
+    badly: ['bad', 'problem', 'gap'],
+    lesson: ['insight', 'moral', 'til'],
+    action: ['try', 'prevention', 'improvement'],
+    note: ['context', 'fyi', 'background'],
+  }).flatMap(([kind, words]) => words.map((word) => [word, kind as EntryKind])),
 )
 
 /** A line or a heading that only suggests something. Nobody has agreed to that, so it's no action. */

@@ -35,7 +35,8 @@ export async function findPeople(
 ): Promise<readonly Person[]> {
   const { channels, asker } = reader.context
   const name = typed.replace(/^@/, '').replace(/\s+/g, ' ').trim()
-  if (!channels?.peopleNamed || name === '' || hasMention(name) || reader.viewer.role !== 'member') return []
+  if (name === '' || hasMention(name)) return []
+  if (!channels?.peopleNamed || reader.viewer.role !== 'member') return []
   const readers = { place: row.privateTo ?? row.place, isOpen: await isOpenToMembers(row, reader) }
   const asked = askedFor(asker.now)
   const key = JSON.stringify([reader.workspace, name, readers])
@@ -62,7 +63,10 @@ export async function resolveOwners(
   return ownerField(await Promise.all(owners))
 }
 
-/** An entry that is as a reading left it stays so, or no later reading could correct it, and no deleted message would erase it. */
+/**
+ * The entry with its owners resolved. If it's as a reading left it, it still counts as that, or no later reading could correct it, and no
+ * deleted message would erase it.
+ */
 export async function withOwnersResolved(entry: Entry, reader: Reader, patienceMs?: number): Promise<Entry> {
   const owner = await resolveOwners(entry, reader, patienceMs)
   if (owner === entry.owner) return entry

@@ -10,7 +10,7 @@ import { type Reader, sloOf } from './reader.ts'
 import { audienceFor } from './rows.ts'
 import { readableBy } from './visible-slos.ts'
 
-/** Those that a member would see here. A guest's reply mustn't depend on them. */
+/** The SLOs that a member would see here. A guest's reply mustn't depend on them. */
 const membersSlos = ({ viewer, slos, storedSlos, now }: Reader): readonly SloRow[] =>
   viewer.readsWorkspace ? slos : readableBy({ ...viewer, readsWorkspace: true }, storedSlos, now)
 
@@ -36,7 +36,7 @@ function namedUnseen(reader: Reader): SloRow[] {
   return othersCalled(names, reader)
 }
 
-/** The other teams' SLOs that unplaced trouble holds: none, but from an incident channel those of its name, or else all. */
+/** The other teams' SLOs that an outage without an SLO blocks. From an incident channel, that's those of its service, or else all. From elsewhere, none. */
 export function othersHeld(reader: Reader, service: string | null = null): SloRow[] {
   if (!mayBeForIncidents(reader)) return []
   const all = membersSlos(reader)
@@ -44,16 +44,18 @@ export function othersHeld(reader: Reader, service: string | null = null): SloRo
   return (namesakes.length > 0 ? namesakes : all).filter((slo) => isReached(slo, reader))
 }
 
-/** Where an unread or unsaved message about an SLO holds deploys: in that one's own channel if a report from here would, and otherwise here. */
+/** Where an unread or unsaved message about an SLO blocks deploys: in that one's own channel if a report from here would, and otherwise here. */
 export function placedHold(slo: SloRow, reader: Reader): Pick<Hold, 'slo' | 'place' | 'toldIn' | 'audience'> {
   const { place: here } = reader.viewer
   if (!isReached(slo, reader)) return { slo: slo.id, place: here, toldIn: null, audience: null }
-  const isUnknown = audienceFor(slo, 'member', reader) === 'unknown'
-  return { slo: slo.id, place: isUnknown ? here : slo.place, toldIn: here, audience: isUnknown ? 'unknown' : null }
+  const audience = audienceFor(slo, 'member', reader)
+  if (audience === 'unknown') return { slo: slo.id, place: here, toldIn: here, audience }
+  return { slo: slo.id, place: slo.place, toldIn: here, audience: null }
 }
 
 type Reach = Pick<Incident, 'audience' | 'mayBeOn'>
 
+/** Who counts an outage without an SLO that is reported here: the teams that it names, or else those that `othersHeld` finds. */
 function reachOfUnplaced({ service, objective, audience, mayBeOn }: Incident, reader: Reader): Reach {
   const named = new Set([...othersCalled(service ? [service] : [], reader), ...namedUnseen(reader)])
   const others = named.size > 0 || objective !== null ? [...named] : othersHeld(reader, service)
@@ -61,14 +63,18 @@ function reachOfUnplaced({ service, objective, audience, mayBeOn }: Incident, re
   const isStillHeld = objective === null && mayBeOn?.startsWith(UNNAMED)
   if (others.length === 0) return { audience, mayBeOn: isStillHeld ? mayBeOn : null }
   const ids = others.map(({ id }) => id).join(' ')
-  return { audience: audienceFor(others[0], 'member', reader), mayBeOn: named.size > 0 ? ids : `${UNNAMED} ${ids}` }
+  return {
+    audience: audienceFor(others[0], 'member', reader),
+    mayBeOn: named.size > 0 ? ids : `${UNNAMED} ${ids}`,
+  }
 }
 
 /** An unplaced outage from an open channel holds other teams once it goes on in an incident channel. Undefined if nothing changes. */
 export function reachIfTakenUp(incident: Incident, reader: Reader): Reach | undefined {
   const { slo, objective, mayBeOn, audience, toldIn, service } = incident
   const { viewer } = reader
-  const holdsNobody = slo === null && objective === null && !mayBeOn && !incident.isRemoved && incident.counts === 'yes'
+  if (incident.isRemoved || incident.counts !== 'yes') return undefined
+  const holdsNobody = slo === null && objective === null && !mayBeOn
   const isFromOpenChannel = toldIn !== viewer.place && audience !== 'thread' && viewer.open.has(toldIn)
   if (!holdsNobody || !isFromOpenChannel || viewer.here?.visibility === 'unknown') return undefined
   // Its own channel's SLOs count it already.

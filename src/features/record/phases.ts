@@ -16,12 +16,13 @@ export function impactOf({ percent = 100, of }: Pick<Outage, 'percent' | 'of'>):
   return of && value !== EVERYTHING ? { value, of } : { value }
 }
 
-/** Without an end it's running, and `now` is its last sign of trouble. */
-export function timedPhase(from: Ms, to: Ms | null, share: Impact | null, now: Ms): TimedPhase {
-  return { kind: 'timed', start: from, end: to ?? Math.max(from, now), ending: to === null ? 'none' : 'known', share }
+/** Builds a phase between two times. Without an end it's running, and `now` is its last sign of trouble. */
+export function timedPhase(start: Ms, end: Ms | null, share: Impact | null, now: Ms): TimedPhase {
+  if (end !== null) return { kind: 'timed', start, end, ending: 'known', share }
+  return { kind: 'timed', start, end: Math.max(start, now), ending: 'none', share }
 }
 
-/** It's going on, and nobody has said when it began or what share fails. */
+/** Builds a running phase of which nobody has said when it began, or what its impact is. */
 export const failingPhase = (firstSign: Ms, now: Ms): TimedPhase => ({
   ...timedPhase(firstSign, null, null, now),
   lacksStart: true,
@@ -37,7 +38,10 @@ export const endingAt = ({ firingUntil: _, ...phase }: TimedPhase, end: Ms): Tim
   ending: 'known',
 })
 
-/** The phase of an unconfirmed outage after somebody has written, at this time, that all is fine. */
+/**
+ * The phase of an unconfirmed outage after somebody has written, at this time, that all is fine. If that's long after its last sign, nobody
+ * knows when it ended.
+ */
 export const afterAllClear = (phase: TimedPhase, at: Ms): TimedPhase =>
   at - phase.end > LATE_MS
     ? { ...endingAt(phase, phase.end), ending: 'unknown' }
@@ -50,7 +54,7 @@ export const figuresOnly = ({ phases, failed, counts, counted = null }: Figures)
   counted,
 })
 
-/** Noon is the same day for colleagues in most other zones. */
+/** The time that stands for a day. Noon is the same day for colleagues in most other zones. */
 export function noonOf(day: Temporal.PlainDate, clock: Clock): Ms {
   const noon = day.toZonedDateTime({ timeZone: clock.zone, plainTime: '12:00' }).epochMilliseconds
   return day.equals(todayOf(clock)) ? Math.min(noon, clock.now.epochMilliseconds) : noon
@@ -74,18 +78,19 @@ export function allTimed(phases: readonly Phase[]): readonly TimedPhase[] {
   throw badWhen('Each phase needs a time of day. Tell me when the incident started first.')
 }
 
-/** One that nobody saw begin or end may be a single moment. */
-const endsTooEarly = (phase: Phase): boolean =>
-  phase.kind === 'timed'
-    ? phase.end < phase.start || (phase.end === phase.start && phase.ending === 'known' && !phase.lacksStart)
-    : phase.length !== null && phase.length <= 0
+/** Whether a phase has no length, or less. One that nobody saw begin or end may be a single moment. */
+function endsTooEarly(phase: Phase): boolean {
+  if (phase.kind === 'untimed') return phase.length !== null && phase.length <= 0
+  if (phase.end !== phase.start) return phase.end < phase.start
+  return phase.ending === 'known' && !phase.lacksStart
+}
 
 /** Sorts phases, and joins neighbours that have the same impact. Throws a Refusal if they can't be one incident. */
-export function inSequence(given: readonly Phase[]): Phase[] {
-  if (given.length === 0 || given.some(endsTooEarly)) throw badWhen('That would end before it starts.')
-  if (given.length === 1) return [...given]
+export function inSequence(unsorted: readonly Phase[]): Phase[] {
+  if (unsorted.length === 0 || unsorted.some(endsTooEarly)) throw badWhen('That would end before it starts.')
+  if (unsorted.length === 1) return [...unsorted]
   const phases: TimedPhase[] = []
-  for (const phase of allTimed(given).toSorted((a, b) => a.start - b.start)) {
+  for (const phase of allTimed(unsorted).toSorted((a, b) => a.start - b.start)) {
     const last = phases.at(-1)
     if (last && endOf(last) > phase.start)
       throw badWhen('Those phases overlap. Each has to end before the next one starts.')
@@ -111,7 +116,7 @@ export const overlaid = (phases: readonly TimedPhase[], phase: TimedPhase): Time
   ...phasesBetween(phases, endOf(phase), Infinity),
 ]
 
-function bySize(a: TimedPhase, b: TimedPhase): number {
+function byImpact(a: TimedPhase, b: TimedPhase): number {
   const impact = spellOf(a).share
   const other = spellOf(b).share
   if (impact === other) return 0
@@ -120,13 +125,16 @@ function bySize(a: TimedPhase, b: TimedPhase): number {
 
 /** The phases of several accounts as one, with the larger impact at each moment. */
 export const merged = (phases: readonly Phase[]): Phase[] =>
-  inSequence(allTimed(phases).toSorted(bySize).reduce(overlaid, []))
+  inSequence(allTimed(phases).toSorted(byImpact).reduce(overlaid, []))
 
 /** An outage's phases for `merged`. One that has gone quiet ends at its last sign, so that it doesn't swallow a later one. */
-export const withQuietEnded = (outage: Sized, now: Ms): readonly Phase[] =>
-  isRunning(outage, now)
-    ? outage.phases
-    : outage.phases.map((phase) => (phase.kind === 'timed' && isOpen(phase) ? { ...phase, ending: 'unknown' } : phase))
+export function withQuietEnded(outage: Sized, now: Ms): readonly Phase[] {
+  if (isRunning(outage, now)) return outage.phases
+  return outage.phases.map((phase) => {
+    if (phase.kind === 'untimed' || !isOpen(phase)) return phase
+    return { ...phase, ending: 'unknown' }
+  })
+}
 
 /** An end this far ahead still counts as now, since people round. */
 export const LEEWAY_MS = 60_000

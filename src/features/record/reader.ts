@@ -1,4 +1,9 @@
-// Reads the record for one asker, and only gives them what they may see. docs/privacy.md has the rules as a table.
+// The record holds a workspace's SLOs, incidents, reviews and decisions. Features read it through this file, which only gives an asker
+// what they may see (docs/privacy.md has the rules), and they write to it through change.ts:
+//
+//   const reader = await openReader(context)
+//   const [incident] = await findIncidents(reader, { number: 3 })
+//   await saveChange({ edits: [changed('incident', incident, { severity: 'SEV1' })], summary: 'make #3 a SEV1' }, reader)
 
 import { mayRead, type Row, reachBeyond } from '../../core/access/rules.ts'
 import { loadViewer, type Viewer } from '../../core/access/viewer.ts'
@@ -7,7 +12,7 @@ import type { Context } from '../../core/context.ts'
 import type { Audience } from '../../store/audience.ts'
 import { cardQueue } from '../../store/card-queue.ts'
 import { placeStates } from '../../store/place-states.ts'
-import type { BadNews, Entry, Incident, Origin, Phase, Review } from '../../store/record.ts'
+import type { AuditEntry, BadNews, Edit, Entry, Incident, Origin, Phase, Review } from '../../store/record.ts'
 import type { Ms, SloRow } from '../../store/schema.ts'
 import type { Store } from '../../store/store.ts'
 import { clockOf } from '../../values/asker-zone.ts'
@@ -15,7 +20,7 @@ import { slosCalled } from '../../values/slo-names.ts'
 import type { Clock } from '../../values/types.ts'
 import { inStepWith, isWorse } from './bad-news.ts'
 import { countsOn, reaches } from './counts-on.ts'
-import { type Filter, type RecordQueries, recordQueries } from './queries.ts'
+import { type Filter, recordQueries } from './queries.ts'
 import { FIRING_MS, liesWithin, openSpellOf, quietAt, spellOf, startOf } from './size.ts'
 import { placesOfNamesakes, readableBy } from './visible-slos.ts'
 
@@ -33,7 +38,7 @@ export interface Reader<C extends ReadContext = ReadContext> {
   readonly clock: Clock
   readonly now: Ms
   readonly store: Store
-  readonly queries: RecordQueries
+  readonly queries: ReturnType<typeof recordQueries>
   /** The SLOs that the viewer may see, by the names that they have here, and with any target whose day has come. */
   readonly slos: readonly SloRow[]
   /** The rows as they're stored, which a change begins from. They include forgotten ones. */
@@ -42,7 +47,7 @@ export interface Reader<C extends ReadContext = ReadContext> {
   readonly lastSeen?: number | undefined
 }
 
-/** It only looks up channels' names if two teams' SLOs have the same name. */
+/** Loads the SLOs that the viewer sees. It only looks up channels' names if two teams' SLOs have the same name. */
 export async function loadSlos(viewer: Viewer, store: Store, now: Ms): Promise<Pick<Reader, 'slos' | 'storedSlos'>> {
   const storedSlos = await store.use(recordQueries).slos(viewer)
   const places = placesOfNamesakes(storedSlos, viewer.place)
@@ -75,15 +80,13 @@ function seesReported(origin: Origin, slo: SloRow | undefined, viewer: Viewer): 
     : mayRead(viewer, { place: toldIn })
 }
 
-/** A guest has reported it, so it only bears on a verdict, and can't stand for a member's report. */
+/** Whether it's a guest's unconfirmed report. That only bears on a verdict, and can't stand for a member's report. */
 export const isGuests = ({ toldBy, isLogged }: Incident): boolean => toldBy === 'guest' && !isLogged
 
-/** Whoever sees an SLO gets the figures of an outage without one that counts on it. */
+/** Whether an outage without an SLO counts on one that the viewer sees. They get its figures then. */
 function countsInSight(incident: Incident, reader: Reader): boolean {
-  const counted = reader.slos.filter((slo) => countsOn(incident, slo, reader))
-  return (
-    counted.some(({ place }) => place === reader.viewer.place) || (counted.length > 0 && reachBeyond(reader.viewer))
-  )
+  const { viewer, slos } = reader
+  return slos.some((slo) => countsOn(incident, slo, reader) && (slo.place === viewer.place || reachBeyond(viewer)))
 }
 
 export function seesIncident(incident: Incident, reader: Reader): boolean {
@@ -97,7 +100,7 @@ export function seesIncident(incident: Incident, reader: Reader): boolean {
 /** A note that was shared has `WORKSPACE` in place of its channel. */
 export const noteRow = (notedIn: string): Row => ({ place: notedIn, sharedWith: notedIn })
 
-/** Its figures belong to its SLO, but its note to where that was written. */
+/** Whether the viewer can't read an incident's note. The figures belong to the SLO, but the note to where it was written. */
 export const hidesNote = ({ note, notedIn }: Incident, { viewer }: Reader): boolean =>
   note !== '' && !!notedIn && notedIn !== hereOf(viewer) && !mayRead(viewer, noteRow(notedIn))
 
@@ -114,17 +117,18 @@ export function withReadableWords(incident: Incident, reader: Reader): Incident 
   return hidesService(incident, reader) ? { ...noted, service: HIDDEN_SERVICE } : noted
 }
 
-/** Those that the viewer may see, as far as they may, in order. */
+/** The incidents that the viewer may see, in order, and without the words that they may not read. */
 export const asSeen = (incidents: readonly Incident[], reader: Reader): Incident[] =>
   inOrder(incidents.filter((each) => seesIncident(each, reader)).map((each) => withReadableWords(each, reader)))
 
 /** Whoever counts an outage without an SLO also counts the bad news from the channel that reported it. */
 export function seesNews(news: BadNews, incident: Incident, reader: Reader): boolean {
   const goesAlong = !!incident.mayBeOn && news.toldIn === incident.toldIn && news.audience !== 'thread'
-  return (goesAlong && countsInSight(incident, reader)) || seesReported(news, sloOf(incident, reader), reader.viewer)
+  if (goesAlong && countsInSight(incident, reader)) return true
+  return seesReported(news, sloOf(incident, reader), reader.viewer)
 }
 
-/** By their starts. Of two that start together, the one that was reported first comes first. */
+/** Sorts incidents by their starts. Of two that start together, the one that was reported first comes first. */
 export const inOrder = (incidents: readonly Incident[]): Incident[] =>
   incidents.toSorted((a, b) => startOf(a) - startOf(b) || a.toldAt - b.toldAt || a.number - b.number)
 
@@ -141,23 +145,24 @@ export async function findIncidents(
 const mayLastUntil = (phase: Phase, time: Ms): boolean =>
   phase.kind === 'timed' && phase.ending !== 'known' && quietAt(phase) >= time
 
-/** Those that may lie on these SLOs between two times, in order. So may one without an SLO that was reported here, although it doesn't count yet. */
+/** The incidents that may lie on these SLOs between two times, in order. That includes one from here with no SLO or service yet. */
 export async function incidentsOn(reader: Reader, slos: readonly SloRow[], from: Ms, to: Ms): Promise<Incident[]> {
   const ids = slos.map(({ id }) => id)
   const near = await reader.queries.incidentsOn(reader.viewer, ids, from - FIRING_MS, to)
-  const all = near.filter(
-    ({ endsAt, phases }) => (endsAt ?? from) >= from || phases.some((it) => mayLastUntil(it, from)),
-  )
+  const mayLastLongEnough = ({ endsAt, phases }: Incident): boolean =>
+    endsAt === null || endsAt >= from || phases.some((phase) => mayLastUntil(phase, from))
   const mayLieOnOne = (incident: Incident): boolean => {
     const isUnplacedHere = incident.service === null && incident.toldIn === reader.viewer.place
     return incident.slo !== null || isUnplacedHere || slos.some((slo) => countsOn(incident, slo, reader))
   }
-  return asSeen(all.filter(mayLieOnOne), reader)
+  return asSeen(near.filter(mayLastLongEnough).filter(mayLieOnOne), reader)
 }
 
 /** The bad news that these incidents haven't caught up with, the latest last. */
 export async function badNewsFor(reader: Reader, incidents: readonly Incident[]): Promise<BadNews[]> {
-  return incidents.length > 0 ? openAmong(await reader.queries.badNews(reader.workspace), incidents, reader) : []
+  if (incidents.length === 0) return []
+  const stored = await reader.queries.badNews(reader.workspace)
+  return unansweredNews(stored, incidents, reader)
 }
 
 /** Like `incidentsOn`, with their bad news. A relapse may reach into that time from an older incident. */
@@ -170,19 +175,20 @@ export async function incidentsWithNews(
   const stored = await reader.queries.badNews(reader.workspace)
   const reaching = stored.filter(({ phases }) => phases.some((phase) => spellOf(phase).to >= from))
   const incidents = await incidentsOn(reader, slos, Math.min(from, ...reaching.map(startOf)), to)
-  return { incidents, badNews: openAmong(stored, incidents, reader) }
+  return { incidents, badNews: unansweredNews(stored, incidents, reader) }
 }
 
-function openAmong(all: readonly BadNews[], incidents: readonly Incident[], reader: Reader): BadNews[] {
-  const { now } = reader
-  const byId = new Map(all.length > 0 ? incidents.map((each) => [each.id, each]) : [])
-  const seen = all.flatMap((stored) => {
+/** The bad news that the viewer sees, and that is still worse than its incident, the latest last. */
+function unansweredNews(all: readonly BadNews[], incidents: readonly Incident[], reader: Reader): BadNews[] {
+  if (all.length === 0) return []
+  const byId = new Map(incidents.map((incident) => [incident.id, incident]))
+  const unanswered = all.flatMap((stored) => {
     const incident = byId.get(stored.incident)
     if (!incident || !seesNews(stored, incident, reader)) return []
-    const news = inStepWith(incident, stored, now)
-    return isWorse(news, incident, now) ? news : []
+    const news = inStepWith(incident, stored, reader.now)
+    return isWorse(news, incident, reader.now) ? news : []
   })
-  return seen.sort((a, b) => a.toldAt - b.toldAt)
+  return unanswered.sort((a, b) => a.toldAt - b.toldAt)
 }
 
 /** The entries that fit a filter and aren't dropped, by their kinds' numbers. */
@@ -220,21 +226,25 @@ export async function hasOutageOutOfSight({ review, incidents }: SeenReview, rea
   return stored.some((each) => seesReported(each, undefined, viewer))
 }
 
-/** A review whose incident was joined with another one is empty, so its thread goes on with the one that now has those times. */
+/** A join from before 3.0 didn't store where its incident went, so this finds the incident that has those times among its phases. */
+async function findJoinedByTimes(reader: Reader, review: string): Promise<Incident | undefined> {
+  const [removed] = await findIncidents(reader, { review, isRemoved: true })
+  const slo = removed && sloOf(removed, reader)
+  if (!slo) return undefined
+  const spells = removed.phases.map(openSpellOf)
+  const near = await incidentsOn(reader, [slo], startOf(removed), startOf(removed) + 1)
+  return near.find(({ phases }) => phases.length > 1 && liesWithin(spells, phases.map(openSpellOf)))
+}
+
+/** Like `loadReview`, but if a join has emptied the review, it loads the one that has its outage now. */
 export async function loadFollowed(reader: Reader, id: string): Promise<SeenReview | undefined> {
   const seen = await loadReview(reader, id)
   if (!seen || seen.incidents.length + seen.entries.length > 0) return seen
   const successor = await reader.queries.successorOf(reader.workspace, id)
   const followed = successor === undefined ? undefined : await loadReview(reader, successor)
   if (followed?.incidents.length) return followed
-  // A join from before 3.0 didn't store where its incident went.
-  const [gone] = await findIncidents(reader, { review: id, isRemoved: true })
-  const slo = gone && sloOf(gone, reader)
-  if (!slo) return seen
-  const spells = gone.phases.map(openSpellOf)
-  const near = await incidentsOn(reader, [slo], startOf(gone), startOf(gone) + 1)
-  const kept = near.find(({ phases }) => phases.length > 1 && liesWithin(spells, phases.map(openSpellOf)))
-  return kept ? loadReview(reader, kept.review) : seen
+  const joined = await findJoinedByTimes(reader, id)
+  return joined ? loadReview(reader, joined.review) : seen
 }
 
 /** The review that the thread last worked on. Once the thread has forgotten that, it's the one that began there, or whose card it stands under. */
@@ -248,4 +258,41 @@ export async function threadReview(reader: Reader): Promise<SeenReview | undefin
   const id =
     begun[0]?.id ?? (await reader.store.use(cardQueue).reviewAbove(workspace, viewer.place, roomOf(context.asker)))
   return id === undefined ? undefined : loadFollowed(reader, id)
+}
+
+/** The edit without the words that its reader may not read. */
+export function withReadableEdit(edit: Edit, reader: Reader): Edit {
+  if (edit.kind !== 'incident') return edit
+  const { before, after } = edit
+  return {
+    ...edit,
+    before: before && withReadableWords(before, reader),
+    after: after && withReadableWords(after, reader),
+  }
+}
+
+export type IncidentEdit = Edit<'incident'> & { readonly after: Incident }
+
+/** An edit as the viewer sees it: an incident that comes into sight is new, and one that leaves it is removed. Undefined if they see neither version. */
+export function asSeenBy(edit: Edit<'incident'>, reader: Reader): IncidentEdit | undefined {
+  const seen = (version: Incident | null): Incident | null =>
+    version && seesIncident(version, reader) ? withReadableWords(version, reader) : null
+  const before = seen(edit.before)
+  const after = seen(edit.after) ?? (before && { ...before, isRemoved: true })
+  return after ? { kind: 'incident', before, after } : undefined
+}
+
+/**
+ * An audit entry without the reason and the author that the viewer may not learn. The reason stays where the change was made. The author is
+ * also known wherever the row's channel is read, since that got a notice. But only members learn who has made it in a closed place.
+ */
+export function withReadableAuthor<E extends Pick<AuditEntry, 'place' | 'madeIn' | 'person' | 'reason'>>(
+  entry: E,
+  { viewer }: Reader,
+): E {
+  if (entry.madeIn === hereOf(viewer) || mayRead(viewer, { place: entry.madeIn })) return entry
+  const isNamed =
+    mayRead(viewer, { place: entry.place }) &&
+    (viewer.open.has(entry.madeIn) || (viewer.readsWorkspace && reachBeyond(viewer)))
+  return { ...entry, reason: '', person: isNamed ? entry.person : '' }
 }

@@ -1,13 +1,16 @@
-// How a button points to an incident, and to the figures that it had when the button was made.
+// The calls behind the record's buttons, and how one points to an incident and to the figures that it had when the button was made.
 
 import { digestOf } from '../../core/buttons.ts'
-import type { Figures, Incident, Phase } from '../../store/record.ts'
+import { type Call, type Choice, sloCall } from '../../core/call.ts'
+import type { BadNews, Change, Figures, Incident, Phase } from '../../store/record.ts'
 
 export const BY_ID = 'id:'
 
 /** An alert that is repeated is still the trouble that a button was made for. */
-const withoutRepeats = (phase: Phase): Phase =>
-  phase.kind === 'timed' && phase.ending === 'none' && phase.firingUntil ? { ...phase, end: 0, firingUntil: 0 } : phase
+function withoutRepeats(phase: Phase): Phase {
+  const isFiring = phase.kind === 'timed' && phase.ending === 'none' && phase.firingUntil
+  return isFiring ? { ...phase, end: 0, firingUntil: 0 } : phase
+}
 
 /** A button carries it, so that it settles no trouble which came later, and no outage that has grown. */
 export const figuresDigest = ({ phases, failed }: Figures): string =>
@@ -19,5 +22,23 @@ export const shownRefOf = (incident: Incident): string => `${BY_ID}${incident.id
 export const idIn = (ref: string): string => ref.split(':')[1] ?? ''
 
 /** Whether a value of `incident` comes from a button that wasn't made for the figures that the incident has now. */
-export const isOutdated = (given: string | undefined, incident: Incident): boolean =>
-  given?.startsWith(`${BY_ID}${incident.id}`) === true && given !== shownRefOf(incident)
+export const isOutdated = (ref: string | undefined, incident: Incident): boolean =>
+  ref?.startsWith(`${BY_ID}${incident.id}`) === true && ref !== shownRefOf(incident)
+
+/** Gives an incident other figures, whether those are bad news or good. It remembers the figures that it was shown beside. */
+export function updateCall(incident: Incident, { phases, failed, counts }: Figures): Call {
+  // A late press mustn't bring back a plan or an exclusion that its question didn't mention.
+  const figures = { phases, failed, ...(counts !== incident.counts && { counts }) }
+  return sloCall('take-figures', { incident: shownRefOf(incident), figures: JSON.stringify(figures) })
+}
+
+export const dismissCall = ({ id }: BadNews): Call => sloCall('drop-news', { news: id })
+
+export const undoCall = ({ id }: Pick<Change, 'id'>): Call => sloCall('undo', { change: id })
+
+export const NO: Choice = { label: 'No', call: sloCall('approve', { answer: 'no' }) }
+
+export const approvalChoices = (change: string): Choice[] => [
+  { label: 'Approve', call: sloCall('approve', { change }) },
+  { label: 'Decline', call: sloCall('approve', { change, answer: 'no' }) },
+]

@@ -1,6 +1,7 @@
-// Builds the new rows of a change, each with its place and its readers.
+// Builds the edits of a change and their new rows, each with its place and its readers, and picks rows out of a list of edits.
 
 import { randomBytes } from 'node:crypto'
+import { isDeepStrictEqual } from 'node:util'
 import { OPEN } from '../../core/access/rules.ts'
 import type { Viewer } from '../../core/access/viewer.ts'
 import { privateTo } from '../../store/audience.ts'
@@ -25,21 +26,51 @@ export const changed = <K extends RowKind>(kind: K, before: Rows[K], values: Par
 /** An edit of an incident, with the values that somebody has asked to change. */
 export const naming = (named: readonly Named[], edit: Edit): Edit => ({ ...edit, named })
 
+/** The fields that differ between two versions of a row. */
+export function changedFields<T extends object>(before: T, after: T): (keyof T)[] {
+  const names = new Set([...Object.keys(before), ...Object.keys(after)] as (keyof T)[])
+  return [...names].filter((name) => !isDeepStrictEqual(before[name] ?? null, after[name] ?? null))
+}
+
+export const changesOnly = <T extends object>(before: T, after: T, fields: readonly (keyof T)[]): boolean =>
+  changedFields(before, after).every((name) => fields.includes(name))
+
+export const changesAnything = ({ before, after }: Edit): boolean =>
+  before && after ? changedFields<object>(before, after).length > 0 : before !== after
+
+/** The rows of one kind as these edits have found them. */
+export const rowsBefore = <K extends RowKind>(kind: K, edits: readonly Edit[]): Rows[K][] =>
+  edits.filter((edit) => edit.kind === kind && edit.before).map(({ before }) => before as Rows[K])
+
+/** The rows of one kind as these edits leave them. */
+export const rowsAfter = <K extends RowKind>(kind: K, edits: readonly Edit[]): Rows[K][] =>
+  edits.filter((edit) => edit.kind === kind && edit.after).map(({ after }) => after as Rows[K])
+
+export function addedRows<K extends RowKind>(kind: K, edits: readonly Edit[]): Rows[K][] {
+  const additions = edits.filter(({ before }) => !before)
+  return rowsAfter(kind, additions)
+}
+
+/** Both versions of each stored incident that these edits change. */
+export const changedIncidents = (edits: readonly Edit[]): { before: Incident; after: Incident }[] =>
+  edits.flatMap(({ kind, before, after }) => (kind === 'incident' && before && after ? { before, after } : []))
+
 const isPublicOrOpen = ({ here, open, place }: Viewer): boolean => here?.visibility === 'public' || open.has(place)
 
 /** An outage counts for everybody if it's reported in its SLO's own channel, or in a public one while that SLO is open. */
 export function audienceFor(slo: SloRow | undefined, toldBy: Origin['toldBy'], reader: Reader): Origin['audience'] {
   const { viewer, context } = reader
-  const isUnknown = viewer.here?.visibility === 'unknown'
   if (viewer.isPrivate) return 'thread'
-  if (toldBy === 'guest' && !context.asker.direct && !isPublicOrOpen(viewer)) return isUnknown ? 'unknown' : 'thread'
+  const isUnknown = viewer.here?.visibility === 'unknown'
+  const isGuestInChannel = toldBy === 'guest' && !context.asker.direct
+  if (isGuestInChannel && !isPublicOrOpen(viewer)) return isUnknown ? 'unknown' : 'thread'
   if (slo?.place === viewer.place) return 'public'
   if (slo?.shared !== OPEN) return 'place'
   if (isUnknown) return 'unknown'
   return isPublicOrOpen(viewer) ? 'public' : 'place'
 }
 
-/** The origin of whatever the asker tells about an SLO now. */
+/** Who reports something about an SLO now, where, and for whom that counts. */
 export function originOf(slo: SloRow | undefined, reader: Reader): Origin {
   const { context, viewer, now } = reader
   const toldBy = viewer.role === 'member' ? 'member' : 'guest'
@@ -58,10 +89,10 @@ export function newReview({ workspace, viewer, clock }: Reader, link: string | n
   return { workspace, place, id: newId(), thread, isPrivate, zone: clock.zone, link }
 }
 
-type Given = Figures & Origin & Pick<Incident, 'review' | 'slo'> & Partial<Incident>
+type IncidentValues = Figures & Origin & Pick<Incident, 'review' | 'slo'> & Partial<Incident>
 
-/** Saving gives it its place and its number. */
-export const newIncident = (given: Given, { workspace, viewer }: Reader): Incident => ({
+/** Builds an unconfirmed incident. Saving gives it its place and its number. */
+export const newIncident = (values: IncidentValues, { workspace, viewer }: Reader): Incident => ({
   workspace,
   place: hereOf(viewer),
   id: newId(),
@@ -74,8 +105,8 @@ export const newIncident = (given: Given, { workspace, viewer }: Reader): Incide
   isRemoved: false,
   expiresAt: null,
   remindAt: null,
-  ...extentOf(given),
-  ...given,
+  ...extentOf(values),
+  ...values,
 })
 
 /** The edit that keeps bad news about an incident. */
@@ -100,10 +131,10 @@ export function addedNews(incident: Incident, figures: Figures, origin: Origin):
 
 const UNSORTED_MS = 30 * DAY_MS
 
-/** It stays where it's written. An unsorted note stays in its thread. */
-export function newEntry(given: Pick<Entry, 'review' | 'kind' | 'text'> & Partial<Entry>, reader: Reader): Entry {
+/** Builds an entry, which stays where it's written. An unsorted note stays in its thread. */
+export function newEntry(values: Pick<Entry, 'review' | 'kind' | 'text'> & Partial<Entry>, reader: Reader): Entry {
   const { workspace, viewer, now, context } = reader
-  const isUnsorted = given.kind === 'unsorted'
+  const isUnsorted = values.kind === 'unsorted'
   return {
     workspace,
     place: viewer.place,
@@ -126,6 +157,6 @@ export function newEntry(given: Pick<Entry, 'review' | 'kind' | 'text'> & Partia
     isRemoved: false,
     expiresAt: isUnsorted ? now + UNSORTED_MS : null,
     remindedOf: null,
-    ...given,
+    ...values,
   }
 }

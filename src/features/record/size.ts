@@ -47,7 +47,7 @@ export const quietAt = ({ end, firingUntil = 0 }: TimedPhase): Ms => Math.max(en
 export const isRunning = ({ phases, isLogged = false }: Sized, now: Ms): boolean =>
   phases.some((phase) => phase.kind === 'timed' && isOpen(phase) && (isLogged || now < quietAt(phase)))
 
-/** To its end or last sign, at its impact or else 100%. */
+/** A phase's spell goes to its end or last sign, at its impact or else 100%. */
 export function spellOf(phase: Phase): Spell {
   const share = phase.share?.value ?? EVERYTHING
   if (phase.kind === 'timed') return { from: phase.start, to: phase.end, share, isTimed: true }
@@ -71,15 +71,14 @@ export function openSpellOf(phase: Phase): Spell {
   return isEndless ? { ...spellOf(phase), to: Infinity } : spellOf(phase)
 }
 
-/** Without the gaps between them. */
+/** How long these spells last in all, without the gaps between them. */
 export const lengthOf = (spells: readonly Spell[]): Ms => spells.reduce((total, { from, to }) => total + to - from, 0)
 
 /** Whether people only know of one moment of a phase, or of its day. A change of impact has the length of its neighbour. */
 function isMoment(phase: Phase, phases: readonly Phase[]): boolean {
-  const { from, to } = spellOf(phase)
-  return (
-    from === to && !phases.map(spellOf).some((other) => other.from < other.to && other.from <= to && to <= other.to)
-  )
+  const { from: moment, to: end } = spellOf(phase)
+  if (moment !== end) return false
+  return !phases.map(spellOf).some(({ from, to }) => from < to && from <= moment && moment <= to)
 }
 
 /** Whether it has no length, or a relapse that has none. */
@@ -130,7 +129,7 @@ export function startOf({ phases: [first] }: Pick<Figures, 'phases'>): Ms {
   return first ? spellOf(first).from : 0
 }
 
-/** From its start to its end or last sign. A logged one that is running has no end. */
+/** An outage's start, and its end or last sign. A logged one that is running has no end. */
 export function extentOf({ phases, isLogged }: Sized): { readonly startsAt: Ms; readonly endsAt: Ms | null } {
   const spells = phases.map(spellOf)
   return {
@@ -153,7 +152,7 @@ export function liesWithin(inner: readonly Spell[], outer: readonly Spell[]): bo
 }
 
 /** Where a phase may lie. One that nobody saw end may have gone on until it was quiet. */
-function reachOf(phase: Phase, isLogged = false): { readonly from: Ms; readonly to: Ms } {
+function possibleSpan(phase: Phase, isLogged = false): { readonly from: Ms; readonly to: Ms } {
   if (phase.kind === 'untimed') return { from: phase.day - DAY_MS / 2, to: phase.day + DAY_MS / 2 }
   if (phase.ending === 'known') return spellOf(phase)
   return { from: phase.start, to: isLogged ? Infinity : quietAt(phase) }
@@ -161,6 +160,6 @@ function reachOf(phase: Phase, isLogged = false): { readonly from: Ms; readonly 
 
 /** Whether two outages may share some time. One without a time of day may, with anything on its day. */
 export function mayOverlap(a: Sized, b: Sized): boolean {
-  const spans = ({ phases, isLogged }: Sized) => phases.map((phase) => reachOf(phase, isLogged))
+  const spans = ({ phases, isLogged }: Sized) => phases.map((phase) => possibleSpan(phase, isLogged))
   return spans(a).some((one) => spans(b).some((other) => one.from < other.to && other.from < one.to))
 }

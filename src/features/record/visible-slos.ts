@@ -18,11 +18,9 @@ export function readableBy(
   return withDistinctNames(current, viewer.place, channels)
 }
 
-const namesakesIn = (slos: readonly SloRow[]): Map<string, SloRow[]> => Map.groupBy(slos, ({ key }) => key)
-
 /** Those whose name another SLO has too, and the other teams' that are called like a service of this place. */
 function withTakenName(slos: readonly SloRow[], here: string): SloRow[] {
-  const byKey = namesakesIn(slos)
+  const byKey = Map.groupBy(slos, ({ key }) => key)
   const services = new Set(slos.flatMap(({ place, service }) => (place === here && service ? nameKey(service) : [])))
   return slos.filter(({ key, place }) => byKey.get(key)?.length !== 1 || (place !== here && services.has(key)))
 }
@@ -30,9 +28,15 @@ function withTakenName(slos: readonly SloRow[], here: string): SloRow[] {
 export const placesOfNamesakes = (slos: readonly SloRow[], here: string): string[] =>
   withTakenName(slos, here).map(({ place }) => place)
 
-/** Such as "api (#billing)" and "api #billing". Empty if its channel can't be named. */
-const namesWith = ({ name }: SloRow, channel: string | undefined): string[] =>
-  channel ? [`${name} (#${channel})`, `${name} #${channel}`] : []
+/** The channel's own SLO keeps its name, and also answers to these. */
+function withAliases(slo: SloRow, aliases: readonly string[]): SloRow {
+  return { ...slo, formerKeys: [...formerKeysOf(slo), ...aliases.map(nameKey)].join('\n') || null }
+}
+
+/** Another team's SLO goes by the first of these names, and also answers to the others. */
+function renamed(slo: SloRow, [name = '', ...aliases]: readonly string[]): SloRow {
+  return { ...slo, name, key: nameKey(name), formerKeys: aliases.map(nameKey).join('\n') || null, plainKey: slo.key }
+}
 
 /**
  * Puts a channel's own SLOs first. Each name means one SLO. The channel's own keeps its name and its service's, and others with that
@@ -41,26 +45,19 @@ const namesWith = ({ name }: SloRow, channel: string | undefined): string[] =>
 function withDistinctNames(slos: readonly SloRow[], place: string, channels: ReadonlyMap<string, string>): SloRow[] {
   const own = slos.filter((slo) => slo.place === place)
   const others = slos.flatMap((slo) => (slo.place === place ? [] : { ...slo, isOthers: true as const }))
-  const byKey = namesakesIn([...own, ...others])
-  const taken = new Set(withTakenName([...own, ...others], place))
-  function withOwnName(slo: SloRow): SloRow {
+  const all: SloRow[] = [...own, ...others]
+  const byKey = Map.groupBy(all, ({ key }) => key)
+  const taken = new Set(withTakenName(all, place))
+  return all.map((slo) => {
     if (!taken.has(slo)) return slo
     const namesakes = byKey.get(slo.key) ?? []
     const channel = channels.get(slo.place)
     // On some platforms, two channels can have one name.
     const isUnique = namesakes.every((other) => other === slo || channels.get(other.place) !== channel)
-    const named = namesWith(slo, isUnique ? channel : undefined)
-    if (!slo.isOthers) return { ...slo, formerKeys: [...formerKeysOf(slo), ...named.map(nameKey)].join('\n') || null }
+    const names = channel && isUnique ? [`${slo.name} (#${channel})`, `${slo.name} #${channel}`] : []
+    if (!slo.isOthers) return withAliases(slo, names)
     let number = 1 + namesakes.indexOf(slo)
     while (byKey.has(`${slo.key}/${number}`)) number += namesakes.length
-    const [name = '', ...spellings] = [...named, `${slo.name}/${number}`]
-    return {
-      ...slo,
-      name,
-      key: nameKey(name),
-      formerKeys: spellings.map(nameKey).join('\n') || null,
-      plainKey: slo.key,
-    }
-  }
-  return [...own, ...others].map(withOwnName)
+    return renamed(slo, [...names, `${slo.name}/${number}`])
+  })
 }

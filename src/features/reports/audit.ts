@@ -16,10 +16,17 @@ import { findName } from '../../values/slo-names.ts'
 import { findIncident, numberIn, whichIncident, withNumber } from '../incidents/find.ts'
 import { nameAndIncident } from '../incidents/typed-which.ts'
 import type { Turn } from '../record/confirmation.ts'
-import { findIncidents, hereOf, openReader, type Reader, seesNews } from '../record/reader.ts'
+import {
+  asSeenBy,
+  findIncidents,
+  hereOf,
+  openReader,
+  type Reader,
+  seesNews,
+  withReadableAuthor,
+} from '../record/reader.ts'
 import { BY_ID, idIn } from '../record/refs.ts'
-import { asSeenBy, withReadableAuthor } from '../record/seen-edits.ts'
-import { actOf } from '../record/writes.ts'
+import { actOf } from '../record/saving/writes.ts'
 import { MOST_LISTED } from '../slos/budget-json.ts'
 import { sloMeant } from '../slos/meant.ts'
 import { exclusiveEnd } from '../slos/objective.ts'

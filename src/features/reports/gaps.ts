@@ -1,6 +1,7 @@
 // What a review can lack, and the entries that fill each gap.
 
-import { CAUSES, type EntryKind, kindOfLabel, LESSONS } from '../record/entry-kinds.ts'
+import type { EntryKind } from '../../store/entry-groups.ts'
+import { CAUSES, kindOfLabel, LESSONS } from '../record/entry-kinds.ts'
 import { oneOf } from '../slos/options.ts'
 
 export const GAPS = {

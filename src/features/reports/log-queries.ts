@@ -3,8 +3,7 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { AuditEntry } from '../../store/record.ts'
 import type { Db, Ms, SloRow } from '../../store/schema.ts'
-import { matching } from '../record/queries.ts'
-import { decode, untyped } from '../record/tables.ts'
+import { decode, matching, untyped } from '../record/queries.ts'
 
 /** A review's own entries stay out, since each has readers of its own. audit-actions.ts adds the actions that have moved. */
 export const AUDITED: readonly AuditEntry['kind'][] = [

@@ -9,7 +9,7 @@ import { byDueDay, loadActionsOn, othersFor } from '../incidents/actions/load.ts
 import { entryText, isOverdue } from '../incidents/entries/json.ts'
 import { onePerService, seenIncidentsOf } from '../incidents/entries/names.ts'
 import { incidentName } from '../record/describe.ts'
-import { actionsElsewhereText } from '../record/elsewhere.ts'
+import { actionsElsewhereText } from '../record/gaps.ts'
 import type { Reader } from '../record/reader.ts'
 
 export interface ListedAction extends Pick<Entry, 'id' | 'due' | 'place'> {

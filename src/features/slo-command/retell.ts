@@ -5,8 +5,7 @@ import type { Call } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import type { Reply } from '../../core/reply.ts'
 import type { Edit } from '../../store/record.ts'
-import { openReader, type Reader, seesIncident } from '../record/reader.ts'
-import { withReadableEdit } from '../record/seen-edits.ts'
+import { openReader, type Reader, seesIncident, withReadableEdit } from '../record/reader.ts'
 import { confirmationOf } from './changes.ts'
 
 function isReadable(edit: Edit, reader: Reader): boolean {

@@ -8,9 +8,10 @@ import { buttons, type Notice, text } from '../../core/reply.ts'
 import { anyReaderIn } from '../../core/schedule/any-reader.ts'
 import { postButton } from '../../core/schedule/jobs.ts'
 import { mention } from '../../lib/format/mentions.ts'
-import { type Change, undoCall } from '../record/change.ts'
-import { changesChannelSetting, isChannelSetting } from '../record/exposure.ts'
+import type { Change } from '../../store/record.ts'
 import { openReader } from '../record/reader.ts'
+import { undoCall } from '../record/refs.ts'
+import { changesChannelSetting, isChannelSetting } from '../record/saving/exposure.ts'
 import { confirmationOf } from './changes.ts'
 
 const MOST_SHOWN = 3

@@ -4,8 +4,8 @@ import { sloCall } from '../../core/call.ts'
 import { type Button, compact } from '../../core/reply.ts'
 import type { Hold } from '../../store/record.ts'
 import type { Turn } from '../record/confirmation.ts'
+import { isOfWatch } from '../record/holds.ts'
 import { mayAnswerHold } from '../record/permissions.ts'
-import { isOfWatch } from '../record/unread-holds.ts'
 
 /** Only its own channel can answer it, or the one where it was reported. */
 export function holdButtons(hold: Hold, { context, viewer }: Turn): Button[] {

@@ -10,7 +10,7 @@ import { countedBetween, countedSpans } from '../../values/hours/counted.ts'
 import { formerKeysOf } from '../../values/slo-names.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { type Reader, sloOf } from '../record/reader.ts'
-import { actOf } from '../record/writes.ts'
+import { actOf } from '../record/saving/writes.ts'
 import { parseSchedule } from './hours/schedule.ts'
 import { eventsPerSecond } from './traffic.ts'
 

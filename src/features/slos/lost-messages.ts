@@ -11,7 +11,7 @@ import type { StoreConfig } from '../../store/config.ts'
 import { placeStates } from '../../store/place-states.ts'
 import type { InPlace, Ms } from '../../store/schema.ts'
 import type { OpenStore } from '../../store/store.ts'
-import { holdForDay } from '../record/day-hold.ts'
+import { holdForDay } from '../record/holds.ts'
 import { recordQueries } from '../record/queries.ts'
 
 export interface LostMessages {

@@ -4,8 +4,8 @@ import { caveat, type Reply, withParts } from '../../core/reply.ts'
 import type { Hold } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { countsOn } from '../record/counts-on.ts'
+import { loadUnreadHolds } from '../record/holds.ts'
 import type { Reader } from '../record/reader.ts'
-import { loadUnreadHolds } from '../record/unread-holds.ts'
 
 /** The stored Holds that haven't lapsed, and those for watched messages that are unread. */
 export async function loadHolds(reader: Reader): Promise<Hold[]> {

@@ -1,10 +1,10 @@
 // Bad news about an incident counts until somebody answers it, whatever happens to that incident. The budget is 43.2 minutes.
 
 import { describe, expect, test } from 'vitest'
-import { updateCall } from '../../../src/features/record/bad-news.ts'
 import { saveChange } from '../../../src/features/record/change.ts'
 import { impactOf, timedPhase } from '../../../src/features/record/phases.ts'
 import { findIncidents, openReader } from '../../../src/features/record/reader.ts'
+import { updateCall } from '../../../src/features/record/refs.ts'
 import { addedNews, originOf } from '../../../src/features/record/rows.ts'
 import type { Incident, Phase } from '../../../src/store/record.ts'
 import { GUEST, openTeam, type Team, type Who } from '../../support/team.ts'

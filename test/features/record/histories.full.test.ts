@@ -2,7 +2,7 @@
 
 import * as fc from 'fast-check'
 import { expect, inject, test } from 'vitest'
-import { saveChange, undoChange } from '../../../src/features/record/change.ts'
+import { saveChange } from '../../../src/features/record/change.ts'
 import { findIncidents, openReader, type Reader } from '../../../src/features/record/reader.ts'
 import {
   added,
@@ -13,6 +13,7 @@ import {
   newReview,
   originOf,
 } from '../../../src/features/record/rows.ts'
+import { undoChange } from '../../../src/features/record/undo.ts'
 import { Refusal } from '../../../src/lib/refusal.ts'
 import type { Edit, Figures, Incident, Phase } from '../../../src/store/record.ts'
 import type { SloRow } from '../../../src/store/schema.ts'

@@ -1,7 +1,7 @@
 // An outage in #inc-checkout and its copy in the team's channel are saved together.
 
 import { expect, test, vi } from 'vitest'
-import { recordWrites } from '../../../src/features/record/writes.ts'
+import { recordWrites } from '../../../src/features/record/saving/writes.ts'
 import { openTeam } from '../../support/team.ts'
 
 test('the gate closes even if nothing more can be written after the outage', async () => {

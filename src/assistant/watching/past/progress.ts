@@ -2,7 +2,7 @@
 
 import { sloCall } from '../../../core/call.ts'
 import { type Block, bold, buttons, compact, type Reply, text } from '../../../core/reply.ts'
-import { pastRecordText } from '../../../features/record/past-text.ts'
+import { pastRecordText } from '../../../features/record/gaps.ts'
 import { countText, plural } from '../../../lib/format/numbers.ts'
 import { isRunning, totalOf, wholeFrom } from '../../../store/past-readings.ts'
 import type { PastReadingRow } from '../../../store/schema.ts'

@@ -3,9 +3,8 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Entry } from '../../../store/record.ts'
 import type { Db, Ms } from '../../../store/schema.ts'
-import { markCards } from '../../record/cards.ts'
-import { matching } from '../../record/queries.ts'
-import { decode, untyped } from '../../record/tables.ts'
+import { decode, matching, untyped } from '../../record/queries.ts'
+import { markCards } from '../../record/saving/writes.ts'
 import { dueDaysFor, WEEKS, weekMark } from './reminder-days.ts'
 
 /** An open action whose owner has had neither that week's reminder of its day nor a later one. */

@@ -6,8 +6,7 @@ import type { Incident } from '../../../store/record.ts'
 import { markReviewCards } from '../../../store/record-rows.ts'
 import { type AlertRow, type Db, HAS_THE_APP, type Ms } from '../../../store/schema.ts'
 import { table } from '../../../store/table.ts'
-import { matching } from '../../record/queries.ts'
-import { decode, TABLES, untyped } from '../../record/tables.ts'
+import { decode, matching, TABLES, untyped } from '../../record/queries.ts'
 
 const WRITTEN_AT_ONCE = 200
 const READ_AT_ONCE = 1000

@@ -6,9 +6,8 @@ import { readingOf } from '../../../store/entry-sources.ts'
 import type { Edit, Entry } from '../../../store/record.ts'
 import { roleOf } from '../../../values/timeline/roles.ts'
 import type { Turn } from '../../record/confirmation.ts'
-import { changedFields } from '../../record/permissions.ts'
 import type { Reader, SeenReview } from '../../record/reader.ts'
-import { added, changed, newEntry, newId } from '../../record/rows.ts'
+import { added, changed, changedFields, newEntry, newId } from '../../record/rows.ts'
 import { readActions } from '../actions/read.ts'
 import {
   actionFields,

@@ -15,11 +15,10 @@ import {
   text,
   withParts,
 } from '../../../core/reply.ts'
-import type { Incident } from '../../../store/record.ts'
-import type { Change } from '../../record/change.ts'
+import type { Change, Incident } from '../../../store/record.ts'
+import { untilSaved } from '../../record/change.ts'
 import { editsOf, type Turn } from '../../record/confirmation.ts'
 import { figuresOnly, withQuietEnded } from '../../record/phases.ts'
-import { untilSaved } from '../../record/races.ts'
 import { badNewsFor, openReader, threadReview } from '../../record/reader.ts'
 import { shownRefOf } from '../../record/refs.ts'
 import { mayBeWorse, troubleQuestion } from '../../slos/asked-trouble.ts'

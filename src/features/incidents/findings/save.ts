@@ -3,18 +3,25 @@
 import { isDeepStrictEqual } from 'node:util'
 import { isGuest } from '../../../core/access/viewer.ts'
 import { mapFields } from '../../../store/incident-fields.ts'
-import type { Edit, Figures, Incident, Origin, Review, RowKind } from '../../../store/record.ts'
+import type { Change, Edit, Figures, Incident, Origin, Review, RowKind } from '../../../store/record.ts'
 import { isWorse } from '../../record/bad-news.ts'
-import { type Change, saveChange } from '../../record/change.ts'
-import { changesAnything } from '../../record/complete.ts'
+import { saveChange } from '../../record/change.ts'
 import { countsAfter } from '../../record/coverage.ts'
-import { withoutExposedWords } from '../../record/exposure.ts'
-import { findUnnamed } from '../../record/guard.ts'
 import { withPeople } from '../../record/named-owners.ts'
-import { changedFields } from '../../record/permissions.ts'
 import { figuresOnly } from '../../record/phases.ts'
 import { badNewsFor, loadReview, type Reader, type SeenReview, sloOf, threadReview } from '../../record/reader.ts'
-import { added, addedNews, changed, naming, newIncident, originOf } from '../../record/rows.ts'
+import {
+  added,
+  addedNews,
+  changed,
+  changedFields,
+  changesAnything,
+  naming,
+  newIncident,
+  originOf,
+} from '../../record/rows.ts'
+import { withoutExposedWords } from '../../record/saving/exposure.ts'
+import { findUnnamed } from '../../record/saving/guard.ts'
 import { isOpen } from '../../record/size.ts'
 import { sizedByPrometheus } from '../../slos/measured/size.ts'
 import { addedEntry } from '../entries/save.ts'

@@ -3,8 +3,7 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Incident } from '../../../store/record.ts'
 import { type Db, HAS_THE_APP, type Ms } from '../../../store/schema.ts'
-import { matching } from '../../record/queries.ts'
-import { decode, TABLES, untyped } from '../../record/tables.ts'
+import { decode, matching, TABLES, untyped } from '../../record/queries.ts'
 
 /** The value of `remindAt` once we've asked whether an incident is over. */
 export const ASKED_IF_OVER = 0

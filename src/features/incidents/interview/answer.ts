@@ -11,13 +11,12 @@ import { quoted, Refusal } from '../../../lib/refusal.ts'
 import type { Edit, Entry, Figures, Incident, Named } from '../../../store/record.ts'
 import { DAY_MS, dateOf } from '../../../values/time.ts'
 import { timeText } from '../../../values/time-text.ts'
-import { askFirst, NO } from '../../record/change.ts'
+import { askFirst, untilSaved } from '../../record/change.ts'
 import { editsOf, type Turn } from '../../record/confirmation.ts'
 import { figuresText, incidentName } from '../../record/describe.ts'
 import { entryTitle } from '../../record/entry-kinds.ts'
 import { mayWriteEntry } from '../../record/permissions.ts'
 import { checkTimes, inSequence } from '../../record/phases.ts'
-import { untilSaved } from '../../record/races.ts'
 import {
   incidentsOn,
   isGuests,
@@ -27,7 +26,7 @@ import {
   sloOf,
   threadReview,
 } from '../../record/reader.ts'
-import { isOutdated } from '../../record/refs.ts'
+import { isOutdated, NO } from '../../record/refs.ts'
 import { added, changed, newIncident, originOf } from '../../record/rows.ts'
 import { largerImpact, mayOverlap, spellOf, startOf } from '../../record/size.ts'
 import { ownSlos, usualSlos } from '../../slos/choose.ts'

@@ -2,9 +2,8 @@
 
 import { mayRead } from '../../../core/access/rules.ts'
 import { linkedDocuments, namesIncident } from '../../../store/document-reviews.ts'
-import type { Edit } from '../../../store/record.ts'
+import type { Change, Edit } from '../../../store/record.ts'
 import type { Db } from '../../../store/schema.ts'
-import type { Change } from '../../record/change.ts'
 import { editsOf } from '../../record/confirmation.ts'
 import type { Reader } from '../../record/reader.ts'
 import { changed, deleted } from '../../record/rows.ts'

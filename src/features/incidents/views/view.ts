@@ -11,8 +11,8 @@ import { sourcesOf } from '../../../store/entry-sources.ts'
 import type { Entry, Incident, Phase, Review } from '../../../store/record.ts'
 import type { Ms } from '../../../store/schema.ts'
 import type { Turn } from '../../record/confirmation.ts'
-import { type Elsewhere, elsewhereText, findElsewhere } from '../../record/elsewhere.ts'
 import { FIELDS } from '../../record/entry-kinds.ts'
+import { type Elsewhere, elsewhereText, findElsewhere } from '../../record/gaps.ts'
 import { mayWriteEntry, mayWriteIncident } from '../../record/permissions.ts'
 import {
   hasOutageOutOfSight,

@@ -11,11 +11,10 @@ import { attemptEach, postButton, type Sender } from '../../../core/schedule/job
 import { mention } from '../../../lib/format/mentions.ts'
 import type { Change, Freeze, Override } from '../../../store/record.ts'
 import { type Db, HAS_THE_APP, type InPlace, type Ms } from '../../../store/schema.ts'
-import { undoCall } from '../../record/change.ts'
 import { editsOf } from '../../record/confirmation.ts'
-import { matching, recordQueries } from '../../record/queries.ts'
+import { decode, encode, matching, recordQueries, untyped } from '../../record/queries.ts'
 import { hereOf, openReader, type Reader, sloOf } from '../../record/reader.ts'
-import { decode, encode, untyped } from '../../record/tables.ts'
+import { undoCall } from '../../record/refs.ts'
 import {
   endOfFreeze,
   freezesText,

@@ -2,8 +2,9 @@
 
 import { keywords } from '../../../../lib/search/keywords.ts'
 import { words } from '../../../../lib/search/words.ts'
+import type { EntryKind } from '../../../../store/entry-groups.ts'
 import { wordSet } from '../../../../values/scan/words-beside.ts'
-import { ENTRY_KINDS, type EntryKind, kindOfLabel, LABEL } from '../../../record/entry-kinds.ts'
+import { ENTRY_KINDS, kindOfLabel, LABEL } from '../../../record/entry-kinds.ts'
 
 export const ORDINALS = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh', 'eighth', 'ninth', 'tenth']
 const NUMBERS = ['one', 'two', 'three', 'four', 'five']

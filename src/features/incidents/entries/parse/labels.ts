@@ -2,7 +2,8 @@
 
 import { matchesInAnyScript, oneLine } from '../../../../lib/format/text.ts'
 import { keywords } from '../../../../lib/search/keywords.ts'
-import { BARE_LABELS, type EntryKind, KINDS, kindOfLabel, LABEL } from '../../../record/entry-kinds.ts'
+import type { EntryKind } from '../../../../store/entry-groups.ts'
+import { BARE_LABELS, KINDS, kindOfLabel, LABEL } from '../../../record/entry-kinds.ts'
 import type { EntryToKeep } from './entry-to-keep.ts'
 import { withLabelScope } from './label-scope.ts'
 import { withoutTypos } from './slips.ts'

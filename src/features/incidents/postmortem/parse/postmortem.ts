@@ -3,19 +3,12 @@
 import type { TextFile } from '../../../../core/context.ts'
 import { clean, LONGEST_TEXT, matchesInAnyScript } from '../../../../lib/format/text.ts'
 import { unlessRefused } from '../../../../lib/refusal.ts'
+import type { EntryKind } from '../../../../store/entry-groups.ts'
 import { type FieldName, filledFields, mapFields } from '../../../../store/incident-fields.ts'
 import { readSeverity } from '../../../../values/severity.ts'
 import { dayIn, stampsIn, zoneIn, zoneNamesIn } from '../../../../values/stamps.ts'
 import { readLayout } from '../../../../values/timeline/layout.ts'
-import {
-  CAUSES,
-  ENTRY_KINDS,
-  type EntryKind,
-  kindOfLabel,
-  LABEL,
-  LESSONS,
-  SUGGESTS,
-} from '../../../record/entry-kinds.ts'
+import { CAUSES, ENTRY_KINDS, kindOfLabel, LABEL, LESSONS, SUGGESTS } from '../../../record/entry-kinds.ts'
 import { type EntryToKeep, saysNothing } from '../../entries/parse/labels.ts'
 import { isActionField, listedActions, saysDone, tabledActions } from './actions.ts'
 import {

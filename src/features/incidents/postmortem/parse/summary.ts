@@ -1,9 +1,10 @@
 // Reads what a postmortem says of its outage besides its timeline: its summary, its fields, and the day that each heading gives its lines.
 
+import type { EntryKind } from '../../../../store/entry-groups.ts'
 import { daysMeant } from '../../../../values/day.ts'
 import { dayIn, stampsIn } from '../../../../values/stamps.ts'
 import { cuesOf, END, isDetectionField, START } from '../../../../values/timeline/cues.ts'
-import { type EntryKind, kindOfLabel } from '../../../record/entry-kinds.ts'
+import { kindOfLabel } from '../../../record/entry-kinds.ts'
 import { type Section, type SectionPart, splitLabel, splitParts, unescapeMarkdown } from './sections.ts'
 import { type Passage, summariesOf } from './stated-impact.ts'
 

@@ -3,19 +3,19 @@
 // A private channel's `/slo edit 1 note=…` replaces a note that the whole workspace reads, for example. Times, impacts and counts on an
 // open SLO need no question, since its budget is only true with them.
 
-import { isClosed, type Row, sharingOf } from '../../core/access/rules.ts'
-import { compact } from '../../core/reply.ts'
-import { listText } from '../../lib/format/text.ts'
-import { quoted } from '../../lib/refusal.ts'
-import type { Audience } from '../../store/audience.ts'
-import { FIELD_NAMES } from '../../store/incident-fields.ts'
-import type { Edit, Incident, RowKind, Rows } from '../../store/record.ts'
-import type { SloRow } from '../../store/schema.ts'
-import { isNumberedSeverity } from '../../values/severity.ts'
-import { changesAnything, tidied } from './complete.ts'
-import { FREE_TEXT } from './masked.ts'
-import { isWrittenHere } from './permissions.ts'
-import { hereOf, type Reader, sloOf } from './reader.ts'
+import { isClosed, type Row, sharingOf } from '../../../core/access/rules.ts'
+import { compact } from '../../../core/reply.ts'
+import { listText } from '../../../lib/format/text.ts'
+import { quoted } from '../../../lib/refusal.ts'
+import type { Audience } from '../../../store/audience.ts'
+import { FIELD_NAMES } from '../../../store/incident-fields.ts'
+import type { Edit, Incident, RowKind, Rows } from '../../../store/record.ts'
+import type { SloRow } from '../../../store/schema.ts'
+import { isNumberedSeverity } from '../../../values/severity.ts'
+import { isWrittenHere } from '../permissions.ts'
+import { hereOf, type Reader, sloOf } from '../reader.ts'
+import { changesAnything } from '../rows.ts'
+import { completeEdits, FREE_TEXT } from './complete.ts'
 
 type Words = readonly [field: string, text: string]
 
@@ -52,9 +52,17 @@ function wordsOutside(kind: RowKind, row: Rows[RowKind] | null, reader: Reader):
 
 /** Whoever types `open` or `shared` for an SLO, or presses **Share**, has said who should read it. */
 function isOrderToShare({ kind, before, after }: Edit): boolean {
-  if (kind === 'slo') return before?.shared !== after?.shared || before?.removed !== after?.removed
-  if (kind === 'incident') return !!before?.note && before.note === after?.note && before.notedIn !== after.notedIn
-  return (kind === 'line' || kind === 'postmortem') && !!before && before.sharedWith !== after?.sharedWith
+  switch (kind) {
+    case 'slo':
+      return before?.shared !== after?.shared || before?.removed !== after?.removed
+    case 'incident':
+      return !!before?.note && before.note === after?.note && before.notedIn !== after.notedIn
+    case 'line':
+    case 'postmortem':
+      return !!before && before.sharedWith !== after?.sharedWith
+    default:
+      return false
+  }
 }
 
 /** A join strings its incidents' notes together. */
@@ -64,7 +72,10 @@ const partsOf = ([field, text]: Words): string[] => (field === 'note' ? text.spl
 function exposedWords(edits: readonly Edit[], reader: Reader): Words[][] {
   const known = new Set(edits.flatMap(({ kind, before }) => wordsOutside(kind, before, reader)).flatMap(partsOf))
   const isNew = (words: Words): boolean => partsOf(words).some((part) => !known.has(part))
-  return edits.map((edit) => (isOrderToShare(edit) ? [] : wordsOutside(edit.kind, edit.after, reader).filter(isNew)))
+  return edits.map((edit) => {
+    if (isOrderToShare(edit)) return []
+    return wordsOutside(edit.kind, edit.after, reader).filter(isNew)
+  })
 }
 
 export const isChannelSetting = ({ kind }: Edit): boolean => kind === 'slo' || kind === 'policy' || kind === 'tracker'
@@ -73,9 +84,16 @@ export const isChannelSetting = ({ kind }: Edit): boolean => kind === 'slo' || k
 export const changesChannelSetting = (edits: readonly Edit[], { isPrivate }: Audience): boolean =>
   isPrivate === true && edits.some(isChannelSetting)
 
+/** Who is outside the viewer's closed place, to begin a sentence. */
+export const othersText = ({ viewer }: Reader): string =>
+  viewer.isPrivate ? 'People outside this thread' : 'Other channels'
+
 const MOST_QUOTED = 3
 
-const quoteOf = ([field, text]: Words): string => `${quoted(text, 200)}${field === 'text' ? '' : ` as the ${field}`}`
+function quoteOf([field, text]: Words): string {
+  const quote = quoted(text, 200)
+  return field === 'text' ? quote : `${quote} as the ${field}`
+}
 
 /** Says who else would get what these edits have. Empty if nobody new would. */
 export function exposureText(edits: readonly Edit[], reader: Reader): string {
@@ -83,29 +101,28 @@ export function exposureText(edits: readonly Edit[], reader: Reader): string {
   const quotes = [...new Set(exposedWords(edits, reader).flat().map(quoteOf))]
   const more = quotes.length - MOST_QUOTED
   const what = listText(compact([...quotes.slice(0, MOST_QUOTED), more > 0 && `${more} more`]))
-  const who = reader.viewer.isPrivate ? 'People outside this thread' : 'Other channels'
   return compact([
     changesChannelSetting(edits, reader.viewer) && "That's for the whole channel, so I'd post it outside this thread.",
-    quotes.length > 0 && `${who} could then read ${what}.`,
+    quotes.length > 0 && `${othersText(reader)} could then read ${what}.`,
   ]).join(' ')
 }
 
+/** Gives these fields their earlier words back. An incident that only now comes into sight can't keep those either. */
+function withEarlierWords(edit: Edit<'incident'>, exposed: readonly Words[], reader: Reader): Edit {
+  const earlier = new Map([['note', ''], ...wordsOutside('incident', edit.before, reader)])
+  const values = Object.fromEntries(exposed.map(([field]) => [field, earlier.get(field) ?? null]))
+  return { ...edit, after: { ...edit.after, ...values } } as Edit
+}
+
 /** The edits without the words that they'd show outside. A model's reading is saved like that, since it has nobody to ask. */
-export async function withoutExposedWords(given: readonly Edit[], reader: Reader): Promise<readonly Edit[]> {
-  if (!isClosed(reader.viewer)) return given
-  const edits = await tidied(given, reader)
+export async function withoutExposedWords(drafted: readonly Edit[], reader: Reader): Promise<readonly Edit[]> {
+  if (!isClosed(reader.viewer)) return drafted
+  const edits = await completeEdits(drafted, reader)
   const exposed = exposedWords(edits, reader)
   const cleared = edits.flatMap((edit, nth) => {
-    const fields = exposed[nth]?.map(([field]) => field) ?? []
-    if (fields.length === 0) return edit
-    if (edit.kind !== 'incident') return []
-    // An incident that only now comes into sight can't keep its earlier words either.
-    const earlier: Record<string, string> = {
-      note: '',
-      ...Object.fromEntries(wordsOutside('incident', edit.before, reader)),
-    }
-    const kept = Object.fromEntries(fields.map((field) => [field, earlier[field] ?? null]))
-    return { ...edit, after: { ...edit.after, ...kept } } as Edit
+    const words = exposed[nth] ?? []
+    if (words.length === 0) return edit
+    return edit.kind === 'incident' ? withEarlierWords(edit, words, reader) : []
   })
   return cleared.filter(changesAnything)
 }

@@ -3,10 +3,11 @@
 // A change is a fixed list of edits. So a join of #2 with #1 doesn't know of a cause that #2 got after the join was planned, and a cause
 // for #2 doesn't know of a join that was saved just before it.
 
-import type { Edit, Entry, Incident, Postmortem } from '../../store/record.ts'
-import type { Db, Ms } from '../../store/schema.ts'
-import { Conflict } from '../../store/table.ts'
-import { findRows, findSuccessor } from './queries.ts'
+import type { Edit, Entry, Incident, Postmortem } from '../../../store/record.ts'
+import type { Db, Ms } from '../../../store/schema.ts'
+import { Conflict } from '../../../store/table.ts'
+import { findRows, findSuccessor } from '../queries.ts'
+import { rowsAfter } from '../rows.ts'
 
 type Written = Entry | Postmortem
 
@@ -21,36 +22,28 @@ const reviewGaining = (edit: Edit): string | undefined =>
 
 /** Those of these reviews that have an incident. */
 async function withIncident(db: Db, workspace: string, review: readonly string[]): Promise<Set<string>> {
-  const incidents = review.length > 0 ? await findRows(db, 'incident', { workspace, review, isRemoved: false }) : []
-  return new Set(incidents.map((each) => each.review))
+  const incidents = await findRows(db, 'incident', { workspace, review, isRemoved: false })
+  return new Set(incidents.map((incident) => incident.review))
 }
 
-/** Sends what's meant for a review that has been joined with another to that one. */
+/** Sends what's meant for a review that has been joined with another to that one. An entry gets a new number there. */
 export async function followJoins(db: Db, workspace: string, edits: readonly Edit[]): Promise<Edit[]> {
-  const inUse = new Set(
-    edits.flatMap(({ kind, after }) => {
-      if (kind === 'review') return after?.id ?? []
-      return kind === 'incident' && after && !after.isRemoved ? after.review : []
-    }),
-  )
-  const gaining = [...new Set(edits.flatMap((edit) => reviewGaining(edit) ?? []))].filter((id) => !inUse.has(id))
-  const going = await withIncident(db, workspace, gaining)
+  const incidents = rowsAfter('incident', edits).filter(isLive)
+  const inUse = new Set([...rowsAfter('review', edits).map(({ id }) => id), ...incidents.map(({ review }) => review)])
+  const gaining = new Set(edits.flatMap((edit) => reviewGaining(edit) ?? [])).difference(inUse)
+  const emptied = gaining.difference(await withIncident(db, workspace, [...gaining]))
   const successors = new Map<string | undefined, string | undefined>()
-  for (const id of gaining) if (!going.has(id)) successors.set(id, await findSuccessor(db, workspace, id))
+  for (const id of emptied) successors.set(id, await findSuccessor(db, workspace, id))
   return edits.map((edit) => {
     const review = successors.get(reviewGaining(edit))
-    const number = edit.kind === 'line' && { number: 0 }
-    return review ? ({ ...edit, after: { ...edit.after, review, ...number } } as Edit) : edit
+    if (!review) return edit
+    const values = edit.kind === 'line' ? { review, number: 0 } : { review }
+    return { ...edit, after: { ...edit.after, ...values } } as Edit
   })
 }
 
-interface Departure {
-  readonly review: string
-  readonly isJoin: boolean
-}
-
 /** Which review an edit takes an incident out of. */
-function departureOf({ kind, before, after }: Edit): Departure[] {
+function departureOf({ kind, before, after }: Edit): { review: string; isJoin: boolean }[] {
   if (kind !== 'incident' || !before || before.isRemoved) return []
   const { review, isRemoved, joinedInto }: Partial<Incident> = after ?? { ...before, isRemoved: true }
   const isJoin = review !== before.review || (!!isRemoved && !!joinedInto && joinedInto !== review)
@@ -58,7 +51,6 @@ function departureOf({ kind, before, after }: Edit): Departure[] {
 }
 
 async function findWritten(db: Db, workspace: string, review: readonly string[]): Promise<Written[]> {
-  if (review.length === 0) return []
   const entries = await findRows(db, 'line', { workspace, review, isRemoved: false })
   return [...entries, ...(await findRows(db, 'postmortem', { workspace, review }))]
 }
@@ -73,12 +65,12 @@ const writtenAt = (row: Written): Ms => ('addedAt' in row ? row.addedAt : row.wr
 export async function checkNothingLeft(db: Db, workspace: string, edits: readonly Edit[], askedAt?: Ms): Promise<void> {
   const departures = edits.flatMap(departureOf).filter(({ isJoin }) => isJoin || askedAt !== undefined)
   const reviews = [...new Set(departures.map(({ review }) => review))]
-  const going = await withIncident(db, workspace, reviews)
+  const inhabited = await withIncident(db, workspace, reviews)
   const joined = new Set(departures.flatMap(({ review, isJoin }) => (isJoin ? review : [])))
-  const emptied = reviews.filter((id) => !going.has(id))
+  const emptied = reviews.filter((id) => !inhabited.has(id))
   const isStranded = (row: Written): boolean => joined.has(row.review) || writtenAt(row) > (askedAt ?? Infinity)
   const dropsNeeded = (edit: Edit): boolean =>
-    isWritten(edit) && !!edit.before && !isLive(edit.after) && going.has(edit.before.review)
+    isWritten(edit) && !!edit.before && !isLive(edit.after) && inhabited.has(edit.before.review)
   if ((await findWritten(db, workspace, emptied)).some(isStranded)) throw new Conflict()
   if (askedAt !== undefined && edits.some(dropsNeeded)) throw new Conflict()
 }

@@ -1,17 +1,17 @@
-// Completes a change's edits before they're checked: the fields that follow from others, and the rows as they're stored.
+// Completes a change's edits before they're checked: the rows as they're stored, masked secrets, and the fields that follow from others.
 
-import { Refusal } from '../../lib/refusal.ts'
-import type { Edit, Figures, Incident } from '../../store/record.ts'
-import type { Ms, SloRow } from '../../store/schema.ts'
-import { DAY_MS, localOf } from '../../values/time.ts'
-import { countedAfter } from './coverage.ts'
-import { withMaskedSecrets } from './masked.ts'
-import { withPeople } from './named-owners.ts'
-import { reachOf } from './other-teams.ts'
-import { changedFields } from './permissions.ts'
-import { HIDDEN_SERVICE, hereOf, hidesNote, type Reader } from './reader.ts'
-import { extentOf } from './size.ts'
-import { outgrowsWaiver } from './waiver.ts'
+import { maskSecrets } from '../../../lib/format/secrets.ts'
+import { Refusal } from '../../../lib/refusal.ts'
+import { FIELD_NAMES } from '../../../store/incident-fields.ts'
+import type { Edit, Figures, Incident, RowKind, Rows } from '../../../store/record.ts'
+import type { Ms, SloRow } from '../../../store/schema.ts'
+import { DAY_MS, localOf } from '../../../values/time.ts'
+import { countedAfter, outgrowsWaiver } from '../coverage.ts'
+import { withPeople } from '../named-owners.ts'
+import { reachOf } from '../other-teams.ts'
+import { HIDDEN_SERVICE, hereOf, hidesNote, type Reader } from '../reader.ts'
+import { changedFields, changesAnything, rowsAfter, rowsBefore } from '../rows.ts'
+import { extentOf } from '../size.ts'
 
 /** How long a guest's report is kept unless it's logged. */
 const REPORT_MS = 30 * DAY_MS
@@ -59,11 +59,11 @@ const DECIDED: readonly (keyof Incident)[] = ['phases', 'failed', 'counts', 'slo
 const takesOver = (before: Incident | null, after: Incident, { context }: Reader): boolean =>
   before?.toldBy === 'alert' &&
   !context.asker.isAlert &&
-  changedFields(before, after).some((it) => DECIDED.includes(it))
+  changedFields(before, after).some((name) => DECIDED.includes(name))
 
 /** Sets the fields of an incident that follow from its others. */
-function completed(given: Incident, before: Incident | null, slos: readonly SloRow[], reader: Reader): Incident {
-  const incident = { ...given, ...reachOf(given, before, reader) }
+function completed(edited: Incident, before: Incident | null, slos: readonly SloRow[], reader: Reader): Incident {
+  const incident = { ...edited, ...reachOf(edited, before, reader) }
   const slo = slos.find(({ id }) => id === incident.slo)
   const place = incident.slo !== null && !slo ? incident.place : homeOf(incident, slo, reader)
   const hasNewFigures =
@@ -84,41 +84,58 @@ function completed(given: Incident, before: Incident | null, slos: readonly SloR
 const mayLackWords = ({ note, notedIn, service }: Incident): boolean =>
   (!!notedIn && note === '') || service === HIDDEN_SERVICE
 
+/** Makes the same change to the row as it's stored. */
+function onStoredRow(edit: Edit, seen: Figures, stored: Figures): Edit {
+  if (!edit.after) return { ...edit, before: stored } as Edit
+  const edited = edit.after as Figures
+  const values = Object.fromEntries(changedFields(seen, edited).map((name) => [name, edited[name]]))
+  return { ...edit, before: stored, after: { ...stored, ...values } } as Edit
+}
+
 /** The asker has read some incidents without their words, and bad news in step with its incident. So their edits go to the stored rows. */
-export async function onStoredRows(edits: readonly Edit[], reader: Reader): Promise<readonly Edit[]> {
-  const { queries, workspace } = reader
-  const incidentIds = edits.flatMap(({ kind, before }) =>
-    kind === 'incident' && before && mayLackWords(before) ? before.id : [],
-  )
-  const newsIds = edits.flatMap(({ kind, before }) => (kind === 'news' && before ? before.id : []))
-  if (incidentIds.length + newsIds.length === 0) return edits
-  const stored = await Promise.all([
-    incidentIds.length > 0 ? queries.find('incident', { workspace, id: incidentIds }) : [],
-    newsIds.length > 0 ? queries.find('news', { workspace, id: newsIds }) : [],
+export async function onStoredRows(edits: readonly Edit[], { queries, workspace }: Reader): Promise<readonly Edit[]> {
+  const incidents = rowsBefore('incident', edits).filter(mayLackWords)
+  const rows = await Promise.all([
+    queries.find('incident', { workspace, id: incidents.map(({ id }) => id) }),
+    queries.find('news', { workspace, id: rowsBefore('news', edits).map(({ id }) => id) }),
   ])
-  const byId = new Map(stored.flat().map((row) => [row.id, row]))
+  const byId = new Map(rows.flat().map((row) => [row.id, row]))
   return edits.map((edit) => {
     if ((edit.kind !== 'incident' && edit.kind !== 'news') || !edit.before) return edit
-    const { before: read, after } = edit
-    const before = byId.get(read.id)
-    if (!before) return edit
-    const values = after && changedFields<Figures>(read, after).map((name) => [name, after[name]])
-    return { ...edit, before, after: values && { ...before, ...Object.fromEntries(values) } } as Edit
+    const stored = byId.get(edit.before.id)
+    return stored ? onStoredRow(edit, edit.before, stored) : edit
   })
 }
 
-export const changesAnything = ({ before, after }: Edit): boolean =>
-  before && after ? changedFields<object>(before, after).length > 0 : before !== after
-
 /** Completes the edits, and drops those that change nothing. */
-export async function tidied(given: readonly Edit[], reader: Reader): Promise<Edit[]> {
-  const edits = await withPeople((await onStoredRows(given, reader)).map(withMaskedSecrets), reader)
-  const slos = [...edits.flatMap((edit) => (edit.kind === 'slo' && edit.after ? edit.after : [])), ...reader.slos]
-  return edits
-    .filter(changesAnything)
-    .map((edit) =>
-      edit.kind === 'incident' && edit.after
-        ? { ...edit, after: completed(edit.after, edit.before, slos, reader) }
-        : edit,
-    )
+export async function completeEdits(drafted: readonly Edit[], reader: Reader): Promise<Edit[]> {
+  const masked = (await onStoredRows(drafted, reader)).map(withMaskedSecrets)
+  const edits = await withPeople(masked, reader)
+  const slos = [...rowsAfter('slo', edits), ...reader.slos]
+  return edits.filter(changesAnything).map((edit) => {
+    if (edit.kind !== 'incident' || !edit.after) return edit
+    return { ...edit, after: completed(edit.after, edit.before, slos, reader) }
+  })
+}
+
+/** The fields that have people's own words. A title is an entry. A tracker's address is left out, because it has to work as a link. */
+export const FREE_TEXT: { readonly [Kind in RowKind]?: readonly (keyof Rows[Kind])[] } = {
+  incident: ['note', 'service', ...FIELD_NAMES],
+  line: ['text', 'owner', 'ticket'],
+  postmortem: ['text'],
+  override: ['reason'],
+  freeze: ['reason'],
+  policy: ['text'],
+}
+
+/** Masks the secrets in the free text that an edit changes. */
+function withMaskedSecrets(edit: Edit): Edit {
+  if (!edit.after) return edit
+  const before: Record<string, unknown> = { ...edit.before }
+  const after: Record<string, unknown> = { ...edit.after }
+  for (const name of FREE_TEXT[edit.kind] ?? []) {
+    const value = after[name]
+    if (value && value !== before[name]) after[name] = maskSecrets(String(value))
+  }
+  return { ...edit, after: after as unknown } as Edit
 }

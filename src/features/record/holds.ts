@@ -1,12 +1,17 @@
-// Watched talk holds up deploys from when it's written until it's read, so no verdict depends on a reading having run.
+// A Hold blocks deploys while something that may report an outage is unread or lost. A watched channel's messages do so from when they're
+// written until they're read, so no verdict depends on a reading having run.
 
 import { sql } from 'kysely'
 import { OPEN } from '../../core/access/rules.ts'
+import { nobodyIn } from '../../core/asker.ts'
 import { prepared } from '../../store/prepared.ts'
 import type { Hold } from '../../store/record.ts'
-import type { Db, Ms, SloRow, WatchRow } from '../../store/schema.ts'
+import type { Db, InPlace, Ms, SloRow, WatchRow } from '../../store/schema.ts'
+import type { OpenStore } from '../../store/store.ts'
 import { DAY_MS } from '../../values/time.ts'
-import type { Reader } from './reader.ts'
+import { saveChange } from './change.ts'
+import { openReader, type Reader } from './reader.ts'
+import { added, newId } from './rows.ts'
 
 const ID = 'watch'
 const PASSED = 'unread-passed/'
@@ -16,7 +21,7 @@ export const isOfWatch = ({ id }: Hold): boolean => id === ID
 /** The key of a claim. It's dated at the last unread message that a member of this team has let deploys pass over. */
 export const passedKey = (place: string): string => PASSED + place
 
-/** Talk holds its channel's own SLOs, and an incident channel's holds all open ones. It takes one of a reader's SLOs. */
+/** Whether a watched channel's unread messages block one of a reader's SLOs: its own, and from an incident channel all open ones. */
 export const holdsSlo = ({ place, isForAll }: Pick<WatchRow, 'place' | 'isForAll'>, slo: SloRow): boolean =>
   slo.place === place || (isForAll === 1 && slo.shared === OPEN)
 
@@ -49,7 +54,7 @@ function unreadQueries(db: Db) {
 }
 
 /**
- * One for each of the reader's SLOs that unread talk holds. None is stored. A message that comes while a verdict waits for its reading
+ * A Hold for each of the reader's SLOs that unread messages block. None is stored. A message that comes while a verdict waits for its reading
  * doesn't hold that verdict.
  */
 export async function loadUnreadHolds({ store, workspace, slos, now }: Reader): Promise<Hold[]> {
@@ -59,11 +64,25 @@ export async function loadUnreadHolds({ store, workspace, slos, now }: Reader): 
   const passes = new Map((await queries.passes(workspace, now - DAY_MS)).map(({ key, at }) => [key, at]))
   const lastMessageOn = (slo: SloRow): Ms =>
     Math.max(0, ...channels.filter((channel) => holdsSlo(channel, slo)).map(({ lastAt }) => Number(lastAt)))
-  return [...Map.groupBy(slos, ({ place }) => place)].flatMap(([place, own]) => {
+  return [...Map.groupBy(slos, ({ place }) => place)].flatMap(([place, teamsSlos]) => {
     // One press passes all of a team's SLOs, so their Holds have one date.
-    const since = Math.max(...own.map(lastMessageOn))
+    const since = Math.max(...teamsSlos.map(lastMessageOn))
     const hold = { workspace, place, id: ID, reason: 'unread', onlyIn: null, link: null } as const
-    const held = own.filter((slo) => lastMessageOn(slo) > (passes.get(passedKey(place)) ?? 0))
+    const held = teamsSlos.filter((slo) => lastMessageOn(slo) > (passes.get(passedKey(place)) ?? 0))
     return held.map(({ id }) => ({ ...hold, slo: id, since, until: since + DAY_MS }))
   })
+}
+
+/** Blocks the deploys of a channel, or of one of its SLOs, for a day. */
+export async function holdForDay(
+  { workspace, place, slo = null }: InPlace & Partial<Pick<Hold, 'slo'>>,
+  reason: Hold['reason'],
+  store: OpenStore,
+  now: Ms,
+): Promise<void> {
+  const asker = nobodyIn({ workspace, place }, Temporal.Instant.fromEpochMilliseconds(now))
+  const reader = await openReader({ asker, store, thread: {}, zones: { get: async () => 'UTC' } })
+  const hold = { workspace, place, id: newId(), slo, reason, onlyIn: null, link: null }
+  const edits = [added('hold', { ...hold, since: now, until: now + DAY_MS })]
+  await saveChange({ edits, summary: 'block deploys' }, reader)
 }
