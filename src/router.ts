@@ -35,7 +35,7 @@ import {
 import { type Thread, withZoneKept } from './core/thread.ts'
 import { withAwaitedAsked } from './features/budgets/missing-values.ts'
 import { readImport } from './features/imports/recognise.ts'
-import { bringUpEarlier } from './features/incidents/bring-up-earlier.ts'
+import { bringUpEarlier } from './features/incidents/earlier.ts'
 import { readLabelledLines } from './features/incidents/entries/labelled.ts'
 import type { Finding } from './features/incidents/findings/finding.ts'
 import { readPastedTimeline } from './features/incidents/paste/recognise.ts'

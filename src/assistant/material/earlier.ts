@@ -2,9 +2,9 @@
 
 import { isWorkspaces } from '../../core/access/rules.ts'
 import { compact, type Part } from '../../core/reply.ts'
-import { earlierParts } from '../../features/incidents/bring-up-earlier.ts'
 import {
   type Earlier,
+  earlierParts,
   exclusionText,
   findNearest,
   findRepeated,

@@ -1,7 +1,8 @@
 // Words an incident for the language model. Without an impact it gets times and no sums, because it would repeat any figure that it's given.
 
 import { compact } from '../../core/reply.ts'
-import { type Cost, costText, partText } from '../../features/incidents/cost.ts'
+import type { Cost } from '../../features/incidents/cost.ts'
+import { costText, partText } from '../../features/incidents/cost-text.ts'
 import { phaseImpactText } from '../../features/record/describe.ts'
 import type { Reader } from '../../features/record/reader.ts'
 import {

@@ -21,7 +21,11 @@ const LONGEST = 1000
 
 export function readCause(text: string): Cause {
   const words = keywords(text.slice(0, LONGEST))
-  return { words: new Set(words), telling: new Set(words.filter(isTelling)), failures: failureChances(words) }
+  return {
+    words: new Set(words),
+    telling: new Set(words.filter(isTelling)),
+    failures: failureChances(words),
+  }
 }
 
 /** The failure that both most likely describe, and the chance that they describe the same one. */
@@ -54,7 +58,14 @@ const BROAD_FAILURES: ReadonlySet<string> = new Set([
 ])
 
 /** These were chosen on the pairs in test/features/incidents/causes.txt. */
-const LEAST = { overlap: 0.08, overlapOfPart: 0.75, overlapIfBroad: 0.75, chance: 0.12, both: 0.075, chanceAlone: 0.75 }
+const LEAST = {
+  overlap: 0.08,
+  overlapOfPart: 0.75,
+  overlapIfBroad: 0.75,
+  chance: 0.12,
+  both: 0.075,
+  chanceAlone: 0.75,
+}
 /** Any word leans towards some failure, so the words that differ may do that a little, and more so if much else agrees. */
 const LEEWAY = { always: 0.8, perSharedWord: 0.2, mostWords: 4 }
 

@@ -1,36 +1,42 @@
-// Takes the answer to "Is checkout failing right now?". A member's yes logs the outage, if it has the times for that.
+// Takes the answers to Nines's questions about trouble: "Is checkout failing right now?", a Hold's buttons, and **It's back**.
+// A member's yes logs the outage, if it has the times for that.
 
 import { isDeepStrictEqual } from 'node:util'
 import { type Args, needed, optional } from '../../core/option.ts'
 import { caveat, type Reply, text, withParts } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { Refusal } from '../../lib/refusal.ts'
-import type { Edit, Figures, Incident, Phase } from '../../store/record.ts'
+import type { Change, Edit, Figures, Hold, Incident, Phase } from '../../store/record.ts'
+import type { Ms } from '../../store/schema.ts'
 import { yesOrNo } from '../../values/choice.ts'
 import { readImpact } from '../../values/outage/options.ts'
 import { DAY_MS } from '../../values/time.ts'
+import { shortTimeText } from '../../values/time-text.ts'
 import { saveChange, untilSaved } from '../record/change.ts'
-import type { Turn } from '../record/confirmation.ts'
-import { figuresText } from '../record/describe.ts'
-import { checkTimes, impactOf, inSequence } from '../record/phases.ts'
-import { badNewsFor, openReader, type SeenReview, sloOf, threadReview } from '../record/reader.ts'
-import { added, deleted, newIncident, originOf } from '../record/rows.ts'
+import { confirmation, editsOf, type Turn } from '../record/confirmation.ts'
+import { figuresText, incidentName } from '../record/describe.ts'
+import { loadUnreadHolds, passedKey } from '../record/holds.ts'
+import { mayAnswerHold } from '../record/permissions.ts'
+import { afterAllClear, checkTimes, impactOf, inSequence } from '../record/phases.ts'
+import { badNewsFor, findIncidents, openReader, type SeenReview, sloOf, threadReview } from '../record/reader.ts'
+import { idIn, isOutdated } from '../record/refs.ts'
+import { added, changed, deleted, naming, newId, newIncident, originOf } from '../record/rows.ts'
 import { hasTimes, isOpen, lacksImpact } from '../record/size.ts'
 import { failingNow } from '../slos/asked-trouble.ts'
 import { mayLog, ownSlos } from '../slos/choose.ts'
-import { sloMeant } from '../slos/meant.ts'
-import { sloName, words } from '../slos/options.ts'
+import { checkDecider, sloMeant } from '../slos/meant.ts'
+import { incidentNumber, sloName, words } from '../slos/options.ts'
 import { incidentConfirmation } from './confirmation.ts'
 import { exactPhases, NEW_VALUES } from './corrected-phases.ts'
 import { INCIDENT_OPTIONS, serviceName } from './fields.ts'
 import { findingsConfirmation } from './findings/confirmation.ts'
-import { readInstant } from './instants.ts'
 import { NOTHING_SAVED } from './interview/ask.ts'
 import { answeredPhases } from './interview/phases.ts'
-import type { Affected } from './log/affected.ts'
+import { type Affected, reviewFor, takesReport } from './log/affected.ts'
 import { findSame, knownReply } from './log/known.ts'
-import { reviewFor, takesReport } from './log/review-for.ts'
+import { readInstant } from './options.ts'
 import { parseFigures } from './other-figures.ts'
+import { plainConfirmation } from './revision-confirmation.ts'
 
 const OPTIONS = {
   failing: needed(yesOrNo, "Whether it's an outage"),
@@ -85,7 +91,11 @@ function loggedIfPossible(incident: Incident, turn: Turn): Incident {
   const hasFigures = hasTimes(incident, turn.now) && (!lacksImpact(incident) || incident.phases.some(isOpen))
   if (!mayBeLogged || !hasFigures) return incident
   const phases = incident.phases.map((phase) => ({ ...phase, share: phase.share ?? impactOf({}) }))
-  return { ...incident, phases: exactPhases({ ...incident, phases }, turn.now), isLogged: true }
+  return {
+    ...incident,
+    phases: exactPhases({ ...incident, phases }, turn.now),
+    isLogged: true,
+  }
 }
 
 /** Times that turn out to be a second outage's were bad news about the first until then. */
@@ -94,8 +104,8 @@ async function newsOf({ phases }: Figures, thread: SeenReview | undefined, turn:
   return all.filter((news) => isDeepStrictEqual(news.phases, phases)).map((news) => deleted('news', news))
 }
 
-/** @param along the edits that only go with a new outage */
-export async function saveTrouble(answer: Answer, turn: Turn, along: readonly Edit[] = []): Promise<Reply> {
+/** Saves the trouble as an outage on each SLO that doesn't have it yet. The edits in `along` only go with a new outage. */
+async function saveTrouble(answer: Answer, turn: Turn, along: readonly Edit[] = []): Promise<Reply> {
   const figures = figuresOf(answer, turn)
   const affected = affectedOf(answer, turn)
   const thread = await threadReview(turn)
@@ -104,7 +114,11 @@ export async function saveTrouble(answer: Answer, turn: Turn, along: readonly Ed
   if (fresh.length === 0) return knownReply(known[0] as Incident, figures, thread, turn)
 
   const review = await reviewFor(thread && takesReport(thread, figures) ? thread : undefined, turn)
-  const values = { ...figures, review: review.id, severity: answer.severity ?? null }
+  const values = {
+    ...figures,
+    review: review.id,
+    severity: answer.severity ?? null,
+  }
   const stated = fresh.map((on) => newIncident({ ...values, ...on, ...originOf(sloOf(on, turn), turn) }, turn))
   // "It's back" says that there was an outage, but agrees to none of its figures.
   const incidents = answer.end === undefined ? stated.map((each) => loggedIfPossible(each, turn)) : stated
@@ -120,7 +134,11 @@ export async function saveTrouble(answer: Answer, turn: Turn, along: readonly Ed
   return withParts(await incidentConfirmation(change, turn), caveat(lacksImpact(figures) && ASSUMED_IMPACT))
 }
 
-const FORGOTTEN: Reply = { public: true, blocks: [text("OK, I've dropped that question.")], answer: NOTHING_SAVED }
+const FORGOTTEN: Reply = {
+  public: true,
+  blocks: [text("OK, I've dropped that question.")],
+  answer: NOTHING_SAVED,
+}
 
 export const answerTrouble = subcommand({
   about: 'Say whether some trouble is an outage',
@@ -133,5 +151,90 @@ export const answerTrouble = subcommand({
         ? FORGOTTEN
         : await untilSaved(await openReader(context), (turn) => saveTrouble(answer, turn))
     return { ...reply, thread: { hasUnsavedReport: undefined, ...reply.thread, askedTrouble: undefined } }
+  },
+})
+
+export function holdConfirmation(change: Change, turn: Turn): Reply {
+  const [{ before, after }] = editsOf('hold', change) as [Edit<'hold'>]
+  const what = sloOf((after ?? before) as Hold, turn)?.name ?? 'this channel'
+  const words = after
+    ? `Deploys for ${what} wait for an answer on that, until ${shortTimeText(after.until, turn.clock)}.`
+    : `OK, that no longer blocks deploys for ${what}.`
+  return plainConfirmation(change, [words], turn)
+}
+
+/** The Hold, and those that the same messages have put on other teams. */
+async function liftingEdits(hold: Hold, { queries, workspace, viewer, now }: Turn): Promise<Edit[]> {
+  const isForChannel = hold.slo === null && hold.place === viewer.place
+  const others = isForChannel ? await queries.holds(workspace, now) : []
+  const along = others.filter(({ toldIn, slo, since }) => toldIn === viewer.place && slo && since === hold.since)
+  return [hold, ...along].map((each) => deleted('hold', each))
+}
+
+export const answerHold = subcommand({
+  about: "Say whether messages that weren't read or saved told of an outage",
+  hidden: 'plumbing',
+  changes: true,
+  isForMembers: ({ until }) => until !== undefined,
+  options: {
+    failing: needed(yesOrNo, "Whether it's an outage"),
+    hold: optional(words('hold', 'the id of a hold'), 'Which messages'),
+    until: optional(words('time', 'a time'), 'Or the watched messages that were unread at this time'),
+    name: optional(sloName, 'Which SLO'),
+  },
+  async run({ failing, hold: id = '', until, name }, context): Promise<Reply> {
+    const turn = await openReader(context)
+    if (until !== undefined) return passUnread(Number(until), turn)
+    const [hold] = await turn.queries.find('hold', { workspace: turn.workspace, id })
+    if (!hold || !mayAnswerHold(hold, turn.viewer.place)) {
+      const message = "That has been answered, or it has lapsed. If something's failing, log it."
+      throw new Refusal('not-running', message, '/slo log checkout since 14:02')
+    }
+    if (failing === 'no') {
+      const edits = await liftingEdits(hold, turn)
+      return holdConfirmation(await saveChange({ edits, summary: 'dismiss a possible outage' }, turn), turn)
+    }
+    // A guest lifts none, and neither does an outage that may only count in a private thread.
+    const isLifted = turn.viewer.role === 'member' && (hold.onlyIn !== null || !turn.viewer.isPrivate)
+    const answer = { slos: hold.slo ?? undefined, name }
+    return saveTrouble(answer, turn, isLifted ? [deleted('hold', hold)] : [])
+  },
+})
+
+/** **Don't count it** lets a team's deploys pass over the unread messages up to `until`. Later ones hold them again. */
+async function passUnread(until: Ms, turn: Turn): Promise<Reply> {
+  await checkDecider(turn)
+  const { workspace, viewer, store } = turn
+  const unread = (await loadUnreadHolds(turn)).find(({ place }) => place === viewer.place)
+  if (!unread) throw new Refusal('changed-since', 'Unread messages no longer block deploys.', '/slo deploy')
+  const outdated = "People have written more since, so I've changed nothing. Ask again."
+  if (unread.since > until) throw new Refusal('changed-since', outdated, '/slo deploy')
+  // A stored Hold takes its place, so that lifting it is in the audit log and can be undone.
+  const hold = { ...unread, id: newId(), slo: null }
+  const summary = 'let deploys pass despite unread messages'
+  await saveChange({ edits: [added('hold', hold)], summary }, turn)
+  await store.claims.release(workspace, passedKey(viewer.place))
+  await store.claims.claim(workspace, passedKey(viewer.place), unread.since)
+  const change = await saveChange({ edits: [deleted('hold', hold)], summary }, turn)
+  const message = "The messages that I haven't read so far no longer block this team's deploys. Later ones will again."
+  return confirmation(change, [text(message)], { type: 'watch', watching: [] } as Reply['answer'], turn)
+}
+
+export const settle = subcommand({
+  about: 'Say that an unconfirmed outage is over',
+  hidden: 'plumbing',
+  changes: true,
+  options: { incident: needed(incidentNumber, 'Which outage, with the figures that the button knew of') },
+  async run({ incident: shown }, context): Promise<Reply> {
+    const turn = await openReader(context)
+    const [incident] = await findIncidents(turn, { id: idIn(shown), isLogged: false })
+    const last = incident?.phases.at(-1)
+    if (!incident || isOutdated(shown, incident) || last?.kind !== 'timed' || !isOpen(last)) {
+      throw new Refusal('changed-since', 'That outage has changed since. Ask again.', '/slo deploy')
+    }
+    // It stays a reading's, since the press says nothing of its other figures.
+    const edit = changed('incident', incident, { phases: incident.phases.with(-1, afterAllClear(last, turn.now)) })
+    const summary = `say that ${incidentName(incident, turn)} is over`
+    return incidentConfirmation(await saveChange({ edits: [naming(['end'], edit)], summary }, turn), turn)
   },
 })

@@ -1,15 +1,21 @@
-// The buttons that log, change or dismiss an incident, wherever it's shown.
+// The buttons that log, change, move or dismiss an incident, and the check that an old one still means the same incident.
 
 import { type Call, sloCall } from '../../core/call.ts'
+import type { Overwrite } from '../../core/command.ts'
 import type { Context } from '../../core/context.ts'
-import type { Button } from '../../core/reply.ts'
+import { type Button, caveat, compact, type Part, question, ranked } from '../../core/reply.ts'
 import type { Incident } from '../../store/record.ts'
+import type { SloRow } from '../../store/schema.ts'
+import { UNNAMED } from '../../store/settle-reports.ts'
+import { areOfOneTeam, rivalsFor } from '../../values/slo-names.ts'
 import type { Turn } from '../record/confirmation.ts'
 import { mayWriteIncident } from '../record/permissions.ts'
-import type { ReadContext, Reader } from '../record/reader.ts'
+import { openReader, type ReadContext, type Reader } from '../record/reader.ts'
+import { BY_ID, shownRefOf } from '../record/refs.ts'
 import { hasTimes, isComplete, mayOverlap } from '../record/size.ts'
+import { rivalsText } from '../slos/choose.ts'
 import { awaitsLogging, isLoggable, logButton } from '../slos/unconfirmed.ts'
-import { refOf } from './find.ts'
+import { findIncident, listedWithFigures, refOf, type Which } from './find.ts'
 
 type Maker = Pick<Context, 'button'>
 
@@ -54,4 +60,42 @@ export function sameButton(report: Incident, others: readonly Incident[], { butt
     awaitsLogging(report) && others.findLast((each) => mayStandFor(each, report) && mayOverlap(each, report))
   if (!known) return undefined
   return button(`Same as #${known.number}`, sloCall('same', { incident: refOf(report), as: refOf(known) }))
+}
+
+const MOST_RIVALS = 2
+
+export const whichRivalText = (name: string | null, slos: readonly SloRow[]): string =>
+  `${rivalsText(name ?? '', rivalsFor(name, slos))} Which one was it?`
+
+/** Asks which SLO a report was about if its name fits several. Until somebody answers, it's on none. */
+export function rivalQuestion(reported: readonly Incident[], { slos, context }: Turn): Part[] {
+  const unplaced = reported.find((each) => !each.slo && !each.isRemoved && rivalsFor(each.service, slos).length > 0)
+  if (!unplaced) return []
+  const rivals = rivalsFor(unplaced.service, slos)
+  const moveButton = (label: string, move: string): Button | undefined =>
+    context.button(label, sloCall('edit', { incident: refOf(unplaced), move }))
+  const row = rivals.slice(0, MOST_RIVALS).map(({ name }) => moveButton(name, name))
+  const otherLabel = areOfOneTeam(rivals) ? 'Another SLO…' : 'Another team…'
+  const other = rivals.length > MOST_RIVALS && moveButton(otherLabel, unplaced.service ?? '')
+  return compact([question(whichRivalText(unplaced.service, slos)), ranked('answer', ...row, other)])
+}
+
+/** Warns that a report without an SLO may hold other teams. A guest mustn't learn from it whether those have SLOs. */
+export function heldTeamsCaveat(reported: readonly Incident[], { viewer }: Turn): Part | undefined {
+  const holdsTeams = reported.some(({ mayBeOn, audience }) => mayBeOn?.startsWith(UNNAMED) && audience === 'public')
+  const words = "Until somebody says which SLO it hit, it may hold other teams' deploys for a day."
+  return caveat(holdsTeams && viewer.readsWorkspace && words)
+}
+
+/** What an old button would now do, and to which incidents, so that it can ask first. `verb` is such as "remove". */
+export function overwriteOf(verb: string, incidents: readonly Incident[], reader: Reader): Overwrite {
+  const words = `Should I ${verb} ${listedWithFigures(incidents, reader)}?`
+  return { values: incidents.map(shownRefOf), question: words }
+}
+
+/** The same for a button that means its incident by a number, an SLO or "last". One with an id carries its figures, and needs no check. */
+export async function overwriteFor(verb: string, which: Which, context: Context): Promise<Overwrite | undefined> {
+  if (which.incident?.startsWith(BY_ID)) return undefined
+  const turn = await openReader(context)
+  return overwriteOf(verb, [await findIncident(which, sloCall('edit'), turn)], turn)
 }

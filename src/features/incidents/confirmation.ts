@@ -1,48 +1,42 @@
-// Words a change to incidents: what it was, and what's left of each budget that it touched.
+// Words a change to incidents: what it was, what's left of each budget that it touched, and whether that closes the gate.
 
 import { isDeepStrictEqual } from 'node:util'
 import { z } from 'zod'
 import { mayRead } from '../../core/access/rules.ts'
 import { MOST_BUTTONS } from '../../core/replies/layout.ts'
-import {
-  type Answer,
-  type Button,
-  compact,
-  type Maybe,
-  type Reply,
-  type Span,
-  spans,
-  text,
-  withParts,
-} from '../../core/reply.ts'
+import { type Answer, type Button, compact, type Reply, type Span, spans, text, withParts } from '../../core/reply.ts'
 import type { Assumed } from '../../core/thread.ts'
 import { mention } from '../../lib/format/mentions.ts'
 import { plural } from '../../lib/format/numbers.ts'
 import { capitalized, listText } from '../../lib/format/text.ts'
 import { quoted } from '../../lib/refusal.ts'
+import { WORKSPACE } from '../../store/audience.ts'
 import { differingFields } from '../../store/incident-fields.ts'
-import type { BadNews, Change, Incident, Phase } from '../../store/record.ts'
+import type { BadNews, Change, Edit, Incident, Phase } from '../../store/record.ts'
 import { rivalsFor } from '../../values/slo-names.ts'
 import { confirmation, editsOf, type Turn } from '../record/confirmation.ts'
+import { countsOn } from '../record/counts-on.ts'
 import { figuresText, incidentFields, incidentJson, incidentName, serviceOf } from '../record/describe.ts'
 import { findIncidents, type IncidentEdit, openReader, type Reader, seesIncident } from '../record/reader.ts'
 import { changedFields } from '../record/rows.ts'
 import { actOf } from '../record/saving/writes.ts'
 import { isRunning, mayOverlap } from '../record/size.ts'
-import { type Budget, mayTouch } from '../slos/budget.ts'
+import { type Budget, computeBudget, mayTouch } from '../slos/budget.ts'
 import { balanceFields, balanceJson, budgetJson } from '../slos/budget-json.ts'
 import { balanceSpans } from '../slos/budget-text.ts'
 import { promiseText } from '../slos/definition.ts'
-import { loadBudgetOf } from './budget-of.ts'
-import { replyButtons, sameButton } from './buttons.ts'
-import { closedGateText, turnsVerdict } from './closed-gate.ts'
-import { costText, loadCosts } from './cost.ts'
-import { onlyFills } from './findings/fills.ts'
+import { loadPolicies, quotedPolicy, stricter } from '../slos/policies.ts'
+import { EXAMPLE_POLICY } from '../slos/policy-words.ts'
+import { leavesEnough, onlyHereText } from '../slos/verdict.ts'
+import { loadBudgetOf } from './budget.ts'
+import { heldTeamsCaveat, replyButtons, rivalQuestion, sameButton } from './buttons.ts'
+import { loadCosts } from './cost.ts'
+import { costText } from './cost-text.ts'
+import { onlyFills } from './findings/finding.ts'
 import { assumable } from './interview/phases.ts'
 import { hasSameFigures } from './log/known.ts'
 import { joinedPostmortemsText, stayingPostmortemText } from './postmortem/along.ts'
 import { repeatText } from './repeats.ts'
-import { heldTeamsCaveat, rivalQuestion } from './rivals.ts'
 
 export const incidentAnswer = incidentFields.extend({
   type: z.literal('incident'),
@@ -76,57 +70,53 @@ function fillsGap(before: Incident, after: Incident, { context, clock }: Reader)
   const old = assumable(before, clock)
   const stated = assumable(after, clock)
   const wasAssumed = (what: keyof Assumed): boolean => assumed[what] === old[what] && stated[what] !== old[what]
-  return (
-    (onlyFills(before, after) && before.counts === after.counts) || (['day', 'half', 'share'] as const).some(wasAssumed)
-  )
+  if (onlyFills(before, after) && before.counts === after.counts) return true
+  return (['day', 'half', 'share'] as const).some(wasAssumed)
 }
 
-function editSentence({ before, after }: IncidentEdit, name: string, reader: Reader): string {
-  const now = figuresText(after, reader.clock)
-  if (!before) return ''
-  const hasNewFigures = changedFields(before, after).some((field) => ['phases', 'failed', 'counts'].includes(field))
-  const was = figuresText(before, reader.clock)
-  if (isRunning(before, reader.now) && !isRunning(after, reader.now) && before.counts === after.counts)
-    return `Ended ${name}: ${now}.`
-  const isCorrection =
-    hasNewFigures && (!fillsGap(before, after, reader) || (before.failed ?? after.failed) !== after.failed)
-  const countsAgain =
-    before.counts !== 'yes' && after.counts === 'yes' && changedFields(before, after).includes('phases')
+/** Words an edit that ends, corrects, fills in or moves an incident. */
+function editSentence(before: Incident, after: Incident, reader: Reader): string {
+  const name = incidentName(after, reader)
+  const figures = figuresText(after, reader.clock)
+  const hasEnded = isRunning(before, reader.now) && !isRunning(after, reader.now)
+  if (hasEnded && before.counts === after.counts) return `Ended ${name}: ${figures}.`
+  const fields = changedFields(before, after)
+  const hasNewFigures = fields.some((field) => ['phases', 'failed', 'counts'].includes(field))
+  const replacesCount = before.failed !== null && before.failed !== after.failed
+  const isCorrection = hasNewFigures && (!fillsGap(before, after, reader) || replacesCount)
+  const countsAgain = before.counts !== 'yes' && after.counts === 'yes' && fields.includes('phases')
+  const oldFigures = figuresText(before, reader.clock)
+  const oldService = serviceOf(before, reader)
+  const verb = isCorrection ? 'Corrected' : 'Updated'
   return compact([
-    hasNewFigures ? `${isCorrection ? 'Corrected' : 'Updated'} ${name}: ${now}.` : `Changed ${name}.`,
-    isCorrection && was !== now && `It was ${was}.`,
+    hasNewFigures ? `${verb} ${name}: ${figures}.` : `Changed ${name}.`,
+    isCorrection && oldFigures !== figures && `It was ${oldFigures}.`,
     countsAgain && `All of it counts again, because it now reaches beyond what was ${before.counts}.`,
-    serviceOf(before, reader) !== serviceOf(after, reader) &&
-      serviceOf(before, reader) &&
-      `It was on ${serviceOf(before, reader)}.`,
+    oldService && oldService !== serviceOf(after, reader) && `It was on ${oldService}.`,
   ]).join(' ')
 }
 
-function sentenceFor(edit: IncidentEdit, change: Change, reader: Reader): string {
+const keepsPhases = ({ before, after }: IncidentEdit): boolean =>
+  before !== null && !changedFields(before, after).includes('phases')
+
+function actSentence(edit: IncidentEdit, { reason }: Change, reader: Reader): string {
   const { before, after } = edit
+  const act = actOf(edit)
   const name = incidentName(after, reader)
   const figures = figuresText(after, reader.clock)
   const who = mention(reader.context.asker.person)
-  const sentences: Readonly<Record<string, () => string>> = {
-    log: () => `Logged ${name}: ${figures}.`,
-    report: () => `${capitalized(name)} is unconfirmed: ${figures}.`,
-    remove: () => `Removed ${name}: ${figures}.`,
-    restore: () => `Brought back ${name}: ${figures}.`,
-    exclude: () =>
-      `${who} has excluded ${name}${change.reason && ` (${change.reason})`}, so it costs no budget: ${figures}.`,
+  if (act === 'log') return `Logged ${name}: ${figures}.`
+  if (act === 'report') return `${capitalized(name)} is unconfirmed: ${figures}.`
+  if (act === 'remove') return `Removed ${name}: ${figures}.`
+  if (act === 'restore') return `Brought back ${name}: ${figures}.`
+  if (act === 'exclude') {
+    return `${who} has excluded ${name}${reason && ` (${reason})`}, so it costs no budget: ${figures}.`
   }
-  const isIncluded = actOf(edit) === 'include' && before && !changedFields(before, after).includes('phases')
-  const isUnlogged = before?.isLogged && !after.isLogged
-  return compact([
-    isIncluded
-      ? `${capitalized(name)} counts again: ${figures}.`
-      : (sentences[actOf(edit)]?.() ?? editSentence(edit, name, reader)),
-    isUnlogged && "It's unconfirmed again.",
-    ...(after.isRemoved ? [] : detailSentences(edit)),
-  ]).join(' ')
+  if (act === 'include' && keepsPhases(edit)) return `${capitalized(name)} counts again: ${figures}.`
+  return before ? editSentence(before, after, reader) : ''
 }
 
-/** Whatever a balance alone doesn't show. */
+/** Sentences for what a balance alone doesn't show, such as an overlap with another incident. */
 function remarksOn(incident: Incident, budget: Budget): string[] {
   if (incident.isRemoved || incident.counts !== 'yes') return []
   const isTimed = ({ phases }: Incident): boolean => phases.every(({ kind }) => kind === 'timed')
@@ -145,11 +135,11 @@ function remarksOn(incident: Incident, budget: Budget): string[] {
 /** On a connected SLO, an incident's own figures don't tell what it cost. It has a space before it. */
 async function measuredCostText(incident: Incident, { measured }: Budget, reader: Reader): Promise<string> {
   if (!measured || incident.isRemoved || incident.counts !== 'yes') return ''
-  return (await loadCosts([incident], reader))
-    .map((cost) => ` ${costText({ ...cost, isBalanceExact: false })}`)
-    .join('')
+  const costs = await loadCosts([incident], reader)
+  return costs.map((cost) => ` ${costText({ ...cost, isBalanceExact: false })}`).join('')
 }
 
+/** What a change did to one SLO or service. */
 interface Part {
   readonly edits: readonly IncidentEdit[]
   readonly budget: Budget | undefined
@@ -165,11 +155,8 @@ async function partOf(edits: readonly IncidentEdit[], reader: Reader): Promise<P
       edit.before?.slo === edit.after.slo &&
       isDeepStrictEqual(edit.before.objective, edit.after.objective),
   )
-  return {
-    edits,
-    budget,
-    showsBudget: !isLater || (budget !== undefined && (await turnsVerdict(edits, budget, reader))),
-  }
+  const showsBudget = !isLater || (budget !== undefined && (await turnsVerdict(edits, budget, reader)))
+  return { edits, budget, showsBudget }
 }
 
 export function headlineOf(edits: readonly IncidentEdit[], change: Change, reader: Reader): string {
@@ -179,7 +166,13 @@ export function headlineOf(edits: readonly IncidentEdit[], change: Change, reade
     const numbers = listText(joined.map(({ after }) => `#${after.number}`))
     return `Joined ${numbers} with ${incidentName(kept, reader)}, which is now ${figuresText(kept, reader.clock)}.`
   }
-  const described = edits.slice(0, MOST_DESCRIBED).map((edit) => sentenceFor(edit, change, reader))
+  const described = edits
+    .slice(0, MOST_DESCRIBED)
+    .flatMap((edit) => [
+      actSentence(edit, change, reader),
+      edit.before?.isLogged && !edit.after.isLogged && "It's unconfirmed again.",
+      ...(edit.after.isRemoved ? [] : detailSentences(edit)),
+    ])
   return compact([
     ...described,
     edits.length > MOST_DESCRIBED && `And ${plural(edits.length - MOST_DESCRIBED, 'more incident')}.`,
@@ -195,37 +188,38 @@ async function partSpans(part: Part, change: Change, reader: Reader): Promise<re
   if (!budget) return spans(headline, lacksTarget && " I have no target for it, so I can't say what it cost.")
   const remarks = remarksOn(last.after, budget).map((remark) => ` ${remark}`)
   const cost = await measuredCostText(last.after, budget, reader)
-  return spans(
-    `${headline}${cost}\n`,
-    ...balanceSpans(budget),
-    ...remarks,
-    await closedGateText(part.edits, budget, reader),
-  )
+  const gate = await closedGateText(part.edits, budget, reader)
+  return spans(`${headline}${cost}\n`, ...balanceSpans(budget), ...remarks, gate)
 }
 
+/** The JSON for a review's remaining incidents: their budget if they share one, and otherwise their list. */
+async function reviewAnswer(incident: Incident, budget: Budget | undefined, reader: Reader): Promise<Answer> {
+  const remaining = await findIncidents(reader, { review: incident.review })
+  const services = new Set(remaining.map((each) => serviceOf(each, reader)))
+  const isOnOtherService = services.size === 1 && !services.has(serviceOf(incident, reader))
+  const shared = isOnOtherService ? await loadBudgetOf(remaining[0] as Incident, reader) : budget
+  if (services.size <= 1 && shared && !shared.problem) return budgetJson(shared, 'seen')
+  const incidents = remaining.map((each) => incidentJson(each, serviceOf(each, reader), reader.now))
+  return { type: 'timeline', incidents, lines: [] } as Answer
+}
+
+/** The JSON that programs get for a change. It's about the last incident that stays, or else the last of all. */
 async function answerFor(change: Change, { edits, budget }: Part, reader: Reader): Promise<Answer> {
-  const edit = (
-    change.isUndo ? edits.at(-1) : (edits.findLast(({ after }) => !after.isRemoved) ?? edits.at(-1))
-  ) as IncidentEdit
-  const { before, after } = edit
-  const [act, name] = [actOf(edit), serviceOf(after, reader)]
-  const isDecision =
-    (act === 'exclude' || act === 'include') && before && !changedFields(before, after).includes('phases')
-  if (isDecision) return Object.assign({ type: 'decision' as const }, { act, name })
-  if (after.isLogged && budget) {
-    const logged = after.isRemoved ? 'removed' : act === 'log' ? 'new' : 'changed'
-    return Object.assign({ type: 'incident' as const }, incidentJson(after, name, reader.now), {
-      logged,
-      budget: balanceJson(budget),
-    })
-  }
-  const left = await findIncidents(reader, { review: after.review })
-  const services = new Set(left.map((each) => serviceOf(each, reader)))
-  const only =
-    services.size > 1 ? undefined : left[0] && !services.has(name) ? await loadBudgetOf(left[0], reader) : budget
-  if (only && !only.problem) return budgetJson(only, 'seen')
-  const incidents = left.map((each) => incidentJson(each, serviceOf(each, reader), reader.now))
-  return Object.assign({ type: 'timeline' as const }, { incidents, lines: [] })
+  const lastKept = change.isUndo ? undefined : edits.findLast(({ after }) => !after.isRemoved)
+  const edit = lastKept ?? (edits.at(-1) as IncidentEdit)
+  const { after } = edit
+  const act = actOf(edit)
+  const name = serviceOf(after, reader)
+  if ((act === 'exclude' || act === 'include') && keepsPhases(edit)) return { type: 'decision', act, name } as Answer
+  if (!after.isLogged || !budget) return reviewAnswer(after, budget, reader)
+  const state = act === 'log' ? 'new' : 'changed'
+  const logged = after.isRemoved ? 'removed' : state
+  return {
+    type: 'incident',
+    ...incidentJson(after, name, reader.now),
+    logged,
+    budget: balanceJson(budget),
+  } as Answer
 }
 
 /** Names the rest of what the change has saved. */
@@ -253,19 +247,10 @@ function othersText(change: Change, reader: Reader): string {
   ]).join(' ')
 }
 
-async function usualButtons(
-  parts: readonly Part[],
-  kept: Incident | undefined,
-  change: Change,
-  turn: Turn,
-): Promise<Maybe<Button>[]> {
-  const { context } = turn
-  const budget = parts[0]?.budget
+function usualButtons(kept: Incident, budget: Budget | undefined, change: Change, turn: Turn): Button[] {
   const isNew = editsOf('incident', change).some(({ before, after }) => !before && after === kept)
-  return [
-    kept && isNew && sameButton(kept, budget?.incidents ?? [], context),
-    ...(kept && !change.isUndo ? replyButtons(kept, turn) : []),
-  ]
+  const same = isNew && sameButton(kept, budget?.incidents ?? [], turn.context)
+  return compact([same, ...(change.isUndo ? [] : replyButtons(kept, turn))])
 }
 
 /** An outage that counts again may have got its alerts' resolve as soon as it was saved. */
@@ -281,11 +266,12 @@ async function withAlertsSince(change: Change, { queries, workspace }: Turn): Pr
   return { ...change, edits }
 }
 
-export async function incidentConfirmation(made: Change, given: Turn): Promise<Reply> {
-  const change = await withAlertsSince(made, given)
-  const turn = editsOf('slo', change).length > 0 ? await openReader(given.context) : given
+/** The reply to a change of incidents: a paragraph for each SLO with its budget, what else was saved, and the buttons. */
+export async function incidentConfirmation(savedChange: Change, turnBefore: Turn): Promise<Reply> {
+  const change = await withAlertsSince(savedChange, turnBefore)
+  const turn = editsOf('slo', change).length > 0 ? await openReader(turnBefore.context) : turnBefore
   const edits = (editsOf('incident', change) as IncidentEdit[]).filter(
-    ({ before, after }) => seesIncident(after, turn) || (before && seesIncident(before, given)),
+    ({ before, after }) => seesIncident(after, turn) || (before && seesIncident(before, turnBefore)),
   )
   const byService = [...Map.groupBy(edits, ({ after }) => after.slo ?? after.service).values()]
   const parts = await Promise.all(byService.map((all) => partOf(all, turn)))
@@ -301,13 +287,57 @@ export async function incidentConfirmation(made: Change, given: Turn): Promise<R
   const words = text(...paragraphs.flatMap((each, at) => spans(at > 0 && '\n', ...each)), others && `\n${others}`)
 
   const kept = edits.findLast(({ after }) => !after.isRemoved)?.after
-  const row = rivals.length > 0 ? [] : compact(await usualButtons(parts, kept, change, turn))
+  const row = kept && rivals.length === 0 ? usualButtons(kept, parts[0]?.budget, change, turn) : []
   const answer = await answerFor(change, parts[0] as Part, turn)
   const saved = confirmation(change, [words], answer, turn, ...row.slice(0, MOST_BUTTONS - 1))
   const newlyHeld = edits.flatMap(({ before, after }) => (before?.mayBeOn || after.isRemoved ? [] : after))
   const reply = withParts(saved, heldTeamsCaveat(newlyHeld, turn), ...rivals)
-  return {
-    ...reply,
-    thread: { ...reply.thread, ...(kept && { review: kept.review, hasUnsavedReport: undefined }) },
+  return { ...reply, thread: { ...reply.thread, ...(kept && { review: kept.review, hasUnsavedReport: undefined }) } }
+}
+
+const CLOSED = '\nThat leaves too little budget for a deploy.'
+
+function budgetBefore(edits: readonly Edit<'incident'>[], budget: Budget, reader: Reader): Budget {
+  const others = budget.incidents.filter(({ id }) => !edits.some(({ after }) => after?.id === id))
+  const earlier = edits.flatMap(({ before }) =>
+    before && !before.isRemoved && countsOn(before, budget.slo, reader) ? before : [],
+  )
+  return computeBudget({ ...budget, incidents: [...others, ...earlier] })
+}
+
+/** Whether the edits end or reopen an outage, or take what's left across the line that a deploy needs. */
+async function turnsVerdict(edits: readonly IncidentEdit[], budget: Budget, reader: Reader): Promise<boolean> {
+  const runs = (incident: Incident | null): boolean => incident !== null && isRunning(incident, reader.now)
+  if (edits.some(({ before, after }) => runs(before) !== runs(after))) return true
+  if (budget.problem) return false
+  const { slo } = budget
+  const minimum = slo.id === '' ? null : stricter((await loadPolicies([slo], reader))(slo)).minimum
+  const earlier = budgetBefore(edits, budget, reader)
+  return (['logged', 'seen'] as const).some(
+    (what) => leavesEnough(earlier, earlier.spent[what], minimum) !== leavesEnough(budget, budget.spent[what], minimum),
+  )
+}
+
+/**
+ * Empty unless the edits have closed the gate or logged an outage while it's closed, or only this place's budget is spent. Only the
+ * SLO's own channel gets its policy.
+ */
+export async function closedGateText(edits: readonly IncidentEdit[], budget: Budget, reader: Reader): Promise<string> {
+  const { slo, period, now } = budget
+  const counted = edits.filter(
+    ({ after }) => after.counts === 'yes' && !after.isRemoved && mayTouch(after, period, now),
+  )
+  if (slo.id === '' || budget.problem || counted.length === 0) return ''
+  const policy = stricter((await loadPolicies([slo], reader))(slo))
+  const isEnough = (each: Budget): boolean => leavesEnough(each, each.spent.logged, policy.minimum)
+  if (isEnough(budget)) {
+    const onlyHere = !leavesEnough(budget, budget.spent.seen, policy.minimum) && onlyHereText([budget], reader)
+    return onlyHere ? `\n${onlyHere}` : ''
   }
+  if (!counted.some(({ after }) => after.isLogged)) return ''
+  const wasClosed = !isEnough(budgetBefore(edits, budget, reader))
+  if (wasClosed && counted.every(({ before }) => before?.isLogged)) return ''
+  if (policy.place === WORKSPACE) return `${CLOSED} The workspace's policy needs ${policy.minimum}% left.`
+  if (slo.place !== reader.viewer.place) return CLOSED
+  return `${CLOSED} ${quotedPolicy(policy, reader.viewer) ?? (policy.minimum === null ? EXAMPLE_POLICY : '')}`.trimEnd()
 }

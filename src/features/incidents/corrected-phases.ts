@@ -1,4 +1,6 @@
 // Applies new times and impacts to an incident's phases. Corrections and what-ifs both use it, and it's all pure.
+//
+// With `end=15:00`, "14:02-14:49" becomes "14:02-15:00". With `phase=2 share=50%`, only the second phase changes.
 
 import { type Call, type Choice, withArguments } from '../../core/call.ts'
 import { optional } from '../../core/option.ts'
@@ -30,9 +32,8 @@ import {
 } from '../record/phases.ts'
 import { hasTimes, isOpen, lacksImpact, type Sized, sizeOf } from '../record/size.ts'
 import { impact, when } from '../slos/options.ts'
-import { readInstant, utcText } from './instants.ts'
-import { meansRunning, namesPhase } from './option-words.ts'
-import { freeText } from './options.ts'
+import { freeText, readInstant, utcText } from './options.ts'
+import { meansRunning, namesPhase } from './phrases.ts'
 
 export const NEW_VALUES = {
   start: optional({ ...freeText, question: 'When did it start?' }, 'When it started, such as 14:02; its end stays'),
@@ -56,6 +57,7 @@ export const timesIn = ({ when, start, detected, end, length, phases, phase }: N
     .join('; ')
 
 const ALL = 'all'
+const MOST_PHASES_OFFERED = 4
 
 /** The phases from their first start to their last end, as the readers of values take an outage. */
 function asOutage(phases: readonly Phase[], clock: Clock): Outage {
@@ -69,6 +71,7 @@ function asOutage(phases: readonly Phase[], clock: Clock): Outage {
   }
 }
 
+/** Parses the values into one change. A new start by itself keeps the old end. */
 function readTimes(values: NewValues, old: Outage, clock: Clock): OutageChange {
   const oldEnd = old.from === undefined ? undefined : old.from + old.seconds * 1000
   const read = (option: 'start' | 'end', near: Ms | undefined): string | undefined => {
@@ -89,25 +92,29 @@ function readTimes(values: NewValues, old: Outage, clock: Clock): OutageChange {
 
 /** Throws a Refusal if a start, an end and a length are given that can't all be true. */
 function checkAgreement(values: NewValues, next: Outage, clock: Clock): void {
-  const given = (['when', 'start', 'end', 'length'] as const).filter(
+  const stated = (['when', 'start', 'end', 'length'] as const).filter(
     (name) => values[name] && !meansRunning(values[name]),
   )
-  if (given.length < 2) return
-  for (const name of given) {
+  const agrees = (name: keyof NewValues): boolean => {
     const change = readTimes({ [name]: values[name] }, next, clock)
-    const again =
-      (change.startBy ?? change.endBy ?? change.factor) === undefined ? applyChange(next, change, clock) : next
-    if (again.from === next.from && again.seconds === next.seconds) continue
-    const listed = given.map((each) => `${each} ${quoted(values[each] ?? '')}`).join(', ')
-    throw badWhen(`These don't fit together: ${listed}. Leave out the one that's wrong.`)
+    const isRelative = (change.startBy ?? change.endBy ?? change.factor) !== undefined
+    const again = isRelative ? next : applyChange(next, change, clock)
+    return again.from === next.from && again.seconds === next.seconds
   }
+  if (stated.length < 2 || stated.every(agrees)) return
+  const listed = stated.map((name) => `${name} ${quoted(values[name] ?? '')}`).join(', ')
+  throw badWhen(`These don't fit together: ${listed}. Leave out the one that's wrong.`)
 }
 
 /** Moves every time by the same rule. A report that it's still going on keeps its time. */
 export function retimed(phase: TimedPhase, moved: (at: Ms) => Ms): TimedPhase {
   const start = moved(phase.start)
   const goesOn = isOpen(phase) && phase.end > phase.start
-  return { ...phase, start, end: goesOn ? Math.max(start, phase.end) : moved(phase.end) }
+  return {
+    ...phase,
+    start,
+    end: goesOn ? Math.max(start, phase.end) : moved(phase.end),
+  }
 }
 
 /** Gives timed phases the start and the end of `next`. An edge that nobody has stated stays unknown. */
@@ -139,36 +146,50 @@ function withEdges(phases: readonly TimedPhase[], old: Outage, next: Outage, cha
     : phasesBetween(stretched, hasNewStart ? from : -Infinity, hasNewEnd ? to : Infinity)
 }
 
-/** A new start keeps the old end, which may only be a last sign of trouble. */
-const withoutEnd = ({ end: _, ...change }: OutageChange): OutageChange => change
+/** Gives a phase that only has a day the day, the length or the times of `next`. */
+function changedUntimed(
+  phase: Phase & { kind: 'untimed' },
+  old: Outage,
+  next: Outage,
+  change: OutageChange,
+  clock: Clock,
+): Phase {
+  const hasLength = phase.length !== null || next.seconds !== old.seconds || change.seconds !== undefined
+  if (next.from !== undefined && !hasLength) throw badWhen('Tell me both its start and its end.')
+  const day = noonOf(Temporal.PlainDate.from(next.day as string), clock)
+  const placed = hasLength ? phaseOf(next, clock) : { ...phase, day }
+  const keepsDay = placed.kind === 'untimed' && next.day === old.day
+  return { ...placed, ...(keepsDay && { day: phase.day }), share: phase.share }
+}
 
-/** Changes the times of some phases as a whole, and the impact of each. */
-function changedWhole(phases: readonly Phase[], values: NewValues, clock: Clock): Phase[] {
+function withNewTimes(
+  phases: readonly Phase[],
+  values: NewValues,
+  change: OutageChange,
+  clock: Clock,
+): readonly Phase[] {
   const old = asOutage(phases, clock)
-  const change = readTimes(values, old, clock)
   const next = applyChange(old, change, clock)
   checkAgreement(values, next, clock)
   const [first] = phases as [Phase]
-  const { percent, of, planned: _, ...times } = change
-  let all: readonly Phase[] = phases
-  if (first.kind === 'untimed' && Object.keys(times).length > 0) {
-    const hasLength = first.length !== null || next.seconds !== old.seconds || change.seconds !== undefined
-    if (next.from !== undefined && !hasLength) throw badWhen('Tell me both its start and its end.')
-    const day = noonOf(Temporal.PlainDate.from(next.day as string), clock)
-    const placed = hasLength ? phaseOf(next, clock) : { ...first, day }
-    all = [
-      { ...placed, ...(placed.kind === 'untimed' && next.day === old.day && { day: first.day }), share: first.share },
-    ]
-  } else if (first.kind === 'timed') {
-    const hasVagueStart = first.lacksStart && Object.keys(times).join() === 'seconds'
-    // A length says nothing of when it began, and no start is made up from one.
-    if (hasVagueStart)
-      all = [{ ...phaseOf({ seconds: next.seconds, day: old.day as string }, clock), share: first.share }]
-    else all = withEdges(allTimed(phases), old, next, values.end || values.when ? change : withoutEnd(change))
+  const times = Object.keys(change).filter((name) => !['percent', 'of', 'planned'].includes(name))
+  if (first.kind === 'untimed') return times.length > 0 ? [changedUntimed(first, old, next, change, clock)] : phases
+  // A length says nothing of when it began, and no start is made up from one.
+  if (first.lacksStart && times.join() === 'seconds') {
+    return [{ ...phaseOf({ seconds: next.seconds, day: old.day as string }, clock), share: first.share }]
   }
-  const shared =
-    percent === undefined ? all : all.map((phase) => ({ ...phase, share: impactOf(omitUndefined({ percent, of })) }))
-  return meansRunning(values.end ?? '') ? reopened(shared, clock) : [...shared]
+  // A new start keeps the old end, which may only be a last sign of trouble, so that end doesn't count as stated.
+  const { end: _, ...withoutEnd } = change
+  return withEdges(allTimed(phases), old, next, values.end || values.when ? change : withoutEnd)
+}
+
+/** Changes the times of some phases as a whole, and the impact of each. */
+function changedWhole(phases: readonly Phase[], values: NewValues, clock: Clock): Phase[] {
+  const change = readTimes(values, asOutage(phases, clock), clock)
+  const next = withNewTimes(phases, values, change, clock).map((phase) =>
+    change.percent === undefined ? phase : { ...phase, share: impactOf(change) },
+  )
+  return meansRunning(values.end ?? '') ? reopened(next, clock) : next
 }
 
 function reopened(phases: readonly Phase[], clock: Clock): Phase[] {
@@ -181,13 +202,8 @@ function reopened(phases: readonly Phase[], clock: Clock): Phase[] {
 export function phaseIndex(given: string, phases: readonly Phase[]): number {
   const index = given.toLowerCase() === 'last' ? phases.length - 1 : Number(given) - 1
   if (Number.isInteger(index) && index >= 0 && index < phases.length) return index
-  throw new Refusal(
-    'no-incident',
-    `There's no phase ${quoted(given)}. This incident has ${phases.length}.`,
-    '/slo review card',
-    [],
-    'phase',
-  )
+  const message = `There's no phase ${quoted(given)}. This incident has ${phases.length}.`
+  throw new Refusal('no-incident', message, '/slo review card', [], 'phase')
 }
 
 /** Changes one phase. Neighbours that touched it still do. */
@@ -213,32 +229,19 @@ function lasting(phases: readonly TimedPhase[], length: Ms): TimedPhase[] {
   })
 }
 
-function whichPhase(
-  question: string,
-  phases: readonly Phase[],
-  whole: string | false,
-  call: Call,
-  clock: Clock,
-): Refusal {
-  const choice = (label: string, phase: string): Choice => ({ label, call: withArguments(call, { phase }) })
-  const choices = phases.map((phase, at) => choice(phaseText(phase, clock), `${at + 1}`)).slice(-4)
-  return new Refusal('which-phase', question, '/slo edit phase=2 share=50%').offering(
-    whole ? [...choices, choice(whole, ALL)] : choices,
-  )
-}
-
 /** Changes several phases for values that name none of them. Throws a Refusal that asks if they may be meant for one. */
 function changedSeveral(phases: readonly Phase[], values: NewValues, call: Call, clock: Clock): Phase[] {
   const { seconds, percent } = readTimes(values, asOutage(phases, clock), clock)
+  const choice = (label: string, phase: string): Choice => ({ label, call: withArguments(call, { phase }) })
+  const whichPhase = (question: string, labelForAll: string): Refusal => {
+    const choices = phases.map((phase, at) => choice(phaseText(phase, clock), `${at + 1}`)).slice(-MOST_PHASES_OFFERED)
+    const refusal = new Refusal('which-phase', question, '/slo edit phase=2 share=50%')
+    return refusal.offering([...choices, choice(labelForAll, ALL)])
+  }
   const isForAll = values.phase === ALL
-  if (!isForAll && (seconds ?? percent) !== undefined)
-    throw whichPhase(
-      'Which phase do you mean?',
-      phases,
-      seconds === undefined ? 'All of them' : 'The whole outage',
-      call,
-      clock,
-    )
+  if (!isForAll && (seconds ?? percent) !== undefined) {
+    throw whichPhase('Which phase do you mean?', seconds === undefined ? 'All of them' : 'The whole outage')
+  }
   if (seconds !== undefined) {
     if (values.end) throw badWhen('Tell me either its length or its end.')
     return lasting(allTimed(changedWhole(phases, { start: values.start, share: values.share }, clock)), seconds * 1000)
@@ -251,10 +254,10 @@ function changedSeveral(phases: readonly Phase[], values: NewValues, call: Call,
     isForAll || next.length === phases.length || (isUnbroken && !values.when && !(values.start && values.end))
   if (isClear || next.length === 0) return next
   const question = 'Is that for one phase, or for the whole outage? The whole outage would lose a phase.'
-  throw whichPhase(question, phases, 'The whole outage', call, clock)
+  throw whichPhase(question, 'The whole outage')
 }
 
-/** `share` goes for each phase that names none. */
+/** Parses phases such as "19:02-23:20; since 23:20 50%". `impact` goes for each phase that names none. */
 export function readPhaseList(
   text: string,
   impact: string | undefined,
@@ -275,6 +278,7 @@ function withStretch(phases: readonly Phase[], text: string, impact: string | un
   return (isLive ? latest : allTimed(readPhaseList(text, impact, clock, end))).reduce(overlaid, [...timed])
 }
 
+/** Picks the case that the values mean: a whole new list of phases, a further stretch, one phase, or all of them. */
 function corrected(phases: readonly Phase[], values: NewValues, call: Call, clock: Clock): readonly Phase[] {
   const { when: whole = '', start, end, length, share } = values
   const list = values.phases ?? (whole.includes(';') ? whole : undefined)
@@ -283,8 +287,9 @@ function corrected(phases: readonly Phase[], values: NewValues, call: Call, cloc
   const which = values.phase ?? (isStretch ? whole : undefined)
   const written = list ?? (which !== undefined && !namesPhase(which) ? which : undefined)
   if (written !== undefined) {
-    if ([start, end, length, whole, which].some((each) => each && each !== written))
+    if ([start, end, length, whole, which].some((each) => each && each !== written)) {
       throw badWhen('Tell me either its phases, or a new start, end or length.')
+    }
     const { from } = asOutage(phases, clock)
     const option = (['phases', 'phase'] as const).find((name) => values[name] === written)
     return amendingRefusal(
@@ -329,16 +334,13 @@ export function correctedPhases(
  */
 export function exactPhases(outage: Sized & Pick<Figures, 'failed'>, now: Ms, number?: number): Phase[] {
   const which = number === undefined ? '' : ` #${number}`
-  if (!hasTimes(outage, now))
+  if (!hasTimes(outage, now)) {
     throw new Refusal('missing', 'When did it start and end? I need both to log it.', `/slo edit${which} 14:02-14:49`)
-  if (lacksImpact(outage))
-    throw new Refusal(
-      'missing',
-      'What share of users or requests did it hit? For example 30%.',
-      `/slo log${which} share=30%`,
-      ['100%', '50%', '10%'],
-      'share',
-    )
+  }
+  if (lacksImpact(outage)) {
+    const question = 'What share of users or requests did it hit? For example 30%.'
+    throw new Refusal('missing', question, `/slo log${which} share=30%`, ['100%', '50%', '10%'], 'share')
+  }
   // A count of failed events is the cost, so it needs no impact.
   return outage.phases
     .map((phase) => (phase.kind === 'timed' ? startingAt(phase, phase.start) : phase))

@@ -6,7 +6,7 @@ import { DAY_MS } from '../../values/time.ts'
 import { startOf } from '../record/size.ts'
 
 /** One outage of a review. */
-export interface ReviewedOutage {
+interface ReviewedOutage {
   /** The earliest first. */
   readonly incidents: readonly Incident[]
   /** All the review's incidents, since an entry belongs to the nearest. */

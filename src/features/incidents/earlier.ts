@@ -1,13 +1,26 @@
-// Finds the earlier outages that a review repeats or whose cause was like its own, of any team that the reader may read.
+// Finds the earlier outages that a review repeats or whose cause was like its own, and mentions one when a review gets its cause.
+// They may be of any team that the reader may read.
 
+import { asAnyReader } from '../../core/access/viewer.ts'
 import { type Choice, sloCall } from '../../core/call.ts'
-import { compact } from '../../core/reply.ts'
+import type { Context } from '../../core/context.ts'
+import { caveat, compact, type Part, ranked, withParts } from '../../core/reply.ts'
+import type { Answered } from '../../core/run/turn.ts'
 import { mention } from '../../lib/format/mentions.ts'
 import { quoted } from '../../lib/refusal.ts'
 import { tracesOf } from '../../lib/search/keywords.ts'
-import type { AuditEntry, Entry, Incident } from '../../store/record.ts'
+import type { AuditEntry, Change, Entry, Incident } from '../../store/record.ts'
+import { editsOf, type Turn } from '../record/confirmation.ts'
 import { isOutage } from '../record/counts-on.ts'
-import { findEntries, findIncidents, type Reader, withReadableAuthor } from '../record/reader.ts'
+import {
+  findEntries,
+  findIncidents,
+  loadReview,
+  openReader,
+  type Reader,
+  type SeenReview,
+  withReadableAuthor,
+} from '../record/reader.ts'
 import { mayOverlap, startOf } from '../record/size.ts'
 import { type Cause, isAlike, nearness, readCause } from './alike.ts'
 import { refOf } from './find.ts'
@@ -30,15 +43,15 @@ export function causesOf(review: Reviewed): string[] {
   return byKind.find((texts) => texts.length > 0) ?? notesOf(review)
 }
 
-/** Those with most of the causes' words first, and then the latest. */
+/** The stored causes to compare: those with most of these causes' words first, and then the latest. */
 function worthReading(texts: readonly ReviewText[], causes: readonly Cause[]): ReviewText[] {
   const spellings = [...new Set(causes.flatMap(({ telling }) => [...telling]))].map(tracesOf)
-  const counted = texts.map((each) => {
-    const lower = each.text.toLowerCase()
-    return { each, count: spellings.filter((traces) => traces.some((trace) => lower.includes(trace))).length }
+  const counted = texts.map((stored) => {
+    const lower = stored.text.toLowerCase()
+    return { stored, count: spellings.filter((traces) => traces.some((trace) => lower.includes(trace))).length }
   })
-  counted.sort((a, b) => b.count - a.count || b.each.at - a.each.at)
-  return counted.slice(0, MOST_READ).map(({ each }) => each)
+  counted.sort((a, b) => b.count - a.count || b.stored.at - a.stored.at)
+  return counted.slice(0, MOST_READ).map(({ stored }) => stored)
 }
 
 export interface Earlier extends Similar {
@@ -46,7 +59,7 @@ export interface Earlier extends Similar {
   readonly entries: readonly Entry[]
 }
 
-/** Each with its first cause. */
+/** Loads the causes and the actions of these outages. Each gets its first cause as its text. */
 async function withEntries(incidents: readonly Incident[], reader: Reader): Promise<Earlier[]> {
   if (incidents.length === 0) return []
   const all = await findEntries(reader, { review: incidents.map(({ review }) => review), kind: [...KINDS, 'action'] })
@@ -68,7 +81,12 @@ export async function findNearest(own: Reviewed, reader: Reader, texts = causesO
     .map(({ review, text }) => {
       const cause = readCause(text)
       const near = Math.max(...causes.map((each) => nearness(each, cause)))
-      return { review, text, near, isClose: causes.some((each) => isAlike(each, cause)) }
+      return {
+        review,
+        text,
+        near,
+        isClose: causes.some((each) => isAlike(each, cause)),
+      }
     })
     .sort((a, b) => Number(b.isClose) - Number(a.isClose) || b.near - a.near)
     .slice(0, MOST_LOADED)
@@ -124,5 +142,57 @@ export async function loadExclusions(incidents: readonly Incident[], reader: Rea
 export function exclusionText(entry: Pick<AuditEntry, 'person' | 'reason'> | undefined): string {
   if (!entry?.person && !entry?.reason) return ''
   const who = entry.person ? mention(entry.person) : 'Somebody'
-  return `${compact([`${who} excluded it`, entry.reason && quoted(entry.reason, 200)]).join(': ')}.`
+  return entry.reason ? `${who} excluded it: ${quoted(entry.reason, 200)}.` : `${who} excluded it.`
+}
+
+type Edits = Pick<Change, 'edits'>
+
+export function earlierParts(own: Incident, earlier: Similar, turn: Turn): Part[] {
+  const { label, call } = repeatChoice(own, earlier)
+  const press = ranked('first', turn.context.button(label, call))
+  return compact([caveat(earlierOutageText(earlier, turn)), { ...press, isKept: true }])
+}
+
+/** The review that these edits give a cause or an outage. Undefined unless it's a single one, so an import brings up nothing. */
+function reviewWithNews(saved: Edits): string | undefined {
+  const causes = editsOf('line', saved).filter(({ after }) => after?.kind === 'cause' && !after.isRemoved)
+  const incidents = editsOf('incident', saved).filter(({ before }) => !before)
+  const [only, other] = new Set([...causes, ...incidents].flatMap(({ after }) => after?.review ?? []))
+  return other === undefined ? only : undefined
+}
+
+/** The causes that a review had before these edits. They only count once it has an outage, which a repeat needs. */
+function formerCauses(seen: SeenReview, saved: Edits): string[] {
+  const added = editsOf('incident', saved).flatMap(({ before, after }) => (before ? [] : after?.id))
+  if (seen.incidents.every(({ id }) => added.includes(id))) return []
+  const edits = editsOf('line', saved)
+  const former = seen.entries.filter(({ id }) => !edits.some(({ after }) => after?.id === id))
+  const entries = [...former, ...edits.flatMap(({ before }) => before ?? [])]
+  return entriesOf({ entries }, 'cause').map(({ text }) => text)
+}
+
+async function partsFor(review: string, saved: Edits, turn: Turn): Promise<Part[]> {
+  const seen = await loadReview(turn, review)
+  const own = seen?.incidents.find(isOutage)
+  if (!seen || !own || entriesOf(seen, 'repeats').length > 0) return []
+  const former = formerCauses(seen, saved)
+  const fresh = entriesOf(seen, 'cause').flatMap(({ text }) => (former.includes(text) ? [] : text))
+  const [earlier] = await findAlike(seen, turn, fresh)
+  const wasSaid = earlier && former.some((text) => isAlike(readCause(text), readCause(earlier.text)))
+  return earlier && !wasSaid ? earlierParts(own, earlier, turn) : []
+}
+
+/** Adds a similar earlier outage to an answer whose changes have given a review its cause or its outage. */
+export async function bringUpEarlier(
+  answered: Answered,
+  changes: readonly Change[],
+  context: Context,
+): Promise<Answered> {
+  const { outcome } = answered
+  const saved = { edits: changes.flatMap(({ edits, isUndo }) => (isUndo ? [] : edits)) }
+  const review = reviewWithNews(saved)
+  if (review === undefined) return answered
+  const asker = outcome.to === 'place' ? await asAnyReader(context) : context.asker
+  const parts = await partsFor(review, saved, await openReader({ ...context, asker }))
+  return { ...answered, outcome: { ...outcome, reply: withParts(outcome.reply, ...parts) } }
 }

@@ -1,54 +1,50 @@
 // /slo edit, which corrects an incident, logged or not, and sets its review's title, detection and zone, and what it repeats.
 
 import { z } from 'zod'
-import { isWorkspaces } from '../../core/access/rules.ts'
 import { type Call, sloCall, withArguments } from '../../core/call.ts'
 import type { Overwrite } from '../../core/command.ts'
 import { type Args, optional } from '../../core/option.ts'
-import { compact, type Reply, text } from '../../core/reply.ts'
+import { compact, type Reply } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
-import { zoneLabel } from '../../lib/format/zone.ts'
-import { quoted, Refusal } from '../../lib/refusal.ts'
+import { Refusal } from '../../lib/refusal.ts'
 import { FIELD_NAMES, FIELDS_USAGE } from '../../store/incident-fields.ts'
-import type { Change, Edit, Entry, Incident, Named } from '../../store/record.ts'
+import type { Edit, Entry, Incident, Named, TimedPhase } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { yesOrNo } from '../../values/choice.ts'
 import { readChange } from '../../values/outage/options.ts'
+import { badWhen } from '../../values/outage/report.ts'
 import { DAY_MS } from '../../values/time.ts'
-import { timeText } from '../../values/time-text.ts'
 import type { Clock } from '../../values/types.ts'
 import { untilSaved } from '../record/change.ts'
-import { confirmation, editsOf, type Turn } from '../record/confirmation.ts'
-import { figuresText, incidentName, serviceOf } from '../record/describe.ts'
+import type { Turn } from '../record/confirmation.ts'
+import { serviceOf } from '../record/describe.ts'
 import { mayWriteEntry } from '../record/permissions.ts'
-import { withQuietEnded } from '../record/phases.ts'
-import { findIncidents, loadReview, openReader, type Reader, type SeenReview, sloOf } from '../record/reader.ts'
+import { allTimed, checkTimes, endOf, phasesBetween, withQuietEnded } from '../record/phases.ts'
+import { loadReview, openReader, type Reader, type SeenReview, sloOf } from '../record/reader.ts'
 import { isOutdated, shownRefOf } from '../record/refs.ts'
-import { added, changed, changesOnly, newEntry, originOf } from '../record/rows.ts'
-import { extentOf, startOf } from '../record/size.ts'
+import { added, changed, changesOnly, newEntry, newId, newIncident, originOf } from '../record/rows.ts'
+import { extentOf, hasExactLength, startOf } from '../record/size.ts'
 import { clockForTimes } from '../slos/ask-zone.ts'
 import { writableSlo } from '../slos/choose.ts'
 import { sloMeant } from '../slos/meant.ts'
 import { hasBothTimes } from '../slos/measured/match.ts'
 import { phasesAsMeasured } from '../slos/measured/size.ts'
 import { incidentNumber, note, sloName, when } from '../slos/options.ts'
-import { incidentConfirmation } from './confirmation.ts'
-import { correctedPhases, keepingEnd, NEW_VALUES, timesIn } from './corrected-phases.ts'
+import { overwriteFor } from './buttons.ts'
+import { correctedPhases, keepingEnd, NEW_VALUES, phaseIndex, readPhaseList, timesIn } from './corrected-phases.ts'
 import { latestOf } from './detection.ts'
 import { replaceable } from './entries/replaceable.ts'
 import { givenFields, INCIDENT_OPTIONS, REVIEW_OPTIONS } from './fields.ts'
-import { askIfLogged, revise, saveRevision } from './figure-edits.ts'
+import { askIfLogged, revise } from './figure-edits.ts'
 import { findIncident, findReview, NTH, WHICH } from './find.ts'
-import { readDetection } from './instants.ts'
 import { withOpenFigure } from './interview/ask.ts'
 import { affectedBy } from './log/affected.ts'
-import { namesPhase } from './option-words.ts'
-import { wholeNote } from './options.ts'
-import { plannedPartEdits } from './planned-part.ts'
-import { readRepeat, repeatText } from './repeats.ts'
-import { overwriteFor } from './stale-buttons.ts'
+import { readDetection, wholeNote } from './options.ts'
+import { namesPhase } from './phrases.ts'
+import { readRepeat } from './repeats.ts'
+import { saveAndConfirm } from './revision-confirmation.ts'
+import { isSpacedOption } from './typed.ts'
 import { readEdit } from './typed-edit.ts'
-import { isSpacedOption } from './typed-outage.ts'
 
 const OPTIONS = {
   ...WHICH,
@@ -69,9 +65,6 @@ const OF_REVIEW = ['title', 'zone', 'detected', 'repeats', ...FIELD_NAMES, 'inci
 
 const OF_COST = ['when', 'start', 'end', 'length', 'share', 'phases', 'phase', 'failed', 'planned', 'move'] as const
 
-const writableEntries = (kind: Entry['kind'], { entries, incidents }: SeenReview, reader: Reader): Entry[] =>
-  entries.filter((entry) => entry.kind === kind && mayWriteEntry(entry, reader, incidents))
-
 /** Sets the title, the detection or what it repeats, or drops it for null. A closed place that has one of its own only drops that. */
 function fieldEdits(
   kind: 'title' | 'detected' | 'repeats',
@@ -79,15 +72,12 @@ function fieldEdits(
   seen: SeenReview,
   reader: Reader,
 ): Edit[] {
+  const all = seen.entries.filter((entry) => entry.kind === kind)
   const own = replaceable(kind, seen, reader)
   const old = latestOf(own)
-  if (!values)
-    return (old ? own : seen.entries.filter((entry) => entry.kind === kind)).map((entry) =>
-      changed('line', entry, { isRemoved: true }),
-    )
+  if (!values) return (old ? own : all).map((entry) => changed('line', entry, { isRemoved: true }))
   if (!old) return [added('line', newEntry({ review: seen.review.id, kind, text: '', ...values }, reader))]
-  const isShown = old === latestOf(seen.entries.filter((entry) => entry.kind === kind))
-  const isSame = isShown && changesOnly(old, { ...old, ...values }, [])
+  const isSame = old === latestOf(all) && changesOnly(old, { ...old, ...values }, [])
   return [changed('line', old, { ...values, reading: null, isWorded: false, ...(!isSame && { addedAt: reader.now }) })]
 }
 
@@ -121,11 +111,13 @@ function detectionEdits(
   seen: SeenReview,
   reader: Reader,
 ): Edit[] {
-  const old = latestOf(seen.entries.filter(({ kind }) => kind === 'detected'))?.happenedAt ?? undefined
+  const detections = seen.entries.filter(({ kind }) => kind === 'detected')
+  const old = latestOf(detections)?.happenedAt ?? undefined
   if (given === 'none') return fieldEdits('detected', null, seen, reader)
   if (given) return fieldEdits('detected', { happenedAt: readDetected(given, after, old, reader.clock) }, seen, reader)
   if (!before || !after || seen.incidents.length !== 1) return []
-  return writableEntries('detected', seen, reader).flatMap((entry) => {
+  const writable = detections.filter((entry) => mayWriteEntry(entry, reader, seen.incidents))
+  return writable.flatMap((entry) => {
     const at = entry.happenedAt ?? 0
     const shift = detectionShift(at, before, after)
     return shift === 0 ? [] : changed('line', entry, { happenedAt: at + shift, reading: null })
@@ -135,12 +127,13 @@ function detectionEdits(
 /** Where an incident goes for `move`, `service` and `target`. An excluded one counts again on another SLO. */
 async function affectedAfter(args: EditArgs, incident: Incident, turn: Turn): Promise<Partial<Incident>> {
   if ((args.move ?? args.service ?? args.target) === undefined) return {}
-  if (incident.isLogged && args.move === undefined)
+  if (incident.isLogged && args.move === undefined) {
     throw new Refusal(
       'has-slo',
       `That's logged on ${serviceOf(incident, turn)}. Move it to another SLO instead.`,
       '/slo edit move=checkout',
     )
+  }
   const affected = affectedBy({ ...args, name: args.move }, incident, turn)
   if (incident.isLogged)
     for (const each of [incident, affected])
@@ -155,7 +148,7 @@ async function affectedAfter(args: EditArgs, incident: Incident, turn: Turn): Pr
   }
 }
 
-/** Undefined if the values don't say. */
+/** Whether `planned=` or the words in `when` call it planned work. Undefined if neither says. */
 function saysPlanned({ planned, when: times }: EditArgs, clock: Clock): boolean | undefined {
   if (planned !== undefined) return planned === 'yes'
   return times ? readChange(times.split(';')[0] ?? '', clock).planned : undefined
@@ -167,17 +160,13 @@ async function incidentValues(args: EditArgs, incident: Incident, call: Call, tu
   const values = mayLieAhead ? args : keepingEnd(incident.phases, args, turn.clock)
   // With its times left open, the burn's impact would stand in for the corrected one.
   const isOnlyImpact = args.share !== undefined && timesIn(args) === '' && args.end === undefined
-  const shown = isOnlyImpact ? await phasesAsMeasured(incident, turn) : incident.phases
+  const measured = isOnlyImpact ? await phasesAsMeasured(incident, turn) : undefined
   // Otherwise one that has gone quiet would be taken to last until now.
-  const own = timesIn(args) === '' ? incident.phases : withQuietEnded(incident, turn.now)
-  const phases = correctedPhases(
-    isOnlyImpact && hasBothTimes({ phases: shown }) ? shown : own,
-    values,
-    call,
-    turn.clock,
-  )
+  const stored = timesIn(args) === '' ? incident.phases : withQuietEnded(incident, turn.now)
+  const current = measured && hasBothTimes({ phases: measured }) ? measured : stored
+  const phases = correctedPhases(current, values, call, turn.clock)
   return {
-    ...(phases !== own && { phases }),
+    ...(phases !== stored && { phases }),
     ...(planned && { counts: 'planned' }),
     ...(planned === false && incident.counts === 'planned' && { counts: 'yes' }),
     ...(args.failed !== undefined && { failed: args.failed ? Number(args.failed) : null, counted: null }),
@@ -206,16 +195,55 @@ function namedIn(args: EditArgs, incident: Incident, clock: Clock): Named[] {
   ])
 }
 
-async function incidentEdits(
-  args: EditArgs,
-  incident: Incident,
-  ofOutage: Partial<Incident>,
-  call: Call,
-  turn: Turn,
-): Promise<Edit[]> {
+const OF_PART = ['incident', 'name', 'nth', 'phase', 'planned']
+
+/** The phase of this number, or the stretch of these times. A stretch keeps the impacts that the incident has then. */
+function partOf(phase: string, phases: readonly TimedPhase[], { clock }: Turn): readonly TimedPhase[] {
+  if (namesPhase(phase)) return [phases[phaseIndex(phase, phases)] as TimedPhase]
+  const stated = allTimed(readPhaseList(phase, undefined, clock, phases[0]?.start))
+  const inside = stated.flatMap((each) => phasesBetween(phases, each.start, endOf(each)))
+  return inside.length > 0 ? inside : stated
+}
+
+const without = (phases: readonly TimedPhase[], part: TimedPhase): TimedPhase[] => [
+  ...phasesBetween(phases, -Infinity, part.start),
+  ...phasesBetween(phases, endOf(part), Infinity),
+]
+
+/**
+ * Marks a part of an incident as planned or unplanned, as `phase=2 planned=yes` does. An incident is one or the other as a whole, so that
+ * part becomes its own. Undefined unless the values give one part another state than the rest has.
+ */
+async function plannedPartEdits(values: EditArgs, incident: Incident, turn: Turn): Promise<Edit[] | undefined> {
+  const { phase, planned } = values
+  const counts = planned === 'yes' ? 'planned' : 'yes'
+  const isOtherState = planned !== undefined && (counts === 'planned') !== (incident.counts === 'planned')
+  if (!isOtherState || phase === undefined || phase === 'all') return undefined
+  if (namesPhase(phase) && incident.phases.length === 1) return undefined
+  const phases = allTimed(incident.phases)
+  if (!phases.every(hasExactLength)) throw badWhen('Tell me when all of it started and ended first.')
+  const part = partOf(phase, phases, turn)
+  const rest = part.reduce(without, [...phases])
+  if (rest.length === 0) return undefined
+  const hasMore = Object.entries(values).some(([name, value]) => value !== undefined && !OF_PART.includes(name))
+  if (hasMore) throw badWhen("I've changed nothing. Mark that part first, and then change its other values.")
+  checkTimes({ phases: part, counts }, turn.now)
+  const own = {
+    ...incident,
+    id: newId(),
+    number: 0,
+    phases: part,
+    failed: null,
+    counted: null,
+    counts,
+  } as const
+  return [...(await revise(incident, { phases: rest }, turn)), added('incident', newIncident(own, turn))]
+}
+
+async function incidentEdits(args: EditArgs, incident: Incident, call: Call, turn: Turn): Promise<Edit[]> {
   const ofPart = await plannedPartEdits(args, incident, turn)
   if (ofPart) return ofPart
-  const values = { ...(await incidentValues(args, incident, call, turn)), ...ofOutage }
+  const values = { ...(await incidentValues(args, incident, call, turn)), ...givenFields(args) }
   return revise(incident, values, turn, namedIn(args, incident, turn.clock))
 }
 
@@ -227,83 +255,26 @@ export async function planEdit(
   call: Call,
   turn: Turn,
 ): Promise<Edit[]> {
-  const ofOutage = givenFields(args)
-  const own = incident ? await incidentEdits(args, incident, ofOutage, call, turn) : []
-  const others = seen.incidents
-    .filter(({ id }) => id !== incident?.id)
-    .map((each) => changed('incident', each, ofOutage))
+  const own = incident ? await incidentEdits(args, incident, call, turn) : []
+  const others = seen.incidents.filter(({ id }) => id !== incident?.id)
+  const title = args.title?.toLowerCase() === 'none' ? null : { text: args.title ?? '' }
   const [first] = seen.incidents
   const after = own[0]?.kind === 'incident' ? (own[0].after as Incident) : first
   return [
     ...own,
-    ...others,
+    ...others.map((other) => changed('incident', other, givenFields(args))),
     ...detectionEdits(args.detected, [incident ?? first, after], seen, turn),
-    ...(args.title === undefined
-      ? []
-      : fieldEdits('title', args.title.toLowerCase() === 'none' ? null : { text: args.title }, seen, turn)),
+    ...(args.title === undefined ? [] : fieldEdits('title', title, seen, turn)),
     ...(args.repeats ? fieldEdits('repeats', await readRepeat(args.repeats, seen, call, turn), seen, turn) : []),
     ...(args.zone ? [changed('review', seen.review, { zone: args.zone })] : []),
   ]
 }
 
-export const fieldsAnswer = z.strictObject({
+const fieldsAnswer = z.strictObject({
   type: z.literal('review-lines'),
   change: z.enum(['added', 'changed', 'dropped', 'undone', 'none']),
   lines: z.array(z.looseObject({ kind: z.string(), text: z.string() })),
 })
-
-function fieldSentence({ before, after }: Edit<'line'>, { clock }: Turn): string {
-  const { kind } = after ?? (before as Entry)
-  const entry = after?.isRemoved ? null : after
-  if (kind === 'repeats') return entry ? repeatText(entry) : "I no longer know whether it's a repeat."
-  if (kind === 'title') return entry ? `Title: ${quoted(entry.text, 200)}.` : 'It has no title now.'
-  return entry ? `Detected ${timeText(entry.happenedAt ?? 0, clock)}.` : 'It has no time of detection now.'
-}
-
-/** Words a change of a review's title, detection or zone, or of what it repeats. */
-export function fieldsConfirmation(change: Change, turn: Turn): Reply {
-  const zones = editsOf('review', change).flatMap(({ after }) =>
-    after ? `I show its times in ${zoneLabel(after.zone)}.` : [],
-  )
-  const fields = editsOf('line', change).map((each) => fieldSentence(each, turn))
-  const staysHere = editsOf('line', change).some(
-    ({ before, after }) => !before && after && !isWorkspaces(turn.viewer, after),
-  )
-  const seesOthers = turn.slos.some(({ place }) => place !== turn.viewer.place)
-  const readers = staysHere && seesOthers && "Other channels don't see that."
-  return confirmation(
-    change,
-    [text(compact([...fields, readers, ...zones]).join(' '))],
-    { type: 'review-lines', change: 'changed', lines: [] },
-    turn,
-  )
-}
-
-/** Words bad news that was kept or dropped, without a change to its incident. */
-export async function newsConfirmation(change: Change, turn: Turn): Promise<Reply> {
-  const edits = editsOf('news', change)
-  const incidents = await findIncidents(turn, {
-    id: edits.flatMap(({ before, after }) => (after ?? before)?.incident ?? []),
-  })
-  const sentences = edits.flatMap(({ before, after }) => {
-    const news = after ?? before
-    const incident = incidents.find(({ id }) => id === news?.incident)
-    if (!news || !incident) return []
-    const name = incidentName(incident, turn)
-    const figures = figuresText(news, turn.clock)
-    return after
-      ? `I've kept that as an unconfirmed report on ${name}: ${figures}. A member can update it.`
-      : `${name} stays as it is, without the reported ${figures}.`
-  })
-  return confirmation(change, [text(sentences.join(' '))], { type: 'review-lines', change: 'none', lines: [] }, turn)
-}
-
-/** The confirmation for whatever a revision has come to. */
-export function revisionConfirmation(change: Change, turn: Turn): Reply | Promise<Reply> {
-  const kinds = new Set(change.edits.map(({ kind }) => kind))
-  if (kinds.has('incident')) return incidentConfirmation(change, turn)
-  return kinds.has('news') ? newsConfirmation(change, turn) : fieldsConfirmation(change, turn)
-}
 
 export const edit = subcommand({
   about: "Correct an incident, logged or not, or set its review's title or zone",
@@ -343,7 +314,7 @@ export const edit = subcommand({
       const pinned = incident ? withArguments(call, { incident: shownRefOf(incident), nth: undefined }) : call
       const edits = await planEdit(args, incident, seen, pinned, reader)
       if (unsure) await askIfLogged(edits, reader)
-      return revisionConfirmation(await saveRevision(edits, reader), reader)
+      return saveAndConfirm(edits, reader)
     })
     return asks ? withOpenFigure(reply, await openReader(context)) : reply
   },

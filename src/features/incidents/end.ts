@@ -24,18 +24,19 @@ import { clockForTimes } from '../slos/ask-zone.ts'
 import { slosMeant } from '../slos/meant.ts'
 import { sloName, when } from '../slos/options.ts'
 import { nameFirst } from '../slos/unnamed.ts'
+import { overwriteOf } from './buttons.ts'
 import { correctedPhases } from './corrected-phases.ts'
-import { revisionConfirmation } from './edit.ts'
-import { askIfLogged, revise, saveRevision } from './figure-edits.ts'
-import { isChannels, whichIncident } from './find.ts'
-import { utcText } from './instants.ts'
-import { overwriteOf } from './stale-buttons.ts'
+import { askIfLogged, revise } from './figure-edits.ts'
+import { distinctIncidents, isChannels, whichIncident } from './find.ts'
+import { utcText } from './options.ts'
+import { saveAndConfirm } from './revision-confirmation.ts'
 
 /** Reads when a service was back, from a time or from the outage's length. */
 function readEnd(words: string, incident: Incident, clock: Clock): Ms {
   const { seconds, day, planned, percent = 100, ...times } = readChange(words, clock)
-  if (planned || percent < 100)
+  if (planned || percent < 100) {
     throw badWhen("That only takes the time when it was back, so I've changed nothing. /slo edit changes the rest.")
+  }
   const [time] = valuesIn(times.end ?? times.at ?? times.start ?? '')
   const start = startOf(incident)
   const now = clock.now.epochMilliseconds
@@ -51,14 +52,12 @@ function readEnd(words: string, incident: Incident, clock: Clock): Ms {
     time.kind === 'range'
       ? readRange(time.parts ?? {}, clock, { day }).to
       : readTimeOption(time, 'when', clock, { day, near })
-  if (end <= last.start)
+  if (end <= last.start) {
     throw badWhen(`It was still down ${timeText(last.start, clock)}. At what time was it back after that?`, ['now'])
+  }
   if (end - start <= DAY_MS || !/^(?:until |since )?[\d:]+ ?(?:[ap]m)?$/i.test(words)) return end
   const sameDay = end - Math.floor((end - start) / DAY_MS) * DAY_MS
-  throw badWhen(
-    'On which day was it back?',
-    [sameDay, end].map((at) => timeText(at, clock)),
-  )
+  throw badWhen('On which day was it back?', [timeText(sameDay, clock), timeText(end, clock)])
 }
 
 /** Nobody has said when it was over. */
@@ -75,7 +74,7 @@ function usualEnd(incident: Incident, { clock, context, now }: Turn): Ms {
   throw badWhen(`When was it back? #${incident.number} was last seen failing ${timeText(lastSign, clock)}.`, ['now'])
 }
 
-/** Without a running one, each service's latest that has gone quiet. */
+/** The incidents that are running, or else each service's latest that has gone quiet. */
 function likeliestOf(open: readonly Incident[], ofThread: readonly Incident[], turn: Turn): Incident[] {
   const running = open.filter((each) => isRunning(each, turn.now))
   if (running.length > 0) return running
@@ -93,14 +92,12 @@ async function findRunning(name: string | undefined, call: Call, turn: Turn): Pr
   const meantSlos = (): readonly SloRow[] => (named.length > 0 ? named : slosMeant(name, turn))
   const slos = ofThread.length > 0 ? [...new Set(ofThread.flatMap((each) => sloOf(each, turn) ?? []))] : meantSlos()
   const onSlos = (await incidentsOn(turn, slos, turn.now - DAY_MS, turn.now)).filter(isMeant)
-  const open = [...new Map([...ofThread, ...onSlos].map((each) => [each.id, each])).values()]
+  const open = distinctIncidents([...ofThread, ...onSlos])
   const all = likeliestOf(open, ofThread, turn)
-  if (all.length === 0)
-    throw new Refusal(
-      'not-running',
-      `I have no running incident ${name === undefined ? 'here' : `on ${name}`}. To log one that's over, tell me its times.`,
-      '/slo log checkout 14:02-14:49',
-    )
+  if (all.length === 0) {
+    const message = `I have no running incident ${name === undefined ? 'here' : `on ${name}`}. To log one that's over, tell me its times.`
+    throw new Refusal('not-running', message, '/slo log checkout 14:02-14:49')
+  }
   const services = [...new Set(all.map((each) => serviceOf(each, turn)))]
   const isGuess = name === undefined && ofThread.length === 0 && !all.every((each) => isChannels(each, turn))
   if (services.length === 1 && !isGuess) return all
@@ -135,15 +132,11 @@ export const end = subcommand({
     // An outage that got worse may be two running incidents, and "back" ends both.
     const revised = (await findRunning(name, call, turn)).map((incident) => {
       const at = words === undefined ? usualEnd(incident, turn) : readEnd(words, incident, turn.clock)
-      return revise(
-        incident,
-        { phases: correctedPhases(incident.phases, { end: utcText(at), phase: 'last' }, call, turn.clock) },
-        turn,
-        ['end'],
-      )
+      const phases = correctedPhases(incident.phases, { end: utcText(at), phase: 'last' }, call, turn.clock)
+      return revise(incident, { phases }, turn, ['end'])
     })
     const edits = (await Promise.all(revised)).flat()
     if (unsure) await askIfLogged(edits, turn)
-    return revisionConfirmation(await saveRevision(edits, turn), turn)
+    return saveAndConfirm(edits, turn)
   },
 })

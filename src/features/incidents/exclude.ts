@@ -8,11 +8,10 @@ import type { Reply } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { listText } from '../../lib/format/text.ts'
 import { Refusal } from '../../lib/refusal.ts'
-import type { Incident } from '../../store/record.ts'
+import type { Edit, Incident } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { saveChange } from '../record/change.ts'
 import type { Turn } from '../record/confirmation.ts'
-import { figuresText, incidentName } from '../record/describe.ts'
 import { checkTimes } from '../record/phases.ts'
 import { openReader, sloOf } from '../record/reader.ts'
 import { idIn, isOutdated } from '../record/refs.ts'
@@ -22,27 +21,24 @@ import { findGains } from '../slos/gains.ts'
 import { phasesAsMeasured } from '../slos/measured/size.ts'
 import { sloName } from '../slos/options.ts'
 import { asReason } from '../slos/unnamed.ts'
+import { overwriteFor } from './buttons.ts'
 import { exactPhases } from './corrected-phases.ts'
-import { revisionConfirmation } from './edit.ts'
-import { askIfResultTurns } from './exclusion-effect.ts'
-import { revise } from './figure-edits.ts'
-import { type Fits, findIncident, WHICH, type Which } from './find.ts'
+import { askIfResultTurns, revise } from './figure-edits.ts'
+import { type Fits, findIncident, listedWithFigures, WHICH, type Which } from './find.ts'
 import { freeText } from './options.ts'
-import { overwriteFor } from './stale-buttons.ts'
-import { incidentsAndReason } from './typed-which.ts'
+import { revisionConfirmation } from './revision-confirmation.ts'
+import { incidentsAndReason } from './typed.ts'
 
 const INCIDENT = { ...WHICH.incident, about: 'Such as 3, or "3, 4"' }
 const NAME = optional(sloName, 'Which SLO')
 
-function findEach({ incident, name }: Which, call: Call, turn: Turn, fits: Fits = () => true): Promise<Incident[]> {
+/** Finds each incident of a list such as "3, 4", or else the one that any other value means. */
+function findEach({ incident, name }: Which, call: Call, turn: Turn, fits: Fits): Promise<Incident[]> {
   const all = /^[#\d, ]+$/.test(incident ?? '') ? (incident ?? '').split(/[, ]+/).filter(Boolean) : [incident]
   return Promise.all(
     [...new Set(all)].map((each) => findIncident({ incident: each, name }, call, turn, { isChange: true, fits })),
   )
 }
-
-const named = (incidents: readonly Incident[], turn: Turn): string =>
-  listText(incidents.map((each) => `${incidentName(each, turn)} (${figuresText(each, turn.clock)})`))
 
 const isPressed = ({ incident }: Which, incidents: readonly Incident[]): boolean =>
   incidents.every(({ id }) => incident !== undefined && idIn(incident) === id)
@@ -53,6 +49,16 @@ function reasonForm({ incident }: Which, outages: string, gaining: readonly SloR
   const fields = [{ name: 'reason', label: "Why shouldn't it count?", placeholder: 'It was a false alarm' }]
   const form = context.form("Don't count it", about, fields, sloCall('exclude', { incident, explained: 'yes' }))
   return { private: true, blocks: [form], answer: { type: 'review-form' } }
+}
+
+async function excludingEdits(incident: Incident, which: Which, turn: Turn): Promise<Edit[]> {
+  const named = isOutdated(which.incident, incident) ? [] : (['counts'] as const)
+  if (incident.isLogged || !sloOf(incident, turn)?.indicator) {
+    return revise(incident, { counts: 'excluded' }, turn, named)
+  }
+  // Leaving errors out of a measured budget takes exact times.
+  const phases = exactPhases({ ...incident, phases: await phasesAsMeasured(incident, turn) }, turn.now)
+  return revise(incident, { counts: 'excluded', phases, isLogged: true }, turn, named)
 }
 
 export const exclude = subcommand({
@@ -73,27 +79,20 @@ export const exclude = subcommand({
     const turn = await openReader(context)
     // Excluding a logged incident is its own team's decision.
     const mayExclude: Fits = ({ isLogged, place }) => !isLogged || place === turn.viewer.place
-    const incidents = (await findEach(args, sloCall('exclude', raw), turn, mayExclude)).filter(
-      ({ counts }) => counts !== 'excluded',
-    )
+    const named = await findEach(args, sloCall('exclude', raw), turn, mayExclude)
+    const incidents = named.filter(({ counts }) => counts !== 'excluded')
     if (incidents.length === 0) throw new Refusal('changed-since', "That's excluded already.")
-    const edits = await Promise.all(
-      incidents.map(async (each) => {
-        // Leaving errors out of a measured budget takes exact times.
-        const logging = sloOf(each, turn)?.indicator &&
-          !each.isLogged && {
-            phases: exactPhases({ ...each, phases: await phasesAsMeasured(each, turn) }, turn.now),
-            isLogged: true,
-          }
-        return revise(each, { counts: 'excluded', ...logging }, turn, isOutdated(args.incident, each) ? [] : ['counts'])
-      }),
-    )
-    const draft = { edits: edits.flat(), summary: `exclude ${named(incidents, turn)}`, reason: args.reason }
+    const edits = await Promise.all(incidents.map((incident) => excludingEdits(incident, args, turn)))
+    const draft = {
+      edits: edits.flat(),
+      summary: `exclude ${listedWithFigures(incidents, turn)}`,
+      reason: args.reason,
+    }
     const isBarePress = !args.reason && isPressed(args, incidents)
     // An outage that lacks a figure has spent nothing yet, so one press settles it.
     const gains = isBarePress ? await findGains(draft.edits, turn) : []
     const gaining = gains.flatMap(({ slo, enoughBy }) => (enoughBy && enoughBy !== 'feared' ? slo : []))
-    if (gaining.length > 0) return reasonForm(args, named(incidents, turn), gaining, turn)
+    if (gaining.length > 0) return reasonForm(args, listedWithFigures(incidents, turn), gaining, turn)
     // "Don't count it" answers whether a report was an outage at all, so it isn't asked about again.
     const isDismissal = isBarePress && incidents.every(({ isLogged }) => !isLogged)
     if (!isDismissal && !args.explained) await askIfResultTurns(draft, turn)
@@ -121,9 +120,7 @@ export const include = subcommand({
     if (incidents.length === 0) throw new Refusal('changed-since', 'That counts already.')
     for (const each of incidents) checkTimes({ ...each, counts: 'yes' }, turn.now)
     const edits = incidents.map((each) => changed('incident', each, { counts: 'yes' }))
-    return revisionConfirmation(
-      await saveChange({ edits, summary: `count ${named(incidents, turn)} again` }, turn),
-      turn,
-    )
+    const summary = `count ${listedWithFigures(incidents, turn)} again`
+    return revisionConfirmation(await saveChange({ edits, summary }, turn), turn)
   },
 })

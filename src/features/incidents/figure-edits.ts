@@ -17,15 +17,16 @@ import { figuresText, lengthText, revisionText } from '../record/describe.ts'
 import { mayDropNews } from '../record/permissions.ts'
 import { checkTimes, figuresOnly } from '../record/phases.ts'
 import { badNewsFor, type Reader, sloOf } from '../record/reader.ts'
+import { NO } from '../record/refs.ts'
 import { changed, deleted, naming, originOf } from '../record/rows.ts'
 import { findUnnamed } from '../record/saving/guard.ts'
 import { hasKnownLength, isComplete, isExact, isRunning, lengthOf, sizeOf } from '../record/size.ts'
 import { tooManyText } from '../slos/checks.ts'
+import { findGains, turnsText } from '../slos/gains.ts'
 import { isReplanning } from '../slos/replanned.ts'
 import { TRAFFIC_EXAMPLE } from '../slos/traffic.ts'
 import { isLoggable } from '../slos/unconfirmed.ts'
 import { exactPhases } from './corrected-phases.ts'
-import { askIfResultTurns } from './exclusion-effect.ts'
 
 /** Throws a Refusal if a count of failed events has no traffic to be measured against, or is more than all of it. */
 export function checkFailed(failed: number | null | undefined, slo: SloRow | undefined): void {
@@ -69,7 +70,11 @@ export async function revise(
   named: readonly Named[] = [],
 ): Promise<Edit[]> {
   const { phases = before.phases, failed = before.failed } = values
-  const after: Incident = { ...before, counts: countsAfter(before, { phases, failed }), ...values }
+  const after: Incident = {
+    ...before,
+    counts: countsAfter(before, { phases, failed }),
+    ...values,
+  }
   if (values.phases || values.counts === 'yes') checkTimes(after, reader.now)
   if (values.failed !== undefined || values.slo !== undefined) checkFailed(after.failed, sloOf(after, reader))
   const isByMember = values.phases !== undefined && !(await isGuest(reader.context.asker))
@@ -88,6 +93,7 @@ export async function revise(
 /** A typo in a day or an hour makes an outage this many times as long. */
 const DRASTIC = 10
 
+/** Whether an edit makes an ended outage at least ten times as long. */
 function isDrastic({ kind, before, after }: Edit, now: number): boolean {
   if (kind !== 'incident' || !before || !after || isRunning(after, now) || after.counts === 'planned') return false
   if (isRunning(before, now) || !hasKnownLength(before, now)) return false
@@ -120,6 +126,7 @@ const plansLate = (edits: readonly Edit[], now: number): boolean =>
 export const yesLogs = (outage: Incident, reader: Reader): boolean =>
   outage.slo !== null && reader.viewer.role === 'member' && isLoggable(outage, reader) && isComplete(outage, reader.now)
 
+/** Makes an edit of the phases log its outage too, if a Yes to it is as good as **Log it**. */
 export function loggedByYes(edit: Edit, reader: Reader): Edit {
   if (edit.kind !== 'incident' || !edit.before || !edit.after) return edit
   if (edit.after.phases === edit.before.phases || !yesLogs(edit.after, reader)) return edit
@@ -133,30 +140,50 @@ const changesLoggedFigures = ({ before, after }: Edit<'incident'>): boolean =>
 
 /** For words such as "it's back", where "it" may be something else. Throws a Refusal that asks before logged figures change. */
 export async function askIfLogged(edits: readonly Edit[], reader: Reader): Promise<void> {
-  if (editsOf('incident', { edits }).some(changesLoggedFigures))
+  if (editsOf('incident', { edits }).some(changesLoggedFigures)) {
     throw await askMeanwhile({ edits, summary: revisionSummary(edits, reader) }, reader, UNSURE)
+  }
 }
 
 /** Saves a revision. Throws a Refusal that asks first if it makes an incident ten times as long, or if planning one turns a result. */
-export async function saveRevision(given: readonly Edit[], reader: Reader): Promise<Change> {
-  const drastic = given.filter((edit) => isDrastic(edit, reader.now))
-  const shown = given.map((edit) => undercutLength(edit, reader.now)).find(Boolean)
-  const asks = shown || drastic.length > 0 || findUnnamed(given, reader.now).length > 0
-  const edits = asks ? given.map((edit) => loggedByYes(edit, reader)) : given
+export async function saveRevision(proposed: readonly Edit[], reader: Reader): Promise<Change> {
+  const drastic = proposed.filter((edit) => isDrastic(edit, reader.now))
+  const seenLength = proposed.map((edit) => undercutLength(edit, reader.now)).find(Boolean)
+  const willAsk = seenLength || drastic.length > 0 || findUnnamed(proposed, reader.now).length > 0
+  const edits = willAsk ? proposed.map((edit) => loggedByYes(edit, reader)) : proposed
   const plansPart = editsOf('incident', { edits }).some(({ before, after }) => !before && after?.counts === 'planned')
-  const draft: Draft = { edits, summary: revisionSummary(edits, reader), purpose: plansPart ? 'planned-part' : null }
+  const draft: Draft = {
+    edits,
+    summary: revisionSummary(edits, reader),
+    purpose: plansPart ? 'planned-part' : null,
+  }
+  const question = `Should I ${draft.summary}?`
   if (plansLate(edits, reader.now)) await askIfResultTurns(draft, reader)
-  if (shown)
-    throw await askFirst(
-      draft,
-      reader,
-      `People's messages show trouble for ${lengthText(shown)}. Should I ${draft.summary}?`,
-    )
+  if (seenLength) {
+    throw await askFirst(draft, reader, `People's messages show trouble for ${lengthText(seenLength)}. ${question}`)
+  }
   if (drastic.length === 0) return saveChange(draft, reader)
   const lead = "That's over ten times as long."
   // A longer outage may be no typo, but one that gains a whole day nearly always has a wrong date.
   const mayBeTrue = drastic.every(({ after }) => lengthOf(sizeOf(after as Incident, reader.now)) < DAY_MS)
-  throw await (mayBeTrue
-    ? askMeanwhile(draft, reader, lead)
-    : askFirst(draft, reader, `${lead} Should I ${draft.summary}?`))
+  throw await (mayBeTrue ? askMeanwhile(draft, reader, lead) : askFirst(draft, reader, `${lead} ${question}`))
+}
+
+/** Such as "turns “missed” into “met” for checkout in May 2027". Empty if no missed target turns on these outages. */
+export async function exclusionEffect(incidents: readonly Incident[], reader: Reader): Promise<string> {
+  const edits = incidents.map((each) => changed('incident', each, { counts: 'excluded' }))
+  return turnsText(await findGains(edits, reader))
+}
+
+/** Throws a Refusal that asks first, with a No, if a change turns a missed target into a met one. A guest's question goes to a member. */
+export async function askIfResultTurns(draft: Draft, reader: Reader): Promise<void> {
+  const effect = turnsText(await findGains(draft.edits, reader))
+  if (!effect) return
+  const summary = `${draft.summary}, which ${effect}`
+  const asking = await askFirst({ ...draft, summary }, reader).catch((error: unknown) => {
+    if (error instanceof Refusal && error.code === 'confirm') return error
+    throw error
+  })
+  const withNo = asking.offering([...asking.choices, NO], asking.understood)
+  throw asking.isForEverybody ? withNo.forEverybody() : withNo
 }

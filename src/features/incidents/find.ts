@@ -1,4 +1,6 @@
-// Finds the incident or the review that a command means: the one that it names, or else the thread's, or else the latest.
+// Finds the incident or the review that a command means, and names incidents in replies.
+//
+// "/slo edit 3 57m" names #3. "/slo edit 57m" means the thread's incident, or else the latest.
 
 import { type Call, sloCall, withArguments } from '../../core/call.ts'
 import { optional } from '../../core/option.ts'
@@ -33,7 +35,7 @@ import { mayOverlap, startOf } from '../record/size.ts'
 import { usualSlos } from '../slos/choose.ts'
 import { sloMeant } from '../slos/meant.ts'
 import { incidentNumber, sloName } from '../slos/options.ts'
-import { listedNumbers } from './number-list.ts'
+import { withRangesListed } from './entries/parse/entry-name.ts'
 
 export const WHICH = {
   incident: optional(incidentNumber, '"last", its number or its day'),
@@ -57,6 +59,17 @@ const LOOKED_AT = 50
 
 /** The value of `incident` for a button. It means the same in any channel, and after the incident has moved. */
 export const refOf = ({ id }: Pick<Incident, 'id'>): string => `${BY_ID}${id}`
+
+export const distinctIncidents = (incidents: readonly Incident[]): Incident[] => [
+  ...new Map(incidents.map((incident) => [incident.id, incident])).values(),
+]
+
+export const listedIncidents = (incidents: readonly Incident[], reader: Reader): string =>
+  listText(incidents.map((incident) => incidentName(incident, reader)))
+
+/** Lists incidents by name, each with its figures in brackets. */
+export const listedWithFigures = (incidents: readonly Incident[], reader: Reader): string =>
+  listText(incidents.map((incident) => `${incidentName(incident, reader)} (${figuresText(incident, reader.clock)})`))
 
 /** Asks which of these incidents is meant, and offers `call` for each. */
 export function whichIncident(
@@ -96,9 +109,6 @@ export async function withNumber(number: number, name: string | undefined, reade
   return own.find(({ length }) => length > 0) ?? found
 }
 
-const byNumber = async (number: number, name: string | undefined, reader: Reader): Promise<Incident[]> =>
-  (await withNumber(number, name, reader)).filter(({ isRemoved }) => !isRemoved)
-
 export const numberIn = (given: string | undefined): number | undefined =>
   /^#?\d{1,9}$/.test(given ?? '') ? Number(given?.replace('#', '')) : undefined
 
@@ -111,7 +121,7 @@ async function byDay(given: string, name: string | undefined, turn: Turn): Promi
     incidentsOn(turn, slosFor(name, turn), from, to),
     findIncidents(turn, { toldIn: turn.viewer.place, isLogged: false }),
   ])
-  const all = [...new Map([...onSlos, ...reported].map((each) => [each.id, each])).values()]
+  const all = distinctIncidents([...onSlos, ...reported])
   return inOrder(all.filter((each) => isOn(each, name, turn) && startOf(each) >= from && startOf(each) < to))
 }
 
@@ -130,26 +140,28 @@ export async function latestToHappen(name: string | undefined, reader: Reader): 
   return inOrder([...reported, ...later]).at(-1)
 }
 
-/** The incidents that a value of `incident` may mean. Throws a Refusal if there are none. */
-export async function incidentsNamed(given: string, name: string | undefined, turn: Turn): Promise<Incident[]> {
-  const number = numberIn(given)
-  let found: Incident[]
-  if (given.startsWith(BY_ID)) found = await findIncidents(turn, { id: idIn(given) })
-  else if (number !== undefined) found = await byNumber(number, name, turn)
-  else if (given.toLowerCase() === 'last') found = (await latest(name, turn)).slice(0, 1)
-  else if (valuesIn(given).some((value) => namesDay(value) || value.kind === 'period'))
-    found = await byDay(given, name, turn)
-  else
-    throw new Refusal(
-      'no-incident',
-      `I can't tell which incident ${quoted(given)} is. Give its number, its day or "last".`,
-      EXAMPLE,
-    )
-  if (found.length > 0) return found
-  if (given.startsWith(BY_ID)) throw new Refusal('changed-since', 'That incident has been removed since.')
+const isLast = (text: string): boolean => text.toLowerCase() === 'last'
+
+async function matchingIncidents(text: string, name: string | undefined, turn: Turn): Promise<Incident[]> {
+  const number = numberIn(text)
+  if (text.startsWith(BY_ID)) return findIncidents(turn, { id: idIn(text) })
+  if (number !== undefined) return (await withNumber(number, name, turn)).filter(({ isRemoved }) => !isRemoved)
+  if (isLast(text)) return (await latest(name, turn)).slice(0, 1)
+  if (valuesIn(text).some((value) => namesDay(value) || value.kind === 'period')) return byDay(text, name, turn)
+  const message = `I can't tell which incident ${quoted(text)} is. Give its number, its day or "last".`
+  throw new Refusal('no-incident', message, EXAMPLE)
+}
+
+/** The incidents that a value such as "3", "last" or "yesterday" may mean. Throws a Refusal if there are none. */
+export async function incidentsNamed(text: string, name: string | undefined, turn: Turn): Promise<Incident[]> {
+  const incidents = await matchingIncidents(text, name, turn)
+  if (incidents.length > 0) return incidents
+  if (text.startsWith(BY_ID)) throw new Refusal('changed-since', 'That incident has been removed since.')
+  // This throws the better refusal if the name is what's wrong.
   if (name !== undefined && turn.slos.length > 0) sloMeant(name, turn)
+  const number = numberIn(text)
   if (number !== undefined) throw noIncident(name === undefined ? `#${number}` : `#${number} on ${name}`)
-  throw noIncident(given.toLowerCase() === 'last' ? 'yet' : `for ${quoted(given)}`)
+  throw noIncident(isLast(text) ? 'yet' : `for ${quoted(text)}`)
 }
 
 /** The latest incident, or several if it's somebody else's and the asker has just reported one too. */
@@ -165,56 +177,50 @@ async function latestFor(name: string | undefined, isChange: boolean, reader: Re
 export const isChannels = ({ place, toldIn }: Incident, { viewer }: Reader): boolean =>
   place === viewer.place || toldIn === viewer.place
 
-interface Candidates {
-  /** At least one. */
-  readonly found: readonly Incident[]
-  /** They're another team's, and only "last" or a day has led to them. */
-  readonly isGuess: boolean
+/** The thread's incidents that a command without `incident` means. Throws a Refusal if `nth` is beyond them. */
+async function threadIncidents({ incident, name, nth }: Which, turn: Turn): Promise<Incident[]> {
+  const all = incident === undefined ? ((await threadReview(turn))?.incidents ?? []) : []
+  const named = all.filter((each) => isOn(each, name, turn))
+  if (nth === undefined || all.length === 0) return named
+  if (nth <= named.length) return named.slice(nth - 1, nth)
+  const message = `This review has no outage ${nth}${name === undefined ? '' : ` on ${name}`}.`
+  throw new Refusal('no-incident', message, '/slo review')
 }
 
-async function lookUp({ incident, name, nth }: Which, isChange: boolean, turn: Turn): Promise<Candidates> {
-  const isExact = name !== undefined || numberIn(incident) !== undefined || incident?.startsWith(BY_ID)
-  const guessed = (found: readonly Incident[]): Candidates => ({
-    found,
-    isGuess: !isExact && !found.every((each) => isChannels(each, turn)),
-  })
-  if (incident !== undefined && incident.toLowerCase() !== 'last')
-    return guessed(await incidentsNamed(incident, name, turn))
-  const ofThread = incident === undefined ? ((await threadReview(turn))?.incidents ?? []) : []
-  const named = ofThread.filter((each) => isOn(each, name, turn))
-  if (nth !== undefined && ofThread.length > 0) {
-    const missing = `This review has no outage ${nth}${name === undefined ? '' : ` on ${name}`}.`
-    if (nth > named.length) throw new Refusal('no-incident', missing, '/slo review')
-    return { found: named.slice(nth - 1, nth), isGuess: false }
-  }
-  return named.length > 0 ? { found: named, isGuess: false } : guessed(await latestFor(name, isChange, turn))
-}
+const namedOrLatest = ({ incident = 'last', name }: Which, isChange: boolean, turn: Turn): Promise<Incident[]> =>
+  isLast(incident) ? latestFor(name, isChange, turn) : incidentsNamed(incident, name, turn)
 
 /** The incidents that a question may mean, at least one. */
-export const candidatesFor = async (which: Which, turn: Turn): Promise<readonly Incident[]> =>
-  (await lookUp(which, false, turn)).found
+export async function candidatesFor(which: Which, turn: Turn): Promise<readonly Incident[]> {
+  const ofThread = await threadIncidents(which, turn)
+  return ofThread.length > 0 ? ofThread : namedOrLatest(which, false, turn)
+}
 
 /** Whether a change could be made to an incident. */
 export type Fits = (incident: Incident) => boolean
 
 const OF_OTHERS = "Which incident do you mean? I won't guess at another team's."
 
-/** The same for a change. Throws a Refusal that offers `call`, for those that fit, rather than guess at another team's incident. */
+/** The incidents that a change may mean. Rather than guess at another team's, throws a Refusal that offers `call` for those that fit. */
 export async function candidatesToChange(
   which: Which,
   call: Call,
   turn: Turn,
   fits: Fits = () => true,
 ): Promise<readonly Incident[]> {
-  const { found, isGuess } = await lookUp(which, true, turn)
-  if (!isGuess) return found
+  const ofThread = await threadIncidents(which, turn)
+  if (ofThread.length > 0) return ofThread
+  const found = await namedOrLatest(which, true, turn)
+  const isExact =
+    which.name !== undefined || numberIn(which.incident) !== undefined || which.incident?.startsWith(BY_ID)
+  if (isExact || found.every((each) => isChannels(each, turn))) return found
   const others = namesOne(which) ? [] : await latest(undefined, turn)
   const own = others.filter((each) => isChannels(each, turn)).slice(0, 1)
-  const likeliest = new Map([...found, ...own, ...others].map((each) => [each.id, each]))
-  throw whichIncident([...likeliest.values()].filter(fits).slice(0, MOST_BUTTONS), call, turn, OF_OTHERS)
+  const likeliest = distinctIncidents([...found, ...own, ...others]).filter(fits)
+  throw whichIncident(likeliest.slice(0, MOST_BUTTONS), call, turn, OF_OTHERS)
 }
 
-const namesOne = ({ incident = 'last' }: Which): boolean => incident.toLowerCase() !== 'last'
+const namesOne = ({ incident = 'last' }: Which): boolean => !isLast(incident)
 
 const ALL_OF_IT =
   'The last report here lay within a known incident, so I kept no outage for it. Do you mean to change this whole incident?'
@@ -245,8 +251,9 @@ export async function findIncident(
   if (isChange) await checkNotGone(which, call, turn)
   const found = await (isChange ? candidatesToChange(which, call, turn, mayChange) : candidatesFor(which, turn))
   if (found.length > 1) throw whichIncident(found, call, turn)
-  if (isChange && turn.context.thread.hasUnsavedReport && !namesOne(which))
+  if (isChange && turn.context.thread.hasUnsavedReport && !namesOne(which)) {
     throw whichIncident(found, call, turn, ALL_OF_IT)
+  }
   return found[0] as Incident
 }
 
@@ -265,7 +272,7 @@ async function listedReview({ incident = '', name }: Which, turn: Turn): Promise
   const found = (await Promise.all(numbers.map((each) => incidentsNamed(each, name, turn)))).flat()
   const [review = '', other] = new Set(found.map((each) => each.review))
   if (other === undefined) return loadReview(turn, review)
-  const names = listText(found.map((each) => incidentName(each, turn)))
+  const names = listedIncidents(found, turn)
   throw new Refusal('which-outage', `${names} don't have the same review. Were they one outage?`, EXAMPLE).offering([
     { label: 'Join them', call: sloCall('join', { incident: numbers.join(', '), name }) },
   ])
@@ -275,12 +282,26 @@ async function listedReview({ incident = '', name }: Which, turn: Turn): Promise
 export async function findReview(which: Which, call: Call, turn: Turn, { isChange = false } = {}): Promise<SeenReview> {
   const own = which.incident === undefined && which.name === undefined ? await threadReview(turn) : undefined
   if (own && own.incidents.length + own.entries.length > 0) return own
-  if (own && (await hasOutageOutOfSight(own, turn)))
+  if (own && (await hasOutageOutOfSight(own, turn))) {
     throw new Refusal('not-here', "I can't show this thread's incident here any more.", EXAMPLE)
+  }
   if (isChange) await checkNotGone(which, call, turn)
   const joined = isChange ? undefined : ((await listedReview(which, turn)) ?? (await joinedReview(which, turn)))
   if (joined) return joined
   const found = await (isChange ? candidatesToChange(which, call, turn) : candidatesFor(which, turn))
   if (new Set(found.map(({ review }) => review)).size > 1) throw whichIncident(found, call, turn)
   return (await loadReview(turn, (found[0] as Incident).review)) as SeenReview
+}
+
+const JOINTS = ['and', '&', 'to', 'thru', 'through']
+
+export const isOfNumberList = (word: string): boolean => JOINTS.includes(word) || /^[#\d,.–-]+$/.test(word)
+
+/** Parses a list such as "1, 2", "#1 and #4" or "1-3". Undefined for anything else, such as a day. */
+export function listedNumbers(text: string): string[] | undefined {
+  const numbers = withRangesListed(text.replaceAll('#', ''))
+    .split(/[\s,&]+/)
+    .filter((word) => word !== '' && word !== 'and')
+  const isList = numbers.length > 0 && numbers.every((word) => /^\d{1,9}$/.test(word))
+  return isList ? [...new Set(numbers)] : undefined
 }

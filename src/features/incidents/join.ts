@@ -1,60 +1,67 @@
-// /slo join: makes one SLO's incidents the phases of one, and gives those of several SLOs one review.
+// Joins incidents. /slo join makes one SLO's incidents the phases of one, and gives those of several SLOs one review.
+// **Same as #3** takes a report for a known incident: its entries go to that review, and worse figures become bad news about it.
 
 import { type Call, sloCall } from '../../core/call.ts'
-import { compact, type Reply, text } from '../../core/reply.ts'
+import { needed } from '../../core/option.ts'
+import { partsOfReply } from '../../core/replies/layout.ts'
+import { type Reply, text, withParts } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
-import { listText } from '../../lib/format/text.ts'
 import { Refusal } from '../../lib/refusal.ts'
 import { WORKSPACE } from '../../store/audience.ts'
 import { mapFields } from '../../store/incident-fields.ts'
 import type { Change, Edit, Figures, Incident } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { DAY_MS } from '../../values/time.ts'
-import { withPhases } from '../record/bad-news.ts'
+import { isWorse, withPhases } from '../record/bad-news.ts'
 import { saveChange } from '../record/change.ts'
 import { confirmation, editsOf, type Turn } from '../record/confirmation.ts'
-import { incidentName, serviceOf } from '../record/describe.ts'
+import { figuresText, incidentName, serviceOf } from '../record/describe.ts'
 import { merged, withQuietEnded } from '../record/phases.ts'
 import { badNewsFor, findIncidents, inOrder, openReader, type Reader } from '../record/reader.ts'
-import { changed } from '../record/rows.ts'
-import { revisionConfirmation } from './edit.ts'
-import { candidatesToChange, incidentsNamed, refOf, WHICH, whichIncident } from './find.ts'
-import { listedNumbers } from './number-list.ts'
+import { addedNews, changed, naming } from '../record/rows.ts'
+import { incidentNumber } from '../slos/options.ts'
+import { mayStandFor } from './buttons.ts'
+import {
+  candidatesToChange,
+  distinctIncidents,
+  incidentsNamed,
+  listedIncidents,
+  listedNumbers,
+  WHICH,
+  type Which,
+} from './find.ts'
+import { NOTHING_SAVED } from './interview/ask.ts'
+import { askToUpdate } from './other-figures.ts'
 import { joinedPostmortemsText, movedPostmortems } from './postmortem/along.ts'
-import { repeatOf } from './repeats.ts'
-import { nameAndIncident } from './typed-which.ts'
+import { repeatOf, repeatsChoice } from './repeats.ts'
+import { plainConfirmation, revisionConfirmation } from './revision-confirmation.ts'
+import { nameAndIncident } from './typed.ts'
 
 /** The incidents that a list of numbers names, or else those of the thread's review. */
-async function incidentsToJoin(
-  { incident, name }: { incident?: string | undefined; name?: string | undefined },
-  turn: Turn,
-): Promise<Incident[]> {
+async function incidentsToJoin({ incident, name }: Which, turn: Turn): Promise<Incident[]> {
   const numbers = incident?.split(/\s*(?:,|\band\b|&|\s)\s*/).filter(Boolean) ?? []
   if (numbers.length < 2) return [...(await candidatesToChange({ incident, name }, sloCall('join'), turn))]
   const found = await Promise.all(numbers.map((each) => incidentsNamed(each, name, turn)))
   const unclear = found.find(({ length }) => length > 1)
-  if (unclear)
-    throw new Refusal(
-      'which-slo',
-      whichIncident(unclear, sloCall('join'), turn).message,
-      '/slo join 1, 2',
-      unclear.map((each) => serviceOf(each, turn)),
-      'name',
-    )
-  return inOrder([...new Map(found.flat().map((each) => [each.id, each])).values()])
+  if (!unclear) return inOrder(distinctIncidents(found.flat()))
+  const services = unclear.map((each) => serviceOf(each, turn))
+  throw new Refusal('which-slo', 'Which incident do you mean?', '/slo join 1, 2', services, 'name')
 }
 
 /** Why one SLO's incidents can't become the phases of one. Undefined if they can. */
 function obstacleTo(incidents: readonly Incident[]): string | undefined {
   const differIn = (value: (each: Incident) => unknown): boolean => new Set(incidents.map(value)).size > 1
   if (incidents.length < 2) return 'Which incidents should I join? Tell me their numbers.'
-  if (differIn(({ counts }) => counts))
+  if (differIn(({ counts }) => counts)) {
     return "I can't join an incident that counts with one that's planned or excluded."
-  if (differIn(({ failed }) => failed === null))
+  }
+  if (differIn(({ failed }) => failed === null)) {
     return 'Only some of those have a count of failed events. Give each one, or none.'
+  }
   if (differIn(({ isLogged }) => isLogged)) return 'Only some of those are logged. Log the others first.'
-  if (differIn(({ isLogged, audience, toldIn }) => isLogged || `${audience} ${toldIn}`))
+  if (differIn(({ isLogged, audience, toldIn }) => isLogged || `${audience} ${toldIn}`)) {
     return 'Those were reported in different places. Log them first.'
+  }
   return undefined
 }
 
@@ -124,38 +131,32 @@ export const areDaysApart = (first: Incident, last: Incident, now: Ms): boolean 
 export async function saveOneReview(incidents: readonly Incident[], reader: Reader): Promise<Change> {
   const first = incidents[0] as Incident
   const edits = await movedInto(first, otherReviews(first, incidents), [], reader)
-  const summary = `give ${listText(incidents.map((each) => incidentName(each, reader)))} one review`
+  const summary = `give ${listedIncidents(incidents, reader)} one review`
   return saveChange({ edits, summary, purpose: 'join-reviews' }, reader)
 }
 
 /** One outage has hit several SLOs, and each team has told of it apart. */
 async function joinReviews(incidents: readonly Incident[], turn: Turn): Promise<Reply> {
-  const [first, last] = [incidents[0], incidents.at(-1)] as [Incident, Incident]
-  const names = listText(incidents.map((each) => incidentName(each, turn)))
-  const others = otherReviews(first, incidents)
-  if (others.length === 0) throw new Refusal('changed-since', `${names} have one review already.`, '/slo review')
-  if (areDaysApart(first, last, turn.now))
+  const first = incidents[0] as Incident
+  const last = incidents.at(-1) as Incident
+  if (otherReviews(first, incidents).length === 0) {
+    throw new Refusal('changed-since', `${listedIncidents(incidents, turn)} have one review already.`, '/slo review')
+  }
+  if (areDaysApart(first, last, turn.now)) {
     throw new Refusal('which', "Those were days apart, so I haven't joined them.").offering([
-      {
-        label: `#${last.number} repeats #${first.number}`,
-        call: sloCall('edit', { incident: refOf(last), repeats: refOf(first) }),
-      },
+      repeatsChoice(last, first),
     ])
+  }
   return joinedReviewsConfirmation(await saveOneReview(incidents, turn), turn)
 }
 
 export async function joinedReviewsConfirmation(change: Change, turn: Turn): Promise<Reply> {
-  const moved = editsOf('incident', change).flatMap(({ after }) => after ?? [])
-  const review = moved[0]?.review ?? ''
-  const all = await findIncidents(turn, { review })
-  const names = listText(all.map((each) => incidentName(each, turn)))
-  const words = compact([
-    change.isUndo
-      ? `I've given ${names} a separate review again.`
-      : `${names} have one review now. Each still counts on its own SLO.`,
-    await joinedPostmortemsText(change, turn),
-  ])
-  const reply = confirmation(change, [text(words.join(' '))], { type: 'review-lines', change: 'none', lines: [] }, turn)
+  const review = editsOf('incident', change).find(({ after }) => after)?.after?.review ?? ''
+  const names = listedIncidents(await findIncidents(turn, { review }), turn)
+  const headline = change.isUndo
+    ? `I've given ${names} a separate review again.`
+    : `${names} have one review now. Each still counts on its own SLO.`
+  const reply = plainConfirmation(change, [headline, await joinedPostmortemsText(change, turn)], turn)
   return change.isUndo ? reply : { ...reply, thread: { ...reply.thread, review } }
 }
 
@@ -164,13 +165,9 @@ function joinedNote(incidents: readonly Incident[]): Partial<Incident> {
   const noted = incidents.filter(({ note }) => note !== '')
   const [first] = noted
   if (!first) return {}
-  const readers = noted.map(({ notedIn }) => notedIn ?? WORKSPACE)
-  if (new Set(readers).size > 1)
-    throw new Refusal(
-      'not-here',
-      "Their notes don't have the same readers, so I haven't joined them. Remove one of the notes first.",
-      `/slo edit ${first.number} note=none`,
-    )
+  const readers = new Set(noted.map(({ notedIn }) => notedIn ?? WORKSPACE))
+  const message = "Their notes don't have the same readers, so I haven't joined them. Remove one of the notes first."
+  if (readers.size > 1) throw new Refusal('not-here', message, `/slo edit ${first.number} note=none`)
   return { note: [...new Set(noted.map(({ note }) => note))].join('; '), notedIn: first.notedIn ?? first.place }
 }
 
@@ -206,13 +203,56 @@ export const join = subcommand({
       ...(await joinedNews(incidents, { ...kept, ...values }, turn)),
       ...(await movedAlong(kept, gone, turn)),
     ]
-    const summary = `join ${listText(incidents.map((each) => incidentName(each, turn)))} into one`
+    const summary = `join ${listedIncidents(incidents, turn)} into one`
     const change = await saveChange({ edits, summary, purpose: 'join' }, turn)
     // The confirmation names the incident that stays, even if the others lay inside it and it hasn't changed.
     const isChanged = editsOf('incident', change).some(({ after }) => after?.id === kept.id)
-    return revisionConfirmation(
-      isChanged ? change : { ...change, edits: [changed('incident', kept, {}), ...change.edits] },
-      turn,
-    )
+    const shown = isChanged ? change.edits : [changed('incident', kept, {}), ...change.edits]
+    return revisionConfirmation({ ...change, edits: shown }, turn)
+  },
+})
+
+/** The bad news keeps the report's origin, so it counts wherever the report did. */
+async function newsEdits(report: Incident, known: Incident, turn: Turn): Promise<Edit[]> {
+  const moved = (await badNewsFor(turn, [report])).map((news) => changed('news', news, { incident: known.id }))
+  return isWorse(report, known, turn.now) ? [addedNews(known, report, report), ...moved] : moved
+}
+
+/** The first edit removes the report, and leaves it in the known incident's review. */
+export async function sameConfirmation(change: Change, turn: Turn): Promise<Reply> {
+  const report = editsOf('incident', change)[0]?.after as Incident
+  const news = editsOf('news', change).find(({ before }) => !before)?.after
+  const all = await findIncidents(turn, { review: report.review })
+  const known = all.find(({ id }) => id === news?.incident) ?? all.find(({ slo }) => slo === report.slo) ?? report
+  const words = `#${report.number} is part of ${incidentName(known, turn)} now (${figuresText(known, turn.clock)}).`
+  const texts = await joinedPostmortemsText(change, turn)
+  const reply = confirmation(change, [text(words, texts && ` ${texts}`)], NOTHING_SAVED, turn)
+  const bound = { ...reply, thread: { ...reply.thread, review: known.review, hasUnsavedReport: true as const } }
+  return news ? withParts(bound, ...partsOfReply(askToUpdate(known, news, turn), 'change', 'usual')) : bound
+}
+
+export const sameAs = subcommand({
+  about: 'Say which incident a report is of',
+  hidden: 'plumbing',
+  changes: true,
+  options: {
+    as: needed(incidentNumber, 'The incident that stays'),
+    incident: needed(incidentNumber, 'The report'),
+  },
+  async run({ incident, as }, context): Promise<Reply> {
+    const turn = await openReader(context)
+    const [known] = (await incidentsNamed(as, undefined, turn)) as [Incident]
+    const [report] = (await incidentsNamed(incident, undefined, turn)) as [Incident]
+    if (report.isLogged || !mayStandFor(known, report)) {
+      throw new Refusal('changed-since', "One of those has changed since, so I've left them apart.")
+    }
+    const removal = changed('incident', report, { isRemoved: true, review: known.review, joinedInto: known.review })
+    const edits = [
+      naming(['removal'], removal),
+      ...(await newsEdits(report, known, turn)),
+      ...(await movedAlong(known, [report], turn)),
+    ]
+    const summary = `take ${incidentName(report, turn)} for ${incidentName(known, turn)}`
+    return sameConfirmation(await saveChange({ edits, summary, purpose: 'same' }, turn), turn)
   },
 })

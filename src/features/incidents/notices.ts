@@ -37,8 +37,7 @@ import { undoCall } from '../record/refs.ts'
 import { changesOnly } from '../record/rows.ts'
 import { tryBudget } from '../slos/budget.ts'
 import { balanceSpans } from '../slos/budget-text.ts'
-import { closedGateText } from './closed-gate.ts'
-import { headlineOf } from './confirmation.ts'
+import { closedGateText, headlineOf } from './confirmation.ts'
 import { verbOf } from './entries/confirmation.ts'
 import { entryName, type IncidentsByReview } from './entries/names.ts'
 
@@ -83,7 +82,14 @@ async function loadTidings(
   ])
   const { review } = change.published ?? {}
   const published = review ? await queries.find('incident', { workspace, review, isRemoved: false }) : []
-  return { change, poster, actions, dropped, incidents: found.flat(), published }
+  return {
+    change,
+    poster,
+    actions,
+    dropped,
+    incidents: found.flat(),
+    published,
+  }
 }
 
 /** An edit that only tidies up, or whose one new value is hidden there, is no news. */

@@ -23,10 +23,9 @@ import { isComplete, isRunning, type Sized } from '../record/size.ts'
 import { incidentNumber, words } from '../slos/options.ts'
 import { changeCall } from './buttons.ts'
 import { exactPhases } from './corrected-phases.ts'
-import { revisionConfirmation } from './edit.ts'
-import { revise, revisionSummary, saveRevision, yesLogs } from './figure-edits.ts'
-
-const NO_ENTRIES = { type: 'review-lines', change: 'none', lines: [] } as const
+import { revise, revisionSummary, yesLogs } from './figure-edits.ts'
+import { NOTHING_SAVED } from './interview/ask.ts'
+import { revisionConfirmation, saveAndConfirm } from './revision-confirmation.ts'
 
 /** Figures without an end run for as long as their logged incident does. */
 const standingFor = (incident: Incident, figures: Figures, now: number): Figures & Sized => ({
@@ -49,14 +48,15 @@ export function askToUpdate(
 ): Reply {
   const { context, clock, now } = reader
   const keep = 'incident' in figures && context.button('Keep it', dismissCall(figures))
-  const reply = { blocks: [], answer: NO_ENTRIES, thread: { review: incident.review } }
+  const reply = {
+    blocks: [],
+    answer: NOTHING_SAVED,
+    thread: { review: incident.review },
+  }
   if (incident.isLogged && !isComplete(standingFor(incident, figures, now), now)) {
     const words = `What are the right figures for ${incidentName(incident, reader)}? I have ${figuresText(incident, clock)}.`
-    return withParts<Reply>(
-      reply,
-      question(words),
-      ranked('answer', context.button('Update…', changeCall(incident)), keep),
-    )
+    const update = context.button('Update…', changeCall(incident))
+    return withParts<Reply>(reply, question(words), ranked('answer', update, keep))
   }
   const yes = context.button('Yes', updateCall(incident, figures))
   return withParts<Reply>(reply, question(questionText(incident, figures, reader)), ranked('answer', yes, keep))
@@ -80,20 +80,25 @@ const carried = z.object({
   counts: z.enum(['yes', 'planned', 'excluded']).optional(),
 })
 
-/** @param incident the one that they're for, unless they're a new outage's */
+/** Parses the figures that a button carries as JSON. `incident` is the one that they're for, unless they're a new outage's. */
 export function parseFigures(json: string, incident?: Incident): Figures {
   try {
     const { counts, ...figures } = carried.parse(JSON.parse(json))
     const usual = incident ? countsAfter(incident, figures) : 'yes'
-    return { ...figures, phases: inSequence(figures.phases), counts: counts ?? usual }
+    return {
+      ...figures,
+      phases: inSequence(figures.phases),
+      counts: counts ?? usual,
+    }
   } catch {
     throw expiredButton()
   }
 }
 
 function updateEdits(incident: Incident, figures: Figures, turn: Turn): Promise<Edit[]> {
-  if (figures.counts === 'excluded' && incident.counts !== 'excluded')
+  if (figures.counts === 'excluded' && incident.counts !== 'excluded') {
     return revise(incident, { counts: 'excluded' }, turn, ['counts'])
+  }
   const isLogged = incident.isLogged || yesLogs({ ...incident, ...figures }, turn)
   const phases = isLogged
     ? exactPhases(standingFor(incident, figures, turn.now), turn.now, incident.number)
@@ -114,7 +119,7 @@ export const takeFigures = subcommand({
     const [incident] = await findIncidents(turn, { id: idIn(args.incident) })
     if (!incident) throw new Refusal('changed-since', "That incident is gone, so I've changed nothing.")
     const edits = await updateEdits(incident, parseFigures(args.figures, incident), turn)
-    if (!isOutdated(args.incident, incident)) return revisionConfirmation(await saveRevision(edits, turn), turn)
+    if (!isOutdated(args.incident, incident)) return saveAndConfirm(edits, turn)
     const summary = revisionSummary(edits, turn)
     throw await askFirst({ edits, summary }, turn, `That has changed since I asked. Should I ${summary}?`)
   },
@@ -129,8 +134,9 @@ export const dropNews = subcommand({
     const turn = await openReader(context)
     const [news] = await turn.queries.find('news', { workspace: turn.workspace, id })
     const [incident] = news ? await findIncidents(turn, { id: news.incident }) : []
-    if (!news || !incident || !seesNews(news, incident, turn))
+    if (!news || !incident || !seesNews(news, incident, turn)) {
       throw new Refusal('changed-since', 'Somebody has answered that already, or its incident is gone.')
+    }
     const shown = inStepWith(incident, news, turn.now)
     // Each report repeats those before it, and one press answers them all.
     const isRepeated = (each: BadNews): boolean =>

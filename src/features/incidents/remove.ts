@@ -17,16 +17,15 @@ import { isWrittenHere } from '../record/permissions.ts'
 import { loadReview, openReader, type Reader, type SeenReview, threadReview } from '../record/reader.ts'
 import { isOutdated } from '../record/refs.ts'
 import { changed } from '../record/rows.ts'
+import { overwriteFor } from './buttons.ts'
 import { phaseIndex } from './corrected-phases.ts'
-import { revisionConfirmation } from './edit.ts'
-import { revise, revisionSummary, saveRevision } from './figure-edits.ts'
-import { findIncident, NTH, WHICH } from './find.ts'
-import { listedNumbers } from './number-list.ts'
+import { revise, revisionSummary } from './figure-edits.ts'
+import { findIncident, listedNumbers, NTH, WHICH } from './find.ts'
+import { NOTHING_SAVED } from './interview/ask.ts'
 import { freeText } from './options.ts'
 import { droppedPostmortems, stayingPostmortemText } from './postmortem/along.ts'
-import { overwriteFor } from './stale-buttons.ts'
-import { isSpacedOption } from './typed-outage.ts'
-import { nameAndIncident } from './typed-which.ts'
+import { saveAndConfirm } from './revision-confirmation.ts'
+import { isSpacedOption, nameAndIncident } from './typed.ts'
 
 /**
  * Drops this channel's entries and postmortems of a review, unless it keeps an incident, which may be one that can't be seen here.
@@ -82,40 +81,35 @@ export const remove = subcommand({
     overwriteFor('remove', { ...args, incident }, context),
   async run(args, context, raw): Promise<Reply> {
     const turn = await openReader(context)
-    const incident = await findIncident({ ...args, incident: raw.incident }, sloCall('remove', raw), turn, {
-      isChange: true,
-    })
+    const which = { ...args, incident: raw.incident }
+    const incident = await findIncident(which, sloCall('remove', raw), turn, { isChange: true })
     const { phases } = incident
     const isAsShown = !isOutdated(args.incident, incident)
     const index = args.phase === undefined ? undefined : phaseIndex(args.phase, phases)
-    if (index !== undefined && phases.length > 1)
-      return revisionConfirmation(
-        await saveRevision(
-          await revise(incident, { phases: phases.toSpliced(index, 1) }, turn, isAsShown ? ['start', 'end'] : []),
-          turn,
-        ),
-        turn,
-      )
+    if (index !== undefined && phases.length > 1) {
+      const shortened = { phases: phases.toSpliced(index, 1) }
+      return saveAndConfirm(await revise(incident, shortened, turn, isAsShown ? ['start', 'end'] : []), turn)
+    }
 
     const edits = await revise(incident, { isRemoved: true }, turn, isAsShown ? ['removal'] : [])
     const seen = (await loadReview(turn, incident.review)) as SeenReview
-    const written = await droppedWith([incident], seen, turn)
-    return revisionConfirmation(await saveRevision([...edits, ...written], turn), turn)
+    return saveAndConfirm([...edits, ...(await droppedWith([incident], seen, turn))], turn)
   },
 })
 
 /** Words the deletion of a whole review, after which its thread has none. */
 export async function deletionConfirmation(change: Change, turn: Turn): Promise<Reply> {
-  const [incidents, lines] = [editsOf('incident', change).length, editsOf('line', change).length]
-  const gone = listText([plural(incidents, 'outage'), plural(lines, 'entry', 'entries')])
+  const outages = plural(editsOf('incident', change).length, 'outage')
+  const gone = listText([outages, plural(editsOf('line', change).length, 'entry', 'entries')])
   const isStartOver = change.purpose === 'start-over'
   const words = `${isStartOver ? "I've started over, and removed this review" : "I've deleted this review"}, with ${gone}. Undo works for 30 days.`
-  const reply = confirmation(
-    change,
-    [text(compact([words, await stayingPostmortemText(change.edits, turn)]).join(' '))],
-    { type: 'review-lines', change: isStartOver ? 'none' : 'dropped', lines: [] },
-    turn,
-  )
+  const blocks = [text(compact([words, await stayingPostmortemText(change.edits, turn)]).join(' '))]
+  const answer = {
+    type: 'review-lines',
+    change: isStartOver ? 'none' : 'dropped',
+    lines: [],
+  } as const
+  const reply = confirmation(change, blocks, answer, turn)
   return { ...reply, thread: { ...reply.thread, ...FORGOTTEN } }
 }
 
@@ -126,6 +120,8 @@ const FORGOTTEN = {
   result: undefined,
   listed: undefined,
 }
+
+const forgettingReply = (words: string): Reply => ({ blocks: [text(words)], answer: NOTHING_SAVED, thread: FORGOTTEN })
 
 async function removalOf(seen: SeenReview, turn: Turn): Promise<Edit[]> {
   const incidents = await Promise.all(seen.incidents.map((each) => revise(each, { isRemoved: true }, turn)))
@@ -143,17 +139,17 @@ export const startOver = subcommand({
     const isOwn = seen?.review.place === turn.viewer.place && seen.review.thread === turn.viewer.thread
     const edits = isOwn && seen.incidents.every(({ isLogged }) => !isLogged) ? await removalOf(seen, turn) : []
     const otherwise = [{ label: 'Keep it, and move on', call: sloCall('move-on') }]
-    if (edits.length > 0)
-      return deletionConfirmation(
-        await saveChange({ edits, summary: revisionSummary(edits, turn), purpose: 'start-over', otherwise }, turn),
-        turn,
-      )
-    const words = `I've started over in this thread.${seen?.incidents.length ? ' Its review stays on the record.' : ''}`
-    return {
-      blocks: [text(words)],
-      answer: Object.assign({ type: 'review-lines' as const }, { change: 'none', lines: [] }),
-      thread: FORGOTTEN,
+    if (edits.length > 0) {
+      const draft = {
+        edits,
+        summary: revisionSummary(edits, turn),
+        purpose: 'start-over',
+        otherwise,
+      } as const
+      return deletionConfirmation(await saveChange(draft, turn), turn)
     }
+    const stays = seen?.incidents.length ? ' Its review stays on the record.' : ''
+    return forgettingReply(`I've started over in this thread.${stays}`)
   },
 })
 
@@ -161,11 +157,7 @@ export const moveOn = subcommand({
   about: 'Move on to another matter in this thread. Its review stays on the record',
   hidden: 'plumbing',
   options: {},
-  run: (): Reply => ({
-    blocks: [text("OK, I've moved on. Whatever you've told me stays on the record.")],
-    answer: Object.assign({ type: 'review-lines' as const }, { change: 'none', lines: [] }),
-    thread: FORGOTTEN,
-  }),
+  run: (): Reply => forgettingReply("OK, I've moved on. Whatever you've told me stays on the record."),
 })
 
 export const deleteReview = subcommand({
@@ -177,8 +169,9 @@ export const deleteReview = subcommand({
     const turn = await openReader(context)
     const seen = await threadReview(turn)
     const edits = seen ? await removalOf(seen, turn) : []
-    if (!seen || edits.length === 0)
+    if (!seen || edits.length === 0) {
       throw new Refusal('no-incident', 'This thread has no review to delete.', '/slo incidents')
+    }
     const parts = [
       ...seen.incidents.map((each) => incidentName(each, turn)),
       plural(editsOf('line', { edits }).length, 'entry', 'entries'),

@@ -1,6 +1,6 @@
 // Which earlier outage a review repeats. That's an entry, so it has readers and an Undo of its own, and a reader gets the latest.
 
-import { type Call, sloCall, withArguments } from '../../core/call.ts'
+import { type Call, type Choice, sloCall, withArguments } from '../../core/call.ts'
 import { Refusal } from '../../lib/refusal.ts'
 import type { Entry, Incident } from '../../store/record.ts'
 import { NONE } from '../../values/due-day.ts'
@@ -23,6 +23,11 @@ export const repeatOf = (earlier: Incident): Repeat => ({ text: `#${earlier.numb
 
 export const repeatText = ({ text }: Repeat): string => `It repeats ${text}.`
 
+export const repeatsChoice = (later: Incident, earlier: Incident): Choice => ({
+  label: `#${later.number} repeats #${earlier.number}`,
+  call: sloCall('edit', { incident: refOf(later), repeats: refOf(earlier) }),
+})
+
 /** The values of the entry for `repeats=`. Throws a Refusal unless that names one outage that began before this one. */
 export async function readRepeat(given: string, { incidents }: SeenReview, call: Call, turn: Turn): Promise<Repeat> {
   const refuse = (why: string): Refusal => new Refusal('no-incident', why, EXAMPLE)
@@ -33,15 +38,14 @@ export async function readRepeat(given: string, { incidents }: SeenReview, call:
   const others = named.filter(({ review }) => review !== own.review)
   const [earlier] = others
   if (!earlier) throw refuse("That's this very outage. Which earlier one does it repeat?")
-  if (others.some(({ review }) => review !== earlier.review))
+  if (others.some(({ review }) => review !== earlier.review)) {
     throw refuse('Which one does it repeat?').offering(
       others.map((each) => ({ label: incidentName(each, turn), call: withArguments(call, { repeats: refOf(each) }) })),
     )
+  }
   if (startOf(earlier) <= startOf(own)) return repeatOf(earlier)
-  const reverse = sloCall('edit', { incident: refOf(earlier), repeats: refOf(own) })
-  throw new Refusal('no-incident', `#${earlier.number} began after #${own.number}, so I've changed nothing.`).offering([
-    { label: `#${earlier.number} repeats #${own.number}`, call: reverse },
-  ])
+  const message = `#${earlier.number} began after #${own.number}, so I've changed nothing.`
+  throw new Refusal('no-incident', message).offering([repeatsChoice(earlier, own)])
 }
 
 /** What each review repeats, by its id. It's null if somebody has said that it repeats nothing. */

@@ -1,24 +1,25 @@
 // Reads the unnamed values of /slo edit, such as "last 57m" or "3 reopen".
 
-import { type Call, sloCall } from '../../core/call.ts'
+import { type Call, type Choice, sloCall } from '../../core/call.ts'
 import { quotedName, savedName } from '../../core/grammar/saved-names.ts'
-import { amendingRefusal, quoted, Refusal } from '../../lib/refusal.ts'
+import { amendingRefusal, quoted, Refusal, unlessRefused } from '../../lib/refusal.ts'
+import { isStop } from '../../lib/search/words.ts'
 import { startsWithValue } from '../../values/first-value.ts'
 import type { UnnamedWords } from '../../values/kind.ts'
 import { refuseBareTime, withDifference } from '../../values/outage/options.ts'
 import { badWhen, doubtText } from '../../values/outage/report.ts'
 import type { OutageReport } from '../../values/outage/types.ts'
+import { foreignWords } from '../../values/outage/vocabulary.ts'
 import { bareSeverity } from '../../values/severity.ts'
 import { findName } from '../../values/slo-names.ts'
-import { namesDay, valuesIn } from '../../values/values.ts'
-import { editValues } from './log/log-call.ts'
-import { noteUnlessCorrection } from './note-or-correction.ts'
-import { meansRunning } from './option-words.ts'
-import { ENDED_WORDS, RUNNING_WORDS, readValuesAndNote, withSeverity } from './typed-outage.ts'
+import { namesDay, valuesIn, withoutDenied } from '../../values/values.ts'
+import { editValues } from './log/typed.ts'
+import { meansRunning } from './phrases.ts'
+import { ENDED_WORDS, RUNNING_WORDS, readValuesAndNote, withSeverity } from './typed.ts'
 
-/**
- * Matches the incident at the start of a line. A number with a unit, such as "57 minutes", isn't an incident's number.
- */
+type Target = { readonly name: string | undefined; readonly incident: string }
+
+/** Matches the incident at the start of a line. A number with a unit, such as "57 minutes", isn't an incident's number. */
 const INCIDENT = /^(?:last|#?\d+)(?=\s|$)(?! (?:%|(?:m|mins?|minutes?|h|hours?|s|seconds?)\b))/i
 
 const LIST_JOINTS = ['', 'and', 'or']
@@ -62,42 +63,69 @@ function readCorrection({ text, given, isTail, saved, clock }: UnnamedWords): Ca
 
 export const readEdit = withSeverity(readCorrection)
 
+const ENDING_VERBS = [...ENDED_WORDS, 'done', 'fixed', 'over', 'back', 'mitigated', 'recovered', 'restored']
+
+const choiceOrNote = (question: string, choice: Choice, noteCall: Call): Refusal =>
+  new Refusal('which', question, '/slo edit last end=14:49').offering([
+    choice,
+    { label: "It's the note", call: noteCall },
+  ])
+
 /** The call for words that are only a severity or a verb. Throws a Refusal that asks before it ends or removes the incident. */
-function knownChange(
-  words: string,
-  which: { readonly name: string | undefined; readonly incident: string },
-): Call | undefined {
+function knownChange(words: string, which: Target): Call | undefined {
   const bare = words.replace(/[.!]$/, '')
-  const [verb, severity] = [bare.toLowerCase().replace(/ it$|-/g, ''), bareSeverity(bare)]
+  const verb = bare.toLowerCase().replace(/ it$|-/g, '')
+  const severity = bareSeverity(bare)
   if (severity) return sloCall('edit', { ...which, severity })
-  if (['reopen', 'reopened', ...RUNNING_WORDS].includes(verb) || meansRunning(verb))
+  if (['reopen', 'reopened', ...RUNNING_WORDS].includes(verb) || meansRunning(verb)) {
     return sloCall('edit', { ...which, end: 'running' })
-  const choice = [...ENDED_WORDS, 'done', 'fixed', 'over', 'back', 'mitigated', 'recovered', 'restored'].includes(verb)
-    ? { label: 'End it now', call: sloCall('edit', { ...which, end: 'now' }) }
-    : ['remove', 'delete'].includes(verb) && { label: 'Remove it', call: sloCall('remove', which) }
-  if (!choice) return undefined
-  throw new Refusal(
-    'which',
-    `Should I ${choice.label.toLowerCase()}, or is ${quoted(words)} its new note?`,
-    '/slo edit last end=14:49',
-  ).offering([choice, { label: "It's the note", call: sloCall('edit', { ...which, note: words }) }])
+  }
+  const askIfNote = (choice: Choice): Refusal => {
+    const question = `Should I ${choice.label.toLowerCase()}, or is ${quoted(words)} its new note?`
+    return choiceOrNote(question, choice, sloCall('edit', { ...which, note: words }))
+  }
+  if (ENDING_VERBS.includes(verb)) {
+    throw askIfNote({ label: 'End it now', call: sloCall('edit', { ...which, end: 'now' }) })
+  }
+  if (['remove', 'delete'].includes(verb)) throw askIfNote({ label: 'Remove it', call: sloCall('remove', which) })
+  return undefined
 }
 
 /** Runs `read`. If that asks a question back, the question keeps `call`, so that its answer completes the call. */
 const withCallInRefusals = <T>(call: Call, read: () => T): T =>
   amendingRefusal(read, (refusal) => refusal.offering([], { call }))
 
-function editCall(
-  which: { readonly name: string | undefined; readonly incident: string },
-  report: OutageReport,
-  words: string,
-): Call {
-  if (!report.problem && (report.doubts[0] ?? report.outages[1]))
+function editCall(which: Target, report: OutageReport, words: string): Call {
+  if (!report.problem && (report.doubts[0] ?? report.outages[1])) {
     throw badWhen(`${doubtText(report.doubts[0] ? report.doubts : [words])} Tell me one change at a time.`)
+  }
   const call = sloCall('edit', { ...which, ...editValues(report.change), note: report.note })
   return withCallInRefusals(call, () => {
     if (report.problem) throw report.problem
     refuseBareTime(words)
     return call
   })
+}
+
+/** People put a few of these before a correction. */
+const MOST_LEAD_INS = 6
+
+/** The ends of a note that may be a correction: "it ended at 11:00" also gives "ended at 11:00". A word with a meaning of its own stops that. */
+function tailsOf(note: string): string[] {
+  const stated = withoutDenied(note)
+  const last = valuesIn(stated)[0]?.from ?? stated.length
+  const starts = [...stated.matchAll(/\S+/g).take(MOST_LEAD_INS + 1)].map(({ index }) => index)
+  const isLeadIn = (lead: string): boolean => foreignWords(lead.toLowerCase()).every(isStop)
+  return starts.filter((at) => at <= last && isLeadIn(stated.slice(0, at))).map((at) => stated.slice(at).trim())
+}
+
+/**
+ * The call that sets the note. Throws a Refusal that offers both readings if the words may be a correction.
+ * @param readChange undefined for a text that doesn't begin with a value
+ */
+function noteUnlessCorrection(noteCall: Call, readChange: (text: string) => Call | undefined): Call {
+  const { note = '' } = noteCall.raw
+  const [call] = tailsOf(note).flatMap((tail) => unlessRefused(() => readChange(tail)) ?? [])
+  if (!call) return noteCall
+  throw choiceOrNote(`Is ${quoted(note)} a correction, or its new note?`, { label: 'A correction', call }, noteCall)
 }

@@ -14,7 +14,7 @@ import { count } from '../../values/literals.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { findName } from '../../values/slo-names.ts'
 import { findIncident, numberIn, whichIncident, withNumber } from '../incidents/find.ts'
-import { nameAndIncident } from '../incidents/typed-which.ts'
+import { nameAndIncident } from '../incidents/typed.ts'
 import type { Turn } from '../record/confirmation.ts'
 import {
   asSeenBy,

@@ -1,8 +1,8 @@
 // The plain forms for SLOs and incidents.
 
 import { homeCall, sloCall } from '../../core/call.ts'
-import { utcText } from '../../features/incidents/instants.ts'
-import { logCall } from '../../features/incidents/log/log-call.ts'
+import { logCall } from '../../features/incidents/log/typed.ts'
+import { utcText } from '../../features/incidents/options.ts'
 import { EVERYTHING, spellOf, startOf } from '../../features/record/size.ts'
 import { chooseSlo, requireChannelSlo } from '../../features/slos/choose.ts'
 import { businessHoursIn } from '../../features/slos/hours/business-hours.ts'

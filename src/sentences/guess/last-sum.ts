@@ -3,7 +3,7 @@
 import type { ReaderContext } from '../../core/context.ts'
 import type { Message } from '../../core/message.ts'
 import type { Question } from '../../core/question.ts'
-import { ASKS_DEPLOY } from '../../features/incidents/option-words.ts'
+import { ASKS_DEPLOY } from '../../features/incidents/phrases.ts'
 import { omitUndefined } from '../../lib/omit-undefined.ts'
 import { words } from '../../lib/search/words.ts'
 import { FELL_BY } from '../../values/outage/impact.ts'

@@ -2,8 +2,8 @@
 
 import { sloCall } from '../../core/call.ts'
 import { correctedPhases, type NewValues } from '../../features/incidents/corrected-phases.ts'
-import { readInstant, utcText } from '../../features/incidents/instants.ts'
-import { mayBeOfEach } from '../../features/incidents/lower-bound.ts'
+import { readInstant, utcText } from '../../features/incidents/options.ts'
+import { mayBeOfEach } from '../../features/incidents/phrases.ts'
 import { checkTimes } from '../../features/record/phases.ts'
 import { isExact, isRunning, lengthOf, sizeOf, startOf } from '../../features/record/size.ts'
 import { hasAnyOf } from '../../lib/format/phrases.ts'

@@ -3,10 +3,15 @@
 import { retimed } from '../../features/incidents/corrected-phases.ts'
 import type { NewOutage } from '../../features/incidents/findings/finding.ts'
 import type { Affected } from '../../features/incidents/log/affected.ts'
-import { isPart, leavesSomeOut, saysPartFailed, withoutNames } from '../../features/incidents/log/extent.ts'
-import { failingServiceIn } from '../../features/incidents/log/failing-service.ts'
+import {
+  failingServiceIn,
+  isPart,
+  leavesSomeOut,
+  saysPartFailed,
+  withoutNames,
+} from '../../features/incidents/log/extent.ts'
 import { figuresOf } from '../../features/incidents/log/given.ts'
-import { isLowerBound } from '../../features/incidents/lower-bound.ts'
+import { isLowerBound } from '../../features/incidents/phrases.ts'
 import { checkTimes, failingPhase, impactOf, noonOf, timedPhase } from '../../features/record/phases.ts'
 import { isOpen, startOf } from '../../features/record/size.ts'
 import { ownSlos } from '../../features/slos/choose.ts'

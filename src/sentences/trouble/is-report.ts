@@ -4,7 +4,7 @@
 
 import type { Finding, NewOutage, OtherFigures } from '../../features/incidents/findings/finding.ts'
 import type { Affected } from '../../features/incidents/log/affected.ts'
-import { isLowerBound } from '../../features/incidents/lower-bound.ts'
+import { isLowerBound } from '../../features/incidents/phrases.ts'
 import { isWorse } from '../../features/record/bad-news.ts'
 import { mayBeForIncidents } from '../../features/record/other-teams.ts'
 import { lacksImpact } from '../../features/record/size.ts'

@@ -1,6 +1,6 @@
 // Reads "then it fell over again at 10:15" as a further phase of the thread's incident. It moves no edge of the ones before.
 
-import { readInstant } from '../../features/incidents/instants.ts'
+import { readInstant } from '../../features/incidents/options.ts'
 import { checkTimes } from '../../features/record/phases.ts'
 import { unlessRefused } from '../../lib/refusal.ts'
 import { words } from '../../lib/search/words.ts'

@@ -1,6 +1,6 @@
 // Splits a message into what it states and what it asks, since only a statement may leave anything on the record.
 
-import { REHEARSAL } from '../../features/incidents/no-outage.ts'
+import { REHEARSAL } from '../../features/incidents/phrases.ts'
 import { words } from '../../lib/search/words.ts'
 import { clausesIn } from '../../values/outage/clauses.ts'
 import { PLANNED } from '../../values/outage/planned.ts'

@@ -1,7 +1,7 @@
 // Finds the days, times, lengths and impacts of a statement that an outage's figures don't show, whichever rule has read those.
 
 import { readPhaseList } from '../../features/incidents/corrected-phases.ts'
-import { readInstant } from '../../features/incidents/instants.ts'
+import { readInstant } from '../../features/incidents/options.ts'
 import { isRunning, lengthOf, sizeOf, startOf } from '../../features/record/size.ts'
 import { unlessRefused } from '../../lib/refusal.ts'
 import { cachePerObject } from '../../lib/runtime/recent.ts'

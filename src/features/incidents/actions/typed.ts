@@ -8,8 +8,7 @@ import { Refusal } from '../../../lib/refusal.ts'
 import type { UnnamedWords } from '../../../values/kind.ts'
 import { findName } from '../../../values/slo-names.ts'
 import { kindOfLabel } from '../../record/entry-kinds.ts'
-import { ENDED_WORDS } from '../typed-outage.ts'
-import { incidentFirst, nameAndIncident } from '../typed-which.ts'
+import { ENDED_WORDS, incidentFirst, nameAndIncident } from '../typed.ts'
 
 export function readActionList(all: UnnamedWords): Call {
   const [tickets, others] = takeWord(all, ['tickets'])

@@ -14,7 +14,7 @@ import { shownRefOf } from '../../record/refs.ts'
 import { isOpen, lengthOf, mayOverlap, sizeOf } from '../../record/size.ts'
 import { sameButton } from '../buttons.ts'
 import { wantUnaskedCard } from '../cards/unasked.ts'
-import { utcText } from '../instants.ts'
+import { utcText } from '../options.ts'
 import { type Firing, firingsOf, firingUntil, lastOf } from './firings.ts'
 import { alertQueries } from './queries.ts'
 

@@ -105,8 +105,9 @@ function stretchesOf(firings: readonly Firing[]): Stretch[] {
   const indexOf = new Map(edges.map((edge, at) => [edge, at]))
   const impacts = new Float32Array(edges.length)
   const weighed = firings.map(({ from, to, impact }) => ({ from, to, impact: impact ?? UNKNOWN_IMPACT }))
-  for (const { from, to, impact } of weighed.sort((a, b) => a.impact - b.impact))
+  for (const { from, to, impact } of weighed.sort((a, b) => a.impact - b.impact)) {
     impacts.fill(impact, indexOf.get(from), indexOf.get(to))
+  }
   const changes = [...impacts.keys()].filter((at) => impacts[at] !== impacts[at - 1])
   return changes.flatMap((at, nth) => {
     const impact = impacts[at]
@@ -136,7 +137,12 @@ export function phasesOf(firings: readonly Firing[], most: number = MOST_PHASES)
   return stretches.map((stretch, at) => {
     const { from: start, to: end, impact } = stretch
     const share = impact === UNKNOWN_IMPACT ? null : impactOf({ percent: impact / 100 })
-    const phase = { kind: 'timed', start, end: seenUntil(start, end), share } as const
+    const phase = {
+      kind: 'timed',
+      start,
+      end: seenUntil(start, end),
+      share,
+    } as const
     if (at === stretches.length - 1 && until > end) return { ...phase, ending: 'none', firingUntil: until }
     return unended.has(stretch) ? { ...phase, ending: 'unknown' } : { ...phase, end, ending: 'known' }
   })

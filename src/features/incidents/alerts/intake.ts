@@ -1,4 +1,7 @@
-// Takes a webhook with alerts: finds their SLOs, stores them, and saves the outages that they make. Some of people's changes do that again.
+// Takes a webhook with alerts. This folder turns alerts into unconfirmed outages.
+//
+// An alert with slo=checkout that fires from 14:02 to 14:49 is parsed in senders.ts and stored here. firings.ts then groups the
+// SLO's stored alerts into outages, plan.ts compares those with the record, and save.ts saves the difference.
 
 import { hash } from 'node:crypto'
 import { takesIncidents } from '../../../core/access/rules.ts'
@@ -6,6 +9,7 @@ import { asWriter } from '../../../core/access/viewer.ts'
 import { nobodyIn } from '../../../core/asker.ts'
 import type { Bot } from '../../../core/bot.ts'
 import type { Context } from '../../../core/context.ts'
+import { compact } from '../../../core/reply.ts'
 import { maskSecrets } from '../../../lib/format/secrets.ts'
 import { oneLine, shortened, withoutInvisible } from '../../../lib/format/text.ts'
 import { unlessRefused } from '../../../lib/refusal.ts'
@@ -41,7 +45,7 @@ const sloCalled = (name: string, reader: Reader): SloRow | undefined => unlessRe
 /** A service stands for all its SLOs, if one team has them. The channel's own come first. */
 function slosOfService(name: string, reader: Reader): SloRow[] {
   const named = sloCalled(name, reader)
-  const all = [...(named ? [named] : []), ...reader.slos.filter((slo) => slo !== named && isOfService(slo, name))]
+  const all = compact([named, ...reader.slos.filter((slo) => slo !== named && isOfService(slo, name))])
   const own = all.filter(({ place }) => place === reader.viewer.place)
   if (own.length > 0) return own
   return areOfOneTeam(all) ? all : []
@@ -55,7 +59,7 @@ function slosOf({ slo, service, pages, startsAt, ignoredFor }: Signal, reader: R
   if (slo === undefined && !pages) return 'no-page'
   if (!(startsAt > reader.now - OLDEST_MS)) return 'time'
   if (name.length > 2 * LONGEST_NAME) return 'unknown-slo'
-  const found = slo === undefined ? slosOfService(name, reader) : [sloCalled(name, reader) ?? []].flat()
+  const found = slo === undefined ? slosOfService(name, reader) : compact([sloCalled(name, reader)])
   const writable = found.filter((each) => takesIncidents(reader.viewer, each))
   return writable.length > 0 ? writable : 'unknown-slo'
 }
@@ -77,7 +81,18 @@ function rowOf(signal: Signal, { workspace, place, id: slo }: SloRow, now: Ms): 
   const startsAt = storedTime(signal.startsAt, now)
   const endsAt = signal.endsAt === null ? null : storedTime(signal.endsAt, now)
   const id = digestOf(slo, key, startsAt)
-  return { workspace, place, id, slo, key, startsAt, endsAt, impact: parseImpact(signal.impact), at: now, outage: null }
+  return {
+    workspace,
+    place,
+    id,
+    slo,
+    key,
+    startsAt,
+    endsAt,
+    impact: parseImpact(signal.impact),
+    at: now,
+    outage: null,
+  }
 }
 
 /** One row for each id, in an order that two replicas share, so that their locks can't cross. A resolve wins over its firing. */
@@ -90,19 +105,14 @@ function distinct(rows: readonly AlertRow[]): AlertRow[] {
 function nameOf({ name, slo, service }: Signal): string {
   const cleaned = (text: string): string => shortened(oneLine(maskSecrets(withoutInvisible(text.slice(0, 1000)))), 60)
   const label = slo === undefined ? service && `service=${cleaned(service)}` : `slo=${cleaned(slo)}`
-  return [cleaned(name), label].filter(Boolean).join(', ')
+  return compact([cleaned(name), label]).join(', ')
 }
 
-interface Sorted {
-  readonly rows: readonly AlertRow[]
-  /** The last one. */
-  readonly ignored: { readonly ignoredFor: IgnoredFor; readonly signal: Signal } | undefined
-}
-
-async function sortOut(signals: Iterable<Signal>, slo: string | undefined, reader: Reader): Promise<Sorted> {
+/** Turns signals into rows for their SLOs, and keeps the last one that was ignored, with the reason. */
+async function sortOut(signals: Iterable<Signal>, slo: string | undefined, reader: Reader) {
   const pause = createPause()
   const rows: AlertRow[] = []
-  let ignored: Sorted['ignored']
+  let ignored: { ignoredFor: IgnoredFor; signal: Signal } | undefined
   for (const given of signals) {
     const signal = { ...given, slo: slo ?? given.slo }
     const slos = slosOf(signal, reader)

@@ -55,6 +55,8 @@ export interface Step {
   readonly awaitsEnd?: boolean
 }
 
+type Changes = Pick<Step, 'edits' | 'isSign'>
+
 const originAt = ({ place }: SloRow, now: Ms): Origin => ({
   toldIn: place,
   thread: null,
@@ -74,11 +76,8 @@ function signLaterBy(before: readonly Phase[], after: readonly Phase[]): Ms | un
   return later >= 0 && isDeepStrictEqual(moved, after) ? Math.max(later, next.end - old.end) : undefined
 }
 
-function withPhases(
-  kind: 'incident' | 'news',
-  row: Incident | BadNews,
-  phases: readonly Phase[],
-): Pick<Step, 'edits' | 'isSign'> {
+/** Gives an outage or its bad news these phases, unless they're the same or only have a slightly later last sign. */
+function withPhases(kind: 'incident' | 'news', row: Incident | BadNews, phases: readonly Phase[]): Changes {
   const later = signLaterBy(row.phases, phases)
   if (isDeepStrictEqual(row.phases, phases) || (later ?? Infinity) < SIGN_EVERY_MS) return { edits: [] }
   return { edits: [naming(['start', 'end', 'share'], changed(kind, row, { phases }))], isSign: later !== undefined }
@@ -89,9 +88,25 @@ const unlinkedOf = (firings: readonly Firing[], { id }: Incident): string[] =>
 
 function newOutage(firings: readonly Firing[], slo: SloRow, reader: Reader): Step {
   const review = newReview(reader)
-  const figures = { phases: phasesOf(firings), failed: null, counts: 'yes' } as const
-  const outage = newIncident({ ...figures, ...originAt(slo, reader.now), review: review.id, slo: slo.id }, reader)
-  return { outage, unlinked: unlinkedOf(firings, outage), edits: [added('incident', outage), added('review', review)] }
+  const figures = {
+    phases: phasesOf(firings),
+    failed: null,
+    counts: 'yes',
+  } as const
+  const outage = newIncident(
+    {
+      ...figures,
+      ...originAt(slo, reader.now),
+      review: review.id,
+      slo: slo.id,
+    },
+    reader,
+  )
+  return {
+    outage,
+    unlinked: unlinkedOf(firings, outage),
+    edits: [added('incident', outage), added('review', review)],
+  }
 }
 
 const removal = (outage: Incident, joinedInto: string | null): Edit =>
@@ -143,7 +158,7 @@ function* untouchedSteps(firings: readonly Firing[], known: Known, reader: Reade
 }
 
 /** An unconfirmed outage goes on while its alerts fire. After that it goes quiet as people's reports do. */
-function keptRunning(outage: Incident, firings: readonly Firing[]): Pick<Step, 'edits' | 'isSign'> {
+function keptRunning(outage: Incident, firings: readonly Firing[]): Changes {
   if (outage.isLogged) return { edits: [] }
   const { firingUntil: _, ...last } = outage.phases.at(-1) as TimedPhase
   const until = firingUntil(firings)
@@ -153,12 +168,7 @@ function keptRunning(outage: Incident, firings: readonly Firing[]): Pick<Step, '
 }
 
 /** Alerts that go on after the end which people have given an outage are bad news about it. */
-function afterItsEnd(
-  outage: Incident,
-  firings: readonly Firing[],
-  known: Known,
-  now: Ms,
-): Pick<Step, 'edits' | 'isSign'> {
+function afterItsEnd(outage: Incident, firings: readonly Firing[], known: Known, now: Ms): Changes {
   const { end, share } = outage.phases.at(-1) as TimedPhase
   const news = newsAbout([outage], known).find(({ toldBy }) => toldBy === 'alert')
   const later = firings.filter(({ to }) => to > end).map((each) => ({ ...each, from: Math.max(each.from, end) }))

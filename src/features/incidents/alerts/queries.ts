@@ -27,7 +27,11 @@ function larger(column: string): RawBuilder<number> {
 
 export function alertQueries(db: Db) {
   const alerts = table(db, 'alerts')
-  const latest = { endsAt: larger('endsAt'), impact: larger('impact'), at: larger('at') }
+  const latest = {
+    endsAt: larger('endsAt'),
+    impact: larger('impact'),
+    at: larger('at'),
+  }
   return {
     /** A known alert only ever gets larger values, so duplicates and their order change nothing. No two may have the same id. */
     keep: (rows: readonly AlertRow[]): Promise<void> =>

@@ -32,7 +32,7 @@ async function loadAnswerTimes(incidents: Iterable<Incident>, reader: Reader): P
   return new Map(byPeople.sort((a, b) => a.at - b.at).map((entry) => [entry.incident as string, entry.at]))
 }
 
-/** An outage that is over stays, or logging planned work afterwards would dismiss it without a word. */
+/** The outages that planned work may take in. One that is over stays, or logging planned work afterwards would dismiss it without a word. */
 async function loadAbsorbable(
   untouched: readonly Incident[],
   badNews: readonly BadNews[],
@@ -56,9 +56,8 @@ async function loadKnown(slo: SloRow, reader: Reader): Promise<Known> {
   const untouched = recent.filter(isUntouched).sort((a, b) => a.number - b.number)
   const badNews = await queries.badNews(workspace)
   const firings = firingsOf(await store.use(alertQueries).on(workspace, slo.id))
-  const links = new Set(firings.flatMap(({ outage }) => outage ?? [])).difference(
-    new Set(untouched.map(({ id }) => id)),
-  )
+  const untouchedIds = new Set(untouched.map(({ id }) => id))
+  const links = new Set(firings.flatMap(({ outage }) => outage ?? [])).difference(untouchedIds)
   const linked = await withHeirs(await queries.find('incident', { workspace, id: [...links] }), reader)
   const touched = new Map([...linked].filter(([, incident]) => !isUntouched(incident)))
   const answeredAt = await loadAnswerTimes(touched.values(), reader)
@@ -66,11 +65,23 @@ async function loadKnown(slo: SloRow, reader: Reader): Promise<Known> {
   const current = firings.filter(({ outage, from }) => touched.has(outage ?? '') || from > now - OLDEST_MS)
   const plannedWork = recent.filter((each) => each.slo === slo.id && each.isLogged && each.counts === 'planned')
   const absorbable = await loadAbsorbable(plannedWork.length > 0 ? untouched : [], badNews, reader)
-  return { slo, firings: current, untouched, touched, answeredAt, badNews, plannedWork, absorbable }
+  return {
+    slo,
+    firings: current,
+    untouched,
+    touched,
+    answeredAt,
+    badNews,
+    plannedWork,
+    absorbable,
+  }
 }
 
-/** The links come first, so that an outage is never without them when people take it over. */
-async function take({ outage, unlinked, edits, joined = [], isSign, awaitsEnd }: Step, reader: Reader): Promise<void> {
+/** Saves one step of the plan. The links come first, so that an outage is never without them when people take it over. */
+async function saveStep(
+  { outage, unlinked, edits, joined = [], isSign, awaitsEnd }: Step,
+  reader: Reader,
+): Promise<void> {
   const { store, queries, workspace, clock } = reader
   await store.use(alertQueries).link(workspace, unlinked, outage.id)
   const all = joined.length > 0 ? [...edits, ...(await movedAlong(outage, joined, reader))] : edits
@@ -83,13 +94,13 @@ async function take({ outage, unlinked, edits, joined = [], isSign, awaitsEnd }:
 }
 
 /** Resolves to whether there was anything to write. */
-async function takeSteps(slo: SloRow, reader: Reader): Promise<boolean> {
+async function saveSteps(slo: SloRow, reader: Reader): Promise<boolean> {
   const pause = createPause()
   const known = await loadKnown(slo, reader)
   let hasWritten = false
   await pause()
   for (const step of planSteps(known, reader)) {
-    await take(step, reader)
+    await saveStep(step, reader)
     hasWritten ||= step.unlinked.length + step.edits.length > 0
     await pause()
   }
@@ -101,6 +112,6 @@ const MOST_ROUNDS = 10
 /** It looks again after each write, since another replica may have stored an alert meanwhile, and found nothing to change. */
 export async function saveOutages(slo: SloRow, reader: Reader): Promise<void> {
   for (let round = 0; round < MOST_ROUNDS; round++)
-    if (!(await untilSaved(reader, (current) => takeSteps(slo, current)))) return
+    if (!(await untilSaved(reader, (current) => saveSteps(slo, current)))) return
   throw new Error("An SLO's alerts kept changing")
 }

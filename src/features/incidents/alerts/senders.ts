@@ -106,7 +106,11 @@ function ofPagerDuty({ event }: z.infer<typeof pagerDuty>): Signal[] {
   if (!['incident.triggered', 'incident.reopened', 'incident.resolved'].includes(event.event_type)) return []
   if (!data) return [unusable('format')]
   const at = parseTime(event.occurred_at)
-  const incident = { key: data.id, name: data.title ?? '', service: data.service?.summary }
+  const incident = {
+    key: data.id,
+    name: data.title ?? '',
+    service: data.service?.summary,
+  }
   const firing = (startsAt: Ms): Signal => ({ ...incident, pages: data.urgency === 'high', startsAt, endsAt: null })
   if (event.event_type === 'incident.reopened') return [firing(at)]
   if (event.event_type === 'incident.triggered') return [firing(parseTime(data.created_at ?? event.occurred_at))]

@@ -33,7 +33,7 @@ import { namesTooManyOwners, TOO_MANY_OWNERS } from '../actions/parse/action.ts'
 import { possibleOwners } from '../actions/parse/owner.ts'
 import { knownWords } from '../actions/read.ts'
 import { reminderCaveats } from '../actions/reminders.ts'
-import { fieldsConfirmation } from '../edit.ts'
+import { fieldsConfirmation } from '../revision-confirmation.ts'
 import { entriesJson, entryFields, entryText } from './json.ts'
 import { actionCall, entryName, entryRef, type IncidentsByReview, loadIncidentsOf, seenIncidentsOf } from './names.ts'
 

@@ -17,8 +17,7 @@ import type { Reader, SeenReview } from '../../record/reader.ts'
 import { isRunning, sizeOf, startOf } from '../../record/size.ts'
 import { type Action, owners, withinMostOwners } from '../actions/parse/action.ts'
 import { readActions } from '../actions/read.ts'
-import { readInstant } from '../instants.ts'
-import { NOTE_EXAMPLE } from '../options.ts'
+import { NOTE_EXAMPLE, readInstant } from '../options.ts'
 import { BULLET, type EntryToKeep, entriesToKeep } from './parse/labels.ts'
 
 export type EntryDraft = Pick<Entry, 'kind' | 'text'> & Partial<Entry>

@@ -7,7 +7,7 @@ import type { Options } from '../../../core/option.ts'
 import type { UnnamedWords } from '../../../values/kind.ts'
 import { kindOfLabel } from '../../record/entry-kinds.ts'
 import { ACTION_OPTIONS } from '../fields.ts'
-import { incidentFirst } from '../typed-which.ts'
+import { incidentFirst } from '../typed.ts'
 import { entriesToKeep } from './parse/labels.ts'
 
 const LINE = /^(?<line>.+?)(?: (?<to>done|open|drop)$|(?::| to|(?<=^timeline \d+)) (?<to>[\s\S]+))/i

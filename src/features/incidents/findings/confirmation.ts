@@ -19,11 +19,9 @@ import { dismissButton } from '../../slos/unconfirmed.ts'
 import { replyButtons, settlingButtons } from '../buttons.ts'
 import { incidentConfirmation } from '../confirmation.ts'
 import { entriesConfirmation } from '../entries/confirmation.ts'
-import { withOpenFigure } from '../interview/ask.ts'
+import { NOTHING_SAVED, withOpenFigure } from '../interview/ask.ts'
 import { askToUpdate } from '../other-figures.ts'
 import type { Finding } from './finding.ts'
-
-const NO_ENTRIES = { type: 'review-lines', change: 'none', lines: [] } as const
 
 const LONGEST_LABEL = 75
 
@@ -54,6 +52,11 @@ async function outageReply(change: Change, turn: Turn, isBrief: boolean): Promis
   const row = ranked('first', ...outageButtons(only, turn, isBrief))
   const bare = withoutButtons(reply, ({ label }) => !label.startsWith('Same as'))
   if (!isBrief || only.isLogged) return withOpenFigure(withParts(bare, row), turn)
+  return briefOutageReply(only, bare, row.buttons, change, turn)
+}
+
+/** Shrinks a confirmation to one sentence beside an answer, with buttons whose labels say the rest. */
+function briefOutageReply(only: Incident, bare: Reply, row: readonly Button[], change: Change, turn: Turn): Reply {
   const isNew = editsOf('incident', change).some(({ before }) => !before)
   const entries = entriesOf(change)
   const name = incidentName(only, turn)
@@ -61,7 +64,7 @@ async function outageReply(change: Change, turn: Turn, isBrief: boolean): Promis
   const saved = entries.length > 0 && ` I've added ${plural(entries.length, 'entry', 'entries')} to its review.`
   // Nothing else in the reply says what Log would log.
   const figures = cut(`Log ${figuresText(only, turn.clock)}`, LONGEST_LABEL)
-  const labelled = row.buttons.map((button) => (button.label === 'Log it' ? { ...button, label: figures } : button))
+  const labelled = row.map((button) => (button.label === 'Log it' ? { ...button, label: figures } : button))
   const label = isNew ? `Undo the new outage #${only.number}` : undoLabel(change)
   const undo = (isNew || entries.length > 0) && turn.context.button(label, undoCall(change))
   const offered = ranked('first', ...buttonsOf(bare), ...labelled, undo)
@@ -114,11 +117,15 @@ export async function findingsConfirmation(change: Change, turn: Turn, { isBrief
   const hasOutage = editsOf('incident', change).length > 0
   const hasEntries = editsOf('line', change).length > 0
   // An outage's confirmation counts the entries that came with it.
-  const [first = { blocks: [], answer: NO_ENTRIES }, ...others] = compact<Reply>([
+  const [first = { blocks: [], answer: NOTHING_SAVED }, ...others] = compact<Reply>([
     await outageReply(change, turn, isBrief),
     !hasOutage && hasEntries && (await entriesReply(change, turn, isBrief)),
     await badNewsReply(change, turn),
   ])
   const reply = withParts<Reply>(first, ...others.flatMap((other) => partsOfReply(other, 'change', 'usual')))
-  return { ...reply, public: true, thread: { ...others.at(-1)?.thread, ...reply.thread, undo: undoCall(change) } }
+  return {
+    ...reply,
+    public: true,
+    thread: { ...others.at(-1)?.thread, ...reply.thread, undo: undoCall(change) },
+  }
 }

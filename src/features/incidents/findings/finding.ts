@@ -1,8 +1,11 @@
 // What a language model's reading or the small reader has found in people's words. save.ts decides what each becomes.
 
+import { isDeepStrictEqual } from 'node:util'
 import type { Choice } from '../../../core/call.ts'
 import type { FieldValues } from '../../../store/incident-fields.ts'
-import type { Entry, Figures, Incident, Origin, Review } from '../../../store/record.ts'
+import type { Entry, Figures, Incident, Origin, Phase, Review } from '../../../store/record.ts'
+import { DAY_MS } from '../../../values/time.ts'
+import { isOpen } from '../../record/size.ts'
 import type { Affected } from '../log/affected.ts'
 
 /** An outage that the record may not have yet. */
@@ -56,3 +59,20 @@ export interface Trouble extends Pick<NewOutage, 'on' | 'figures' | 'details' | 
 }
 
 export type Finding = NewOutage | OtherFigures | FoundEntry | Trouble
+
+const keeps = <T>(old: T | null, next: T | null): boolean => old === null || isDeepStrictEqual(old, next)
+
+function fillsPhase(old: Phase, next: Phase | undefined): boolean {
+  if (!next || !keeps(old.share, next.share)) return false
+  if (old.kind === 'untimed' && next.kind === 'untimed') return old.day === next.day && keeps(old.length, next.length)
+  if (old.kind === 'untimed') {
+    return next.kind === 'timed' && old.length === null && Math.abs(next.start - old.day) < DAY_MS
+  }
+  // An all-clear lets deploys go on, so it always asks.
+  if (next.kind !== 'timed' || isOpen(old) !== isOpen(next)) return false
+  return (old.lacksStart || old.start === next.start) && (old.ending !== 'known' || old.end === next.end)
+}
+
+/** Whether new figures only give values that nobody has given yet, such as the impact of an outage that had none. */
+export const onlyFills = (old: Figures, next: Figures): boolean =>
+  old.phases.length === next.phases.length && old.phases.every((phase, at) => fillsPhase(phase, next.phases[at]))

@@ -27,11 +27,15 @@ import { NOTHING_SAVED } from '../interview/ask.ts'
 import { findSame, knownReply } from '../log/known.ts'
 import { askToUpdate } from '../other-figures.ts'
 import { findingsConfirmation, goodNewsReply } from './confirmation.ts'
-import type { Finding, Trouble } from './finding.ts'
+import type { Finding, OtherFigures, Trouble } from './finding.ts'
 import { saveFindings } from './save.ts'
 
 const KNOWN = "I have that on the record already, so I've changed nothing."
 
+const answerButtons = ({ readings = [] }: OtherFigures | Trouble, { context }: Turn): Part =>
+  ranked('answer', ...readings.map(({ label, call }) => context.button(label, call)))
+
+/** Offers the corrections that the report of a single new outage may have meant. */
 function readingButtons(findings: readonly Finding[], change: Change, context: Context): Part {
   const [saved, other] = editsOf('incident', change).flatMap(({ after }) => after ?? [])
   const readings = findings.flatMap((each) => (each.kind === 'outage' ? (each.readings ?? []) : []))
@@ -67,19 +71,20 @@ async function savedReply(findings: readonly Finding[], change: Change, turn: Tu
 
 /** Good news is only a question, and bad news that is reported twice still waits for its Yes. */
 async function unsavedQuestion(findings: readonly Finding[], turn: Turn): Promise<Reply | undefined> {
-  const told = findings.find((finding) => finding.kind === 'figures')
-  const waiting = told ? await badNewsFor(turn, [told.incident]) : []
-  const repeated = waiting.find(({ phases }) => isDeepStrictEqual(phases, told?.figures.phases))
-  const reply = told && repeated ? askToUpdate(told.incident, repeated, turn) : goodNewsReply(findings, undefined, turn)
+  const report = findings.find((each) => each.kind === 'figures')
+  const waiting = report ? await badNewsFor(turn, [report.incident]) : []
+  const repeated = waiting.find(({ phases }) => isDeepStrictEqual(phases, report?.figures.phases))
+  const reply =
+    report && repeated ? askToUpdate(report.incident, repeated, turn) : goodNewsReply(findings, undefined, turn)
   return reply && { ...reply, public: true }
 }
 
 async function alreadyKnownReply(findings: readonly Finding[], turn: Turn): Promise<Reply> {
-  const told = findings.find((finding) => finding.kind === 'figures')
-  const outage = findings.find((finding) => finding.kind === 'outage')
-  const same = told?.incident ?? (outage && (await findSame(outage.figures, outage.on, turn)))
-  const report = told ?? outage
-  if (same && report) return knownReply(same, report.figures, await threadReview(turn), turn)
+  const report = findings.find((each) => each.kind === 'figures')
+  const outage = findings.find((each) => each.kind === 'outage')
+  const same = report?.incident ?? (outage && (await findSame(outage.figures, outage.on, turn)))
+  const finding = report ?? outage
+  if (same && finding) return knownReply(same, finding.figures, await threadReview(turn), turn)
   return {
     blocks: [text(KNOWN)],
     answer: { type: 'refusal', code: 'known', message: KNOWN, example: '/slo incidents' },
@@ -90,10 +95,9 @@ async function alreadyKnownReply(findings: readonly Finding[], turn: Turn): Prom
 async function saveAndAsk(findings: readonly Finding[], turn: Turn): Promise<Reply | undefined> {
   const change = await untilSaved(turn, (reader) => saveFindings(findings, reader, { isReading: false }))
   const reply = change ? await savedReply(findings, change, turn) : await unsavedQuestion(findings, turn)
-  const told = findings.find((finding) => finding.kind === 'figures')
-  if (!reply || !told) return reply
-  const row = (told.readings ?? []).map(({ label, call }) => turn.context.button(label, call))
-  return withOwnReview(withParts(reply, premise(told.why), ranked('answer', ...row)), told.incident, turn)
+  const report = findings.find((each) => each.kind === 'figures')
+  if (!reply || !report) return reply
+  return withOwnReview(withParts(reply, premise(report.why), answerButtons(report, turn)), report.incident, turn)
 }
 
 /** One question for all the trouble of a message. */
@@ -115,9 +119,8 @@ function withTroubleAsked(reply: Reply, first: Trouble, all: readonly Trouble[],
 }
 
 /** Figures that may not be the incident's at all are only a question, although they're bad news. */
-function withWorseAsked(saved: Reply | undefined, incident: Incident, told: Trouble, turn: Turn): Promise<Reply> {
-  const row = (told.readings ?? []).map(({ label, call }) => turn.context.button(label, call))
-  const asked = withParts(askToUpdate(incident, told.figures, turn), ranked('answer', ...row))
+function withWorseAsked(saved: Reply | undefined, incident: Incident, report: Trouble, turn: Turn): Promise<Reply> {
+  const asked = withParts(askToUpdate(incident, report.figures, turn), answerButtons(report, turn))
   const reply = saved ? withParts(saved, ...partsOfReply(asked, 'change', 'usual')) : asked
   const thread = { ...reply.thread, askedTrouble: mayBeWorse(incident, turn.now) }
   return withOwnReview({ ...reply, public: true, thread }, incident, turn)

@@ -1,4 +1,7 @@
-// Saves findings as one change. Nothing that was only found lowers the cost of an incident that a person has touched.
+// Saves findings as one change. A finding is what a model or the small reader has found in people's messages.
+//
+// "checkout is down since 14:02" becomes an unconfirmed incident, and "it was 80%" then becomes bad news about it.
+// Nothing that was only found lowers the cost of an incident that a person has touched.
 
 import { isDeepStrictEqual } from 'node:util'
 import { isGuest } from '../../../core/access/viewer.ts'
@@ -26,8 +29,8 @@ import { isOpen } from '../../record/size.ts'
 import { sizedByPrometheus } from '../../slos/measured/size.ts'
 import { addedEntry } from '../entries/save.ts'
 import { revise } from '../figure-edits.ts'
+import { type Destination, reviewFor } from '../log/affected.ts'
 import { findSame } from '../log/known.ts'
-import { type Destination, reviewFor } from '../log/review-for.ts'
 import type { Finding, FoundEntry, NewOutage, OtherFigures } from './finding.ts'
 
 interface Saving {
@@ -38,6 +41,7 @@ interface Saving {
   readonly reviews: Map<string | undefined, Destination & Partial<Pick<SeenReview, 'review'>>>
 }
 
+/** The review for a finding's key. The first finding with that key loads or begins it. */
 async function destinationOf(key: string | undefined, { turn, reviews }: Saving, begins?: Partial<Review>) {
   if (!reviews.has(key)) {
     const own = key === undefined ? await threadReview(turn) : await loadReview(turn, key)
@@ -52,8 +56,9 @@ async function outageEdits(found: NewOutage, saving: Saving): Promise<Edit[]> {
   const figures = isReading ? await sizedByPrometheus(found.figures, sloOf(on, turn), turn) : found.figures
   const same = await findSame(figures, on, turn, found.origin?.toldIn)
   // Its entries then go to that review, and begin none of their own.
-  if (same && found.review !== undefined && !saving.reviews.has(found.review))
+  if (same && found.review !== undefined && !saving.reviews.has(found.review)) {
     saving.reviews.set(found.review, await destinationOf(same.review, saving))
+  }
   // A resolve mustn't end an outage that people have reported too.
   if (same?.toldBy === 'alert' && same.phases.some(isOpen)) return [changed('incident', same, { toldBy: 'member' })]
   if (same) return []
@@ -63,7 +68,7 @@ async function outageEdits(found: NewOutage, saving: Saving): Promise<Edit[]> {
   return [added('incident', newIncident({ ...figures, ...on, ...origin, ...details, review }, turn))]
 }
 
-/** Talk that fewer people see, or a guest's, mustn't rewrite what a channel counts. */
+/** Whether a message reaches all who count an incident. One that fewer people see, or a guest's, mustn't rewrite what a channel counts. */
 function reachesAll(origin: Origin, incident: Origin): boolean {
   if (origin.toldBy === 'guest') return false
   if (origin.audience === 'public') return true
@@ -107,6 +112,7 @@ function isLaterSign({ phases, failed }: Figures, incident: Incident): boolean {
   return isOpen(own) && failed === incident.failed && isDeepStrictEqual(phases, goneOn)
 }
 
+/** Other figures replace the incident's if a reading may do that. Otherwise they're bad news if they're worse, or else nothing. */
 async function figuresEdits(found: OtherFigures, saving: Saving): Promise<Edit[]> {
   const { incident } = found
   const { turn } = saving
@@ -122,11 +128,13 @@ async function figuresEdits(found: OtherFigures, saving: Saving): Promise<Edit[]
   const figures = sized.counts === incident.counts ? { ...sized, counts: countsAfter(incident, sized) } : sized
   if (!isWorse(figures, incident, turn.now)) return []
   const origin = found.origin ?? originOf(sloOf(incident, turn), turn)
-  if (saving.isReading && isLaterSign(figures, incident) && reachesAll(origin, incident))
+  if (saving.isReading && isLaterSign(figures, incident) && reachesAll(origin, incident)) {
     return [changed('incident', incident, { phases: figures.phases })]
+  }
   const known = await badNewsFor(turn, [incident])
-  if (known.some(({ phases, failed }) => isDeepStrictEqual([phases, failed], [figures.phases, figures.failed])))
+  if (known.some(({ phases, failed }) => isDeepStrictEqual([phases, failed], [figures.phases, figures.failed]))) {
     return []
+  }
   return [addedNews(incident, figures, origin)]
 }
 
@@ -136,26 +144,6 @@ async function entryEdits({ values, known, review: key }: FoundEntry, saving: Sa
   const begun = edits.find((edit) => edit.kind === 'review')?.after
   const into = review ?? begun
   return into ? [addedEntry(values, { review: into }, saving.turn)] : []
-}
-
-async function editsFor(finding: Finding, saving: Saving): Promise<Edit[]> {
-  switch (finding.kind) {
-    case 'outage':
-      return outageEdits(finding, saving)
-    case 'figures':
-      return figuresEdits(finding, saving)
-    case 'line':
-      return entryEdits(finding, saving)
-    case 'trouble':
-      return []
-  }
-}
-
-/** One by one, since the first finding of a review begins it. */
-async function editsForAll(findings: readonly Finding[], saving: Saving): Promise<Edit[]> {
-  const edits: Edit[] = []
-  for (const finding of findings) edits.push(...(await editsFor(finding, saving)))
-  return edits
 }
 
 /** The first edit picks the confirmation of an Undo. */
@@ -168,11 +156,16 @@ export async function findingEdits(
   { isReading }: Pick<Saving, 'isReading'>,
 ): Promise<readonly Edit[]> {
   const saving: Saving = { turn, isReading, reviews: new Map() }
-  const found = await editsForAll(findings, saving)
+  const found: Edit[] = []
+  // One by one, since the first finding of a review begins it. Trouble is only asked about.
+  for (const finding of findings) {
+    if (finding.kind === 'outage') found.push(...(await outageEdits(finding, saving)))
+    if (finding.kind === 'figures') found.push(...(await figuresEdits(finding, saving)))
+    if (finding.kind === 'line') found.push(...(await entryEdits(finding, saving)))
+  }
   if (found.length === 0) return []
-  const edits = [...found, ...[...new Set(saving.reviews.values())].flatMap((review) => review.edits)].sort(
-    (a, b) => BY_WEIGHT.indexOf(a.kind) - BY_WEIGHT.indexOf(b.kind),
-  )
+  const newReviews = [...new Set(saving.reviews.values())].flatMap(({ edits }) => edits)
+  const edits = [...found, ...newReviews].sort((a, b) => BY_WEIGHT.indexOf(a.kind) - BY_WEIGHT.indexOf(b.kind))
   return isReading ? withoutExposedWords(edits, turn) : edits
 }
 

@@ -12,8 +12,8 @@ import type { Turn } from '../../record/confirmation.ts'
 import type { SeenReview } from '../../record/reader.ts'
 import { lacksImpact, startOf } from '../../record/size.ts'
 import { usualSlos } from '../../slos/choose.ts'
+import { whichRivalText } from '../buttons.ts'
 import { detectionOf } from '../detection.ts'
-import { whichRivalText } from '../rivals.ts'
 import {
   actionChoices,
   dayChoices,

@@ -13,8 +13,7 @@ import { valuesIn } from '../../../values/values.ts'
 import { impactOf } from '../../record/phases.ts'
 import { sloName } from '../../slos/options.ts'
 import { WHICH } from '../find.ts'
-import { readInstant } from '../instants.ts'
-import { freeText, prose } from '../options.ts'
+import { freeText, prose, readInstant } from '../options.ts'
 import type { StatedFigures } from './phases.ts'
 
 export const ANSWERS = {

@@ -1,10 +1,15 @@
-// Works out what an outage is on: a saved SLO, or a service that may have a target of its own.
+// Works out where a new outage goes: on which saved SLO or service, and into the thread's review or a new one.
 
 import { Refusal } from '../../../lib/refusal.ts'
-import type { Incident, Objective } from '../../../store/record.ts'
+import { ifAnswered } from '../../../lib/runtime/timeout.ts'
+import type { Edit, Figures, Incident, Objective, Review } from '../../../store/record.ts'
 import type { SloRow } from '../../../store/schema.ts'
 import { findName, nameKey, rivalsFor } from '../../../values/slo-names.ts'
-import { type Reader, type SeenReview, sloOf } from '../../record/reader.ts'
+import { DAY_MS } from '../../../values/time.ts'
+import type { Reader, SeenReview } from '../../record/reader.ts'
+import { sloOf } from '../../record/reader.ts'
+import { added, newReview } from '../../record/rows.ts'
+import { mayOverlap, startOf } from '../../record/size.ts'
 import { ownSlos } from '../../slos/choose.ts'
 import { readWindow } from '../../slos/definition.ts'
 import { sloMeant } from '../../slos/meant.ts'
@@ -28,11 +33,12 @@ function objectiveOf(naming: Naming, known: Objective | null | undefined): Objec
   return target ? { ...known, target, window } : null
 }
 
-/** Whatever `naming` leaves out stays as it is in `known`. */
+/** What an outage is on after `name=`, `service=` or `target=`. Whatever those leave out stays as it is in `known`. */
 export function affectedBy(naming: Naming, known: Affected | undefined, reader: Reader): Affected {
   const slo = savedSlo(naming, known, reader)
-  if (slo && naming.target)
+  if (slo && naming.target) {
     throw new Refusal('has-slo', `${slo.name} counts against its saved SLO.`, `/slo set ${slo.name} ${naming.target}`)
+  }
   if (slo) return onSlo(slo)
   const service = (naming.service ?? known?.service) || null
   return { slo: null, service, objective: objectiveOf(naming, known?.objective) }
@@ -54,3 +60,31 @@ export function usualAffected(naming: Naming, own: SeenReview | undefined, reade
   const needsSlo = naming.name === undefined && naming.target === undefined && ownSlos(reader).length > 0
   return needsSlo ? onSlo(sloMeant(undefined, reader)) : undefined
 }
+
+export interface Destination {
+  readonly id: string
+  /** They begin the review, if it's new. */
+  readonly edits: readonly Edit[]
+}
+
+/** The review for a new outage: `own`, or else a new one with the values of `begins`. */
+export async function reviewFor(
+  own: SeenReview | undefined,
+  turn: Reader,
+  begins?: Partial<Review>,
+): Promise<Destination> {
+  if (own) return { id: own.review.id, edits: [] }
+  const { asker } = turn.context
+  const isSeenByOthers = !asker.direct && !turn.viewer.isPrivate
+  const link = isSeenByOthers ? await ifAnswered(asker.link?.()) : undefined
+  const review = { ...newReview(turn, link || null), ...begins }
+  return { id: review.id, edits: [added('review', review)] }
+}
+
+/** A logged outage belongs to the thread's review if that has no outage yet, or has the same one on another SLO. */
+export const takesLogged = ({ incidents }: SeenReview, figures: Figures, slo: SloRow): boolean =>
+  incidents.length === 0 || incidents.some((each) => each.slo !== slo.id && mayOverlap(each, figures))
+
+/** A thread keeps one review, but a direct chat goes on for years. */
+export const takesReport = ({ incidents }: SeenReview, figures: Figures): boolean =>
+  incidents.length === 0 || incidents.some((each) => Math.abs(startOf(each) - startOf(figures)) < DAY_MS)

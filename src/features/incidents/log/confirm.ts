@@ -24,37 +24,39 @@ import { isOnAnySlo } from '../../slos/budget.ts'
 import { writableSlo } from '../../slos/choose.ts'
 import { sloMeant } from '../../slos/meant.ts'
 import { phasesAsMeasured } from '../../slos/measured/size.ts'
-import { incidentNumber } from '../../slos/options.ts'
 import { sloEdit } from '../../slos/set.ts'
 import { isLoggable } from '../../slos/unconfirmed.ts'
 import { changeCall } from '../buttons.ts'
 import { incidentConfirmation } from '../confirmation.ts'
 import { exactPhases } from '../corrected-phases.ts'
-import { candidatesToChange, type Which, whichIncident } from '../find.ts'
+import { candidatesToChange, listedIncidents, WHICH, type Which, whichIncident } from '../find.ts'
 import { detailsOf, LOG_OPTIONS, type LogArgs } from './given.ts'
 import { alreadyKnown } from './known.ts'
 
 /** The SLOs that logging saves, by their services' keys. */
 type NewSlos = Map<string, Edit<'slo'> & { readonly after: SloRow }>
 
-/** A service that only has a target gets an SLO, which is added to `newSlos`. */
+/** The SLO on which an unconfirmed incident is logged. A service that only has a target gets one, which is added to `newSlos`. */
 function sloToLogOn(incident: Incident, name: string | undefined, newSlos: NewSlos, turn: Turn): SloRow {
   const { service, objective } = incident
   const known = sloOf(incident, turn) ?? (service ? findName(service, turn.slos) : undefined)
   if (known) return writableSlo(known, turn.context.asker)
-  if (service && rivalsFor(service, turn.slos).length > 0)
+  if (service && rivalsFor(service, turn.slos).length > 0) {
     return writableSlo(sloMeant(name ?? service, turn), turn.context.asker)
+  }
   if (!service && (name !== undefined || !objective)) return writableSlo(sloMeant(name, turn), turn.context.asker)
-  if (!service)
+  if (!service) {
     throw new Refusal('missing', 'What was down? I need its name to save its SLO.', '/slo edit service=checkout')
-  if (!objective)
+  }
+  if (!objective) {
     throw new Refusal('missing', `What's the SLO of ${service}? I need one to log on it.`, '/slo edit target=99.9')
+  }
   const edit = newSlos.get(nameKey(service)) ?? sloEdit(service, objective, turn)
   newSlos.set(nameKey(service), edit)
   return edit.after
 }
 
-/** @param fillsIn a given impact then answers the question for one, so it leaves the stated ones alone */
+/** The exact figures to log. With `fillsIn`, a given impact answers the question for one, so it leaves the stated ones alone. */
 async function loggedFigures(incident: Incident, args: LogArgs, fillsIn: boolean, turn: Turn): Promise<Figures> {
   const given = args.share === undefined ? null : impactOf(readImpact(args.share, turn.clock))
   const phases = (await phasesAsMeasured(incident, turn)).map((phase) => ({
@@ -68,7 +70,11 @@ async function loggedFigures(incident: Incident, args: LogArgs, fillsIn: boolean
     (refusal) => (refusal.option ? refusal : refusal.offering([form])),
   )
   const isPlanned = args.planned === undefined ? incident.counts === 'planned' : args.planned === 'yes'
-  return { phases: inSequence(exact), counts: isPlanned ? 'planned' : 'yes', failed }
+  return {
+    phases: inSequence(exact),
+    counts: isPlanned ? 'planned' : 'yes',
+    failed,
+  }
 }
 
 /** Logging fills in what nobody had stated. That takes no question if its button showed those figures, or Prometheus gives them. */
@@ -94,14 +100,21 @@ export async function loggingDraft(incidents: readonly Incident[], args: LogArgs
   for (const incident of incidents) {
     const figures = await loggedFigures(incident, args, fillsIn, turn)
     const { id } = sloToLogOn(incident, args.name, newSlos, turn)
-    const values = { ...figures, ...detailsOf(args), slo: id, service: null, objective: null, isLogged: true }
+    const values = {
+      ...figures,
+      ...detailsOf(args),
+      slo: id,
+      service: null,
+      objective: null,
+      isLogged: true,
+    }
     edits.push(naming(namedIn(args, incident, turn), changed('incident', incident, values)))
     named.push(`${incidentName(incident, turn)} (${figuresText(figures, turn.clock)})`)
   }
   return { edits: [...edits, ...newSlos.values()], summary: `log ${listText(named)}` }
 }
 
-/** For an outage without an SLO, a name says where to log it. */
+/** The incidents to confirm. For an outage without an SLO, a name says where to log it, so the search is repeated without that. */
 function findMeant(which: Which, call: Call, turn: Turn): Promise<readonly Incident[]> {
   const mayLog = (each: Incident): boolean => !each.isLogged && mayWriteIncident(each, turn)
   return candidatesToChange(which, call, turn, mayLog).catch(async (error: unknown) => {
@@ -126,26 +139,19 @@ export const confirm = subcommand({
   assistant: { kind: 'edit', usage: 'N (logs it, if the asker declares an incident or wants it logged)' },
   hidden: 'askable',
   changes: true,
-  options: {
-    incident: optional(incidentNumber, '"last", its number or its day'),
-    share: LOG_OPTIONS.share,
-    name: LOG_OPTIONS.name,
-  },
-  plumbing: {
-    whole: optional(yesOrNo, 'Whether the same outage is logged on its other SLOs too'),
-  },
+  options: { incident: WHICH.incident, share: LOG_OPTIONS.share, name: LOG_OPTIONS.name },
+  plumbing: { whole: optional(yesOrNo, 'Whether the same outage is logged on its other SLOs too') },
   wording: { plan: ({ incident, share }) => incident && `log ${incident}${share ? ` at ${share}` : ''}` },
   example: '/slo confirm 3',
   job: 'Record outages',
   unnamed: ['incident', 'share'],
   async run(args, context, raw): Promise<Reply> {
     const turn = await openReader(context)
-    const found = await findMeant(args, sloCall('confirm', raw), turn)
+    const call = sloCall('confirm', raw)
+    const found = await findMeant(args, call, turn)
     const unconfirmed = found.filter(({ isLogged }) => !isLogged)
-    if (unconfirmed.length === 0)
-      throw alreadyKnown(`${listText(found.map((each) => incidentName(each, turn)))} is logged already.`)
-    if (new Set(unconfirmed.map(({ review }) => review)).size > 1)
-      throw whichIncident(unconfirmed, sloCall('confirm', raw), turn)
+    if (unconfirmed.length === 0) throw alreadyKnown(`${listedIncidents(found, turn)} is logged already.`)
+    if (new Set(unconfirmed.map(({ review }) => review)).size > 1) throw whichIncident(unconfirmed, call, turn)
     const others = args.whole ? await onOtherSlos(unconfirmed[0] as Incident, turn) : []
     const draft = await loggingDraft([...others, ...unconfirmed], args, turn)
     return incidentConfirmation(await saveChange(draft, turn), turn)

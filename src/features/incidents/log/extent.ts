@@ -1,18 +1,25 @@
-// Tells from the words of a report whether the whole service was down. Errors and timeouts don't say how many were hit.
+// Tells from the words of a report which service failed, and whether all of it did. Errors and timeouts don't say how many were hit.
 
-import { words } from '../../../lib/search/words.ts'
+import { isStop, words } from '../../../lib/search/words.ts'
 import { phrasesIn } from '../../../values/outage/clauses.ts'
 import { vagueImpacts } from '../../../values/outage/doubts.ts'
 import { EVERYBODY } from '../../../values/outage/impact.ts'
+import {
+  isSaidToBeDown,
+  isSaidToFail,
+  looksLikeAdjective,
+  type Neighbours,
+  neighboursOf,
+} from '../../../values/outage/name-place.ts'
 import { COMPONENT, PARTIAL, SERVICE } from '../../../values/outage/timeline-words.ts'
-import { isCommonWord, strangerIn, withoutValues } from '../../../values/outage/vocabulary.ts'
+import { isCommonWord, mayNameService, strangerIn, withoutValues } from '../../../values/outage/vocabulary.ts'
+import { matchesOf } from '../../../values/scan/patterns.ts'
 import { wordSet } from '../../../values/scan/words-beside.ts'
 import { nameKey } from '../../../values/slo-names.ts'
 import { sloNamesIn } from '../../../values/slo-names-in.ts'
 import { replaceRange } from '../../../values/spots.ts'
 import { cuesOf, START } from '../../../values/timeline/cues.ts'
 import { hasTime } from '../../../values/values.ts'
-import { failingServiceIn } from './failing-service.ts'
 
 const DOWN = wordSet('down downtime outage outages offline unavailable unreachable dark dead')
 const SYMPTOMS = wordSet(
@@ -97,4 +104,47 @@ export function otherServiceIn(text: string, slos: readonly unknown[]): string |
   if (failing) return failing
   const word = strangerIn(text)
   return word && slos.length === 1 && namesPart(word, text) ? undefined : word
+}
+
+const HEADS = wordSet('service api')
+const ARTICLES = wordSet('the our')
+const OPENERS = wordSet('yesterday today this last morning afternoon evening night earlier fyi so ok hey')
+const UNITS = wordSet('minute min hour second')
+/** These describe an outage or a service, and name none. */
+const QUALITIES = wordSet('entire main public own huge nasty tiny little large severe serious sudden possible third')
+/** Parts of a system that teams also call their services. With an article, they're parts. */
+const PARTS_AS_NAMES = wordSet('queue cache config index data worker broker router backup')
+
+const fails = (around: Neighbours): boolean => isSaidToBeDown(around) || isSaidToFail(around)
+const isOpening = (before: readonly string[]): boolean => before.every((word) => OPENERS.has(word))
+const isQuality = (word: string): boolean => QUALITIES.has(word) || looksLikeAdjective(word)
+
+function namesService(typed: string, around: Neighbours, isPart: boolean): boolean {
+  const word = typed.toLowerCase()
+  const { before } = around
+  const [next = '', ...after] = around.after
+  if (isStop(word)) return false
+  if (PARTS_AS_NAMES.has(word) && isOpening(before) && isSaidToBeDown(around)) return true
+  if (HEADS.has(next)) {
+    const mayName = word === 'user' || PARTS_AS_NAMES.has(word) || (mayNameService(word) && !isPart && !isQuality(word))
+    return mayName && isOpening(before.filter((each) => !ARTICLES.has(each))) && fails({ before, after })
+  }
+  if (isPart || isCommonWord(word)) return false
+  if (next !== 'outage') return isOpening(before) && fails(around)
+  // "A DNS outage" gives the cause, and "a SEV2 outage" the severity.
+  const describes = isQuality(word) || word.endsWith('day') || typed === typed.toUpperCase() || /\d/.test(word)
+  return !describes && (isOpening(before) || UNITS.has(before[0] ?? ''))
+}
+
+/** A report names its service early. */
+const MOST_WORDS = 6
+
+/** Finds the service in "the billing service returned 500s" or "a billing outage". `isPart` tells words that name no service, such as "db". */
+export function failingServiceIn(text: string, isPart: (word: string) => boolean): string | undefined {
+  const [clause = ''] = text.split(/[,;:.?!] |\n/, 1)
+  return matchesOf(clause, /(?<!\S)\p{L}[\p{L}\d_-]*(?= )/gu)
+    .slice(0, MOST_WORDS)
+    .find(({ 0: word, index: from }) =>
+      namesService(word, neighboursOf(clause, { from, to: from + word.length }), isPart(word)),
+    )?.[0]
 }

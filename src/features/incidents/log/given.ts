@@ -54,7 +54,11 @@ export async function readFigures(args: LogArgs, call: Call, { context, now }: T
   return all.map((figures) => {
     const counts = args.planned === undefined ? figures.counts : COUNTS_IF_PLANNED[args.planned]
     checkTimes({ ...figures, counts }, now)
-    return { ...figures, counts, failed: args.failed ? Number(args.failed) : null }
+    return {
+      ...figures,
+      counts,
+      failed: args.failed ? Number(args.failed) : null,
+    }
   })
 }
 

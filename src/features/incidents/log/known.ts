@@ -1,17 +1,21 @@
 // Compares a new outage with the incidents that are on the record already.
 
 import { isDeepStrictEqual } from 'node:util'
+import { unlessBug } from '../../../core/refusals.ts'
 import { buttons, type Reply, text } from '../../../core/reply.ts'
 import { Refusal } from '../../../lib/refusal.ts'
 import type { Figures, Incident } from '../../../store/record.ts'
 import type { Ms, SloRow } from '../../../store/schema.ts'
 import { DAY_MS, HOUR_MS } from '../../../values/time.ts'
+import { saveChange } from '../../record/change.ts'
 import type { Turn } from '../../record/confirmation.ts'
 import { figuresText, incidentName } from '../../record/describe.ts'
+import { reachIfTakenUp } from '../../record/other-teams.ts'
 import { mayWriteIncident } from '../../record/permissions.ts'
 import { allTimed, endOf, phasesBetween } from '../../record/phases.ts'
-import { incidentsOn, isGuests, type Reader, type SeenReview, sloOf } from '../../record/reader.ts'
-import { audienceFor } from '../../record/rows.ts'
+import type { Reader } from '../../record/reader.ts'
+import { incidentsOn, isGuests, type SeenReview, sloOf } from '../../record/reader.ts'
+import { audienceFor, changed } from '../../record/rows.ts'
 import {
   EVERYTHING,
   extentOf,
@@ -29,7 +33,6 @@ import {
 } from '../../record/size.ts'
 import { changeCall } from '../buttons.ts'
 import type { OtherFigures } from '../findings/finding.ts'
-import { keepLastSign } from './last-sign.ts'
 
 /** The record is as somebody wanted it, so nothing is lost by the refusal. */
 export class AlreadyKnown extends Refusal {}
@@ -130,6 +133,7 @@ export async function findMeant(
   )
 }
 
+/** The figures that a known incident would have with the times of a report. Undefined if the report lacks exact times, or changes nothing. */
 function repeatedFigures(known: Incident, report: Figures): Figures | undefined {
   const [reported, other] = report.phases
   const last = known.phases.at(-1)
@@ -160,12 +164,24 @@ export async function knownReply(
   await keepLastSign(known, report, reader)
   const isOwnAgain = isRunning(report, reader.now) && own?.review.id === known.review
   const message = `That lies within ${incidentName(known, reader)} (${figuresText(known, reader.clock)}), so I've added nothing.`
+  const change = mayWriteIncident(known, reader) && reader.context.button('Change', changeCall(known))
   return {
-    blocks: [
-      text(message),
-      ...buttons([mayWriteIncident(known, reader) && reader.context.button('Change', changeCall(known))]),
-    ],
+    blocks: [text(message), ...buttons([change])],
     answer: { type: 'refusal', code: 'known', message, example: '/slo incidents' },
     thread: { ...(!isOwnAgain && { hasUnsavedReport: true }), ...(!own && { review: known.review }) },
   }
+}
+
+/**
+ * Stores that a running outage goes on, so that an older Undo or Yes can't end or remove it unasked. Nobody has asked for this change,
+ * so it's left out wherever it would need a Yes or be refused.
+ */
+async function keepLastSign(known: Incident, report: Figures, reader: Reader): Promise<void> {
+  const last = known.phases.at(-1)
+  const goesOn = known.counts === 'yes' && isRunning(report, reader.now) && last?.kind === 'timed' && isOpen(last)
+  const reach = reachIfTakenUp(known, reader)
+  if (!(goesOn || reach) || reader.context.screen) return
+  const phases = goesOn ? known.phases.with(-1, { ...last, end: Math.max(last.end, reader.now) }) : known.phases
+  const edits = [changed('incident', known, { phases, ...reach })]
+  await saveChange({ edits, summary: 'keep that it goes on', purpose: 'last-sign' }, reader).catch(unlessBug)
 }

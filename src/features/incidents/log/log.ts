@@ -1,4 +1,7 @@
-// /slo log, which logs outages with their times, or else the thread's unconfirmed ones.
+// /slo log. This folder puts new outages on the record, and avoids a second incident for one that it has already.
+//
+// "/slo log checkout 14:02-14:49 30%" is parsed in typed.ts and given.ts, compared with the record in known.ts, and saved here.
+// tell.ts adds an outage without logging it, and confirm.ts logs such an outage later.
 
 import { type Raw, sloCall } from '../../../core/call.ts'
 import { optional } from '../../../core/option.ts'
@@ -21,14 +24,14 @@ import { writableSlo } from '../../slos/choose.ts'
 import { sloMeant } from '../../slos/meant.ts'
 import { incidentAnswer, incidentConfirmation, timelineAnswer } from '../confirmation.ts'
 import { checkFailed } from '../figure-edits.ts'
-import { isSpacedOption } from '../typed-outage.ts'
+import { isSpacedOption } from '../typed.ts'
+import { reviewFor, takesLogged } from './affected.ts'
 import { loggingDraft } from './confirm.ts'
 import { detailsOf, LOG_OPTIONS, type LogArgs, readFigures } from './given.ts'
 import { alreadyKnown, covers, hasSameFigures, nearby } from './known.ts'
-import { reviewFor, takesLogged } from './review-for.ts'
 import { readLog } from './typed.ts'
 
-export interface LogOptions {
+interface LogOptions {
   /** It comes from a button or a form, which two people may send, so a repeat is skipped. */
   readonly isOnce?: boolean
   /** Somebody has said that it isn't the unconfirmed outage that it overlaps. */
@@ -38,8 +41,8 @@ export interface LogOptions {
 }
 
 /** The SLO of the thread's review, if it has just one, or else the channel's only one. */
-function sloForThread(name: string | undefined, own: SeenReview | undefined, reader: Reader): SloRow {
-  const slos = new Set(name === undefined ? own?.incidents.map((each) => sloOf(each, reader)) : [])
+function sloForThread(name: string | undefined, current: SeenReview | undefined, reader: Reader): SloRow {
+  const slos = new Set(name === undefined ? current?.incidents.map((each) => sloOf(each, reader)) : [])
   const [only] = slos
   return slos.size === 1 && only && !reader.context.asker.direct ? only : sloMeant(name, reader)
 }
@@ -63,7 +66,7 @@ interface Match {
 function matchesOf(
   all: readonly Figures[],
   known: readonly Incident[],
-  own: SeenReview | undefined,
+  current: SeenReview | undefined,
   reader: Reader,
 ): Match[] {
   const { now } = reader
@@ -71,7 +74,7 @@ function matchesOf(
   return all.map((figures) => {
     const overlapping = open.filter((each) => each.counts === figures.counts && mayOverlap(each, figures))
     const single = all.length === 1 ? overlapping : []
-    const ofThread = single.find(({ review }) => review === own?.review.id)
+    const ofThread = single.find(({ review }) => review === current?.review.id)
     const around = single.find(
       ({ phases, audience }) =>
         audience !== 'thread' &&
@@ -84,23 +87,31 @@ function matchesOf(
   })
 }
 
-interface Logging {
-  readonly slo: SloRow
-  readonly own: SeenReview | undefined
-  readonly args: LogArgs
-}
-
 /** Outside its thread, nobody has said that it's this incident. The same times tell that, but only a day doesn't. */
-function namedFor(same: Incident, own: SeenReview | undefined, { share, when = '', failed }: LogArgs): Named[] {
-  if (same.review !== own?.review.id) return same.phases[0]?.kind === 'timed' ? ['unknown'] : []
+function namedFor(same: Incident, current: SeenReview | undefined, { share, when = '', failed }: LogArgs): Named[] {
+  if (same.review !== current?.review.id) return same.phases[0]?.kind === 'timed' ? ['unknown'] : []
   return compact(['unknown', (share !== undefined || when.includes('%')) && 'share', failed && 'failed'])
 }
 
-async function editsFor({ figures, same }: Match, { slo, own, args }: Logging, turn: Turn): Promise<Edit[]> {
+async function editsFor(
+  { figures, same }: Match,
+  slo: SloRow,
+  current: SeenReview | undefined,
+  args: LogArgs,
+  turn: Turn,
+): Promise<Edit[]> {
   const values = { ...figures, ...detailsOf(args), isLogged: true }
-  if (same) return [naming(namedFor(same, own, args), changed('incident', same, values))]
-  const review = await reviewFor(own && takesLogged(own, figures, slo) ? own : undefined, turn)
-  const incident = newIncident({ ...values, ...originOf(slo, turn), review: review.id, slo: slo.id }, turn)
+  if (same) return [naming(namedFor(same, current, args), changed('incident', same, values))]
+  const review = await reviewFor(current && takesLogged(current, figures, slo) ? current : undefined, turn)
+  const incident = newIncident(
+    {
+      ...values,
+      ...originOf(slo, turn),
+      review: review.id,
+      slo: slo.id,
+    },
+    turn,
+  )
   return [added('incident', incident), ...review.edits]
 }
 
@@ -115,27 +126,31 @@ function sameQuestion(matches: readonly Match[], raw: Raw, turn: Turn): Pick<Dra
   return { question: questions.join(' '), otherwise: [apart] }
 }
 
-/** While that question was open, its figures were bad news about the other incident. */
+/** Deletes the bad news that these outages were about another incident, while Nines asked whether they were that one. */
 async function answeredApart(all: readonly Figures[], known: readonly Incident[], turn: Turn): Promise<Edit[]> {
   const isLoggedNow = (news: Figures): boolean => all.some((each) => hasSameFigures(each, news))
   return (await badNewsFor(turn, known)).filter(isLoggedNow).map((each) => deleted('news', each))
 }
 
 async function tryLogging(args: LogArgs, raw: Raw, turn: Turn, options: LogOptions): Promise<Reply> {
-  const own = await threadReview(turn)
-  const slo = writableSlo(sloForThread(args.name, own, turn), turn.context.asker)
+  const current = await threadReview(turn)
+  const slo = writableSlo(sloForThread(args.name, current, turn), turn.context.asker)
   const all = await readFigures(args, sloCall('log', raw), turn)
   checkFailed(all[0]?.failed, slo)
   const known = await nearby(slo, all, turn)
   checkNew(options.isOnce ? all : all.filter(({ phases }) => phases.some(isOpen)), known, turn)
 
-  const matches = matchesOf(all, options.isApart ? [] : known, own, turn)
-  const edits = (await Promise.all(matches.map((match) => editsFor(match, { slo, own, args }, turn)))).flat()
+  const matches = matchesOf(all, options.isApart ? [] : known, current, turn)
+  const edits = (await Promise.all(matches.map((match) => editsFor(match, slo, current, args, turn)))).flat()
   const review = editsOf('incident', { edits }).at(-1)?.after?.review ?? ''
   const summary = `log this on ${slo.name}: ${all.map((each) => figuresText(each, turn.clock)).join('; ')}`
   const answered = options.isApart ? await answeredApart(all, known, turn) : []
   const along = (await options.along?.(review)) ?? []
-  const draft = { edits: [...edits, ...answered, ...along], summary, ...sameQuestion(matches, raw, turn) }
+  const draft = {
+    edits: [...edits, ...answered, ...along],
+    summary,
+    ...sameQuestion(matches, raw, turn),
+  }
   return incidentConfirmation(await saveChange(draft, turn), turn)
 }
 

@@ -5,25 +5,26 @@ import { type Args, optional } from '../../../core/option.ts'
 import type { Reply } from '../../../core/reply.ts'
 import { subcommand } from '../../../core/subcommand.ts'
 import { Refusal } from '../../../lib/refusal.ts'
-import type { Figures, Incident } from '../../../store/record.ts'
+import type { Figures, Incident, TimedPhase } from '../../../store/record.ts'
 import { dayOf } from '../../../values/day.ts'
-import { readImpact } from '../../../values/outage/options.ts'
+import { readImpact, readOutages } from '../../../values/outage/options.ts'
 import { valuesIn } from '../../../values/values.ts'
 import { saveChange, untilSaved } from '../../record/change.ts'
 import type { Turn } from '../../record/confirmation.ts'
 import { figuresText } from '../../record/describe.ts'
-import { checkTimes, impactOf, noonOf } from '../../record/phases.ts'
-import { findIncidents, openReader, sloOf, threadReview } from '../../record/reader.ts'
+import { mayWriteIncident } from '../../record/permissions.ts'
+import { checkTimes, endOf, impactOf, noonOf } from '../../record/phases.ts'
+import { findIncidents, openReader, type SeenReview, sloOf, threadReview } from '../../record/reader.ts'
 import { added, changed, newIncident, originOf } from '../../record/rows.ts'
 import { sloName, wholeWhen, window } from '../../slos/options.ts'
 import { incidentConfirmation } from '../confirmation.ts'
 import { INCIDENT_OPTIONS, REVIEW_OPTIONS } from '../fields.ts'
-import { checkFailed } from '../figure-edits.ts'
-import { type Affected, affectedBy, asReported, usualAffected } from './affected.ts'
-import { detailsOf, LOG_OPTIONS, readFigures } from './given.ts'
-import { findMeant, findSame } from './known.ts'
-import { answerRepeated, tellAgain } from './reported-again.ts'
-import { reviewFor, takesReport } from './review-for.ts'
+import { checkFailed, revise } from '../figure-edits.ts'
+import { keepFindings } from '../findings/keep.ts'
+import { saveAndConfirm } from '../revision-confirmation.ts'
+import { type Affected, affectedBy, asReported, reviewFor, takesReport, usualAffected } from './affected.ts'
+import { detailsOf, LOG_OPTIONS, type LogArgs, readFigures } from './given.ts'
+import { findMeant, findRepeated, findSame, knownReply } from './known.ts'
 
 const isOnlyDay = (text: string): boolean =>
   valuesIn(text)
@@ -61,6 +62,43 @@ function onlyOnDay({ when = '', share }: TellArgs, { clock, now }: Turn): Figure
   return [figures]
 }
 
+function onlyPhase({ phases, failed, counts }: Figures): TimedPhase | undefined {
+  const [phase] = phases
+  return phases.length === 1 && phase?.kind === 'timed' && failed === null && counts === 'yes' ? phase : undefined
+}
+
+const namesImpact = ({ share, phases, when = '' }: LogArgs, { clock }: Turn): boolean =>
+  (share ?? phases) !== undefined || readOutages(when, clock).some(({ percent }) => percent !== undefined)
+
+/** Takes a second report of the thread's outage, which may give that its end or only repeat it. Undefined for another outage, or other figures. */
+async function tellAgain(
+  reported: Figures & Affected,
+  args: LogArgs,
+  own: SeenReview,
+  turn: Turn,
+): Promise<Reply | undefined> {
+  const phase = onlyPhase(reported)
+  const isMeant = (each: Incident): boolean =>
+    !each.isLogged &&
+    // A member's report counts beyond the thread, where a guest's doesn't.
+    each.toldBy !== 'guest' &&
+    mayWriteIncident(each, turn) &&
+    each.slo === reported.slo &&
+    each.service === reported.service &&
+    onlyPhase(each)?.start === phase?.start
+  const known = phase && own.incidents.find(isMeant)
+  const old = known && onlyPhase(known)
+  if (!phase || !known || !old) return undefined
+  const hasImpact = namesImpact(args, turn)
+  if (old.ending !== 'known' && phase.ending === 'known') {
+    const phases = [{ ...phase, share: hasImpact ? phase.share : old.share }]
+    const edits = await revise(known, { ...detailsOf(args), phases }, turn, hasImpact ? ['end', 'share'] : ['end'])
+    return saveAndConfirm(edits, turn)
+  }
+  const hasSameEnd = endOf(old) === endOf(phase)
+  return hasSameEnd && !hasImpact ? knownReply(known, reported, own, turn) : undefined
+}
+
 async function tellOutages(args: TellArgs, raw: Raw, turn: Turn): Promise<Reply> {
   const thread = await threadReview(turn)
   const all = onlyOnDay(args, turn) ?? (await readFigures(args, sloCall('tell', raw), turn))
@@ -69,18 +107,21 @@ async function tellOutages(args: TellArgs, raw: Raw, turn: Turn): Promise<Reply>
   const on = affectedBy(naming, usualAffected(naming, own, turn), turn)
   checkFailed(all[0]?.failed, sloOf(on, turn))
   const reported = all.map((figures) => ({ ...figures, ...on }))
-  const again = reported.length === 1 && own && (await tellAgain(reported[0] as Figures & Affected, args, own, turn))
+  const first = reported[0] as Figures & Affected
+  const again = reported.length === 1 && own && (await tellAgain(first, args, own, turn))
   if (again) return again
   const find = reported.length === 1 ? findMeant : findSame
   const same = await Promise.all(reported.map((each) => find(each, each, turn)))
   const fresh = reported.filter((_, at) => !same[at])
-  if (fresh.length === 0) return answerRepeated(same[0] as Incident, reported[0] as Figures, own, turn)
+  if (fresh.length === 0) {
+    const known = same[0] as Incident
+    const otherFigures = findRepeated(known, first, turn)
+    return otherFigures ? keepFindings([otherFigures], turn.context) : knownReply(known, first, own, turn)
+  }
 
   const review = await reviewFor(own, turn)
   const values = { ...detailsOf(args), review: review.id }
-  const incidents = await Promise.all(
-    fresh.map(async (each) => newIncident({ ...each, ...originOf(sloOf(each, turn), turn), ...values }, turn)),
-  )
+  const incidents = fresh.map((each) => newIncident({ ...each, ...originOf(sloOf(each, turn), turn), ...values }, turn))
   const edits = [...incidents.map((each) => added('incident', each)), ...review.edits]
   const summary = `add this outage: ${fresh.map((each) => figuresText(each, turn.clock)).join('; ')}`
   return incidentConfirmation(await saveChange({ edits, summary }, turn), turn)
@@ -90,13 +131,12 @@ async function tellOutages(args: TellArgs, raw: Raw, turn: Turn): Promise<Reply>
 async function tellTarget(args: TellArgs, turn: Turn): Promise<Reply> {
   const review = (await threadReview(turn))?.review
   const incidents = review ? await findIncidents(turn, { review: review.id, isLogged: false, slo: null }) : []
-  if (incidents.length === 0 || !(args.name ?? args.service ?? args.target ?? args.window))
+  if (incidents.length === 0 || !(args.name ?? args.service ?? args.target ?? args.window)) {
     throw new Refusal('missing', wholeWhen.question ?? '', '/slo tell when=14:02-14:49', [], 'when')
+  }
   const edits = incidents.map((each) => changed('incident', each, affectedBy(args, each, turn)))
-  return incidentConfirmation(
-    await saveChange({ edits, summary: 'change what this outage counts against' }, turn),
-    turn,
-  )
+  const summary = 'change what this outage counts against'
+  return incidentConfirmation(await saveChange({ edits, summary }, turn), turn)
 }
 
 export const tell = subcommand({

@@ -23,7 +23,7 @@ import { added, deleted, newId } from '../../record/rows.ts'
 import { startOf } from '../../record/size.ts'
 import { clockForTimes } from '../../slos/ask-zone.ts'
 import { usualSlos } from '../../slos/choose.ts'
-import { REHEARSAL } from '../no-outage.ts'
+import { REHEARSAL } from '../phrases.ts'
 import type { Paste } from './read.ts'
 
 /** Throws the first question, whose answers make the call again. */

@@ -19,7 +19,7 @@ import {
   targetAsRatio,
   withSchedule,
 } from '../../slos/objective.ts'
-import { objectiveOf } from '../budget-of.ts'
+import { objectiveOf } from '../budget.ts'
 import type { Cost } from '../cost.ts'
 
 /** The SRE Workbook's example policy asks for a postmortem at this part of a budget. */

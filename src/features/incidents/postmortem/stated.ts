@@ -20,7 +20,7 @@ import type { Clock } from '../../../values/types.ts'
 import { isShare, valuesIn } from '../../../values/values.ts'
 import { checkTimes, endOf } from '../../record/phases.ts'
 import { extentsIn, saysPartFailed } from '../log/extent.ts'
-import { IMPACT_COLUMNS, NO_IMPACT, NOT_PRODUCTION } from '../no-outage.ts'
+import { IMPACT_COLUMNS, NO_IMPACT, NOT_PRODUCTION } from '../phrases.ts'
 import {
   isDuring,
   isEdge,

@@ -18,7 +18,7 @@ import { reasonKind } from '../../slos/decision.ts'
 import { oneOf } from '../../slos/options.ts'
 import { asReason } from '../../slos/unnamed.ts'
 import { refOf, WHICH } from '../find.ts'
-import { incidentsAndReason } from '../typed-which.ts'
+import { incidentsAndReason } from '../typed.ts'
 import { findView, type View } from '../views/view.ts'
 import { loadPostmortemStates, mayBeOwed, type PostmortemState } from './state.ts'
 

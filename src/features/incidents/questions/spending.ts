@@ -24,7 +24,8 @@ import { figureText, untrackedText, youngRecordText } from '../../slos/figures.t
 import { objectiveUntil, periodAt } from '../../slos/objective.ts'
 import { isCurrent, minimumBackText, outlookText, recoveryText, runsOutText } from '../../slos/outlook.ts'
 import { loadPolicies, stricter } from '../../slos/policies.ts'
-import { type Cost, costText, knownCost, partText } from '../cost.ts'
+import { type Cost, knownCost } from '../cost.ts'
+import { costText, partText } from '../cost-text.ts'
 import { measured, type Sentence } from './answer.ts'
 import { holdsSubject, loadBudgetFor, loadCostsOf, type Subject, subjectJson } from './subject.ts'
 

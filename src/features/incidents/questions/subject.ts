@@ -9,7 +9,7 @@ import { type Budget, loadBudget } from '../../slos/budget.ts'
 import { type BudgetJson, budgetJson, loggedJson } from '../../slos/budget-json.ts'
 import { SET_EXAMPLE } from '../../slos/choose.ts'
 import { periodFor } from '../../slos/periods.ts'
-import { loadBudgetOf, objectiveOf } from '../budget-of.ts'
+import { loadBudgetOf, objectiveOf } from '../budget.ts'
 import { type Cost, loadCosts } from '../cost.ts'
 
 /** An SLO, saved or not, with the incidents on it that were asked about. */

@@ -29,7 +29,7 @@ import { CONNECT_EXAMPLE } from '../../prometheus/promql.ts'
 import type { Turn } from '../../record/confirmation.ts'
 import { openReader, threadReview } from '../../record/reader.ts'
 import { findReview, refOf, WHICH, type Which } from '../find.ts'
-import { incidentOrPeriod } from '../typed-which.ts'
+import { incidentOrPeriod } from '../typed.ts'
 import { outageMeant } from './measured.ts'
 import { viewOf } from './view.ts'
 

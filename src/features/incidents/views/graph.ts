@@ -19,7 +19,7 @@ import type { Turn } from '../../record/confirmation.ts'
 import { openReader, sloOf } from '../../record/reader.ts'
 import { slosMeant } from '../../slos/meant.ts'
 import { findReview, WHICH, type Which } from '../find.ts'
-import { incidentOrPeriod } from '../typed-which.ts'
+import { incidentOrPeriod } from '../typed.ts'
 import { breakdownChoice, breakdownOf, graphOf, outageMeant } from './measured.ts'
 import { type View, viewOf } from './view.ts'
 

@@ -22,8 +22,9 @@ import {
   sizeOf,
   startOf,
 } from '../../record/size.ts'
-import { type Cost, costText } from '../cost.ts'
-import { timeBeside } from '../instants.ts'
+import type { Cost } from '../cost.ts'
+import { costText } from '../cost-text.ts'
+import { timeBeside } from '../options.ts'
 import { entriesOf, hasExactStart, type View } from './view.ts'
 
 /** Up to three hours it's in minutes with one decimal, because people compare it with their budget. */

@@ -6,7 +6,7 @@ import type { UnnamedWords } from '../../../values/kind.ts'
 import { readSeverity } from '../../../values/severity.ts'
 import { findName } from '../../../values/slo-names.ts'
 import { nameAndPeriod } from '../../slos/options.ts'
-import { ENDED_WORDS, RUNNING_WORDS, takeSeverity } from '../typed-outage.ts'
+import { ENDED_WORDS, RUNNING_WORDS, takeSeverity } from '../typed.ts'
 
 const COMPARE = /^compare\b|\bcompared?$/i
 

@@ -28,7 +28,7 @@ import { peopleIn } from '../../incidents/actions/parse/owner-list.ts'
 import { isTicket } from '../../incidents/actions/parse/ticket.ts'
 import { withRangesListed } from '../../incidents/entries/parse/entry-name.ts'
 import { namesIncident } from '../../incidents/entries/parse/label-scope.ts'
-import { ENDED_WORDS } from '../../incidents/typed-outage.ts'
+import { ENDED_WORDS } from '../../incidents/typed.ts'
 import { kindOfLabel } from '../../record/entry-kinds.ts'
 import { DONE, NUMBER, OWN_TEXT, SETS, SLO, SMALL_NUMBER, unlessSlo, VERB } from './words.ts'
 

@@ -21,7 +21,7 @@ import { quoted } from '../../../lib/refusal.ts'
 import { FIELD_NAMES } from '../../../store/incident-fields.ts'
 import { prioritiesIn, severitiesIn } from '../../../values/severity.ts'
 import { valuesIn } from '../../../values/values.ts'
-import { ENDED_WORDS } from '../../incidents/typed-outage.ts'
+import { ENDED_WORDS } from '../../incidents/typed.ts'
 import { kindOfLabel } from '../../record/entry-kinds.ts'
 import { DONE, NUMBER, SLO, SMALL_NUMBER, START, unlessSlo, VERB } from './words.ts'
 

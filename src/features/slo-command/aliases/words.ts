@@ -2,7 +2,7 @@
 
 import { ADD, EDIT, HELP, REMOVE, SHOW, type Slot, slot, TURN_OFF, TURN_ON, wordOf } from '../../../core/alias.ts'
 import { findName, nameKey } from '../../../values/slo-names.ts'
-import { ENDED_WORDS } from '../../incidents/typed-outage.ts'
+import { ENDED_WORDS } from '../../incidents/typed.ts'
 
 export const DONE = [...ENDED_WORDS, 'done', 'complete', 'completed', 'finish', 'finished']
 export const START = ['start', 'declare', 'begin']

@@ -7,7 +7,7 @@ import {
   hasStart,
   phaseOnDay,
 } from '../../../features/incidents/interview/phases.ts'
-import { isLowerBound } from '../../../features/incidents/lower-bound.ts'
+import { isLowerBound } from '../../../features/incidents/phrases.ts'
 import { isRunning, startOf } from '../../../features/record/size.ts'
 import { hasAnyOf } from '../../../lib/format/phrases.ts'
 import { words } from '../../../lib/search/words.ts'

@@ -2,7 +2,7 @@
 
 import type { Arguments } from '../../../core/call.ts'
 import { beginsWithVerb } from '../../../features/incidents/actions/parse/owner.ts'
-import { utcText } from '../../../features/incidents/instants.ts'
+import { utcText } from '../../../features/incidents/options.ts'
 import { keywords } from '../../../lib/search/keywords.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { isShare, isTimed, namesDay, targetsIn, valuesIn, withoutDenied } from '../../../values/values.ts'

@@ -2,7 +2,7 @@
 
 import type { PartOfDay } from '../../../core/thread.ts'
 import { hasStart } from '../../../features/incidents/interview/phases.ts'
-import { isLowerBound, mayBeOfEach, rangeStartOf } from '../../../features/incidents/lower-bound.ts'
+import { isLowerBound, mayBeOfEach, rangeStartOf } from '../../../features/incidents/phrases.ts'
 import { startOf } from '../../../features/record/size.ts'
 import { hasAnyOf } from '../../../lib/format/phrases.ts'
 import { unlessRefused } from '../../../lib/refusal.ts'

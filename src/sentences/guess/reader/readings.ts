@@ -3,7 +3,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { sloCall } from '../../../core/call.ts'
 import { correctedPhases, type NewValues } from '../../../features/incidents/corrected-phases.ts'
-import { utcText } from '../../../features/incidents/instants.ts'
+import { utcText } from '../../../features/incidents/options.ts'
 import { checkTimes, endOf } from '../../../features/record/phases.ts'
 import { isRunning, startOf } from '../../../features/record/size.ts'
 import { unlessRefused } from '../../../lib/refusal.ts'
