@@ -21,7 +21,7 @@ import { ask as quoteLines, quotesAnswer } from '../features/incidents/views/ask
 import { viewOf } from '../features/incidents/views/view.ts'
 import { openReader, threadReview } from '../features/record/reader.ts'
 import { usualSlos } from '../features/slos/choose.ts'
-import { withUnreadNote } from '../features/slos/unread-note.ts'
+import { withUnreadNote } from '../features/slos/standing.ts'
 import { Refusal } from '../lib/refusal.ts'
 import { plainText } from '../values/literals.ts'
 import { unknownFigures } from './commands/at-once.ts'

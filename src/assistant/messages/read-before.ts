@@ -4,7 +4,7 @@ import { placeOf } from '../../core/asker.ts'
 import type { Call } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import { openReader } from '../../features/record/reader.ts'
-import { slosMeant } from '../../features/slos/meant.ts'
+import { slosMeant } from '../../features/slos/choose.ts'
 import { unlessRefused } from '../../lib/refusal.ts'
 import type { SloRow } from '../../store/schema.ts'
 

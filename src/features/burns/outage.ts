@@ -7,7 +7,7 @@ import type { SloRow } from '../../store/schema.ts'
 import { CONNECT_EXAMPLE } from '../prometheus/promql.ts'
 import { type Reader, sloOf } from '../record/reader.ts'
 import { hasExactLength, isRunning, lacksEnd } from '../record/size.ts'
-import { slosMeant } from '../slos/meant.ts'
+import { slosMeant } from '../slos/choose.ts'
 import { spanAround } from '../slos/measured/match.ts'
 import { joinSpans, NOT_CONNECTED, type OutageTimes } from './spans.ts'
 

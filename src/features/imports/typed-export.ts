@@ -5,8 +5,7 @@ import { savedName } from '../../core/grammar/saved-names.ts'
 import { isPeriod } from '../../values/first-value.ts'
 import type { UnnamedWords } from '../../values/kind.ts'
 import { findName } from '../../values/slo-names.ts'
-import { nameAndPeriod } from '../slos/options.ts'
-import { nameFirst } from '../slos/unnamed.ts'
+import { nameAndPeriod, nameFirst } from '../slos/options.ts'
 
 const FORMATS = ['csv', 'openslo', 'prometheus']
 

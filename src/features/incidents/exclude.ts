@@ -16,11 +16,9 @@ import { checkTimes } from '../record/phases.ts'
 import { openReader, sloOf } from '../record/reader.ts'
 import { idIn, isOutdated } from '../record/refs.ts'
 import { changed } from '../record/rows.ts'
-import { reasonKind } from '../slos/decision.ts'
 import { findGains } from '../slos/gains.ts'
 import { phasesAsMeasured } from '../slos/measured/size.ts'
-import { sloName } from '../slos/options.ts'
-import { asReason } from '../slos/unnamed.ts'
+import { asReason, reasonKind, sloName } from '../slos/options.ts'
 import { overwriteFor } from './buttons.ts'
 import { exactPhases } from './corrected-phases.ts'
 import { askIfResultTurns, revise } from './figure-edits.ts'
@@ -91,7 +89,7 @@ export const exclude = subcommand({
     const isBarePress = !args.reason && isPressed(args, incidents)
     // An outage that lacks a figure has spent nothing yet, so one press settles it.
     const gains = isBarePress ? await findGains(draft.edits, turn) : []
-    const gaining = gains.flatMap(({ slo, enoughBy }) => (enoughBy && enoughBy !== 'feared' ? slo : []))
+    const gaining = gains.flatMap(({ slo, enoughBy }) => (enoughBy && enoughBy !== 'withUnconfirmed' ? slo : []))
     if (gaining.length > 0) return reasonForm(args, listedWithFigures(incidents, turn), gaining, turn)
     // "Don't count it" answers whether a report was an outage at all, so it isn't asked about again.
     const isDismissal = isBarePress && incidents.every(({ isLogged }) => !isLogged)

@@ -32,8 +32,7 @@ import {
 } from '../record/reader.ts'
 import { BY_ID, idIn, shownRefOf } from '../record/refs.ts'
 import { mayOverlap, startOf } from '../record/size.ts'
-import { usualSlos } from '../slos/choose.ts'
-import { sloMeant } from '../slos/meant.ts'
+import { sloMeant, usualSlos } from '../slos/choose.ts'
 import { incidentNumber, sloName } from '../slos/options.ts'
 import { withRangesListed } from './entries/parse/entry-name.ts'
 

@@ -35,8 +35,8 @@ import {
 } from '../record/reader.ts'
 import { undoCall } from '../record/refs.ts'
 import { changesOnly } from '../record/rows.ts'
-import { tryBudget } from '../slos/budget.ts'
 import { balanceSpans } from '../slos/budget-text.ts'
+import { tryBudget } from '../slos/load-budget.ts'
 import { closedGateText, headlineOf } from './confirmation.ts'
 import { verbOf } from './entries/confirmation.ts'
 import { entryName, type IncidentsByReview } from './entries/names.ts'
@@ -82,14 +82,7 @@ async function loadTidings(
   ])
   const { review } = change.published ?? {}
   const published = review ? await queries.find('incident', { workspace, review, isRemoved: false }) : []
-  return {
-    change,
-    poster,
-    actions,
-    dropped,
-    incidents: found.flat(),
-    published,
-  }
+  return { change, poster, actions, dropped, incidents: found.flat(), published }
 }
 
 /** An edit that only tidies up, or whose one new value is hidden there, is no news. */

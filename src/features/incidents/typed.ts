@@ -17,7 +17,7 @@ import { scan } from '../../values/scan/scan.ts'
 import { prioritiesIn, readSeverity, SEVERITY_LABELS, severitiesIn } from '../../values/severity.ts'
 import type { Clock } from '../../values/types.ts'
 import { valuesIn } from '../../values/values.ts'
-import { nameFirst, splitName } from '../slos/unnamed.ts'
+import { nameFirst, splitName } from '../slos/options.ts'
 import { withRangesListed } from './entries/parse/entry-name.ts'
 import { isOfNumberList, listedNumbers, WHICH } from './find.ts'
 

@@ -28,7 +28,7 @@ import {
 import { BY_ID, idIn } from '../record/refs.ts'
 import { actOf } from '../record/saving/writes.ts'
 import { MOST_LISTED } from '../slos/budget-json.ts'
-import { sloMeant } from '../slos/meant.ts'
+import { sloMeant } from '../slos/choose.ts'
 import { exclusiveEnd } from '../slos/objective.ts'
 import { incidentNumber, oneOf, sloName } from '../slos/options.ts'
 import { type AuditRow, actionAuditRows } from './audit-actions.ts'

@@ -15,7 +15,7 @@ import { accountOf, type Budget, computeBudget } from '../slos/budget.ts'
 import { asCounted, type Lowered } from '../slos/exclusions.ts'
 import { spentBy } from '../slos/ledger.ts'
 import { objectiveAt, targetAsRatio } from '../slos/objective.ts'
-import { isReplanning } from '../slos/replanned.ts'
+import { isReplanning } from '../slos/standing.ts'
 import { auditEntryText } from './audit-text.ts'
 import { isOver, mayBeMissed, resultOf } from './result.ts'
 
@@ -122,7 +122,7 @@ function effectOf(
     const { spent, whole } = computeBudget({ ...budget, slo, incidents })
     const without = { allowed: budgetOf(targetAsRatio(target), whole) }
     if (isOver(without, spent.seen)) return 'changed'
-    return !spent.feared || isOver(without, spent.feared) ? 'may-have-changed' : undefined
+    return !spent.withUnconfirmed || isOver(without, spent.withUnconfirmed) ? 'may-have-changed' : undefined
   })
   if (effects.includes('changed')) return 'changed'
   return mayBeMissed(result) ? undefined : effects.find(Boolean)

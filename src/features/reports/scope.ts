@@ -4,7 +4,7 @@ import { mayRead } from '../../core/access/rules.ts'
 import { listText } from '../../lib/format/text.ts'
 import type { SloRow } from '../../store/schema.ts'
 import type { Reader } from '../record/reader.ts'
-import { slosMeant } from '../slos/meant.ts'
+import { slosMeant } from '../slos/choose.ts'
 
 export interface Scope {
   readonly name?: string | undefined

@@ -26,7 +26,7 @@ import { freezeConfirmation } from '../slos/freeze/command.ts'
 import { words } from '../slos/options.ts'
 import { overrideConfirmation } from '../slos/override.ts'
 import { policyConfirmation } from '../slos/policy.ts'
-import { sloConfirmation } from '../slos/set.ts'
+import { sloConfirmation } from '../slos/set-confirmation.ts'
 import { decisionReply } from './decisions/text.ts'
 
 /** By a change's purpose, or else by the kind of its first edit. */

@@ -1,8 +1,10 @@
 // Asks once for the time zone before a clock time is counted or stored, and remembers it.
 
 import { crc32 } from 'node:zlib'
-import { asCall, type Call, defined, sloCall } from '../../core/call.ts'
-import { findSubcommand, type Overwrite } from '../../core/command.ts'
+import type { Call } from '../../core/call.ts'
+import { asCall, defined, sloCall } from '../../core/call.ts'
+import type { Overwrite } from '../../core/command.ts'
+import { findSubcommand } from '../../core/command.ts'
 import type { Context } from '../../core/context.ts'
 import { needed, optional } from '../../core/option.ts'
 import type { Reply } from '../../core/reply.ts'

@@ -5,7 +5,7 @@ import { compact, type Part, question, ranked } from '../../core/reply.ts'
 import type { AskedTrouble, Thread } from '../../core/thread.ts'
 import { cut } from '../../lib/format/text.ts'
 import type { Figures, Incident } from '../../store/record.ts'
-import type { Ms } from '../../store/schema.ts'
+import type { Ms, SloRow } from '../../store/schema.ts'
 import { areOfOneTeam, rivalsFor } from '../../values/slo-names.ts'
 import { DAY_MS } from '../../values/time.ts'
 import type { Turn } from '../record/confirmation.ts'
@@ -47,24 +47,33 @@ function yesLabel(figures: Figures, { clock }: Turn): string {
   return `Yes, ${figuresText(figures, clock).replace(', impact unknown', '')}`
 }
 
-function questionOn(trouble: AskedTrouble, turn: Turn): { words: string; choices: Choice[] } {
-  const { service, figures, incident } = trouble
-  if (incident) {
-    const form = sloCall('log-form', { incident: `${BY_ID}${idIn(incident.ref)}` })
-    const words = `Was #${incident.number} worse than ${figuresText(figures, turn.clock)}?`
-    return { words, choices: [{ label: `Change #${incident.number}`, call: form }] }
-  }
+interface Question {
+  readonly words: string
+  readonly choices: Choice[]
+}
+
+/** A choice for each SLO that a service's name may mean. If they're too many, the last choice asks which. */
+function rivalChoices(service: string, rivals: readonly SloRow[], call: Call): Choice[] {
+  const choices = rivals.map(({ name }) => ({ label: name, call: withArguments(call, { name }) }))
+  if (rivals.length <= MOST_RIVALS) return choices
+  const label = areOfOneTeam(rivals) ? 'Another SLO…' : 'Another team…'
+  return [...choices.slice(0, MOST_RIVALS - 1), { label, call: withArguments(call, { name: service }) }]
+}
+
+function worseQuestion({ ref, number }: NonNullable<AskedTrouble['incident']>, figures: Figures, turn: Turn): Question {
+  const words = `Was #${number} worse than ${figuresText(figures, turn.clock)}?`
+  const call = sloCall('log-form', { incident: `${BY_ID}${idIn(ref)}` })
+  return { words, choices: [{ label: `Change #${number}`, call }] }
+}
+
+function outageQuestion(trouble: AskedTrouble, turn: Turn): Question {
+  const { service, figures } = trouble
   const call = troubleCall(trouble)
   const isNow = figures.phases.some(isOpen)
   const rivals = trouble.slos.length > 0 ? [] : rivalsFor(service, turn.slos)
   if (service && rivals.length > 0) {
-    const choices = rivals.map(({ name }) => ({ label: name, call: withArguments(call, { name }) }))
-    const label = areOfOneTeam(rivals) ? 'Another SLO…' : 'Another team…'
-    const another = { label, call: withArguments(call, { name: service }) }
-    return {
-      words: `${rivalsText(service, rivals)} Which one ${isNow ? 'is failing' : 'had an outage'}?`,
-      choices: rivals.length > MOST_RIVALS ? [...choices.slice(0, MOST_RIVALS - 1), another] : choices,
-    }
+    const words = `${rivalsText(service, rivals)} Which one ${isNow ? 'is failing' : 'had an outage'}?`
+    return { words, choices: rivalChoices(service, rivals, call) }
   }
   const names = compact(trouble.slos.map((slo) => sloOf({ slo }, turn)?.name))
   const subject = names.join(' and ') || service || 'something'
@@ -78,7 +87,8 @@ function questionOn(trouble: AskedTrouble, turn: Turn): { words: string; choices
 }
 
 export function troubleQuestion(trouble: AskedTrouble, turn: Turn): (Part | undefined)[] {
-  const { words, choices } = questionOn(trouble, turn)
+  const { incident, figures } = trouble
+  const { words, choices } = incident ? worseQuestion(incident, figures, turn) : outageQuestion(trouble, turn)
   const nothing = { label: 'It was nothing', call: sloCall('answer-trouble', { failing: 'no' }) }
   const row = [...choices, nothing].map(({ label, call }) => turn.context.button(cut(label, LONGEST_LABEL), call))
   return [question(`${words} I won't count it unless somebody says so.`), ranked('answer', ...row)]
@@ -88,11 +98,11 @@ export function troubleQuestion(trouble: AskedTrouble, turn: Turn): (Part | unde
 const openQuestion = ({ askedTrouble }: Thread, now: Ms): AskedTrouble | undefined =>
   askedTrouble && now - askedTrouble.askedAt < DAY_MS ? askedTrouble : undefined
 
-/** The same, if a yes to it would add an outage. */
+/** The thread's open question, if a yes to it would add an outage. */
 export const openTrouble = (thread: Thread, now: Ms): AskedTrouble | undefined =>
   thread.askedTrouble?.incident ? undefined : openQuestion(thread, now)
 
-/** Whoever has put that outage on the record since has answered, whichever way they did it. */
+/** Whether an incident is the trouble that was asked about. Whoever has put it on the record since has answered, whichever way they did it. */
 export function isAnsweredBy({ figures, askedAt }: AskedTrouble, incident: Incident): boolean {
   const isFull = incident.phases.every((phase) => spellOf(phase).share === EVERYTHING)
   const hasGoneOn = isFull && (incident.endsAt ?? Infinity) > askedAt

@@ -1,24 +1,18 @@
 // Writes a budget as the JSON of an answer. Its plain fields are those of the logged incidents, and `unconfirmed` has what the other outages add.
 
 import { z } from 'zod'
-import { div, most, mul, ONE, type Ratio, ratio, sign, sub, toNumber, ZERO } from '../../lib/math/rational.ts'
+import type { Ratio } from '../../lib/math/rational.ts'
+import { div, most, mul, ONE, ratio, sign, sub, toNumber, ZERO } from '../../lib/math/rational.ts'
 import type { Incident } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import type { Period } from '../../values/budget-period.ts'
 import { isoText } from '../../values/time-text.ts'
 import { incidentFields, incidentJson } from '../record/describe.ts'
 import { isRunning, sizeOf } from '../record/size.ts'
-import {
-  type Budget,
-  incidentCosts,
-  isMet,
-  isUntracked,
-  leftAfter,
-  overWholePeriod,
-  uptimeOf,
-  withData,
-} from './budget.ts'
+import type { Budget } from './budget.ts'
+import { incidentCosts, isMet, isUntracked, leftAfter, loggedIn, overWholePeriod, uptimeOf } from './budget.ts'
 import { hasEstimatedEvents } from './budget-text.ts'
+import { withData } from './load-budget.ts'
 import { countsRequests } from './measured/measure.ts'
 import { countedSeconds, targetAsRatio } from './objective.ts'
 
@@ -99,7 +93,7 @@ export const budgetsAnswer = z.strictObject({
     }),
   ),
 })
-export type BudgetsJson = z.infer<typeof budgetsAnswer>
+type BudgetsJson = z.infer<typeof budgetsAnswer>
 
 /** The JSON only lists this many of the latest incidents. Its totals cover all. */
 export const MOST_LISTED = 200
@@ -120,7 +114,7 @@ function eventFields(budget: Budget, spent: Ratio): Partial<BalanceJson> {
 
 export function balanceJson(budget: Budget, spent = budget.spent.logged): BalanceJson {
   if (budget.problem) return { budgetSeconds: null, spentSeconds: null, remainingSeconds: null }
-  const { seen, feared } = budget.spent
+  const { seen, withUnconfirmed } = budget.spent
   const left = (after: Ratio): number => toNumber(leftAfter(budget, after))
   const count = budget.unconfirmed.length + budget.badNews.length + budget.unseen.length
   return {
@@ -129,7 +123,11 @@ export function balanceJson(budget: Budget, spent = budget.spent.logged): Balanc
     remainingSeconds: left(spent),
     ...eventFields(budget, spent),
     ...(count > 0 && {
-      unconfirmed: { count, remainingSeconds: left(seen), worstRemainingSeconds: feared ? left(feared) : null },
+      unconfirmed: {
+        count,
+        remainingSeconds: left(seen),
+        worstRemainingSeconds: withUnconfirmed ? left(withUnconfirmed) : null,
+      },
     }),
   }
 }
@@ -138,13 +136,6 @@ export const shareOfBudget = (
   { allowed, problem }: Pick<Budget, 'allowed' | 'problem'>,
   seconds: Ratio,
 ): number | null => (sign(allowed) === 0 || problem ? null : toNumber(div(seconds, allowed)))
-
-/** When an incident is out of a rolling window. Undefined if it's running, or the window doesn't roll. */
-export function leavesAt(incident: Incident, { from, to, kind }: Period, now: Ms): Ms | undefined {
-  const last = sizeOf(incident, now).at(-1)
-  if (!last || kind === 'calendar' || isRunning(incident, now)) return undefined
-  return (last.isTimed ? last.to : last.from) + to - from
-}
 
 function listedJson(budget: Budget, incidents: readonly Incident[]): z.infer<typeof listedFields>[] {
   const { slo, period, now } = budget
@@ -160,10 +151,11 @@ function listedJson(budget: Budget, incidents: readonly Incident[]): z.infer<typ
   })
 }
 
-/** An unconfirmed outage that is running only counts up to its last sign, so it may have spent the rest by now. */
 function metJson(budget: Budget): boolean | null {
-  const met = isUntracked(budget) ? undefined : isMet(budget)
-  return met && budget.unconfirmed.some((each) => isRunning(each, budget.now)) ? null : (met ?? null)
+  if (isUntracked(budget)) return null
+  const met = isMet(budget) ?? null
+  // An unconfirmed outage that is running only counts up to its last sign, so it may have spent the rest by now.
+  return met && budget.unconfirmed.some((outage) => isRunning(outage, budget.now)) ? null : met
 }
 
 /** Where a budget's figures come from. */
@@ -181,6 +173,7 @@ export function budgetJson(budget: Budget, taken: 'logged' | 'seen' = 'logged'):
   const requests = measured && countsRequests(measured) ? measured : undefined
   const spent = budget.spent[taken]
   const left = leftAfter(budget, spent)
+  const listed = budget.incidents.filter(({ isLogged }) => isLogged || taken === 'seen')
   const isCalendar = period.kind === 'calendar'
   return {
     type: 'error-budget',
@@ -203,10 +196,7 @@ export function budgetJson(budget: Budget, taken: 'logged' | 'seen' = 'logged'):
     availability: isUntracked(budget) ? null : toNumber(most(ZERO, sub(ONE, div(spent, whole)))),
     uptime: isUntracked(budget) ? null : toNumber(uptimeOf(budget, spent)),
     met: metJson(budget),
-    incidents: listedJson(
-      budget,
-      budget.incidents.filter(({ isLogged }) => isLogged || taken === 'seen'),
-    ),
+    incidents: listedJson(budget, listed),
   }
 }
 
@@ -219,7 +209,7 @@ export const budgetRowJson = (budget: Budget): BudgetsJson['slos'][number] => ({
   spentRatio: shareOfBudget(budget, budget.spent.logged),
   uptime: isUntracked(budget) || budget.problem ? null : toNumber(uptimeOf(budget, budget.spent.logged)),
   ...sourceJson(budget),
-  count: budget.incidents.filter(({ isLogged, counts }) => isLogged && counts === 'yes').length,
+  count: loggedIn(budget).length,
 })
 
 /** For `without`, if an answer's plain fields count unconfirmed outages. */
@@ -227,3 +217,10 @@ export const loggedJson = (budget: Budget): NonNullable<BudgetJson['without']> =
   spentSeconds: toNumber(budget.spent.logged),
   remainingSeconds: toNumber(leftAfter(budget, budget.spent.logged)),
 })
+
+/** When an incident is out of a rolling window. Undefined if it's running, or the window doesn't roll. */
+export function leavesAt(incident: Incident, { from, to, kind }: Period, now: Ms): Ms | undefined {
+  const last = sizeOf(incident, now).at(-1)
+  if (!last || kind === 'calendar' || isRunning(incident, now)) return undefined
+  return (last.isTimed ? last.to : last.from) + to - from
+}

@@ -2,11 +2,19 @@
 
 import { chart } from '../../core/replies/blocks.ts'
 import type { Block, ChartData } from '../../core/reply.ts'
+import { countText } from '../../lib/format/numbers.ts'
 import { cut } from '../../lib/format/text.ts'
+import type { Ratio } from '../../lib/math/rational.ts'
+import { mul, sign, sum, toNumber } from '../../lib/math/rational.ts'
 import type { Ms } from '../../store/schema.ts'
 import { dateText } from '../../values/day.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { clockText } from '../../values/time-text.ts'
+import { startOf } from '../record/size.ts'
+import type { Budget } from './budget.ts'
+import { accountOf, countedIn, leftAfter } from './budget.ts'
+import { amountText, balanceParts } from './budget-text.ts'
+import { costsOf } from './ledger.ts'
 
 /** A platform that draws charts itself takes 20 points at most. */
 const POINTS = 20
@@ -15,7 +23,7 @@ export const MOST_STEPS = 40
 
 export const roundMinutes = (minutes: number): number => Number(minutes.toFixed(Math.abs(minutes) < 10 ? 1 : 0))
 
-export type Steps = NonNullable<ChartData['stepped']>['steps']
+type Steps = NonNullable<ChartData['stepped']>['steps']
 
 interface BudgetLine {
   /** A target that isn't saved has none. */
@@ -31,24 +39,24 @@ interface BudgetLine {
   readonly course: string
 }
 
+const pointAfter = ({ at }: Steps[number]): number => Math.max(1, Math.ceil(at * (POINTS - 1)))
+
 export function budgetLine({ name, from, span, zone, unit, full, steps, course }: BudgetLine): Block {
   const withTime = (time: Ms): string => `${dateText(time, zone)} ${clockText(time, zone)}`
   // Dates alone would repeat.
   const axisText = (time: Ms): string => (span <= 2 * DAY_MS ? withTime(time) : dateText(time, zone))
-  const points = Array.from({ length: POINTS }, (_, index) => {
+  /** A point has the label of the step that leads to it, or the sum of several, or else its date. */
+  function pointAt(index: number): { value: number; label: string } {
     const at = index / (POINTS - 1)
     const time = from + span * at
-    const value = (index > 0 ? steps.findLast((step) => step.at <= at)?.value : undefined) ?? full
-    const stepsHere = steps.filter(
-      (step) => step.label !== '' && Math.max(1, Math.ceil(step.at * (POINTS - 1))) === index,
-    )
-    const before = steps.findLast((step) => step.at < (stepsHere[0]?.at ?? 0))?.value ?? full
     const date = span < POINTS * DAY_MS ? withTime(time) : dateText(time, zone)
-    return {
-      value: roundMinutes(value),
-      label: stepsHere.length > 1 ? `${date} −${roundMinutes(before - value)}` : (stepsHere[0]?.label ?? date),
-    }
-  })
+    const value = index === 0 ? full : (steps.findLast((step) => step.at <= at)?.value ?? full)
+    const [first, second] = steps.filter((step) => step.label !== '' && pointAfter(step) === index)
+    if (!first || !second) return { value: roundMinutes(value), label: first?.label ?? date }
+    const before = steps.findLast((step) => step.at < first.at)?.value ?? full
+    return { value: roundMinutes(value), label: `${date} −${roundMinutes(before - value)}` }
+  }
+  const points = Array.from({ length: POINTS }, (_, index) => pointAt(index))
   const ofSlo = name && ` of ${name}`
   return chart({
     title: cut(`Error budget${ofSlo}`, 50),
@@ -58,5 +66,46 @@ export function budgetLine({ name, from, span, zone, unit, full, steps, course }
     series: [{ name: 'budget left', values: points.map(({ value }) => value) }],
     stepped: { axis: [0, 0.5, 1].map((at) => axisText(from + span * at)), start: full, steps },
     alt: `The budget${ofSlo} went from ${course}.`,
+  })
+}
+
+/** Converts seconds of budget to the chart's unit, which is minutes or events. */
+const inUnits = ({ traffic }: Budget, seconds: Ratio): number =>
+  traffic ? toNumber(mul(seconds, traffic)) : toNumber(seconds) / 60
+
+/** Each step takes off what its incidents add to all before them, so that overlapping time isn't subtracted twice. */
+function stepsOf(budget: Budget, span: number, zone: string): Steps {
+  const { period, traffic, now } = budget
+  const counted = countedIn(budget)
+  const accounts = counted.map((each) => accountOf(each, now))
+  const costAt = costsOf(accounts, budget)
+  const size = Math.ceil(counted.length / MOST_STEPS)
+  const steps: Steps[number][] = []
+  let value = inUnits(budget, budget.allowed)
+  for (let first = 0; first < counted.length; first += size) {
+    const batch = counted.slice(first, first + size)
+    const drop = inUnits(budget, sum(batch.map((_, nth) => costAt(first + nth))))
+    if (drop <= 0) continue
+    value -= drop
+    const start = Math.max(Math.min(...batch.map(startOf)), period.from)
+    const amount = traffic ? countText(roundMinutes(drop)) : `${roundMinutes(drop)} min`
+    steps.push({ at: Math.min(1, (start - period.from) / span), value, label: `${dateText(start, zone)} −${amount}` })
+  }
+  return steps
+}
+
+/** The chart of a budget that goes by incidents: full at first, and a step down for each. */
+export function incidentsChart(budget: Budget, span: Ms, zone: string): Block {
+  const { slo, period, allowed, traffic, spent } = budget
+  const below = sign(leftAfter(budget, spent.seen)) < 0 ? ' below zero' : ''
+  return budgetLine({
+    name: slo.name,
+    from: period.from,
+    span,
+    zone,
+    unit: traffic ? 'events left' : 'minutes left',
+    full: inUnits(budget, allowed),
+    steps: stepsOf(budget, span, zone),
+    course: `${amountText(budget, allowed)} to ${balanceParts(budget, spent.seen).gap}${below}`,
   })
 }

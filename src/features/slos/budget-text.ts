@@ -1,8 +1,10 @@
 // Words what's left of a budget, and which unconfirmed outages that counts.
 
-import { bold, compact, type Span, spans } from '../../core/reply.ts'
+import type { Span } from '../../core/reply.ts'
+import { bold, compact, spans } from '../../core/reply.ts'
 import { aboutBalance, aboutShare, aboutText, countText, plural, roughly } from '../../lib/format/numbers.ts'
 import { capitalized, listText } from '../../lib/format/text.ts'
+import type { Ratio } from '../../lib/math/rational.ts'
 import {
   abs,
   add,
@@ -13,7 +15,6 @@ import {
   equal,
   floor,
   mul,
-  type Ratio,
   ratio,
   sign,
   sub,
@@ -22,23 +23,26 @@ import {
 } from '../../lib/math/rational.ts'
 import type { Incident } from '../../store/record.ts'
 import { isRunning, lacksImpact, lacksLength } from '../record/size.ts'
-import { type Budget, isMet, leftAfter, newsAsOutages } from './budget.ts'
+import type { Budget } from './budget.ts'
+import { countedIn, isMet, leftAfter, newsAsOutages } from './budget.ts'
 import { limitText } from './hours/text.ts'
 import { asMeasured } from './ledger.ts'
-import { countsRequests, type Measured } from './measured/measure.ts'
+import type { Measured } from './measured/measure.ts'
+import { countsRequests } from './measured/measure.ts'
 import { countsText, sourceText } from './measured/text.ts'
 
-/** Minutes would mislead for measured requests, since a busy one costs more than a quiet one. */
+/** What decides whether a budget is worded in time, in events or as a percentage. */
+type Unit = Pick<Budget, 'traffic' | 'measured' | 'allowed'>
+
+/** Whether a budget is worded as a percentage. Minutes would mislead for measured requests, since a busy one costs more than a quiet one. */
 export const goesByShare = ({ measured, allowed }: Pick<Budget, 'measured' | 'allowed'>): boolean =>
   measured !== undefined && countsRequests(measured) && sign(allowed) > 0
 
 /** Seconds of budget in the SLO's own unit, without a sign. */
-export function amountText(budget: Pick<Budget, 'traffic' | 'measured' | 'allowed'>, seconds: Ratio): string {
+export function amountText(budget: Unit, seconds: Ratio): string {
   if (goesByShare(budget)) return `${aboutShare(div(abs(seconds), budget.allowed))} of the budget`
   return budget.traffic ? plural(ceil(mul(abs(seconds), budget.traffic)), 'event') : aboutText(seconds)
 }
-
-type Unit = Parameters<typeof amountText>[0]
 
 /** Seconds of budget, to two digits of the SLO's own unit. A share has no more anyway. */
 function inTwoDigits(budget: Unit, seconds: Ratio): Ratio {
@@ -54,7 +58,7 @@ export const roughAmountText = (budget: Unit, seconds: Ratio): string =>
 /** Whether this figure counts unconfirmed outages. */
 const isRough = (budget: Budget, spent: Ratio): boolean => !equal(spent, budget.spent.logged)
 
-/** Such a figure gets two digits, unless those would turn its result, or overstate an "at least". */
+/** Rounds a figure that counts unconfirmed outages to two digits, unless those would turn its result, or overstate an "at least". */
 export function asShown(budget: Budget, spent: Ratio): Ratio {
   if (!isRough(budget, spent)) return spent
   const rough = inTwoDigits(budget, spent)
@@ -76,7 +80,8 @@ function withoutTicking({ incidents, allowed, now }: Budget, spent: Ratio): Rati
 export function balanceParts(budget: Budget, spent: Ratio): ReturnType<typeof aboutBalance> {
   const { allowed, traffic } = budget
   if (!traffic) return aboutBalance(withoutTicking(budget, spent), allowed)
-  const [failed, most] = [ceil(mul(spent, traffic)), floor(mul(allowed, traffic))]
+  const failed = ceil(mul(spent, traffic))
+  const most = floor(mul(allowed, traffic))
   return {
     spent: countText(failed),
     allowed: countText(most),
@@ -122,9 +127,12 @@ export function objectiveText({ target, period, measured, now, withTimeToCome }:
 
 const MOST_NAMED = 3
 
-function numbersText(outages: readonly Incident[], one: string): string {
-  const all = [...new Set(outages.map(({ number }) => number))]
-  return all.length > MOST_NAMED ? plural(all.length, one) : listText(all.map((number) => `#${number}`))
+export const numberOf = ({ number }: Incident): string => `#${number}`
+
+/** Such as "#3 and #4", or "7 outages" if there are more than `most`. */
+export function numbersText(outages: readonly Incident[], noun: string, most = MOST_NAMED): string {
+  const numbers = [...new Set(outages.map(numberOf))]
+  return numbers.length > most ? plural(numbers.length, noun) : listText(numbers)
 }
 
 /** Such as "the unconfirmed #3 and #4". Empty if there are none. */
@@ -133,7 +141,7 @@ export function unconfirmedText(outages: readonly Incident[]): string {
   return named.startsWith('#') ? `the unconfirmed ${named}` : named
 }
 
-/** Says why, if one outage is left out. */
+/** Says why an outage is left out, such as " (impact unknown)". Empty if there are several. */
 function lackText(outages: readonly Incident[], budgets: readonly Budget[]): string {
   const [only] = outages
   if (!only || outages.some(({ id }) => id !== only.id)) return ''
@@ -151,10 +159,8 @@ export const uncountedIn = ({ unconfirmed, sized }: Budget): Incident[] =>
 export function uncountedText(...budgets: readonly Budget[]): string {
   const outages = budgets.flatMap((budget) => uncountedIn(budget).map((each) => asMeasured(each, budget)))
   const news = numbersText(budgets.flatMap(newsAsOutages), 'incident')
-  const unseen = numbersText(
-    budgets.flatMap((budget) => budget.unseen),
-    'logged incident',
-  )
+  const unseenIncidents = budgets.flatMap((budget) => budget.unseen)
+  const unseen = numbersText(unseenIncidents, 'logged incident')
   return listText(
     compact([
       unconfirmedText(outages) + lackText(outages, budgets),
@@ -166,15 +172,13 @@ export function uncountedText(...budgets: readonly Budget[]): string {
 
 /** Mentions the findings that no longer count. Empty if there are none. */
 function lapsedText({ lapsed }: Budget): string {
-  const numbers = numbersText(
-    lapsed.filter(({ counts }) => counts === 'yes'),
-    'outage',
-  )
+  const numbers = numbersText(countedIn({ incidents: lapsed }), 'outage')
   return numbers && `That leaves out ${numbers}, which nobody has put on an SLO.`
 }
 
 /** Whether the budget's figure counts all that may have been spent. */
-export const isSettled = ({ spent: { seen, feared } }: Budget): boolean => feared !== undefined && equal(seen, feared)
+export const isSettled = ({ spent: { seen, withUnconfirmed } }: Budget): boolean =>
+  withUnconfirmed !== undefined && equal(seen, withUnconfirmed)
 
 /** Whether all that a budget knows of is outages that it can't count. */
 export const lacksFigure = (budget: Budget): boolean => sign(budget.spent.seen) === 0 && !isSettled(budget)

@@ -1,31 +1,26 @@
-// Works out an SLO's budget for a period: what the logged incidents spend, and what the unconfirmed outages add.
+// SLOs: their budgets, and whether those allow a deploy. This file works out what the incidents of a period spend, and is all pure.
+//
+// At 99.9% over 30 days, 43 minutes are `allowed`. A logged outage of 14 minutes and an unconfirmed one of 10 make `spent.logged` 14
+// minutes and `spent.seen` 24. load-budget.ts reads the record for it, verdict.ts decides on it, and budget-text.ts words it.
 
-import { compare, div, most, ONE, type Ratio, ratio, sub, ZERO } from '../../lib/math/rational.ts'
+import type { Ratio } from '../../lib/math/rational.ts'
+import { compare, div, most, ONE, ratio, sub, ZERO } from '../../lib/math/rational.ts'
 import type { BadNews, Figures, Incident } from '../../store/record.ts'
 import type { Ms, SloRow } from '../../store/schema.ts'
 import type { Period } from '../../values/budget-period.ts'
 import { countedBetween, countedLength, isInMaintenance } from '../../values/hours/counted.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { budgetOf } from '../budgets/math/error-budget.ts'
-import { NoData } from '../prometheus/client.ts'
 import { asOutage } from '../record/bad-news.ts'
-import { countsOn } from '../record/counts-on.ts'
-import { incidentsWithNews, type Reader } from '../record/reader.ts'
-import { hasSize, isExact, isRunning, lacksLength, mayOverlap, type Sized, sizeOf, startOf } from '../record/size.ts'
-import {
-  type Account,
-  asMeasured,
-  costsOf,
-  type Ledger,
-  type Spent,
-  spentBy,
-  spentByCostliest,
-  touches,
-} from './ledger.ts'
-import { type Measured, measure } from './measured/measure.ts'
-import { BRIEF_WAIT_MS, loadSeries, type Problem, type Series } from './measured/series.ts'
+import type { Sized } from '../record/size.ts'
+import { hasSize, isExact, isRunning, lacksLength, mayOverlap, sizeOf, startOf } from '../record/size.ts'
+import type { Account, Ledger, Spent } from './ledger.ts'
+import { asMeasured, costsOf, spentBy, spentByCostliest, touches } from './ledger.ts'
+import type { Measured } from './measured/measure.ts'
+import { measure } from './measured/measure.ts'
+import type { Problem, Series } from './measured/series.ts'
 import { isAccountedFor, measuredSpent } from './measured/spent.ts'
-import { objectiveUntil, periodAt, periodTraffic, savedAt, targetAsRatio, withSchedule } from './objective.ts'
+import { objectiveUntil, periodTraffic, savedAt, targetAsRatio, withSchedule } from './objective.ts'
 
 /** What a budget is worked out from. */
 export interface Basis {
@@ -67,7 +62,20 @@ export const accountOf = (outage: Figures & Sized, now: Ms): Account => ({
   counted: outage.counted,
 })
 
-/** Nobody has said what it was on. */
+export const countedIn = ({ incidents }: Pick<Basis, 'incidents'>): Incident[] =>
+  incidents.filter(({ counts }) => counts === 'yes')
+
+/** The incidents that are logged and count. */
+export const loggedIn = (basis: Pick<Basis, 'incidents'>): Incident[] =>
+  countedIn(basis).filter(({ isLogged }) => isLogged)
+
+/** The seconds of a budget that these outages spend together. */
+export function spentByOutages(outages: readonly Incident[], budget: Ledger & Pick<Basis, 'now'>): Ratio {
+  const accounts = outages.map((outage) => accountOf(outage, budget.now))
+  return spentBy(accounts, budget)
+}
+
+/** Whether nobody has said what an outage was on, so that it may be on any SLO. */
 export const isOnAnySlo = ({ slo, service }: Incident): boolean => slo === null && service === null
 
 /** A model's finding that nobody has put on an SLO only counts for a day. */
@@ -84,7 +92,10 @@ export function staysInMaintenance(outage: Figures, { schedule }: Period, now: M
 
 const isUntimed = ({ phases }: Figures): boolean => phases.some(({ kind }) => kind === 'untimed')
 
-/** The ledger only takes an overlap once if both have times of day and no count. Any other may be a second account of the same outage. */
+/**
+ * Whether an incident may be a second report of one of the others, and would count twice. The ledger only takes an overlap once
+ * if both have times of day and no count.
+ */
 function mayRepeat(incident: Incident, others: readonly Incident[], { traffic }: Ledger): boolean {
   const addsUp = (each: Incident): boolean => isUntimed(each) || (traffic !== undefined && each.failed !== null)
   return others.some((other) => (addsUp(incident) || addsUp(other)) && mayOverlap(incident, other))
@@ -95,12 +106,17 @@ export const newsAsOutages = ({ incidents, badNews }: Pick<Basis, 'incidents' | 
   badNews.flatMap((news) => incidents.filter(({ id }) => id === news.incident).map((each) => asOutage(news, each)))
 
 /** The unconfirmed outages that a budget counts. A guest's figures may be wrong, and one that nobody has placed may be another SLO's. */
-function findSized({ incidents, slo }: Basis, unconfirmed: readonly Incident[], ledger: Ledger): Incident[] {
-  const logged = incidents.filter(({ isLogged, counts }) => isLogged && counts === 'yes')
-  const isOnIt = (each: Incident): boolean => slo.id === '' || !(isOnAnySlo(each) || each.mayBeOn?.includes(slo.id))
-  const own = unconfirmed.filter((each) => isOnIt(each) && each.toldBy !== 'guest' && hasSize(asMeasured(each, ledger)))
+function findSized(budget: Omit<Budget, 'sized' | 'spent'>): Incident[] {
+  const { slo, unconfirmed } = budget
+  const isOnSlo = (outage: Incident): boolean =>
+    slo.id === '' || !(isOnAnySlo(outage) || outage.mayBeOn?.includes(slo.id))
+  const sized = unconfirmed.filter(
+    (each) => isOnSlo(each) && each.toldBy !== 'guest' && hasSize(asMeasured(each, budget)),
+  )
   // The counters have each error once, however many people report it.
-  return ledger.measured ? own : own.filter((each, at) => !mayRepeat(each, [...logged, ...own.slice(0, at)], ledger))
+  if (budget.measured) return sized
+  const logged = loggedIn(budget)
+  return sized.filter((outage, at) => !mayRepeat(outage, [...logged, ...sized.slice(0, at)], budget))
 }
 
 /** Whether an outage has no length that could bound its cost. A count of failed events does as well, but not for a relapse. */
@@ -110,29 +126,22 @@ export function isUnbounded(outage: Incident, { traffic, period }: Ledger, now: 
 }
 
 /** What all of a budget's outages spend, each by the costlier of its own figures and its bad news. */
-export function spentWithUnconfirmed(
-  basis: Pick<Basis, 'incidents' | 'badNews' | 'now'>,
-  ledger: Ledger,
-): Ratio | undefined {
-  const { now } = basis
-  const outages = [...basis.incidents.filter(({ counts }) => counts === 'yes'), ...newsAsOutages(basis)]
-  if (outages.some((each) => isUnbounded(each, ledger, now))) return undefined
-  const versions = [...Map.groupBy(outages, ({ id }) => id).values()]
-  return spentByCostliest(
-    versions.map((all) => all.map((each) => accountOf(each, now))),
-    ledger,
-  )
+export function spentWithUnconfirmed(budget: Omit<Budget, 'spent'>): Ratio | undefined {
+  const { now } = budget
+  const outages = [...countedIn(budget), ...newsAsOutages(budget)]
+  if (outages.some((outage) => isUnbounded(outage, budget, now))) return undefined
+  const byIncident = [...Map.groupBy(outages, ({ id }) => id).values()]
+  const accounts = byIncident.map((versions) => versions.map((version) => accountOf(version, now)))
+  return spentByCostliest(accounts, budget)
 }
 
 function spentIn(budget: Omit<Budget, 'spent'>): Spent {
-  const { incidents, unconfirmed, sized, badNews, now } = budget
-  const accounts = incidents
-    .filter(({ isLogged, counts }) => isLogged && counts === 'yes')
-    .map((each) => accountOf(each, now))
-  const logged = spentBy(accounts, budget)
-  if (unconfirmed.length + badNews.length === 0) return { logged, seen: logged, feared: logged }
-  const seen = spentBy([...accounts, ...sized.map((each) => accountOf(each, now))], budget)
-  return { logged, seen, feared: spentWithUnconfirmed(budget, budget) }
+  const { unconfirmed, sized, badNews } = budget
+  const loggedIncidents = loggedIn(budget)
+  const logged = spentByOutages(loggedIncidents, budget)
+  if (unconfirmed.length + badNews.length === 0) return { logged, seen: logged, withUnconfirmed: logged }
+  const seen = spentByOutages([...loggedIncidents, ...sized], budget)
+  return { logged, seen, withUnconfirmed: spentWithUnconfirmed(budget) }
 }
 
 /** Whether an outage may have been in a period. */
@@ -143,7 +152,7 @@ export function mayTouch(outage: Figures & Sized, period: Period, now: Ms): bool
 }
 
 const NOT_READ: Problem = { problem: "I haven't asked Prometheus for that time." }
-const UNKNOWN: Spent = { logged: ZERO, seen: ZERO, feared: undefined }
+const UNKNOWN: Spent = { logged: ZERO, seen: ZERO, withUnconfirmed: undefined }
 
 function withMeasurement(budget: Budget, series: Series | Problem): Budget {
   const { slo, target, withTimeToCome = false } = budget
@@ -151,43 +160,40 @@ function withMeasurement(budget: Budget, series: Series | Problem): Budget {
   if ('problem' in measured) return { ...budget, problem: measured.problem }
   const { whole } = measured
   const known = { ...budget, measured, whole, allowed: budgetOf(targetAsRatio(target), whole) }
-  const sized = findSized(known, known.unconfirmed, known).filter((each) => isAccountedFor(each, known))
-  const unseen = known.incidents.filter(
-    (each) => each.isLogged && each.counts === 'yes' && !isAccountedFor(each, known),
-  )
+  const sized = findSized(known).filter((each) => isAccountedFor(each, known))
+  const unseen = loggedIn(known).filter((each) => !isAccountedFor(each, known))
   return { ...known, sized, unseen, spent: measuredSpent(known, sized) }
 }
 
-/** The period gets the hours, the target and the traffic that the SLO had then. Incidents outside it are left out. Pure. */
-export function computeBudget(given: Basis): Budget {
-  const { slo, now } = given
-  const period = withSchedule(slo, given.period, now)
-  const ledger = { period, traffic: periodTraffic(slo, period, now) }
-  const disputed = new Set(given.badNews.flatMap((each) => (mayTouch(each, period, now) ? each.incident : [])))
-  const touching = given.incidents.filter((each) => disputed.has(each.id) || mayTouch(each, period, now))
+/** Picks the incidents that may have been in a period, by their own figures or their bad news. */
+function outagesIn(period: Period, basis: Basis): Pick<Budget, 'incidents' | 'lapsed' | 'badNews'> {
+  const { slo, now } = basis
+  const disputed = new Set(basis.badNews.flatMap((news) => (mayTouch(news, period, now) ? news.incident : [])))
+  const touching = basis.incidents.filter((each) => disputed.has(each.id) || mayTouch(each, period, now))
   const { incidents = [], lapsed = [] } = Object.groupBy(touching, (each) =>
     slo.id !== '' && !disputed.has(each.id) && hasLapsed(each, now) ? 'lapsed' : 'incidents',
   )
-  const ids = new Set(given.badNews.length > 0 ? incidents.map(({ id }) => id) : [])
-  const basis = {
-    slo,
-    period,
-    now,
-    incidents,
-    badNews: given.badNews.filter(({ incident }) => ids.has(incident)),
-  }
+  const ids = new Set(basis.badNews.length > 0 ? incidents.map(({ id }) => id) : [])
+  return { incidents, lapsed, badNews: basis.badNews.filter(({ incident }) => ids.has(incident)) }
+}
+
+/** The period gets the hours, the target and the traffic that the SLO had then. Incidents outside it are left out. */
+export function computeBudget(basis: Basis): Budget {
+  const { slo, now, series = NOT_READ, withTimeToCome = false } = basis
+  const period = withSchedule(slo, basis.period, now)
+  const traffic = periodTraffic(slo, period, now)
   const { target } = objectiveUntil(slo, period.to, now)
   const whole = ratio(Math.max(1, countedLength(period)), 1000)
-  const unconfirmed = incidents.filter(({ isLogged, counts }) => !isLogged && counts === 'yes')
   const allowed = budgetOf(targetAsRatio(target), whole)
-  const sized = findSized(basis, unconfirmed, ledger)
-  const budget = { ...basis, ...ledger, target, whole, allowed, unconfirmed, sized, lapsed, unseen: [] }
+  const outages = outagesIn(period, basis)
+  const unconfirmed = countedIn(outages).filter(({ isLogged }) => !isLogged)
+  const unsized = { slo, period, now, traffic, target, whole, allowed, ...outages, unconfirmed, unseen: [] }
+  const budget = { ...unsized, sized: findSized(unsized) }
   if (period.schedule && countedLength(period) === 0) {
     const problem = `It has no budget ${period.text}, because its hours, maintenance and holidays leave no time that counts.`
     return { ...budget, spent: UNKNOWN, problem }
   }
   if (!slo.indicator) return { ...budget, spent: spentIn(budget) }
-  const { series = NOT_READ, withTimeToCome = false } = given
   return withMeasurement({ ...budget, series, withTimeToCome, spent: UNKNOWN }, series)
 }
 
@@ -195,69 +201,14 @@ export function computeBudget(given: Basis): Budget {
 export const overWholePeriod = (budget: Budget): Budget =>
   budget.measured && budget.period.to > budget.now ? computeBudget({ ...budget, withTimeToCome: true }) : budget
 
-/** Throws a Refusal if Prometheus gave no figures. */
-export function withData(budget: Budget): Budget {
-  if (budget.problem) throw new NoData(`I can't tell where ${budget.slo.name} stands. ${budget.problem}`)
-  return budget
-}
-
-type PeriodOf = (slo: SloRow) => Period
-
-/**
- * The budgets of these SLOs, in a fixed number of queries to the database. Each is for its own window unless `periodOf` gives another.
- * One has a `problem` if Prometheus gives no figures for it within `waitMs`.
- */
-export async function tryBudgets(
-  reader: Reader,
-  slos: readonly SloRow[],
-  {
-    periodOf = (slo) => periodAt(slo, reader.clock.now),
-    waitMs,
-  }: { periodOf?: PeriodOf | undefined; waitMs?: number } = {},
-): Promise<Budget[]> {
-  const periods = slos.map(periodOf)
-  const [from, to] = [Math.min(...periods.map((it) => it.from)), Math.max(...periods.map((it) => it.to))]
-  // An incident from just before a period may reach into it, for want of an all-clear.
-  const [{ incidents: all, badNews }, series] = await Promise.all([
-    incidentsWithNews(reader, slos, from - DAY_MS, to),
-    Promise.all(slos.map((slo, at) => loadSeries(slo, periods[at] as Period, reader, waitMs))),
-  ])
-  return slos.map((slo, at) => {
-    const incidents = all.filter((each) => countsOn(each, slo, reader))
-    return computeBudget({
-      slo,
-      period: periods[at] as Period,
-      incidents,
-      badNews,
-      now: reader.now,
-      series: series[at],
-    })
-  })
-}
-
-/** Today's budget for a reply that is still useful without it, and so only waits briefly for Prometheus. */
-export async function tryBudget(reader: Reader, slo: SloRow): Promise<Budget> {
-  const [budget] = await tryBudgets(reader, [slo], { waitMs: BRIEF_WAIT_MS })
-  return budget as Budget
-}
-
-/** Like `tryBudgets`, but throws a Refusal if one has no figures. */
-export const loadBudgets = async (reader: Reader, slos: readonly SloRow[], periodOf?: PeriodOf): Promise<Budget[]> =>
-  (await tryBudgets(reader, slos, { periodOf })).map(withData)
-
-export async function loadBudget(reader: Reader, slo: SloRow, period?: Period): Promise<Budget> {
-  const [budget] = await loadBudgets(reader, [slo], period && (() => period))
-  return budget as Budget
-}
-
-/** Below zero if it's overspent. */
+/** The seconds of a budget that are left. Below zero if it's overspent. */
 export const leftAfter = ({ allowed }: Pick<Budget, 'allowed'>, spent: Ratio): Ratio => sub(allowed, spent)
 
-/** By the outages that the budget counts. Undefined if it would be missed with the other unconfirmed ones. */
+/** Whether the target is met, by the outages that the budget counts. Undefined if it would be missed with the other unconfirmed ones. */
 export function isMet(budget: Budget): boolean | undefined {
-  const { seen, feared } = budget.spent
+  const { seen, withUnconfirmed } = budget.spent
   if (compare(seen, budget.allowed) > 0) return false
-  return feared && compare(feared, budget.allowed) <= 0 ? true : undefined
+  return withUnconfirmed && compare(withUnconfirmed, budget.allowed) <= 0 ? true : undefined
 }
 
 /** The availability over the time that has passed. */
@@ -276,12 +227,13 @@ export const isUntracked = ({ slo, period, incidents, now }: Budget): boolean =>
  * one before a vague one, and otherwise to the earlier one.
  */
 export function incidentCosts(incidents: readonly Incident[], ledger: Ledger, now: Ms): (id: string) => Ratio {
-  const rank = ({ isLogged, phases }: Incident): number => (isLogged ? 0 : phases.every(isExact) ? 1 : 2)
-  const counted = incidents.filter(({ counts }) => counts === 'yes').sort((a, b) => rank(a) - rank(b))
-  const costAt = costsOf(
-    counted.map((each) => accountOf(asMeasured(each, ledger), now)),
-    ledger,
-  )
+  function rank({ isLogged, phases }: Incident): number {
+    if (isLogged) return 0
+    return phases.every(isExact) ? 1 : 2
+  }
+  const counted = countedIn({ incidents }).sort((a, b) => rank(a) - rank(b))
+  const accounts = counted.map((each) => accountOf(asMeasured(each, ledger), now))
+  const costAt = costsOf(accounts, ledger)
   const places = new Map(counted.map(({ id }, at) => [id, at]))
   return (id) => {
     const at = places.get(id)

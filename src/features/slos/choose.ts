@@ -1,16 +1,23 @@
-// Picks the SLO that a name means, and checks that the asker may change it.
+// Finds the SLOs that a command is about, and checks that the asker may change them.
 
-import { isMember } from '../../core/access/checks.ts'
+import { isMember, isOfCompany } from '../../core/access/checks.ts'
 import { takesIncidents } from '../../core/access/rules.ts'
 import { viewerOf } from '../../core/access/viewer.ts'
-import { type Asker, placeOf } from '../../core/asker.ts'
+import type { Asker } from '../../core/asker.ts'
+import { placeOf } from '../../core/asker.ts'
 import type { Context } from '../../core/context.ts'
-import { type Block, type Button, buttons } from '../../core/reply.ts'
+import type { Block, Button } from '../../core/reply.ts'
+import { buttons } from '../../core/reply.ts'
 import { listText } from '../../lib/format/text.ts'
 import { quoted, Refusal } from '../../lib/refusal.ts'
 import type { InPlace, SloRow } from '../../store/schema.ts'
 import { findName, isCalled, rivalsFor } from '../../values/slo-names.ts'
-import type { Reader } from '../record/reader.ts'
+import { othersHeld } from '../record/other-teams.ts'
+import type { Reader, SeenReview } from '../record/reader.ts'
+
+export const SET_EXAMPLE = '/slo set checkout 99.9 30d'
+const NOTHING_SAVED =
+  'Nothing is logged in this channel yet. Save an SLO first, then log incidents like “log 20 minutes yesterday”.'
 
 export const placeKey = (asker: Asker): InPlace => ({ workspace: asker.workspace, place: placeOf(asker) })
 
@@ -18,21 +25,11 @@ export const placeKey = (asker: Asker): InPlace => ({ workspace: asker.workspace
 export const buttonsOrMenu = (row: readonly (Button | undefined)[], menu: string, most = 3): Block[] =>
   buttons(row).map((block) => (row.filter(Boolean).length > most ? { ...block, menu } : block))
 
-const nothingSaved = (): Refusal =>
-  new Refusal(
-    'no-slo',
-    'Nothing is logged in this channel yet. Save an SLO first, then log incidents like “log 20 minutes yesterday”.',
-    SET_EXAMPLE,
-  )
-
-/** Seeing an SLO doesn't make it a channel's, so only these are ever taken for what nobody has named. */
+/** The channel's own SLOs. Seeing an SLO doesn't make it a channel's, so only these are ever taken for what nobody has named. */
 export const ownSlos = ({ slos, viewer }: Pick<Reader, 'slos' | 'viewer'>): SloRow[] =>
   slos.filter(({ place }) => place === viewer.place)
 
-/**
- * Returns the SLOs that a question without a name is about: the channel's own, or the shared ones if the channel has
- * none.
- */
+/** The SLOs that a question without a name is about: the channel's own, or the shared ones if it has none. */
 export function usualSlos(slos: readonly SloRow[], place: string): readonly SloRow[] {
   const ofChannel = slos.filter((slo) => slo.place === place)
   return ofChannel.length > 0 ? ofChannel : slos
@@ -53,7 +50,7 @@ export function rivalsText(name: string, rivals: readonly SloRow[]): string {
  * @param offered the answers to that question, if only some would work
  */
 export function chooseSlo(name: string | undefined, slos: readonly SloRow[], offered = slos): SloRow {
-  if (slos.length === 0) throw nothingSaved()
+  if (slos.length === 0) throw new Refusal('no-slo', NOTHING_SAVED, SET_EXAMPLE)
   const [only, ...others] = slos
   if (name === undefined && only && others.length === 0) return only
   const found = name === undefined ? undefined : findName(name, slos)
@@ -103,4 +100,61 @@ export async function checkMember({ asker }: Context): Promise<void> {
   if (!(await isMember(asker))) throw new Refusal('not-yours', 'Only a member of this workspace can do that.')
 }
 
-export const SET_EXAMPLE = '/slo set checkout 99.9 30d'
+const ONLY_FOR_MEMBERS =
+  "There's no SLO in this channel, and only members can use other channels'. You can still report an outage, such as “checkout was down 14:00-14:30”."
+
+/** The SLO that is named, or else the channel's own, or all in sight if it has none. Throws a Refusal if there's none. */
+export function slosMeant(name: string | undefined, { slos, viewer }: Reader): readonly SloRow[] {
+  if (name === undefined && slos.length > 0) return usualSlos(slos, viewer.place)
+  const mayBeHidden = viewer.role === 'guest' && slos.length === 0
+  if (mayBeHidden) throw new Refusal('no-slo', ONLY_FOR_MEMBERS)
+  return [chooseSlo(name, slos)]
+}
+
+/** So many of other teams' SLOs still fit into one answer. */
+export const FEW_SLOS = 5
+
+/** Like `slosMeant`, for a verdict. It asks which if the channel has none and sees many, or any team's outage would be a no. */
+export function slosToJudge(name: string | undefined, reader: Reader): readonly SloRow[] {
+  const slos = slosMeant(name, reader)
+  return slos.length > FEW_SLOS && ownSlos(reader).length === 0 ? [chooseSlo(undefined, slos)] : slos
+}
+
+/** The SLO that is named, or the only one. Throws a Refusal that asks which otherwise. */
+export const sloMeant = (name: string | undefined, reader: Reader): SloRow =>
+  chooseSlo(undefined, slosMeant(name, reader))
+
+/** Like `sloMeant`, for a change that only the SLO's own channel may make. It never offers another channel's. */
+export function ownSloMeant(name: string | undefined, reader: Reader): SloRow {
+  const { slos, viewer, context } = reader
+  const own = ownSlos(reader)
+  if (own.length === 0 && slos.length > 1 && (name === undefined || !findName(name, slos)))
+    throw new Refusal('not-here', "There's no SLO that belongs here. Change a shared one in its own channel.", '/slo')
+  const candidates = name === undefined ? usualSlos(slos, viewer.place) : slos
+  return requireChannelSlo(chooseSlo(name, candidates, own), context.asker)
+}
+
+/** Whether words that name no SLO may be about one: the channel's own, the review's, or in an incident channel anybody's. */
+export function hasSloAtHand(reader: Reader, review?: SeenReview): boolean {
+  const isReviewed = review?.incidents.some(({ slo }) => slo !== null) === true
+  return ownSlos(reader).length > 0 || isReviewed || othersHeld(reader).length > 0
+}
+
+/** The stored row of an SLO, which its edit has to begin from. */
+export const storedSlo = ({ id }: SloRow, { storedSlos }: Reader): SloRow =>
+  storedSlos.find((each) => each.id === id) as SloRow
+
+/** Throws a Refusal unless a member has typed this where the whole channel sees it. */
+export async function checkDecider({ context: { asker }, viewer }: Reader): Promise<void> {
+  if (!(await isOfCompany(asker))) throw new Refusal('not-yours', 'Only a member of this workspace can do that.')
+  if (viewer.isPrivate)
+    throw new Refusal('not-here', 'The whole channel has to see that, so do it outside this private thread.')
+  if (asker.forwarded !== undefined)
+    throw new Refusal('not-yours', "I don't take that from a forwarded message. Type it yourself.")
+}
+
+/** The SLO that a name means, if the asker may decide for it. */
+export async function sloToDecideOn(name: string | undefined, reader: Reader): Promise<SloRow> {
+  await checkDecider(reader)
+  return ownSloMeant(name, reader)
+}

@@ -2,8 +2,10 @@
 
 import { randomBytes } from 'node:crypto'
 import { z } from 'zod'
-import { type Asker, placeOf } from '../../core/asker.ts'
-import { defined, type Raw, sloCall } from '../../core/call.ts'
+import type { Asker } from '../../core/asker.ts'
+import { placeOf } from '../../core/asker.ts'
+import type { Raw } from '../../core/call.ts'
+import { defined, sloCall } from '../../core/call.ts'
 import type { Reply } from '../../core/reply.ts'
 import { withoutMentions } from '../../lib/format/mentions.ts'
 import { mul, ratio, toNumber, toPrecision } from '../../lib/math/rational.ts'
@@ -18,8 +20,7 @@ import type { Target } from '../../values/target.ts'
 import { SET_EXAMPLE } from './choose.ts'
 import { keepsZone } from './hours/change.ts'
 import { parseSchedule, weekAt } from './hours/schedule.ts'
-import { isCalendar, periodAt, targetAsRatio, windowDays } from './objective.ts'
-import { eventsPerSecond, trafficText } from './traffic.ts'
+import { eventsPerSecond, isCalendar, periodAt, targetAsRatio, windowDays } from './objective.ts'
 
 export const sloAnswer = z.strictObject({
   type: z.literal('slo'),
@@ -49,22 +50,25 @@ export const promiseText = ({ target: percent, window }: Pick<SloRow, 'target' |
 /** Converts a period, which is stored in hours, to the days that an SLO's window uses. */
 export const inDays = (period: string): string => period.replace(/^(\d+)h$/, (_, hours) => `${hours / 24}d`)
 
+const DAYS_BY_INITIAL: Readonly<Record<string, number>> = { d: 1, w: 7, y: 365 }
+
 /** Reads a window as it's stored: "30d" for a rolling one, or a unit such as "month" for a calendar one. Throws a Refusal for any other. */
-export function readWindow(given: string): string {
-  const low = given
+export function readWindow(typed: string): string {
+  const lower = typed
     .toLowerCase()
     .replace(/\brolling\b/, '')
     .trim()
-  const calendar = /^(?:a |per |each |every |the )?(?:calendar[ -]|this )?(week|month|quarter|year)(?:ly)?$/.exec(low)
-  if (calendar?.[1] && /calendar|this/.test(low)) return calendar[1]
+  const calendar = /^(?:a |per |each |every |the )?(?:calendar[ -]|this )?(week|month|quarter|year)(?:ly)?$/.exec(lower)
+  if (calendar?.[1] && /calendar|this/.test(lower)) return calendar[1]
   if (calendar?.[1]) return `${windowDays(calendar[1])}d`
-  const [, count = '', unit = ''] = /^(\d+)\s?(d|days?|w|weeks?|months?|y|years?)$/.exec(low) ?? []
-  const each = unit.startsWith('w') ? 7 : unit.startsWith('y') ? 365 : 1
-  const days = unit.startsWith('m') ? daysInMonths(Number(count)) : Number(count) * each
+  const [, count = '', unit = ''] = /^(\d+)\s?(d|days?|w|weeks?|months?|y|years?)$/.exec(lower) ?? []
+  const days = unit.startsWith('m')
+    ? daysInMonths(Number(count))
+    : Number(count) * (DAYS_BY_INITIAL[unit.charAt(0)] ?? 1)
   if (days >= 1 && days <= 400) return `${days}d`
   throw new Refusal(
     'bad-window',
-    `I can't measure an SLO over ${quoted(given)}. Say 30d, 28d, or "calendar month".`,
+    `I can't measure an SLO over ${quoted(typed)}. Say 30d, 28d, or "calendar month".`,
     SET_EXAMPLE,
     ['30d', '28d', 'calendar month'],
     'window',
@@ -129,7 +133,6 @@ export function nextRevision(
   zone: string,
 ): SloRow {
   const { workspace, person, now } = asker
-  const [place, key] = [placeOf(asker), nameKey(name)]
   const before = stored?.removed === 0 ? stored : undefined
   const percent = change.target ?? before?.target
   if (percent === undefined) throw new Refusal('changed-since', `${name} has just been forgotten.`, '/slo')
@@ -137,18 +140,15 @@ export function nextRevision(
   const { traffic = null, schedule } = { traffic: stored?.traffic, ...before, ...change }
   if (traffic && schedule) {
     const message = `An SLO can't have both a traffic and hours, maintenance or holidays, because I don't know how many events fall into which hours. I've left ${name} as it was.`
-    throw new Refusal(
-      'bad-hours',
-      message,
-      `/slo set ${name} ${before?.traffic ? 'traffic=none' : 'hours=none maintenance=none holidays=none'}`,
-    )
+    const drop = before?.traffic ? 'traffic=none' : 'hours=none maintenance=none holidays=none'
+    throw new Refusal('bad-hours', message, `/slo set ${name} ${drop}`)
   }
   return {
     ...(before ?? {
       workspace,
-      place,
+      place: placeOf(asker),
       id: stored?.id ?? randomBytes(5).toString('hex'),
-      key,
+      key: nameKey(name),
       name,
       window: '30d',
       service: null,
@@ -166,13 +166,6 @@ export function nextRevision(
     since: now.epochMilliseconds,
     ...(stored && nextRevisionColumns(stored, SLO_COLUMNS)),
   }
-}
-
-/** Says whether the budget is counted in events or in time. Empty if the budget was and still is counted in time. */
-export function unitText({ traffic, indicator }: SloRow, before: SloRow | undefined): string {
-  if (!traffic) return before?.traffic ? ' I count its budget in time again.' : ''
-  const unit = indicator ? 'but it goes by Prometheus while it is connected' : 'so I count its budget in events'
-  return ` It has ${trafficText(traffic)}, ${unit}.`
 }
 
 export function buildSloAnswer(

@@ -1,27 +1,33 @@
-// Finds where a change turns too little budget into enough for a deploy, or a missed period into a met one.
-//
-// It only compares budgets with their minimum, so overrides and freezes play no part. The change may be saved already.
+// Finds the changes that give budget back, which may need an approver.
 
+import { FOLLOWS_CHANNEL, sharingOf } from '../../core/access/rules.ts'
 import { listText } from '../../lib/format/text.ts'
+import { compare } from '../../lib/math/rational.ts'
+import { WORKSPACE } from '../../store/audience.ts'
 import type { BadNews, Edit, Incident } from '../../store/record.ts'
 import { withDueTarget } from '../../store/revisions.ts'
 import type { Ms, SloRow } from '../../store/schema.ts'
 import type { Period } from '../../values/budget-period.ts'
-import { HOUR_MS } from '../../values/time.ts'
+import { countedBetween, countedSpans } from '../../values/hours/counted.ts'
+import { formerKeysOf } from '../../values/slo-names.ts'
+import { DAY_MS, HOUR_MS } from '../../values/time.ts'
 import { onlyEnlarges } from '../record/approvers.ts'
 import { editsOf } from '../record/confirmation.ts'
 import { countsOn } from '../record/counts-on.ts'
 import { endingAt, LEEWAY_MS } from '../record/phases.ts'
-import { inOrder, type Reader } from '../record/reader.ts'
+import { inOrder, type Reader, sloOf } from '../record/reader.ts'
+import { actOf } from '../record/saving/writes.ts'
 import { isOpen, startOf } from '../record/size.ts'
-import { type Budget, computeBudget, isMet, tryBudgets } from './budget.ts'
+import { type Budget, computeBudget, isMet } from './budget.ts'
+import { parseSchedule } from './hours/schedule.ts'
 import type { Spent } from './ledger.ts'
+import { tryBudgets } from './load-budget.ts'
 import { BRIEF_WAIT_MS } from './measured/series.ts'
-import { periodAt } from './objective.ts'
-import { loadPolicies, NO_POLICY, type Policies, stricter } from './policies.ts'
-import { leavesEnough } from './verdict.ts'
+import { eventsPerSecond, periodAt } from './objective.ts'
+import { loadPolicies, NO_POLICY, type Policies } from './policies.ts'
+import { leavesEnough, stricter } from './verdict.ts'
 
-export interface Gain {
+interface Gain {
   readonly slo: SloRow
   /** The first way of counting by which too little becomes enough. */
   readonly enoughBy: keyof Spent | undefined
@@ -56,11 +62,11 @@ export function mayLower(edit: Edit, now: Ms): boolean {
 /** The period that a report judges a time in: its SLO's calendar window, or else its month. */
 function reportPeriod(slo: SloRow, at: Ms): Period {
   const then = Temporal.Instant.fromEpochMilliseconds(at)
-  const own = periodAt(slo, then)
-  return own.kind === 'calendar' ? own : periodAt({ ...slo, window: 'month' }, then)
+  const window = periodAt(slo, then)
+  return window.kind === 'calendar' ? window : periodAt({ ...slo, window: 'month' }, then)
 }
 
-/** The latest first, and at most one too many. */
+/** The periods in which these outages began, the latest first, and at most one more than can be checked. */
 function periodsOf(outages: readonly Incident[], slo: SloRow): Period[] {
   const periods: Period[] = []
   for (const start of outages.map(startOf).sort((a, b) => b - a))
@@ -114,9 +120,9 @@ function withRunningEnded(budget: Budget): Budget {
   return computeBudget({ ...budget, incidents: budget.incidents.map((each) => endedEarliest(each, budget.now)) })
 }
 
-const WAYS: readonly (keyof Spent)[] = ['logged', 'seen', 'feared']
+const WAYS: readonly (keyof Spent)[] = ['logged', 'seen', 'withUnconfirmed']
 
-/** An outage without a length has no cost that could be too much. */
+/** The first way of counting by which too little becomes enough. An outage without a length has no cost that could be too much. */
 const wayOfEnough = ({ before, after }: Pair, minimums: Minimums): keyof Spent | undefined =>
   WAYS.find(
     (way) =>
@@ -148,7 +154,10 @@ function minimumsOf(policies: Policies, edit: Edit<'policy'> | undefined): Minim
   return { before: on('before'), after: on('after') }
 }
 
-/** Among the reader's SLOs. */
+/**
+ * Finds the reader's SLOs on which a change turns too little budget into enough for a deploy, or a missed period into a met one.
+ * It only compares budgets with their minimum, so overrides and freezes play no part. The change may be saved already.
+ */
 export async function findGains(edits: readonly Edit[], reader: Reader): Promise<Gain[]> {
   const lowering = edits.filter((edit) => mayLower(edit, reader.now))
   const lowered = await loadLowered(lowering, reader)
@@ -179,4 +188,81 @@ export function turnsText(gains: readonly Gain[]): string {
   const budgets = gains.flatMap(({ met }) => met ?? [])
   const where = listText(gains.flatMap(({ slo, met }) => (met ? `${slo.name} ${met.period.text}` : [])))
   return where && `${budgets.every(isMet) ? 'turns' : 'may turn'} “missed” into “met” for ${where}`
+}
+
+const YEAR_MS = 366 * DAY_MS
+
+/** Marking a logged outage as planned is an exclusion by another name. Dismissing a report is none, though that logs it on a measured SLO. */
+function excludes({ before, after }: Edit<'incident'>, reader: Reader): boolean {
+  const slo = after && sloOf(after, reader)
+  if (!slo || !after.isLogged || after.isRemoved || after.counts === 'yes') return false
+  if (before?.isLogged) return before.counts === 'yes'
+  return after.counts === 'excluded' && !(before && slo.indicator)
+}
+
+/** Putting off a higher target counts too. */
+function lowersTarget(before: SloRow, after: SloRow): boolean {
+  const changes = [before, after].flatMap(({ scheduled }): Ms[] => (scheduled ? [JSON.parse(scheduled).since] : []))
+  return [0, ...changes].some(
+    (at) => Number(withDueTarget(after, at).target) < Number(withDueTarget(before, at).target),
+  )
+}
+
+/** Whether some time within a year of now stops counting. */
+function dropsHours(before: SloRow, after: SloRow, now: Ms): boolean {
+  const schedule = parseSchedule(after.schedule)
+  if (!schedule || before.schedule === after.schedule) return false
+  const counted = countedSpans({ from: now - YEAR_MS, to: now + YEAR_MS, schedule: parseSchedule(before.schedule) })
+  return counted.some(({ from, to }) => countedBetween(from, to, schedule) < to - from)
+}
+
+/** More traffic makes each failed event cheaper, and another unit may do anything. */
+function loosensTraffic({ traffic: before }: SloRow, { traffic: after }: SloRow): boolean {
+  return before && after ? compare(eventsPerSecond(after), eventsPerSecond(before)) > 0 : Boolean(before || after)
+}
+
+/** Any other window or source may come out cheaper on some day. */
+function isLooser(before: SloRow, after: SloRow, { now, viewer }: Reader): boolean {
+  const turnsPrivate = sharingOf(before, viewer.open) > 0 && sharingOf(after, viewer.open) === 0
+  if (after.removed || turnsPrivate) return true
+  if (before.window !== after.window || (before.indicator ?? null) !== (after.indicator ?? null)) return true
+  const earlier = withDueTarget(before, now)
+  const later = withDueTarget(after, now)
+  return lowersTarget(earlier, later) || dropsHours(earlier, later, now) || loosensTraffic(earlier, later)
+}
+
+function loosensSlo({ before, after }: Edit<'slo'>, reader: Reader): boolean {
+  if (!after) return false
+  if (before?.removed === 0) return reader.slos.some(({ id }) => id === before.id) && isLooser(before, after, reader)
+  // A new SLO by a renamed one's old name would give that one's pipelines a fresh budget.
+  return !after.removed && reader.slos.some((slo) => slo.place === after.place && formerKeysOf(slo).includes(after.key))
+}
+
+function loosensPolicy({ before, after }: Edit<'policy'>, { slos }: Reader): boolean {
+  if (!before || !(before.place === WORKSPACE || slos.some(({ place }) => place === before.place))) return false
+  const hasOtherApprovers = Boolean(before.approvers) && before.approvers !== after?.approvers
+  return hasOtherApprovers || (after?.minimum ?? 0) < (before.minimum ?? 0)
+}
+
+/** Closing a channel makes the SLOs private that follow it. */
+function hidesSlos(edit: Edit<'sharing'>, { slos, storedSlos }: Reader): boolean {
+  const place = (edit.before ?? edit.after)?.place
+  const following = storedSlos.filter((slo) => slo.place === place && slo.shared === FOLLOWS_CHANNEL)
+  return actOf(edit) === 'unshare' && following.some(({ id }) => slos.some((slo) => slo.id === id && slo.shared > 0))
+}
+
+/** Whether an edit gives budget back whatever today's figures are: an exclusion, or a looser SLO or policy, for the reader's SLOs or for all. */
+export function loosens(edit: Edit, reader: Reader): boolean {
+  switch (edit.kind) {
+    case 'incident':
+      return excludes(edit, reader)
+    case 'slo':
+      return loosensSlo(edit, reader)
+    case 'policy':
+      return loosensPolicy(edit, reader)
+    case 'sharing':
+      return hidesSlos(edit, reader)
+    default:
+      return false
+  }
 }

@@ -4,7 +4,8 @@
 // that counts events, a second stands for the events of one second of its usual traffic.
 
 import type { Step } from '../../core/services/prometheus.ts'
-import { add, compare, div, mul, type Ratio, ratio, sub, sum, ZERO } from '../../lib/math/rational.ts'
+import type { Ratio } from '../../lib/math/rational.ts'
+import { add, compare, div, mul, ratio, sub, sum, ZERO } from '../../lib/math/rational.ts'
 import type { Figures, Fraction, Incident } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import type { Period } from '../../values/budget-period.ts'
@@ -12,7 +13,8 @@ import { countedBetween, isOnDayOff } from '../../values/hours/counted.ts'
 import { DAY_MS } from '../../values/time.ts'
 import type { TimeSpan } from '../../values/types.ts'
 import { countsDuring } from '../prometheus/counts.ts'
-import { impactRatio, lengthOf, type Spell } from '../record/size.ts'
+import type { Spell } from '../record/size.ts'
+import { impactRatio, lengthOf } from '../record/size.ts'
 import { exclusiveEnd } from './objective.ts'
 
 /** One outage as it counts. */
@@ -47,14 +49,22 @@ export interface Counters {
 export const asMeasured = (incident: Incident, { measured }: Pick<Ledger, 'measured'>): Incident =>
   measured?.matched.get(incident.id) ?? incident
 
+const cutTo = (spell: Spell, from: Ms, to: Ms): Spell => ({
+  ...spell,
+  from: Math.max(from, spell.from),
+  to: Math.min(to, spell.to),
+})
+
+const hasLength = ({ from, to }: Spell): boolean => from < to
+
+const between = (spells: readonly Spell[], from: Ms, to: Ms): Spell[] =>
+  spells.map((spell) => cutTo(spell, from, to)).filter(hasLength)
+
 /** The parts of these spells that lie in some spans. One without a time of day has none. */
 export const partsIn = (spells: readonly Spell[], spans: readonly TimeSpan[]): Spell[] =>
   spells
-    .filter(({ isTimed }) => isTimed)
-    .flatMap((spell) =>
-      spans.map(({ from, to }) => ({ ...spell, from: Math.max(from, spell.from), to: Math.min(to, spell.to) })),
-    )
-    .filter(({ from, to }) => from < to)
+    .flatMap((spell) => (spell.isTimed ? spans.map(({ from, to }) => cutTo(spell, from, to)) : []))
+    .filter(hasLength)
 
 /** The seconds of a budget that are spent. Each includes the one before. */
 export interface Spent {
@@ -63,7 +73,7 @@ export interface Spent {
   /** With the unconfirmed outages that have a length and an impact. Budgets and reports show this. */
   readonly seen: Ratio
   /** With all unconfirmed outages, at 100% if the impact is unknown. Undefined if one has no length, which counts as too long. */
-  readonly feared: Ratio | undefined
+  readonly withUnconfirmed: Ratio | undefined
 }
 
 const beginsIn = ({ from }: Spell, period: Period): boolean => from >= period.from && from < exclusiveEnd(period)
@@ -74,7 +84,10 @@ const overflowInto = ({ from, to }: Spell, period: Period): Ms =>
     ? Math.max(0, Math.min(to - DAY_MS / 2, period.to) - period.from)
     : 0
 
-/** One without a time of day belongs to the period in which it begins, and to any that it can't have ended before. */
+/**
+ * Whether a spell lies in a period. One without a time of day belongs to the period in which it begins, and to any that it
+ * can't have ended before.
+ */
 export const touches = (spell: Spell, period: Period): boolean =>
   beginsIn(spell, period) ||
   (spell.isTimed ? spell.from < period.from && spell.to > period.from : overflowInto(spell, period) > 0)
@@ -114,7 +127,7 @@ function timeByImpact(spells: readonly Spell[], period: Period): Map<Fraction, M
 export const downtime = (spells: readonly Spell[], period: Period): Ms =>
   [...timeByImpact(spells, period).values()].reduce((total, time) => total + time, 0)
 
-/** Each moment times its impact. Exact arithmetic is slow, so it takes one fraction for each denominator of an impact. */
+/** The seconds that spells spend: 10 minutes at 30% are 180. Exact arithmetic is slow, so it takes one fraction for each denominator of an impact. */
 export function spentByTime(spells: readonly Spell[], period: Period): Ratio {
   const [only] = spells
   // Lists cost thousands of outages one by one.
@@ -136,16 +149,12 @@ function spentByCounters(spells: readonly Spell[], { counted, gaps, secondsEach 
   return add(mul(ratio(Math.max(0, Math.round(bad))), secondsEach), spentInGaps(spells, gaps, period))
 }
 
-const between = (spells: readonly Spell[], from: Ms, to: Ms): Spell[] =>
-  spells
-    .map((spell) => ({ ...spell, from: Math.max(from, spell.from), to: Math.min(to, spell.to) }))
-    .filter((spell) => spell.from < spell.to)
-
 /** A count is spread evenly over the time that it stands for. If the outage has moved away from that, the count goes along. */
 function failedIn({ spells: all, failed, counted }: Account, period: Period): Ratio {
   const inside = counted ? between(all, counted.from, counted.to) : []
   const spells = inside.length > 0 ? inside : all
-  const [count, length] = [BigInt(failed ?? 0), lengthOf(spells)]
+  const count = BigInt(failed ?? 0)
+  const length = lengthOf(spells)
   if (length === 0) return spells.some((spell) => beginsIn(spell, period)) ? ratio(count) : ZERO
   return ratio(count * BigInt(spells.reduce((total, spell) => total + countedTime(spell, period), 0)), length)
 }
@@ -159,16 +168,9 @@ function uncountedSpells({ spells, failed, counted }: Account, { traffic }: Ledg
 /** What these accounts spend together. Counts of failed events add up, even if they overlap. */
 export function spentBy(accounts: readonly Account[], ledger: Ledger): Ratio {
   const { period, traffic, measured } = ledger
-  if (measured)
-    return spentByCounters(
-      accounts.flatMap(({ spells }) => spells),
-      measured,
-      period,
-    )
-  const byTime = spentByTime(
-    accounts.flatMap((each) => uncountedSpells(each, ledger)),
-    period,
-  )
+  const spells = accounts.flatMap((account) => (measured ? account.spells : uncountedSpells(account, ledger)))
+  if (measured) return spentByCounters(spells, measured, period)
+  const byTime = spentByTime(spells, period)
   if (!traffic) return byTime
   return add(byTime, div(sum(accounts.map((each) => failedIn(each, period))), traffic))
 }
@@ -195,6 +197,18 @@ export function spentByCostliest(outages: readonly (readonly Account[])[], ledge
 
 /** What each account adds to those before it, so that the costs add up to their total. Each is worked out when it's asked for. */
 export function costsOf(accounts: readonly Account[], ledger: Ledger): (at: number) => Ratio {
+  const overlaps = earlierOverlaps(accounts, ledger)
+  return (at) => {
+    const account = accounts[at] as Account
+    const spells = overlaps[at] ?? []
+    if (spells.length === 0) return spentBy([account], ledger)
+    const before = { spells, failed: null }
+    return sub(spentBy([before, account], ledger), spentBy([before], ledger))
+  }
+}
+
+/** For each account, the spells that overlap it among those of the accounts before it in the list. */
+function earlierOverlaps(accounts: readonly Account[], ledger: Ledger): Spell[][] {
   const timed = accounts.flatMap((account, owner) =>
     uncountedSpells(account, ledger).flatMap((spell) => (spell.isTimed ? { spell, owner } : [])),
   )
@@ -208,10 +222,5 @@ export function costsOf(accounts: readonly Account[], ledger: Ledger): (at: numb
     }
     open.push(next)
   }
-  return (at) => {
-    const [account, spells] = [accounts[at] as Account, earlier[at] ?? []]
-    if (spells.length === 0) return spentBy([account], ledger)
-    const before = { spells, failed: null }
-    return sub(spentBy([before, account], ledger), spentBy([before], ledger))
-  }
+  return earlier
 }

@@ -1,6 +1,7 @@
 // What an SLO promised at a time: its target, window, traffic and hours. A period that is over keeps those that it had.
 
-import { decimal, div, type Ratio, ratio } from '../../lib/math/rational.ts'
+import type { Ratio } from '../../lib/math/rational.ts'
+import { decimal, div, ratio } from '../../lib/math/rational.ts'
 import { cachePerObject } from '../../lib/runtime/recent.ts'
 import type { Ms, SloRow } from '../../store/schema.ts'
 import type { Period } from '../../values/budget-period.ts'
@@ -10,7 +11,6 @@ import { todayOf } from '../../values/day.ts'
 import { countedLength } from '../../values/hours/counted.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { parseSchedule } from './hours/schedule.ts'
-import { eventsPerSecond } from './traffic.ts'
 
 /** What an SLO promised at a time. */
 interface Objective {
@@ -50,9 +50,7 @@ export const objectiveUntil = (slo: SloRow, end: Ms, now: Ms): Objective => (end
 export function periodTraffic(slo: SloRow, { from, to, kind }: Period, now: Ms): Ratio | undefined {
   if (!slo.traffic || slo.indicator) return undefined
   const withTraffic = to < now ? objectiveHistory(slo).filter(({ traffic }) => traffic) : []
-  const lasting = withTraffic.filter(
-    ({ since }, at) => (withTraffic[at + 1]?.since ?? Number.POSITIVE_INFINITY) - since >= SLIP_MS,
-  )
+  const lasting = withTraffic.filter(({ since }, at) => (withTraffic[at + 1]?.since ?? Infinity) - since >= SLIP_MS)
   const then = lasting.findLast(({ since }) => since < to) ?? lasting[0]
   return eventsPerSecond(then?.traffic ?? slo.traffic, kind === 'calendar' ? (to - from) / 1000 : undefined)
 }
@@ -106,3 +104,24 @@ export const exclusiveEnd = ({ to, kind }: Period): Ms => (kind === 'rolling' ? 
 
 /** When the SLO was first saved. */
 export const savedAt = (slo: SloRow): Ms => objectiveAt(slo, 0).since
+
+const DAY = 86_400
+/** The units of a traffic in seconds, the shortest first. */
+export const TRAFFIC_UNITS = {
+  second: 1,
+  minute: 60,
+  hour: 3600,
+  day: DAY,
+  week: 7 * DAY,
+  month: 30 * DAY,
+  year: 365 * DAY,
+}
+
+/** Events a second. "10M a month" is 10M in any calendar month, whatever its length. */
+export function eventsPerSecond(stored: string, calendarSeconds?: number): Ratio {
+  const [count = '0', , name] = stored.split(' ')
+  const unit = TRAFFIC_UNITS[name as keyof typeof TRAFFIC_UNITS]
+  const isThatPeriod =
+    calendarSeconds !== undefined && unit >= TRAFFIC_UNITS.month && Math.abs(calendarSeconds - unit) <= 3 * DAY
+  return div(decimal(count), ratio(isThatPeriod ? calendarSeconds : unit))
+}

@@ -1,24 +1,34 @@
-// The kinds of values that /slo takes. Times and names stay text here, because reading them needs the channel's SLOs and the asker's zone.
+// The kinds of values that /slo takes, and how each finds itself among a typed line's unnamed words.
+//
+// Times and names stay text here, because reading them needs the channel's SLOs and the asker's zone.
 
 import { FOLLOWS_CHANNEL, OPEN, PRIVATE, SHARED } from '../../core/access/rules.ts'
 import type { Raw } from '../../core/call.ts'
-import { valuesInOrder } from '../../core/grammar/unnamed-values.ts'
+import { leadingName, quotedName, savedName, takeWord } from '../../core/grammar/saved-names.ts'
+import { firstWord } from '../../core/grammar/tokenize.ts'
+import { noPlaceFor, valuesInOrder } from '../../core/grammar/unnamed-values.ts'
 import { optional } from '../../core/option.ts'
+import { maskSecrets } from '../../lib/format/secrets.ts'
 import { listText } from '../../lib/format/text.ts'
 import { quoted, Refusal } from '../../lib/refusal.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { clockOf } from '../../values/asker-zone.ts'
 import { yesOrNo } from '../../values/choice.ts'
 import { todayOf } from '../../values/day.ts'
-import type { UnnamedWords, ValueKind } from '../../values/kind.ts'
+import { isPeriod, PERIOD_WORD, startsWithValue } from '../../values/first-value.ts'
+import type { LeadingValue, Taken, UnnamedWords, ValueKind } from '../../values/kind.ts'
 import { leadingShare, leadingWords } from '../../values/leading.ts'
 import { readOutages } from '../../values/outage/options.ts'
 import { printPhases, readPhases } from '../../values/outage/phases.ts'
 import { printOutages } from '../../values/outage/print.ts'
+import { qualifiedPeriodIn } from '../../values/period-part.ts'
+import { scan } from '../../values/scan/scan.ts'
+import { findName } from '../../values/slo-names.ts'
 import { strayWord } from '../../values/stray-words.ts'
+import { hasTime, namesDay, valuesIn } from '../../values/values.ts'
 import { SET_EXAMPLE } from './choose.ts'
-import { leadingIncident, takeIncident, takeName, takePeriod } from './unnamed.ts'
 
+/** A kind of value that stays the text that was typed. */
 export const words = (name: string, expects: string, likely?: readonly string[]): ValueKind<string> => ({
   name,
   expects,
@@ -127,6 +137,7 @@ const NAME_AND_PERIOD = { name: optional(sloName, 'Which SLO'), period: optional
 /** For the readers that take other values too. */
 export const nameAndPeriod = (typed: UnnamedWords): Raw => valuesInOrder(['name', 'period'], NAME_AND_PERIOD, typed)
 
+/** A kind of value that is one of a few words, or a synonym of one. */
 export const oneOf = <T extends string>(
   name: string,
   values: readonly T[],
@@ -150,3 +161,83 @@ export const oneOf = <T extends string>(
 })
 
 export const TEAMS = { teams: optional(oneOf('scope', ['all']), "All teams', and not just this channel's") }
+
+const LONGEST_REASON = 200
+
+export const reasonKind: ValueKind<string> = {
+  ...note,
+  name: 'reason',
+  read(given) {
+    const reason = maskSecrets(given).replace(/\s+/g, ' ').trim()
+    if (reason.length > LONGEST_REASON)
+      throw new Refusal('too-long', `A reason can have ${LONGEST_REASON} characters, so I've changed nothing.`)
+    return reason
+  },
+}
+
+export const unquote = (text: string): string => text.trim().replace(/^"(.*)"$/, '$1')
+
+/** A number, "last" or a day. */
+function leadingIncident(text: string): LeadingValue | undefined {
+  const [day] = valuesIn(text).filter(({ from, kind }) => from === 0 && (kind === 'day' || kind === 'period'))
+  const [found] = day ? [text.slice(0, day.to)] : (/^(?:last|none|#?\d+)(?![^\s,])/i.exec(text) ?? [])
+  return found === undefined ? undefined : { text: found, isSure: !/^(?:,| and | &)/.test(text.slice(found.length)) }
+}
+
+/** Takes an SLO's name off the unnamed words of a typed line. `later` has the options that may follow it. */
+function takeName(typed: UnnamedWords, later: readonly string[]): Taken {
+  if (later.length > 0) return (later.includes('incident') && nameLast(typed)) || nameFirst(typed)
+  if (typed.isTail && !findName(typed.text, typed.saved)) throw noPlaceFor(typed.text)
+  return [unquote(typed.text), '']
+}
+
+function takeIncident({ text, isTail }: UnnamedWords, later: readonly string[]): Taken {
+  if (later.length > 0) return firstWord(text)
+  const isIncident = (): boolean => /^(?:last$|#?\d)/i.test(text) || valuesIn(text).some(namesDay)
+  if (isTail && text !== '' && !isIncident()) throw noPlaceFor(text)
+  return [text, '']
+}
+
+function takePeriod({ text, isTail }: UnnamedWords): Taken {
+  const period = text.replace(/^(?:(?:in|over|for|during|the)\s+)+/i, '')
+  if (isTail && period !== '' && !isPeriod(period)) throw noPlaceFor(text)
+  return [period, '']
+}
+
+/** Reads "3 checkout" and "#2 on search", which is how lists name another team's incidents. */
+function nameLast(typed: UnnamedWords): Taken | undefined {
+  const [first = '', ...others] = typed.text.split(/\s+/)
+  const name = takeWord({ ...typed, text: others.join(' ') }, ['on', 'of'])[1].text
+  const isIncident = leadingIncident(first)?.text === first && !findName(first, typed.saved)
+  const isWholeName = findName(typed.text, typed.saved) !== undefined
+  return isIncident && !isWholeName && !typed.given.name && findName(name, typed.saved) ? [name, first] : undefined
+}
+
+/** Splits "checkout 20m" into an SLO's name and the rest. Without a saved name the first word is taken for one, unless it's a value. */
+export function nameFirst({ text, given, isTail, saved }: UnnamedWords): Taken {
+  const named = (given.name ? undefined : quotedName(text)) ?? savedName(text, saved)
+  // "Last month" is a period, even if an SLO is called "last".
+  const isOnePeriod = scan(text).some((value) => value.kind === 'period' && value.text === text)
+  if (named && (named[1] === '' || !isOnePeriod)) return named
+  const [first = ''] = text.split(/\s/, 1)
+  const isValue =
+    first === '' ||
+    /^[\d~@#(-]|\(/.test(first) ||
+    startsWithValue(text) ||
+    PERIOD_WORD.test(text) ||
+    qualifiedPeriodIn(text)?.from === 0 ||
+    scan(text)[0]?.from === 0
+  // After a named option, words without a time are a note.
+  const mayBeName = !given.name && (!isTail || hasTime(text))
+  return isValue || !mayBeName ? [undefined, text] : [first, text.slice(first.length).trim()]
+}
+
+/** Splits off a saved name before a reason. Any other first word is a part of that. */
+export function splitName({ text, saved, given }: UnnamedWords): Taken {
+  const name = given.name ? undefined : leadingName(text, saved)?.text
+  return [name, text.slice(name?.length ?? 0).trim()]
+}
+
+/** Tidies the words that give a reason: ": because of the launch" becomes "the launch". */
+export const asReason = (text: string): string =>
+  text.replace(/^[\s:,-]*(?:because (?:of )?)?/, '').replace(/^"(.*)"$/, '$1')

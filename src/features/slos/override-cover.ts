@@ -3,8 +3,10 @@
 import type { Figures, Incident, Known, Override } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { endOf, LEEWAY_MS } from '../record/phases.ts'
-import { EVERYTHING, fullSizeOf, isRunning, largerImpact, lengthOf, liesWithin, type Spell } from '../record/size.ts'
-import { type Budget, newsAsOutages } from './budget.ts'
+import type { Spell } from '../record/size.ts'
+import { EVERYTHING, fullSizeOf, isRunning, largerImpact, lengthOf, liesWithin } from '../record/size.ts'
+import type { Budget } from './budget.ts'
+import { newsAsOutages } from './budget.ts'
 import { LAG_MS } from './measured/match.ts'
 import { hasTroubleSince, notableBurns, runningBurnOf } from './measured/trouble.ts'
 
@@ -36,7 +38,10 @@ function knownBurns(budget: Budget): Known[] {
   })
 }
 
-/** Each phase is known by itself, so that neither a gap nor another phase's impact covers anything. */
+/**
+ * What an override records of a budget's trouble. Each phase is known by itself, so that neither a gap nor another phase's
+ * impact covers anything.
+ */
 export const knownTrouble = (budget: Budget): Known[] => [
   ...versionsIn(budget).flatMap((outage) =>
     fullSizeOf(outage, budget.now).map((spell) => ({
@@ -61,20 +66,21 @@ const lastSignOf = (outage: Incident, now: Ms): Ms =>
     : Math.max(0, ...outage.phases.map((phase) => (phase.kind === 'timed' ? phase.end : 0)))
 
 /** Until when an incident's trouble is covered. */
-const coveredUntil = (own: readonly Known[]): Ms =>
-  own.length === 0 ? Infinity : Math.max(...own.map(({ overBy = Infinity }) => overBy))
+const coveredUntil = (knownPhases: readonly Known[]): Ms =>
+  knownPhases.length === 0 ? Infinity : Math.max(...knownPhases.map(({ overBy = Infinity }) => overBy))
 
 /** Whether a correction has left it no longer and no larger. An outage that had no end may go on, but not begin earlier. */
-function isNoWorse(now: Known, then: Known, since: Ms): boolean {
-  const isLonger = then.length === null ? then.isTimed && now.from < then.from : (now.length ?? Infinity) > then.length
-  const hasComeBack = now.isTimed && then.to !== null && (now.to ?? Infinity) > Math.max(since, then.to)
-  return !isLonger && !hasComeBack && largerImpact(then.share, now.share) === then.share
+function isNoWorse(current: Known, known: Known, since: Ms): boolean {
+  const isLonger =
+    known.length === null ? known.isTimed && current.from < known.from : (current.length ?? Infinity) > known.length
+  const hasComeBack = current.isTimed && known.to !== null && (current.to ?? Infinity) > Math.max(since, known.to)
+  return !isLonger && !hasComeBack && largerImpact(known.share, current.share) === known.share
 }
 
 /** Counts add up and replace the estimate, so only a known count covers one. An outage without an end covers its first. */
-function hasKnownCount(failed: number | null, own: readonly Known[]): boolean {
-  if (failed === null) return own.length === 0 || own.some((then) => then.failed === null)
-  return own.some((then) => (then.failed === null ? then.length === null : failed <= then.failed))
+function hasKnownCount(failed: number | null, knownPhases: readonly Known[]): boolean {
+  if (failed === null) return knownPhases.length === 0 || knownPhases.some((known) => known.failed === null)
+  return knownPhases.some((known) => (known.failed === null ? known.length === null : failed <= known.failed))
 }
 
 /** The times that were known to be down, in order. */
@@ -88,15 +94,15 @@ const spellsOf = (known: readonly Known[]): Spell[] =>
 export function hasNewTrouble(budget: Budget, { known, since }: Override): boolean {
   if (hasTroubleSince(budget, since)) return true
   const byIncident = Map.groupBy(known, ({ incident }) => incident)
-  const down = spellsOf(known)
+  const knownDowntime = spellsOf(known)
   return versionsIn(budget).some((outage) => {
-    const own = byIncident.get(outage.id) ?? []
-    const until = coveredUntil(own)
+    const knownPhases = byIncident.get(outage.id) ?? []
+    const until = coveredUntil(knownPhases)
     if (lastStartOf(outage) > since || lastSignOf(outage, budget.now) > until + LEEWAY_MS) return true
-    if (budget.traffic && !hasKnownCount(outage.failed, own)) return true
-    const all = fullSizeOf(outage, budget.now)
-    const now = knownOf(outage.id, all, outage.failed)
-    const spells = all.map((spell) => ({ ...spell, to: Math.min(spell.to, until) }))
-    return !own.some((then) => isNoWorse(now, then, since)) && !liesWithin(spells, down)
+    if (budget.traffic && !hasKnownCount(outage.failed, knownPhases)) return true
+    const wholeSpells = fullSizeOf(outage, budget.now)
+    const current = knownOf(outage.id, wholeSpells, outage.failed)
+    const spells = wholeSpells.map((spell) => ({ ...spell, to: Math.min(spell.to, until) }))
+    return !knownPhases.some((phase) => isNoWorse(current, phase, since)) && !liesWithin(spells, knownDowntime)
   })
 }

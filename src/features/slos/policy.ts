@@ -1,6 +1,7 @@
 // /slo policy: what a team or the whole workspace does when a budget runs low, and the share of each budget that a deploy needs.
 
-import { type Call, type Raw, sloCall } from '../../core/call.ts'
+import { z } from 'zod'
+import { type Call, type Choice, type Raw, sloCall } from '../../core/call.ts'
 import type { Overwrite } from '../../core/command.ts'
 import { beginsWithName, savedName } from '../../core/grammar/saved-names.ts'
 import { beginsWithOption } from '../../core/grammar/subcommand-values.ts'
@@ -20,22 +21,34 @@ import { approversOf, approversText, NEVER_WAITS } from '../record/approvers.ts'
 import { saveChange } from '../record/change.ts'
 import { confirmation, editsOf, type Turn } from '../record/confirmation.ts'
 import { openReader, type Reader } from '../record/reader.ts'
-import { ownSlos, SET_EXAMPLE } from './choose.ts'
-import { checkDecider } from './meant.ts'
-import { APPROVERS_EXAMPLE, approversKind, readApprovers } from './named-approvers.ts'
+import { checkDecider, ownSlos, SET_EXAMPLE } from './choose.ts'
 import { note, oneOf } from './options.ts'
-import { NO_POLICY, type Policy, policyWords, quotedPolicy } from './policies.ts'
 import {
+  APPROVERS_EXAMPLE,
+  approversKind,
   changedPolicy,
   DEFAULT,
   EXAMPLE_POLICY,
-  LONGEST_POLICY,
   likelyMinimums,
   minimumKind,
   minimumRule,
+  NO_POLICY,
   NONE,
-  policyAnswer,
-} from './policy-words.ts'
+  type Policy,
+  policyWords,
+  quotedPolicy,
+  readApprovers,
+} from './policies.ts'
+
+const policyAnswer = z.strictObject({
+  type: z.literal('slo-policy'),
+  text: z.string(),
+  minRatio: z.number().optional(),
+  /** Their ids. */
+  approvers: z.array(z.string()).optional(),
+})
+
+const LONGEST_POLICY = 500
 
 const isEmpty = ({ text: words, minimum, approvers }: Policy): boolean =>
   (words ?? minimum ?? approvers ?? null) === null
@@ -127,24 +140,21 @@ function rulesSummary({ text: words, minimum, place }: Policy, before: Policy): 
   return place === WORKSPACE ? `remove ${name}` : "remove this channel's policy"
 }
 
-/** The first is the one that was asked for, and the workspace's may follow a team's. */
+/** Shows the policy that was asked for. The workspace's may follow a team's. */
 function shownReply([first, ...others]: readonly [Policy, ...Policy[]], turn: Turn, lead = ''): Reply {
   const words = [first, ...others].map((each) => policyText(each, turn)).join('\n')
   return { blocks: [text(lead, words), ...buttons(policyButtons(first, turn))], answer: policyJson(first, turn) }
 }
 
-const onlyForWorkspace = (raw: Raw): Refusal =>
-  new Refusal(
-    'which',
-    "Only the workspace's policy has approvers, so I've changed nothing.",
-    APPROVERS_EXAMPLE,
-  ).offering([{ label: 'Set it for all teams', call: sloCall('policy', { ...raw, teams: 'all' }) }])
+const forAllTeams = (raw: Raw): Choice => ({
+  label: 'Set it for all teams',
+  call: sloCall('policy', { ...raw, teams: 'all' }),
+})
 
 async function bindsNobody(raw: Raw, { context }: Turn): Promise<Refusal> {
   const message =
     "There's no SLO here, so a policy wouldn't bind anybody, and I haven't saved it. Save an SLO first, or set it for all teams if you're an admin."
-  const forAll = { label: 'Set it for all teams', call: sloCall('policy', { ...raw, teams: 'all' }) }
-  return new Refusal('no-slo', message, SET_EXAMPLE).offering((await isAdmin(context.asker)) ? [forAll] : [])
+  return new Refusal('no-slo', message, SET_EXAMPLE).offering((await isAdmin(context.asker)) ? [forAllTeams(raw)] : [])
 }
 
 /** The workspace's policy has a channel, which reads its words and hears of decisions. New approvers may move it, but a new minimum can't. */
@@ -192,7 +202,7 @@ const OPTIONS = {
 }
 const EXAMPLE = '/slo policy Below 25% of the budget left, only fixes ship.'
 
-/** As the policy's words, "min 25" or "25%" would replace them and leave the minimum. */
+/** Reads "min 25", "25%" and "approvers @Helen" as those options. As the policy's words, they would replace the old words and leave the minimum. */
 function policyCall(typed: string): Call {
   const all = typed.split(' ')
   const names = all.slice(1).join(' ')
@@ -252,7 +262,10 @@ export const policy = subcommand({
   },
   async run({ text: given, min, approvers: named, teams }, context, raw): Promise<Reply> {
     const turn = await openReader(context)
-    if (named !== undefined && !teams) throw onlyForWorkspace(raw)
+    if (named !== undefined && !teams) {
+      const message = "Only the workspace's policy has approvers, so I've changed nothing."
+      throw new Refusal('which', message, APPROVERS_EXAMPLE).offering([forAllTeams(raw)])
+    }
     const place = teams ? WORKSPACE : turn.viewer.place
     const all = await turn.queries.policies(turn.workspace, [place, WORKSPACE])
     const before = all.find((each) => each.place === place) ?? null

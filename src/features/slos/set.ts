@@ -1,33 +1,31 @@
 // /slo set, /slo rename and /slo forget, which save and change a channel's SLOs.
 
-import { FOLLOWS_CHANNEL, OPEN, PRIVATE, reachBeyond, sharingOf } from '../../core/access/rules.ts'
-import { type Raw, sloCall } from '../../core/call.ts'
+import { defined, type Raw, sloCall } from '../../core/call.ts'
 import { type Args, needed, optional } from '../../core/option.ts'
-import { bold, type Reply, text } from '../../core/reply.ts'
+import { compact, type Reply } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
-import { mention } from '../../lib/format/mentions.ts'
-import { aboutText } from '../../lib/format/numbers.ts'
 import { listText } from '../../lib/format/text.ts'
-import { quoted, Refusal } from '../../lib/refusal.ts'
-import type { Change, Edit } from '../../store/record.ts'
+import { quoted, Refusal, unlessRefused } from '../../lib/refusal.ts'
+import type { Edit } from '../../store/record.ts'
 import { withDueTarget } from '../../store/revisions.ts'
 import type { SloRow } from '../../store/schema.ts'
+import { clockOf } from '../../values/asker-zone.ts'
 import { yesOrNo } from '../../values/choice.ts'
-import { todayOf } from '../../values/day.ts'
+import { daysMeant, todayOf } from '../../values/day.ts'
+import { dueDaysMeant } from '../../values/due-day.ts'
+import { HOURS_EXAMPLE } from '../../values/hours/spans.ts'
 import type { ValueKind } from '../../values/kind.ts'
+import { scan } from '../../values/scan/scan.ts'
 import { formerKeysOf, isCalled, isOfService, nameKey, slosCalled } from '../../values/slo-names.ts'
 import { target } from '../../values/target.ts'
 import type { Clock } from '../../values/types.ts'
 import { askFirst, saveChange } from '../record/change.ts'
-import { confirmation, editsOf, type Turn } from '../record/confirmation.ts'
 import { openReader, type Reader } from '../record/reader.ts'
 import { changed } from '../record/rows.ts'
-import { computeBudget } from './budget.ts'
-import { changesAtOnce, changesMoreThanTarget, checkLeavesBudget, refuseLimits } from './checks.ts'
-import { SET_EXAMPLE } from './choose.ts'
-import { reasonKind } from './decision.ts'
+import { ownSloMeant, SET_EXAMPLE, sloToDecideOn, storedSlo } from './choose.ts'
 import {
-  buildSloAnswer,
+  latencyIn,
+  latencyRefusal,
   nextRevision,
   promiseText,
   readName,
@@ -36,26 +34,21 @@ import {
   type SloChange,
   sloAnswer,
   targetToPercent,
-  unitText,
 } from './definition.ts'
-import { keepsZone, scheduleColumns } from './hours/change.ts'
+import { businessHoursIn } from './hours/business-hours.ts'
+import { keepsZone, scheduleColumns, setsSchedule } from './hours/change.ts'
 import { NONE, SCHEDULE_OPTIONS } from './hours/options.ts'
-import { parseSchedule } from './hours/schedule.ts'
-import { holidaysText, scheduleText } from './hours/text.ts'
-import { firstDay, readFirstDay, scheduledText } from './later-target.ts'
-import { ownSloMeant, sloToDecideOn, storedSlo } from './meant.ts'
-import { periodAt } from './objective.ts'
-import { sharing, sloName, window } from './options.ts'
+import { statedHours } from './hours/stated.ts'
+import { weekText } from './hours/text.ts'
+import { reasonKind, sharing, sloName, window } from './options.ts'
+import { hasNamesake, sloConfirmation } from './set-confirmation.ts'
 import { usualTraffic } from './traffic.ts'
 import { readRename, readSet } from './typed-set.ts'
 
-/** The channel's own SLO of this name, even a forgotten one. */
-const storedHere = (name: string, { storedSlos, viewer }: Reader): SloRow | undefined =>
-  storedSlos.find(({ key, place }) => key === nameKey(name) && place === viewer.place)
-
 /** The edit that changes an SLO of the asker's channel, or saves a new one if the change has a target. */
 export function sloEdit(name: string, change: SloChange, reader: Reader): Edit<'slo'> & { readonly after: SloRow } {
-  const before = storedHere(name, reader)
+  // It may be a forgotten one.
+  const before = reader.storedSlos.find(({ key, place }) => key === nameKey(name) && place === reader.viewer.place)
   const due = before && withDueTarget(before, reader.now)
   return {
     kind: 'slo',
@@ -64,115 +57,57 @@ export function sloEdit(name: string, change: SloChange, reader: Reader): Edit<'
   }
 }
 
-const OPEN_TEXT = "Other channels can see its figures and log outages on it, and I'll post each change here."
-
-const WORDS_STAY_OPEN =
-  '\nThis channel is still open, so every member can read its actions, other review entries, postmortems, uploads and decisions.'
-
-/** Whoever makes an SLO private may expect that to cover people's words, which go by the channel. */
-const keepsWordsOpen = (slo: SloRow, before: SloRow | undefined, { open }: Reader['viewer']): boolean =>
-  slo.shared === PRIVATE && before?.shared !== PRIVATE && open.has(slo.place)
-
-/** Only for a new SLO or a new setting. A direct chat has no channel to follow. */
-function sharingText(slo: SloRow, before: SloRow | undefined, { viewer }: Reader): string {
-  const sharing = sharingOf(slo, viewer.open)
-  if (before?.shared === slo.shared || (!before && !viewer.here && sharing === 0)) return ''
-  if (slo.shared === FOLLOWS_CHANNEL && sharing === OPEN) return ` It's open, like this channel. ${OPEN_TEXT}`
-  if (sharing > 0) return sharing === OPEN ? ` ${OPEN_TEXT}` : ' Other channels can see its figures.'
-  const state = slo.shared === FOLLOWS_CHANNEL ? " It's private, because this channel isn't open." : " It's private."
-  const hasClosed = before && sharingOf(before, viewer.open) > 0
-  const closed = hasClosed ? " Other channels don't see its figures any more, and their new reports don't count." : ''
-  return `${state}${closed}${keepsWordsOpen(slo, before, viewer) ? WORDS_STAY_OPEN : ''}`
-}
-
-function hoursText(slo: SloRow, before: SloRow | undefined, { now, clock }: Reader): string {
-  const schedule = parseSchedule(slo.schedule)
-  if (!schedule) return before?.schedule ? ' All of its time counts again.' : ''
-  const counts = ` It counts ${scheduleText(schedule, now, Infinity)}`
-  if (slo.indicator || slo.traffic) return `${counts}.`
-  const { allowed, period, problem } = computeBudget({
-    slo,
-    period: periodAt(slo, clock.now),
-    incidents: [],
-    badNews: [],
-    now,
-  })
-  return `${counts}, so it has ${problem ? 'no budget' : `a budget of ${aboutText(allowed)}`} ${period.text}.`
-}
-
-/** A new list of holidays replaces the old one, which people may not expect. */
-function droppedHolidaysText(slo: SloRow, before: SloRow | undefined): string {
-  const kept = parseSchedule(slo.schedule)?.holidays ?? []
-  const dropped = parseSchedule(before?.schedule)?.holidays.filter((day) => !kept.includes(day)) ?? []
-  return dropped.length > 0 ? ` That drops ${holidaysText(dropped)}.` : ''
-}
-
-function sourceText({ indicator }: SloRow, before: SloRow | undefined): string {
-  if ((before?.indicator ?? null) === (indicator ?? null)) return ''
-  return indicator
-    ? ' It goes by Prometheus.'
-    : " It's disconnected from Prometheus, and goes by logged incidents again."
-}
-
-function serviceText({ id, service, place }: SloRow, before: SloRow | undefined, { slos }: Reader): string {
-  if ((service ?? null) === (before?.service ?? null)) return ''
-  if (!service) return ' It has no service any more.'
-  const isTaken = slos.some((other) => other.id !== id && other.place === place && isCalled(other, service))
-  return ` Its service is ${service}${isTaken ? ', but another SLO here has that name, and comes first' : ''}.`
-}
-
-/** The reader's SLOs are those from before the change. */
-const hasNamesake = ({ key }: SloRow, { slos, viewer }: Reader): boolean =>
-  Boolean(reachBeyond(viewer)) &&
-  slos.some((other) => other.place !== viewer.place && (other.plainKey ?? other.key) === key)
-
-function namesakeText(slo: SloRow, reader: Reader): string {
-  const { viewer } = reader
-  if (!hasNamesake(slo, reader)) return ''
-  const isNamed = viewer.here?.visibility === 'public' && viewer.here.name !== '' && sharingOf(slo, viewer.open) > 0
-  const elsewhere = isNamed ? `, and elsewhere it's ${slo.name} (#${viewer.here.name})` : ''
-  return ` Another team has an SLO called ${slo.name} too, and that hasn't changed. This is a new one. Here that name means yours${elsewhere}.`
-}
-
-export function sloConfirmation(change: Change, turn: Turn): Reply {
-  const [{ before: stored, after }] = editsOf('slo', change) as [Edit<'slo'>]
-  const slo = withDueTarget(after as SloRow, turn.now)
-  const before = stored?.removed === 0 ? stored : undefined
-  const { now } = turn.clock
-  const effective = { ...slo, shared: sharingOf(slo, turn.viewer.open) }
-  if (slo.removed) {
-    const forgotten = text(
-      'Forgotten: ',
-      bold(slo.name),
-      ` (${promiseText(slo)}). Its actions and postmortems stay, and its incidents come back if you save it again.`,
-    )
-    return confirmation(change, [forgotten], buildSloAnswer(effective, 'removed', now), turn)
-  }
-  if (before && before.name !== slo.name) {
-    const renamed = `${mention(turn.context.asker.person)} has renamed ${before.name} to ${slo.name}. It keeps its record`
-    const words = `${renamed}${change.isUndo ? '' : ', and the old name still works here and in the gate'}.`
-    return confirmation(change, [text(words)], { type: 'decision', act: 'rename', name: slo.name }, turn)
-  }
-  const details = [
-    serviceText(slo, before, turn),
-    sourceText(slo, stored ?? undefined),
-    sharingText(slo, before, turn),
-    unitText(slo, before),
-    scheduledText(slo, before),
-    hoursText(slo, stored ?? undefined, turn),
-    droppedHolidaysText(slo, before),
-  ]
-  const saved = text(
-    before ? 'Changed: ' : 'Saved: ',
-    bold(slo.name),
-    ` is ${promiseText(slo)}.`,
-    ...details,
-    !before && namesakeText(slo, turn),
+/** Throws a Refusal if the window is a latency, or has words that limit the SLO to a part of the week. It asks which hours those mean. */
+function refuseLimits(name: string, raw: Raw): void {
+  const latency = latencyIn(raw.window ?? '')
+  if (latency) throw latencyRefusal(name, raw, latency)
+  const limit = businessHoursIn(raw.window ?? '')
+  if (!limit) return
+  const plain = { ...raw, window: limit.rest.replace(/^(?:over|per|in) /i, '') }
+  const stated = statedHours(limit)
+  const { hours, maintenance, zone } = stated ?? {}
+  const question = stated
+    ? `Should ${name} only count ${weekText(stated)}? For other times, give them as hours= or maintenance=.`
+    : `I can't tell which times ${quoted(limit.words)} are, so I haven't saved ${name} yet. Give them as hours=, maintenance= or holidays=.`
+  throw new Refusal('bad-window', question, HOURS_EXAMPLE).offering(
+    compact([
+      stated && {
+        label: 'Save it with those hours',
+        call: sloCall('set', { zone, ...plain, ...defined({ hours, maintenance }) }),
+      },
+      { label: 'Save it for all hours', call: sloCall('set', { ...plain, hours: NONE }) },
+    ]),
   )
-  const close =
-    keepsWordsOpen(slo, before, turn.viewer) &&
-    turn.context.button('Close this channel', sloCall('share', { what: 'off' }))
-  return confirmation(change, [saved], buildSloAnswer(effective, before ? 'changed' : 'new', now), turn, close)
+}
+
+/** Whether a call has a setting that can't begin on a later day. */
+const changesAtOnce = ({ window, shared, traffic, service }: Raw): boolean =>
+  Boolean(window || shared || traffic || service)
+
+const changesMoreThanTarget = (raw: Raw): boolean => changesAtOnce(raw) || setsSchedule(raw) || Boolean(raw.zone)
+
+/** Throws a Refusal unless it's today or one later day. A target can't be changed for the past. */
+function readFirstDay(given: string, clock: Clock): Temporal.PlainDate {
+  const [due, other] = unlessRefused(() => dueDaysMeant(given, clock)) ?? []
+  // As a deadline, "March" would be its last day.
+  const [day = due] = scan(given)[0]?.kind === 'period' ? daysMeant(given, todayOf(clock), 'future') : []
+  if (day && !other && Temporal.PlainDate.compare(day, todayOf(clock)) >= 0) return day
+  const nextMonth = `${todayOf(clock).add({ months: 1 }).with({ day: 1 })}`
+  throw new Refusal(
+    'bad-when',
+    'A change can begin today or on a later day. Which date do you mean?',
+    `/slo set checkout 99.9 from=${nextMonth}`,
+    ['today', nextMonth],
+    'from',
+  )
+}
+
+const firstDay: ValueKind<string> = {
+  name: 'day',
+  expects: 'today or a later day',
+  example: SET_EXAMPLE,
+  read: (given) => given,
+  pin: async (given, context) => `${readFirstDay(given, await clockOf(context))}`,
 }
 
 const serviceName: ValueKind<string | null> = {
@@ -279,8 +214,11 @@ export const set = subcommand({
     const name = readName(args.name)
     if (args.new !== 'yes') askIfTaken(name, raw, turn)
     const saved = turn.slos.find(({ key, place }) => key === nameKey(name) && place === turn.viewer.place)
-    if (args.target) checkLeavesBudget(args.target)
-    else if (!saved || !changesMoreThanTarget(raw))
+    if (args.target && targetToPercent(args.target) === '100') {
+      const message = '100% leaves no error budget to keep track of. Which target do you mean?'
+      throw new Refusal('bad-target', message, SET_EXAMPLE, ['99.9', '99.99'], 'target')
+    }
+    if (!args.target && !(saved && changesMoreThanTarget(raw)))
       throw new Refusal('missing', "What's your SLO?", SET_EXAMPLE, target.likely, 'target')
     refuseLimits(name, raw)
     const edit = sloEdit(name, changeFor(args, raw, saved, turn.clock), turn)

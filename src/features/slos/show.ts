@@ -3,6 +3,7 @@
 import { sloCall } from '../../core/call.ts'
 import { optional } from '../../core/option.ts'
 import {
+  type Block,
   bold,
   buttons,
   caveat,
@@ -17,45 +18,52 @@ import {
   withParts,
 } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
+import { plural } from '../../lib/format/numbers.ts'
 import { listText } from '../../lib/format/text.ts'
+import { sign } from '../../lib/math/rational.ts'
 import { quoted, Refusal } from '../../lib/refusal.ts'
+import type { Incident } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
+import { readPeriod } from '../../values/asked-period.ts'
 import type { Period } from '../../values/budget-period.ts'
 import type { ValueKind } from '../../values/kind.ts'
+import { bareSeverity, severityIn } from '../../values/severity.ts'
+import { namesDay, valuesIn } from '../../values/values.ts'
 import type { Turn } from '../record/confirmation.ts'
 import { incidentLine } from '../record/describe.ts'
 import { openReader } from '../record/reader.ts'
-import { isRunning } from '../record/size.ts'
-import { type Budget, isUntracked, leftAfter, loadBudget, tryBudgets, withData } from './budget.ts'
+import { isRunning, startOf } from '../record/size.ts'
+import { type Budget, isUntracked, leftAfter } from './budget.ts'
 import { budgetAnswer, budgetJson, budgetRowJson, budgetsAnswer, shareOfBudget } from './budget-json.ts'
-import { balanceSpans, lacksFigure } from './budget-text.ts'
-import { budgetChart } from './chart.ts'
-import { correctedNameText, ownSlos } from './choose.ts'
-import { loadDecided } from './decided.ts'
+import { incidentsChart } from './budget-line.ts'
+import { balanceSpans, isSettled, lacksFigure, numberOf } from './budget-text.ts'
+import { correctedNameText, FEW_SLOS, ownSlos, sloMeant, slosMeant } from './choose.ts'
 import { nameWithService } from './definition.ts'
+import { loadDecided } from './exclusions.ts'
 import {
   comparedText,
   FIGURES,
   type Figure,
   figureText,
   hasBegun,
+  outlookUnder,
   untrackedText,
   uptimeSentence,
+  uptimeText,
   youngRecordText,
 } from './figures.ts'
 import { loadFreezesText } from './freeze/freezes.ts'
-import { type Digest, troubleDigest, worstDigest } from './in-trouble.ts'
 import { asMeasured } from './ledger.ts'
-import { FEW_SLOS, sloMeant, slosMeant } from './meant.ts'
+import { comparedPeriods, loadBudget, periodFor, tryBudgets, withData } from './load-budget.ts'
+import { measuredChart } from './measured/chart.ts'
 import { rightNowText } from './measured/outlook.ts'
 import { caveatsText } from './measured/text.ts'
+import { computeWhatIf } from './measured/what-if.ts'
 import { measuredDetails } from './measured/working.ts'
 import { period as periodKind, sloName, TEAMS, words } from './options.ts'
-import { outlookUnder } from './outlook.ts'
-import { comparedPeriods, periodFor } from './periods.ts'
-import { loadPolicies, stricter } from './policies.ts'
-import { withUnreadNote } from './unread-note.ts'
-import { withoutReply } from './without.ts'
+import { loadPolicies } from './policies.ts'
+import { loadStandings, withUnreadNote } from './standing.ts'
+import { decide, leavesEnough, stricter, type Verdict } from './verdict.ts'
 
 const MOST_SHOWN = 5
 const MOST_BUTTONS = 3
@@ -106,7 +114,7 @@ function standingSpans({ budget, other }: Shown, figure: Figure | undefined, { c
   const running = budget.incidents.find(
     (each) => each.counts === 'yes' && isRunning(asMeasured(each, budget), budget.now),
   )
-  const rest = sentences(
+  const details = sentences(
     figure !== 'uptime' && hasBegun(budget) && !lacksFigure(budget) && `${uptimeSentence(budget)}.`,
     running && `#${running.number} ${running.isLogged ? 'is still' : 'may still be'} going on.`,
   )
@@ -116,9 +124,17 @@ function standingSpans({ budget, other }: Shown, figure: Figure | undefined, { c
     figure && '. ',
     figure === 'uptime' && compared && `${compared} `,
     ...balanceSpans(budget),
-    rest && ` ${rest}`,
+    details && ` ${details}`,
     figure !== 'uptime' && compared && ` ${compared}`,
   )
+}
+
+/** Empty if nothing was spent. A budget that leaves out an outage has no chart either, since one line would show it as known. */
+function budgetChart(budget: Budget, zone: string): Block[] {
+  const { period, allowed, spent, measured, now } = budget
+  if (sign(allowed) <= 0 || sign(spent.seen) === 0 || !isSettled(budget)) return []
+  const span = Math.max(1, Math.min(period.to - 1, now) - period.from)
+  return [measured ? measuredChart(budget, measured, span, zone) : incidentsChart(budget, span, zone)]
 }
 
 async function oneReply(shown: Shown, name: string, { figure }: Asked, turn: Turn): Promise<Reply> {
@@ -144,13 +160,57 @@ async function oneReply(shown: Shown, name: string, { figure }: Asked, turn: Tur
   }
 }
 
+const MOST_LISTED = 10
+
+interface Digest {
+  /** Says how many there are. */
+  readonly lead: string
+  /** Those to list, each with what its balance may not show. */
+  readonly remarks: ReadonlyMap<Budget, string>
+}
+
+const REMARKS: Readonly<Record<Verdict['answer'], string>> = {
+  no: 'Its gate is closed.',
+  depends: "I can't say whether it may deploy.",
+  yes: '',
+}
+
+/** Today that's whatever keeps a gate from being open by its budget. In another period, it's a budget that may have been spent. */
+async function findTroubles(budgets: readonly Budget[], isToday: boolean, turn: Turn): Promise<Digest['remarks']> {
+  if (!isToday) {
+    const spent = budgets.filter((each) => !isUntracked(each) && !leavesEnough(each, each.spent.withUnconfirmed, null))
+    return new Map(spent.map((each) => [each, '']))
+  }
+  const slos = budgets.map(({ slo }) => slo)
+  const standings = await loadStandings(turn, slos, turn.context.allowsOverrides, budgets)
+  const verdicts = standings.map((standing) => decide({ ...standing, freezes: [] }))
+  const troubled = verdicts.filter(({ ground }) => ground.kind !== 'enough' && ground.kind !== 'words')
+  return new Map(troubled.map(({ budget, answer }) => [budget, REMARKS[answer]]))
+}
+
+function troubleCountText(troubled: number, all: number): string {
+  if (troubled === 0) return `I have no trouble on record for any of the ${all} SLOs that I can show here.`
+  const worst = troubled > MOST_LISTED ? ` These are the ${MOST_LISTED} with the least budget left.` : ''
+  return `${troubled} of ${all} SLOs ${troubled === 1 ? 'is' : 'are'} in trouble.${worst}`
+}
+
 const shareLeft = ({ budget }: Shown): number => shareOfBudget(budget, leftAfter(budget, budget.spent.seen)) ?? 0
 
-/** A channel without SLOs of its own may see a whole company's. */
+/** Picks the SLOs to list in a channel that has none of its own, and may see a whole company's. Undefined if all are listed. */
 async function digestOf(worstFirst: readonly Shown[], asked: Asked, turn: Turn): Promise<Digest | undefined> {
   if (asked.teams || worstFirst.length <= FEW_SLOS || ownSlos(turn).length > 0) return undefined
   const budgets = worstFirst.map(({ budget }) => budget)
-  return asked.figure ? worstDigest(budgets) : troubleDigest(budgets, asked.period === undefined, turn)
+  if (!asked.figure) {
+    const troubles = await findTroubles(budgets, asked.period === undefined, turn)
+    return {
+      lead: troubleCountText(troubles.size, budgets.length),
+      remarks: new Map([...troubles].slice(0, MOST_LISTED)),
+    }
+  }
+  // Every SLO has the figure that was asked for, so the worst are listed, in trouble or not.
+  if (budgets.length <= MOST_LISTED) return undefined
+  const lead = `These ${MOST_LISTED} of ${budgets.length} SLOs have the least budget left.`
+  return { lead, remarks: new Map(budgets.slice(0, MOST_LISTED).map((budget) => [budget, ''])) }
 }
 
 async function overviewReply(all: readonly Shown[], asked: Asked, turn: Turn): Promise<Reply> {
@@ -158,11 +218,11 @@ async function overviewReply(all: readonly Shown[], asked: Asked, turn: Turn): P
   const digest = await digestOf(worstFirst, asked, turn)
   const listed = worstFirst.filter(({ budget }) => digest?.remarks.has(budget) ?? true)
   const rows = listed.map((each) => {
-    const rest = sentences(rightNowText(each.budget, turn.clock), each.decided, digest?.remarks.get(each.budget))
+    const remarks = sentences(rightNowText(each.budget, turn.clock), each.decided, digest?.remarks.get(each.budget))
     return spans(
       `${nameWithService(each.budget.slo)}: `,
       ...standingSpans(each, asked.figure, turn),
-      rest && ` ${rest}`,
+      remarks && ` ${remarks}`,
     )
   })
   const { button } = turn.context
@@ -191,6 +251,61 @@ function spotlessText(all: readonly Shown[], { clock }: Turn): string {
   if (!first) return ''
   if (all.length === 1) return youngRecordText(first, clock)
   return `My record of ${listText(young.map(({ slo }) => slo.name))} is shorter than that, so earlier outages may be missing.`
+}
+
+const MOST_NAMED = 5
+
+/** The incidents that "#3", "last", "sev2" or "yesterday" stands for. */
+async function incidentsNamed(typed: string, incidents: readonly Incident[], turn: Turn): Promise<readonly Incident[]> {
+  if (/^#?\d+$/.test(typed)) return incidents.filter(({ number }) => number === Number(typed.replace('#', '')))
+  if (typed.toLowerCase() === 'last') return incidents.slice(-1)
+  const severity = severityIn(typed) ?? bareSeverity(typed)
+  if (severity) return incidents.filter((each) => each.severity === severity)
+  if (!valuesIn(typed).some((value) => namesDay(value) || value.kind === 'period')) {
+    const message = `I can't tell which incident ${quoted(typed)} is. Give its number, its day or its severity.`
+    throw new Refusal('no-incident', message, '/slo checkout without=1')
+  }
+  const { from, to } = await readPeriod(typed, turn.context, turn.clock.zone)
+  return incidents.filter((each) => startOf(each) >= from && startOf(each) < to)
+}
+
+/** Throws a Refusal if a part of the list fits no incident of the period. */
+async function incidentsInList(typed: string, { incidents, slo, period }: Budget, turn: Turn): Promise<Incident[]> {
+  const parts = typed.split(/,|&|\band\b/i).flatMap((part) => part.trim() || [])
+  const found = new Set<Incident>()
+  for (const part of parts.length > 0 ? parts : [typed]) {
+    const named = await incidentsNamed(part, incidents, turn)
+    if (named.length === 0)
+      throw new Refusal(
+        'no-incident',
+        `${slo.name} has no incident for ${quoted(part)} ${period.text}.`,
+        '/slo incidents',
+      )
+    for (const each of named) found.add(each)
+  }
+  return incidents.filter((each) => found.has(each))
+}
+
+/** A budget as it would be without some of its incidents. */
+async function withoutReply(real: Budget, typed: string, figure: Figure | undefined, turn: Turn): Promise<Reply> {
+  const gone = await incidentsInList(typed, real, turn)
+  const incidents = real.incidents.filter((each) => !gone.includes(each))
+  const badNews = real.badNews.filter(({ incident }) => incidents.some(({ id }) => id === incident))
+  const budget = computeWhatIf(real, { ...real, incidents, badNews })
+  const names = gone.length > MOST_NAMED ? plural(gone.length, 'incident') : listText(gone.map(numberOf))
+  const young = youngRecordText(real, turn.clock)
+  return {
+    blocks: [
+      text(
+        `As a what-if for ${real.slo.name}, without ${names}.\n`,
+        figure && figure !== 'uptime' && bold(`${figureText(budget, figure)}. `),
+        ...balanceSpans(budget),
+        `\nUptime would be ${uptimeText(budget)}, and it's really ${uptimeText(real)}.`,
+        young && ` ${young}`,
+      ),
+    ],
+    answer: Object.assign(budgetJson(budget), { hypothetical: true }),
+  }
 }
 
 export const show = subcommand({

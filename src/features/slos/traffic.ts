@@ -1,8 +1,10 @@
 // The usual traffic of an SLO that counts events, and how many events an incident failed.
 
-import { thousands } from '../../lib/format/numbers.ts'
-import { compare, decimal, div, mul, type Ratio, ratio, sign, toFixed } from '../../lib/math/rational.ts'
+import { countText, thousands } from '../../lib/format/numbers.ts'
+import type { Ratio } from '../../lib/math/rational.ts'
+import { compare, mul, ratio, toFixed } from '../../lib/math/rational.ts'
 import { quoted, Refusal } from '../../lib/refusal.ts'
+import type { SloRow } from '../../store/schema.ts'
 import { wholeNumber } from '../../values/amount.ts'
 import { NONE } from '../../values/due-day.ts'
 import type { ValueKind } from '../../values/kind.ts'
@@ -10,35 +12,30 @@ import { leadingWords } from '../../values/leading.ts'
 import { traffic } from '../../values/rates.ts'
 import { readNumber } from '../../values/scan/numbers.ts'
 import { scan } from '../../values/scan/scan.ts'
-
-const DAY = 86_400
-/** In seconds, the shortest first. */
-const UNITS = { second: 1, minute: 60, hour: 3600, day: DAY, week: 7 * DAY, month: 30 * DAY, year: 365 * DAY }
+import { eventsPerSecond, TRAFFIC_UNITS, windowDays } from './objective.ts'
 
 export const TRAFFIC_EXAMPLE = '/slo set name=api target=99.9 traffic="2M a day"'
 
 /** OpenSLO has no field for it. */
 export const TRAFFIC_ANNOTATION = 'nines/traffic'
 
-const [LEAST, MOST] = [ratio(1, DAY), ratio(1e9)]
+const LEAST_PER_SECOND = ratio(1, TRAFFIC_UNITS.day)
+const MOST_PER_SECOND = ratio(1e9)
 
 /** Rewrites "6M per 30d" as "6000000 a month". Undefined if no unit gives a whole count, since rounding would change the budget. */
 function perUnit(text: string): string | undefined {
   const words = text.replace('/', ' per ').split(' ').filter(Boolean)
   const at = words.findIndex((word) => ['per', 'in', 'every', 'over'].includes(word))
-  const [count, period] = [readNumber(words[0] ?? ''), words.slice(at + 1).join(' ')]
+  const count = readNumber(words[0] ?? '')
+  const period = words.slice(at + 1).join(' ')
   const [length] = scan(period)
   const hasOnlyNoun = at === 1 || (at === 2 && ['requests', 'events'].includes(words[1] ?? ''))
-  if (
-    !count ||
-    !hasOnlyNoun ||
-    length?.kind !== 'length' ||
-    length.text !== period ||
-    !Number.isSafeInteger(length.value)
-  )
-    return undefined
+  const isWholeLength = length?.kind === 'length' && length.text === period && Number.isSafeInteger(length.value)
+  if (!count || !hasOnlyNoun || !isWholeLength) return undefined
   const countIn = (seconds: number): Ratio => mul(count, ratio(seconds, length.value))
-  const unit = Object.entries(UNITS).findLast(([, seconds]) => seconds <= length.value && countIn(seconds).d === 1n)
+  const unit = Object.entries(TRAFFIC_UNITS).findLast(
+    ([, seconds]) => seconds <= length.value && countIn(seconds).d === 1n,
+  )
   return unit && `${countIn(unit[1]).n} a ${unit[0]}`
 }
 
@@ -55,7 +52,7 @@ export const usualTraffic: ValueKind<string> = {
       throw new Refusal('bad-count', `Is that ${text} a day, or in which time?`, TRAFFIC_EXAMPLE, likely)
     }
     const { perSecond, unit } = traffic.read(perUnit(text) ?? text, context)
-    if (sign(perSecond) <= 0 || compare(perSecond, LEAST) < 0 || compare(perSecond, MOST) > 0)
+    if (compare(perSecond, LEAST_PER_SECOND) < 0 || compare(perSecond, MOST_PER_SECOND) > 0)
       throw new Refusal(
         'bad-count',
         `${quoted(text)} is out of range. I can count from 1 event a day to a billion a second.`,
@@ -63,23 +60,15 @@ export const usualTraffic: ValueKind<string> = {
       )
     // "500 rpm" isn't a whole number a second.
     const isWhole = (seconds: number): boolean => mul(perSecond, ratio(seconds)).d === 1n
-    const [name, seconds] = Object.entries(UNITS).find(
+    const [name, seconds] = Object.entries(TRAFFIC_UNITS).find(
       ([, each]) => compare(ratio(each), unit) >= 0 && isWhole(each),
-    ) ?? ['day', DAY]
+    ) ?? ['day', TRAFFIC_UNITS.day]
     return `${toFixed(mul(perSecond, ratio(seconds)), 6)} ${name === 'hour' ? 'an' : 'a'} ${name}`
   },
 }
 
 /** "2,000,000 events a day" for a stored traffic. */
 export const trafficText = (stored: string): string => stored.replace(/^\d+/, thousands).replace(' ', ' events ')
-
-/** Events a second. "10M a month" is 10M in any calendar month, whatever its length. */
-export function eventsPerSecond(stored: string, calendarSeconds?: number): Ratio {
-  const [count = '0', , name] = stored.split(' ')
-  const unit = UNITS[name as keyof typeof UNITS]
-  const isItsOwn = calendarSeconds !== undefined && unit >= UNITS.month && Math.abs(calendarSeconds - unit) <= 3 * DAY
-  return div(decimal(count), ratio(isItsOwn ? calendarSeconds : unit))
-}
 
 const count = wholeNumber({
   name: 'count',
@@ -96,4 +85,15 @@ export const failedCount: ValueKind<string> = {
   leading: (text) => leadingWords(text, (words) => NONE.test(words) || readNumber(words)),
   example: '/slo log name=api when=47m failed=171400',
   read: (text, context) => (NONE.test(text) ? '' : String(count.read(text, context))),
+}
+
+/** The question for a count of failed events that is more than all events of the SLO's window. */
+export function tooManyText(
+  failed: string,
+  { name, traffic, window }: Pick<SloRow, 'name' | 'traffic' | 'window'>,
+): string | undefined {
+  if (!traffic) return undefined
+  const allEvents = mul(eventsPerSecond(traffic), ratio(windowDays(window) * TRAFFIC_UNITS.day))
+  if (compare(ratio(Number(failed)), allEvents) <= 0) return undefined
+  return `${countText(Number(failed))} is more than ${name} has in its whole window, at ${trafficText(traffic)}. If the count is right, what's the traffic?`
 }

@@ -1,18 +1,21 @@
 // Reads the unnamed values of /slo set and /slo rename, such as "order service 99.9 calendar month private".
 
-import { type Call, sloCall } from '../../core/call.ts'
+import type { Call } from '../../core/call.ts'
+import { sloCall } from '../../core/call.ts'
 import { quotedName, savedName } from '../../core/grammar/saved-names.ts'
 import { firstWord } from '../../core/grammar/tokenize.ts'
 import { noPlaceFor } from '../../core/grammar/unnamed-values.ts'
 import { quoted, Refusal, unlessRefused } from '../../lib/refusal.ts'
+import { words } from '../../lib/search/words.ts'
 import type { UnnamedWords } from '../../values/kind.ts'
+import { scanFully } from '../../values/scan/full-scan.ts'
+import { wordSet } from '../../values/scan/words-beside.ts'
 import { readDays } from '../../values/schedule.ts'
 import { findName } from '../../values/slo-names.ts'
 import { SET_EXAMPLE } from './choose.ts'
 import { leadingWindow, readWindow, windowIn } from './definition.ts'
 import { businessHoursIn } from './hours/business-hours.ts'
-import { firstDayIn } from './later-target.ts'
-import { splitName, unquote } from './unnamed.ts'
+import { splitName, unquote } from './options.ts'
 
 const TARGET = /^(?:\d{2,3}(?:[.,]\d+)?\s?%?|0[.,]9\d*|(?:two|three|four|five|six|\d(?:\.5)?)[ -]nines)(?=\s|$)/i
 const SHARING = /\b(?:private|open|(?:not |un)?shared)$/i
@@ -20,7 +23,7 @@ const BEFORE_WINDOW = /^(?:over|per|in)\s+/i
 /** A number with a percent sign, or after a "less than" sign. */
 const LIMIT = /([<≤]=? ?)?(?<![\w.,])(\d*[.,]?\d+) ?(%)?(?!\S)/g
 
-/** The number in "28 days" is none. */
+/** The target that a text begins with. The number in "28 days" is none. */
 const targetAt = (text: string): string | undefined => (leadingWindow(text) ? undefined : TARGET.exec(text)?.[0])
 
 /** The name in quotes or the saved one that a line begins with. It may have any words, such as "api errors" or "sync 7d". */
@@ -29,7 +32,7 @@ function knownName({ text, given, saved }: UnnamedWords): string {
   return text.slice(0, text.length - rest.length)
 }
 
-/** In "30d 99.9", the window came first. */
+/** The values from a position on, with "30d 99.9" turned into "99.9 30d". */
 function withTargetFirst(text: string, from: number): string {
   const window = leadingWindow(text.slice(from)) ?? ''
   const after = text.slice(from + window.length).trim()
@@ -37,7 +40,7 @@ function withTargetFirst(text: string, from: number): string {
   return target ? `${target} ${window}${after.slice(target.length)}` : text.slice(from)
 }
 
-/** The name is everything before the first value, so that it may contain digits ("api-v2"). */
+/** Splits "order service 99.9 30d" into "order service" and "99.9 30d". The name is all before the first value, so it may have digits ("api-v2"). */
 function splitAtValues(words: UnnamedWords): readonly [name: string, values: string] {
   const { given, isTail } = words
   const text = words.text.replace(/(?<!\S)(?:>=?|≥) ?(?=\d)/, '')
@@ -59,15 +62,17 @@ function splitAtValues(words: UnnamedWords): readonly [name: string, values: str
 function refuseFailureLimit(words: UnnamedWords): void {
   const known = knownName(words)
   const rest = words.text.slice(known.length)
-  const limit = [...rest.matchAll(LIMIT)].find(([, bound, , sign]) => bound ?? sign)
-  const [whole = '', bound, digits = '', sign] = limit ?? []
+  const limit = [...rest.matchAll(LIMIT)].find(([, lessThan, , percentSign]) => lessThan ?? percentSign)
+  if (!limit || words.given.target) return
+  const [whole, lessThan, digits = '', percentSign] = limit
   const percent = Number(digits.replace(',', '.'))
-  const lead = `${known}${rest.slice(0, limit?.index)}`.trim()
-  const [name] = known ? [known.trim()] : firstWord(lead)
-  const isPlainTarget = !bound && (percent >= 50 || (lead === name && TARGET.test(whole)))
-  if (!limit || words.given.target || isPlainTarget || lead.split(' ').slice(1).some(targetAt)) return
+  const lead = `${known}${rest.slice(0, limit.index)}`.trim()
+  const name = known ? known.trim() : firstWord(lead)[0]
+  const isPlainTarget = !lessThan && (percent >= 50 || (lead === name && TARGET.test(whole)))
+  const followsTarget = lead.split(' ').slice(1).some(targetAt)
+  if (isPlainTarget || followsTarget) return
   const message = `A target is the percentage that has to succeed, so I haven't saved ${quoted(whole)}.`
-  if (!sign || percent >= 50) throw new Refusal('bad-target', message, SET_EXAMPLE)
+  if (!percentSign || percent >= 50) throw new Refusal('bad-target', message, SET_EXAMPLE)
   const target = `${Number((100 - percent).toPrecision(12))}`
   const after = rest.slice(limit.index + whole.length)
   const terms = { target, window: windowIn(after), shared: sharedBy(SHARING.exec(after)?.[0] ?? '') }
@@ -84,6 +89,7 @@ function splitHours(name: string, { text, saved }: UnnamedWords): readonly [name
   return hours?.rest && name.startsWith(hours.rest) ? [hours.rest, hours.words] : [name, '']
 }
 
+/** The value of `shared` for a line's last word: "private" gives "no", and no word gives none. */
 function sharedBy(word: string): string {
   if (['', 'open'].includes(word.toLowerCase())) return word
   return word.toLowerCase() === 'shared' ? 'yes' : 'no'
@@ -119,3 +125,22 @@ export function readRename(words: UnnamedWords): Call {
   const [name, to] = known || words.given.name ? [known, rest] : firstWord(rest)
   return sloCall('rename', { name, to: unquote(to.replace(/^to /, '')) })
 }
+
+const BEGINS = wordSet('from starting beginning effective as of on in')
+
+/** Splits off the day on which a change is to begin, as in "starting 1 March" or "next quarter". */
+export function firstDayIn(text: string): { readonly day: string; readonly rest: string } | undefined {
+  for (const value of scanFully(text).filter(({ kind }) => kind === 'day' || kind === 'period')) {
+    const before = text.slice(0, value.from).trimEnd().split(' ')
+    const cueAt = before.findLastIndex((word) => !BEGINS.has(word.toLowerCase())) + 1
+    const cue = before.slice(cueAt).join(' ').toLowerCase()
+    // "In March" and "on Friday" may only be about that time, and "until next month" is an end.
+    const isStart = cue ? !['of', 'on', 'in'].includes(cue) : isAhead(value.text) && !isLimit(before.at(-1) ?? '')
+    if (isStart) return { day: value.text, rest: `${before.slice(0, cueAt).join(' ')}${text.slice(value.to)}`.trim() }
+  }
+  return undefined
+}
+
+const isAhead = (day: string): boolean => ['next', 'tomorrow'].includes(words(day)[0] ?? '')
+
+const isLimit = (word: string): boolean => ['until', 'till', 'for', 'before', 'after'].includes(word.toLowerCase())

@@ -13,12 +13,11 @@ import { mayDropNews, mayWriteIncident } from '../record/permissions.ts'
 import { type ReadContext, type Reader, seesIncident, sloOf } from '../record/reader.ts'
 import { BY_ID, dismissCall, shownRefOf, updateCall } from '../record/refs.ts'
 import { hasTimes, isRunning, lacksImpact, lacksLength, startOf } from '../record/size.ts'
-import { accountOf, type Budget, leftAfter, spentWithUnconfirmed } from './budget.ts'
+import { type Budget, leftAfter, spentByOutages, spentWithUnconfirmed } from './budget.ts'
 import { mayLog } from './choose.ts'
-import { spentBy } from './ledger.ts'
 import { leavesEnough } from './verdict.ts'
 
-type Maker = Reader<ReadContext & Pick<Context, 'button'>>
+type ButtonReader = Reader<ReadContext & Pick<Context, 'button'>>
 
 export const awaitsLogging = ({ isLogged, isRemoved, counts }: Incident): boolean =>
   !isLogged && !isRemoved && counts === 'yes'
@@ -47,7 +46,7 @@ export const dismissButton = (incident: Incident, { button }: Pick<Context, 'but
   button("Don't count it", sloCall('exclude', { incident: shownRefOf(incident) }))
 
 /** For an unconfirmed outage that nobody has given an all-clear for. */
-export function backButton(incident: Incident, { context, now }: Maker): Button | undefined {
+export function backButton(incident: Incident, { context, now }: ButtonReader): Button | undefined {
   if (!awaitsLogging(incident) || !isRunning(incident, now)) return undefined
   return context.button("It's back", sloCall('settle', { incident: shownRefOf(incident) }))
 }
@@ -55,7 +54,7 @@ export function backButton(incident: Incident, { context, now }: Maker): Button 
 const LONGEST_LABEL = 75
 
 /** Its label has both figures. Those that can't be logged as they stand get the form. */
-export function updateButton(incident: Incident, figures: Figures, { context, clock, now }: Maker): Button | undefined {
+function updateButton(incident: Incident, figures: Figures, { context, clock, now }: ButtonReader): Button | undefined {
   if (incident.isLogged && (!hasTimes(figures, now) || lacksImpact(figures)))
     return context.button(`Update #${incident.number}…`, sloCall('log-form', { incident: BY_ID + incident.id }))
   const both = `Update #${incident.number}: ${differenceText(incident, figures, clock)}`
@@ -64,10 +63,10 @@ export function updateButton(incident: Incident, figures: Figures, { context, cl
   return context.button(cut(label, LONGEST_LABEL), updateCall(incident, figures))
 }
 
-export const newsButtons = (news: BadNews, incident: Incident, maker: Maker): Button[] =>
+export const newsButtons = (news: BadNews, incident: Incident, turn: ButtonReader): Button[] =>
   compact([
-    mayWriteIncident(incident, maker) && updateButton(incident, news, maker),
-    mayDropNews(news, incident, maker) && maker.context.button('Keep it', dismissCall(news)),
+    mayWriteIncident(incident, turn) && updateButton(incident, news, turn),
+    mayDropNews(news, incident, turn) && turn.context.button('Keep it', dismissCall(news)),
   ])
 
 /** The bad news that an outage of a verdict stands for, with its incident. */
@@ -78,18 +77,18 @@ function findNews(outage: Incident, budget: Budget): { news: BadNews; incident: 
 }
 
 /** There's only room for one of the last two. An outage that nobody has put on an SLO may well be nobody's. */
-function outageButtons(outage: Incident, maker: Maker): Button[] {
-  if (!isLoggable(outage, maker)) return []
-  const back = outage.slo !== null && backButton(outage, maker)
-  return compact([logButton(outage, maker), back || dismissButton(outage, maker.context)])
+function outageButtons(outage: Incident, turn: ButtonReader): Button[] {
+  if (!isLoggable(outage, turn)) return []
+  const back = outage.slo !== null && backButton(outage, turn)
+  return compact([logButton(outage, turn), back || dismissButton(outage, turn.context)])
 }
 
 /** What settles the outage that a verdict depends on. */
-export function settleButtons(outage: Incident, budget: Budget, maker: Maker): Button[] {
-  if (!seesIncident(outage, maker)) return []
-  const { context } = maker
-  const found = findNews(outage, budget)
-  const settling = found ? newsButtons(found.news, found.incident, maker) : outageButtons(outage, maker)
+export function settleButtons(outage: Incident, budget: Budget, turn: ButtonReader): Button[] {
+  if (!seesIncident(outage, turn)) return []
+  const { context } = turn
+  const disputed = findNews(outage, budget)
+  const settling = disputed ? newsButtons(disputed.news, disputed.incident, turn) : outageButtons(outage, turn)
   if (settling.length > 0) return asChoices(settling)
   return compact([
     context.button(`Show #${outage.number}`, sloCall('review', { part: 'card', incident: BY_ID + outage.id })),
@@ -109,17 +108,15 @@ function whenText(outage: Incident, { clock, now }: Reader): string {
 
 /** The impact in whole percent above which an outage leaves too little. Undefined unless that's all it turns on. */
 function criticalImpact(outage: Incident, budget: Budget, minimum: number | null): bigint | undefined {
-  const { spent, now, measured } = budget
-  if (measured || !spent.feared || outage.failed !== null || outage.phases.some(({ share }) => share)) return undefined
-  const rest = spentWithUnconfirmed(
-    { ...budget, incidents: budget.incidents.filter((each) => each !== outage) },
-    budget,
-  )
-  const cost = spentBy([accountOf(outage, now)], budget)
-  if (!rest || !equal(rest, spent.seen) || !leavesEnough(budget, rest, minimum)) return undefined
+  const { spent, measured } = budget
+  if (measured || !spent.withUnconfirmed || outage.failed !== null || outage.phases.some(({ share }) => share))
+    return undefined
+  const byOthers = spentWithUnconfirmed({ ...budget, incidents: budget.incidents.filter((each) => each !== outage) })
+  const cost = spentByOutages([outage], budget)
+  if (!byOthers || !equal(byOthers, spent.seen) || !leavesEnough(budget, byOthers, minimum)) return undefined
   // An overlap counts once, so the cost then doesn't grow with the impact.
-  if (!equal(sub(spent.feared, rest), cost)) return undefined
-  const room = sub(leftAfter(budget, rest), mul(budget.allowed, ratio(minimum ?? 0, 100)))
+  if (!equal(sub(spent.withUnconfirmed, byOthers), cost)) return undefined
+  const room = sub(leftAfter(budget, byOthers), mul(budget.allowed, ratio(minimum ?? 0, 100)))
   const percent = floor(mul(div(room, cost), ratio(100)))
   return percent > 0n ? percent : undefined
 }
@@ -139,10 +136,10 @@ export function dependsText(outage: Incident, budget: Budget, minimum: number | 
   const { clock, now } = reader
   const { name } = budget.slo
   if (outage.isLogged) return `Prometheus doesn't show that outage of ${name} (${figuresText(outage, clock)}).`
-  const found = findNews(outage, budget)
+  const disputed = findNews(outage, budget)
   const source = outage.toldBy === 'alert' ? 'an alert' : 'somebody'
-  if (found)
-    return `I have it as ${figuresText(found.incident, clock)}, and ${source} says ${figuresText(outage, clock)}.`
+  if (disputed)
+    return `I have it as ${figuresText(disputed.incident, clock)}, and ${source} says ${figuresText(outage, clock)}.`
   const subject = outage.slo === null ? (outage.service ?? 'Something') : name
   const wording = outage.toldBy === 'alert' ? BY_ALERTS : BY_PEOPLE
   if (isRunning(outage, now)) return wording.running(subject, timeText(startOf(outage), clock))

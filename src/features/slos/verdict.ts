@@ -1,32 +1,19 @@
-// Decides whether an SLO allows a deploy. Chat and the gate both go by `decide`, whose rules are in docs/reference/counting.md.
+// Decides whether an SLO allows a deploy. Chat and the gate both go by `decide`, whose rules are in docs/reference/counting.md. It's all pure.
 
-import { listText } from '../../lib/format/text.ts'
-import { compare, mul, type Ratio, ratio, sign, sub } from '../../lib/math/rational.ts'
+import type { Ratio } from '../../lib/math/rational.ts'
+import { compare, mul, ratio, sign, sub } from '../../lib/math/rational.ts'
 import type { Freeze, Hold, Incident, Override } from '../../store/record.ts'
-import type { SloRow } from '../../store/schema.ts'
-import { countsAtHome, countsOn } from '../record/counts-on.ts'
-import type { Reader } from '../record/reader.ts'
+import type { Ms } from '../../store/schema.ts'
 import { isRunning, mayOverlap } from '../record/size.ts'
-import {
-  accountOf,
-  type Budget,
-  isUnbounded,
-  leftAfter,
-  newsAsOutages,
-  staysInMaintenance,
-  tryBudgets,
-} from './budget.ts'
-import { freezesOn, holdingFreeze } from './freeze/freezes.ts'
-import { asMeasured, spentBy, spentByTime } from './ledger.ts'
+import type { Budget } from './budget.ts'
+import { isUnbounded, leftAfter, loggedIn, newsAsOutages, spentByOutages, staysInMaintenance } from './budget.ts'
+import { asMeasured, spentByTime } from './ledger.ts'
 import { spellsWithUnconfirmed } from './measured/spent.ts'
-import { type Trouble, troubleOf } from './measured/trouble.ts'
+import type { Trouble } from './measured/trouble.ts'
+import { troubleOf } from './measured/trouble.ts'
 import { hasNewTrouble } from './override-cover.ts'
-import { loadOverrides } from './overrides-in-force.ts'
-import { loadPolicies, onlyInWords, type Policies, stricter } from './policies.ts'
-import { loadReplanned } from './replanned.ts'
-import { loadUnended, type Unended } from './unended.ts'
-import { loadHolds } from './unread-note.ts'
-import { loadUnsettled } from './unsettled.ts'
+import type { Policies, Policy } from './policies.ts'
+import { NO_POLICY } from './policies.ts'
 
 /** All that a verdict depends on. */
 export interface Standing extends Policies {
@@ -42,7 +29,7 @@ export interface Standing extends Policies {
 }
 
 /** What decides a verdict. The first that fits does, unless an override covers it. */
-export type Ground =
+type Ground =
   | { readonly kind: 'frozen'; readonly freeze: Freeze }
   /** A logged incident is running. */
   | { readonly kind: 'failing'; readonly incident: Incident }
@@ -98,21 +85,15 @@ function isFailingNow(incident: Incident, budget: Budget): boolean {
 
 /** What an outage or a piece of bad news would add to the logged incidents. */
 function addedBy(outage: Incident, budget: Budget): Ratio {
-  const { incidents, measured, period, now } = budget
+  const { incidents, measured, period } = budget
   if (measured) {
     const incident = incidents.find(({ id }) => id === outage.id) ?? outage
     const version = outage === incident ? asMeasured(incident, budget) : outage
     return spentByTime(spellsWithUnconfirmed(version, incident, { ...budget, measured }), period)
   }
-  const costOf = (some: readonly Incident[]): Ratio =>
-    spentBy(
-      some.map((each) => accountOf(each, now)),
-      budget,
-    )
-  const near = incidents.filter(
-    (each) => each.isLogged && each.counts === 'yes' && (each.id === outage.id || mayOverlap(each, outage)),
-  )
-  return sub(costOf([...near.filter(({ id }) => id !== outage.id), outage]), costOf(near))
+  const near = loggedIn(budget).filter((each) => each.id === outage.id || mayOverlap(each, outage))
+  const others = near.filter(({ id }) => id !== outage.id)
+  return sub(spentByOutages([...others, outage], budget), spentByOutages(near, budget))
 }
 
 /** The outage that a verdict depends on: a running one, one without a length, or else the costliest. Undefined if it's a yes with all. */
@@ -122,19 +103,16 @@ function findDeciding(budget: Budget, minimum: number | null): Incident | undefi
   const running =
     news.findLast((each) => isFailingNow(each, budget)) ??
     unconfirmed.findLast((each) => isFailingNow(asMeasured(each, budget), budget))
-  if (running || leavesEnough(budget, spent.feared, minimum)) return running
+  if (running || leavesEnough(budget, spent.withUnconfirmed, minimum)) return running
   const doubted = [...budget.unseen, ...unconfirmed, ...news]
-  if (!spent.feared) return doubted.findLast((each) => isUnbounded(each, budget, now))
+  if (!spent.withUnconfirmed) return doubted.findLast((each) => isUnbounded(each, budget, now))
   const weighed = doubted.map((outage) => ({ outage, cost: addedBy(outage, budget) }))
   return weighed.sort((a, b) => compare(a.cost, b.cost)).at(-1)?.outage
 }
 
 function groundOf(standing: Standing): Ground {
-  const {
-    budget,
-    holds: [hold],
-    unended,
-  } = standing
+  const { budget, holds, unended } = standing
+  const [hold] = holds
   const { minimum } = stricter(standing)
   const trouble = troubleOf(budget)
   const incident = budget.incidents.find((each) => each.isLogged && isFailingNow(each, budget))
@@ -168,48 +146,32 @@ function groundWithDecisions(standing: Standing): Ground {
   return covering && !isOpenAnyway ? groundUnder(covering, standing) : ground
 }
 
-/** Pure. */
 export function decide(standing: Standing): Verdict {
   const ground = groundWithDecisions(standing)
   return { ...standing, ground, answer: ANSWERS[ground.kind] }
 }
 
-/** Each SLO goes by the workspace's policy, and the policy and the decisions of its own channel, wherever somebody asks. It takes a fixed number of queries. */
-export async function loadStandings(
-  reader: Reader,
-  slos: readonly SloRow[],
-  allowsOverrides: boolean,
-  known?: readonly Budget[],
-): Promise<Standing[]> {
-  const [budgets, holds, overrides, freezes, policiesOf] = await Promise.all([
-    known ?? tryBudgets(reader, slos),
-    loadHolds(reader),
-    allowsOverrides ? loadOverrides(reader) : [],
-    reader.queries.freezes(reader.workspace, reader.now),
-    loadPolicies(slos, reader),
-  ])
-  const [replannedIn, unendedIn, unsettledOn] = await Promise.all([
-    loadReplanned(budgets, reader),
-    loadUnended(budgets, reader),
-    loadUnsettled(holds, reader),
-  ])
-  const holdsOn = (slo: SloRow): Hold[] => [...holds.filter((hold) => countsOn(hold, slo, reader)), ...unsettledOn(slo)]
-  return budgets.map((budget) => ({
-    budget,
-    holds: holdsOn(budget.slo),
-    override: overrides.find(({ id }) => id === budget.slo.id),
-    freezes: freezesOn([budget.slo], freezes),
-    ...policiesOf(budget.slo),
-    unended: unendedIn(budget),
-    replanned: replannedIn(budget),
-  }))
-}
+/** The policy with the higher minimum, or else the team's. */
+export const stricter = ({ policy, workspacePolicy }: Policies): Policy =>
+  workspacePolicy && (workspacePolicy.minimum ?? -1) > (policy.minimum ?? -1) ? workspacePolicy : policy
 
-/** A verdict mustn't look as if it had closed the gate, if that doesn't know of an outage. Empty if it knows of all. */
-export function onlyHereText(budgets: readonly Budget[], reader: Reader): string {
-  const outages = budgets.flatMap(({ unconfirmed, slo }) =>
-    unconfirmed.filter((each) => !countsAtHome(each, slo, reader)),
-  )
-  const names = listText([...new Set(outages.map(({ number }) => `#${number}`))])
-  return names && `The team's gate leaves out ${names}, since a report from here only counts here until it's logged.`
+/** The policies that only people can apply, because they have words and no minimum. */
+export const onlyInWords = ({ policy, workspacePolicy = NO_POLICY }: Policies): Policy[] =>
+  [policy, workspacePolicy].filter(({ text, minimum }) => text !== null && minimum === null)
+
+export const endOfFreeze = ({ until }: Freeze): Ms => until ?? Number.MAX_SAFE_INTEGER
+
+export const isInForce = (freeze: Freeze, now: Ms): boolean => freeze.since <= now && now < endOfFreeze(freeze)
+
+/** The freeze that lasts longest among those that are in force, and that the override doesn't pass. */
+const holdingFreeze = (freezes: readonly Freeze[], override: Override | undefined, now: Ms): Freeze | undefined =>
+  freezes
+    .filter((each) => isInForce(each, now) && (override?.passes?.[each.id] ?? 0) <= now)
+    .sort((a, b) => endOfFreeze(a) - endOfFreeze(b))
+    .at(-1)
+
+export interface Unended {
+  readonly incident: Incident
+  /** When its day was up. */
+  readonly since: Ms
 }

@@ -13,8 +13,7 @@ import type { Turn } from '../../record/confirmation.ts'
 import { serviceOf } from '../../record/describe.ts'
 import { openReader, threadReview } from '../../record/reader.ts'
 import { originOf } from '../../record/rows.ts'
-import { mayLog, usualSlos, writableSlo } from '../../slos/choose.ts'
-import { sloMeant } from '../../slos/meant.ts'
+import { mayLog, sloMeant, usualSlos, writableSlo } from '../../slos/choose.ts'
 import type { Values } from './shown.ts'
 
 export const formAnswer = z.strictObject({ type: z.literal('review-form') })

@@ -6,13 +6,11 @@ import type { Edit, Figures, Incident, Objective, Review } from '../../../store/
 import type { SloRow } from '../../../store/schema.ts'
 import { findName, nameKey, rivalsFor } from '../../../values/slo-names.ts'
 import { DAY_MS } from '../../../values/time.ts'
-import type { Reader, SeenReview } from '../../record/reader.ts'
-import { sloOf } from '../../record/reader.ts'
+import { type Reader, type SeenReview, sloOf } from '../../record/reader.ts'
 import { added, newReview } from '../../record/rows.ts'
 import { mayOverlap, startOf } from '../../record/size.ts'
-import { ownSlos } from '../../slos/choose.ts'
+import { ownSlos, sloMeant } from '../../slos/choose.ts'
 import { readWindow } from '../../slos/definition.ts'
-import { sloMeant } from '../../slos/meant.ts'
 
 export type Affected = Pick<Incident, 'slo' | 'service' | 'objective'>
 

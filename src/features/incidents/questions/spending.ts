@@ -9,21 +9,23 @@ import type { Ms } from '../../../store/schema.ts'
 import { dateText } from '../../../values/day.ts'
 import { lengthText } from '../../record/describe.ts'
 import { hasKnownLength, isExact, isRunning, startOf } from '../../record/size.ts'
-import {
-  type Budget,
-  incidentCosts,
-  isMet,
-  isUntracked,
-  leftAfter,
-  overWholePeriod,
-  withData,
-} from '../../slos/budget.ts'
+import { type Budget, incidentCosts, isMet, isUntracked, leftAfter, overWholePeriod } from '../../slos/budget.ts'
 import { balanceJson, leavesAt, loggedJson } from '../../slos/budget-json.ts'
 import { balanceSpans, isSettled, leftText, objectiveText } from '../../slos/budget-text.ts'
-import { figureText, untrackedText, youngRecordText } from '../../slos/figures.ts'
+import {
+  figureText,
+  isCurrent,
+  minimumBackText,
+  outlookText,
+  recoveryText,
+  runsOutText,
+  untrackedText,
+  youngRecordText,
+} from '../../slos/figures.ts'
+import { withData } from '../../slos/load-budget.ts'
 import { objectiveUntil, periodAt } from '../../slos/objective.ts'
-import { isCurrent, minimumBackText, outlookText, recoveryText, runsOutText } from '../../slos/outlook.ts'
-import { loadPolicies, stricter } from '../../slos/policies.ts'
+import { loadPolicies } from '../../slos/policies.ts'
+import { stricter } from '../../slos/verdict.ts'
 import { type Cost, knownCost } from '../cost.ts'
 import { costText, partText } from '../cost-text.ts'
 import { measured, type Sentence } from './answer.ts'

@@ -6,7 +6,7 @@ import { Refusal } from '../../../lib/refusal.ts'
 import type { Change } from '../../../store/record.ts'
 import { saveChange } from '../../record/change.ts'
 import { confirmation, editsOf, type Turn } from '../../record/confirmation.ts'
-import { checkDecider } from '../../slos/meant.ts'
+import { checkDecider } from '../../slos/choose.ts'
 import { choosing } from './choices.ts'
 
 export const answersGuestsText = ({ context }: Turn): Block =>

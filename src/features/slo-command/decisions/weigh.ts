@@ -11,8 +11,7 @@ import { isNoCheaper } from '../../record/bad-news.ts'
 import { keyOf } from '../../record/queries.ts'
 import { openReader, type Reader, sloOf } from '../../record/reader.ts'
 import { isOpen } from '../../record/size.ts'
-import { endedEarliest, findGains, mayLower } from '../../slos/gains.ts'
-import { loosens } from '../../slos/loosening.ts'
+import { endedEarliest, findGains, loosens, mayLower } from '../../slos/gains.ts'
 import { requestText } from './text.ts'
 
 const SETTINGS: readonly AuditEntry['kind'][] = ['slo', 'policy', 'sharing']

@@ -15,7 +15,7 @@ import { UNSAID } from '../../../values/kind.ts'
 import { findName } from '../../../values/slo-names.ts'
 import { canUseRecord } from '../../budgets/missing-values.ts'
 import { openReader, threadReview } from '../../record/reader.ts'
-import { hasSloAtHand } from '../meant.ts'
+import { hasSloAtHand } from '../choose.ts'
 import { readWithSavedSlo } from './named-in-line.ts'
 import { onSavedSlo, type Saved } from './on-saved-slo.ts'
 

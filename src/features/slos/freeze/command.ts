@@ -1,4 +1,5 @@
-// /slo freeze: closes the gate for a time, for a team or for all. Without a time or a reason it gives the verdict, and lists the freezes.
+// Freezes close the gate for a time, for a team or for all: "/slo freeze checkout until Monday 09:00 the launch" makes each verdict on
+// checkout a No until then. This file is the subcommand. Without a time or a reason it gives the verdict, and lists the freezes.
 
 import { z } from 'zod'
 import { type Raw, sloCall } from '../../../core/call.ts'
@@ -19,15 +20,12 @@ import { confirmation, editsOf, type Turn } from '../../record/confirmation.ts'
 import { openReader, type Reader, sloOf } from '../../record/reader.ts'
 import { added, deleted, newId } from '../../record/rows.ts'
 import { clockForTimes } from '../ask-zone.ts'
-import { ownSlos, SET_EXAMPLE } from '../choose.ts'
-import { reasonKind } from '../decision.ts'
+import { checkDecider, FEW_SLOS, ownSloMeant, ownSlos, SET_EXAMPLE } from '../choose.ts'
 import { verdictReply } from '../deploy.ts'
-import { checkDecider, FEW_SLOS, ownSloMeant } from '../meant.ts'
-import { oneOf, sloName, words } from '../options.ts'
+import { oneOf, reasonKind, sloName, words } from '../options.ts'
+import { endOfFreeze, isInForce } from '../verdict.ts'
 import {
-  endOfFreeze,
   freezesText,
-  isInForce,
   loadFreezes,
   momentText,
   type Order,
@@ -37,8 +35,7 @@ import {
   spanText,
   whomText,
 } from './freezes.ts'
-import { EXAMPLE, endsBeforeItsDay, readSpan } from './times.ts'
-import { OFF, readFreeze } from './typed.ts'
+import { EXAMPLE, endsBeforeItsDay, OFF, readFreeze, readSpan } from './typed.ts'
 
 const freezesAnswer = z.strictObject({
   type: z.literal('freezes'),
@@ -127,9 +124,9 @@ async function idsToFreeze({ name, teams }: FreezeArgs, raw: Raw, turn: Turn): P
 const orderWith = (id: string | undefined, freezes: readonly Freeze[]): Order | undefined =>
   ordersOf(freezes).find((order) => order.some((each) => each.id === id))
 
-const gone = (): Refusal => new Refusal('changed-since', 'That freeze has been changed or ended since.')
+const changedSince = (): Refusal => new Refusal('changed-since', 'That freeze has been changed or ended since.')
 
-/** People may mean "until Monday" to take in that day. */
+/** Offers "Include Monday", since people may mean "until Monday" to take in that day. */
 function longerButton(freeze: Freeze, { name, teams, reason }: FreezeArgs, { context, clock }: Turn): Maybe<Button> {
   const day = dateOf(endOfFreeze(freeze), clock.zone)
   const until = isoText(day.add({ days: 1 }).toZonedDateTime(clock.zone).epochMilliseconds)
@@ -147,7 +144,7 @@ async function setFreeze(args: FreezeArgs, raw: Raw, turn: Turn): Promise<Reply>
   const clock = await clockForTimes(compact([from, until]).join(', '), sloCall('freeze', raw), context)
   const known = await loadFreezes(ownSlos(turn), turn)
   const replaced = orderWith(replaces, known)
-  if (replaces && !replaced) throw gone()
+  if (replaces && !replaced) throw changedSince()
   if (ordersOf(known.filter(({ place }) => place === viewer.place)).length >= MOST_PLANNED && !replaced)
     throw new Refusal('over-limit', `A channel can have ${MOST_PLANNED} freezes at most, so end one first.`)
   const span = { ...readSpan(from, until, clock), ...(replaced && { since: replaced[0].since }) }
@@ -182,18 +179,18 @@ async function freezesToEnd(args: FreezeArgs, turn: Turn): Promise<readonly Free
   const { name, teams, replaces } = args
   const all = await loadFreezes(name === undefined ? ownSlos(turn) : [ownSloMeant(name, turn)], turn)
   if (replaces) return orderWith(replaces, all) ?? []
-  const own = teams ? [] : all.filter(({ slo }) => slo !== null)
-  if (own.length > 0 && own.every((each) => isInForce(each, turn.now))) return own
-  const meant = own.length > 0 ? own : all.filter(({ slo }) => slo === null)
+  const ofTeam = teams ? [] : all.filter(({ slo }) => slo !== null)
+  if (ofTeam.length > 0 && ofTeam.every((each) => isInForce(each, turn.now))) return ofTeam
+  const meant = ofTeam.length > 0 ? ofTeam : all.filter(({ slo }) => slo === null)
   if (ordersOf(meant).length <= 1) return meant
-  if (own.length === 0) await checkApprover(FOR_ALL_TEAMS, turn)
+  if (ofTeam.length === 0) await checkApprover(FOR_ALL_TEAMS, turn)
   throw whichToEnd(meant, args, turn)
 }
 
 async function endFreeze(args: FreezeArgs, turn: Turn): Promise<Reply> {
   const freezes = await freezesToEnd(args, turn)
   const [first] = freezes
-  if (!first) throw args.replaces ? gone() : new Refusal('changed-since', "There's no freeze to end here.")
+  if (!first) throw args.replaces ? changedSince() : new Refusal('changed-since', "There's no freeze to end here.")
   const isToCome = first.since > turn.now
   const which = `the freeze for ${whomText(freezes as Order, turn)}${reasonText(first, turn)}`
   const summary = isToCome ? `cancel ${which} ${spanText(first, turn.now, turn.clock)}` : `end ${which}`
@@ -205,7 +202,7 @@ async function endFreeze(args: FreezeArgs, turn: Turn): Promise<Reply> {
   return freezeConfirmation(await saveChange(draft, turn), turn)
 }
 
-/** A channel without SLOs may see too many for a verdict. */
+/** Gives the verdict with its freezes. A channel without SLOs may see too many for a verdict, and only gets the freezes. */
 async function statusReply({ name, teams }: FreezeArgs, context: Context): Promise<Reply> {
   const turn = await openReader(context)
   const hasVerdict = ownSlos(turn).length > 0 || (turn.slos.length > 0 && turn.slos.length <= FEW_SLOS)

@@ -4,17 +4,15 @@ import { mayRead } from '../../../core/access/rules.ts'
 import { compact } from '../../../core/reply.ts'
 import { plural } from '../../../lib/format/numbers.ts'
 import { capitalized, listText } from '../../../lib/format/text.ts'
-import type { Freeze, Override } from '../../../store/record.ts'
+import type { Freeze } from '../../../store/record.ts'
 import type { Ms, SloRow } from '../../../store/schema.ts'
 import { DAYS } from '../../../values/day.ts'
 import { HOUR_MS, localOf } from '../../../values/time.ts'
 import { prepositionFor, timeText } from '../../../values/time-text.ts'
 import type { Clock } from '../../../values/types.ts'
-import { type Reader, sloOf } from '../../record/reader.ts'
-
-export const endOfFreeze = ({ until }: Freeze): Ms => until ?? Number.MAX_SAFE_INTEGER
-
-export const isInForce = (freeze: Freeze, now: Ms): boolean => freeze.since <= now && now < endOfFreeze(freeze)
+import type { Reader } from '../../record/reader.ts'
+import { sloOf } from '../../record/reader.ts'
+import { isInForce } from '../verdict.ts'
 
 export const freezesOn = (slos: readonly SloRow[], all: readonly Freeze[]): Freeze[] =>
   all.filter(({ slo }) => slo === null || slos.some(({ id }) => id === slo))
@@ -23,26 +21,16 @@ export const freezesOn = (slos: readonly SloRow[], all: readonly Freeze[]): Free
 export const loadFreezes = async (slos: readonly SloRow[], { queries, workspace, now }: Reader): Promise<Freeze[]> =>
   freezesOn(slos, await queries.freezes(workspace, now))
 
-/** What an override that is made now passes. One for all teams is only passed for an hour, unless the override is an approver's. */
+/** Until when a new override passes each freeze, by its id. One for all teams is only passed for an hour, unless the override is an approver's. */
 export function passesOf(freezes: readonly Freeze[], now: Ms, until: Ms, isApprover: boolean): Record<string, Ms> {
   const limitOf = ({ slo }: Freeze): Ms => (slo === null && !isApprover ? Math.min(until, now + HOUR_MS) : until)
   return Object.fromEntries(freezes.filter((each) => isInForce(each, now)).map((each) => [each.id, limitOf(each)]))
 }
 
-/** The one that lasts longest among those that are in force, and that the override doesn't pass. */
-export const holdingFreeze = (
-  freezes: readonly Freeze[],
-  override: Override | undefined,
-  now: Ms,
-): Freeze | undefined =>
-  freezes
-    .filter((each) => isInForce(each, now) && (override?.passes?.[each.id] ?? 0) <= now)
-    .sort((a, b) => endOfFreeze(a) - endOfFreeze(b))
-    .at(-1)
-
 /** A freeze on several SLOs has a row for each. */
 export type Order = readonly [Freeze, ...Freeze[]]
 
+/** Groups the rows that were set as one freeze. */
 export const ordersOf = (freezes: readonly Freeze[]): Order[] =>
   [
     ...Map.groupBy(freezes, ({ workspace, place, slo, since, until, reason }) =>

@@ -15,10 +15,9 @@ import { editsOf } from '../../record/confirmation.ts'
 import { decode, encode, matching, recordQueries, untyped } from '../../record/queries.ts'
 import { hereOf, openReader, type Reader, sloOf } from '../../record/reader.ts'
 import { undoCall } from '../../record/refs.ts'
+import { endOfFreeze, isInForce } from '../verdict.ts'
 import {
-  endOfFreeze,
   freezesText,
-  isInForce,
   loadFreezes,
   momentText,
   type Order,
@@ -28,7 +27,7 @@ import {
   whomText,
 } from './freezes.ts'
 
-/** Its times are in the zone of the channel's SLOs, and say so. */
+/** A reader for a post in a channel. Its times are in the zone of the channel's SLOs, and say so. */
 async function readerIn(where: InPlace, sender: Omit<Sender, 'log'>, now: Temporal.Instant): Promise<Reader> {
   const asker = await anyReaderIn(where, sender, now)
   const reader = await openReader({
@@ -54,10 +53,8 @@ function freezeQueries(db: Db) {
     /** Those of all workspaces that have ended, or have begun without a word. */
     async due(now: Ms): Promise<Freeze[]> {
       const isDue = sql<boolean>`(until <= ${now} or (since <= ${now} and is_announced = 0))`
-      return decode(
-        'freeze',
-        await untyped(db).selectFrom('freezes').selectAll().where(isDue).where(HAS_THE_APP).execute(),
-      )
+      const rows = await untyped(db).selectFrom('freezes').selectAll().where(isDue).where(HAS_THE_APP).execute()
+      return decode('freeze', rows)
     },
     /** False if another replica was faster. One that has ended is deleted. */
     async claim(order: Order, hasEnded: boolean): Promise<boolean> {
@@ -77,10 +74,8 @@ function freezeQueries(db: Db) {
 
 async function endText(order: Order, reader: Reader): Promise<string> {
   const all = await loadFreezes(compact(order.map((each) => sloOf(each, reader))), reader)
-  const others = freezesText(
-    all.filter((each) => isInForce(each, reader.now)),
-    reader,
-  )
+  const inForce = all.filter((each) => isInForce(each, reader.now))
+  const others = freezesText(inForce, reader)
   return `The freeze for ${whomText(order, reader)} has ended${reasonText(order[0], reader)}.${others && ` But there's another: ${others}`}`
 }
 

@@ -1,15 +1,120 @@
-// Reads the unnamed values of /slo freeze, such as "checkout from Friday until Monday 09:00 the launch".
+// Reads a line such as "/slo freeze checkout from Friday until Monday 09:00 the launch", and the times in it. Those all lie ahead.
 
 import { SHOW } from '../../../core/alias.ts'
-import { type Call, sloCall } from '../../../core/call.ts'
+import type { Call } from '../../../core/call.ts'
+import { sloCall } from '../../../core/call.ts'
 import { savedName } from '../../../core/grammar/saved-names.ts'
-import { Refusal } from '../../../lib/refusal.ts'
+import { quoted, Refusal } from '../../../lib/refusal.ts'
+import type { Ms } from '../../../store/schema.ts'
+import { mayBePm, minutesOf } from '../../../values/clock-time.ts'
+import { weekdayNamed } from '../../../values/counted-day.ts'
+import { daysMeant, todayOf, whichDay } from '../../../values/day.ts'
 import type { UnnamedWords } from '../../../values/kind.ts'
 import { wordSet, wordsOf } from '../../../values/scan/words-beside.ts'
-import type { Clock } from '../../../values/types.ts'
-import { isTimed, namesDay, valuesIn } from '../../../values/values.ts'
-import { asReason } from '../unnamed.ts'
-import { EXAMPLE, isLength, isMoment } from './times.ts'
+import { amOrPm, DAY_MS, dateOf, hoursImplied, readTimeOption } from '../../../values/time.ts'
+import type { Clock, ScannedValue } from '../../../values/types.ts'
+import { blankOut, isTimed, namesDay, valuesIn } from '../../../values/values.ts'
+import { asReason } from '../options.ts'
+
+export const EXAMPLE = '/slo freeze checkout until Monday 09:00 the launch'
+
+type Option = 'from' | 'until'
+
+const FILLERS = wordSet('in at on the next')
+const PARTS_OF_DAY = wordSet('morning afternoon evening night tonight')
+/** With one of these, a freeze takes in its last day. */
+const CLOSING = wordSet('through end eod cob today')
+/** "Friday 5:00" is rarely in the morning. */
+const FIRST_WORKING_MINUTE = 7 * 60
+const LONGEST_MS = 366 * DAY_MS
+
+/** The length, the time or the day and time that a text is, and nothing else. */
+function timeValuesIn(text: string): readonly ScannedValue[] {
+  const values = valuesIn(text)
+  const kinds = values.map(({ kind }) => kind).join(' ')
+  const isAll = values.at(-1)?.to === text.length && wordsOf(blankOut(text, values)).every((word) => FILLERS.has(word))
+  return isAll && ['length', 'time', 'time day', 'day time'].includes(kinds) ? values : []
+}
+
+const isLength = (text: string): boolean => timeValuesIn(text)[0]?.kind === 'length'
+
+const isMoment = (text: string, clock: Clock): boolean =>
+  text.toLowerCase() === 'now' || timeValuesIn(text).length > 0 || daysMeant(text, todayOf(clock), 'future').length > 0
+
+/** A weekday is the next one after the start. */
+function readDay(text: string, option: Option, start: Ms, clock: Clock): Temporal.PlainDate {
+  const today = weekdayNamed(text.toLowerCase()) ? dateOf(start, clock.zone) : todayOf(clock)
+  const [, lastDay] = /^through (.+)/i.exec(text) ?? []
+  const [day, ...others] = daysMeant(lastDay ?? text, today, lastDay ? 'deadline' : 'future')
+  if (day && others.length > 0) throw whichDay(text, [day, ...others], today, EXAMPLE).at(option)
+  if (day) return day
+  const message = `I can't read ${quoted(text)} as a time. Write it like Monday 09:00, 15 Jan or 2h.`
+  throw new Refusal('bad-when', message, EXAMPLE, [], option)
+}
+
+/** The days to try around the one that was read, since another zone's day may be behind or ahead of the asker's. */
+function shiftsFor(day: string | undefined): number[] {
+  if (day === undefined) return [-1, 0, 1, 2]
+  return weekdayNamed(day.toLowerCase()) ? [-7, 0] : [0]
+}
+
+/** The first such time after the start. "Friday 18:00" on a Friday morning is today's. */
+function readClockTime(value: ScannedValue, day: string | undefined, option: Option, start: Ms, clock: Clock): Ms {
+  // People mean the midnight that ends a day.
+  const time = value.parts?.time?.toLowerCase() === 'midnight' ? '24:00' : (value.parts?.time ?? '')
+  const minutes = minutesOf(time)
+  if (mayBePm(time) && (minutes < FIRST_WORKING_MINUTE || hoursImplied(day ?? '', time, minutes / 60) > 0))
+    throw amOrPm(time)
+      .suggesting((reading) => `${day ?? ''} ${reading}${value.parts?.zone ?? ''}`.trim())
+      .at(option, EXAMPLE)
+  const date = day === undefined ? dateOf(start, clock.zone) : readDay(day, option, start, clock)
+  const instants = shiftsFor(day).map((days) =>
+    readTimeOption({ ...value, parts: { ...value.parts, time, day: `${date.add({ days })}` } }, option, clock, {}),
+  )
+  return instants.find((at) => at > start) ?? (instants.at(-1) as Ms)
+}
+
+const takesInDay = (text: string): boolean => wordsOf(text).some((word) => CLOSING.has(word))
+
+function readMoment(text: string, option: Option, start: Ms, clock: Clock): Ms {
+  if (text.toLowerCase() === 'now') return clock.now.epochMilliseconds
+  const values = timeValuesIn(text)
+  const length = values.find(({ kind }) => kind === 'length')
+  const time = values.find(({ kind }) => kind === 'time')
+  const day = values.find(({ kind }) => kind === 'day')
+  if (length) return start + Math.round(1000 * length.value)
+  if (time) return readClockTime(time, time.parts?.day ?? time.parts?.onDay ?? day?.text, option, start, clock)
+  const date = readDay(text, option, start, clock)
+  if (wordsOf(text).some((word) => PARTS_OF_DAY.has(word)))
+    throw new Refusal('bad-when', `What time is ${quoted(text)}?`, EXAMPLE, [`${date} 09:00`, `${date} 18:00`], option)
+  const isAtItsEnd = takesInDay(text) && (option === 'until' || text.toLowerCase() !== 'today')
+  return date.add({ days: isAtItsEnd ? 1 : 0 }).toZonedDateTime(clock.zone).epochMilliseconds
+}
+
+/** "Until Monday" ends when Monday begins, which people may not expect. */
+export const endsBeforeItsDay = (until: string): boolean => timeValuesIn(until).length === 0 && !takesInDay(until)
+
+/** Throws a Refusal unless it ends after it begins, and within a year. A start earlier today is now. */
+export function readSpan(
+  from: string | undefined,
+  until: string | undefined,
+  clock: Clock,
+): { since: Ms; until: Ms | null } {
+  const now = clock.now.epochMilliseconds
+  const refuse = (message: string, option: Option): Refusal => new Refusal('bad-when', message, EXAMPLE, [], option)
+  const start = from === undefined ? now : readMoment(from, 'from', now, clock)
+  if (start < now - DAY_MS) throw refuse(`${quoted(from ?? '')} is in the past. When should the freeze begin?`, 'from')
+  const since = Math.max(start, now)
+  const end = until === undefined ? null : readMoment(until, 'until', since, clock)
+  if (end !== null && end <= since)
+    throw refuse(`The freeze would be over by ${quoted(until ?? '')} before it begins. When should it end?`, 'until')
+  if ((end ?? since) > now + LONGEST_MS)
+    throw refuse(
+      'I can only plan a freeze a year ahead. Leave out its end, and it lasts until you end it.',
+      end ? 'until' : 'from',
+    )
+  return { since, until: end }
+}
 
 export const OFF = 'off'
 
@@ -31,7 +136,7 @@ interface Timed {
 const bare = (word = ''): string => word.toLowerCase().replace(/[,:;.]$/, '')
 const phrase = (words: readonly string[]): string => words.join(' ').replace(/[,:;.]$/, '')
 
-function without(known: ReadonlySet<string>, words: readonly string[]): readonly string[] {
+function skipLeading(known: ReadonlySet<string>, words: readonly string[]): readonly string[] {
   const first = words.findIndex((word) => !known.has(bare(word)))
   return first < 0 ? [] : words.slice(first)
 }
@@ -42,7 +147,7 @@ function momentLength(words: readonly string[], clock: Clock): number {
   return counts.findLast((count) => isMoment(phrase(words.slice(0, count)), clock)) ?? 0
 }
 
-/** "For" only leads to a length, since "for Monday" is a reason. */
+/** Reads the end that some words begin with, such as "until Monday". "For" only leads to a length, since "for Monday" is a reason. */
 function takeEnd([cue = '', ...words]: readonly string[], clock: Clock): Omit<Timed, 'lead'> | undefined {
   const count = UNTIL.has(bare(cue)) ? momentLength(words, clock) : 0
   const moment = phrase(words.slice(0, count))
@@ -65,7 +170,7 @@ function takeTimes(words: readonly string[], clock: Clock): Omit<Timed, 'lead'> 
   return isLength(first) ? { until: first, tail: rest.slice(count) } : undefined
 }
 
-/** Further on, only a word such as "until" begins the times. */
+/** Finds the times anywhere in some words. After the first word, only one such as "until" begins them. */
 function findTimes(words: readonly string[], clock: Clock): Timed {
   for (const [at, word] of words.entries()) {
     const mayBegin = at === 0 || FROM.has(bare(word)) || UNTIL.has(bare(word))
@@ -78,25 +183,29 @@ function findTimes(words: readonly string[], clock: Clock): Timed {
 const ALL_TEAMS = ['for all teams', 'all teams', 'for everybody', 'for everyone']
 
 function takeAllTeams(text: string): readonly [teams: 'all' | undefined, rest: string] {
-  const found = ALL_TEAMS.find((each) => ` ${text.toLowerCase()} `.includes(` ${each} `))
-  const at = found ? text.toLowerCase().indexOf(found) : 0
-  return found ? ['all', `${text.slice(0, at)}${text.slice(at + found.length)}`.trim()] : [undefined, text]
+  const cue = ALL_TEAMS.find((each) => ` ${text.toLowerCase()} `.includes(` ${each} `))
+  if (!cue) return [undefined, text]
+  const at = text.toLowerCase().indexOf(cue)
+  return ['all', `${text.slice(0, at)}${text.slice(at + cue.length)}`.trim()]
 }
 
+/** Drops a lead such as "all our deploys". The "for" of "deploys for 2h" belongs to the time, and stays. */
+function skipDeploys(words: readonly string[]): readonly string[] {
+  const skipped = words.slice(0, words.length - skipLeading(BEFORE_NAME, words).length).map(bare)
+  if (skipped[0] !== 'all' && !skipped.some((word) => AFTER_NAME.has(word))) return words
+  return words.slice(skipped.at(-1) === 'for' ? skipped.length - 1 : skipped.length)
+}
+
+/** Splits "the checkout deploys until Monday" into "checkout" and "until Monday". Throws a Refusal if it names two SLOs. */
 function takeName(text: string, { saved, given }: UnnamedWords): readonly [string | undefined, readonly string[]] {
   const words = text.split(/\s+/).filter(Boolean)
-  const shortened = without(BEFORE_NAME, words)
-  const [name, rest = ''] = (!given.name && (savedName(text, saved) ?? savedName(shortened.join(' '), saved))) || []
-  if (name === undefined) {
-    const hasNoun = words.slice(0, words.length - shortened.length).some((word) => AFTER_NAME.has(bare(word)))
-    const lastSkipped = words.length - shortened.length - 1
-    // The "for" of "deploys for 2h" belongs to the time.
-    const from = bare(words[lastSkipped]) === 'for' ? lastSkipped : lastSkipped + 1
-    return [undefined, hasNoun || bare(words[0]) === 'all' ? words.slice(from) : words]
-  }
-  const others = without(AFTER_NAME, rest.split(/\s+/).filter(Boolean))
-  const second = savedName(others.slice(['and', '&'].includes(bare(others[0])) ? 1 : 0).join(' '), saved)
-  if (second && (text.includes(`${name},`) || ['and', '&'].includes(bare(others[0]))))
+  const shortened = skipLeading(BEFORE_NAME, words).join(' ')
+  const [name, rest = ''] = (!given.name && (savedName(text, saved) ?? savedName(shortened, saved))) || []
+  if (name === undefined) return [undefined, skipDeploys(words)]
+  const others = skipLeading(AFTER_NAME, rest.split(/\s+/).filter(Boolean))
+  const hasAnd = ['and', '&'].includes(bare(others[0]))
+  const second = savedName(others.slice(hasAnd ? 1 : 0).join(' '), saved)
+  if (second && (hasAnd || text.includes(`${name},`)))
     throw new Refusal('which', "Name one SLO, or none for all of this channel's. I've changed nothing.", EXAMPLE)
   return [name, others]
 }
@@ -111,7 +220,7 @@ function mayHideTime(reason: string, { until }: Timed): boolean {
 }
 
 /** Parts the words after its name into times and a reason. */
-function readOrder(
+function readTimesAndReason(
   { name, teams }: Record<'name' | 'teams', string | undefined>,
   words: readonly string[],
   typed: UnnamedWords,
@@ -120,9 +229,10 @@ function readOrder(
   const { from, until, lead, tail } = times
   const isUnnamed = name === undefined && teams === undefined && !typed.given.name && !typed.given.teams
   const hasTimes = Boolean(from ?? until ?? typed.given.from ?? typed.given.until)
+  // In "shop until Monday", the single word may be a name that isn't saved.
   const [first = '', second] = from || until ? lead : tail
-  const mayBeName = isUnnamed && !typed.isTail && first !== '' && second === undefined && valuesIn(first).length === 0
-  if (mayBeName)
+  const isOneWord = first !== '' && second === undefined
+  if (isUnnamed && !typed.isTail && isOneWord && valuesIn(first).length === 0)
     return sloCall('freeze', { name: first, from, until, reason: from || until ? asReason(tail.join(' ')) : undefined })
   const reason = asReason([...lead, ...tail].join(' '))
   // A single word, such as "of", may be a slip for another command.
@@ -131,7 +241,7 @@ function readOrder(
   return sloCall('freeze', { name, teams, from, until, reason, unsure: isUnsure ? 'yes' : undefined })
 }
 
-/** Its call has `unsure` if it should be shown before it's saved. */
+/** Reads the unnamed words of /slo freeze. The call has `unsure` if it should be shown before it's saved. */
 export function readFreeze(typed: UnnamedWords): Call {
   const [teams, text] = takeAllTeams(typed.text)
   const all = text.split(/\s+/)
@@ -144,5 +254,5 @@ export function readFreeze(typed: UnnamedWords): Call {
       { label: 'End it', call: sloCall('freeze', { name, teams, until: OFF }) },
     ])
   if (rest === '' || SHOW.includes(bare(rest)) || rest.endsWith('?')) return sloCall('freeze', { name, teams })
-  return readOrder({ name, teams }, words, typed)
+  return readTimesAndReason({ name, teams }, words, typed)
 }

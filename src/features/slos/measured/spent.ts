@@ -136,6 +136,6 @@ export function measuredSpent(spending: Spending, sized: readonly Incident[]): S
   const logged = incidents.filter((each) => each.isLogged && isCounted(each))
   const seen = withGaps([...logged, ...sized])
   const disputed = mul(ratio(disputedErrors(spending)), measured.secondsEach)
-  const feared = most(seen, sum([base, disputed, addedByUnconfirmed(incidents, spending)]))
-  return { logged: withGaps(logged), seen, feared }
+  const withUnconfirmed = most(seen, sum([base, disputed, addedByUnconfirmed(incidents, spending)]))
+  return { logged: withGaps(logged), seen, withUnconfirmed }
 }
