@@ -13,7 +13,6 @@ import type { Trouble } from './measured/trouble.ts'
 import { troubleOf } from './measured/trouble.ts'
 import { hasNewTrouble } from './override-cover.ts'
 import type { Policies, Policy } from './policies.ts'
-import { NO_POLICY } from './policies.ts'
 
 /** All that a verdict depends on. */
 export interface Standing extends Policies {
@@ -156,8 +155,10 @@ export const stricter = ({ policy, workspacePolicy }: Policies): Policy =>
   workspacePolicy && (workspacePolicy.minimum ?? -1) > (policy.minimum ?? -1) ? workspacePolicy : policy
 
 /** The policies that only people can apply, because they have words and no minimum. */
-export const onlyInWords = ({ policy, workspacePolicy = NO_POLICY }: Policies): Policy[] =>
-  [policy, workspacePolicy].filter(({ text, minimum }) => text !== null && minimum === null)
+export const onlyInWords = ({ policy, workspacePolicy }: Policies): Policy[] =>
+  (workspacePolicy ? [policy, workspacePolicy] : [policy]).filter(
+    ({ text, minimum }) => text !== null && minimum === null,
+  )
 
 export const endOfFreeze = ({ until }: Freeze): Ms => until ?? Number.MAX_SAFE_INTEGER
 
