@@ -4,7 +4,7 @@ import { compact } from '../../core/reply.ts'
 import { type History, loadHistory, slipText } from '../../features/incidents/actions/history.ts'
 import type { Cost } from '../../features/incidents/cost.ts'
 import { titleEntryOf } from '../../features/incidents/detection.ts'
-import { isOverdue } from '../../features/incidents/entries/json.ts'
+import { isOverdue } from '../../features/incidents/entries/describe.ts'
 import { measureByCosts } from '../../features/incidents/postmortem/owed.ts'
 import {
   loadPostmortemStates,

@@ -21,8 +21,7 @@ import { readTarget } from '../../values/target.ts'
 import { SET_EXAMPLE } from '../slos/choose.ts'
 import { readName } from '../slos/definition.ts'
 import { failedCount } from '../slos/traffic.ts'
-import { owner, owners } from './actions/parse/action.ts'
-import { isTicket, readTicket } from './actions/parse/ticket.ts'
+import { isTicket, owner, owners, readTicket } from './actions/parse/action.ts'
 import { prose } from './options.ts'
 
 /** A short text, where the value "none" clears the field. */

@@ -34,7 +34,7 @@ import { BY_ID, idIn, shownRefOf } from '../record/refs.ts'
 import { mayOverlap, startOf } from '../record/size.ts'
 import { sloMeant, usualSlos } from '../slos/choose.ts'
 import { incidentNumber, sloName } from '../slos/options.ts'
-import { withRangesListed } from './entries/parse/entry-name.ts'
+import { withRangesListed } from './entries/parse/names.ts'
 
 export const WHICH = {
   incident: optional(incidentNumber, '"last", its number or its day'),

@@ -39,7 +39,7 @@ import { balanceSpans } from '../slos/budget-text.ts'
 import { tryBudget } from '../slos/load-budget.ts'
 import { closedGateText, headlineOf } from './confirmation.ts'
 import { verbOf } from './entries/confirmation.ts'
-import { entryName, type IncidentsByReview } from './entries/names.ts'
+import { entryName, type IncidentsByReview } from './entries/describe.ts'
 
 type ActionEdit = Edit<'line'> & { readonly before: Entry; readonly after: Entry }
 

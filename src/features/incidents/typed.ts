@@ -18,7 +18,7 @@ import { prioritiesIn, readSeverity, SEVERITY_LABELS, severitiesIn } from '../..
 import type { Clock } from '../../values/types.ts'
 import { valuesIn } from '../../values/values.ts'
 import { nameFirst, splitName } from '../slos/options.ts'
-import { withRangesListed } from './entries/parse/entry-name.ts'
+import { withRangesListed } from './entries/parse/names.ts'
 import { isOfNumberList, listedNumbers, WHICH } from './find.ts'
 
 export const nameAndIncident = (words: UnnamedWords): Raw => valuesInOrder(['name', 'incident'], WHICH, words)

@@ -7,7 +7,7 @@ import type { AuditEntry, Entry } from '../../store/record.ts'
 import { dueText } from '../../values/due-day.ts'
 import { loadHistory } from '../incidents/actions/history.ts'
 import { type Actions, loadActions, loadActionsOn, othersFor } from '../incidents/actions/load.ts'
-import { entryName, seenIncidentsOf } from '../incidents/entries/names.ts'
+import { entryName, seenIncidentsOf } from '../incidents/entries/describe.ts'
 import { findIncidents, type Reader } from '../record/reader.ts'
 import type { AuditQuery } from './log-queries.ts'
 

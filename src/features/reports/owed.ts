@@ -11,7 +11,7 @@ import type { Ms, SloRow } from '../../store/schema.ts'
 import { pastDayText } from '../../values/day.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { titleEntryOf } from '../incidents/detection.ts'
-import { onePerService } from '../incidents/entries/names.ts'
+import { onePerService } from '../incidents/entries/describe.ts'
 import { refOf } from '../incidents/find.ts'
 import type { Ground, Measure } from '../incidents/postmortem/owed.ts'
 import {

@@ -7,7 +7,7 @@ import { Refusal } from '../../lib/refusal.ts'
 import type { Change } from '../../store/record.ts'
 import { yesOrNo } from '../../values/choice.ts'
 import { importConfirmation, unimportConfirmation } from '../imports/confirmations.ts'
-import { mutedConfirmation } from '../incidents/actions/reminders.ts'
+import { mutedConfirmation } from '../incidents/actions/reminders/setting.ts'
 import { trackerConfirmation } from '../incidents/actions/tracker.ts'
 import { holdConfirmation } from '../incidents/answer-trouble.ts'
 import { incidentConfirmation } from '../incidents/confirmation.ts'
@@ -18,7 +18,7 @@ import { waiverConfirmation } from '../incidents/postmortem/waive.ts'
 import { deletionConfirmation } from '../incidents/remove.ts'
 import { fieldsConfirmation, newsConfirmation } from '../incidents/revision-confirmation.ts'
 import { sharingConfirmation } from '../incidents/sharing/channel.ts'
-import { impactdConfirmation } from '../incidents/sharing/review.ts'
+import { sharedConfirmation } from '../incidents/sharing/review.ts'
 import type { Confirmation, Turn } from '../record/confirmation.ts'
 import { openReader } from '../record/reader.ts'
 import { approveChange, declineChange, loadAuditEntries, undoChange } from '../record/undo.ts'
@@ -46,7 +46,7 @@ const CONFIRMATIONS: Readonly<Record<string, Confirmation>> = {
   unimport: unimportConfirmation,
   postmortem: postmortemConfirmation,
   waiver: waiverConfirmation,
-  'share-lines': impactdConfirmation,
+  'share-lines': sharedConfirmation,
   tracker: trackerConfirmation,
   sharing: sharingConfirmation,
   muted: mutedConfirmation,

@@ -1,9 +1,8 @@
 // The plain forms for the channel's actions, which name one by its words, its owner or its reference.
 
 import { sloCall } from '../../core/call.ts'
+import { isTicket, knownWords } from '../../features/incidents/actions/parse/action.ts'
 import { isName } from '../../features/incidents/actions/parse/owner.ts'
-import { isTicket } from '../../features/incidents/actions/parse/ticket.ts'
-import { knownWords } from '../../features/incidents/actions/read.ts'
 import { words } from '../../lib/search/words.ts'
 import { assigned, assignedIfPerson, changingBy, done, doneIfStated, postponed } from './action-changes.ts'
 import { actionNamed, changeOwnAction, hasActions, wordsOfAction } from './find-action.ts'

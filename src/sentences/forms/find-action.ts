@@ -2,17 +2,17 @@
 
 import { type Arguments, type Call, sloCall, withArguments } from '../../core/call.ts'
 import { type Candidate, questionCandidate } from '../../core/grammar/candidate.ts'
-import { hasWords } from '../../features/incidents/actions/find.ts'
 import {
   loadActions,
   loadActionsOn,
   loadChannelActions,
+  loadOwnActions,
   othersFor,
   ownedBy,
 } from '../../features/incidents/actions/load.ts'
-import { loadOwnActions } from '../../features/incidents/actions/own.ts'
-import { readActionName } from '../../features/incidents/actions/parse/name.ts'
-import { BY_ID, entryRef } from '../../features/incidents/entries/names.ts'
+import { BY_ID, entryRef } from '../../features/incidents/entries/describe.ts'
+import { hasWords } from '../../features/incidents/entries/find.ts'
+import { readActionName } from '../../features/incidents/entries/parse/names.ts'
 import { findEntries, openReader } from '../../features/record/reader.ts'
 import { isRunning } from '../../features/record/size.ts'
 import { usualSlos } from '../../features/slos/choose.ts'

@@ -3,7 +3,7 @@
 import { askToConfirm } from '../../core/ask-first.ts'
 import { budgetCall, type Call, defined, sloCall, withArguments } from '../../core/call.ts'
 import type { Candidate } from '../../core/grammar/candidate.ts'
-import { isTicket } from '../../features/incidents/actions/parse/ticket.ts'
+import { isTicket } from '../../features/incidents/actions/parse/action.ts'
 import { hasNoEnd } from '../../features/incidents/end.ts'
 import { leadsReviews } from '../../features/incidents/interview/ask.ts'
 import { utcText } from '../../features/incidents/options.ts'

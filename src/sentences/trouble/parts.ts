@@ -1,7 +1,7 @@
 // Reads what a statement says of an outage's parts: "10% for 20 minutes, then everybody", "the first part was 15%".
 
 import { readInstant } from '../../features/incidents/options.ts'
-import { type ImpactFrom, steppedPhases } from '../../features/incidents/paste/impacts.ts'
+import { type ImpactFrom, steppedPhases } from '../../features/incidents/paste/phases.ts'
 import { endingAt, impactOf, timedPhase } from '../../features/record/phases.ts'
 import { isOpen, startOf } from '../../features/record/size.ts'
 import { unlessRefused } from '../../lib/refusal.ts'

@@ -3,7 +3,7 @@
 import { randomUUID } from 'node:crypto'
 import { compact } from '../../../core/reply.ts'
 import { withinMostOwners } from '../../../features/incidents/actions/parse/action.ts'
-import { peopleIn } from '../../../features/incidents/actions/parse/owner-list.ts'
+import { peopleIn } from '../../../features/incidents/actions/parse/owner.ts'
 import { CAUSES, ENTRY_KINDS } from '../../../features/record/entry-kinds.ts'
 import { ownerField, ownersOf } from '../../../lib/format/owners.ts'
 import { cut, oneLine } from '../../../lib/format/text.ts'

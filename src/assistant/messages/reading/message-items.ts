@@ -1,7 +1,7 @@
 // Splits a message into the items that can be quoted, and makes an entry of one.
 
 import type { ThreadMessage } from '../../../core/platform/history.ts'
-import type { EntryToKeep } from '../../../features/incidents/entries/parse/entry-to-keep.ts'
+import type { EntryToKeep } from '../../../features/incidents/entries/parse/labels.ts'
 import { BULLET, entriesToKeep } from '../../../features/incidents/entries/parse/labels.ts'
 import { cut } from '../../../lib/format/text.ts'
 import type { EntryKind } from '../../../store/entry-groups.ts'

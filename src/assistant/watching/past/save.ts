@@ -1,6 +1,6 @@
 // Saves what a part of the past has told of. That may add to the record, but only changes what this same order has found.
 
-import { allReminded } from '../../../features/incidents/actions/reminder-days.ts'
+import { allReminded } from '../../../features/incidents/actions/reminders/schedule.ts'
 import type { Finding } from '../../../features/incidents/findings/finding.ts'
 import { FIELDS } from '../../../features/record/entry-kinds.ts'
 import { openReader } from '../../../features/record/reader.ts'

@@ -17,20 +17,19 @@ import { wordSet } from '../../../values/scan/words-beside.ts'
 import type { Turn } from '../../record/confirmation.ts'
 import { openReader } from '../../record/reader.ts'
 import { oneOf } from '../../slos/options.ts'
-import { ownReview } from '../entries/destination.ts'
+import { actionCall, entriesRef, namesNoIncident } from '../entries/describe.ts'
+import { newDestination } from '../entries/destination.ts'
 import type { EntryValues } from '../entries/drafts.ts'
 import { findEntriesNamed, NO_ENTRY } from '../entries/find.ts'
-import { changeEntries } from '../entries/line.ts'
-import { actionCall, entriesRef, namesNoIncident } from '../entries/names.ts'
+import { actionForm, changeEntries, formDigest } from '../entries/line.ts'
 import { replaced, STATES } from '../entries/revise.ts'
 import { checkRoom, saveEntries } from '../entries/save.ts'
 import { ACTION_OPTIONS } from '../fields.ts'
 import { findReview, WHICH, type Which } from '../find.ts'
 import { freeText, prose } from '../options.ts'
-import { actionForm, shownOf } from './form.ts'
 import { owners } from './parse/action.ts'
 
-/** It counts from the due day, or from today if that day is over. */
+/** The due day after a delay such as "a week". It counts from the current due day, or from today if that day is over. */
 function postponed({ due }: Entry, later: string, { clock }: Turn): string {
   const dueAt = due === null ? clock.now : Temporal.PlainDate.from(due).toZonedDateTime(clock.zone).toInstant()
   const now = Temporal.Instant.compare(dueAt, clock.now) > 0 ? dueAt : clock.now
@@ -40,49 +39,44 @@ function postponed({ due }: Entry, later: string, { clock }: Turn): string {
 /** People mean either direction by "move it up a week", so they pick the day. */
 const EARLIER = wordSet('up forward earlier')
 
-const askForDay = (action: Entry): Refusal =>
-  new Refusal(
-    'guess',
-    `That could be earlier or later, so I've changed nothing. When is ${quoted(action.text)} due?`,
-  ).offering([{ label: 'Pick a day', call: actionCall(action) }])
+function askForDay(action: Entry): Refusal {
+  const message = `That could be earlier or later, so I've changed nothing. When is ${quoted(action.text)} due?`
+  return new Refusal('guess', message).offering([{ label: 'Pick a day', call: actionCall(action) }])
+}
 
-async function move(actions: readonly Entry[], to: Which, call: Call, turn: Turn): Promise<Reply> {
-  const apart = namesNoIncident(to) ? await ownReview(turn) : undefined
+async function moveActions(actions: readonly Entry[], to: Which, call: Call, turn: Turn): Promise<Reply> {
+  const apart = namesNoIncident(to) ? await newDestination(turn) : undefined
   const seen = apart?.seen ?? (await findReview(to, call, turn))
   const others = actions.filter(({ review }) => review !== seen.review.id)
   // What was passed on with one review isn't meant for the readers of another.
   const edits = others.flatMap((action) => replaced(action, { review: seen.review.id, sharedWith: null }, turn))
-  checkRoom(
-    edits.filter(({ before }) => !before),
-    seen,
-  )
+  const additions = edits.filter(({ before }) => !before)
+  checkRoom(additions, seen)
   return saveEntries([...edits, ...(apart?.edits ?? [])], turn)
 }
 
-function changeText({ to, owner, ticket, incident }: Record<string, string | undefined>): string {
+/** The words between "Should I" and the action, such as "close" or "change the owner of". */
+function changeVerb({ to, owner, ticket, incident }: Record<string, string | undefined>): string {
   if (to) return { done: 'close', open: 'reopen' }[to] ?? to
   if (incident) return 'move'
   if (ticket) return 'change the ticket of'
   return owner === undefined ? 'change the due day of' : 'change the owner of'
 }
 
-/** A form has a field for each. */
+/** Joins the two fields for owners that an action's form has. */
 function bothOwners({ owner, second }: Record<string, string | undefined>, context: Context): string | undefined {
   return second ? owners.read(ownerField(compact([owner, second])) ?? '', context) : owner
 }
 
-/** A form's empty field clears its value. */
+/** Saves an action's form, unless the action has changed since it was opened. An empty field clears its value. */
 function saveForm(
   actions: readonly [Entry, ...Entry[]],
   values: EntryValues,
   shown: string,
   turn: Turn,
 ): Promise<Reply> {
-  if (shown !== shownOf(actions[0]))
-    throw new Refusal(
-      'changed-since',
-      "Somebody has changed that action since you opened it, so I haven't. Open it again.",
-    )
+  const message = "Somebody has changed that action since you opened it, so I haven't. Open it again."
+  if (shown !== formDigest(actions[0])) throw new Refusal('changed-since', message)
   const { owner = '', due = 'none', ticket = '' } = values
   return changeEntries(actions, { owner, due, ticket }, turn)
 }
@@ -110,24 +104,20 @@ export const changeAction = subcommand({
     const owner = bothOwners(args, context)
     const turn = await openReader(context)
     const call = withArguments(sloCall('change-action', raw), { or: undefined, unsure: undefined })
-    const asNew = or && maskSecrets(or)
+    const newTask = or && maskSecrets(or)
     const actions = await findEntriesNamed(line, {}, call, turn, { isAction: true }).catch((error: unknown) => {
-      if (!(asNew && error instanceof Refusal && error.code === NO_ENTRY)) throw error
-      throw askToConfirm(
-        `I can't find that action. Should I add ${quoted(asNew, 200)} as a new one?`,
-        newActionCall(asNew),
-      )
+      if (!(newTask && error instanceof Refusal && error.code === NO_ENTRY)) throw error
+      const question = `I can't find that action. Should I add ${quoted(newTask, 200)} as a new one?`
+      throw askToConfirm(question, newActionCall(newTask))
     })
     const [action] = actions
     if (unsure) {
-      const others = asNew ? [{ label: 'Add it as an action', call: newActionCall(asNew) }] : []
-      throw askToConfirm(
-        `Should I ${changeText({ to, owner, ticket, incident })} ${listText(actions.map(({ text }) => quoted(text, 200)))}?`,
-        withArguments(call, { line: entriesRef(actions) }),
-        others,
-      )
+      const tasks = listText(actions.map(({ text }) => quoted(text, 200)))
+      const question = `Should I ${changeVerb({ to, owner, ticket, incident })} ${tasks}?`
+      const others = newTask ? [{ label: 'Add it as an action', call: newActionCall(newTask) }] : []
+      throw askToConfirm(question, withArguments(call, { line: entriesRef(actions) }), others)
     }
-    if (incident) return move(actions, { incident, name }, call, turn)
+    if (incident) return moveActions(actions, { incident, name }, call, turn)
     if (shown) return saveForm(actions, { owner, due, ticket }, shown, turn)
     if (later && EARLIER.has(words(line).at(-1) ?? '')) throw askForDay(action)
     if (later && actions.length > 1)

@@ -37,18 +37,15 @@ function lasting(steps: readonly Step[]): Step[] {
   return steps.filter(({ change, undoes }) => undoes === null && !undone.has(change))
 }
 
-interface Slip {
-  readonly firstDue: string
-  /** How often it got another day. A time without any day is no move. */
-  readonly moves: number
-}
-
-/** Undefined unless the action has had another day than it has now. */
-export function slipOf(action: Entry, history: History): Slip | undefined {
+/**
+ * When the action was first due, and how often it got another day. A time without any day is no move.
+ * Undefined unless it has had another day than it has now.
+ */
+export function slipOf(action: Entry, history: History): { firstDue: string; moves: number } | undefined {
   const steps = history.get(firstIdOf(action))
   if (!steps) return undefined
-  const all = compact([steps[0]?.before.due, ...lasting(steps).map(({ after }) => after.due), action.due])
-  const [firstDue, ...later] = all.filter((day, at) => day !== all[at - 1])
+  const days = compact([steps[0]?.before.due, ...lasting(steps).map(({ after }) => after.due), action.due])
+  const [firstDue, ...later] = days.filter((day, at) => day !== days[at - 1])
   if (firstDue === undefined || (later.length === 0 && action.due !== null)) return undefined
   return { firstDue, moves: later.length }
 }

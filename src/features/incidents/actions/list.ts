@@ -1,39 +1,82 @@
 // /slo actions lists or exports a channel's actions, and /slo my-actions the asker's own.
+//
+// This folder follows up on actions, the entries with an owner and a due day. "/slo actions overdue for Mia" gets its actions from
+// load.ts and its rows from render.ts. A row's Done calls change.ts, tracker.ts links to tickets, and reminders/ pings the owners.
 
 import { seesPublished } from '../../../core/access/checks.ts'
 import { mayRead } from '../../../core/access/rules.ts'
 import { type Call, type Raw, sloCall } from '../../../core/call.ts'
+import { takeWord } from '../../../core/grammar/saved-names.ts'
+import { firstWord } from '../../../core/grammar/tokenize.ts'
 import { type Args, optional } from '../../../core/option.ts'
 import { type Button, caveat, compact, type Reply, ranked, smallText, text, withParts } from '../../../core/reply.ts'
 import { subcommand } from '../../../core/subcommand.ts'
-import { mention } from '../../../lib/format/mentions.ts'
+import { hasMention, mention } from '../../../lib/format/mentions.ts'
 import { plural } from '../../../lib/format/numbers.ts'
 import { listText } from '../../../lib/format/text.ts'
-import { quoted } from '../../../lib/refusal.ts'
+import { quoted, Refusal } from '../../../lib/refusal.ts'
 import { keywords } from '../../../lib/search/keywords.ts'
 import type { Entry } from '../../../store/record.ts'
 import type { SloRow } from '../../../store/schema.ts'
 import { yesOrNo } from '../../../values/choice.ts'
 import { due, dueDay } from '../../../values/due-day.ts'
+import type { UnnamedWords } from '../../../values/kind.ts'
 import { count } from '../../../values/literals.ts'
+import { findName } from '../../../values/slo-names.ts'
 import type { Turn } from '../../record/confirmation.ts'
+import { kindOfLabel } from '../../record/entry-kinds.ts'
 import { actionsElsewhereText } from '../../record/gaps.ts'
 import { openReader, type SeenReview, threadReview } from '../../record/reader.ts'
 import { sloMeant, usualSlos } from '../../slos/choose.ts'
 import { oneOf, TEAMS } from '../../slos/options.ts'
-import { isOverdue } from '../entries/json.ts'
-import { namesNoIncident } from '../entries/names.ts'
+import { hasContent, isOverdue, namesNoIncident } from '../entries/describe.ts'
+import { hasWords } from '../entries/find.ts'
 import { findReview, refOf, WHICH } from '../find.ts'
 import { freeText } from '../options.ts'
-import { actionsFile } from './export.ts'
-import { hasWords } from './find.ts'
+import { ENDED_WORDS, incidentFirst, nameAndIncident } from '../typed.ts'
 import { loadHistory } from './history.ts'
-import { type Actions, byDueDay, loadActions, loadActionsApart, loadActionsOn, othersFor, ownedBy } from './load.ts'
-import { cannotCheckChannels, loadOwnActions } from './own.ts'
+import {
+  type Actions,
+  byDueDay,
+  cannotCheckChannels,
+  loadActions,
+  loadActionsApart,
+  loadActionsOn,
+  loadOwnActions,
+  othersFor,
+  ownedBy,
+} from './load.ts'
 import { owners } from './parse/action.ts'
-import { type ActionsAnswer, actionsAnswer, answerOf, listReply, pageOf } from './rows.ts'
+import { type ActionsAnswer, actionsAnswer, actionsFile, answerOf, listReply, pageOf } from './render.ts'
 import { askForTracker, loadTicketLinks, loadTracker } from './tracker.ts'
-import { bareActionLabel, readActionList } from './typed.ts'
+
+/** Parses the unnamed values of /slo actions, such as "overdue for Mia as csv". */
+export function readActionList(typed: UnnamedWords): Call {
+  const [tickets, others] = takeWord(typed, ['tickets'])
+  const [, words] = takeWord(takeWord(others, ['open'])[1], ['for', 'of'])
+  if (/^(?:mine|me)$/i.test(words.text)) return sloCall('my-actions')
+  const [format = '', as = tickets] = /(?:\bas )?\b(csv|checklist)\b/i.exec(words.text) ?? []
+  const [late = ''] = /\boverdue\b/i.exec(words.text) ?? []
+  const text = words.text.replace(format, '').replace(late, '').trim()
+  if (['done', ...ENDED_WORDS].includes(text) && !findName(text, words.saved))
+    throw new Refusal(
+      'left-over',
+      "I only list open actions. A review's CSV has those that are done too.",
+      '/slo actions csv',
+    )
+  const which: Raw = text === 'all' ? { incident: text } : nameAndIncident({ ...words, text })
+  const isPerson =
+    hasMention(text) || (!/\d/.test(text) && (which.name ? !findName(which.name, words.saved) : text.startsWith('@')))
+  return sloCall('actions', { ...(isPerson ? { owner: text } : which), as, overdue: late && 'yes' })
+}
+
+/** "/slo action" and "/slo todo #2" list actions, since they have no text to add. */
+function bareActionLabel(line: string): string | undefined {
+  const [word, after] = firstWord(line)
+  const { incident, rest } = incidentFirst(after)
+  if (rest !== '' || kindOfLabel(word.replace(/:$/, '')) !== 'action') return undefined
+  return incident ? `#${incident}` : ''
+}
 
 const PAGE = optional(count('page', 1, 10_000, '/slo actions page=2'), 'Which page of a long list')
 
@@ -58,10 +101,10 @@ async function reviewMeant(asked: Asked, call: Call, turn: Turn): Promise<SeenRe
   if (asked.incident !== undefined) return findReview(asked, call, turn)
   const isWide =
     asked.overdue === 'yes' ||
-    [asked.name, asked.about, asked.teams, asked.owner, asked.due].some((it) => it !== undefined)
-  const own = isWide ? undefined : await threadReview(turn)
+    [asked.name, asked.about, asked.teams, asked.owner, asked.due].some((filter) => filter !== undefined)
+  const seen = isWide ? undefined : await threadReview(turn)
   // A direct chat goes on for years, so its last review isn't all that it's about.
-  return own && own.incidents.length + own.entries.length > 0 && !turn.context.asker.direct ? own : undefined
+  return seen && hasContent(seen) && !turn.context.asker.direct ? seen : undefined
 }
 
 function slosCovered({ name, teams }: Asked, seen: SeenReview | undefined, turn: Turn): readonly SloRow[] {
@@ -70,24 +113,23 @@ function slosCovered({ name, teams }: Asked, seen: SeenReview | undefined, turn:
   return teams ? turn.slos : usualSlos(turn.slos, turn.viewer.place)
 }
 
-const isOwn = ({ owner }: Asked, { context }: Turn): boolean => owner === mention(context.asker.person)
+const isForAsker = ({ owner }: Asked, { context }: Turn): boolean => owner === mention(context.asker.person)
 
-const isExport = ({ as }: Asked): boolean => as === 'csv' || as === 'checklist'
-
+/** Loads the actions of the review or the SLOs. Only an export has those that are done. */
 function loadCovered(
   asked: Asked,
   seen: SeenReview | undefined,
   slos: readonly SloRow[],
   turn: Turn,
 ): Promise<Actions> {
-  const state = isExport(asked) ? {} : { isDone: false }
+  const state = asked.as === 'csv' || asked.as === 'checklist' ? {} : { isDone: false }
   if (seen) return loadActions(turn, { review: seen.review.id, ...state })
   if (namesNoIncident(asked)) return loadActionsApart(turn, state)
   if (asked.name !== undefined) return loadActionsOn(slos, 'none', state, turn)
   return loadActionsOn(slos, asked.teams ? 'all' : othersFor(slos, turn), state, turn)
 }
 
-async function filtered({ actions }: Actions, asked: Asked, turn: Turn): Promise<Entry[]> {
+async function applyFilters({ actions }: Actions, asked: Asked, turn: Turn): Promise<Entry[]> {
   const lastDay = asked.due === undefined ? undefined : dueDay(asked.due, turn.clock)
   const { about = '' } = asked
   const words = keywords(about)
@@ -114,7 +156,7 @@ export async function findListed(asked: Asked, call: Call, turn: Turn): Promise<
   const seen = await reviewMeant(asked, call, turn)
   const slos = slosCovered(asked, seen, turn)
   const all = await loadCovered(asked, seen, slos, turn)
-  return { ...all, actions: await filtered(all, asked, turn), seen, slos }
+  return { ...all, actions: await applyFilters(all, asked, turn), seen, slos }
 }
 
 /** It names the review, since its thread may have gone on to another one by the time of a press. */
@@ -126,8 +168,16 @@ function remindButton({ actions, seen }: Listed, { page: _, as, ...filter }: Raw
   return turn.context.button('Remind the owners', sloCall('remind', { ...filter, ...pinned }))
 }
 
-/** @param whole what the list is of, if it may be taken for more */
-function noneText(asked: Asked, whole: string | undefined, hasUnseen: boolean): string {
+const emptyList = (words: string): Reply<ActionsAnswer> => ({ blocks: [text(words)], answer: answerOf([]) })
+
+/** Such as "This team has no overdue actions for Mia." */
+async function noActionsReply(
+  asked: Asked,
+  listed: Listed,
+  hasUnseen: boolean,
+  turn: Turn,
+): Promise<Reply<ActionsAnswer>> {
+  const scope = await emptyScope(asked, listed, turn)
   const what = compact([
     asked.overdue === 'yes' ? 'overdue actions' : 'open actions',
     asked.owner === '' ? 'without an owner' : asked.owner && `for ${asked.owner}`,
@@ -136,59 +186,51 @@ function noneText(asked: Asked, whole: string | undefined, hasUnseen: boolean): 
     asked.due && 'with such a due day',
     asked.as === 'tickets' && 'without a ticket',
   ]).join(' ')
-  if (hasUnseen) return `I can see no ${what}.`
-  return whole ? `${whole} has no ${what}.` : `There are no ${what}.`
+  if (hasUnseen) return emptyList(`I can see no ${what}.`)
+  return emptyList(scope ? `${scope} has no ${what}.` : `There are no ${what}.`)
 }
 
-async function replyFor(
-  actions: Actions,
+/** A file, or one page of the list. One review's actions keep their order, and any others go by their due day. */
+async function actionsReply(
   { as, page = 1 }: Asked,
+  listed: Listed,
   call: Call,
   turn: Turn,
 ): Promise<Reply<ActionsAnswer>> {
-  const found = { ...actions, history: await loadHistory(actions.actions, turn) }
-  const answer = answerOf(found.actions, found.history)
+  const actions = listed.seen ? listed.actions : listed.actions.toSorted(byDueDay)
+  const shown = { actions, incidents: listed.incidents, history: await loadHistory(actions, turn) }
+  const answer = answerOf(actions, shown.history)
   if (as === 'csv' || as === 'checklist')
-    return {
-      blocks: [text(`That's ${plural(found.actions.length, 'action')}.`), await actionsFile(as, found, turn)],
-      answer,
-    }
+    return { blocks: [text(`That's ${plural(actions.length, 'action')}.`), await actionsFile(as, shown, turn)], answer }
   const tracker = await loadTracker(turn)
   if (as === 'tickets' && !tracker) return { blocks: [askForTracker(turn)], answer }
-  const links = tracker && (await loadTicketLinks(tracker, { ...found, actions: pageOf(found.actions, page) }, turn))
-  return listReply(found, { page, call, links }, turn)
+  const links = tracker && (await loadTicketLinks(tracker, { ...shown, actions: pageOf(actions, page) }, turn))
+  return listReply(shown, { page, call, links }, turn)
 }
 
 /** What an empty list is of, if it could be taken for the whole workspace's. */
-async function wholeOf(
-  asked: Asked,
-  { seen, slos }: { readonly seen: SeenReview | undefined; readonly slos: readonly SloRow[] },
-  turn: Turn,
-): Promise<string | undefined> {
+async function emptyScope(asked: Asked, { seen, slos }: Listed, turn: Turn): Promise<string | undefined> {
   if (seen) return 'This review'
   if (asked.name !== undefined || asked.teams || namesNoIncident(asked)) return undefined
   if (slos.length < turn.slos.length) return 'This team'
+  if (othersFor(slos, turn) !== 'own') return undefined
   // Even a workspace's only team doesn't list other channels' actions that have no incident.
-  const { actions } =
-    othersFor(slos, turn) === 'own' ? await loadActionsApart(turn, { isDone: false }) : { actions: [] }
+  const { actions } = await loadActionsApart(turn, { isDone: false })
   return actions.some(({ place }) => place !== turn.viewer.place) ? 'This team' : undefined
 }
 
+/** The list with these options, and caveats on the actions that can't be shown here. */
 async function listFor(asked: Asked, call: Call, turn: Turn): Promise<Reply<ActionsAnswer>> {
-  const all = await findListed(asked, call, turn)
-  const { seen, slos, actions: fits } = all
-  const unseen = slos.filter(({ place }) => !mayRead(turn.viewer, { place })).map(({ name }) => name)
-  const elsewhere = await actionsElsewhereText(slos, turn, seen?.review.id)
-  const whole = fits.length > 0 ? undefined : await wholeOf(asked, all, turn)
-  const found =
-    fits.length > 0
-      ? await replyFor({ ...all, actions: seen ? fits : fits.toSorted(byDueDay) }, asked, call, turn)
-      : {
-          blocks: [text(noneText(asked, whole, unseen.length > 0 || elsewhere !== '' || isOwn(asked, turn)))],
-          answer: answerOf([]),
-        }
-  const remind = !isOwn(asked, turn) && remindButton(all, call.raw, turn)
-  const reply = withParts(found, caveat(elsewhere), ranked('first', remind))
+  const listed = await findListed(asked, call, turn)
+  const unseen = listed.slos.filter(({ place }) => !mayRead(turn.viewer, { place })).map(({ name }) => name)
+  const elsewhere = await actionsElsewhereText(listed.slos, turn, listed.seen?.review.id)
+  const hasUnseen = unseen.length > 0 || elsewhere !== '' || isForAsker(asked, turn)
+  const list =
+    listed.actions.length > 0
+      ? await actionsReply(asked, listed, call, turn)
+      : await noActionsReply(asked, listed, hasUnseen, turn)
+  const remind = !isForAsker(asked, turn) && remindButton(listed, call.raw, turn)
+  const reply = withParts(list, caveat(elsewhere), ranked('first', remind))
   if (unseen.length === 0) return reply
   const why = `I can't show the actions of ${listText(unseen)} here, because those reviews aren't shared with you.`
   const how = (await seesPublished(turn.context.asker)) ? ' A team can share its own with /slo share reviews.' : ''
@@ -207,7 +249,7 @@ export const listActions = subcommand({
   async run(asked, context, raw): Promise<Reply<ActionsAnswer>> {
     const turn = await openReader(context)
     const call = sloCall('actions', raw)
-    if (!isOwn(asked, turn)) return listFor(asked, call, turn)
+    if (!isForAsker(asked, turn)) return listFor(asked, call, turn)
     // A person's work isn't one team's. Others may read this list, so it has nothing from private places.
     const isNarrowed = asked.name !== undefined || asked.incident !== undefined
     return withParts(
@@ -236,10 +278,7 @@ async function ownReply(page: number, turn: Turn): Promise<Reply<ActionsAnswer>>
   const { blocks, answer } =
     own.actions.length > 0
       ? listReply(shown, { page, call: sloCall('my-actions') }, turn)
-      : {
-          blocks: [text(why ? 'I can see no open actions of yours.' : 'You have no open actions.')],
-          answer: answerOf([]),
-        }
+      : emptyList(why ? 'I can see no open actions of yours.' : 'You have no open actions.')
   return {
     private: true,
     blocks: [...blocks, ...smallText(scope)],

@@ -1,18 +1,23 @@
-// Loads the actions that a list or a name may mean: some SLOs', a channel's, or an owner's.
+// Loads the actions that a list or a name may mean: some SLOs', a channel's, an owner's, or the asker's own from anywhere.
 
+import { seesWorkspace } from '../../../core/access/checks.ts'
 import { mayRead } from '../../../core/access/rules.ts'
-import { namesOf } from '../../../core/people.ts'
+import type { Asker } from '../../../core/asker.ts'
+import { loadMentionReplacer, namesOf } from '../../../core/people.ts'
 import { mention, mentionsIn, personOf } from '../../../lib/format/mentions.ts'
 import { ownersOf } from '../../../lib/format/owners.ts'
+import { ifAnswered } from '../../../lib/runtime/timeout.ts'
 import { WORKSPACE } from '../../../store/audience.ts'
+import { placeStates } from '../../../store/place-states.ts'
 import type { Entry } from '../../../store/record.ts'
 import type { SloRow } from '../../../store/schema.ts'
 import { findPeople } from '../../record/named-owners.ts'
 import type { Filter, OfIncidents } from '../../record/queries.ts'
 import { findEntries, type Reader } from '../../record/reader.ts'
-import { type IncidentsByReview, loadIncidentsOf, seenIncidentsOf } from '../entries/names.ts'
+import { type IncidentsByReview, loadIncidentsOf, seenIncidentsOf } from '../entries/describe.ts'
 import type { History } from './history.ts'
 import { isSamePerson } from './parse/action.ts'
+import { homeOf } from './reminders/schedule.ts'
 
 export interface Actions {
   readonly actions: readonly Entry[]
@@ -37,16 +42,18 @@ export const loadActions = async (reader: Reader, filter: Narrowing): Promise<Ac
 /** Those that belong to no incident. */
 export async function loadActionsApart(reader: Reader, filter: Narrowing = {}): Promise<Actions> {
   const { viewer, workspace, queries } = reader
-  const all = await queries.linesApart(viewer, { workspace, kind: 'action', isRemoved: false, ...filter })
-  return { actions: distinct(all.filter((entry) => mayRead(viewer, entry))), incidents: new Map() }
+  const actions = await queries.linesApart(viewer, { workspace, kind: 'action', isRemoved: false, ...filter })
+  return { actions: distinct(actions.filter((entry) => mayRead(viewer, entry))), incidents: new Map() }
 }
 
+/** The readable actions in the reviews of these incidents. */
 async function findActionsOf(incidents: OfIncidents, filter: Narrowing, reader: Reader): Promise<Entry[]> {
   const { viewer, workspace, queries } = reader
-  const all = await queries.linesOf(viewer, { workspace, kind: 'action', isRemoved: false, ...filter }, incidents)
-  return all.filter((entry) => mayRead(viewer, entry))
+  const actions = await queries.linesOf(viewer, { workspace, kind: 'action', isRemoved: false, ...filter }, incidents)
+  return actions.filter((entry) => mayRead(viewer, entry))
 }
 
+/** Each entry once, by its number. */
 const distinct = (entries: readonly Entry[]): Entry[] =>
   [...new Map(entries.map((entry) => [entry.id, entry])).values()].sort((a, b) => a.number - b.number)
 
@@ -105,18 +112,19 @@ export async function loadOwnerTest(
     personOf(mention(id)),
   )
   const everywhere = { place: reader.viewer.place, sharedWith: WORKSPACE }
-  const [names, ...found] = await Promise.all([
+  const [names, ...namesakes] = await Promise.all([
     namesOf(reader.context.asker, people),
     ...ownersOf({ owner: wanted }).map((name) => findPeople(name, everywhere, reader)),
   ])
   // Their full name or their handle may have given somebody an action, who is shown by another name.
-  const called = found.flat().map(({ id }) => mention(id))
-  const named = (who: string): string => names.get(personOf(who) ?? '') ?? who
+  const namesakeMentions = namesakes.flat().map(({ id }) => mention(id))
+  const nameOf = (who: string): string => names.get(personOf(who) ?? '') ?? who
   function isSame(owner: string, person: string): boolean {
-    if (personOf(person) === undefined) return isSamePerson(named(owner), person)
-    return personOf(owner) === undefined ? isSamePerson(named(person), owner) : owner === person
+    if (personOf(person) === undefined) return isSamePerson(nameOf(owner), person)
+    return personOf(owner) === undefined ? isSamePerson(nameOf(person), owner) : owner === person
   }
-  return (owner) => called.includes(owner) || ownersOf({ owner: wanted }).some((person) => isSame(owner, person))
+  return (owner) =>
+    namesakeMentions.includes(owner) || ownersOf({ owner: wanted }).some((person) => isSame(owner, person))
 }
 
 /** Keeps the actions of one owner, or of either of two. The empty text stands for nobody. */
@@ -124,4 +132,62 @@ export async function ownedBy(wanted: string, actions: readonly Entry[], reader:
   if (wanted === '') return actions.filter(({ owner }) => owner === null)
   const isWanted = await loadOwnerTest(wanted, actions, reader)
   return actions.filter((action) => ownersOf(action).some(isWanted))
+}
+
+/** Gives a function that replaces the mentions in these actions' words and owners by names, for use outside the chat. */
+export function loadNamer(actions: readonly Entry[], { context }: Reader): Promise<(text: string) => string> {
+  const texts = actions.flatMap(({ text, owner }) => [text, owner ?? ''])
+  return loadMentionReplacer(context.asker, texts)
+}
+
+/** `failed` may pass. With `unknown`, the platform has no way to tell, as for direct messages. */
+type Access = 'yes' | 'no' | 'unknown' | 'failed'
+
+/** Asks the platform whether the asker can open a channel or a private thread. */
+async function accessTo(home: string, { isIn, canOpen = isIn }: Asker): Promise<Access> {
+  if (!canOpen) return 'unknown'
+  // The wrapping tells an answer of undefined from no answer.
+  const answer = await ifAnswered(canOpen(home).then((isOpen) => ({ isOpen })))
+  if (!answer) return 'failed'
+  if (answer.isOpen === undefined) return 'unknown'
+  return answer.isOpen ? 'yes' : 'no'
+}
+
+/** Whether the platform can't say who's in a channel at all, whatever actions there are. */
+export async function cannotCheckChannels({ viewer, context: { asker } }: Reader): Promise<boolean> {
+  if (!asker.isIn || asker.direct) return false
+  return ['failed', 'unknown'].includes(await accessTo(viewer.place, asker))
+}
+
+async function loadAccess(homes: readonly string[], asker: Asker): Promise<ReadonlyMap<string, Access>> {
+  const joined = homes.length > 1 ? await ifAnswered(asker.ownChannels?.()) : undefined
+  const answers = homes.map(async (home) => [home, joined?.has(home) ? 'yes' : await accessTo(home, asker)] as const)
+  return new Map(await Promise.all(answers))
+}
+
+/**
+ * Loads the asker's own actions, also from closed places that they're in, so only a private reply may show them.
+ * If the platform can't tell who's in a place, only whoever wrote an action sees it.
+ * `isUnchecked` says that an action's place couldn't be checked. A list mustn't show that, since it hints at the action.
+ */
+export async function loadOwnActions(
+  reader: Reader,
+  filter: { readonly id: string } | { readonly isDone: false },
+): Promise<Actions & { readonly isUnchecked: boolean }> {
+  const { workspace, queries, viewer, store } = reader
+  const { asker } = reader.context
+  const owner = mention(asker.person)
+  const owned = await ownedBy(owner, await queries.actionsMaybeOf(owner, { workspace, ...filter }), reader)
+  const elsewhere = seesWorkspace(asker) ? owned.filter((action) => !mayRead(viewer, action)) : []
+  const access = await loadAccess([...new Set(elsewhere.map(homeOf))], asker)
+  const accessOf = (action: Entry): Access | undefined => access.get(homeOf(action))
+  const mayShow = (action: Entry): boolean =>
+    accessOf(action) === 'yes' || (accessOf(action) === 'unknown' && action.setBy === asker.person)
+  const actions = owned.filter((action) => mayRead(viewer, action) || mayShow(action))
+  // Somebody else's direct messages have no state, and are none of the asker's business.
+  const unsure = elsewhere.filter((action) => accessOf(action) === 'unknown' && !mayShow(action))
+  const isUnchecked =
+    elsewhere.some((action) => accessOf(action) === 'failed') ||
+    (await store.use(placeStates).hasAny(workspace, [...new Set(unsure.map(({ place }) => place))]))
+  return { ...(await withIncidents(actions, reader)), isUnchecked }
 }

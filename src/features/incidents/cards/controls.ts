@@ -1,35 +1,62 @@
-// The buttons under a review's card.
+// The questions and buttons under a review's card.
 
 import { sloCall } from '../../../core/call.ts'
 import type { Context } from '../../../core/context.ts'
-import { type Block, type Button, buttons, compact, link, type Maybe, smallText, text } from '../../../core/reply.ts'
+import {
+  asChoices,
+  type Block,
+  type Button,
+  buttons,
+  compact,
+  link,
+  type Maybe,
+  smallText,
+  text,
+} from '../../../core/reply.ts'
 import { placeStates } from '../../../store/place-states.ts'
 import type { Incident } from '../../../store/record.ts'
+import { timeText } from '../../../values/time-text.ts'
 import { figuresText, incidentName } from '../../record/describe.ts'
 import { mayWriteIncident } from '../../record/permissions.ts'
-import { badNewsFor, type ReadContext, type Reader, type SeenReview } from '../../record/reader.ts'
+import type { ReadContext, Reader } from '../../record/reader.ts'
+import { badNewsFor, type SeenReview } from '../../record/reader.ts'
+import { shownRefOf } from '../../record/refs.ts'
+import { burnOptions } from '../../slos/measured/match.ts'
 import { awaitsLogging, backButton, dismissButton, newsButtons } from '../../slos/unconfirmed.ts'
 import { alertOffers } from '../alerts/card.ts'
 import { changeCall, reviewFormCall, settlingButtons } from '../buttons.ts'
+import type { Cost } from '../cost.ts'
 import { refOf } from '../find.ts'
 import { shareChoice } from '../sharing/review.ts'
 import type { Card } from '../views/card.ts'
 import { breakdownChoice } from '../views/measured.ts'
 import { pointerTo } from '../views/view.ts'
-import { burnChoice } from './burn-choice.ts'
 
 type CardReader = Reader<ReadContext & Pick<Context, 'button'>>
 
+const MOST_OFFERED = 4
 const MOST_CHANGEABLE = 2
 
+/** Asks which burn the outage was, if Prometheus has several that fit. */
+function burnChoice(costs: readonly Cost[], { context, clock }: CardReader): Block[] {
+  const { incidents: [incident] = [], fitting = [] } = costs.find((cost) => cost.fitting?.[1]) ?? {}
+  if (!incident) return []
+  const choices = fitting.slice(-MOST_OFFERED).map((burn) => {
+    const call = sloCall('edit', { incident: shownRefOf(incident), ...burnOptions(burn) })
+    return context.button(timeText(burn.from, clock), call)
+  })
+  const question = text(`Prometheus has ${fitting.length} burns that fit. When did this one begin?`)
+  return [question, ...buttons(asChoices(choices))]
+}
+
+/** One incident gets all its buttons. Of several, the latest get one each, such as "Change #3" or "Log #4…". */
 function changeButtons(incidents: readonly Incident[], reader: CardReader): Maybe<Button>[] {
-  const { context } = reader
-  const hasOnePlace = new Set(incidents.map(({ place }) => place)).size === 1
-  const nameOf = (each: Incident): string => (hasOnePlace ? `#${each.number}` : incidentName(each, reader))
   if (incidents.length === 1) return incidents.flatMap((only) => settlingButtons(only, reader))
-  return incidents
-    .slice(-MOST_CHANGEABLE)
-    .map((each) => context.button(each.isLogged ? `Change ${nameOf(each)}` : `Log ${nameOf(each)}…`, changeCall(each)))
+  const hasOnePlace = new Set(incidents.map(({ place }) => place)).size === 1
+  return incidents.slice(-MOST_CHANGEABLE).map((incident) => {
+    const name = hasOnePlace ? `#${incident.number}` : incidentName(incident, reader)
+    return reader.context.button(incident.isLogged ? `Change ${name}` : `Log ${name}…`, changeCall(incident))
+  })
 }
 
 /** Only a model has taken it for planned work, so people have to be able to object. */
@@ -53,20 +80,17 @@ function usualControls(seen: SeenReview, repeat: Card['repeat'], reader: CardRea
   if (incidents.length === 0) return buttons([form])
   // An outage that hit several teams has an incident for each, and a team settles its own.
   const own = incidents.filter(({ place }) => place === reader.viewer.place)
-  const settled = own.length > 0 ? own : incidents.filter((each) => mayWriteIncident(each, reader))
+  const settled = own.length > 0 ? own : incidents.filter((incident) => mayWriteIncident(incident, reader))
   const dismissible = settled.length === 1 ? settled.filter(awaitsLogging) : []
   const settling = compact(changeButtons(settled, reader))
-  const where = breakdownChoice(incidents, reader)
-  const share = shareChoice(seen, reader)
+  const postmortem = { label: 'Postmortem', call: sloCall('postmortem', pointerTo(seen)) }
+  const choices = compact([repeat, postmortem, breakdownChoice(incidents, reader), shareChoice(seen, reader)])
   return buttons([
     ...settling,
     !settling.some(({ label }) => label.startsWith('Change')) && form,
-    ...dismissible.flatMap((each) => [backButton(each, reader), dismissButton(each, context)]),
+    ...dismissible.flatMap((incident) => [backButton(incident, reader), dismissButton(incident, context)]),
     ...(incidents.length === 1 ? incidents.map((only) => objectionButton(only, reader)) : []),
-    repeat && context.button(repeat.label, repeat.call),
-    context.button('Postmortem', sloCall('postmortem', pointerTo(seen))),
-    where && context.button(where.label, where.call),
-    share && context.button(share.label, share.call),
+    ...choices.map(({ label, call }) => context.button(label, call)),
   ])
 }
 
@@ -79,13 +103,10 @@ export async function cardControls(
   const offers = await alertOffers(seen, reader)
   const latest = (await badNewsFor(reader, seen.incidents)).at(-1)
   const incident = seen.incidents.find(({ id }) => id === latest?.incident)
-  if (!latest || !incident)
-    return [
-      ...burnChoice(costs, reader),
-      ...(await sourceLink(seen, reader)),
-      ...offers,
-      ...usualControls(seen, repeat, reader),
-    ]
+  if (!latest || !incident) {
+    const origin = await sourceLink(seen, reader)
+    return [...burnChoice(costs, reader), ...origin, ...offers, ...usualControls(seen, repeat, reader)]
+  }
   const source = latest.toldBy === 'alert' ? 'An alert' : 'Somebody'
   const words = `${source} reports other figures for ${incidentName(incident, reader)}: ${figuresText(latest, reader.clock)}.`
   return [...offers, text(words), ...buttons(newsButtons(latest, incident, reader))]

@@ -1,8 +1,10 @@
-// Words a change of a review's entries, whether it comes from a command, a Yes or an Undo.
+// Confirms a change of a review's entries, whether it comes from a command, a Yes or an Undo.
 
 import { z } from 'zod'
 import { isWorkspaces, mayRead } from '../../../core/access/rules.ts'
+import { asAnyReader, isConfined } from '../../../core/access/viewer.ts'
 import { sloCall } from '../../../core/call.ts'
+import type { Person } from '../../../core/platform/people.ts'
 import {
   type Block,
   type Button,
@@ -10,6 +12,7 @@ import {
   caveat,
   compact,
   list,
+  type Maybe,
   type Part,
   type Reply,
   ranked,
@@ -19,23 +22,33 @@ import {
   text,
   withParts,
 } from '../../../core/reply.ts'
-import { hasMention } from '../../../lib/format/mentions.ts'
+import { hasMention, mention } from '../../../lib/format/mentions.ts'
 import { plural } from '../../../lib/format/numbers.ts'
-import { ownersOf } from '../../../lib/format/owners.ts'
-import { listText } from '../../../lib/format/text.ts'
+import { ownerField, ownersOf } from '../../../lib/format/owners.ts'
+import { cut, listText } from '../../../lib/format/text.ts'
 import { quoted } from '../../../lib/refusal.ts'
 import type { Change, Edit, Entry } from '../../../store/record.ts'
 import { confirmation, editsOf, type Turn } from '../../record/confirmation.ts'
 import { entryTitle, FIELDS } from '../../record/entry-kinds.ts'
+import { findPeople } from '../../record/named-owners.ts'
 import { type History, loadHistory } from '../actions/history.ts'
-import { askWhichPerson } from '../actions/namesakes.ts'
-import { namesTooManyOwners, TOO_MANY_OWNERS } from '../actions/parse/action.ts'
+import { knownWords, namesTooManyOwners, TOO_MANY_OWNERS } from '../actions/parse/action.ts'
 import { possibleOwners } from '../actions/parse/owner.ts'
-import { knownWords } from '../actions/read.ts'
-import { reminderCaveats } from '../actions/reminders.ts'
+import { reminderCaveats } from '../actions/reminders/setting.ts'
 import { fieldsConfirmation } from '../revision-confirmation.ts'
-import { entriesJson, entryFields, entryText } from './json.ts'
-import { actionCall, entryName, entryRef, type IncidentsByReview, loadIncidentsOf, seenIncidentsOf } from './names.ts'
+import {
+  actionCall,
+  entriesJson,
+  entryFields,
+  entryJson,
+  entryName,
+  entryRef,
+  entryText,
+  type IncidentsByReview,
+  isOpenAction,
+  loadIncidentsOf,
+  seenIncidentsOf,
+} from './describe.ts'
 
 export const entriesAnswer = z.strictObject({
   type: z.literal('review-lines'),
@@ -44,12 +57,12 @@ export const entriesAnswer = z.strictObject({
 })
 export type EntriesAnswer = z.infer<typeof entriesAnswer>
 
-type EntryEdit = Edit<'line'>
-
-interface Around {
-  readonly incidents: IncidentsByReview
-  readonly history: History
+/** The JSON of a reply that has changed none of these entries. */
+export function unchangedAnswer(entries: readonly Entry[]): EntriesAnswer {
+  return { type: 'review-lines', change: 'none', lines: entries.map(entryJson) }
 }
+
+type EntryEdit = Edit<'line'>
 
 const MOST_SHOWN = 12
 
@@ -73,7 +86,7 @@ export function verbOf(edit: EntryEdit): string {
   return before.isDone ? 'Reopened' : 'Closed'
 }
 
-/** Whoever gives a shared action to one person may not have thought of the other. */
+/** Names who no longer has a shared action, since whoever gives it to one person may not have thought of the other. */
 function formerOwnersText({ before, after }: EntryEdit): string | false {
   const owners = ownersOf(before ?? {})
   const current = ownersOf(after ?? {})
@@ -86,7 +99,8 @@ function formerOwnersText({ before, after }: EntryEdit): string | false {
 const apartText = ({ kind, review }: Entry, incidents: IncidentsByReview): string | false =>
   kind === 'action' && !incidents.has(review) && ', without an incident'
 
-function editText(edit: EntryEdit, { incidents, history }: Around, turn: Turn): Text {
+/** Such as "Changed #3, cause 1: the disk filled up (was “a full disk”)". */
+function editText(edit: EntryEdit, incidents: IncidentsByReview, history: History, turn: Turn): Text {
   const entry = entryOf(edit)
   const words = isDropped(edit) ? entry.text : entryText(entry, turn, history)
   const old = edit.before && edit.before.text !== entry.text && ` (was ${quoted(edit.before.text, 100)})`
@@ -99,45 +113,36 @@ function editText(edit: EntryEdit, { incidents, history }: Around, turn: Turn): 
   )
 }
 
-function editBlocks(edits: readonly EntryEdit[], around: Around, turn: Turn): Block[] {
-  const { incidents, history } = around
+/** One sentence for one edit, or a list for several. */
+function editBlocks(edits: readonly EntryEdit[], incidents: IncidentsByReview, history: History, turn: Turn): Block[] {
   const [from, to] = edits.map(entryOf)
-  // An entry that gets another kind is dropped and added anew.
-  if (edits.length === 2 && from?.isRemoved && to && !to.isRemoved && from.text === to.text)
-    return [
-      text(
-        bold(`That's ${entryName(to, incidents, turn)} now`),
-        apartText(to, incidents),
-        `: ${entryText(to, turn, history)}`,
-      ),
-    ]
-  const items = edits.slice(0, MOST_SHOWN).map((edit) => editText(edit, around, turn))
+  // An entry that gets another kind or review is dropped and added anew.
+  const isMove = edits.length === 2 && from?.isRemoved && to && !to.isRemoved && from.text === to.text
+  if (isMove) {
+    const heading = bold(`That's ${entryName(to, incidents, turn)} now`)
+    return [text(heading, apartText(to, incidents), `: ${entryText(to, turn, history)}`)]
+  }
+  const items = edits.slice(0, MOST_SHOWN).map((edit) => editText(edit, incidents, history, turn))
   if (items.length === 1) return [text(...items.flat())]
-  const more =
-    edits.length > MOST_SHOWN ? [text(`And ${plural(edits.length - MOST_SHOWN, 'more entry', 'more entries')}.`)] : []
-  return [list(items), ...more]
+  const hidden = edits.length - MOST_SHOWN
+  return compact([list(items), hidden > 0 && text(`And ${plural(hidden, 'more entry', 'more entries')}.`)])
 }
 
-/** A name in an action's words may be a vendor's or a bystander's, so it's only offered. */
-function ownerButtons(entry: Entry, turn: Turn): (Button | undefined)[] {
-  return possibleOwners(entry.text, knownWords(turn)).map((owner) =>
-    turn.context.button(`Assign to ${owner}`, sloCall('line', { line: entryRef(entry), owner })),
-  )
-}
-
-/** What people most likely do next with an entry that they've just added. */
+/** Buttons for what people most likely do next with a new entry: assign an action, or give a note a kind. */
 function nextButtons(entry: Entry, turn: Turn): Part[] {
   const { context } = turn
-  if (entry.kind === 'action' && entry.owner) return [ranked('first', context.button('Change', actionCall(entry)))]
-  if (entry.kind === 'action')
-    return [
-      { ...ranked('first', ...ownerButtons(entry, turn)), isKept: true },
-      ranked('first', context.button('Assign', actionCall(entry))),
-    ]
-  if (entry.kind !== 'note' && entry.kind !== 'unsorted') return []
-  const kinds = ['cause', 'fix', 'action'] as const
-  const row = kinds.map((kind) => context.button(entryTitle(kind), sloCall('line', { line: entryRef(entry), kind })))
-  return [{ ...ranked('usual', ...row), menu: 'Keep it as' }]
+  const line = entryRef(entry)
+  if (entry.kind === 'note' || entry.kind === 'unsorted') {
+    const kinds = ['cause', 'fix', 'action'] as const
+    const row = kinds.map((kind) => context.button(entryTitle(kind), sloCall('line', { line, kind })))
+    return [{ ...ranked('usual', ...row), menu: 'Keep it as' }]
+  }
+  if (entry.kind !== 'action') return []
+  if (entry.owner) return [ranked('first', context.button('Change', actionCall(entry)))]
+  // A name in an action's words may be a vendor's or a bystander's, so it's only offered.
+  const names = possibleOwners(entry.text, knownWords(turn))
+  const row = names.map((owner) => context.button(`Assign to ${owner}`, sloCall('line', { line, owner })))
+  return [{ ...ranked('first', ...row), isKept: true }, ranked('first', context.button('Assign', actionCall(entry)))]
 }
 
 /** The one entry that is new, or that has just gone to a person, since a typed name may have meant somebody else. */
@@ -169,6 +174,55 @@ function ownersCaveat(fresh: readonly Entry[], turn: Turn): Part | undefined {
 /** An owner may change their action from a place that can't read it. */
 const forOwnerAlone = ({ public: _, ...reply }: Reply): Reply => ({ ...reply, private: true })
 
+/** Undo is the third button. With more people, the action's form has a picker. */
+const MOST_OFFERED = 2
+const LONGEST_LABEL = 70
+
+interface AmbiguousOwner {
+  readonly action: Entry
+  readonly name: string
+  readonly people: readonly Person[]
+}
+
+/** Their full name, and what else tells them apart if somebody has the same. */
+function personLabel({ id, names }: Person, people: readonly Person[]): string {
+  const [full = ''] = names
+  const isShared = people.some((other) => other.id !== id && other.names[0] === full)
+  return cut(isShared ? `${full} (${names.slice(1).at(-1) ?? id})` : full, LONGEST_LABEL)
+}
+
+async function personButtons({ action, name, people }: AmbiguousOwner, { context }: Turn): Promise<Maybe<Button>[]> {
+  // Guests and other companies don't get to know who else works here.
+  if (people.length > MOST_OFFERED || isConfined(await asAnyReader(context)))
+    return [context.button('Pick the person', actionCall(action))]
+  return people.map((person) => {
+    const owner = ownerField(ownersOf(action).map((each) => (each === name ? mention(person.id) : each))) ?? ''
+    return context.button(personLabel(person, people), sloCall('line', { line: entryRef(action), owner }))
+  })
+}
+
+/** Asks who is meant if an owner's name fits several people, as "Sam" may. The buttons are for the first such name. */
+async function askWhichPerson(
+  entries: readonly Entry[],
+  turn: Turn,
+): Promise<{ question: string; buttons: Maybe<Button>[] } | undefined> {
+  const lookups = entries
+    .filter(isOpenAction)
+    .flatMap((action) =>
+      ownersOf(action).map(async (name) => ({ action, name, people: await findPeople(name, action, turn) })),
+    )
+  const [first, ...others] = (await Promise.all(lookups)).filter(({ people }) => people.length > 1)
+  if (!first) return undefined
+  const which = entries.length > 1 ? ` for action ${first.action.number}` : ''
+  const otherNames = [...new Set(others.map(({ action, name }) => `${quoted(name)} in action ${action.number}`))]
+  const likewise = otherNames.length > 0 ? ` The same goes for ${otherNames.join(', ')}.` : ''
+  return {
+    question: `${quoted(first.name)} fits several people, so I can't ping them until you pick one${which}.${likewise}`,
+    buttons: await personButtons(first, turn),
+  }
+}
+
+/** Says what a change has done to entries, with caveats on reminders and owners, and buttons for the next step. */
 export async function entriesConfirmation(change: Change, turn: Turn): Promise<Reply> {
   const written = editsOf('line', change)
   if (written.every((edit) => FIELDS.includes(entryOf(edit).kind))) return fieldsConfirmation(change, turn)
@@ -176,25 +230,25 @@ export async function entriesConfirmation(change: Change, turn: Turn): Promise<R
   const edits = written.filter((edit) => entryOf(edit).kind !== 'detected')
   const kept = edits.filter((edit) => !isDropped(edit)).map(entryOf)
   const fresh = edits.filter(({ before }) => !before).map(entryOf)
-  const all = edits.map(entryOf)
+  const entries = edits.map(entryOf)
   const reassigned = edits.filter(hasNewOwner).map(entryOf)
-  const [incidents, history, ofReminders, choice] = await Promise.all([
-    loadIncidentsOf(all, turn),
+  const [incidents, history, reminderNotes, choice] = await Promise.all([
+    loadIncidentsOf(entries, turn),
     loadHistory(kept, turn),
     reminderCaveats(kept, turn),
     askWhichPerson(reassigned, turn),
   ])
-  const caveats = [...caveatsFor(fresh, incidents, turn), ...ofReminders, ...compact([choice?.question])]
-  const blocks = [...editBlocks(edits, { incidents, history }, turn), ...smallText(caveats.join(' '))]
+  const caveats = [...caveatsFor(fresh, incidents, turn), ...reminderNotes, ...compact([choice?.question])]
+  const blocks = [...editBlocks(edits, incidents, history, turn), ...smallText(caveats.join(' '))]
   const answer: EntriesAnswer = {
     type: 'review-lines',
     change: changeOf(edits, change),
-    lines: entriesJson(kept.length > 0 ? kept : all, history),
+    lines: entriesJson(kept.length > 0 ? kept : entries, history),
   }
-  const latest = choice ? undefined : entryToFollowUp(edits, change)
-  const next = latest ? nextButtons(latest, turn) : compact([choice && ranked('answer', ...choice.buttons)])
+  const followedUp = choice ? undefined : entryToFollowUp(edits, change)
+  const next = followedUp ? nextButtons(followedUp, turn) : compact([choice && ranked('answer', ...choice.buttons)])
   const reply = withParts(confirmation(change, blocks, answer, turn), ...next, ownersCaveat(fresh, turn))
-  if (!all.every((entry) => mayRead(turn.viewer, entry))) return forOwnerAlone(reply)
-  const begun = editsOf('review', change).find(({ before }) => !before)?.after
-  return begun ? { ...reply, thread: { ...reply.thread, review: begun.id } } : reply
+  if (!entries.every((entry) => mayRead(turn.viewer, entry))) return forOwnerAlone(reply)
+  const newReview = editsOf('review', change).find(({ before }) => !before)?.after
+  return newReview ? { ...reply, thread: { ...reply.thread, review: newReview.id } } : reply
 }

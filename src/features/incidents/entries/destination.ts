@@ -10,7 +10,7 @@ import { type Reader, type SeenReview, threadReview } from '../../record/reader.
 import { added, newReview } from '../../record/rows.ts'
 import { isRunning } from '../../record/size.ts'
 import { findReview, isChannels, type Which } from '../find.ts'
-import { NO_INCIDENT, namesNoIncident } from './names.ts'
+import { hasContent, NO_INCIDENT, namesNoIncident } from './describe.ts'
 
 /** An incident that's older than this gets no entries from another team, unless they name it. */
 const RECENT_MS = 14 * DAY_MS
@@ -25,7 +25,8 @@ export interface Destination {
   readonly isAssumed?: boolean
 }
 
-export async function ownReview(turn: Turn): Promise<Destination> {
+/** Begins a review without an incident. */
+export async function newDestination(turn: Turn): Promise<Destination> {
   const review = newReview(turn, (await turn.context.asker.link?.()) ?? null)
   return { seen: { review, incidents: [], entries: [] }, edits: [added('review', review)] }
 }
@@ -43,17 +44,17 @@ function isAtHand({ incidents, entries }: SeenReview, reader: Reader): boolean {
   )
 }
 
-/** For entries that name no incident, outside a review's thread. */
-async function latestOrOwn(areActions: boolean, call: Call, turn: Turn): Promise<Destination> {
+/** Outside a review's thread, entries that name no incident go to the latest review if that may be meant, or else to a new one. */
+async function latestOrNew(areActions: boolean, call: Call, turn: Turn): Promise<Destination> {
   // Without a name, a direct chat would get the review that it has passed over.
   const which = areActions && turn.context.asker.direct ? { incident: 'last' } : {}
   const latest = await findReview(which, call, turn).catch((error: unknown) =>
     error instanceof Refusal && error.code === 'no-incident' ? undefined : Promise.reject(error),
   )
   const recent = recentIncident(latest, turn)
-  const isOurs = latest?.incidents.some((each) => isChannels(each, turn))
+  const isOurs = latest?.incidents.some((incident) => isChannels(incident, turn))
   const mayBeMeant = areActions ? latest && isAtHand(latest, turn) : recent || isOurs
-  if (!mayBeMeant) return { ...(await ownReview(turn)), passedOver: recent }
+  if (!mayBeMeant) return { ...(await newDestination(turn)), passedOver: recent }
   const seen = await findReview(which, call, turn, { isChange: true }).catch((error: unknown) => {
     if (isOurs || !(error instanceof Refusal)) throw error
     const apart = { label: 'None of these', call: withArguments(call, { incident: NO_INCIDENT }) }
@@ -62,23 +63,23 @@ async function latestOrOwn(areActions: boolean, call: Call, turn: Turn): Promise
   return { seen, edits: [], isAssumed: true }
 }
 
-/** Also gives the id of the review that the thread is about, if there is one. */
+/** Finds the review for new entries: the named one, the thread's, the latest or a new one. Also gives the id of the thread's. */
 export async function findDestination(
   which: Which,
   entries: readonly Pick<Entry, 'kind'>[],
   call: Call,
   turn: Turn,
-): Promise<Destination & { readonly threadsOwn: string | undefined }> {
-  const own = await threadReview(turn)
+): Promise<Destination & { readonly threadReviewId: string | undefined }> {
+  const ofThread = await threadReview(turn)
   const areActions = entries.every(({ kind }) => kind === 'action')
   // A direct chat goes on for years, so its last review isn't all that it's about.
-  const isStale = areActions && turn.context.asker.direct && own !== undefined && !isAtHand(own, turn)
-  const hasThreadReview = own !== undefined && own.incidents.length + own.entries.length > 0 && !isStale
-  const threadsOwn = hasThreadReview ? own.review.id : undefined
-  if (namesNoIncident(which)) return { ...(await ownReview(turn)), threadsOwn }
+  const isStale = areActions && turn.context.asker.direct && ofThread !== undefined && !isAtHand(ofThread, turn)
+  const hasThreadReview = ofThread !== undefined && hasContent(ofThread) && !isStale
+  const threadReviewId = hasThreadReview ? ofThread.review.id : undefined
+  if (namesNoIncident(which)) return { ...(await newDestination(turn)), threadReviewId }
   const isUnnamed = which.incident === undefined && which.name === undefined
-  if (isUnnamed && hasThreadReview) return { seen: own, edits: [], threadsOwn }
+  if (isUnnamed && hasThreadReview) return { seen: ofThread, edits: [], threadReviewId }
   const mayBegin = isUnnamed && (areActions || turn.viewer.thread !== undefined)
-  if (mayBegin) return { ...(await latestOrOwn(areActions, call, turn)), threadsOwn }
-  return { seen: await findReview(which, call, turn, { isChange: true }), edits: [], threadsOwn }
+  if (mayBegin) return { ...(await latestOrNew(areActions, call, turn)), threadReviewId }
+  return { seen: await findReview(which, call, turn, { isChange: true }), edits: [], threadReviewId }
 }

@@ -15,8 +15,7 @@ import type { Turn } from '../../record/confirmation.ts'
 import { LEEWAY_MS } from '../../record/phases.ts'
 import type { Reader, SeenReview } from '../../record/reader.ts'
 import { isRunning, sizeOf, startOf } from '../../record/size.ts'
-import { type Action, owners, withinMostOwners } from '../actions/parse/action.ts'
-import { readActions } from '../actions/read.ts'
+import { type Action, owners, readActions, withinMostOwners } from '../actions/parse/action.ts'
 import { NOTE_EXAMPLE, readInstant } from '../options.ts'
 import { BULLET, type EntryToKeep, entriesToKeep } from './parse/labels.ts'
 
@@ -39,27 +38,28 @@ export const clockIn = ({ review }: SeenReview, { clock }: Reader): Clock =>
   clock.isAssumed ? { ...clock, zone: review.zone } : clock
 
 /** A time without a day falls on the day that puts it nearest to one of the review's outages. */
-function nearOutage(given: string, seen: SeenReview, reader: Reader): Ms {
+function nearOutage(typed: string, seen: SeenReview, reader: Reader): Ms {
   const clock = clockIn(seen, reader)
   const readings = seen.incidents.map((incident) => {
-    const at = readInstant(given, 'time', startOf(incident), clock)
+    const at = readInstant(typed, 'time', startOf(incident), clock)
     const gaps = sizeOf(incident, reader.now).map(({ from, to }) => Math.max(from - at, at - to, 0))
     return { at, gap: Math.min(...gaps) }
   })
-  return readings.sort((a, b) => a.gap - b.gap)[0]?.at ?? readInstant(given, 'time', undefined, clock)
+  return readings.sort((a, b) => a.gap - b.gap)[0]?.at ?? readInstant(typed, 'time', undefined, clock)
 }
 
-export function readEntryTime(given: string, near: Ms | undefined, seen: SeenReview, reader: Reader): Ms {
-  if (given.toLowerCase() === 'now') return reader.now
-  function read(): Ms {
+/** Parses an entry's time, such as "14:22" or "now". Without a day it falls closest to `near`, or else to the outage. */
+export function readEntryTime(typed: string, near: Ms | undefined, seen: SeenReview, reader: Reader): Ms {
+  if (typed.toLowerCase() === 'now') return reader.now
+  function parse(): Ms {
     const at =
-      near === undefined ? nearOutage(given, seen, reader) : readInstant(given, 'time', near, clockIn(seen, reader))
+      near === undefined ? nearOutage(typed, seen, reader) : readInstant(typed, 'time', near, clockIn(seen, reader))
     // A bare time of day may be a step that's planned for later today.
-    if (at > reader.now + LEEWAY_MS && valuesIn(given).some(namesDay))
+    if (at > reader.now + LEEWAY_MS && valuesIn(typed).some(namesDay))
       throw new Refusal('bad-when', "That's in the future. When did it happen?")
     return at
   }
-  return amendingRefusal(read, (refusal) => refusal.at('time', '/slo note 14:22 rollback started'))
+  return amendingRefusal(parse, (refusal) => refusal.at('time', '/slo note 14:22 rollback started'))
 }
 
 export const actionFields = ({ owner, due, ticket }: EntryValues, clock: Clock): Partial<Entry> => ({
@@ -68,20 +68,20 @@ export const actionFields = ({ owner, due, ticket }: EntryValues, clock: Clock):
   ...(ticket !== undefined && { ticket: ticket || null }),
 })
 
+const misplacedValue = (why: string, example: string): Refusal =>
+  new Refusal('bad-choice', `${why}, so I've changed nothing.`, example)
+
 /** Throws a Refusal if a value was given that an entry of this kind can't have. */
-export function checkValuesFit(kind: EntryKind, values: EntryValues): void {
+export function checkValuesFit(kind: EntryKind, values: EntryValues & { readonly state?: string | undefined }): void {
   if (kind !== 'action' && hasActionValues(values))
-    throw new Refusal(
-      'bad-choice',
-      "Only an action has an owner, a due day or a ticket, so I've changed nothing.",
+    throw misplacedValue(
+      'Only an action has an owner, a due day or a ticket',
       '/slo note action: add fencing owner=Mia',
     )
   if (kind === 'action' && values.time !== undefined)
-    throw new Refusal(
-      'bad-choice',
-      "An action has a due day and no time, so I've changed nothing.",
-      '/slo note action: add fencing due=Friday',
-    )
+    throw misplacedValue('An action has a due day and no time', '/slo note action: add fencing due=Friday')
+  if (kind !== 'action' && values.state)
+    throw misplacedValue('Only an action can be done or open', '/slo action done 1')
 }
 
 /** The time that a text begins with. "T+5" is none, because it needs another line. */
@@ -107,31 +107,35 @@ export function sortedEntries(text: string, values: EntryValues): readonly Entry
 }
 
 /** An event, with the time that its text begins with taken out. A range's end stays in the text, since an entry has one time. */
-export function eventOf(given: string, seen: SeenReview, reader: Reader): EntryDraft {
-  const stamp = leadingStamp(given)
-  if (!stamp) return { kind: 'timeline', text: given, role: roleOf(given) }
-  const words = withoutStamp(given, { from: 0, to: Math.max(stamp.to, stamp.until?.to ?? 0) }) || given
-  const text = stamp.until && words !== given ? `${words} (until ${stamp.until.time})` : words
+export function eventOf(typed: string, seen: SeenReview, reader: Reader): EntryDraft {
+  const stamp = leadingStamp(typed)
+  if (!stamp) return { kind: 'timeline', text: typed, role: roleOf(typed) }
+  const words = withoutStamp(typed, { from: 0, to: Math.max(stamp.to, stamp.until?.to ?? 0) }) || typed
+  const text = stamp.until && words !== typed ? `${words} (until ${stamp.until.time})` : words
   const happenedAt = readEntryTime(compact([stamp.day, stamp.time, stamp.zoneName]).join(' '), undefined, seen, reader)
   return { kind: 'timeline', text, happenedAt, role: roleOf(text) }
 }
 
-/** If the kind was given, the text stays as it stands, unless it has an owner or a day that wasn't. */
+/**
+ * Drafts the actions in a text such as "add fencing, Mia, Friday". Options beat the label, which beats the words.
+ * With `kind=action` the text stays whole, unless it names an owner or a day that no option does.
+ */
 function actionsOf(entry: EntryToKeep, values: EntryValues, seen: SeenReview, turn: Turn): EntryDraft[] {
-  const inReview = { ...turn.clock, zone: seen.review.zone }
-  const read = readActions(entry.text, turn, seen.review.zone)
+  const clock = { ...turn.clock, zone: seen.review.zone }
+  const parsed = readActions(entry.text, turn, seen.review.zone)
   const addsValue = ({ owner, due }: Action): boolean =>
     (owner !== null && values.owner === undefined) || (due !== null && values.due === undefined)
-  const isAsItStands =
-    read.length === 0 || (values.kind !== undefined && !entry.text.includes('\n') && !read.some(addsValue))
-  return (isAsItStands ? [{ text: entry.text }] : read).map((action) => {
+  const keepsText =
+    parsed.length === 0 || (values.kind !== undefined && !entry.text.includes('\n') && !parsed.some(addsValue))
+  return (keepsText ? [{ text: entry.text }] : parsed).map((action) => {
     const { text, owner } = withinMostOwners({ text: action.text, owner: entry.owner })
     const ofLabel = { owner: owner ? owners.read(owner, turn.context) : undefined, due: entry.due }
-    const fields = { ...actionFields(ofLabel, inReview), ...actionFields(values, inReview) }
+    const fields = { ...actionFields(ofLabel, clock), ...actionFields(values, clock) }
     return { kind: 'action', ...action, text, isDone: entry.done === 1, ...fields }
   })
 }
 
+/** Drafts what to store for one labelled text. While the outage is running, an entry without a time gets the current one. */
 export function draftsOf(entry: EntryToKeep, values: EntryValues, seen: SeenReview, turn: Turn): EntryDraft[] {
   const { kind, text } = entry
   if (kind === 'action') return actionsOf(entry, values, seen, turn)
@@ -139,6 +143,7 @@ export function draftsOf(entry: EntryToKeep, values: EntryValues, seen: SeenRevi
     const happenedAt = readEntryTime(values.time, undefined, seen, turn)
     return [{ kind, text, happenedAt, role: kind === 'timeline' ? roleOf(text) : null }]
   }
-  const happenedAt = kind !== 'title' && seen.incidents.some((each) => isRunning(each, turn.now)) ? turn.now : null
+  const happenedAt =
+    kind !== 'title' && seen.incidents.some((incident) => isRunning(incident, turn.now)) ? turn.now : null
   return [{ happenedAt, ...(kind === 'timeline' ? eventOf(text, seen, turn) : { kind, text }) }]
 }

@@ -1,9 +1,10 @@
-// /slo line: rewords, moves, splits or drops an entry of a review, or sets an action's owner, day, ticket or state.
+// /slo line: rewords, moves, splits or drops an entry, or sets an action's owner, day, ticket or state, also by its form.
 
 import { mayRead } from '../../../core/access/rules.ts'
+import { digestOf } from '../../../core/buttons.ts'
 import { type Call, sloCall, withArguments } from '../../../core/call.ts'
 import { needed, optional } from '../../../core/option.ts'
-import { type Reply, text, withParts } from '../../../core/reply.ts'
+import { type Field, type Reply, text, withParts } from '../../../core/reply.ts'
 import { subcommand } from '../../../core/subcommand.ts'
 import { ownerField, ownersOf } from '../../../lib/format/owners.ts'
 import { maskSecrets } from '../../../lib/format/secrets.ts'
@@ -12,21 +13,39 @@ import type { Entry } from '../../../store/record.ts'
 import type { Turn } from '../../record/confirmation.ts'
 import { ENTRY_KINDS, kindOfLabel } from '../../record/entry-kinds.ts'
 import { loadReview, openReader, type SeenReview } from '../../record/reader.ts'
-import { actionForm } from '../actions/form.ts'
 import { loadOwnerTest } from '../actions/load.ts'
-import { owners } from '../actions/parse/action.ts'
-import { isTicket } from '../actions/parse/ticket.ts'
+import { isTicket, owners } from '../actions/parse/action.ts'
 import { ACTION_OPTIONS } from '../fields.ts'
 import { WHICH } from '../find.ts'
 import { entryKind, freeText, prose } from '../options.ts'
-import type { EntriesAnswer } from './confirmation.ts'
+import { unchangedAnswer } from './confirmation.ts'
+import { actionCall, entryRef } from './describe.ts'
 import { findEntriesNamed, timeOfDayIn } from './find.ts'
-import { entryJson } from './json.ts'
-import { entryRef } from './names.ts'
 import { type EntryChange, revisedEntry, STATES } from './revise.ts'
 import { checkRoom, saveEntries } from './save.ts'
 import { askAboutSecondCause } from './second-cause.ts'
 import { readEntryChange, unlessOfOtherEntry } from './typed.ts'
+
+/** Stands for the values that a form showed, so that sending it never overwrites a later change. */
+export const formDigest = ({ owner, due, ticket }: Entry): string => digestOf([owner, due, ticket])
+
+export function actionForm(action: Entry, { context }: Turn): Reply {
+  const [first = '', second = ''] = ownersOf(action)
+  const fields: Field[] = [
+    { name: 'owner', label: 'Owner', optional: true, value: first, picks: 'person' },
+    { name: 'second', label: 'Second owner', optional: true, value: second, picks: 'person' },
+    { name: 'due', label: 'Due day', optional: true, value: action.due ?? '', picks: 'date' },
+    { name: 'ticket', label: 'Ticket', optional: true, value: action.ticket ?? '', placeholder: 'OPS-412' },
+  ]
+  const form = context.form(
+    `Action ${action.number}`,
+    action.text,
+    fields,
+    actionCall(action, { shown: formDigest(action) }),
+    actionCall(action),
+  )
+  return { private: true, blocks: [form], answer: { type: 'review-form' } }
+}
 
 const EXAMPLE = '/slo action done 1'
 /** With fewer words than this, "action 1 to …" may name an owner or a day. */
@@ -77,10 +96,11 @@ export async function changeEntries(
   )
   checkRoom(edits, seen)
   if (edits.length > 0) return withParts(await saveEntries(edits, turn), ...askAboutSecondCause(edits, seen, turn))
-  const answer: EntriesAnswer = { type: 'review-lines', change: 'none', lines: entries.map(entryJson) }
   const blocks = [text("That's how it is already, so I've changed nothing.")]
-  return { blocks, answer, ...(!mayRead(turn.viewer, entries[0]) && { private: true }) }
+  return { blocks, answer: unchangedAnswer(entries), ...(!mayRead(turn.viewer, entries[0]) && { private: true }) }
 }
+
+const maskedText = (typed = ''): string | undefined => (typed.trim() ? maskSecrets(typed.trim()) : undefined)
 
 export const line = subcommand({
   about: "Reword, move, split or drop a review's entry, or set an action's owner, day, ticket or state",
@@ -107,9 +127,10 @@ export const line = subcommand({
   isOption: (label, values): false | undefined => unlessOfOtherEntry(line.options)(label, values),
   async run({ line: phrase, incident, name, to: _, text: __, ...values }, context, raw): Promise<Reply> {
     const turn = await openReader(context)
-    const [to, words] = [raw.to, raw.text].map((given) => (given?.trim() ? maskSecrets(given.trim()) : undefined))
+    const to = maskedText(raw.to)
+    const words = maskedText(raw.text)
     const call = withArguments(sloCall('line', raw), { to, text: words })
-    const entries = await findEntriesNamed(phrase, { incident, name }, call, turn, { isAction: false })
+    const entries = await findEntriesNamed(phrase, { incident, name }, call, turn)
     checkOwner(raw.owner, entries[0], call)
     const change: EntryChange = { ...values, text: words, ...(to && readTo(to, entries[0], call)) }
     if (change.text !== undefined && entries.length > 1)

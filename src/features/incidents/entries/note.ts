@@ -1,62 +1,65 @@
-// /slo note: adds a cause, an action, a lesson or an event to a review.
+// /slo note: adds a cause, an action, a lesson or an event to a review. This folder adds, finds, changes and describes such entries.
+//
+// "action: add fencing, Mia, Friday" gets its kind in parse/labels.ts, its review in destination.ts, and its owner and day in
+// drafts.ts. Then save.ts stores it, and confirmation.ts answers "Added #3, action 1: add fencing (Mia, due Fri 12 Feb)".
 
 import { askToConfirm } from '../../../core/ask-first.ts'
-import { type Call, sloCall, withArguments } from '../../../core/call.ts'
+import { type Call, type Raw, sloCall, withArguments } from '../../../core/call.ts'
 import type { Context } from '../../../core/context.ts'
 import { type Args, needed, optional } from '../../../core/option.ts'
-import { type Part, type Reply, ranked, text, withParts } from '../../../core/reply.ts'
+import { type Part, question, type Reply, ranked, text, withParts } from '../../../core/reply.ts'
 import { subcommand } from '../../../core/subcommand.ts'
 import { maskSecrets } from '../../../lib/format/secrets.ts'
 import { quoted, Refusal } from '../../../lib/refusal.ts'
 import { FIELD_NAMES } from '../../../store/incident-fields.ts'
-import type { Edit, Entry } from '../../../store/record.ts'
+import type { Edit } from '../../../store/record.ts'
 import { yesOrNo } from '../../../values/choice.ts'
 import { pointerIn } from '../../../values/pointer.ts'
 import { editsOf, type Turn } from '../../record/confirmation.ts'
 import { openReader, type SeenReview } from '../../record/reader.ts'
 import { shownRefOf } from '../../record/refs.ts'
 import { changed } from '../../record/rows.ts'
-import { askForOwnerOrDay } from '../actions/lacking.ts'
 import { latestOf } from '../detection.ts'
 import { ACTION_OPTIONS } from '../fields.ts'
 import { WHICH } from '../find.ts'
 import { entryKind, freeText, NOTE_EXAMPLE, prose } from '../options.ts'
-import { type EntriesAnswer, entriesAnswer } from './confirmation.ts'
+import { entriesAnswer, unchangedAnswer } from './confirmation.ts'
+import { entriesRef, NO_INCIDENT } from './describe.ts'
 import { type Destination, findDestination } from './destination.ts'
 import { checkValuesFit, draftsOf, type EntryDraft, hasActionValues, sortedEntries } from './drafts.ts'
-import { entryJson } from './json.ts'
-import { entriesRef, NO_INCIDENT } from './names.ts'
 import type { EntryToKeep } from './parse/labels.ts'
-import { replaceable } from './replaceable.ts'
-import { findSameEntries } from './same-entry.ts'
-import { addedEntry, checkRoom, saveEntries } from './save.ts'
+import { addedEntry, addedOfKind, checkRoom, findSameEntries, replaceable, saveEntries } from './save.ts'
 import { askAboutSecondCause } from './second-cause.ts'
 import { labelledNote, readNote, unlessOfOtherEntry } from './typed.ts'
 
+/** Asks for what a new action lacks. An interview asks by itself, and so does a model. A typed command expects no conversation. */
+function askForOwnerOrDay(edits: readonly Edit[], { context }: Turn): Part | undefined {
+  const { isInWords, model, thread, asker } = context
+  if (!isInWords || model || thread.interview || !asker.conversation) return undefined
+  const actions = addedOfKind('action', edits)
+  const lacking = actions.find(({ owner, due, isDone }) => !isDone && (owner === null || due === null))
+  if (!lacking) return undefined
+  if (actions.length > 1)
+    return question('Some lack an owner or a day. Can you give me those, as in “action 1: Ana, Friday”?')
+  if (lacking.owner !== null) return question('By when?')
+  return question(lacking.due === null ? 'Who takes it, and by when?' : 'Who takes it?')
+}
+
 /** The incident that a label names, as in "action for #3: …". */
 function incidentInLabel(entries: readonly EntryToKeep[]): string | undefined {
-  const named = [...new Set(entries.flatMap(({ incident }) => incident ?? []))]
-  if (named.length > 1)
-    throw new Refusal(
-      'which-outage',
-      "Those are for different incidents, so I've added nothing. Send them one at a time.",
-      NOTE_EXAMPLE,
-    )
-  return named[0] && (pointerIn(named[0]).incident ?? named[0])
+  const [named, other] = new Set(entries.flatMap(({ incident }) => incident ?? []))
+  const message = "Those are for different incidents, so I've added nothing. Send them one at a time."
+  if (other !== undefined) throw new Refusal('which-outage', message, NOTE_EXAMPLE)
+  return named && (pointerIn(named).incident ?? named)
 }
 
 /** A review has one title, and a correction takes the place of the last entry of its kind. */
 function editFor(draft: EntryDraft, { replaces }: EntryToKeep, seen: SeenReview, turn: Turn): Edit {
-  const all = replaces || draft.kind === 'title' ? replaceable(draft.kind, seen, turn) : []
-  const old = latestOf(all)
+  const candidates = replaces || draft.kind === 'title' ? replaceable(draft.kind, seen, turn) : []
+  const old = latestOf(candidates)
   if (!old) return addedEntry(draft, seen, turn)
   const renewed = draft.kind === 'title' && { addedAt: turn.now }
   return changed('line', old, { text: draft.text, isWorded: false, setBy: turn.context.asker.person, ...renewed })
-}
-
-function alreadyThere(entries: readonly Entry[]): Reply<EntriesAnswer> {
-  const answer: EntriesAnswer = { type: 'review-lines', change: 'none', lines: entries.map(entryJson) }
-  return { blocks: [text("The review has that already, so I've added nothing.")], answer }
 }
 
 /** The options of /slo edit that people use as labels, with what a question calls them. */
@@ -83,7 +86,7 @@ function checkIsNoField(words: string, { incidents }: SeenReview, call: Call): v
 /** Only a new entry can be unsorted, since that hides it from everybody outside its thread. */
 const newKind: typeof entryKind = {
   ...entryKind,
-  read: (given, context) => (given === 'unsorted' ? given : entryKind.read(given, context)),
+  read: (typed, context) => (typed === 'unsorted' ? typed : entryKind.read(typed, context)),
 }
 
 const NOTE_OPTIONS = {
@@ -94,13 +97,8 @@ const NOTE_OPTIONS = {
   ...WHICH,
 }
 
+/** The options for an entry that comes from somebody else's message. */
 export const SOURCE = { author: optional(freeText, 'Who wrote it'), link: optional(freeText, 'Its address') }
-
-/** Somebody else's message that the entries come from. */
-interface Source {
-  readonly author?: string | undefined
-  readonly link?: string | undefined
-}
 
 /** Offers the other place that new actions may have been meant for. */
 function offerMove(edits: readonly Edit[], { passedOver, isAssumed }: Destination, turn: Turn): Part | undefined {
@@ -111,12 +109,8 @@ function offerMove(edits: readonly Edit[], { passedOver, isAssumed }: Destinatio
   return ranked('first', turn.context.button(label, sloCall('change-action', { line: entriesRef(entries), incident })))
 }
 
-async function keepNote(
-  args: Args<typeof NOTE_OPTIONS>,
-  given: Call,
-  context: Context,
-  source: Source,
-): Promise<Reply> {
+/** Splits a note into entries, finds their review, and saves those that it doesn't have yet. */
+async function saveNote(args: Args<typeof NOTE_OPTIONS & typeof SOURCE>, raw: Raw, context: Context): Promise<Reply> {
   const turn = await openReader(context)
   const words = maskSecrets(args.text)
   const entries = sortedEntries(words, args)
@@ -124,26 +118,29 @@ async function keepNote(
   if (!lead) throw new Refusal('missing', 'What should I add?', NOTE_EXAMPLE)
   checkValuesFit(lead.kind, args)
   const which = { incident: args.incident ?? incidentInLabel(entries), name: args.name }
-  const call = withArguments(given, { text: words })
+  const call = withArguments(sloCall('note', raw), { text: words })
   const destination = await findDestination(which, entries, call, turn)
-  const { seen, edits: ofReview, threadsOwn } = destination
+  const { seen, edits: reviewEdits, threadReviewId } = destination
   if (!args.kind && lead.kind === 'note') checkIsNoField(words, seen, call)
-  const drafts = entries.flatMap((line) => draftsOf(line, args, seen, turn).map((draft) => ({ line, draft })))
+  const drafts = entries.flatMap((entry) => draftsOf(entry, args, seen, turn).map((draft) => ({ entry, draft })))
   const same = await Promise.all(drafts.map(({ draft }) => findSameEntries(draft, seen.entries, turn)))
   const fresh = drafts.filter((_, at) => same[at]?.length === 0)
-  if (fresh.length === 0) return alreadyThere([...new Set(same.flat())])
-  const origin = { author: source.author ?? null, link: source.link ?? (await context.asker.link?.()) ?? null }
-  const edits = fresh.map(({ line, draft }) => editFor({ ...draft, ...origin }, line, seen, turn))
+  if (fresh.length === 0) {
+    const answer = unchangedAnswer([...new Set(same.flat())])
+    return { blocks: [text("The review has that already, so I've added nothing.")], answer }
+  }
+  const origin = { author: args.author ?? null, link: args.link ?? (await context.asker.link?.()) ?? null }
+  const edits = fresh.map(({ entry, draft }) => editFor({ ...draft, ...origin }, entry, seen, turn))
   checkRoom(edits, seen)
-  const ofCause = askAboutSecondCause(edits, seen, turn)
+  const causeQuestion = askAboutSecondCause(edits, seen, turn)
   const reply = withParts(
-    await saveEntries([...edits, ...ofReview], turn),
-    ...(ofCause.length > 0 ? ofCause : [askForOwnerOrDay(edits, turn)]),
+    await saveEntries([...edits, ...reviewEdits], turn),
+    ...(causeQuestion.length > 0 ? causeQuestion : [askForOwnerOrDay(edits, turn)]),
     offerMove(edits, destination, turn),
   )
   // An action that's set apart from a thread's review doesn't take that review's place.
-  const review = threadsOwn ?? seen.review.id
-  return threadsOwn && ofReview.length === 0 ? reply : { ...reply, thread: { ...reply.thread, review } }
+  const review = threadReviewId ?? seen.review.id
+  return threadReviewId && reviewEdits.length === 0 ? reply : { ...reply, thread: { ...reply.thread, review } }
 }
 
 export const note = subcommand({
@@ -164,9 +161,9 @@ export const note = subcommand({
   implied: labelledNote,
   isOption: unlessOfOtherEntry(NOTE_OPTIONS),
   answers: [entriesAnswer],
-  run({ author, link, filled, ...args }, context, raw): Promise<Reply> {
+  run({ filled, ...args }, context, raw): Promise<Reply> {
     // The form fills in a message's time before anybody has picked a kind, and an action has none.
     const time = filled && args.kind === 'action' ? undefined : args.time
-    return keepNote({ ...args, time }, sloCall('note', raw), context, { author, link })
+    return saveNote({ ...args, time }, raw, context)
   },
 })

@@ -1,6 +1,5 @@
 // Works out the edits that reword, split, move or drop an entry, or that set an action's fields.
 
-import { Refusal } from '../../../lib/refusal.ts'
 import { nextIdOf } from '../../../store/action-progress.ts'
 import { readingOf } from '../../../store/entry-sources.ts'
 import type { Edit, Entry } from '../../../store/record.ts'
@@ -8,7 +7,7 @@ import { roleOf } from '../../../values/timeline/roles.ts'
 import type { Turn } from '../../record/confirmation.ts'
 import type { Reader, SeenReview } from '../../record/reader.ts'
 import { added, changed, changedFields, newEntry, newId } from '../../record/rows.ts'
-import { readActions } from '../actions/read.ts'
+import { readActions } from '../actions/parse/action.ts'
 import {
   actionFields,
   checkValuesFit,
@@ -21,13 +20,12 @@ import {
 import { addedEntry } from './save.ts'
 
 export const STATES = ['done', 'open', 'drop'] as const
-export type State = (typeof STATES)[number]
 
 export interface EntryChange extends EntryValues {
-  readonly state?: State | undefined
+  readonly state?: (typeof STATES)[number] | undefined
   /** The one of its owners whom `owner` replaces. */
   readonly from?: string | undefined
-  /** Several lines of text split the line. */
+  /** Several lines of text split the entry. */
   readonly text?: string | undefined
 }
 
@@ -56,7 +54,8 @@ function wordsFor(kind: Entry['kind'], text: string, seen: SeenReview, reader: R
   return { ...(kind === 'timeline' ? eventOf(text, seen, reader) : { kind, text }), isWorded: false }
 }
 
-function valuesFor(
+/** The fields that a change sets. A new kind resets the old kind's fields, and named values come last, so they win. */
+function changedValues(
   entry: Entry,
   change: EntryChange,
   text: string | undefined,
@@ -76,24 +75,18 @@ function valuesFor(
   }
 }
 
-/** Empty if the entry is like that already. */
+/** The edits that apply a change to one entry. Empty if it's like that already. */
 export function revisedEntry(entry: Entry, change: EntryChange, seen: SeenReview, reader: Turn): Edit[] {
   if (change.state === 'drop') return [dropped(entry)]
   const kind = change.kind ?? entry.kind
   checkValuesFit(kind, change)
-  if (change.state && kind !== 'action')
-    throw new Refusal(
-      'bad-choice',
-      "Only an action can be done or open, so I've changed nothing.",
-      '/slo action done 1',
-    )
   const [text, ...splitOff] = itemsOf(change.text ?? '')
-  const values = valuesFor(entry, change, text, seen, reader)
-  const others = splitOff.map((each) =>
-    addedEntry({ happenedAt: entry.happenedAt, ...wordsFor(kind, each, seen, reader) }, seen, reader),
+  const values = changedValues(entry, change, text, seen, reader)
+  const additions = splitOff.map((item) =>
+    addedEntry({ happenedAt: entry.happenedAt, ...wordsFor(kind, item, seen, reader) }, seen, reader),
   )
-  if (changedFields(entry, { ...entry, ...values }).length === 0) return others
+  if (changedFields(entry, { ...entry, ...values }).length === 0) return additions
   // A decision stays that of whoever made it.
   const signed = { ...values, setBy: kind === 'decision' ? entry.setBy : reader.context.asker.person }
-  return [...(kind === entry.kind ? [changed('line', entry, signed)] : replaced(entry, signed, reader)), ...others]
+  return [...(kind === entry.kind ? [changed('line', entry, signed)] : replaced(entry, signed, reader)), ...additions]
 }

@@ -9,18 +9,16 @@ import { listText } from '../../../lib/format/text.ts'
 import { quoted } from '../../../lib/refusal.ts'
 import type { Edit, Entry } from '../../../store/record.ts'
 import { yesOrNo } from '../../../values/choice.ts'
-import { editsOf, type Turn } from '../../record/confirmation.ts'
+import type { Turn } from '../../record/confirmation.ts'
 import { loadReview, openReader, type SeenReview } from '../../record/reader.ts'
 import { changed } from '../../record/rows.ts'
 import { freeText, prose } from '../options.ts'
-import type { EntriesAnswer } from './confirmation.ts'
+import { unchangedAnswer } from './confirmation.ts'
+import { entriesRef } from './describe.ts'
 import { findEntriesNamed } from './find.ts'
-import { entryJson } from './json.ts'
-import { entriesRef } from './names.ts'
-import { replaceable } from './replaceable.ts'
-import { addedEntry, checkRoom, saveEntries } from './save.ts'
+import { addedEntry, addedOfKind, checkRoom, replaceable, saveEntries } from './save.ts'
 
-export const causesText = (causes: readonly Entry[]): string => listText(causes.map((each) => quoted(each.text)))
+export const causesText = (causes: readonly Entry[]): string => listText(causes.map((cause) => quoted(cause.text)))
 
 /** Either keeps `words` as a cause. Only the causes that the question has shown are replaced. */
 export function replaceOrBoth(words: string, old: readonly Entry[]): Choice[] {
@@ -33,9 +31,7 @@ export function replaceOrBoth(words: string, old: readonly Entry[]): Choice[] {
 
 /** For below the confirmation of edits that add one cause to a review that had some. */
 export function askAboutSecondCause(edits: readonly Edit[], before: SeenReview, turn: Turn): Maybe<Part>[] {
-  const [fresh, other] = editsOf('line', { edits }).flatMap(({ before: was, after }) =>
-    !was && after?.kind === 'cause' ? after : [],
-  )
+  const [fresh, other] = addedOfKind('cause', edits)
   const old = replaceable('cause', before, turn)
   if (!fresh || other || old.length === 0) return []
   const row = replaceOrBoth(fresh.text, old).map(({ label, call }) => turn.context.button(label, call))
@@ -51,11 +47,11 @@ export const secondCause = subcommand({
     old: needed(freeText, 'The earlier ones', 'Which cause does it replace?'),
     replaces: optional(yesOrNo, 'Whether it takes their place'),
   },
-  async run({ text: given, old: named, replaces }, context, raw): Promise<Reply> {
+  async run({ text: typed, old: named, replaces }, context, raw): Promise<Reply> {
     const turn = await openReader(context)
-    const old = await findEntriesNamed(named, {}, sloCall('second-cause', raw), turn, { isAction: false })
+    const old = await findEntriesNamed(named, {}, sloCall('second-cause', raw), turn)
     const seen = (await loadReview(turn, old[0].review)) as SeenReview
-    const words = maskSecrets(given)
+    const words = maskSecrets(typed)
     const causes = replaceable('cause', seen, turn)
     const replaced = replaces
       ? causes.filter((cause) => old.some(({ id }) => id === cause.id) && cause.text !== words)
@@ -66,7 +62,6 @@ export const secondCause = subcommand({
     ]
     checkRoom(edits, seen)
     if (edits.length > 0) return saveEntries(edits, turn)
-    const answer: EntriesAnswer = { type: 'review-lines', change: 'none', lines: causes.map(entryJson) }
-    return { public: true, blocks: [text(`OK, I'm keeping ${causesText(causes)}.`)], answer }
+    return { public: true, blocks: [text(`OK, I'm keeping ${causesText(causes)}.`)], answer: unchangedAnswer(causes) }
   },
 })

@@ -1,10 +1,12 @@
-// Reads the typed lines of /slo note and /slo line, such as "#2 cause: the disk filled up" and "action 1 done".
+// Parses what people type to add or change an entry, such as "#2 cause: the disk filled up" and "action 1 done".
 
 import { type Call, sloCall } from '../../../core/call.ts'
+import type { Candidate } from '../../../core/grammar/candidate.ts'
 import { beginsWithOption } from '../../../core/grammar/subcommand-values.ts'
 import { firstWord, type Label } from '../../../core/grammar/tokenize.ts'
 import type { Options } from '../../../core/option.ts'
 import type { UnnamedWords } from '../../../values/kind.ts'
+import { pointerIn } from '../../../values/pointer.ts'
 import { kindOfLabel } from '../../record/entry-kinds.ts'
 import { ACTION_OPTIONS } from '../fields.ts'
 import { incidentFirst } from '../typed.ts'
@@ -43,3 +45,20 @@ export const unlessOfOtherEntry =
     const isOtherEntry = entriesToKeep(values.slice(0, from)).some(({ kind, isLoose }) => kind !== 'action' && !isLoose)
     return isOtherEntry ? false : undefined
   }
+
+/** One that names an incident, as in "add an action to #3: …", is a plain form. */
+const LABEL = /^(?![^:]* \w+ #\d)[^:?\n]{2,40}:(?!\d)/
+
+/** Only an action's label can name its incident, so "cause for Monday's outage: …" would go to the wrong one. */
+function isForNamedOutage(text: string): boolean {
+  const [label = ''] = text.split(':', 1)
+  const [first] = entriesToKeep(text)
+  return first?.kind !== 'action' && pointerIn(label).incident !== undefined
+}
+
+/** Recognises a message that is nothing but labelled lines, such as "cause: the disk filled up". */
+export function readLabelledLines(text: string): Candidate | undefined {
+  if (isForNamedOutage(text)) return undefined
+  const isLabelled = LABEL.test(text) && !text.endsWith('?') && entriesToKeep(text).length > 0
+  return isLabelled ? { call: sloCall('note', { text }) } : undefined
+}

@@ -9,7 +9,8 @@ import type { Entry } from '../../../store/record.ts'
 import { count } from '../../../values/literals.ts'
 import { entryTitle } from '../../record/entry-kinds.ts'
 import { findEntries, findIncidents, openReader, type Reader } from '../../record/reader.ts'
-import { entryText } from './json.ts'
+import { unchangedAnswer } from './confirmation.ts'
+import { entryText } from './describe.ts'
 
 const PAGE_SIZE = 20
 
@@ -32,16 +33,14 @@ export const entriesWithoutIncident = subcommand({
     const shown = all.slice((page - 1) * PAGE_SIZE, page * PAGE_SIZE)
     const rows = shown.map((entry) => spans(`${entryTitle(entry.kind)}: ${entryText(entry, turn)}`))
     const older = all.length > page * PAGE_SIZE && sloCall('lines-without-incident', { page: `${page + 1}` })
+    const answer = { ...unchangedAnswer([]), lines: shown.map(({ kind, text }) => ({ kind, text })) }
     return {
       blocks: [
         text(bold(`This channel has ${plural(all.length, 'review entry', 'review entries')} without an incident.`)),
         ...(rows.length > 0 ? [list(rows)] : []),
         ...buttons([older && context.button('Older ones', older)]),
       ],
-      answer: Object.assign(
-        { type: 'review-lines' as const },
-        { change: 'none', lines: shown.map((entry) => ({ kind: entry.kind, text: entry.text })) },
-      ),
+      answer,
     }
   },
 })

@@ -12,8 +12,7 @@ import type { Timeline } from '../../../values/timeline/timeline.ts'
 import type { Turn } from '../../record/confirmation.ts'
 import type { SeenReview } from '../../record/reader.ts'
 import type { EntryDraft } from '../entries/drafts.ts'
-import { findSameEntries } from '../entries/same-entry.ts'
-import { addedEntry, LONGEST_ENTRY } from '../entries/save.ts'
+import { addedEntry, findSameEntries, LONGEST_ENTRY } from '../entries/save.ts'
 import type { Paste } from './read.ts'
 
 /** A range's end stays in the text, since an entry has one time. */

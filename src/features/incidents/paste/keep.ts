@@ -1,6 +1,10 @@
-// Keeps a pasted timeline: its lines as they are, and the outage that they tell of as an unconfirmed incident.
+// Keeps a pasted timeline: its lines as entries, and the outage that they tell of as an unconfirmed incident.
+//
+// A paste with "14:02 checkout is down" and "14:49 recovered" becomes two events and an outage of 47 minutes.
 
 import { isGuest } from '../../../core/access/viewer.ts'
+import { askToConfirm } from '../../../core/ask-first.ts'
+import { type Call, type Choice, type Raw, sloCall } from '../../../core/call.ts'
 import { needed, optional } from '../../../core/option.ts'
 import { partsOfReply } from '../../../core/replies/layout.ts'
 import { caveat, type Reply, ranked, withParts } from '../../../core/reply.ts'
@@ -10,22 +14,31 @@ import { maskSecrets } from '../../../lib/format/secrets.ts'
 import { listText } from '../../../lib/format/text.ts'
 import { zoneName } from '../../../lib/format/zone.ts'
 import { quoted, Refusal } from '../../../lib/refusal.ts'
-import type { Change, Edit, Figures, Incident } from '../../../store/record.ts'
+import { privateTo } from '../../../store/audience.ts'
+import type { Change, Edit, Figures, Hold, Incident } from '../../../store/record.ts'
+import type { Ms } from '../../../store/schema.ts'
 import { NAMES_A_SERVICE } from '../../../values/alert.ts'
 import { yesOrNo } from '../../../values/choice.ts'
+import { dateText } from '../../../values/day.ts'
 import { findName } from '../../../values/slo-names.ts'
 import { reportedNamesIn } from '../../../values/slo-names-in.ts'
-import { readTimeline, zoneNameOf } from '../../../values/timeline/timeline.ts'
-import { targetsIn } from '../../../values/values.ts'
+import { DAY_MS, dayText } from '../../../values/time.ts'
+import { clockText } from '../../../values/time-text.ts'
+import type { TimelineContext } from '../../../values/timeline/instants.ts'
+import { openQuestions } from '../../../values/timeline/questions.ts'
+import { readTimeline, type Timeline, zoneNameOf } from '../../../values/timeline/timeline.ts'
+import { namesDay, targetsIn, valuesIn } from '../../../values/values.ts'
 import { isWorse } from '../../record/bad-news.ts'
 import { askFirst, saveChange } from '../../record/change.ts'
 import { editsOf, type Turn } from '../../record/confirmation.ts'
-import { figuresText } from '../../record/describe.ts'
+import { figuresText, incidentName } from '../../record/describe.ts'
 import { checkTimes, inSequence, noonOf } from '../../record/phases.ts'
-import { loadReview, openReader, type SeenReview, sloOf, threadReview } from '../../record/reader.ts'
-import { added, addedNews, newIncident, newReview, originOf } from '../../record/rows.ts'
+import { incidentsOn, loadReview, openReader, type SeenReview, sloOf, threadReview } from '../../record/reader.ts'
+import { NO } from '../../record/refs.ts'
+import { added, addedNews, deleted, newId, newIncident, newReview, originOf } from '../../record/rows.ts'
 import { isComplete, isRunning, lacksLength, liesWithin, mayOverlap, sizeOf, startOf } from '../../record/size.ts'
-import { ownSlos } from '../../slos/choose.ts'
+import { clockForTimes } from '../../slos/ask-zone.ts'
+import { ownSlos, usualSlos } from '../../slos/choose.ts'
 import { newsButtons } from '../../slos/unconfirmed.ts'
 import { incidentConfirmation } from '../confirmation.ts'
 import { entriesConfirmation } from '../entries/confirmation.ts'
@@ -38,28 +51,91 @@ import { type Affected, affectedBy, reviewFor, takesReport } from '../log/affect
 import { findSame, statedSizeOf, timesOf } from '../log/known.ts'
 import { freeText, instant, NOTE_EXAMPLE, prose } from '../options.ts'
 import { askToUpdate } from '../other-figures.ts'
+import { REHEARSAL } from '../phrases.ts'
 import { checkPasted } from '../postmortem/pasted.ts'
 import { eventsOf, leftOutText, newEntries } from './entries.ts'
-import { type Misfit, misfitsIn } from './misfits.ts'
-import { settleTimes } from './open-times.ts'
-import { phasesOf } from './phases.ts'
+import { type Misfit, misfitsIn, phasesOf } from './phases.ts'
 import { impactIn, type Paste, readPaste } from './read.ts'
+
+/** Throws the first question, whose answers make the call again. */
+async function askAboutTimes({ text, layout }: Paste, setting: TimelineContext, raw: Raw, turn: Turn): Promise<void> {
+  if (zoneNameOf(layout) === undefined) await clockForTimes(text, sloCall('timeline', raw), turn.context)
+  const [open] = openQuestions(layout, setting)
+  if (!open) return
+  const choices = open.readings.map(({ label, rewrite, secondPassFrom }) => ({
+    label,
+    call: sloCall('timeline', { ...raw, text: rewrite(text), later: secondPassFrom?.toString() ?? raw.later }),
+  }))
+  throw new Refusal('which', open.question, '/slo tell when=14:02-14:49').offering(choices)
+}
+
+/** A known outage that began at the same time on an earlier day is the likelier one, if the timeline names no day. */
+async function askIfKnown({ text, layout }: Paste, setting: TimelineContext, raw: Raw, turn: Turn): Promise<void> {
+  if (setting.near !== undefined || valuesIn(text).some(namesDay)) return
+  const timeline = readTimeline(layout, setting)
+  const start = timeline?.lines.find(({ role }) => role === 'start')?.at
+  if (!timeline || !start) return
+  const timeOf = (at: Ms): string => clockText(at, timeline.zone)
+  const earlier = await incidentsOn(turn, usualSlos(turn.slos, turn.viewer.place), start - 14 * DAY_MS, turn.now)
+  const known = earlier.findLast((each) => timeOf(startOf(each)) === timeOf(start))
+  if (!known || startOf(known) >= start - DAY_MS / 2) return
+  const on = (at: Ms): Call => sloCall('timeline', { ...raw, text: `${dateText(at, timeline.zone)}\n${text}` })
+  const question = `Is that ${incidentName(known, turn)} (${figuresText(known, turn.clock)})?`
+  throw askToConfirm(question, on(startOf(known)), [
+    { label: `No, it was ${dayText(start, turn.clock)}`, call: on(start) },
+  ])
+}
+
+function askIfReal({ summary }: Paste, raw: Raw): void {
+  if (raw.real || !REHEARSAL.test(summary)) return
+  const choices: Choice[] = [
+    { ...NO, label: 'It was nothing' },
+    { label: 'Count it', call: sloCall('timeline', { ...raw, real: 'yes' }) },
+  ]
+  const question = "That looks like a drill or a test, so I haven't kept it. Was it a real outage?"
+  throw new Refusal('which', question).offering(choices)
+}
+
+async function saveHold(id: string, turn: Turn): Promise<void> {
+  const { workspace, viewer, now, slos, context } = turn
+  if (!slos.some(({ place }) => place === viewer.place) || (await isGuest(context.asker))) return
+  const where = { workspace, place: viewer.place, onlyIn: privateTo(viewer), slo: null, link: null }
+  const hold: Hold = { ...where, id, reason: 'unread', since: now, until: now + DAY_MS }
+  await saveChange({ edits: [added('hold', hold)], summary: 'wait for the times of a timeline' }, turn)
+}
+
+/**
+ * Asks whether a timeline is of a drill, and what its times mean if they can be read in two ways. Until those are clear, a Hold
+ * marks it as unread. With nothing to ask, it resolves to the edit that lifts an earlier question's Hold.
+ */
+async function settleTimes(paste: Paste, setting: TimelineContext, raw: Raw, turn: Turn): Promise<Edit[]> {
+  askIfReal(paste, raw)
+  const id = raw.hold ?? newId()
+  try {
+    const waiting = { ...raw, hold: id }
+    await askAboutTimes(paste, setting, waiting, turn)
+    await askIfKnown(paste, setting, waiting, turn)
+  } catch (error) {
+    if (error instanceof Refusal && raw.hold === undefined) await saveHold(id, turn)
+    throw error
+  }
+  if (raw.hold === undefined) return []
+  const holds = await turn.queries.find('hold', { workspace: turn.workspace, place: turn.viewer.place, id })
+  return holds.map((hold) => deleted('hold', hold))
+}
 
 const MOST_MISFITS = 3
 
-/** The one SLO that its summary names, or else its lines. With no name it's the thread's or the channel's only one. */
-function affectedIn({ text, summary }: Paste, own: SeenReview | undefined, turn: Turn): Affected {
-  const namesIn = (words: string): string[] => [
-    ...new Set(
-      reportedNamesIn(words, turn.slos).flatMap(
-        ({ from, to }) => findName(words.slice(from, to), turn.slos)?.name ?? [],
-      ),
-    ),
-  ]
+/** Which SLO the outage is on: the one that its summary names, or else its lines. With no name it's the thread's or the channel's only one. */
+function affectedIn({ text, summary }: Paste, seen: SeenReview | undefined, turn: Turn): Affected {
+  function namesIn(words: string): string[] {
+    const typed = reportedNamesIn(words, turn.slos).map(({ from, to }) => words.slice(from, to))
+    return [...new Set(typed.flatMap((name) => findName(name, turn.slos)?.name ?? []))]
+  }
   const inSummary = namesIn(summary)
   const inText = namesIn(text)
-  const [known] = own?.incidents ?? []
-  if (inSummary.length === 0 && known && own?.incidents.length === 1) return affectedBy({}, known, turn)
+  const [known] = seen?.incidents ?? []
+  if (inSummary.length === 0 && known && seen?.incidents.length === 1) return affectedBy({}, known, turn)
   const usual = NAMES_A_SERVICE.test(summary) ? [] : ownSlos(turn).map(({ name }) => name)
   const names = [inSummary, inText, usual].find(({ length }) => length > 0) ?? []
   if (names.length === 1) return affectedBy({ name: names[0] }, undefined, turn)
@@ -68,7 +144,7 @@ function affectedIn({ text, summary }: Paste, own: SeenReview | undefined, turn:
 }
 
 /** Where a paste goes: to a known incident's review, or to a new incident. */
-interface Home {
+interface PasteTarget {
   readonly seen: SeenReview
   readonly edits: readonly Edit[]
   readonly known?: Incident
@@ -79,8 +155,8 @@ interface Home {
 /** Undefined unless the timeline goes beyond the known incident's figures, or has one that it lacks. */
 function updateFor(known: Incident, figures: Figures, { now }: Turn): Figures | undefined {
   const share = known.phases[0]?.share ?? null
-  const hasOneImpact = known.phases.every((each) => each.share?.value === share?.value)
-  const phases = figures.phases.map((each) => (hasOneImpact && !each.share ? { ...each, share } : each))
+  const hasOneImpact = known.phases.every((phase) => phase.share?.value === share?.value)
+  const phases = figures.phases.map((phase) => (hasOneImpact && !phase.share ? { ...phase, share } : phase))
   const update = { ...figures, phases, failed: known.failed }
   const isInside =
     liesWithin(timesOf(update, now), timesOf(known, now)) && liesWithin(statedSizeOf(update, now), sizeOf(known, now))
@@ -96,14 +172,20 @@ const newsOn = (incident: Incident, figures: Figures, turn: Turn): Edit =>
   addedNews(incident, figures, originOf(sloOf(incident, turn), turn))
 
 /** The review that a paste's entries go to. If the record has its outage already, that keeps its figures until somebody says Yes. */
-async function findHome(paste: Paste, figures: Figures, thread: SeenReview | undefined, turn: Turn): Promise<Home> {
-  const own = thread && takesReport(thread, figures) ? thread : undefined
-  const affected = affectedIn(paste, own, turn)
-  const isMeant = (each: Incident): boolean => [each.slo, null].includes(affected.slo) && mayOverlap(each, figures)
-  const known = own?.incidents.find(isMeant) ?? (await findSame(figures, affected, turn))
-  if (own && known && awaitsTimes(known, own)) {
+async function findTarget(
+  paste: Paste,
+  figures: Figures,
+  thread: SeenReview | undefined,
+  turn: Turn,
+): Promise<PasteTarget> {
+  const ofThread = thread && takesReport(thread, figures) ? thread : undefined
+  const affected = affectedIn(paste, ofThread, turn)
+  const isMeant = (incident: Incident): boolean =>
+    [incident.slo, null].includes(affected.slo) && mayOverlap(incident, figures)
+  const known = ofThread?.incidents.find(isMeant) ?? (await findSame(figures, affected, turn))
+  if (ofThread && known && awaitsTimes(known, ofThread)) {
     const phases = figures.phases.map((phase) => ({ ...phase, share: phase.share ?? known.phases[0]?.share ?? null }))
-    return { seen: own, edits: await revise(known, { phases }, turn, ['unknown']) }
+    return { seen: ofThread, edits: await revise(known, { phases }, turn, ['unknown']) }
   }
   if (known) {
     const seen = (await loadReview(turn, known.review)) as SeenReview
@@ -111,18 +193,18 @@ async function findHome(paste: Paste, figures: Figures, thread: SeenReview | und
     const isBadNews = update && isWorse(update, known, turn.now)
     return { seen, known, update, edits: isBadNews ? [newsOn(known, update, turn)] : [] }
   }
-  const { id, edits } = await reviewFor(own, turn)
+  const { id, edits } = await reviewFor(ofThread, turn)
   const origin = originOf(sloOf(affected, turn), turn)
   const incident = newIncident({ ...figures, ...affected, ...origin, review: id }, turn)
-  const review = own?.review ?? { ...newReview(turn), id }
+  const review = ofThread?.review ?? { ...newReview(turn), id }
   return {
-    seen: { review, incidents: [], entries: own?.entries ?? [] },
+    seen: { review, incidents: [], entries: ofThread?.entries ?? [] },
     edits: [added('incident', incident), ...edits],
   }
 }
 
 /** A longer outage that the summary tells of is bad news, until somebody says which is right. */
-function misfitEdits(misfits: readonly Misfit[], { edits }: Home, turn: Turn): Edit[] {
+function misfitEdits(misfits: readonly Misfit[], { edits }: PasteTarget, turn: Turn): Edit[] {
   const incident = editsOf('incident', { edits })[0]?.after
   if (!incident) return []
   return misfits.flatMap(({ longer }) =>
@@ -130,6 +212,7 @@ function misfitEdits(misfits: readonly Misfit[], { edits }: Home, turn: Turn): E
   )
 }
 
+/** Adds what the summary says against the timeline, with buttons to choose if that's a longer outage. */
 function withMisfits(confirmation: Reply, misfits: readonly Misfit[], change: Change, turn: Turn): Reply {
   const incident = editsOf('incident', change)[0]?.after
   if (!incident || misfits.length === 0) return confirmation
@@ -139,7 +222,7 @@ function withMisfits(confirmation: Reply, misfits: readonly Misfit[], change: Ch
   return withParts(confirmation, caveat(words), ranked('answer', ...choices))
 }
 
-async function pasteConfirmation(change: Change, { known, update }: Home, turn: Turn): Promise<Reply> {
+async function pasteConfirmation(change: Change, { known, update }: PasteTarget, turn: Turn): Promise<Reply> {
   if (!known) return withOpenFigure(await incidentConfirmation(change, turn), turn)
   const reply = await entriesConfirmation(change, turn)
   const bound = { ...reply, thread: { ...reply.thread, review: known.review, hasUnsavedReport: true as const } }
@@ -151,11 +234,18 @@ async function pasteConfirmation(change: Change, { known, update }: Home, turn: 
 /** People go on in the times of their timeline. A direct chat doesn't, since it has no end. */
 function withThreadZone(confirmation: Reply, zone: string, { context: { asker }, clock }: Turn): Reply {
   if (asker.direct || !asker.conversation) return confirmation
-  const told = withParts(
-    confirmation,
-    caveat(zone !== clock.zone && `Times in this thread are now in ${zoneName(zone)}.`),
-  )
-  return { ...told, thread: { ...told.thread, subject: { told: [], zone } } }
+  const remark = caveat(zone !== clock.zone && `Times in this thread are now in ${zoneName(zone)}.`)
+  return { ...withParts(confirmation, remark), thread: { ...confirmation.thread, subject: { told: [], zone } } }
+}
+
+/** The outage that a timeline tells of, and what its summary says against that. Throws a Refusal if its times can't be. */
+function outageOf(paste: Paste, timeline: Timeline, turn: Turn): { figures: Figures; misfits: readonly Misfit[] } {
+  const phases = phasesOf(timeline, impactIn(paste, timeline, turn.clock))
+  const misfits = misfitsIn(paste.summary, phases, turn.clock).slice(0, MOST_MISFITS)
+  const checked = checkPasted(paste.text, { phases, misfits }, turn)
+  const figures: Figures = { phases: inSequence(checked.phases), failed: null, counts: 'yes' }
+  checkTimes(figures, turn.now)
+  return { figures, misfits: checked.misfits }
 }
 
 const keep = subcommand({
@@ -182,20 +272,16 @@ const keep = subcommand({
     if (!timeline) throw new Refusal('bad-when', "I can't read the times of that timeline.", NOTE_EXAMPLE)
 
     const turn = { ...opened, clock: { ...opened.clock, zone: timeline.zone } }
-    const read = phasesOf(timeline, impactIn(paste, timeline, turn.clock))
-    const found = misfitsIn(paste.summary, read, turn.clock).slice(0, MOST_MISFITS)
-    const { phases, misfits } = checkPasted(paste.text, { phases: read, misfits: found }, turn)
-    const figures: Figures = { phases: inSequence(phases), failed: null, counts: 'yes' }
-    checkTimes(figures, turn.now)
-    const home = await findHome(paste, figures, thread, turn)
-    const labelled = paste.labelled.flatMap((entry) => draftsOf(entry, {}, home.seen, turn))
-    const entries = await newEntries([...eventsOf(timeline), ...labelled], home.seen, turn)
-    checkRoom(entries, home.seen)
-    if (home.known && entries.length === 0)
+    const { figures, misfits } = outageOf(paste, timeline, turn)
+    const target = await findTarget(paste, figures, thread, turn)
+    const labelled = paste.labelled.flatMap((entry) => draftsOf(entry, {}, target.seen, turn))
+    const entries = await newEntries([...eventsOf(timeline), ...labelled], target.seen, turn)
+    checkRoom(entries, target.seen)
+    if (target.known && entries.length === 0)
       throw new Refusal('changed-since', "The review has that already, so I've added nothing.")
 
-    const edits = home.known ? [...entries, ...home.edits] : [...home.edits, ...entries]
-    const news = misfitEdits(misfits, home, turn)
+    const edits = target.known ? [...entries, ...target.edits] : [...target.edits, ...entries]
+    const news = misfitEdits(misfits, target, turn)
     const draft = {
       edits: [...edits, ...news, ...lifted],
       summary: `keep this timeline (${figuresText(figures, turn.clock)})`,
@@ -203,19 +289,14 @@ const keep = subcommand({
     if (await isGuest(context.asker)) throw await askFirst(draft, turn)
     const skipped = timeline.unread > 0 && `I left out ${plural(timeline.unread, 'line')} whose time doesn't exist.`
     const change = await saveChange(draft, turn)
+    const nonEvents = editsOf('line', change).flatMap(({ after }) => (after && after.kind !== 'timeline' ? after : []))
     const confirmation = withParts(
-      withMisfits(await pasteConfirmation(change, home, turn), misfits, change, turn),
+      withMisfits(await pasteConfirmation(change, target, turn), misfits, change, turn),
       caveat(skipped),
-      caveat(
-        !home.known &&
-          entriesText(
-            editsOf('line', change).flatMap(({ after }) => (after && after.kind !== 'timeline' ? after : [])),
-            turn,
-          ),
-      ),
+      caveat(!target.known && entriesText(nonEvents, turn)),
       caveat(leftOutText(paste, [...timeline.lines, ...paste.labelled])),
     )
-    const setsZone = zoneNameOf(paste.layout) !== undefined && timeline.zone === home.seen.review.zone
+    const setsZone = zoneNameOf(paste.layout) !== undefined && timeline.zone === target.seen.review.zone
     return setsZone ? withThreadZone(confirmation, timeline.zone, opened) : confirmation
   },
 })

@@ -1,12 +1,20 @@
-// Turns a timeline into an outage's phases. An edge that its lines don't state clearly stays unknown. It's all pure.
+// Works out an outage's phases from a timeline, and checks a summary against them. It's all pure.
 
-import type { Impact, TimedPhase } from '../../../store/record.ts'
+import { unlessRefused } from '../../../lib/refusal.ts'
+import { words } from '../../../lib/search/words.ts'
+import type { Impact, Phase, TimedPhase } from '../../../store/record.ts'
 import type { Ms } from '../../../store/schema.ts'
+import { dayOf } from '../../../values/day.ts'
+import { localOf, readRange } from '../../../values/time.ts'
 import { cuesOf, END, START } from '../../../values/timeline/cues.ts'
 import type { TimedLine } from '../../../values/timeline/instants.ts'
 import type { Roles } from '../../../values/timeline/roles.ts'
 import { stretchAt, uncountedLines } from '../../../values/timeline/uncounted.ts'
-import { LATE_MS } from '../../record/size.ts'
+import type { Clock } from '../../../values/types.ts'
+import { isUsed } from '../../../values/unused.ts'
+import { valuesIn } from '../../../values/values.ts'
+import { endingAt, endOf, impactOf, overlaid, startingAt, timedPhase } from '../../record/phases.ts'
+import { isOpen, LATE_MS } from '../../record/size.ts'
 
 interface Outline {
   readonly from: Ms
@@ -58,6 +66,7 @@ function laterStart({ from }: Outline, lastEnd: Ms, earlyStarts: readonly Ms[]):
   return early === undefined ? { start: from } : { start: early, lacksStart: true }
 }
 
+/** Turns a timeline into an outage's phases. A start or an end that its lines don't state clearly stays unknown. */
 export function phasesOf(timeline: Roles, share: Impact | null): TimedPhase[] {
   const outlines: readonly Outline[] = timeline.unsettled ?? timeline.stretches
   const { earlyStarts, afterEnds } = strayTrouble(timeline)
@@ -76,4 +85,95 @@ export function phasesOf(timeline: Roles, share: Impact | null): TimedPhase[] {
     const { end, ending } = unclearEnd(Math.max(since.findLast(showsTrouble)?.at ?? phase.start, stray ?? 0), since)
     return { ...phase, end, ending: next ? 'unknown' : ending }
   })
+}
+
+export interface ImpactFrom {
+  readonly at: Ms
+  readonly percent: number
+}
+
+/**
+ * Cuts an outage into phases where its impact changes. The first impact holds from the start.
+ * Undefined unless the outage is one stretch, and each later impact begins inside it.
+ */
+export function steppedPhases(phases: readonly Phase[], steps: readonly ImpactFrom[]): TimedPhase[] | undefined {
+  const [whole, other] = phases
+  if (whole?.kind !== 'timed' || other || steps.length === 0) return undefined
+  const cuts = steps.slice(1).map(({ at }) => at)
+  const isInside = cuts.every((at, nth) => at > (cuts[nth - 1] ?? whole.start) && at < whole.end)
+  if (!isInside) return undefined
+  return steps.map(({ at, percent }, nth) => {
+    const next = cuts[nth]
+    const phase = { ...(nth > 0 ? startingAt(whole, at) : whole), share: impactOf({ percent }) }
+    return next === undefined ? phase : endingAt(phase, next)
+  })
+}
+
+export interface Misfit {
+  readonly text: string
+  /** The outage if those words are right. Undefined if that wouldn't be longer. */
+  readonly longer?: readonly TimedPhase[] | undefined
+}
+
+type Value = ReturnType<typeof valuesIn>[number]
+type Phases = readonly [TimedPhase, ...TimedPhase[]]
+
+/** A summary rounds its figures. Both are in seconds. */
+export const TIME_LEEWAY = 120
+export const lengthLeeway = (seconds: number): number => Math.max(TIME_LEEWAY, seconds / 10)
+
+/** The words before a length that is the whole outage's. */
+const OF_WHOLE = ['duration', 'downtime', 'lasted', 'down for']
+
+function rangeMisfit({ text, parts = {} }: Value, phases: Phases, clock: Clock): Misfit | undefined {
+  const [first] = phases
+  const day = localOf(first.start, clock.zone).toPlainDate().toString()
+  const range = unlessRefused(() => readRange(parts, clock, { day }))
+  if (!range) return undefined
+  const { from, to } = range
+  const whole = [first.start, endOf(phases.at(-1) ?? first)] as const
+  if (isUsed({ text, instants: [from, to], leeway: TIME_LEEWAY }, { instants: [whole] })) return undefined
+  return { text, longer: overlaid(phases, timedPhase(from, to, first.share, clock.now.epochMilliseconds)) }
+}
+
+function lengthMisfit({ text, value }: Value, phases: Phases, clock: Clock): Misfit | undefined {
+  const last = phases.at(-1) ?? phases[0]
+  const stated = value * 1000
+  const down = phases.reduce((total, phase) => total + endOf(phase) - phase.start, 0)
+  const extent = endOf(last) - phases[0].start
+  const meaning = { text, seconds: [value], leeway: lengthLeeway(value) }
+  if (isUsed(meaning, { seconds: [[down / 1000, extent / 1000]] })) return undefined
+  if (stated < down) return { text }
+  const now = clock.now.epochMilliseconds
+  const end = Math.min(now, endOf(last) + stated - down)
+  return { text, longer: phases.with(-1, timedPhase(last.start, end, last.share, now)) }
+}
+
+function dayMisfit({ text }: Value, phases: Phases, clock: Clock): Misfit | undefined {
+  const day = unlessRefused(() => dayOf(text, clock))?.toString()
+  if (!day || !/\d/.test(text)) return undefined
+  const days = phases
+    .flatMap((phase) => [phase.start, endOf(phase)])
+    .map((at) => localOf(at, clock.zone).toPlainDate().toString())
+  return isUsed({ text, day }, { days }) ? undefined : { text }
+}
+
+/**
+ * Finds the ranges, lengths and days in a summary that the phases don't bear out, such as "down for 2 hours" above a timeline of one.
+ * @param clock in the timeline's zone
+ */
+export function misfitsIn(summary: string, timedPhases: readonly TimedPhase[], clock: Clock): Misfit[] {
+  const [first, ...later] = timedPhases
+  if (!first || timedPhases.some(isOpen)) return []
+  const phases: Phases = [first, ...later]
+  return summary.split('\n').flatMap((row) =>
+    valuesIn(row).flatMap((value) => {
+      const before = words(row.slice(0, value.from).replace(/:\s*$/, ''))
+      const leads = [before.slice(-1).join(' '), before.slice(-2).join(' ')]
+      if (value.kind === 'range') return rangeMisfit(value, phases, clock) ?? []
+      if (value.kind === 'day' && before.join() === 'on') return dayMisfit(value, phases, clock) ?? []
+      const isWhole = value.kind === 'length' && leads.some((lead) => OF_WHOLE.includes(lead))
+      return (isWhole && lengthMisfit(value, phases, clock)) || []
+    }),
+  )
 }

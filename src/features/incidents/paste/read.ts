@@ -1,13 +1,19 @@
-// Reads a paste: its timeline, its labelled lines, and what it says of the outage as a whole. It's all pure.
+// Recognises and parses a paste or a file: its timeline, its labelled lines, and what it says of the outage as a whole. It's all pure.
 
+import { sloCall } from '../../../core/call.ts'
+import type { Context } from '../../../core/context.ts'
+import type { Candidate } from '../../../core/grammar/candidate.ts'
 import { compact } from '../../../core/reply.ts'
+import { clean, LONGEST_PASTE } from '../../../lib/format/text.ts'
 import { words } from '../../../lib/search/words.ts'
 import type { Impact } from '../../../store/record.ts'
-import { impactOfAlert } from '../../../values/alert.ts'
+import { impactOfAlert, stateOfAlert } from '../../../values/alert.ts'
 import { readImpact } from '../../../values/outage/options.ts'
 import { PARTIAL } from '../../../values/outage/timeline-words.ts'
 import { stampsIn } from '../../../values/stamps.ts'
+import { findTimeline } from '../../../values/timeline/find.ts'
 import { type Layout, readLayout } from '../../../values/timeline/layout.ts'
+import { withoutRecordingOffsets } from '../../../values/timeline/recording.ts'
 import type { Roles } from '../../../values/timeline/roles.ts'
 import type { Clock } from '../../../values/types.ts'
 import { isShare, valuesIn } from '../../../values/values.ts'
@@ -15,6 +21,22 @@ import { impactOf } from '../../record/phases.ts'
 import { BULLET, type EntryToKeep, entriesToKeep, isHeading } from '../entries/parse/labels.ts'
 import { saysPartFailed } from '../log/extent.ts'
 import { readPostmortem } from '../postmortem/parse/postmortem.ts'
+
+function isTimeline(text: string): boolean {
+  const [first = '', second] = text.split('\n', 2)
+  if (second === undefined || text.length > LONGEST_PASTE) return false
+  // An alert's own times don't count as an outage, and catching up on a transcript is a request of its own.
+  const isAlert = stateOfAlert(first) !== undefined && stampsIn(first).length === 0
+  if (isAlert || first.toLowerCase().startsWith('catch up')) return false
+  // Sentences with several times are a report, which isn't kept line by line.
+  return findTimeline(readPostmortem(text)?.timeline || text)?.isProse === false
+}
+
+export function readPastedTimeline(text: string, { files }: Pick<Context, 'files'>): Candidate | undefined {
+  if (files.length > 1) return undefined
+  const whole = files[0] ? `${text}\n${clean(files[0].text)}`.trim() : text
+  return isTimeline(withoutRecordingOffsets(whole)) ? { call: sloCall('timeline', { text: whole }) } : undefined
+}
 
 export interface Paste {
   readonly text: string
@@ -58,7 +80,7 @@ function splitSections(rows: readonly string[]): { sections: string[]; others: s
 export function readPaste(text: string): Paste {
   const postmortem = readPostmortem(text)
   if (postmortem?.timeline) {
-    const summary = postmortem.passages.flatMap((each) => (each.isSummary ? each.text : [])).join('\n')
+    const summary = postmortem.passages.flatMap((passage) => (passage.isSummary ? passage.text : [])).join('\n')
     const labelled = postmortem.entries.filter(({ kind }) => kind !== 'timeline')
     return { text, layout: readLayout(postmortem.timeline), labelled, summary }
   }
@@ -84,13 +106,13 @@ export const impactsIn = (texts: readonly string[]): string[] => [...new Set(com
 
 /** A timed line's impact may only hold for that moment, so it's offered and never taken. */
 export function impactIn({ text, summary }: Paste, { lines }: Roles, clock: Clock): Impact | null {
-  const all = impactsIn(text.split('\n'))
+  const impacts = impactsIn(text.split('\n'))
   const untimed = text.split('\n').filter((row) => stampsIn(row).length === 0)
   const [stated] = impactsIn([...summary.split('\n'), ...untimed])
-  if (stated && all.length === 1) return impactOf(readImpact(stated, clock))
+  if (stated && impacts.length === 1) return impactOf(readImpact(stated, clock))
   const mayBePartial = PARTIAL.test(text) || lines.some((line) => valuesIn(line.text).some(isShare))
   const start = lines.find(({ role }) => role === 'start') ?? lines.find(({ role }) => role === 'detected')
   const began = start?.text ?? ''
   const isDown = words(began).some((word) => word === 'down' || word === 'outage') && !saysPartFailed(began)
-  return isDown && !mayBePartial && all.length === 0 ? impactOf({}) : null
+  return isDown && !mayBePartial && impacts.length === 0 ? impactOf({}) : null
 }

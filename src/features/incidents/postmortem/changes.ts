@@ -9,7 +9,7 @@ import { dateTimeText } from '../../../values/time.ts'
 import { figuresText } from '../../record/describe.ts'
 import { entryTitle, FIELDS } from '../../record/entry-kinds.ts'
 import { type Reader, type SeenReview, sloOf } from '../../record/reader.ts'
-import { entryText } from '../entries/json.ts'
+import { entryText } from '../entries/describe.ts'
 import type { Kept } from './kept.ts'
 
 const LONGEST_VALUE = 120

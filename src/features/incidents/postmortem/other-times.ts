@@ -25,7 +25,7 @@ import type { Clock } from '../../../values/types.ts'
 import { isUsed, type Meaning, type Result } from '../../../values/unused.ts'
 import { targetsIn } from '../../../values/values.ts'
 import { endOf } from '../../record/phases.ts'
-import { lengthLeeway, misfitsIn, TIME_LEEWAY } from '../paste/misfits.ts'
+import { lengthLeeway, misfitsIn, TIME_LEEWAY } from '../paste/phases.ts'
 import type { Passage } from './parse/stated-impact.ts'
 
 /** One sentence of a passage, with its values. */

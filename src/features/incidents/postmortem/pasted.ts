@@ -3,7 +3,7 @@
 import type { TimedPhase } from '../../../store/record.ts'
 import { localOf } from '../../../values/time.ts'
 import type { Reader } from '../../record/reader.ts'
-import type { Misfit } from '../paste/misfits.ts'
+import type { Misfit } from '../paste/phases.ts'
 import { readPostmortem } from './parse/postmortem.ts'
 import { readStatedOutage } from './stated.ts'
 

@@ -1,18 +1,73 @@
-// Opens a channel to the workspace, closes it, or says which it is.
+// Opens a channel to the workspace, closes it, says which it is, and sets what its guests may read.
 
 import { z } from 'zod'
-import { OPEN, PRIVATE, SHARED } from '../../../core/access/rules.ts'
-import type { Viewer } from '../../../core/access/viewer.ts'
+import { FOLLOWS_CHANNEL, OPEN, PRIVATE, SHARED } from '../../../core/access/rules.ts'
+import { hasOtherCompany, type Viewer, viewerOf } from '../../../core/access/viewer.ts'
 import { sloCall } from '../../../core/call.ts'
-import { buttons, compact, type Reply, text } from '../../../core/reply.ts'
+import type { Context } from '../../../core/context.ts'
+import { type Block, buttons, code, compact, type Reply, text } from '../../../core/reply.ts'
+import { plural } from '../../../lib/format/numbers.ts'
+import { listText } from '../../../lib/format/text.ts'
 import { Refusal } from '../../../lib/refusal.ts'
-import type { Change } from '../../../store/record.ts'
+import { ifAnswered } from '../../../lib/runtime/timeout.ts'
+import { placeStates } from '../../../store/place-states.ts'
+import type { Change, Edit } from '../../../store/record.ts'
+import type { SharingRow, SloRow } from '../../../store/schema.ts'
 import { askFirst, saveChange } from '../../record/change.ts'
-import { confirmation, type Turn } from '../../record/confirmation.ts'
+import { confirmation, editsOf, type Turn } from '../../record/confirmation.ts'
+import { openReader, type Reader } from '../../record/reader.ts'
+import { added, changed } from '../../record/rows.ts'
 import { checkDecider } from '../../slos/choose.ts'
-import { choosing, openFreshReader } from './choices.ts'
-import { answersGuestsText, guestsConfirmation } from './guests.ts'
-import { closedSlosText, namesText, openSlosText, slosOf, WHAT_OPENS } from './texts.ts'
+
+const MOST_NAMED = 5
+
+export const WHAT_OPENS =
+  'review entries, postmortems, uploads, label values, and decisions with their names and reasons, earlier ones too'
+
+/** A channel's stored SLOs with this setting. */
+export const slosOf = (
+  place: string,
+  stored: readonly SloRow[],
+  shared: SloRow['shared'] = FOLLOWS_CHANNEL,
+): SloRow[] => stored.filter((slo) => slo.place === place && slo.shared === shared && !slo.removed)
+
+export function namesText(slos: readonly SloRow[]): string {
+  const names = slos.map(({ name }) => name)
+  if (names.length <= MOST_NAMED + 1) return listText(names)
+  return listText([...names.slice(0, MOST_NAMED), plural(names.length - MOST_NAMED, 'more SLO')])
+}
+
+/** Empty without any SLO. */
+export const closedSlosText = (slos: readonly SloRow[]): string =>
+  slos.length > 0
+    ? `Other channels can't see ${namesText(slos)} any more, so outages that people report there no longer count. What counts already goes on counting.`
+    : ''
+
+/** Empty without any SLO. */
+export const openSlosText = (slos: readonly SloRow[]): string =>
+  slos.length > 0
+    ? `Every channel can see ${namesText(slos)}, and an outage that's reported in a public one counts.`
+    : ''
+
+/** Asks the platform about these channels first, by default the asker's, since a stored state may be minutes old. */
+export async function openFreshReader(context: Context, places = [viewerOf(context.asker).place]): Promise<Turn> {
+  const { workspace, now } = context.asker
+  const states = (await context.store()).use(placeStates)
+  const located = await ifAnswered(context.channels?.locate?.(workspace, places))
+  for (const [place, facts] of located ?? []) await states.note({ workspace, place }, facts, now.epochMilliseconds)
+  return openReader(context)
+}
+
+/** The edit that changes a choice of the viewer's channel. */
+async function sharingEdit(
+  values: Partial<SharingRow>,
+  { queries, workspace, viewer: { place } }: Reader,
+): Promise<Edit> {
+  const [before] = await queries.find('sharing', { workspace, place })
+  return before
+    ? changed('sharing', before, values)
+    : added('sharing', { workspace, place, state: null, answersGuests: 0, ...values })
+}
 
 export const sharingAnswer = z.strictObject({ type: z.literal('sharing'), on: z.boolean() })
 export type SharingReply = Reply<z.infer<typeof sharingAnswer>>
@@ -49,10 +104,11 @@ export function statusReply(turn: Turn): SharingReply {
 function slosText(wasOpen: boolean, { viewer, storedSlos }: Turn): string {
   const { place } = viewer
   if (isOpen(viewer)) return openSlosText(slosOf(place, storedSlos))
-  const typed = [...slosOf(place, storedSlos, OPEN), ...slosOf(place, storedSlos, SHARED)]
+  const sharedByHand = [...slosOf(place, storedSlos, OPEN), ...slosOf(place, storedSlos, SHARED)]
   return compact([
     wasOpen && closedSlosText(slosOf(place, storedSlos)),
-    typed.length > 0 && `Every channel still sees the figures of ${namesText(typed)}, as somebody has set.`,
+    sharedByHand.length > 0 &&
+      `Every channel still sees the figures of ${namesText(sharedByHand)}, as somebody has set.`,
   ]).join(' ')
 }
 
@@ -68,7 +124,7 @@ export async function sharingConfirmation(change: Change, turn: Turn): Promise<S
 /** A channel that's closed anyway stores the choice too, so that neither turning public nor an admin opens it. */
 export async function closeChannel(turn: Turn): Promise<SharingReply> {
   if (turn.viewer.here?.state === 'closed') return statusReply(turn)
-  const edits = [await choosing({ state: 'closed' }, turn)]
+  const edits = [await sharingEdit({ state: 'closed' }, turn)]
   return sharingConfirmation(await saveChange({ edits, summary: 'close this channel' }, turn), turn)
 }
 
@@ -91,6 +147,37 @@ export async function openChannel(turn: Turn): Promise<SharingReply> {
   const obstacle = obstacleOf(viewer)
   if (obstacle) throw new Refusal('unchecked', obstacle)
   const isPrivate = viewer.here?.visibility === 'private'
-  const edits = [await choosing({ state: isPrivate ? 'opened' : null }, turn)]
+  const edits = [await sharingEdit({ state: isPrivate ? 'opened' : null }, turn)]
   throw await askFirst({ edits, summary: 'open this channel' }, turn, openingQuestion(isPrivate, turn))
+}
+
+const answersGuestsText = ({ context }: Turn): Block =>
+  text(
+    "Members' answers, cards and posts here may have what's from other channels, and this channel's guests can read that. ",
+    "Guests can't ask for it themselves. To stop that, type ",
+    code(context.typed('/slo share no-guests')),
+  )
+
+const ONLY_OWN = "If guests read along here, I only post what's this channel's own. A member gets the rest alone."
+
+/** Undefined if the change is about something else. */
+function guestsConfirmation(change: Change, turn: Turn): SharingReply | undefined {
+  const [edit] = editsOf('sharing', change)
+  const isOn = edit?.after?.answersGuests === 1
+  if (isOn === (edit?.before?.answersGuests === 1)) return undefined
+  const blocks = [isOn ? answersGuestsText(turn) : text(ONLY_OWN)]
+  return confirmation(change, blocks, { type: 'sharing', on: isOpen(turn.viewer) }, turn)
+}
+
+/** **Always answer here**: lets a channel with guests have answers, cards and posts with what's from other channels. */
+export async function answerGuests(isOn: boolean, turn: Turn): Promise<Reply> {
+  const { asker } = turn.context
+  await checkDecider(turn)
+  if (isOn && (await hasOtherCompany(asker)))
+    throw new Refusal('not-here', "Another company may be reading along, so I can only post what's this channel's own.")
+  if (isOn === (turn.viewer.here?.answersGuests === 1))
+    throw new Refusal('changed-since', "That's how it is already, so I've changed nothing.")
+  const edits = [await sharingEdit({ answersGuests: isOn ? 1 : 0 }, turn)]
+  const summary = isOn ? 'always answer here, beside guests' : "only post this channel's own beside guests"
+  return guestsConfirmation(await saveChange({ edits, summary }, turn), turn) as Reply
 }

@@ -9,8 +9,7 @@ import { type Db, HAS_THE_APP, type PlaceRow, type SloRow } from '../../../store
 import type { Store } from '../../../store/store.ts'
 import { table } from '../../../store/table.ts'
 import { recordQueries } from '../../record/queries.ts'
-import type { SharingReply } from './channel.ts'
-import { closedSlosText, openSlosText, slosOf, WHAT_OPENS } from './texts.ts'
+import { closedSlosText, openSlosText, type SharingReply, slosOf, WHAT_OPENS } from './channel.ts'
 
 /** So that the upgrade of a large workspace stays within the platform's rate limit. */
 const MOST_A_TICK = 10

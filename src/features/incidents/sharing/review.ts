@@ -14,7 +14,7 @@ import { incidentName } from '../../record/describe.ts'
 import { mayWriteIncident } from '../../record/permissions.ts'
 import { hereOf, type Reader, type SeenReview, sloOf } from '../../record/reader.ts'
 import { changed, deleted } from '../../record/rows.ts'
-import type { EntriesAnswer } from '../entries/confirmation.ts'
+import { type EntriesAnswer, unchangedAnswer } from '../entries/confirmation.ts'
 import { refOf } from '../find.ts'
 import { isFromHere, loadKept, restrictedSourcesText } from '../postmortem/kept.ts'
 import { isSeenEverywhere } from '../views/view.ts'
@@ -31,7 +31,9 @@ function entryEdits({ incidents, entries }: Shown, reader: Reader): Edit[] {
   const own = entries.filter(
     (entry) => entry.kind !== 'unsorted' && (entry.privateTo ?? entry.place) === here && !isWorkspaces(viewer, entry),
   )
-  const noted = incidents.filter((each) => each.note && each.notedIn === here && mayWriteIncident(each, reader))
+  const noted = incidents.filter(
+    (incident) => incident.note && incident.notedIn === here && mayWriteIncident(incident, reader),
+  )
   return [
     ...own.map((entry) => changed('line', entry, { sharedWith: WORKSPACE })),
     ...noted.map((incident) => changed('incident', incident, { notedIn: WORKSPACE })),
@@ -51,30 +53,28 @@ export function shareChoice(seen: Shown, reader: Reader, postmortem?: Postmortem
 
 /** People find a review by its incidents, so sharing one that they can't see would show them nothing. */
 function checkFindable({ incidents }: Shown, reader: Reader): void {
-  if (incidents.some((each) => isSeenEverywhere(each, reader))) return
+  if (incidents.some((incident) => isSeenEverywhere(incident, reader))) return
   const incident = incidents.find((each) => sloOf(each, reader)?.shared) ?? (incidents[0] as Incident)
   const slo = sloOf(incident, reader)
   const ref = { incident: refOf(incident) }
-  const [why, step]: [string, Choice] =
-    slo && !slo.shared
-      ? [
-          `${slo.name} is private`,
-          { label: "Share the SLO's figures", call: sloCall('set', { name: slo.name, shared: 'yes' }) },
-        ]
-      : [
-          `${incidentName(incident, reader)} only counts here until it's logged`,
-          { label: 'Log it', call: sloCall('confirm', ref) },
-        ]
-  const message = `Nobody else could open this review, because ${why}. Change that first, or publish its postmortem as a document.`
-  throw new Refusal('not-yours', message).offering([step, { label: 'Publish', call: sloCall('publish', ref) }])
+  function refusal(why: string, remedy: Choice): Refusal {
+    const message = `Nobody else could open this review, because ${why}. Change that first, or publish its postmortem as a document.`
+    return new Refusal('not-yours', message).offering([remedy, { label: 'Publish', call: sloCall('publish', ref) }])
+  }
+  if (slo && !slo.shared) {
+    const call = sloCall('set', { name: slo.name, shared: 'yes' })
+    throw refusal(`${slo.name} is private`, { label: "Share the SLO's figures", call })
+  }
+  const call = sloCall('confirm', ref)
+  throw refusal(`${incidentName(incident, reader)} only counts here until it's logged`, { label: 'Log it', call })
 }
 
 function sharedText(change: Pick<Change, 'edits'>): string {
   if (editsOf('postmortem', change).length > 0) return 'this version of the postmortem'
-  const lines = editsOf('line', change).length
+  const entries = editsOf('line', change).length
   const notes = editsOf('incident', change).length
   const parts = compact([
-    lines > 0 && plural(lines, 'entry', 'entries'),
+    entries > 0 && plural(entries, 'entry', 'entries'),
     notes > 0 && (notes > 1 ? `${notes} notes` : 'the note'),
   ])
   return `${listText(parts)} of this review`
@@ -89,24 +89,17 @@ async function ask(edits: readonly Edit[], remarks: string, seen: Shown, turn: T
   return askFirst({ edits, summary, purpose: 'share-lines' }, turn, question)
 }
 
-export const askToShareEntries = (seen: SeenReview, turn: Turn): Promise<Refusal> =>
-  ask(
-    entryEdits(seen, turn),
-    "They'd see corrections too, but no later entries, unsorted notes or postmortem.",
-    seen,
-    turn,
-  )
+export function askToShareEntries(seen: SeenReview, turn: Turn): Promise<Refusal> {
+  const remarks = "They'd see corrections too, but no later entries, unsorted notes or postmortem."
+  return ask(entryEdits(seen, turn), remarks, seen, turn)
+}
 
 /** It takes the place of any earlier version that was shared from here. */
 export async function askToSharePostmortem({ review }: SeenReview, turn: Turn): Promise<Refusal> {
   const { seen, current, ownShared } = await loadKept({ review, reader: turn })
-  const edits =
-    current && isShareable(current, turn)
-      ? [
-          changed('postmortem', current, { sharedWith: WORKSPACE }),
-          ...ownShared.map((row) => deleted('postmortem', row)),
-        ]
-      : []
+  const deletions = ownShared.map((row) => deleted('postmortem', row))
+  const mayShare = current && isShareable(current, turn)
+  const edits = mayShare ? [changed('postmortem', current, { sharedWith: WORKSPACE }), ...deletions] : []
   const remarks = compact([
     'It may mention anything that was written here, so read it first.',
     current && (await restrictedSourcesText(current.sources, turn)),
@@ -115,14 +108,11 @@ export async function askToSharePostmortem({ review }: SeenReview, turn: Turn): 
   return ask(edits, remarks.join(' '), seen, turn)
 }
 
-export function impactdConfirmation(change: Change, turn: Turn): Reply<EntriesAnswer> {
+export function sharedConfirmation(change: Change, turn: Turn): Reply<EntriesAnswer> {
   const what = sharedText(change)
   const words = change.isUndo
     ? `I've stopped sharing ${what}.`
     : `I've shared ${what} with the workspace. What you write here later stays here.`
   // It needs no caveat on who else reads the change.
-  return {
-    ...confirmation(change, [text(words)], { type: 'review-lines', change: 'none', lines: [] }, turn),
-    parts: [],
-  }
+  return { ...confirmation(change, [text(words)], unchangedAnswer([]), turn), parts: [] }
 }

@@ -30,7 +30,7 @@ import { startOf } from '../../record/size.ts'
 import { goesByShare, objectiveText } from '../../slos/budget-text.ts'
 import { slipText } from '../actions/history.ts'
 import { type Cost, knownCost } from '../cost.ts'
-import { decidedText } from '../entries/json.ts'
+import { decidedText } from '../entries/describe.ts'
 import { type Similar, similarText } from './search.ts'
 import {
   costSentences,

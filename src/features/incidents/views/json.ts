@@ -6,7 +6,7 @@ import { incidentFields, incidentJson, serviceOf } from '../../record/describe.t
 import { balanceFields, balanceJson } from '../../slos/budget-json.ts'
 import { loadBudgetOf } from '../budget.ts'
 import { costFields, costJson } from '../cost-text.ts'
-import { entriesJson, entryFields } from '../entries/json.ts'
+import { entriesJson, entryFields } from '../entries/describe.ts'
 import { PARTS, type Part } from '../options.ts'
 import { stateFields, stateJson } from '../postmortem/state-text.ts'
 import { gapsOf, type View } from './view.ts'

@@ -27,7 +27,7 @@ import { asRecorded, findAlike } from '../earlier.ts'
 import { refOf } from '../find.ts'
 import { freeText } from '../options.ts'
 import { loadRepeated } from '../repeats.ts'
-import { namesText } from '../sharing/texts.ts'
+import { namesText } from '../sharing/channel.ts'
 import { searchWords } from './entry-match.ts'
 import { causeWords, findSimilar, type Similar, similarText } from './search.ts'
 

@@ -2,9 +2,8 @@
 
 import type { ReaderContext } from '../../../core/context.ts'
 import type { Message } from '../../../core/message.ts'
-import { isCapitalName } from '../../../features/incidents/actions/parse/owner.ts'
-import { peopleIn } from '../../../features/incidents/actions/parse/owner-list.ts'
-import { namesIncident } from '../../../features/incidents/entries/parse/label-scope.ts'
+import { isCapitalName, peopleIn } from '../../../features/incidents/actions/parse/owner.ts'
+import { namesIncident } from '../../../features/incidents/entries/parse/labels.ts'
 import { levelNamed, subjectNamed, topicNamed } from '../../../features/quiz/focus.ts'
 import { kindOfLabel } from '../../../features/record/entry-kinds.ts'
 import { MENTION } from '../../../lib/format/mentions.ts'

@@ -2,7 +2,7 @@
 
 import { askToConfirm } from '../../../core/ask-first.ts'
 import { sloCall } from '../../../core/call.ts'
-import { entriesRef } from '../../../features/incidents/entries/names.ts'
+import { entriesRef } from '../../../features/incidents/entries/describe.ts'
 import { KINDS } from '../../../features/record/entry-kinds.ts'
 import { maskSecrets } from '../../../lib/format/secrets.ts'
 import { quoted, Refusal } from '../../../lib/refusal.ts'

@@ -2,7 +2,7 @@
 
 import { askToConfirm } from '../../../core/ask-first.ts'
 import { sloCall } from '../../../core/call.ts'
-import { entriesRef } from '../../../features/incidents/entries/names.ts'
+import { entriesRef } from '../../../features/incidents/entries/describe.ts'
 import { entriesToKeep } from '../../../features/incidents/entries/parse/labels.ts'
 import { causesText, replaceOrBoth } from '../../../features/incidents/entries/second-cause.ts'
 import { KINDS } from '../../../features/record/entry-kinds.ts'

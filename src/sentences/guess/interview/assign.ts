@@ -2,7 +2,7 @@
 
 import { printJson, sloCall } from '../../../core/call.ts'
 import { beginsWithVerb } from '../../../features/incidents/actions/parse/owner.ts'
-import { entryRef } from '../../../features/incidents/entries/names.ts'
+import { entryRef } from '../../../features/incidents/entries/describe.ts'
 import { hasAnyOf } from '../../../lib/format/phrases.ts'
 import { keywords } from '../../../lib/search/keywords.ts'
 import { words } from '../../../lib/search/words.ts'

@@ -1,9 +1,8 @@
 // Sorts the words of an answer into the cause, the fix and actions. They answer the open question, unless they're plainly something else.
 
 import { compact } from '../../../core/reply.ts'
-import { actionsIn } from '../../../features/incidents/actions/parse/action.ts'
+import { actionsIn, knownWords } from '../../../features/incidents/actions/parse/action.ts'
 import { beginsWithVerb, subjectOf } from '../../../features/incidents/actions/parse/owner.ts'
-import { knownWords } from '../../../features/incidents/actions/read.ts'
 import { entriesToKeep } from '../../../features/incidents/entries/parse/labels.ts'
 import { isRunning } from '../../../features/record/size.ts'
 import { hasAnyOf } from '../../../lib/format/phrases.ts'

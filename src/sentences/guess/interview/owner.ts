@@ -1,10 +1,9 @@
 // Reads the answer to "Who takes it, and by when?", such as "Tom, by Friday", "me" or "end of the month".
 
 import { compact } from '../../../core/reply.ts'
+import { knownWords } from '../../../features/incidents/actions/parse/action.ts'
 import { withBy } from '../../../features/incidents/actions/parse/day.ts'
-import { isName } from '../../../features/incidents/actions/parse/owner.ts'
-import { subjectsOf } from '../../../features/incidents/actions/parse/owner-list.ts'
-import { knownWords } from '../../../features/incidents/actions/read.ts'
+import { isName, subjectsOf } from '../../../features/incidents/actions/parse/owner.ts'
 import type { Turn } from '../../../features/record/confirmation.ts'
 import { MENTION, withoutMentions } from '../../../lib/format/mentions.ts'
 import { ownerField, splitOwners } from '../../../lib/format/owners.ts'

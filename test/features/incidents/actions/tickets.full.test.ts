@@ -4,7 +4,7 @@ import * as fc from 'fast-check'
 import { fromMarkdown } from 'mdast-util-from-markdown'
 import { expect, test } from 'vitest'
 import { decode } from '../../../../adapters/slack/markup.ts'
-import { ticketLink } from '../../../../src/features/incidents/actions/tracker-form.ts'
+import { ticketLink } from '../../../../src/features/incidents/actions/tracker.ts'
 import { openChat } from '../../../support/channel.ts'
 
 const REVIEWED = '/slo set checkout 99.9 || /slo log checkout 14:02-14:49'

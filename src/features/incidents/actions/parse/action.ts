@@ -1,20 +1,31 @@
-// Reads the text of an action: its owner, its due day, and whether it's a list of several.
+// Parses actions with their owners, due days and tickets. "add fencing, Mia, Friday" is the task "add fencing", for Mia, due on Friday.
 
 import { MENTION, mention, SOMEBODY } from '../../../../lib/format/mentions.ts'
 import { MOST_OWNERS, ownerField } from '../../../../lib/format/owners.ts'
 import { capitalized, listText } from '../../../../lib/format/text.ts'
-import { Refusal } from '../../../../lib/refusal.ts'
+import { quoted, Refusal } from '../../../../lib/refusal.ts'
 import { keywords } from '../../../../lib/search/keywords.ts'
 import { NONE } from '../../../../values/due-day.ts'
 import type { ValueKind } from '../../../../values/kind.ts'
 import { leadingPerson, leadingWords } from '../../../../values/leading.ts'
 import { isCommonWord } from '../../../../values/outage/vocabulary.ts'
 import { wordsOf } from '../../../../values/scan/words-beside.ts'
-import { nameKey } from '../../../../values/slo-names.ts'
+import { findName, nameKey } from '../../../../values/slo-names.ts'
 import type { Clock } from '../../../../values/types.ts'
+import type { Turn } from '../../../record/confirmation.ts'
+import { BULLET, isHeading, saysNothing } from '../../entries/parse/labels.ts'
 import { deadlineWithin, withoutDue } from './day.ts'
-import { beginsWithVerb, type IsWord, isName, LONGEST_ITEM, type Owned, ownerApart } from './owner.ts'
-import { ownersLast, peopleIn, subjectsOf } from './owner-list.ts'
+import {
+  beginsWithVerb,
+  type IsWord,
+  isName,
+  LONGEST_ITEM,
+  type Owned,
+  ownerApart,
+  ownersLast,
+  peopleIn,
+  subjectsOf,
+} from './owner.ts'
 
 export interface Action {
   readonly text: string
@@ -29,8 +40,11 @@ const EXAMPLE = '/slo actions'
 
 const SPEAKER = /^(?:i|me|myself|mine)$/i
 
-const ownerOf = (name: string, speaker: string): string | null =>
-  NONE.test(name) ? null : SPEAKER.test(name) ? mention(speaker) : name
+/** "me" becomes a mention of the speaker, and "nobody" becomes null. */
+function ownerOf(name: string, speaker: string): string | null {
+  if (NONE.test(name)) return null
+  return SPEAKER.test(name) ? mention(speaker) : name
+}
 
 /** The empty text stands for nobody. */
 export const owner: ValueKind<string> = {
@@ -86,11 +100,12 @@ export function namesTooManyOwners(text: string, isWord: IsWord): boolean {
 
 /** Whether the wanted name is this person's. "Tom" also matches "Tom Baker", and an empty name matches nobody but itself. */
 export function isSamePerson(person: string, wanted: string): boolean {
-  const [own = '', name = ''] = [person, wanted].map((each) => nameKey(each).replace(/^@/, ''))
-  return own === name || (name !== '' && own.startsWith(`${name} `))
+  const fullName = nameKey(person).replace(/^@/, '')
+  const name = nameKey(wanted).replace(/^@/, '')
+  return fullName === name || (name !== '' && fullName.startsWith(`${name} `))
 }
 
-interface Reading {
+interface ParseContext {
   readonly speaker: string
   readonly clock: Clock
   readonly isWord: IsWord
@@ -117,10 +132,11 @@ function ownerWithin(text: string, isWord: IsWord, isDated: boolean): Owned | un
 }
 
 /** Taking the day out of "(urgent, Friday)" leaves its bracket open. */
-const closed = (text: string, whole: string): string =>
+const withBracketClosed = (text: string, whole: string): string =>
   text.lastIndexOf('(') > text.lastIndexOf(')') && whole.includes(')', text.length) ? `${text})` : text
 
-function actionOf(whole: string, { speaker, clock, isWord }: Reading): Action {
+/** Parses one action. "add fencing, Mia, Friday" ends with its owner and day, in either order, or else they may be among its words. */
+function actionOf(whole: string, { speaker, clock, isWord }: ParseContext): Action {
   const dated = withoutDue(whole, clock, isWord)
   const last = ownersLast(dated.text, isWord, dated.due !== null)
   const atEnd = dated.due ? { ...dated, text: last?.task ?? dated.text } : last && withoutDue(last.task, clock, isWord)
@@ -128,20 +144,20 @@ function actionOf(whole: string, { speaker, clock, isWord }: Reading): Action {
   const owned = last ? { who: last.who, task: text } : ownerWithin(text, isWord, due !== null)
   const names = peopleIn(owned?.who ?? '').map((who) => (isName(who, isWord) ? capitalized(who) : who))
   const people = names.flatMap((name) => (name && ownerOf(name, speaker)) || [])
-  return withinMostOwners({ text: closed(owned?.task ?? text, whole), owner: ownerField(people), due })
+  return withinMostOwners({ text: withBracketClosed(owned?.task ?? text, whole), owner: ownerField(people), due })
 }
 
 const NUMBERED = /(?:^|[,;]? )\(?\d\d?[.)] /
 /** Nothing in brackets parts two items. */
 const BETWEEN = /([,;.] (?:(?:[Aa]nd|[Aa]lso|[Pp]lus),? )*| and )(?![^()]{0,60}\))/
 
-function endsWithDue(item: string, { clock, isWord }: Reading): boolean {
+function endsWithDue(item: string, { clock, isWord }: ParseContext): boolean {
   const end = item.slice(-LONGEST_ITEM)
   return withoutDue(end, clock, isWord).due !== null
 }
 
 /** The next words of a list on one line. */
-interface Next {
+interface NextPart {
   readonly gap: string
   readonly part: string
   /** The part with the rest of its sentence. */
@@ -149,23 +165,23 @@ interface Next {
 }
 
 /** In a list that names owners, a sentence that opens with "Sam:" or "Sam," isn't the last one's task. */
-function isAddressed({ gap, part, sentence }: Next): boolean {
+function isAddressed({ gap, part, sentence }: NextPart): boolean {
   const [name = '', next] = part.split(' ', 2)
   const isMarked = next ? name.endsWith(':') : sentence.startsWith(`${part}, `)
   return gap === '. ' && isMarked && !isCommonWord(wordsOf(name).join())
 }
 
 /** Whether a new item begins: with its owner in a list that names owners, or after the due day of the one before. */
-function beginsItem(next: Next, last: string, isHandedOut: boolean, reading: Reading): boolean {
+function beginsItem(next: NextPart, last: string, isHandedOut: boolean, context: ParseContext): boolean {
   const { gap, part, sentence } = next
-  const { isWord } = reading
+  const { isWord } = context
   // "I'll do it by Friday" belongs to the task before it.
-  if (ownerApart(withoutDue(part, reading.clock, isWord).text, isWord, false) && part.includes(' ')) return false
+  if (ownerApart(withoutDue(part, context.clock, isWord).text, isWord, false) && part.includes(' ')) return false
   const hasOwner = subjectsOf(part, isWord) !== undefined
   if ((gap === '; ' && beginsWithVerb(part)) || (isHandedOut && (hasOwner || isAddressed(next)))) return true
   const isLong = /;|and/i.test(gap) && part.split(' ', 4).length > 3
-  const isDated = endsWithDue(gap.startsWith(',') ? part : sentence, reading)
-  return part.includes(' ') && (isLong || hasOwner || isDated) && endsWithDue(last, reading)
+  const isDated = endsWithDue(gap.startsWith(',') ? part : sentence, context)
+  return part.includes(' ') && (isLong || hasOwner || isDated) && endsWithDue(last, context)
 }
 
 /** In pieces, of which every other is a gap. */
@@ -184,19 +200,18 @@ function piecesOf(text: string, isWord: IsWord): string[] {
   return pieces
 }
 
-function itemsOf(text: string, reading: Reading): readonly string[] {
+/** Splits a line that lists several actions, such as "Mia adds fencing, Ben writes the runbook". One with code stays whole. */
+function itemsOf(text: string, context: ParseContext): readonly string[] {
   if (text.includes('`')) return [text]
   if (/^\(?1[.)] .* \(?2[.)] /.test(text)) return text.split(NUMBERED).filter(Boolean)
-  const [first = '', ...rest] = piecesOf(text, reading.isWord)
+  const [first = '', ...pieces] = piecesOf(text, context.isWord)
   const items = [first]
-  const isHandedOut = first === 'me' || subjectsOf(first, reading.isWord) !== undefined
-  for (let at = 0; at < rest.length; at += 2) {
-    const [gap = '', part = ''] = rest.slice(at, at + 2)
-    const [sentence = ''] = rest
-      .slice(at + 1, at + 1 + LONGEST_SENTENCE)
-      .join('')
-      .split(/[.;] /, 1)
-    const isNew = beginsItem({ gap, part, sentence }, items.at(-1) ?? '', isHandedOut, reading)
+  const isHandedOut = first === 'me' || subjectsOf(first, context.isWord) !== undefined
+  for (let at = 0; at < pieces.length; at += 2) {
+    const [gap = '', part = ''] = pieces.slice(at, at + 2)
+    const following = pieces.slice(at + 1, at + 1 + LONGEST_SENTENCE).join('')
+    const [sentence = ''] = following.split(/[.;] /, 1)
+    const isNew = beginsItem({ gap, part, sentence }, items.at(-1) ?? '', isHandedOut, context)
     items.push(isNew ? part : `${items.pop()}${gap}${part}`)
   }
   return items
@@ -216,6 +231,46 @@ function withoutLeadIn(text: string, isWord: IsWord): string {
  * @param speaker the id of whoever "I" and "me" are
  */
 export function actionsIn(text: string, speaker: string, clock: Clock, isWord: IsWord = () => true): readonly Action[] {
-  const reading = { speaker, clock, isWord }
-  return itemsOf(withoutLeadIn(text, isWord), reading).map((item) => actionOf(item, reading))
+  const context = { speaker, clock, isWord }
+  return itemsOf(withoutLeadIn(text, isWord), context).map((item) => actionOf(item, context))
+}
+
+const LABELS = /^(?:actions?|todo|to do|follow-?up): /i
+
+/** The library's words, its systems and the channel's SLOs are nobody's name. */
+export const knownWords =
+  ({ context: { library }, slos }: Pick<Turn, 'context' | 'slos'>): IsWord =>
+  (word) =>
+    library.search.isOrdinary(word) || library.systemsIn(word).length > 0 || findName(word, slos) !== undefined
+
+/** Whoever forwards "I'll do it" hasn't taken it on. */
+const speakerOf = ({ context: { asker } }: Turn): string => (asker.forwarded === undefined ? asker.person : '')
+
+/**
+ * A heading such as "Action items" is no action. What can't be placed stays in the text, and leaves its field empty.
+ *
+ * @param zone the review's, in which a day is counted
+ */
+export function readActions(text: string, turn: Turn, zone = turn.clock.zone, speaker = speakerOf(turn)): Action[] {
+  const { context, clock } = turn
+  // A block of code stays with its action.
+  const lines = text.includes('```') ? [text] : text.split('\n')
+  return lines
+    .map((line) => line.replace(BULLET, '').trim().replace(LABELS, ''))
+    .filter((line) => !saysNothing(line) && !(lines.length > 1 && isHeading(line)))
+    .flatMap((line) => actionsIn(line, speaker, { ...clock, zone }, knownWords(turn)))
+    .map((action) => ({ ...action, owner: action.owner && (owners.read(action.owner, context) || null) }))
+}
+
+const LONGEST_TICKET = 300
+const KEY_OR_LINK = /^(?:[A-Z][A-Z\d]{1,9}-\d{1,7}|(?:[\w.-]+\/[\w.-]+)?#\d{1,7}|https?:\/\/\S+)$/
+
+/** Whether a text can only be a ticket: OPS-412, acme/infra#88, or a link. */
+export const isTicket = (text: string): boolean => text.length <= LONGEST_TICKET && KEY_OR_LINK.test(text)
+
+/** Trackers differ, so any one word with a digit will do. Throws a Refusal for anything else. */
+export function readTicket(text: string): string {
+  if (isTicket(text) || /^(?=.*\d)[\w#/.-]{1,60}$/.test(text)) return text
+  const message = `I can't read ${quoted(text)} as a ticket. Give me its key, such as OPS-412, or its link.`
+  throw new Refusal('bad-choice', message, '/slo line action 1 ticket=OPS-412')
 }

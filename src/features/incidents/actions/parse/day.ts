@@ -6,8 +6,7 @@ import { monthOf, todayOf } from '../../../../values/day.ts'
 import { ALSO_NAMES, dueDayIn, lastDayIn } from '../../../../values/due-day.ts'
 import { wordSet, wordsOf } from '../../../../values/scan/words-beside.ts'
 import type { Clock } from '../../../../values/types.ts'
-import { type IsWord, LONGEST_ITEM, subjectOf } from './owner.ts'
-import { ownersLast, peopleIn, subjectsOf } from './owner-list.ts'
+import { type IsWord, LONGEST_ITEM, ownersLast, peopleIn, subjectOf, subjectsOf } from './owner.ts'
 
 interface Dated {
   readonly text: string
@@ -76,24 +75,24 @@ export const withBy = (text: string): string =>
     '',
   )
 
-/** The day that an action ends with. */
+/** Takes the due day off an action's end: "add fencing by Friday" gives "add fencing" and that Friday. */
 export function withoutDue(typed: string, clock: Clock, isWord: IsWord): Dated {
-  const none = { text: typed, due: null }
+  const undated = { text: typed, due: null }
   const text = withBy(typed)
   const { due, from = 0 } = lastDayIn(text, clock) ?? {}
-  if (!due) return none
+  if (!due) return undated
   const ending = endingAt(from, text, isWord)
   const { before, words, label, day } = ending
-  const without = { text: before.replace(GAP, ''), due }
-  if (isNoDay(ending, clock)) return none
-  if (/^(?:by|due|deadline|within)$/i.test(label ?? '')) return without
+  const dated = { text: before.replace(GAP, ''), due }
+  if (isNoDay(ending, clock)) return undated
+  if (/^(?:by|due|deadline|within)$/i.test(label ?? '')) return dated
   const isUnlikely = due < todayOf(clock).toString() || due > clock.now.add(FURTHEST).toString()
-  if (!/\d{4}/.test(day) && isUnlikely) return none
+  if (!/\d{4}/.test(day) && isUnlikely) return undated
   // "Mon - Fri" and "on Mon, Wed, Fri" are several days.
-  if (ending.isApart) return lastDayIn(without.text, clock) ? none : without
+  if (ending.isApart) return lastDayIn(dated.text, clock) ? undated : dated
   // The text stays whole, because "freeze deploys until Friday" also says for how long. A day alone, as in "fix the ceph mon", needs an owner.
   const isDeadline = label || /^(?:tomorrow|next|this|eo)/i.test(words) || subjectsOf(text, isWord)
-  return isDeadline && !isTopic(ending) ? { text: typed, due } : none
+  return isDeadline && !isTopic(ending) ? { text: typed, due } : undated
 }
 
 const DEADLINES = wordSet('by due')
@@ -102,30 +101,37 @@ const LONGEST_DEADLINE = 6
 /** What follows a deadline may give a reason or a task, but "by Friday or Monday" has two days. */
 const AFTER_DEADLINE = wordSet('so because since to and i we')
 
-/** A deadline that more words follow: "by Friday, Ines adds a check". The text stays whole, unless the deadline opens it. */
+/** Parses the deadline that begins with the word at `start`, and gives the index of the word after it. */
+function deadlineAt(
+  start: number,
+  words: readonly string[],
+  clock: Clock,
+  isWord: IsWord,
+): { end: number; due: string } | undefined {
+  for (let end = Math.min(start + LONGEST_DEADLINE, words.length - 1); end >= start + 2; end--) {
+    const endsPhrase =
+      /[,;:.)]$/.test(words[end - 1] ?? '') ||
+      AFTER_DEADLINE.has(words[end]?.toLowerCase() ?? '') ||
+      subjectOf(words.slice(end).join(' '), isWord) !== undefined
+    if (!endsPhrase) continue
+    const head = words
+      .slice(0, end)
+      .join(' ')
+      .replace(/[,;:.]$/, '')
+    const isDay = dueDayIn(head.split(' ').slice(start).join(' '), clock) !== undefined
+    const due = isDay && withoutDue(`do ${head}`, clock, isWord).due
+    if (due) return { end, due }
+  }
+  return undefined
+}
+
+/** The one deadline that more words follow: "by Friday, Ines adds a check". The text stays whole, unless the deadline opens it. */
 export function deadlineWithin(text: string, clock: Clock, isWord: IsWord): Dated {
-  const all = text.slice(0, LONGEST_ITEM).split(' ')
-  const found = [...all.keys()]
-    .filter((at) => DEADLINES.has(all[at]?.toLowerCase() ?? ''))
-    .flatMap((at) => {
-      const ends = [...all.keys()].slice(at + 2, at + LONGEST_DEADLINE + 1)
-      const isEnd = (end: number): boolean =>
-        /[,;:.)]$/.test(all[end - 1] ?? '') ||
-        AFTER_DEADLINE.has(all[end]?.toLowerCase() ?? '') ||
-        subjectOf(all.slice(end).join(' '), isWord) !== undefined
-      const dayUntil = (end: number): string | null => {
-        const before = all
-          .slice(0, end)
-          .join(' ')
-          .replace(/[,;:.]$/, '')
-        const isWhole = dueDayIn(before.split(' ').slice(at).join(' '), clock) !== undefined
-        return isWhole ? withoutDue(`do ${before}`, clock, isWord).due : null
-      }
-      const end = ends.findLast((each) => isEnd(each) && dayUntil(each))
-      return end === undefined
-        ? []
-        : { text: at === 0 ? text.split(' ').slice(end).join(' ') : text, due: dayUntil(end) }
-    })
-  const [only, other] = found
+  const words = text.slice(0, LONGEST_ITEM).split(' ')
+  const [only, other] = words.flatMap((word, start) => {
+    const deadline = DEADLINES.has(word.toLowerCase()) && deadlineAt(start, words, clock, isWord)
+    if (!deadline) return []
+    return { text: start === 0 ? text.split(' ').slice(deadline.end).join(' ') : text, due: deadline.due }
+  })
   return only && !other ? only : { text, due: null }
 }

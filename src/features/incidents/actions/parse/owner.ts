@@ -1,8 +1,9 @@
-// Finds who owns an action: the subject of its sentence, or a name that stands apart from its task.
+// Finds who owns an action, be it one person or several: the subject of its sentence, or a name that stands apart from its task.
 //
 // A name needs more proof the less its place says. "Mark will add" has an owner, but "add a replica (Redis)" has none.
 
 import { hasMention, MENTION, personOf } from '../../../../lib/format/mentions.ts'
+import { splitOwners } from '../../../../lib/format/owners.ts'
 import { capitalized } from '../../../../lib/format/text.ts'
 import { isStop } from '../../../../lib/search/words.ts'
 import { isDayAndNoName, NONE } from '../../../../values/due-day.ts'
@@ -46,7 +47,7 @@ const SURE = String.raw`${HANDLE}|[Mm]e|(?:the )?[\p{L}-]+ [Tt]eam`
 const IS_SURE = new RegExp(`^(?:${SURE}|[Ii])$`, 'u')
 const IS_NAME = new RegExp(`^${NAME}$`, 'u')
 
-export const isSure = (who: string): boolean => IS_SURE.test(who) && (!hasMention(who) || personOf(who) !== undefined)
+const isSure = (who: string): boolean => IS_SURE.test(who) && (!hasMention(who) || personOf(who) !== undefined)
 export const isCapitalName = (who: string): boolean => IS_NAME.test(who) && !isNoName(who)
 
 /** Whether it can only be a name, however it's typed. Capitals alone, as in "TTL", make none. */
@@ -119,11 +120,11 @@ const AROUND_NAME = new Set([...TAKES, ...wordSet('it that this one s ll m is wi
  * @param isDated a due day stands beside it, so these are an action's fields
  */
 export function ownerApart(part: string, isWord: IsWord, isDated: boolean): string | undefined {
-  const said = part.replace(/['’](?=(?:s|ll|m)\b)|:/g, ' ').split(' ')
+  const words = part.replace(/['’](?=(?:s|ll|m)\b)|:/g, ' ').split(' ')
   const isAround = (word: string): boolean => word === '' || AROUND_NAME.has(word.toLowerCase())
-  const from = said.findIndex((word) => !isAround(word))
-  const who = said.slice(from, said.findLastIndex((word) => !isAround(word)) + 1).join(' ')
-  const takes = said.some((word) => TAKES.has(word.toLowerCase()))
+  const from = words.findIndex((word) => !isAround(word))
+  const who = words.slice(from, words.findLastIndex((word) => !isAround(word)) + 1).join(' ')
+  const takes = words.some((word) => TAKES.has(word.toLowerCase()))
   if (from < 0 || (who !== part && !takes)) return undefined
   if (isSure(who)) return who
   const isCapital = isCapitalName(who) && !isDayAndNoName(who)
@@ -148,9 +149,9 @@ export const LONGEST_ITEM = 300
 
 /** In "add an alert on expiry @Mia", the mention is the owner. */
 function mentionedLast(text: string, isWord: IsWord): Owned | undefined {
-  const found = text.length > LONGEST_ITEM || subjectOf(text, isWord) ? null : MENTIONED_LAST.exec(text)
-  const who = found?.groups?.who ?? ''
-  const task = text.slice(0, found?.index)
+  const match = text.length > LONGEST_ITEM || subjectOf(text, isWord) ? null : MENTIONED_LAST.exec(text)
+  const who = match?.groups?.who ?? ''
+  const task = text.slice(0, match?.index)
   const isOwn = !TAKES_PERSON.has(wordsOf(task).at(-1) ?? '') && !hasMention(task) && !task.includes('@')
   return isOwn && isSure(who) ? { who, task } : undefined
 }
@@ -180,13 +181,13 @@ function inLastPart(text: string, isWord: IsWord, isDated: boolean): Owned | und
 
 /** "The fencing is on Sam" */
 function onSomebody(text: string, isWord: IsWord): Owned | undefined {
-  const found = ON_SOMEBODY.exec(text)
-  const who = found?.groups?.who ?? ''
-  return found && (isSure(who) || isName(who, isWord)) ? { who, task: text.slice(0, found.index) } : undefined
+  const match = ON_SOMEBODY.exec(text)
+  const who = match?.groups?.who ?? ''
+  return match && (isSure(who) || isName(who, isWord)) ? { who, task: text.slice(0, match.index) } : undefined
 }
 
 /** The owner that a text ends with. */
-export function ownerLast(text: string, isWord: IsWord, isDated: boolean): Owned | undefined {
+function ownerLast(text: string, isWord: IsWord, isDated: boolean): Owned | undefined {
   const labelled = LABELLED_LAST.exec(text)
   if (labelled) return labelledOwner(labelled, text)
   return (
@@ -205,4 +206,67 @@ export function possibleOwners(text: string, isWord: IsWord): string[] {
   )
   const names = [...new Set([...capitals, ...apart])].filter((word) => !word.includes(' ') && isName(word, isWord))
   return names.length <= 2 ? names : []
+}
+
+/** What stands between two people's names. */
+export const BETWEEN_PEOPLE = /,? (?:and|[&+]) |, ?| ?\/ ?/
+/** Mentions only need a blank. */
+const BETWEEN_MENTIONS = String.raw`(?<=${MENTION.source}|@[\p{L}\d._-]{1,40}) (?=@|${MENTION.source})`
+const JOINT = new RegExp([BETWEEN_PEOPLE.source, BETWEEN_MENTIONS].join('|'), 'gu')
+
+function mayBePerson(part: string): boolean {
+  if (hasMention(part) || isSure(part)) return isSure(part)
+  const words = part.split(' ')
+  const isOrdinary = words.some((word) => isStop(word) || isCommonWord(word))
+  const isTeam = words[0] === 'the' || part.endsWith(' team')
+  return part !== '' && !isDayAndNoName(part) && (isTeam || (words.length <= 3 && !isOrdinary))
+}
+
+/** The people of a text that names nothing else. Any other text comes back whole. */
+export function peopleIn(text: string): readonly string[] {
+  // Such as "CI/CD team".
+  const isOneTeam = text.endsWith(' team') && text.split(' ').length === 2
+  if (text.length > LONGEST_ITEM || NONE.test(text) || isOneTeam) return [text]
+  const parts = splitOwners(text.replace(JOINT, ' and '))
+  return parts.length > 1 && parts.every(mayBePerson) ? parts : [text]
+}
+
+const isProven = (who: string, isWord: IsWord): boolean => isSure(who) || isName(who, isWord)
+
+/** Beside a proven name, "and Mark" is a person too. A comma says less. */
+function belongsWith(who: string, joint: string, { who: others }: Owned, isWord: IsWord): boolean {
+  if (isProven(who, isWord)) return true
+  const isVouchedFor = joint.trim() !== ',' && peopleIn(others).some((other) => isProven(other, isWord))
+  return isVouchedFor && isCapitalName(who) && !isDayAndNoName(who)
+}
+
+/** A longer list is no action's, and would take long to read. */
+const LONGEST_LIST = 8
+
+/** The owners that a sentence begins with, joined by "and": "Ben, Kai and Ana will add it". `room` limits the recursion. */
+export function subjectsOf(text: string, isWord: IsWord, room = LONGEST_LIST): Owned | undefined {
+  const [joint] = room > 1 ? text.slice(0, LONGEST_ITEM).matchAll(JOINT) : []
+  if (!joint) return subjectOf(text, isWord)
+  const first = text.slice(0, joint.index)
+  const rest = text.slice(joint.index + joint[0].length)
+  const others = mayBePerson(first) ? subjectsOf(rest, isWord, room - 1) : undefined
+  if (!others || !belongsWith(first, joint[0], others, isWord)) return subjectOf(text, isWord)
+  // "Sam, Ana will add it" only speaks to Sam.
+  const isAddress = joint[0].trim() === ',' && peopleIn(others.who).length === 1 && !/^\S+(?::| to) /.test(rest)
+  if (isAddress) return subjectOf(text, isWord)
+  return { who: `${first} and ${others.who}`, task: others.task === rest ? text : others.task }
+}
+
+/** The owners that a text ends with, joined by "and": "add it, @Ben, @Kai". `room` limits the recursion. */
+export function ownersLast(text: string, isWord: IsWord, isDated: boolean, room = LONGEST_LIST): Owned | undefined {
+  const from = Math.max(0, text.length - LONGEST_ITEM)
+  const joint = room > 1 ? [...text.slice(from).matchAll(JOINT)].at(-1) : undefined
+  if (!joint) return ownerLast(text, isWord, isDated)
+  const ending = text.slice(from + joint.index + joint[0].length).replace(/\)?\.?$/, '')
+  const last = ownerApart(ending, isWord, true)
+  const before = text.slice(0, from + joint.index)
+  const others = last && ownersLast(before, isWord, isDated || isProven(last, isWord), room - 1)
+  return others && belongsWith(last, joint[0], others, isWord)
+    ? { who: `${others.who} and ${last}`, task: others.task }
+    : ownerLast(text, isWord, isDated)
 }

@@ -1,14 +1,122 @@
 // Finds the entries that a message asks to keep: "root cause: …", "add an action to …", "note that …". Their text stays word for word.
 
+import { distance } from '../../../../lib/format/distance.ts'
+import { hasMention } from '../../../../lib/format/mentions.ts'
 import { matchesInAnyScript, oneLine } from '../../../../lib/format/text.ts'
 import { keywords } from '../../../../lib/search/keywords.ts'
+import { words } from '../../../../lib/search/words.ts'
 import type { EntryKind } from '../../../../store/entry-groups.ts'
+import { isDayAndNoName } from '../../../../values/due-day.ts'
+import { pointerIn } from '../../../../values/pointer.ts'
+import { wordSet } from '../../../../values/scan/words-beside.ts'
 import { BARE_LABELS, KINDS, kindOfLabel, LABEL } from '../../../record/entry-kinds.ts'
-import type { EntryToKeep } from './entry-to-keep.ts'
-import { withLabelScope } from './label-scope.ts'
-import { withoutTypos } from './slips.ts'
 
-export type { EntryToKeep } from './entry-to-keep.ts'
+export interface EntryToKeep {
+  readonly kind: EntryKind
+  readonly text: string
+  readonly done?: 0 | 1
+  /** Whom an action is for, and its due day as it was written. */
+  readonly owner?: string | undefined
+  readonly due?: string | undefined
+  /** The words by which an action's label names its incident. */
+  readonly incident?: string
+  /** It's said as a correction, so it takes the place of the last entry of its kind. */
+  readonly replaces?: boolean
+  /** Its label is an everyday word or stands among others, so it only counts in a review. */
+  readonly isLoose?: true
+}
+
+const LABEL_WORDS =
+  'actually action cause trigger timeline lesson postmortem summary summarize paged alert noticed detect happened before missing write customers availability breach duration item note todo long done'.split(
+    ' ',
+  )
+const SHORT_FORMS: Readonly<Record<string, string>> = {
+  wat: 'what',
+  wht: 'what',
+  whats: "what's",
+  b4: 'before',
+  didnt: "didn't",
+  havent: "haven't",
+}
+
+const sortLetters = (word: string): string => [...word].sort().join('')
+
+/** Fixes two swapped letters, or any one slip in a long word. A short word is one slip from too many others. */
+function correctTypo(word: string): string {
+  const lower = word.toLowerCase()
+  if (Object.hasOwn(SHORT_FORMS, lower)) return SHORT_FORMS[lower] ?? word
+  const isRealWord =
+    lower === 'alter' || LABEL_WORDS.some((known) => lower.startsWith(known) || known.startsWith(lower))
+  if (isRealWord) return word
+  const isTypoOf = (known: string): boolean =>
+    distance(lower, known, 1) === 1 && (known.length > 7 || sortLetters(lower) === sortLetters(known))
+  return LABEL_WORDS.find(isTypoOf) ?? word
+}
+
+/** Corrects typos in the few words that labels depend on: "aciton item", "root casue". */
+const withoutTypos = (text: string): string => text.replace(/\b[a-z][a-z4]{1,13}\b/gi, correctTypo)
+
+const INCIDENTS = wordSet('incident outage postmortem')
+const JOINTS = wordSet('for on from of in by due')
+/** Nobody's name begins with one of these: "next sprint", "both engines", "my notes". */
+const NO_NAMES = wordSet('next last this that my both all each every now later p0 p1 p2 p3 p4')
+
+/** The word has to end its phrase, because "the incident commander" is a person. */
+export function namesIncident(phrase: string): boolean {
+  const all = words(phrase)
+  const isHead = (word: string, at: number): boolean => INCIDENTS.has(word) && JOINTS.has(all[at + 1] ?? 'for')
+  return pointerIn(phrase).incident !== undefined || all.some(isHead)
+}
+
+interface ScopePart {
+  readonly joint: string
+  readonly text: string
+}
+
+/** "Mia on the DNS incident" has two parts. */
+function splitAtJoints(scope: string): ScopePart[] {
+  const all = ['for', ...scope.replaceAll(',', ' ').split(' ').filter(Boolean)]
+  const starts = [...all.keys()].filter((at) => JOINTS.has(all[at] ?? ''))
+  return starts
+    .map((at, nth) => ({ joint: all[at] ?? '', text: all.slice(at + 1, starts[nth + 1]).join(' ') }))
+    .filter(({ text }) => text !== '')
+}
+
+const joinParts = (parts: readonly ScopePart[]): string =>
+  parts.map(({ joint, text }, at) => (at === 0 ? text : `${joint} ${text}`)).join(' ')
+
+/** Beside an incident, "for checkout" may still describe it. */
+function isClearlyOwner({ joint, text }: ScopePart): boolean {
+  if (joint !== 'for' || namesIncident(text) || isDayAndNoName(text)) return false
+  const isMention = hasMention(text) || text.startsWith('@')
+  const hasCapital = text.charAt(0) !== text.charAt(0).toLowerCase()
+  return isMention || hasCapital || text === 'me' || text.endsWith(' team')
+}
+
+/**
+ * Parses the scope between an action's label and its text: "for Mia", "for Friday" or "for the DNS incident".
+ * Words that are no owner, day or incident stay in the action's text.
+ */
+function withLabelScope(text: string, scope: string): Pick<EntryToKeep, 'text' | 'owner' | 'due' | 'incident'> {
+  const parts = splitAtJoints(scope)
+  const isOfIncident = namesIncident(scope)
+  // In "the outage on Monday", the day is the incident's.
+  const day = parts.find((part) => isDayAndNoName(part.text) && (!isOfIncident || ['by', 'due'].includes(part.joint)))
+  const otherParts = parts.filter((part) => part !== day)
+  const action = { text, ...(day && { due: day.text }) }
+  if (isOfIncident) {
+    const owner = otherParts.find(isClearlyOwner)
+    return {
+      ...action,
+      ...(owner && { owner: owner.text }),
+      incident: joinParts(otherParts.filter((part) => part !== owner)),
+    }
+  }
+  const owner = day ? joinParts(otherParts) : scope
+  if (owner === '') return action
+  const isOwner = hasMention(owner) || owner.endsWith(' team') || !NO_NAMES.has(words(owner)[0] ?? '')
+  return isOwner ? { ...action, owner } : { ...action, text: `${text} (${owner})` }
+}
 
 const KEEP =
   'add(?:ing)?|put|capture|record|log|note|keep|save|write|jot|stick|create|make|take|track|include|mark|file|pop|set|raise'
@@ -44,7 +152,7 @@ const LABEL_IN = new RegExp(String.raw`\b(?:${LABEL})\b`, 'gi')
 const LABEL_IN_REMARK = new RegExp(`^(?:the )?(?:${LABEL}),`, 'i')
 
 /** With these, the words around a label are a sentence or an order about that entry. */
-const ABOUT_A_ENTRY = /\b(?:was|were|is|are|no|not|wrong|drop|remove|delete|change|show|list|what|which|thanks)\b/i
+const ABOUT_AN_ENTRY = /\b(?:was|were|is|are|no|not|wrong|drop|remove|delete|change|show|list|what|which|thanks)\b/i
 
 /** "Shoutout for the went-well section: …", "new action, …": a label with a few other words that say nothing of the incident. */
 function looselyLabelled(line: string): EntryToKeep | undefined {
@@ -57,7 +165,7 @@ function looselyLabelled(line: string): EntryToKeep | undefined {
   const label = labels.findLast((each) => kindOfLabel(each) !== 'note') ?? labels[0] ?? ''
   const kind = kindOfLabel(label)
   const besideLabel = head.replace(LABEL_IN, ' ')
-  if (!kind || ABOUT_A_ENTRY.test(besideLabel) || keywords(besideLabel).length > (hasColon ? 2 : 1)) return undefined
+  if (!kind || ABOUT_AN_ENTRY.test(besideLabel) || keywords(besideLabel).length > (hasColon ? 2 : 1)) return undefined
   if (hasColon) return { kind, text, isLoose: true }
   const goesOnOrAsks = /^(?:and|but|which|as|if) |\?$/i.test(text)
   if (goesOnOrAsks || !head.endsWith(label)) return undefined
@@ -160,30 +268,33 @@ const withoutFences = (message: string): string =>
     return isUnderBareLabel ? `\n${code}\n` : block.replaceAll('\n', BREAK_IN_CODE)
   })
 
-/** Empty unless the first line has a label. Under a label, each item of a list is a line of its own. */
+/**
+ * Parses labelled lines: "cause: DNS\nlesson: test it" gives a cause and a lesson. Empty unless the first line has a label.
+ * Under a label, each item of a list is an entry of its own. Any other line continues the entry above it.
+ */
 export function entriesToKeep(message: string): readonly EntryToKeep[] {
   const lines = withoutFences(message)
     .split('\n')
     .filter((line) => line.trim() !== '')
   const mayHaveHeadings = message.trim().includes('\n')
-  const found: EntryToKeep[] = []
+  const entries: EntryToKeep[] = []
   let isList = false
   for (const line of lines) {
     const heading = mayHaveHeadings && isHeading(line) && !BULLET.test(line) ? headingKind(line) : undefined
     const labelled = heading ? { kind: heading, text: '' } : labelledIn(line)
     if (labelled) {
-      found.push(labelled)
+      entries.push(labelled)
       isList = labelled.text === '' || labelled.kind === 'timeline'
       continue
     }
-    const last = found.at(-1)
+    const last = entries.at(-1)
     if (!last) return []
-    if (isList || BULLET.test(line)) found.push({ kind: last.kind, text: line.replace(BULLET, '').trim() })
-    else found[found.length - 1] = { ...last, text: `${last.text} ${line.trim()}` }
+    if (isList || BULLET.test(line)) entries.push({ kind: last.kind, text: line.replace(BULLET, '').trim() })
+    else entries[entries.length - 1] = { ...last, text: `${last.text} ${line.trim()}` }
   }
   const repeatsLabel = ({ kind, text }: EntryToKeep): boolean =>
-    found.length > 1 && isHeading(text) && headingKind(text) === kind
-  return found
+    entries.length > 1 && isHeading(text) && headingKind(text) === kind
+  return entries
     .filter((entry) => !saysNothing(entry.text) && !repeatsLabel(entry))
     .map((entry) => ({ ...entry, text: entry.text.replaceAll(BREAK_IN_CODE, '\n') }))
 }

@@ -1,7 +1,7 @@
 // Reads the actions of a postmortem from its lists and tables, with their owners and whether they're done.
 
 import { matchesInAnyScript, struckText } from '../../../../lib/format/text.ts'
-import { BETWEEN_PEOPLE } from '../../actions/parse/owner-list.ts'
+import { BETWEEN_PEOPLE } from '../../actions/parse/owner.ts'
 import type { EntryToKeep } from '../../entries/parse/labels.ts'
 import { type Item, splitLabel, unescapeMarkdown } from './sections.ts'
 

@@ -1,15 +1,36 @@
-// The queries of the job that reminds owners of their actions. They read across all workspaces.
+// When an action's owner is reminded: on its due day, and then once a week while it's overdue. Also stores which reminders are out.
 
 import { type RawBuilder, sql } from 'kysely'
-import type { Entry } from '../../../store/record.ts'
-import type { Db, Ms } from '../../../store/schema.ts'
-import { decode, matching, untyped } from '../../record/queries.ts'
-import { markCards } from '../../record/saving/writes.ts'
-import { dueDaysFor, WEEKS, weekMark } from './reminder-days.ts'
+import type { Entry } from '../../../../store/record.ts'
+import type { Db, Ms } from '../../../../store/schema.ts'
+import { decode, matching, untyped } from '../../../record/queries.ts'
+import { markCards } from '../../../record/saving/writes.ts'
+
+export const MORNING = '09:00'
+/** After an outage of the bot, a reminder may be this many days late. */
+export const LATEST_DAYS = 3
+export const LAST_WEEK = 3
+/** Each reminder, as the weeks since the due day. */
+const WEEKS: readonly number[] = Array.from({ length: LAST_WEEK + 1 }, (_, week) => week)
+
+/** What follows the due day in `remindedOf` once that week's reminder is out. So another day starts afresh. */
+export const weekMark = (week: number): string => (week === 0 ? '' : `+${week}`)
+
+/** The `remindedOf` with which nobody is reminded of that day any more. */
+export const allReminded = (due: string): string => `${due}${weekMark(LAST_WEEK)}`
+
+/** The due days for which that week's reminder may be due today in some zone. No two weeks share a day. */
+function dueDaysFor(week: number, today: Temporal.PlainDate): { readonly from: string; readonly to: string } {
+  const day = today.subtract({ weeks: week })
+  return { from: day.subtract({ days: LATEST_DAYS }).toString(), to: day.add({ days: 1 }).toString() }
+}
+
+/** The channel or the private thread where an action's reminder goes. */
+export const homeOf = ({ place, privateTo }: Entry): string => privateTo ?? place
 
 /** An open action whose owner has had neither that week's reminder of its day nor a later one. */
 function isWaiting(week: number): RawBuilder<boolean> {
-  const marks = WEEKS.slice(week).map((each) => sql`due || ${sql.lit(weekMark(each))}`)
+  const marks = WEEKS.slice(week).map((later) => sql`due || ${sql.lit(weekMark(later))}`)
   return sql`(kind = 'action' and is_done = 0 and is_removed = 0 and owner is not null
     and (reminded_of is null or reminded_of not in (${sql.join(marks)})))`
 }
@@ -20,6 +41,7 @@ export interface Waiting {
   readonly week: number
 }
 
+/** The queries of the job that reminds owners. They read across all workspaces. */
 export function reminderQueries(db: Db) {
   const update = ({ workspace, id, due, owner }: Entry, remindedOf: string | null) =>
     untyped(db).updateTable('lines').set({ remindedOf }).where(matching({ workspace, id, due, owner }))

@@ -1,18 +1,87 @@
-// Gets an action's reminder to each of its owners, whether it's due or somebody has asked for it.
+// Gets an action's reminder to each of its owners once, whether it's due or somebody has asked for it.
 
-import { type Asker, nobodyIn } from '../../../core/asker.ts'
-import type { Poster, PostOutcome } from '../../../core/platform/adapter.ts'
-import { anyReaderIn } from '../../../core/schedule/any-reader.ts'
-import { personHash } from '../../../store/people.ts'
-import type { Entry } from '../../../store/record.ts'
-import type { Store } from '../../../store/store.ts'
-import { withOwnersResolved } from '../../record/named-owners.ts'
-import { openReader, type Reader } from '../../record/reader.ts'
-import type { Obstacle, ReminderClaims } from './reminder-claims.ts'
-import { weekMark } from './reminder-days.ts'
-import { reminderQueries } from './reminder-queries.ts'
-import { type Post, type Reminder, reminderReply } from './reminder-reply.ts'
-import { type Target, targetsOf, threadOf } from './reminder-targets.ts'
+import { type Asker, nobodyIn } from '../../../../core/asker.ts'
+import type { Poster, PostOutcome } from '../../../../core/platform/adapter.ts'
+import { anyReaderIn } from '../../../../core/schedule/any-reader.ts'
+import { personOf } from '../../../../lib/format/mentions.ts'
+import { personHash } from '../../../../store/people.ts'
+import type { Entry } from '../../../../store/record.ts'
+import type { Store } from '../../../../store/store.ts'
+import { HOUR_MS } from '../../../../values/time.ts'
+import { withOwnersResolved } from '../../../record/named-owners.ts'
+import { openReader, type Reader } from '../../../record/reader.ts'
+import { type Post, type Reminder, reminderReply, type Target, targetsOf, threadOf } from './post.ts'
+import { reminderQueries, weekMark } from './schedule.ts'
+
+/** A little less than a day, so that asking every morning works. The store keeps a claim for a whole one. */
+const PAUSE_MS = 20 * HOUR_MS
+/** How many reminders somebody gets in a day because others have asked for them. */
+export const MOST_ASKED_FOR = 5
+const PREFIX = 'reminder/'
+
+type Obstacle = 'reminded' | 'too-many'
+
+interface ReminderClaims {
+  /** Goes by what's known already, and so saves asking the platform. */
+  obstacleFor(action: Entry, owner: string): Obstacle | undefined
+  /** Only one replica gets undefined. */
+  claim(action: Entry, target: Target): Promise<Obstacle | undefined>
+  /** Its post didn't go out. */
+  release(target: Target): Promise<void>
+}
+
+/**
+ * Keeps anybody from getting a reminder twice in a day, or too many that others have asked for. It holds across replicas.
+ * @param isAskedFor these reminders count towards `MOST_ASKED_FOR`
+ */
+export async function loadReminderClaims(
+  { store: { claims }, workspace, now, clock }: Reader,
+  isAskedFor: boolean,
+): Promise<ReminderClaims> {
+  const today = clock.now.toZonedDateTimeISO('UTC').toPlainDate().toString()
+  // A key ends with its day. A day's first claim is a race, and yesterday's may still be recent.
+  const recent = await claims.keys(workspace, PREFIX, now - PAUSE_MS)
+  const taken = new Set(recent.map((key) => key.slice(0, key.lastIndexOf('/'))))
+  const held = new Map<Target, readonly string[]>()
+  const hashOf = (who: string): string => personHash(workspace, personOf(who) ?? who)
+  const claimKey = ({ id, due }: Entry, owner: string): string => `${PREFIX}${hashOf(owner)}/${id}/${due}`
+  const slotsOf = (who: string): string[] =>
+    Array.from({ length: MOST_ASKED_FOR }, (_, n) => `${PREFIX}${hashOf(who)}/${n}`)
+
+  /** Claims the first of these keys that is free. */
+  async function take(keys: readonly string[], target: Target): Promise<boolean> {
+    for (const key of keys.filter((each) => !taken.has(each))) {
+      taken.add(key)
+      if (!(await claims.claim(workspace, `${key}/${today}`, now))) continue
+      held.set(target, [...(held.get(target) ?? []), key])
+      return true
+    }
+    return false
+  }
+
+  async function release(target: Target): Promise<void> {
+    for (const key of held.get(target) ?? []) {
+      await claims.release(workspace, `${key}/${today}`)
+      taken.delete(key)
+    }
+    held.delete(target)
+  }
+
+  return {
+    release,
+    obstacleFor(action, owner) {
+      if (taken.has(claimKey(action, owner))) return 'reminded'
+      return isAskedFor && slotsOf(owner).every((key) => taken.has(key)) ? 'too-many' : undefined
+    },
+    async claim(action, target) {
+      if (!(await take([claimKey(action, target.owner)], target))) return 'reminded'
+      const recipient = target.reaches === 'author' ? action.setBy : target.owner
+      if (!isAskedFor || (await take(slotsOf(recipient), target))) return undefined
+      await release(target)
+      return 'too-many'
+    },
+  }
+}
 
 export interface Delivery {
   readonly poster: Poster
@@ -26,7 +95,7 @@ export interface Delivery {
  * - `later`: the platform didn't take it, but may soon
  * - `refused`: every target has refused it, and would do so again
  */
-export type Fate = 'sent' | 'passed-on' | 'later' | 'refused' | Obstacle
+type Fate = 'sent' | 'passed-on' | 'later' | 'refused' | Obstacle
 
 export const readerFor = (asker: Asker, store: Store): Promise<Reader> =>
   openReader({ asker, store: async () => store, thread: {}, zones: { get: async () => undefined } })
@@ -53,7 +122,7 @@ async function readerOfPost(
 }
 
 /** A platform may drop a second post with the same key. */
-function keyOf({ action, occasion }: Reminder, [{ owner }]: Post): string {
+function postKey({ action, occasion }: Reminder, [{ owner }]: Post): string {
   const mark = 'week' in occasion ? weekMark(occasion.week) : '-asked'
   return `reminder-${action.id}-${action.due}${mark}-${personHash(action.workspace, owner).slice(0, 8)}`
 }
@@ -70,7 +139,7 @@ async function sendPost(reminder: Reminder, post: Post, delivery: Delivery): Pro
   const isApart = first.place.startsWith('@') && poster.keepsDirectApart?.(action.workspace) === true
   const reply = await reminderReply(reminder, post, await readerOfPost(action, first, delivery), isApart)
   const within = { thread: first.thread, conversation: first.place === action.place ? threadOf(reminder) : '' }
-  return poster.post(action.workspace, first.place, reply, keyOf(reminder, post), within)
+  return poster.post(action.workspace, first.place, reply, postKey(reminder, post), within)
 }
 
 /** One post for these targets, which are all in one place. Resolves to each one's fate. */
@@ -97,7 +166,10 @@ async function tryTargets(
   return fates
 }
 
-/** Resolves to each owner's fate. Two who are in the same place get one post. Rejects if the platform can't say where one is. */
+/**
+ * Tries each owner's next target in rounds, until one doesn't refuse the post. Two who are in the same place get one post.
+ * Resolves to each owner's fate. Rejects if the platform can't say where one is.
+ */
 export async function sendReminder(reminder: Reminder, owners: readonly string[], delivery: Delivery): Promise<Fate[]> {
   const { poster, reader, claims } = delivery
   const fates = new Map<string, Fate>(

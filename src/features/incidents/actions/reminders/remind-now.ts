@@ -1,29 +1,27 @@
 // /slo remind sends the reminders of a list's overdue actions now, and says which didn't go out and why.
 
 import { z } from 'zod'
-import { isMember } from '../../../core/access/checks.ts'
-import { type Raw, sloCall } from '../../../core/call.ts'
-import type { Args } from '../../../core/option.ts'
-import { bold, buttons, list, type Reply, spans, type Text, text } from '../../../core/reply.ts'
-import { subcommand } from '../../../core/subcommand.ts'
-import { personOf } from '../../../lib/format/mentions.ts'
-import { plural } from '../../../lib/format/numbers.ts'
-import { ownersOf } from '../../../lib/format/owners.ts'
-import { listText } from '../../../lib/format/text.ts'
-import { Refusal } from '../../../lib/refusal.ts'
-import type { Entry } from '../../../store/record.ts'
-import type { Turn } from '../../record/confirmation.ts'
-import { openReader } from '../../record/reader.ts'
-import { isOverdue } from '../entries/json.ts'
-import { entryName, seenIncidentsOf } from '../entries/names.ts'
-import { loadHistory } from './history.ts'
-import { findListed, OPTIONS } from './list.ts'
-import { type Actions, byDueDay } from './load.ts'
-import { loadReminderClaims, MOST_ASKED_FOR } from './reminder-claims.ts'
-import { type Delivery, sendReminder, withKnownOwners } from './reminder-delivery.ts'
-import type { Reminder } from './reminder-reply.ts'
-import { homeOf } from './reminders.ts'
-import { readRemind } from './typed.ts'
+import { isMember } from '../../../../core/access/checks.ts'
+import { type Call, type Raw, sloCall } from '../../../../core/call.ts'
+import type { Args } from '../../../../core/option.ts'
+import { bold, buttons, list, type Reply, spans, type Text, text } from '../../../../core/reply.ts'
+import { subcommand } from '../../../../core/subcommand.ts'
+import { personOf } from '../../../../lib/format/mentions.ts'
+import { plural } from '../../../../lib/format/numbers.ts'
+import { ownersOf } from '../../../../lib/format/owners.ts'
+import { listText } from '../../../../lib/format/text.ts'
+import { Refusal } from '../../../../lib/refusal.ts'
+import type { Entry } from '../../../../store/record.ts'
+import type { UnnamedWords } from '../../../../values/kind.ts'
+import type { Turn } from '../../../record/confirmation.ts'
+import { openReader } from '../../../record/reader.ts'
+import { entryName, isOverdue, seenIncidentsOf } from '../../entries/describe.ts'
+import { loadHistory } from '../history.ts'
+import { findListed, OPTIONS, readActionList } from '../list.ts'
+import { type Actions, byDueDay } from '../load.ts'
+import type { Reminder } from './post.ts'
+import { homeOf } from './schedule.ts'
+import { type Delivery, loadReminderClaims, MOST_ASKED_FOR, sendReminder, withKnownOwners } from './send.ts'
 
 /** Why an owner didn't get a reminder, in the order in which the answer has them. */
 const REASONS = {
@@ -38,7 +36,7 @@ const REASONS = {
 } as const
 type Reason = keyof typeof REASONS
 
-export const remindedAnswer = z.strictObject({
+const remindedAnswer = z.strictObject({
   type: z.literal('reminded'),
   /** For how many actions an owner has got one. */
   sent: z.number(),
@@ -68,14 +66,12 @@ interface Result {
 async function findOverdue(asked: Args<typeof FILTER>, raw: Raw, turn: Turn): Promise<Actions> {
   if (!(await isMember(turn.context.asker)))
     throw new Refusal('not-yours', turn.context.asker.readOnly ?? 'Only a member of this workspace can send reminders.')
-  const { actions, incidents } = await findListed(
-    { ...asked, as: undefined, page: undefined },
-    sloCall('remind', raw),
-    turn,
-  )
+  const filter = { ...asked, as: undefined, page: undefined }
+  const { actions, incidents } = await findListed(filter, sloCall('remind', raw), turn)
   return { actions: actions.filter((action) => isOverdue(action, turn)).toSorted(byDueDay), incidents }
 }
 
+/** Sends one action's reminder, and says for each owner what became of it. */
 async function remindOf(reminder: Reminder, delivery: Delivery): Promise<Result[]> {
   const action = await withKnownOwners(reminder.action, delivery.reader)
   const people = ownersOf(action).filter((owner) => personOf(owner) !== undefined)
@@ -87,7 +83,7 @@ async function remindOf(reminder: Reminder, delivery: Delivery): Promise<Result[
   })
 }
 
-/** The longest overdue comes first. */
+/** Reminds the owners of these actions in order, until the limit on posts or on time is reached. */
 async function remindOfAll(actions: readonly Entry[], turn: Turn): Promise<Result[]> {
   const { queries, workspace, context } = turn
   const { poster, asker } = context
@@ -110,18 +106,19 @@ async function remindOfAll(actions: readonly Entry[], turn: Turn): Promise<Resul
     else if (!review || !hasRoom) results.push({ action, fate: 'later' })
     else {
       const reminder = { action, review, history, occasion: { askedBy: asker.person } }
-      const own = await remindOf(reminder, { poster, reader: turn, claims })
-      if (own.some(({ fate }) => fate === 'sent' || fate === 'passed-on')) posted += 1
-      results.push(...own)
+      const ownerResults = await remindOf(reminder, { poster, reader: turn, claims })
+      if (ownerResults.some(({ fate }) => fate === 'sent' || fate === 'passed-on')) posted += 1
+      results.push(...ownerResults)
     }
   }
   return results
 }
 
+/** Such as "Already reminded in the last day: #3, action 1 (Mia); #3, action 2 (Ben)". */
 function reasonText(why: Reason, results: readonly Result[], { incidents }: Actions, turn: Turn): Text {
   const byAction = [...Map.groupBy(results, ({ action }) => action)]
-  const names = byAction.slice(0, MOST_NAMED).map(([action, own]) => {
-    const owners = listText(own.flatMap(({ owner }) => owner ?? []))
+  const names = byAction.slice(0, MOST_NAMED).map(([action, ownerResults]) => {
+    const owners = listText(ownerResults.flatMap(({ owner }) => owner ?? []))
     return `${entryName(action, incidents, turn)}${owners && ` (${owners})`}`
   })
   const more = byAction.length > MOST_NAMED && `; and ${byAction.length - MOST_NAMED} more`
@@ -152,6 +149,15 @@ function replyFor(results: readonly Result[], overdue: Actions, raw: Raw, turn: 
 
 const noneText = ({ owner }: Args<typeof FILTER>): string =>
   `I can see no overdue actions${owner ? ` for ${owner}` : ''}, so I have no reminder to send.`
+
+/** Parses the list's filter. The words of "the owners now" are no part of that. */
+function readRemind(typed: UnnamedWords): Call {
+  const words = typed.text
+    .split(' ')
+    .filter((word) => !['the', 'owners', 'everyone', 'everybody', 'now'].includes(word))
+  const { form, raw } = readActionList({ ...typed, text: words.join(' ') })
+  return sloCall('remind', form === 'actions' ? raw : { owner: 'me' })
+}
 
 export const remind = subcommand({
   about: 'Remind the owners of overdue actions now',

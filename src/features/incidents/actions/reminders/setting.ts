@@ -1,35 +1,33 @@
 // /slo reminders turns the reminders of actions on or off, and a confirmation says if an action won't get one.
 
 import { z } from 'zod'
-import { isGuest } from '../../../core/access/viewer.ts'
-import type { Asker } from '../../../core/asker.ts'
-import { sloCall } from '../../../core/call.ts'
-import { optional } from '../../../core/option.ts'
-import { buttons, compact, type Reply, text } from '../../../core/reply.ts'
-import { subcommand } from '../../../core/subcommand.ts'
-import { personOf } from '../../../lib/format/mentions.ts'
-import { ownersOf } from '../../../lib/format/owners.ts'
-import { listText } from '../../../lib/format/text.ts'
-import { quoted } from '../../../lib/refusal.ts'
-import { ifAnswered } from '../../../lib/runtime/timeout.ts'
-import { WORKSPACE } from '../../../store/audience.ts'
-import type { Change, Entry } from '../../../store/record.ts'
-import { todayOf } from '../../../values/day.ts'
-import { partlyReadDeadline } from '../../../values/due-day.ts'
-import { saveChange } from '../../record/change.ts'
-import { confirmation, type Turn } from '../../record/confirmation.ts'
-import { hereOf, openReader, type Reader } from '../../record/reader.ts'
-import { added, deleted } from '../../record/rows.ts'
-import { oneOf } from '../../slos/options.ts'
-import { LAST_WEEK, LATEST_DAYS, MORNING } from './reminder-days.ts'
+import { isGuest } from '../../../../core/access/viewer.ts'
+import type { Asker } from '../../../../core/asker.ts'
+import { sloCall } from '../../../../core/call.ts'
+import { optional } from '../../../../core/option.ts'
+import { buttons, compact, type Reply, text } from '../../../../core/reply.ts'
+import { subcommand } from '../../../../core/subcommand.ts'
+import { personOf } from '../../../../lib/format/mentions.ts'
+import { ownersOf } from '../../../../lib/format/owners.ts'
+import { listText } from '../../../../lib/format/text.ts'
+import { quoted } from '../../../../lib/refusal.ts'
+import { ifAnswered } from '../../../../lib/runtime/timeout.ts'
+import { WORKSPACE } from '../../../../store/audience.ts'
+import type { Change, Entry } from '../../../../store/record.ts'
+import { todayOf } from '../../../../values/day.ts'
+import { partlyReadDeadline } from '../../../../values/due-day.ts'
+import { saveChange } from '../../../record/change.ts'
+import { confirmation, type Turn } from '../../../record/confirmation.ts'
+import { hereOf, openReader, type Reader } from '../../../record/reader.ts'
+import { added, deleted } from '../../../record/rows.ts'
+import { oneOf } from '../../../slos/options.ts'
+import { isOpenAction } from '../../entries/describe.ts'
+import { homeOf, LAST_WEEK, LATEST_DAYS, MORNING } from './schedule.ts'
 
-export const remindersAnswer = z.strictObject({ type: z.literal('reminders'), on: z.boolean() })
+const remindersAnswer = z.strictObject({ type: z.literal('reminders'), on: z.boolean() })
 type RemindersAnswer = z.infer<typeof remindersAnswer>
 
-/** The channel or the private thread where an action's reminder goes. */
-export const homeOf = ({ place, privateTo }: Entry): string => privateTo ?? place
-
-/** False for a name, and if the platform doesn't say. */
+/** Whether the owner can't read the action. False for a mere name, and if the platform doesn't say. */
 async function isShutOut(owner: string, action: Entry, asker: Asker): Promise<boolean> {
   const person = personOf(owner)
   if (person === undefined || person === asker.person) return false
@@ -52,14 +50,14 @@ async function whyNoReminder(
     return `Action ${number}'s day is weeks ago, so I won't send a reminder.`
   if (!owner) return `I can't remind anybody of action ${number} until it has an owner.`
   const owners = ownersOf(action)
-  const areShutOut = await Promise.all(owners.map((each) => isShutOut(each, action, asker)))
+  const areShutOut = await Promise.all(owners.map((name) => isShutOut(name, action, asker)))
   const shutOut = owners.filter((_, at) => areShutOut[at])
   return shutOut.length > 0 ? `${listText(shutOut)} can't read this, so my reminder won't reach them.` : undefined
 }
 
 /** Says which of these entries are open actions that won't get a reminder, and why. */
 export async function reminderCaveats(entries: readonly Entry[], reader: Reader): Promise<string[]> {
-  const open = entries.filter(({ kind, isDone }) => kind === 'action' && !isDone)
+  const open = entries.filter(isOpenAction)
   if (open.length === 0) return []
   const rows = await reader.queries.find('muted', { workspace: reader.workspace, place: open.map(homeOf) })
   const muted = rows.map(({ place }) => place)
