@@ -2,7 +2,7 @@
 
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import type { Bot } from '../../src/core/bot.ts'
-import { joinBoxes } from '../../src/features/incidents/postmortem/boxes.ts'
+import { joinBoxes } from '../../src/features/incidents/postmortem/own-version.ts'
 import { officeOnDiscord } from './discord/office.ts'
 import { type Office, pressLabel, type Shown, type Spot } from './office.ts'
 import { officeOnSlack } from './slack/office.ts'

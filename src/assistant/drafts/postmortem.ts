@@ -13,9 +13,8 @@ import {
   ranked,
   text,
 } from '../../core/reply.ts'
-import { changesSince } from '../../features/incidents/postmortem/changes.ts'
 import { keepingParts, keepVersion, type Version } from '../../features/incidents/postmortem/keep.ts'
-import { type Kept, loadKept } from '../../features/incidents/postmortem/kept.ts'
+import { changesSince, type Kept, loadKept } from '../../features/incidents/postmortem/kept.ts'
 import { postmortemCall, type View } from '../../features/incidents/views/view.ts'
 import { mentionsPostmortem } from '../../features/incidents/views/write.ts'
 import type { Turn } from '../../features/record/confirmation.ts'

@@ -35,7 +35,7 @@ import { costText } from './cost-text.ts'
 import { onlyFills } from './findings/finding.ts'
 import { assumable } from './interview/phases.ts'
 import { hasSameFigures } from './log/known.ts'
-import { joinedPostmortemsText, stayingPostmortemText } from './postmortem/along.ts'
+import { joinedPostmortemsText, stayingPostmortemText } from './postmortem/kept.ts'
 import { repeatText } from './repeats.ts'
 
 export const incidentAnswer = incidentFields.extend({

@@ -24,8 +24,7 @@ import {
 import { mayOverlap, startOf } from '../record/size.ts'
 import { type Cause, isAlike, nearness, readCause } from './alike.ts'
 import { refOf } from './find.ts'
-import { type Similar, similarText } from './views/search.ts'
-import { type ReviewText, searchTexts } from './views/search-texts.ts'
+import { type ReviewText, type Similar, searchTexts, similarText } from './views/search.ts'
 import { notesOf } from './views/story.ts'
 import { entriesOf, type View } from './views/view.ts'
 

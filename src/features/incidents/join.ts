@@ -32,7 +32,7 @@ import {
 } from './find.ts'
 import { NOTHING_SAVED } from './interview/ask.ts'
 import { askToUpdate } from './other-figures.ts'
-import { joinedPostmortemsText, movedPostmortems } from './postmortem/along.ts'
+import { joinedPostmortemsText, movedPostmortems } from './postmortem/kept.ts'
 import { repeatOf, repeatsChoice } from './repeats.ts'
 import { plainConfirmation, revisionConfirmation } from './revision-confirmation.ts'
 import { nameAndIncident } from './typed.ts'

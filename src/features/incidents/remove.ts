@@ -23,7 +23,7 @@ import { revise, revisionSummary } from './figure-edits.ts'
 import { findIncident, listedNumbers, NTH, WHICH } from './find.ts'
 import { NOTHING_SAVED } from './interview/ask.ts'
 import { freeText } from './options.ts'
-import { droppedPostmortems, stayingPostmortemText } from './postmortem/along.ts'
+import { droppedPostmortems, stayingPostmortemText } from './postmortem/kept.ts'
 import { saveAndConfirm } from './revision-confirmation.ts'
 import { isSpacedOption, nameAndIncident } from './typed.ts'
 

@@ -15,13 +15,14 @@ import { onePerService } from '../incidents/entries/describe.ts'
 import { refOf } from '../incidents/find.ts'
 import type { Ground, Measure } from '../incidents/postmortem/owed.ts'
 import {
+  draftText,
+  groundText,
   isOwed,
   loadPostmortemStates,
   mayBeOwed,
   type PostmortemState,
   type PostmortemStates,
 } from '../incidents/postmortem/state.ts'
-import { draftText, groundText } from '../incidents/postmortem/state-text.ts'
 import { waiveCall } from '../incidents/postmortem/waive.ts'
 import { isOutage } from '../record/counts-on.ts'
 import { incidentName } from '../record/describe.ts'

@@ -21,8 +21,8 @@ import { actionFields, clockIn, draftsOf, type EntryDraft, itemsOf } from '../en
 import { saysNothing } from '../entries/parse/labels.ts'
 import { type EntryChange, revisedEntry } from '../entries/revise.ts'
 import { addedEntry } from '../entries/save.ts'
+import { checksum } from './open.ts'
 import { inField } from './send.ts'
-import { checksum } from './shown.ts'
 
 export const BOXES = {
   cause: { label: 'Cause', placeholder: 'Database failover' },
@@ -76,31 +76,20 @@ function rowOf(entry: Entry, { seen, turn }: Page): string {
 
 const digestOfRow = (row: string, { named }: Page): string => checksum(oneLine(named(row)))
 
-/** The entries that fit into one box. */
-function fitting(entries: readonly Entry[], page: Page): Entry[] {
+/** The entries that fit into a box. */
+function entriesInBox(box: Box, entries: readonly Entry[], page: Page): Entry[] {
   let length = 0
   return entries.filter((entry) => {
+    if (boxOf(entry) !== box) return false
     length += page.named(rowOf(entry, page)).length + 1
     return length <= LONGEST_BOX
   })
 }
 
-interface Boxes {
-  readonly fields: readonly Field[]
-  /** For the form's call: the id and a digest of each entry that it shows. */
-  readonly shown: string
-  /** How many entries have no room. */
-  readonly leftOut: number
-}
-
-export function entryBoxes(page: Page): Boxes {
+/** The form's boxes. `shown` has the id and a digest of each entry in them, and `leftOut` counts those that have no room. */
+export function entryBoxes(page: Page): { fields: Field[]; shown: string; leftOut: number } {
   const all = editableEntries(page)
-  const shown = BOX_NAMES.flatMap((name) =>
-    fitting(
-      all.filter((entry) => boxOf(entry) === name),
-      page,
-    ),
-  )
+  const shown = BOX_NAMES.flatMap((name) => entriesInBox(name, all, page))
   const fields = BOX_NAMES.map((name): Field => {
     const rows = shown.filter((entry) => boxOf(entry) === name).map((entry) => rowOf(entry, page))
     return { name, ...BOXES[name], long: true, optional: true, ...(rows.length > 0 && { value: rows.join('\n') }) }
@@ -123,11 +112,11 @@ function kindLabelled(label: string): EntryKind | undefined {
   return ENTRY_KINDS.find((kind) => kind === kindOfLabel(label))
 }
 
-/** A label gives a row another kind than its box's. */
-function typedRow(given: string, box: Box): Typed {
-  const [, number, task = ''] = (box === 'actions' && /^(\d+)\. (.*)/.exec(given)) || []
+/** Parses one row of a box. A label, as in "Lesson: test the failover", gives it another kind than its box's. */
+function parseRow(written: string, box: Box): Typed {
+  const [, number, task = ''] = (box === 'actions' && /^(\d+)\. (.*)/.exec(written)) || []
   if (number) return { box, kind: 'action', text: task, number: Number(number) }
-  const [row = ''] = itemsOf(given)
+  const [row = ''] = itemsOf(written)
   if (box === 'actions') return { box, kind: 'action', text: row }
   const colon = row.indexOf(':')
   const labelled = colon > 0 ? kindLabelled(row.slice(0, colon)) : undefined
@@ -152,6 +141,7 @@ function actionChange(row: string, old: Entry | undefined, page: Page): EntryCha
   }
 }
 
+/** The edits that add a new row to the review. An action's row may have cells, as in "add a probe | Tom | Friday". */
 function addedEdits({ kind, text }: Typed, page: Page): Edit[] {
   const { seen, turn } = page
   const hasCells = kind === 'action' && text.includes('|')
@@ -188,33 +178,40 @@ function revisedEdits(entry: Entry, { box, kind, text }: Typed, page: Page): Edi
 }
 
 /**
- * Throws a Refusal that names the box which it can't read, or if somebody else has changed an entry that these rows change too.
- * @param shown as `entryBoxes` gave it
+ * Compares the boxes that came back with the entries that the form showed. `typed` has the rows that are new or changed, and
+ * `gone` the entries whose row is missing or changed. Throws a Refusal if somebody else has changed one of those too.
  */
-export function entryEdits(sent: Raw, shown: string, page: Page): Edit[] {
-  const rows = BOX_NAMES.flatMap((box) =>
-    compact((sent[box] ?? '').split('\n').map((row) => row.trim())).map((row) => ({
-      box,
-      row,
-      digest: digestOfRow(row, page),
-    })),
-  )
-  const before = compact(shown.split(' ')).map((each) => each.split(':') as [id: string, digest: string])
-  const current = editableEntries(page)
-  const boxWas = (id: string): Box | undefined => compact([current.find((entry) => entry.id === id)]).map(boxOf)[0]
-  const isSame = ([id, was]: (typeof before)[number], { box, digest }: (typeof rows)[number]): boolean =>
-    was === digest && (boxWas(id) ?? box) === box
-  const gone = before
-    .filter((old) => !rows.some((row) => isSame(old, row)))
-    .map(([id, digest]) => current.find((entry) => entry.id === id && digestOfRow(rowOf(entry, page), page) === digest))
-  if (!gone.every((entry) => entry !== undefined))
-    throw new Refusal('changed-since', "Somebody has just changed one of those entries, so I've changed nothing.")
-  const typed = rows
-    .filter((row) => !before.some((old) => isSame(old, row)))
-    .map(({ row, box }) => typedRow(maskSecrets(row), box))
+function compareRows(sent: Raw, shown: string, page: Page): { typed: Typed[]; gone: Entry[] } {
+  const current = new Map(editableEntries(page).map((entry) => [entry.id, entry]))
+  const shownRows = compact(shown.split(' ')).map((pair) => {
+    const [id = '', digest] = pair.split(':')
+    return { entry: current.get(id), digest }
+  })
+  const sentRows = BOX_NAMES.flatMap((box) => {
+    const rows = compact((sent[box] ?? '').split('\n').map((row) => row.trim()))
+    return rows.map((row) => ({ box, row, digest: digestOfRow(row, page) }))
+  })
+  const isSame = ({ entry, digest }: (typeof shownRows)[number], row: (typeof sentRows)[number]): boolean =>
+    digest === row.digest && (!entry || boxOf(entry) === row.box)
+  const gone = shownRows
+    .filter((old) => !sentRows.some((row) => isSame(old, row)))
+    .map(({ entry, digest }) => {
+      if (entry && digestOfRow(rowOf(entry, page), page) === digest) return entry
+      throw new Refusal('changed-since', "Somebody has just changed one of those entries, so I've changed nothing.")
+    })
+  const typed = sentRows
+    .filter((row) => !shownRows.some((old) => isSame(old, row)))
+    .map(({ row, box }) => parseRow(maskSecrets(row), box))
     .filter(({ text }) => text !== '')
+  return { typed, gone }
+}
+
+/** The edits for what somebody did in the boxes. `shown` is from `entryBoxes`. A Refusal names the box that it can't read. */
+export function entryEdits(sent: Raw, shown: string, page: Page): Edit[] {
+  const { typed, gone } = compareRows(sent, shown, page)
   const earlier = typed.map((row) => earlierOf(row, typed, gone, page))
   const written = typed.flatMap((row, at) => {
+    // If several rows fit one entry, the first revises it and the others are new.
     const entry = earlier.indexOf(earlier[at]) === at ? earlier[at] : undefined
     return inField(row.box, () => (entry ? revisedEdits(entry, row, page) : addedEdits(row, page)))
   })

@@ -17,8 +17,7 @@ import { changeCall, reviewFormCall } from '../buttons.ts'
 import { detectionOf, latestOf, titleEntryOf } from '../detection.ts'
 import { findIncident, findReview, type Which } from '../find.ts'
 import { BOXES, entryBoxes, openPage } from './entry-boxes.ts'
-import { figureFields, zoneText } from './open.ts'
-import { checksum, hasUnknownImpact, valuesOf } from './shown.ts'
+import { checksum, figureFields, hasUnknownImpact, valuesOf, zoneText } from './open.ts'
 
 /** The form's fields of one line each, with their labels in a box that holds them all. */
 const SHORT = {
@@ -56,6 +55,7 @@ function shortValues(incident: Incident, { incidents, entries }: SeenReview, tur
 
 const PLACEHOLDERS: ShortValues = { detected: '14:10', repeats: 'The number of an earlier outage with this cause' }
 
+/** The fields above the boxes of entries. With `needsFigures`, the SLO, the times and an unknown impact must be filled in. */
 function shortFields(values: ShortValues, needsFigures: boolean, incident: Incident, turn: Turn): Field[] {
   // Only `/slo log` and alerts write a note, and a new one belongs among the entries.
   const names = SHORT_NAMES.filter((name) => name !== 'note' || values.note)
@@ -64,70 +64,46 @@ function shortFields(values: ShortValues, needsFigures: boolean, incident: Incid
     return [{ name: 'outage', label: 'The outage', long: true, value }]
   }
   const [slo, when, impact] = figureFields(values, turn)
-  const { optional: _, ...neededImpact } = { ...impact, label: 'Share of users or requests' }
-  const unknownImpact = needsFigures ? neededImpact : { ...neededImpact, optional: true as const }
-  const others = names
-    .filter((name) => !['name', 'when', 'share'].includes(name))
-    .map(
-      (name): Field => ({
-        name,
-        label: SHORT[name],
-        optional: true,
-        ...defined({ value: values[name] || undefined, placeholder: PLACEHOLDERS[name] }),
-      }),
-    )
+  const { optional: _, ...unknownImpact } = { ...impact, label: 'Share of users or requests' }
+  const mayStayEmpty = (field: Field): Field => (needsFigures ? field : { ...field, optional: true })
+  const plainField = (name: Short): Field => ({
+    name,
+    label: SHORT[name],
+    optional: true,
+    ...defined({ value: values[name] || undefined, placeholder: PLACEHOLDERS[name] }),
+  })
   return [
-    values.name || needsFigures ? slo : { ...slo, optional: true },
-    values.when || needsFigures ? when : { ...when, optional: true },
-    hasUnknownImpact(incident) ? unknownImpact : impact,
-    ...others,
+    values.name ? slo : mayStayEmpty(slo),
+    values.when ? when : mayStayEmpty(when),
+    hasUnknownImpact(incident) ? mayStayEmpty(unknownImpact) : impact,
+    ...names.filter((name) => !['name', 'when', 'share'].includes(name)).map(plainField),
   ]
 }
 
-/** Reads that box back. A row that somebody has deleted changes nothing. */
+/** Parses the one box that holds all short fields, such as "SLO: checkout" and "Impact: 30%". A deleted row changes nothing. */
 export function readOneBox(box = ''): ShortValues {
   const rows = compact(box.split('\n').map((row) => row.trim())).map((row) => {
     const [label = ''] = row.split(':', 1)
     const name = SHORT_NAMES.find((each) => SHORT[each].toLowerCase() === label.trim().toLowerCase())
     if (name) return [name, row.slice(label.length + 1).trim()]
-    const labels = listText(Object.values(SHORT))
-    throw new Refusal(
-      'bad-choice',
-      `I can't place ${quoted(row)}. The labels there are ${labels}.`,
-      undefined,
-      [],
-      'outage',
-    )
+    const message = `I can't place ${quoted(row)}. The labels there are ${listText(Object.values(SHORT))}.`
+    throw new Refusal('bad-choice', message).at('outage')
   })
   return Object.fromEntries(rows)
 }
 
-/** Without a number, it's the thread's review, with its latest incident that may be changed here. */
-async function findMeant(
-  which: Which,
-  call: Call,
-  turn: Turn,
-): Promise<{ seen: SeenReview; incident: Incident | undefined }> {
+/** Without a number, it's for the thread's review. With `logs`, sending it logs an unconfirmed outage. */
+export async function reviewForm(which: Which, call: Call, turn: Turn, { logs }: { logs: boolean }): Promise<Block> {
   const named = which.incident === undefined ? undefined : await findIncident(which, call, turn, { isChange: true })
   const seen = named ? ((await loadReview(turn, named.review)) as SeenReview) : await findReview(which, call, turn)
-  return { seen, incident: named ?? seen.incidents.findLast((each) => mayWriteIncident(each, turn)) }
-}
-
-/** It gives the outage's figures if no field shows them. */
-function sendingText(incident: Incident, form: { isLogging: boolean; showsTimes: boolean }, turn: Turn): string {
-  const figures = form.showsTimes ? '' : ` (${figuresText(incident, turn.clock)})`
-  return `Sending this ${form.isLogging ? 'logs' : 'changes'} ${incidentName(incident, turn)}${figures}.`
-}
-
-/** With `logs`, sending it logs an unconfirmed outage. */
-export async function reviewForm(which: Which, call: Call, turn: Turn, { logs }: { logs: boolean }): Promise<Block> {
-  const { seen, incident } = await findMeant(which, call, turn)
+  const incident = named ?? seen.incidents.findLast((each) => mayWriteIncident(each, turn))
   const page = await openPage(seen, turn)
   const boxes = entryBoxes(page)
   const isLogging = logs && incident?.isLogged === false
   const values = incident && (logs || mayWriteIncident(incident, turn)) ? shortValues(incident, seen, turn) : undefined
+  const figuresWithoutField = incident && !values?.when ? ` (${figuresText(incident, turn.clock)})` : ''
   const about = compact([
-    incident && sendingText(incident, { isLogging, showsTimes: Boolean(values?.when) }, turn),
+    incident && `Sending this ${isLogging ? 'logs' : 'changes'} ${incidentName(incident, turn)}${figuresWithoutField}.`,
     'Each line of a box is one entry.',
     zoneText(turn.clock),
     boxes.leftOut > 0 &&

@@ -3,7 +3,7 @@
 import { type Call, defined, type Raw, sloCall } from '../../../core/call.ts'
 import { optional } from '../../../core/option.ts'
 import { partsOfReply, withoutButtons } from '../../../core/replies/layout.ts'
-import { compact, type Reply, text, withParts } from '../../../core/reply.ts'
+import { compact, type Reply, withParts } from '../../../core/reply.ts'
 import { subcommand } from '../../../core/subcommand.ts'
 import { Refusal, unlessRefused } from '../../../lib/refusal.ts'
 import { FIELD_NAMES } from '../../../store/incident-fields.ts'
@@ -31,39 +31,39 @@ import { entriesConfirmation } from '../entries/confirmation.ts'
 import { checkedEntries, checkRoom } from '../entries/save.ts'
 import { revisionSummary, saveRevision } from '../figure-edits.ts'
 import { findIncident, WHICH } from '../find.ts'
-import { NOTHING_SAVED } from '../interview/ask.ts'
+import { UNCHANGED } from '../interview/ask.ts'
 import { freeText, prose } from '../options.ts'
 import { fieldsConfirmation, revisionConfirmation } from '../revision-confirmation.ts'
 import { BOXES, entryEdits, openPage } from './entry-boxes.ts'
+import { checksum, hasUnknownImpact, type Values, valuesOf } from './open.ts'
 import { hasOneBox, readOneBox, SHORT_NAMES, type Short, type ShortValues } from './review.ts'
 import { besideField, checkImpact, checkZone, inField } from './send.ts'
-import { checksum, hasUnknownImpact, type Values, valuesOf } from './shown.ts'
 
-/** The values for /slo edit that stand for new times, a new impact, or both. */
+/** The values for /slo edit that stand for new times, a new impact, or both. An emptied impact means 100%. */
 function newFigures(sent: Values, edited: ReadonlySet<Short>, incident: Incident, turn: Turn): EditArgs {
-  const { when: times = '', share: given } = sent
-  const hasOwnImpact = times.split(';').map((phase) => phase.includes('%'))
-  // The impact is then only for the phases that show none.
-  if (hasUnknownImpact(incident) && hasOwnImpact.includes(true) && !edited.has('when'))
-    return defined({ phases: times, share: given })
-  if (!edited.has('when')) return edited.has('share') ? { share: given ?? '100%', phase: 'all' } : {}
+  const { when: times = '', share: impact } = sent
+  const newImpact = edited.has('share') ? (impact ?? '100%') : undefined
+  if (!edited.has('when')) {
+    // If some phases show their own impact, the field's is only for the others.
+    if (hasUnknownImpact(incident) && times.includes('%')) return defined({ phases: times, share: impact })
+    return newImpact === undefined ? {} : { share: newImpact, phase: 'all' }
+  }
   if (times === '') throw badWhen(when.question ?? '')
   checkZone(times, turn.clock)
-  const share = edited.has('share') ? (given ?? '100%') : valuesOf(incident, turn).share || given
   // Times of day alone leave the outage on its own day.
   const dated = valuesIn(times).some(namesDay) ? times : `${dateOf(startOf(incident), turn.clock.zone)} ${times}`
   const isTimed = times.includes(';') || unlessRefused(() => readPhases(dated, turn.clock)) !== undefined
-  if (isTimed) return defined({ phases: dated, share })
-  return defined({ when: times, share: edited.has('share') ? share : undefined })
+  if (!isTimed) return defined({ when: times, share: newImpact })
+  return defined({ phases: dated, share: newImpact ?? (valuesOf(incident, turn).share || impact) })
 }
 
 /** Makes an incident's edit log it too. A service that only has a target gets its SLO. */
-function logging(edit: Edit, name: string | undefined, turn: Turn): Edit[] {
+function loggingEdits(edit: Edit, name: string | undefined, turn: Turn): Edit[] {
   if (edit.kind !== 'incident' || !edit.after) return [edit]
   const { objective, counts } = edit.after
   const isNew = name !== undefined && objective !== null && !findName(name, turn.slos)
-  const saved = isNew ? sloEdit(readName(name), objective, turn) : undefined
-  const slo = saved?.after ?? writableSlo(sloOf(edit.after, turn) ?? sloMeant(name, turn), turn.context.asker)
+  const newSlo = isNew ? sloEdit(readName(name), objective, turn) : undefined
+  const slo = newSlo?.after ?? writableSlo(sloOf(edit.after, turn) ?? sloMeant(name, turn), turn.context.asker)
   const after: Incident = {
     ...edit.after,
     phases: inSequence(exactPhases(edit.after, turn.now)),
@@ -73,7 +73,7 @@ function logging(edit: Edit, name: string | undefined, turn: Turn): Edit[] {
     objective: null,
     isLogged: true,
   }
-  return [{ ...edit, after, named: [...(edit.named ?? []), 'unknown'] }, ...(saved ? [saved] : [])]
+  return [{ ...edit, after, named: [...(edit.named ?? []), 'unknown'] }, ...(newSlo ? [newSlo] : [])]
 }
 
 const OPTIONS = {
@@ -107,12 +107,9 @@ const destination = (name: string | undefined, incident: Incident, turn: Turn): 
     ? { move: sloMeant(name, turn).name }
     : { service: name && readName(name) }
 
-async function outageEdits(
-  { values, edited, logs, call }: Sent,
-  incident: Incident,
-  seen: SeenReview,
-  turn: Turn,
-): Promise<Edit[]> {
+/** The edits for the short fields that somebody has changed. With `logs`, they also log an unconfirmed outage. */
+async function outageEdits(sent: Sent, incident: Incident, seen: SeenReview, turn: Turn): Promise<Edit[]> {
+  const { values, edited, logs, call } = sent
   const { name, when = '', share } = values
   checkImpact(share, turn.clock)
   const lacksImpact =
@@ -126,13 +123,13 @@ async function outageEdits(
   }
   const args = { incident: call.raw.incident, ...ofIncident, ...otherValues(values, edited, turn) }
   const changesIncident = logs || edited.has('note') || Object.keys(ofIncident).length > 0
-  const [own, ...others] = await planEdit(args, changesIncident ? incident : undefined, seen, call, turn)
+  const [incidentEdit, ...others] = await planEdit(args, changesIncident ? incident : undefined, seen, call, turn)
   // A service that has neither an SLO nor a target can be corrected, but not logged.
   const { service, objective } = incident
   const lacksSlo = service !== null && objective === null && !edited.has('name') && !findName(service, turn.slos)
-  if (!own) return []
-  if (logs && !lacksSlo && !incident.isLogged) return [...logging(own, name, turn), ...others]
-  return [lacksImpact && edited.has('when') ? withoutImpact(own, when) : own, ...others]
+  if (!incidentEdit) return []
+  if (logs && !lacksSlo && !incident.isLogged) return [...loggingEdits(incidentEdit, name, turn), ...others]
+  return [lacksImpact && edited.has('when') ? withoutImpact(incidentEdit, when) : incidentEdit, ...others]
 }
 
 /** Times without an impact are read as a full outage, but this one's impact stays unknown. */
@@ -160,12 +157,8 @@ async function wholeConfirmation(change: Change, turn: Turn): Promise<Reply> {
 }
 
 /** Whatever somebody has typed into the form is no longer assumed. */
-function withStated(
-  reply: Reply,
-  edited: ReadonlySet<Short>,
-  { review }: SeenReview,
-  { context: { thread } }: Turn,
-): Reply {
+function withStated(reply: Reply, edited: ReadonlySet<Short>, { review }: SeenReview, turn: Turn): Reply {
+  const { thread } = turn.context
   const { interview } = thread
   if (!interview?.assumed || thread.review !== review.id) return reply
   const assumed = {
@@ -176,8 +169,7 @@ function withStated(
   return { ...reply, thread: { ...reply.thread, interview: { ...interview, assumed } } }
 }
 
-const UNCHANGED: Reply = { private: true, blocks: [text("You've changed nothing.")], answer: NOTHING_SAVED }
-
+/** Saves a review's form as one change. Only what differs from the digests of what the form showed counts as edited. */
 async function saveForm(raw: Raw, turn: Turn): Promise<Reply> {
   const call = sloCall('save-review', raw)
   const incident = raw.incident

@@ -4,23 +4,59 @@ import type { Raw } from '../../../core/call.ts'
 import { type Args, optional } from '../../../core/option.ts'
 import { caveat, compact, type Reply, withParts } from '../../../core/reply.ts'
 import { subcommand } from '../../../core/subcommand.ts'
+import { plural } from '../../../lib/format/numbers.ts'
+import { oneLine } from '../../../lib/format/text.ts'
 import { amendingRefusal, quoted, Refusal } from '../../../lib/refusal.ts'
 import type { Edit } from '../../../store/record.ts'
 import { yesOrNo } from '../../../values/choice.ts'
+import { dueText } from '../../../values/due-day.ts'
 import { readImpact } from '../../../values/outage/options.ts'
 import { badWhen } from '../../../values/outage/report.ts'
 import { isAbsolute } from '../../../values/time.ts'
 import type { Clock } from '../../../values/types.ts'
 import { valuesIn } from '../../../values/values.ts'
 import type { Turn } from '../../record/confirmation.ts'
-import { openReader } from '../../record/reader.ts'
+import { findEntries, openReader } from '../../record/reader.ts'
+import { added, newEntry } from '../../record/rows.ts'
 import { when } from '../../slos/options.ts'
 import { type Action, readActions } from '../actions/parse/action.ts'
+import { saysNothing } from '../entries/parse/labels.ts'
+import { LONGEST_ENTRY } from '../entries/save.ts'
 import { log, logOutages } from '../log/log.ts'
-import { prose } from '../options.ts'
-import { actionEdits, actionsText } from './actions-box.ts'
-import { causeEdits, readCauseBox } from './cause-box.ts'
+import { NOTE_EXAMPLE, prose } from '../options.ts'
 import { sendCall } from './open.ts'
+
+/** Empty if the box names no cause. */
+function readCauseBox(box: string): string {
+  const cause = oneLine(box).trim()
+  if (cause.length > LONGEST_ENTRY)
+    throw new Refusal('too-long', 'A cause can have 1,000 characters. Shorten it.', NOTE_EXAMPLE).at('cause')
+  return saysNothing(cause) ? '' : cause
+}
+
+/** Adds nothing if the review has that cause already. */
+async function causeEdits(cause: string, review: string, turn: Turn): Promise<Edit[]> {
+  if (cause === '') return []
+  const known = await findEntries(turn, { review, kind: 'cause' })
+  if (known.some(({ text }) => text.toLowerCase() === cause.toLowerCase())) return []
+  return [added('line', newEntry({ review, kind: 'cause', text: cause }, turn))]
+}
+
+const MOST_NAMED = 5
+
+/** Such as "Actions: “add a probe” (Tom, due Fri 8 Jan); “fix the alert” (no owner)." */
+export function actionsText(actions: readonly Action[], { clock }: Turn): string {
+  const named = actions.slice(0, MOST_NAMED).map(({ text, owner, due }) => {
+    const details = compact([owner ?? 'no owner', due && `due ${dueText(due, clock)}`])
+    return `${quoted(text)} (${details.join(', ')})`
+  })
+  const unnamed = actions.slice(MOST_NAMED)
+  const unowned = unnamed.filter(({ owner }) => owner === null).length
+  const more =
+    unnamed.length > 0 &&
+    `and ${plural(unnamed.length, 'more action')}${unowned > 0 ? `, ${unowned} with no owner` : ''}`
+  return `${actions.length > 1 ? 'Actions' : 'Action'}: ${compact([...named, more]).join('; ')}.`
+}
 
 const OPTIONS = {
   ...log.options,
@@ -30,20 +66,8 @@ const OPTIONS = {
   actions: optional(prose, 'Its actions, one on each line'),
   joins: optional(yesOrNo, 'Whether it may be an unconfirmed outage'),
 }
-type Sent = Args<typeof OPTIONS>
 
-/** What the form adds to the review. */
-interface Boxes {
-  readonly cause: string
-  readonly actions: readonly Action[]
-}
-
-const editsOfBoxes = async ({ cause, actions }: Boxes, review: string, turn: Turn): Promise<Edit[]> => [
-  ...(await causeEdits(cause, review, turn)),
-  ...actionEdits(actions, review, turn),
-]
-
-/** The usual question for the zone would close the form. */
+/** Refuses times without a zone if the asker's is unknown, since the usual question for it would close the form. */
 export function checkZone(times: string, clock: Clock): void {
   const clockTimes = valuesIn(times).filter(({ kind }) => kind === 'time' || kind === 'range')
   if (clock.isAssumed && !clockTimes.every(isAbsolute))
@@ -63,20 +87,28 @@ export function besideField(error: unknown): unknown {
   if (!(error instanceof Refusal) || error.choices.length > 0) return error
   const { code, message, example, likely, option = '' } = error
   if (['name', 'when', 'share', 'note', 'cause', 'detected'].includes(option)) return error
+  if (['not-yours', 'not-now', 'unchecked'].includes(code)) return error
   if (['not-here', 'no-slo', 'has-slo', 'bad-name'].includes(code))
     return new Refusal(code, message, example, [], 'name')
-  if (code === 'bad-share') return new Refusal(code, message, example, likely, 'share')
-  return ['not-yours', 'not-now', 'unchecked'].includes(code)
-    ? error
-    : new Refusal(code, message, example, likely, 'when')
+  return new Refusal(code, message, example, likely, code === 'bad-share' ? 'share' : 'when')
 }
 
-async function logNew(sent: Sent, raw: Raw, boxes: Boxes, turn: Turn): Promise<Reply> {
+/** Logs the form's outage, and adds its cause and actions to the review in the same change. */
+async function logNew(
+  sent: Args<typeof OPTIONS>,
+  raw: Raw,
+  cause: string,
+  actions: readonly Action[],
+  turn: Turn,
+): Promise<Reply> {
   const { when: times = '', joins } = sent
   if (times === '') throw badWhen(when.question ?? '')
   checkZone(times, turn.clock)
   const args = times.includes(';') ? { ...sent, when: undefined, phases: times } : sent
-  const along = (review: string): Promise<Edit[]> => editsOfBoxes(boxes, review, turn)
+  const along = async (review: string): Promise<Edit[]> => [
+    ...(await causeEdits(cause, review, turn)),
+    ...actions.map((action) => added('line', newEntry({ review, kind: 'action', ...action }, turn))),
+  ]
   try {
     return await logOutages(args, raw, turn, { isOnce: true, isApart: joins === 'no', along })
   } catch (error) {
@@ -98,7 +130,7 @@ export const sendForm = subcommand({
     checkImpact(sent.share, turn.clock)
     const actions = readActions(sent.actions ?? '', turn)
     const cause = readCauseBox(sent.cause ?? '')
-    const reply = await logNew(sent, raw, { cause, actions }, turn).catch((error: unknown) => {
+    const reply = await logNew(sent, raw, cause, actions, turn).catch((error: unknown) => {
       throw besideField(error)
     })
     const kept = compact([cause && `Cause: ${quoted(cause)}.`, actions.length > 0 && actionsText(actions, turn)])

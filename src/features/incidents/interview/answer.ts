@@ -1,22 +1,31 @@
 // Saves the answers to a review's questions as one change. A typed answer and a button both make this call.
 
 import { isDeepStrictEqual } from 'node:util'
+import { z } from 'zod'
 import { isGuest } from '../../../core/access/viewer.ts'
-import { type Call, sloCall } from '../../../core/call.ts'
+import { type Call, parseJsonAs, sloCall } from '../../../core/call.ts'
+import { type Args, optional } from '../../../core/option.ts'
 import { caveat, compact, type Maybe, question, type Reply, ranked, text, withParts } from '../../../core/reply.ts'
 import { subcommand } from '../../../core/subcommand.ts'
 import type { Assumed, Interview } from '../../../core/thread.ts'
 import { maskSecrets } from '../../../lib/format/secrets.ts'
 import { quoted, Refusal } from '../../../lib/refusal.ts'
 import type { Edit, Entry, Figures, Incident, Named } from '../../../store/record.ts'
+import type { Ms } from '../../../store/schema.ts'
+import { yesOrNo } from '../../../values/choice.ts'
+import { readDay } from '../../../values/day.ts'
+import { readImpact } from '../../../values/outage/options.ts'
+import { badWhen } from '../../../values/outage/report.ts'
 import { DAY_MS, dateOf } from '../../../values/time.ts'
 import { timeText } from '../../../values/time-text.ts'
+import type { Clock } from '../../../values/types.ts'
+import { valuesIn } from '../../../values/values.ts'
 import { askFirst, untilSaved } from '../../record/change.ts'
 import { editsOf, type Turn } from '../../record/confirmation.ts'
 import { figuresText, incidentName } from '../../record/describe.ts'
 import { entryTitle } from '../../record/entry-kinds.ts'
 import { mayWriteEntry } from '../../record/permissions.ts'
-import { checkTimes, inSequence } from '../../record/phases.ts'
+import { checkTimes, impactOf, inSequence } from '../../record/phases.ts'
 import {
   incidentsOn,
   isGuests,
@@ -30,6 +39,7 @@ import { isOutdated, NO } from '../../record/refs.ts'
 import { added, changed, newIncident, originOf } from '../../record/rows.ts'
 import { largerImpact, mayOverlap, spellOf, startOf } from '../../record/size.ts'
 import { ownSlos, usualSlos } from '../../slos/choose.ts'
+import { sloName } from '../../slos/options.ts'
 import { owners, readActions } from '../actions/parse/action.ts'
 import { planEdit } from '../edit.ts'
 import type { EntryDraft } from '../entries/drafts.ts'
@@ -37,16 +47,60 @@ import { saysNothing } from '../entries/parse/labels.ts'
 import { revisedEntry } from '../entries/revise.ts'
 import { addedEntry, checkRoom, LONGEST_ENTRY, saveEntries } from '../entries/save.ts'
 import { revise, revisionSummary, saveRevision, UNSURE } from '../figure-edits.ts'
-import { findIncident } from '../find.ts'
-import { actionsText } from '../forms/actions-box.ts'
+import { findIncident, WHICH } from '../find.ts'
+import { actionsText } from '../forms/send.ts'
 import { type Affected, affectedBy, reviewFor } from '../log/affected.ts'
 import { covers } from '../log/known.ts'
-import { NOTE_EXAMPLE } from '../options.ts'
+import { freeText, NOTE_EXAMPLE, prose, readInstant } from '../options.ts'
 import { revisionConfirmation } from '../revision-confirmation.ts'
 import { NOTHING_SAVED, withOpenFigure } from './ask.ts'
-import { answeredPhases, assumable, moveTo, phaseOnDay } from './phases.ts'
+import { answeredPhases, assumable, moveTo, phaseOnDay, type StatedFigures } from './phases.ts'
 import { countedIncidents } from './questions.ts'
-import { ANSWERS, type Answers, readAssigned, readStated, type Stated } from './stated.ts'
+
+export const ANSWERS = {
+  incident: WHICH.incident,
+  name: optional(sloName, 'The SLO that it hit'),
+  day: optional(freeText, 'The day that it began on'),
+  half: optional(freeText, 'Whether it began am or pm'),
+  start: optional(freeText, 'When it started'),
+  end: optional(freeText, 'When it was over'),
+  length: optional(freeText, 'How long it lasted'),
+  share: optional(freeText, 'The share that failed'),
+  detected: optional(freeText, 'When somebody noticed it'),
+  noticed: optional(prose, 'How they did, for the timeline'),
+  cause: optional(prose, 'Its cause'),
+  fix: optional(prose, 'Its fix'),
+  tried: optional(prose, "What didn't help"),
+  unsorted: optional(prose, 'Whatever else was said, one on each line'),
+  actions: optional(prose, 'Its actions, one on each line'),
+  assigned: optional(prose, 'The owners and days of actions that it has, as JSON'),
+  assumed: optional(freeText, 'What nobody has said of it, such as "day half"'),
+  skip: optional(freeText, 'The question to leave open, unless these answer it'),
+  unsure: optional(yesOrNo, 'Whether its figures may be about something else, and wait for a Yes'),
+}
+export type Answers = Partial<Args<typeof ANSWERS>>
+
+const ASSIGNED = z.array(z.object({ id: z.string(), owner: z.string().optional(), due: z.string().optional() }))
+export type Assigned = z.infer<typeof ASSIGNED>[number]
+
+export const readAssigned = ({ assigned = '[]' }: Answers): Assigned[] => parseJsonAs(ASSIGNED, assigned) ?? []
+
+/** Parses the answers on the outage's figures. Throws a Refusal if it can't read one. */
+function readStated(answers: Answers, clock: Clock): StatedFigures {
+  const { day, half, start, end, length, share } = answers
+  const instant = (time: string | undefined): Ms | undefined =>
+    time === undefined ? undefined : readInstant(time, 'when', undefined, clock)
+  const seconds = valuesIn(length ?? '').find(({ kind }) => kind === 'length')?.value
+  if (length && seconds === undefined) throw badWhen('How long did it last? For example 47m.')
+  return {
+    day: day === undefined ? undefined : readDay(day, clock),
+    start: instant(start),
+    end: instant(end),
+    length: seconds && Math.round(1000 * seconds),
+    half: half === 'am' || half === 'pm' ? half : undefined,
+    share: share === undefined ? undefined : impactOf(readImpact(share, clock)),
+  }
+}
 
 /** A review as a change would leave it, with that change's edits. */
 interface Planned {
@@ -70,8 +124,12 @@ export function draftsIn({ cause, fix, tried, unsorted, actions }: Answers, turn
     .map((draft) => ({ ...draft, text: maskSecrets(draft.text) }))
 }
 
-/** Another day moves both of its edges. A button or a form that was made for other figures may only fill in what's unknown. */
-function namedIn({ day, half, start, end, length, share }: Stated, { incident }: Answers, known: Incident): Named[] {
+/** The values that the answers may lower without a question. Another day moves both edges. A button or a form that was made for other figures may only fill in what's unknown. */
+function namedIn(
+  { day, half, start, end, length, share }: StatedFigures,
+  { incident }: Answers,
+  known: Incident,
+): Named[] {
   if (isOutdated(incident, known)) return ['unknown']
   const moves = (day ?? half) !== undefined
   const hasEnd = (end ?? length) !== undefined
@@ -83,15 +141,20 @@ function namedIn({ day, half, start, end, length, share }: Stated, { incident }:
   ])
 }
 
-/** Its timeline goes along if it was on another day, and so does the same outage on another SLO. */
-async function planKnown(
-  known: Incident,
-  seen: SeenReview,
-  answers: Answers,
-  stated: Stated,
-  turn: Turn,
-): Promise<Planned> {
+/** Moves the outage's entries along with it, as far as the asker may change them. */
+function movedEntries(seen: SeenReview, known: Incident, stated: StatedFigures, turn: Turn): Entry[] {
+  const move = moveTo(stated, known, turn.clock)
+  return seen.entries.map((entry) => {
+    const { happenedAt } = entry
+    const isOfOutage = happenedAt !== null && Math.abs(happenedAt - startOf(known)) < DAY_MS / 2
+    return isOfOutage && mayWriteEntry(entry, turn, seen.incidents) ? { ...entry, happenedAt: move(happenedAt) } : entry
+  })
+}
+
+/** Plans the answers for an outage that the review has. The same outage on another SLO changes along with it. */
+async function planKnown(known: Incident, seen: SeenReview, answers: Answers, turn: Turn): Promise<Planned> {
   const { name } = answers
+  const stated = readStated(answers, turn.clock)
   const phases = inSequence(answeredPhases(known, stated, turn.clock))
   // A guest's report counts beyond its thread once a member has stated its figures, even the same ones.
   const vouches = isGuests(known) && (stated.day ?? stated.share) !== undefined && !(await isGuest(turn.context.asker))
@@ -102,17 +165,11 @@ async function planKnown(
   if (Object.keys(values).length === 0) return { seen, incident: known, edits: [] }
   const same = seen.incidents.filter((each) => isDeepStrictEqual(each.phases, known.phases))
   const revised = await Promise.all(same.map((each) => revise(each, values, turn, namedIn(stated, answers, known))))
-  const move = moveTo(stated, known, turn.clock)
-  const entries = seen.entries.map((entry) => {
-    const isOfIt = entry.happenedAt !== null && Math.abs(entry.happenedAt - startOf(known)) < DAY_MS / 2
-    return isOfIt && mayWriteEntry(entry, turn, seen.incidents)
-      ? { ...entry, happenedAt: move(entry.happenedAt as number) }
-      : entry
-  })
-  const moved = seen.entries.flatMap((entry, at) =>
+  const entries = movedEntries(seen, known, stated, turn)
+  const moves = seen.entries.flatMap((entry, at) =>
     entry.happenedAt === entries[at]?.happenedAt ? [] : changed('line', entry, entries[at] as Entry),
   )
-  return { seen: { ...seen, entries }, incident: { ...known, ...values }, edits: [...revised.flat(), ...moved] }
+  return { seen: { ...seen, entries }, incident: { ...known, ...values }, edits: [...revised.flat(), ...moves] }
 }
 
 function affectedFor({ name }: Answers, turn: Turn): Affected {
@@ -141,43 +198,45 @@ async function findRecorded(figures: Figures, on: Affected, turn: Turn): Promise
   )
 }
 
-async function planFirst(own: SeenReview | undefined, answers: Answers, stated: Stated, turn: Turn): Promise<Planned> {
-  const { id, edits } = await reviewFor(own, turn)
-  const seen = own ?? ({ review: edits[0]?.after, incidents: [], entries: [] } as SeenReview)
-  if (!stated.day && (stated.share ?? stated.detected ?? stated.length))
+/** Plans the answers for a review without an outage. Its day creates one, unless the record has that outage already. */
+async function planFirst(current: SeenReview | undefined, answers: Answers, turn: Turn): Promise<Planned> {
+  const stated = readStated(answers, turn.clock)
+  const { id, edits } = await reviewFor(current, turn)
+  const seen = current ?? ({ review: edits[0]?.after, incidents: [], entries: [] } as SeenReview)
+  if (!stated.day && (stated.share ?? answers.detected ?? stated.length))
     throw new Refusal('bad-when', 'Which day was it? I need that first.', NOTE_EXAMPLE, [], 'when')
   if (!stated.day) return { seen, incident: undefined, edits }
   const phases = inSequence(answeredPhases({ phases: [phaseOnDay(stated.day, turn.clock)] }, stated, turn.clock))
   const figures: Figures = { phases, failed: null, counts: 'yes' }
   checkTimes(figures, turn.now)
-  const on = affectedFor(answers, turn)
-  const recorded = answers.assumed?.includes('day') ? undefined : await findRecorded(figures, on, turn)
-  const other = recorded && (await loadReview(turn, recorded.review))
+  const affected = affectedFor(answers, turn)
+  const recorded = answers.assumed?.includes('day') ? undefined : await findRecorded(figures, affected, turn)
+  const recordedReview = recorded && (await loadReview(turn, recorded.review))
   // Its figures only change by a correction, which asks first.
-  if (other) return { seen: other, incident: recorded, edits: [] }
-  const incident = newIncident({ ...figures, ...on, ...originOf(sloOf(on, turn), turn), review: id }, turn)
+  if (recordedReview) return { seen: recordedReview, incident: recorded, edits: [] }
+  const incident = newIncident({ ...figures, ...affected, ...originOf(sloOf(affected, turn), turn), review: id }, turn)
   return { seen, incident, edits: [added('incident', incident), ...edits] }
 }
 
 function assignmentEdits(answers: Answers, seen: SeenReview, turn: Turn): Edit[] {
   const byAction = Map.groupBy(readAssigned(answers), ({ id }) => id)
   return seen.entries.flatMap((entry) => {
-    const all = byAction.get(entry.id)
-    const who = all?.findLast(({ owner }) => owner)?.owner
-    const change = { owner: who && owners.read(who, turn.context), due: all?.findLast(({ due }) => due)?.due }
-    return all ? revisedEntry(entry, change, seen, turn) : []
+    const assignments = byAction.get(entry.id)
+    const who = assignments?.findLast(({ owner }) => owner)?.owner
+    const change = { owner: who && owners.read(who, turn.context), due: assignments?.findLast(({ due }) => due)?.due }
+    return assignments ? revisedEntry(entry, change, seen, turn) : []
   })
 }
 
-async function plan(answers: Answers, call: Call, turn: Turn): Promise<Planned> {
+/** Works out the edits for all answers: the outage's figures, its detection, new entries, and the owners of actions. */
+async function planAnswers(answers: Answers, call: Call, turn: Turn): Promise<Planned> {
   const named = answers.incident && (await findIncident(answers, call, turn, { isChange: true }))
-  const own = named ? await loadReview(turn, named.review) : await threadReview(turn)
-  const known = named || countedIncidents(own).at(-1)
-  const stated = readStated(answers, turn.clock)
+  const current = named ? await loadReview(turn, named.review) : await threadReview(turn)
+  const known = named || countedIncidents(current).at(-1)
   const { seen, incident, edits } =
-    known && own ? await planKnown(known, own, answers, stated, turn) : await planFirst(own, answers, stated, turn)
+    known && current ? await planKnown(known, current, answers, turn) : await planFirst(current, answers, turn)
   const after = { ...seen, incidents: compact([incident]) }
-  const detection = stated.detected ? await planEdit({ detected: stated.detected }, undefined, after, call, turn) : []
+  const detection = answers.detected ? await planEdit({ detected: answers.detected }, undefined, after, call, turn) : []
   const happenedAt = editsOf('line', { edits: detection })[0]?.after?.happenedAt ?? null
   const words = happenedAt !== null && maskSecrets(answers.noticed ?? '')
   const event: Maybe<EntryDraft> = words && { kind: 'timeline', text: words, happenedAt, role: 'detected' }
@@ -205,29 +264,22 @@ export function entriesText(entries: readonly Entry[], turn: Turn): string {
 
 const BY_WEIGHT = ['incident', 'news', 'line', 'review']
 
-async function save({ incident, edits: planned }: Planned, turn: Turn): Promise<Reply> {
+/** Saves the edits. The confirmation is the one for figures if any have changed, and otherwise the one for entries. */
+async function savePlan({ incident, edits: planned }: Planned, turn: Turn): Promise<Reply> {
   const edits = planned.toSorted((a, b) => BY_WEIGHT.indexOf(a.kind) - BY_WEIGHT.indexOf(b.kind))
-  const fresh = editsOf('line', { edits }).flatMap(({ before, after }) => (!before && after) || [])
+  const newEntries = editsOf('line', { edits }).flatMap(({ before, after }) => (!before && after) || [])
   if (edits.every(({ kind }) => kind === 'review')) {
-    const words = incident && `OK, ${incidentName(incident, turn)}: ${figuresText(incident, turn.clock)}.`
-    return {
-      public: true,
-      blocks: [text(words || "That had nothing in it, so I've changed nothing.")],
-      answer: NOTHING_SAVED,
-    }
+    const outage = incident && `OK, ${incidentName(incident, turn)}: ${figuresText(incident, turn.clock)}.`
+    const blocks = [text(outage || "That had nothing in it, so I've changed nothing.")]
+    return { public: true, blocks, answer: NOTHING_SAVED }
   }
   if (edits[0]?.kind === 'line') {
-    const detection =
-      fresh.length > 1 &&
-      !fresh.some(({ role }) => role === 'detected') &&
-      entriesText(
-        fresh.filter(({ kind }) => kind === 'detected'),
-        turn,
-      )
-    return withParts(await saveEntries(edits, turn), caveat(detection))
+    const detections = newEntries.filter(({ kind }) => kind === 'detected')
+    const addsDetection = newEntries.length > 1 && !newEntries.some(({ role }) => role === 'detected')
+    return withParts(await saveEntries(edits, turn), caveat(addsDetection && entriesText(detections, turn)))
   }
-  const words = entriesText(fresh, turn)
-  if (fresh.some((entry) => entry.text !== '') && (await isGuest(turn.context.asker)))
+  const words = entriesText(newEntries, turn)
+  if (newEntries.some((entry) => entry.text !== '') && (await isGuest(turn.context.asker)))
     throw await askFirst({ edits, summary: 'keep that in the review' }, turn, `Should I keep that? ${words}`)
   return withParts(await revisionConfirmation(await saveRevision(edits, turn), turn), caveat(words))
 }
@@ -235,9 +287,9 @@ async function save({ incident, edits: planned }: Planned, turn: Turn): Promise<
 /** Keeps the words of a message, and asks whether its figures are the outage's. */
 async function askAboutFigures({ edits }: Planned, answers: Answers, call: Call, turn: Turn): Promise<Reply> {
   const { incident, cause, fix, tried, unsorted, actions } = answers
-  const worded = await plan({ incident, cause, fix, tried, unsorted, actions }, call, turn)
+  const worded = await planAnswers({ incident, cause, fix, tried, unsorted, actions }, call, turn)
   const reply: Reply =
-    worded.edits.length > 0 ? await save(worded, turn) : { public: true, blocks: [], answer: NOTHING_SAVED }
+    worded.edits.length > 0 ? await savePlan(worded, turn) : { public: true, blocks: [], answer: NOTHING_SAVED }
   const { button } = turn.context
   return withParts(
     reply,
@@ -258,7 +310,7 @@ function assumedAfter(answers: Answers, incident: Incident, { context, clock }: 
   return { day: after('day'), half: after('half'), share: after('share') }
 }
 
-/** The question is asked again below it, so it needs no example of a command. */
+/** Drops the example of a command from a refusal of a value, since the question is asked again below it. */
 function inChat(error: unknown): unknown {
   const isOfValue = error instanceof Refusal && error.code.startsWith('bad-') && error.choices.length === 0
   return isOfValue ? new Refusal('guess', `${error.message} I've changed nothing.`) : error
@@ -272,9 +324,9 @@ export const answerReview = subcommand({
   async run(answers, context, { unsure, ...raw }): Promise<Reply> {
     const saving = untilSaved(await openReader(context), async (turn): Promise<Reply> => {
       const call = sloCall('answer-review', raw)
-      const planned = await plan(answers, call, turn)
+      const planned = await planAnswers(answers, call, turn)
       if (unsure && editsOf('incident', planned).length > 0) return askAboutFigures(planned, answers, call, turn)
-      const reply = await save(planned, turn)
+      const reply = await savePlan(planned, turn)
       const { incident, seen } = planned
       const before = context.thread.interview
       const skipped = compact([...(before?.skipped ?? []), answers.skip])

@@ -29,6 +29,9 @@ export const MOST_IGNORED = 2
 
 export const NOTHING_SAVED = { type: 'review-lines', change: 'none', lines: [] } as const
 
+/** The reply to a form that came back as it was. */
+export const UNCHANGED: Reply = { private: true, blocks: [text("You've changed nothing.")], answer: NOTHING_SAVED }
+
 /** The form needs an outage, so the question for its day has none. */
 export function restButton({ action, incident }: Question, { button }: Context): Button | undefined {
   const call = action ? actionCall(action) : incident && reviewFormCall(incident)
@@ -49,10 +52,10 @@ export async function withOpenFigure(reply: Reply, turn: Turn): Promise<Reply> {
   const incidents = countedIncidents(seen).filter(({ isLogged }) => !isLogged)
   const open = seen && incidents.length > 0 ? missingOf({ ...seen, incidents }, {}, turn).filter(isOnFigures) : []
   // A length is enough to count it.
-  const asked = open.find(({ topic, incident }) => topic !== 'start' || incident?.phases[0]?.kind === 'timed')
-  if (!asked) return reply
-  const row = asked.choices().map(({ label, call }) => turn.context.button(label, call))
-  return withParts(reply, question(asked.words), ranked('answer', ...row))
+  const next = open.find(({ topic, incident }) => topic !== 'start' || incident?.phases[0]?.kind === 'timed')
+  if (!next) return reply
+  const row = next.choices().map(({ label, call }) => turn.context.button(label, call))
+  return withParts(reply, question(next.words), ranked('answer', ...row))
 }
 
 export const ASSUMED: Partial<Record<Topic, string>> = {
@@ -70,7 +73,7 @@ export function recordText(seen: SeenReview, interview: Interview, turn: Turn): 
     const all = entries
       .filter((entry) => entry.kind === kind)
       .map((entry) => ({ ...entry, text: shortened(oneLine(entry.text), LONGEST_LINE) }))
-      .map((line) => (kind === 'action' ? entryText(line, turn) : line.text))
+      .map((entry) => (kind === 'action' ? entryText(entry, turn) : entry.text))
     const more = all.length > MOST_LINES && `${all.length - MOST_LINES} more`
     return `${label}: ${compact([...all.slice(0, MOST_LINES), more]).join('; ') || 'not given'}`
   }

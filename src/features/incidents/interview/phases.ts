@@ -49,7 +49,7 @@ export function moveTo({ day, half }: StatedFigures, outage: Phases, clock: Cloc
   return (at) => localOf(at, clock.zone).add({ days }).add({ hours }).epochMilliseconds
 }
 
-/** An edge that nobody has stated gives way to one that somebody has. */
+/** Sets a phase's start or end. An edge that nobody has stated gives way to one that somebody has. */
 function withEdges(phase: TimedPhase, start: Ms | undefined, end: Ms | undefined): TimedPhase {
   const started = start === undefined ? phase : startingAt(phase, start)
   const ended = end === undefined ? started : endingAt(started, end)
@@ -75,16 +75,14 @@ function completedTimes(known: Times, stated: Times): Times {
   return { start: end === undefined ? undefined : end - length, end, length }
 }
 
+/** Puts stated times into a phase. One that only had a day becomes timed once it has a start or an end. */
 function withTimes(phase: Phase, stated: StatedFigures): Phase {
   const { start, end, length } = completedTimes(statedTimes(phase), stated)
   if (phase.kind === 'timed') return withEdges(phase, start, end)
   const edge = start ?? end
   if (edge === undefined) return length === undefined ? phase : { ...phase, length }
-  return withEdges(
-    { kind: 'timed', start: edge, lacksStart: true, end: edge, ending: 'unknown', share: phase.share },
-    start,
-    end,
-  )
+  const { share } = phase
+  return withEdges({ kind: 'timed', start: edge, lacksStart: true, end: edge, ending: 'unknown', share }, start, end)
 }
 
 /** A start is the first phase's, and an end the last one's. An impact is for those that lack one, or else for all. */

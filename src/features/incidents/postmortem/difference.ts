@@ -1,8 +1,10 @@
-// Compares what a postmortem says of its outage with the record, and offers the change.
+// Words what a postmortem says of its outage: where each value came from, which are open, and where it differs from the record.
 
-import { type Call, sloCall } from '../../../core/call.ts'
+import { sloCall } from '../../../core/call.ts'
 import { type Button, compact, type Maybe, type Part, question, ranked } from '../../../core/reply.ts'
-import { unlessRefused } from '../../../lib/refusal.ts'
+import { plural } from '../../../lib/format/numbers.ts'
+import { listText } from '../../../lib/format/text.ts'
+import { quoted, unlessRefused } from '../../../lib/refusal.ts'
 import type { Figures, Impact, Incident, Phase, TimedPhase } from '../../../store/record.ts'
 import { readImpact } from '../../../values/outage/options.ts'
 import type { Turn } from '../../record/confirmation.ts'
@@ -12,10 +14,50 @@ import { shownRefOf } from '../../record/refs.ts'
 import { isExact, isOpen } from '../../record/size.ts'
 import { changeCall } from '../buttons.ts'
 import { otherTimes } from './other-times.ts'
-import { quotesText } from './sources.ts'
-import type { StatedOutage } from './stated.ts'
+import type { StatedOutage, StatedValue } from './stated.ts'
 
-export interface Difference {
+const MOST_QUOTES = 3
+const LONGEST_QUOTE = 120
+
+/** Quotes the first few sentences and counts the others, as in "“It was down” and 2 more lines". */
+function quotesText(all: readonly string[], most = MOST_QUOTES): string {
+  // A timeline's line may come both with its time and without.
+  const first = all.slice(0, 4 * most)
+  const quotes = all.filter((each) => !first.some((other) => other !== each && other.endsWith(` ${each}`)))
+  const rest = quotes.length > most && plural(quotes.length - most, 'more line')
+  return listText(
+    compact([...quotes.slice(0, most).map((each) => quoted(each.replace(/\.$/, ''), LONGEST_QUOTE)), rest]),
+  )
+}
+
+/** A sentence for each value that it states, and one for the dates and times that I didn't count. */
+export function sourceTexts({ name, when, share, aside }: StatedOutage): string[] {
+  const hasOneSource = name.value && share.value && name.quotes[0] === share.quotes[0]
+  const ofOthers = hasOneSource
+    ? [`The SLO and the impact come from ${quotesText(name.quotes)}.`]
+    : [
+        name.value && `The SLO comes from ${quotesText(name.quotes)}.`,
+        share.value && `The impact comes from ${quotesText(share.quotes)}.`,
+      ]
+  return compact([
+    when.value && `The times come from ${quotesText(when.quotes, 2 * MOST_QUOTES)}.`,
+    ...ofOthers,
+    aside.length > 0 && `I didn't count ${quotesText(aside, 2)}.`,
+  ])
+}
+
+const openText = (question: string, { value, quotes }: StatedValue): string | undefined =>
+  value === undefined ? `${question}${quotes.length > 0 ? ` It says ${quotesText(quotes)}.` : ''}` : undefined
+
+/** A question for each value that it leaves open. */
+export const openTexts = ({ name, when, share }: StatedOutage): string[] =>
+  compact([
+    openText('Which SLO did it hit?', name),
+    openText('When exactly was it down?', when),
+    openText('What share of users did it hit?', share),
+  ])
+
+interface Difference {
   /** What each says. */
   readonly words: string
   readonly question: string
@@ -36,9 +78,12 @@ function edgesOf(phases: readonly TimedPhase[]): number[] {
 }
 
 function haveSameTimes(stated: readonly TimedPhase[], known: readonly Phase[]): boolean {
-  const ours = edgesOf(stated)
-  const theirs = edgesOf(known.filter(isTimed))
-  return ours.length === theirs.length && ours.every((at, nth) => Math.abs(at - (theirs[nth] ?? 0)) < LEEWAY_MS)
+  const statedEdges = edgesOf(stated)
+  const knownEdges = edgesOf(known.filter(isTimed))
+  return (
+    statedEdges.length === knownEdges.length &&
+    statedEdges.every((at, nth) => Math.abs(at - (knownEdges[nth] ?? 0)) < LEEWAY_MS)
+  )
 }
 
 /** A title's "outage" is enough to offer 100% for a new incident, but it doesn't dispute an impact that people have given. */
@@ -48,67 +93,56 @@ function otherImpact({ share, hasImpacts }: StatedOutage, { phases }: Incident, 
   return phases.some((phase) => phase.share?.value === stated?.value) ? undefined : stated
 }
 
-/** The call that changes only what differs. Undefined if that takes a form, since an impact or a phase would be a guess. */
-function editCall(stated: StatedOutage, incident: Incident, differs: Differing): Call | undefined {
-  const isSimple = incident.phases.length === 1 && (!differs.phases || differs.phases.length === 1)
-  const values = { when: differs.phases && stated.when.value, share: differs.share && stated.share.value }
-  return isSimple ? sloCall('edit', { incident: shownRefOf(incident), ...values }) : undefined
-}
+const formButton = (incident: Incident, { context }: Turn): Button | undefined =>
+  context.button(`Change #${incident.number}…`, changeCall(incident))
 
+/** The postmortem's times and impact, each only if it differs from the record. */
 interface Differing {
   readonly phases: readonly TimedPhase[] | undefined
   readonly share: Impact | undefined
 }
 
+/** Its Yes changes only what differs. With several phases that would be a guess, so it offers the form. */
 function statedDifference(stated: StatedOutage, incident: Incident, differs: Differing, turn: Turn): Difference {
   const share = differs.share ?? (incident.phases[0] as Phase).share
   const phases = (differs.phases ?? incident.phases).map((phase) => ({ ...phase, share }))
   const figures: Figures = { phases, failed: null, counts: incident.counts }
-  const quotes = compact([differs.phases && stated.when.quotes, differs.share && stated.share.quotes]).flat()
-  const call = editCall(stated, incident, differs)
-  const says = call ? `${figuresText(figures, turn.clock)} (${quotesText(quotes)})` : quotesText(quotes)
+  const quotes = quotesText(
+    compact([differs.phases && stated.when.quotes, differs.share && stated.share.quotes]).flat(),
+  )
+  const hasOnePhase = incident.phases.length === 1 && phases.length === 1
+  const values = { when: differs.phases && stated.when.value, share: differs.share && stated.share.value }
+  const edit = sloCall('edit', { incident: shownRefOf(incident), ...values })
+  const says = hasOnePhase ? `${figuresText(figures, turn.clock)} (${quotes})` : quotes
   return {
     words: `The postmortem says ${says}, but ${incidentName(incident, turn)} has ${figuresText(incident, turn.clock)}.`,
     question: `Should I change #${incident.number}?`,
-    button: call ? turn.context.button('Yes', call) : formButton(incident, turn),
+    button: hasOnePhase ? turn.context.button('Yes', edit) : formButton(incident, turn),
   }
 }
 
-const formButton = (incident: Incident, { context }: Turn): Button | undefined =>
-  context.button(`Change #${incident.number}…`, changeCall(incident))
-
-/** Its times can't be read for sure, so this only looks for values that the record doesn't bear out. */
-function unusedDifference(
-  stated: StatedOutage,
-  all: readonly Incident[],
-  incident: Incident,
-  turn: Turn,
-): Difference | undefined {
-  const known = all.flatMap(({ phases }) => phases)
-  if (known.some(isOpen) || !known.every(isTimed) || !known.every(isExact)) return undefined
+/** For a postmortem whose times can't be read for sure: its sentences with a time that the incidents don't bear out. */
+function disputingSentences(stated: StatedOutage, incidents: readonly Incident[], { clock }: Turn): readonly string[] {
+  const known = incidents.flatMap(({ phases }) => phases)
+  if (known.some(isOpen) || !known.every(isTimed) || !known.every(isExact)) return []
   const phases = known.toSorted((a, b) => a.start - b.start)
-  const clock = { ...turn.clock, zone: stated.zone }
-  const { disputing } = otherTimes(stated.sentences, { phases, clock })
-  if (disputing.length === 0) return undefined
-  return {
-    words: `The postmortem says ${quotesText(disputing)}, which doesn't match ${incidentName(incident, turn)} (${figuresText(incident, turn.clock)}).`,
-    question: `Should I change #${incident.number}?`,
-    button: formButton(incident, turn),
-  }
+  return otherTimes(stated.sentences, { phases, clock: { ...clock, zone: stated.zone } }).disputing
 }
 
-/**
- * Undefined if the postmortem agrees with the record.
- * @param all the incidents that it's about
- */
+/** Compares a postmortem with all the incidents that it's about. Undefined if they agree. */
 export function findDifference(stated: StatedOutage, all: readonly Incident[], turn: Turn): Difference | undefined {
   const named = all.filter((each) => serviceOf(each, turn) === stated.name.value)
   const meant = named.length > 0 ? named : all
   const [incident] = meant
   if (!incident) return undefined
   const times = stated.when.value === undefined ? undefined : stated.times?.phases
-  const unsure = times ? undefined : unusedDifference(stated, all, incident, turn)
-  if (unsure) return unsure
+  const disputing = times ? [] : disputingSentences(stated, all, turn)
+  if (disputing.length > 0)
+    return {
+      words: `The postmortem says ${quotesText(disputing)}, which doesn't match ${incidentName(incident, turn)} (${figuresText(incident, turn.clock)}).`,
+      question: `Should I change #${incident.number}?`,
+      button: formButton(incident, turn),
+    }
   const candidates = [meant.flatMap(({ phases }) => phases), ...meant.map(({ phases }) => phases)]
   const phases = times && candidates.some((known) => haveSameTimes(times, known)) ? undefined : times
   const share = meant.every((each) => otherImpact(stated, each, turn)) ? otherImpact(stated, incident, turn) : undefined

@@ -17,27 +17,38 @@ import {
 } from '../../../core/reply.ts'
 import { maskSecrets } from '../../../lib/format/secrets.ts'
 import { privateTo } from '../../../store/audience.ts'
+import { wordsIn } from '../../../store/entry-sources.ts'
+import { sentenceKey, sentencesOf } from '../../../store/postmortem-quotes.ts'
 import type { Change, Edit, Entry, Postmortem, Review, Sources } from '../../../store/record.ts'
+import { isCommonWord } from '../../../values/outage/vocabulary.ts'
 import { versionOf } from '../../documents/citations.ts'
 import { findDocument } from '../../documents/readable.ts'
 import { keepForYes, saveChange } from '../../record/change.ts'
 import { type Confirmation, confirmation, editsOf, type Turn } from '../../record/confirmation.ts'
-import { hereOf, loadReview } from '../../record/reader.ts'
+import { hereOf, loadReview, type SeenReview } from '../../record/reader.ts'
 import { added, changed, deleted, newId, newReview } from '../../record/rows.ts'
-import { currentReply, incidentsText, textReply } from '../views/postmortem.ts'
-import { mayChangeReview, type View, viewOf } from '../views/view.ts'
-import { basisOf } from './changes.ts'
-import { documentId, isOfStore, type Kept, loadKept, NO_SOURCES, restrictedSourcesText, storedEntries } from './kept.ts'
+import { NOTHING_SAVED } from '../interview/ask.ts'
+import { currentReply, textReply } from '../views/postmortem.ts'
+import { incidentsText, mayChangeReview, type View, viewOf } from '../views/view.ts'
+import {
+  basisOf,
+  documentId,
+  isOfStore,
+  type Kept,
+  loadKept,
+  NO_SOURCES,
+  restrictedSourcesText,
+  storedEntries,
+} from './kept.ts'
 import { measureByCosts } from './owed.ts'
-import { quotesIn } from './quotes.ts'
 import { loadPostmortemStates } from './state.ts'
 
 export interface Version extends Pick<Postmortem, 'text' | 'isWorded' | 'sources'> {
   /** The version that it was made from. It rests on all that this one did. */
   readonly from?: Postmortem | undefined
-  /** If it doesn't tell of the review as that is now. */
   /** Other reviews' entries whose words it may have. */
   readonly borrowed?: readonly Entry[]
+  /** Set if it doesn't describe the review as that is now. */
   readonly basis?: Postmortem['basis'] | undefined
 }
 
@@ -54,10 +65,11 @@ const joined = (a: Sources, b: Sources): Sources => ({
 
 async function loadDocuments(versions: readonly string[], { context }: Turn): Promise<Map<string, string>> {
   const ids = new Set(versions.filter(isOfStore).map(documentId))
-  const found = await Promise.all([...ids].map((id) => findDocument(id, context)))
-  return new Map(found.flatMap((document) => (document ? [[versionOf(document), document.text]] : [])))
+  const documents = await Promise.all([...ids].map((id) => findDocument(id, context)))
+  return new Map(documents.flatMap((document) => (document ? [[versionOf(document), document.text]] : [])))
 }
 
+/** The row that stores a version, with what it rests on and which of its sentences quote that. */
 async function rowOf(version: Version, { seen, own }: Pick<Kept, 'seen' | 'own'>, reader: Turn): Promise<Postmortem> {
   const { workspace, viewer, now, context } = reader
   const { from } = version
@@ -79,7 +91,7 @@ async function rowOf(version: Version, { seen, own }: Pick<Kept, 'seen' | 'own'>
     isWorded: version.isWorded || from?.isWorded === true,
     sources,
     basis: version.basis ?? basisOf(seen, reader),
-    quotes: quotesIn(words, { entries, documents }),
+    quotes: quotesIn(words, entries, documents),
     setBy: context.asker.person,
     writtenAt: now,
   }
@@ -88,13 +100,13 @@ async function rowOf(version: Version, { seen, own }: Pick<Kept, 'seen' | 'own'>
 /** It names the incident, since a message outside its thread may have meant another. */
 async function outcomeText(change: Change, view: View<Turn>): Promise<string> {
   const { before, after } = editOf(change)
-  const it = `the postmortem for ${incidentsText(view)}`
-  if (change.isUndo) return `I've taken that back, so this is ${it} again.`
-  if (!after && (await loadKept(view)).current) return `I've dropped that text, so this is ${it} now.`
-  if (!after) return `I've dropped the kept text, so ${it} comes from the review's entries again.`
-  if (before?.text === after.text) return `I've noted that ${it} is up to date.`
+  const name = `the postmortem for ${incidentsText(view)}`
+  if (change.isUndo) return `I've taken that back, so this is ${name} again.`
+  if (!after && (await loadKept(view)).current) return `I've dropped that text, so this is ${name} now.`
+  if (!after) return `I've dropped the kept text, so ${name} comes from the review's entries again.`
+  if (before?.text === after.text) return `I've noted that ${name} is up to date.`
   const stays = isWorkspaces(view.reader.viewer, after) || view.reader.context.asker.isAlone ? '' : ' It stays here.'
-  return `I've kept this as ${before ? 'the new version of ' : ''}${it}.${stays}`
+  return `I've kept this as ${before ? 'the new version of ' : ''}${name}.${stays}`
 }
 
 const editOf = (change: Change): Edit<'postmortem'> => editsOf('postmortem', change)[0] as Edit<'postmortem'>
@@ -117,15 +129,14 @@ async function confirmationFor(change: Change, view: View<Turn>): Promise<Reply>
 
 export const postmortemConfirmation: Confirmation = async (change, turn) => {
   const edit = editOf(change)
-  const reader = turn
-  const seen = await loadReview(reader, (edit.after ?? edit.before)?.review ?? '')
-  if (seen?.incidents[0]) return confirmationFor(change, await viewOf(seen, reader))
+  const seen = await loadReview(turn, (edit.after ?? edit.before)?.review ?? '')
+  if (seen?.incidents[0]) return confirmationFor(change, await viewOf(seen, turn))
   const words = text(
     edit.after
       ? "I've kept that postmortem. It has no incident, but /slo postmortems lists it."
       : "I've dropped that postmortem.",
   )
-  const reply = confirmation(change, [words], { type: 'review-lines', change: 'none', lines: [] }, turn)
+  const reply = confirmation(change, [words], NOTHING_SAVED, turn)
   // An outage that is logged in this thread later gets it.
   const review = turn.context.thread.review || edit.after?.review
   return { ...reply, thread: { ...reply.thread, ...(review && { review }) } }
@@ -135,11 +146,7 @@ const save = async (edit: Edit, summary: string, view: View<Turn>): Promise<Repl
   confirmationFor(await saveChange({ edits: [edit], summary }, view.reader), view)
 
 /** Whether it was made from entries or an earlier text that were written somewhere else. */
-function restsOnOthers(
-  { sources, from, borrowed = [] }: Version,
-  { seen }: Pick<Kept, 'seen'>,
-  { viewer }: Turn,
-): boolean {
+function restsOnOthers({ sources, from, borrowed = [] }: Version, seen: SeenReview, { viewer }: Turn): boolean {
   const entries = seen.entries.filter(({ id }) => sources.lines.includes(id))
   const hasOthersSlo = seen.incidents.some(
     ({ slo, place }) => sources.slos.includes(slo ?? '') && place !== viewer.place,
@@ -148,9 +155,9 @@ function restsOnOthers(
 }
 
 /** Who would learn more from it than they can read so far, as a sentence. Empty if nobody would. */
-async function exposureText(version: Version, kept: Pick<Kept, 'seen'>, reader: Turn): Promise<string> {
+async function exposureText(version: Version, seen: SeenReview, reader: Turn): Promise<string> {
   const { context, viewer } = reader
-  if (restsOnOthers(version, kept, reader) && (await strangersIn(context)))
+  if (restsOnOthers(version, seen, reader) && (await strangersIn(context)))
     return 'It has words from other channels, and the guests or other companies in this one could then read them.'
   const isOpen = viewer.open.has(hereOf(viewer)) && version.sources.documents.length > 0
   const restricted = isOpen && (await restrictedSourcesText(version.sources, reader))
@@ -170,7 +177,7 @@ async function doubtOf(version: Version, kept: Kept, terms: Terms, reader: Turn)
   const { own, current } = kept
   const { isTrusted, isOvertaken } = terms
   if (await isGuest(reader.context.asker)) return "That needs a member's Yes."
-  const exposure = await exposureText(version, kept, reader)
+  const exposure = await exposureText(version, kept.seen, reader)
   if (exposure) return exposure
   if (reader.context.asker.readOnly) return "I can't keep it without a Yes."
   if (isOvertaken) return 'Somebody has kept another version while this one was being written.'
@@ -178,6 +185,7 @@ async function doubtOf(version: Version, kept: Kept, terms: Terms, reader: Turn)
   return current && !isTrusted ? "I'm asking because it may rest on more than what members have typed." : undefined
 }
 
+/** Keeps a new version at once, or else shows it and asks for a Yes. */
 export async function keepVersion(version: Version, kept: Kept, view: View<Turn>, terms: Terms): Promise<Reply> {
   const { remark } = terms
   const { reader } = view
@@ -188,10 +196,9 @@ export async function keepVersion(version: Version, kept: Kept, view: View<Turn>
   const waitsFor = await keepForYes({ edits: [edit], summary: KEEPING }, reader)
   const yes = reader.context.answerButton('Yes', waitsFor)
   const shown = await textReply(after, view)
+  const replaces = kept.current ? ', in place of the current one' : ''
   const question = text(
-    bold(
-      `Should I keep this as the postmortem for ${incidentsText(view)}${kept.current ? ', in place of the current one' : ''}?`,
-    ),
+    bold(`Should I keep this as the postmortem for ${incidentsText(view)}${replaces}?`),
     ` ${doubt}`,
   )
   const reply: Reply = { ...shown, blocks: [question, ...shown.blocks, ...buttons([yes])], public: true, waitsFor }
@@ -216,7 +223,7 @@ export async function keepingParts(version: Version, review: Review | undefined,
   const edit: Edit = { kind: 'postmortem', before: (!fresh && kept?.own) || null, after }
   const call = await keepForYes({ edits: compact([edit, fresh && added('review', fresh)]), summary: KEEPING }, reader)
   return [
-    note(compact([keepingText(kept, isApart), await exposureText(version, { seen }, reader)]).join(' ')),
+    note(compact([keepingText(kept, isApart), await exposureText(version, seen, reader)]).join(' ')),
     ranked('first', reader.context.answerButton('Keep it', call)),
   ]
 }
@@ -227,3 +234,55 @@ export const markUpToDate = (row: Postmortem, { seen }: Kept, view: View<Turn>):
 
 export const dropKept = (row: Postmortem, view: View<Turn>): Promise<Reply> =>
   save(deleted('postmortem', row), "drop the postmortem's kept text", view)
+
+/** A draft rewords its entries, so this many of an entry's own words count as a quote, in any order. */
+const ENOUGH_WORDS = 3
+/** A document has so many words that only this many in a row do. */
+const RUN = 6
+/** A single word is only telling if it's this long. */
+const LONG_WORD = 6
+/** Such as a password or a host's name. */
+const CODE = /(?=\S*\d)(?=\S*\p{L})[\p{L}\d_-]{6,}/gu
+
+const termsIn = (text: string): Set<string> =>
+  new Set([...wordsIn(text).filter((word) => word.length > 3 && !isCommonWord(word)), ...codesIn(text)])
+
+/** Markdown has escaped any underscore. */
+const codesIn = (text: string): string[] => text.toLowerCase().replaceAll('\\', '').match(CODE) ?? []
+
+function runsIn(text: string): string[] {
+  const words = wordsIn(text)
+  return words.slice(RUN - 1).map((_, at) => words.slice(at, at + RUN).join(' '))
+}
+
+function quotesEntry(sentence: ReadonlySet<string>, entry: ReadonlySet<string>, codes: readonly string[]): boolean {
+  if (codes.some((code) => sentence.has(code))) return true
+  const shared = [...entry.intersection(sentence)]
+  if (entry.size === 1) return shared.some((word) => word.length >= LONG_WORD)
+  return shared.length >= Math.min(ENOUGH_WORDS, Math.max(2, entry.size / 2))
+}
+
+/** Finds the sentences that have an entry's or a document's words, so that they can go once that is deleted. `documents` has texts by their versions. */
+function quotesIn(
+  text: string,
+  entries: readonly Entry[],
+  documents: ReadonlyMap<string, string>,
+): Postmortem['quotes'] {
+  const sentences = sentencesOf(text).map((each) => ({
+    key: sentenceKey(each),
+    terms: termsIn(each),
+    runs: runsIn(each),
+  }))
+  const keysOf = (quotes: (sentence: (typeof sentences)[number]) => boolean): string[] =>
+    sentences.filter(quotes).map(({ key }) => key)
+  const ofEntries = entries.map(({ id, text: words }) => {
+    const terms = termsIn(words)
+    const codes = codesIn(words)
+    return [id, keysOf((sentence) => quotesEntry(sentence.terms, terms, codes))] as const
+  })
+  const ofDocuments = [...documents].map(([version, words]) => {
+    const runs = new Set(runsIn(words))
+    return [version, keysOf((sentence) => sentence.runs.some((run) => runs.has(run)))] as const
+  })
+  return Object.fromEntries([...ofEntries, ...ofDocuments].filter(([, keys]) => keys.length > 0))
+}

@@ -1,15 +1,36 @@
-// Finds a review's current postmortem: the latest one that the asker may read.
+// This folder keeps, edits, publishes and parses postmortems, and tells whether one is owed. This file finds a review's kept
+// postmortems, tells what has changed since one was written, and takes them along when the review is removed or joined:
+//
+//   const { current } = await loadKept(view) // the latest one that the asker may read
 
 import { seesPublished } from '../../../core/access/checks.ts'
 import { mayRead, reachBeyond } from '../../../core/access/rules.ts'
+import { digestOf } from '../../../core/buttons.ts'
 import { compact } from '../../../core/reply.ts'
-import { listText } from '../../../lib/format/text.ts'
+import { listText, oneLine, shortened } from '../../../lib/format/text.ts'
+import { firstIdOf } from '../../../store/action-progress.ts'
 import { privateTo } from '../../../store/audience.ts'
-import { digestOf } from '../../../store/document-rows.ts'
-import type { Entry, Postmortem, Sources } from '../../../store/record.ts'
+import { linkedDocuments, namesIncident } from '../../../store/document-reviews.ts'
+import { digestOf as digestOfDocument } from '../../../store/document-rows.ts'
+import { fieldFacts, filledFields } from '../../../store/incident-fields.ts'
+import type { Change, Edit, Entry, Incident, Postmortem, Sources } from '../../../store/record.ts'
+import type { Db } from '../../../store/schema.ts'
+import { dateTimeText } from '../../../values/time.ts'
 import { loadIsWorkspaces, readableRows } from '../../documents/readable.ts'
-import type { Turn } from '../../record/confirmation.ts'
-import { hereOf, hidesNote, loadReview, type Reader, type SeenReview, seesIncident } from '../../record/reader.ts'
+import { editsOf, type Turn } from '../../record/confirmation.ts'
+import { figuresText } from '../../record/describe.ts'
+import { entryTitle, FIELDS } from '../../record/entry-kinds.ts'
+import {
+  hereOf,
+  hidesNote,
+  loadReview,
+  type Reader,
+  type SeenReview,
+  seesIncident,
+  sloOf,
+} from '../../record/reader.ts'
+import { changed, deleted } from '../../record/rows.ts'
+import { entryText } from '../entries/describe.ts'
 import { mayChangeReview, type View } from '../views/view.ts'
 
 export const NO_SOURCES: Sources = { lines: [], slos: [], documents: [], hasSeries: false }
@@ -29,7 +50,7 @@ export interface Kept {
   readonly mayKeep: boolean
 }
 
-export const isFromHere = (row: Postmortem, { viewer }: Reader): boolean =>
+export const isWrittenHere = (row: Postmortem, { viewer }: Reader): boolean =>
   row.place === viewer.place && row.privateTo === privateTo(viewer)
 
 /** Those of these entries that still have their words, whoever may read them. */
@@ -69,7 +90,7 @@ export async function isPublished(
 ): Promise<boolean> {
   const { rows } = await readableRows(context)
   const own = rows.filter((row) => row.review === review || row.id === document)
-  return own.some((row) => row.digest === digestOf({ title: row.title, text }))
+  return own.some((row) => row.digest === digestOfDocument({ title: row.title, text }))
 }
 
 const isTurnedOff = ({ isWorded }: Postmortem, { context }: Turn): boolean =>
@@ -88,7 +109,8 @@ async function asReadable(row: Postmortem, reader: Turn): Promise<Postmortem | u
 
 /** Nobody learns of a text from a closed place, unless that's one of the review's own channels. */
 const isKnownOf = (row: Postmortem, { review, incidents }: SeenReview, reader: Reader): boolean =>
-  isFromHere(row, reader) || (row.privateTo === null && [review, ...incidents].some(({ place }) => place === row.place))
+  isWrittenHere(row, reader) ||
+  (row.privateTo === null && [review, ...incidents].some(({ place }) => place === row.place))
 
 async function loadHidden(review: string, reader: Reader): Promise<Set<string>> {
   const { queries, workspace, viewer } = reader
@@ -106,11 +128,12 @@ async function loadHidden(review: string, reader: Reader): Promise<Set<string>> 
 /** All that were written here and may be read here, the latest first, whatever has become of their incidents. */
 export async function loadOwnPostmortems(reader: Turn): Promise<Postmortem[]> {
   const rows = await reader.queries.find('postmortem', { workspace: reader.workspace, place: reader.viewer.place })
-  const own = rows.filter((row) => isFromHere(row, reader) && !isTurnedOff(row, reader))
+  const own = rows.filter((row) => isWrittenHere(row, reader) && !isTurnedOff(row, reader))
   const areSeen = await Promise.all(own.map((row) => seesItsSeries(row, reader)))
   return own.filter((_, at) => areSeen[at]).sort((a, b) => b.writtenAt - a.writtenAt)
 }
 
+/** Loads a review's kept postmortems, and finds the latest one that the asker may read. */
 export async function loadKept({ review, reader }: Pick<View<Turn>, 'review' | 'reader'>): Promise<Kept> {
   const seen = (await loadReview(reader, review.id)) ?? { review, incidents: [], entries: [] }
   const { queries, workspace, viewer, context } = reader
@@ -123,10 +146,117 @@ export async function loadKept({ review, reader }: Pick<View<Turn>, 'review' | '
   return {
     seen,
     current,
-    own: rows.find((row) => isFromHere(row, reader) && !row.sharedWith),
-    ownShared: rows.filter((row) => isFromHere(row, reader) && row.sharedWith),
+    own: rows.find((row) => isWrittenHere(row, reader) && !row.sharedWith),
+    ownShared: rows.filter((row) => isWrittenHere(row, reader) && row.sharedWith),
     hidden: current ? await loadHidden(review.id, reader) : new Set(),
     isWithheld: later.some((row) => mayRead(viewer, row) || isKnownOf(row, seen, reader)),
     mayKeep: hasIncident && mayChangeReview(seen, reader) && !context.asker.readOnly,
   }
+}
+
+const documentQueries = (db: Db) => ({ linked: (workspace: string) => linkedDocuments(db, workspace) })
+
+/** For a review that is removed: drops the postmortems that were written here. Another channel's stays in that channel's list. */
+export async function droppedPostmortems(review: string, reader: Reader): Promise<Edit[]> {
+  const rows = await reader.queries.find('postmortem', { workspace: reader.workspace, review })
+  return rows.filter((row) => isWrittenHere(row, reader)).map((row) => deleted('postmortem', row))
+}
+
+/** Says so if a removed outage has a document as its postmortem, since only /nines documents deletes that. Empty otherwise. */
+export async function stayingPostmortemText(edits: readonly Edit[], reader: Reader): Promise<string> {
+  const removed = editsOf('incident', { edits }).flatMap(({ before, after }) =>
+    before && !before.isRemoved && after?.isRemoved && !after.joinedInto ? before : [],
+  )
+  if (removed.length === 0) return ''
+  const documents = (await reader.store.use(documentQueries).linked(reader.workspace)).filter((document) =>
+    removed.some((incident) => document.review === incident.review || namesIncident(document, incident)),
+  )
+  const isPublished = documents.some((document) => document.isPublished)
+  if (!isPublished && !documents.some((document) => mayRead(reader.viewer, document))) return ''
+  return `The ${isPublished ? 'published' : 'uploaded'} postmortem stays, until somebody removes it under /nines documents.`
+}
+
+/** For a join: the review that stays gets all postmortems, and its readers get the latest. */
+export async function movedPostmortems(from: readonly string[], to: string, reader: Reader): Promise<Edit[]> {
+  const rows = await reader.queries.find('postmortem', { workspace: reader.workspace, review: from })
+  return rows.map((row) => changed('postmortem', row, { review: to }))
+}
+
+/** Says where the other text is, if a change has brought two of this channel's together. Empty otherwise. */
+export async function joinedPostmortemsText(change: Change, reader: Reader): Promise<string> {
+  const review = editsOf('postmortem', change).flatMap(({ before, after }) =>
+    before && after && before.review !== after.review ? after.review : [],
+  )
+  if (review.length === 0 || change.isUndo) return ''
+  const rows = await reader.queries.find('postmortem', { workspace: reader.workspace, review })
+  const { length } = rows.filter((row) => isWrittenHere(row, reader))
+  return length > 1
+    ? `Its review has ${length} postmortems now. You get the latest, and /slo postmortems has them all.`
+    : ''
+}
+
+const LONGEST_VALUE = 120
+const WORDS_GO = ', so the sentences with its words go within 30 days'
+
+interface Item {
+  readonly id: string
+  readonly name: string
+  readonly digest: string
+  /** What it says now. */
+  readonly value: string
+}
+
+/**
+ * Stored postmortems have this digest, so its input mustn't change. It has a place for the severity and the lead. Any other field only
+ * counts once it has a value, or declaring one would make every postmortem look outdated.
+ */
+function incidentDigest(incident: Incident, slo: string | undefined): string {
+  const { phases, failed, counts, severity, lead, note, isLogged } = incident
+  const others = filledFields({ ...incident, severity: null, lead: null })
+  const facts = [severity, lead && `led by ${lead}`, !isLogged && 'unconfirmed', note]
+  return digestOf([phases, failed, counts, slo, facts, ...Object.entries(others).sort()])
+}
+
+function incidentItem(incident: Incident, reader: Reader): Item {
+  const { id, number, note, isLogged } = incident
+  const facts = [figuresText(incident, reader.clock), ...fieldFacts(incident), !isLogged && 'unconfirmed', note]
+  return {
+    id,
+    name: `#${number}`,
+    digest: incidentDigest(incident, sloOf(incident, reader)?.id),
+    value: facts.filter(Boolean).join(', '),
+  }
+}
+
+function entryItem(entry: Entry, reader: Reader): Item {
+  const { id, kind, number, text, happenedAt, isDone, owner, due, ticket } = entry
+  const detection = kind === 'detected' && happenedAt !== null && dateTimeText(happenedAt, reader.clock.zone)
+  return {
+    id,
+    name: FIELDS.includes(kind) ? entryTitle(kind) : `${entryTitle(kind)} ${number}`,
+    digest: digestOf([kind, text, happenedAt, isDone, owner, due, ticket]),
+    value: detection || entryText(entry, reader),
+  }
+}
+
+function itemsOf({ incidents, entries }: SeenReview, reader: Reader): Item[] {
+  const sorted = entries.filter((entry) => entry.kind !== 'unsorted')
+  return [...incidents.map((each) => incidentItem(each, reader)), ...sorted.map((entry) => entryItem(entry, reader))]
+}
+
+export const basisOf = (seen: SeenReview, reader: Reader): Postmortem['basis'] =>
+  Object.fromEntries(itemsOf(seen, reader).map(({ id, name, digest }) => [id, [name, digest]]))
+
+/** One sentence for each incident or entry that is new, different or gone. What's hidden from the reader isn't gone. */
+export function changesSince({ basis, quotes }: Postmortem, { seen, hidden }: Kept, reader: Reader): string[] {
+  const items = itemsOf(seen, reader)
+  const changed = items
+    .filter(({ id, digest }) => basis[id]?.[1] !== digest && !(basis[id] && hidden.has(id)))
+    .map(
+      ({ id, name, value }) => `${name} is ${basis[id] ? 'now' : 'new'}: ${shortened(oneLine(value), LONGEST_VALUE)}`,
+    )
+  const gone = Object.entries(basis).filter(([id]) => !hidden.has(id) && !items.some((item) => item.id === id))
+  const present = new Set(items.map(firstIdOf))
+  const takesWords = (id: string): boolean => id in quotes && !present.has(firstIdOf({ id }))
+  return [...changed, ...gone.map(([id, [name]]) => `${name} has been removed${takesWords(id) ? WORDS_GO : ''}`)]
 }

@@ -24,7 +24,7 @@ import { readIncidentList } from '../views/typed-list.ts'
 import { postmortemConfirmation } from './keep.ts'
 import { loadOwnPostmortems } from './kept.ts'
 
-export const keptAnswer = z.strictObject({
+const keptAnswer = z.strictObject({
   type: z.literal('kept-postmortems'),
   postmortems: z.array(z.strictObject({ title: z.string(), saved: z.string() })),
   /** Of the one that was opened. */
@@ -47,8 +47,8 @@ function titleOf(row: Postmortem): string {
 const jsonOf = (row: Postmortem) => ({ title: titleOf(row), saved: isoText(row.writtenAt) })
 
 async function findVersion(version: string, turn: Turn): Promise<Postmortem> {
-  const found = (await loadOwnPostmortems(turn)).find((row) => versionOf(row) === version)
-  if (found) return found
+  const kept = (await loadOwnPostmortems(turn)).find((row) => versionOf(row) === version)
+  if (kept) return kept
   throw new Refusal('changed-since', 'That text has been replaced or dropped since.', '/slo postmortems')
 }
 
@@ -71,11 +71,10 @@ async function textReply(row: Postmortem, turn: Turn): Promise<KeptReply> {
 
 function rowOf(row: Postmortem, incidents: readonly Incident[], turn: Turn): Row {
   const names = incidents.filter(({ review }) => review === row.review).map((each) => incidentName(each, turn))
+  const day = fullDateText(row.writtenAt, turn.clock.zone)
   return {
     text: spans(titleOf(row)),
-    note: spans(
-      `${listText(names) || 'Without an incident'}, saved on ${fullDateText(row.writtenAt, turn.clock.zone)}`,
-    ),
+    note: spans(`${listText(names) || 'Without an incident'}, saved on ${day}`),
     buttons: [turn.context.button('Open', sloCall('postmortems', { version: versionOf(row) }))],
   }
 }
@@ -84,22 +83,21 @@ async function listReply(page: number, turn: Turn): Promise<KeptReply> {
   const all = await loadOwnPostmortems(turn)
   const shown = all.slice((page - 1) * PAGE_SIZE, page * PAGE_SIZE)
   const hasStrayEntries = (await loadWithoutIncident(turn)).length > 0
-  const lines = hasStrayEntries && turn.context.button('Entries without an incident', sloCall('lines-without-incident'))
+  const strayEntries =
+    hasStrayEntries && turn.context.button('Entries without an incident', sloCall('lines-without-incident'))
   const answer = { type: 'kept-postmortems' as const, postmortems: shown.map(jsonOf) }
   if (shown.length === 0) {
     const words = "I have no kept postmortem to show here. /slo postmortem makes one from a review's entries."
-    return { blocks: [text(words), ...buttons([lines])], answer }
+    return { blocks: [text(words), ...buttons([strayEntries])], answer }
   }
   const incidents = await findIncidents(turn, { review: shown.map(({ review }) => review) })
   const hasMore = all.length > page * PAGE_SIZE
+  const older = hasMore && turn.context.button('Older ones', sloCall('postmortems', { page: `${page + 1}` }))
   return {
     blocks: [
       text(bold(`This channel keeps ${plural(all.length, 'postmortem')}.`)),
       rows(shown.map((row) => rowOf(row, incidents, turn))),
-      ...buttons([
-        hasMore && turn.context.button('Older ones', sloCall('postmortems', { page: `${page + 1}` })),
-        lines,
-      ]),
+      ...buttons([older, strayEntries]),
     ],
     answer,
   }

@@ -26,7 +26,7 @@ import { isUsed, type Meaning, type Result } from '../../../values/unused.ts'
 import { targetsIn } from '../../../values/values.ts'
 import { endOf } from '../../record/phases.ts'
 import { lengthLeeway, misfitsIn, TIME_LEEWAY } from '../paste/phases.ts'
-import type { Passage } from './parse/stated-impact.ts'
+import type { Passage } from './parse/summary.ts'
 
 /** One sentence of a passage, with its values. */
 export interface Sentence extends Passage {
@@ -106,6 +106,7 @@ function isUnusedTime(mention: Mention, { isSummary }: Sentence, outage: Outage)
   return !readingsOf(mention, outage).some((reading) => isUsed(reading, spansOf(outage)))
 }
 
+/** Whether a length that may be the outage's is longer than all of it. */
 function isUnusedLength(mention: Mention, { isSummary, isOfSlo }: Sentence, outage: Outage): boolean {
   const mayBeOutages = (isSummary && !isOfSlo) || (isOfTrouble(mention) && !isOfBudget(mention.phrase))
   return mayBeOutages && 1000 * (mention.value?.value ?? 0) > extentOf(outage) && !isWholeLength(mention, outage)
@@ -130,6 +131,7 @@ function isOtherDay({ text }: Mention, outage: Outage): boolean {
   return mayDiffer && daysIn(text).length === 0 && !isOutageDay(text, outage)
 }
 
+/** Whether one value of a sentence, such as a time, a length or a date, says something that the outage doesn't account for. */
 function isUnused(mention: Mention, sentence: Sentence, outage: Outage): boolean {
   const { kind } = mention
   if (kind === 'time') return isUnusedTime(mention, sentence, outage)
@@ -151,13 +153,6 @@ function hasUnused(sentence: Sentence, outage: Outage): boolean {
   return mentions.some((mention) => isUnused(mention, sentence, outage))
 }
 
-export interface OtherTimes {
-  /** They sum the outage up or tell of trouble, so they could change its times. */
-  readonly disputing: readonly string[]
-  /** Such as the deploy before it, or the day of the review. */
-  readonly aside: readonly string[]
-}
-
 const tellsOfTrouble = (text: string): boolean => TROUBLE.test(text) || cuesOf(text).start >= START.symptom
 
 /** How strongly a field such as "Repaired: 2027-05-04 10:40" says that it's over. A sentence that goes on after its time is no field. */
@@ -167,8 +162,11 @@ function endOfField({ text, mentions }: Sentence): number {
   return isField && words(label).length <= 2 ? cuesOf(label).end : END.none
 }
 
-/** The sentences with a value that these phases don't account for. */
-export function otherTimes(sentences: readonly Sentence[], outage: Outage): OtherTimes {
+/**
+ * The sentences with a value that these phases don't account for. The `disputing` ones sum the outage up or tell of trouble,
+ * so they could change its times. The others are `aside`, such as the deploy before it or the day of the review.
+ */
+export function otherTimes(sentences: readonly Sentence[], outage: Outage): Record<'disputing' | 'aside', string[]> {
   const hasRepair = sentences.some((each) => endOfField(each) >= END.service && !hasUnused(each, outage))
   // After "Repaired: 10:40", "Resolved: 12:00" only says when the ticket was closed.
   const isClosing = (sentence: Sentence): boolean => hasRepair && endOfField(sentence) === END.closed

@@ -26,7 +26,7 @@ import type { Cost } from '../cost.ts'
 const THRESHOLD = ratio(1, 5)
 
 /** A part of a budget. */
-export interface Part {
+interface Part {
   /** By the outages that have a length and an impact. */
   readonly seen: Ratio
   /** By all of them and their bad news, at 100% if the impact is unknown. Undefined if one is running or has no length. */
@@ -38,14 +38,16 @@ const UNKNOWN: Part = { seen: ZERO, withUnconfirmed: undefined }
 /** What Prometheus shows for one review's incidents on one connected SLO. Undefined if it can't tell. */
 export type Measure = (incidents: readonly Incident[]) => Part | undefined
 
+/** Takes the part of the budget from costs that a view has loaded already. */
 export const measureByCosts =
   (costs: readonly Cost[]): Measure =>
   (incidents) => {
-    const own = costs.filter((cost) => cost.incidents.some(({ id }) => id === incidents[0]?.id))
-    if (own.length === 0 || own.some(({ budget }) => budget.problem || sign(budget.allowed) === 0)) return undefined
-    const limits = own.flatMap(({ atMost, budget }) => (atMost ? div(atMost, budget.allowed) : []))
-    const seen = sum(own.map(({ isKnown, spent, budget }) => (isKnown ? div(spent, budget.allowed) : ZERO)))
-    return { seen, withUnconfirmed: limits.length === own.length ? sum(limits) : undefined }
+    const ofReview = costs.filter((cost) => cost.incidents.some(({ id }) => id === incidents[0]?.id))
+    if (ofReview.length === 0 || ofReview.some(({ budget }) => budget.problem || sign(budget.allowed) === 0))
+      return undefined
+    const limits = ofReview.flatMap(({ atMost, budget }) => (atMost ? div(atMost, budget.allowed) : []))
+    const seen = sum(ofReview.map(({ isKnown, spent, budget }) => (isKnown ? div(spent, budget.allowed) : ZERO)))
+    return { seen, withUnconfirmed: limits.length === ofReview.length ? sum(limits) : undefined }
   }
 
 /** Why a postmortem is needed, or may be. */
@@ -78,6 +80,7 @@ function partOn(slo: SloRow, incidents: readonly Incident[], now: Ms) {
   }
 }
 
+/** The part of an SLO's budget that incidents spent, by the figures that people gave. */
 function recordedPart(slo: SloRow, incidents: readonly Incident[], { reader: { now }, badNews }: Basis): Part {
   const partOf = partOn(slo, incidents, now)
   const seen = partOf(incidents.filter((each) => hasSize(each) && !isGuests(each))) ?? ZERO
@@ -95,11 +98,11 @@ export const isExcluded = ({ counts }: Incident): boolean => counts === 'exclude
 function partsOf(incidents: readonly Incident[], basis: Basis): Part[] {
   const { reader, measure } = basis
   const first = incidents[0] as Incident
-  const own = objectiveOf(first, reader)
-  if (own && !own.indicator) return [recordedPart(own, incidents, basis)]
+  const objective = objectiveOf(first, reader)
+  if (objective && !objective.indicator) return [recordedPart(objective, incidents, basis)]
   // Prometheus' counts leave out what's excluded, so people's figures are all that hints at its size.
-  if (own && incidents.some(isExcluded)) return [{ ...recordedPart(own, incidents, basis), seen: ZERO }]
-  if (own) return [measure?.(incidents) ?? UNKNOWN]
+  if (objective && incidents.some(isExcluded)) return [{ ...recordedPart(objective, incidents, basis), seen: ZERO }]
+  if (objective) return [measure?.(incidents) ?? UNKNOWN]
   const possible = reader.slos.filter((slo) => countsOn(first, slo, reader))
   return possible.map((slo) => (slo.indicator ? UNKNOWN : { ...recordedPart(slo, incidents, basis), seen: ZERO }))
 }
@@ -114,11 +117,11 @@ const isSevere = ({ severity, counts, isLogged }: Incident): boolean =>
 export function groundsOf(incidents: readonly Incident[], basis: Basis): Ground[] {
   const outages = incidents.filter(isOutage)
   const byService = Map.groupBy(outages, ({ slo, service }) => slo ?? service)
-  const byCost = [...byService.values()].flatMap((own) => {
-    const mayGrow = own.some((each) => isRunning(each, basis.reader.now))
-    const parts = partsOf(own, basis).map((each) => (mayGrow ? { ...each, withUnconfirmed: undefined } : each))
+  const byCost = [...byService.values()].flatMap((ofService) => {
+    const mayGrow = ofService.some((each) => isRunning(each, basis.reader.now))
+    const parts = partsOf(ofService, basis).map((each) => (mayGrow ? { ...each, withUnconfirmed: undefined } : each))
     const part = parts.find(({ withUnconfirmed }) => reaches(withUnconfirmed))
-    return part ? { isCertain: reaches(part.seen), incidents: own, part } : []
+    return part ? { isCertain: reaches(part.seen), incidents: ofService, part } : []
   })
   const bySeverity = incidents.filter(isSevere).map((each) => ({ isCertain: !isGuests(each), incidents: [each] }))
   return [...byCost, ...bySeverity].sort((a, b) => Number(b.isCertain) - Number(a.isCertain))

@@ -1,27 +1,62 @@
 // A member's own version of the postmortem: from the form behind **Edit**, a paste or a file.
 
 import { digestOf } from '../../../core/buttons.ts'
-import { sloCall } from '../../../core/call.ts'
+import { type Raw, sloCall } from '../../../core/call.ts'
 import type { Context } from '../../../core/context.ts'
 import { loadMentionReplacer } from '../../../core/people.ts'
-import { caveat, compact, type Field, type Reply, text, withParts } from '../../../core/reply.ts'
+import { caveat, compact, type Reply, withParts } from '../../../core/reply.ts'
 import { isWebPage } from '../../../lib/format/decode.ts'
 import { mention, mentionsIn } from '../../../lib/format/mentions.ts'
 import { countText } from '../../../lib/format/numbers.ts'
 import { clean } from '../../../lib/format/text.ts'
 import { Refusal } from '../../../lib/refusal.ts'
-import { localOf } from '../../../values/time.ts'
 import type { Turn } from '../../record/confirmation.ts'
-import { startOf } from '../../record/size.ts'
+import { formReply, prefilled } from '../forms/open.ts'
+import { UNCHANGED } from '../interview/ask.ts'
 import { standaloneText } from '../views/document.ts'
-import { postmortemCall, type View } from '../views/view.ts'
-import { FULL, inBoxes, joinBoxes } from './boxes.ts'
-import { basisOf } from './changes.ts'
+import { postmortemCall, startDayOf, type View } from '../views/view.ts'
 import { differenceParts, findDifference } from './difference.ts'
 import { keepVersion, type Version } from './keep.ts'
-import { type Kept, NO_SOURCES } from './kept.ts'
+import { basisOf, type Kept, NO_SOURCES } from './kept.ts'
 import { type Postmortem, readPostmortem } from './parse/postmortem.ts'
 import { readStatedOutage } from './stated.ts'
+
+/** The most characters that a box is given. */
+const FULL = 2900
+/** It leaves room to type. */
+const ROOMY = 2400
+
+const BETWEEN_ROWS = /(?<=^\|.*\n)(?=\|)|(?<=^- .*\n)(?=- )/m
+const BETWEEN_PARAGRAPHS = /(?<=\n\n)(?=\S)/
+
+/** Cuts a text into boxes of up to `limit` characters, between paragraphs, or else between the rows of a table or a list. */
+function packed(whole: string, limit: number): string[] {
+  const pieces = whole
+    .split(BETWEEN_PARAGRAPHS)
+    .flatMap((each) => (each.length > limit ? each.split(BETWEEN_ROWS) : each))
+  const boxes: string[] = []
+  for (const piece of pieces) {
+    const longer = `${boxes.at(-1)}${piece}`
+    if (boxes.length > 0 && longer.length <= limit) boxes[boxes.length - 1] = longer
+    else boxes.push(piece)
+  }
+  return boxes.map((box) => box.trimEnd())
+}
+
+/** Spreads a text over at most `count` boxes. Undefined if it doesn't fit. */
+const inBoxes = (whole: string, count: number): string[] | undefined =>
+  [ROOMY, FULL]
+    .map((limit) => packed(whole.trim(), limit))
+    .find((boxes) => boxes.length <= count && boxes.every(({ length }) => length <= FULL))
+
+/** A blank line would break a table or a list that goes on in the next box. */
+function goesOn(before: string, next: string): boolean {
+  const lastLine = before.slice(before.lastIndexOf('\n') + 1)
+  return ['|', '- '].some((mark) => lastLine.startsWith(mark) && next.startsWith(mark))
+}
+
+export const joinBoxes = (boxes: readonly string[]): string =>
+  boxes.reduce((whole, box) => `${whole}${whole && (goesOn(whole, box) ? '\n' : '\n\n')}${box}`, '')
 
 /** A form may only have five fields. */
 export const BOXES = ['text', 'text2', 'text3', 'text4', 'text5'] as const
@@ -52,29 +87,23 @@ export async function editForm(kept: Kept, view: View<Turn>): Promise<Reply> {
   const named = await loadMentionReplacer(context.asker, [start])
   const boxes = inBoxes(named(start), BOXES.length)
   if (!boxes) throw new Refusal('too-long', `This postmortem is too long for a form. ${BY_FILE}`)
-  const fields = BOXES.map(
-    (name, at): Field => ({
-      name,
-      label: at === 0 ? 'Postmortem' : `Part ${at + 1}`,
-      ...(boxes[at] && { value: boxes[at] }),
-      long: true,
-      optional: true,
-    }),
+  const fields = BOXES.map((name, at) =>
+    prefilled({ name, label: at === 0 ? 'Postmortem' : `Part ${at + 1}`, long: true, optional: true }, boxes[at]),
   )
   const about = `Edit it, or paste your own. A box takes about ${countText(FULL)} characters, and I join them in order.`
   const send = sloCall('write', { ...postmortemCall(view).raw, shown: shownOf(kept, view) })
-  const form = context.form('Edit the postmortem', about, fields, send, postmortemCall(view, 'edit'))
-  return { private: true, blocks: [form], answer: { type: 'review-form' } }
+  return formReply(context.form('Edit the postmortem', about, fields, send, postmortemCall(view, 'edit')))
 }
 
+/** Refuses a box that is just as long as a platform allows, since its end may have been cut off. */
 function checkWhole(box: string, name: string): void {
   if (!PLATFORM_LIMITS.some((limit) => box.length <= limit && box.length >= limit - TRIMMED)) return
   const message =
     "That box is full, so its end may have been cut off, and I've kept nothing. Spread the text over more boxes."
-  throw new Refusal('too-long', message, undefined, [], name)
+  throw new Refusal('too-long', message).at(name)
 }
 
-/** A form shows names, and only a mention goes with its person's data. */
+/** Turns the names that the form showed back into mentions, since only a mention goes with its person's data. */
 async function withMentions(typed: string, earlier: string, { asker }: Context): Promise<string> {
   const named = await loadMentionReplacer(asker, [earlier])
   let restored = typed
@@ -86,46 +115,32 @@ async function withMentions(typed: string, earlier: string, { asker }: Context):
 
 const wordsOf = (whole: string): string => clean(whole).replace(/\s+/g, ' ').trim()
 
-/** A version that still waits for a Yes has a question of its own, so it only gets the words. */
+/** Adds where the text differs from the record. A version that waits for a Yes has a question already, so it gets no second one. */
 function withDifference(reply: Reply, words: string, { incidents, reader }: View<Turn>): Reply {
   const [first] = incidents
   if (!first) return reply
-  const day = localOf(startOf(first), reader.clock.zone).toPlainDate().toString()
-  const stated = readStatedOutage(readPostmortem(words, true) as Postmortem, day, reader)
+  const stated = readStatedOutage(readPostmortem(words, true) as Postmortem, startDayOf(first, reader), reader)
   const difference = findDifference(stated, incidents, reader)
   if (!difference) return reply
   return withParts(reply, ...(reply.waitsFor ? [caveat(difference.words)] : differenceParts(difference)))
 }
 
-const NOTHING: Reply['answer'] = Object.assign({ type: 'review-lines' as const }, { change: 'none', lines: [] })
+const OVERTAKEN =
+  "Somebody has just changed the postmortem, so I haven't kept yours. Copy your text, and open the form again."
 
-export async function keepForm(
-  values: Readonly<Record<string, string | undefined>>,
-  kept: Kept,
-  view: View<Turn>,
-): Promise<Reply> {
+/** Keeps the text that has come back from the form behind **Edit**. */
+export async function keepForm(values: Raw, kept: Kept, view: View<Turn>): Promise<Reply> {
   for (const name of BOXES) checkWhole(values[name] ?? '', name)
   const start = startingPoint(kept, view)
   const typed = joinBoxes(compact(BOXES.map((name) => values[name])))
-  if (typed === '') throw new Refusal('missing', "The form was empty, so I've changed nothing.", undefined, [], 'text')
-  if (kept.current && values.shown !== shownOf(kept, view))
-    throw new Refusal(
-      'changed-since',
-      "Somebody has just changed the postmortem, so I haven't kept yours. Copy your text, and open the form again.",
-      undefined,
-      [],
-      'text',
-    )
+  if (typed === '') throw new Refusal('missing', "The form was empty, so I've changed nothing.").at('text')
+  const wasUpToDate = values.shown === shownOf(kept, view)
+  if (kept.current && !wasUpToDate) throw new Refusal('changed-since', OVERTAKEN).at('text')
   const words = await withMentions(typed, start.text, view.reader.context)
-  if (wordsOf(words) === wordsOf(start.text))
-    return { private: true, blocks: [text("You've changed nothing.")], answer: NOTHING }
+  if (wordsOf(words) === wordsOf(start.text)) return UNCHANGED
   // Without a basis, all of the review counts as new to it.
-  const basis = values.shown === shownOf(kept, view) ? start.basis : {}
-  return withDifference(
-    await keepVersion({ ...start, basis, text: `${words}\n` }, kept, view, { isTrusted: true }),
-    words,
-    view,
-  )
+  const version = { ...start, basis: wasUpToDate ? start.basis : {}, text: `${words}\n` }
+  return withDifference(await keepVersion(version, kept, view, { isTrusted: true }), words, view)
 }
 
 function fileText({ files }: Context): string {
@@ -148,9 +163,6 @@ export async function keepPasted(pasted: string | undefined, kept: Kept, view: V
       `A postmortem can have 1 to ${countText(LONGEST)} characters, so I've kept nothing.`,
     )
   const version = { text: `${words}\n`, isWorded: false, sources: NO_SOURCES }
-  return withDifference(
-    await keepVersion(version, kept, view, { isTrusted: context.asker.forwarded === undefined }),
-    words,
-    view,
-  )
+  const isTrusted = context.asker.forwarded === undefined
+  return withDifference(await keepVersion(version, kept, view, { isTrusted }), words, view)
 }

@@ -1,8 +1,11 @@
-// Loads where the postmortems of some reviews stand: whether each is published or a draft, and whether it's owed.
+// Loads and words where the postmortems of some reviews stand: whether each is published or a draft, and whether it's owed.
 //
 // That one is published or waived goes with its incidents' figures, so all who see those get the same. A draft only counts where it can be read.
 
+import { z } from 'zod'
 import { isWorkspaces, mayRead, type Row } from '../../../core/access/rules.ts'
+import { aboutShare } from '../../../lib/format/numbers.ts'
+import { equal, sign } from '../../../lib/math/rational.ts'
 import { type Audience, readableIn } from '../../../store/audience.ts'
 import { type LinkedDocument, linkedDocuments, namesIncident } from '../../../store/document-reviews.ts'
 import type { Incident } from '../../../store/record.ts'
@@ -11,7 +14,7 @@ import type { Db, Ms } from '../../../store/schema.ts'
 import { inParts, matching } from '../../record/queries.ts'
 import { badNewsFor, findIncidents, type Reader } from '../../record/reader.ts'
 import { isRunning } from '../../record/size.ts'
-import { type Basis, type Ground, groundsOf, type Measure } from './owed.ts'
+import { type Basis, type Ground, groundsOf, isExcluded, type Measure } from './owed.ts'
 
 export interface PostmortemState {
   /** Nothing tells a missing draft from one in a closed place, so neither is ever called missing. */
@@ -52,15 +55,19 @@ const stateQueries = (db: Db) => ({
 const tellsOf = (document: LinkedDocument, incidents: readonly Incident[]): boolean =>
   document.isJoined || incidents.some((each) => namesIncident(document, each) || each.toldAt <= document.at)
 
-/** One from before 2.0 may only have its incident's number. */
+/** Groups documents by their reviews. One from before 2.0 may only have its incident's number. */
 function byReview(documents: readonly LinkedDocument[], incidents: readonly Incident[]) {
   const numbers = new Set(documents.map(({ incident }) => incident))
   const named = incidents.filter(({ number }) => numbers.has(number))
-  return Map.groupBy(documents, (each) => named.find((it) => namesIncident(each, it))?.review ?? each.review)
+  return Map.groupBy(
+    documents,
+    (each) => named.find((incident) => namesIncident(each, incident))?.review ?? each.review,
+  )
 }
 
 const isWaived = ({ incidents }: Ground): boolean => incidents.every(({ postmortemWaiver }) => postmortemWaiver)
 
+/** Whether the incidents need a postmortem, and on which grounds, without those that are waived. */
 function needOf(incidents: readonly Incident[], basis: Basis): Pick<PostmortemState, 'need' | 'grounds'> {
   const all = groundsOf(incidents, basis)
   const grounds = all.filter((each) => !isWaived(each))
@@ -101,11 +108,11 @@ export async function loadPostmortemStates(
   const basis = { reader, measure, badNews: await badNewsFor(reader, incidents) }
   const documentsOf = byReview(documents, incidents)
   const draftsOf = Map.groupBy(drafts, (each) => each.review)
-  const states = [...Map.groupBy(incidents, (each) => each.review)].map(([id, own]): [string, PostmortemState] => {
-    const linked = (documentsOf.get(id) ?? []).filter((each) => tellsOf(each, own))
+  const states = [...Map.groupBy(incidents, (each) => each.review)].map(([id, ofReview]): [string, PostmortemState] => {
+    const linked = (documentsOf.get(id) ?? []).filter((each) => tellsOf(each, ofReview))
     const progress = progressOf(linked, draftsOf.get(id) ?? [], reader)
-    const running = own.some((each) => isRunning(each, reader.now))
-    return [id, { incidents: own, isRunning: running, ...needOf(own, basis), ...progress }]
+    const running = ofReview.some((each) => isRunning(each, reader.now))
+    return [id, { incidents: ofReview, isRunning: running, ...needOf(ofReview, basis), ...progress }]
   })
   return new Map(states)
 }
@@ -118,3 +125,43 @@ export function isOwed({ progress, need }: PostmortemState): boolean | null {
 
 export const mayBeOwed = (state: PostmortemState | undefined): state is PostmortemState =>
   state !== undefined && isOwed(state) !== false
+
+export const stateFields = z.strictObject({
+  /** With `none-seen`, it isn't published, and no draft can be read here. */
+  state: z.enum(['none-seen', 'draft', 'published']),
+  /** It's null if the outage's size leaves that open. */
+  owed: z.boolean().nullable(),
+  waived: z.literal(true).optional(),
+})
+
+export const stateJson = (state: PostmortemState): z.infer<typeof stateFields> => ({
+  state: state.progress,
+  owed: isOwed(state),
+  ...(state.need === 'waived' && { waived: true }),
+})
+
+/** Such as "SEV1", "69% of the budget" or "cost unknown". */
+export function groundText({ part, incidents, isCertain }: Ground): string {
+  if (!part) return `${incidents[0]?.severity}${isCertain ? '' : ' by a guest'}`
+  const { seen, withUnconfirmed } = part
+  if (sign(seen) === 0) return 'cost unknown'
+  const about = incidents.every(({ isLogged }) => isLogged) ? '' : 'about '
+  const ifCounted = incidents.some(isExcluded) ? ' if it counted' : ''
+  return `${withUnconfirmed && equal(seen, withUnconfirmed) ? about : 'at least '}${aboutShare(seen)} of the budget${ifCounted}`
+}
+
+export const draftText = ({ progress }: PostmortemState): string =>
+  progress === 'draft' ? "there's a draft" : 'I see no draft here'
+
+/** One sentence, such as "A postmortem is owed, and its draft isn't published." Empty if none is needed or written. */
+export function stateText(state: PostmortemState | undefined): string {
+  if (!state) return ''
+  const { progress, need, hasLaterDraft } = state
+  if (progress === 'published')
+    return `The postmortem is published${hasLaterDraft ? ", but its latest draft isn't" : ''}.`
+  if (need === 'waived') return `The postmortem is waived${progress === 'draft' ? `, and ${draftText(state)}` : ''}.`
+  // Nobody wants to hear of paperwork during an outage.
+  if (need === 'none' || state.isRunning) return progress === 'draft' ? 'The postmortem is a draft.' : ''
+  const owed = need === 'certain' ? 'A postmortem is owed' : 'A postmortem may be owed'
+  return progress === 'draft' ? `${owed}, and its draft isn't published.` : `${owed}.`
+}

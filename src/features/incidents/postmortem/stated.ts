@@ -5,6 +5,7 @@
 import { compact } from '../../../core/reply.ts'
 import { unlessRefused } from '../../../lib/refusal.ts'
 import { words } from '../../../lib/search/words.ts'
+import type { TimedPhase } from '../../../store/record.ts'
 import { EVERYBODY, GOOD } from '../../../values/outage/impact.ts'
 import { printImpact } from '../../../values/outage/print.ts'
 import { AUDIENCE, TROUBLE } from '../../../values/outage/roles.ts'
@@ -13,13 +14,19 @@ import { findName, type SloName } from '../../../values/slo-names.ts'
 import { sloNamesIn } from '../../../values/slo-names-in.ts'
 import { daysIn, zoneIn } from '../../../values/stamps.ts'
 import { isOfBudget, isOfTrouble, type Mention, percentHit, sentencesIn } from '../../../values/stated-values.ts'
+import { DAY_MS, dateOf, dateTimeText } from '../../../values/time.ts'
 import { clockText } from '../../../values/time-text.ts'
+import { cuesOf, END, isDetectionField, START } from '../../../values/timeline/cues.ts'
 import type { TimedLine } from '../../../values/timeline/instants.ts'
-import { readLayout } from '../../../values/timeline/layout.ts'
+import { type Layout, readLayout } from '../../../values/timeline/layout.ts'
+import { openQuestions } from '../../../values/timeline/questions.ts'
+import { readTimeline, type Timeline, zoneNameOf } from '../../../values/timeline/timeline.ts'
 import type { Clock } from '../../../values/types.ts'
 import { isShare, valuesIn } from '../../../values/values.ts'
 import { checkTimes, endOf } from '../../record/phases.ts'
+import type { Reader } from '../../record/reader.ts'
 import { extentsIn, saysPartFailed } from '../log/extent.ts'
+import { type Misfit, phasesOf } from '../paste/phases.ts'
 import { IMPACT_COLUMNS, NO_IMPACT, NOT_PRODUCTION } from '../phrases.ts'
 import {
   isDuring,
@@ -31,10 +38,66 @@ import {
   type Sentence,
   sentencesOf,
 } from './other-times.ts'
-import type { Postmortem } from './parse/postmortem.ts'
+import { type Postmortem, readPostmortem } from './parse/postmortem.ts'
 import { splitLabel } from './parse/sections.ts'
-import { impactIn, isOutageImpact, type Passage, summariesOf } from './parse/stated-impact.ts'
-import { type FoundTimes, findTimes } from './times.ts'
+import { impactIn, isOutageImpact, type Passage, summariesOf } from './parse/summary.ts'
+
+interface FoundTimes {
+  readonly when: string
+  readonly phases: readonly TimedPhase[]
+  readonly timeline: Timeline
+  /** Its lines say in so many words when it began and ended. */
+  readonly isStated: boolean
+}
+
+/** A document with more outages than this is a list of incidents. */
+const MOST_OUTAGES = 4
+/** A timeline this far from its document's date has a mistyped year. */
+const FURTHEST_MS = 60 * DAY_MS
+
+/** After a recovery, people who look into the outage name its symptoms again. */
+function looksBack(text: string): boolean {
+  const { responded, causeFound, comesBack } = cuesOf(text)
+  return (responded || causeFound) && !comesBack
+}
+
+/** An alert or a deploy only suggests a start, and a fix an end. */
+function isStatedBy({ lines }: Timeline, { start, lacksStart, end, ending }: TimedPhase): boolean {
+  const saysStart = lines.some(
+    ({ at, text }) => at === start && (cuesOf(text).start >= START.symptom || isDetectionField(text)),
+  )
+  const saysEnd = lines.some(({ at, until, text }) => until === end || (at === end && cuesOf(text).end >= END.closed))
+  const mayBeSequel = lines.some(({ at, role }) => role === 'end' && at < start)
+  if (mayBeSequel && lines.some(({ at, text }) => at === start && looksBack(text))) return false
+  return !lacksStart && ending === 'known' && saysStart && saysEnd
+}
+
+const hasOneReading = (layout: Layout, clock: Clock): boolean =>
+  !(clock.isAssumed && zoneNameOf(layout) === undefined) && openQuestions(layout, clock).length === 0
+
+/** Finds when a postmortem's outage was. Undefined if it has no times, or neither they nor its `date` give their year. */
+function findTimes(postmortem: Postmortem, date: string | undefined, clock: Clock): FoundTimes | undefined {
+  const noon = date ? Temporal.PlainDateTime.from(`${date}T12:00`).toZonedDateTime(clock.zone) : undefined
+  const near = noon?.epochMilliseconds
+  const setting = { ...clock, now: noon?.add({ months: 1 }).toInstant() ?? clock.now, near }
+  const layout = readLayout(postmortem.timeline)
+  const timeline = readTimeline(layout, setting)
+  const phases = timeline ? phasesOf(timeline, null) : []
+  if (!timeline || phases.length === 0 || phases.length > MOST_OUTAGES) return undefined
+  const isUsable = ({ start, ending }: TimedPhase): boolean =>
+    ending !== 'none' && Math.abs(start - (near ?? start)) < FURTHEST_MS
+  if (!phases.every(isUsable)) return undefined
+
+  const { zone } = timeline
+  const when = phases
+    .map(({ start, end }) => `${dateTimeText(start, zone)} to ${dateTimeText(end, zone)} ${zone}`)
+    .join('; ')
+  if (!noon && !postmortem.timeline.includes(when.slice(0, 4))) return undefined
+  // A page's own date may be when it was written, so the outage's day has to stand in its text.
+  const hasDay = layout.entries.some(({ stamp, heading }) => (stamp.day ?? heading) !== undefined)
+  const isStated = hasDay && hasOneReading(layout, setting) && phases.every((phase) => isStatedBy(timeline, phase))
+  return { when, phases, timeline, isStated }
+}
 
 export interface StatedValue {
   /** As people would type it. */
@@ -61,7 +124,7 @@ export interface StatedOutage {
   readonly sentences: readonly Sentence[]
 }
 
-const textsOf = (sentences: readonly Passage[]): string[] => [...new Set(sentences.map(({ text }) => text))]
+const textsOf = (sentences: readonly { text: string }[]): string[] => [...new Set(sentences.map(({ text }) => text))]
 const summariesIn = (sentences: readonly Sentence[]): Sentence[] => sentences.filter(({ isSummary }) => isSummary)
 
 /** Such as "Environment: staging" and "Customer impact: none". */
@@ -71,22 +134,20 @@ function saysNobodyWasHit({ text }: Sentence): boolean {
   return NOT_PRODUCTION.test(bare) || (IMPACT_COLUMNS.includes(label) && NO_IMPACT.includes(bare))
 }
 
+/** The one SLO that the summary names as hit. It stays open if there are several, or a field says that nobody was hit. */
 function statedName(sentences: readonly Sentence[], slos: readonly SloName[]): StatedValue {
   const unhit = sentences.filter(saysNobodyWasHit)
   if (unhit.length > 0) return { quotes: textsOf(unhit) }
   const named = summariesIn(sentences).flatMap(({ text }) =>
     sloNamesIn(text, slos).map(({ from, to }) => {
-      const [rest = ''] = text.slice(to).split(',')
-      return {
-        text,
-        name: findName(text.slice(from, to), slos)?.name,
-        isSpared: GOOD.test(rest) && !TROUBLE.test(rest),
-      }
+      const [clause = ''] = text.slice(to).split(',')
+      const isSpared = GOOD.test(clause) && !TROUBLE.test(clause)
+      return { text, name: findName(text.slice(from, to), slos)?.name, isSpared }
     }),
   )
   const [first] = named
   const isOnly = first && !first.isSpared && named.every(({ name }) => name === first.name)
-  return isOnly ? { value: first.name, quotes: [first.text] } : { quotes: [...new Set(named.map(({ text }) => text))] }
+  return isOnly ? { value: first.name, quotes: [first.text] } : { quotes: textsOf(named) }
 }
 
 const isAtEdge = ({ at, until }: TimedLine, { phases }: FoundTimes): boolean =>
@@ -117,6 +178,7 @@ function timelinePassages(postmortem: Postmortem, times: FoundTimes | undefined)
 const namesEdge = ({ mentions }: Sentence, outage: Outage): boolean =>
   mentions.some((each) => each.kind === 'time' && isEdge(each, outage))
 
+/** The sentences that give the outage's day, and those that give its start and end. */
 function timeSources(sentences: readonly Sentence[], lines: readonly TimedLine[], times: FoundTimes, outage: Outage) {
   const summaries = summariesIn(sentences)
   const ofLines = lines.filter((line) => isAtEdge(line, times) && !line.isRecalled).map((line) => withTime(line, times))
@@ -128,6 +190,7 @@ function timeSources(sentences: readonly Sentence[], lines: readonly TimedLine[]
   return { day: dated?.text, edges }
 }
 
+/** The outage's times, if the postmortem states them with their day and none of its sentences disputes them. */
 function statedTimes(
   postmortem: Postmortem,
   sentences: readonly Sentence[],
@@ -201,6 +264,7 @@ function statedWithoutImpact(sentences: readonly Sentence[]): StatedValue {
   return source === undefined ? { quotes: [] } : { value: '100%', quotes: [source] }
 }
 
+/** The impact, if the summary states one percentage and nothing in the postmortem gives another. */
 function statedImpact(
   postmortem: Postmortem,
   sentences: readonly Sentence[],
@@ -222,7 +286,7 @@ function statedImpact(
   return { value: printImpact(impactIn(stated.mention, clock)), quotes: [stated.sentence.text] }
 }
 
-/** @param date the document's own, as 'YYYY-MM-DD' */
+/** Reads a postmortem's SLO, times and impact. `date` is the document's own, as 'YYYY-MM-DD'. */
 export function readStatedOutage(
   postmortem: Postmortem,
   date: string | undefined,
@@ -242,5 +306,31 @@ export function readStatedOutage(
       : { when: { quotes: [] }, disputing: [], aside: [] }),
     times,
     sentences,
+  }
+}
+
+interface Timing {
+  readonly phases: readonly TimedPhase[]
+  readonly misfits: readonly Misfit[]
+}
+
+/** Checks a pasted timeline's phases against the rest of its postmortem. What that disputes stays open. The reader's clock has the timeline's zone. */
+export function checkPasted(
+  text: string,
+  { phases: timed, misfits }: Timing,
+  reader: Pick<Reader, 'clock' | 'slos'>,
+): Timing {
+  const postmortem = readPostmortem(text)
+  const last = timed.at(-1)
+  if (!postmortem || !last) return { phases: timed, misfits }
+  const day = dateOf(last.start, reader.clock.zone).toString()
+  const { share, disputing } = readStatedOutage(postmortem, day, reader)
+  // A misfit says how long the outage may have been, which becomes bad news. Without one, its length is unknown.
+  const unexplained = misfits.length === 0 ? disputing.slice(0, 1) : []
+  const checked = unexplained.length > 0 ? timed.with(-1, { ...last, end: last.start, ending: 'unknown' }) : timed
+  const isImpactOpen = share.value === undefined && share.quotes.length > 0
+  return {
+    phases: isImpactOpen ? checked.map((phase) => ({ ...phase, share: null })) : checked,
+    misfits: [...misfits, ...unexplained.map((words) => ({ text: words }))],
   }
 }

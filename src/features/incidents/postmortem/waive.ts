@@ -5,25 +5,23 @@ import { type Call, sloCall } from '../../../core/call.ts'
 import { optional } from '../../../core/option.ts'
 import { compact, type Reply, text } from '../../../core/reply.ts'
 import { subcommand } from '../../../core/subcommand.ts'
-import { listText, withStop } from '../../../lib/format/text.ts'
+import { withStop } from '../../../lib/format/text.ts'
 import { Refusal } from '../../../lib/refusal.ts'
 import type { Incident } from '../../../store/record.ts'
 import { saveChange } from '../../record/change.ts'
 import { type Confirmation, confirmation, editsOf, type Turn } from '../../record/confirmation.ts'
-import { incidentName } from '../../record/describe.ts'
 import { mayWriteIncident } from '../../record/permissions.ts'
 import { openReader, type Reader, threadReview } from '../../record/reader.ts'
 import { changed } from '../../record/rows.ts'
 import { asReason, oneOf, reasonKind } from '../../slos/options.ts'
 import { refOf, WHICH } from '../find.ts'
+import { formReply } from '../forms/open.ts'
+import { NOTHING_SAVED } from '../interview/ask.ts'
 import { incidentsAndReason } from '../typed.ts'
-import { findView, type View } from '../views/view.ts'
+import { findView, incidentsText, type View } from '../views/view.ts'
 import { loadPostmortemStates, mayBeOwed, type PostmortemState } from './state.ts'
 
 const EXAMPLE = '/slo waive 1 it was a drill'
-
-const namesText = (incidents: readonly Incident[], reader: Reader): string =>
-  listText(incidents.map((each) => incidentName(each, reader)))
 
 /** Those that make it owed, and can be changed here. */
 const waivable = ({ grounds }: PostmortemState, reader: Reader): Incident[] =>
@@ -41,12 +39,12 @@ export const waiverConfirmation: Confirmation = async (change, turn) => {
   const state = (await loadPostmortemStates([review], turn)).get(review)
   const others = postmortemWaiver && mayBeOwed(state) ? state.grounds.flatMap((ground) => ground.incidents) : []
   const sentences = compact([
-    `The postmortem for ${namesText(incidents, turn)} ${postmortemWaiver ? 'is waived' : "isn't waived any more"}.`,
+    `The postmortem for ${incidentsText({ incidents, reader: turn })} ${postmortemWaiver ? 'is waived' : "isn't waived any more"}.`,
     change.reason && `Reason: ${withStop(change.reason)}`,
-    others.length > 0 && `That doesn't cover ${namesText([...new Set(others)], turn)}, which only its team can waive.`,
+    others.length > 0 &&
+      `That doesn't cover ${incidentsText({ incidents: [...new Set(others)], reader: turn })}, which only its team can waive.`,
   ])
-  const answer = { type: 'review-lines', change: 'none', lines: [] } as const
-  return confirmation(change, [text(sentences.join(' '))], answer, turn)
+  return confirmation(change, [text(sentences.join(' '))], NOTHING_SAVED, turn)
 }
 
 const whichOutage = (): Refusal =>
@@ -57,25 +55,24 @@ const whichOutage = (): Refusal =>
 /** Throws a Refusal that says why there's nothing to waive. */
 function incidentsToWaive({ postmortem: state, incidents, reader }: View): Incident[] {
   if (!state) throw whichOutage()
-  const it = `The postmortem for ${namesText(incidents, reader)}`
-  if (state.progress === 'published') throw new Refusal('changed-since', `${it} is published already.`)
-  if (state.need === 'waived') throw new Refusal('changed-since', `${it} is waived already.`)
-  if (state.need === 'none') throw new Refusal('changed-since', `${it} isn't owed, so there's nothing to waive.`)
-  const own = waivable(state, reader)
+  const subject = `The postmortem for ${incidentsText({ incidents, reader })}`
+  if (state.progress === 'published') throw new Refusal('changed-since', `${subject} is published already.`)
+  if (state.need === 'waived') throw new Refusal('changed-since', `${subject} is waived already.`)
+  if (state.need === 'none') throw new Refusal('changed-since', `${subject} isn't owed, so there's nothing to waive.`)
+  const changeable = waivable(state, reader)
   // Saving the others says in which channel that works.
-  return own.length > 0 ? own : [...(state.grounds[0]?.incidents ?? [])]
+  return changeable.length > 0 ? changeable : [...(state.grounds[0]?.incidents ?? [])]
 }
 
 function reasonForm(incidents: readonly Incident[], turn: Turn): Reply {
-  const about = `Why does ${namesText(incidents, turn)} need no postmortem? Your name and your reason go into the audit log.`
+  const about = `Why does ${incidentsText({ incidents, reader: turn })} need no postmortem? Your name and your reason go into the audit log.`
   const call = sloCall('waive', { incident: refOf(incidents[0] as Incident) })
-  const form = turn.context.form('Waive the postmortem', about, [{ name: 'reason', label: 'Reason' }], call)
-  return { private: true, blocks: [form], answer: { type: 'review-form' } }
+  return formReply(turn.context.form('Waive the postmortem', about, [{ name: 'reason', label: 'Reason' }], call))
 }
 
 async function saveWaiver(incidents: readonly Incident[], reason: string | undefined, turn: Turn): Promise<Reply> {
   const edits = incidents.map((each) => changed('incident', each, { postmortemWaiver: reason ? 'waived' : null }))
-  const summary = `${reason ? 'waive' : 'stop waiving'} the postmortem for ${namesText(incidents, turn)}`
+  const summary = `${reason ? 'waive' : 'stop waiving'} the postmortem for ${incidentsText({ incidents, reader: turn })}`
   return waiverConfirmation(await saveChange({ edits, summary, reason, purpose: 'waiver' }, turn), turn)
 }
 
@@ -95,11 +92,7 @@ export const waive = subcommand({
   unnamed(words): Call {
     const { rest, ...which } = incidentsAndReason(words)
     if (which.incident.includes(','))
-      throw new Refusal(
-        'several',
-        "I waive one postmortem at a time, so I've changed nothing.",
-        '/slo waive 1 it was a drill',
-      )
+      throw new Refusal('several', "I waive one postmortem at a time, so I've changed nothing.", EXAMPLE)
     return sloCall('waive', { ...which, ...(rest === 'off' ? { turn: rest } : { reason: asReason(rest) }) })
   },
   async run({ reason, turn, ...which }, context, raw): Promise<Reply> {

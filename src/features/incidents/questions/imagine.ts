@@ -23,8 +23,7 @@ import { NTH, WHICH } from '../find.ts'
 import { freeText, readDetection, readInstant, utcText } from '../options.ts'
 import { meansNow, meansRunning, namesPhase } from '../phrases.ts'
 import { milestoneOf, momentFor, type Story } from './moments.ts'
-import { sizeUnknown } from './rates.ts'
-import { haveExactSizes } from './spending.ts'
+import { haveExactSizes, sizeUnknown } from './spending.ts'
 
 export const OPTIONS = {
   ...NEW_VALUES,
@@ -50,21 +49,24 @@ export function isOfIncident(asked: WhatIf): boolean {
   return [start, detected, end, length, share, phases, phase, step, at, times, !another && (on ?? failed)].some(Boolean)
 }
 
-const repeatsOf = ({ times, on, another }: WhatIf): number =>
-  times === undefined ? Number(Boolean(on) && !another) : Math.max(0, Number(times) - 1)
+/** How often the incident happens again. A day alone means once, unless it's the day of another outage. */
+function repeatsOf({ times, on, another }: WhatIf): number {
+  if (times !== undefined) return Math.max(0, Number(times) - 1)
+  return on && !another ? 1 : 0
+}
 
-/** Then a length, an impact or a count is the repeat's. */
+/** Whether only one phase happens again. Then a length, an impact or a count is the repeat's. */
 const repeatsPhase = (asked: WhatIf): boolean => (asked.phase ?? 'all') !== 'all' && repeatsOf(asked) > 0
 
 /** The phases that a number or a range of times names, and the others. */
-function splitAt(given: string, { phases }: Figures, clock: Clock): Record<'named' | 'rest', readonly Phase[]> {
-  if (given === 'all') return { named: phases, rest: [] }
-  if (namesPhase(given)) {
-    const index = phaseIndex(given, phases)
+function splitAt(which: string, { phases }: Figures, clock: Clock): Record<'named' | 'rest', readonly Phase[]> {
+  if (which === 'all') return { named: phases, rest: [] }
+  if (namesPhase(which)) {
+    const index = phaseIndex(which, phases)
     return { named: phases.slice(index, index + 1), rest: phases.toSpliced(index, 1) }
   }
   const timed = allTimed(phases)
-  const [stretch] = allTimed(readPhaseList(given, undefined, clock, startOf({ phases }))) as [TimedPhase]
+  const [stretch] = allTimed(readPhaseList(which, undefined, clock, startOf({ phases }))) as [TimedPhase]
   const from = stretch.start
   const to = endOf(stretch)
   const named = phasesBetween(timed, from, to)
@@ -92,15 +94,17 @@ function movedStep(asked: WhatIf, incident: Incident, story: Story, clock: Clock
   return [moment.at, readInstant(at, 'at', moment.at, clock)]
 }
 
-/** Every later step takes as long as it really did. */
+/** Moves one step of an outage from its real to an imagined time. Every later step takes as long as it really did. */
 function withStepAt(phases: readonly Phase[], [real, imagined]: readonly [Ms, Ms]): Phase[] {
-  const [timed, start] = [allTimed(phases), startOf({ phases })]
+  const timed = allTimed(phases)
+  const start = startOf({ phases })
   if (phases.some(isOpen)) throw badWhen("It's still running, so I can't tell when it would have ended.")
   if (real > endOf(timed.at(-1) as TimedPhase))
     throw badWhen("That came after the outage, so I can't tell what moving it would change.")
   // A time that is still to come is read as yesterday's.
   if (start - imagined > DAY_MS / 2) throw badWhen('I can only move a step to a time that has passed.')
-  const [from, to] = [Math.max(real, start), Math.max(imagined, start)]
+  const from = Math.max(real, start)
+  const to = Math.max(imagined, start)
   function moved(at: Ms): Ms {
     if (at <= start) return at
     return at >= from ? at + to - from : Math.min(at, to)
@@ -109,21 +113,21 @@ function withStepAt(phases: readonly Phase[], [real, imagined]: readonly [Ms, Ms
 }
 
 /** Unlike any other time of day, the imagined end of a running or recent outage may lie ahead. */
-function endAhead(given: string | undefined, incident: Incident, clock: Clock): string | undefined {
-  const [now, start] = [clock.now.epochMilliseconds, startOf(incident)]
+function endAhead(end: string | undefined, incident: Incident, clock: Clock): string | undefined {
+  const now = clock.now.epochMilliseconds
+  const start = startOf(incident)
   const isRecent = isRunning(incident, now) || (incident.phases[0]?.kind === 'timed' && now - start < DAY_MS / 2)
-  if (!given || !isRecent || meansRunning(given) || meansNow(given)) return given
-  const readings = [0, 4, 8, 12].map((hours) => readInstant(given, 'end', now + hours * HOUR_MS, clock))
+  if (!end || !isRecent || meansRunning(end) || meansNow(end)) return end
+  const readings = [0, 4, 8, 12].map((hours) => readInstant(end, 'end', now + hours * HOUR_MS, clock))
   const at = readings.find((each) => each > start)
-  return at === undefined ? given : utcText(at)
+  return at === undefined ? end : utcText(at)
 }
 
-const weightOf = (phases: readonly Phase[], now: Ms): number =>
-  toNumber(
-    sum(
-      sizeOf({ phases, isLogged: true }, now).map(({ from, to, share }) => mul(impactRatio(share), ratio(to - from))),
-    ),
-  )
+/** The sum of each phase's length times its impact. */
+function weightOf(phases: readonly Phase[], now: Ms): number {
+  const spells = sizeOf({ phases, isLogged: true }, now)
+  return toNumber(sum(spells.map(({ from, to, share }) => mul(impactRatio(share), ratio(to - from)))))
+}
 
 /** A count of failed events grows and shrinks with the outage. */
 function scaledCount({ phases: real, failed }: Figures, phases: readonly Phase[], clock: Clock): number | null {
@@ -148,7 +152,13 @@ function imaginedPhases(asked: WhatIf, incident: Incident, story: Story, call: C
 const givenCount = ({ failed }: WhatIf): number | null | undefined => (failed ? Number(failed) : undefined)
 
 /** The incident as it's imagined. Undefined if it never happens. */
-export function imagined(asked: WhatIf, real: Incident, story: Story, call: Call, clock: Clock): Incident | undefined {
+export function imaginedIncident(
+  asked: WhatIf,
+  real: Incident,
+  story: Story,
+  call: Call,
+  clock: Clock,
+): Incident | undefined {
   if (repeatsPhase(asked)) return real
   const phases = imaginedPhases(asked, real, story, call, clock)
   if (phases.length === 0) return undefined
@@ -164,7 +174,7 @@ const withoutTimes = (phases: readonly Phase[], day: Ms): Phase[] =>
     return { kind: 'untimed', day, length, share: phase.share }
   })
 
-/** At the same times of day. */
+/** Moves phases to another day, at the same times of day. */
 function onDay(phases: readonly Phase[], day: Temporal.PlainDate, clock: Clock): Phase[] {
   const start = localOf(startOf({ phases }), clock.zone)
   const shift = start.add({ days: start.toPlainDate().until(day).days }).epochMilliseconds - start.epochMilliseconds
@@ -173,6 +183,7 @@ function onDay(phases: readonly Phase[], day: Temporal.PlainDate, clock: Clock):
   )
 }
 
+/** The figures of one repeat of the incident, or of the phase that is named. */
 function repeatOf(asked: WhatIf, incident: Incident, call: Call, clock: Clock): Figures {
   const { phase = 'all', length, share } = asked
   const { named } = splitAt(repeatsPhase(asked) ? phase : 'all', incident, clock)
@@ -190,7 +201,13 @@ function repeatOf(asked: WhatIf, incident: Incident, call: Call, clock: Clock): 
  * The repeats of an incident, and the further outage.
  * @param usualDay stands for the day of any that has none
  */
-export function added(asked: WhatIf, next: Incident | undefined, usualDay: Ms, call: Call, clock: Clock): Figures[] {
+export function extraOutages(
+  asked: WhatIf,
+  next: Incident | undefined,
+  usualDay: Ms,
+  call: Call,
+  clock: Clock,
+): Figures[] {
   const { on, another } = asked
   const day = on && Temporal.PlainDate.from(dueDayIn(on, clock) ?? readDay(on, clock))
   const repeats = Array.from({ length: next ? repeatsOf(asked) : 0 }, (_, nth): Figures => {

@@ -1,14 +1,34 @@
-// Measures what an incident did to its budget: its cost, a breach, what was left before, and how many more would fit.
+// Measures what an incident did to its budget: its cost, a breach, how many more would fit, its burn rate, and an SLA's credit.
 
+import { budgetCall, calcCall } from '../../../core/call.ts'
+import { delegateTo } from '../../../core/replies/delegate.ts'
 import { bold, type Reply, text } from '../../../core/reply.ts'
-import { plural } from '../../../lib/format/numbers.ts'
-import { capitalized } from '../../../lib/format/text.ts'
-import { div, floor, most, type Ratio, ratio, sign, sum, ZERO } from '../../../lib/math/rational.ts'
+import { numberText, plural, shareText } from '../../../lib/format/numbers.ts'
+import { capitalized, listText } from '../../../lib/format/text.ts'
+import {
+  compare,
+  div,
+  floor,
+  most,
+  mul,
+  ONE,
+  type Ratio,
+  ratio,
+  sign,
+  sub,
+  sum,
+  toFixed,
+  toNumber,
+  ZERO,
+} from '../../../lib/math/rational.ts'
+import { Refusal } from '../../../lib/refusal.ts'
 import type { Incident } from '../../../store/record.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { dateText } from '../../../values/day.ts'
-import { lengthText } from '../../record/describe.ts'
-import { hasKnownLength, isExact, isRunning, startOf } from '../../record/size.ts'
+import { exact } from '../../../values/scan/numbers.ts'
+import { DAY_MS, lengthAsTyped as typedLength } from '../../../values/time.ts'
+import { lengthText, phaseText } from '../../record/describe.ts'
+import { hasKnownLength, impactRatio, isExact, isRunning, type Spell, sizeOf, startOf } from '../../record/size.ts'
 import { type Budget, incidentCosts, isMet, isUntracked, leftAfter, overWholePeriod } from '../../slos/budget.ts'
 import { balanceJson, leavesAt, loggedJson } from '../../slos/budget-json.ts'
 import { balanceSpans, isSettled, leftText, objectiveText } from '../../slos/budget-text.ts'
@@ -22,14 +42,24 @@ import {
   untrackedText,
   youngRecordText,
 } from '../../slos/figures.ts'
+import { spentBy } from '../../slos/ledger.ts'
 import { withData } from '../../slos/load-budget.ts'
-import { objectiveUntil, periodAt } from '../../slos/objective.ts'
+import { objectiveUntil, periodAt, targetAsRatio, windowDays } from '../../slos/objective.ts'
 import { loadPolicies } from '../../slos/policies.ts'
 import { stricter } from '../../slos/verdict.ts'
-import { type Cost, knownCost } from '../cost.ts'
+import { failingSpells, firstPage } from '../budget.ts'
+import { type Cost, knownCost, loadCosts } from '../cost.ts'
 import { costText, partText } from '../cost-text.ts'
-import { measured, type Sentence } from './answer.ts'
-import { holdsSubject, loadBudgetFor, loadCostsOf, type Subject, subjectJson } from './subject.ts'
+import {
+  holdsSubject,
+  leadOf,
+  loadBudgetFor,
+  measured,
+  type Sentence,
+  type Subject,
+  subjectJson,
+  withTerms,
+} from './subject.ts'
 
 /** A subject with the budget of today, or of the period that was named, and with what its incidents cost in their own windows. */
 export interface Spending extends Subject {
@@ -39,7 +69,10 @@ export interface Spending extends Subject {
 }
 
 export async function loadSpending(subject: Subject, period: string | undefined): Promise<Spending> {
-  const [budget, costs] = await Promise.all([loadBudgetFor(subject, period), loadCostsOf(subject)])
+  const [budget, costs] = await Promise.all([
+    loadBudgetFor(subject, period),
+    loadCosts(subject.incidents, subject.turn),
+  ])
   for (const cost of costs) withData(cost.budget)
   return { ...subject, budget, costs, hasPeriod: period !== undefined }
 }
@@ -52,7 +85,7 @@ const onlyLacksEnd = ({ incidents, measured: byMetric, now }: Budget): boolean =
   !byMetric && incidents.some((each) => isRunning(each, now)) && haveExactSizes(incidents, now)
 
 /** When a running outage will have used up the budget. */
-export const runningOutText = ({ budget, turn }: Spending): string =>
+const runningOutText = ({ budget, turn }: Spending): string =>
   isCurrent(budget) && onlyLacksEnd(budget) ? runsOutText(budget, turn.clock) : ''
 
 /** The budget that a question on the incident goes by: its own window's once it has left today's. */
@@ -67,6 +100,7 @@ export const pastWindowText = ({ period, now }: Budget, { turn }: Subject): stri
     ? ` That's for the window that ended on ${dateText(period.to, turn.clock.zone)}.`
     : ''
 
+/** A reply with a budget as its JSON. If nothing is tracked for that budget, it says so in place of the sentence. */
 function budgetReply(what: string, budget: Budget, subject: Subject, ...sentence: Sentence): Reply {
   const shown = isUntracked(budget) ? [untrackedText(budget, subject.turn.clock)] : sentence
   if (budget.slo.id !== '') return { blocks: [text(...shown)], answer: subjectJson(budget, subject) }
@@ -95,6 +129,7 @@ export function costReply(spending: Spending): Reply {
   return budgetReply('cost', windowOf(spending), spending, took, lead, ...balanceSpans(budget))
 }
 
+/** Says when the budget comes back, or when a running outage uses it up. */
 export async function recoveryReply(spending: Spending): Promise<Reply> {
   const { budget, turn, slo } = spending
   const policy = slo.id === '' ? undefined : stricter((await loadPolicies([slo], turn))(slo))
@@ -117,6 +152,7 @@ export function availabilityReply(spending: Spending): Reply {
   return budgetReply('availability', budget, spending, lead, '. ', ...balanceOf(budget, spending), young && ` ${young}`)
 }
 
+/** Says what was left of the budget before the incident. */
 export function beforeReply(spending: Spending): Reply {
   const sentence = spending.costs.flatMap((cost, at) => [
     at > 0 && ' ',
@@ -129,7 +165,7 @@ export function beforeReply(spending: Spending): Reply {
 
 type Question = 'breach' | 'met' | 'verdict'
 
-/** "Did we breach?" and "are we within the SLO?" get opposite answers. A record that begins inside the window gives no yes. */
+/** Such as "No, you're within 99.9%." "Did we breach?" and "are we within the SLO?" get opposite answers. A record that begins inside the window gives no yes. */
 function verdictText(what: Question, budget: Budget, { turn }: Subject): string {
   const { target, period, now } = budget
   const met = isMet(budget)
@@ -155,8 +191,10 @@ export function verdictReply(what: Question, spending: Spending, isOfIncident: b
   const { budget: today, costs, hasPeriod } = spending
   const windows = hasPeriod ? [] : costs.map(({ budget }) => budget)
   const worst = windows.toSorted((a, b) => severityOf(a) - severityOf(b)).at(-1)
-  const gap = worst ? severityOf(worst) - severityOf(today) : 0
-  const budget = worst && (gap > 0 || (gap < 0 && isOfIncident) || !holdsSubject(today, spending)) ? worst : today
+  const isWorseThanToday = worst && severityOf(worst) > severityOf(today)
+  const isBetterThanToday = worst && severityOf(worst) < severityOf(today)
+  const goesByIncident = isWorseThanToday || (isBetterThanToday && isOfIncident) || !holdsSubject(today, spending)
+  const budget = worst && goesByIncident ? worst : today
   const since = isMet(budget) !== isMet(today) ? ['\nToday: ', ...balanceSpans(today)] : []
   const runsOut = isMet(budget) === undefined && runningOutText(spending)
   const lead = runsOut
@@ -166,14 +204,14 @@ export function verdictReply(what: Question, spending: Spending, isOfIncident: b
 }
 
 /** Such as "2 more outages", or "at most 2 more outages" if the budget leaves one out. */
-function fittingText(budget: Budget, each: Ratio, noun: string): string {
-  const count = floor(most(ZERO, div(leftAfter(budget, budget.spent.seen), each)))
-  if (count === 0n) return `You can't afford another ${noun}`
-  return `You can afford ${isSettled(budget) ? '' : 'at most '}${plural(count, `more ${noun}`)}`
+function fittingText(budget: Budget, costOfOne: Ratio): string {
+  const count = floor(most(ZERO, div(leftAfter(budget, budget.spent.seen), costOfOne)))
+  if (count === 0n) return "You can't afford another outage"
+  return `You can afford ${isSettled(budget) ? '' : 'at most '}${plural(count, 'more outage')}`
 }
 
 export function fitsReply(length: Ms, { budget }: Spending): Reply {
-  const lead = bold(`${fittingText(budget, ratio(Math.round(length), 1000), 'outage')} of ${lengthText(length)}`)
+  const lead = bold(`${fittingText(budget, ratio(Math.round(length), 1000))} of ${lengthText(length)}`)
   return measured({ what: 'fits', budget: balanceJson(budget, budget.spent.seen) }, lead, '. ', ...balanceSpans(budget))
 }
 
@@ -182,14 +220,16 @@ function againText({ budget, costs, incidents, turn }: Spending): string {
   if (incidents.some((each) => isRunning(each, turn.now))) return "I can't tell while it's running"
   if (!costs.every(knownCost)) return "I can't tell without knowing what it cost"
   const cost = sum(costs.map(({ spent }) => spent))
-  return sign(cost) > 0 ? `${fittingText(budget, cost, 'outage')} like it` : 'This one took nothing of the budget'
+  return sign(cost) > 0 ? `${fittingText(budget, cost)} like it` : 'This one took nothing of the budget'
 }
 
+/** Says how many more outages like this one the budget allows. */
 export function againReply(spending: Spending): Reply {
   const { budget } = spending
   return budgetReply('again', budget, spending, bold(againText(spending)), '. ', ...balanceSpans(budget))
 }
 
+/** Says when the incident stops counting against its budget. */
 export function leavesReply({ incidents, costs, turn, slo }: Spending): Reply {
   const what = 'leaves'
   const { now, clock } = turn
@@ -207,4 +247,109 @@ export function leavesReply({ incidents, costs, turn, slo }: Spending): Reply {
   const about = haveExactSizes(incidents, budget.now) ? '' : 'about '
   const lead = `It ${at > now ? 'stops' : 'stopped'} counting on ${about}${dateText(at, clock.zone)}`
   return measured({ what }, bold(lead), `, ${lengthText(period.to - period.from)} after it ended.`)
+}
+
+export const sizeUnknown = (): Refusal =>
+  new Refusal(
+    'missing',
+    "I can't tell without the outage's exact length and impact. Tell me those first.",
+    '/slo edit 14:02-14:49 30%',
+  )
+
+function exactSpells(incident: Incident, budget: Budget): Spell[] {
+  if (!haveExactSizes([incident], budget.now)) throw sizeUnknown()
+  return failingSpells(incident, budget)
+}
+
+const ownBudget = ({ costs }: Spending): Budget => (costs[0] as Cost).budget
+
+export function burnReply(spending: Spending): Reply {
+  const budget = ownBudget(spending)
+  const allowed = sub(ONE, targetAsRatio(budget.target))
+  if (sign(allowed) === 0) return measured({ what: 'burn' }, 'A target of 100% has no budget to burn.')
+  const spells = spending.incidents.flatMap((each) => exactSpells(each, budget))
+  const impacts = [...new Set(spells.map(({ share }) => share))].map((share) => impactRatio(share))
+  const rates = impacts.map((share) => div(share, allowed))
+  const runsOut = runningOutText(spending)
+  return measured(
+    { what: 'burn', burnRate: Math.max(...rates.map(toNumber)) },
+    bold(`The burn rate was ${rates.map((rate) => numberText(rate)).join(', then ')}`),
+    `, because ${listText(impacts.map(shareText))} failed and ${budget.target}% allows ${shareText(allowed)}.`,
+    runsOut && ` ${runsOut}`,
+  )
+}
+
+/** Says whether the usual burn rate alerts would have paged for the outage. */
+export async function pagedReply(spending: Spending): Promise<Reply> {
+  const budget = ownBudget(spending)
+  const { target, slo } = budget
+  const spells = spending.incidents.flatMap((each) => exactSpells(each, budget))
+  const [first] = spells as [Spell]
+  const days = windowDays(slo.window)
+  if (spells.length === 1) {
+    const errors = `${exact(toNumber(impactRatio(first.share)) * 100)}%`
+    const lasts = typedLength(Math.round((first.to - first.from) / 1000))
+    return delegateTo(budgetCall('paged', { target, window: `${days}d`, errors, lasts }), spending.turn.context)
+  }
+  // The calculator only takes one error rate.
+  const after = firstPage(spells, budget)
+  return measured(
+    { what: 'paged', ...(after !== null && { seconds: after / 1000 }) },
+    bold(after === null ? "It wouldn't have paged" : `It would have paged after ${lengthText(after)}`),
+    `, by the SRE Workbook's burn rate alerts over all its phases (${objectiveText(budget)}).`,
+  )
+}
+
+const COUNTED_TOGETHER = "I can't tell, because its failed events were counted for all phases together."
+
+/** What each phase would cost by itself, the costliest first. */
+export function compareReply(spending: Spending): Reply {
+  const { incidents, costs, turn } = spending
+  if (!haveExactSizes(incidents, turn.now)) throw sizeUnknown()
+  if (ownBudget(spending).traffic && incidents.some(({ failed, phases }) => failed !== null && phases.length > 1))
+    return measured({ what: 'compare' }, COUNTED_TOGETHER)
+  const parts = incidents.flatMap(({ phases, failed, number, counts, isLogged }) =>
+    phases.flatMap((phase) => {
+      const account = { spells: sizeOf({ phases: [phase], isLogged }, turn.now), failed }
+      const name = `#${number}, ${phaseText(phase, turn.clock)}`
+      return costs.map(({ budget }) => ({ name, budget, spent: counts === 'yes' ? spentBy([account], budget) : ZERO }))
+    }),
+  )
+  const rows = parts
+    .sort((a, b) => compare(b.spent, a.spent))
+    .map(({ name, budget, spent }) => `${name}, took ${partText(budget, spent, incidents)}.`)
+  return measured({ what: 'compare' }, rows.join('\n'))
+}
+
+const availabilityOf = ({ spent, whole }: Budget) => most(ZERO, sub(ONE, div(spent.seen, whole)))
+
+/** Hands one month's downtime to the calculator for SLA credits. */
+function creditFor(budget: Budget, tiers: string | undefined, { turn }: Subject): Promise<Reply> {
+  const { period, spent, traffic, whole } = budget
+  // It's rounded down, so that a missed tier never becomes a met one.
+  const percent = ratio(floor(mul(availabilityOf(budget), ratio(10n ** 10n))), 10n ** 8n)
+  const raw = {
+    tiers,
+    month: `${Math.round((period.to - period.from) / DAY_MS)}d`,
+    counted: period.schedule && `${exact(toNumber(whole) / 3600)}h`,
+    availability: traffic && `${toFixed(percent, 8)}%`,
+    downtime: traffic ? undefined : typedLength(toNumber(spent.seen)),
+  }
+  return delegateTo(calcCall('sla-credit', raw), turn.context)
+}
+
+/** A credit is for all the downtime of a month. Each month of the incident gets a line, and the worst comes first. */
+export async function creditReply(tiers: string | undefined, subject: Subject): Promise<Reply> {
+  const { incidents, turn } = withTerms(subject, { window: 'month' })
+  const months = (await loadCosts(incidents, turn))
+    .map(({ budget }) => budget)
+    .sort((a, b) => compare(availabilityOf(a), availabilityOf(b)))
+  if (!months.every(isSettled)) throw sizeUnknown()
+  const replies = await Promise.all(months.map((month) => creditFor(month, tiers, subject)))
+  const lines = months.flatMap((month, at) => {
+    const label = `${at > 0 ? '\n' : ''}${capitalized(month.period.text)}${isCurrent(month) ? ' so far' : ''}: `
+    return [label, ...leadOf(replies[at] as Reply)]
+  })
+  const [worst] = replies as [Reply]
+  return { ...worst, blocks: [text(...lines), ...worst.blocks.slice(1)] }
 }

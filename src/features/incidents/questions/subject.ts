@@ -1,16 +1,17 @@
-// Finds the budget that a question about an incident goes by, perhaps with another target or window.
+// What the questions about an incident share: the SLO that they go by, perhaps with another target or window, and their JSON answer.
 
+import { z } from 'zod'
+import { type Maybe, type Reply, type Span, type Text, text } from '../../../core/reply.ts'
 import { Refusal } from '../../../lib/refusal.ts'
 import type { Incident, Objective } from '../../../store/record.ts'
 import type { SloRow } from '../../../store/schema.ts'
 import { isoText } from '../../../values/time-text.ts'
 import type { Turn } from '../../record/confirmation.ts'
 import type { Budget } from '../../slos/budget.ts'
-import { type BudgetJson, budgetJson, loggedJson } from '../../slos/budget-json.ts'
+import { type BudgetJson, balanceFields, budgetAnswer, budgetJson, loggedJson } from '../../slos/budget-json.ts'
 import { SET_EXAMPLE } from '../../slos/choose.ts'
 import { loadBudget, periodFor } from '../../slos/load-budget.ts'
 import { loadBudgetOf, objectiveOf } from '../budget.ts'
-import { type Cost, loadCosts } from '../cost.ts'
 
 /** An SLO, saved or not, with the incidents on it that were asked about. */
 export interface Subject {
@@ -39,7 +40,7 @@ export function withTerms({ slo: real, incidents, turn }: Subject, terms: Terms)
   }
 }
 
-/** @param incidents of one service. Undefined if they have no target, and none is given. */
+/** The subject for the incidents of one service. Undefined if they have no target, and none is given. */
 export function subjectOf(incidents: readonly Incident[], target: string | undefined, turn: Turn): Subject | undefined {
   const [first] = incidents as [Incident]
   const objective = first.objective ?? (target ? { target, window: '30d', traffic: null } : null)
@@ -48,12 +49,10 @@ export function subjectOf(incidents: readonly Incident[], target: string | undef
 }
 
 /** Today's budget, or that of the period that is named. */
-export async function loadBudgetFor({ slo, incidents: [first], turn }: Subject, given?: string): Promise<Budget> {
-  const period = await periodFor(slo, given, turn)
+export async function loadBudgetFor({ slo, incidents: [first], turn }: Subject, periodName?: string): Promise<Budget> {
+  const period = await periodFor(slo, periodName, turn)
   return (first && (await loadBudgetOf(first, turn, period))) ?? loadBudget(turn, slo, period)
 }
-
-export const loadCostsOf = ({ incidents, turn }: Subject): Promise<Cost[]> => loadCosts(incidents, turn)
 
 /** Whether a budget's period has one of the incidents, or there are none. */
 export const holdsSubject = (budget: Budget, { incidents }: Subject): boolean =>
@@ -71,3 +70,27 @@ export function subjectJson(budget: Budget, { incidents, turn }: Subject): Budge
 export const byService = (incidents: readonly Incident[]): Incident[][] => [
   ...Map.groupBy(incidents, ({ slo, service }) => slo ?? service).values(),
 ]
+
+/** The words of a reply's first block, if that's a text. */
+export const leadOf = ({ blocks: [lead] }: Reply): Text => (lead?.kind === 'text' ? lead.text : [])
+
+export const measureAnswer = z.strictObject({
+  type: z.literal('review-measure'),
+  what: z.string(),
+  seconds: z.number().optional(),
+  availability: z.number().optional(),
+  burnRate: z.number().optional(),
+  met: z.boolean().optional(),
+  hypothetical: z.literal(true).optional(),
+  budget: balanceFields.optional(),
+  without: budgetAnswer.shape.without,
+  ...balanceFields.partial().shape,
+})
+
+export type Sentence = readonly Maybe<string | Span>[]
+
+/** A reply of one text, with the figures for its JSON answer. */
+export const measured = (fields: Omit<z.infer<typeof measureAnswer>, 'type'>, ...sentence: Sentence): Reply => ({
+  blocks: [text(...sentence)],
+  answer: Object.assign({ type: 'review-measure' as const }, fields),
+})

@@ -15,7 +15,7 @@ import { isOnDayOff } from '../../../values/hours/counted.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import type { Turn } from '../../record/confirmation.ts'
 import { figuresText, incidentName, lengthText, phaseImpactText } from '../../record/describe.ts'
-import { inOrder, loadReview, openReader, type SeenReview, threadReview } from '../../record/reader.ts'
+import { inOrder, openReader, threadReview } from '../../record/reader.ts'
 import { EVERYTHING, isRunning, lacksImpact, lengthOf, sizeOf, startOf } from '../../record/size.ts'
 import { type Budget, isUntracked } from '../../slos/budget.ts'
 import { balanceJson } from '../../slos/budget-json.ts'
@@ -32,11 +32,10 @@ import { loadStandings } from '../../slos/standing.ts'
 import { decide, onlyInWords, stricter } from '../../slos/verdict.ts'
 import { checkFailed } from '../figure-edits.ts'
 import { candidatesFor, findIncident, whichIncident } from '../find.ts'
-import { measured } from './answer.ts'
-import { added, imagined, isOfIncident, OPTIONS, type WhatIf } from './imagine.ts'
-import { storyOf } from './moments.ts'
+import { extraOutages, imaginedIncident, isOfIncident, OPTIONS, type WhatIf } from './imagine.ts'
+import { loadStory } from './moments.ts'
 import { loadSpending, pastWindowText, windowOf } from './spending.ts'
-import { byService, noTarget, type Subject, subjectJson, subjectOf, withTerms } from './subject.ts'
+import { byService, measured, noTarget, type Subject, subjectJson, subjectOf, withTerms } from './subject.ts'
 
 const EXAMPLE = '/slo what-if another=20m'
 
@@ -54,9 +53,9 @@ interface Scenario {
 async function incidentsMeant(asked: WhatIf, call: Call, turn: Turn): Promise<readonly Incident[]> {
   if (isOfIncident(asked) || asked.incident !== undefined) return [await findIncident(asked, call, turn)]
   if (asked.name !== undefined || !(await threadReview(turn))?.incidents.length) return []
-  const found = await candidatesFor(asked, turn)
-  if (byService(found).length > 1) throw whichIncident(found, call, turn)
-  return found
+  const candidates = await candidatesFor(asked, turn)
+  if (byService(candidates).length > 1) throw whichIncident(candidates, call, turn)
+  return candidates
 }
 
 async function findSubject(asked: WhatIf, call: Call, turn: Turn): Promise<Subject> {
@@ -79,9 +78,9 @@ function usualDayIn({ period, now }: Budget): Ms {
 async function scenarioOf(asked: WhatIf, { incidents, turn }: Subject, today: Budget, call: Call): Promise<Scenario> {
   const { clock } = turn
   const real = isOfIncident(asked) ? incidents[0] : undefined
-  const story = real && storyOf((await loadReview(turn, real.review)) as SeenReview, [real], clock)
-  const next = real && story && imagined(asked, real, story, call, clock)
-  const extra = added(asked, next, usualDayIn(today), call, clock)
+  const story = real && (await loadStory([real], turn))
+  const next = real && story && imaginedIncident(asked, real, story, call, clock)
+  const extra = extraOutages(asked, next, usualDayIn(today), call, clock)
   if (!next || !lacksImpact(next)) return { real, next, extra, ifAllFailed: false }
   const phases = next.phases.map((phase) => ({ ...phase, share: phase.share ?? { value: EVERYTHING } }))
   return { real, next: { ...next, phases }, extra, ifAllFailed: true }
@@ -123,6 +122,7 @@ function timeOf({ next, extra }: Scenario, now: Ms): Ms {
   return Math.max(now, ...spells.map(({ from, to, isTimed }) => (isTimed ? to : from)))
 }
 
+/** The budget with the scenario's outages in place of the real ones, at the time when the last of them is over. */
 function imaginedBudget(base: Budget, scenario: Scenario, subject: Subject, hasPeriod: boolean): Budget {
   const { real, next, extra } = scenario
   const now = timeOf(scenario, base.now)
@@ -141,6 +141,7 @@ function imaginedBudget(base: Budget, scenario: Scenario, subject: Subject, hasP
   })
 }
 
+/** An imagined outage's figures, such as "20 minutes at 50% on 4 May". */
 function extraText(figures: Figures, hasDay: boolean, { clock, now }: Turn): string {
   const impacts = figures.phases
     .filter(({ share }) => share?.value !== EVERYTHING)
@@ -164,6 +165,7 @@ function premiseText(asked: WhatIf, { real, next, extra, ifAllFailed }: Scenario
   return `As a what-if${on}${parts.length > 0 ? `, with ${parts.join(', and ')}` : ''}.`
 }
 
+/** Compares the imagined budget with the real one, as in "That would have saved 12 minutes." */
 function differenceText(base: Budget, budget: Budget, { real, extra }: Scenario): string {
   const isRunningOn =
     budget.now > base.now &&
@@ -173,11 +175,13 @@ function differenceText(base: Budget, budget: Budget, { real, extra }: Scenario)
   if (!isSettled(base) || !isSettled(budget) || (!real && extra.length === 0)) return ''
   if (equal(budget.spent.seen, base.spent.seen)) return "That makes no difference to this window's budget."
   if (extra.length > 0) return ''
-  const more = sub(budget.spent.seen, base.spent.seen)
-  const amount = amountText(budget, more)
+  const extraCost = sub(budget.spent.seen, base.spent.seen)
+  const amount = amountText(budget, extraCost)
   // Only one window is shown, and an incident may lie in two.
   const where = real && startOf(real) < budget.period.from ? ' in this window' : ''
-  return sign(more) > 0 ? `That would have cost ${amount} more${where}.` : `That would have saved ${amount}${where}.`
+  return sign(extraCost) > 0
+    ? `That would have cost ${amount} more${where}.`
+    : `That would have saved ${amount}${where}.`
 }
 
 /** What it would mean for the month before, if it began then. Empty otherwise. */

@@ -16,7 +16,7 @@ import { hereOf, type Reader, type SeenReview, sloOf } from '../../record/reader
 import { changed, deleted } from '../../record/rows.ts'
 import { type EntriesAnswer, unchangedAnswer } from '../entries/confirmation.ts'
 import { refOf } from '../find.ts'
-import { isFromHere, loadKept, restrictedSourcesText } from '../postmortem/kept.ts'
+import { isWrittenHere, loadKept, restrictedSourcesText } from '../postmortem/kept.ts'
 import { isSeenEverywhere } from '../views/view.ts'
 
 type Shown = Pick<SeenReview, 'incidents' | 'entries'>
@@ -41,7 +41,7 @@ function entryEdits({ incidents, entries }: Shown, reader: Reader): Edit[] {
 }
 
 const isShareable = (row: Postmortem, reader: Reader): boolean =>
-  isFromHere(row, reader) && !isWorkspaces(reader.viewer, row)
+  isWrittenHere(row, reader) && !isWorkspaces(reader.viewer, row)
 
 /** Undefined unless the review has words that only this place can read. With a postmortem, it's about that text. */
 export function shareChoice(seen: Shown, reader: Reader, postmortem?: Postmortem): Choice | undefined {

@@ -8,7 +8,6 @@ import { delegateTo } from '../../../core/replies/delegate.ts'
 import { buttons, compact, list, type Reply, text } from '../../../core/reply.ts'
 import { subcommand } from '../../../core/subcommand.ts'
 import { quoted, Refusal } from '../../../lib/refusal.ts'
-import { keywords } from '../../../lib/search/keywords.ts'
 import type { Entry } from '../../../store/record.ts'
 import { answerCall } from '../../concepts/calls.ts'
 import { parseQuery } from '../../documents/query.ts'
@@ -18,6 +17,7 @@ import { entryTitle } from '../../record/entry-kinds.ts'
 import { entriesJson, entryFields } from '../entries/describe.ts'
 import { WHICH } from '../find.ts'
 import { freeText, prose } from '../options.ts'
+import { bestMatches } from '../questions/moments.ts'
 import { labelledEntry } from './review.ts'
 import { notesOf } from './story.ts'
 import { findView, unreadText, type View } from './view.ts'
@@ -26,24 +26,19 @@ export const quotesAnswer = z.strictObject({ type: z.literal('quotes'), lines: z
 
 const MOST_QUOTES = 5
 
-/** Undefined if any name is unknown, so that a wrong one doesn't lead to the answer that the review lacks it. */
+/** Finds the entries of a list such as "cause 1; timeline 4". Undefined if any is unknown, so that a wrong name doesn't lead to the answer that the review lacks it. */
 function entriesNamed(names: string, { entries }: View): Entry[] | undefined {
   if (names.toLowerCase() === 'none') return []
-  const found = names
+  const named = names
     .split(/[;,]/)
     .map((name) => entries.find(({ kind, number }) => `${kind} ${number}` === name.trim().toLowerCase()))
-  return found.every((entry) => entry !== undefined) ? [...new Set(found)] : undefined
+  return named.every((entry) => entry !== undefined) ? [...new Set(named)] : undefined
 }
 
 /** The entries with the most of the question's words. An entry's kind counts as one of its words. */
 function bestEntries(question: string, view: View): Entry[] {
   const entries = [...view.entries, ...view.unsorted]
-  const asked = new Set(keywords(question))
-  const counts = entries.map(
-    (entry) => asked.intersection(new Set(keywords(`${entryTitle(entry.kind)} ${entry.text}`))).size,
-  )
-  const most = Math.max(1, ...counts)
-  const best = entries.filter((_, at) => counts[at] === most)
+  const best = bestMatches(entries, question, (entry) => `${entryTitle(entry.kind)} ${entry.text}`)
   return best.length === 0 && question === 'fix' ? lastStep(view) : best
 }
 

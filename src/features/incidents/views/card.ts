@@ -12,7 +12,7 @@ import type { Reader, SeenReview } from '../../record/reader.ts'
 import { isRunning, lacksEnd } from '../../record/size.ts'
 import { earlierOutageText, findRepeated, repeatChoice } from '../earlier.ts'
 import { entryText } from '../entries/describe.ts'
-import { stateText } from '../postmortem/state-text.ts'
+import { stateText } from '../postmortem/state.ts'
 import { type ReviewJson, reviewJson } from './json.ts'
 import { sliceLine } from './measured.ts'
 import {
@@ -42,6 +42,7 @@ const BETWEEN = ' · '
 export const cardHead = (incident: Incident, reader: Reader): string =>
   `${capitalized(incidentName(incident, reader))}${BETWEEN}`
 
+/** An incident's two rows on a card: "#3 on checkout · SEV2 · ended · 47 minutes", and then its times and impact. */
 function incidentText(incident: Incident, { reader }: View): string {
   const { isLogged, counts } = incident
   const { severity, ...others } = fieldsOf(incident)
@@ -58,31 +59,32 @@ function incidentText(incident: Incident, { reader }: View): string {
   return `${cardHead(incident, reader)}${facts.join(BETWEEN)}\n${capitalized(whenText(incident, reader.clock))}, ${size.join(', ')}.`
 }
 
+/** How many actions are open, and the first few of those. */
 function actionBlocks(view: View): Block[] {
   const open = entriesOf(view, 'action').filter(({ isDone }) => !isDone)
-  const rows = open
-    .slice(0, MOST_ACTIONS)
-    .map((entry) =>
-      spans(entryText({ ...entry, text: shortened(oneLine(entry.text), 150) }, view.reader, view.history)),
-    )
-  return compact([actionsText(view) && text(actionsText(view)), rows.length > 0 && list(rows)])
+  const shown = open.slice(0, MOST_ACTIONS).map((entry) => ({ ...entry, text: shortened(oneLine(entry.text), 150) }))
+  const rows = shown.map((entry) => spans(entryText(entry, view.reader, view.history)))
+  const counts = actionsText(view)
+  return compact([counts && text(counts), rows.length > 0 && list(rows)])
 }
 
+/** Such as "4 timeline entries · 1 lesson". */
 function countsText(view: View): string {
-  const [events, lessons] = [entriesOf(view, 'timeline').length, entriesOf(view, ...LESSONS).length]
+  const events = entriesOf(view, 'timeline').length
+  const lessons = entriesOf(view, ...LESSONS).length
   return compact([
     events > 0 && plural(events, 'timeline entry', 'timeline entries'),
     lessons > 0 && plural(lessons, 'lesson'),
-  ]).join(' · ')
+  ]).join(BETWEEN)
 }
 
-/** People may have said all that seems to be missing, since their words are only stored when it's logged. */
+/** Whether only a model has read of it. People may then have said all that seems to be missing, since their words are only stored when it's logged. */
 const isOnlyRead = ({ incidents, entries }: View): boolean =>
   entries.length === 0 &&
   incidents.length > 0 &&
   incidents.every(({ isLogged, toldBy }) => !isLogged && toldBy === 'model')
 
-/** A title that a reading gave one service's outage mustn't hide those that have joined it. */
+/** Such as " (also search)", if the title names some of the outage's services and would hide those that have joined it. */
 function alsoText({ title = '', incidents, reader }: View): string | false {
   const names = compact([...new Set(incidents.map((each) => serviceOf(each, reader)))])
   const unnamed = names.filter((name) => !title.toLowerCase().includes(name.toLowerCase()))
@@ -117,6 +119,7 @@ export async function cardOf(seen: SeenReview, reader: Reader): Promise<Card> {
     [labelledText(entriesOf(view, 'impact')), causeText(view), labelledText(entriesOf(view, 'fix'))],
     [earlier && earlierOutageText(earlier, view.reader)],
   ]
+  const standing = [stateText(view.postmortem), isOnlyRead(view) ? unreadText(view) : gapsText(view)]
   const reply: Card['reply'] = {
     blocks: [
       text(bold(titleOf(view)), alsoText(view)),
@@ -124,9 +127,7 @@ export async function cardOf(seen: SeenReview, reader: Reader): Promise<Card> {
       ...(await sliceLine(view)),
       ...actionBlocks(view),
       ...smallText(countsText(view)),
-      ...smallText(
-        compact([stateText(view.postmortem), isOnlyRead(view) ? unreadText(view) : gapsText(view)]).join(' '),
-      ),
+      ...smallText(compact(standing).join(' ')),
     ],
     answer: await reviewJson('card', view),
     look: 'card',

@@ -17,7 +17,7 @@ import {
 } from '../../../core/reply.ts'
 import type { SloBreakdown } from '../../../core/services/prometheus.ts'
 import { countText } from '../../../lib/format/numbers.ts'
-import { listText, oneLine } from '../../../lib/format/text.ts'
+import { oneLine } from '../../../lib/format/text.ts'
 import { zoneLabel } from '../../../lib/format/zone.ts'
 import { type Ratio, toNumber } from '../../../lib/math/rational.ts'
 import type { EntryKind } from '../../../store/entry-groups.ts'
@@ -41,37 +41,40 @@ import {
   impactsText,
   notesOf,
   summaryParagraphs,
+  timelineOf,
   titleOf,
   whenText,
 } from './story.ts'
-import { timelineOf } from './timeline.ts'
-import { entriesOf, gapsText, type View } from './view.ts'
+import { entriesOf, gapsText, incidentsText, type View } from './view.ts'
 
 const WORDED_MARK = '†'
 
 /** An address stays a link, which shows where it leads. */
-const words = (given: string): Text => withLinks(spans(oneLine(given)))
+const words = (sentence: string): Text => withLinks(spans(oneLine(sentence)))
 
-const quote = ({ author, text: given, isWorded, link: address }: Entry): Text =>
+/** An entry's words, after its author and before a link to its message. */
+const quote = ({ author, text: sentence, isWorded, link: address }: Entry): Text =>
   spans(
     author && `${author}: `,
-    ...words(given),
+    ...words(sentence),
     isWorded && ` ${WORDED_MARK}`,
     ...(address ? [' (', link('source', address), ')'] : []),
   )
 
 const labelled = (entry: Entry): Text => spans(bold(`${entryTitle(entry.kind)}:`), ' ', ...quote(entry))
 
+/** A heading with a list. No blocks if there are no items. */
 function section(title: string, items: readonly Maybe<string | Text>[]): Block[] {
   const rows = compact(items).map((item) => (typeof item === 'string' ? words(item) : item))
   return rows.length > 0 ? [heading(title), list(rows)] : []
 }
 
+/** The line below the title, such as "9 February 2027 · #3 on checkout · SEV2". */
 function factsText({ incidents, reader }: View): string {
   const [first] = incidents
   const facts = [
     first && fullDateText(startOf(first), reader.clock.zone),
-    listText(incidents.map((each) => incidentName(each, reader))),
+    incidentsText({ incidents, reader }),
     ...incidents.flatMap(fieldFacts),
   ]
   return [...new Set(compact(facts))].join(' · ')
@@ -138,7 +141,7 @@ export interface EarlierOutage extends Similar {
   readonly exclusion: string
 }
 
-export interface Findings {
+interface Findings {
   /** Whether the usual burn rate alerts would have paged, as a sentence. */
   readonly paging: string
   readonly earlier: readonly EarlierOutage[]
@@ -146,13 +149,14 @@ export interface Findings {
   readonly breakdown?: SloBreakdown | undefined
 }
 
+/** Renders the whole postmortem as Markdown. */
 export function postmortemText(view: View, { paging, earlier, breakdown }: Findings): string {
   const { reader } = view
   const signed = (entry: Entry): Text =>
     quote(entry.kind === 'decision' ? { ...entry, author: decidedText(entry, reader) } : entry)
   const ofKind = (kind: EntryKind): Block[] => section(KINDS[kind].title, entriesOf(view, kind).map(signed))
-  const events = timelineOf(view).map(({ time, line, text: told }) =>
-    spans(time && `${time}: `, ...(line ? quote(line) : words(told))),
+  const events = timelineOf(view).map((event) =>
+    spans(event.time && `${event.time}: `, ...(event.entry ? quote(event.entry) : words(event.text))),
   )
   const forCustomers = customerText(view)
   const blocks = [

@@ -43,7 +43,7 @@ export function searchWords(text: string, slos: readonly SloRow[]): readonly str
     .slice(0, MOST_WORDS)
 }
 
-export interface NamedConcept {
+interface NamedConcept {
   readonly entry: Concept
   /** The keywords of each of its names. */
   readonly names: readonly string[][]
@@ -61,6 +61,7 @@ export function findConcepts(text: string, context: Pick<Context, 'library'>): N
   }))
 }
 
+/** Finds which of the wanted words and concepts one text has. `fit` counts both. */
 function matchEntry(text: string, wanted: readonly string[], concepts: readonly NamedConcept[]) {
   const joined = ` ${keywords(text).join(' ')} `
   const lower = text.toLowerCase()
@@ -87,13 +88,15 @@ export function fitsTest(wanted: readonly string[], concepts: readonly NamedConc
 }
 
 /** How well the entries of one incident fit. Undefined if none does. */
-export function matchEntries(all: readonly string[], wanted: readonly string[], concepts: readonly NamedConcept[]) {
-  const lines = all.map((text) => matchEntry(text, wanted, concepts)).sort((a, b) => b.fit - a.fit)
-  const [best] = lines
+export function matchEntries(texts: readonly string[], wanted: readonly string[], concepts: readonly NamedConcept[]) {
+  const matches = texts.map((text) => matchEntry(text, wanted, concepts)).sort((a, b) => b.fit - a.fit)
+  const [best] = matches
   if (!best?.fit) return undefined
   const isNameOnly = concepts.some(({ names }) => names.some((name) => wanted.every((word) => name.includes(word))))
-  const shared = new Set(lines.flatMap((line) => line.shared)).size
-  const isSameFailure = lines.flatMap(({ named }) => named).some(({ entry }) => entry.kind === 'failure' || isNameOnly)
+  const shared = new Set(matches.flatMap((match) => match.shared)).size
+  const isSameFailure = matches
+    .flatMap(({ named }) => named)
+    .some(({ entry }) => entry.kind === 'failure' || isNameOnly)
   const isClose = isSameFailure || shared > wanted.length / 2
   return { text: best.text, shared, isClose }
 }

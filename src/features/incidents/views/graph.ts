@@ -1,24 +1,43 @@
-// /slo graph: the share that failed around an outage or in a period, from Prometheus. Without that, it's the chart of the budget.
+// /slo graph and /slo breakdown: how much failed around an outage or in a period, and where, by what Prometheus shows.
 
-import { type Call, sloCall } from '../../../core/call.ts'
+import { seesSeries } from '../../../core/access/checks.ts'
+import { type Call, type Raw, sloCall } from '../../../core/call.ts'
 import type { Context } from '../../../core/context.ts'
+import { optional } from '../../../core/option.ts'
 import { delegateTo } from '../../../core/replies/delegate.ts'
-import { buttons, type Reply, text } from '../../../core/reply.ts'
+import { buttons, type Reply, smallText, text } from '../../../core/reply.ts'
+import type { SloBreakdown } from '../../../core/services/prometheus.ts'
 import { subcommand } from '../../../core/subcommand.ts'
 import { Refusal } from '../../../lib/refusal.ts'
+import type { Incident } from '../../../store/record.ts'
+import type { SloRow } from '../../../store/schema.ts'
 import { timeText } from '../../../values/time-text.ts'
+import type { Clock } from '../../../values/types.ts'
 import { graphAnswer, graphJson } from '../../burns/answers.ts'
+import {
+  BREAKDOWN_EXAMPLE,
+  breakdownAnswer,
+  breakdownJson,
+  findLabel,
+  labelButtons,
+  labelName,
+} from '../../burns/breakdown-answer.ts'
+import { breakdownSpans, labelTable } from '../../burns/breakdown-text.ts'
+import { checkMaySee, seriesSource } from '../../burns/claims.ts'
 import type { GraphFigures } from '../../burns/graph-figures.ts'
 import { periodReply } from '../../burns/graph-period.ts'
 import { outageText } from '../../burns/graph-text.ts'
+import { findLatestBurn } from '../../burns/latest-burn.ts'
+import { type AskedSpan, loadBreakdown } from '../../burns/load-breakdown.ts'
 import { calmSince, loadPeriodGraph } from '../../burns/load-graph.ts'
-import { type MeasuredOutage, onlyMeasuredSlo } from '../../burns/outage.ts'
-import { checkNotBoth, PERIOD } from '../../burns/spans.ts'
+import { connectedSlos, type MeasuredOutage, onlyMeasuredSlo } from '../../burns/outage.ts'
+import { checkNotBoth, NOT_CONNECTED, PERIOD, spanText } from '../../burns/spans.ts'
 import { readTimes } from '../../burns/times.ts'
+import { CONNECT_EXAMPLE } from '../../prometheus/promql.ts'
 import type { Turn } from '../../record/confirmation.ts'
-import { openReader, sloOf } from '../../record/reader.ts'
+import { openReader, sloOf, threadReview } from '../../record/reader.ts'
 import { slosMeant } from '../../slos/choose.ts'
-import { findReview, WHICH, type Which } from '../find.ts'
+import { findReview, refOf, WHICH, type Which } from '../find.ts'
 import { incidentOrPeriod } from '../typed.ts'
 import { breakdownChoice, breakdownOf, graphOf, outageMeant } from './measured.ts'
 import { type View, viewOf } from './view.ts'
@@ -27,11 +46,9 @@ import { type View, viewOf } from './view.ts'
 async function findGraphed(which: Which, turn: Turn): Promise<View<Turn> | undefined> {
   const isNamed = which.incident !== undefined
   if (!isNamed && !turn.slos.some(({ indicator }) => indicator)) return undefined
+  const call = sloCall('graph', { incident: which.incident, name: which.name })
   try {
-    return await viewOf(
-      await findReview(which, sloCall('graph', { incident: which.incident, name: which.name }), turn),
-      turn,
-    )
+    return await viewOf(await findReview(which, call, turn), turn)
   } catch (error) {
     if (!isNamed && error instanceof Refusal && error.code === 'no-incident') return undefined
     throw error
@@ -85,13 +102,99 @@ export const graph = subcommand({
     const turn = await openReader(context)
     if (period !== undefined) {
       const slo = onlyMeasuredSlo(which.name, sloCall('graph', { period }), turn)
-      return periodReply(
-        await loadPeriodGraph(slo, await readTimes(period, context, turn.clock), turn),
-        period,
-        context,
-      )
+      const span = await readTimes(period, context, turn.clock)
+      return periodReply(await loadPeriodGraph(slo, span, turn), period, context)
     }
     const view = await findGraphed(which, turn)
     return view ? outageReply(which, view, context) : budgetInstead('', which.name, turn)
+  },
+})
+
+/** The SLO and the time that a breakdown is for. */
+interface Scope {
+  readonly slo: SloRow
+  readonly span: AskedSpan
+  /** The options that mean the same again. */
+  readonly raw: Raw
+  readonly clock: Clock
+  readonly incident?: Incident
+}
+
+async function periodScope(period: string, name: string | undefined, call: Call, turn: Turn): Promise<Scope> {
+  const slo = onlyMeasuredSlo(name, call, turn)
+  const { from, to } = await readTimes(period, turn.context, turn.clock)
+  return { slo, span: { from, to, isOutage: false }, raw: { name: slo.name, period }, clock: turn.clock }
+}
+
+/** The named incident, or else the thread's outage, a burn of the last hours, or the latest incident. */
+async function outageScope(which: Which, call: Call, turn: Turn): Promise<Scope> {
+  const isUnspecified = which.incident === undefined && !(await threadReview(turn))?.incidents.length
+  const burn = isUnspecified && (await findLatestBurn(connectedSlos(which.name, turn), turn.context))
+  if (burn) return { ...burn, raw: { name: burn.slo.name }, clock: turn.clock }
+  const view = await viewOf(await findReview(which, call, turn), turn)
+  const measured = await outageMeant(which, view)
+  if (measured === NOT_CONNECTED) throw new Refusal('not-connected', measured, CONNECT_EXAMPLE)
+  if (typeof measured === 'string') throw new Refusal('no-incident', measured, '/slo breakdown period=yesterday')
+  const { slo, outage, incident } = measured
+  return {
+    slo,
+    span: { ...outage, isOutage: true },
+    raw: { incident: refOf(incident) },
+    clock: view.reader.clock,
+    incident,
+  }
+}
+
+/** A burn's edges are only known to a scrape or two. */
+const SAME_WITHIN_MS = 2 * 60_000
+
+/** Says which time it is, and if that's not the incident's own, since their counts then differ. */
+function scopeText({ slo, span, clock, incident }: Scope, breakdown: SloBreakdown): string {
+  const scope = `That's ${slo.name}, ${spanText(breakdown, clock)}`
+  if (!incident) return `${scope}.`
+  const hasSameTimes =
+    Math.max(Math.abs(breakdown.from - span.from), Math.abs(breakdown.to - span.to)) <= SAME_WITHIN_MS
+  return hasSameTimes
+    ? `${scope} (#${incident.number}).`
+    : `${scope}. I went by the burn, and #${incident.number} has other times.`
+}
+
+export const breakdown = subcommand({
+  about: 'Where an outage failed: which pods, routes or regions',
+  assistant: { kind: 'read', usage: '[incident=] [by=]' },
+  hidden: 'askable',
+  options: { ...WHICH, by: optional(labelName, 'A label to list the values of, such as route'), period: PERIOD },
+  example: BREAKDOWN_EXAMPLE,
+  job: 'Measure with Prometheus',
+  unnamed(words): Call {
+    const [rest = '', by] = ` ${words.text}`.split(/ by (?=\S+$)/i)
+    return sloCall('breakdown', { ...incidentOrPeriod({ ...words, text: rest.trim() }), by })
+  },
+  answers: [breakdownAnswer],
+  async run({ by: label, period, ...which }, context, raw): Promise<Reply> {
+    checkNotBoth(which.incident, period)
+    const turn = await openReader(context)
+    const call = sloCall('breakdown', raw)
+    const scope = await (period === undefined
+      ? outageScope(which, call, turn)
+      : periodScope(period, which.name, call, turn))
+    const { slo, span, incident } = scope
+    const source = seriesSource(turn)
+    await checkMaySee(slo, source)
+    const failures = await loadBreakdown(slo, span, source)
+    const by = label === undefined ? undefined : findLabel(label, failures)
+    const isForAll = await seesSeries(source.asker, source.viewer, slo)
+    return {
+      blocks: [
+        text(...breakdownSpans(failures)),
+        ...(by ? labelTable(by, failures) : []),
+        ...smallText(scopeText(scope, failures)),
+        ...smallText(!isForAll && 'Only you see this, because another company may be reading along.'),
+        ...labelButtons(scope.raw, failures, by, context),
+      ],
+      answer: breakdownJson(slo.name, { ...failures, ...failures.counted }, by),
+      ...(!isForAll && { private: true }),
+      ...(incident && { thread: { review: incident.review } }),
+    }
   },
 })

@@ -8,7 +8,7 @@ import { loadBudgetOf } from '../budget.ts'
 import { costFields, costJson } from '../cost-text.ts'
 import { entriesJson, entryFields } from '../entries/describe.ts'
 import { PARTS, type Part } from '../options.ts'
-import { stateFields, stateJson } from '../postmortem/state-text.ts'
+import { stateFields, stateJson } from '../postmortem/state.ts'
 import { gapsOf, type View } from './view.ts'
 
 export const reviewedFields = incidentFields.extend({ detected: z.string().optional() })

@@ -8,7 +8,7 @@ import { type Block, spans, text } from '../../../core/reply.ts'
 import type { SloBreakdown } from '../../../core/services/prometheus.ts'
 import type { Incident } from '../../../store/record.ts'
 import type { SloRow } from '../../../store/schema.ts'
-import { localOf } from '../../../values/time.ts'
+import { dateOf } from '../../../values/time.ts'
 import { findingLine } from '../../burns/breakdown-text.ts'
 import { seriesSource } from '../../burns/claims.ts'
 import type { GraphFigures } from '../../burns/graph-figures.ts'
@@ -29,7 +29,7 @@ import type { View } from './view.ts'
 /** How long each of these views waits for Prometheus. */
 export const WAIT_MS = 4000
 
-/** With the times that its costs go by. */
+/** The review's outage on an SLO that Prometheus measures, with the times that its costs go by. Otherwise a sentence that says why there's none. */
 export function outageOf({ incidents, costs, reader }: View, slo?: SloRow): MeasuredOutage | string {
   const measured = incidents.map((each) =>
     asMeasured(each, costs.findLast((cost) => cost.incidents.some(({ id }) => id === each.id))?.budget ?? {}),
@@ -46,51 +46,43 @@ export async function outageMeant({ name, incident }: Which, view: View<Turn>): 
 }
 
 /** Undefined if there's none that the readers may see. What failed at the time of a vague outage may have been something else. */
-export async function breakdownOf(found: MeasuredOutage | string, reader: Reader): Promise<SloBreakdown | undefined> {
-  if (typeof found === 'string' || found.isVague) return undefined
-  return tryBreakdown(found.slo, { ...found.outage, isOutage: true }, seriesSource(reader), WAIT_MS)
+export async function breakdownOf(outage: MeasuredOutage | string, reader: Reader): Promise<SloBreakdown | undefined> {
+  if (typeof outage === 'string' || outage.isVague) return undefined
+  return tryBreakdown(outage.slo, { ...outage.outage, isOutage: true }, seriesSource(reader), WAIT_MS)
 }
 
 /** Undefined unless one of these has a time of day on an SLO that counts requests. */
 export function breakdownChoice(incidents: readonly Incident[], reader: Reader): Choice | undefined {
-  const found = findMeasuredOutage(incidents, undefined, reader)
-  if (typeof found === 'string' || isGauge(found.slo)) return undefined
-  return { label: 'Where did it fail?', call: sloCall('breakdown', { incident: refOf(found.incident) }) }
+  const outage = findMeasuredOutage(incidents, undefined, reader)
+  if (typeof outage === 'string' || isGauge(outage.slo)) return undefined
+  return { label: 'Where did it fail?', call: sloCall('breakdown', { incident: refOf(outage.incident) }) }
 }
 
 /** For a card, which has no figure that changes by itself. Empty unless an outage that is over failed in one place. */
 export async function sliceLine(view: View): Promise<Block[]> {
   const outage = outageOf(view)
   if (typeof outage === 'string' || outage.isRunning) return []
-  const found = await breakdownOf(outage, view.reader)
-  if (found?.finding.kind !== 'slice') return []
+  const breakdown = await breakdownOf(outage, view.reader)
+  if (breakdown?.finding.kind !== 'slice') return []
   const hasOthers = view.incidents.some(({ slo }) => slo !== outage.slo.id)
-  return [text(hasOthers && `${outage.slo.name}: `, ...withoutLinks(spans(plainText(findingLine(found)))))]
+  return [text(hasOthers && `${outage.slo.name}: `, ...withoutLinks(spans(plainText(findingLine(breakdown)))))]
 }
 
-export interface ReviewGraph {
-  readonly figures: GraphFigures
-  readonly slice: GraphSlice | undefined
-  readonly picture: Block
-}
-
-/** Resolves to a sentence that says why, if there's none. */
+/** Draws the outage's graph, with the timeline's events marked in it. Without a graph, it resolves to a sentence that says why. */
 export async function graphOf(
   outage: MeasuredOutage | string,
-  found: SloBreakdown | undefined,
+  breakdown: SloBreakdown | undefined,
   { entries, reader }: View,
   waitMs?: number,
-): Promise<ReviewGraph | string> {
+): Promise<{ figures: GraphFigures; slice: GraphSlice | undefined; picture: Block } | string> {
   const figures = typeof outage === 'string' ? outage : await loadOutageGraph(outage, reader, waitMs)
   if (typeof figures === 'string') return figures
   const { context, clock } = reader
-  const slice = await loadGraphSlice(found, figures, context, WAIT_MS)
+  const slice = await loadGraphSlice(breakdown, figures, context, WAIT_MS)
   const marks = marksIn(figures.shown, entries, clock.zone)
-  const withNames = await loadMentionReplacer(
-    context.asker,
-    marks.map((mark) => mark.text),
-  )
+  const texts = marks.map((mark) => mark.text)
+  const withNames = await loadMentionReplacer(context.asker, texts)
   const named = marks.map((mark) => ({ ...mark, text: withNames(mark.text) }))
-  const name = `graph-${localOf(figures.outage.from, clock.zone).toPlainDate()}.png`
+  const name = `graph-${dateOf(figures.outage.from, clock.zone)}.png`
   return { figures, slice, picture: outagePicture(figures, slice, named, name) }
 }

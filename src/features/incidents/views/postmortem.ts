@@ -16,7 +16,6 @@ import {
   list,
   type Maybe,
   note,
-  type Part,
   type Reply,
   spans,
   text,
@@ -26,24 +25,20 @@ import { subcommand } from '../../../core/subcommand.ts'
 import { mention, mentionsIn, replaceMentions } from '../../../lib/format/mentions.ts'
 import { plural } from '../../../lib/format/numbers.ts'
 import { maskSecrets } from '../../../lib/format/secrets.ts'
-import { listText } from '../../../lib/format/text.ts'
 import { Refusal } from '../../../lib/refusal.ts'
 import { mapFields } from '../../../store/incident-fields.ts'
 import type { Entry, Incident, Postmortem } from '../../../store/record.ts'
 import type { Ms } from '../../../store/schema.ts'
-import { localOf } from '../../../values/time.ts'
 import type { Turn } from '../../record/confirmation.ts'
-import { incidentFields, incidentJson, incidentName, serviceOf } from '../../record/describe.ts'
+import { incidentFields, incidentJson, serviceOf } from '../../record/describe.ts'
 import { elsewhereText } from '../../record/gaps.ts'
-import { startOf } from '../../record/size.ts'
 import { failingSpells, firstPage } from '../budget.ts'
 import { costFields, costJson } from '../cost-text.ts'
 import { exclusionText, findRepeated, loadExclusions } from '../earlier.ts'
 import { entriesRef } from '../entries/describe.ts'
 import { WHICH } from '../find.ts'
-import { changesSince } from '../postmortem/changes.ts'
-import { isPublished, type Kept, loadKept } from '../postmortem/kept.ts'
-import { stateFields, stateJson, stateText } from '../postmortem/state-text.ts'
+import { changesSince, isPublished, type Kept, loadKept } from '../postmortem/kept.ts'
+import { stateFields, stateJson, stateText } from '../postmortem/state.ts'
 import { waiveCall } from '../postmortem/waive.ts'
 import { haveExactSizes } from '../questions/spending.ts'
 import { shareChoice } from '../sharing/review.ts'
@@ -55,10 +50,12 @@ import {
   findView,
   gapsOf,
   gapsText,
+  incidentsText,
   type PostmortemAct,
   pointerTo,
   postmortemCall,
   publishButton,
+  startDayOf,
   type View,
 } from './view.ts'
 
@@ -81,10 +78,13 @@ export const postmortemAnswer = z.strictObject({
 
 const MOST_EARLIER = 3
 
-export const incidentsText = ({ incidents, reader }: View): string =>
-  listText(incidents.map((each) => incidentName(each, reader)))
+/** A postmortem needs an outage. */
+export function firstIncidentOf({ incidents: [first] }: View): Incident {
+  if (first) return first
+  throw new Refusal('no-incident', 'When was the outage? I need that for a postmortem.', '/slo log 14:02-14:49')
+}
 
-/** @param after undefined if the incident's figures aren't exact */
+/** Says whether the usual alerts would have paged. `after` is null if they wouldn't, and undefined if the figures aren't exact. */
 function pagingText(after: Ms | null | undefined, name: string): string {
   if (after === undefined) return ''
   const verdict = after === null ? "wouldn't have paged" : `would have paged after ${minutesText(after)}`
@@ -95,34 +95,38 @@ function pagingText(after: Ms | null | undefined, name: string): string {
 async function withNames(view: View, earlier: readonly EarlierOutage[]): Promise<[View, EarlierOutage[]]> {
   const { entries, title, incidents, reader } = view
   const named = await loadMentionReplacer(reader.context.asker, [JSON.stringify([entries, title, incidents, earlier])])
-  const ofLine = (entry: Entry): Entry => ({
+  const namedEntry = (entry: Entry): Entry => ({
     ...entry,
     text: named(entry.text),
     owner: entry.owner && named(entry.owner),
     author: entry.author && named(entry.author),
   })
-  const ofIncident = (each: Incident): Incident => ({
+  const namedIncident = (each: Incident): Incident => ({
     ...each,
     note: named(each.note),
     ...mapFields((name) => each[name] && named(each[name])),
   })
   return [
-    { ...view, title: title && named(title), entries: entries.map(ofLine), incidents: incidents.map(ofIncident) },
+    {
+      ...view,
+      title: title && named(title),
+      entries: entries.map(namedEntry),
+      incidents: incidents.map(namedIncident),
+    },
     earlier.map((each) => ({
       ...each,
       text: named(each.text),
       exclusion: named(each.exclusion),
-      openActions: each.openActions.map(ofLine),
+      openActions: each.openActions.map(namedEntry),
     })),
   ]
 }
 
+/** The earlier outages that this one repeats or resembles, each with who has excluded it. */
 async function loadEarlier(view: View): Promise<EarlierOutage[]> {
   const repeated = (await findRepeated(view)).slice(0, MOST_EARLIER)
-  const exclusions = await loadExclusions(
-    repeated.map(({ incident }) => incident),
-    view.reader,
-  )
+  const incidents = repeated.map(({ incident }) => incident)
+  const exclusions = await loadExclusions(incidents, view.reader)
   return repeated.map((each) => ({ ...each, exclusion: exclusionText(exclusions.get(each.incident.id)) }))
 }
 
@@ -130,10 +134,8 @@ type PostmortemReply = Reply<z.infer<typeof postmortemAnswer>>
 
 /** The postmortem in the team's own words, without buttons. */
 export async function postmortemReply(view: View<Turn>): Promise<PostmortemReply> {
-  const { incidents, costs, reader } = view
-  const [first] = incidents
-  if (!first)
-    throw new Refusal('no-incident', 'When was the outage? I need that for a postmortem.', '/slo log 14:02-14:49')
+  const { costs, reader } = view
+  const first = firstIncidentOf(view)
   const name = serviceOf(first, reader)
   const cost = costs.findLast((each) => each.incidents.includes(first))
   const balance = cost && costJson(cost)
@@ -144,13 +146,12 @@ export async function postmortemReply(view: View<Turn>): Promise<PostmortemReply
   const breakdown = await breakdownOf(outage, reader)
   const graph = await graphOf(outage, breakdown, view, WAIT_MS)
   const markdown = postmortemText(named, { paging: pagingText(page, name), earlier, breakdown })
-  const day = localOf(startOf(first), reader.clock.zone).toPlainDate()
   const gaps = gapsText(view)
   return {
     blocks: [
       text(bold(`Postmortem for ${incidentsText(view)}.`), gaps && ` ${gaps}`),
       ...(typeof graph === 'string' ? [] : [graph.picture]),
-      { kind: 'file', name: `postmortem-${day}.md`, text: markdown },
+      { kind: 'file', name: `postmortem-${startDayOf(first, reader)}.md`, text: markdown },
     ],
     answer: {
       type: 'postmortem',
@@ -180,14 +181,16 @@ export async function markdownOf({ text: whole }: Postmortem, { context }: Turn)
 
 /** A kept text as its file, with any graph. Its thread keeps no copy, since no deletion would reach that. */
 export async function textReply(row: Postmortem, view: View<Turn>): Promise<PostmortemReply> {
-  const own = await postmortemReply(view)
+  const fromEntries = await postmortemReply(view)
   const { isWorded } = row
   const markdown = await markdownOf(row, view.reader)
-  const blocks = own.blocks.slice(1).map((block) => (block.kind === 'file' ? { ...block, text: markdown } : block))
+  const blocks = fromEntries.blocks
+    .slice(1)
+    .map((block) => (block.kind === 'file' ? { ...block, text: markdown } : block))
   const reply: PostmortemReply = {
-    ...own,
+    ...fromEntries,
     blocks,
-    answer: { ...own.answer, markdown, ...(isWorded && { draft: markdown }) },
+    answer: { ...fromEntries.answer, markdown, ...(isWorded && { draft: markdown }) },
     again: sloCall('postmortem', pointerTo(view)),
     remembered: '(The postmortem, which is kept with its review.)',
   }
@@ -206,12 +209,6 @@ function changeBlocks(changes: readonly string[]): Block[] {
 const actButton = (label: string, act: PostmortemAct, view: View<Turn>): Button | undefined =>
   view.reader.context.button(label, postmortemCall(view, act))
 
-interface Standing {
-  readonly isOutdated: boolean
-  /** This very text is published. */
-  readonly isOut: boolean
-}
-
 function waiveButton({ postmortem, reader }: View<Turn>): Button | undefined {
   const call = waiveCall(postmortem, reader)
   return call && reader.context.button('Waive…', call)
@@ -223,13 +220,18 @@ function publishedButton({ postmortem, reader }: View<Turn>): Button | undefined
   return id ? reader.context.button('The published one', homeCall('read', { id })) : undefined
 }
 
-function standingText({ postmortem }: View, isOut: boolean): string {
+function standingText({ postmortem }: View, isPublic: boolean): string {
   if (!postmortem?.published) return stateText(postmortem)
-  return isOut ? "It's published." : 'A postmortem is published for it, which may differ from this text.'
+  return isPublic ? "It's published." : 'A postmortem is published for it, which may differ from this text.'
 }
 
-/** The most useful first. */
-function keptButtons({ seen, current, mayKeep }: Kept, { isOutdated, isOut }: Standing, view: View<Turn>): Button[] {
+/** The buttons below a kept postmortem, the most useful first. With `isPublic`, this very text is published. */
+function keptButtons(
+  { seen, current, mayKeep }: Kept,
+  isOutdated: boolean,
+  isPublic: boolean,
+  view: View<Turn>,
+): Button[] {
   const { context } = view.reader
   // One that has only been published from a closed place stays as it is.
   const mayChange = mayKeep && current !== undefined && mayRead(view.reader.viewer, current)
@@ -241,9 +243,9 @@ function keptButtons({ seen, current, mayKeep }: Kept, { isOutdated, isOut }: St
   return compact([
     mayKeep && isOutdated && actButton('Update it', 'update', view),
     mayChange && isOutdated && actButton("It's up to date", 'up-to-date', view),
-    mayChange && !isOut && publishButton(seen, view.reader),
+    mayChange && !isPublic && publishButton(seen, view.reader),
     mayKeep && actButton('Edit', 'edit', view),
-    !isOut && publishedButton(view),
+    !isPublic && publishedButton(view),
     share && context.button(share.label, share.call),
     (mayChange || (mayKeep && mayDraft)) && actButton('Write afresh', 'afresh', view),
     actButton('In our own words', 'own-words', view),
@@ -261,8 +263,8 @@ const withButtons = (reply: Reply, row: readonly Maybe<Button>[]): Reply => ({
 async function mayPublishOwn(view: View<Turn>): Promise<boolean> {
   const { published, hasLaterDraft } = view.postmortem ?? {}
   if (!published || hasLaterDraft) return true
-  const own = { review: view.review.id, text: maskSecrets(standaloneText(view)) }
-  return !(await isPublished(own, view.reader, published.id))
+  const ownWords = { review: view.review.id, text: maskSecrets(standaloneText(view)) }
+  return !(await isPublished(ownWords, view.reader, published.id))
 }
 
 /** The team's own words, whatever is kept. */
@@ -277,60 +279,51 @@ export async function ownWordsReply(view: View<Turn>): Promise<Reply> {
 /** A button holds the ids of so many. Any others are offered again afterwards. */
 const MOST_SORTED = 50
 
-/** Says that there are unsorted notes, with the buttons that bring them in. */
-function sortOffer(view: View<Turn>): { words: Part | undefined; row: (Button | undefined)[] } {
-  const { unsorted, reader } = view
-  if (unsorted.length === 0 || reader.context.asker.readOnly) return { words: undefined, row: [] }
-  const asNotes = sloCall('sort-notes', { notes: entriesRef(unsorted.slice(0, MOST_SORTED)), plain: 'yes' })
-  return {
-    words: caveat(`It leaves out ${plural(unsorted.length, 'unsorted note')} from this thread.`),
-    row: [
-      reader.context.button('Sort the notes', sloCall('sort-notes', pointerTo(view))),
-      reader.context.button('Add them as they are', asNotes),
-    ],
-  }
-}
-
 const WITHHELD = "There's a later version that I can't show here."
 
-interface AfterChange {
-  /** Takes the place of its heading. */
-  readonly opening?: string
-  /** Their buttons come before its own. */
-  readonly first?: readonly Block[]
+/** The buttons that bring the thread's unsorted notes into the review. */
+function sortButtons(view: View<Turn>): Maybe<Button>[] {
+  const { button } = view.reader.context
+  const asNotes = sloCall('sort-notes', { notes: entriesRef(view.unsorted.slice(0, MOST_SORTED)), plain: 'yes' })
+  return [button('Sort the notes', sloCall('sort-notes', pointerTo(view))), button('Add them as they are', asNotes)]
 }
 
-export async function currentReply(view: View<Turn>, { opening, first = [] }: AfterChange = {}): Promise<Reply> {
-  const { reader } = view
+/**
+ * Shows the review's kept postmortem, or else the one in the team's own words. After a change, `opening` takes the place
+ * of its heading, and the buttons in `first` come before its own.
+ */
+export async function currentReply(
+  view: View<Turn>,
+  { opening, first = [] }: { opening?: string; first?: readonly Block[] } = {},
+): Promise<Reply> {
+  const { reader, unsorted } = view
   const kept = await loadKept(view)
   const { current } = kept
-  const sorting = sortOffer(view)
-  const leading = [...first.flatMap(buttonsIn), ...sorting.row]
-  const withheld = caveat(kept.isWithheld && WITHHELD)
+  const maySort = unsorted.length > 0 && !reader.context.asker.readOnly
+  const leading = [...first.flatMap(buttonsIn), ...(maySort ? sortButtons(view) : [])]
+  const caveats = [
+    caveat(kept.isWithheld && WITHHELD),
+    caveat(maySort && `It leaves out ${plural(unsorted.length, 'unsorted note')} from this thread.`),
+  ]
   if (!current) {
-    const own = await postmortemReply(view)
-    const blocks = opening ? [text(opening), ...own.blocks.slice(1)] : own.blocks
+    const reply = await postmortemReply(view)
+    const blocks = opening ? [text(opening), ...reply.blocks.slice(1)] : reply.blocks
     const draft = reader.context.model?.mayWrite && reader.context.button('Draft it', postmortemCall(view))
     const edit = kept.mayKeep && actButton('Edit', 'edit', view)
     const publish = (await mayPublishOwn(view)) && publishButton(kept.seen, reader)
     const row = [...leading, publishedButton(view), publish, draft, edit, waiveButton(view)]
-    return withParts(withButtons({ ...own, blocks }, row), withheld, sorting.words, note(standingText(view, false)))
+    return withParts(withButtons({ ...reply, blocks }, row), ...caveats, note(standingText(view, false)))
   }
   const changes = changesSince(current, kept, reader)
   const title = bold(`Postmortem for ${incidentsText(view)}.`)
   const saved = ` Last saved by ${mention(current.setBy)} on ${fullDateText(current.writtenAt, reader.clock.zone)}.`
-  const shown = await textReply(current, view)
-  const blocks = [opening ? text(opening) : text(title, saved), ...changeBlocks(changes), ...shown.blocks]
+  const reply = await textReply(current, view)
+  const blocks = [opening ? text(opening) : text(title, saved), ...changeBlocks(changes), ...reply.blocks]
   const published = view.postmortem?.published
-  const isOut = published !== undefined && (await isPublished(current, reader, published.id))
-  const row = [...leading, ...keptButtons(kept, { isOutdated: changes.length > 0, isOut }, view)]
-  return withParts(
-    withButtons({ ...shown, blocks }, row),
-    withheld,
-    sorting.words,
-    caveat(elsewhereText(view.elsewhere)),
-    note(standingText(view, isOut)),
-  )
+  const isPublic = published !== undefined && (await isPublished(current, reader, published.id))
+  const row = [...leading, ...keptButtons(kept, changes.length > 0, isPublic, view)]
+  const elsewhere = caveat(elsewhereText(view.elsewhere))
+  return withParts(withButtons({ ...reply, blocks }, row), ...caveats, elsewhere, note(standingText(view, isPublic)))
 }
 
 export const postmortem = subcommand({

@@ -1,6 +1,6 @@
 // /slo prevent: how to prevent a review's incident, by the library's failure that is nearest to its cause.
 
-import { type Call, type Choice, sloCall } from '../../../core/call.ts'
+import { type Choice, sloCall } from '../../../core/call.ts'
 import type { Context } from '../../../core/context.ts'
 import { optional } from '../../../core/option.ts'
 import { delegateTo } from '../../../core/replies/delegate.ts'
@@ -10,7 +10,7 @@ import { Refusal } from '../../../lib/refusal.ts'
 import { answerCall } from '../../concepts/calls.ts'
 import { openReader, threadReview } from '../../record/reader.ts'
 import { earlierOutageText, findRepeated } from '../earlier.ts'
-import { findReview, WHICH, type Which } from '../find.ts'
+import { findReview, WHICH } from '../find.ts'
 import { freeText, NOTE_EXAMPLE } from '../options.ts'
 import { LIKELY, MOST_OFFERED, rankFailures, worthAGuess } from './failures.ts'
 import { causeWords } from './search.ts'
@@ -24,13 +24,6 @@ const preventable = (description: string, context: Context): Failures =>
 const choicesFor = (failures: Failures): Choice[] =>
   failures.map(({ entry }) => ({ label: entry.title, call: answerCall({ term: entry.id, aspect: 'prevent' }) }))
 
-/** A question that names its failure needs no review. */
-async function viewMeant(which: Which, call: Call, needsOne: boolean, context: Context): Promise<View | undefined> {
-  const turn = await openReader(context)
-  const seen = needsOne || which.incident ? await findReview(which, call, turn) : await threadReview(turn)
-  return seen && viewOf(seen, turn)
-}
-
 /** The failure to lead with, and then the next nearest. Throws a Refusal if the cause is unknown, or fits none. */
 function failuresOf(view: View | undefined, context: Context): Failures {
   const cause = view ? causeWords(view) : ''
@@ -39,10 +32,8 @@ function failuresOf(view: View | undefined, context: Context): Failures {
   const failures = preventable(cause, context)
   const best = worthAGuess(failures, cause)
   if (best) return [...new Set([best, ...failures])]
-  throw new Refusal(
-    'not-known',
-    "I can't tell how to prevent this one. It may be like one of these failures.",
-  ).offering(choicesFor(failures.slice(0, MOST_OFFERED)))
+  const message = "I can't tell how to prevent this one. It may be like one of these failures."
+  throw new Refusal('not-known', message).offering(choicesFor(failures.slice(0, MOST_OFFERED)))
 }
 
 export const prevent = subcommand({
@@ -52,13 +43,15 @@ export const prevent = subcommand({
   async run({ text: question = '', ...which }, context, raw): Promise<Reply> {
     const named = preventable(question, context)
     const isNamed = (named[0]?.score ?? 0) >= LIKELY
-    const view = await viewMeant(which, sloCall('prevent', raw), !isNamed, context)
+    const turn = await openReader(context)
+    // A question that names its failure needs no review.
+    const needsReview = !isNamed || which.incident
+    const seen = needsReview ? await findReview(which, sloCall('prevent', raw), turn) : await threadReview(turn)
+    const view = seen && (await viewOf(seen, turn))
     const failures = (isNamed ? named : failuresOf(view, context)).slice(0, MOST_OFFERED)
     const term = { ids: failures.slice(0, 1).map(({ entry }) => entry.id), shown: [], isGuess: !isNamed }
-    const advice = await delegateTo(answerCall({ aspect: 'prevent' }), {
-      ...context,
-      thread: { ...context.thread, term },
-    })
+    const withTerm = { ...context, thread: { ...context.thread, term } }
+    const advice = await delegateTo(answerCall({ aspect: 'prevent' }), withTerm)
     const others = choicesFor(failures.slice(1)).map(({ label, call }) => context.answerButton(label, call))
     // An earlier outage's open actions are the team's own answer.
     const [earlier] = view ? await findRepeated(view) : []

@@ -32,15 +32,13 @@ import { cardControls } from '../cards/controls.ts'
 import { decidedText, entryText } from '../entries/describe.ts'
 import { findReview, WHICH } from '../find.ts'
 import { isPart, PARTS, type Part } from '../options.ts'
-import { mayBeOwed } from '../postmortem/state.ts'
-import { stateText } from '../postmortem/state-text.ts'
+import { mayBeOwed, stateText } from '../postmortem/state.ts'
 import { shareChoice } from '../sharing/review.ts'
 import { nameAndIncident } from '../typed.ts'
 import { cardOf } from './card.ts'
 import { reviewAnswer, reviewJson } from './json.ts'
 import { breakdownChoice } from './measured.ts'
-import { causeText, customerText, summaryParagraphs } from './story.ts'
-import { timelineOf } from './timeline.ts'
+import { causeText, customerText, summaryParagraphs, timelineOf } from './story.ts'
 import { entriesOf, findView, gapsOf, gapsText, pointerTo, unreadText, type View } from './view.ts'
 
 type TextPart = Exclude<Part, 'card' | 'times'>
@@ -53,8 +51,8 @@ export const labelledEntry = (entry: Entry, { reader, history }: View): Text =>
     entry.kind === 'decision' ? ` (${decidedText(entry, reader)})` : entry.author && ` (${entry.author})`,
   )
 
-/** @param none what to say if there are no such entries */
-function listed(entries: readonly Entry[], none: string, view: View): Block[] {
+/** Lists the entries. Without any, it says that they're hidden, or else `none`. */
+function entryList(entries: readonly Entry[], none: string, view: View): Block[] {
   if (entries.length === 0) return [text(unreadText(view) || none)]
   return [list(entries.map((entry) => labelledEntry(entry, view)))]
 }
@@ -67,7 +65,7 @@ function summaryBlocks(view: View): Block[] {
 function timelineBlocks(view: View): Block[] {
   const rows = timelineOf(view).map((event) => spans(event.time && bold(event.time), event.time && ' ', event.text))
   if (rows.length === 0)
-    return listed([], "There's no timeline yet. Add to it with /slo note 14:22 rollback started", view)
+    return entryList([], "There's no timeline yet. Add to it with /slo note 14:22 rollback started", view)
   return compact([
     text(`The timeline, in ${zoneLabel(view.reader.clock.zone)}:`),
     list(rows),
@@ -75,13 +73,14 @@ function timelineBlocks(view: View): Block[] {
   ])
 }
 
+/** The causes, then what was suspected and tried. Without a cause, it says so first. */
 function causeBlocks(view: View): Block[] {
   const causes = entriesOf(view, ...CAUSES)
   // A note that nobody has sorted may be the cause.
   const others = [...entriesOf(view, ...SUSPECTS, ...REMEDIES), ...(causes.length === 0 ? view.unsorted : [])]
-  if (causes.length > 0) return listed([...causes, ...others], '', view)
+  if (causes.length > 0) return entryList([...causes, ...others], '', view)
   const none = unreadText(view) || "The cause isn't recorded yet."
-  return [text(compact([none, causeText(view)]).join(' ')), ...(others.length > 0 ? listed(others, '', view) : [])]
+  return [text(compact([none, causeText(view)]).join(' ')), ...(others.length > 0 ? entryList(others, '', view) : [])]
 }
 
 function missingBlocks(view: View): Block[] {
@@ -98,9 +97,9 @@ const BLOCKS: Readonly<Record<TextPart, (view: View) => Block[]>> = {
   summary: summaryBlocks,
   timeline: timelineBlocks,
   cause: causeBlocks,
-  actions: (view) => listed(entriesOf(view, 'action'), NO_ACTIONS, view),
-  lessons: (view) => listed(entriesOf(view, ...LESSONS), 'There are no lessons yet.', view),
-  notes: (view) => listed([...entriesOf(view, ...NOTES), ...view.unsorted], 'There are no notes yet.', view),
+  actions: (view) => entryList(entriesOf(view, 'action'), NO_ACTIONS, view),
+  lessons: (view) => entryList(entriesOf(view, ...LESSONS), 'There are no lessons yet.', view),
+  notes: (view) => entryList([...entriesOf(view, ...NOTES), ...view.unsorted], 'There are no notes yet.', view),
   missing: missingBlocks,
   customers: (view) => [text(customerText(view) ?? NO_TIMES)],
 }
@@ -129,9 +128,9 @@ export async function partReply(part: TextPart, view: View<Turn>): Promise<Reply
 /** Without actions of the thread's own, a question is about those that are open from earlier reviews. */
 async function channelActions(name: string | undefined, context: Context): Promise<Reply | undefined> {
   const turn = await openReader(context)
-  const own = await threadReview(turn)
-  if (!own) return delegateTo(sloCall('actions', { name }), context)
-  if (!context.isInWords || own.entries.some(({ kind }) => kind === 'action')) return undefined
+  const seen = await threadReview(turn)
+  if (!seen) return delegateTo(sloCall('actions', { name }), context)
+  if (!context.isInWords || seen.entries.some(({ kind }) => kind === 'action')) return undefined
   if ((await loadChannelActions(turn)).actions.every(({ isDone }) => isDone)) return undefined
   return withParts(await delegateTo(sloCall('actions', { incident: 'all' }), context), premise(NO_ACTIONS))
 }
@@ -143,10 +142,9 @@ export const review = subcommand({
   example: '/slo review summary',
   job: 'Review',
   unnamed(words): Call {
-    const { part = [], other = [] } = Object.groupBy(words.text.split(/\s+/), (each) =>
-      isPart(each) ? 'part' : 'other',
-    )
-    return sloCall('review', { ...nameAndIncident({ ...words, text: other.join(' ') }), part: part[0] })
+    const typed = words.text.split(/\s+/)
+    const others = typed.filter((word) => !isPart(word))
+    return sloCall('review', { ...nameAndIncident({ ...words, text: others.join(' ') }), part: typed.find(isPart) })
   },
   answers: [reviewAnswer],
   async run({ part = 'card', ...which }, context, raw): Promise<Reply> {
@@ -156,11 +154,8 @@ export const review = subcommand({
       const turn = await openReader(context)
       const seen = await findReview(which, call, turn)
       const { reply: card, ...standing } = await cardOf(seen, turn)
-      return {
-        ...card,
-        blocks: [...card.blocks, ...(await cardControls(seen, standing, turn))],
-        thread: { review: seen.review.id },
-      }
+      const controls = await cardControls(seen, standing, turn)
+      return { ...card, blocks: [...card.blocks, ...controls], thread: { review: seen.review.id } }
     }
     const others = part === 'actions' && which.incident === undefined && (await channelActions(which.name, context))
     return others || partReply(part, await findView(which, call, context))

@@ -1,11 +1,14 @@
 // Finds the reviews whose notes and entries fit some words.
 
+import { sql } from 'kysely'
 import type { Context } from '../../../core/context.ts'
 import { compact } from '../../../core/reply.ts'
 import { plural } from '../../../lib/format/numbers.ts'
 import { listText, oneLine, shortened, withStop } from '../../../lib/format/text.ts'
+import { type Audience, readableIn } from '../../../store/audience.ts'
 import type { EntryKind } from '../../../store/entry-groups.ts'
 import type { Entry, Incident } from '../../../store/record.ts'
+import type { Db, Ms } from '../../../store/schema.ts'
 import { inBatches } from '../../../store/update-rows.ts'
 import { hasName } from '../../documents/runbooks.ts'
 import { incidentName } from '../../record/describe.ts'
@@ -14,9 +17,35 @@ import { findEntries, findIncidents, type Reader } from '../../record/reader.ts'
 import { startOf } from '../../record/size.ts'
 import { entryText } from '../entries/describe.ts'
 import { findConcepts, fitsTest, matchEntries, searchWords } from './entry-match.ts'
-import { searchTexts } from './search-texts.ts'
 import { durationText, fullDateText, notesOf } from './story.ts'
 import { entriesOf, type View } from './view.ts'
+
+export interface ReviewText extends Pick<Entry, 'review' | 'text'> {
+  /** A note has none. */
+  readonly id: string | null
+  /** When it was written. */
+  readonly at: Ms
+}
+
+/** Loads the bare words that a search goes through, since whole rows take far longer. */
+export const searchTexts = (db: Db) => ({
+  /**
+   * The readable entries of these kinds, and all notes. So whatever fits has to be read again through the reader.
+   * @param before only the other reviews with an incident that began before this one are searched
+   */
+  async load(audience: Audience, kinds: readonly EntryKind[], before?: Incident): Promise<ReviewText[]> {
+    const { workspace } = audience
+    const isEarlier = before ? sql`starts_at < ${before.startsAt} and review <> ${before.review}` : sql`true`
+    const incidents = sql`from review_incidents where workspace = ${workspace} and is_removed = 0 and ${isEarlier}`
+    const isInScope = before ? sql`review in (select review ${incidents})` : sql`true`
+    // The empty text keeps SQLite from taking the index on kinds, which has every team's entries.
+    const { rows } = await sql<ReviewText>`select id, review, text, added_at as at from lines
+      where workspace = ${workspace} and ${isInScope} and is_removed = 0 and kind || '' in (${sql.join(kinds)})
+        and ${readableIn(audience)}
+      union all select null, review, note, told_at ${incidents} and note <> ''`.execute(db)
+    return rows
+  },
+})
 
 export interface Similar {
   /** The first of its review. */
@@ -30,7 +59,7 @@ export interface Similar {
   readonly openActions: readonly Entry[]
 }
 
-export interface Search {
+interface Search {
   readonly words: string
   /** It adds other names for the same failure. */
   readonly library?: Context['library']
@@ -68,7 +97,7 @@ async function loadOpenActions(reviews: readonly string[], reader: Reader): Prom
   return Map.groupBy(actions, ({ review }) => review)
 }
 
-/** The close ones come first, then those with more of the words, then the latest. */
+/** Finds the reviews that fit some words. The close ones come first, then those with more of the words, then the latest. */
 export async function findSimilar({ words, library, keeps }: Search, reader: Reader): Promise<Similar[]> {
   const query = words.slice(0, LONGEST_QUERY)
   const wanted = searchWords(query, reader.slos)
@@ -79,16 +108,16 @@ export async function findSimilar({ words, library, keeps }: Search, reader: Rea
   const entriesByReview = Map.groupBy(entries, ({ review }) => review)
   const byReview = Map.groupBy(incidents.filter(keeps), ({ review }) => review)
   const actions = await loadOpenActions([...byReview.keys()], reader)
-  const found = [...byReview].flatMap(([review, ofReview]) => {
-    const own = { entries: entriesByReview.get(review) ?? [] }
-    const texts = [...entriesOf(own, ...SEARCHED).map(({ text }) => text), ...ofReview.map(({ note }) => note)]
+  const similar = [...byReview].flatMap(([review, ofReview]) => {
+    const matching = { entries: entriesByReview.get(review) ?? [] }
+    const texts = [...entriesOf(matching, ...SEARCHED).map(({ text }) => text), ...ofReview.map(({ note }) => note)]
     const match = matchEntries(texts.filter(Boolean), wanted, concepts)
     if (!match) return []
     const openActions = actions.get(review) ?? []
     const { text, isClose, shared: sharedWords } = match
     return { incident: ofReview[0] as Incident, text, isClose, sharedWords, openActions }
   })
-  return found.reverse().sort((a, b) => Number(b.isClose) - Number(a.isClose) || b.sharedWords - a.sharedWords)
+  return similar.reverse().sort((a, b) => Number(b.isClose) - Number(a.isClose) || b.sharedWords - a.sharedWords)
 }
 
 /** One incident of each review whose notes or entries have one of an alert's names, the latest first. */

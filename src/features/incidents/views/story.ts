@@ -1,4 +1,4 @@
-// The sentences that tell a review. They name dates and never "yesterday", because cards and files are read later.
+// Words a review's summary and its timeline. They name dates and never "yesterday", because cards and files are read later.
 
 import { compact } from '../../../core/reply.ts'
 import { aboutText, countText, plural } from '../../../lib/format/numbers.ts'
@@ -7,16 +7,19 @@ import { zoneLabel } from '../../../lib/format/zone.ts'
 import { ratio } from '../../../lib/math/rational.ts'
 import type { Entry, Incident, TimedPhase } from '../../../store/record.ts'
 import type { Ms } from '../../../store/schema.ts'
+import { dateText } from '../../../values/day.ts'
 import { HOUR_MS, localOf, MINUTE_MS } from '../../../values/time.ts'
 import { clockText } from '../../../values/time-text.ts'
 import type { Clock } from '../../../values/types.ts'
-import { countedText, phaseImpactText, serviceOf } from '../../record/describe.ts'
+import { atImpactText, countedText, phaseImpactText, serviceOf } from '../../record/describe.ts'
 import { CAUSES, entryTitle } from '../../record/entry-kinds.ts'
+import type { Reader } from '../../record/reader.ts'
 import {
   EVERYTHING,
   hasKnownLength,
   isOpen,
   isRunning,
+  lacksEnd,
   lacksLength,
   lengthOf,
   sizeOf,
@@ -24,8 +27,9 @@ import {
 } from '../../record/size.ts'
 import type { Cost } from '../cost.ts'
 import { costText } from '../cost-text.ts'
+import { hasStart } from '../interview/phases.ts'
 import { timeBeside } from '../options.ts'
-import { entriesOf, hasExactStart, type View } from './view.ts'
+import { entriesOf, type View } from './view.ts'
 
 /** Up to three hours it's in minutes with one decimal, because people compare it with their budget. */
 export function minutesText(length: Ms): string {
@@ -55,6 +59,7 @@ export function whenText(incident: Incident, { zone, now }: Clock): string {
   return `${first.lacksStart ? 'first reported at' : 'since'} ${clockText(first.start, zone)} ${zoneLabel(zone)} on ${day}`
 }
 
+/** The times that people saw, such as " from 14:02 to 14:49" or ", first reported at 14:02, over at 14:49". */
 function seenTimes({ start, lacksStart }: TimedPhase, { end, ending }: TimedPhase, zone: string): string {
   const time = (at: Ms): string => timeBeside(at, start, zone)
   const from = lacksStart ? `, first reported at ${time(start)}` : ` from ${time(start)}`
@@ -72,7 +77,7 @@ export const impactsText = ({ phases }: Incident): string =>
     .filter((each, at, all) => each !== all[at - 1])
     .join(', then ')
 
-export const nameOf = (incident: Incident, { reader }: View): string => serviceOf(incident, reader) || 'The service'
+const nameOf = (incident: Incident, { reader }: View): string => serviceOf(incident, reader) || 'The service'
 
 function failedText(incident: Incident, now: Ms): string {
   const state = isFull(incident) ? 'down' : 'failing'
@@ -80,7 +85,7 @@ function failedText(incident: Incident, now: Ms): string {
 }
 
 /** Such as "checkout was failing for 47 minutes on 9 February 2027 from 14:02 to 14:49 UTC (30% of users)." */
-export function outageText(incident: Incident, view: View): string {
+function outageText(incident: Incident, view: View): string {
   const { clock, now } = view.reader
   const { phases, counts, isLogged, severity } = incident
   const details = compact([
@@ -95,6 +100,7 @@ export function outageText(incident: Incident, view: View): string {
   return `${nameOf(incident, view)} ${failedText(incident, now)} ${times}${details.length > 0 ? ` (${details.join('; ')})` : ''}.`
 }
 
+/** The title that people gave the review, or else one such as "checkout was down" or "Outage of checkout and search". */
 export function titleOf(view: View): string {
   const { title, incidents, reader } = view
   if (title !== undefined) return oneLine(title)
@@ -113,16 +119,17 @@ export function detectionText({ incidents: [first], detectedAt, reader }: View):
   if (!first || detectedAt === undefined) return ''
   const delay = detectedAt - startOf(first)
   const time = `It was detected at ${timeBeside(detectedAt, startOf(first), reader.clock.zone)}`
-  if (!hasExactStart(first.phases[0]) || delay === 0) return `${time}.`
+  if (!hasStart(first) || delay === 0) return `${time}.`
   return `${time}, ${minutesText(Math.abs(delay))} ${delay > 0 ? 'after' : 'before'} it began.`
 }
 
+/** A sentence for each budget that the outage spent, and one for each service that has no budget. */
 export function costSentences({ costs, incidents, reader }: View): string[] {
-  const isShared = new Set(incidents.map((each) => serviceOf(each, reader))).size > 1
+  const hasSeveralServices = new Set(incidents.map((each) => serviceOf(each, reader))).size > 1
   const isPriced = (incident: Incident): boolean =>
     costs.some((cost) => cost.incidents.some(({ id }) => id === incident.id))
   const unpriced = new Set(incidents.flatMap((each) => (isPriced(each) ? [] : serviceOf(each, reader) || 'it')))
-  const sentenceOf = (cost: Cost): string => `${isShared ? `${cost.budget.slo.name}: ` : ''}${costText(cost)}`
+  const sentenceOf = (cost: Cost): string => `${hasSeveralServices ? `${cost.budget.slo.name}: ` : ''}${costText(cost)}`
   const asOf =
     costs.length > 0 &&
     incidents.some((each) => each.isLogged && isRunning(each, reader.now)) &&
@@ -135,13 +142,16 @@ export function costSentences({ costs, incidents, reader }: View): string[] {
 }
 
 const MOST_QUOTED = 3
+const LONGEST_QUOTE = 300
 
 /** Such as "Cause: the disk filled up." Empty without entries. */
-export function labelledText(entries: readonly Entry[], longest = 300): string {
+export function labelledText(entries: readonly Entry[]): string {
   const [first] = entries
   if (!first) return ''
   const ofKind = entries.filter(({ kind }) => kind === first.kind)
-  const texts = ofKind.slice(0, MOST_QUOTED).map(({ text }) => shortened(oneLine(text).replace(/\.$/, ''), longest))
+  const texts = ofKind
+    .slice(0, MOST_QUOTED)
+    .map(({ text }) => shortened(oneLine(text).replace(/\.$/, ''), LONGEST_QUOTE))
   const more = ofKind.length > MOST_QUOTED ? ` (and ${ofKind.length - MOST_QUOTED} more)` : ''
   return `${entryTitle(first.kind)}: ${withStop(`${texts.join('; ')}${more}`)}`
 }
@@ -153,12 +163,12 @@ export const notesOf = ({ incidents }: Pick<View, 'incidents'>): string[] => [
 /** The cause, or else what was noted when it was logged or in its timeline. Empty if there's neither. */
 export function causeText(view: View): string {
   const notes = notesOf(view).join('; ')
-  const found = entriesOf(view, 'timeline').find(({ role }) => role === 'cause')?.text
-  const noted = compact([notes, found && shortened(oneLine(found), 300)]).join('; ')
+  const causeEvent = entriesOf(view, 'timeline').find(({ role }) => role === 'cause')?.text
+  const noted = compact([notes, causeEvent && shortened(oneLine(causeEvent), LONGEST_QUOTE)]).join('; ')
   return labelledText(entriesOf(view, ...CAUSES)) || (noted && `Noted at the time: ${withStop(noted)}`)
 }
 
-/** Empty without actions. */
+/** Such as "2 actions are open, and 1 is done." Empty without actions. */
 export function actionsText(view: View): string {
   const actions = entriesOf(view, 'action')
   const open = actions.filter(({ isDone }) => !isDone).length
@@ -182,27 +192,73 @@ export function summaryParagraphs(view: View): string[] {
   return compact(paragraphs.map((sentences) => compact(sentences).join(' ')))
 }
 
-/** Empty if everybody was hit at some point, or may have been. */
+/** Such as " for some users". Empty if everybody was hit at some point, or may have been. */
 function whomText({ phases }: Incident): string {
   if (phases.some(({ share }) => !share || share.value === EVERYTHING)) return ''
   return phases.every(({ share }) => share?.of === 'users') ? ' for some users' : ' for some requests'
 }
 
-/** It has no entry, no note and no budget, since outsiders read it. Undefined until the outage's times are known. */
-export function customerText(view: View): string | undefined {
-  const { incidents, reader } = view
+/** Such as "On 9 February 2027 from 14:02 to 14:49 UTC, checkout was unavailable for 47 minutes." */
+function customerSentence(incident: Incident, reader: Reader): string {
+  const name = serviceOf(incident, reader) || 'our service'
+  const state = isFull(incident) ? 'unavailable' : 'not working properly'
+  const when = capitalized(whenText(incident, reader.clock))
+  const whom = whomText(incident)
+  if (isRunning(incident, reader.now)) return `${when}, ${name} has been ${state}${whom}.`
+  const length = `${durationText(incident, reader.now)}${incident.phases.length > 1 ? ' in all' : ''}`
+  return `${when}, ${name} was ${state}${whom ? `${whom}. That lasted` : ' for'} ${length}.`
+}
+
+/** A text for customers, and so without entries, notes or the budget. Undefined until the outage's times are known. */
+export function customerText({ incidents, reader }: View): string | undefined {
   if (incidents.length === 0 || !incidents.every((each) => hasKnownLength(each, reader.now))) return undefined
-  const sentences = incidents.map((each) => {
-    const name = serviceOf(each, reader) || 'our service'
-    const state = isFull(each) ? 'unavailable' : 'not working properly'
-    const when = capitalized(whenText(each, reader.clock))
-    const whom = whomText(each)
-    if (isRunning(each, reader.now)) return `${when}, ${name} has been ${state}${whom}.`
-    const length = `${durationText(each, reader.now)}${each.phases.length > 1 ? ' in all' : ''}`
-    return `${when}, ${name} was ${state}${whom ? `${whom}. That lasted` : ' for'} ${length}.`
-  })
-  const state = incidents.some((each) => isRunning(each, reader.now))
-    ? "We're working to restore it."
-    : 'Service has been restored.'
+  const sentences = incidents.map((each) => customerSentence(each, reader))
+  const isStillDown = incidents.some((each) => isRunning(each, reader.now))
+  const state = isStillDown ? "We're working to restore it." : 'Service has been restored.'
   return `${sentences.join(' ')} ${state} We're sorry for the disruption.`
+}
+
+interface Moment {
+  readonly at: Ms
+  readonly text: string
+  readonly entry?: Entry
+}
+
+/** The moments at which an incident's phases began and ended, such as "checkout was down" and "checkout was back". */
+function edgesOf(incident: Incident, view: View): Moment[] {
+  const name = nameOf(incident, view)
+  const phases = incident.phases.filter((phase) => phase.kind === 'timed')
+  return phases.flatMap((phase, nth) => {
+    const { start, end, ending, share } = phase
+    const state = share?.value === EVERYTHING ? 'down' : `failing, ${atImpactText(share)}`
+    const isFollowed = phases[nth + 1]?.start === end
+    return compact<Moment>([
+      !phase.lacksStart && { at: start, text: `${name} was ${state}` },
+      phase.lacksStart && (end > start || ending !== 'known') && { at: start, text: 'It was first reported' },
+      ending === 'known' && !isFollowed && { at: end, text: `${name} was back` },
+      lacksEnd({ ...incident, phases: [phase] }, view.reader.now) &&
+        end > start && { at: end, text: 'It was last seen failing' },
+    ])
+  })
+}
+
+/** The review's events in order, with the starts, ends and detection that no entry has. Entries without a time come last. */
+export function timelineOf(view: View): { time: string; text: string; entry?: Entry }[] {
+  const { incidents, detectedAt, reader } = view
+  const { zone } = reader.clock
+  const entries = entriesOf(view, 'timeline')
+  const timed = entries.flatMap((entry) =>
+    entry.happenedAt === null ? [] : { at: entry.happenedAt, text: entry.text, entry },
+  )
+  const untimed = entries.filter(({ happenedAt }) => happenedAt === null)
+  const hasDetectionEntry = timed.some(({ at, entry }) => at === detectedAt && entry.role === 'detected')
+  const detection = detectedAt === undefined || hasDetectionEntry ? [] : [{ at: detectedAt, text: 'It was detected' }]
+  const edges = incidents.flatMap((each) => edgesOf(each, view))
+  const moments: Moment[] = [...timed, ...edges, ...detection].sort((a, b) => a.at - b.at)
+  const hasOneDay = new Set(moments.map(({ at }) => dateText(at, zone))).size === 1
+  const timeOf = (at: Ms): string => (hasOneDay ? clockText(at, zone) : `${dateText(at, zone)} ${clockText(at, zone)}`)
+  return [
+    ...moments.map((moment) => ({ ...moment, time: timeOf(moment.at) })),
+    ...untimed.map((entry) => ({ time: '', text: entry.text, entry })),
+  ]
 }

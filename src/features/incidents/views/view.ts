@@ -1,4 +1,8 @@
-// Gathers what every view of a review shows: its entries, title, detection, costs and gaps.
+// This folder shows a review: as a card, a summary, a timeline, a graph or a postmortem. It also searches earlier reviews.
+// Each of those starts from a `View`, which this file loads:
+//
+//   const view = await findView({ incident: '3' }, call, context)
+//   gapsText(view) // "Still missing: the fix and actions."
 
 import { mayRead } from '../../../core/access/rules.ts'
 import { type Call, sloCall } from '../../../core/call.ts'
@@ -10,7 +14,9 @@ import type { EntryKind } from '../../../store/entry-groups.ts'
 import { sourcesOf } from '../../../store/entry-sources.ts'
 import type { Entry, Incident, Phase, Review } from '../../../store/record.ts'
 import type { Ms } from '../../../store/schema.ts'
+import { dateOf } from '../../../values/time.ts'
 import type { Turn } from '../../record/confirmation.ts'
+import { incidentName } from '../../record/describe.ts'
 import { FIELDS } from '../../record/entry-kinds.ts'
 import { type Elsewhere, elsewhereText, findElsewhere } from '../../record/gaps.ts'
 import { mayWriteEntry, mayWriteIncident } from '../../record/permissions.ts'
@@ -23,10 +29,12 @@ import {
   type SeenReview,
   seesIncident,
 } from '../../record/reader.ts'
+import { startOf } from '../../record/size.ts'
 import { type History, loadHistory } from '../actions/history.ts'
 import { type Cost, loadCosts } from '../cost.ts'
 import { detectionOf, titleEntryOf } from '../detection.ts'
 import { findReview, refOf, type Which } from '../find.ts'
+import { hasStart } from '../interview/phases.ts'
 import { measureByCosts } from '../postmortem/owed.ts'
 import { loadPostmortemStates, type PostmortemState } from '../postmortem/state.ts'
 import { loadRepeated } from '../repeats.ts'
@@ -60,9 +68,15 @@ const PARTLY_HIDDEN = "This review may have more that I can't show here."
 export const entriesOf = ({ entries }: Pick<View, 'entries'>, ...kinds: readonly EntryKind[]): Entry[] =>
   kinds.flatMap((kind) => entries.filter((entry) => entry.kind === kind))
 
-export const hasExactStart = (phase: Phase | undefined): boolean => phase?.kind === 'timed' && !phase.lacksStart
-
 const hasExactEnd = (phase: Phase | undefined): boolean => phase?.kind === 'timed' && phase.ending === 'known'
+
+/** Such as "#3 on checkout and #4 on search". */
+export const incidentsText = ({ incidents, reader }: Pick<View, 'incidents' | 'reader'>): string =>
+  listText(incidents.map((incident) => incidentName(incident, reader)))
+
+/** The day on which an outage began, such as "2027-02-09". */
+export const startDayOf = (incident: Incident, { clock }: Pick<Reader, 'clock'>): string =>
+  dateOf(startOf(incident), clock.zone).toString()
 
 /** Whether it began in a place that the reader can't read, or one of its teams has written something there. */
 async function hasHiddenPart(
@@ -86,19 +100,21 @@ export function isSeenEverywhere(incident: Incident, reader: Reader): boolean {
   return seesIncident(incident, { ...reader, viewer, slos: reader.slos.filter(({ shared }) => shared > 0) })
 }
 
+/** Loads all that the views of a review show besides its rows, such as its costs and the state of its postmortem. */
 export async function viewOf<R extends Reader>(seen: SeenReview, reader: R): Promise<View<R>> {
   const { review, incidents } = seen
-  const { clock } = reader
+  const clock = { now: reader.clock.now, zone: review.zone, isOfThread: true as const }
+  const withIncidents = incidents.length > 0 ? [review.id] : []
   const entries = seen.entries.filter(({ kind }) => !FIELDS.includes(kind)).sort((a, b) => a.addedAt - b.addedAt)
   const [costs, history, elsewhere, isPartHidden, isOutageHidden, repeated] = await Promise.all([
     loadCosts(incidents, reader),
     loadHistory(entries, reader),
-    findElsewhere(incidents.length > 0 ? [review.id] : [], reader),
+    findElsewhere(withIncidents, reader),
     hasHiddenPart(seen, reader),
     hasOutageOutOfSight(seen, reader),
     loadRepeated(seen, reader),
   ])
-  const states = await loadPostmortemStates(incidents.length > 0 ? [review.id] : [], reader, measureByCosts(costs))
+  const states = await loadPostmortemStates(withIncidents, reader, measureByCosts(costs))
   // A cost has its incidents with the times and the impact that Prometheus shows for them.
   const measured = new Map(costs.flatMap((cost) => cost.incidents).map((each) => [each.id, each]))
   return {
@@ -114,10 +130,7 @@ export async function viewOf<R extends Reader>(seen: SeenReview, reader: R): Pro
     elsewhere,
     postmortem: states.get(review.id),
     isHidden: isPartHidden || isOutageHidden,
-    reader:
-      review.zone === clock.zone
-        ? reader
-        : { ...reader, clock: { now: clock.now, zone: review.zone, isOfThread: true } },
+    reader: review.zone === reader.clock.zone ? reader : { ...reader, clock },
   }
 }
 
@@ -147,27 +160,22 @@ export function publishButton(
   return context.button('Publish', sloCall('publish', pointerTo(seen)))
 }
 
-export interface Gap {
-  readonly what: string
-  /** A line that would fill it. */
-  readonly example: string
-}
-
-export function gapsOf(view: View): Gap[] {
+/** What the review still lacks, such as "the fix", each with a command that would add it. */
+export function gapsOf(view: View): { what: string; example: string }[] {
   if (view.isHidden) return []
   const { incidents } = view
   const isElsewhere = (kind: EntryKind): boolean => view.elsewhere.some((part) => part.kind === kind)
-  const lacks = (kind: EntryKind, what: string): Gap | false =>
+  const lacks = (kind: EntryKind, what: string) =>
     entriesOf(view, kind).length === 0 && !isElsewhere(kind) && { what, example: `/slo note ${kind}: …` }
-  const hasStart = incidents.length > 0 && incidents.every(({ phases }) => hasExactStart(phases[0]))
+  const isStartKnown = incidents.length > 0 && incidents.every(hasStart)
   const hasEnd = incidents.every((each) => hasExactEnd(each.phases.at(-1)))
   const hasImpact = incidents.every(({ phases }) => phases.every(({ share }) => share !== null))
   return compact([
-    !hasStart && {
+    !isStartKnown && {
       what: incidents.length > 0 && hasEnd ? 'when it started' : 'when it started and ended',
       example: incidents.length > 0 ? '/slo edit start=14:02 end=14:49' : '/slo log 14:02-14:49',
     },
-    hasStart && !hasEnd && { what: 'when it ended', example: '/slo edit end=14:49' },
+    isStartKnown && !hasEnd && { what: 'when it ended', example: '/slo edit end=14:49' },
     !hasImpact && { what: 'the share that failed', example: '/slo edit share=30%' },
     view.detectedAt === undefined && { what: 'when it was detected', example: '/slo edit detected=14:10' },
     lacks('cause', 'the root cause'),
@@ -176,13 +184,13 @@ export function gapsOf(view: View): Gap[] {
   ])
 }
 
-/** Empty if the reader has all of the review, as far as they may know. */
+/** Says that a part of the review can't be shown here. Empty if the reader has all of it, as far as they may know. */
 export function unreadText({ isHidden, elsewhere, entries }: View): string {
   if (elsewhere.length > 0 || !isHidden) return elsewhereText(elsewhere)
   return entries.length > 0 ? PARTLY_HIDDEN : HIDDEN_TEXT
 }
 
-/** Empty if nothing is missing. */
+/** Such as "Still missing: the root cause and the fix." Empty if nothing is missing. */
 export function gapsText(view: View): string {
   const gaps = gapsOf(view).map(({ what }) => what)
   return compact([gaps.length > 0 && `Still missing: ${listText(gaps)}.`, unreadText(view)]).join(' ')

@@ -58,6 +58,7 @@ export function withTypedAct(raw: Raw): Raw {
   return { ...rest, for: 'postmortem', ...(act && { act }) }
 }
 
+/** Does what a button or a form asks for with the kept postmortem. */
 async function changePostmortem(act: PostmortemAct, raw: Raw, view: View<Turn>): Promise<Reply> {
   const kept = await loadKept(view)
   if (!kept.mayKeep) {
@@ -81,6 +82,7 @@ async function postmortemFor(raw: Raw, view: View<Turn>): Promise<Reply> {
   return raw.wish ? withoutDraft(reply, 'the postmortem as it was') : reply
 }
 
+const ONLY_POSTMORTEM = "I only keep the postmortem, and no text for other readers, so I've changed nothing."
 const READER_FIRST = /^(?<for>[^:,]*)[:,]?(?<wish>[\s\S]*)$/
 
 export const write = subcommand({
@@ -110,17 +112,13 @@ export const write = subcommand({
     const { incident, rest } = incidentFirst(text)
     return sloCall('write', { incident, ...(given.for ? { wish: rest } : READER_FIRST.exec(rest)?.groups) })
   },
-  async run({ period: asked, incident, name }, context, given): Promise<Reply> {
-    const raw = withTypedAct(given)
+  async run({ period, incident, name }, context, typed): Promise<Reply> {
+    const raw = withTypedAct(typed)
     const readers = raw.for ?? ''
-    const isPostmortem = POSTMORTEM.test(readers) && !OUTSIDERS.test(readers) && asked === undefined
-    if (!isPostmortem && (raw.act || raw.text || raw.shown))
-      throw new Refusal(
-        'bad-choice',
-        "I only keep the postmortem, and no text for other readers, so I've changed nothing.",
-      )
-    if (asked !== undefined) {
-      const report = await delegateTo(sloCall('report', { period: asked, name }), context)
+    const isPostmortem = POSTMORTEM.test(readers) && !OUTSIDERS.test(readers) && period === undefined
+    if (!isPostmortem && (raw.act || raw.text || raw.shown)) throw new Refusal('bad-choice', ONLY_POSTMORTEM)
+    if (period !== undefined) {
+      const report = await delegateTo(sloCall('report', { period, name }), context)
       return withoutDraft(report, "the team's own report")
     }
     const view = await findView({ incident, name }, sloCall('write', raw), context)

@@ -1,7 +1,7 @@
 // Reads an answer that gives several of a review's actions their owners or days: "Tom takes the canary, Ana the tests, both by Friday".
 
 import { compact } from '../../../core/reply.ts'
-import type { Assigned } from '../../../features/incidents/interview/stated.ts'
+import type { Assigned } from '../../../features/incidents/interview/answer.ts'
 import type { Turn } from '../../../features/record/confirmation.ts'
 import { keywords } from '../../../lib/search/keywords.ts'
 import { words } from '../../../lib/search/words.ts'

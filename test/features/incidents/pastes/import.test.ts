@@ -66,7 +66,7 @@ test('the top of a document is kept or named', () => {
     '---\nlayout: post\ntitle: "Stuck jobs"\nauthor: Mia\n---\n\n**Impact:** No job ran.\n**Reviewers:** Raj\n\nIt was a long night.'
 
   expect(read('Nobody slept until the vendor answered.\n\n## Root cause\n\n_Describe the cause_', top)).toMatchObject({
-    lines: [
+    entries: [
       { kind: 'title', text: 'Stuck jobs' },
       { kind: 'impact', text: 'No job ran.' },
     ],
@@ -134,7 +134,7 @@ test.each([
   "| Action | Status |\n|---|---|\n| Move the job | Won't fix |\n| Alert when a job is cancelled | Open |",
 ])('a dropped action is neither open nor done, and is named: %j', (list) => {
   expect(readPostmortem(`## Actions\n${list}\n\n${TIMELINE}`)).toMatchObject({
-    lines: [{ text: 'Alert when a job is cancelled', done: 0 }],
+    entries: [{ text: 'Alert when a job is cancelled', done: 0 }],
     skipped: [expect.stringContaining('Move the job')],
   })
 })

@@ -71,6 +71,7 @@ function withoutStrike(text: string): string {
   return text.replace(/^~~(.+?)~~/s, '$1')
 }
 
+/** Parses one action, such as "[x] (Selma) write a runbook", into its words, its owner and whether it's done. */
 function actionOf(written: string, isDone: boolean): EntryToKeep {
   const isOpen = OPEN_MARK.test(written)
   const marked = written.replace(OPEN_MARK, '')
@@ -92,46 +93,43 @@ export function isActionField(text: string): boolean {
 
 const flatText = ({ text, children }: Item): string => [text, ...children.map(flatText)].join(' – ')
 
-/** An action, or the text of one that the team has dropped, which is neither open nor done. */
-type Listed = EntryToKeep | string
-
 const droppedText = (text: string): string => text.replace(BOX, '').replaceAll('~~', '').trim()
 
-/** @param isDone what stands above the list says so */
-export function listedActions(items: readonly Item[], isDone: boolean): Listed[] {
-  return items.flatMap(({ text, children }): Listed[] => {
-    const fieldOf = (child: Item) =>
-      (['owner', 'due', 'status'] as const).find((name) => COLUMNS[name].test(splitLabel(child.text)?.[0] ?? ''))
-    const given = (name: keyof typeof COLUMNS): string | undefined =>
+/** An entry, or the text of something that is left out, such as an action that the team has dropped. */
+export type Found = EntryToKeep | string
+
+/** The field of an action that an item such as "Owner: Ana" sets. */
+const fieldOf = ({ text }: Item) =>
+  (['owner', 'due', 'status'] as const).find((name) => COLUMNS[name].test(splitLabel(text)?.[0] ?? ''))
+
+/** Reads a list's actions, with the fields, details and further tasks below each. `isDone` if what stands above the list says so. */
+export function listedActions(items: readonly Item[], isDone: boolean): Found[] {
+  return items.flatMap(({ text, children }): Found[] => {
+    const field = (name: keyof typeof COLUMNS): string | undefined =>
       splitLabel(children.find((child) => fieldOf(child) === name)?.text ?? '')?.[1]
     const others = children.filter((child) => !fieldOf(child))
     // "Short term:" only groups the items below it.
     const isGroup = !BOX.test(text) && /^[*_]*\S+(?: \S+)?[*_]*$|^(?:\S+ ){0,3}\S+:[*_]*$/.test(text)
     if (isGroup && others.length > 0) return listedActions(others, isDone || saysDone(text))
     const { tasks = [], details = [] } = Object.groupBy(others, (child) => (BOX.test(child.text) ? 'tasks' : 'details'))
-    const status = given('status')
+    const status = field('status')
     if (isDropped(text, status)) return [droppedText(text)]
-    const itemAction = actionOf(
-      text,
-      status === undefined
-        ? isDone || details.some((each) => matchesInAnyScript(IS_DONE, each.text))
-        : matchesInAnyScript(IS_DONE, status),
-    )
-    const action = {
-      ...itemAction,
-      text: [itemAction.text, ...details.map(flatText).map(unescapeMarkdown)].join(' – '),
-    }
+    const isDoneWithoutStatus = isDone || details.some((each) => matchesInAnyScript(IS_DONE, each.text))
+    const action = actionOf(text, status === undefined ? isDoneWithoutStatus : matchesInAnyScript(IS_DONE, status))
+    const withDetails = [action.text, ...details.map(flatText).map(unescapeMarkdown)].join(' – ')
     return [
-      { ...action, owner: given('owner') ?? itemAction.owner, due: given('due') },
+      { ...action, text: withDetails, owner: field('owner') ?? action.owner, due: field('due') },
       ...listedActions(tasks, isDone),
     ]
   })
 }
 
 /** Reads the columns for the action, its owner, its due day and its status. */
-export function tabledActions([head = [], ...rows]: readonly (readonly string[])[], isDone: boolean): Listed[] {
+export function tabledActions([head = [], ...rows]: readonly (readonly string[])[], isDone: boolean): Found[] {
   const column = (name: RegExp): number => head.findIndex((cell) => name.test(cell))
-  const [owner, due, status] = [column(COLUMNS.owner), column(COLUMNS.due), column(COLUMNS.status)]
+  const owner = column(COLUMNS.owner)
+  const due = column(COLUMNS.due)
+  const status = column(COLUMNS.status)
   const task = head.findIndex(
     (cell) => /action|item|task|description|what/i.test(cell) && !/type|\bid\b|#|owner|status/i.test(cell),
   )

@@ -1,12 +1,37 @@
-// Reads what a postmortem says of its outage besides its timeline: its summary, its fields, and the day that each heading gives its lines.
+// Reads what a postmortem says of its outage besides its timeline: its summary and impact, its fields, and the day below each heading.
 
 import type { EntryKind } from '../../../../store/entry-groups.ts'
 import { daysMeant } from '../../../../values/day.ts'
+import { readReport } from '../../../../values/outage/report.ts'
+import type { OutageChange } from '../../../../values/outage/types.ts'
 import { dayIn, stampsIn } from '../../../../values/stamps.ts'
+import { isStatedImpact, type Mention, percentHit } from '../../../../values/stated-values.ts'
 import { cuesOf, END, isDetectionField, START } from '../../../../values/timeline/cues.ts'
+import type { Clock } from '../../../../values/types.ts'
 import { kindOfLabel } from '../../../record/entry-kinds.ts'
 import { type Section, type SectionPart, splitLabel, splitParts, unescapeMarkdown } from './sections.ts'
-import { type Passage, summariesOf } from './stated-impact.ts'
+
+/** A text that came with the timeline. */
+export interface Passage {
+  readonly text: string
+  /** It tells of the outage as a whole, as a title, a summary or an impact does. A cause or a lesson doesn't. */
+  readonly isSummary: boolean
+}
+
+export const summariesOf = (passages: readonly Passage[]): string[] =>
+  passages.flatMap(({ isSummary, text }) => (isSummary ? text : []))
+
+/** "Math 100/140" is a name, and "4/26" may be a date. */
+const isBareFraction = ({ text, phrase }: Mention): boolean => text.includes('/') && !phrase.includes(`${text} of `)
+
+/** It says outright which part of users or requests the outage hit. */
+export const isOutageImpact = (mention: Mention): boolean =>
+  percentHit(mention) !== undefined && isStatedImpact(mention) && !isBareFraction(mention)
+
+export const impactIn = (mention: Mention, clock: Clock): Pick<OutageChange, 'percent' | 'of'> => {
+  const { of } = readReport(mention.phrase, clock).change
+  return { percent: percentHit(mention) as number, ...(of && { of }) }
+}
 
 export interface KnownSection extends Section {
   readonly kind: EntryKind | undefined
@@ -30,7 +55,11 @@ const sumsUp = (label: string): boolean => {
   return !isOtherDate && words.some((word) => SUMMING_UP.includes(word))
 }
 
-const datedIn = (text: string): string | undefined => [dayIn(text)].find((day) => /\d/.test(day ?? ''))
+/** The day that a text names, if it's a date and not a word such as "Tuesday". */
+export function datedIn(text: string): string | undefined {
+  const day = dayIn(text)
+  return day && /\d/.test(day) ? day : undefined
+}
 
 /** The paragraphs, items and fields of a part. A table of two columns holds fields. */
 function textsOf(part: SectionPart): readonly string[] {

@@ -1,6 +1,6 @@
 // /slo publish: stores a review's postmortem as a document that the whole workspace may read, logs its exact incidents, and tells the teams.
 
-import { isWorkspaces } from '../../../core/access/rules.ts'
+import { isWorkspaces, mayRead } from '../../../core/access/rules.ts'
 import { digestOf } from '../../../core/buttons.ts'
 import { type Call, homeCall, type Raw, sloCall, withArguments } from '../../../core/call.ts'
 import type { Effect } from '../../../core/command.ts'
@@ -9,6 +9,7 @@ import { takeWord } from '../../../core/grammar/saved-names.ts'
 import { optional } from '../../../core/option.ts'
 import { unlessBug } from '../../../core/refusals.ts'
 import { compact, type Reply } from '../../../core/reply.ts'
+import { parseRow } from '../../../core/run/lookups.ts'
 import { subcommand } from '../../../core/subcommand.ts'
 import { withoutMentions } from '../../../lib/format/mentions.ts'
 import { plural } from '../../../lib/format/numbers.ts'
@@ -17,38 +18,132 @@ import { capitalized, listText } from '../../../lib/format/text.ts'
 import { quoted, Refusal } from '../../../lib/refusal.ts'
 import { namesIncident } from '../../../store/document-reviews.ts'
 import { REVIEWS_FOLDER } from '../../../store/document-rows.ts'
-import type { Change, Postmortem } from '../../../store/record.ts'
+import type { Change, Edit, Incident, Postmortem } from '../../../store/record.ts'
 import type { DocumentRow } from '../../../store/schema.ts'
-import { localOf } from '../../../values/time.ts'
+import { THREAD_RETENTION_MS } from '../../../store/threads.ts'
+import { DAY_MS } from '../../../values/time.ts'
 import { askToPublish, refuseGuest, tellTeams } from '../../documents/publish.ts'
 import { documentAudience, withDocuments } from '../../documents/readable.ts'
 import { changeReply, newDocument, saveDocuments, storedAnswer } from '../../documents/stored.ts'
-import { saveChange } from '../../record/change.ts'
-import type { Turn } from '../../record/confirmation.ts'
-import { incidentName } from '../../record/describe.ts'
-import { noteRow, openReader, type SeenReview, threadReview } from '../../record/reader.ts'
+import { type Draft, saveChange } from '../../record/change.ts'
+import { editsOf, type Turn } from '../../record/confirmation.ts'
+import { figuresText, incidentName } from '../../record/describe.ts'
+import { badNewsFor, incidentsOn, noteRow, openReader, type SeenReview, threadReview } from '../../record/reader.ts'
 import { undoCall } from '../../record/refs.ts'
-import { startOf } from '../../record/size.ts'
-import { isLoggable, logButton } from '../../slos/unconfirmed.ts'
+import { changed } from '../../record/rows.ts'
+import { EVERYTHING, hasKnownLength, isRunning, lacksImpact, mayOverlap } from '../../record/size.ts'
+import { awaitsLogging, isLoggable, logButton } from '../../slos/unconfirmed.ts'
 import { findReview, WHICH, type Which } from '../find.ts'
+import { ASSUMED } from '../interview/ask.ts'
+import { assumable } from '../interview/phases.ts'
+import { loggingDraft } from '../log/confirm.ts'
 import { UNDO_LOGGING } from '../notices.ts'
 import { freeText } from '../options.ts'
-import { changesSince } from '../postmortem/changes.ts'
-import { type Kept, loadKept, restrictedSourcesText } from '../postmortem/kept.ts'
-import { type Logging, planLogging } from '../postmortem/logging.ts'
 import { nameAndIncident } from '../typed.ts'
-import { standaloneText } from './document.ts'
-import { incidentsText } from './postmortem.ts'
-import { titleOf } from './story.ts'
-import { entriesOf, isSeenEverywhere, mayChangeReview, pointerTo, unreadText, type View, viewOf } from './view.ts'
+import { standaloneText } from '../views/document.ts'
+import { firstIncidentOf } from '../views/postmortem.ts'
+import { titleOf } from '../views/story.ts'
+import {
+  entriesOf,
+  incidentsText,
+  isSeenEverywhere,
+  mayChangeReview,
+  pointerTo,
+  startDayOf,
+  unreadText,
+  type View,
+  viewOf,
+} from '../views/view.ts'
+import { basisOf, changesSince, type Kept, loadKept, restrictedSourcesText } from './kept.ts'
 
-/** Mentions stay as they are, so that deleting a person's data reaches the document too. */
+interface Logging {
+  /** Undefined if there's nothing to log. */
+  readonly draft: Draft | undefined
+  /** The review as it is afterwards. */
+  readonly seen: SeenReview
+  /** Such as "#3 on checkout (30 minutes, today 14:00)". Empty without a draft. */
+  readonly logged: string
+  /** A sentence for each reason why some stay unconfirmed. */
+  readonly stillUnconfirmed: readonly string[]
+}
+
+/** The values that Nines has filled in and asked about, such as "its day". Only the thread where it was reported knows those. */
+async function loadAssumed(
+  incident: Incident,
+  { store, workspace, clock, now }: Turn,
+  zone: string,
+): Promise<string[]> {
+  const { toldIn: place, thread } = incident
+  const row = thread === null ? undefined : await store.threads.find({ workspace, place, thread }, now)
+  const assumed = parseRow(row)?.interview?.assumed ?? {}
+  const values = assumable(incident, { ...clock, zone })
+  return (['day', 'half', 'share'] as const).flatMap((what) => (assumed[what] === values[what] && ASSUMED[what]) || [])
+}
+
+/** A review's thread often tells of an outage again that its team has logged. */
+async function findOtherAccount(incident: Incident, turn: Turn): Promise<Incident | undefined> {
+  const { slo, review, startsAt, endsAt } = incident
+  const slos = turn.slos.filter(({ id }) => id === slo)
+  const near = await incidentsOn(turn, slos, startsAt - DAY_MS, (endsAt ?? turn.now) + DAY_MS)
+  return near.find((each) => each.isLogged && each.review !== review && mayOverlap(each, incident))
+}
+
+/** Why it stays unconfirmed, to follow "because". Undefined if it can be logged. */
+async function obstacleTo(incident: Incident, { review }: SeenReview, turn: Turn): Promise<string | undefined> {
+  if (incident.slo === null) return "it isn't on a saved SLO"
+  if (isRunning(incident, turn.now)) return "it hasn't ended"
+  if (!hasKnownLength(incident, turn.now) || lacksImpact(incident)) return "its figures aren't exact"
+  if ((await badNewsFor(turn, [incident])).length > 0) return 'somebody reports that it was worse'
+  const other = await findOtherAccount(incident, turn)
+  if (other) return `it may be the same outage as #${other.number}`
+  const assumed = await loadAssumed(incident, turn, review.zone)
+  if (assumed.length > 0) return `nobody has confirmed ${listText(assumed, 'or')}`
+  const isThreadForgotten = incident.thread !== null && turn.now - incident.toldAt > THREAD_RETENTION_MS
+  if (isThreadForgotten) return 'I no longer know which of its figures I had assumed'
+  return isLoggable(incident, turn) ? undefined : 'only its team can log it'
+}
+
+/** A report that names no impact stands for everybody, which the member has to see before their Yes. */
+function loggedText(incident: Incident, turn: Turn): string {
+  const isTotal = incident.failed === null && incident.phases.every(({ share }) => share?.value === EVERYTHING)
+  return `${incidentName(incident, turn)} (${figuresText(incident, turn.clock)}${isTotal ? ', all users' : ''})`
+}
+
+/** Logging alone doesn't outdate a text that knew these figures. */
+function upToDate(text: Postmortem | undefined, before: SeenReview, after: SeenReview, turn: Turn): Edit[] {
+  if (!text || !mayRead(turn.viewer, text)) return []
+  const old = basisOf(before, turn)
+  const fresh = basisOf(after, turn)
+  const known = Object.entries(fresh).filter(([id]) => text.basis[id]?.[1] === old[id]?.[1])
+  return [changed('postmortem', text, { basis: { ...text.basis, ...Object.fromEntries(known) } })]
+}
+
+/** Works out which unconfirmed incidents **Publish** logs, and why the others stay as they are. `text` is the kept postmortem. */
+async function planLogging(seen: SeenReview, text: Postmortem | undefined, turn: Turn): Promise<Logging> {
+  const unconfirmed = seen.incidents.filter(awaitsLogging)
+  const obstacles = await Promise.all(unconfirmed.map((each) => obstacleTo(each, seen, turn)))
+  const exact = unconfirmed.filter((_, at) => !obstacles[at])
+  const draft = exact.length > 0 ? await loggingDraft(exact, {}, turn).catch(unlessBug) : undefined
+  const logged = draft ? editsOf('incident', draft).flatMap(({ after }) => after ?? []) : []
+  const asLogged = (incident: Incident): Incident => logged.find(({ id }) => id === incident.id) ?? incident
+  const after = { ...seen, incidents: seen.incidents.map(asLogged) }
+  const stillUnconfirmed = after.incidents.filter(awaitsLogging).map((each) => {
+    const why = obstacles[unconfirmed.indexOf(each)] ?? "I can't log it as it stands"
+    return `${capitalized(incidentName(each, turn))} stays unconfirmed, because ${why}.`
+  })
+  return {
+    draft: draft && { ...draft, edits: [...draft.edits, ...upToDate(text, seen, after, turn)] },
+    seen: after,
+    logged: listText(logged.map((each) => loggedText(each, turn))),
+    stillUnconfirmed,
+  }
+}
+
+/** The document that gets published. Mentions stay as they are, so that deleting a person's data reaches it too. */
 function documentOf(view: View<Turn>, kept: Postmortem | undefined): DocumentRow {
-  const { review, incidents, reader } = view
-  const [first] = incidents
-  if (!first)
-    throw new Refusal('no-incident', 'When was the outage? I need that for a postmortem.', '/slo log 14:02-14:49')
-  const date = localOf(startOf(first), reader.clock.zone).toPlainDate().toString()
+  const { review, reader } = view
+  const first = firstIncidentOf(view)
+  const date = startDayOf(first, reader)
   const heading = kept && /^# (.{1,200})$/m.exec(kept.text)?.[1]?.replaceAll('\\', '')
   const content = {
     path: `${REVIEWS_FOLDER}postmortem-${date}.md`,
@@ -67,10 +162,10 @@ async function findPublished(view: View<Turn>): Promise<DocumentRow | undefined>
   const audience = await documentAudience(context.asker)
   const rows = await withDocuments(context, (documents) => documents.list(audience))
   const copies = rows.filter(({ path }) => path.startsWith(REVIEWS_FOLDER))
-  const found =
+  const copy =
     copies.find(({ id }) => id === postmortem?.published?.id) ??
     copies.find((row) => row.review === review.id || incidents.some((each) => namesIncident(row, each)))
-  return found && withDocuments(context, (documents) => documents.find(audience, found.id))
+  return copy && withDocuments(context, (documents) => documents.find(audience, copy.id))
 }
 
 /** What the workspace can't read so far, as a sentence. Empty if there's nothing. */
@@ -79,9 +174,12 @@ function givenAwayText(text: Postmortem | undefined, { incidents, entries }: See
   const closed = entries.filter((entry) => entry.kind !== 'unsorted' && !isWorkspaces(viewer, entry))
   const hasNote = incidents.some(({ note, notedIn }) => note && notedIn && !isWorkspaces(viewer, noteRow(notedIn)))
   const unseen = incidents.filter((each) => !isSeenEverywhere(each, reader)).map((each) => incidentName(each, reader))
-  const ofLines = [closed.length > 0 && plural(closed.length, 'entry', 'entries'), hasNote && "the incident's note"]
+  const closedEntries = [
+    closed.length > 0 && plural(closed.length, 'entry', 'entries'),
+    hasNote && "the incident's note",
+  ]
   const parts = compact([
-    ...(text ? [!isWorkspaces(viewer, text) && 'this text'] : ofLines),
+    ...(text ? [!isWorkspaces(viewer, text) && 'this text'] : closedEntries),
     unseen.length > 0 && `the figures of ${listText(unseen)}`,
   ])
   return parts.length > 0 ? `That gives away ${listText(parts)}, which the workspace can't read so far.` : ''
@@ -125,6 +223,7 @@ async function loadPublishable(which: Which, call: Call, context: Context): Prom
   return [kept, reader]
 }
 
+/** Works out what publishing would store and log, and the question that comes first. It changes nothing. */
 async function planPublishing(which: Which, raw: Raw, context: Context): Promise<Plan> {
   const call = sloCall('publish', raw)
   const [kept, turn] = await loadPublishable(which, call, context)
@@ -144,7 +243,7 @@ async function planPublishing(which: Which, raw: Raw, context: Context): Promise
   const remarks = compact([
     isGuessed && `It's about ${incidentsText(view)}.`,
     logging.logged && `That also logs ${logging.logged}.`,
-    ...logging.left,
+    ...logging.stillUnconfirmed,
     ...(await remarksOn(text, kept, view)),
     old && 'It replaces the published one.',
   ])
@@ -175,14 +274,14 @@ async function publishReview({ view, document, logging, what }: Plan): Promise<R
   const message = compact([
     `I published ${what} to the workspace${change ? `, and logged ${logging.logged}` : ''}.`,
     logging.draft && !change && `I couldn't log ${logging.logged}, so try /slo confirm.`,
-    ...logging.left,
+    ...logging.stillUnconfirmed,
     'If it changes, publish it again.',
   ]).join(' ')
-  const left = view.incidents.find((each) => isLoggable(each, reader))
+  const loggable = view.incidents.find((each) => isLoggable(each, reader))
   return changeReply({ act: 'published', rows: [document], message }, context, [
     context.button('Remove', homeCall('remove-document', { id: document.id })),
     change && context.button(UNDO_LOGGING, undoCall(change)),
-    left && logButton(left, reader),
+    loggable && logButton(loggable, reader),
   ])
 }
 
