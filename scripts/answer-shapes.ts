@@ -5,7 +5,7 @@ import { documentsField } from '../src/features/documents/document.ts'
 import { costFields } from '../src/features/incidents/cost-text.ts'
 import { entryFields } from '../src/features/incidents/entries/describe.ts'
 import { incidentFields } from '../src/features/record/describe.ts'
-import { figuresAnswer } from '../src/features/reports/spread.ts'
+import { figuresAnswer } from '../src/features/reports/figures.ts'
 import { balanceFields } from '../src/features/slos/budget-json.ts'
 
 interface Schema {

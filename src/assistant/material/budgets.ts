@@ -2,8 +2,8 @@
 
 import { plainText } from '../../core/replies/plain-text.ts'
 import { compact } from '../../core/reply.ts'
+import { sumOf } from '../../features/prometheus/counts.ts'
 import { STEP_MS } from '../../features/prometheus/indicator.ts'
-import { sumOf } from '../../features/prometheus/steps.ts'
 import { approversOf, approversText, NEVER_WAITS } from '../../features/record/approvers.ts'
 import type { Turn } from '../../features/record/confirmation.ts'
 import { lengthText } from '../../features/record/describe.ts'

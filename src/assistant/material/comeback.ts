@@ -1,6 +1,6 @@
 // Tells the language model how much budget there will be over the next days, since a release is often planned for a later one.
 
-import { overlapOf, sumOf } from '../../features/prometheus/steps.ts'
+import { overlapOf, sumOf } from '../../features/prometheus/counts.ts'
 import { isRunning } from '../../features/record/size.ts'
 import { type Budget, leftAfter } from '../../features/slos/budget.ts'
 import { leavesAt } from '../../features/slos/budget-json.ts'

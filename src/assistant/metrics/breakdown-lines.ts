@@ -2,7 +2,7 @@
 
 import { compact } from '../../core/reply.ts'
 import type { LabelCounts, SeriesChange, SloBreakdown } from '../../core/services/prometheus.ts'
-import { breakdownText, isAroundStart, watchesProcesses } from '../../features/burns/breakdown-text.ts'
+import { breakdownText, isAroundStart, watchesProcesses } from '../../features/burns/breakdown-reply.ts'
 import { withoutMentions } from '../../lib/format/mentions.ts'
 import { countText, numberText, percentText } from '../../lib/format/numbers.ts'
 import { dateTimeText } from '../../values/time.ts'

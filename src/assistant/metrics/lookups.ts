@@ -3,7 +3,7 @@
 import { seesSeries } from '../../core/access/checks.ts'
 import { unlessBug } from '../../core/refusals.ts'
 import { seriesSource } from '../../features/burns/claims.ts'
-import { findLatestBurn } from '../../features/burns/latest-burn.ts'
+import { findLatestBurn } from '../../features/burns/find.ts'
 import { tryBreakdown } from '../../features/burns/load-breakdown.ts'
 import { findMeasuredOutage } from '../../features/burns/outage.ts'
 import type { View } from '../../features/incidents/views/view.ts'

@@ -2,7 +2,7 @@
 
 import { compact } from '../../core/reply.ts'
 import type { QueryRange, QueryResult } from '../../core/services/prometheus.ts'
-import { readDuration } from '../../features/prometheus/duration.ts'
+import { readDuration } from '../../features/prometheus/promql.ts'
 import { labelText } from '../../features/prometheus/series.ts'
 import { quoted, Refusal } from '../../lib/refusal.ts'
 import type { Ms } from '../../store/schema.ts'

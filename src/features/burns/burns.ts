@@ -1,6 +1,9 @@
 // /slo burns: when a connected SLO's budget burned and what that cost, each with a button to log it.
+//
+// This folder shows what Prometheus measured: burns, graphs, and breakdowns by label. For example, `/slo burns checkout` lists
+// "Yesterday 14:02 UTC, about 30 minutes: 1,204 requests failed (12%), 40% of the budget."
 
-import type { z } from 'zod'
+import { z } from 'zod'
 import { sloCall } from '../../core/call.ts'
 import { optional } from '../../core/option.ts'
 import { type Block, type Button, bold, compact, list, type Reply, smallText, spans, text } from '../../core/reply.ts'
@@ -12,6 +15,7 @@ import type { Period } from '../../values/budget-period.ts'
 import { dateText } from '../../values/day.ts'
 import { HOUR_MS } from '../../values/time.ts'
 import { isoText, timeText } from '../../values/time-text.ts'
+import { largestBurns } from '../prometheus/burns.ts'
 import { NoData } from '../prometheus/client.ts'
 import { CONNECT_EXAMPLE } from '../prometheus/promql.ts'
 import type { Turn } from '../record/confirmation.ts'
@@ -24,10 +28,28 @@ import { coverageText, coveredText, gapsText, troubleText } from '../slos/measur
 import { troubleOf } from '../slos/measured/trouble.ts'
 import { logGapButton } from '../slos/measured/working.ts'
 import { period as periodKind, sloName } from '../slos/options.ts'
-import { burnsAnswer } from './answers.ts'
-import { countedText, failedText } from './counts-text.ts'
-import { type Burns, type CostedBurn, loadBurns, type MeasuredBudget } from './find.ts'
-import { readTimes } from './times.ts'
+import { type Burns, type CostedBurn, loadBurns, type MeasuredBudget, readBurnPeriod } from './find.ts'
+import { countedText, failedText } from './outage.ts'
+
+const burnsAnswer = z.strictObject({
+  type: z.literal('burns'),
+  source: z.literal('prometheus'),
+  coveredRatio: z.number(),
+  burns: z.array(
+    z.strictObject({
+      name: z.string(),
+      from: z.string(),
+      to: z.string(),
+      badEvents: z.number(),
+      totalEvents: z.number(),
+      /** Of a whole window's budget. If only a part of that window has data, the text gives `coveredSpentRatio`. */
+      spentRatio: z.number(),
+      coveredSpentRatio: z.number().optional(),
+      timeUnknown: z.literal(true).optional(),
+      incident: z.number().optional(),
+    }),
+  ),
+})
 
 type BurnsJson = z.infer<typeof burnsAnswer>
 type Row = CostedBurn & Pick<Burns, 'window'>
@@ -45,14 +67,9 @@ function whenText(row: Row, { clock }: Turn): string {
   return isBurning(row) ? `since ${start} and still burning` : `${start}, about ${took}`
 }
 
-function rowText(row: Row, turn: Turn, { withSlo }: { readonly withSlo: boolean }): string {
-  const {
-    bad,
-    total,
-    cost,
-    incident,
-    window: { slo },
-  } = row
+function rowText(row: Row, turn: Turn, withSlo: boolean): string {
+  const { bad, total, cost, incident } = row
+  const { slo } = row.window
   const when = withSlo ? `${slo.name}, ${whenText(row, turn)}` : capitalized(whenText(row, turn))
   const share = row.isInGap ? '' : ` (${percentText(bad / total)})`
   const what = isGauge(slo)
@@ -116,17 +133,8 @@ function logButtons(shown: readonly Row[], all: readonly Burns[], turn: Turn): B
   return buttonsOrMenu([...offers, gap], 'Log it')
 }
 
-function rowJson({
-  window,
-  from,
-  to,
-  bad,
-  total,
-  cost,
-  wholeCost,
-  isInGap,
-  incident,
-}: Row): BurnsJson['burns'][number] {
+function rowJson(row: Row): BurnsJson['burns'][number] {
+  const { window, from, to, bad, total, cost, wholeCost, isInGap, incident } = row
   return {
     name: window.slo.name,
     from: isoText(from),
@@ -149,11 +157,10 @@ function burnsReply(all: readonly Burns[], period: Period | undefined, remarks: 
   const rows = all
     .flatMap(({ burns, window }) => burns.map((burn) => ({ ...burn, window })))
     .sort((a, b) => a.from - b.from)
-  const largest = rows.toSorted((a, b) => b.cost - a.cost).slice(0, MOST_SHOWN)
-  const shown = rows.filter((row) => largest.includes(row))
+  const shown = largestBurns(rows, MOST_SHOWN, ({ cost }) => cost)
   const isOne = all.length === 1
   const lines = [
-    ...shown.map((row) => rowText(row, turn, { withSlo: !isOne })),
+    ...shown.map((row) => rowText(row, turn, !isOne)),
     ...all.flatMap((each) => withoutBurn(each, turn)).slice(-MOST_WITHOUT_BURN),
   ]
   const when = period ?? (isOne ? sparsest.period : undefined)
@@ -199,7 +206,7 @@ export const burns = subcommand({
         "I can only find burns for an SLO that's connected to Prometheus.",
         CONNECT_EXAMPLE,
       ).offering([{ label: 'Logged incidents', call: sloCall('incidents', { name }) }])
-    const period = words === undefined ? undefined : await readTimes(words, context, turn.clock)
+    const period = words === undefined ? undefined : await readBurnPeriod(words, context, turn.clock)
     const results = await loadBurns(slos, period, turn)
     const all = results.filter((each) => typeof each !== 'string')
     if (all.length === 0) throw new NoData(String(results[0]))

@@ -15,13 +15,13 @@ function selectorsOf(slo: SloRow): string[] {
   return compact([indicator?.total, indicator?.selector])
 }
 
-/** What it measures now and has measured before counts from that earlier time, so correcting a selector loses nothing. */
+/**
+ * Since when an SLO has measured which series. Those that its earlier selectors matched too count from that earlier
+ * time, so correcting a selector loses nothing.
+ */
 function measuredSince(slo: SloRow): { selectors: string[]; since: Ms }[] {
-  const earlier = (JSON.parse(slo.history) as Partial<SloRow>[]).map((state) => ({
-    ...slo,
-    indicator: null,
-    ...state,
-  }))
+  const history = JSON.parse(slo.history) as Partial<SloRow>[]
+  const earlier = history.map((state) => ({ ...slo, indicator: null, ...state }))
   // Disconnecting or forgetting it has freed its series.
   const unbroken = earlier.slice(earlier.findLastIndex(({ indicator, removed }) => !indicator || removed) + 1)
   const firstOfEach = [...unbroken, slo].filter(
@@ -35,7 +35,7 @@ function measuredSince(slo: SloRow): { selectors: string[]; since: Ms }[] {
 }
 
 /** The earliest first. Empty if no other channel has a connected SLO. */
-export function claimsOf(all: readonly SloRow[], place: string, isOpen: (slo: SloRow) => Promise<boolean>): Claim[] {
+function claimsOf(all: readonly SloRow[], place: string, isOpen: (slo: SloRow) => Promise<boolean>): Claim[] {
   const connected = all.filter(({ indicator }) => indicator)
   if (connected.every((slo) => slo.place === place)) return []
   return connected

@@ -1,23 +1,58 @@
-// Loads where a measured SLO failed during an outage or a period.
+// Loads where a measured SLO failed during an outage or a period, and stores that, since Prometheus soon forgets.
+//
+// What's stored has label values, and nobody's words.
 
 import { seesSeries } from '../../core/access/checks.ts'
 import { withStore } from '../../core/context.ts'
 import type { BreakdownSpan, Indicator, SloBreakdown, Step } from '../../core/services/prometheus.ts'
 import { asUpkeep } from '../../store/attempt.ts'
-import type { Ms, SloRow } from '../../store/schema.ts'
+import type { BreakdownRow, Db, Ms, SloRow } from '../../store/schema.ts'
+import { table } from '../../store/table.ts'
 import { DAY_MS, HOUR_MS } from '../../values/time.ts'
 import type { TimeSpan } from '../../values/types.ts'
 import { findBurns } from '../prometheus/burns.ts'
-import { NoData } from '../prometheus/client.ts'
-import { countedSpan, findDataGaps, SCRAPE_MS } from '../prometheus/gaps.ts'
+import { ignoring, NoData } from '../prometheus/client.ts'
+import {
+  addUp,
+  countedSpan,
+  countsInSpell,
+  findDataGaps,
+  overlapOf,
+  overlapShare,
+  SCRAPE_MS,
+  sumOf,
+} from '../prometheus/counts.ts'
 import { isBucket, parseIndicator } from '../prometheus/indicator.ts'
 import { prometheusOf } from '../prometheus/prometheus.ts'
-import { overlapOf, sumOf } from '../prometheus/steps.ts'
 import { lengthText } from '../record/describe.ts'
 import { objectiveToMeasure } from '../slos/measured/series.ts'
 import type { SeriesSource } from './claims.ts'
-import { countsInSpell } from './graph-figures.ts'
-import { storedBreakdowns } from './stored.ts'
+
+function storedBreakdowns(db: Db) {
+  const breakdowns = table(db, 'breakdowns', 'slo', 'startsAt')
+  return {
+    /** The SLO's latest one that overlaps this time. */
+    during: ({ workspace, id }: SloRow, from: Ms, to: Ms): Promise<BreakdownRow | undefined> =>
+      breakdowns
+        .select({ workspace, slo: id })
+        .where('startsAt', '<', to)
+        .where('endsAt', '>', from)
+        .orderBy('at', 'desc')
+        .executeTakeFirst(),
+    /** It replaces those that it overlaps, as after an outage's times were corrected. */
+    async put(row: BreakdownRow): Promise<void> {
+      const { workspace, slo, startsAt, endsAt } = row
+      await breakdowns.put(row)
+      await db
+        .deleteFrom('breakdowns')
+        .where((eb) => eb.and({ workspace, slo }))
+        .where('startsAt', '<', endsAt)
+        .where('startsAt', '<>', startsAt)
+        .where('endsAt', '>', startsAt)
+        .execute()
+    },
+  }
+}
 
 /** The time that is asked about. People's times for an outage give way to those of its burn. */
 export interface AskedSpan extends TimeSpan {
@@ -34,15 +69,15 @@ const MOST_IN_GAPS = 0.2
 /** Prometheus has answered, but has forgotten that time or never had it. */
 class MissingData extends NoData {}
 
-/** Starting late would take the outage's first minutes for the usual rate. */
+/** Moves an outage's edges to those of its burns, since starting late would take its first minutes for the usual rate. */
 function spanOfBurns(asked: AskedSpan, steps: readonly Step[], slo: SloRow): BreakdownSpan {
   const burns = findBurns(steps, objectiveToMeasure(slo).allowed).filter(
     (burn) => !burn.isInGap && overlapOf(burn, asked) > 0,
   )
   const from = burns[0]?.from ?? 0
   const to = burns.at(-1)?.to ?? 0
-  if (!asked.isOutage || !burns[0] || from < asked.from - MOST_BEYOND_MS || to > asked.to + MOST_BEYOND_MS)
-    return { from: asked.from, to: asked.to, isWholeBurn: false }
+  const reachesBeyond = from < asked.from - MOST_BEYOND_MS || to > asked.to + MOST_BEYOND_MS
+  if (!asked.isOutage || !burns[0] || reachesBeyond) return { from: asked.from, to: asked.to, isWholeBurn: false }
   // A burn's edges are only known to a scrape or two.
   const isNear = (a: Ms, b: Ms): boolean => Math.abs(a - b) <= 2 * SCRAPE_MS
   return {
@@ -56,13 +91,12 @@ const touching = (steps: readonly Step[], span: TimeSpan): Step[] =>
   steps.filter((step) => overlapOf(countedSpan(step), span) > 0)
 
 const gapsIn = (steps: readonly Step[], span: TimeSpan): Ms =>
-  findDataGaps(touching(steps, span), span).reduce((sum, gap) => sum + overlapOf(gap, span), 0)
+  addUp(findDataGaps(touching(steps, span), span).map((gap) => overlapOf(gap, span)))
 
 /** Zero if the span has a gap. */
 function requestsIn(steps: readonly Step[], span: TimeSpan): number {
   const own = gapsIn(steps, span) > 0 ? [] : touching(steps, span)
-  const partOf = (counted: TimeSpan): number => overlapOf(counted, span) / (counted.to - counted.from)
-  return own.reduce((sum, step) => sum + step.total * partOf(countedSpan(step)), 0)
+  return addUp(own.map((step) => step.total * overlapShare(countedSpan(step), span)))
 }
 
 /** More errors than this contradict the steps. Those end a little before now, and any request since then may have failed. */
@@ -96,49 +130,43 @@ async function readBreakdown(
       `Prometheus shows a gap for ${lengthText(gapMs)} of that time, so I can't tell where it failed.`,
     )
 
-  const found = await prometheus.breakdown(indicator, span, now, waitMs)
-  if (found.total === 0) throw new NoData('Prometheus shows no requests then, so there are none to break down.')
+  const breakdown = await prometheus.breakdown(indicator, span, now, waitMs)
+  if (breakdown.total === 0) throw new NoData('Prometheus shows no requests then, so there are none to break down.')
   // A series that is back after hours looks new, with all that it has ever counted.
-  if (found.bad > mostErrorsIn(steps, span))
+  if (breakdown.bad > mostErrorsIn(steps, span))
     throw new NoData("The series in Prometheus don't add up to the SLO's errors then, so I can't break them down.")
   const dayBefore = requestsIn(steps, { from: span.from - DAY_MS, to: span.to - DAY_MS })
   const isComparable = dayBefore > 0 && gapMs === 0 && (asked.isOutage || span.to - span.from <= DAY_MS)
   return {
-    ...found,
-    trafficRatio: isComparable ? found.total / dayBefore : null,
+    ...breakdown,
+    trafficRatio: isComparable ? breakdown.total / dayBefore : null,
     counted: countsInSpell(span, steps),
     gapMs,
     isLatency: isBucket(indicator.selector),
   }
 }
 
-interface Stored {
-  readonly found: SloBreakdown
-  /** Nothing that Prometheus gets later can change it. */
-  readonly isFinal: boolean
-  /** It can stand in, even if the outage's times have been corrected a little since Prometheus forgot it. */
-  readonly fits: boolean
-}
-
-async function loadStored(slo: SloRow, asked: TimeSpan, source: SeriesSource): Promise<Stored | undefined> {
+async function loadStored(slo: SloRow, asked: TimeSpan, source: SeriesSource) {
   const row = await withStore(source, (store) => store.use(storedBreakdowns).during(slo, asked.from, asked.to))
   if (!row || row.indicator !== slo.indicator) return undefined
-  const found = JSON.parse(row.result) as SloBreakdown
+  const breakdown = JSON.parse(row.result) as SloBreakdown
   const isSame = row.startsAt === asked.from && row.endsAt === asked.to
-  const longer = Math.max(found.to - found.from, asked.to - asked.from)
+  const longer = Math.max(breakdown.to - breakdown.from, asked.to - asked.from)
   return {
-    found,
-    isFinal: isSame && row.at - Math.max(asked.to, found.to) >= FINAL_AFTER_MS,
-    fits: isSame || overlapOf(found, asked) >= 0.8 * longer,
+    breakdown,
+    /** Nothing that Prometheus gets later can change it. */
+    isFinal: isSame && row.at - Math.max(asked.to, breakdown.to) >= FINAL_AFTER_MS,
+    /** It can stand in, even if the outage's times have been corrected a little since Prometheus forgot it. */
+    fits: isSame || overlapOf(breakdown, asked) >= 0.8 * longer,
   }
 }
 
-async function save(slo: SloRow, { from, to }: TimeSpan, found: SloBreakdown, source: SeriesSource): Promise<void> {
+async function save(slo: SloRow, { from, to }: TimeSpan, breakdown: SloBreakdown, source: SeriesSource): Promise<void> {
   const { workspace, place, id, indicator } = slo
   const at = source.asker.now.epochMilliseconds
   const row = { workspace, place, slo: id, indicator: indicator ?? '', startsAt: from, endsAt: to, at }
   await asUpkeep(() =>
-    withStore(source, (store) => store.use(storedBreakdowns).put({ ...row, result: JSON.stringify(found) })),
+    withStore(source, (store) => store.use(storedBreakdowns).put({ ...row, result: JSON.stringify(breakdown) })),
   )
 }
 
@@ -165,14 +193,14 @@ export async function loadBreakdown(
   const isOver = asked.isOutage && asked.to < source.asker.now.epochMilliseconds
   if (!isOver) return readBreakdown(slo, asked, source, waitMs)
   const stored = await loadStored(slo, asked, source)
-  if (stored?.isFinal && waitMs !== undefined) return stored.found
+  if (stored?.isFinal && waitMs !== undefined) return stored.breakdown
   try {
-    const found = await readBreakdown(slo, asked, source, waitMs)
-    if (!stored?.isFinal) await save(slo, asked, found, source)
-    return found
+    const breakdown = await readBreakdown(slo, asked, source, waitMs)
+    if (!stored?.isFinal) await save(slo, asked, breakdown, source)
+    return breakdown
   } catch (error) {
     const takesStored = error instanceof (waitMs === undefined ? MissingData : NoData)
-    if (takesStored && stored?.fits) return stored.found
+    if (takesStored && stored?.fits) return stored.breakdown
     throw error
   }
 }
@@ -186,8 +214,5 @@ export async function tryBreakdown(
 ): Promise<SloBreakdown | undefined> {
   if (parseIndicator(slo)?.total === undefined || !(await seesSeries(source.asker, source.viewer, slo)))
     return undefined
-  return loadBreakdown(slo, asked, source, waitMs).catch((error: unknown) => {
-    if (error instanceof NoData) return undefined
-    throw error
-  })
+  return loadBreakdown(slo, asked, source, waitMs).catch(ignoring(NoData))
 }

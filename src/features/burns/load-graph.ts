@@ -1,34 +1,138 @@
-// Reads from Prometheus what the graph of an outage or a period shows.
+// Reads from Prometheus what the graph of an outage or a period shows: its steps, gaps, peak and counts, and the slice that failed.
 
-import type { Step } from '../../core/services/prometheus.ts'
+import type { Context } from '../../core/context.ts'
+import type { Counts, Indicator, Slice, SliceStep, SloBreakdown, Step } from '../../core/services/prometheus.ts'
 import type { Ms, SloRow } from '../../store/schema.ts'
 import type { Period } from '../../values/budget-period.ts'
-import type { TimeSpan } from '../../values/types.ts'
-import { findBurns } from '../prometheus/burns.ts'
-import { NoData } from '../prometheus/client.ts'
-import { findDataGaps, SCRAPE_MS } from '../prometheus/gaps.ts'
-import { STEP_MS } from '../prometheus/indicator.ts'
-import { overlapOf } from '../prometheus/steps.ts'
+import { HOUR_MS } from '../../values/time.ts'
+import type { Clock, TimeSpan } from '../../values/types.ts'
+import { type Burn, findBurns } from '../prometheus/burns.ts'
+import { ignoring, NoData } from '../prometheus/client.ts'
+import {
+  addUp,
+  countsInSpell,
+  findDataGaps,
+  floorTo,
+  overlapOf,
+  SCRAPE_MS,
+  stepsWithShare,
+  sumOf,
+} from '../prometheus/counts.ts'
+import { parseIndicator, STEP_MS } from '../prometheus/indicator.ts'
+import { prometheusOf } from '../prometheus/prometheus.ts'
 import type { Reader } from '../record/reader.ts'
 import { passedSpan } from '../slos/measured/measure.ts'
 import { loadSeries, objectiveToMeasure } from '../slos/measured/series.ts'
-import { seriesSource } from './claims.ts'
+import { type SeriesSource, seriesSource } from './claims.ts'
 import { loadBurns } from './find.ts'
-import { type Graphed, type GraphFigures, graphData, graphFigures, spanAround } from './graph-figures.ts'
-import { loadPeriodSlice, type PeriodGraph } from './graph-period.ts'
-import type { OutageTimes } from './spans.ts'
+import { tryBreakdown } from './load-breakdown.ts'
+import type { OutageTimes } from './outage.ts'
 
-/** Resolves to a sentence that says why, if Prometheus gives nothing for that time. */
-async function loadGraphed(slo: SloRow, shown: TimeSpan, reader: Reader, waitMs?: number): Promise<Graphed | string> {
-  const series = await loadSeries(slo, shown, reader, waitMs)
+export interface GraphData {
+  readonly slo: SloRow
+  readonly clock: Clock
+  readonly shown: TimeSpan
+  /** All that Prometheus has for that time, and those of them that are drawn. */
+  readonly all: readonly Step[]
+  readonly steps: readonly Step[]
+  readonly gaps: readonly TimeSpan[]
+}
+
+export interface GraphFigures extends OutageTimes, GraphData {
+  /** How much of the outage lies in gaps, and the errors that counters which ran on through those have counted. */
+  readonly blindMs: Ms
+  readonly badInGaps: number
+  /** The worst step, and what was counted outside the gaps. Undefined if the outage has no data at all. */
+  readonly seen: (Counts & { readonly peak: Step }) | undefined
+}
+
+/** How much calm time is shown on each side, at least. */
+const MARGIN_MS = 30 * 60_000
+
+export const shareOfStep = ({ bad, total }: Counts): number => Math.min(1, Math.max(0, bad / total))
+
+export const worstOf = <T extends Counts>(steps: readonly T[]): T | undefined =>
+  steps.reduce((worst, step) => (worst && shareOfStep(worst) >= shareOfStep(step) ? worst : step), steps[0])
+
+/** The time in an outage's picture. */
+function spanAround({ from, to }: TimeSpan, now: Ms): TimeSpan {
+  const margin = Math.max(MARGIN_MS, (to - from) / 4)
+  return { from: floorTo(from - margin, STEP_MS), to: Math.min(now, floorTo(to + margin, STEP_MS) + STEP_MS) }
+}
+
+export interface GraphSlice {
+  readonly found: SloBreakdown
+  readonly slice: Slice
+  readonly steps: readonly SliceStep[]
+}
+
+/** Undefined if there's no slice, or Prometheus doesn't give its lines. The graph then has one line for all. */
+export async function loadGraphSlice(
+  found: SloBreakdown | undefined,
+  { slo, all: measured, shown, gaps }: GraphData,
+  context: Pick<Context, 'prometheus'>,
+  waitMs?: number,
+): Promise<GraphSlice | undefined> {
+  if (found?.finding.kind !== 'slice') return undefined
+  const { slice } = found.finding
+  const all = await prometheusOf(context, slo.workspace)
+    .sliceSteps(parseIndicator(slo) as Indicator, slice, shown, waitMs)
+    .catch(ignoring(NoData))
+  if (!all) return undefined
+  // The step after a gap has all that counters which ran on have counted in it.
+  const blind = [...gaps, ...measured.filter(({ since }) => since !== undefined)]
+  const steps = all.filter((step) => !blind.some((gap) => overlapOf(step, gap) > 0))
+  return steps.some((step) => step.inside.bad > 0 && overlapOf(step, found) > 0) ? { found, slice, steps } : undefined
+}
+
+export interface PeriodGraph extends GraphData {
+  /** Such as "yesterday". */
+  readonly when: string
+  /** Each with the number of the incident that accounts for it. */
+  readonly burns: readonly (Burn & { readonly incident: number | undefined })[]
+  readonly slice: GraphSlice | undefined
+}
+
+/** Over a longer time, the steps of a slice would be too long to show an outage. */
+const LONGEST_SLICED_MS = 25 * HOUR_MS
+
+/** Only for a short period with one burn. */
+async function loadPeriodSlice(
+  data: GraphData,
+  burns: readonly Burn[],
+  source: SeriesSource,
+): Promise<GraphSlice | undefined> {
+  const [only] = burns
+  if (!only || burns.length > 1 || data.shown.to - data.shown.from > LONGEST_SLICED_MS) return undefined
+  const found = await tryBreakdown(data.slo, { from: only.from, to: only.to, isOutage: true }, source)
+  return loadGraphSlice(found, data, source)
+}
+
+/**
+ * Resolves to a sentence that says why, if Prometheus gives nothing for that time.
+ * @param isWanted a step that has only begun is drawn if no other is wanted
+ */
+async function loadGraphData(
+  slo: SloRow,
+  span: TimeSpan,
+  isWanted: (step: Step) => boolean,
+  reader: Reader,
+  waitMs?: number,
+): Promise<GraphData | string> {
+  const series = await loadSeries(slo, span, reader, waitMs)
   if (series && 'problem' in series) return series.problem
-  const all = series?.steps.filter((step) => overlapOf(step, shown) > 0) ?? []
-  if (all.length === 0) return `Prometheus shows no data for ${slo.name} at that time.`
+  const inSpan = series?.steps.filter((step) => overlapOf(step, span) > 0) ?? []
+  const last = inSpan.at(-1)
+  if (!last) return `Prometheus shows no data for ${slo.name} at that time.`
   // A step that has only begun may have no scrape yet, and that's no gap.
-  const last = all.at(-1) as Step
-  const isUnscraped = all.length > 1 && last.total === 0 && reader.now - last.from < 2 * SCRAPE_MS
-  if (isUnscraped) return { slo, clock: reader.clock, shown: { ...shown, to: last.from }, all: all.slice(0, -1) }
-  return { slo, clock: reader.clock, shown, all }
+  const isUnscraped = inSpan.length > 1 && last.total === 0 && reader.now - last.from < 2 * SCRAPE_MS
+  const shown = isUnscraped ? { ...span, to: last.from } : span
+  const all = isUnscraped ? inSpan.slice(0, -1) : inSpan
+  const drawable = stepsWithShare(all)
+  // It may also lack a scrape's errors, so its share would look like a recovery or a new peak.
+  const whole = drawable.filter(({ from, to, hasExactEdges }) => to - from === STEP_MS || hasExactEdges)
+  const steps = whole.some(isWanted) ? whole : drawable
+  return { slo, clock: reader.clock, shown, all, steps, gaps: findDataGaps(drawable, shown) }
 }
 
 /** Resolves to a sentence that says why, if Prometheus gives nothing for that time. */
@@ -37,8 +141,20 @@ export async function loadOutageGraph(
   reader: Reader,
   waitMs?: number,
 ): Promise<GraphFigures | string> {
-  const graphed = await loadGraphed(times.slo, spanAround(times.outage, reader.now), reader, waitMs)
-  return typeof graphed === 'string' ? graphed : graphFigures(times, graphed)
+  const { slo, outage, spells } = times
+  const timeDown = (span: TimeSpan): Ms => addUp(spells.map((spell) => overlapOf(span, spell)))
+  const isInOutage = (span: TimeSpan): boolean => timeDown(span) > 0
+  const data = await loadGraphData(slo, spanAround(outage, reader.now), isInOutage, reader, waitMs)
+  if (typeof data === 'string') return data
+  const peak = worstOf(data.steps.filter(isInOutage))
+  const resumed = data.all.filter(({ since, to }) => since !== undefined && isInOutage({ from: since, to }))
+  return {
+    ...times,
+    ...data,
+    blindMs: addUp(data.gaps.map(timeDown)),
+    badInGaps: Math.round(sumOf(resumed).bad),
+    seen: peak && { ...sumOf(spells.map((spell) => countsInSpell(spell, data.all))), peak },
+  }
 }
 
 /** When a running outage's errors stopped, if over five healthy minutes with requests have followed. A dead service has none. */
@@ -51,11 +167,10 @@ export function calmSince({ slo, outage, all, shown, isRunning }: GraphFigures):
 
 /** Its burns are those that /slo burns lists. Rejects with NoData. */
 export async function loadPeriodGraph(slo: SloRow, period: Period, reader: Reader): Promise<PeriodGraph> {
-  const graphed = await loadGraphed(slo, passedSpan(period, reader.now), reader)
-  if (typeof graphed === 'string') throw new NoData(graphed)
+  const data = await loadGraphData(slo, passedSpan(period, reader.now), () => true, reader)
+  if (typeof data === 'string') throw new NoData(data)
   const [found] = await loadBurns([slo], period, reader)
   const burns =
     typeof found === 'object' ? found.burns.map((burn) => ({ ...burn, incident: burn.incident?.number })) : []
-  const data = graphData(graphed)
   return { ...data, when: period.text, burns, slice: await loadPeriodSlice(data, burns, seriesSource(reader)) }
 }

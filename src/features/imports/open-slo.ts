@@ -2,8 +2,7 @@
 
 import { toNumber } from '../../lib/math/rational.ts'
 import type { SloRow } from '../../store/schema.ts'
-import { inEverySpelling } from '../prometheus/buckets.ts'
-import { type Indicator, parseIndicator } from '../prometheus/indicator.ts'
+import { type Indicator, inEverySpelling, parseIndicator } from '../prometheus/indicator.ts'
 import { allHoursText } from '../slos/hours/all-hours.ts'
 import { isCalendar, targetAsRatio, windowDays } from '../slos/objective.ts'
 import { TRAFFIC_ANNOTATION } from '../slos/traffic.ts'

@@ -4,7 +4,7 @@ import { plural } from '../../lib/format/numbers.ts'
 import { quoted, Refusal } from '../../lib/refusal.ts'
 import { callOf, type Node, nodesOf, parse, stripCodeMarks, variableIn, withoutBrackets } from './promql.ts'
 
-export interface AlertQuery {
+interface AlertQuery {
   /** The query over a range such as "1h". */
   over(range: string): string
   readonly doubt?: Doubt | undefined
@@ -38,6 +38,7 @@ const givesRange = (node: Node | undefined): boolean =>
 const outerRanges = (node: Node): readonly Node[] =>
   isRange(node) ? node.children.slice(1, 2) : node.children.flatMap(outerRanges)
 
+/** The first sign that a query isn't the share of requests that fail, such as a percentage or a threshold. */
 function doubtOf(query: string, root: Node): Doubt | undefined {
   const nodes = nodesOf(root)
   const calls = (name: string): boolean => nodes.some((node) => callOf(node)?.name === name)
@@ -75,9 +76,9 @@ function doubtOf(query: string, root: Node): Doubt | undefined {
 }
 
 /** Throws a Refusal, with `example` as the line to try. */
-export async function readAlertQuery(given: string, example: string): Promise<AlertQuery> {
+export async function readAlertQuery(typed: string, example: string): Promise<AlertQuery> {
   const refusal = (code: string, message: string): Refusal => new Refusal(code, message, example, [], 'query')
-  const query = stripCodeMarks(given.replace(/^query[:=]/i, ''))
+  const query = stripCodeMarks(typed.replace(/^query[:=]/i, ''))
     .replace(RANGE_VARIABLE, '[5m')
     .replace(STRING_OR_COMMENT, '$1')
     .trim()

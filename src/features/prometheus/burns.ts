@@ -4,7 +4,7 @@ import type { Counts, Minute, Step } from '../../core/services/prometheus.ts'
 import type { Ms } from '../../store/schema.ts'
 import { MINUTE_MS } from '../../values/time.ts'
 import type { TimeSpan } from '../../values/types.ts'
-import { overlapOf, sumOf } from './steps.ts'
+import { errorRate, overlapOf, SPREAD, sumOf } from './counts.ts'
 
 export interface Burn extends TimeSpan, Counts {
   /** It happened at some time in this span, during which nothing was scraped. */
@@ -23,6 +23,7 @@ const JOINED_WITHIN_MS = 30 * MINUTE_MS
 /** A burn this long may hide an outage, which fails at least this many times as much as the burn usually does. */
 const HIDING = { length: 6 * 60 * MINUTE_MS, rate: 5 }
 
+/** Whether there are enough errors, at a high enough burn rate, for a threshold such as `FAST`. */
 const reaches = ({ bad, total }: Counts, least: typeof FAST, allowed: number): boolean =>
   // At a target of 90% or less, even a full outage has a burn rate of 10 at most.
   bad >= least.bad && bad >= total * Math.min(0.5, least.rate * allowed)
@@ -86,7 +87,8 @@ function burningSteps(steps: readonly Step[], allowed: number): boolean[] {
   })
   // The hour around a slow burn's edge is half healthy, and more while the burn is young. So there each step counts by itself.
   const spread = (from: number, to: number): void => {
-    const [inner, step] = [steps[from] as Step, steps[to] as Step]
+    const inner = steps[from] as Step
+    const step = steps[to] as Step
     const touches = inner.to === step.from || step.to === inner.from
     if (burning[from] && touches && step.bad > step.total * allowed && reaches(step, SLOW, allowed)) burning[to] = true
   }
@@ -95,15 +97,16 @@ function burningSteps(steps: readonly Step[], allowed: number): boolean[] {
   return burning
 }
 
+/** Joins the burning steps that are at most half an hour apart. */
 function findRuns(steps: readonly Step[], allowed: number): Run[] {
   const burning = burningSteps(steps, allowed)
   const runs: Run[] = []
-  steps.forEach((step, at) => {
-    if (!burning[at]) return
+  for (const [at, step] of steps.entries()) {
+    if (!burning[at]) continue
     const run = runs.at(-1)
     if (run && (step.since ?? step.from) - (steps[run.last] as Step).to <= JOINED_WITHIN_MS) run.last = at
     else runs.push({ first: at, last: at })
-  })
+  }
   return runs
 }
 
@@ -114,11 +117,6 @@ function healthyTime(edge: Step, inner: Step | undefined): Ms {
   const most = Math.ceil(minutes) - 1
   return part < 1 ? Math.min(most, Math.round((1 - part) * minutes)) * MINUTE_MS : 0
 }
-
-export const errorRate = ({ bad, total }: Counts): number => (total > 0 ? bad / total : 0)
-
-/** A scrape interval spreads a sharp edge, which gives the minute outside it up to a third of the next one's rate. */
-export const SPREAD = 0.45
 
 /**
  * The outermost minute of a burn at one of its edges.
@@ -140,8 +138,11 @@ const minutesOf = (step: Step | undefined): readonly Minute[] =>
 const calmRate = (outside: Step | undefined, allowed: number): number =>
   SLOW.rate * Math.max(allowed, outside ? errorRate(outside) : 0)
 
+/** When a burn began: to the minute if its first step has been recounted, and otherwise by how much of that step failed. */
 function startOf(steps: readonly Step[], { first, last }: Run, allowed: number): Ms {
-  const [before, edge, inner] = [steps[first - 1], steps[first] as Step, first < last ? steps[first + 1] : undefined]
+  const before = steps[first - 1]
+  const edge = steps[first] as Step
+  const inner = first < last ? steps[first + 1] : undefined
   if (!edge.minutes) return edge.since ?? edge.from + healthyTime(edge, inner)
   // Errors only show at the next scrape, which may be in the next step.
   const outer = minutesOf(before).slice(-2)
@@ -149,6 +150,7 @@ function startOf(steps: readonly Step[], { first, last }: Run, allowed: number):
   return edgeMinute(minutes, outer.length, calmRate(before, allowed))?.from ?? edge.from
 }
 
+/** When a burn ended, like `startOf`. One that's still running ends with the latest step. */
 function endOf(steps: readonly Step[], { first, last }: Run, allowed: number, start: Ms): Ms {
   const edge = steps[last] as Step
   const latest = steps.at(-1) as Step
@@ -169,7 +171,7 @@ function requestsIn(step: Step, span: TimeSpan): number {
   return parts.reduce((sum, part) => sum + (part.total * overlapOf(part, span)) / (part.to - part.from), 0)
 }
 
-/** It has all the errors of its steps, but only the requests between its edges. */
+/** The burn of a run of steps. It has all of their errors, but only the requests between its edges. */
 function burnOf(steps: readonly Step[], run: Run, allowed: number): Omit<Burn, 'isResumed'> {
   const from = startOf(steps, run, allowed)
   const span = { from, to: endOf(steps, run, allowed, from) }
@@ -189,4 +191,10 @@ export function findWorsening(steps: readonly Step[], known: TimeSpan, allowed: 
   const worst = rates.reduce((a, b) => Math.max(a, b), 0)
   const limit = Math.min(worst * FAR_WORSE.times, worst + FAR_WORSE.by)
   return steps.find((step) => step.from >= known.to && errorRate(step) > limit && holdsDeploys(step, allowed))
+}
+
+/** The largest few, in their original order. */
+export function largestBurns<T>(burns: readonly T[], most: number, sizeOf: (burn: T) => number): T[] {
+  const largest = burns.toSorted((a, b) => sizeOf(b) - sizeOf(a)).slice(0, most)
+  return burns.filter((burn) => largest.includes(burn))
 }

@@ -1,13 +1,69 @@
 // Tries an indicator's selectors on the server before they're saved.
+//
+// A histogram's buckets are cumulative, so a selector that also matches a wider one counts slow requests as fast.
 
-import type { Counts } from '../../core/services/prometheus.ts'
+import type { Counts, Indicator } from '../../core/services/prometheus.ts'
 import { countText } from '../../lib/format/numbers.ts'
+import { listText } from '../../lib/format/text.ts'
 import { quoted, Refusal } from '../../lib/refusal.ts'
 import type { TimeSpan } from '../../values/types.ts'
-import { allBounds, boundsText, findSeveralBuckets, inEverySpelling } from './buckets.ts'
 import type { Client } from './client.ts'
-import { type Indicator, isBucket, metricOf } from './indicator.ts'
+import { inEverySpelling, isBucket, metricOf } from './indicator.ts'
 import { badSelector } from './promql.ts'
+
+const LE_MATCHER = /(?<=[{,])(?:le|"le")(=~?|![=~])("(?:\\.|[^"\\])*"|'[^']*'|`[^`]*`)/g
+const MOST_LISTED = 20
+
+/** The selector with this in place of whatever it says about `le`. */
+function withMatcher(selector: string, matcher: string): string {
+  const [metric, labels = ''] = selector.replace(LE_MATCHER, '').split(/\{(.*)\}/s)
+  const others = labels.match(/(?:"(?:\\.|[^"\\])*"|[^,])+/g) ?? []
+  return `${metric}{${[...others, matcher].join(',')}}`
+}
+
+const boundText = (bound: number): string => (Number.isFinite(bound) ? String(bound) : '+Inf')
+const boundsText = (bounds: readonly number[], joiner: 'and' | 'or'): string =>
+  listText(bounds.slice(0, MOST_LISTED).map(boundText), joiner)
+
+/** The bounds that a selector matches, the smallest first. */
+async function matchedBounds(client: Client, selector: string, { from, to }: TimeSpan): Promise<readonly number[]> {
+  const bounds = (await client.values('le', selector, from, to)).map((le) => (le === '+Inf' ? Infinity : Number(le)))
+  return [...new Set(bounds)].filter((bound) => !Number.isNaN(bound)).sort((a, b) => a - b)
+}
+
+/** The finite bounds of the histogram that a selector names. */
+const allBounds = async (client: Client, selector: string, span: TimeSpan): Promise<readonly number[]> =>
+  (await matchedBounds(client, withMatcher(selector, 'le!=""'), span)).filter(Number.isFinite)
+
+/** Only the server knows how many buckets such a selector matches. */
+function mayMatchSeveral(selector: string): boolean {
+  const operators = [...selector.matchAll(LE_MATCHER)].map(([, operator]) => operator)
+  const [metric = ''] = selector.split(/(?<=\w)\{|,/)
+  return !operators.includes('=') && (operators.length > 0 || metric.includes('_bucket'))
+}
+
+/**
+ * Finds a selector that matches several buckets. `corrected` has the options of /slo connect with the one that was
+ * probably meant. An exact bound costs no request.
+ */
+export async function findSeveralBuckets(client: Client, { kind, selector, total }: Indicator, span: TimeSpan) {
+  const selectors = { [kind]: selector, ...(total !== undefined && { total }) }
+  for (const [option, each] of Object.entries(selectors)) {
+    const bounds = mayMatchSeveral(each) ? await matchedBounds(client, each, span) : []
+    if (bounds.length < 2) continue
+    // A dot that matches any character only adds bounds with more digits, so the smallest is the likeliest.
+    const meant = option === 'total' ? Infinity : (bounds[0] ?? 0)
+    const corrected = { ...selectors, [option]: withMatcher(each, `le="${boundText(meant)}"`) }
+    return {
+      option,
+      problem: `The selector for ${option}: matches the buckets ${boundsText(bounds, 'and')}, and I need exactly one.`,
+      corrected: Object.entries(corrected)
+        .map((pair) => pair.join(':'))
+        .join(' '),
+    }
+  }
+  return undefined
+}
 
 /** A pod that crashes in a loop resets its counters about 12 times an hour. */
 const MOST_RESETS = 15
@@ -21,19 +77,20 @@ async function checkSelector(
   option: string,
   selector: string,
   { from, to }: TimeSpan,
-  mostSeries: number,
 ): Promise<boolean> {
   const exists = async (what: string): Promise<boolean> => (await client.values('__name__', what, from, to)).length > 0
   const number = async (query: string): Promise<number> => (await client.instant(query, to))[0]?.value ?? 0
   // The client refuses histograms, but a comparison in a query would drop them in silence.
   const refuseNative = (what: string): Promise<number> => number(`sum(last_over_time(${what}[1h]))`)
-  const [metric, matched] = [metricOf(selector), inEverySpelling(selector)]
+  const metric = metricOf(selector)
+  const matched = inEverySpelling(selector)
   if (option === 'errors' && isBucket(selector))
     throw badSelector(
       option,
       'A bucket counts the requests that were fast enough, so give it as good: instead of errors:.',
     )
-  if ((metric.endsWith('_bucket') && !isBucket(selector)) || !(await exists(matched))) {
+  const lacksBound = metric.endsWith('_bucket') && !isBucket(selector)
+  if (lacksBound || !(await exists(matched))) {
     if (!(await exists(metric))) {
       // A native histogram has one series under the bare name, in place of these.
       const bare = familyOf(metric)
@@ -47,10 +104,10 @@ async function checkSelector(
     throw badSelector(option, `No series matches ${quoted(selector, 120)}. Check its labels.`)
   }
   const series = await number(`count(last_over_time(${matched}[1h]))`)
-  if (series > mostSeries)
+  if (series > client.limits.series)
     throw badSelector(
       option,
-      `That matches ${countText(series)} series, and I read ${countText(mostSeries)} at most. Add labels to narrow it down.`,
+      `That matches ${countText(series)} series, and I read ${countText(client.limits.series)} at most. Add labels to narrow it down.`,
     )
   await refuseNative(matched)
   if (option === 'up') {
@@ -66,17 +123,12 @@ async function checkSelector(
 }
 
 /** Throws a Refusal for selectors that can't be right. Resolves to false if no series of errors exists yet. */
-export async function checkSelectors(
-  client: Client,
-  indicator: Indicator,
-  window: TimeSpan,
-  mostSeries: number,
-): Promise<boolean> {
+export async function checkSelectors(client: Client, indicator: Indicator, window: TimeSpan): Promise<boolean> {
   const { kind, selector, total } = indicator
   if (selector === total)
     throw badSelector(kind, `${kind}: and total: are the same. Add a label that tells them apart.`)
-  if (total !== undefined) await checkSelector(client, 'total', total, window, mostSeries)
-  const hasSeries = await checkSelector(client, kind, selector, window, mostSeries)
+  if (total !== undefined) await checkSelector(client, 'total', total, window)
+  const hasSeries = await checkSelector(client, kind, selector, window)
   const several = await findSeveralBuckets(client, indicator, window)
   if (several)
     throw new Refusal('bad-selector', several.problem, `/slo connect ${several.corrected}`, [], several.option)
@@ -92,6 +144,8 @@ export function labelsOnlyOfTotal({ selector, total }: Indicator): readonly stri
 
 /** What's wrong if the part is larger than the whole. `increase` estimates the total, so errors get more room than good requests. */
 export function impossibleText({ bad, total }: Counts): string | undefined {
-  const part = bad > total * 1.05 + 5 ? 'errors' : bad < -total * 1e-5 - 5 ? 'good requests' : undefined
-  return part && `The selectors count more ${part} than requests in total. Are they the wrong way round?`
+  const hasTooManyErrors = bad > total * 1.05 + 5
+  const hasTooManyGood = bad < -total * 1e-5 - 5
+  if (!hasTooManyErrors && !hasTooManyGood) return undefined
+  return `The selectors count more ${hasTooManyErrors ? 'errors' : 'good requests'} than requests in total. Are they the wrong way round?`
 }

@@ -5,9 +5,9 @@ import { LRUCache } from 'lru-cache'
 import type { Ms } from '../../store/schema.ts'
 import { DAY_MS, HOUR_MS } from '../../values/time.ts'
 import type { TimeSpan } from '../../values/types.ts'
-import { inEverySpelling } from './buckets.ts'
 import type { Client, Series } from './client.ts'
-import { averageQuery, differenceQueries, increaseQuery, resetsQuery, STEP_MS } from './indicator.ts'
+import { floorTo } from './counts.ts'
+import { averageQuery, differenceQueries, increaseQuery, inEverySpelling, resetsQuery, STEP_MS } from './indicator.ts'
 import { type CounterIndicator, type Recount, recount } from './recount.ts'
 import { countOf, MARGIN_MS } from './samples.ts'
 
@@ -38,9 +38,10 @@ const RECENT = { ageMs: 2 * HOUR_MS, keptMs: 15 * 60_000 }
 /** An older gap may be backfilled. */
 const GAP_KEPT_MS = 6 * HOUR_MS
 
-export const floorTo = (at: Ms, unit: Ms): Ms => Math.floor(at / unit) * unit
-
-/** Finished days, today's finished hours in threes, the steps since, and the running step. They're the same for every window, so all share them. */
+/**
+ * Finished days, today's finished hours in threes, the steps since, and the running step. They're the same for every
+ * window, so all share them.
+ */
 export function spansOf({ from, to }: TimeSpan, now: Ms): readonly TimeSpan[] {
   const settled = floorTo(now - LATE_MS, HOUR_MS)
   const cuts: Ms[] = []
@@ -66,6 +67,7 @@ export const unpackEdges = (packed: Float64Array = new Float64Array()): Edge[] =
     return { series, at, value }
   })
 
+/** Asks Prometheus for a selector's value in each step of a span. */
 async function fetchChunk(client: Client, method: Method, selector: string, span: TimeSpan): Promise<Chunk> {
   const { from, to } = span
   const length = Math.min(STEP_MS, to - from)
@@ -99,9 +101,10 @@ async function fetchChunk(client: Client, method: Method, selector: string, span
 
 /** Roughly what it takes in memory. */
 function bytesOf(entry: Chunk | Recount, key: string): number {
-  if ('steps' in entry) return 600 + 2 * key.length + 1000 * entry.steps.length
+  const overhead = 600 + 2 * key.length
+  if ('steps' in entry) return overhead + 1000 * entry.steps.length
   const { values, edges } = entry
-  return 600 + 2 * key.length + values.byteLength + (edges ? edges.ended.byteLength + edges.began.byteLength : 0)
+  return overhead + values.byteLength + (edges ? edges.ended.byteLength + edges.began.byteLength : 0)
 }
 
 const isIncomplete = (entry: Chunk | Recount): boolean =>

@@ -2,6 +2,7 @@
 //
 // Its refusals never repeat what the server wrote, because a proxy's error page can hold addresses and secrets.
 
+import { LRUCache } from 'lru-cache'
 import pLimit from 'p-limit'
 import { z } from 'zod'
 import type { QueryRange } from '../../core/services/prometheus.ts'
@@ -97,12 +98,6 @@ export interface Series {
   readonly points: readonly (readonly [at: Ms, value: number])[]
 }
 
-export interface Evaluated {
-  readonly series: readonly Series[]
-  /** The engine's remarks on the query, in its own words. */
-  readonly warnings: readonly string[]
-}
-
 /** Every method rejects with NoData. */
 export type Client = ReturnType<typeof createClient>
 
@@ -121,6 +116,13 @@ export class TooLarge extends NoData {
     super(`Prometheus's answer is too large for me to read, with over ${limit}. Add labels to narrow it down.`)
   }
 }
+
+/** For `.catch`: turns one class of errors into undefined, and throws all others again. */
+export const ignoring =
+  (kind: typeof NoData) =>
+  (error: unknown): undefined => {
+    if (!(error instanceof kind)) throw error
+  }
 
 async function readBody({ body }: Response, { responseBytes, samples }: Limits): Promise<string> {
   const chunks: Uint8Array[] = []
@@ -243,8 +245,8 @@ export function createClient({ url, headers }: PrometheusConfig, limits: Limits 
     limits,
     range: (query: string, first: Ms, last: Ms, step: Ms): Promise<readonly Series[]> =>
       askSeries('query_range', rangeFields(query, first, last, step)),
-    /** For somebody else's query, whose warnings are theirs to judge. */
-    async evaluate(query: string, { from, to, step }: QueryRange): Promise<Evaluated> {
+    /** For somebody else's query, whose warnings are theirs to judge. Those are the engine's own words. */
+    async evaluate(query: string, { from, to, step }: QueryRange) {
       const { data, warnings } =
         from === to
           ? await askWithWarnings('POST', 'query', { query, time: seconds(to) }, queryData)
@@ -269,14 +271,10 @@ export function createClient({ url, headers }: PrometheusConfig, limits: Limits 
     /** The labels of the series that match any selector, from the index. Undefined if there are more than `most`. */
     async series(selectors: readonly string[], from: Ms, to: Ms, most: number): Promise<readonly Labels[] | undefined> {
       const fields = { 'match[]': selectors, start: seconds(from), end: seconds(to), limit: String(most + 1) }
-      try {
-        const found = (await ask('POST', 'series', fields, z.array(labels).nullish())) ?? []
-        return found.length > most ? undefined : found
-      } catch (error) {
-        // An older server ignores the limit.
-        if (error instanceof TooLarge) return undefined
-        throw error
-      }
+      const request = ask('POST', 'series', fields, z.array(labels).nullish()).then((listed) => listed ?? [])
+      // An older server ignores the limit.
+      const listed = await request.catch(ignoring(TooLarge))
+      return listed && listed.length <= most ? listed : undefined
     },
     rules: async (): Promise<readonly Rule[]> =>
       (await ask('GET', 'rules', { exclude_alerts: 'true' }, groups)).groups.flatMap((group) => group.rules),
@@ -285,4 +283,20 @@ export function createClient({ url, headers }: PrometheusConfig, limits: Limits 
       for (const request of pending) request.abort()
     },
   }
+}
+
+/** Wraps a request so that calls with the same arguments share one answer for `ttl` milliseconds. */
+export function cacheAnswers<Args extends unknown[], Answer>(
+  max: number,
+  ttl: Ms,
+  request: (...args: Args) => Promise<Answer>,
+) {
+  const cache = new LRUCache<string, { answer: Answer }, { args: Args }>({
+    max,
+    ttl,
+    ignoreFetchAbort: true,
+    fetchMethod: async (_key, _stale, { context }) => ({ answer: await request(...context.args) }),
+  })
+  return async (...args: Args): Promise<Answer> =>
+    (await cache.forceFetch(JSON.stringify(args), { context: { args } })).answer
 }

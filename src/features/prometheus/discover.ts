@@ -1,9 +1,8 @@
 // Finds the SLOs that Sloth and Pyrra record, and takes the counters out of their rules.
 
-import type { DiscoveredSlos, Origin } from '../../core/services/prometheus.ts'
+import type { DiscoveredSlos, Indicator, Origin } from '../../core/services/prometheus.ts'
 import type { Ms } from '../../store/schema.ts'
 import { type Client, type Labels, NoData, type Rule } from './client.ts'
-import type { Indicator } from './indicator.ts'
 import { callOf, type Node, parse, selectorOf, withoutBrackets } from './promql.ts'
 
 /** A rule, or a series that one has recorded. */
@@ -35,8 +34,9 @@ interface Tool {
   /** Patterns for the names of its error ratios, and of what else is needed. */
   readonly ratios: string
   readonly others: string
-  target(sloRules: readonly Recorded[]): number
-  days(sloRules: readonly Recorded[]): number
+  targetIn(sloRules: readonly Recorded[]): number
+  /** In days. */
+  windowIn(sloRules: readonly Recorded[]): number
 }
 
 const TOOLS: readonly Tool[] = [
@@ -45,8 +45,8 @@ const TOOLS: readonly Tool[] = [
     label: 'sloth_id',
     ratios: 'slo:sli_error:ratio_rate[0-9smh]+',
     others: 'slo:objective:ratio|slo:time_period:days',
-    target: (sloRules) => constant(sloRules, 'slo:objective:ratio'),
-    days: (sloRules) => constant(sloRules, 'slo:time_period:days'),
+    targetIn: (sloRules) => constant(sloRules, 'slo:objective:ratio'),
+    windowIn: (sloRules) => constant(sloRules, 'slo:time_period:days'),
   },
   {
     tool: 'Pyrra',
@@ -54,10 +54,10 @@ const TOOLS: readonly Tool[] = [
     ratios: '[a-zA-Z0-9_:]+:burnrate[0-9smh]+',
     others: 'pyrra_objective|pyrra_window',
     // Without --generic-rules, the target is only in the alerts and the window only in a rule's name.
-    target: (sloRules) =>
+    targetIn: (sloRules) =>
       constant(sloRules, 'pyrra_objective') ||
       firstOf(sloRules, ({ query = '' }) => /:burnrate.*\(1 ?- ?([\d.]+)\)/s.exec(query)?.[1]),
-    days: (sloRules) =>
+    windowIn: (sloRules) =>
       constant(sloRules, 'pyrra_window') / 86_400 ||
       firstOf(sloRules, ({ name }) => /:(?:increase|count)\d+[dw]$/.test(name) && daysIn(name)),
   },
@@ -86,7 +86,8 @@ export async function countersIn(query: string): Promise<Indicator | undefined> 
   const node = await parse(query)
   const [one, rest] = sidesOf(node, 'Sub')
   const [above, below] = sidesOf(one?.text === '1' ? rest : node, 'Div')
-  const [total, part] = [counterIn(below), counterIn(above)]
+  const total = counterIn(below)
+  const part = counterIn(above)
   if (total === undefined) return undefined
   if (part) return { kind: one ? 'good' : 'errors', selector: part, total }
   const [all, good] = sidesOf(above, 'Sub').map(counterIn)
@@ -99,35 +100,42 @@ function withoutRules(error: unknown): readonly Rule[] {
   throw error
 }
 
+/** The SLO that one name's rules describe. Undefined if they lack its target or its window. */
+async function sloOf(
+  { tool, label, targetIn, windowIn }: Tool,
+  name: string,
+  ratio: Recorded,
+  sloRules: readonly Recorded[],
+) {
+  // Sloth records 99.9 as 0.9990000000000001.
+  const target = Number((targetIn(sloRules) * 100).toPrecision(12))
+  const days = windowIn(sloRules)
+  if (!(target > 0 && target < 100 && Number.isInteger(days) && days > 0)) return undefined
+  const recorded = { kind: 'ratio', selector: `${ratio.name}{${label}=${JSON.stringify(name)}}` } as const
+  const indicator = (await countersIn(ratio.query ?? '')) ?? recorded
+  return { ...indicator, origin: { tool, name, target: String(target), days } }
+}
+
 /** Rejects with NoData. */
 export async function discover(client: Client, now: Ms): Promise<DiscoveredSlos> {
   const rules = await client.rules().catch(withoutRules)
   const slos: DiscoveredSlos['slos'][number][] = []
   const incomplete: string[] = []
-  for (const { tool, label, ratios, others, ...read } of TOOLS) {
-    const found = await Promise.all([
+  for (const tool of TOOLS) {
+    const { label, ratios, others } = tool
+    const answers = await Promise.all([
       client.instant(`count by (__name__, ${label}) ({__name__=~"${ratios}",${label}!=""})`, now),
       client.instant(`max by (__name__, ${label}) ({__name__=~"${others}"})`, now),
     ])
-    const all: readonly Recorded[] = [
-      ...rules,
-      ...found.flat().map((series) => ({ ...series, name: series.labels.__name__ ?? '' })),
-    ]
+    const recorded = answers.flat().map((series) => ({ ...series, name: series.labels.__name__ ?? '' }))
     const isRatio = new RegExp(`^${ratios}$`)
-    for (const [name, sloRules] of Map.groupBy(all, ({ labels }) => labels?.[label])) {
-      const [shortest] = sloRules
-        .filter((each) => isRatio.test(each.name))
-        .sort((a, b) => daysIn(a.name) - daysIn(b.name))
+    for (const [name, sloRules] of Map.groupBy([...rules, ...recorded], ({ labels }) => labels?.[label])) {
+      const ratioRules = sloRules.filter((rule) => isRatio.test(rule.name))
+      const [shortest] = ratioRules.sort((a, b) => daysIn(a.name) - daysIn(b.name))
       if (!name || !shortest) continue
-      // Sloth records 99.9 as 0.9990000000000001.
-      const [target, days] = [Number((read.target(sloRules) * 100).toPrecision(12)), read.days(sloRules)]
-      if (target > 0 && target < 100 && Number.isInteger(days) && days > 0) {
-        const recorded = { kind: 'ratio', selector: `${shortest.name}{${label}=${JSON.stringify(name)}}` } as const
-        slos.push({
-          ...((await countersIn(shortest.query ?? '')) ?? recorded),
-          origin: { tool, name, target: String(target), days },
-        })
-      } else incomplete.push(name)
+      const slo = await sloOf(tool, name, shortest, sloRules)
+      if (slo) slos.push(slo)
+      else incomplete.push(name)
     }
   }
   return { slos: slos.sort((a, b) => a.origin.name.localeCompare(b.origin.name, 'en')), incomplete }

@@ -4,15 +4,16 @@
 // Raw samples can, but a month of them would be far too many.
 
 import { LRUCache } from 'lru-cache'
-import type { Objective, Step } from '../../core/services/prometheus.ts'
+import type { Indicator, Objective, Step } from '../../core/services/prometheus.ts'
 import type { Ms } from '../../store/schema.ts'
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../values/time.ts'
 import type { TimeSpan } from '../../values/types.ts'
 import { type Burn, findBurns, isSlowBurn } from './burns.ts'
-import { type Chunks, FRESH_MS, floorTo, spansOf } from './chunks.ts'
-import { type Indicator, STEP_MS } from './indicator.ts'
+import { type Chunks, FRESH_MS, spansOf } from './chunks.ts'
+import { floorTo, overlapOf } from './counts.ts'
+import { STEP_MS } from './indicator.ts'
 import type { CounterIndicator, Recount } from './recount.ts'
-import { overlapOf, readSteps, settledAt } from './steps.ts'
+import { readSteps, settledAt } from './steps.ts'
 
 /** With its margins, that's 150,000 samples of 2,000 series that are scraped every 15 seconds. */
 const BLOCK_MS = 3 * STEP_MS
@@ -72,6 +73,7 @@ function gapEdges(steps: readonly Step[], end: Ms): TimeSpan[] {
   })
 }
 
+/** Gives a step the counts of its recount, unless the step knows better. */
 function withCounts(step: Step, before: Step | undefined, recount: Recount | undefined, indicator: Indicator): Step {
   const exact = recount?.steps.find(({ from }) => from === step.from)
   // Only the steps know what a series had counted before a long gap.
@@ -84,7 +86,7 @@ function withCounts(step: Step, before: Step | undefined, recount: Recount | und
 
 const nearestMinute = (at: Ms): Ms => Math.round(at / MINUTE_MS) * MINUTE_MS
 
-/** Each keeps a minute at least. */
+/** Cuts a step down to the time that was sampled, on each side that has a gap. It keeps a minute at least. */
 function trimmedTo(sampled: TimeSpan, step: Step, isAfterGap: boolean, isBeforeGap: boolean): Step {
   const from = isAfterGap ? Math.max(step.from, Math.min(nearestMinute(sampled.from), step.to - MINUTE_MS)) : step.from
   const to = isBeforeGap ? Math.min(step.to, Math.max(nearestMinute(sampled.to), from + MINUTE_MS)) : step.to
@@ -144,7 +146,8 @@ async function chooseBlocks(
   { selector }: Indicator,
   steps: readonly Step[],
   burns: readonly Burn[],
-  { end, now }: { end: Ms; now: Ms },
+  end: Ms,
+  now: Ms,
 ): Promise<{ blocks: TimeSpan[]; doubtful: Set<Ms> }> {
   const inner: TimeSpan[] = []
   for (const burn of burns) inner.push(...(await doubtfulParts(chunks, selector, burn, now)))
@@ -196,7 +199,7 @@ export function createStepReader(chunks: Chunks) {
     const now = settledAt(askedAt)
     const end = spansOf(span, now).at(-1)?.to ?? now
     const { steps, burns } = await findStepsAndBurns(indicator, objective, span, askedAt)
-    const { blocks, doubtful } = await chooseBlocks(chunks, indicator, steps, burns, { end, now })
+    const { blocks, doubtful } = await chooseBlocks(chunks, indicator, steps, burns, end, now)
     const recounts = new Map<Ms, Recount>()
     // One after the other, as the steps are read.
     for (const block of blocks)

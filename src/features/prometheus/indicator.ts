@@ -2,7 +2,6 @@
 
 import type { Indicator, Origin } from '../../core/services/prometheus.ts'
 import type { Ms, SloRow } from '../../store/schema.ts'
-import { inEverySpelling } from './buckets.ts'
 
 export type { Indicator } from '../../core/services/prometheus.ts'
 
@@ -21,7 +20,8 @@ export function differenceQueries(selector: string, length = STEP_MS): readonly 
     const query = `last_over_time(${inEverySpelling(selector)}[5m]${offset})`
     return isBucket(selector) ? `max without(le) (${query})` : query
   }
-  const [now, before] = [last(''), last(` offset ${rangeText(length)}`)]
+  const now = last('')
+  const before = last(` offset ${rangeText(length)}`)
   return [
     `sum((${now} - ${before}) >= 0 or (${now} < ${before}))`,
     `${before} unless ${now}`,
@@ -68,3 +68,26 @@ export function recordedFigureQuery({ tool, name }: Origin): string {
 
 export const parseIndicator = ({ indicator }: SloRow): Indicator | undefined =>
   indicator ? (JSON.parse(indicator) as Indicator) : undefined
+
+const EXACT_BOUND = /(?<=[{,])le="(\d+(?:\.\d*)?(?:e[+-]?\d+)?)"/i
+
+/** A million is 1000000 or 1000000.0 in most client libraries, 1e+06 in Go's and in Prometheus 3, and 1.0E7 is Java's ten million. */
+function spellingsOf(bound: number): readonly string[] {
+  const [digits = '', power = ''] = bound.toExponential().split('e')
+  const exponent = Number(power)
+  const go = `${digits}e${power[0]}${power.slice(1).padStart(2, '0')}`
+  const java = `${digits.includes('.') ? digits : `${digits}.0`}E${exponent}`
+  return [
+    String(bound),
+    ...(Number.isInteger(bound) ? [`${bound}.0`] : []),
+    ...(exponent < -4 || exponent >= 6 ? [go] : []),
+    ...(exponent < -3 || exponent >= 7 ? [java] : []),
+  ]
+}
+
+/** Prometheus 3 rewrites bounds as it stores them, so a window can hold several spellings of one. */
+export const inEverySpelling = (selector: string): string =>
+  selector.replace(EXACT_BOUND, (matcher, typed: string) => {
+    const spellings = [...new Set([...spellingsOf(Number(typed)), typed])]
+    return spellings.length === 1 ? matcher : `le=~"${spellings.join('|').replace(/[.+]/g, '[$&]')}"`
+  })

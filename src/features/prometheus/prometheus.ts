@@ -1,4 +1,11 @@
 // The team's Prometheus as commands see it. The only way to the server and the cache is through the check of the workspace.
+//
+// This folder turns an SLO's counters into five-minute steps of failed and total requests, and finds the burns in them:
+//
+//   const steps = await prometheusOf(context, workspace).steps(indicator, objective, lastWeek, now)
+//   findBurns(steps, 0.001) // [{ from, to, bad: 1204, total: 31000, … }]
+//
+// A step's path is client.ts (HTTP), chunks.ts (the cache), steps.ts, and exact-steps.ts (recounts from raw samples).
 
 import { LRUCache } from 'lru-cache'
 import pLimit from 'p-limit'
@@ -6,7 +13,7 @@ import type { Services } from '../../core/context.ts'
 import type {
   Breakdown,
   BreakdownSpan,
-  DiscoveredSlos,
+  Indicator,
   Objective,
   Prometheus,
   Step,
@@ -16,20 +23,20 @@ import { TimeoutError, within } from '../../lib/runtime/timeout.ts'
 import type { Ms } from '../../store/schema.ts'
 import { DAY_MS } from '../../values/time.ts'
 import type { TimeSpan } from '../../values/types.ts'
-import { readSliceSteps } from './breakdown/lines.ts'
+import { readSliceSteps } from './breakdown/count.ts'
 import { readBreakdown } from './breakdown/read.ts'
-import { findSeveralBuckets, type SeveralBuckets } from './buckets.ts'
-import { checkSelectors, impossibleText } from './check.ts'
-import { createChunks, FRESH_MS, floorTo } from './chunks.ts'
-import { checkClaims } from './claims.ts'
-import { createClient, LIMITS, type Limits, NoData } from './client.ts'
+import { checkSelectors, findSeveralBuckets, impossibleText } from './check.ts'
+import { createChunks, FRESH_MS } from './chunks.ts'
+import { cacheAnswers, createClient, LIMITS, type Limits, NoData } from './client.ts'
 import type { PrometheusConfig } from './config.ts'
+import { floorTo, sumOf } from './counts.ts'
 import { discover } from './discover.ts'
 import { createStepReader } from './exact-steps.ts'
-import { type Indicator, recordedFigureQuery, STEP_MS } from './indicator.ts'
+import { recordedFigureQuery, STEP_MS } from './indicator.ts'
 import { openLookups } from './lookups.ts'
 import { badSelector } from './promql.ts'
-import { readSteps, sumOf } from './steps.ts'
+import { checkClaims } from './scope.ts'
+import { readSteps } from './steps.ts'
 
 export interface Connection {
   forWorkspace(workspace: string): Prometheus
@@ -53,32 +60,15 @@ export function openPrometheus(config: PrometheusConfig, limits: Limits = LIMITS
     within(waitMs, work).catch((error: unknown) => {
       throw error instanceof TimeoutError ? tooSlow() : error
     })
-  const discovered = new LRUCache<Ms, DiscoveredSlos>({
-    max: 2,
-    ttl: FRESH_MS,
-    ignoreFetchAbort: true,
-    fetchMethod: (at) => discover(client, at),
-  })
-  const figures = new LRUCache<string, readonly { value: number }[], [string, Ms]>({
-    max: 500,
-    ttl: FRESH_MS,
-    ignoreFetchAbort: true,
-    fetchMethod: (_key, _stale, { context }) => client.instant(...context),
-  })
-  const buckets = new LRUCache<string, { several: SeveralBuckets | undefined }, [Indicator, TimeSpan]>({
-    max: 500,
-    ttl: STEP_MS,
-    ignoreFetchAbort: true,
-    fetchMethod: async (_key, _stale, { context }) => ({ several: await findSeveralBuckets(client, ...context) }),
-  })
+  const discoverAt = cacheAnswers(2, FRESH_MS, (at: Ms) => discover(client, at))
+  const figureAt = cacheAnswers(500, FRESH_MS, client.instant)
+  const severalBuckets = cacheAnswers(500, STEP_MS, (indicator: Indicator, span: TimeSpan) =>
+    findSeveralBuckets(client, indicator, span),
+  )
 
   /** A histogram can get new buckets, and earlier releases saved a selector without this check. */
   async function bucketProblem(indicator: Indicator, { from, to }: TimeSpan): Promise<string | undefined> {
-    const context: [Indicator, TimeSpan] = [
-      indicator,
-      { from: floorTo(from, DAY_MS), to: floorTo(to, STEP_MS) + STEP_MS },
-    ]
-    const { several } = await buckets.forceFetch(JSON.stringify(context), { context })
+    const several = await severalBuckets(indicator, { from: floorTo(from, DAY_MS), to: floorTo(to, STEP_MS) + STEP_MS })
     return several && `${several.problem} Connect it again with ${several.corrected}`
   }
 
@@ -100,10 +90,10 @@ export function openPrometheus(config: PrometheusConfig, limits: Limits = LIMITS
   })
 
   async function check(indicator: Indicator, window: TimeSpan): Promise<boolean> {
-    const hasSeries = await checkSelectors(client, indicator, window, limits.series)
+    const hasSeries = await checkSelectors(client, indicator, window)
     const lastDay = { ...window, from: window.to - DAY_MS }
-    const read = await readSteps(chunks, indicator, lastDay, window.to)
-    const impossible = impossibleText(sumOf(read.filter(({ to }) => to > lastDay.from)))
+    const daySteps = await readSteps(chunks, indicator, lastDay, window.to)
+    const impossible = impossibleText(sumOf(daySteps.filter(({ to }) => to > lastDay.from)))
     if (impossible) throw badSelector(indicator.kind, impossible)
     return hasSeries
   }
@@ -125,10 +115,10 @@ export function openPrometheus(config: PrometheusConfig, limits: Limits = LIMITS
         inTurn(() => readSliceSteps(client, indicator, slice, span)),
         waitMs,
       ),
-    discover: (now) => inTime(discovered.forceFetch(floorTo(now, FRESH_MS))),
+    discover: (now) => inTime(discoverAt(floorTo(now, FRESH_MS))),
     async recordedFigure(origin, now) {
-      const context: [string, Ms] = [recordedFigureQuery(origin), floorTo(now, FRESH_MS)]
-      return (await inTime(figures.forceFetch(context.join(), { context }), FIGURE_MS).catch(() => []))[0]?.value
+      const figure = figureAt(recordedFigureQuery(origin), floorTo(now, FRESH_MS))
+      return (await inTime(figure, FIGURE_MS).catch(() => []))[0]?.value
     },
   }
   return {

@@ -1,4 +1,4 @@
-// Parses PromQL with Prometheus's own grammar, and reads the selectors that people type.
+// Parses PromQL with Prometheus's own grammar, and reads the selectors and lengths of time that people type.
 
 import { quoted, Refusal } from '../../lib/refusal.ts'
 
@@ -72,7 +72,7 @@ export const stripCodeMarks = (text: string): string =>
 /** A selector that names one metric, rebuilt from its parts, so that nothing else gets into a query. */
 export function selectorOf(node: Node | undefined): string | undefined {
   if (node?.type !== 'VectorSelector') return undefined
-  const metric = node.children.find(({ type }) => type === 'Identifier')?.text ?? ''
+  const metric = identifierOf(node)
   const matchers = (node.children.find(({ type }) => type === 'LabelMatchers')?.children ?? []).map(({ children }) =>
     children.map(({ text }) => text.replace(/^['`]([^"\\\n]*)['`]$/, '"$1"')).join(''),
   )
@@ -95,8 +95,8 @@ export const badQuery = (message: string): Refusal => new Refusal('bad-selector'
 const LONGEST_SELECTOR = 500
 
 /** Throws a Refusal for anything but one selector with a metric's name. */
-export async function readSelector(given: string, option: string): Promise<string> {
-  const text = stripCodeMarks(given)
+export async function readSelector(typed: string, option: string): Promise<string> {
+  const text = stripCodeMarks(typed)
   if (text.length > LONGEST_SELECTOR)
     throw badSelector(option, `A selector can have ${LONGEST_SELECTOR} characters at most.`)
   const variable = variableIn(text)
@@ -113,3 +113,45 @@ export async function readSelector(given: string, option: string): Promise<strin
     inside.length === 1 ? inside : [],
   )
 }
+
+const UNITS = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000, w: 604_800_000, y: 31_536_000_000 }
+const PART = /(\d+)(ms|[smhdwy])/g
+
+/** A length such as 1h30m, in milliseconds. A bare number is seconds. Undefined for anything else, such as a sum or a sign. */
+export function readDuration(text: string): number | undefined {
+  if (/^(?:0|[1-9]\d*)$/.test(text)) return Number(text) * UNITS.s
+  if (text === '' || text.replace(PART, '') !== '') return undefined
+  return [...text.matchAll(PART)].reduce(
+    (sum, [, count, unit]) => sum + Number(count) * UNITS[unit as keyof typeof UNITS],
+    0,
+  )
+}
+
+export interface Matcher {
+  readonly label: string
+  readonly operator: string
+  /** As it's written between its quotes. */
+  readonly value: string
+  readonly text: string
+}
+
+const unquoted = (text: string): string => text.replace(/^(["'`])([\s\S]*)\1$/, '$2')
+
+function matcherOf({ text, children: [label, operator, value] }: Node): Matcher {
+  // A name with dots stands alone in the braces.
+  if (!operator || !value) return { label: '__name__', operator: '=', value: unquoted(text), text }
+  return { label: unquoted(label?.text ?? ''), operator: operator.text, value: unquoted(value.text), text }
+}
+
+export const matchersOf = ({ children }: Node): Matcher[] =>
+  (children.find(({ type }) => type === 'LabelMatchers')?.children ?? []).map(matcherOf)
+
+export const identifierOf = ({ children }: Node): string =>
+  children.find(({ type }) => type === 'Identifier')?.text ?? ''
+
+export const isName = ({ label, operator }: Matcher): boolean => label === '__name__' && operator === '='
+
+export const nameOf = (selector: Node): string =>
+  identifierOf(selector) || (matchersOf(selector).find(isName)?.value ?? '')
+
+export const selectorsIn = (query: Node): Node[] => nodesOf(query).filter(({ type }) => type === 'VectorSelector')

@@ -1,18 +1,25 @@
 // Counts a quarter of an hour again from raw samples: its steps, its minutes, and the rate at its end.
 
-import type { Counts, Minute } from '../../core/services/prometheus.ts'
+import type { Counts, Indicator, Minute } from '../../core/services/prometheus.ts'
 import type { Ms } from '../../store/schema.ts'
 import { MINUTE_MS } from '../../values/time.ts'
 import type { TimeSpan } from '../../values/types.ts'
 import { type Client, NoData, TooLarge } from './client.ts'
-import { type Counter, countersOf, mostAtFirstOf, scrapeIntervalOf } from './counters.ts'
-import { type Indicator, isBucket, STEP_MS } from './indicator.ts'
-import { MARGIN_MS, readSamples, type Samples } from './samples.ts'
+import { isBucket, STEP_MS } from './indicator.ts'
+import {
+  type Counter,
+  countersOf,
+  MARGIN_MS,
+  mostAtFirstOf,
+  readSamples,
+  type Samples,
+  scrapeIntervalOf,
+} from './samples.ts'
 
 export type CounterIndicator = Extract<Indicator, { total: string }>
 
 /** Its counts are those of the samples in it, as in any step. Its minutes share out each scrape interval by time. */
-export interface RecountedStep extends TimeSpan, Counts {
+interface RecountedStep extends TimeSpan, Counts {
   readonly minutes: readonly Minute[]
   /** From its first sample to its last, if it has any. */
   readonly sampled: TimeSpan | undefined
@@ -36,8 +43,13 @@ const cut = ({ from, to }: TimeSpan, length: Ms): TimeSpan[] =>
 /** A sample at the very end of a step belongs to that step. */
 const stepIndex = (at: Ms, span: TimeSpan): number => (at > span.to ? -1 : Math.ceil((at - span.from) / STEP_MS) - 1)
 
+/**
+ * Adds up the counters' rises for each step and each minute of a span. A rise goes to the step of its sample, and is
+ * spread over its minutes.
+ */
 function tally(counters: readonly Counter[], span: TimeSpan): { steps: number[]; minutes: number[] } {
-  const [steps, minutes] = [cut(span, STEP_MS).map(() => 0), cut(span, MINUTE_MS).map(() => 0)]
+  const steps = cut(span, STEP_MS).map(() => 0)
+  const minutes = cut(span, MINUTE_MS).map(() => 0)
   for (const { rises } of counters)
     for (const { from, to, count } of rises) {
       const step = stepIndex(to, span)
@@ -79,7 +91,7 @@ function perMinute(counters: readonly Counter[], since: Ms): number {
 }
 
 /** With fewer requests in a minute, the share would jump about, so it's taken over five. */
-export const STEADY_REQUESTS = 100
+const STEADY_REQUESTS = 100
 
 /** A proxy may only pass on range queries, and a server may refuse to load so many samples. */
 const REFUSALS: readonly (number | undefined)[] = [400, 403, 404, 405, 422]
@@ -107,8 +119,10 @@ function isWhole(step: TimeSpan, { selector }: CounterIndicator, part: Samples, 
 
 function recountOf(indicator: CounterIndicator, part: Samples, all: Samples, span: TimeSpan): Recount {
   const mostAtFirst = mostAtFirstOf(all)
-  const [ofPart, ofAll] = [countersOf(part, mostAtFirst), countersOf(all, mostAtFirst)]
-  const [selected, total] = [tally(ofPart, span), tally(ofAll, span)]
+  const ofPart = countersOf(part, mostAtFirst)
+  const ofAll = countersOf(all, mostAtFirst)
+  const selected = tally(ofPart, span)
+  const total = tally(ofAll, span)
   const counts = (some = 0, total = 0): Counts => ({ bad: indicator.kind === 'good' ? total - some : some, total })
   const minutes = cut(span, MINUTE_MS).map((each, nth) => ({
     ...each,
@@ -144,10 +158,10 @@ export async function recount(
   // The scrape after its end has a part of its last minute.
   const read = (selector: string) => readSamples(client, selector, { from, to: Math.min(latest, span.to + MARGIN_MS) })
   try {
-    let [part, all] = await Promise.all([read(indicator.selector), read(indicator.total)])
+    const [part, all] = await Promise.all([read(indicator.selector), read(indicator.total)])
     // Thinning makes samples later, and a share needs both of its counts from the same time.
     const step = Math.max(part.thinnedTo ?? 0, all.thinnedTo ?? 0)
-    if (step > 0) [part, all] = [thinned(part, step), thinned(all, step)]
+    if (step > 0) return recountOf(indicator, thinned(part, step), thinned(all, step), span)
     return recountOf(indicator, part, all, span)
   } catch (error) {
     if (isRefused(error)) return { ...span, steps: [] }

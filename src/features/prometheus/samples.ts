@@ -1,12 +1,12 @@
-// Reads a counter's raw samples for each of its series, or fewer of them if they would pass the client's limit.
+// Reads a counter's raw samples, and works out what it counted and when, through restarts, new series and missed scrapes.
 
 import { countText } from '../../lib/format/numbers.ts'
 import type { Ms } from '../../store/schema.ts'
 import { MINUTE_MS } from '../../values/time.ts'
 import type { TimeSpan } from '../../values/types.ts'
-import { inEverySpelling } from './buckets.ts'
-import { type Client, type Series, TooLarge } from './client.ts'
-import { isBucket } from './indicator.ts'
+import { type Client, ignoring, type Labels, type Series, TooLarge } from './client.ts'
+import { floorTo, overlapOf } from './counts.ts'
+import { inEverySpelling, isBucket, STEP_MS } from './indicator.ts'
 
 /** Prometheus advises against scraping less often than every two minutes, so this much has a sample of each series. */
 export const MARGIN_MS = 2 * MINUTE_MS
@@ -54,26 +54,23 @@ export async function countOf(client: Client, aggregation: 'sum' | 'count', sele
 async function readRaw(client: Client, selector: string, span: TimeSpan): Promise<readonly Series[] | undefined> {
   const isLong = span.to - span.from > UNCOUNTED_MS
   if (isLong && (await countOf(client, 'sum', selector, span)) > client.limits.samples) return undefined
-  return client.samples(selector, span.from, span.to).catch((error: unknown) => {
-    if (error instanceof TooLarge) return undefined
-    throw error
-  })
+  return client.samples(selector, span.from, span.to).catch(ignoring(TooLarge))
 }
 
 async function readThinned(client: Client, selector: string, span: TimeSpan): Promise<[readonly Series[], Ms]> {
   const series = await countOf(client, 'count', selector, span)
   const step = COARSER_MS.find((each) => series * ((span.to - span.from) / each + 2) <= client.limits.samples)
   if (!step) throw new TooLarge(`${countText(client.limits.samples)} samples`)
-  const [first, last] = [span.from, span.to].map((at) => Math.floor(at / step) * step) as [Ms, Ms]
-  return [await client.range(`last_over_time(${selector}[${step / 1000}s])`, first, last, step), step]
+  const query = `last_over_time(${selector}[${step / 1000}s])`
+  return [await client.range(query, floorTo(span.from, step), floorTo(span.to, step), step), step]
 }
 
 /** Takes two to four requests. Rejects with NoData, which is a TooLarge if a sample in five minutes is still too much. */
 export async function readSamples(client: Client, selector: string, { from, to }: TimeSpan): Promise<Samples> {
   const matched = inEverySpelling(selector)
-  const read = { from: from - MARGIN_MS, to }
-  const raw = await readRaw(client, matched, read)
-  const [found, thinnedTo] = raw ? [raw] : await readThinned(client, matched, read)
+  const withMargin = { from: from - MARGIN_MS, to }
+  const raw = await readRaw(client, matched, withMargin)
+  const [found, thinnedTo] = raw ? [raw] : await readThinned(client, matched, withMargin)
   const all = byLabels(found, selector)
   const isLate = ({ points }: Series): boolean => (points[0]?.[0] ?? 0) > from
   // With only five minutes, a series that missed a few scrapes would count as new, with all that it ever counted.
@@ -82,3 +79,96 @@ export async function readSamples(client: Client, selector: string, { from, to }
   const series = [...all].map(([key, each]) => ({ ...each, earlier: earlier.get(key)?.points[0]?.[1] }))
   return { from, to, series, ...(thinnedTo && { thinnedTo }) }
 }
+
+/** What a series counted from one sample to the next. */
+interface Rise extends TimeSpan {
+  readonly count: number
+}
+
+export interface Counter {
+  readonly labels: Labels
+  /** In order, and one for each sample that has a known value before it. */
+  readonly rises: readonly Rise[]
+}
+
+type Point = SampledSeries['points'][number]
+
+const USUAL_SCRAPE_MS = 60_000
+
+/** The usual time between two samples of a series. */
+export function scrapeIntervalOf({ series }: Samples): Ms {
+  const intervals = series
+    .flatMap(({ points: [first, second] }) => (first && second ? second[0] - first[0] : []))
+    .sort((a, b) => a - b)
+  return intervals[Math.floor(intervals.length / 2)] ?? USUAL_SCRAPE_MS
+}
+
+/** A counter that fell has restarted, so it counts from zero. What it counted between its last scrape and the restart is lost. */
+const countedSince = (before: number, value: number): number => (value < before ? value : value - before)
+
+const riseOf = (from: Ms, before: number, to: Ms, value: number): Rise => ({
+  from,
+  to,
+  count: countedSince(before, value),
+})
+
+/** Every verdict during a burn runs this for each sample, and taking a point apart as [at, value] is slow. */
+function risesBetween({ points }: SampledSeries): Rise[] {
+  const rises: Rise[] = []
+  let before: Point | undefined
+  for (const point of points) {
+    if (before) rises.push(riseOf(before[0], before[1], point[0], point[1]))
+    before = point
+  }
+  return rises
+}
+
+/** The largest first value that a new series can have counted since it began: ten minutes of all requests. */
+export function mostAtFirstOf(total: Samples): number {
+  let perMs = 0
+  for (const { points } of total.series) {
+    const length = (points.at(-1)?.[0] ?? 0) - (points[0]?.[0] ?? 0)
+    const count = points.reduce((sum, [, value], nth) => sum + countedSince(points[nth - 1]?.[1] ?? value, value), 0)
+    if (length > 0) perMs += count / length
+  }
+  return 2 * STEP_MS * perMs
+}
+
+/** After a label is renamed, a series begins with the value at which another ended. Small counts match by chance. */
+export const continues = (began: number, ended: number): boolean =>
+  ended >= 50 && began >= ended && began <= ended * 1.02
+
+/**
+ * A new series counts from zero, unless it was only renamed or has counted for too long to be new.
+ * @param mostAtFirst from `mostAtFirstOf`, for the samples of all requests
+ */
+export function countersOf(samples: Samples, mostAtFirst: number): Counter[] {
+  const interval = scrapeIntervalOf(samples)
+  const ends = samples.series.flatMap(({ points }) => points.slice(-1)).filter(([at]) => at < samples.to - interval)
+
+  function firstRise({ points, earlier }: SampledSeries, next: Rise | undefined): Rise | undefined {
+    const [at, value] = points[0] as Point
+    if (at <= samples.from) return undefined
+    if (earlier !== undefined) return riseOf(samples.from - MARGIN_MS, earlier, at, value)
+    // A pod that is really new has counted about as much at its first scrape as at its second.
+    const mayBeOlder = value > 3 * (next?.count ?? 0)
+    const isOwnEnd = ([end, last]: Point): boolean => end < at && at - end <= STEP_MS && continues(value, last)
+    const renamed = mayBeOlder ? ends.find(isOwnEnd) : undefined
+    if (renamed) return riseOf(...renamed, at, value)
+    return value <= mostAtFirst ? { from: at - interval, to: at, count: value } : undefined
+  }
+
+  return samples.series.map((series) => {
+    const rises = risesBetween(series)
+    const first = firstRise(series, rises[0])
+    return { labels: series.labels, rises: first ? [first, ...rises] : rises }
+  })
+}
+
+/** All of each rise that touches a span. That suits an outage's errors, since few of them are from outside it. */
+export const wholeCount = (rises: readonly Rise[], span: TimeSpan): number =>
+  rises.reduce((sum, rise) => (overlapOf(rise, span) > 0 ? sum + rise.count : sum), 0)
+
+/** The span's part of each rise. That suits requests, which come evenly. */
+export const proratedCount = (rises: readonly Rise[], span: TimeSpan): number =>
+  rises.reduce((sum, rise) => sum + (rise.count * overlapOf(rise, span)) / (rise.to - rise.from), 0)

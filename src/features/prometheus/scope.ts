@@ -1,44 +1,34 @@
-// Confines a language model's query to the series of an SLO's service, by adding matchers to every selector as prom-label-proxy does.
+// Decides which series may be read.
+//
+// A language model's query is confined to an SLO's service, by adding matchers to every selector as prom-label-proxy does. And nobody gets
+// the labels of a series that was first measured by an SLO which they may not see.
 
-import type { Indicator } from '../../core/services/prometheus.ts'
+import type { Claim, Indicator } from '../../core/services/prometheus.ts'
 import { listText } from '../../lib/format/text.ts'
-import { inEverySpelling } from './buckets.ts'
-import { metricOf } from './indicator.ts'
-import { badQuery, type Node, nodesOf, parse } from './promql.ts'
+import type { TimeSpan } from '../../values/types.ts'
+import { type Client, type Labels, NoData } from './client.ts'
+import { inEverySpelling, metricOf } from './indicator.ts'
+import {
+  badQuery,
+  identifierOf,
+  isName,
+  type Matcher,
+  matchersOf,
+  type Node,
+  nameOf,
+  parse,
+  selectorsIn,
+} from './promql.ts'
 
 /** One of these has to be literal, or the scope could hold any service of a cluster. */
 const SERVICE_LABELS = ['job', 'service', 'app']
 const SCOPE_LABELS = [...SERVICE_LABELS, 'namespace', 'cluster']
 
-export interface Matcher {
-  readonly label: string
-  readonly operator: string
-  /** As it's written between its quotes. */
-  readonly value: string
-  readonly text: string
-}
-
 /** What may be read: the series with these matchers, of one metric or of any. */
-export interface Scope {
+interface Scope {
   readonly metric?: string | undefined
   readonly matchers: readonly Matcher[]
 }
-
-const unquoted = (text: string): string => text.replace(/^(["'`])([\s\S]*)\1$/, '$2')
-
-function matcherOf({ text, children: [label, operator, value] }: Node): Matcher {
-  // A name with dots stands alone in the braces.
-  if (!operator || !value) return { label: '__name__', operator: '=', value: unquoted(text), text }
-  return { label: unquoted(label?.text ?? ''), operator: operator.text, value: unquoted(value.text), text }
-}
-
-export const matchersOf = ({ children }: Node): Matcher[] =>
-  (children.find(({ type }) => type === 'LabelMatchers')?.children ?? []).map(matcherOf)
-export const identifierOf = ({ children }: Node): string =>
-  children.find(({ type }) => type === 'Identifier')?.text ?? ''
-const isName = ({ label, operator }: Matcher): boolean => label === '__name__' && operator === '='
-export const nameOf = (selector: Node): string =>
-  identifierOf(selector) || (matchersOf(selector).find(isName)?.value ?? '')
 
 const isAmong = ({ label, operator, value }: Matcher, all: readonly Matcher[]): boolean =>
   all.some((each) => each.label === label && each.operator === operator && each.value === value)
@@ -83,6 +73,7 @@ const contradicts = (own: readonly Matcher[], { matchers }: Scope): boolean =>
       operator === '=' && own.some((each) => each.label === label && each.operator === '=' && each.value !== value),
   )
 
+/** Adds the matchers of the one scope that a selector fits. With the scope {job="api"}, `up` becomes `up{job="api"}`. */
 function confinedSelector(selector: Node, scopes: readonly Scope[]): string {
   const own = matchersOf(selector)
   const lacking = ({ matchers }: Scope): Matcher[] => matchers.filter((each) => !isAmong(each, own))
@@ -91,14 +82,13 @@ function confinedSelector(selector: Node, scopes: readonly Scope[]): string {
   )
   const isNamed = (scope: Scope): boolean => lacking(scope).length < scope.matchers.length
   const named = fitting.filter(isNamed)
-  const [scope, other] =
-    [fitting.filter((each) => !lacking(each)[0]).slice(0, 1), named, fitting].find(([first]) => first) ?? []
+  const spelledOut = fitting.filter((each) => lacking(each).length === 0).slice(0, 1)
+  const closestFirst = [spelledOut, named, fitting]
+  const [scope, other] = closestFirst.find(({ length }) => length > 0) ?? []
   if (!scope) throw badQuery(`Only ${listText(scopes.map(scopeText))} may be read here.`)
   if (other) throw badQuery(`Give each selector the labels of ${listText(fitting.map(scopeText), 'or')}.`)
   return `${identifierOf(selector)}{${[...own, ...lacking(scope)].map(({ text }) => text).join(',')}}`
 }
-
-export const selectorsIn = (query: Node): Node[] => nodesOf(query).filter(({ type }) => type === 'VectorSelector')
 
 /**
  * The query with a scope's matchers in each of its selectors, and those selectors. Throws a Refusal for a selector that fits no scope, or
@@ -114,4 +104,100 @@ export function confine(query: Node, scopes: readonly Scope[] | 'all'): { query:
     selectors.push(confined)
   }
   return { query: text, selectors: [...new Set(selectors)] }
+}
+
+/** The series that a selector and a claim both match. */
+interface Overlap {
+  readonly selector: string
+  readonly isOpen: boolean
+}
+
+/** A histogram's series have the same pods and routes, so whoever measures one of them has them all. */
+const HISTOGRAM_ENDINGS = ['_bucket', '_count', '_sum']
+
+function familyOf(name: string): string[] {
+  const ending = HISTOGRAM_ENDINGS.find((each) => name.endsWith(each))
+  return ending ? HISTOGRAM_ENDINGS.map((each) => name.slice(0, -ending.length) + each) : [name]
+}
+
+/** An escape can spell the same value in another way, so only the server can compare those. */
+const isPlain = (value: string): boolean => !value.includes('\\')
+const isLiteral = ({ operator, value }: Matcher): boolean => operator === '=' && isPlain(value)
+
+function excludeEachOther(one: Matcher, other: Matcher): boolean {
+  return one.label === other.label && isLiteral(one) && isLiteral(other) && one.value !== other.value
+}
+
+/** The matchers that narrow a selector to a claim's series. Undefined if the two plainly have none in common. */
+function matchersToAdd(selector: Node, claimed: readonly Node[]): string[] | undefined {
+  const name = nameOf(selector)
+  const own = matchersOf(selector)
+  const families = claimed.map((each) => familyOf(nameOf(each)))
+  const hasName = name !== '' && isPlain(name)
+  if (hasName && !families.every((family) => family.includes(name))) return undefined
+  const theirs = claimed.flatMap(matchersOf).filter(({ label }) => label !== '__name__' && label !== 'le')
+  if (theirs.some((one) => own.some((other) => excludeEachOther(one, other)))) return undefined
+  const names = hasName ? [] : families.map((family) => `__name__=~"${family.join('|')}"`)
+  const lacking = theirs.filter((one) => own.every((other) => other.text !== one.text))
+  return [...new Set([...names, ...lacking.map(({ text }) => text)])]
+}
+
+async function parseSelector(text: string): Promise<Node> {
+  const node = await parse(text)
+  if (!node) throw new Error("A selector that has been checked doesn't parse")
+  return node
+}
+
+/** In the claims' order, up to the first that has all of the selector's series. */
+async function overlapsOf(text: string, claims: readonly Claim[]): Promise<Overlap[]> {
+  const selector = await parseSelector(text)
+  const own = matchersOf(selector).map((each) => each.text)
+  const overlaps: Overlap[] = []
+  for (const claim of claims) {
+    const added = matchersToAdd(selector, await Promise.all(claim.selectors.map(parseSelector)))
+    if (!added) continue
+    overlaps.push({ selector: `${identifierOf(selector)}{${[...own, ...added]}}`, isOpen: await claim.isOpen() })
+    if (added.length === 0) break
+  }
+  return overlaps
+}
+
+const keyOf = (labels: Labels): string => JSON.stringify(Object.entries(labels).sort())
+
+/** True too if there are too many series to tell. It only reads the index. */
+async function hasClosedSeries(client: Client, overlaps: readonly Overlap[], { from, to }: TimeSpan): Promise<boolean> {
+  async function list(among: readonly Overlap[]): Promise<string[] | undefined> {
+    if (among.length === 0) return []
+    const selectors = [...new Set(among.map(({ selector }) => selector))]
+    return (await client.series(selectors, from, to, client.limits.series))?.map(keyOf)
+  }
+  const closed = overlaps.filter(({ isOpen }) => !isOpen)
+  // Teams mostly have their own series, which one request shows.
+  if ((await list(closed))?.length === 0) return false
+  for (const overlap of closed) {
+    const earlier = overlaps.slice(0, overlaps.indexOf(overlap)).filter(({ isOpen }) => isOpen)
+    const [found, open] = await Promise.all([list([overlap]), list(earlier)])
+    if (!found || !new Set(found).isSubsetOf(new Set(open))) return true
+  }
+  return false
+}
+
+/**
+ * Rejects with NoData, whose words name no channel, since that may be a private one.
+ * @param claims the earliest first
+ */
+export async function checkClaims(
+  client: Client,
+  selectors: readonly string[],
+  claims: readonly Claim[],
+  span: TimeSpan,
+): Promise<void> {
+  for (const selector of selectors) {
+    if (await hasClosedSeries(client, await overlapsOf(selector, claims), span))
+      throw new NoData(
+        "An SLO in another channel or chat measured some of these series first, so I can't show their labels here. Ask there, or have that team share its SLO and its reviews.",
+        undefined,
+        'not-here',
+      )
+  }
 }

@@ -1,23 +1,12 @@
 // Turns fetched chunks into failed and total counts for every five minutes, through restarts, new pods and gaps.
 
-import type { Counts, Step } from '../../core/services/prometheus.ts'
+import type { Indicator, Step } from '../../core/services/prometheus.ts'
 import type { Ms } from '../../store/schema.ts'
 import type { TimeSpan } from '../../values/types.ts'
 import { type Chunk, type Chunks, type Edge, type Method, spansOf, unpackEdges } from './chunks.ts'
 import { NoData } from './client.ts'
-import { continues } from './counters.ts'
-import { type Indicator, isBucket, STEP_MS } from './indicator.ts'
-
-export function sumOf(steps: readonly Counts[]): Counts {
-  let [bad, total] = [0, 0]
-  for (const step of steps) {
-    bad += step.bad
-    total += step.total
-  }
-  return { bad, total }
-}
-
-export const overlapOf = (a: TimeSpan, b: TimeSpan): Ms => Math.max(0, Math.min(a.to, b.to) - Math.max(a.from, b.from))
+import { isBucket, STEP_MS } from './indicator.ts'
+import { continues } from './samples.ts'
 
 interface Count extends TimeSpan {
   /** NaN without data. */
@@ -31,25 +20,22 @@ const edgesByTime = (chunks: readonly Chunk[], side: 'ended' | 'began'): Map<Ms,
   Map.groupBy(chunks.flatMap(({ edges }) => unpackEdges(edges?.[side])).sort(byValue), ({ at }) => at)
 const byValue = (a: Edge, b: Edge): number => a.value - b.value
 
-/** The series that began in a step, and those that ended in it or the next. Both lists have the smallest values first. */
-interface Turnover {
-  readonly began: readonly Edge[]
-  readonly ended: readonly Edge[]
-}
-
 /**
  * Adds to a step's increase what the series that began in it had already counted at their first sample.
  *
+ * @param ended the series that ended in this step or the next. Like `began`, it has the smallest values first.
  * @param lastValues the last value of each series that has ended before
  * @param mostAtFirst the largest first value that a new series can have counted in this step. Larger ones are older.
  */
 function withFirstSamples(
   increase: number,
-  { began, ended }: Turnover,
+  began: readonly Edge[],
+  ended: readonly Edge[],
   lastValues: ReadonlyMap<number, number>,
   mostAtFirst: () => number,
 ): Pick<Count, 'value' | 'resumed'> {
-  let [value, resumed] = [increase, 0]
+  let value = increase
+  let resumed = 0
   // A deploy can replace thousands of series in one step, so both lists are walked once, in the order of their values.
   let below = 0
   for (const edge of began) {
@@ -66,12 +52,16 @@ function withFirstSamples(
   return { value: value + resumed, resumed }
 }
 
-/** @param mostAtFirst as in `withFirstSamples`, for the step with this index */
+/**
+ * What a selector counted in each step of these chunks.
+ * @param mostAtFirst as in `withFirstSamples`, for the step with this index
+ */
 function countsOf(chunks: readonly Chunk[], mostAtFirst: (step: number) => number): Count[] {
   const lastValues = new Map<number, number>()
   const counts: Count[] = []
   for (const [nth, chunk] of chunks.entries()) {
-    const [endedAt, beganAt] = [edgesByTime(chunks.slice(nth, nth + 2), 'ended'), edgesByTime([chunk], 'began')]
+    const endedAt = edgesByTime(chunks.slice(nth, nth + 2), 'ended')
+    const beganAt = edgesByTime([chunk], 'began')
     // A series may have come back unseen.
     if (!chunk.edges) lastValues.clear()
     chunk.values.forEach((increase, index) => {
@@ -81,7 +71,7 @@ function countsOf(chunks: readonly Chunk[], mostAtFirst: (step: number) => numbe
       const began = beganAt.get(to)
       if (began) {
         const ended = [to, to + STEP_MS].flatMap((at) => endedAt.get(at) ?? []).sort(byValue)
-        const count = withFirstSamples(increase || 0, { began, ended }, lastValues, () => mostAtFirst(counts.length))
+        const count = withFirstSamples(increase || 0, began, ended, lastValues, () => mostAtFirst(counts.length))
         counts.push({ from, to, ...count })
       } else counts.push({ from, to, value: increase, resumed: 0 })
     })
@@ -89,12 +79,13 @@ function countsOf(chunks: readonly Chunk[], mostAtFirst: (step: number) => numbe
   return counts
 }
 
+/** Pairs the counts of the selected series, which are errors or good requests, with those of all requests. */
 function counterSteps({ kind, selector }: Indicator, selected: readonly Chunk[], all: readonly Chunk[]): Step[] {
-  const rose = all.flatMap(({ values }) => Array.from(values))
-  const busiest = rose.reduce((most, value) => (value > most ? value : most), 0)
+  const increases = all.flatMap(({ values }) => Array.from(values))
+  const busiest = increases.reduce((most, value) => (value > most ? value : most), 0)
   const mostAtFirst = (step: number): number => {
     let before = step - 1
-    while (Number.isNaN(rose[before])) before--
+    while (Number.isNaN(increases[before])) before--
     // Where the data begins, the counters have been running for an unknown time.
     return before < 0 ? 0 : 2 * busiest * (step - before)
   }
@@ -136,7 +127,8 @@ export async function readSteps(
 ): Promise<readonly Step[]> {
   const now = settledAt(askedAt)
   const { kind, selector, total } = indicator
-  const [selected, all]: [Chunk[], Chunk[]] = [[], []]
+  const selected: Chunk[] = []
+  const all: Chunk[] = []
   // One span after the other, so that a failing server gets no more requests, and other SLOs get their turn.
   for (const each of spansOf(span, now).toReversed()) {
     const read = async (into: Chunk[], method: Method, what: string) =>

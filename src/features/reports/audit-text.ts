@@ -18,7 +18,7 @@ import { spanText } from '../slos/freeze/freezes.ts'
 import { parseSchedule } from '../slos/hours/schedule.ts'
 import { scheduleText } from '../slos/hours/text.ts'
 import { windowAsTyped } from '../slos/objective.ts'
-import type { AuditRow } from './audit-actions.ts'
+import type { AuditRow } from './audit-log.ts'
 
 const INCIDENT_VERBS: Readonly<Record<string, string>> = {
   report: 'reported',
@@ -38,7 +38,8 @@ const INCIDENT_VERBS: Readonly<Record<string, string>> = {
 const sloName = (id: string | null, { slos }: Reader): string => slos.find((slo) => slo.id === id)?.name ?? ''
 
 function detailsText(before: Incident, after: Incident, reader: Reader): string {
-  const [old, now] = [figuresText(before, reader.clock), figuresText(after, reader.clock)]
+  const old = figuresText(before, reader.clock)
+  const now = figuresText(after, reader.clock)
   return compact([
     old !== now && `${old} → ${now}`,
     before.slo !== after.slo && `moved from ${sloName(before.slo, reader) || (before.slo ? 'another SLO' : 'no SLO')}`,
@@ -109,7 +110,7 @@ function watchText({ act, purpose, channel: own = 'this channel' }: AuditRow): s
 }
 
 /** An entry from before 3.0 has no rows, and was only about the channel's reviews. */
-function sharingText({ act, before, after }: AuditEntry, channel: string): string {
+function sharingText({ act, before, after, channel = 'this channel' }: AuditRow): string {
   if (act === 'guests') return `changed what I post beside guests in ${channel}`
   if (before || after) return `${act === 'share' ? 'opened' : 'closed'} ${channel}`
   return `${act === 'share' ? 'shared' : 'stopped sharing'} the reviews of ${channel}`
@@ -155,7 +156,6 @@ export function auditEntryText(entry: AuditRow, reader: Reader): string {
   if (entry.kind === 'watch') return watchText(entry)
   const edit = entry as Edit
   const slo = sloName(entry.slo, reader)
-  const { channel = 'this channel' } = entry
   switch (edit.kind) {
     case 'incident':
       return incidentText(entry, edit, reader)
@@ -173,7 +173,7 @@ export function auditEntryText(entry: AuditRow, reader: Reader): string {
       if (entry.act !== 'hold') return 'cleared a possible outage'
       return `${entry.purpose === 'reading' ? 'noted' : 'reported'} a possible outage`
     case 'sharing':
-      return sharingText(entry, channel)
+      return sharingText(entry)
     default:
       return settingText(entry)
   }
@@ -192,7 +192,8 @@ export function changeSentence(entries: readonly AuditRow[], reader: Reader): st
   const { reason, undoes, purpose, approver } = entries[0] as AuditEntry
   const named = entries.slice(0, MOST_NAMED).map((entry) => entry.words ?? auditEntryText(entry, reader))
   const more = entries.length > MOST_NAMED && `made ${plural(entries.length - MOST_NAMED, 'more change')}`
-  const how = undoes ? ' with Undo' : purpose === 'import' ? ' by an import' : ''
+  const byImport = purpose === 'import' ? ' by an import' : ''
+  const how = undoes ? ' with Undo' : byImport
   const approved = approver === null ? '' : `, and ${mention(approver)} approved that`
   const sentence = `${whoText(entries[0] as AuditEntry)} ${listText(compact([...new Set(named), more]))}${how}${approved}.`
   return reason ? `${sentence} Reason: ${withStop(reason)}` : sentence

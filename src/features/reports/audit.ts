@@ -31,9 +31,8 @@ import { MOST_LISTED } from '../slos/budget-json.ts'
 import { sloMeant } from '../slos/choose.ts'
 import { exclusiveEnd } from '../slos/objective.ts'
 import { incidentNumber, oneOf, sloName } from '../slos/options.ts'
-import { type AuditRow, actionAuditRows } from './audit-actions.ts'
+import { type AuditQuery, type AuditRow, actionAuditRows, logQueries } from './audit-log.ts'
 import { changeText } from './audit-text.ts'
-import { type AuditQuery, logQueries } from './log-queries.ts'
 import { namesText } from './scope.ts'
 
 const auditEntryFields = z.strictObject({
@@ -48,7 +47,7 @@ const auditEntryFields = z.strictObject({
   incident: z.number().nullable(),
   reason: z.string(),
 })
-export const auditAnswer = z.strictObject({ type: z.literal('audit'), entries: z.array(auditEntryFields) })
+const auditAnswer = z.strictObject({ type: z.literal('audit'), entries: z.array(auditEntryFields) })
 
 const EXAMPLE = '/slo audit'
 const PAGE = 12
@@ -157,24 +156,15 @@ export async function seenChanges(changes: readonly (readonly AuditRow[])[], rea
   return seen.filter(({ length }) => length > 0)
 }
 
-const auditEntryJson = ({
-  sequence,
-  at,
-  person,
-  approver,
-  act,
-  slo,
-  number,
-  reason,
-}: AuditEntry): z.infer<typeof auditEntryFields> => ({
-  id: sequence,
-  at: new Date(at).toISOString(),
-  person: person || null,
-  ...(approver && { approver }),
-  act,
-  slo,
-  incident: number,
-  reason,
+const auditEntryJson = (entry: AuditEntry): z.infer<typeof auditEntryFields> => ({
+  id: entry.sequence,
+  at: new Date(entry.at).toISOString(),
+  person: entry.person || null,
+  ...(entry.approver && { approver: entry.approver }),
+  act: entry.act,
+  slo: entry.slo,
+  incident: entry.number,
+  reason: entry.reason,
 })
 
 /** A closed team's changes mustn't pass for none. Empty if the log has all that was asked for. */
@@ -206,16 +196,14 @@ export const audit = subcommand({
     const turn = await openReader(context)
     const query = { ...(await queryFor(name, incident, turn)), before, isOnlyDecisions: only !== undefined }
     const found = await loadAuditEntries(query, turn)
-    const changes = [...Map.groupBy(found, ({ sequence }) => sequence)]
+    const changes = [...Map.groupBy(found, ({ sequence }) => sequence).values()]
     const page = changes.slice(0, PAGE)
     const reader = withForgottenSlos(turn)
-    const shown = await seenChanges(
-      page.map(([, all]) => all),
-      reader,
-    )
+    const shown = await seenChanges(page, reader)
     const closed = closedText(query, turn)
     const hasOlder = changes.length > PAGE
-    const older = hasOlder && context.button('Older', sloCall('audit', { ...raw, before: `${page.at(-1)?.[0]}` }))
+    const older =
+      hasOlder && context.button('Older', sloCall('audit', { ...raw, before: `${page.at(-1)?.[0]?.sequence}` }))
     const empty = hasOlder
       ? "I can't show the latest changes here, but there are older ones."
       : closed || 'I have no change on record for that.'

@@ -1,12 +1,46 @@
-// Parses what incidents are picked by: their severities, their length, and words of their cause.
+// Parses the options of a list of incidents: the figure that leads it, and the gaps, severities, lengths and words that it's filtered by.
 
 import { quoted, Refusal } from '../../lib/refusal.ts'
 import { keywords } from '../../lib/search/keywords.ts'
+import type { EntryKind } from '../../store/entry-groups.ts'
 import type { Ms } from '../../store/schema.ts'
 import type { ValueKind } from '../../values/kind.ts'
 import { leadingOwnWord } from '../../values/leading.ts'
 import { readSeverity } from '../../values/severity.ts'
 import { valuesIn } from '../../values/values.ts'
+import { CAUSES, kindOfLabel, LESSONS } from '../record/entry-kinds.ts'
+import { oneOf } from '../slos/options.ts'
+import { type ResponseMetric, TIMES } from './figures.ts'
+
+const ACRONYMS = new Map<string, ResponseMetric>([
+  ['mttd', 'detect'],
+  ['mttr', 'repair'],
+])
+const STANDOUTS = ['worst', 'longest', 'shortest', 'latest', 'earliest'] as const
+export type Standout = (typeof STANDOUTS)[number]
+export const isStandout = (word: string | undefined): word is Standout => STANDOUTS.some((each) => each === word)
+export const figure = oneOf('figure', [...TIMES, ...STANDOUTS, 'by-service'], (typed) =>
+  ACRONYMS.get(typed.toLowerCase()),
+)
+
+export const GAPS = {
+  cause: { kinds: ['cause'], phrase: 'without a cause' },
+  actions: { kinds: ['action'], phrase: 'without actions' },
+  lessons: { kinds: LESSONS, phrase: 'without lessons' },
+  review: { kinds: [...CAUSES, ...LESSONS, 'action'], phrase: 'without a review' },
+} as const satisfies Record<string, { readonly kinds: readonly EntryKind[]; readonly phrase: string }>
+export type Gap = keyof typeof GAPS
+
+/** No entry fills this one. It only counts where a postmortem is owed, or may be. */
+export const POSTMORTEM = 'postmortem'
+type Missing = Gap | typeof POSTMORTEM
+
+export const gap = oneOf('gap', [...Object.keys(GAPS), POSTMORTEM] as Missing[], (typed): Missing | undefined => {
+  const kind = kindOfLabel(typed)
+  if (typed.toLowerCase() === 'reviews') return 'review'
+  if (typed.toLowerCase() === 'postmortems') return POSTMORTEM
+  return (['cause', 'actions', 'lessons'] as const).find((each) => GAPS[each].kinds.some((gapKind) => gapKind === kind))
+})
 
 const EITHER = /\s*(?:,|;|\bor\b)\s*/i
 

@@ -24,18 +24,16 @@ import { loadSeries } from '../slos/measured/series.ts'
 import { windowDays } from '../slos/objective.ts'
 import { LONGEST_OVERRIDE_MS } from '../slos/override.ts'
 import { loadHolds } from '../slos/standing.ts'
-import { type Decisions, decisionsOn } from './decisions.ts'
+import { logQueries } from './audit-log.ts'
+import { findRelapses, groupByCause, groupByRepeats, type Recurring, type Relapse, recurringCauses } from './causes.ts'
 import { asOutages, figuresIn, type Outage, type PeriodFigures } from './figures.ts'
 import { lacks } from './filter.ts'
-import { logQueries } from './log-queries.ts'
 import { loadMeasurements, type Measurements } from './measured-rows.ts'
 import { loadOpenActions, type OpenActions } from './open-actions.ts'
-import { findOverlaps } from './overlaps.ts'
+import { findOverlaps, type Overlaps } from './overlaps.ts'
 import { loadOwedBefore, loadStatesOf } from './owed.ts'
-import { groupByCause, groupByRepeats, type Recurring, recurringCauses } from './recurring.ts'
-import { findRelapses, type Relapse } from './relapses.ts'
-import { mayBeMissed, type Result, rankOf, resultOf } from './result.ts'
-import { asListed, inPeriod, type Listed, loadListed } from './rows.ts'
+import { type Decisions, decisionsOn, mayBeMissed, type Result, rankOf, resultOf } from './result.ts'
+import { asListed, incidentsOf, inPeriod, type Listed, loadListed } from './rows.ts'
 
 export interface ReportRequest {
   readonly slos: readonly SloRow[]
@@ -69,7 +67,7 @@ export interface Report {
   readonly figures: PeriodFigures
   readonly before: PeriodFigures
   /** The outages of separate reviews that overlap in time. */
-  readonly overlaps: readonly (readonly Outage[])[]
+  readonly overlaps: Overlaps
   /** For a year or a half: each month that has begun. */
   readonly months: readonly PeriodFigures[]
   readonly recurring: readonly Recurring[]
@@ -109,6 +107,7 @@ const LONGEST_MONTH_DAYS = 31
 /** An SLO's month begins at midnight in its own zone, which is less than this from the report's. */
 const ZONES_APART = 2 * DAY_MS
 
+/** An SLO's budget for the report's period, and for each of its months if the SLO's window is no longer than one. */
 async function budgetsOf(
   slo: SloRow,
   request: ReportRequest,
@@ -131,6 +130,7 @@ async function budgetsOf(
   return { budget: budgetIn(period), months: hasMonths ? monthsIn(period, zone, now).map(budgetIn) : [] }
 }
 
+/** An SLO's result for the period, with the months that missed the target and those that a decision has saved. */
 function standingOf(budget: Budget, months: readonly Budget[], decisionsOf: (budget: Budget) => Decisions): Standing {
   const whole = resultOf(budget)
   const isMonthly = budget.slo.window === 'month'
@@ -150,7 +150,7 @@ function standingOf(budget: Budget, months: readonly Budget[], decisionsOf: (bud
   return { budget, result, badMonths, decisions: { ...decisions, effect, grounds }, decidedMonths }
 }
 
-/** An override also bears on the period that it reaches into. */
+/** Until when an entry of the log matters. An override also bears on the period that it reaches into. */
 function lastsUntil(entry: AuditEntry, all: readonly AuditEntry[]): Ms {
   const { kind, after } = entry as Edit
   if (kind !== 'override' || !after) return entry.at
@@ -185,9 +185,8 @@ async function loadRepeated(outages: readonly Outage[], repeats: Repeats, reader
 }
 
 async function loadCauses(
-  request: ReportRequest,
   loaded: readonly Listed[],
-  { figures, before, actions }: Pick<Report, 'figures' | 'before' | 'actions'>,
+  { request, figures, before, actions }: Pick<Report, 'request' | 'figures' | 'before' | 'actions'>,
   reader: Reader,
 ): Promise<Pick<Report, 'recurring' | 'relapses' | 'history'>> {
   const [older, repeats] = await Promise.all([
@@ -202,7 +201,7 @@ async function loadCauses(
     ...(await groupByCause([...older, ...recent], repeats)),
   ]
   const history = await loadHistory(
-    groups.flatMap(({ told }) => told.flatMap(({ row }) => row.entries)),
+    groups.flatMap(({ outages }) => outages.flatMap(({ row }) => row.entries)),
     reader,
   )
   return {
@@ -220,7 +219,7 @@ export async function gatherReport(request: ReportRequest, reader: Reader): Prom
   const places = [...new Set(slos.map(({ place }) => place))]
   const hasOpenSlo = slos.some(({ shared }) => shared === OPEN)
   const [loaded, entries, actions, holds, measurements, past, hasUnreadMessages] = await Promise.all([
-    loadListed(reader, slos, { from: earlier.from, to: period.to + ZONES_APART }),
+    loadListed(reader, slos, { from: earlier.from, to: period.to + ZONES_APART }, 'none'),
     reader.store.use(logQueries).revisions(workspace, places, period.from - ZONES_APART - LONGEST_OVERRIDE_MS),
     loadOpenActions(reader, slos, { withOwn: !request.isNamed }),
     loadHolds(reader),
@@ -228,8 +227,7 @@ export async function gatherReport(request: ReportRequest, reader: Reader): Prom
     reader.store.use(storedPastReadings).around(reader.viewer),
     reader.store.use(watchQueries).hasUnreadMessages(workspace, places, hasOpenSlo, period),
   ])
-  const incidents = loaded.map(({ incident }) => incident)
-  const badNews = await badNewsFor(reader, incidents)
+  const badNews = await badNewsFor(reader, incidentsOf(loaded))
   const bySlo = Map.groupBy(loaded, ({ incident }) => incident.slo)
   const rowsOf = ({ id }: SloRow): Listed[] => [...(bySlo.get(id) ?? []), ...(bySlo.get(null) ?? [])]
   const budgets = await Promise.all(slos.map((slo) => budgetsOf(slo, request, rowsOf(slo), badNews, reader)))
@@ -239,10 +237,11 @@ export async function gatherReport(request: ReportRequest, reader: Reader): Prom
     const own = all.filter((entry) => lastsUntil(entry, all) >= budget.period.from)
     return standingOf(budget, months, (each) => decisionsOn(each, own, reader))
   })
-  const [figures, before] = [figuresIn(loaded, period, now), figuresIn(loaded, earlier, now)]
+  const figures = figuresIn(loaded, period, now)
+  const before = figuresIn(loaded, earlier, now)
   const months = unit === 'half' || unit === 'year' ? monthsIn(period, zone, now) : []
   const rows = inPeriod(loaded, period, now)
-  const postmortems = await loadStatesOf(rows, measurements, reader)
+  const postmortems = await loadStatesOf(incidentsOf(rows), measurements, reader)
   const owedBefore = await loadOwedBefore(period.from, slos, reader)
   return {
     request,
@@ -253,7 +252,7 @@ export async function gatherReport(request: ReportRequest, reader: Reader): Prom
     before,
     overlaps: findOverlaps(figures, now),
     months: months.map((month) => figuresIn(loaded, month, now)),
-    ...(await loadCauses(request, loaded, { figures, before, actions }, reader)),
+    ...(await loadCauses(loaded, { request, figures, before, actions }, reader)),
     actions,
     measurements,
     unreviewed: figures.outages.flatMap(([row]) => (lacks(row, 'review') ? row : [])),

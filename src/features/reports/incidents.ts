@@ -10,7 +10,6 @@ import {
   buttons,
   compact,
   divider,
-  list,
   note,
   type Reply,
   type Row,
@@ -36,19 +35,27 @@ import { periodAt } from '../slos/objective.ts'
 import { show } from '../slos/show.ts'
 import { withUnreadNote } from '../slos/standing.ts'
 import { isLoggable, logButton } from '../slos/unconfirmed.ts'
-import { isStandout } from './asked-figure.ts'
-import { figuresIn, figuresJson, trendJson } from './figures.ts'
+import { figuresAnswer, figuresIn, figuresJson, trendFields, trendJson } from './figures.ts'
 import { filterText, unjudgedTexts } from './filter.ts'
-import { LIST_OPTIONS, type ListArgs, type Listing, loadListing, MOST_SHOWN, standoutOf } from './listing.ts'
-import { limitsText, summaryBlock, unconfirmedIn } from './listing-text.ts'
+import { isStandout } from './filter-options.ts'
+import {
+  LIST_OPTIONS,
+  type ListArgs,
+  type Listing,
+  limitsText,
+  loadListing,
+  MOST_SHOWN,
+  standoutOf,
+  summaryBlock,
+  unconfirmedIn,
+} from './listing.ts'
 import { burnCountText, burnLines } from './measured-rows.ts'
 import { MOST_OWED, OWED_RULE, owedBlocks } from './owed.ts'
 import { loadPostmortems, postmortemsReply, within, withPostmortems } from './postmortems.ts'
 import { budgetShares, costsIn, isLogged, type Listed, textsOf } from './rows.ts'
-import { namesText } from './scope.ts'
-import { figuresAnswer, trendAnswer } from './spread.ts'
+import { bullets, namesText } from './scope.ts'
 
-export const listAnswer = figuresAnswer.extend({
+const listAnswer = figuresAnswer.extend({
   type: z.literal('incident-list'),
   name: z.string().optional(),
   /** All figures are of the incidents that pass it. `among` counts the period's incidents without it. */
@@ -63,7 +70,7 @@ export const listAnswer = figuresAnswer.extend({
     })
     .optional(),
   before: figuresAnswer.optional(),
-  trend: z.strictObject({ repair: trendAnswer, detect: trendAnswer }).optional(),
+  trend: trendFields.optional(),
   incidents: z.array(listedFields.extend({ spentRatio: z.number().optional(), postmortem: stateFields.optional() })),
   /** Those that nobody has logged, if there are any. The figures leave them out. */
   unconfirmed: z.array(incidentFields.extend({ postmortem: stateFields.optional() })).optional(),
@@ -150,7 +157,7 @@ function rowBlocks(listing: Listing, reader: Reader<Context>): Block[] {
 /** A burn has nothing that a filter could go by. */
 function burnBlocks({ measurements, filter }: Listing, { clock }: Reader): Block[] {
   const lines = filterText(filter) ? [] : burnLines(measurements, clock)
-  return lines.length > 0 ? [text(burnCountText(measurements)), list(lines.map((line) => spans(line)))] : []
+  return lines.length > 0 ? [text(burnCountText(measurements)), ...bullets(lines)] : []
 }
 
 const PERIODS = { 'This month': 'this month', 'Last 30 days': '30d', 'This year': 'this year' }
@@ -167,7 +174,7 @@ function owedReply(owed: readonly PostmortemState[], listing: Listing, reader: R
     filterText({ ...filter, missing: undefined }),
   ])
   return {
-    blocks: owedBlocks({ owed, scope: scope.join(' '), headings }, reader),
+    blocks: owedBlocks(owed, scope.join(' '), headings, reader),
     parts: compact([
       note(mayLackOthers ? `${OWED_RULE} ${PRIVATE_ONES}` : OWED_RULE),
       note(unjudgedTexts(listing.all, filter, reader.now).join(' ')),
@@ -184,6 +191,7 @@ function listReply(listing: Listing, args: ListArgs, raw: Raw, reader: Reader<Co
   const { context } = reader
   // After "what was our longest incident?", "it" is that one.
   const standout = isStandout(args.figure) && standoutOf(args.figure, listing, reader.now)
+  const listed = standout ? [standout] : listing.rows.slice(-MOST_SHOWN)
   const otherPeriods = Object.entries(PERIODS)
     .filter(([, period]) => period !== listing.periodName)
     .map(([label, period]) => context.button(label, sloCall('incidents', { ...raw, period })))
@@ -196,11 +204,7 @@ function listReply(listing: Listing, args: ListArgs, raw: Raw, reader: Reader<Co
     ],
     parts: compact([note(limitsText(listing, reader))]),
     answer: listJson(listing, reader),
-    thread: {
-      listed: (standout ? [standout] : listing.rows.slice(-MOST_SHOWN)).map(({ incident }) => ({
-        incident: refOf(incident),
-      })),
-    },
+    thread: { listed: listed.map(({ incident }) => ({ incident: refOf(incident) })) },
   }
 }
 
@@ -234,12 +238,9 @@ export const incidents = subcommand({
     const listing = await loadListing(args, reader)
     const { period } = listing.figures
     const unlogged = (await loadPostmortems(context)).dated.filter(({ incident }) => incident === undefined)
-    const beside = {
-      found: within(unlogged, period, reader.clock.zone),
-      when: period.text,
-      hasLogged: listing.rows.length > 0,
-    }
-    return withPostmortems(await noted(listReply(listing, args, raw, reader)), beside, context)
+    const postmortems = within(unlogged, period, reader.clock.zone)
+    const reply = await noted(listReply(listing, args, raw, reader))
+    return withPostmortems(reply, postmortems, period, listing.rows.length > 0, context)
   },
 })
 

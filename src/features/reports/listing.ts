@@ -1,29 +1,46 @@
-// Loads the incidents that /slo incidents asks for, and picks the one that stands out.
+// Loads the incidents that /slo incidents asks for, and sums them up: what was asked comes first, then the figures, then what they leave out.
 
 import type { Context } from '../../core/context.ts'
 import { type Args, optional } from '../../core/option.ts'
+import { type Block, bold, compact, text } from '../../core/reply.ts'
+import { countText, plural } from '../../lib/format/numbers.ts'
+import { listText, withStop } from '../../lib/format/text.ts'
+import type { EntryKind } from '../../store/entry-groups.ts'
 import type { Entry } from '../../store/record.ts'
 import type { Ms, SloRow } from '../../store/schema.ts'
 import { readPeriod } from '../../values/asked-period.ts'
 import { yesOrNo } from '../../values/choice.ts'
-import { periodBefore } from '../../values/period-before.ts'
-import { findName, nameKey } from '../../values/slo-names.ts'
+import { periodBefore, soFarText } from '../../values/period-before.ts'
+import { nameKey } from '../../values/slo-names.ts'
 import { othersFor } from '../incidents/actions/load.ts'
 import { mayBeOwed, type PostmortemState, type PostmortemStates } from '../incidents/postmortem/state.ts'
+import { incidentLine, lengthText } from '../record/describe.ts'
 import { findEntries, type Reader } from '../record/reader.ts'
 import { isExact, lacksEnd } from '../record/size.ts'
 import { MOST_LISTED } from '../slos/budget-json.ts'
-import { keepsZone } from '../slos/hours/change.ts'
-import { isCalendar, windowAsTyped } from '../slos/objective.ts'
+import { correctedNameText } from '../slos/choose.ts'
+import { windowAsTyped } from '../slos/objective.ts'
 import { period as periodKind, sloName, TEAMS } from '../slos/options.ts'
-import { figure, type Standout } from './asked-figure.ts'
-import { figuresIn, lengthSeen, type PeriodFigures } from './figures.ts'
-import { FILTERS, type Filter, passes } from './filter.ts'
-import { POSTMORTEM } from './gaps.ts'
+import {
+  comparedText,
+  countAndDowntimeText,
+  countedDowntime,
+  downText,
+  downtimeText,
+  figuresIn,
+  lengthSeen,
+  outagesText,
+  type PeriodFigures,
+  type ResponseMetric,
+  spreadText,
+  TIMES,
+} from './figures.ts'
+import { FILTERS, type Filter, filterText, passes, unjudgedTexts } from './filter.ts'
+import { figure, isStandout, POSTMORTEM, type Standout } from './filter-options.ts'
 import { loadMeasurements, type Measurements } from './measured-rows.ts'
 import { loadStatesOf, MOST_OWED, owedAmong } from './owed.ts'
-import { budgetShares, inPeriod, isCounted, isLogged, type Listed, type LoadOptions, loadListed } from './rows.ts'
-import { type Scope, slosIn } from './scope.ts'
+import { budgetShares, incidentsOf, inPeriod, isCounted, isLogged, type Listed, loadListed } from './rows.ts'
+import { namesText, type Scope, slosIn, slosOrNone, unseenText, zoneFor } from './scope.ts'
 
 export const LIST_OPTIONS = {
   name: optional(sloName, 'Which SLO'),
@@ -61,10 +78,10 @@ export interface Listing {
   readonly owed: readonly PostmortemState[] | undefined
 }
 
-/** None for a channel or a service without an SLO, which may still have outages. */
-export function slosOrNone(scope: Scope, reader: Reader): readonly SloRow[] {
-  const hasSlo = scope.name === undefined ? reader.slos.length > 0 : findName(scope.name, reader.slos) !== undefined
-  return hasSlo ? slosIn(scope, reader) : []
+/** Which outages of services without an SLO a list has. */
+function servicesToAdd({ name, teams }: Scope, slos: readonly SloRow[], reader: Reader): 'none' | 'own' | 'all' {
+  if (name !== undefined) return slos.length === 0 ? 'all' : 'none'
+  return teams === 'all' || othersFor(slos, reader) === 'all' ? 'all' : 'own'
 }
 
 /** Throws a Refusal if the scope has neither an SLO nor an outage. */
@@ -72,25 +89,16 @@ export async function loadInScope(
   scope: Scope,
   span: { from: Ms; to: Ms },
   reader: Reader,
-  { mayBeEmpty = false, kinds }: Pick<LoadOptions, 'kinds'> & { readonly mayBeEmpty?: boolean } = {},
+  { mayBeEmpty = false, kinds }: { mayBeEmpty?: boolean; kinds?: readonly EntryKind[] | undefined } = {},
 ): Promise<Listed[]> {
   const { name } = scope
   const slos = slosOrNone(scope, reader)
-  const isOfWorkspace =
-    name === undefined ? scope.teams === 'all' || othersFor(slos, reader) === 'all' : slos.length === 0
-  const withServices = isOfWorkspace ? 'all' : name === undefined
-  const all = await loadListed(reader, slos, span, { kinds, withServices })
+  const all = await loadListed(reader, slos, span, servicesToAdd(scope, slos, reader), kinds)
   if (slos.length > 0) return all
   const named = all.filter((row) => name === undefined || nameKey(row.name) === nameKey(name))
+  // This throws the usual refusal for a missing SLO.
   if (named.length === 0 && !mayBeEmpty) slosIn(scope, reader)
   return named
-}
-
-/** The zone of the SLOs' own calendar, or else the asker's. */
-export function zoneFor(slos: readonly SloRow[], { clock }: Reader): string {
-  const [first] = slos
-  const hasZone = first && slos.every((slo) => (isCalendar(slo.window) || keepsZone(slo)) && slo.zone === first.zone)
-  return hasZone ? first.zone : clock.zone
 }
 
 function usualPeriod({ missing, running, compare }: ListArgs, slos: readonly SloRow[]): string {
@@ -111,20 +119,20 @@ export async function loadListing(args: ListArgs, reader: Reader<Context>): Prom
   const zone = /day|night/i.test(periodName) ? clock.zone : zoneFor(slos, reader)
   const period = await readPeriod(periodName, context, zone)
   const earlier = args.compare === 'yes' ? periodBefore(period, zone) : undefined
-  // The time to detect only needs these.
   const isOfOwed = args.missing === POSTMORTEM
+  // The time to detect only needs these.
   const kinds = args.about || (args.missing && !isOfOwed) ? undefined : (['detected', 'timeline'] as const)
   const loaded = await loadInScope(args, { from: (earlier ?? period).from, to: period.to }, reader, { kinds })
   const measurements = await loadMeasurements(slos, period, reader)
   const filtered = loaded.filter((row) => passes(row, args, now))
-  const postmortems = await loadStatesOf(isOfOwed ? filtered : latestOf(filtered), measurements, reader)
+  const postmortems = await loadStatesOf(incidentsOf(isOfOwed ? filtered : latestOf(filtered)), measurements, reader)
   const stateOf = ({ incident }: Listed): PostmortemState | undefined => postmortems.get(incident.review)
   const passing = isOfOwed ? filtered.filter((row) => mayBeOwed(stateOf(row))) : filtered
   const all = inPeriod(loaded, period, now)
   const rows = passing.length < loaded.length ? inPeriod(passing, period, now) : all
   const owed = isOfOwed ? owedAmong(rows.map(stateOf)) : undefined
   const shown = owed?.slice(0, MOST_OWED).flatMap(({ incidents }) => incidents)
-  const review = (shown ?? rows.slice(-MOST_SHOWN).map(({ incident }) => incident)).map((each) => each.review)
+  const review = (shown ?? incidentsOf(rows.slice(-MOST_SHOWN))).map((each) => each.review)
   return {
     slos,
     only: slos.length === 1 ? slos[0] : undefined,
@@ -142,8 +150,7 @@ export async function loadListing(args: ListArgs, reader: Reader<Context>): Prom
 }
 
 /** An outage that lacks a figure has its place in time, but no rank. */
-export const hasRank = ({ incident }: Listed, now: Ms): boolean =>
-  incident.phases.every(isExact) && !lacksEnd(incident, now)
+const hasRank = ({ incident }: Listed, now: Ms): boolean => incident.phases.every(isExact) && !lacksEnd(incident, now)
 
 export function standoutOf(standout: Standout, { rows, all, measurements }: Listing, now: Ms): Listed | undefined {
   const counted = rows.filter(isCounted)
@@ -156,4 +163,101 @@ export function standoutOf(standout: Standout, { rows, all, measurements }: List
     .map((row) => ({ row, size: sizeOf(row), length: lengthSeen(row, now) }))
     .sort((a, b) => b.size - a.size || b.length - a.length)
   return ranked.at(standout === 'shortest' ? -1 : 0)?.row
+}
+
+export const unconfirmedIn = (rows: readonly Listed[]): Listed[] =>
+  rows.filter((row) => !isLogged(row) && isCounted(row))
+
+/** Such as "3 incidents logged for api in November 2026". An unconfirmed outage is in it, so that it never reads as an all-clear. */
+function headline({ figures, before, filter, only }: Listing, now: Ms): string {
+  return compact([
+    outagesText(figures),
+    filterText(filter),
+    only && `for ${only.name}`,
+    before ? soFarText(figures.period, now) : figures.period.text,
+  ]).join(' ')
+}
+
+/** Such as "60 minutes of it in the hours that count". Empty unless an SLO's hours leave some of the total out. */
+function countedText({ rows, figures }: Listing, now: Ms): string {
+  const counted = countedDowntime(rows, figures.period, now)
+  if (counted === undefined || counted >= figures.downtime) return ''
+  return `${counted === 0 ? 'none' : lengthText(counted)} of it in the hours that count`
+}
+
+/** The rest of the headline's sentence, such as ", 47 minutes down in total." */
+function totalsText(listing: Listing, now: Ms): string {
+  const { figures, before, filter, rows, all } = listing
+  const leftOut = Map.groupBy(
+    rows.filter((row) => !isCounted(row)),
+    ({ incident }) => incident.counts,
+  )
+  const kinds = [...leftOut].map(([counts, { length }]) => `${countText(length)} ${counts}`)
+  const down = downtimeText(figures)
+  const clauses = compact([
+    filterText(filter) && `of ${countText(figuresIn(all, figures.period, now).outages.length)}`,
+    down && `${down} down in total`,
+    down && countedText(listing, now),
+    kinds.length > 0 && `not counting ${listText(kinds)}`,
+    before && `against ${countAndDowntimeText(before)}`,
+  ])
+  return `${clauses.map((clause) => `, ${clause}`).join('')}.`
+}
+
+/** Such as "checkout had 3 (66 minutes down) and search had 2 (40 minutes down)." */
+function servicesText({ rows, figures: { period } }: Listing, now: Ms): string {
+  const counts = [...Map.groupBy(rows.filter(isCounted), ({ name }) => name || 'an unnamed service')]
+    .map(([name, ofService]) => ({ name, ...figuresIn(ofService, period, now) }))
+    .sort((a, b) => b.outages.length - a.outages.length)
+    .map((each) => `${each.name} had ${countText(each.outages.length)}${downText(each)}`)
+  return counts.length > 0 ? `${namesText(counts)}.` : ''
+}
+
+const timeLine = (time: ResponseMetric, { figures, before }: Listing): string =>
+  before ? comparedText(time, figures, before) : spreadText(time, figures)
+
+/** The first line, if the call asks for one figure and there's an incident to give it. */
+function askedLine(asked: ListArgs['figure'], listing: Listing, reader: Reader): string {
+  if (asked === undefined) return ''
+  if (asked === 'by-service') return servicesText(listing, reader.now)
+  if (!isStandout(asked)) return listing.rows.length > 0 || listing.before ? timeLine(asked, listing) : ''
+  const row = standoutOf(asked, listing, reader.now)
+  return row ? withStop(`The ${asked} was ${incidentLine(row.incident, reader)}`) : ''
+}
+
+export function summaryBlock({ figure: asked, name }: ListArgs, listing: Listing, reader: Reader): Block {
+  const { figures, before, only } = listing
+  const lead = askedLine(asked, listing, reader)
+  const isWorthSaying = (time: ResponseMetric): boolean =>
+    before ? Boolean(figures[time] ?? before[time]) : Boolean(figures[time]) && figures.outages.length > 1
+  const times = lead ? [] : TIMES.filter(isWorthSaying).map((time) => timeLine(time, listing))
+  const worst = !asked && !before && figures.outages.length > 1 && askedLine('worst', listing, reader)
+  const head = headline(listing, reader.now)
+  return text(
+    bold(lead || head),
+    lead && `\n${head}`,
+    totalsText(listing, reader.now),
+    only && correctedNameText(name, only),
+    ...compact([times.join(' '), worst]).map((line) => `\n${line}`),
+  )
+}
+
+/** What the figures leave out, for the small print. */
+export function limitsText({ slos, filter, all, rows, figures, measurements }: Listing, reader: Reader): string {
+  const vague = unconfirmedIn(rows).filter((row) => !hasRank(row, reader.now))
+  const hidden = [...new Set(all.flatMap(({ isHidden, name }) => (isHidden && name ? name : [])))]
+  const needsReviews = Boolean(filter.about ?? filter.missing) && hidden.length > 0
+  return compact([
+    slos.some(({ indicator }) => indicator) &&
+      'These totals are of the outages on record. The budget counts all that Prometheus measured.',
+    measurements.limits,
+    figures.outages.some((outage) => outage.length > 1) && 'An incident that hit several services counts once.',
+    vague.length > 0 &&
+      rows.length > 1 &&
+      `I can't rank ${plural(vague.length, 'unconfirmed outage')} without exact figures.`,
+    ...unjudgedTexts(all.filter(isCounted), filter, reader.now),
+    needsReviews
+      ? `I can't read all reviews of ${namesText(hidden)} from here, so ask where they were written.`
+      : unseenText(slos, reader),
+  ]).join(' ')
 }

@@ -9,9 +9,8 @@ import { dateText } from '../../values/day.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { timeText } from '../../values/time-text.ts'
 import type { Clock, TimeSpan } from '../../values/types.ts'
-import { type Burn, errorRate } from '../prometheus/burns.ts'
-import { countsDuring } from '../prometheus/counts.ts'
-import { overlapOf } from '../prometheus/steps.ts'
+import { type Burn, largestBurns } from '../prometheus/burns.ts'
+import { countsDuring, errorRate, overlapOf } from '../prometheus/counts.ts'
 import { lengthText } from '../record/describe.ts'
 import type { Reader } from '../record/reader.ts'
 import { sizeOf } from '../record/size.ts'
@@ -32,7 +31,7 @@ const MOST_DAYS = 92
 const SMALLEST_BURN = 0.02
 const MOST_BURNS = 10
 
-export interface UnreportedBurn extends Burn {
+interface UnreportedBurn extends Burn {
   readonly name: string
   /** In the window that ended with it. */
   readonly cost: WindowShare
@@ -47,6 +46,7 @@ export interface Measurements {
   readonly limits: string
 }
 
+/** What Prometheus measured during an incident. Undefined unless its times are known, and it ended after `since`. */
 function costIn(reported: Incident, budget: Budget, measured: Measured, since: number): WindowShare | undefined {
   const { now, period } = budget
   const incident = asMeasured(reported, budget)
@@ -111,12 +111,9 @@ export const burnCountText = ({ burns }: Measurements): string =>
 
 /** The costliest, in order. */
 export function burnLines({ burns }: Measurements, clock: Clock): string[] {
-  const largest = burns.toSorted((a, b) => b.cost.share - a.cost.share).slice(0, MOST_BURNS)
-  return burns
-    .filter((burn) => largest.includes(burn))
-    .map((burn) => {
-      const when = `${lengthText(burn.to - burn.from)} from ${timeText(burn.from, clock)}`
-      const size = burn.isInGap ? `some time in the ${when}` : `${when} at ${percentText(errorRate(burn))}`
-      return `Only in Prometheus: ${burn.name}, ${size}, which took ${burn.cost.text}`
-    })
+  return largestBurns(burns, MOST_BURNS, ({ cost }) => cost.share).map((burn) => {
+    const when = `${lengthText(burn.to - burn.from)} from ${timeText(burn.from, clock)}`
+    const size = burn.isInGap ? `some time in the ${when}` : `${when} at ${percentText(errorRate(burn))}`
+    return `Only in Prometheus: ${burn.name}, ${size}, which took ${burn.cost.text}`
+  })
 }

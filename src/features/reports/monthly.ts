@@ -6,27 +6,50 @@ import { optional } from '../../core/option.ts'
 import { type Block, buttons, code, type Reply, text } from '../../core/reply.ts'
 import { offerAlwaysAnswer } from '../../core/run/outsiders.ts'
 import { postButton } from '../../core/schedule/jobs.ts'
+import type { PostTime, Rhythm } from '../../core/schedule/recurrence.ts'
 import type { ScheduledPost } from '../../core/schedule/send-posts.ts'
 import { scheduleAnswer, scheduleAnswerOf } from '../../core/schedule/weekly.ts'
 import { goAhead, subcommand } from '../../core/subcommand.ts'
 import { zoneLabel } from '../../lib/format/zone.ts'
 import { Refusal } from '../../lib/refusal.ts'
 import { ifAnswered } from '../../lib/runtime/timeout.ts'
-import type { WeeklyRow } from '../../store/schema.ts'
+import type { Ms, WeeklyRow } from '../../store/schema.ts'
 import { dateText } from '../../values/day.ts'
-import { DAY_MS } from '../../values/time.ts'
+import { DAY_MS, localOf } from '../../values/time.ts'
 import { startOf } from '../record/size.ts'
 import { placeKey } from '../slos/choose.ts'
 import { keepsZone } from '../slos/hours/change.ts'
 import { savedAt } from '../slos/objective.ts'
 import { oneOf } from '../slos/options.ts'
 import { gatherReport, type Report } from './gather.ts'
-import { zoneFor } from './listing.ts'
-import { MONTHLY, nextReportAt } from './monthly-rhythm.ts'
-import { lackOfSlos, openPosting } from './posting.ts'
 import { reportReply } from './report.ts'
 import { followUpText } from './report-text.ts'
 import { mayBeMissed } from './result.ts'
+import { lackOfSlos, openPosting, zoneFor } from './scope.ts'
+
+/** On the 1st of each month. */
+const MONTHLY: Rhythm = {
+  next({ time, zone }, after) {
+    const on = (date: Temporal.PlainDate): ReturnType<Rhythm['next']> => ({
+      date: date.toString(),
+      at: date.toZonedDateTime({ timeZone: zone, plainTime: time }).epochMilliseconds,
+    })
+    const first = localOf(after, zone).toPlainDate().with({ day: 1 })
+    return on(first).at > after ? on(first) : on(first.add({ months: 1 }))
+  },
+  // A post on a month that has ended doesn't go stale overnight.
+  maxLate: 7 * DAY_MS,
+  // A schedule may move to another time zone, whose clock differs by up to 26 hours.
+  maxAhead: 33 * DAY_MS,
+  samePostWithin: 2 * DAY_MS,
+}
+
+/** When the next report is due. On the 1st, a change of the zone neither skips that day's report nor repeats it. */
+function nextReportAt(schedule: PostTime, before: WeeklyRow | undefined, now: Ms): Ms {
+  const { next, samePostWithin } = MONTHLY
+  const { at } = next(schedule, Math.min(now, (before?.nextAt ?? Infinity) - samePostWithin))
+  return before && Math.abs(at - before.sentAt) <= samePostWithin ? next(schedule, at).at : at
+}
 
 const KIND = 'slo-monthly'
 const EXAMPLE = '/slo monthly turn=on'
@@ -67,8 +90,6 @@ export const monthlyPost: ScheduledPost = {
   },
 }
 
-export const monthlyAnswer = scheduleAnswerOf(KIND)
-
 /** Resolves to the schedule as it is afterwards. */
 async function saveSchedule(turn: string | undefined, context: Context): Promise<WeeklyRow | undefined> {
   const { asker } = context
@@ -108,7 +129,7 @@ export const monthly = subcommand({
   wording: { order: 'Change the monthly report' },
   example: EXAMPLE,
   job: 'Look back',
-  answers: [monthlyAnswer],
+  answers: [scheduleAnswerOf(KIND)],
   effect({ turn }) {
     if (turn === 'on') return goAhead(`That posts last month's report here on the 1st of every month, at ${TIME}.`)
     return goAhead(turn ? 'That stops the monthly report.' : "That shows the monthly report's schedule.")

@@ -51,12 +51,7 @@ export async function loadOpenActions(
   function listed(action: Entry): ListedAction {
     const names = listText(onePerService(incidentsOf(action), reader).map((each) => incidentName(each, reader)))
     const name = names ? `${names}, action ${action.number}: ` : apartName(action)
-    return {
-      id: action.id,
-      due: action.due,
-      place: action.place,
-      words: `${name}${entryText(action, reader, history)}`,
-    }
+    return { ...action, words: `${name}${entryText(action, reader, history)}` }
   }
   const { overdue = [], postponed = [], unplanned = [] } = Object.groupBy(open.toSorted(byDueDay), stateOf)
   return {

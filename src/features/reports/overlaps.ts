@@ -4,13 +4,14 @@ import { type Call, sloCall } from '../../core/call.ts'
 import { compact } from '../../core/reply.ts'
 import { plural } from '../../lib/format/numbers.ts'
 import { listText } from '../../lib/format/text.ts'
+import type { Incident } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { isJoinable } from '../incidents/join.ts'
 import { incidentName } from '../record/describe.ts'
 import { mayWriteIncident } from '../record/permissions.ts'
 import type { Reader } from '../record/reader.ts'
 import { type Spell, sizeOf } from '../record/size.ts'
-import type { Outage, PeriodFigures } from './figures.ts'
+import { isTimed, type Outage, type PeriodFigures } from './figures.ts'
 import { namesText } from './scope.ts'
 
 interface Timed {
@@ -22,11 +23,11 @@ interface Timed {
 
 /** It only goes by the times of day that people saw. */
 function timesOf(outage: Outage, now: Ms): Timed | undefined {
-  const timed = outage.filter(({ incident }) => incident.phases[0]?.kind === 'timed')
+  const timed = outage.filter(({ incident }) => isTimed(incident))
   const spells = timed.flatMap(({ incident }) => sizeOf(incident, now))
   if (spells.length === 0) return undefined
-  const [from, to] = [Math.min(...spells.map((each) => each.from)), Math.max(...spells.map((each) => each.to))]
-  return { outage, spells, from, to }
+  const from = Math.min(...spells.map((spell) => spell.from))
+  return { outage, spells, from, to: Math.max(...spells.map((spell) => spell.to)) }
 }
 
 const overlap = (a: Timed, b: Timed): boolean =>
@@ -35,31 +36,33 @@ const overlap = (a: Timed, b: Timed): boolean =>
 /** Each group has several outages, of which every later one overlaps an earlier one. */
 function overlapping(outages: readonly Outage[], now: Ms): Outage[][] {
   const groups: Timed[][] = []
-  let open: Timed[][] = []
+  let running: Timed[][] = []
   for (const timed of compact(outages.map((each) => timesOf(each, now))).sort((a, b) => a.from - b.from)) {
-    open = open.filter((group) => group.some(({ to }) => to > timed.from))
-    const found = open.find((group) => group.some((each) => overlap(each, timed)))
-    const group = found ?? []
+    running = running.filter((group) => group.some(({ to }) => to > timed.from))
+    const overlapped = running.find((group) => group.some((each) => overlap(each, timed)))
+    const group = overlapped ?? []
     group.push(timed)
-    if (found) continue
+    if (overlapped) continue
     groups.push(group)
-    open.push(group)
+    running.push(group)
   }
   return groups.filter(({ length }) => length > 1).map((group) => group.map(({ outage }) => outage))
 }
 
-const reviewOf = ([{ incident }]: Outage): string => incident.review
+export type Overlaps = readonly (readonly Outage[])[]
+
+const firstIncidents = (group: readonly Outage[]): Incident[] => group.map(([{ incident }]) => incident)
 
 /** The groups that may be one outage which was reported in several places. */
 export const findOverlaps = ({ outages }: PeriodFigures, now: Ms): Outage[][] =>
-  overlapping(outages, now).filter((group) => new Set(group.map(reviewOf)).size > 1)
+  overlapping(outages, now).filter((group) => new Set(firstIncidents(group).map(({ review }) => review)).size > 1)
 
 const MOST_GROUPS = 3
 
 /** Empty if there are none. */
-export function overlapsText(groups: readonly (readonly Outage[])[], reader: Reader): string {
+export function overlapsText(groups: Overlaps, reader: Reader): string {
   const sentences = groups.slice(0, MOST_GROUPS).map((group) => {
-    const names = namesText(group.map(([{ incident }]) => incidentName(incident, reader)))
+    const names = namesText(firstIncidents(group).map((incident) => incidentName(incident, reader)))
     return `${names} overlap in time but have separate reviews, so they count as ${plural(group.length, 'incident')}.`
   })
   const more = groups.length - MOST_GROUPS
@@ -67,21 +70,13 @@ export function overlapsText(groups: readonly (readonly Outage[])[], reader: Rea
 }
 
 /** For the first group that the reader could join. */
-export function joinChoice(
-  groups: readonly (readonly Outage[])[],
-  reader: Reader,
-): { label: string; call: Call } | undefined {
+export function joinChoice(groups: Overlaps, reader: Reader): { label: string; call: Call } | undefined {
   const mayJoin = (group: readonly Outage[]): boolean =>
     group.flat().every(({ incident }) => mayWriteIncident(incident, reader)) &&
-    isJoinable(
-      group.map(([{ incident }]) => incident),
-      reader,
-    )
-  const numbers = groups
-    .slice(0, MOST_GROUPS)
-    .find(mayJoin)
-    ?.map(([{ incident }]) => incident.number)
-  if (!numbers) return undefined
+    isJoinable(firstIncidents(group), reader)
+  const group = groups.slice(0, MOST_GROUPS).find(mayJoin)
+  if (!group) return undefined
+  const numbers = firstIncidents(group).map(({ number }) => number)
   const label = groups.length > 1 ? `Join ${namesText(numbers.map((number) => `#${number}`))}` : 'Join them'
   return { label, call: sloCall('join', { incident: numbers.join(', ') }) }
 }

@@ -24,6 +24,7 @@ import {
   type PostmortemStates,
 } from '../incidents/postmortem/state.ts'
 import { waiveCall } from '../incidents/postmortem/waive.ts'
+import { addUp } from '../prometheus/counts.ts'
 import { isOutage } from '../record/counts-on.ts'
 import { incidentName } from '../record/describe.ts'
 import { incidentsOn, type Reader } from '../record/reader.ts'
@@ -35,22 +36,20 @@ export const OWED_RULE = "One is owed for 20% of a budget, SEV0 to SEV2 or P0 to
 
 const PRECISION = 1e9
 
-const measureBy =
-  ({ costOf }: Measurements): Measure =>
-  (incidents) => {
-    const costs = incidents.map(costOf)
-    if (!costs.every((each) => each !== undefined)) return undefined
-    const seen = ratio(Math.round(costs.reduce((total, { share }) => total + share, 0) * PRECISION), PRECISION)
-    return { seen, withUnconfirmed: seen }
-  }
-
+/** The state of each incident's postmortem. On a connected SLO, its cost is what Prometheus measured. */
 export function loadStatesOf(
-  outages: readonly { readonly incident: Incident }[],
-  measurements: Measurements,
+  incidents: readonly Incident[],
+  { costOf }: Measurements,
   reader: Reader,
 ): Promise<PostmortemStates> {
-  const reviews = outages.map(({ incident }) => incident.review)
-  return loadPostmortemStates(reviews, reader, measureBy(measurements))
+  const measure: Measure = (ofSlo) => {
+    const shares = ofSlo.map((incident) => costOf(incident)?.share)
+    if (!shares.every((share) => share !== undefined)) return undefined
+    const seen = ratio(Math.round(addUp(shares) * PRECISION), PRECISION)
+    return { seen, withUnconfirmed: seen }
+  }
+  const reviews = incidents.map(({ review }) => review)
+  return loadPostmortemStates(reviews, reader, measure)
 }
 
 /** Those that are owed come before those that may be, and the latest first. */
@@ -68,8 +67,8 @@ export async function loadOwedBefore(to: Ms, slos: readonly SloRow[], reader: Re
   const span = { from: to - OWED_DAYS * DAY_MS, to }
   const incidents = await incidentsOn(reader, slos, span.from, span.to)
   const hit = slos.filter(({ id }) => incidents.some(({ slo }) => slo === id))
-  const outages = incidents.map((incident) => ({ incident }))
-  return owedAmong((await loadStatesOf(outages, await loadMeasurements(hit, span, reader), reader)).values())
+  const states = await loadStatesOf(incidents, await loadMeasurements(hit, span, reader), reader)
+  return owedAmong(states.values())
 }
 
 /** Such as "2 postmortems are owed, and 1 more may be". */
@@ -128,15 +127,13 @@ function rowOf(state: PostmortemState, headings: readonly Entry[], reader: Reade
   }
 }
 
-export interface OwedList {
-  readonly owed: readonly PostmortemState[]
-  /** What the list covers, such as "for checkout in May 2027". Empty if that's all there is. */
-  readonly scope: string
-  /** The titles of those that are shown. */
-  readonly headings: readonly Entry[]
-}
-
-export function owedBlocks({ owed, scope, headings }: OwedList, reader: Reader<Context>): Block[] {
+/** @param scope what the list covers, such as "for checkout in May 2027". Empty if that's all there is. */
+export function owedBlocks(
+  owed: readonly PostmortemState[],
+  scope: string,
+  headings: readonly Entry[],
+  reader: Reader<Context>,
+): Block[] {
   const headline = text(bold(`${compact([owedCountText(owed), scope]).join(owed.every(isOwed) ? ' ' : ', ')}.`))
   const shown = owed.slice(0, MOST_OWED).map((each) => rowOf(each, headings, reader))
   const more =

@@ -1,7 +1,7 @@
 // Writes a report's Markdown file, which gets passed on.
 
 import { markdownReply } from '../../core/replies/markdown.ts'
-import { type Block, compact, heading, list, spans, text } from '../../core/reply.ts'
+import { type Block, compact, heading, spans, text } from '../../core/reply.ts'
 import { countText, plural } from '../../lib/format/numbers.ts'
 import { uncapitalized } from '../../lib/format/text.ts'
 import { compare, type Ratio, sign, toNumber } from '../../lib/math/rational.ts'
@@ -25,26 +25,24 @@ import {
 import { uptimeText } from '../slos/figures.ts'
 import { limitText } from '../slos/hours/text.ts'
 import { targetAsRatio } from '../slos/objective.ts'
-import { asOutages, type Outage } from './figures.ts'
-import { comparedText, downtimeText } from './figures-text.ts'
+import { recurringText, relapsesTitle, relapseText, shownActions } from './causes.ts'
+import { asOutages, comparedText, downtimeText, type Outage, TIMES } from './figures.ts'
 import type { Report, Standing } from './gather.ts'
 import { burnLines } from './measured-rows.ts'
 import type { ListedAction } from './open-actions.ts'
 import { rowsText } from './overlaps.ts'
 import { postmortemLines } from './owed.ts'
-import { relapsesTitle, relapseText, shownActions } from './relapses.ts'
 import {
   effectText,
   excludedAmount,
   incidentsSummary,
   limitsText,
   otherRecurring,
-  recurringText,
   reportName,
   resultText,
 } from './report-text.ts'
 import { costsIn, isCounted, isLogged, type Listed, textsOf } from './rows.ts'
-import { TIMES } from './spread.ts'
+import { bullets } from './scope.ts'
 
 /** It leaves out a column that is empty. */
 function table(caption: string, head: readonly string[], rows: readonly (readonly string[])[]): Block[] {
@@ -58,7 +56,7 @@ function table(caption: string, head: readonly string[], rows: readonly (readonl
 function section(title: string, lines: readonly string[]): Block[] {
   if (lines.length === 0) return []
   const more = lines.length > MOST_LISTED && `and ${countText(lines.length - MOST_LISTED)} more`
-  return [heading(title), list(compact([...lines.slice(0, MOST_LISTED), more]).map((line) => spans(line)))]
+  return [heading(title), ...bullets(compact([...lines.slice(0, MOST_LISTED), more]))]
 }
 
 /** The worst first. Numbered severities sort by their names. */
@@ -192,11 +190,10 @@ export function reportPage(report: Report, reader: Reader): string {
   const decisions = standings.flatMap((each) => each.decisions.lines)
   const withoutReview = unreviewed.map(({ incident }) => incidentName(incident, reader))
   const summary = compact([incidentsSummary(report, reader), rowsText(figures, reader.now)]).join(' ')
+  const relapseLines = relapses.map((relapse) => relapseText(relapse, reader, history))
+  const causesTitle = relapses.length > 0 ? 'Other causes that came back' : 'Causes that came back'
   const blocks = [
-    ...section(
-      relapsesTitle(relapses),
-      relapses.map((each) => relapseText(each, reader, history)),
-    ),
+    ...section(relapsesTitle(relapses), relapseLines),
     ...budgetTable(report),
     ...compact([summary, limitsText(report, reader)]).map((line) => text(line)),
     ...actionSections(report),
@@ -208,10 +205,7 @@ export function reportPage(report: Report, reader: Reader): string {
     ...section('Times to repair and detect', times),
     ...section('By severity', counts.some(({ severity }) => severity) ? severities : []),
     ...monthTable(report),
-    ...section(
-      relapses.length > 0 ? 'Other causes that came back' : 'Causes that came back',
-      otherRecurring(report).map(recurringText),
-    ),
+    ...section(causesTitle, otherRecurring(report).map(recurringText)),
     ...section('Without a review', withoutReview),
   ]
   return `# Reliability report: ${reportName(report, reader)}\n\n${markdownReply({ blocks })}\n`

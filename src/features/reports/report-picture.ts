@@ -11,7 +11,7 @@ import type { Period } from '../../values/budget-period.ts'
 import { dateText } from '../../values/day.ts'
 import { localOf } from '../../values/time.ts'
 import type { TimeSpan } from '../../values/types.ts'
-import { overlapOf } from '../prometheus/steps.ts'
+import { overlapOf } from '../prometheus/counts.ts'
 import type { Reader } from '../record/reader.ts'
 import { sizeOf } from '../record/size.ts'
 import type { Budget } from '../slos/budget.ts'
@@ -20,11 +20,10 @@ import type { Lowered } from '../slos/exclusions.ts'
 import { touches } from '../slos/ledger.ts'
 import { notableBurns } from '../slos/measured/trouble.ts'
 import { savedAt } from '../slos/objective.ts'
-import { exclusionsEffect } from './decisions.ts'
 import type { Report, Standing } from './gather.ts'
-import { badMonthsText, excludedAmountText, reportName, usedText } from './report-text.ts'
-import { LABELS, type Result, resultOf } from './result.ts'
-import { isCounted } from './rows.ts'
+import { badMonthsText, excludedAmountText, reportName, resultLabel, usedText } from './report-text.ts'
+import { exclusionsEffect, type Result, resultOf } from './result.ts'
+import { incidentsOf, isCounted } from './rows.ts'
 
 const TONES: Readonly<Record<Result, OverviewRow['tone']>> = {
   missed: 'bad',
@@ -63,11 +62,10 @@ function monthsNote({ badMonths }: Standing): string {
 
 /** There's only room for a word or two beside a bar, so bad months go above it. */
 function rowOf(standing: Standing): OverviewRow {
-  const { budget, result, badMonths, decisions } = standing
-  const soFar = result === 'met' && budget.period.to > budget.now ? ' so far' : ''
+  const { budget, result, badMonths } = standing
   const row = {
     name: budget.slo.name,
-    result: `${LABELS[result]}${soFar}${decisions.effect ? '*' : ''}`,
+    result: resultLabel(standing),
     tone: result === 'met' && badMonths.length > 0 ? 'unsure' : TONES[result],
   }
   if (row.tone === 'none') return { ...row, figures: '' }
@@ -147,7 +145,7 @@ export function reportPicture(report: Report, reader: Reader): Block[] {
     title: `Error budget used in ${reportName(report, reader)}`,
     standings,
     period: figures.period,
-    incidents: rows.filter(isCounted).map(({ incident }) => incident),
+    incidents: incidentsOf(rows.filter(isCounted)),
     zone: request.zone,
   }
   return pictureBlocks(pictured, reader)
@@ -161,14 +159,8 @@ export function weeklyPicture(
 ): Block[] {
   function standingOf(lowered: Lowered): Standing {
     const { budget } = lowered
-    const effect = exclusionsEffect(lowered)
-    return {
-      budget,
-      result: resultOf(budget),
-      badMonths: [],
-      decisions: { lines: [], effect, grounds: [] },
-      decidedMonths: [],
-    }
+    const decisions = { lines: [], effect: exclusionsEffect(lowered), grounds: [] }
+    return { budget, result: resultOf(budget), badMonths: [], decisions, decidedMonths: [] }
   }
   const pictured = {
     ...week,

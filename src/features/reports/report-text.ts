@@ -1,31 +1,30 @@
 // Words a report's results and its summary, for the chat and for its file.
 
-import { compact } from '../../core/reply.ts'
+import { type Block, compact, text } from '../../core/reply.ts'
 import { aboutShare, countText, plural } from '../../lib/format/numbers.ts'
 import { capitalized, listText, uncapitalized } from '../../lib/format/text.ts'
 import { div, type Ratio, sign } from '../../lib/math/rational.ts'
-import { quoted } from '../../lib/refusal.ts'
 import { recordFromOf } from '../../store/past-readings.ts'
 import type { Incident } from '../../store/record.ts'
 import { DAY_MS } from '../../values/time.ts'
-import { incidentName } from '../record/describe.ts'
+import { figuresText, incidentName, questionOn } from '../record/describe.ts'
 import { pastRecordText } from '../record/gaps.ts'
 import type { Reader } from '../record/reader.ts'
 import type { Budget } from '../slos/budget.ts'
-import { amountText, hedgeOf, lacksFigure, unconfirmedText, uncountedText } from '../slos/budget-text.ts'
+import { amountText, hedgeOf, lacksFigure, unconfirmedText, uncountedIn, uncountedText } from '../slos/budget-text.ts'
 import { excludedIn, excludedText, spentIfCounted } from '../slos/exclusions.ts'
 import { countedTimeText } from '../slos/hours/text.ts'
 import { caveatsText, coverageText } from '../slos/measured/text.ts'
 import { savedAt } from '../slos/objective.ts'
-import { countAndDowntimeText, outagesText, weightedText } from './figures-text.ts'
+import type { Recurring } from './causes.ts'
+import { countAndDowntimeText, outagesText, weightedText } from './figures.ts'
 import type { Report, Standing } from './gather.ts'
 import { burnCountText } from './measured-rows.ts'
 import { slippingText } from './open-actions.ts'
 import { overlapsText } from './overlaps.ts'
 import { OWED_DAYS, owedAmong, owedCountText } from './owed.ts'
-import type { Recurring } from './recurring.ts'
 import { LABELS, resultOf } from './result.ts'
-import { namesText, unseenText } from './scope.ts'
+import { bullets, namesText, unseenText } from './scope.ts'
 
 const monthsText = (months: readonly Budget[]): string =>
   listText(months.map(({ period }) => (period.name ?? '').replace(/ \d{4}$/, '')))
@@ -36,13 +35,18 @@ export const badMonthsText = (months: readonly Budget[]): string =>
     .map(([each, all]) => `${uncapitalized(LABELS[each])} in ${monthsText(all)}`)
     .join(', ')
 
+/** Such as "Missed", "Met so far" or "Met*". The star marks a result that rests on a decision. */
+export function resultLabel({ budget, result, decisions }: Standing): string {
+  const soFar = result === 'met' && budget.period.to > budget.now ? ' so far' : ''
+  return `${LABELS[result]}${soFar}${decisions.effect ? '*' : ''}`
+}
+
 /** Such as "Missed in May", "Met, but missed in May" or "Met so far*". */
-export function resultText({ budget, result, badMonths, decisions }: Standing): string {
-  const star = decisions.effect ? '*' : ''
-  const months = badMonthsText(badMonths)
-  if (months && budget.slo.window === 'month') return `${capitalized(months)}${star}`
-  const soFar = budget.period.to > budget.now && result === 'met' ? ' so far' : ''
-  return `${LABELS[result]}${soFar}${star}${months && `, but ${months}`}`
+export function resultText(standing: Standing): string {
+  const months = badMonthsText(standing.badMonths)
+  if (months && standing.budget.slo.window === 'month')
+    return `${capitalized(months)}${standing.decisions.effect ? '*' : ''}`
+  return `${resultLabel(standing)}${months && `, but ${months}`}`
 }
 
 /** Such as "33%", "about 33%" or "at least 20%". */
@@ -134,15 +138,6 @@ export function incidentsSummary(report: Report, reader: Reader): string {
 export const otherRecurring = ({ recurring, relapses }: Report): Recurring[] =>
   recurring.filter(({ kind }) => !relapses.some((each) => each.kind === kind))
 
-const MOST_QUOTED = 3
-
-export function recurringText({ cause, wordings, count, before }: Recurring): string {
-  const times = `${plural(count, 'incident')}${before > 0 ? `, and ${countText(before)} in the period before` : ''}`
-  if (wordings.length === 1) return `${quoted(cause, 100)} (${times})`
-  const quotes = wordings.slice(0, MOST_QUOTED).map((each) => quoted(each, 100))
-  return `${listText(quotes)}, which look alike (${times})`
-}
-
 /** What's still to do. Empty if nothing is. */
 export function followUpText({ actions, unreviewed, postmortems, owedBefore }: Report): string {
   const owed = owedAmong([...postmortems, ...owedBefore])
@@ -160,25 +155,15 @@ function measuredText(budget: Budget, { clock }: Reader): string {
   const { slo, measured, problem } = budget
   if (problem) return `I have no result for ${slo.name}. ${problem}`
   if (!measured) return ''
-  return compact([`${slo.name} goes by Prometheus, with ${coverageText(measured)}.`, caveatsText(budget, clock)]).join(
-    ' ',
-  )
+  const source = `${slo.name} goes by Prometheus, with ${coverageText(measured)}.`
+  return compact([source, caveatsText(budget, clock)]).join(' ')
 }
 
 /** What the report can't know of. */
-export function limitsText(
-  {
-    request: { slos },
-    actions,
-    standings,
-    measurements,
-    hasHold,
-    hasUnreadMessages,
-    past,
-    figures: { period },
-  }: Report,
-  reader: Reader,
-): string {
+export function limitsText(report: Report, reader: Reader): string {
+  const { actions, standings, measurements, hasHold, hasUnreadMessages, past } = report
+  const { slos } = report.request
+  const { period } = report.figures
   const young = slos.filter((slo) => !slo.indicator && savedAt(slo) >= period.from + DAY_MS && savedAt(slo) < period.to)
   return compact([
     hasHold && "There may be an outage that I don't know of. /slo deploy says why.",
@@ -195,4 +180,32 @@ export function limitsText(
     unseenText(slos, reader),
     actions.elsewhere,
   ]).join(' ')
+}
+
+const MOST_QUESTIONS = 5
+
+function questionsOn(budget: Budget, reader: Reader): string[] {
+  const { incidents, lapsed, badNews } = budget
+  const about = (incident: Incident, words: string): string =>
+    `${capitalized(incidentName(incident, reader))} (${figuresText(incident, reader.clock)}): ${words}`
+  const leftOut = [...uncountedIn(budget), ...lapsed.filter(({ counts }) => counts === 'yes')]
+  const onNews = badNews.flatMap((news) =>
+    incidents
+      .filter(({ id }) => id === news.incident)
+      .map((each) => about(each, `Was it ${figuresText(news, reader.clock)}?`)),
+  )
+  return [...leftOut.map((each) => about(each, questionOn(each, reader.now) ?? 'Does it count?')), ...onNews]
+}
+
+/**
+ * What the team has to answer before the results are certain, so it stays out of the file. Each such SLO gets one
+ * question before any gets a second.
+ */
+export function settleBlocks({ standings }: Report, reader: Reader): Block[] {
+  const bySlo = standings.map(({ budget, badMonths }) =>
+    [budget, ...badMonths].filter((each) => resultOf(each) === 'open').flatMap((each) => questionsOn(each, reader)),
+  )
+  const rounds = Array.from({ length: MOST_QUESTIONS }, (_, round) => bySlo.flatMap((each) => each[round] ?? []))
+  const questions = [...new Set(rounds.flat())].slice(0, MOST_QUESTIONS)
+  return questions.length > 0 ? [text('Still to settle:'), ...bullets(questions)] : []
 }

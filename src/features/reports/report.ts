@@ -1,4 +1,7 @@
 // /slo report: a month, a quarter or a year for the reliability meeting, as a summary, a picture and a file.
+//
+// This folder looks back on the record, with lists (incidents.ts), the audit log (audit.ts), reports and scheduled posts. For example,
+// `/slo report last month` has gather.ts load a `Report`, and says "March 2027. Missed: checkout. Met: search and api."
 
 import { z } from 'zod'
 import { type Call, sloCall } from '../../core/call.ts'
@@ -13,16 +16,15 @@ import {
   caveat,
   code,
   compact,
-  list,
   type Reply,
   smallText,
-  spans,
   text,
   withParts,
 } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { toNumber } from '../../lib/math/rational.ts'
 import { Refusal } from '../../lib/refusal.ts'
+import type { Entry } from '../../store/record.ts'
 import { readPeriod } from '../../values/asked-period.ts'
 import { calendarUnit } from '../../values/calendar-unit.ts'
 import { isoText } from '../../values/time-text.ts'
@@ -34,11 +36,10 @@ import { correctedNameText } from '../slos/choose.ts'
 import { excludedIn } from '../slos/exclusions.ts'
 import { targetAsRatio } from '../slos/objective.ts'
 import { period as periodKind, sloName, TEAMS } from '../slos/options.ts'
-import { figuresJson, trendJson } from './figures.ts'
+import { recordingLine, recurringText, relapsesTitle, relapseText } from './causes.ts'
+import { figuresAnswer, figuresJson, trendFields, trendJson } from './figures.ts'
 import { gatherReport, periodId, type Report, type ReportRequest, type Standing } from './gather.ts'
-import { zoneFor } from './listing.ts'
 import { joinChoice } from './overlaps.ts'
-import { recordingLine, relapsesTitle, relapseText } from './relapses.ts'
 import { reportPage, severityCounts } from './report-page.ts'
 import { reportPicture } from './report-picture.ts'
 import {
@@ -48,13 +49,11 @@ import {
   incidentsSummary,
   limitsText,
   otherRecurring,
-  recurringText,
+  settleBlocks,
 } from './report-text.ts'
 import { resultOf } from './result.ts'
 import { isLogged } from './rows.ts'
-import { type Scope, slosIn } from './scope.ts'
-import { figuresAnswer, trendAnswer } from './spread.ts'
-import { settleBlocks } from './to-settle.ts'
+import { bullets, type Scope, slosIn, zoneFor } from './scope.ts'
 
 const postmortemFields = stateFields.extend({ incidents: z.array(z.number()) })
 
@@ -79,7 +78,7 @@ export const reportAnswer = figuresAnswer.extend({
   severities: z.array(z.strictObject({ severity: z.string().nullable(), count: z.number() })),
   before: figuresAnswer,
   months: z.array(figuresAnswer.extend({ period: z.string() })),
-  trend: z.strictObject({ repair: trendAnswer, detect: trendAnswer }),
+  trend: trendFields,
   recurring: z.array(z.strictObject({ cause: z.string(), count: z.number(), before: z.number() })),
   /** The causes that came back while these actions were open. */
   relapses: z.array(z.strictObject({ cause: z.string(), count: z.number(), actions: z.array(entryFields) })),
@@ -114,15 +113,8 @@ function standingJson(standing: Standing, { hasHold }: Report): ReportJson['slos
   const excluded = excludedIn(budget).map(({ number }) => number)
   const amount = excludedAmount(standing)
   const named = { name: budget.slo.name, target: toNumber(targetAsRatio(budget.target)) }
-  if (result === 'unmeasured')
-    return {
-      ...named,
-      budgetSeconds: null,
-      spentSeconds: null,
-      remainingSeconds: null,
-      met: null,
-      source: 'prometheus',
-    }
+  const noBalance = { budgetSeconds: null, spentSeconds: null, remainingSeconds: null }
+  if (result === 'unmeasured') return { ...named, ...noBalance, met: null, source: 'prometheus' }
   return {
     ...named,
     ...balanceJson(budget),
@@ -137,6 +129,8 @@ const postmortemJson = (state: PostmortemState): z.infer<typeof postmortemFields
   incidents: state.incidents.map(({ number }) => number),
   ...stateJson(state),
 })
+
+const isUnfinished = ({ isDone }: Entry): boolean => !isDone
 
 function reportJson(report: Report, markdown: string): ReportJson {
   const { figures, before, months, recurring, request } = report
@@ -165,10 +159,7 @@ function reportJson(report: Report, markdown: string): ReportJson {
       .map(({ first, again, actions }) => ({
         first: first.row.incident.number,
         again: again.map(({ row }) => row.incident.number),
-        actions: entriesJson(
-          actions.filter(({ isDone }) => !isDone),
-          report.history,
-        ),
+        actions: entriesJson(actions.filter(isUnfinished), report.history),
       })),
     weightedSeconds: figures.logged.weighted / 1000,
     overdue: report.actions.overdue.length,
@@ -191,18 +182,16 @@ function relapseBlocks({ relapses, history }: Report, reader: Reader): Block[] {
   const guess = relapses.slice(0, MOST_RELAPSES).find(({ isRecorded }) => !isRecorded)
   return [
     text(bold(`${relapsesTitle(relapses)}.`)),
-    list(compact([...rows, more]).map((row) => spans(row))),
+    ...bullets(compact([...rows, more])),
     ...(guess ? smallText('I only went by the words. If that was a repeat, type ', code(recordingLine(guess))) : []),
   ]
 }
-
-export type MakeButton = (label: string, call: Call) => Button | undefined
 
 export async function reportReply(
   report: Report,
   { name, teams }: Scope,
   reader: Reader,
-  button: MakeButton,
+  button: (label: string, call: Call) => Button | undefined,
 ): Promise<Reply<ReportJson>> {
   const { request, id, before, actions, unreviewed } = report
   const [recurring] = otherRecurring(report)
@@ -241,14 +230,14 @@ export async function reportReply(
 }
 
 /** Throws a Refusal unless the period is a whole month or more, and has begun. */
-async function requestFor(scope: Scope, given: string, reader: Reader<Context>): Promise<ReportRequest> {
+async function requestFor(scope: Scope, typed: string, reader: Reader<Context>): Promise<ReportRequest> {
   const { context, now } = reader
   const slos = slosIn(scope, reader)
   const zone = zoneFor(slos, reader)
-  const period = await readPeriod(/^(?:month|quarter|year)$/i.test(given) ? `this ${given}` : given, context, zone)
+  const period = await readPeriod(/^(?:month|quarter|year)$/i.test(typed) ? `this ${typed}` : typed, context, zone)
   const unit = calendarUnit(period, zone)
   const askBack = (question: string): Refusal => new Refusal('bad-window', question, EXAMPLE, LIKELY, 'period')
-  const listing = { label: 'Only list the incidents', call: sloCall('incidents', { ...scope, period: given }) }
+  const listing = { label: 'Only list the incidents', call: sloCall('incidents', { ...scope, period: typed }) }
   if (unit === undefined || unit === 'week')
     throw askBack('A report is for a month, a quarter or a year. Which one?').offering([listing])
   if (period.from > now) throw askBack("That hasn't begun yet. Which period do you mean?")

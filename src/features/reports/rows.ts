@@ -8,6 +8,7 @@ import type { Entry, Incident, Review } from '../../store/record.ts'
 import type { Ms, SloRow } from '../../store/schema.ts'
 import type { Period } from '../../values/budget-period.ts'
 import { countedLength } from '../../values/hours/counted.ts'
+import type { TimeSpan } from '../../values/types.ts'
 import { budgetOf } from '../budgets/math/error-budget.ts'
 import { serviceOf } from '../record/describe.ts'
 import { type Elsewhere, findElsewhere } from '../record/gaps.ts'
@@ -15,7 +16,6 @@ import { inParts } from '../record/queries.ts'
 import { findEntries, findIncidents, incidentsOn, inOrder, type Reader, sloOf } from '../record/reader.ts'
 import { incidentCosts, mayTouch } from '../slos/budget.ts'
 import { shareOfBudget } from '../slos/budget-json.ts'
-import type { Ledger } from '../slos/ledger.ts'
 import { objectiveUntil, periodAt, periodTraffic, targetAsRatio, withSchedule } from '../slos/objective.ts'
 import type { Measurements } from './measured-rows.ts'
 
@@ -49,32 +49,30 @@ async function readableAmong(ids: readonly string[], reader: Reader): Promise<Re
   return readable
 }
 
-export interface LoadOptions {
-  /** Also this channel's outages of services without an SLO, or all that can be read. */
-  readonly withServices?: boolean | 'all'
-  /** Only entries of these kinds. Loading all of them takes as long as loading the incidents. */
-  readonly kinds?: readonly EntryKind[] | undefined
-}
-
-/** Those that may lie in a stretch of time, in order. */
+/**
+ * The incidents that may lie in a stretch of time, in order.
+ * @param withoutSlo the outages of services without an SLO to add: this channel's, or all that can be read
+ */
 export async function loadListed(
   reader: Reader,
   slos: readonly SloRow[],
-  { from, to }: Pick<Period, 'from' | 'to'>,
-  { withServices = false, kinds }: LoadOptions = {},
+  { from, to }: TimeSpan,
+  withoutSlo: 'none' | 'own' | 'all',
+  kinds?: readonly EntryKind[],
 ): Promise<Listed[]> {
-  const { viewer } = reader
+  const where = withoutSlo === 'own' && { toldIn: reader.viewer.place }
   const [onSlos, others] = await Promise.all([
     incidentsOn(reader, slos, from, to),
-    withServices ? findIncidents(reader, { slo: null, ...(withServices !== 'all' && { toldIn: viewer.place }) }) : [],
+    withoutSlo === 'none' ? [] : findIncidents(reader, { slo: null, ...where }),
   ])
   return asListed(inOrder([...new Map([...onSlos, ...others].map((each) => [each.id, each])).values()]), reader, kinds)
 }
 
+/** @param kinds only entries of these kinds, since loading all of them takes as long as loading the incidents */
 export async function asListed(
   incidents: readonly Incident[],
   reader: Reader,
-  kinds: LoadOptions['kinds'],
+  kinds?: readonly EntryKind[],
 ): Promise<Listed[]> {
   if (incidents.length === 0) return []
   const ids = [...new Set(incidents.map(({ review }) => review))]
@@ -95,6 +93,8 @@ export async function asListed(
   }))
 }
 
+export const incidentsOf = (rows: readonly Listed[]): Incident[] => rows.map(({ incident }) => incident)
+
 export const inPeriod = (rows: readonly Listed[], period: Period, now: Ms): Listed[] =>
   rows.filter(({ incident }) => mayTouch(incident, period, now))
 
@@ -105,18 +105,14 @@ export const isCounted = ({ incident }: Listed): boolean => incident.counts === 
 export const textsOf = ({ entries }: Listed, kinds: readonly EntryKind[]): string[] =>
   kinds.flatMap((kind) => entries.filter((entry) => entry.kind === kind).map(({ text }) => text))
 
-function ledgerFor(slo: SloRow, period: Period, now: Ms): Ledger {
-  const scheduled = withSchedule(slo, period, now)
-  return { period: scheduled, traffic: periodTraffic(slo, scheduled, now) }
-}
-
 /** What each row spends in a period, in seconds. Give it all rows before any filter, so that an overlap is charged the same in every list. */
 export function costsIn(rows: readonly Listed[], period: Period, now: Ms): (row: Listed) => Ratio {
   const costs = new Map<string | undefined, (id: string) => Ratio>()
-  for (const [slo, own] of Map.groupBy(rows, (row) => row.slo)) {
+  for (const [slo, ofSlo] of Map.groupBy(rows, (row) => row.slo)) {
     if (!slo) continue
-    const incidents = own.map(({ incident }) => incident)
-    costs.set(slo.id, incidentCosts(incidents, ledgerFor(slo, period, now), now))
+    const scheduled = withSchedule(slo, period, now)
+    const ledger = { period: scheduled, traffic: periodTraffic(slo, scheduled, now) }
+    costs.set(slo.id, incidentCosts(incidentsOf(ofSlo), ledger, now))
   }
   return ({ incident, slo }) => costs.get(slo?.id)?.(incident.id) ?? ZERO
 }

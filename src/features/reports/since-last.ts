@@ -21,9 +21,9 @@ import { isLoggable, logButton } from '../slos/unconfirmed.ts'
 import { endSeen } from './figures.ts'
 import { loadInScope } from './listing.ts'
 import { dayOf, loadPostmortems, type Postmortem } from './postmortems.ts'
-import { isCounted } from './rows.ts'
+import { incidentsOf, isCounted } from './rows.ts'
 
-export const sinceLastAnswer = z.strictObject({ type: z.literal('since-last-incident'), days: z.number().nullable() })
+const sinceLastAnswer = z.strictObject({ type: z.literal('since-last-incident'), days: z.number().nullable() })
 
 type SinceLast = Reply<z.infer<typeof sinceLastAnswer>>
 
@@ -39,17 +39,17 @@ async function latestPostmortem({ context, now, clock }: Turn): Promise<Postmort
   return (await loadPostmortems(context)).dated.find(({ date }) => date <= today)
 }
 
-function sincePostmortem(written: Postmortem, last: Incident | undefined, turn: Turn): SinceLast {
-  const { days } = todayOf(turn.clock).since(written.date)
+function sincePostmortem(postmortem: Postmortem, last: Incident | undefined, turn: Turn): SinceLast {
+  const { days } = todayOf(turn.clock).since(postmortem.date)
   const lead = `${daysText(days)} since the last incident that has a postmortem.`
   const onRecord = last && withStop(`\nThe last one on record is ${incidentLine(last, turn)}`)
   return {
     blocks: [
-      text(bold(lead), " That's ", ...sourceText(written), '.', onRecord),
-      ...buttons([answerButton({ item: written, at: 0 }, turn.context)]),
+      text(bold(lead), " That's ", ...sourceText(postmortem), '.', onRecord),
+      ...buttons([answerButton({ item: postmortem, at: 0 }, turn.context)]),
     ],
     answer: { type: 'since-last-incident', days },
-    thread: { document: written.id },
+    thread: { document: postmortem.id },
     remembered: NOT_REMEMBERED,
   }
 }
@@ -63,13 +63,13 @@ export const sinceLast = subcommand({
   async run(args, context): Promise<SinceLast> {
     const reader = await openReader(context)
     const { now } = reader
-    const written = args.name === undefined ? await latestPostmortem(reader) : undefined
-    const rows = await loadInScope(args, { from: 0, to: now }, reader, { mayBeEmpty: written !== undefined })
-    const all = rows.filter(isCounted).map(({ incident }) => incident)
+    const postmortem = args.name === undefined ? await latestPostmortem(reader) : undefined
+    const rows = await loadInScope(args, { from: 0, to: now }, reader, { mayBeEmpty: postmortem !== undefined })
+    const all = incidentsOf(rows.filter(isCounted))
     const last =
       all.findLast((each) => isRunning(each, now)) ?? all.sort((a, b) => endSeen(a, now) - endSeen(b, now)).at(-1)
-    if (written && (!last || written.date > dayOf(endSeen(last, now), reader.clock.zone)))
-      return sincePostmortem(written, last, reader)
+    if (postmortem && (!last || postmortem.date > dayOf(endSeen(last, now), reader.clock.zone)))
+      return sincePostmortem(postmortem, last, reader)
     if (!last) {
       const none = rows.length > 0 ? 'All incidents so far were planned or excluded.' : 'No incident is logged yet.'
       return { blocks: [text(none)], answer: { type: 'since-last-incident', days: null } }

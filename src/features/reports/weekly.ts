@@ -12,7 +12,7 @@ import type { Incident } from '../../store/record.ts'
 import { todayOf } from '../../values/day.ts'
 import type { TimeSpan } from '../../values/types.ts'
 import type { PostmortemState } from '../incidents/postmortem/state.ts'
-import { overlapOf } from '../prometheus/steps.ts'
+import { overlapOf } from '../prometheus/counts.ts'
 import { countsOn, isOutage } from '../record/counts-on.ts'
 import { figuresText } from '../record/describe.ts'
 import { incidentsOn, type Reader } from '../record/reader.ts'
@@ -29,13 +29,11 @@ import { periodAt } from '../slos/objective.ts'
 import { loadPolicies, type Policies } from '../slos/policies.ts'
 import { loadReplanned } from '../slos/standing.ts'
 import { stricter } from '../slos/verdict.ts'
-import { exclusionsEffect } from './decisions.ts'
 import { type ListedAction, loadOpenActions, type OpenActions, slippingText } from './open-actions.ts'
 import { loadOwedBefore, OWED_DAYS, owedCountText, owedText } from './owed.ts'
-import { lackOfSlos, openPosting, type Posting } from './posting.ts'
 import { weeklyPicture } from './report-picture.ts'
-import { rankOf, resultOf } from './result.ts'
-import { namesText, unseenText } from './scope.ts'
+import { exclusionsEffect, rankOf, resultOf } from './result.ts'
+import { bullets, lackOfSlos, namesText, openPosting, type Posting, unseenText } from './scope.ts'
 
 const MOST_NAMED = 3
 const MOST_ACTIONS = 10
@@ -86,15 +84,15 @@ function actionBlocks(actions: OpenActions, late: readonly ListedAction[]): Bloc
   const open = `${plural(actions.count, 'action from a review is', 'actions from reviews are')} still open`
   const button = buttons([postButton('Open actions', sloCall('actions', { incident: 'all' }))])
   const slipping = slippingText(actions)
-  const rows = late.slice(0, MOST_ACTIONS).map(({ words }) => spans(words))
-  return [text(`${open}.`, slipping && ` ${slipping}.`), ...(rows.length > 0 ? [list(rows)] : []), ...button]
+  const rows = late.slice(0, MOST_ACTIONS).map(({ words }) => words)
+  return [text(`${open}.`, slipping && ` ${slipping}.`), ...bullets(rows), ...button]
 }
 
 function postmortemBlocks(owed: readonly PostmortemState[], reader: Reader): Block[] {
   if (owed.length === 0) return []
   return [
     text(`From the last ${OWED_DAYS} days, ${owedCountText(owed)}.`),
-    list(owed.slice(0, MOST_POSTMORTEMS).map((each) => spans(owedText(each, reader)))),
+    ...bullets(owed.slice(0, MOST_POSTMORTEMS).map((each) => owedText(each, reader))),
     ...buttons([postButton('Owed postmortems', sloCall('incidents', { missing: 'postmortem' }))]),
   ]
 }
@@ -164,8 +162,6 @@ export const weeklyPost: WeeklyPost = {
   },
 }
 
-export const weeklyAnswer = scheduleAnswerOf('slo-weekly')
-
 export const weekly: Subcommand = {
   ...weeklySubcommand(weeklyPost),
   job: 'Look back',
@@ -173,5 +169,5 @@ export const weekly: Subcommand = {
   isSetting: true,
   wording: { order: 'Change the weekly post' },
   unnamed: ['when'],
-  answers: [weeklyAnswer],
+  answers: [scheduleAnswerOf(weeklyPost.kind)],
 }

@@ -1,8 +1,14 @@
 // What a counter counted, from its raw samples.
 
 import { expect, test } from 'vitest'
-import { countersOf, mostAtFirstOf, proratedCount, wholeCount } from '../../../src/features/prometheus/counters.ts'
-import type { SampledSeries, Samples } from '../../../src/features/prometheus/samples.ts'
+import {
+  countersOf,
+  mostAtFirstOf,
+  proratedCount,
+  type SampledSeries,
+  type Samples,
+  wholeCount,
+} from '../../../src/features/prometheus/samples.ts'
 
 const MINUTE = 60_000
 const SPAN = { from: 0, to: 10 * MINUTE }

@@ -4,8 +4,8 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 
 import type { Indicator, Step } from '../../../src/core/services/prometheus.ts'
 import { findBurns } from '../../../src/features/prometheus/burns.ts'
 import { LIMITS, type Limits } from '../../../src/features/prometheus/client.ts'
+import { sumOf } from '../../../src/features/prometheus/counts.ts'
 import { openPrometheus } from '../../../src/features/prometheus/prometheus.ts'
-import { sumOf } from '../../../src/features/prometheus/steps.ts'
 import {
   hasPrometheus,
   hasVictoriaMetrics,

@@ -13,26 +13,30 @@ import type { Incident } from '../../../store/record.ts'
 import type { SloRow } from '../../../store/schema.ts'
 import { timeText } from '../../../values/time-text.ts'
 import type { Clock } from '../../../values/types.ts'
-import { graphAnswer, graphJson } from '../../burns/answers.ts'
 import {
   BREAKDOWN_EXAMPLE,
   breakdownAnswer,
   breakdownJson,
+  breakdownSpans,
   findLabel,
   labelButtons,
   labelName,
-} from '../../burns/breakdown-answer.ts'
-import { breakdownSpans, labelTable } from '../../burns/breakdown-text.ts'
+  labelTable,
+} from '../../burns/breakdown-reply.ts'
 import { checkMaySee, seriesSource } from '../../burns/claims.ts'
-import type { GraphFigures } from '../../burns/graph-figures.ts'
-import { periodReply } from '../../burns/graph-period.ts'
-import { outageText } from '../../burns/graph-text.ts'
-import { findLatestBurn } from '../../burns/latest-burn.ts'
+import { findLatestBurn, readBurnPeriod } from '../../burns/find.ts'
+import { graphAnswer, graphJson, outageText, periodReply } from '../../burns/graph.ts'
 import { type AskedSpan, loadBreakdown } from '../../burns/load-breakdown.ts'
-import { calmSince, loadPeriodGraph } from '../../burns/load-graph.ts'
-import { connectedSlos, type MeasuredOutage, onlyMeasuredSlo } from '../../burns/outage.ts'
-import { checkNotBoth, NOT_CONNECTED, PERIOD, spanText } from '../../burns/spans.ts'
-import { readTimes } from '../../burns/times.ts'
+import { calmSince, type GraphFigures, loadPeriodGraph } from '../../burns/load-graph.ts'
+import {
+  checkNotBoth,
+  connectedSlos,
+  type MeasuredOutage,
+  NOT_CONNECTED,
+  onlyMeasuredSlo,
+  PERIOD,
+  spanText,
+} from '../../burns/outage.ts'
 import { CONNECT_EXAMPLE } from '../../prometheus/promql.ts'
 import type { Turn } from '../../record/confirmation.ts'
 import { openReader, sloOf, threadReview } from '../../record/reader.ts'
@@ -102,7 +106,7 @@ export const graph = subcommand({
     const turn = await openReader(context)
     if (period !== undefined) {
       const slo = onlyMeasuredSlo(which.name, sloCall('graph', { period }), turn)
-      const span = await readTimes(period, context, turn.clock)
+      const span = await readBurnPeriod(period, context, turn.clock)
       return periodReply(await loadPeriodGraph(slo, span, turn), period, context)
     }
     const view = await findGraphed(which, turn)
@@ -122,7 +126,7 @@ interface Scope {
 
 async function periodScope(period: string, name: string | undefined, call: Call, turn: Turn): Promise<Scope> {
   const slo = onlyMeasuredSlo(name, call, turn)
-  const { from, to } = await readTimes(period, turn.context, turn.clock)
+  const { from, to } = await readBurnPeriod(period, turn.context, turn.clock)
   return { slo, span: { from, to, isOutage: false }, raw: { name: slo.name, period }, clock: turn.clock }
 }
 

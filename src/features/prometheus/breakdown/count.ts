@@ -1,15 +1,15 @@
-// Counts each series' errors and requests, during an outage and shortly before it.
+// Counts errors and requests: of each series during an outage and shortly before it, and of a slice and the rest over time.
 
-import type { BreakdownSpan } from '../../../core/services/prometheus.ts'
+import type { BreakdownSpan, Counts, Indicator, Slice, SliceStep } from '../../../core/services/prometheus.ts'
 import { countText } from '../../../lib/format/numbers.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { HOUR_MS } from '../../../values/time.ts'
 import type { TimeSpan } from '../../../values/types.ts'
-import { inEverySpelling } from '../buckets.ts'
-import { type Client, type Labels, NoData, TooLarge } from '../client.ts'
-import { countersOf, mostAtFirstOf, proratedCount, wholeCount } from '../counters.ts'
-import { STEP_MS } from '../indicator.ts'
-import { readSamples, type Samples } from '../samples.ts'
+import { type Client, ignoring, type Labels, NoData, type Series, TooLarge } from '../client.ts'
+import { floorTo, SCRAPE_MS } from '../counts.ts'
+import { inEverySpelling, STEP_MS } from '../indicator.ts'
+import { countersOf, mostAtFirstOf, proratedCount, readSamples, type Samples, wholeCount } from '../samples.ts'
+import { labelText } from '../series.ts'
 
 export interface SeriesCounts {
   readonly labels: Labels
@@ -24,7 +24,6 @@ export type Counted = Record<'selected' | 'all', readonly SeriesCounts[]>
 
 /** 2,000 series for three days, or 200 for a month. At 15 seconds that's 36 million samples. */
 const MOST_SERIES_HOURS = 150_000
-const SCRAPE_MS = 60_000
 
 /** It ends early, since an outage may begin before it shows. */
 const spanBefore = ({ from }: TimeSpan): TimeSpan => ({ from: from - HOUR_MS, to: from - STEP_MS })
@@ -41,10 +40,9 @@ function checkSize(series: number, { from, to }: TimeSpan, { limits }: Client): 
     )
 }
 
-async function fromSamples(client: Client, selectors: readonly string[], span: BreakdownSpan, now: Ms) {
-  const read = { from: spanBefore(span).from, to: Math.min(now, span.to + STEP_MS) }
-  const [selector = '', total = ''] = selectors
-  const all = await readSamples(client, total, read)
+async function fromSamples(client: Client, selector: string, total: string, span: BreakdownSpan, now: Ms) {
+  const sampled = { from: spanBefore(span).from, to: Math.min(now, span.to + STEP_MS) }
+  const all = await readSamples(client, total, sampled)
   const mostAtFirst = mostAtFirstOf(all)
   const counts = (samples: Samples): SeriesCounts[] =>
     countersOf(samples, mostAtFirst).map(({ labels, rises }) => ({
@@ -53,12 +51,13 @@ async function fromSamples(client: Client, selectors: readonly string[], span: B
       during: proratedCount(rises, span),
       withEdges: (span.isWholeBurn ? wholeCount : proratedCount)(rises, span),
     }))
-  return { all: counts(all), selected: counts(await readSamples(client, selector, read)) }
+  return { all: counts(all), selected: counts(await readSamples(client, selector, sampled)) }
 }
 
 /** One sum for each series. `increase` misses a new series' first sample, so it's only for those that restarted. */
-export function sumQuery(selector: string, lengthMs: Ms): string {
-  const [matched, seconds] = [inEverySpelling(selector), Math.ceil(lengthMs / 1000)]
+function sumQuery(selector: string, lengthMs: Ms): string {
+  const matched = inEverySpelling(selector)
+  const seconds = Math.ceil(lengthMs / 1000)
   const length = `${seconds}s`
   const last = `last_over_time(${matched}[${length}])`
   const restarted = `resets(${matched}[${seconds + (2 * SCRAPE_MS) / 1000}s]) > 0`
@@ -69,15 +68,14 @@ export function sumQuery(selector: string, lengthMs: Ms): string {
 /** For a span so long that its edges hardly matter. */
 async function fromSums(client: Client, selector: string, span: BreakdownSpan, now: Ms): Promise<SeriesCounts[]> {
   async function sums(each: TimeSpan) {
-    const found = await client.instant(
-      `topk(${client.limits.series + 1}, ${sumQuery(selector, each.to - each.from)})`,
-      each.to,
-    )
+    const query = `topk(${client.limits.series + 1}, ${sumQuery(selector, each.to - each.from)})`
+    const found = await client.instant(query, each.to)
     checkSize(found.length, each, client)
     return found.map(({ labels: { __name__, le, ...labels }, value }) => ({ labels, value }))
   }
   const to = span.isWholeBurn ? Math.min(now, span.to + SCRAPE_MS) : span.to
-  const [before, during] = [await sums(spanBefore(span)), await sums({ ...span, to })]
+  const before = await sums(spanBefore(span))
+  const during = await sums({ ...span, to })
   const part = (span.to - span.from) / (to - span.from)
   return [
     ...before.map(({ labels, value }) => ({ labels, before: value, during: 0, withEdges: 0 })),
@@ -88,20 +86,58 @@ async function fromSums(client: Client, selector: string, span: BreakdownSpan, n
 /** A series may be listed more than once. Rejects with NoData, also if there are too many for that long. */
 export async function countSeries(
   client: Client,
-  [selector, total]: readonly [selector: string, total: string],
+  selector: string,
+  total: string,
   span: BreakdownSpan,
   now: Ms,
 ): Promise<Counted> {
   const [active] = await client.instant(`count(last_over_time(${inEverySpelling(total)}[5m]))`, span.to)
-  checkSize(active?.value ?? 0, span, client)
+  const series = active?.value ?? 0
+  checkSize(series, span, client)
   // Not even a sample in five minutes would fit, and finding that out would take as long as the sums.
-  const isLong = ((active?.value ?? 0) * (span.to - span.from + HOUR_MS)) / STEP_MS > client.limits.samples
-  const sampled = isLong
-    ? undefined
-    : await fromSamples(client, [selector, total], span, now).catch((error: unknown) => {
-        if (!(error instanceof TooLarge)) throw error
-      })
+  const isLong = (series * (span.to - span.from + HOUR_MS)) / STEP_MS > client.limits.samples
+  const sampled = !isLong && (await fromSamples(client, selector, total, span, now).catch(ignoring(TooLarge)))
   if (sampled) return sampled
   const [selected, all] = await Promise.all([fromSums(client, selector, span, now), fromSums(client, total, span, now)])
   return { selected, all }
+}
+
+const MOST_STEPS = 150
+/** Each divides a day, since query frontends round a range to its step. */
+const LENGTHS_MS = [1, 2, 3, 6, 12, 24, 72].map((steps) => steps * STEP_MS)
+
+/** Errors and requests are read the same way, so what a restart loses of both leaves their share as it was. */
+export async function readSliceSteps(
+  client: Client,
+  { kind, selector, total = selector }: Indicator,
+  slice: Slice,
+  { from, to }: TimeSpan,
+): Promise<SliceStep[]> {
+  const length = LENGTHS_MS.find((each) => (to - from) / each <= MOST_STEPS) ?? (LENGTHS_MS.at(-1) as Ms)
+  const first = floorTo(from, length) + length
+  const last = floorTo(to, length)
+  if (last < first) return []
+  const by = Object.keys(slice).map((label) => (/^\w+$/.test(label) ? label : JSON.stringify(label)))
+  // The values are compared here, so that none of them gets into a query.
+  const isInside = ({ labels }: Series): boolean =>
+    Object.entries(slice).every(([label, values]) => values.includes(labelText(labels[label] ?? '')))
+
+  async function read(counter: string): Promise<(inside: boolean, at: Ms) => number> {
+    const sums = new Map<string, number>()
+    for (const series of await client.range(`sum by (${by}) (${sumQuery(counter, length)})`, first, last, length)) {
+      const inside = isInside(series)
+      for (const [at, count] of series.points) sums.set(`${inside} ${at}`, (sums.get(`${inside} ${at}`) ?? 0) + count)
+    }
+    return (inside, at) => sums.get(`${inside} ${at}`) ?? 0
+  }
+  const selected = await read(selector)
+  const all = await read(total)
+  const counts = (inside: boolean, at: Ms): Counts => ({
+    bad: kind === 'good' ? all(inside, at) - selected(inside, at) : selected(inside, at),
+    total: all(inside, at),
+  })
+  return Array.from({ length: (last - first) / length + 1 }, (_, nth) => {
+    const end = first + nth * length
+    return { from: end - length, to: end, inside: counts(true, end), outside: counts(false, end) }
+  })
 }

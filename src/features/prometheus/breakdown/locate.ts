@@ -5,7 +5,7 @@
 
 import type { Counts, Finding, Slice } from '../../../core/services/prometheus.ts'
 import type { Labels } from '../client.ts'
-import { sumOf } from '../steps.ts'
+import { addUp, errorRate, sumOf } from '../counts.ts'
 
 /** The requests with one set of labels. */
 export interface Cell extends Counts {
@@ -30,9 +30,7 @@ const SECOND_FAULT_RATE = 0.005
 /** The variance of the rates over their squared mean. One of six pods with twice the others' rate gives about this. */
 const MOST_SPREAD = 0.1
 
-const rateOf = ({ bad, total }: Counts): number => (total > 0 ? bad / total : 0)
 const excessRate = ({ excess, total }: Tally): number => (total > 0 ? excess / total : 0)
-const addUp = (all: readonly number[]): number => all.reduce((sum, each) => sum + each, 0)
 const tallyOf = (all: readonly Tally[]): Tally => ({ ...sumOf(all), excess: addUp(all.map(({ excess }) => excess)) })
 const isUnusual = ({ excess, bad }: Tally): boolean => excess >= LEAST_EXCESS.ofOutage && excess >= bad / 2
 
@@ -48,11 +46,12 @@ function hotValues(cells: readonly RatedCell[], label: string): string[] | undef
   const failing = values.filter(([, { excess }]) => excess >= LEAST_EXCESS.ofValue)
   const worst = failing.reduce((most, [, own]) => Math.max(most, excessRate(own)), 0)
   const hot = failing.filter(([, own]) => excessRate(own) >= worst / 4)
-  const [inside, all] = [tallyOf(hot.map(([, own]) => own)), tallyOf(cells)]
+  const inside = tallyOf(hot.map(([, own]) => own))
+  const all = tallyOf(cells)
   const spared = (all.total - inside.total) * excessRate(inside)
-  const counts =
+  const holdsExcess =
     inside.excess >= 0.9 * all.excess && spared >= Math.max(LEAST_EXCESS.ofOutage, 5 * (all.excess - inside.excess))
-  return counts ? hot.map(([value]) => value).sort() : undefined
+  return holdsExcess ? hot.map(([value]) => value).sort() : undefined
 }
 
 function split(cells: readonly RatedCell[], slice: Slice): Record<'inside' | 'outside', RatedCell[]> {
@@ -104,9 +103,9 @@ function isUneven(groups: readonly Tally[]): boolean {
 }
 
 function withExcess(cells: readonly Cell[]): RatedCell[] {
-  const usual = rateOf(sumOf(cells.map(({ before }) => before)))
+  const usual = errorRate(sumOf(cells.map(({ before }) => before)))
   return cells.map((cell) => {
-    const rate = cell.before.total < LEAST_REQUESTS ? usual : rateOf(cell.before)
+    const rate = cell.before.total < LEAST_REQUESTS ? usual : errorRate(cell.before)
     return { ...cell, excess: cell.bad - cell.total * rate }
   })
 }
@@ -122,8 +121,8 @@ function findSlice(cells: readonly RatedCell[], labels: readonly string[]): Slic
 }
 
 /** @param names the labels that may be a part of a slice */
-export function locate(given: readonly Cell[], names: readonly string[]): Finding {
-  const cells = withExcess(given.filter(({ total }) => total > 0))
+export function locate(counted: readonly Cell[], names: readonly string[]): Finding {
+  const cells = withExcess(counted.filter(({ total }) => total > 0))
   const all = tallyOf(cells)
   if (!isUnusual(all)) return { kind: all.bad > 0 && all.excess >= all.bad / 2 ? 'few' : 'usual' }
   const labels = names.filter((label) => valuesOf(cells, label).length > 1)

@@ -16,8 +16,8 @@ import type { Turn } from '../../record/confirmation.ts'
 import { hereOf, openReader, type Reader, sloOf } from '../../record/reader.ts'
 import { approvalChoices, undoCall } from '../../record/refs.ts'
 import { seenChanges } from '../../reports/audit.ts'
+import { AUDITED } from '../../reports/audit-log.ts'
 import { changeSentence } from '../../reports/audit-text.ts'
-import { AUDITED } from '../../reports/log-queries.ts'
 import { findGains, turnsText } from '../../slos/gains.ts'
 
 /** Whoever saw an SLO until now learns that it's forgotten or private. */

@@ -6,18 +6,9 @@ import { toNumber } from '../../../lib/math/rational.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { maintenanceIn } from '../../../values/hours/counted.ts'
 import { DAY_MS, HOUR_MS } from '../../../values/time.ts'
-import {
-  type Burn,
-  errorRate,
-  findBurns,
-  findWorsening,
-  HOLDING,
-  holdsDeploys,
-  isFastBurn,
-} from '../../prometheus/burns.ts'
-import { findDataGaps } from '../../prometheus/gaps.ts'
+import { type Burn, findBurns, findWorsening, HOLDING, holdsDeploys, isFastBurn } from '../../prometheus/burns.ts'
+import { errorRate, findDataGaps, sumOf } from '../../prometheus/counts.ts'
 import { STEP_MS } from '../../prometheus/indicator.ts'
-import { sumOf } from '../../prometheus/steps.ts'
 import type { Budget } from '../budget.ts'
 import { countsRequests, type Measured } from './measure.ts'
 import { withoutWork, workIn } from './work.ts'

@@ -1,13 +1,19 @@
-// The words for a breakdown. They say what happened at the same time, and never that it was the cause.
+// The words, the table, the buttons and the JSON of a breakdown. They say what happened at the same time, and never that it was the cause.
 
+import { z } from 'zod'
+import { type Raw, sloCall } from '../../core/call.ts'
+import type { Context } from '../../core/context.ts'
 import { withoutLinks } from '../../core/replies/links.ts'
 import { plainText } from '../../core/replies/plain-text.ts'
-import { type Block, bold, compact, spans, type Text, text } from '../../core/reply.ts'
+import { type Block, bold, buttons, compact, menu, spans, type Text, text } from '../../core/reply.ts'
 import type { Counts, LabelCounts, SeriesChange, Slice, SloBreakdown } from '../../core/services/prometheus.ts'
 import { countText, numberText, percentText, plural } from '../../lib/format/numbers.ts'
 import { capitalized, listText } from '../../lib/format/text.ts'
+import { quoted, Refusal } from '../../lib/refusal.ts'
+import type { ValueKind } from '../../values/kind.ts'
 import { MINUTE_MS } from '../../values/time.ts'
-import { MOST_VALUES, PROCESS_LABELS } from '../prometheus/breakdown/changes.ts'
+import { isoText } from '../../values/time-text.ts'
+import { MOST_VALUES, PROCESS_LABELS } from '../prometheus/breakdown/read.ts'
 import { SERIES_MARK } from '../prometheus/series.ts'
 import { lengthText } from '../record/describe.ts'
 
@@ -77,9 +83,9 @@ function trafficText({ trafficRatio: ratio }: SloBreakdown): string {
 /** A change is known to a minute or two, so nothing closer is called before or after. */
 export const isAroundStart = (at: number, { from }: SloBreakdown): boolean => Math.abs(at - from) < 2 * MINUTE_MS
 
-function whenText(at: number, found: SloBreakdown): string {
-  const { from, to } = found
-  if (isAroundStart(at, found)) return 'around the start'
+function whenText(at: number, breakdown: SloBreakdown): string {
+  const { from, to } = breakdown
+  if (isAroundStart(at, breakdown)) return 'around the start'
   if (Math.abs(at - to) < 2 * MINUTE_MS) return 'around the end'
   return `${lengthText(Math.round(Math.abs(at - from) / MINUTE_MS) * MINUTE_MS)} ${at < from ? 'before' : 'after'} the start`
 }
@@ -87,31 +93,32 @@ function whenText(at: number, found: SloBreakdown): string {
 const VERBS = { appeared: 'first appeared', vanished: 'stopped reporting', restarted: 'restarted' }
 
 /** @param changes of one kind and label, in order */
-function changeText(changes: readonly SeriesChange[], found: SloBreakdown): string {
+function changeText(changes: readonly SeriesChange[], breakdown: SloBreakdown): string {
   const [{ label, kind, at }] = changes as [SeriesChange]
   const values = [...new Set(changes.map(({ value }) => value))]
   const who = values.length > MOST_NAMED ? `several ${pluralOf(label)}` : namedValues(label, values)
-  const isOnce = changes.every((each) => whenText(each.at, found) === whenText(at, found))
-  return capitalized(`${who} ${VERBS[kind]}${isOnce ? '' : ', beginning'} ${whenText(at, found)}.`)
+  const isOnce = changes.every((each) => whenText(each.at, breakdown) === whenText(at, breakdown))
+  return capitalized(`${who} ${VERBS[kind]}${isOnce ? '' : ', beginning'} ${whenText(at, breakdown)}.`)
 }
 
-function changesText(found: SloBreakdown): string {
+function changesText(breakdown: SloBreakdown): string {
   const isOfProcess = ({ label }: SeriesChange): boolean => PROCESS_LABELS.includes(label)
-  const hasRelease = found.changes.some((each) => !isOfProcess(each) && each.kind === 'appeared')
+  const hasRelease = breakdown.changes.some((each) => !isOfProcess(each) && each.kind === 'appeared')
   // A release replaces pods, and its version says that better.
-  const worthSaying = found.changes.filter((each) => !hasRelease || !isOfProcess(each) || each.kind === 'restarted')
+  const worthSaying = breakdown.changes.filter((each) => !hasRelease || !isOfProcess(each) || each.kind === 'restarted')
   const groups = Map.groupBy(worthSaying, ({ kind, label }) => `${kind} ${label}`).values()
-  return [...groups.take(MOST_CHANGE_SENTENCES)].map((group) => changeText(group, found)).join(' ')
+  return [...groups.take(MOST_CHANGE_SENTENCES)].map((group) => changeText(group, breakdown)).join(' ')
 }
 
 /** The finding, and then the status codes, the traffic and what changed. */
-export function breakdownSpans(found: SloBreakdown): Text {
-  const gap = found.gapMs > 0 && `Prometheus shows a gap for ${lengthText(found.gapMs)} of it, which this leaves out.`
-  const more = compact([outcomeText(found), trafficText(found), changesText(found), gap]).join(' ')
-  return spans(...findingLine(found), ...withoutLinks(spans(more && ` ${more}`)))
+export function breakdownSpans(breakdown: SloBreakdown): Text {
+  const gap =
+    breakdown.gapMs > 0 && `Prometheus shows a gap for ${lengthText(breakdown.gapMs)} of it, which this leaves out.`
+  const more = compact([outcomeText(breakdown), trafficText(breakdown), changesText(breakdown), gap]).join(' ')
+  return spans(...findingLine(breakdown), ...withoutLinks(spans(more && ` ${more}`)))
 }
 
-export const breakdownText = (found: SloBreakdown): string => plainText(breakdownSpans(found))
+export const breakdownText = (breakdown: SloBreakdown): string => plainText(breakdownSpans(breakdown))
 
 /** A label's values with the most errors. */
 export function labelTable({ label, isOutcome, values, rows }: LabelCounts, { bad, isLatency }: SloBreakdown): Block[] {
@@ -122,7 +129,7 @@ export function labelTable({ label, isOutcome, values, rows }: LabelCounts, { ba
     isOutcome
       ? [row.value, countText(row.bad), shareOf({ bad: row.bad, total: Math.max(bad, row.bad) })]
       : [row.value, countText(row.bad), countText(row.total), shareOf(row)]
-  const left = isOutcome && shown.length < MOST_ROWS ? 0 : values - shown.length
+  const omitted = isOutcome && shown.length < MOST_ROWS ? 0 : values - shown.length
   return [
     {
       kind: 'table',
@@ -130,10 +137,105 @@ export function labelTable({ label, isOutcome, values, rows }: LabelCounts, { ba
       head: isOutcome ? [label, errors, 'Part of those'] : [label, errors, 'Requests', 'Share'],
       rows: shown.map((row) => cells(row).map((cell) => withoutLinks(spans(cell)))),
     },
-    ...(left > 0 ? [text(`That leaves out ${plural(left, 'value')}, and none of those had more.`)] : []),
+    ...(omitted > 0 ? [text(`That leaves out ${plural(omitted, 'value')}, and none of those had more.`)] : []),
   ]
 }
 
 /** Whether new and restarted processes were surely looked for, with room for their versions. If not, finding none says nothing. */
 export const watchesProcesses = ({ labels }: SloBreakdown): boolean =>
   labels.some(({ label, values }) => PROCESS_LABELS.includes(label) && values <= MOST_VALUES / 2)
+
+const events = { badEvents: z.number(), totalEvents: z.number() }
+
+export const breakdownAnswer = z.strictObject({
+  type: z.literal('outage-breakdown'),
+  name: z.string(),
+  from: z.string(),
+  to: z.string(),
+  ...events,
+  /** Only with `slice` does `where` have an entry. */
+  finding: z.enum(['slice', 'even', 'uneven', 'usual', 'few', 'unlabelled']),
+  where: z.array(z.strictObject({ labels: z.record(z.string(), z.array(z.string())), ...events })),
+  /** `values` is how many the label has, and `rows` are the 20 with the most errors. */
+  by: z
+    .strictObject({
+      label: z.string(),
+      values: z.number(),
+      rows: z.array(z.strictObject({ value: z.string(), ...events })),
+    })
+    .optional(),
+  trafficRatio: z.number().nullable(),
+  changes: z.array(
+    z.strictObject({
+      at: z.string(),
+      kind: z.enum(['appeared', 'vanished', 'restarted']),
+      label: z.string(),
+      value: z.string(),
+    }),
+  ),
+})
+
+export const BREAKDOWN_EXAMPLE = '/slo breakdown checkout by:route'
+const MOST_IN_MENU = 10
+
+export const labelName: ValueKind<string> = {
+  name: 'label',
+  expects: 'a label such as route',
+  example: '/slo breakdown help',
+  read: String,
+}
+
+const tellsApart = ({ values }: LabelCounts): boolean => values > 1
+
+export function findLabel(typed: string, { labels }: SloBreakdown): LabelCounts {
+  const wanted = typed.toLowerCase()
+  const match = labels.find(({ label }) => [wanted, wanted.replace(/s$/, '')].includes(label.toLowerCase()))
+  if (match) return match
+  const names = labels.map(({ label }) => label)
+  const known = names[0] ? `Going ${SERIES_MARK}, they have ${listText(names)}.` : 'They have none.'
+  const likely = labels.filter(tellsApart).map(({ label }) => label)
+  throw new Refusal(
+    'no-label',
+    `Its series have no label ${quoted(typed)}. ${known}`,
+    BREAKDOWN_EXAMPLE,
+    likely.slice(0, 3),
+    'by',
+  )
+}
+
+const eventsOf = ({ bad, total }: Counts) => ({ badEvents: bad, totalEvents: total })
+
+export function breakdownJson(
+  name: string,
+  breakdown: SloBreakdown,
+  by: LabelCounts | undefined,
+): z.infer<typeof breakdownAnswer> {
+  const { finding } = breakdown
+  return {
+    type: 'outage-breakdown',
+    name,
+    from: isoText(breakdown.from),
+    to: isoText(breakdown.to),
+    ...eventsOf(breakdown),
+    finding: finding.kind,
+    where:
+      finding.kind === 'slice' ? [{ labels: finding.slice as Record<string, string[]>, ...eventsOf(finding) }] : [],
+    ...(by && {
+      by: { label: by.label, values: by.values, rows: by.rows.map((row) => ({ value: row.value, ...eventsOf(row) })) },
+    }),
+    trafficRatio: breakdown.trafficRatio,
+    changes: breakdown.changes.map((change) => ({ ...change, at: isoText(change.at) })),
+  }
+}
+
+/** A button for each other label that tells requests apart. `raw` has the options that mean the same outage again. */
+export function labelButtons(
+  raw: Raw,
+  breakdown: SloBreakdown,
+  by: LabelCounts | undefined,
+  context: Pick<Context, 'button'>,
+): Block[] {
+  const others = breakdown.labels.filter((each) => each !== by && tellsApart(each)).slice(0, MOST_IN_MENU)
+  const choices = others.map(({ label }) => context.button(`By ${label}`, sloCall('breakdown', { ...raw, by: label })))
+  return choices.length > 3 ? menu('By a label', choices) : buttons(choices)
+}
