@@ -1,7 +1,10 @@
 // The assistant: a language model answers a message as one more user of the commands.
+//
+// For "what did #3 cost? and give its alert to Mo", Nines gathers the record and the thread (material/, thread/), runs the model's commands
+// (loop.ts, commands/), checks its figures (check/), and joins its words and the change's confirmation into one reply (reply.ts).
 
 import { z } from 'zod'
-import { type Call, conceptCall, sloCall } from '../core/call.ts'
+import { conceptCall, sloCall } from '../core/call.ts'
 import type { Subcommand } from '../core/command.ts'
 import type { Context } from '../core/context.ts'
 import type { Candidate } from '../core/grammar/candidate.ts'
@@ -10,7 +13,6 @@ import { needed } from '../core/option.ts'
 import { unlessBug } from '../core/refusals.ts'
 import { caveat, note, type Reply, ranked, withParts } from '../core/reply.ts'
 import { answerReply } from '../core/run/answer.ts'
-import { dispatch } from '../core/run/dispatch.ts'
 import { labelKey } from '../core/run/short-answer.ts'
 import type { Answered, AnswerTurn } from '../core/run/turn.ts'
 import type { Model } from '../core/services/model.ts'
@@ -24,26 +26,17 @@ import { usualSlos } from '../features/slos/choose.ts'
 import { withUnreadNote } from '../features/slos/standing.ts'
 import { Refusal } from '../lib/refusal.ts'
 import { plainText } from '../values/literals.ts'
-import { unknownFigures } from './commands/at-once.ts'
-import { pageButtons, pagesAskedFor } from './commands/pages.ts'
-import {
-  askersContext,
-  changeCount,
-  contextFor,
-  type Running,
-  replan,
-  show,
-  startWork,
-  type Work,
-} from './commands/run.ts'
+import { pageButtons, showLookups, showPages } from './commands/lookups.ts'
+import { replan } from './commands/run.ts'
 import { askAbout } from './commands/waiting.ts'
+import { askersContext, changeCount, contextFor, startWork, type Work } from './commands/work.ts'
 import { offerForAnswer } from './drafts/postmortem.ts'
 import { draftsFor, guessedDraft } from './drafts/several.ts'
 import { converse } from './loop.ts'
 import { pickedParts } from './material/earlier.ts'
-import { forAllReaders, loadMaterial } from './material/material.ts'
-import { memberBehind } from './member.ts'
-import { MODEL_FAILED, uncheckedText, writingIsOff } from './model-words.ts'
+import { loadMaterial } from './material/material.ts'
+import { forAllReaders, memberBehind } from './member.ts'
+import { MODEL_FAILED, writingIsOff } from './model-words.ts'
 import { assistantPrompt, type Round } from './prompt.ts'
 import { joinReply, wordsReply } from './reply.ts'
 import { findKept, keptMark } from './thread/kept.ts'
@@ -52,11 +45,10 @@ import { NO_VERDICT, speaksOfDeploying, verdictFor } from './verdict.ts'
 const ONLY_COMMANDS =
   "\nPeople don't see your text, but the replies of your commands. So answer with commands alone, or with none."
 const DRAFT_LEFT_OUT = "I've left out a text, because I can't tell what it should be about. Ask for that one again."
-const MOST_OWN_REPLIES = 2
 const NOTHING_TO_ADD: Reply = { blocks: [], answer: { type: 'quiet' } }
 
 /** What Nines makes of a message without the model. */
-export interface Gist {
+interface Gist {
   readonly asksToDeploy: boolean
   /** It only asks what a term means or how something works. */
   readonly isGeneral: boolean
@@ -70,12 +62,13 @@ interface Asking {
   readonly gist?: Gist
   /** What Nines has already saved from this message, as people see it. */
   readonly recorded?: string | undefined
-  readonly mode?: Running['mode']
+  readonly mode?: Work['mode']
 }
 
 const asksToDeploy = (message: string, { gist }: Asking): boolean => gist?.asksToDeploy ?? speaksOfDeploying(message)
 
-async function begin(message: string, asked: Context, model: Model, asking: Asking): Promise<Running> {
+/** Gathers the material for a message, and opens the dialogue about it. */
+async function begin(message: string, asked: Context, model: Model, asking: Asking): Promise<Work> {
   const context = await forAllReaders(asked)
   const reader = await openReader(context)
   const review = await threadReview(reader)
@@ -91,83 +84,66 @@ async function begin(message: string, asked: Context, model: Model, asking: Aski
   // It brings a Markdown parser, which a bot without a model needn't load.
   const { openDialogue } = await import('./dialogue.ts')
   const dialogue = openDialogue('answer', system, material, model)
-  return { work: startWork(context, member), dialogue, message, mode: asking.mode ?? 'message' }
+  return startWork({ message, model, dialogue, mode: asking.mode ?? 'message', context, member })
 }
 
 const hasChanges = (work: Work): boolean => changeCount(work) > 0
 
-/** Shows those that people have asked for, which then need no button. */
-async function showPages(round: Round, work: Work): Promise<void> {
-  const asked = pagesAskedFor(work.pages, round)
-  for (const call of asked) await show(call, work)
-  work.pages = work.pages.filter((call) => !asked.includes(call))
+async function orderedDrafts(round: Round | undefined, work: Work): Promise<Reply> {
+  const { dialogue, message, mode } = work
+  const drafts = await draftsFor(work.drafts, message, askersContext(work), {
+    mustBePublic: hasChanges(work),
+    isTrusted: mode === 'message' && (await dialogue.isTrusted()),
+    ...(round?.text.trim() && { early: { round, dialogue } }),
+  })
+  return withParts(drafts, caveat(work.lacksDraft && DRAFT_LEFT_OUT))
 }
 
-async function writtenReply(
-  round: Round | undefined,
-  { dialogue, work, message, mode }: Running,
-): Promise<Reply | undefined> {
-  if (work.drafts.length > 0) {
-    const isTrusted = mode === 'message' && (await dialogue.isTrusted())
-    const drafts = await draftsFor(work.drafts, message, askersContext(work), {
-      mustBePublic: hasChanges(work),
-      isTrusted,
-      ...(round?.text.trim() && { early: { round, dialogue } }),
-    })
-    return withParts(drafts, caveat(work.lacksDraft && DRAFT_LEFT_OUT))
-  }
-  if (round) await showPages(round, work)
-  if (!round?.text.trim() || !work.context.model?.mayWrite) return undefined
+/** The drafts that the model has ordered, or else its checked answer. Undefined if it has written nothing. */
+async function writtenReply(round: Round | undefined, work: Work): Promise<Reply | undefined> {
+  if (work.drafts.length > 0) return orderedDrafts(round, work)
+  if (!round) return undefined
+  await showPages(round, work)
+  const { dialogue, message, model } = work
+  if (!round.text.trim() || !model.mayWrite) return undefined
   const written = await dialogue.finish(round)
   if (written.blocks.length === 0) return undefined
   const { reader } = dialogue.material
   const keeping = await offerForAnswer(message, { written, dialogue })
-  const reply = withParts(await wordsReply(written, dialogue, work), ...keeping, pageButtons(work.pages, work.context))
+  const reply = withParts(await wordsReply(written, work), ...keeping, pageButtons(work.pages, work.context))
   return withUnreadNote(reply, usualSlos(reader.slos, reader.viewer.place), reader)
-}
-
-async function showLookups({ work, dialogue }: Running): Promise<void> {
-  const distinct = new Map<string, Call>(work.lookups.map((call) => [JSON.stringify(call), call]))
-  for (const call of [...distinct.values()].slice(-MOST_OWN_REPLIES)) {
-    const unchecked = unknownFigures(Object.values(call.raw).join('\n'), dialogue.facts())
-    work.shown.push(withParts(await dispatch(call, work.context), caveat(uncheckedText({ unchecked }))))
-  }
 }
 
 /** Undefined if the model fails before it has changed anything. Throws a Refusal if all that it tried was refused. */
 async function assist(message: string, context: Context, model: Model, asking: Asking) {
-  const running = await begin(message, context, model, asking)
-  const { work, dialogue } = running
+  const work = await begin(message, context, model, asking)
+  const { dialogue } = work
   // Whatever goes wrong later, a change that was saved gets its confirmation.
   const unlessChanged = (error: unknown): undefined => {
     if (work.confirmations.length === 0) throw error
     return unlessBug(error)
   }
-  const guessed = await guessedDraft(asking.gist?.draft, running)
-  const round = guessed ? undefined : await converse(running, model).catch(unlessChanged)
-  const written = guessed ?? (await writtenReply(round, running).catch(unlessChanged))
+  const guessed = await guessedDraft(asking.gist?.draft, work)
+  const round = guessed ? undefined : await converse(work).catch(unlessChanged)
+  const written = guessed ?? (await writtenReply(round, work).catch(unlessChanged))
   await replan(work)
   if (!written && !hasChanges(work)) {
     if (model.failure()) return undefined
     if (work.failed[0]) throw work.failed[0].refusal
-    if (work.shown.length === 0 || !model.mayWrite) await showLookups(running)
+    if (work.shown.length === 0 || !model.mayWrite) await showLookups(work)
   }
   const advice = round?.advice.trim().toLowerCase() ?? ''
   const asked = { message, advice, isAsked: asksToDeploy(message, asking), answer: round?.text ?? '' }
   const isAnswer = round && written && work.drafts.length === 0
   const verdict = isAnswer ? await verdictFor(asked, askersContext(work)) : NO_VERDICT
-  const question = await askAbout(
-    work.waiting,
-    dialogue.shownVersions(),
-    written?.waitsFor,
-    contextFor(work.waiting, work),
-  )
-  const reply = joinReply({ written, question, verdict }, work)
+  const listing = contextFor(work.waiting, work)
+  const question = await askAbout(work.waiting, dialogue.shownVersions(), written?.waitsFor, listing)
   // What was saved from a message may be all that there's to say.
-  const said = reply ?? (asking.recorded ? NOTHING_TO_ADD : undefined)
-  if (!said) model.overrule('silent')
-  const earlier = pickedParts(round?.sources ?? [], dialogue.material)
-  return said && { reply: withParts(said, ...earlier), writes: work.confirmations.length > 0 }
+  const reply = joinReply(written, question, verdict, work) ?? (asking.recorded ? NOTHING_TO_ADD : undefined)
+  if (!reply) model.overrule('silent')
+  const { record, view, reader } = dialogue.material
+  const earlier = pickedParts(round?.sources ?? [], record.candidates, view, reader)
+  return reply && { reply: withParts(reply, ...earlier), writes: work.confirmations.length > 0 }
 }
 
 /** The router's step. Undefined without a model, or if it fails or is at its limit. It may throw a Refusal. */

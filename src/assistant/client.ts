@@ -10,10 +10,10 @@ import {
   Output,
   wrapLanguageModel,
 } from 'ai'
+import { z } from 'zod'
 import type { ModelRequest } from '../core/services/model.ts'
 import { usesProxy } from '../lib/runtime/proxy.ts'
 import { ANSWER_TIMEOUTS, type ModelConfig } from './config.ts'
-import { withUsualError } from './server-errors.ts'
 
 /** In a server's error, these words blame the reasoning setting. */
 export const ABOUT_REASONING = /reasoning|think|effort/i
@@ -53,13 +53,13 @@ export type Completion<T> =
     }
 
 /** Sends one request to the model. It never rejects, because a failure is an outcome too. */
-export type Client = <T>(request: ModelRequest<T>, signal: AbortSignal) => Promise<Completion<T>>
+type Client = <T>(request: ModelRequest<T>, signal: AbortSignal) => Promise<Completion<T>>
 
 /**
  * The limits on output. A list of 20 actions fits, and a local model that repeats itself stops early. Reasoning counts
  * as output, so it gets room on top.
  */
-export const OUTPUT_TOKENS = { reply: 2000, reasoning: 4000 }
+const OUTPUT_TOKENS = { reply: 2000, reasoning: 4000 }
 /** Matches the error codes of a connection that the server closed while it was idle. */
 const STALE_CONNECTION = /^(?:ECONNRESET|EPIPE|UND_ERR_SOCKET)$/
 /** Node's own `fetch` gives up after five minutes without an answer. */
@@ -114,7 +114,8 @@ const countTokens = (usage?: LanguageModelUsage): TokenUsage => ({
 function failureReason(error: unknown): string {
   if (APICallError.isInstance(error) && error.statusCode) return `HTTP ${error.statusCode}`
   const { code, cause } = error as { code?: unknown; cause?: unknown }
-  return typeof code === 'string' ? code : cause ? failureReason(cause) : 'no connection'
+  if (typeof code === 'string') return code
+  return cause ? failureReason(cause) : 'no connection'
 }
 
 /** How long a server asks us to wait. `retry-after` has seconds or a date. */
@@ -244,13 +245,15 @@ export async function createClient(config: ModelConfig, shared: string): Promise
     }
   }
 
+  /** If the server refuses the schema or the reasoning, this and all later requests try the next way to ask for it. */
   const client: Client = async (request, signal) => {
-    const [sentWith, sentAs] = [reasoning, schemaAs]
-    const done = await send(request, signal)
-    if (done.outcome !== 'error') return done
-    if (STALE_CONNECTION.test(done.reason)) return send(request, signal)
-    const { reason, message = '' } = done
-    if (!/^HTTP (?:400|422)$/.test(reason)) return done
+    const sentWith = reasoning
+    const sentAs = schemaAs
+    const completion = await send(request, signal)
+    if (completion.outcome !== 'error') return completion
+    if (STALE_CONNECTION.test(completion.reason)) return send(request, signal)
+    const { reason, message = '' } = completion
+    if (!/^HTTP (?:400|422)$/.test(reason)) return completion
     const blamed = blamedIn(message)
     // Bedrock and Vertex take no schema for some of Anthropic's models, but they take a tool that has it. If a model can't be made to use a
     // tool, the SDK sends the schema as before.
@@ -258,10 +261,32 @@ export async function createClient(config: ModelConfig, shared: string): Promise
       if (schemaAs === sentAs) schemaAs = sentAs === 'schema' ? 'tool' : 'prompt'
       return client(request, signal)
     }
-    if (!blamed.includes('reasoning') || config.reasoning || sentWith === 'default') return done
+    if (!blamed.includes('reasoning') || config.reasoning || sentWith === 'default') return completion
     // A model that can't stop reasoning gets a low level, since its default is higher. A server that refuses that too gets none.
     reasoning = sentWith === 'none' ? 'low' : 'default'
     return client(request, signal)
   }
   return client
+}
+
+const FAULT = z.object({ message: z.string().default(''), code: z.unknown().optional() })
+const WRAPPED = z.object({ error: FAULT }).transform(({ error }) => error)
+const FIRST = z.tuple([WRAPPED], z.unknown()).transform(([first]) => first)
+/** The usual shape, Gemini's array of it, and OpenRouter's for a provider that fails halfway. */
+const ERROR = z.union([WRAPPED, FIRST, z.object({ choices: FIRST }).transform(({ choices }) => choices)])
+
+/**
+ * Puts a server's error into the shape that the AI SDK reads, which otherwise loses its status or its message.
+ * OpenRouter sends 200 once a provider has begun, and then has the real status in the body. Bedrock sends a bare message.
+ */
+async function withUsualError(response: Response): Promise<Response> {
+  const body: unknown = await response
+    .clone()
+    .json()
+    .catch(() => undefined)
+  const fault = ERROR.safeParse(body).data ?? (response.ok ? undefined : FAULT.safeParse(body).data)
+  const status = response.ok ? Number(fault?.code) : response.status
+  if (!fault || !(status >= 400 && status < 600)) return response
+  const error = { type: 'error', message: fault.message }
+  return Response.json({ type: 'error', error }, { status, headers: [...response.headers] })
 }

@@ -9,16 +9,14 @@ import { startOf } from '../features/record/size.ts'
 import { Refusal } from '../lib/refusal.ts'
 import { dateTimeText } from '../values/time.ts'
 import { assumedFigures } from './check/assumptions.ts'
-import { type CheckedText, checkRound } from './check/check.ts'
-import type { Measured } from './check/origins.ts'
-import { areReadable, withVersions } from './documents/citations.ts'
+import { type CheckedText, checkText } from './check/check.ts'
+import { areReadable } from './documents/citations.ts'
 import type { Material } from './material/material.ts'
-import { uncheckedText, wordsToKeep } from './model-words.ts'
-import { ROUND, type Round } from './prompt.ts'
+import { uncheckedText } from './model-words.ts'
+import { type Result, ROUND, type Round } from './prompt.ts'
 import { estimateLinesTokens } from './size.ts'
-import type { Conversation } from './thread/conversation.ts'
-import { AFTER_OUTSIDE_TEXT, tiedToMessages, tiedToSharing } from './thread/ties.ts'
-import { markUnbacked } from './thread/unbacked.ts'
+import type { Conversation } from './thread/text.ts'
+import { AFTER_OUTSIDE_TEXT, markUnbacked, withTies, wordsToKeep } from './thread/ties.ts'
 
 /**
  * `ms` covers all requests, and ends long before the platforms stop taking a reply. An answer has the operator's time. `characters` keeps
@@ -44,16 +42,6 @@ const GAPS: Readonly<Record<Conversation['others'], string>> = {
 }
 
 const NO_ORIGIN = "I couldn't read the outage's thread from here, so ask there if people said more than the review has."
-
-/** What the model is told about one of its commands or queries. */
-export interface Result {
-  readonly text: string
-  /** The part of it that may back a figure or a link. A reply may repeat what the model made up. */
-  readonly facts?: string
-  readonly measured?: Measured
-  /** It may hold words that anybody has planted. */
-  readonly isFromOutside?: boolean
-}
 
 export interface Written extends CheckedText {
   readonly round: Round
@@ -108,8 +96,8 @@ export function openDialogue(kind: keyof typeof LIMITS, system: string, material
   const fitted = material.within(room)
   const turns: string[] = []
   const results: Result[] = []
-  const looked = (): string[] => compact(results.map((result) => result.facts))
-  const facts = (): string => [fitted.facts, ...looked()].join('\n')
+  const lookupFacts = (): string[] => compact(results.map((result) => result.facts))
+  const facts = (): string => [fitted.facts, ...lookupFacts()].join('\n')
   const shownVersions = (): string[] => [...thread.versions, ...(documents?.shown(facts()) ?? []).map(versionOf)]
 
   /** A request can take minutes, in which somebody may remove a document. */
@@ -123,9 +111,9 @@ export function openDialogue(kind: keyof typeof LIMITS, system: string, material
 
   const ask: Dialogue['ask'] = async (after) => {
     if (after) turns.push(shortJson(after.round), after.message)
-    const left = room - estimateLinesTokens(turns)
-    if (left < LEAST_MATERIAL) return undefined
-    const { text } = estimateLinesTokens([fitted.text]) <= left ? fitted : material.within(left)
+    const spare = room - estimateLinesTokens(turns)
+    if (spare < LEAST_MATERIAL) return undefined
+    const { text } = estimateLinesTokens([fitted.text]) <= spare ? fitted : material.within(spare)
     await checkDocuments()
     const limits = { timeoutMs: ms, outputTokens }
     const round = await model.ask({
@@ -147,21 +135,17 @@ export function openDialogue(kind: keyof typeof LIMITS, system: string, material
     const text = documents?.withoutKeys(round.text) ?? round.text
     const evidence = {
       facts: [facts(), ...assumedFigures(text)].join('\n'),
-      firstHand: [fitted.firstHand, ...looked()].join('\n'),
+      firstHand: [fitted.firstHand, ...lookupFacts()].join('\n'),
       measured: measured[0] && {
-        values: measured.flatMap((it) => it.values),
-        texts: measured.flatMap((it) => it.texts),
+        values: measured.flatMap(({ values }) => values),
+        texts: measured.flatMap(({ texts }) => texts),
       },
       documents: documents?.quoted(),
       typed: fitted.typed,
       today: dayOf(reader.now),
     }
-    const calendar = {
-      zone,
-      day: dayOf(view?.incidents[0] ? startOf(view.incidents[0]) : reader.now),
-      addsNoZone: true,
-    }
-    const checked = checkRound({ text, note: '' }, evidence, calendar, LIMITS[as].characters, as === 'answer')
+    const calendar = { zone, day: dayOf(view?.incidents[0] ? startOf(view.incidents[0]) : reader.now) }
+    const checked = checkText(text, evidence, calendar, LIMITS[as].characters, as === 'answer')
     const citations = documents?.cited(round.sources, round.text, facts()) ?? []
     const behind = [...(documents?.behind(text, facts()) ?? []), ...citations.map(({ document }) => document)]
     const remarks = [
@@ -211,7 +195,7 @@ export function openDialogue(kind: keyof typeof LIMITS, system: string, material
       const { unchecked, unbacked, hasSeries } = written
       const kept = markUnbacked(wordsToKeep(words, { unbacked: unchecked, hasSeries }), unbacked)
       const marked = `${(await isTrusted()) ? '' : AFTER_OUTSIDE_TEXT}${kept}`
-      return tiedToMessages(tiedToSharing(withVersions(marked, written.versions), reader), thread.written)
+      return withTies(marked, thread.written, written.versions, reader)
     },
   }
 }

@@ -27,8 +27,10 @@ const MOST = { signs: 1000, columns: 20 }
 const withoutEndlessEmphasis = (markdown: string): string =>
   (markdown.match(/[*_]/g)?.length ?? 0) > MOST.signs ? markdown.replaceAll('*', '').replaceAll('_', '\\_') : markdown
 
-const charactersOf = (node: Nodes): string =>
-  'value' in node ? node.value : 'children' in node ? (node.children as Nodes[]).map(charactersOf).join('') : ''
+function charactersOf(node: Nodes): string {
+  if ('value' in node) return node.value
+  return 'children' in node ? (node.children as Nodes[]).map(charactersOf).join('') : ''
+}
 
 const hasCodeBlock = (node: Nodes): boolean =>
   node.type === 'code' || ('children' in node && node.children.some(hasCodeBlock))

@@ -11,7 +11,7 @@ import { needed } from '../core/option.ts'
 import { type Block, bold, caveat, note, type Reply, text, withParts } from '../core/reply.ts'
 import { subcommand } from '../core/subcommand.ts'
 import type { modelWordsAnswer } from '../features/concepts/answer-types.ts'
-import { markedAsSeries, SERIES_MARK } from '../features/prometheus/series.ts'
+import { SERIES_MARK } from '../features/prometheus/series.ts'
 import { listText } from '../lib/format/text.ts'
 import { quoted, Refusal } from '../lib/refusal.ts'
 import type { ValueKind } from '../values/kind.ts'
@@ -50,24 +50,6 @@ export const writingIsOff = (): Refusal => new Refusal('not-now', "I can't show 
 export const uncheckedText = ({ unchecked }: Pick<CheckedText, 'unchecked'>): string =>
   unchecked.length > 0 ? `I couldn't check ${listText(unchecked.map((figure) => quoted(figure)))}.` : ''
 
-/** Matches it except as a part of a longer number or of a time. */
-export function wholeFigure(figure: string): RegExp {
-  const before = /^\d/.test(figure) ? '(?<!\\d[.,:]?)' : ''
-  const after = /\d$/.test(figure) ? '(?!\\d)' : ''
-  return new RegExp(`${before}${RegExp.escape(figure)}${after}`, 'g')
-}
-
-/** The words as their thread keeps them. An unchecked figure goes, so that it isn't backed next time by having been said before. */
-export function wordsToKeep(
-  words: string,
-  { unbacked, hasSeries }: Pick<CheckedText, 'unbacked'> & { readonly hasSeries?: boolean | undefined },
-): string {
-  const kept = unbacked
-    .toSorted((a, b) => b.length - a.length)
-    .reduce((rest, figure) => rest.replace(wholeFigure(figure), '(unchecked)'), words)
-  return hasSeries ? markedAsSeries(kept) : kept
-}
-
 /** The parser is only loaded where there's a model. */
 async function parseAgain(markdown: string): Promise<Block[]> {
   const { blocksOfModel, CHECKED } = await import('./markdown.ts')
@@ -75,14 +57,8 @@ async function parseAgain(markdown: string): Promise<Block[]> {
 }
 
 /** The words under their title, if they have one, with Nines' remarks as a caveat and the mark as small print. */
-export async function marked({
-  kind,
-  title,
-  text: words,
-  remarks,
-  file,
-  hasSeries,
-}: ModelWords): Promise<Pick<Reply, 'blocks' | 'parts'>> {
+export async function marked(written: ModelWords): Promise<Pick<Reply, 'blocks' | 'parts'>> {
+  const { kind, title, text: words, remarks, file, hasSeries } = written
   const body = file ? [{ kind: 'file', name: file, text: words } as const] : await parseAgain(words)
   return withParts<Pick<Reply, 'blocks' | 'parts'>>(
     { blocks: title ? [text(bold(title)), ...body] : body },
@@ -96,7 +72,7 @@ export async function marked({
 /** Shows the same words again. */
 export const repeatCall = (words: ModelWords): Call => homeCall('model-words', { words: printJson(words) })
 
-export const wordsKind: ValueKind<ModelWords> = {
+const wordsKind: ValueKind<ModelWords> = {
   name: 'words',
   expects: 'what a language model wrote',
   example: '/nines help',
@@ -111,18 +87,18 @@ export const modelWords = subcommand({
   about: 'Shows what the language model wrote, with its mark',
   hidden: 'plumbing',
   options: { words: needed(wordsKind, 'The words') },
-  async run({ words: given }, context): Promise<Reply<z.infer<typeof modelWordsAnswer>>> {
+  async run({ words }, context): Promise<Reply<z.infer<typeof modelWordsAnswer>>> {
     if (!context.model?.mayWrite) throw writingIsOff()
-    if (given.hasSeries && !((await seesPublished(context.asker)) && reachBeyond(context.asker)))
+    if (words.hasSeries && !((await seesPublished(context.asker)) && reachBeyond(context.asker)))
       throw new Refusal(
         'not-yours',
         "That comes from Prometheus, so I don't show it to guests or where another company reads.",
       )
-    if (!(await areReadable(given.cites ?? [], context)))
+    if (!(await areReadable(words.cites ?? [], context)))
       throw new Refusal('changed-since', "That rests on a document that has changed, or can't be read here. Ask again.")
     return {
-      ...(await marked(given)),
-      answer: { type: 'model-words', text: given.text },
+      ...(await marked(words)),
+      answer: { type: 'model-words', text: words.text },
       // By now the words have people's names in them, and figures that nobody has checked.
       remembered: "(Shared a language model's text, which isn't kept.)",
     }

@@ -1,20 +1,21 @@
 // Decides whether an input may use the language model (its workspace, the daily limit, load, recent failures), and makes its requests.
 
+import { randomUUID } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Asker } from '../core/asker.ts'
 import { withoutPrintedNames } from '../core/people.ts'
 import type { Model, ModelRequest, WithModel } from '../core/services/model.ts'
+import { mention, replaceMentions } from '../lib/format/mentions.ts'
 import { maskSecrets } from '../lib/format/secrets.ts'
 import type { Event } from '../lib/log.ts'
+import { Refusal } from '../lib/refusal.ts'
 import { isListed } from '../lib/runtime/config.ts'
 import { within } from '../lib/runtime/timeout.ts'
+import { asUpkeep } from '../store/attempt.ts'
 import { STORE_TIMEOUT_MS } from '../store/lazy-store.ts'
 import type { Store } from '../store/store.ts'
 import { type Completion, createClient } from './client.ts'
 import { ANSWER_TIMEOUTS, type ModelConfig } from './config.ts'
-import { createDailyLimit } from './daily-limit.ts'
-import { watchDeletions } from './deletions.ts'
-import { createPseudonyms } from './pseudonyms.ts'
 
 export interface ModelOptions {
   readonly config: ModelConfig
@@ -46,6 +47,100 @@ interface Deadline {
   readonly at: number
 }
 
+/**
+ * Returns a function that counts a request, and tells whether it's within the limit. Each request stores a claim before it counts the
+ * day's claims, so replicas together can't pass the limit.
+ */
+function createDailyLimit(limit: number, store: ModelOptions['store']) {
+  /** The day on which a workspace reached its limit. */
+  const usedUp = new Map<string, string>()
+  return async ({ workspace, now: at, isUnasked, canWait }: Asker): Promise<boolean> => {
+    const day = `model/${at.toString().slice(0, 10)}/`
+    if (usedUp.get(workspace) === day) return false
+    const { claims } = await store()
+    const prefix = isUnasked ? `${day}watch/` : day
+    // Watching leaves half of the day's requests to questions, and reading the past leaves half of the rest to new messages.
+    const share = Math.floor(limit / (canWait ? 4 : 2))
+    if (isUnasked && (await claims.count(workspace, prefix)) >= share) return false
+    await claims.claim(workspace, prefix + randomUUID(), at.epochMilliseconds)
+    if ((await claims.count(workspace, day)) > limit) usedUp.set(workspace, day)
+    return usedUp.get(workspace) !== day
+  }
+}
+
+/** Hides people from the model as "@1" and "@2", and restores them in its reply. The asker is "@1". */
+function createPseudonyms(asker: string) {
+  const people = [asker]
+  const withMentions = (text: string): string =>
+    text.replace(/(?<!\w)@(\d+)\b(?!\.\d)/g, (whole, nth) => {
+      const id = people[nth - 1]
+      return id === undefined ? whole : mention(id)
+    })
+  return {
+    ids: people,
+    hide: (text: string): string => replaceMentions(text, (id) => `@${people.indexOf(id) + 1 || people.push(id)}`),
+    restore: <T>(reply: T): T =>
+      JSON.parse(JSON.stringify(reply), (_, value) => (typeof value === 'string' ? withMentions(value) : value)),
+  }
+}
+
+/** PostgreSQL limits the length of a key. */
+const IDS_A_CLAIM = 50
+
+/**
+ * Notices if somebody deletes their data while the model is working with it, which can take minutes. The people of a request get a claim
+ * with their ids, which goes with their data on any replica.
+ */
+function watchDeletions(store: ModelOptions['store'], asker: Asker) {
+  const { workspace, person, now } = asker
+  const start = `asking/${randomUUID()}/`
+  const watched = new Set<string>()
+  const keys: string[] = []
+  let isAskerGone = false
+
+  /** A failing store can't delete anything either, so it doesn't cost the reply. */
+  const withClaims = <T>(use: (claims: Store['claims']) => Promise<T>): Promise<T | undefined> =>
+    asUpkeep(() =>
+      within(
+        STORE_TIMEOUT_MS,
+        store().then(({ claims }) => use(claims)),
+      ),
+    ).catch(() => undefined)
+
+  async function claim(kind: 'asker' | 'others', people: readonly string[]): Promise<void> {
+    const fresh = [...new Set(people).difference(watched)]
+    for (const id of fresh) watched.add(id)
+    while (fresh.length > 0) {
+      const key = `${start}${kind}/${fresh.splice(0, IDS_A_CLAIM).join('/')}/`
+      if (await withClaims((claims) => claims.claim(workspace, key, now.epochMilliseconds))) keys.push(key)
+    }
+  }
+
+  return {
+    /** Watches these people from now on, and the asker. */
+    async add(people: readonly string[]): Promise<void> {
+      await claim('asker', [person])
+      await claim('others', people)
+    },
+    /** Throws a Refusal if one of them has deleted their data since. */
+    async check(): Promise<void> {
+      const claimed = keys.length
+      if (claimed <= ((await withClaims((claims) => claims.count(workspace, start))) ?? claimed)) return
+      isAskerGone = !(await withClaims((claims) => claims.count(workspace, `${start}asker/`)))
+      const who = isAskerGone ? 'You deleted your data' : 'Somebody in this thread deleted their data'
+      throw new Refusal(
+        'not-now',
+        `${who} while I was working on that, so I've dropped it. Send it again if you still want it.`,
+      )
+    },
+    isAskerGone: (): boolean => isAskerGone,
+    async end() {
+      await Promise.all(keys.map((key) => withClaims((claims) => claims.release(workspace, key))))
+    },
+  }
+}
+
+/** Returns what lends the model to one input's work, or lends it none if its workspace isn't listed. */
 export async function openModel(options: ModelOptions): Promise<WithModel> {
   const { config, store, onEvent = () => {}, onExplain = () => {}, now = () => performance.now() } = options
   const client = await createClient(config, options.system ?? 'Reply with JSON only.')
@@ -76,13 +171,13 @@ export async function openModel(options: ModelOptions): Promise<WithModel> {
 
   async function withRetries<T>(request: ModelRequest<T>, { signal, at }: Deadline): Promise<Completion<T>> {
     for (const pauseMs of RETRY.pausesMs) {
-      const done = await client(request, signal)
-      if (done.outcome !== 'error' || !RETRY.reason.test(done.reason)) return done
-      const ms = done.retryAfterMs ?? pauseMs
+      const completion = await client(request, signal)
+      if (completion.outcome !== 'error' || !RETRY.reason.test(completion.reason)) return completion
+      const ms = completion.retryAfterMs ?? pauseMs
       const hasWaited = now() + ms < at && (await sleep(ms, true, { signal }).catch(() => false))
-      if (!hasWaited) return done
+      if (!hasWaited) return completion
       await request.beforeRetry?.()
-      onExplain(`retry: ${done.reason}`)
+      onExplain(`retry: ${completion.reason}`)
     }
     return client(request, signal)
   }
@@ -90,14 +185,14 @@ export async function openModel(options: ModelOptions): Promise<WithModel> {
   /** Makes one request, reports how it went, and counts the failures in a row. */
   async function send<T>(request: ModelRequest<T>, deadline: Deadline, breaker: typeof breakers.asked) {
     const began = now()
-    const done = await withRetries(request, deadline)
-    const { outcome } = done
-    const detail = 'tokens' in done ? { tokens: done.tokens } : { reason: done.reason }
+    const completion = await withRetries(request, deadline)
+    const { outcome } = completion
+    const detail = 'tokens' in completion ? { tokens: completion.tokens } : { reason: completion.reason }
     onEvent({ outcome: 'model', code: outcome, ms: now() - began, ...detail })
-    if ('tokens' in done) breaker.failures = 0
-    else if (!BAD_REQUEST.test(done.reason)) Object.assign(breaker, { failures: breaker.failures + 1, at: now() })
+    if ('tokens' in completion) breaker.failures = 0
+    else if (!BAD_REQUEST.test(completion.reason)) Object.assign(breaker, { failures: breaker.failures + 1, at: now() })
     if (outcome !== 'answered') onExplain(`${outcome}: ${detail.reason ?? "the reply doesn't fit the schema"}`)
-    return done
+    return completion
   }
 
   return async (asker, work) => {
@@ -112,9 +207,7 @@ export async function openModel(options: ModelOptions): Promise<WithModel> {
     function deadlineFor({ limits, signal, sharesTimeAs }: ModelRequest<unknown>): Deadline {
       const ms = limits?.timeoutMs ? Math.max(config.timeoutMs, limits.timeoutMs) : config.timeoutMs * ANSWER_TIMEOUTS
       if (sharesTimeAs === undefined) return deadlineIn(ms, signal)
-      const deadline = deadlines.get(sharesTimeAs) ?? deadlineIn(ms, signal)
-      deadlines.set(sharesTimeAs, deadline)
-      return deadline
+      return deadlines.getOrInsertComputed(sharesTimeAs, () => deadlineIn(ms, signal))
     }
 
     async function ask<T>(request: ModelRequest<T>): Promise<T | undefined> {
@@ -125,10 +218,10 @@ export async function openModel(options: ModelOptions): Promise<WithModel> {
       stopWorking ??= asker.showWorking?.()
       const turns = request.turns.map((turn) => people.hide(maskSecrets(withoutPrintedNames(turn, asker))))
       await deletions.add([...people.ids, ...(request.authors ?? [])])
-      const done = await send({ ...request, turns }, deadlineFor(request), breakerOf(asker))
+      const completion = await send({ ...request, turns }, deadlineFor(request), breakerOf(asker))
       await deletions.check()
-      if (done.outcome === 'answered') return people.restore(done.value)
-      fallback = done.outcome
+      if (completion.outcome === 'answered') return people.restore(completion.value)
+      fallback = completion.outcome
       return undefined
     }
 
@@ -141,7 +234,7 @@ export async function openModel(options: ModelOptions): Promise<WithModel> {
       answerMs: config.timeoutMs * ANSWER_TIMEOUTS,
       ask,
       failure: () => fallback,
-      isAskerGone: () => deletions.isAskerGone,
+      isAskerGone: deletions.isAskerGone,
       overrule(reason) {
         fallback ??= reason
       },

@@ -7,10 +7,10 @@ import { markdownReply } from '../core/replies/markdown.ts'
 import { plainBlock } from '../core/replies/plain-text.ts'
 import { caveat, compact, type Maybe, note, type Part, type Reply, ranked, withParts } from '../core/reply.ts'
 import { AlreadyKnown } from '../features/incidents/log/known.ts'
-import type { Work } from './commands/run.ts'
 import { joinConfirmations } from './commands/several.ts'
 import type { Question } from './commands/waiting.ts'
-import type { Dialogue, Written } from './dialogue.ts'
+import type { Work } from './commands/work.ts'
+import type { Written } from './dialogue.ts'
 import { citationButtons, citationsToJson, sourcesText } from './documents/citations.ts'
 import { MARKS, repeatCall } from './model-words.ts'
 import type { Verdict } from './verdict.ts'
@@ -28,27 +28,17 @@ function entryButtons({ round }: Written, { lookups, context }: Work): Part {
 }
 
 /** The model's answer with its mark and its sources. */
-export async function wordsReply(written: Written, dialogue: Dialogue, work: Work): Promise<Reply> {
-  const { context } = work
+export async function wordsReply(written: Written, work: Work): Promise<Reply> {
+  const { context, dialogue } = work
   const { blocks, remarks, citations, versions, hasSeries } = written
   const words = blocks.map(plainBlock).join('\n\n')
   const queries = dialogue.material.metrics?.queries()
   const answer = { type: 'quotes', lines: [], words, ...citationsToJson(citations) } as const
+  const text = markdownReply({ blocks })
+  const again = repeatCall({ kind: 'answer', title: '', text, remarks, cites: [...versions], hasSeries })
+  const remembered = await dialogue.toKeep(words, written)
   return withParts<Reply>(
-    {
-      blocks,
-      answer,
-      again: repeatCall({
-        kind: 'answer',
-        title: '',
-        text: markdownReply({ blocks }),
-        remarks,
-        cites: [...versions],
-        hasSeries,
-      }),
-      remembered: await dialogue.toKeep(words, written),
-      thread: { document: citations[0]?.document.id },
-    },
+    { blocks, answer, again, remembered, thread: { document: citations[0]?.document.id } },
     caveat(remarks),
     note(MARKS.answer),
     note(...sourcesText(written)),
@@ -73,13 +63,6 @@ function notDoneNote({ failed }: Work): Maybe<Part> {
   return reasons.size > 0 && caveat([what, ...reasons].join(' '))
 }
 
-export interface Pieces {
-  /** The model's answer or its draft. */
-  readonly written: Reply | undefined
-  readonly question: Question | undefined
-  readonly verdict: Verdict
-}
-
 /** Who gets the whole reply, and what its Share would post. */
 function audienceOf(
   pieces: readonly Reply[],
@@ -95,8 +78,13 @@ function audienceOf(
   return { ...(isPrivate && { private: true }), ...(keptFrom && { keptFrom }), ...(again && { again }) }
 }
 
-/** Undefined if there's nothing to show. */
-export function joinReply({ written, question, verdict }: Pieces, work: Work): Reply | undefined {
+/** Joins the model's answer or draft with all else that its commands have come to. Undefined if there's nothing to show. */
+export function joinReply(
+  written: Reply | undefined,
+  question: Question | undefined,
+  verdict: Verdict,
+  work: Work,
+): Reply | undefined {
   const { context, confirmations } = work
   const hasSecondYes = written?.waitsFor !== undefined && question !== undefined
   const answers = compact([

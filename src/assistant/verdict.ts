@@ -27,14 +27,14 @@ import { decide } from '../features/slos/verdict.ts'
 import { listText } from '../lib/format/text.ts'
 import { Refusal } from '../lib/refusal.ts'
 import { words } from '../lib/search/words.ts'
-import { slosNamedIn } from './named-slos.ts'
+import { slosNamedIn } from './names.ts'
 
 const DEPLOYING = ['deploy', 'ship', 'release', 'rollout', 'freeze']
 
 export const speaksOfDeploying = (message: string): boolean =>
   words(message.toLowerCase()).some((word) => DEPLOYING.some((stem) => word.startsWith(stem)))
 
-export interface DeployQuestion {
+interface DeployQuestion {
   readonly message: string
   /** The model's: "ship", "fix", "hold" or nothing. */
   readonly advice: string
@@ -55,34 +55,42 @@ export interface Verdict {
 
 export const NO_VERDICT: Verdict = { lead: [], parts: [] }
 
-/** The reply of /slo deploy in one line. Of several SLOs, it only has those that are held. */
-function oneLine({ blocks: [first, second], answer }: Reply): Text {
-  const lead = first?.kind === 'text' ? first.text : []
-  if (second?.kind !== 'list') return lead
-  const { slos = [] } = answer as { slos?: readonly { verdict: string }[] }
-  const held = second.items.filter((_, at) => slos[at]?.verdict !== 'yes')
-  return spans(...lead, ...held.flatMap((item) => [' ', ...item]))
-}
-
-interface Row {
+/** The JSON of /slo deploy, for one SLO or with a list of them. */
+interface GateJson {
   readonly name?: string
   readonly excluded?: readonly number[]
   readonly verdict?: string
   readonly remainingSeconds?: number | null
+  readonly slos?: readonly GateJson[]
+}
+
+interface Gate {
+  readonly call: Call
+  readonly reply: Reply | Refusal
+  /** Empty for a refusal. */
+  readonly json: GateJson
+}
+
+/** The reply of /slo deploy in one line. Of several SLOs, it only has those that are held. */
+function oneLine({ blocks: [first, second], answer }: Reply): Text {
+  const lead = first?.kind === 'text' ? first.text : []
+  if (second?.kind !== 'list') return lead
+  const { slos = [] } = answer as GateJson
+  const held = second.items.filter((_, at) => slos[at]?.verdict !== 'yes')
+  return spans(...lead, ...held.flatMap((item) => [' ', ...item]))
 }
 
 /** The budget is only blamed if it's known to be spent. */
-function closedText(reply: Reply | Refusal): string {
-  const answer = (reply instanceof Refusal ? {} : reply.answer) as Row & { slos?: readonly Row[] }
-  if (answer.verdict !== 'no') return 'My deploy gate is closed until I know more.'
-  const { slos = [answer] } = answer
+function closedText(json: GateJson): string {
+  if (json.verdict !== 'no') return 'My deploy gate is closed until I know more.'
+  const { slos = [json] } = json
   const isSpent = slos.some(({ remainingSeconds }) => typeof remainingSeconds === 'number' && remainingSeconds <= 0)
   return isSpent ? 'My deploy gate is closed, because the budget is spent.' : 'My deploy gate is closed.'
 }
 
 /** The model may keep quiet about an exclusion that has opened the gate. Empty if there's none. */
-function exclusionsText({ answer }: Reply): string {
-  const { slos = [answer as Row] } = answer as { slos?: readonly Row[] }
+function exclusionsText(json: GateJson): string {
+  const { slos = [json] } = json
   const names = slos.flatMap(({ name, excluded = [] }) => excluded.map((number) => `#${number} on ${name}`))
   return names.length > 0 ? `The deploy gate is only open because it doesn't count ${listText(names)}.` : ''
 }
@@ -90,11 +98,6 @@ function exclusionsText({ answer }: Reply): string {
 const UNCHECKED: Verdict = {
   lead: [],
   parts: compact([caveat("I haven't checked a deploy gate, because I can't tell which SLO this is about.")]),
-}
-
-interface Gate {
-  readonly call: Call
-  readonly reply: Reply | Refusal
 }
 
 /** The SLOs that the message names, or else the channel's own, or else those of the thread's review. Undefined is no name. */
@@ -109,19 +112,17 @@ async function askGate(name: string | undefined, asked: Context): Promise<Gate> 
   const call = sloCall('deploy', { name })
   const context = withFreshReach(asked)
   try {
-    return { call, reply: await checkedReply(await dispatch(call, context), { call }, context) }
+    const reply = await checkedReply(await dispatch(call, context), { call }, context)
+    return { call, reply, json: reply.answer as GateJson }
   } catch (error) {
-    if (error instanceof Refusal) return { call, reply: error }
+    if (error instanceof Refusal) return { call, reply: error, json: {} }
     throw error
   }
 }
 
-const answerOf = ({ reply }: Gate): string | undefined =>
-  reply instanceof Refusal ? undefined : (reply.answer as Row).verdict
-
 /** Whether enough is left, and the answer only depends on a policy's words that the model has read. Nines has no verdict on those. */
 async function isUpToWords(closed: readonly Gate[], reader: Turn): Promise<boolean> {
-  if (closed.length === 0 || closed.some((each) => answerOf(each) !== 'depends')) return false
+  if (closed.length === 0 || closed.some(({ json }) => json.verdict !== 'depends')) return false
   const slos = closed.flatMap(({ call }) => slosToJudge(call.raw.name, reader))
   const verdicts = (await loadStandings(reader, slos, reader.context.allowsOverrides)).map(decide)
   const isRead = (each: (typeof verdicts)[number]): boolean =>
@@ -129,7 +130,7 @@ async function isUpToWords(closed: readonly Gate[], reader: Turn): Promise<boole
   return verdicts.every((each) => !troubleAgainst(each, reader) && (each.answer === 'yes' || isRead(each)))
 }
 
-/** It's the worst of the SLOs that may be meant, as the asker sees them. The model has no say in that. */
+/** Nines' own word on a deploy, beside an answer that may clear one. It's the worst of the SLOs that may be meant, as the asker sees them. */
 export async function verdictFor(question: DeployQuestion, context: Context): Promise<Verdict> {
   const { message, advice, isAsked } = question
   if (advice === '' && !isAsked && !speaksOfDeploying(message)) return NO_VERDICT
@@ -137,8 +138,8 @@ export async function verdictFor(question: DeployQuestion, context: Context): Pr
   const unchecked = advice === 'ship' ? UNCHECKED : NO_VERDICT
   if (reader.slos.length === 0) return reader.viewer.readsWorkspace ? NO_VERDICT : unchecked
   const gates = await Promise.all((await namesMeant(message, reader)).map((name) => askGate(name, context)))
-  const closed = gates.filter((each) => answerOf(each) !== 'yes')
-  const gate = closed.find((each) => answerOf(each) === 'no') ?? closed[0] ?? (gates[0] as Gate)
+  const closed = gates.filter(({ json }) => json.verdict !== 'yes')
+  const gate = closed.find(({ json }) => json.verdict === 'no') ?? closed[0] ?? (gates[0] as Gate)
   const { reply } = gate
   if (reply instanceof Refusal && reply.code !== 'no-data') return unchecked
   const isForMember = gates.some((each) => each.reply instanceof Refusal || each.reply.keptFrom)
@@ -152,11 +153,11 @@ export async function verdictFor(question: DeployQuestion, context: Context): Pr
 /** With any other advice, the model's words may clear a release. */
 const HOLDING = ['fix', 'hold']
 
-/** A closed gate only comes first if somebody has asked about a deploy. */
+/** Puts a closed gate before the answer if somebody has asked about a deploy and the model doesn't hold it. Otherwise its state goes below. */
 function verdictOf(gate: Gate, question: DeployQuestion, context: Context): Verdict {
   const { reply } = gate
   const { advice, isAsked } = question
-  const answer = answerOf(gate)
+  const answer = gate.json.verdict
   const row = ranked('usual', ...(reply instanceof Refusal ? [] : buttonsOf(reply)))
   if (answer !== 'yes' && isAsked && !HOLDING.includes(advice)) {
     const line = reply instanceof Refusal ? spans(`I can't clear a deploy. ${reply.message}`) : oneLine(reply)
@@ -168,17 +169,16 @@ function verdictOf(gate: Gate, question: DeployQuestion, context: Context): Verd
 }
 
 /** The answer may hold a deploy for a reason of its own, and a "yes" as its last words would seem to overrule that. */
-function stateParts(gate: Gate, { advice, isAsked, answer }: DeployQuestion, context: Context): Part[] {
-  const { call, reply } = gate
-  const isOpen = answerOf(gate) === 'yes'
+function stateParts({ call, json }: Gate, { advice, isAsked, answer }: DeployQuestion, context: Context): Part[] {
+  const isOpen = json.verdict === 'yes'
   const state = context.button(`Deploy gate: ${isOpen ? 'open' : 'closed'}`, call)
   // The message may still have been about a deploy, so no other button pushes a closed gate out.
   const button = { ...ranked('usual', state), ...(!isOpen && { isKept: true as const }) }
-  if (isOpen) return compact([note(exclusionsText(reply as Reply)), (isAsked || advice !== '') && button])
-  if (advice !== '' && !HOLDING.includes(advice)) return compact([caveat(bold(closedText(reply))), button])
+  if (isOpen) return compact([note(exclusionsText(json)), (isAsked || advice !== '') && button])
+  if (advice !== '' && !HOLDING.includes(advice)) return compact([caveat(bold(closedText(json))), button])
   const forFix = context.allowsOverrides ? 'so a fix needs an override' : 'for a fix too'
   if (advice === 'fix') return compact([caveat(isAsked && `My deploy gate is closed, ${forFix}.`), button])
   // An answer that holds a deploy for its budget has said it already.
   const needsWords = isAsked && !answer.toLowerCase().includes('budget')
-  return compact([note(needsWords && closedText(reply)), button])
+  return compact([note(needsWords && closedText(json)), button])
 }

@@ -8,8 +8,15 @@ import { clockTimesOf, valuesInMessage } from '../../values/messages.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { DAY } from '../../values/scan/times.ts'
 import type { ScannedValue } from '../../values/types.ts'
-import { isUsualTarget, isWindowLength, SMALL, speaksOfBudget } from './common-figures.ts'
-import { hasShortUnit, numbersFor, writtenOut } from './shorthand.ts'
+import {
+  hasShortUnit,
+  isUsualTarget,
+  isWindowLength,
+  numbersFor,
+  SMALL,
+  speaksOfBudget,
+  writtenOut,
+} from './common-figures.ts'
 
 /** An address, or a name with a digit in it, such as "us-east-1", "SEV1", "7.0.1" or "24/7". */
 const NAME =
@@ -90,7 +97,8 @@ function splitIntoFigures(amount: ScannedValue): Figure[] {
 
 /** Whether a bare number names something, such as a year, a status code, a version or a product, and counts nothing. */
 function isName({ text, from, to, value }: ScannedValue, words: string): boolean {
-  const [before, after] = [words.slice(Math.max(0, from - 20), from), words.slice(to, to + 20)]
+  const before = words.slice(Math.max(0, from - 20), from)
+  const after = words.slice(to, to + 20)
   if (Number.isNaN(value) || LABEL.test(before) || /^(?:xx|G\b|[GM]i\b|-bit\b)/.test(after)) return true
   if (COUNTED.test(after) || !/^[\d.]{1,5}$/.test(text)) return false
   return YEAR_OR_STATUS.test(text) || (CAPITALISED.test(before) && !HEDGE.test(before))
@@ -108,6 +116,9 @@ function isFigure(amount: ScannedValue, words: string): boolean {
     ['length', 'percent', 'nines', 'money'].includes(kind) && /^(?!an? )\w+[ -]\w/i.test(text) && !Number.isNaN(value)
   )
 }
+
+const isCost = (amount: ScannedValue, words: string): boolean =>
+  COSTS.includes(amount.kind) && !isPeriod(amount, words) && isFigure(amount, words)
 
 /** Whether a figure of the material supports a figure of the model's text. */
 function backs(known: Figure, { unit, value, rounding, mayBeAfternoon }: Figure): boolean {
@@ -286,7 +297,15 @@ export function knownFigures(material: string, measured: readonly number[] = [])
     return kind === 'number' && words !== text && fragments.has(text) && !isCount
   }
 
+  /** Turns "1.296" into "1,296" if the material has that number, and not the fraction. */
+  function withEnglishGroups(number: string): string {
+    const isGrouped = isWritten(Number(number.replace(/\D/g, '')), 0) && !isWritten(Number(number), 0)
+    return isGrouped ? number.replace(/\D/g, ',') : number
+  }
+
+  /** The values of a text that `isChecked` picks, and that neither the material nor the results of its sums back. */
   function missingFrom(text: string, results: readonly string[] = [], isChecked = isFigure): string[] {
+    const words = withoutNames(text).replace(GROUPED, withEnglishGroups)
     const worked = results.flatMap((result) => scan(result)).flatMap(splitIntoFigures)
     const backing = [...all, ...worked, ...impliedFigures(worked, '')]
     // The model may put a unit on a sum's plain result, as in "${= 400,000 * 10%}".
@@ -302,11 +321,6 @@ export function knownFigures(material: string, measured: readonly number[] = [])
       isFragment(amount, words) ||
       isBetweenDays(amount, words) ||
       isDistance(amount, words, all)
-    const words = withoutNames(text).replace(GROUPED, (number) =>
-      isWritten(Number(number.replace(/\D/g, '')), 0) && !isWritten(Number(number), 0)
-        ? number.replace(/\D/g, ',')
-        : number,
-    )
     return scan(words).flatMap((amount) => (isChecked(amount, words) && !isBacked(amount) ? amount.text : []))
   }
 
@@ -318,13 +332,7 @@ export function knownFigures(material: string, measured: readonly number[] = [])
   }
 
   return {
-    missingFrom: (text, results, isAnswer) =>
-      missingFrom(
-        text,
-        results,
-        (amount, words) =>
-          (!isAnswer || (COSTS.includes(amount.kind) && !isPeriod(amount, words))) && isFigure(amount, words),
-      ),
+    missingFrom: (text, results, isAnswer) => missingFrom(text, results, isAnswer ? isCost : isFigure),
     hasOperand: (operand, results) => CONSTANTS.includes(operand) || isGiven(operand, results),
     isGiven,
     hasMinutes: (minutes, results) => missingFrom(`${minutes} minutes`, results).length === 0,

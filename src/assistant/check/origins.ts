@@ -4,6 +4,7 @@
 
 import { parseParagraphs, splitAtCode } from '../../features/documents/paragraphs.ts'
 import { clean, oneLine } from '../../lib/format/text.ts'
+import { wordSet } from '../../values/scan/words-beside.ts'
 import type { Origin } from '../markdown.ts'
 
 export interface QuotedDocument {
@@ -41,15 +42,13 @@ const RUN = /(?:<[^<>\n]{1,60}>|\{\{[^{}\n]{1,60}\}\}|[^\s"'`]){1,900}/g
 const FRAGMENT = /^(?:--?[\w-]+ \S+|(?:- )?[\w.-]+:(?: \S+)?|[\w ]+(?:(?:->|→)[\w ]+)+)$/
 
 /** The words of a command that deletes something. */
-const DELETING = new Set(
-  'delete del rm rmi rmdir remove unlink shred drop truncate destroy purge prune wipe flush flushall flushdb'.split(
-    ' ',
-  ),
+const DELETING = wordSet(
+  'delete del rm rmi rmdir remove unlink shred drop truncate destroy purge prune wipe flush flushall flushdb',
 )
 /** Programs that only read. */
-const READERS = new Set('grep egrep rg jq head tail wc cat less ls ps df du dig nslookup'.split(' '))
+const READERS = wordSet('grep egrep rg jq head tail wc cat less ls ps df du dig nslookup')
 /** Programs with subcommands, beside those that end in "ctl". After any other, "logs" may be a folder. */
-const TOOLS = new Set('git docker helm aws gcloud az oc velero'.split(' '))
+const TOOLS = wordSet('git docker helm aws gcloud az oc velero')
 /** Subcommands that only read. In second place, as in "docker stop status", some may be a name. */
 const READING = {
   anywhere: ['get', 'list', 'describe', 'show', 'current-context'],
@@ -95,7 +94,8 @@ export function commandsIn(markdown: string): string[] {
 /** Whether a text has a piece that doesn't go on there. "rm -r /var/cache" doesn't have "rm -r /var". */
 function hasWhole(text: string, piece: string): boolean {
   for (let at = text.indexOf(piece); at >= 0; at = text.indexOf(piece, at + 1)) {
-    const [before, after] = [text.slice(Math.max(0, at - 2), at), text.slice(at + piece.length).slice(0, 2)]
+    const before = text.slice(Math.max(0, at - 2), at)
+    const after = text.slice(at + piece.length).slice(0, 2)
     const isCut = /^\w/.test(piece) && /[\p{L}\p{N}][.-]?$/u.test(before)
     if (!isCut && !/^(?:[\p{L}\p{N}/-]|[._][\p{L}\p{N}])/u.test(after)) return true
   }
@@ -146,12 +146,20 @@ export const byDeleting = (command: string): Partial<Record<'deleting' | 'others
 /** These override a safeguard. A document may well name one to warn of it, or have it for another command. */
 const isForcing = (flag: string): boolean => flag.startsWith('--force') || ['--hard', '--all', '-f'].includes(flag)
 
-/** The templates with their words, which are only worked out if something has to be compared with them. */
-function lazyTemplates(find: () => readonly string[]) {
-  let all: { readonly text: string; readonly words: ReadonlySet<string> }[] | undefined
+/** An address or a command from a document, with its words. */
+interface Template {
+  readonly text: string
+  readonly words: ReadonlySet<string>
+}
+
+const asTemplate = (text: string): Template => ({ text, words: new Set(wordsIn(text)) })
+
+/** Templates are only worked out if something has to be compared with them. */
+function lazy<T>(find: () => T[]): () => T[] {
+  let templates: T[] | undefined
   return () => {
-    all ??= [...new Set(find())].map((text) => ({ text, words: new Set(wordsIn(text)) }))
-    return all
+    templates ??= find()
+    return templates
   }
 }
 
@@ -166,34 +174,40 @@ export function findOrigins({ facts, firstHand, documents: quoted = [], typed, t
   function isFilledIn(given: string, template: ReadonlySet<string>): boolean {
     const piece = given.toLowerCase()
     const others = [...piece.matchAll(WORD)].filter(([word]) => !template.has(word))
-    const [first, last] = [others[0], others.at(-1)]
+    const first = others[0]
+    const last = others.at(-1)
     return !first || !last || isTyped(piece.slice(first.index, last.index + last[0].length))
   }
 
-  const addresses = lazyTemplates(() => (documents.match(RUN) ?? []).filter((run) => /[/@]|[\w>}]\.[a-z]/.test(run)))
-  const commands = lazyTemplates(() => commandsIn(documents))
-  const [linkable, known] = [clean(firstHand), oneLine(joinContinuedLines(facts))]
+  const addresses = lazy(() =>
+    [...new Set(documents.match(RUN))].filter((run) => /[/@]|[\w>}]\.[a-z]/.test(run)).map(asTemplate),
+  )
+  const commands = lazy(() => [...new Set(commandsIn(documents))].map(asTemplate))
+  const steps = lazy(() =>
+    quoted.flatMap(({ title, text }) =>
+      commandsIn(text)
+        .flatMap(stepsOf)
+        .map((step) => ({ title, ...asTemplate(step) })),
+    ),
+  )
+  const linkable = clean(firstHand)
+  const known = oneLine(joinContinuedLines(facts))
   const knownWords = new Set(wordsIn(`${documents}\n${fillers}`))
-
-  let steps: readonly (QuotedDocument & { readonly words: ReadonlySet<string> })[] | undefined
 
   /**
    * If a step is a document's with other flags, another subcommand or another path, names those and the document. People would take such a
    * step for the runbook's. Undefined for one that no document has, or that only reads.
    */
   function changesIn(step: string): { readonly title: string; readonly parts: string[] } | undefined {
-    steps ??= quoted.flatMap(({ title, text }) =>
-      commandsIn(text)
-        .flatMap(stepsOf)
-        .map((each) => ({ title, text: each, words: new Set(wordsIn(each)) })),
+    const stepWords = new Set(
+      wordsIn(step.replace(BLANK, '')).filter((word) => !isTyped(word) || programOf(step) === word),
     )
-    const own = new Set(wordsIn(step.replace(BLANK, '')).filter((word) => !isTyped(word) || programOf(step) === word))
-    const shared = ({ words }: { words: ReadonlySet<string> }): number => own.intersection(words).size
-    const related = steps.filter(({ text }) => programOf(text) === programOf(step))
+    const shared = ({ words }: Template): number => stepWords.intersection(words).size
+    const related = steps().filter(({ text }) => programOf(text) === programOf(step))
     const [closest] = related.toSorted((a, b) => shared(b) - shared(a))
     const name = commandName(step).split(' ')
     const isSameCommand = closest && name[1] !== undefined && closest.text.split(' ')[1] === name[1]
-    if (!closest || onlyReads(step) || (!isSameCommand && 2 * shared(closest) < own.size)) return undefined
+    if (!closest || onlyReads(step) || (!isSameCommand && 2 * shared(closest) < stepWords.size)) return undefined
     const isRelated = (word: string): boolean => related.some(({ words }) => words.has(word))
     // A letter means something else to each program.
     const isDocumented = (flag: string): boolean =>
@@ -205,12 +219,9 @@ export function findOrigins({ facts, firstHand, documents: quoted = [], typed, t
     const unknown = name.findIndex(
       (word, at) => at > 0 && !isRelated(word.toLowerCase()) && !(at > 1 && isTyped(word.toLowerCase())),
     )
-    const isNew = (token: string): boolean =>
-      /^--?\p{L}/u.test(token)
-        ? !isDocumented(token)
-        : token.includes('/') &&
-          !token.includes('://') &&
-          !wordsIn(token).every((word) => isRelated(word) || isTyped(word))
+    const isNewPath = (token: string): boolean =>
+      token.includes('/') && !token.includes('://') && !wordsIn(token).every((word) => isRelated(word) || isTyped(word))
+    const isNew = (token: string): boolean => (/^--?\p{L}/u.test(token) ? !isDocumented(token) : isNewPath(token))
     const tokens = step.replace(BLANK, '<>').split(/[ =]+/)
     return { title: closest.title, parts: unknown > 0 ? [name.slice(0, unknown + 1).join(' ')] : tokens.filter(isNew) }
   }
@@ -218,6 +229,7 @@ export function findOrigins({ facts, firstHand, documents: quoted = [], typed, t
   return {
     changesIn,
 
+    /** With "https://<cluster>.example.com" in a document and "eu1" in the thread, "https://eu1.example.com" is adapted. */
     ofAddress(address: string): Origin {
       if (hasWhole(linkable, address)) return 'given'
       if ([known, ...(measured?.texts ?? [])].some((text) => hasWhole(text, address)) || isSelector(address))
@@ -228,7 +240,7 @@ export function findOrigins({ facts, firstHand, documents: quoted = [], typed, t
       // On a host that somebody typed, the path may come from one address and its options from another.
       const isInAny = (word: string): boolean => addresses().some(({ words }) => words.has(word))
       if (isTyped(bare.split(/[/?#]/)[0] || bare) && untyped.every(isInAny)) return 'adapted'
-      const fits = ({ words }: { words: ReadonlySet<string> }): boolean =>
+      const fits = ({ words }: Template): boolean =>
         used.some((word) => words.has(word)) && untyped.every((word) => words.has(word))
       return addresses().some(fits) ? 'adapted' : 'new'
     },
@@ -240,7 +252,7 @@ export function findOrigins({ facts, firstHand, documents: quoted = [], typed, t
       const pieces = command.split(/[\s/?&=,"']+/)
       const [program, ...rest] = wordsIn(command)
       const flags = pieces.filter((piece) => piece.startsWith('-'))
-      const fits = ({ text, words }: { text: string; words: ReadonlySet<string> }): boolean =>
+      const fits = ({ text, words }: Template): boolean =>
         wordsIn(text)[0] === program &&
         (rest.length < 2 || words.has(rest[0] as string)) &&
         rest.every((word) => !DELETING.has(word) || words.has(word)) &&

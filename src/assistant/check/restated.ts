@@ -9,7 +9,7 @@ import { scan } from '../../values/scan/scan.ts'
 import type { ScannedValue } from '../../values/types.ts'
 import { SMALL } from './common-figures.ts'
 import { COUNTED } from './figures.ts'
-import { findExactly } from './quoting.ts'
+import { findExactly } from './said.ts'
 
 export interface Restated {
   readonly figure: string
@@ -67,7 +67,8 @@ function findSource(quote: string, line: string): Source | undefined {
 
 /** Each number of the quote has to be its hour or its minute. "Ten to two" counts back from the next hour. */
 function mayBeTime(time: number, { numbers, values, isCount }: Source, facts: string): boolean {
-  const [hour, minute] = [Math.floor(time / 60), time % 60]
+  const hour = Math.floor(time / 60)
+  const minute = time % 60
   const near = minute === 0 ? [hour] : [hour, (hour + 1) % 24]
   const hours = near.flatMap((each) => [each, each % 12 || 12])
   // As in "0140" and "01.40".

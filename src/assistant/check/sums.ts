@@ -4,11 +4,10 @@
 
 import { budgetFactor } from '../../features/budgets/replies/window.ts'
 import { aboutShare, plural } from '../../lib/format/numbers.ts'
-import { zoneLabel } from '../../lib/format/zone.ts'
 import * as exact from '../../lib/math/rational.ts'
 import { type Ratio, ratio } from '../../lib/math/rational.ts'
 import { scan } from '../../values/scan/scan.ts'
-import { readOffset, zoneNamed, zonesMeant } from '../../values/time-zones.ts'
+import { readOffset, zoneNamed } from '../../values/time-zones.ts'
 import { statedShares, withExactFractions } from './shares.ts'
 
 /** What a time without a day or a zone is read against. */
@@ -16,8 +15,6 @@ export interface Calendar {
   readonly zone: string
   /** The day as an ISO date, such as 2026-11-17. */
   readonly day: string
-  /** A converted time doesn't get its zone's name. */
-  readonly addsNoZone?: boolean
 }
 
 /** Operands that are multiplied, without their shares. One of them, or all together, have to be a length. */
@@ -42,8 +39,6 @@ export interface Sum {
   readonly lengths?: readonly Length[]
   /** The model says that it only recommends this target, or compares with it. */
   readonly isTarget?: boolean
-  /** The zone that its time was converted to. */
-  readonly zone?: string | undefined
   /** The result before rounding. The model doesn't see how Nines rounds, so it goes on with digits of its own. */
   readonly unrounded?: string | undefined
 }
@@ -86,6 +81,7 @@ const UNITS: Readonly<Record<string, Ratio>> = {
 /** The last number of "2h05" or "2m30" is in the next smaller unit. */
 const NEXT_UNIT: Readonly<Record<string, string>> = { d: 'h', h: 'm', m: 's' }
 
+/** Parses a figure such as "1,200", "30%", "2h05" or "14:02". Lengths and times come out in minutes. */
 function readOperand(token: string, { zone, day }: Calendar): Value {
   if (/[-:]/.test(token)) {
     const whole = token.includes('-') ? token : `${day} ${token}`
@@ -144,7 +140,8 @@ function roundedAmountText(amount: Ratio, places: number, edge = exact.ZERO): st
 }
 
 function percentText(share: Ratio): string {
-  const [percent, whole] = [exact.mul(share, ratio(100)), ratio(100)]
+  const whole = ratio(100)
+  const percent = exact.mul(share, whole)
   const mayBeAvailability = exact.compare(percent, ratio(99)) > 0 && exact.compare(percent, whole) < 0
   // An availability is rounded down, so that a missed target never looks met.
   if (mayBeAvailability) return `${exact.toFixed(ratio(exact.floor(exact.mul(percent, ratio(1000))), 1000), 3)}%`
@@ -216,15 +213,18 @@ function termsOf(tokens: readonly string[]): string[][] {
 
 const isOperand = (token: string): boolean => /^\d/.test(token)
 
-/** A quotient may make a length of other things, such as bytes and a speed, and so may two times. */
+/**
+ * The terms of a sum that can only be lengths, such as the 47 in "47 * 30%". A quotient may make a length of other things, such as bytes
+ * and a speed, and so may two times.
+ */
 function lengthsIn(tokens: readonly string[], calendar: Calendar): Length[] {
   return termsOf(tokens).flatMap((term) => {
     const operands = term.filter((token) => isOperand(token) && !token.endsWith('%'))
     const values = operands.map((operand) => readOperand(operand, calendar))
     if (term.includes('/') || operands.length === 0 || values.some(({ times }) => times > 0)) return []
-    const each = values.map(({ amount }) => exact.toNumber(amount))
-    const product = each.filter((number) => number > 1).reduce((all, number) => all * number, 1)
-    return { operands, minutes: product > 1 ? [...each, product] : each }
+    const minutes = values.map(({ amount }) => exact.toNumber(amount))
+    const product = minutes.filter((number) => number > 1).reduce((all, number) => all * number, 1)
+    return { operands, minutes: product > 1 ? [...minutes, product] : minutes }
   })
 }
 
@@ -240,15 +240,11 @@ function unitAround(text: string, from: number, to: number): string {
   return first?.kind ?? ''
 }
 
-/** Splits a format such as "time in Asia/Tokyo". The zone is undefined if there's no such zone. */
-function readFormat(wanted: string, calendar: Calendar): { format: string; zone: string | undefined } {
-  const [format = '', ...place] = wanted.split(/ +(?:in +)?/)
-  const zoneName = place.join(' ')
-  return { format, zone: zoneName === '' ? calendar.zone : (readOffset(zoneName) ?? zoneNamed(zoneName)) }
-}
-
+/** Prints a value in a format such as "minutes" or "time in Asia/Tokyo". Throws a RangeError if that doesn't fit it. */
 function print({ amount, times }: Value, wanted: string, calendar: Calendar): string {
-  const { format, zone } = readFormat(wanted || (times === 1 ? 'time' : 'number'), calendar)
+  const [format = '', ...place] = (wanted || (times === 1 ? 'time' : 'number')).split(/ +(?:in +)?/)
+  const zoneName = place.join(' ')
+  const zone = zoneName === '' ? calendar.zone : (readOffset(zoneName) ?? zoneNamed(zoneName))
   if (!Object.hasOwn(FORMATS, format) || !zone)
     throw new RangeError(`the formats are ${Object.keys(FORMATS).join(', ')}`)
   if (times !== Number(format === 'time' || format === 'date'))
@@ -261,7 +257,7 @@ function print({ amount, times }: Value, wanted: string, calendar: Calendar): st
 /** In minutes. With a longer night, the model has more likely swapped its two times. */
 const LONGEST_NIGHT = ratio(6 * 60)
 
-/** "00:20 - 23:00" is 80 minutes. */
+/** Reads the difference of two bare times as one across midnight, if that is short. "00:20 - 23:00" is 80 minutes. */
 function acrossMidnight(value: Value, expression: string): Value {
   const overnight = exact.add(value.amount, UNITS.d as Ratio)
   const hasNoDays = /^\d\d?:\d\d *- *\d\d?:\d\d$/.test(expression)
@@ -272,13 +268,32 @@ function acrossMidnight(value: Value, expression: string): Value {
 const isPosition = (tokens: readonly string[]): boolean =>
   tokens.some((token) => /^\d{5,}$/.test(token)) && !tokens.some((token) => /[*/,]/.test(token))
 
-function workOut(written: string, calendar: Calendar, isBudget: IsBudget, of: string, unit: string): Sum {
+/** What the text around a sum makes of its result. */
+interface Surroundings {
+  /** It goes on with "of the budget". */
+  readonly isBeforeBudget: boolean
+  /** As `unitAround` gives it. */
+  readonly unit: string
+}
+
+function resultText(value: Value, printed: string, tokens: readonly string[], isOfBudget: boolean): string {
+  if (isOfBudget) return aboutShare(value.amount)
+  return isPosition(tokens) ? printed.replaceAll(',', '') : printed
+}
+
+/** In a cost, whatever is added up needs a source, and only its factors may be common ones. */
+function partsOfCost(tokens: readonly string[], operands: readonly string[]): Pick<Sum, 'factors' | 'costs'> {
+  const summands = tokens.filter((_, at) => !isFactor(at, tokens))
+  const factors = operands.filter((operand) => !summands.includes(operand))
+  return { factors, costs: termsOf(tokens).map((term) => term.filter(isOperand)) }
+}
+
+/** Works out one sum such as "{= 47 * 30% as minutes}", and notes which of its operands need a source. */
+function workOut(written: string, calendar: Calendar, isBudget: IsBudget, { isBeforeBudget, unit }: Surroundings): Sum {
   if (!written.endsWith('}') || written.length > LONGEST_SUM)
     return { written, fault: `it must end with } within ${LONGEST_SUM} characters`, operands: [] }
-  const [expression = '', format = ''] = written
-    .slice(2, -1)
-    .trim()
-    .split(/ +as +/)
+  const inner = written.slice(2, -1).trim()
+  const [expression = '', format = ''] = inner.split(/ +as +/)
   const tokens = expression.replaceAll('−', '-').replaceAll('×', '*').match(TOKEN) ?? []
   const operands = tokens.filter((token) => isOperand(token) && !(format === 'date' && FEW_DAYS.test(token)))
   // Between bare dates every day counts the same, even one on which the clocks change.
@@ -286,29 +301,23 @@ function workOut(written: string, calendar: Calendar, isBudget: IsBudget, of: st
   const sumCalendar = isInDays ? { ...calendar, zone: 'UTC' } : calendar
   try {
     const value = acrossMidnight(evaluate(tokens, sumCalendar), expression)
+    const isPercent = format === 'percent'
     const isOfBudget =
-      format === 'percent' && tokens.at(-2) === '/' && isBudget(readOperand(operands.at(-1) ?? '', calendar).amount)
-    const result = print(value, format, sumCalendar)
-    const plain = isPosition(tokens) ? result.replaceAll(',', '') : result
-    const shown = isOfBudget ? aboutShare(value.amount) : plain
-    const factor = of && format === 'percent' ? budgetFactor(value.amount) : ''
-    const isAmount = unit === 'length' || unit === 'money'
-    const isCost = isAmount || isOfBudget || of !== '' || value.times !== 0 || [...LENGTHS, 'money'].includes(format)
-    const terms = isCost ? tokens.filter((_, at) => !isFactor(at, tokens)) : []
-    const factors = operands.filter((operand) => !terms.includes(operand))
-    const shares = [format, unit].includes('percent') ? [operands.filter((each) => each !== '100')] : []
-    const unrounded = unroundedText(value, format)
-    const zone = format.startsWith('time ') ? readFormat(format, calendar).zone : undefined
+      isPercent && tokens.at(-2) === '/' && isBudget(readOperand(operands.at(-1) ?? '', calendar).amount)
+    const result = resultText(value, print(value, format, sumCalendar), tokens, isOfBudget)
+    // Far beyond a budget, people say "3 times the budget".
+    const multiple = isBeforeBudget && isPercent ? budgetFactor(value.amount) : ''
+    const isAmount = ['length', 'money'].includes(unit) || [...LENGTHS, 'money'].includes(format)
+    const isCost = isAmount || isOfBudget || isBeforeBudget || value.times !== 0
+    const shares = isPercent || unit === 'percent' ? [operands.filter((operand) => operand !== '100')] : []
     return {
       written,
-      result: factor.endsWith('times') ? factor : shown,
+      result: multiple.endsWith('times') ? multiple : result,
       operands,
-      factors,
-      costs: isCost ? termsOf(tokens).map((term) => term.filter(isOperand)) : shares,
+      ...(isCost ? partsOfCost(tokens, operands) : { costs: shares }),
       lengths: lengthsIn(lengthTokens(tokens, format, isOfBudget), sumCalendar),
       isTarget: format === 'target',
-      zone: zone === calendar.zone || calendar.addsNoZone ? undefined : zone,
-      unrounded,
+      unrounded: unroundedText(value, format),
     }
   } catch (error) {
     if (!(error instanceof RangeError)) throw error
@@ -334,17 +343,6 @@ const UNIT_TWICE = /(?<=%) ?%|(?<=\b(minute|hour|second)s?) (?:\1|hour)s?\b|(?<=
 /** Or the weekday in front of a date. */
 const WEEKDAY_TWICE = /\b(\p{Lu}\p{Ll}+),? (?=\1 \d)/gu
 
-/** The zone's name to follow a converted time, with a space before it. Empty if the model's own words name that zone. */
-function missingZoneText(zone: string | undefined, text: string): string {
-  if (!zone) return ''
-  const label = zoneLabel(zone)
-  const words = text.replace(SUM, ' ')
-  const names = new Set(words.match(/\p{Lu}[\p{L}/_]+/gu))
-  const isNamed =
-    words.includes(label.replace(/ time$/, '')) || [...names].some((name) => zonesMeant(name, zone).includes(zone))
-  return isNamed ? '' : ` ${label}`
-}
-
 /** The text with the fraction that people have stated in place of each operand that rounds it. */
 export function withExactOperands(text: string, said: string): string {
   if (!text.match(SUM)?.some((sum) => sum.includes('%'))) return text
@@ -360,14 +358,14 @@ export function withSums(
 ): { readonly text: string; readonly sums: readonly Sum[] } {
   const sums: Sum[] = []
   const filled = text.replace(SUM, (_, written: string, of: string = '', at: number) => {
-    const tooMany = { written, fault: `a text may have ${MOST_SUMS} sums`, operands: [] }
-    sums.push(
+    const surroundings = { isBeforeBudget: of !== '', unit: unitAround(text, at, at + written.length) }
+    const sum: Sum =
       sums.length < MOST_SUMS
-        ? workOut(written, calendar, isBudget, of, unitAround(text, at, at + written.length))
-        : tooMany,
-    )
-    const result = sums.at(-1)?.result ?? NO_RESULT
-    return result.endsWith('times') ? result : result + missingZoneText(sums.at(-1)?.zone, text) + of
+        ? workOut(written, calendar, isBudget, surroundings)
+        : { written, fault: `a text may have ${MOST_SUMS} sums`, operands: [] }
+    sums.push(sum)
+    const { result = NO_RESULT } = sum
+    return result.endsWith('times') ? result : result + of
   })
   if (sums.length === 0) return { text, sums }
   return { text: withoutFailedSums(filled).replace(UNIT_TWICE, '').replace(WEEKDAY_TWICE, ''), sums }

@@ -1,192 +1,30 @@
 // Runs the assistant's commands as the asker could: it looks things up, makes harmless changes at once, and keeps all others for a Yes.
+//
+// "/slo incidents" gives the model the list, "/slo note cause: disk full" is saved if somebody said so, and "/slo remove 3" waits.
 
 import { Stopped } from '../../core/ask-first.ts'
-import type { Call, ForeignCall } from '../../core/call.ts'
+import type { Call } from '../../core/call.ts'
 import { findSubcommand, type Subcommand } from '../../core/command.ts'
-import type { Context, ScreenedChange } from '../../core/context.ts'
+import type { Context } from '../../core/context.ts'
 import { unlessBug } from '../../core/refusals.ts'
-import { compact, type Reply } from '../../core/reply.ts'
+import { compact } from '../../core/reply.ts'
 import { dispatch } from '../../core/run/dispatch.ts'
 import { hasSeries } from '../../features/prometheus/series.ts'
-import { needsMember } from '../../features/record/approvers.ts'
-import { reachesOthers } from '../../features/record/permissions.ts'
-import { hasMention } from '../../lib/format/mentions.ts'
 import { clean } from '../../lib/format/text.ts'
 import { Refusal } from '../../lib/refusal.ts'
-import type { Edit } from '../../store/record.ts'
-import type { Dialogue, Result } from '../dialogue.ts'
-import { documentCall } from '../documents/lookups.ts'
+import { parseDocumentLookup } from '../documents/archive.ts'
 import { faultOf } from '../drafts/order.ts'
-import type { Member } from '../member.ts'
-import { peopleLines } from '../people-lines.ts'
-import { estimateLinesTokens } from '../size.ts'
-import { isAskersOwn } from '../thread/kept.ts'
-import {
-  areHarmless,
-  hasKnownFigures,
-  hasKnownLinks,
-  isCopied,
-  isOwnersWord,
-  markedAsWorded,
-  newWords,
-} from './at-once.ts'
-import { isPage, pageHint, wholeText } from './pages.ts'
+import type { Result } from '../prompt.ts'
+import { hasKnownLinks, screenChange } from './at-once.ts'
+import { dispatchReadOnly, lookUp, lookUpDocuments, SHOWN, show } from './lookups.ts'
 import { helpFor, isChange, readLine } from './read.ts'
-import { joinResults, recall, wholeReviewFor } from './reviews.ts'
-import { areSaid } from './unsaid.ts'
-import { isCovered, mayFollow, planAfter, type Waiting, type Write } from './waiting.ts'
+import { isCovered, mayFollow, planAfter, type Write } from './waiting.ts'
+import { askersContext, contextFor, type Work } from './work.ts'
 
-/** No platform is waiting for these, since a model's answer comes later anyway. */
-const PATIENCE_MS = 20_000
-
-const SHOWN = "Nines shows people this reply below your text. You don't get it."
 const SHOWN_TO_MEMBER = "That's from another channel, so Nines shows it to the asker alone. You don't get it."
-const NO_DOCUMENTS = "That didn't search the documents. /nines search does."
 const NO_LABELS = "Not run. There's no such label, and you don't get their names. Leave the label out."
 const WAITS =
   "Not done yet. Nines asks people for a Yes below your text, so don't ask for it, and don't say that it's done."
-
-/** What the commands of one message have come to. */
-export interface Work {
-  /** The asker's context, with what the changes so far have done to the thread. */
-  context: Context
-  readonly member: Member | undefined
-  readonly confirmations: Reply[]
-  waiting: Waiting
-  /** The replies that people get. */
-  readonly shown: Reply[]
-  /** The lookups that have answered. */
-  readonly lookups: Call[]
-  /** The long replies that the model has read. */
-  pages: Call[]
-  readonly drafts: Call[]
-  /** An order for a draft was refused in the last round that had commands. */
-  lacksDraft: boolean
-  /** The writes that were refused, unless a later round has tried again. */
-  failed: { readonly line: string; readonly refusal: Refusal }[]
-}
-
-export interface Running {
-  readonly work: Work
-  readonly dialogue: Dialogue
-  readonly message: string
-  /** With `asking`, every change waits, whoever has written what. A `draft` has no commands. */
-  readonly mode: 'message' | 'asking' | 'draft'
-}
-
-export const startWork = (context: Context, member?: Member): Work => ({
-  context,
-  member,
-  confirmations: [],
-  waiting: [],
-  shown: [],
-  lookups: [],
-  pages: [],
-  drafts: [],
-  lacksDraft: false,
-  failed: [],
-})
-
-export const changeCount = ({ confirmations, waiting }: Work): number => confirmations.length + waiting.length
-
-export async function show(call: Call, work: Work): Promise<Result> {
-  work.shown.push(await dispatch(call, work.context, undefined, PATIENCE_MS))
-  return { text: SHOWN }
-}
-
-const onlyReading = (context: Context): Context => ({
-  ...context,
-  asker: { ...context.asker, readOnly: 'This only looks something up.' },
-})
-
-async function lookUp({ line, call }: Write, { timeless }: Subcommand, running: Running): Promise<Result> {
-  const { work, dialogue } = running
-  // A document only reaches the model through the archive, which knows what an answer rests on.
-  const reply = await dispatch(call, { ...onlyReading(work.context), documents: undefined }, undefined, PATIENCE_MS)
-  const skipsDocuments = call.form === 'similar' && dialogue.material.documents !== undefined
-  const text = compact([wholeText(call, reply), skipsDocuments && NO_DOCUMENTS]).join('\n')
-  const hasLabels = hasSeries(text)
-  if (reply.private) return { text: 'Only the asker may see that, so tell them to type it.' }
-  if (hasLabels && !dialogue.material.metrics) return show(call, work)
-  work.lookups.push(call)
-  const isBacked = hasKnownLinks(line, dialogue.facts()) && hasKnownFigures(line, dialogue.facts())
-  const own: Result = hasLabels
-    ? { text, measured: { values: [], texts: [text] }, isFromOutside: true }
-    : { text, facts: isBacked ? text : '', isFromOutside: !timeless }
-  return work.context.model?.mayWrite ? forAnswer(own, { call, reply }, running) : own
-}
-
-/** A lookup's result with all that a model which writes the answer needs of it. */
-async function forAnswer(
-  own: Result,
-  { call, reply }: { call: Call; reply: Reply },
-  running: Running,
-): Promise<Result> {
-  const { work, dialogue, message } = running
-  const { reader } = dialogue.material
-  const whole = await wholeReviewFor(call, reply, reader)
-  const recalled = call.form === 'similar' ? await recall(call.raw.text ?? '', reader) : undefined
-  const result = whole?.result ?? joinResults(own, recalled)
-  const hint = isPage(call, result.text) && pageHint(work.pages.push(whole?.postmortem ?? call) - 1)
-  const people = hasMention(result.text) ? await peopleLines(`${message}\n${result.text}`, work.context) : []
-  return { ...result, text: compact([hint, ...people, result.text]).join('\n') }
-}
-
-/** An owner needs nobody's Yes, whatever else the model has seen. */
-function isFromOwner({ edits, question }: ScreenedChange, { work, dialogue, message, mode }: Running): boolean {
-  const { reader } = dialogue.material
-  const mayMake = (edit: Edit): boolean =>
-    isOwnersWord(edit, work.context.asker.person, message) &&
-    (reader.viewer.role === 'member' || !needsMember(edit, reader))
-  return mode === 'message' && !question && isAskersOwn(message, work.context) && edits.every(mayMake)
-}
-
-/** Resolves to the edits to save at once. Rejects if they have to wait. */
-async function screen(change: ScreenedChange, running: Running): Promise<Edit[]> {
-  const { dialogue, message, work, mode } = running
-  const { edits, question } = change
-  if (isFromOwner(change, running)) return [...edits]
-  const isSound = (words: string): boolean =>
-    work.context.model?.mayWrite ? hasKnownFigures(words, dialogue.facts()) : isCopied(words, message)
-  // In a closed place, the model has seen words that mustn't get into the workspace's rows unasked.
-  const staysHere = !edits.some((edit) => reachesOthers(edit, dialogue.material.reader))
-  const isHarmless = !question && staysHere && areHarmless(edits)
-  const isAtOnce = mode === 'message' && isHarmless && newWords(edits).every(isSound)
-  if (!isAtOnce || !(await dialogue.isTrusted())) throw new Stopped(change)
-  if (!(await areSaid(edits, message, dialogue))) throw new Stopped(change)
-  return markedAsWorded(edits, message)
-}
-
-type Attempt = { readonly kind: 'made'; readonly confirmation: Reply } | { readonly kind: 'waits' | 'reads' }
-
-/** Without its values, a command such as /slo policy only tells how things are. */
-async function tryAtOnce(write: Write, running: Running): Promise<Attempt> {
-  let isChange = false
-  const screening: Context['screen'] = (change) => {
-    isChange = true
-    return screen(change, running)
-  }
-  try {
-    // No talk is read for this, since whatever needs that waits, and is then planned with it.
-    const confirmation = await dispatch(write.call, {
-      ...running.work.context,
-      screen: screening,
-      messageReader: undefined,
-    })
-    return isChange ? { kind: 'made', confirmation } : { kind: 'reads' }
-  } catch (error) {
-    if (error instanceof Stopped || mayFollow(write, error, running.work.waiting)) return { kind: 'waits' }
-    throw error
-  }
-}
-
-/** The asker's own context, which may read more than the model's. */
-export const askersContext = ({ context, member }: Work): Context =>
-  member ? { ...member.context, thread: context.thread } : context
-
-/** The context in which these writes can be planned and listed. */
-export const contextFor = (writes: readonly Write[], work: Work): Context =>
-  writes.some(({ isForMember }) => isForMember) ? askersContext(work) : work.context
 
 async function keepForLater(write: Write, work: Work): Promise<Result> {
   if (isCovered(write, work.waiting)) return { text: WAITS }
@@ -196,47 +34,59 @@ async function keepForLater(write: Write, work: Work): Promise<Result> {
   return { text: WAITS }
 }
 
-async function change(write: Write, subcommand: Subcommand, running: Running): Promise<Result> {
-  const { work, dialogue } = running
+/** Saves an edit if it passes the screen, and otherwise keeps it for a Yes. */
+async function tryAtOnce(write: Write, subcommand: Subcommand, work: Work): Promise<Result> {
   const { context } = work
-  if (context.asker.readOnly) throw new Refusal('not-yours', context.asker.readOnly)
-  if (!hasKnownLinks(write.line, dialogue.facts()))
-    throw new Refusal('not-known', "It has an address that isn't in the thread or the record.")
-  if (subcommand.assistant?.kind !== 'edit') return keepForLater(write, work)
-  const attempt = await tryAtOnce(write, running)
-  if (attempt.kind === 'reads') return lookUp(write, subcommand, running)
-  if (attempt.kind !== 'made') return keepForLater(write, work)
-  const { confirmation } = attempt
+  let isScreened = false
+  const screen: Context['screen'] = (change) => {
+    isScreened = true
+    return screenChange(change, work)
+  }
+  // No messages are read for this, since whatever needs them waits, and is then planned with them.
+  const confirmation = await dispatch(write.call, { ...context, screen, messageReader: undefined }).catch(
+    (error: unknown) => {
+      if (!(error instanceof Stopped || mayFollow(write, error, work.waiting))) throw error
+    },
+  )
+  if (!confirmation) return keepForLater(write, work)
+  // Without its values, a command such as /slo policy only tells how things are.
+  if (!isScreened) return lookUp(write, subcommand, work)
   work.confirmations.push(confirmation)
   work.context = { ...context, thread: { ...context.thread, ...confirmation.thread } }
   return { text: 'Done. Nines shows people that below your text.' }
 }
 
-/** People never typed the order, so a refusal of it goes back to the model. */
-async function order(call: Call, { work, message }: Running): Promise<Result> {
-  const fault = await faultOf(call, message, askersContext(work))
+async function runChange(write: Write, subcommand: Subcommand, work: Work): Promise<Result> {
+  const { readOnly } = work.context.asker
+  if (readOnly) throw new Refusal('not-yours', readOnly)
+  if (!hasKnownLinks(write.line, work.dialogue.facts()))
+    throw new Refusal('not-known', "It has an address that isn't in the thread or the record.")
+  return subcommand.assistant?.kind === 'edit' ? tryAtOnce(write, subcommand, work) : keepForLater(write, work)
+}
+
+/** Notes an order for a draft. People never typed it, so a refusal of it goes back to the model. */
+async function orderDraft(call: Call, work: Work): Promise<Result> {
+  const fault = await faultOf(call, work.message, askersContext(work))
   if (!fault) {
     work.drafts.push(call)
     return { text: SHOWN }
   }
   work.lacksDraft = true
   // The member may see more than the model.
-  return {
-    text: `${work.member ? 'Not run.' : refusalText(fault)} Order it with other values, or ask people what they mean.`,
-  }
+  const reason = work.member ? 'Not run.' : refusalText(fault)
+  return { text: `${reason} Order it with other values, or ask people what they mean.` }
 }
 
-async function runCall(write: Write, running: Running): Promise<Result> {
-  const { work } = running
+async function runCall(write: Write, work: Work): Promise<Result> {
   const { call } = write
   const subcommand = findSubcommand(work.context.commands, call)
   const kind = subcommand?.assistant?.kind
   if (!subcommand || !kind) return { text: "You can't use that command, so tell people to type it." }
-  if (subcommand.asksModel) return order(call, running)
+  if (subcommand.asksModel) return orderDraft(call, work)
   if (kind === 'show') return show(call, work)
-  if (kind === 'read') return lookUp(write, subcommand, running)
+  if (kind === 'read') return lookUp(write, subcommand, work)
   try {
-    return await change(write, subcommand, running)
+    return await runChange(write, subcommand, work)
   } catch (error) {
     if (error instanceof Refusal) work.failed.push({ ...write, refusal: error })
     throw error
@@ -244,15 +94,15 @@ async function runCall(write: Write, running: Running): Promise<Result> {
 }
 
 /** Tries a refused command again as the member, who may see more than the model. Throws a Refusal if that doesn't help. */
-async function runForMember(line: string, { work, dialogue }: Running): Promise<Result | undefined> {
-  const { member } = work
+async function runForMember(line: string, work: Work): Promise<Result | undefined> {
+  const { member, dialogue } = work
   if (!member) return undefined
   const context = askersContext(work)
   const call = await readLine(line, context)
   const { assistant, asksModel } = findSubcommand(context.commands, call) ?? {}
   if (!assistant || asksModel) return undefined
   if (assistant.kind === 'read' || assistant.kind === 'show') {
-    const reply = await dispatch(call, onlyReading(context), undefined, PATIENCE_MS)
+    const reply = await dispatchReadOnly(call, context)
     work.shown.push({ ...reply, again: reply.again ?? call, keptFrom: member.strangers })
     return { text: SHOWN_TO_MEMBER }
   }
@@ -278,36 +128,22 @@ function refusalText({ message, choices, likely }: Refusal): string {
   return compact([`Not run. ${message}`, answers.length > 0 && `(${answers.join(' | ')})`]).join(' ')
 }
 
-/** A postmortem that isn't published is no document, but the model can't know that when it searches. */
-async function lookUpDocuments(call: ForeignCall, room: number, { dialogue }: Running): Promise<Result> {
-  const { documents, reader } = dialogue.material
-  const words = ['search', 'grep'].includes(call.form) ? (call.raw.words ?? '') : ''
-  const recalled = await recall(words, reader)
-  const found: Result = documents
-    ? {
-        ...(await documents.lookUp(call, Math.max(room / 2, room - estimateLinesTokens(compact([recalled?.text]))))),
-        isFromOutside: true,
-      }
-    : { text: 'There are no documents.' }
-  return joinResults(found, recalled)
-}
-
 /** Only rejects if the store fails, or for a bug. A document's text should fit into `room` tokens. */
-export async function runCommand(given: string, room: number, running: Running): Promise<Result> {
-  if (running.mode === 'draft') return { text: 'There are no commands for a draft.' }
-  const line = clean(given).trim()
-  const help = helpFor(line, running.work.context)
+export async function runCommand(written: string, room: number, work: Work): Promise<Result> {
+  if (work.mode === 'draft') return { text: 'There are no commands for a draft.' }
+  const line = clean(written).trim()
+  const help = helpFor(line, work.context)
   if (help) return { text: help }
-  const ofDocuments = documentCall(line)
-  if (ofDocuments) return lookUpDocuments(ofDocuments, room, running)
+  const ofDocuments = parseDocumentLookup(line)
+  if (ofDocuments) return lookUpDocuments(ofDocuments, room, work)
   try {
-    return await runCall(await readWrite(line, running.work), running)
+    return await runCall(await readWrite(line, work), work)
   } catch (error) {
     if (!(error instanceof Refusal)) throw error
-    const forMember = await runForMember(line, running).catch(unlessBug)
+    const forMember = await runForMember(line, work).catch(unlessBug)
     if (forMember) return forMember
     const hasLabels = hasSeries(error.message)
-    if (hasLabels && !running.dialogue.material.metrics) return { text: NO_LABELS }
+    if (hasLabels && !work.dialogue.material.metrics) return { text: NO_LABELS }
     return { text: refusalText(error), isFromOutside: hasLabels || error.choices.length > 0 }
   }
 }

@@ -45,45 +45,41 @@ const callList: OptionKind<readonly Call[]> = {
   },
 }
 
-interface Made {
+interface Progress {
   readonly confirmations: readonly Reply[]
   readonly refusal?: Refusal
 }
 
 /** Stops at the first that is refused, since the later ones may rest on it. Throws that Refusal if nothing was made. */
-async function makeInOrder(calls: readonly Call[], context: Context): Promise<Made> {
+async function makeInOrder(calls: readonly Call[], context: Context): Promise<Progress> {
   const confirmations: Reply[] = []
   for (const call of calls) {
     const thread = Object.assign({}, context.thread, ...confirmations.map((each) => each.thread))
     try {
-      confirmations.push(
-        (await findSubcommand(context.commands, call)?.call(call.raw, { ...context, thread })) as Reply,
-      )
+      const reply = await findSubcommand(context.commands, call)?.call(call.raw, { ...context, thread })
+      confirmations.push(reply as Reply)
     } catch (error) {
       if (!(error instanceof Refusal)) throw error
+      const { code, message } = error
       // An approver has it now, and the others needn't wait for that.
-      const isPassedOn = error.code === 'approval' && calls.length > 1
-      if (isPassedOn)
-        confirmations.push({
-          blocks: [text(error.message)],
-          answer: { type: 'refusal', code: error.code, message: error.message },
-        })
-      else if (confirmations.length === 0) throw error
-      else return { confirmations, refusal: error }
+      const isPassedOn = code === 'approval' && calls.length > 1
+      if (!isPassedOn && confirmations.length === 0) throw error
+      if (!isPassedOn) return { confirmations, refusal: error }
+      confirmations.push({ blocks: [text(message)], answer: { type: 'refusal', code, message } })
     }
   }
   return { confirmations }
 }
 
-const replyFor = ({ confirmations, refusal }: Made, context: Context): Reply =>
+const replyFor = ({ confirmations, refusal }: Progress, context: Context): Reply =>
   withParts(joinConfirmations(confirmations, context), refusal && caveat(`I stopped there. ${refusal.message}`))
 
 /** Takes back what was made before a refusal. Only what can't be taken back stays, and gets its confirmation. */
 async function makeAllOrNone(calls: readonly Call[], context: Context): Promise<Reply> {
-  const made = await makeInOrder(calls, context)
-  const { refusal } = made
-  if (!refusal) return replyFor(made, context)
-  const confirmations = [...made.confirmations]
+  const progress = await makeInOrder(calls, context)
+  const { refusal } = progress
+  if (!refusal) return replyFor(progress, context)
+  const confirmations = [...progress.confirmations]
   for (let undo = confirmations.at(-1)?.thread?.undo; undo; undo = confirmations.at(-1)?.thread?.undo) {
     if (!(await makeInOrder([undo], context).catch(unlessBug))) break
     confirmations.pop()

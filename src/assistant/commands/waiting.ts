@@ -44,10 +44,12 @@ interface Planned extends Write {
   readonly question?: string | undefined
 }
 
+export type Waiting = readonly Planned[]
+
 const rowKey = ({ kind, before }: Edit): string => (before ? JSON.stringify([kind, keyOf(kind, before)]) : '')
 
-/** An edit as it has to be made after an earlier one of the same row. Throws a Refusal if both change one field. */
-function following(edit: Edit, earlier: readonly Edit[]): Edit {
+/** Rebases an edit on an earlier one of the same row. Throws a Refusal if both change one field. */
+function rebase(edit: Edit, earlier: readonly Edit[]): Edit {
   const last = edit.before && earlier.findLast((each) => rowKey(each) === rowKey(edit))
   if (!last) return edit
   const fields = edit.after ? changedFields<object>(edit.before, edit.after) : []
@@ -96,7 +98,7 @@ async function plan(write: Write, earlier: readonly Planned[], context: Context)
   if (!previewed) return undefined
   const before = earlier.flatMap(({ change }) => change?.edits ?? [])
   const reader = await openReader(context)
-  const asked = previewed.edits.map((edit) => following(edit, before))
+  const asked = previewed.edits.map((edit) => rebase(edit, before))
   const change = { ...previewed, edits: asked.map((edit) => loggedByYes(edit, reader)) }
   const logsToo = change.edits.some((edit, at) => edit !== asked[at])
   return { ...write, change, words: `${changeText(previewed, reader)}${logsToo ? ', and log it' : ''}` }
@@ -147,8 +149,6 @@ export function mayFollow(write: Write, error: unknown, earlier: Waiting): boole
     call.form === 'confirm' && 'share' in call.raw && editsOfSame(each, call).some(({ after }) => !after?.isLogged)
   return isCovered(write, earlier) || earlier.some((each) => fillsIn(each) || CURES[error.code]?.(each, call))
 }
-
-export type Waiting = readonly Planned[]
 
 export interface Question {
   readonly blocks: readonly Block[]
@@ -202,9 +202,9 @@ export async function askAbout(
   const edits = waiting.flatMap(({ change }) => change?.edits ?? [])
   const guest = (await isGuest(context.asker)) ? await nameOf(context.asker) : undefined
   const blocks = questionBlocks(waiting, ofDraft !== undefined, guest, exposureText(edits, reader))
-  const no = waiting.some(({ call, change }) => call.form === 'exclude' || change?.edits.some(isReplanning))
-    ? NO.call
-    : undefined
+  const givesBudgetBack = waiting.some(
+    ({ call, change }) => call.form === 'exclude' || change?.edits.some(isReplanning),
+  )
   const yes = homeCall('several', { calls: printJson(calls), cites: versions.join(' ') })
-  return { blocks, no, yes, isForMembers: guest !== undefined }
+  return { blocks, yes, no: givesBudgetBack ? NO.call : undefined, isForMembers: guest !== undefined }
 }

@@ -62,26 +62,34 @@ export interface Drafted {
   readonly written: Written
   readonly dialogue: Dialogue
   /** The version that it revises. */
-  readonly old: Postmortem | undefined
-  /** Nobody but members can have had a say in ordering it. */
-  readonly isTrusted: boolean
+  readonly old?: Postmortem | undefined
 }
 
-function versionOf({ written, dialogue, old }: Omit<Drafted, 'isTrusted'>, entries: readonly Entry[]): Version {
+function versionOf({ written, dialogue, old }: Drafted, entries: readonly Entry[]): Version {
+  const { otherEntries, slos } = dialogue.material.record
   const sources = {
-    lines: [...entries, ...dialogue.material.otherEntries].flatMap(({ id, kind }) => (kind === 'unsorted' ? [] : id)),
-    slos: dialogue.material.slos.map(({ id }) => id),
+    lines: [...entries, ...otherEntries].flatMap(({ id, kind }) => (kind === 'unsorted' ? [] : id)),
+    slos: slos.map(({ id }) => id),
     documents: [...new Set([...dialogue.shownVersions(), ...written.versions])],
     hasSeries: written.hasSeries,
   }
   const words = fileText(written.blocks, { unchecked: stillUnchecked(old, written) })
-  return { text: words, isWorded: true, sources, from: old, borrowed: dialogue.material.otherEntries }
+  return { text: words, isWorded: true, sources, from: old, borrowed: otherEntries }
 }
 
-/** @param before as it was when the model began. Somebody may have kept another version since. */
-export async function keepDraft(drafted: Drafted, before: Kept, view: View<Turn>): Promise<Reply> {
+/**
+ * Keeps a drafted postmortem as the next version, or asks first.
+ * @param isOrderTrusted nobody but members can have had a say in ordering it
+ * @param before as it was when the model began. Somebody may have kept another version since.
+ */
+export async function keepDraft(
+  drafted: Drafted,
+  isOrderTrusted: boolean,
+  before: Kept,
+  view: View<Turn>,
+): Promise<Reply> {
   const version = versionOf(drafted, before.seen.entries)
-  const isTrusted = drafted.isTrusted && version.sources.documents.length === 0 && (await drafted.dialogue.isTrusted())
+  const isTrusted = isOrderTrusted && version.sources.documents.length === 0 && (await drafted.dialogue.isTrusted())
   const kept = { ...(await loadKept(view)), seen: before.seen }
   const isOvertaken = kept.current !== undefined && kept.current.text !== before.current?.text
   return keepVersion(version, kept, view, { isTrusted, isOvertaken, remark: drafted.written.remarks })
@@ -109,20 +117,17 @@ export async function uncoveredParts({ review, incidents, reader }: View<Turn>):
 
 /** **Keep it**, for a postmortem that was shown without being kept. */
 export function offerToKeep(
-  drafted: Pick<Drafted, 'written' | 'dialogue'>,
+  drafted: Drafted,
   view: Pick<View, 'review' | 'entries'> | undefined,
   reader: Turn,
 ): Promise<Maybe<Part>[]> {
-  return keepingParts(versionOf({ ...drafted, old: undefined }, view?.entries ?? []), view?.review, reader)
+  return keepingParts(versionOf(drafted, view?.entries ?? []), view?.review, reader)
 }
 
 const LEAST_HEADINGS = 3
 
 /** The model is told to order a postmortem, but may write one as its answer. */
-export async function offerForAnswer(
-  message: string,
-  drafted: Pick<Drafted, 'written' | 'dialogue'>,
-): Promise<Maybe<Part>[]> {
+export async function offerForAnswer(message: string, drafted: Drafted): Promise<Maybe<Part>[]> {
   const headings = drafted.written.blocks.filter(({ kind }) => kind === 'heading')
   if (headings.length < LEAST_HEADINGS || !mentionsPostmortem(message)) return []
   const { reader } = drafted.dialogue.material

@@ -7,10 +7,10 @@ import { unlessBug } from '../../core/refusals.ts'
 import { partsOfReply } from '../../core/replies/layout.ts'
 import { asChoices, bold, compact, type Part, type Reply, ranked, text, withParts } from '../../core/reply.ts'
 import { loadKept } from '../../features/incidents/postmortem/kept.ts'
-import type { Running } from '../commands/run.ts'
+import { withoutRepeats } from '../commands/lookups.ts'
+import type { Work } from '../commands/work.ts'
 import { FOR_OUTSIDERS } from '../thread/ties.ts'
-import { orderOf } from './order.ts'
-import { mayMeanOutsiders, POSTMORTEM } from './readers.ts'
+import { mayMeanOutsiders, orderOf, POSTMORTEM } from './order.ts'
 import { draft, draftOrOwnWords, forButton, type Order, onlyShowing, ownWords } from './write.ts'
 
 /** Each takes some seconds, so any others get a button. */
@@ -21,8 +21,7 @@ const isPostmortem = (raw: Raw): boolean => raw.for === POSTMORTEM
 
 /** Without repeats, and the postmortem first, since the reply's buttons are for that. */
 function ordersOf(calls: readonly Call[], message: string): Raw[] {
-  const all = calls.map((call) => orderOf(call, message))
-  const distinct = [...new Map(all.map((raw) => [JSON.stringify(raw), raw])).values()]
+  const distinct = withoutRepeats(calls.map((call) => orderOf(call, message)))
   if (distinct.length === 1) return distinct
   const sorted = distinct.toSorted((a, b) => Number(isPostmortem(b)) - Number(isPostmortem(a)))
   return sorted.map((raw) => ({ ...raw, wish: `${ONLY_THIS_ONE} ${raw.wish}` }))
@@ -61,13 +60,11 @@ async function writeTogether(orders: readonly Raw[], context: Context, { isTrust
   const { private: _, again: __, ...first } = replies[0] as Reply
   // They're kept as one reply, which mustn't pass for a text that has no internals.
   const remembered = compact(replies.map((each) => each.remembered?.replace(FOR_OUTSIDERS, ''))).join('\n\n')
+  const unwritten = orders.filter((raw) => !written.has(raw))
   return withParts<Reply>(
     { ...first, blocks: [], parts: [], remembered, public: true },
     ...[...written].flatMap(([raw, reply]) => partsOf(raw, reply)),
-    buttonsFor(
-      orders.filter((raw) => !written.has(raw)),
-      context,
-    ),
+    buttonsFor(unwritten, context),
   )
 }
 
@@ -84,10 +81,10 @@ export async function draftsFor(calls: readonly Call[], message: string, asked: 
 }
 
 /** Whether only the model can tell what's meant: a revision, a file, a document that was just shown, or a public postmortem. */
-async function needsAssistant(reader: string, { work, dialogue, message }: Running): Promise<boolean> {
-  const { asker, thread, files, model } = work.context
+async function needsAssistant(reader: string, { context, member, dialogue, message }: Work): Promise<boolean> {
+  const { asker, thread, files, model } = context
   const { view } = dialogue.material
-  if (!model?.mayWrite || work.member || thread.document || files.length > 0 || !view?.incidents[0]) return true
+  if (!model?.mayWrite || member || thread.document || files.length > 0 || !view?.incidents[0]) return true
   if (reader !== POSTMORTEM) return asker.canWhisper === false
   const { current } = await loadKept({ review: view.review, reader: dialogue.material.reader })
   return current !== undefined || mayMeanOutsiders(message)
@@ -97,9 +94,9 @@ async function needsAssistant(reader: string, { work, dialogue, message }: Runni
  * Writes the draft that a message seems to order, without the assistant's request, which would only pass the order on. Undefined if the
  * assistant has to read the message after all.
  */
-export async function guessedDraft(reader: string | undefined, running: Running): Promise<Reply | undefined> {
-  if (!reader || (await needsAssistant(reader, running))) return undefined
-  const { work, dialogue, message } = running
+export async function guessedDraft(reader: string | undefined, work: Work): Promise<Reply | undefined> {
+  if (!reader || (await needsAssistant(reader, work))) return undefined
+  const { dialogue, message } = work
   const context = { ...work.context, isInWords: true }
   const raw = orderOf(sloCall('write', { for: reader }), message)
   const reply = await draft(raw, context, { mustBePublic: false, isTrusted: await dialogue.isTrusted(), isGuess: true })

@@ -1,13 +1,16 @@
 // /slo write: the language model drafts the postmortem, or a text for some reader. A postmortem is kept, or has a button that keeps it.
+//
+// "/slo write for=customers" gives the asker alone a few sentences, written without any internals, with **Share** and **Shorter**.
 
 import { z } from 'zod'
 import { type Call, type Raw, sloCall } from '../../core/call.ts'
 import { optionsFor, type Subcommand } from '../../core/command.ts'
 import type { Context } from '../../core/context.ts'
+import { namesOf } from '../../core/people.ts'
 import { delegateTo } from '../../core/replies/delegate.ts'
 import { markdownReply } from '../../core/replies/markdown.ts'
 import { plainBlock } from '../../core/replies/plain-text.ts'
-import { buttons, caveat, compact, note, type Reply, ranked, text, withParts } from '../../core/reply.ts'
+import { type Block, buttons, caveat, compact, note, type Reply, ranked, text, withParts } from '../../core/reply.ts'
 import type { Model } from '../../core/services/model.ts'
 import { readArgs } from '../../core/subcommand.ts'
 import { modelWordsAnswer } from '../../features/concepts/answer-types.ts'
@@ -21,22 +24,21 @@ import type { Turn } from '../../features/record/confirmation.ts'
 import { incidentName } from '../../features/record/describe.ts'
 import { incidentsOn, loadReview, openReader } from '../../features/record/reader.ts'
 import { usualSlos } from '../../features/slos/choose.ts'
-import { MENTION, mention, mentionsIn, withoutMentions } from '../../lib/format/mentions.ts'
+import { MENTION, mention, mentionsIn, replaceMentions, withoutMentions } from '../../lib/format/mentions.ts'
 import { shortened } from '../../lib/format/text.ts'
 import { Refusal } from '../../lib/refusal.ts'
 import { DAY_MS } from '../../values/time.ts'
-import { wholeText } from '../commands/pages.ts'
-import { startWork } from '../commands/run.ts'
+import { wholeText } from '../commands/lookups.ts'
+import { startWork } from '../commands/work.ts'
 import type { Dialogue, Written } from '../dialogue.ts'
 import { citationButtons, sourcesText } from '../documents/citations.ts'
 import { converse } from '../loop.ts'
-import { forAllReaders, loadMaterial } from '../material/material.ts'
-import { memberBehind } from '../member.ts'
+import { loadMaterial } from '../material/material.ts'
+import { forAllReaders, memberBehind } from '../member.ts'
 import { type ModelWords, marked, repeatCall } from '../model-words.ts'
-import type { Round } from '../prompt.ts'
+import { type DraftKind, draftPrompt, type Round } from '../prompt.ts'
 import { FOR_OUTSIDERS } from '../thread/ties.ts'
-import { withBareNames } from './bare-names.ts'
-import { findSubject, isLong, kindFor, PURPOSES } from './order.ts'
+import { CUSTOMERS, findSubject, isLong, kindFor, MANAGERS, POSTMORTEM, PURPOSES } from './order.ts'
 import {
   type Drafted,
   fileText,
@@ -46,8 +48,6 @@ import {
   tooLongToRevise,
   uncoveredParts,
 } from './postmortem.ts'
-import { CUSTOMERS, MANAGERS, POSTMORTEM } from './readers.ts'
-import { type DraftKind, draftPrompt } from './tasks.ts'
 
 const NO_DRAFT = "I couldn't get a draft from the language model."
 const NOT_FOR_MODEL =
@@ -56,7 +56,7 @@ const FILE_NOT_READ = 'I didn\'t read your file. To keep it, send it with the wo
 /** Of a wish that a button carries. */
 const LONGEST_WISH = 300
 
-export const draftAnswer = reviewAnswer.extend({ draft: z.string() })
+const draftAnswer = reviewAnswer.extend({ draft: z.string() })
 
 const isPrivate = (kind: DraftKind, { asker }: Context): boolean => PURPOSES[kind] === 'outsiders' && !asker.direct
 
@@ -70,28 +70,29 @@ async function reportText({ period, name }: Raw, { context }: Turn): Promise<str
   return `\nTHE PERIOD'S REPORT\n${wholeText({ form: 'report' }, report)}`
 }
 
+/**
+ * Replaces the mentions in a draft with bare names, which no platform treats as a mention. This has to happen before
+ * the text is escaped.
+ */
+async function withBareNames(blocks: readonly Block[], { asker }: Context): Promise<Block[]> {
+  const whole = JSON.stringify(blocks)
+  const names = await namesOf(asker, mentionsIn(whole))
+  const named = (words: string): string =>
+    replaceMentions(words, (id) => names.get(id)?.replace(/^@+/, '') ?? 'somebody')
+  return JSON.parse(whole, (_, value: unknown) => (typeof value === 'string' ? named(value) : value))
+}
+
+/** The words to show, and the draft as the JSON has it. A long one becomes a file. */
 async function wordsOf(written: Written, kind: DraftKind, context: Context): Promise<ModelWords & { draft: string }> {
   const blocks = await withBareNames(written.blocks, context)
   const { remarks, versions, hasSeries } = written
-  const words = { kind: 'draft', remarks, cites: [...versions], hasSeries } as const
+  const common = { kind: 'draft' as const, remarks, cites: [...versions], hasSeries }
   if (!isLong(kind))
-    return {
-      ...words,
-      cites: [...versions],
-      title: '',
-      text: markdownReply({ blocks }),
-      draft: blocks.map(plainBlock).join('\n\n'),
-    }
+    return { ...common, title: '', text: markdownReply({ blocks }), draft: blocks.map(plainBlock).join('\n\n') }
   const draft = fileText(blocks, written)
   const title = kind === 'blog' ? 'Draft of a postmortem for outsiders.' : 'Draft of the postmortem.'
-  return {
-    ...words,
-    cites: [...versions],
-    title,
-    text: draft,
-    draft,
-    file: `${kind === 'blog' ? 'public-' : ''}postmortem-draft.md`,
-  }
+  const file = kind === 'blog' ? 'public-postmortem-draft.md' : 'postmortem-draft.md'
+  return { ...common, title, text: draft, draft, file }
 }
 
 /** The fields of the text that Nines writes without a model, and any graph that goes with it. */
@@ -185,7 +186,7 @@ async function compose(raw: Raw, task: Task, { early, isGuess = false }: Order, 
   const { openDialogue } = await import('../dialogue.ts')
   const dialogue = openDialogue(isLong(kind) ? 'document' : 'text', system, material, model)
   if (view && revises && !dialogue.canRewrite(revises)) throw tooLongToRevise(view)
-  const round = await converse({ work: startWork(reader.context), dialogue, message, mode: 'draft' }, model)
+  const round = await converse(startWork({ message, model, dialogue, mode: 'draft', context: reader.context }))
   const written = round && (await dialogue.finish(round))
   return written?.blocks[0] ? { written, dialogue } : undefined
 }
@@ -199,12 +200,12 @@ async function draftPostmortem(raw: Raw, view: View<Turn>, order: Order): Promis
   const composed = await compose(raw, task, order, view.reader)
   if (!composed) return undefined
   if (!mayChangeReview(kept.seen, view.reader)) return draftReply(raw, task, composed)
-  const reply = await keepDraft({ ...composed, old, isTrusted: order.isTrusted }, kept, view)
+  const reply = await keepDraft({ ...composed, old }, order.isTrusted, kept, view)
   return withParts(reply, note(...sourcesText(composed.written)), ...(await uncoveredParts(view)))
 }
 
 /** Nines' own text for the member alone, if the model would only get a part of the review. */
-async function unlessWhole(raw: Raw, kind: DraftKind, reader: Turn, asked: Context): Promise<Reply | undefined> {
+async function ownWordsIfPartial(raw: Raw, kind: DraftKind, reader: Turn, asked: Context): Promise<Reply | undefined> {
   const member = await memberBehind(reader.context, asked)
   const whole = member && (await findSubject(raw, kind, await openReader(member.context)))
   if (!member || !whole) return undefined
@@ -218,21 +219,17 @@ async function unlessWhole(raw: Raw, kind: DraftKind, reader: Turn, asked: Conte
 /** Undefined if the model fails, or turns a guess down. */
 export async function draft(raw: Raw, asked: Context, order: Order): Promise<Reply | undefined> {
   const kind = kindFor(raw.for ?? (raw.period ? MANAGERS : POSTMORTEM))
-  const first = await openReader(await forAllReaders(asked))
-  const own = await unlessWhole(raw, kind, first, asked)
-  if (own) return own
-  const view = await findSubject(raw, kind, first)
+  const reader = await openReader(await forAllReaders(asked))
+  const forMember = await ownWordsIfPartial(raw, kind, reader, asked)
+  if (forMember) return forMember
+  const view = await findSubject(raw, kind, reader)
   if (kind === 'postmortem' && view?.incidents[0]) return draftPostmortem(raw, view, order)
-  const composed = await compose(raw, { kind, view }, order, view?.reader ?? first)
+  const composed = await compose(raw, { kind, view }, order, view?.reader ?? reader)
   return composed && draftReply(raw, { kind, view }, composed)
 }
 
 /** Shows a draft that isn't kept yet. */
-async function draftReply(
-  raw: Raw,
-  { kind, view }: Task,
-  { written, dialogue }: Pick<Drafted, 'written' | 'dialogue'>,
-): Promise<Reply> {
+async function draftReply(raw: Raw, { kind, view }: Task, { written, dialogue }: Drafted): Promise<Reply> {
   const { reader } = dialogue.material
   const { context } = reader
   const { draft: whole, ...words } = await wordsOf(written, kind, context)

@@ -1,36 +1,80 @@
-// Words each SLO's budget and its verdict on a deploy for the language model.
+// Words each SLO's budget, its outlook and its verdict on a deploy for the language model.
 
 import { plainText } from '../../core/replies/plain-text.ts'
 import { compact } from '../../core/reply.ts'
-import { sumOf } from '../../features/prometheus/counts.ts'
+import { overlapOf, sumOf } from '../../features/prometheus/counts.ts'
 import { STEP_MS } from '../../features/prometheus/indicator.ts'
 import { approversOf, approversText, NEVER_WAITS } from '../../features/record/approvers.ts'
 import type { Turn } from '../../features/record/confirmation.ts'
 import { lengthText } from '../../features/record/describe.ts'
 import type { Reader } from '../../features/record/reader.ts'
-import { startOf } from '../../features/record/size.ts'
+import { isRunning, startOf } from '../../features/record/size.ts'
 import { type Budget, leftAfter, uptimeOf } from '../../features/slos/budget.ts'
+import { leavesAt } from '../../features/slos/budget-json.ts'
 import { balanceSpans, isSettled, objectiveText } from '../../features/slos/budget-text.ts'
 import { nameWithService } from '../../features/slos/definition.ts'
 import { exclusionCaveat, loadDecided } from '../../features/slos/exclusions.ts'
-import { minimumBackText, outlookText } from '../../features/slos/figures.ts'
+import { balanceAt, minimumBackText, outlookText } from '../../features/slos/figures.ts'
 import { freezesText, orderText } from '../../features/slos/freeze/freezes.ts'
-import { countsRequests } from '../../features/slos/measured/measure.ts'
+import { countsRequests, type Measured } from '../../features/slos/measured/measure.ts'
 import { coveredText, troubleText } from '../../features/slos/measured/text.ts'
 import { notableBurns, runningBurnOf, troubleOf } from '../../features/slos/measured/trouble.ts'
 import { savedAt, targetAsRatio } from '../../features/slos/objective.ts'
 import { type Policy, quotedPolicy } from '../../features/slos/policies.ts'
 import { dependsText } from '../../features/slos/unconfirmed.ts'
 import { stricter, type Verdict } from '../../features/slos/verdict.ts'
-import { achievedText, countText, percentText, plural } from '../../lib/format/numbers.ts'
+import { aboutShare, achievedText, countText, percentText, plural } from '../../lib/format/numbers.ts'
 import { listText } from '../../lib/format/text.ts'
-import { div, mul, ratio, sign, toNumber } from '../../lib/math/rational.ts'
+import { add, compare, div, mul, type Ratio, ratio, sign, toNumber } from '../../lib/math/rational.ts'
 import { WORKSPACE } from '../../store/audience.ts'
+import type { Ms } from '../../store/schema.ts'
 import { periodIn } from '../../values/period.ts'
 import { withTitle } from '../size.ts'
-import { comebackLine } from './comeback.ts'
 import { amountOf, dayStamp, leftOf, partOf, stamp } from './outage.ts'
 import { type RelevantSlos, slosOf, type Topic } from './relevant.ts'
+
+const MOST_STEPS = 4
+
+/** The seconds of budget that are left once an outage has left the window. */
+interface Step {
+  readonly at: Ms
+  readonly left: Ratio
+}
+
+function loggedSteps(budget: Budget): Step[] {
+  const { incidents, period, now } = budget
+  const times = incidents.flatMap((each) => (each.counts === 'yes' && leavesAt(each, period, now)) || [])
+  return times.sort((a, b) => a - b).map((at) => ({ at, left: balanceAt(budget, at + 1).left }))
+}
+
+/** Everyday errors are replaced by new ones as they leave, so only burns give budget back. With a part of the data, the budget still grows. */
+function measuredSteps(budget: Budget, { counted, secondsEach }: Measured): Step[] {
+  const { period, spent } = budget
+  if (coveredText(budget) || troubleOf(budget)) return []
+  let left = leftAfter(budget, spent.seen)
+  return notableBurns(budget).map((burn) => {
+    const { bad } = sumOf(counted.filter((step) => overlapOf(step, burn) > 0))
+    left = add(left, mul(ratio(Math.round(bad)), secondsEach))
+    return { at: burn.to + period.to - period.from, left }
+  })
+}
+
+/**
+ * How much budget there will be over the next days, since a release is often planned for a later one. Empty while an outage runs or
+ * lacks a figure, and if nothing comes back.
+ */
+function comebackLine(budget: Budget, zone: string): string {
+  const { measured, incidents, period, allowed, spent, now } = budget
+  if (period.kind === 'calendar') return `Nothing comes back before ${dayStamp(period.to, budget.slo.zone)}.`
+  const isFailing = !measured && incidents.some((each) => each.counts === 'yes' && isRunning(each, now))
+  if (budget.problem || isFailing || !isSettled(budget) || sign(allowed) === 0) return ''
+  const today = leftAfter(budget, spent.seen)
+  const steps = (measured ? measuredSteps(budget, measured) : loggedSteps(budget))
+    .filter(({ at, left }) => at >= now && sign(left) > 0 && compare(left, today) > 0)
+    .slice(0, MOST_STEPS)
+  const texts = steps.map(({ at, left }) => `${aboutShare(div(left, allowed))} from ${stamp(at, zone)}`)
+  return texts[0] ? `For a later release: without a new outage, the budget left is ${texts.join(', ')}.` : ''
+}
 
 function balanceText(budget: Budget, { clock }: Reader): string {
   const { slo, period, spent } = budget
@@ -157,7 +201,7 @@ function rightNowLine(budget: Budget): string {
   return troubleOf(budget) ? '' : latelyLine(budget)
 }
 
-function budgetRow({ budget }: Verdict, reader: Reader): string {
+function budgetRow(budget: Budget, reader: Reader): string {
   if (budget.slo.indicator) return measuredText(budget, reader)
   const allows = `${nameWithService(budget.slo)}: ${objectiveText(budget)} allows ${amountOf(budget, budget.allowed)}.`
   return `${allows} ${balanceText(budget, reader)}`
@@ -202,22 +246,21 @@ export async function loadBudgetRows({ focus, troubled }: RelevantSlos, reader: 
   const budgets = [...focus, ...troubled].map(({ budget }) => budget)
   const decided = isDraft ? undefined : await loadDecided(budgets, reader)
   const own = focus.find(({ budget }) => budget.slo.place === reader.viewer.place)
-  const details = (each: Verdict): string[] =>
-    isDraft
-      ? []
-      : compact([
-          ...burnLines(each.budget, topic, reader),
-          rightNowLine(each.budget),
-          decided?.(each.budget),
-          deployLine(each, reader),
-          isOnDeploy && comebackLine(each.budget, reader.clock.zone),
-        ])
-  const row = (each: Verdict): string => [budgetRow(each, reader), ...details(each)].join('\n  ')
+  function row(verdict: Verdict): string {
+    const { budget } = verdict
+    if (isDraft) return budgetRow(budget, reader)
+    return compact([
+      budgetRow(budget, reader),
+      ...burnLines(budget, topic, reader),
+      rightNowLine(budget),
+      decided?.(budget),
+      deployLine(verdict, reader),
+      isOnDeploy && comebackLine(budget, reader.clock.zone),
+    ]).join('\n  ')
+  }
+  const plannedFreezes = focus.flatMap(({ freezes = [] }) => freezes.filter(({ since }) => since > reader.now))
   return compact([
-    freezesText(
-      [...new Set(focus.flatMap(({ freezes = [] }) => freezes.filter(({ since }) => since > reader.now)))],
-      reader,
-    ),
+    freezesText([...new Set(plannedFreezes)], reader),
     policyLine(own?.policy, reader),
     policyLine([...focus, ...troubled][0]?.workspacePolicy, reader),
     ...focus.map(row),

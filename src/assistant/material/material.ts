@@ -1,13 +1,17 @@
 // Gathers what the language model writes from, and fits it into its context. It only has what everybody who sees the reply may read.
+//
+// For "can we ship?", that's the time, THE RECORD with the budgets and recent outages, THE THREAD SO FAR, and THE LAST MESSAGE.
 
-import { asAnyReader, isGuest } from '../../core/access/viewer.ts'
+import { isGuest } from '../../core/access/viewer.ts'
 import type { Context } from '../../core/context.ts'
 import { compact } from '../../core/reply.ts'
-import { type Corpus, loadCorpus } from '../../features/documents/readable.ts'
+import type { Document } from '../../features/documents/document.ts'
+import { type Corpus, isEmpty, loadCorpus } from '../../features/documents/readable.ts'
 import { cardHead } from '../../features/incidents/views/card.ts'
 import { entriesOf, type View } from '../../features/incidents/views/view.ts'
 import type { Turn } from '../../features/record/confirmation.ts'
 import { mention } from '../../lib/format/mentions.ts'
+import { plural } from '../../lib/format/numbers.ts'
 import { maskSecrets } from '../../lib/format/secrets.ts'
 import { zoneLabel } from '../../lib/format/zone.ts'
 import { sourcesOf } from '../../store/entry-sources.ts'
@@ -15,16 +19,17 @@ import type { Entry } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import type { Measured } from '../check/origins.ts'
 import { saidIn } from '../check/said.ts'
-import { type Documents, openDocuments } from '../documents/lookups.ts'
+import { type Archive, openArchive } from '../documents/archive.ts'
 import { type Metrics, openMetrics, slosWithSeries } from '../metrics/lookups.ts'
-import { peopleLines } from '../people-lines.ts'
+import { peopleLines } from '../names.ts'
 import { estimateLinesTokens, linesThatFit, withTitle } from '../size.ts'
 import { isMembersOwn } from '../thread/kept.ts'
 import { type LoadedThread, loadThread, loadWords, type ThreadOptions } from '../thread/load.ts'
 import { conversationWithin, indentLaterLines, textWithin } from '../thread/text.ts'
-import { othersWithin } from './others.ts'
 import { stamp } from './outage.ts'
-import { leftOutText, loadRecord, type RecordRows, recordForOutsiders } from './record.ts'
+import { loadRecord, type RecordRows, recordForOutsiders } from './record.ts'
+import type { Subject } from './relevant.ts'
+import { othersWithin } from './rows.ts'
 
 /** The most that each part may take of the room that those before it have left. The thread gets the rest. */
 const SHARE = {
@@ -41,22 +46,8 @@ const SHARE = {
 const MOST_AUTHORS = 40
 /** A reply only quotes the start of a long note. */
 const QUOTED_LENGTH = 60
-/** The library is cached by its array of terms, so the empty one always has to be the same. */
-const NO_TERMS = [] as const
 
-export interface Subject {
-  /** The new message, or the wish for a draft. */
-  readonly message: string
-  /** The thread's review, or the one that a draft is about. */
-  readonly view: View<Turn> | undefined
-  readonly purpose: 'answer' | 'postmortem' | 'revision' | 'insiders' | 'outsiders'
-  /** What Nines adds to it, such as a period's report. */
-  readonly given?: string | undefined
-  readonly isGeneral?: boolean | undefined
-  readonly isOnDeploy?: boolean
-}
-
-export interface Fitted {
+interface Fitted {
   readonly text: string
   /** The text without earlier drafts and label values. Only this backs a figure or a link. */
   readonly facts: string
@@ -73,23 +64,13 @@ export interface Material {
   readonly view: View | undefined
   readonly thread: LoadedThread
   readonly corpus: Corpus
-  readonly documents: Documents | undefined
+  readonly documents: Archive | undefined
   readonly metrics: Metrics | undefined
   readonly authors: readonly string[]
-  readonly slos: RecordRows['slos']
-  /** Those of other reviews that the model may get. */
-  readonly otherEntries: readonly Entry[]
-  /** The earlier outages of which the model may say that one had the same cause. */
-  readonly candidates: NonNullable<RecordRows['candidates']>
+  readonly record: RecordRows
   within(room: number): Fitted
   /** Whether members have typed all of it, so that nobody else can have planted an instruction there. */
   isFromMembers(): Promise<boolean>
-}
-
-/** The context of the least trusted of those who read along. */
-export async function forAllReaders(context: Context): Promise<Context> {
-  const asker = await asAnyReader(context)
-  return asker === context.asker ? context : { ...context, asker, library: context.library.withTerms(NO_TERMS) }
 }
 
 /** A draft is meant to leave the thread, and unsorted notes aren't. The messages that have their words go too. */
@@ -105,9 +86,8 @@ function messageLines({ message, purpose }: Subject, { asker }: Context): string
   return withTitle(`\n${head}`, compact([maskSecrets(indentLaterLines(compact(words).join('\n')))]))
 }
 
-interface Parts extends Pick<Material, 'thread' | 'metrics' | 'reader'> {
+interface Parts extends Pick<Material, 'thread' | 'metrics' | 'reader' | 'record'> {
   readonly start: readonly string[]
-  readonly record: RecordRows
   readonly asked: readonly string[]
   readonly given: string
   printDocuments(room: number): readonly string[]
@@ -122,7 +102,23 @@ function withoutRestated(rows: readonly string[], { restated }: RecordRows, give
   return compact([...kept, kept.length < rows.length && '  (Its other lines restate the thread.)'])
 }
 
-function fitted({ start, record, asked, given, thread, metrics, reader, printDocuments }: Parts, most: number): Fitted {
+function otherIncidentLines({ others, otherCount, slos, review }: RecordRows, room: number): string[] {
+  const lines = othersWithin(others, room)
+  const leftOut = otherCount - lines.length
+  // A measured SLO's burns are outages too.
+  const hasNone = otherCount === 0 && slos.length > 0 && !slos.some(({ indicator }) => indicator)
+  return compact([
+    ...withTitle("Other incidents, each SLO's latest first:", lines),
+    leftOut > 0 && `${plural(leftOut, 'more incident')} didn't fit here.`,
+    hasNone && `No ${review.length > 0 ? 'other ' : ''}outage is on record for these SLOs.`,
+  ])
+}
+
+/** Prints the material in `most` tokens. Each part takes its share of what those before it have left. */
+function fitMaterial(
+  { start, record, asked, given, thread, metrics, reader, printDocuments }: Parts,
+  most: number,
+): Fitted {
   const message = textWithin(asked.join('\n'), most * SHARE.message)
   let room = most - estimateLinesTokens([...start, ...record.remarks, message])
   function take(share: number, print: (limit: number) => readonly string[]): readonly string[] {
@@ -139,20 +135,7 @@ function fitted({ start, record, asked, given, thread, metrics, reader, printDoc
   const wholeReview = take(SHARE.review, rows(withTitle('The outage at hand:', record.review)))
   const recalled = take(SHARE.recalled, rows(record.recalled))
   const series = take(SHARE.metrics, (limit) => metrics?.print(limit) ?? [])
-  const others = take(SHARE.others, (limit) => {
-    const lines = othersWithin(record.others, limit)
-    const none =
-      record.otherCount === 0 &&
-      record.slos.length > 0 &&
-      // A measured SLO's burns are outages too.
-      !record.slos.some(({ indicator }) => indicator) &&
-      `No ${record.review.length > 0 ? 'other ' : ''}outage is on record for these SLOs.`
-    return compact([
-      ...withTitle("Other incidents, each SLO's latest first:", lines),
-      leftOutText(record.otherCount - lines.length),
-      none,
-    ])
-  })
+  const others = take(SHARE.others, (limit) => otherIncidentLines(record, limit))
   const documents = take(SHARE.documents, printDocuments)
   const conversation = conversationWithin(thread, reader.clock.zone, room)
   const review = withoutRestated(wholeReview, record, conversation.uncut)
@@ -176,13 +159,11 @@ function fitted({ start, record, asked, given, thread, metrics, reader, printDoc
 }
 
 /** An answer looks up what it needs. A postmortem gets the team's layout, and earlier ones with a like cause. */
-async function documentPrinter({ purpose, view }: Subject, documents?: Documents): Promise<Parts['printDocuments']> {
+async function documentPrinter({ purpose, view }: Subject, documents?: Archive): Promise<Parts['printDocuments']> {
   if (!documents || purpose === 'insiders' || purpose === 'revision') return () => []
   if (purpose === 'answer') return () => [documents.offer]
   const causes = view && compact([view.title, ...entriesOf(view, 'cause', 'trigger').map(({ text }) => text)]).join(' ')
-  const hits = causes
-    ? (await documents.search(causes)).documents.filter(({ isClose, item }) => isClose && item.date)
-    : []
+  const hits = causes ? (await documents.search(causes)).hits.filter(({ isClose, item }) => isClose && item.date) : []
   return (room) => [
     ...withTitle(
       "\nTHE TEAM'S LAYOUT. Use its headings, and leave out those for which you have nothing.",
@@ -190,7 +171,7 @@ async function documentPrinter({ purpose, view }: Subject, documents?: Documents
     ),
     ...withTitle(
       '\nEARLIER POSTMORTEMS, which may be about something else',
-      hits[0] ? documents.print({ searches: [hits], isDraft: true }, room / 2) : [],
+      hits[0] ? documents.print(hits, room / 2) : [],
     ),
   ]
 }
@@ -210,14 +191,15 @@ export async function loadMaterial(subject: Subject, reader: Turn): Promise<Mate
   const isKept = purpose === 'postmortem' || purpose === 'revision'
   const view = purpose === 'answer' ? subject.view : subject.view && { ...subject.view, unsorted: [] }
   const threadText = isInside ? await loadWords(context) : ''
-  const topic = { ...subject, view, threadText, isDraft: purpose !== 'answer' }
+  const topic = { ...subject, view, threadText, isKept, isDraft: purpose !== 'answer' }
   const [record, corpus] = await Promise.all([
-    isInside ? loadRecord(topic, reader, isKept) : recordForOutsiders(view, reader),
+    isInside ? loadRecord(topic, reader) : recordForOutsiders(view, reader),
     isInside ? loadCorpus(context) : { indexes: [] },
   ])
   const measured = await slosWithSeries(record.slos, reader)
   // A draft mustn't take its own published postmortem for an earlier incident's.
-  const documents = openDocuments(corpus, ({ review }) => purpose === 'answer' || !view || review !== view.review.id)
+  const isWanted = ({ review }: Document): boolean => purpose === 'answer' || !view || review !== view.review.id
+  const documents = isEmpty(corpus) ? undefined : openArchive(corpus, isWanted)
   const cardHeads = view?.incidents.map((each) => cardHead(each, reader)) ?? []
   const [whole, metrics, printDocuments] = await Promise.all([
     loadThread(reader, {
@@ -233,7 +215,7 @@ export async function loadMaterial(subject: Subject, reader: Turn): Promise<Mate
   ])
   const thread = purpose === 'answer' ? whole : withoutNotes(whole, subject.view)
   const asked = messageLines(subject, context)
-  const said = [
+  const withPeople = [
     ...asked,
     ...thread.messages.flatMap(({ author, text }) => [author, text]),
     ...record.budgets,
@@ -243,7 +225,7 @@ export async function loadMaterial(subject: Subject, reader: Turn): Promise<Mate
   ]
   const start = [
     `Now: ${stamp(now, clock.zone)} ${zoneLabel(clock.zone)}. All times are in that zone.`,
-    ...(await peopleLines(said.join('\n'), context)),
+    ...(await peopleLines(withPeople.join('\n'), context)),
   ]
   const parts = { start, record, asked, given: subject.given ?? '', thread, metrics, reader, printDocuments }
   const authors = [...new Set([...thread.authors, ...record.authors])]
@@ -254,18 +236,6 @@ export async function loadMaterial(subject: Subject, reader: Turn): Promise<Mate
     if (!(await isMembersOwn(message, context))) return false
     return !(await Promise.all(authors.map((person) => isGuest(context.asker, person)))).includes(true)
   }
-  return {
-    reader,
-    view,
-    thread,
-    corpus,
-    documents,
-    metrics,
-    authors,
-    slos: record.slos,
-    otherEntries: record.otherEntries ?? [],
-    candidates: record.candidates ?? [],
-    within: (room) => fitted(parts, room),
-    isFromMembers,
-  }
+  const within = (room: number): Fitted => fitMaterial(parts, room)
+  return { reader, view, record, thread, corpus, documents, metrics, authors, within, isFromMembers }
 }

@@ -68,6 +68,9 @@ function roundedDown(seconds: Ratio): Ratio {
   return minutes < 10n ? seconds : ratio(60n * minutes)
 }
 
+const estimateText = (seconds: Ratio, isLeast: boolean): string =>
+  isLeast ? `at least ${minutesText(roundedDown(seconds))}` : `about ${minutesText(roughly(seconds))}`
+
 function timesText({ start, lacksStart, end, ending }: TimedPhase, isLogged: boolean, zone: string): string {
   const from = lacksStart
     ? `first reported ${stamp(start, zone)}, and nobody knows when it began,`
@@ -87,9 +90,7 @@ function sizeText(phase: Phase, isLogged: boolean, hasSum: boolean, now: Ms): st
   const soFar = isLogged && isOpen(phase) ? ' so far' : ''
   if (!hasSum || !share || share.value === EVERYTHING) return `${least}${minutesText(seconds)}${soFar}`
   const cost = mul(seconds, impactRatio(share.value))
-  const product = isLogged
-    ? minutesText(cost)
-    : `${least || 'about '}${minutesText(least ? roundedDown(cost) : roughly(cost))}`
+  const product = isLogged ? minutesText(cost) : estimateText(cost, least !== '')
   return `${least}${minutesText(seconds)} × ${phaseImpactText({ value: share.value })} = ${product}${soFar}`
 }
 

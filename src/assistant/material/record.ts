@@ -4,6 +4,7 @@ import { isWorkspaces } from '../../core/access/rules.ts'
 import type { Context } from '../../core/context.ts'
 import { compact } from '../../core/reply.ts'
 import { NO_HISTORY } from '../../features/incidents/actions/history.ts'
+import { loadActionsApart } from '../../features/incidents/actions/load.ts'
 import { loadCosts } from '../../features/incidents/cost.ts'
 import type { View } from '../../features/incidents/views/view.ts'
 import { incidentName } from '../../features/record/describe.ts'
@@ -14,15 +15,19 @@ import { plural } from '../../lib/format/numbers.ts'
 import { oneLine } from '../../lib/format/text.ts'
 import type { Entry, Incident } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
-import { actionsApartText } from './actions-apart.ts'
 import { loadBudgetRows, otherPeriodText, otherSlosText } from './budgets.ts'
-import { type EarlierRows, earlierForAnswer, earlierForPostmortem, NO_EARLIER } from './earlier.ts'
-import type { OtherRow } from './others.ts'
+import {
+  type EarlierRows,
+  earlierForAnswer,
+  earlierForPostmortem,
+  NO_EARLIER,
+  NOTHING_RECALLED,
+  recallNotes,
+} from './earlier.ts'
 import { phaseLines } from './outage.ts'
 import { materialQueries } from './queries.ts'
-import { NOTHING_RECALLED, recallNotes } from './recall.ts'
 import { loadRelevantIncidents, loadRelevantSlos, needsNoRecord, slosOf, type Topic } from './relevant.ts'
-import { entryRow, loadSetting, OF_OTHER_INCIDENTS, otherRow, restatedRows, reviewRows } from './rows.ts'
+import { entryRow, loadSetting, OF_OTHER_INCIDENTS, type OtherRow, otherRow, restatedRows, reviewRows } from './rows.ts'
 
 const MOST_WITH_ENTRIES = 15
 
@@ -41,12 +46,13 @@ export interface RecordRows {
   readonly budgets: readonly string[]
   readonly review: readonly string[]
   /** The line of each of the review's rows that a reading took from messages. */
-  readonly restated?: ReadonlyMap<string, Entry>
+  readonly restated?: ReadonlyMap<string, Entry> | undefined
   /** Other reviews' notes that have words of the message. */
   readonly recalled: readonly string[]
-  readonly candidates?: EarlierRows['candidates']
+  /** The earlier outages of which the model may say that one had the same cause. */
+  readonly candidates: EarlierRows['candidates']
   /** The entries that `others` may have. */
-  readonly otherEntries?: readonly Entry[]
+  readonly otherEntries: readonly Entry[]
   /** The most relevant first. */
   readonly others: readonly OtherRow[]
   readonly otherCount: number
@@ -76,6 +82,13 @@ async function channelRows(reader: Reader<Context>): Promise<string[]> {
   return [`Only if asked: this is ${placeText(reader)}. Scheduled: ${scheduled}.`]
 }
 
+/** The rows don't have actions without an incident, so this says how many there are. Empty if there are none. */
+async function actionsApartText(reader: Reader): Promise<string> {
+  const { actions } = await loadActionsApart(reader, { isDone: false })
+  if (actions.length === 0) return ''
+  return `Not shown: ${plural(actions.length, 'open action')} without an incident. /slo actions teams=all has every action, and incident=none names one of those.`
+}
+
 function originsOf(
   incidents: readonly Incident[],
   entries: readonly Entry[],
@@ -97,24 +110,33 @@ function forKeptText(row: Listed, { repeated }: EarlierRows, { viewer }: Reader)
   return { ...row, incident: { ...row.incident, note: '' }, entries }
 }
 
-function loadEarlier({ view, isDraft }: Topic, reader: Reader, isKept: boolean): Promise<EarlierRows> | EarlierRows {
+function loadEarlier({ view, isDraft, isKept }: Topic, reader: Reader): Promise<EarlierRows> | EarlierRows {
   if (view && isKept) return earlierForPostmortem(view, reader)
   return view && !isDraft ? earlierForAnswer(view, reader) : { ...NO_EARLIER, repeated: view?.repeated ?? [] }
 }
 
-const NO_ROWS = { slos: [], budgets: [], review: [], recalled: [], others: [], otherCount: 0, remarks: [] } as const
+const NO_ROWS = {
+  slos: [],
+  budgets: [],
+  review: [],
+  recalled: [],
+  candidates: [],
+  otherEntries: [],
+  others: [],
+  otherCount: 0,
+  remarks: [],
+} as const
 
-/** @param isKept it's for a text that is kept */
-export async function loadRecord(topic: Topic, reader: Reader<Context>, isKept: boolean): Promise<RecordRows> {
+export async function loadRecord(topic: Topic, reader: Reader<Context>): Promise<RecordRows> {
   const { store, workspace } = reader
-  const { view, isDraft, message } = topic
+  const { view, isDraft, isKept, message } = topic
   const recalled = isDraft ? NOTHING_RECALLED : await recallNotes(message, view?.review.id, reader)
   if (needsNoRecord(topic, reader)) {
     const remarks = compact([NOT_GIVEN, hiddenText(reader, topic)])
     return { ...NO_ROWS, recalled: recalled.rows, remarks, ...originsOf([], recalled.entries) }
   }
   const [slos, channel] = await Promise.all([loadRelevantSlos(topic, reader), isDraft ? [] : channelRows(reader)])
-  const earlier = await loadEarlier(topic, reader, isKept)
+  const earlier = await loadEarlier(topic, reader)
   const relevant = await loadRelevantIncidents(slos, topic, earlier.repeated, reader)
   const listed = await asListed(relevant.incidents, reader, [...OF_OTHER_INCIDENTS, 'title'])
   const others = listed.map((row) => (isKept ? forKeptText(row, earlier, reader) : row))
@@ -136,7 +158,7 @@ export async function loadRecord(topic: Topic, reader: Reader<Context>, isKept: 
     slos: slosOf(slos.focus),
     budgets,
     review: view ? reviewRows(view, setting) : [],
-    ...(view && { restated: restatedRows(view, setting) }),
+    restated: view && restatedRows(view, setting),
     recalled: [...earlier.rows, ...recalled.rows],
     candidates: earlier.candidates,
     others: once.map((row, at) => otherRow(row, at < MOST_WITH_ENTRIES, setting)),
@@ -170,9 +192,6 @@ export function recordForOutsiders(view: View | undefined, reader: Reader): Reco
   ])
   const entries = view?.entries ?? []
   const review = compact([view?.title, ...outages, ...entries.map((entry) => entryRow(entry, setting))])
-  const restated = view && { restated: restatedRows(view, setting) }
-  return { ...NO_ROWS, review, ...restated, ...originsOf(view?.incidents ?? [], entries) }
+  const restated = view && restatedRows(view, setting)
+  return { ...NO_ROWS, review, restated, ...originsOf(view?.incidents ?? [], entries) }
 }
-
-export const leftOutText = (count: number): string =>
-  count > 0 ? `${plural(count, 'more incident')} didn't fit here.` : ''

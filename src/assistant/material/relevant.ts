@@ -3,6 +3,7 @@
 import type { Context } from '../../core/context.ts'
 import { compact } from '../../core/reply.ts'
 import type { View } from '../../features/incidents/views/view.ts'
+import type { Turn } from '../../features/record/confirmation.ts'
 import { findIncidents, incidentsOn, inOrder, type Reader, sloOf } from '../../features/record/reader.ts'
 import { ownSlos } from '../../features/slos/choose.ts'
 import { loadStandings } from '../../features/slos/standing.ts'
@@ -11,7 +12,7 @@ import type { Incident } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { distinctRows } from '../messages/relevant.ts'
-import { slosNamedIn } from '../named-slos.ts'
+import { slosNamedIn } from '../names.ts'
 
 const MOST = { slos: 12, troubledBesideOwn: 3, incidents: 60, ofEachTroubled: 2, ofAny: 20 }
 const LOOKS_BACK_MS = { atFocus: 400 * DAY_MS, atOthers: 45 * DAY_MS }
@@ -19,18 +20,27 @@ const LOOKS_BACK_MS = { atFocus: 400 * DAY_MS, atOthers: 45 * DAY_MS }
 const LOOKS_AHEAD_MS = 90 * DAY_MS
 const WORST_FIRST: readonly Verdict['answer'][] = ['no', 'depends', 'yes']
 
-export interface Topic {
-  /** The thread's review, or the one that a draft is about. */
-  readonly view: View | undefined
+export interface Subject {
+  /** The new message, or the wish for a draft. */
   readonly message: string
-  /** What people have said in the thread. */
-  readonly threadText: string
-  /** A draft gets nothing on Nines' own state, such as its gate or its schedules, since it would repeat that. */
-  readonly isDraft: boolean
+  /** The thread's review, or the one that a draft is about. */
+  readonly view: View<Turn> | undefined
+  readonly purpose: 'answer' | 'postmortem' | 'revision' | 'insiders' | 'outsiders'
+  /** What Nines adds to it, such as a period's report. */
+  readonly given?: string | undefined
   /** The message only asks what a term means, or how something works. */
   readonly isGeneral?: boolean | undefined
   /** The message speaks of a release, which may be days away. */
   readonly isOnDeploy?: boolean
+}
+
+export interface Topic extends Subject {
+  /** What people have said in the thread. */
+  readonly threadText: string
+  /** A draft gets nothing on Nines' own state, such as its gate or its schedules, since it would repeat that. */
+  readonly isDraft: boolean
+  /** The text is a postmortem, which is kept and may be published. */
+  readonly isKept: boolean
 }
 
 export interface RelevantSlos {
@@ -80,19 +90,16 @@ export async function loadRelevantSlos(
   return { focus, troubled, moreTroubled: others.length - troubled.length }
 }
 
-export interface RelevantIncidents {
-  readonly incidents: readonly Incident[]
-  /** With those that didn't fit. */
-  readonly count: number
-}
-
-/** Those that the review repeats, those of the focus, the latest of each SLO in trouble, and in a channel without SLOs the latest of any. None is the review's own. */
+/**
+ * The incidents that the review repeats, those of the focus, the latest of each SLO in trouble, and in a channel without SLOs the latest of
+ * any. None is the review's own. `count` includes those that didn't fit.
+ */
 export async function loadRelevantIncidents(
   { focus, troubled }: RelevantSlos,
   { view }: Topic,
   repeated: readonly Incident[],
   reader: Reader,
-): Promise<RelevantIncidents> {
+): Promise<{ incidents: Incident[]; count: number }> {
   const { now, viewer, slos } = reader
   const until = now + LOOKS_AHEAD_MS
   const others = ownSlos(reader).length > 0 ? slosOf(troubled) : slos

@@ -1,5 +1,6 @@
-// Words a review and the other incidents as rows for the language model.
+// Words a review, its entries with their authors, and the other incidents as rows for the language model.
 
+import { mayRead } from '../../core/access/rules.ts'
 import { compact } from '../../core/reply.ts'
 import { type History, loadHistory, slipText } from '../../features/incidents/actions/history.ts'
 import type { Cost } from '../../features/incidents/cost.ts'
@@ -16,18 +17,77 @@ import type { View } from '../../features/incidents/views/view.ts'
 import { incidentName } from '../../features/record/describe.ts'
 import { NOTES } from '../../features/record/entry-kinds.ts'
 import { elsewhereText } from '../../features/record/gaps.ts'
-import { badNewsFor, type Reader, sloOf } from '../../features/record/reader.ts'
+import { badNewsFor, hereOf, type Reader, sloOf } from '../../features/record/reader.ts'
 import type { Listed } from '../../features/reports/rows.ts'
-import { oneLine, shortened } from '../../lib/format/text.ts'
+import { mention, personOf } from '../../lib/format/mentions.ts'
+import { plural } from '../../lib/format/numbers.ts'
+import { listText, oneLine, shortened } from '../../lib/format/text.ts'
 import type { EntryKind } from '../../store/entry-groups.ts'
 import { isAsRead, sourcesOf } from '../../store/entry-sources.ts'
 import { fieldFacts } from '../../store/incident-fields.ts'
-import type { BadNews, Entry, Incident } from '../../store/record.ts'
+import type { BadNews, Entry, Incident, Review } from '../../store/record.ts'
 import { DAY_MS } from '../../values/time.ts'
-import { authorText } from './authors.ts'
-import type { OtherRow } from './others.ts'
+import { estimateLinesTokens, linesThatFit } from '../size.ts'
 import { costLines, dayStamp, phaseLines, stamp } from './outage.ts'
-import { loadWaitingActions, type WaitingActions } from './waiting-actions.ts'
+
+/** A transcript's author is a name, which the model doesn't get. Whoever asked while messages were read didn't write the entry. */
+function whoText(entry: Entry, { viewer }: Reader): string {
+  const { author, reading, setBy, place, privateTo } = entry
+  if (author) return personOf(author) ? `said by ${author}` : ''
+  const speakers = new Set(sourcesOf(entry).flatMap(({ by }) => (personOf(by) ? by : [])))
+  if (speakers.size > 1) return `from an exchange of ${listText([...speakers])}, so it's unclear whose it is`
+  return !reading && setBy && mayRead(viewer, { place, privateTo }) ? `written down by ${mention(setBy)}` : ''
+}
+
+/** Such as " (said by @2, Thu 2027-05-06 14:04)". */
+export function authorText(entry: Entry, reader: Reader): string {
+  const at = sourcesOf(entry).at(-1)?.at ?? entry.addedAt
+  return ` (${compact([whoText(entry, reader), stamp(at, reader.clock.zone)]).join(', ')})`
+}
+
+/** A row with the address of the last of these entries that has one, or else of the review's thread. Empty without any. */
+export function linkRow(entries: readonly Entry[], review: Review | undefined, { viewer }: Reader): string {
+  const isOpen = review && mayRead(viewer, { place: review.place, privateTo: review.isPrivate ? review.thread : null })
+  const link = entries.findLast((entry) => entry.link)?.link ?? (isOpen && review.link)
+  return link ? `  Its thread, to link in an answer that rests on it: ${link}` : ''
+}
+
+const STATE = ['due', 'owner', 'isDone'] as const
+
+/** It has none of the change's words, since a guest may have chosen those. */
+function waitingChangeText(before: Entry, after: Entry): string {
+  const day = after.due ? dayStamp(Date.parse(after.due), 'UTC') : 'no day'
+  const wishes = compact([
+    after.isRemoved && 'dropping it',
+    after.isDone !== before.isDone && (after.isDone ? 'closing it' : 'reopening it'),
+    after.due !== before.due && `moving it to ${day}`,
+    after.owner !== before.owner && 'another owner',
+  ])
+  return wishes.length > 0 ? `but ${listText(wishes)} was asked for and has had no Yes` : ''
+}
+
+/**
+ * Words the changes to actions that still wait for a Yes, so that the model doesn't call an action overdue that its owner has moved.
+ * It only has those that were asked for in a place that the reader can read, and that a Yes would still make.
+ */
+async function loadWaitingActions(entries: readonly Entry[], reader: Reader): Promise<Map<string, string>> {
+  const { queries, workspace, viewer } = reader
+  const actions = new Map(entries.flatMap((entry) => (entry.kind === 'action' ? [[entry.id, entry] as const] : [])))
+  const place = [...new Set(actions.values().map((action) => action.place))]
+  const auditEntries =
+    place.length > 0 ? await queries.find('entry', { workspace, place, kind: 'line', isWaiting: true }) : []
+  const waiting = new Map<string, string>()
+  for (const auditEntry of auditEntries.toSorted((a, b) => a.at - b.at)) {
+    const before = auditEntry.before as Entry | null
+    const after = auditEntry.after as Entry | null
+    const action = before && actions.get(before.id)
+    const isReadable = auditEntry.madeIn === hereOf(viewer) || mayRead(viewer, { place: auditEntry.madeIn })
+    if (!action || !after || !isReadable || STATE.some((name) => before[name] !== action[name])) continue
+    const words = waitingChangeText(action, after)
+    if (words) waiting.set(action.id, words)
+  }
+  return waiting
+}
 
 const MOST = { linesOfEach: 8, lineLength: 200 }
 export const OF_OTHER_INCIDENTS: readonly EntryKind[] = ['cause', 'trigger', 'fix', 'lesson', 'action']
@@ -35,25 +95,20 @@ export const OF_OTHER_INCIDENTS: readonly EntryKind[] = ['cause', 'trigger', 'fi
 /** The model needs their numbers to change them, and their state may have moved on. */
 const ALWAYS_GIVEN: readonly EntryKind[] = ['cause', 'action']
 
-export interface Setting {
+interface Setting {
   readonly reader: Reader
   readonly costs: readonly Cost[]
   readonly badNews: readonly BadNews[]
   readonly history: History
   readonly repeats: Repeats
   readonly postmortems: PostmortemStates
-  readonly waiting: WaitingActions
-}
-
-interface Rows {
-  readonly incidents: readonly Incident[]
-  readonly entries: readonly Entry[]
-  readonly costs: readonly Cost[]
+  /** The words for a change that waits for a Yes, by the action's id. */
+  readonly waiting: ReadonlyMap<string, string>
 }
 
 /** All that these rows are worded with. A draft gets nothing of Nines' own state. */
 export async function loadSetting(
-  { incidents, entries, costs }: Rows,
+  { incidents, entries, costs }: Pick<View, 'incidents' | 'entries' | 'costs'>,
   reader: Reader,
   isDraft: boolean,
 ): Promise<Setting> {
@@ -105,6 +160,7 @@ function newsText(news: BadNews, reader: Reader, isBrief: boolean): string {
   return `somebody says that it was worse, which is unconfirmed: ${phaseLines(news, reader, false).join('; ')}`
 }
 
+/** Such as "#3 checkout, unconfirmed", followed by its phases, its cost and its note. A brief row has them all on one line. */
 function incidentRow(incident: Incident, title: string | undefined, setting: Setting, isBrief = false): string {
   const { reader, costs, badNews } = setting
   const { isLogged, note } = incident
@@ -142,6 +198,7 @@ export function reviewRows(
   ])
 }
 
+/** The rows of the entries that were read from messages, which can go if the model gets those messages anyway. */
 export function restatedRows({ entries }: View, setting: Setting): Map<string, Entry> {
   const restating = entries.filter(
     (entry) => !ALWAYS_GIVEN.includes(entry.kind) && isAsRead(entry) && sourcesOf(entry)[0],
@@ -168,4 +225,26 @@ export function otherRow(
     elsewhere.length > 0 ? `  (${elsewhereText(elsewhere)})` : isHidden && `  (${unread} can't be read here.)`,
   ])
   return { head: head.join('\n'), actions: entries.filter(isOpenAction).map(row) }
+}
+
+export interface OtherRow {
+  /** The outage, with what its review has learned. */
+  readonly head: string
+  readonly actions: readonly string[]
+}
+
+const moreActionsText = (count: number): string =>
+  count > 0 ? `  (It has ${plural(count, 'open action')} that didn't fit here.)` : ''
+
+const briefText = ({ head, actions }: OtherRow): string => compact([head, moreActionsText(actions.length)]).join('\n')
+
+/** Fits the other incidents into `room` tokens: first the outages with their causes, and only then their open actions. */
+export function othersWithin(rows: readonly OtherRow[], room: number): string[] {
+  const brief = linesThatFit(rows.map(briefText), room)
+  let left = room - estimateLinesTokens(brief)
+  return rows.slice(0, brief.length).map(({ head, actions }) => {
+    const shown = linesThatFit(actions, left)
+    left -= estimateLinesTokens(shown)
+    return compact([head, ...shown, moreActionsText(actions.length - shown.length)]).join('\n')
+  })
 }

@@ -6,7 +6,7 @@ import { ownSlos } from '../../features/slos/choose.ts'
 import type { Entry, Incident } from '../../store/record.ts'
 import type { Ms, SloRow } from '../../store/schema.ts'
 import { DAY_MS } from '../../values/time.ts'
-import { slosNamedIn } from '../named-slos.ts'
+import { slosNamedIn } from '../names.ts'
 import { RECORD_DAYS } from './reading/request.ts'
 
 export interface Around {

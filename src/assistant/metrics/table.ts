@@ -72,7 +72,7 @@ function timeTexts(times: readonly Ms[], step: Ms, zone: string): string[] {
   return stamps.map((stamp, at) => (stamps[at - 1]?.startsWith(stamp.slice(0, 10)) ? stamp.slice(11) : stamp))
 }
 
-export interface MetricTable {
+interface MetricTable {
   readonly text: string
   /** The series that it shows. */
   readonly series: readonly Series[]
@@ -95,13 +95,11 @@ function tableOf(
   const instants = Array.from({ length: (to - from) / step + 1 }, (_, nth) => from + nth * step)
   const times = timeTexts(instants, step, zone)
   const columns = series.map(({ points }) => new Map(points.map(([at, value]) => [at, rounded(value)])))
+  const cellsAt = (at: Ms, nth: number) => [times[nth], ...columns.map((column) => column.get(at) ?? '-')]
   const rows =
     from === to
       ? [`At ${times[0]}:`, ...heads.map((head, nth) => `${head}: ${columns[nth]?.get(to) ?? '-'}`)]
-      : [
-          ['time', ...heads],
-          ...instants.map((at, nth) => [times[nth], ...columns.map((each) => each.get(at) ?? '-')]),
-        ].map((row) => row.join(' | '))
+      : [['time', ...heads], ...instants.map(cellsAt)].map((cells) => cells.join(' | '))
   const hasBlank = columns.some(({ size }) => size < instants.length)
   const text = compact([
     series.length < all.length && `Cut: these are only the ${series.length} highest of ${all.length} series.`,
@@ -131,4 +129,21 @@ export function printTable(all: readonly Series[], range: QueryRange, zone: stri
     ? "That doesn't fit here. Ask for fewer points, or fewer queries at once."
     : 'No series matches at that time.'
   return { text, series: [], times: [], values: [] }
+}
+
+/** A bump in the lower half of its range is noise. */
+function peakTimes(points: Series['points']): Ms[] {
+  const values = points.map(([, value]) => value)
+  const middle = (Math.min(...values) + Math.max(...values)) / 2
+  return points.flatMap(([at, value], nth) => {
+    const isPeak = value > (values[nth - 1] ?? Infinity) && value >= (values[nth + 1] ?? Infinity)
+    return isPeak && value > middle ? at : []
+  })
+}
+
+/** How often a series peaks, which a model reads off its table without a sum. Empty unless the gaps differ by one step at most. */
+export function cycleOf(points: Series['points'], step: Ms): Ms[] {
+  const peaks = peakTimes(points)
+  const gaps = peaks.slice(1).map((at, nth) => at - (peaks[nth] as Ms))
+  return gaps.length > 1 && Math.max(...gaps) - Math.min(...gaps) <= step ? [...new Set(gaps)] : []
 }

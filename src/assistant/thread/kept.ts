@@ -103,6 +103,7 @@ export async function keepExchange(answered: Answered, { input, context }: Answe
   return changes
 }
 
+/** Returns what removes deleted messages from all that is kept of them. A claim stops one from being stored after its deletion. */
 export const forgetMessagesIn =
   (open: OpenStore, readsThreads: boolean): NonNullable<Bot['forgetMessages']> =>
   async (where, ids, deletedAt, writtenAt = []) => {

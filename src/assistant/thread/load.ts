@@ -1,21 +1,136 @@
 // Loads a thread for the language model: the messages to Nines with their replies, its own posts, and what people said to each other.
+//
+// So "why?" under an answer reaches the model with that answer, the question before it, and the alert that began the thread.
 
+import { mayRead } from '../../core/access/rules.ts'
 import type { Context } from '../../core/context.ts'
-import { mergeMessages, type ThreadMessage } from '../../core/platform/history.ts'
+import { LONGEST_WAIT_MS, mergeMessages, type OwnMessage, type ThreadMessage } from '../../core/platform/history.ts'
 import { compact } from '../../core/reply.ts'
 import type { Corpus } from '../../features/documents/readable.ts'
 import { hasSeries, markedAsSeries } from '../../features/prometheus/series.ts'
 import type { Reader } from '../../features/record/reader.ts'
 import { mention, personOf } from '../../lib/format/mentions.ts'
+import { maskSecrets } from '../../lib/format/secrets.ts'
+import { ifAnswered } from '../../lib/runtime/timeout.ts'
+import { placeStates } from '../../store/place-states.ts'
 import type { Review } from '../../store/record.ts'
 import type { KeptMessage } from '../../store/schema.ts'
-import { ifStillReadable } from '../documents/citations.ts'
 import { loadOutageThread } from '../messages/outage-thread.ts'
-import { asPost, type Conversation, type ConversationMessage, OF_SERIES, withoutSecrets } from './conversation.ts'
+import { MARKS } from '../model-words.ts'
+import { readableIn } from '../watching/readable.ts'
+import { openScope } from '../watching/scope.ts'
 import { loadKept, MOST_KEPT, mayBePasted, PRIVATE_REPLY } from './kept.ts'
-import { loadOrigin, NO_ORIGIN } from './origin.ts'
-import { postsToShow } from './own-posts.ts'
-import { AFTER_OUTSIDE_TEXT, FOR_OUTSIDERS, ifMessagesUnchanged, stillSharedWith } from './ties.ts'
+import { storedMessages } from './queries.ts'
+import type { Conversation, ConversationMessage } from './text.ts'
+import { AFTER_OUTSIDE_TEXT, FOR_OUTSIDERS, ifStillReadable, ifUnchangedFor } from './ties.ts'
+
+/** How the words end that are stored in place of a reply. */
+const NOT_KEPT = "which isn't kept.)"
+
+const isDraft = ({ text }: Pick<OwnMessage, 'text'>): boolean => text.includes(MARKS.draft)
+
+/** Whether the model gets it as a kept reply already. */
+function isKept({ at }: OwnMessage, kept: readonly KeptMessage[]): boolean {
+  const asked = kept.findLast((each) => each.reply !== '' && each.at <= at)
+  return asked !== undefined && at - asked.at < LONGEST_WAIT_MS && !asked.reply.endsWith(NOT_KEPT)
+}
+
+/**
+ * Nines' own posts that the model sees: its notices, cards and reminders, its public drafts, and whatever the thread or the message stands
+ * under. A reply only reaches the model as it's kept, because that copy goes with a deleted message, a removed document or "start over".
+ */
+function postsToShow(own: readonly OwnMessage[], kept: readonly KeptMessage[]): OwnMessage[] {
+  // The message that is replied to may be among the thread's too.
+  const distinct = new Map(own.map((each) => [`${each.at} ${each.text}`, each]))
+  return [...distinct.values()].filter((each) => {
+    if (each.text === '' || each.text.includes(MARKS.answer)) return false
+    if (each.answers === undefined) return true
+    const isWanted = isDraft(each) || (each.isAbove === true && each.answers === 'control')
+    return isWanted && !isKept(each, kept)
+  })
+}
+
+/** Every request is masked as a whole, but by then a long message may have been cut in the middle of a secret. */
+const withoutSecrets = ({ text, forwarded, ...message }: ThreadMessage): ThreadMessage => ({
+  ...message,
+  text: maskSecrets(text),
+  forwarded: forwarded && maskSecrets(forwarded),
+})
+
+const asPost = (own: OwnMessage, { asker }: Context): ConversationMessage => ({
+  author: 'Nines',
+  text: '',
+  reply: maskSecrets(own.text),
+  at: own.at,
+  hasSeries: hasSeries(own.text),
+  post: isDraft(own) ? 'draft' : 'other',
+  ...(own === asker.repliedToOwn && { isRepliedTo: true }),
+})
+
+const OF_SERIES = "(An answer from Prometheus' labels, which is left out.)"
+
+interface Origin {
+  /** The messages to Nines, with their replies. */
+  readonly kept: readonly KeptMessage[]
+  /** What people said to each other there, as far as the model may have it. */
+  readonly written: readonly ThreadMessage[]
+  /** All of that, to tell whether a kept reply still holds. */
+  readonly wholeConversation: readonly ThreadMessage[]
+}
+
+const NO_ORIGIN: Origin = { kept: [], written: [], wholeConversation: [] }
+const MOST_FROM_ORIGIN = 40
+const READ_MS = 10_000
+
+/** Nobody has asked in that thread, so it's only read if it's watched, and only as its watch would. */
+async function loadWatched(place: string, thread: string, context: Context): Promise<Omit<Origin, 'kept'>> {
+  const watcher = context.messageReader?.watcher
+  const scope = watcher?.isOn ? await openScope(context, watcher) : undefined
+  const watch = await scope?.watches.find({ workspace: scope.workspace, place })
+  if (!scope || watch?.state !== 'on') return NO_ORIGIN
+  const history = await ifAnswered(scope.channels.read(scope.workspace, place, thread, 0), READ_MS)
+  const wholeConversation = history?.messages ?? []
+  const readable = await readableIn(wholeConversation, thread, 1, { ...scope, place, watch })
+  return {
+    wholeConversation,
+    written: readable.map(({ text, body = text, ...message }) => ({ ...message, text: body })),
+  }
+}
+
+/**
+ * Whether it was all written in the open. Opening a channel passes on its record, and not its messages. One earlier message rules out the
+ * whole thread, since any later answer may repeat it.
+ */
+async function wasInPublic({ kept, wholeConversation }: Origin, place: string, reader: Reader): Promise<boolean> {
+  const { store, queries, workspace } = reader
+  const [state, openings] = await Promise.all([
+    store.use(placeStates).find({ workspace, place }),
+    queries.find('entry', { workspace, place, kind: 'sharing', act: 'share', isWaiting: false }),
+  ])
+  const openedAt = Math.max(0, ...openings.map(({ at }) => at))
+  return state?.visibility === 'public' && [...kept, ...wholeConversation].every(({ at }) => at > openedAt)
+}
+
+/**
+ * Loads the thread in which a review began, for a postmortem that is asked for somewhere else. Empty unless that thread is of this channel
+ * or the workspace's, and the reader may have that.
+ * @param hasMessages the asker's own channel has given that thread's messages already
+ */
+async function loadOrigin(review: Review | undefined, hasMessages: boolean, reader: Reader<Context>): Promise<Origin> {
+  const { viewer, context, store, workspace, now } = reader
+  if (!review?.thread || review.isPrivate) return NO_ORIGIN
+  const { place, thread } = review
+  const isReachable = place === viewer.place ? thread !== viewer.thread : viewer.open.has(place)
+  if (!isReachable || !mayRead(viewer, { place })) return NO_ORIGIN
+  // On some platforms, a thread is a room of its own.
+  const rooms = context.model?.keepsMessages ? [...new Set([place, thread])] : []
+  const [watched, ...kept] = await Promise.all([
+    hasMessages ? NO_ORIGIN : loadWatched(place, thread, context),
+    ...rooms.map((room) => store.use(storedMessages).latest({ workspace, place, room, thread }, MOST_FROM_ORIGIN, now)),
+  ])
+  const origin = { ...watched, kept: kept.flat() }
+  return place === viewer.place || (await wasInPublic(origin, place, reader)) ? origin : NO_ORIGIN
+}
 
 export interface LoadedThread extends Conversation {
   /** What people said to each other, as the platform has it. */
@@ -85,22 +200,22 @@ export async function loadThread(reader: Reader<Context>, options: ThreadOptions
   const getsAnswers = options.replies === 'all' || options.replies === 'answers'
   const isAllowed = (words: string): boolean => getsAnswers && (options.withSeries || !hasSeries(words))
   const versions: string[] = []
-  const ifStillShared = stillSharedWith(reader)
+  const ifUnchanged = ifUnchangedFor(reader)
 
   /** Only whoever has ordered it can go on from it. */
   function outsidersDraft({ person, reply }: KeptMessage, around: readonly ThreadMessage[]): string {
     if (options.replies === 'answers' || options.replies === 'none') return ''
     if (person !== asker.person) return PRIVATE_REPLY
-    const words = ifStillShared(ifMessagesUnchanged(reply.slice(FOR_OUTSIDERS.length), around))
+    const words = ifUnchanged(reply.slice(FOR_OUTSIDERS.length), around)
     return `${FOR_OUTSIDERS}${words.replace(AFTER_OUTSIDE_TEXT, '')}`
   }
 
-  function asMessage(each: KeptMessage, around: readonly ThreadMessage[]): ConversationMessage {
-    const { person, text, reply, at } = each
+  function asMessage(kept: KeptMessage, around: readonly ThreadMessage[]): ConversationMessage {
+    const { person, text, reply, at } = kept
     const message = { author: mention(person), text, at, isToNines: true } as const
-    if (reply.startsWith(FOR_OUTSIDERS)) return { ...message, reply: outsidersDraft(each, around) }
+    if (reply.startsWith(FOR_OUTSIDERS)) return { ...message, reply: outsidersDraft(kept, around) }
     if (!isAllowed(reply)) return options.replies === 'all' ? { ...message, reply: OF_SERIES } : message
-    const readable = ifStillReadable(ifStillShared(ifMessagesUnchanged(reply, around)), options.corpus)
+    const readable = ifStillReadable(ifUnchanged(reply, around), options.corpus)
     const words = readable.words.replace(markedAsSeries(''), '').replace(AFTER_OUTSIDE_TEXT, '')
     // What a document says is no finding, and would tie the postmortem to that document's readers.
     if (options.replies === 'answers' && (ONLY_REMARKS.test(words) || readable.versions.length > 0)) return message
@@ -114,13 +229,15 @@ export async function loadThread(reader: Reader<Context>, options: ThreadOptions
   }
 
   const posts = (inThread?.own ?? []).filter(({ text }) => !options.cardHeads.some((head) => text.includes(head)))
-  const own = compact([...posts, asker.repliedToOwn]).filter(({ text }) => options.replies === 'all' && isAllowed(text))
+  const ownPosts = compact([...posts, asker.repliedToOwn]).filter(
+    ({ text }) => options.replies === 'all' && isAllowed(text),
+  )
   // A replied-to message may come blank, and outside a thread nothing else has its text.
   const parent = asker.repliedTo ?? (overhears && !recent ? await asker.parent?.().catch(() => undefined) : undefined)
   const messages: ConversationMessage[] = [
     ...written.filter(({ author, at }) => author !== parent?.author || at !== parent.at).map(withoutSecrets),
     ...(parent ? [{ ...withoutSecrets(parent), isRepliedTo: true as const }] : []),
-    ...postsToShow(own, kept).map((each) => asPost(each, context)),
+    ...postsToShow(ownPosts, kept).map((post) => asPost(post, context)),
     ...kept.map((each) => asMessage(each, written)),
     ...origin.written,
     ...origin.kept.map((each) => asMessage(each, [...origin.wholeConversation, ...ofOutage])),

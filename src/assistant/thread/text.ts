@@ -1,11 +1,35 @@
 // Prints as much of a thread as fits into the model's context.
 
+import type { ThreadMessage } from '../../core/platform/history.ts'
+import { compact } from '../../core/reply.ts'
 import { cut } from '../../lib/format/text.ts'
 import { dateTimeText, localOf } from '../../values/time.ts'
 import { costsIn } from '../check/common-figures.ts'
 import { estimateLinesTokens, withTitle } from '../size.ts'
-import type { Conversation, ConversationMessage } from './conversation.ts'
-import { withoutMarks, withoutUnbacked } from './unbacked.ts'
+import { withoutMarks, withoutUnbacked } from './ties.ts'
+
+export interface ConversationMessage extends ThreadMessage {
+  readonly isToNines?: true
+  /** What Nines answered. */
+  readonly reply?: string
+  /** Nines has posted `reply` by itself, so there's no `text`. */
+  readonly post?: 'draft' | 'other'
+  /** `reply` may hold label values from Prometheus. */
+  readonly hasSeries?: boolean
+  /** The model wrote `reply` beside Prometheus' series, so its costs were checked without those. */
+  readonly hasCheckedCosts?: boolean
+  /** The message that is being answered replies to this one. */
+  readonly isRepliedTo?: true
+}
+
+export interface Conversation {
+  /** The messages, oldest first, without the one that is being answered. */
+  readonly messages: readonly ConversationMessage[]
+  /** `all` if the messages include what people said to each other, or else the reason why some of that is missing. */
+  readonly others: 'all' | 'off' | 'part' | 'slow' | 'refused'
+  /** Older messages to Nines weren't loaded. */
+  readonly isCut: boolean
+}
 
 /**
  * Nines' older replies are mostly confirmations and get cut, but the last ones stay whole
@@ -37,6 +61,7 @@ function withoutMiddle(text: string, most: number): string {
 const dayOf = ({ at }: ConversationMessage, zone: string): string =>
   `${WEEKDAYS[localOf(at, zone).dayOfWeek - 1]} ${dateTimeText(at, zone).slice(0, 10)}`
 
+/** Such as "[Thu 2027-05-06 14:04] @1 to Nines: why?", with any reply on the next line. */
 function messageText(message: ConversationMessage, zone: string, isWhole: boolean): string {
   const { author, text, forwarded, reply = '' } = message
   const who = [
@@ -71,6 +96,9 @@ export function textWithin(text: string, room: number, shorten = startOf): strin
   return kept
 }
 
+const CONVERSATION = '\nTHE THREAD SO FAR. Earlier replies may be out of date.'
+const LEFT_OUT = '(Older messages are left out here.)'
+
 const UNSEEN: Readonly<Record<Conversation['others'], string>> = {
   all: '',
   off: "You only see messages to Nines, not what people said to each other. If you're asked about that, say so in one line.",
@@ -97,21 +125,22 @@ export function conversationWithin({ messages, others, isCut }: Conversation, zo
       message.reply ? withoutMiddle : startOf,
     )
   const texts = new Map<ConversationMessage, string>()
-  let left = room - estimateLinesTokens([UNSEEN[others], LEFT_OUT, CONVERSATION])
+  let spare = room - estimateLinesTokens([UNSEEN[others], LEFT_OUT, CONVERSATION])
   for (const message of new Set([...pinned, ...messages.toReversed()])) {
     const text = print(message)
-    left -= estimateLinesTokens([text])
-    if (left < 0 && !pinned.includes(message)) break
+    spare -= estimateLinesTokens([text])
+    if (spare < 0 && !pinned.includes(message)) break
     texts.set(message, text)
   }
   const seen = messages.filter((message) => texts.has(message))
   const [first, ...rest] = seen.map((message, at) => {
-    const [day, before] = [dayOf(message, zone), seen[at - 1]]
+    const day = dayOf(message, zone)
+    const before = seen[at - 1]
     return before && dayOf(before, zone) === day ? texts.get(message)?.replace(`${day} `, '') : texts.get(message)
   })
   const uncut = seen.filter((each) => !each.post && texts.get(each)?.includes(indentLaterLines(each.text)))
   const isThreadCut = isCut || texts.size < messages.length
-  const lines = [first, isThreadCut && LEFT_OUT, ...rest, UNSEEN[others]].flatMap((line) => line || [])
+  const lines = compact([first, isThreadCut && LEFT_OUT, ...rest, UNSEEN[others]])
   // A draft that stands in the thread may have figures that nobody has checked.
   const checked = seen.filter(({ post }) => post !== 'draft')
   const facts = checked.flatMap((each) => (each.hasSeries ? print({ ...each, reply: '' }) : (texts.get(each) ?? [])))
@@ -128,5 +157,3 @@ export function conversationWithin({ messages, others, isCut }: Conversation, zo
     isThreadCut,
   }
 }
-const CONVERSATION = '\nTHE THREAD SO FAR. Earlier replies may be out of date.'
-const LEFT_OUT = '(Older messages are left out here.)'

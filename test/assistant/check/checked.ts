@@ -1,6 +1,6 @@
 // Runs the checks on a text, as if a model had written it from the given material.
 
-import { checkRound } from '../../../src/assistant/check/check.ts'
+import { checkText } from '../../../src/assistant/check/check.ts'
 
 export const BERLIN = { zone: 'Europe/Berlin', day: '2026-11-17' }
 
@@ -24,11 +24,5 @@ export function checked(
   const firstHand = [facts, documents, typed].join('\n')
   const quoted = documents === undefined ? undefined : [{ title: 'Drain a queue', text: documents }]
   const evidence = { facts: `${firstHand}\n${replies}`, firstHand, documents: quoted, typed, today: BERLIN.day }
-  return checkRound(
-    { text, note: '' },
-    { ...evidence, measured: values && { values, texts: [] } },
-    BERLIN,
-    longest,
-    isAnswer,
-  )
+  return checkText(text, { ...evidence, measured: values && { values, texts: [] } }, BERLIN, longest, isAnswer)
 }

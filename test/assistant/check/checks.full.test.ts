@@ -2,10 +2,10 @@
 
 import * as fc from 'fast-check'
 import { afterAll, describe, expect, test } from 'vitest'
-import { supposedShares } from '../../../src/assistant/check/common-figures.ts'
+import { supposedShares } from '../../../src/assistant/check/assumptions.ts'
 import { knownFigures } from '../../../src/assistant/check/figures.ts'
 import { withSums } from '../../../src/assistant/check/sums.ts'
-import { wordsToKeep } from '../../../src/assistant/model-words.ts'
+import { wordsToKeep } from '../../../src/assistant/thread/ties.ts'
 import { markdownReply } from '../../../src/core/replies/markdown.ts'
 import { mention } from '../../../src/lib/format/mentions.ts'
 import { openModelBot } from '../../support/model-server.ts'
@@ -34,7 +34,7 @@ describe('a sum', () => {
     ['{= 2h05m + 43s as hours}', '2 hours 6 minutes'],
     ['{= 2h05 as minutes}', '125 minutes'],
     ['{= 23:50 + 20m}', '00:10'],
-    ['{= 9:05 as time in America/Los_Angeles}', '00:05 Pacific time'],
+    ['{= 9:05 as time in America/Los_Angeles}', '00:05'],
     ['{= 2026-11-03 + 30d as date}', 'Thursday 3 December'],
     ['{= 2026-10-25 03:30 - 2026-10-25 01:30 as hours}', '3 hours'],
     // Neither may look as if it had met a target or a budget.
@@ -47,8 +47,8 @@ describe('a sum', () => {
     ['by Thursday {= 2027-02-04 as date}', 'by Thursday 4 February'],
     ['{= 40s as hours}', '40 seconds'],
     ['{= 3 * 40s as seconds}', '120 seconds'],
-    ['{= 9:05 as time in New York time}', '03:05 Eastern time'],
-    ['{= 9:05 as time in UTC+5:30}', '13:35 UTC+5:30'],
+    ['{= 9:05 as time in New York time}', '03:05'],
+    ['{= 9:05 as time in UTC+5:30}', '13:35'],
   ])('%s is %s', (written, result) => {
     expect(withSums(written, BERLIN).text).toBe(result)
   })

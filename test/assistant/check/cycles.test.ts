@@ -1,7 +1,7 @@
 // A series backs the length of its cycle, and no other distance of its times.
 
 import { expect, test } from 'vitest'
-import { cycleOf } from '../../../src/assistant/metrics/cycles.ts'
+import { cycleOf } from '../../../src/assistant/metrics/table.ts'
 
 test.each([
   [[1, 2, 9, 1, 2, 9, 1, 2, 9, 1], [3]],

@@ -120,7 +120,7 @@ test.each([
 })
 
 test.each([
-  ['At {= 15:21 as time in Asia/Tokyo}.', 'At 23:21 Tokyo time.'],
+  ['At {= 15:21 as time in Asia/Tokyo}.', 'At 23:21.'],
   ['At {= 15:21 as time in Asia/Tokyo} JST.', 'At 23:21 JST.'],
   ['In Tokyo, at {= 15:21 as time in Asia/Tokyo}.', 'In Tokyo, at 23:21.'],
   ['At {= 15:21 as time in Europe/Berlin}.', 'At 15:21.'],

@@ -2,7 +2,7 @@
 
 import { clockTimesOf, typedSecondsOf, valuesInMessage } from '../../../values/messages.ts'
 import { isShare } from '../../../values/values.ts'
-import { findExactly } from '../../check/quoting.ts'
+import { findExactly } from '../../check/said.ts'
 import { sharesIn } from '../../check/shares.ts'
 import type { Said, Value } from './items.ts'
 import type { WrittenPhase } from './phases.ts'
