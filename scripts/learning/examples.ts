@@ -2,13 +2,22 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { type Question, WANTED } from '../../src/core/question.ts'
-import { quantityFeatures, roleFeatures, wantedFeatures } from '../../src/sentences/guess/models/features.ts'
-import type { Models } from '../../src/sentences/guess/models/weights.ts'
+import {
+  type Models,
+  quantityFeatures,
+  roleFeatures,
+  wantedFeatures,
+} from '../../src/sentences/guess/models/features.ts'
 import { markMissingLength } from '../../src/sentences/guess/numbers/unstated.ts'
 import type { Sentence } from '../../src/sentences/guess/sums/follow-up.ts'
-import { featuresOfReadings } from '../../src/sentences/guess/sums/reading-features.ts'
-import { keyOf, type ParsedQuestion, readingOf, readingsOf } from '../../src/sentences/guess/sums/readings.ts'
-import { threadFeatures } from '../../src/sentences/guess/sums/thread-features.ts'
+import { threadFeatures } from '../../src/sentences/guess/sums/label.ts'
+import {
+  featuresOfReadings,
+  keyOf,
+  type ParsedQuestion,
+  readingOf,
+  readingsOf,
+} from '../../src/sentences/guess/sums/readings.ts'
 import { tokensOf } from '../../src/sentences/meanings/tokens.ts'
 import { MORE, type QuantityRole, ROLES, UNMARKED } from '../../src/sentences/sum-facts/labels.ts'
 import { knownIn } from '../../src/sentences/sum-facts/thread.ts'

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest'
 import { rolesOf } from '../../scripts/learning/examples.ts'
 import { type Labelled, readLabelled } from '../../scripts/learning/labelled.ts'
 import { LINES, labelledFiles } from '../../scripts/learning/lines.ts'
-import { openWeights, weightsFile } from '../../src/sentences/guess/models/weights.ts'
+import { openWeights, weightsFile } from '../../src/sentences/guess/models/features.ts'
 import { scan } from '../../src/values/scan/scan.ts'
 
 const files = labelledFiles().map((path) => relative(LINES, path))

@@ -1,35 +1,48 @@
 // Finds the one call that answers free words: a guess, checked against what the library, the documents and help offer.
 
 import { askToConfirm, confirmingWrite } from '../../core/ask-first.ts'
+import { type Call, homeCall } from '../../core/call.ts'
+import type { ReaderContext } from '../../core/context.ts'
 import { type Candidate, orQuestionBack } from '../../core/grammar/candidate.ts'
 import type { Message } from '../../core/message.ts'
 import { askAwaited } from '../../features/budgets/missing-values.ts'
+import { isPostmortem } from '../../features/documents/genre.ts'
+import { outlineOf } from '../../features/documents/outline.ts'
+import { findDocument } from '../../features/documents/readable.ts'
+import { kindOfLabel } from '../../features/record/entry-kinds.ts'
+import { Refusal } from '../../lib/refusal.ts'
+import { ifAnswered } from '../../lib/runtime/timeout.ts'
+import { readAlert, searchableText } from '../../values/alert-names.ts'
+import type { Pointer } from '../../values/pointer.ts'
+import { namesNothing, pointsAtMessage } from '../alerts/questions.ts'
 import { listPointerIn } from '../forms/list-pointer.ts'
+import { matchWhole } from '../forms/templates/template.ts'
 import type { OpenMessage, Scene } from '../message.ts'
+import { isReview } from '../thread.ts'
+import { isWrite } from './call-kinds.ts'
 import { guessCall } from './decide.ts'
-import { isWrite } from './is-write.ts'
-import { callAboutMessageAbove } from './message-above.ts'
-import { pointedDocument } from './pointed-document.ts'
+import { speechIn } from './models/speech.ts'
 import { withChecks } from './record-questions/checks.ts'
 import { orFromReview } from './record-questions/lost-question.ts'
 import { withBestSource } from './sources/best.ts'
 
-/** A guess never writes by itself. */
-async function onlyProposed(read: Candidate, { context }: Scene): Promise<Candidate> {
-  if (read.ask || !isWrite(read.call, context)) return read
-  const asked = await confirmingWrite(read, context)
-  return asked.ask ? asked : { ...read, ask: askToConfirm('Should I save that?', read.call) }
+/** A guess never writes by itself, so a call that would write becomes a question with a Yes. */
+async function askBeforeWriting(candidate: Candidate, { context }: Scene): Promise<Candidate> {
+  if (candidate.ask || !isWrite(candidate.call, context)) return candidate
+  const confirming = await confirmingWrite(candidate, context)
+  return confirming.ask ? confirming : { ...candidate, ask: askToConfirm('Should I save that?', candidate.call) }
 }
 
 /** Asks for a value that a typed command may leave out, but that this question needs. */
-async function withAwaitedAsked(read: Candidate, { context }: Scene): Promise<Candidate> {
-  const { call, ask, next: { question } = {} } = read
-  if (ask || !question) return read
+function askForAwaitedValue(candidate: Candidate, { context }: Scene): Candidate {
+  const question = candidate.next?.question
+  if (candidate.ask || !question) return candidate
   const isInThread = context.asker.conversation !== undefined
-  const asked = askAwaited(question, call, isInThread)
-  return asked ? { ...read, ask: asked } : read
+  const ask = askAwaited(question, candidate.call, isInThread)
+  return ask ? { ...candidate, ask } : candidate
 }
 
+/** Reads a message that points at something else: the alert above it, or a document that the thread has shown. */
 async function readPointer(message: Message, scene: Scene): Promise<Candidate | undefined> {
   const above = await callAboutMessageAbove(message, scene)
   return above ? { call: above } : pointedDocument(listPointerIn(message.unquotedText), message, scene)
@@ -38,9 +51,60 @@ async function readPointer(message: Message, scene: Scene): Promise<Candidate | 
 export async function answerFor({ message, scene }: OpenMessage): Promise<Candidate> {
   const pointed = await orQuestionBack(() => readPointer(message, scene))
   if (pointed) return pointed
-  const { read, stage } = await guessCall(message, scene)
-  const isSettled = stage === 'plain' || stage === 'result' || (read.isCertain && read.call.command === 'slo')
-  const best = isSettled ? read : await withBestSource(read, message, scene)
+  const { candidate: candidate, stage } = await guessCall(message, scene)
+  const isSettled = stage === 'plain' || stage === 'result' || (candidate.isCertain && candidate.call.command === 'slo')
+  const best = isSettled ? candidate : await withBestSource(candidate, message, scene)
   const checked = withChecks(orFromReview(best, message, scene), message, scene)
-  return onlyProposed(await withAwaitedAsked(checked, scene), scene)
+  return askBeforeWriting(askForAwaitedValue(checked, scene), scene)
+}
+
+const mayMeanAlert = (message: Message): boolean =>
+  (message.asks || speechIn(message).talk < 0.5) && namesNothing(message)
+
+/** Takes "seen this before?" to be about the message that it stands under. Throws a Refusal if that can't be read. */
+async function callAboutMessageAbove(message: Message, { context }: Scene): Promise<Call | undefined> {
+  const { asker, thread, overhears } = context
+  const hasSubject = thread.subject ?? thread.term ?? thread.question ?? thread.document
+  const isPointing = pointsAtMessage(message.text)
+  if (hasSubject || !(asker.repliedTo ?? asker.parent) || !(isPointing || mayMeanAlert(message))) return undefined
+  const above = asker.repliedTo ?? (overhears ? await ifAnswered(asker.parent?.()) : undefined)
+  const words = above && searchableText(`${above.text}\n${above.forwarded ?? ''}`.trim())
+  // A question such as "can I ignore this?" only gets a search under an alert.
+  if (words && (isPointing || readAlert(words))) return homeCall('search', { words })
+  if (!isPointing) return undefined
+  throw new Refusal(
+    'no-history',
+    "I can't read the message above. Choose “Find the runbook” in its menu, or paste it here.",
+  )
+}
+
+/** Reads "the second one" after a list of documents, and "what were the lessons?" after a quote from one. */
+async function pointedDocument(
+  { ordinal }: Pointer,
+  message: Message,
+  readerContext: ReaderContext,
+): Promise<Candidate | undefined> {
+  const { thread, context } = readerContext
+  const { document: id, answered, listed = [] } = thread
+  if (!id && answered !== 'document-list') return undefined
+  const match = (template: string) => matchWhole(template, message, readerContext)
+  const item = listed[ordinal ?? listed.length]
+  if (item?.id && match('[<read>] the {term} one')) return { call: homeCall('read', { id: item.id }) }
+  // In a review, these ask for its own postmortem and lines.
+  if (!id || isReview(thread)) return undefined
+  if (match('<read> <whole>')) return { call: homeCall('read', { id }) }
+  const asked = match('<section>')
+  const document = asked && (await findDocument(id, context))
+  if (!document || !isPostmortem(document)) return undefined
+  const kind = asked.label ? kindOfLabel(asked.label) : 'lesson'
+  // The search finds these, also under other headings.
+  if (kind === 'cause' || kind === 'fix') return undefined
+  const [start, other] = outlineOf(document).filter(
+    ({ section, index }) => index === section.start && kindOfLabel(section.heading) === kind,
+  )
+  if (start && !other) return { call: homeCall('read', { id, to: `${start.index}` }) }
+  return {
+    call: homeCall('read', { id }),
+    readings: ["I found no single section on that, so that's the document from its start."],
+  }
 }

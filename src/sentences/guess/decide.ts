@@ -29,15 +29,11 @@ import { CLUSTER } from './results/cluster.ts'
 import { CONVERT_RESULT } from './results/convert.ts'
 import { EDIT_SYSTEM } from './results/edit-system.ts'
 import { NAMED_PARTS } from './results/part-names.ts'
-import { DECIDING_WORD_RULES } from './rules/deciding-words.ts'
-import { KEPT_ROLES, THING_AS_PERIOD } from './rules/kept-roles.ts'
-import { DURING_MAINTENANCE } from './rules/maintenance.ts'
-import { OTHER_OBJECTIVE } from './rules/objectives.ts'
-import { OTHER_LENGTH_RULES } from './rules/other-lengths.ts'
-import { STATED_PERIOD } from './rules/periods.ts'
+import { DECIDING_WORD_RULES, OTHER_LENGTH_RULES, OTHER_OBJECTIVE } from './rules/deciding-words.ts'
+import { DURING_MAINTENANCE, STATED_PERIOD } from './rules/periods.ts'
 import { NO_ASSUMED_COPIES } from './rules/redundancy.ts'
 import { ADDRESSED, REPLY_RULES, SILENCE_RULES } from './rules/silence.ts'
-import { LOST_SUM, MISSED_CHANGE, THREAD_RULES } from './rules/thread.ts'
+import { KEPT_ROLES, LOST_SUM, MISSED_CHANGE, THING_AS_PERIOD, THREAD_RULES } from './rules/thread.ts'
 import { BEST_GUESS, FOLLOW_UP, IN_THREAD, QUESTION as TERM_QUESTION } from './terms/concepts.ts'
 import { SYSTEM_FOLLOW_UP, SYSTEM_QUESTION } from './terms/systems.ts'
 import { TEAM_TERMS } from './terms/team-terms.ts'
@@ -106,23 +102,19 @@ const RULES: readonly Rule<Scene>[] = [
   THING_AS_PERIOD,
 ]
 
-export interface Guess {
-  readonly read: Candidate
-  readonly stage: Intent['stage']
-}
-
-async function checked({ read, stage }: Guess, message: Message, scene: Scene): Promise<Guess> {
-  let current = read
+/** Each rule for this stage may put another candidate in the place of the one before. */
+async function applyRules(proposal: Candidate, stage: Intent['stage'], message: Message, scene: Scene) {
+  let candidate = proposal
   for (const { apply } of RULES.filter(({ after }) => after.includes(stage)))
-    current = (await orQuestionBack(() => apply(current, message, scene))) ?? current
-  return { read: current, stage }
+    candidate = (await orQuestionBack(() => apply(candidate, message, scene))) ?? candidate
+  return candidate
 }
 
 /** The first intent that proposes something wins. The models' scores aren't comparable, so the order decides. */
-export async function guessCall(message: Message, scene: Scene): Promise<Guess> {
+export async function guessCall(message: Message, scene: Scene) {
   for (const { stage, propose } of INTENTS) {
-    const read = await orQuestionBack(() => propose(message, scene))
-    if (read) return checked({ read, stage }, message, scene)
+    const proposal = await orQuestionBack(() => propose(message, scene))
+    if (proposal) return { candidate: await applyRules(proposal, stage, message, scene), stage }
   }
   throw new Error('The last intent has to take any message.')
 }

@@ -2,7 +2,7 @@
 
 import type { Context } from '../../core/context.ts'
 import { delegateTo } from '../../core/replies/delegate.ts'
-import { withParts } from '../../core/reply.ts'
+import { caveat, type Part, withParts } from '../../core/reply.ts'
 import {
   afterConfirmation,
   answerCall,
@@ -14,6 +14,10 @@ import {
 import { answerError } from '../../core/run/refusal-reply.ts'
 import type { Answered, AnswerTurn } from '../../core/run/turn.ts'
 import { parseDefinition } from '../../features/concepts/team/definitions.ts'
+import { openReader } from '../../features/record/reader.ts'
+import { quoted } from '../../lib/refusal.ts'
+import { isStop, words } from '../../lib/search/words.ts'
+import { findName } from '../../values/slo-names.ts'
 import { asReport } from '../forms/announcement.ts'
 import { isReportWithoutSlo } from '../forms/answer.ts'
 import { hasChoices, quotesNothing } from '../interview/next.ts'
@@ -29,9 +33,8 @@ import { readBeginning } from './interview/begin.ts'
 import { mayBeRhetorical } from './interview/clauses.ts'
 import { readAnswer } from './interview/read.ts'
 import { completeReport } from './interview/report.ts'
-import { otherServiceCaveat } from './reader/other-service.ts'
 import { readStatements, type Statements } from './reader/read.ts'
-import { takesLeave } from './reader/small-talk.ts'
+import { takesLeave } from './reader/words.ts'
 import { isSumApart, readOwnSum, readPlainForm, readPlan, readQuestion, readSum, readUnknown } from './steps.ts'
 
 /** What only seems to report an outage: words about a review's line, a sum that doesn't touch the record, and a plan. */
@@ -39,11 +42,13 @@ const REQUESTS: readonly Step[] = [readAboutEntry, readOwnSum, readPlan]
 /** Whatever only asks. */
 const QUESTIONS: readonly Step[] = [readSum, readQuestion]
 
+/** Answers with the call of the first step that reads one. Undefined if none does. */
 async function answerBy(steps: readonly Step[], text: string, turn: AnswerTurn): Promise<Answered | undefined> {
-  const read = await readBy(steps, text, turn.context)
-  return read && answerCall(withOnlyBudget(read, text, turn.context), turn)
+  const candidate = await readBy(steps, text, turn.context)
+  return candidate && answerCall(withOnlyBudget(candidate, text, turn.context), turn)
 }
 
+/** Answers what a plain form would misread: the answer to a review's open question, or a sum beside other teams' SLOs. */
 export async function answerBeforeForms(text: string, turn: AnswerTurn): Promise<Answered | undefined> {
   const answer = await answerIn(text, turn.context)
   if (answer?.hasValue) return answerInterview(answer, text, turn)
@@ -125,16 +130,34 @@ async function answerTheRest(text: string, turn: AnswerTurn, asRequest: Answered
 }
 
 /** What a message states is saved first, so that the answer to its question counts it. */
-async function answerStatements(told: Statements, text: string, turn: AnswerTurn): Promise<Answered> {
-  const { findings, write, rest, otherwise, askBack = [] } = told
+async function answerStatements(statements: Statements, text: string, turn: AnswerTurn): Promise<Answered> {
+  const { findings, write, rest, otherwise, askBack = [] } = statements
   const kept = await keep(findings, text, turn)
   const confirmation = kept && withParts(kept, await otherServiceCaveat(text, turn.context))
   const after = afterConfirmation(turn, confirmation)
   const asked = write || rest === '' ? undefined : await readBy(QUESTIONS, rest, after.context)
-  const stated = asked ? undefined : (write ?? otherwise)
-  const read = asked ?? stated
-  const answered = read && (await answerCall(withOnlyBudget(read, rest, after.context), after))
+  const candidate = asked ?? write ?? otherwise
+  const answered = candidate && (await answerCall(withOnlyBudget(candidate, rest, after.context), after))
   if (answered) return withReadParts(await withConfirmation(answered, confirmation, turn), askBack, turn)
   if (confirmation) return withReadParts(await answerReply(confirmation, turn, { writes: true }), askBack, turn)
   return withReadParts(await answerCall(await readUnknown(text, turn.context), turn), askBack, turn)
+}
+
+const PLURAL_VERBS = ['are', 'were', 'both', 'went', 'have', 'had']
+
+/** Warns that nothing is counted for "mail" in "orders and mail are down", if only "orders" has an SLO. */ async function otherServiceCaveat(
+  text: string,
+  context: Context,
+): Promise<Part | undefined> {
+  const wordList = words(text)
+  const at = wordList.findIndex((word, nth) => word === 'and' && PLURAL_VERBS.includes(wordList[nth + 2] ?? ''))
+  if (at < 1) return undefined
+  const { slos } = await openReader(context)
+  const pair = [wordList[at - 1] ?? '', wordList[at + 1] ?? '']
+  const isSaved = (word: string): boolean =>
+    slos.some(({ name }) => words(name).includes(word)) || findName(word, slos) !== undefined
+  const [other, second] = pair.filter((word) => !isSaved(word))
+  return caveat(
+    other && !second && !isStop(other) && `I know of no SLO called ${quoted(other)}, so I count nothing for that.`,
+  )
 }

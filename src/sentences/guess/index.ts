@@ -1,4 +1,8 @@
-// The one door to guessing. Only the router opens it, when it's first needed, and Nines still works if it returns nothing.
+// The one door to guessing: reading free words without a language model. "We were down 47 minutes, slo 99.9" becomes the call
+// `/budget 99.9 47m`. Only the router opens it, when it's first needed, and Nines still works if it returns nothing.
+//
+// free-words.ts has a message's path. reader/ finds what it states. For what it asks, decide.ts hears the intents and applies the
+// rules/, and sources/ lets the library, the documents or help outbid that guess.
 
 import type { Context } from '../../core/context.ts'
 import type { Candidate } from '../../core/grammar/candidate.ts'

@@ -16,7 +16,7 @@ export const STAGES = ['plain', 'result', 'label', 'term', 'follow-up', 'write',
 export interface Intent<R = ReaderContext, C = Candidate> {
   readonly name: string
   readonly stage: (typeof STAGES)[number]
-  /** A message that it takes and a similar one that it doesn't, both tested. Earlier messages stand before " || ", and "@" marks a direct one. */
+  /** A message that it takes and a similar one that it doesn't. Earlier messages stand before " || ", and "@" marks a direct one. */
   readonly catches: string
   readonly leaves: string
   /** Undefined if the message wants something else. A value that can't be read may throw its Refusal. */

@@ -5,12 +5,12 @@ import type { Message } from '../../core/message.ts'
 import type { Question } from '../../core/question.ts'
 import { ASKS_DEPLOY } from '../../features/incidents/phrases.ts'
 import { omitUndefined } from '../../lib/omit-undefined.ts'
-import { words } from '../../lib/search/words.ts'
+import { hasAnyOf, words } from '../../lib/search/words.ts'
 import { FELL_BY } from '../../values/outage/impact.ts'
 import { LONGEST_SENTENCE } from '../analyse.ts'
 
 /** The question as it was before a reading that nobody confirmed. Undefined if the guess was all that the thread knew. */
-export function withoutGuess(question: Question): Question | undefined {
+function withoutGuess(question: Question): Question | undefined {
   const { open, unsure, previous, isSaved } = question
   if (open !== 'which' || !unsure) return question
   const wanted = previous?.outages && previous.target ? 'budget' : question.wanted
@@ -33,7 +33,7 @@ export function standsAlone({ text, period, report, mood, asks, targets, names }
 /** Asks how things really stand, which ends a what-if. */
 const REAL_STATE = /\b(?:really|actually|actuals?|real|true|irl)\b|^\W*(?:(?:so|ok|and),? )?what(?:'?s| is) left\W*$/i
 /** Opens a what-if of its own, rather than going on with the last one. */
-export const SUPPOSES_ANEW =
+const SUPPOSES_ANEW =
   /(?:^\W*|[.:] )(?:what if|if|suppose|imagine|assume|say|had)\b(?!.*\b(?:also|too|as well|on top|then(?!\W*$|,? (?:what|how|where)))\b)|\b(?:hypothetically|counterfactual|thought experiment|(?:different|other|new|separate) (?:question|scenario|assumption|what.if)|the (?:real|actual) (?:outage|incident))\b/i
 
 /** With one of these, a question stays with what was last supposed. */
@@ -42,15 +42,15 @@ const GOES_ON = ['then', 'case', 'that']
 /** Without a "would", a question with one of these is about what really happened. */
 const OF_FACTS = ['left', 'remaining', 'did', 'used', 'cost', 'are']
 
-const leavesScenario = ({ text, values, mood, targets, asks }: Message): boolean =>
-  mood === 'hypothetical'
-    ? SUPPOSES_ANEW.test(text) && targets.length === 0
-    : values.length === 0 &&
-      (REAL_STATE.test(text) ||
-        ((ASKS_DEPLOY.test(text) || (asks && saysAny(text, OF_FACTS))) && !saysAny(text, GOES_ON)))
+/** Whether a message ends the thread's what-if, by supposing something new or by asking how things really stand. */
+function leavesScenario({ text, values, mood, targets, asks }: Message): boolean {
+  if (mood === 'hypothetical') return SUPPOSES_ANEW.test(text) && targets.length === 0
+  if (values.length > 0) return false
+  const asksForFacts = ASKS_DEPLOY.test(text) || (asks && saysAny(text, OF_FACTS))
+  return REAL_STATE.test(text) || (asksForFacts && !saysAny(text, GOES_ON))
+}
 
-export const saysAny = (text: string, list: readonly string[]): boolean =>
-  words(text).some((word) => list.includes(word))
+export const saysAny = (text: string, list: readonly string[]): boolean => hasAnyOf(words(text), list)
 
 /** After asking what some SLO allows, "how much do we have left?" is about the team's own again. */
 const endsDetour = ({ text, values, period }: Message, { wanted, aside }: Question): boolean =>
@@ -68,18 +68,14 @@ export function questionBefore(message: Message, { thread, slos }: ReaderContext
   // What the thread remembers of a saved SLO is only a part of what was spent.
   if (question.isSaved && (slos.length === 0 || message.text.length > LONGEST_SENTENCE || standsAlone(message)))
     return undefined
-  if (subject?.target && endsDetour(message, question))
-    return {
-      wanted: 'budget',
-      facts: omitUndefined({ ...question.aside, target: subject.target, window: subject.window }),
-    }
-  if (subject?.whatIf && subject.told[0] && !question.isSaved && question.facts.outages && leavesScenario(message))
-    return {
-      ...question,
-      facts: {
-        ...question.facts,
-        ...omitUndefined({ outages: subject.told, target: subject.target, window: subject.window }),
-      },
-    }
-  return (message.asks && message.values.length === 0 && withoutGuess(question)) || question
+  if (subject?.target && endsDetour(message, question)) {
+    const facts = omitUndefined({ ...question.aside, target: subject.target, window: subject.window })
+    return { wanted: 'budget', facts }
+  }
+  if (subject?.whatIf && subject.told[0] && !question.isSaved && question.facts.outages && leavesScenario(message)) {
+    const realFacts = omitUndefined({ outages: subject.told, target: subject.target, window: subject.window })
+    return { ...question, facts: { ...question.facts, ...realFacts } }
+  }
+  const onlyAsks = message.asks && message.values.length === 0
+  return onlyAsks ? (withoutGuess(question) ?? question) : question
 }

@@ -1,7 +1,7 @@
 // Guesses what a typed line means after the grammar has refused it. A calculation's guess is only a button.
 
 import { isDeepStrictEqual } from 'node:util'
-import { type Call, HOME, isDeclined } from '../../core/call.ts'
+import { type Call, HOME } from '../../core/call.ts'
 import { isCalculation } from '../../core/command.ts'
 import type { Context } from '../../core/context.ts'
 import { type CommandLine, splitCommand } from '../../core/grammar/aliases.ts'
@@ -19,10 +19,10 @@ import { quantitiesIn } from '../../values/quantity.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { CLOCK_SPELLINGS, withSpokenInFigures } from '../../values/scan/spellings.ts'
 import type { Clock, Quantity } from '../../values/types.ts'
+import { hasNoAnswer } from './call-kinds.ts'
 import { helpOnCommand } from './sources/help.ts'
 import { readAsSentence } from './steps.ts'
-import { askWhichReading } from './sums/ask-back.ts'
-import { isBare } from './sums/candidate.ts'
+import { askWhichReading, isBare } from './sums/candidate.ts'
 import { type Answerable, readQuestion, verdictOn } from './sums/question.ts'
 
 /** What to answer in place of the refusal. Undefined if there's no guess. */
@@ -39,6 +39,7 @@ export async function offerReading(refusal: Refusal, typed: string, turn: Turn):
   return readings[0] && isNew(readings[0]) ? questionCandidate(offeringFirst(readings, refusal)) : undefined
 }
 
+/** Puts the guessed readings before the refusal's own buttons. A refusal that is already a question keeps its words. */
 function offeringFirst(readings: readonly Answerable[], refusal: Refusal): Refusal {
   const guess = askWhichReading(readings)
   const asksAlready = refusal.message.endsWith('?')
@@ -120,20 +121,21 @@ function valuesOf({ raw }: Call): string {
 async function readAsPlainWords(typed: string, { context, prefix }: Turn): Promise<Candidate | undefined> {
   const line = splitCommand(typed, context.commands, prefix)
   const text = line?.command.names ? line.rest : typed.replace(`/${prefix}`, '').replace(/^\//, '')
-  const read = await readAsSentence(text, { ...context, isCommand: true })
-  const isLost = leadsNowhere(read, text, context)
-  if (line) return isLost || isFarFetched(line, read, context) ? undefined : read
+  const candidate = await readAsSentence(text, { ...context, isCommand: true })
+  const isLost = leadsNowhere(candidate, text, context)
+  if (line) return isLost || isFarFetched(line, candidate, context) ? undefined : candidate
   // Whoever types "/postmortem" wants one, and not its definition.
   const [name = ''] = text.split(' ')
-  const help = (isLost || read.call.command === 'concept') && (await helpOnCommand(name))
+  const help = (isLost || candidate.call.command === 'concept') && (await helpOnCommand(name))
   if (help) return { call: help }
-  return isLost ? undefined : read
+  return isLost ? undefined : candidate
 }
 
-function leadsNowhere({ call, ask }: Candidate, text: string, { library }: Context): boolean {
+/** Whether the guess is no better than the refusal: it isn't understood, or only leads to help or a search. */
+function leadsNowhere(candidate: Candidate, text: string, { library }: Context): boolean {
+  const { call, ask } = candidate
   const isSearch = call.command === 'concept' && library.namesIn(text).length === 0
-  const isLost = ask ? ask.code === 'not-understood' : isDeclined(call) || call.form.startsWith('no-')
-  return isLost || isSearch || ['help', 'search'].includes(call.form)
+  return ask?.code === 'not-understood' || hasNoAnswer(candidate) || isSearch || ['help', 'search'].includes(call.form)
 }
 
 /** Only a whole sentence may mean another command. A calculation may go by a saved SLO, though. */

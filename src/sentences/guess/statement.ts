@@ -8,9 +8,12 @@ import { hasAnyOf } from '../../lib/format/phrases.ts'
 import { words } from '../../lib/search/words.ts'
 import { TROUBLE } from '../../values/outage/roles.ts'
 import { wordSet } from '../../values/scan/words-beside.ts'
+import type { ScannedValue } from '../../values/types.ts'
+import { valuesIn } from '../../values/values.ts'
 import { asksOfReview, surelyMeans, tellsOfStory } from '../meanings/review.ts'
 import type { Scene } from '../message.ts'
 import { hasOwnTarget } from '../thread.ts'
+import { isSum } from './call-kinds.ts'
 
 const POLITE = wordSet(
   'ok okay so and now then also please pls plz thanks can could would you u just quickly hey kindly request to',
@@ -21,6 +24,12 @@ const REQUESTS = wordSet(
 )
 const wishes = hasAnyOf('i need, i want')
 const FEW_WORDS = 3
+
+export const isTimeOfDay = ({ kind }: ScannedValue): boolean => kind === 'time' || kind === 'range'
+
+/** Whether the text has a value of one of these kinds. "Down 14:00-14:20" has a `range`. */
+export const hasValueOfKind = (text: string, ...kinds: ScannedValue['kind'][]): boolean =>
+  valuesIn(text).some(({ kind }) => kinds.includes(kind))
 
 /** The first word of each clause that isn't only polite. */
 export const openingWords = ({ unquotedText }: Message): string[] =>
@@ -38,20 +47,21 @@ export const isFragment = ({ unquotedText, values }: Message): boolean =>
   values.length === 0 && words(unquotedText).length <= FEW_WORDS && !TROUBLE.test(unquotedText)
 
 /** Whether it says that something went wrong, and doesn't only imagine that. */
-export function tellsOfOutage({ mood, clauses, report }: Message): boolean {
+function tellsOfOutage({ mood, clauses, report }: Message): boolean {
   if (mood === 'hypothetical') return false
   return clauses.some(({ masked, values }) => TROUBLE.test(masked) || (values.length > 0 && report.outages.length > 0))
 }
 
-export function isForSmallReader(read: Candidate, message: Message, scene: Scene): boolean {
+/** Whether a message states something for the record, such as "checkout was down at 14:00", whatever call it was read as. */
+export function isForSmallReader(candidate: Candidate, message: Message, scene: Scene): boolean {
   const { review, thread, context } = scene
-  const { call } = read
-  const isSum = isCalculation(context.commands, call)
+  const { call } = candidate
   // A sum with its own target stays a sum, and so do its follow-ups.
-  if (isSum && !review && (message.targets.length > 0 || hasOwnTarget(message, thread))) return false
+  if (isSum(candidate, context) && !review && (message.targets.length > 0 || hasOwnTarget(message, thread)))
+    return false
   // The confirmation of a report says what's left, and a what-if would lose the outage.
-  if (call.raw.another && read.also?.call.form === 'tell') return true
-  if (isRequest(message) || (read.ask?.code === 'confirm' && !tellsOfOutage(message))) return false
+  if (call.raw.another && candidate.also?.call.form === 'tell') return true
+  if (isRequest(message) || (candidate.ask?.code === 'confirm' && !tellsOfOutage(message))) return false
   const namesPart = isFragment(message) && !tellsOfStory(message.masked)
   // "ELI5 thundering herd" asks for a term without any word that says so.
   if (review && call.command === 'concept' && surelyMeans(message.masked, 'term')) return false
@@ -59,8 +69,9 @@ export function isForSmallReader(read: Candidate, message: Message, scene: Scene
   return tellsOfOutage(message) && isFirstReport(call, message, scene)
 }
 
+/** Outside a review: whether a message that tells of an outage reports it, and isn't only a sum. */
 function isFirstReport(call: Call, message: Message, { slos, thread, context }: Scene): boolean {
-  const hasTimeOfDay = message.values.some(({ kind }) => kind === 'time' || kind === 'range')
+  const hasTimeOfDay = message.values.some(isTimeOfDay)
   if (slos.length > 0) return call.command !== 'calc' && !(call.form === 'what-if' && call.raw.on)
   // Without a saved SLO, a bare length is a sum that asks for its target.
   return isCalculation(context.commands, call) ? hasTimeOfDay && !thread.question && call.command === 'budget' : true

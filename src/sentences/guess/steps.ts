@@ -1,10 +1,7 @@
 // The steps that read free words into a call. But for the plain forms and a review's notes, they only read or ask.
 
-import { isDeclined } from '../../core/call.ts'
-import { findSubcommand, isCalculation } from '../../core/command.ts'
 import type { Context } from '../../core/context.ts'
 import type { Candidate } from '../../core/grammar/candidate.ts'
-import { missingOf } from '../../core/grammar/take-values.ts'
 import type { Message } from '../../core/message.ts'
 import { storeIsDown } from '../../core/refusals.ts'
 import { cachePerObject } from '../../lib/runtime/recent.ts'
@@ -13,11 +10,11 @@ import { type OpenMessage, openMessage } from '../message.ts'
 import type { Step } from '../step.ts'
 import { hasOwnTarget, threadSlo } from '../thread.ts'
 import { answerFor } from './answer.ts'
+import { hasNoAnswer, isSum, missingOptions } from './call-kinds.ts'
 import { standsAlone } from './last-sum.ts'
 import { DOWNTIME_AHEAD } from './record-questions/ahead.ts'
 import { isForSmallReader, isFragment } from './statement.ts'
-import { askToKeep, readAboutSlo, readStrayYes, readUnheard } from './unheard.ts'
-import { refuseUnsaved } from './unsaved.ts'
+import { askToKeep, readAboutSlo, readStrayYes, readUnheard, refuseUnsaved } from './unanswered.ts'
 
 /** The steps share one reading, and each only returns it if it's of its own kind. */
 const readingOf = cachePerObject((opened: OpenMessage) => answerFor(opened))
@@ -33,8 +30,8 @@ async function openAsMeant(text: string, context: Context): Promise<OpenMessage>
   const isOnSlo = scene.hasSlo || message.names.length > 0 || threadSlo(scene.thread) !== undefined
   const hasNumbers = message.values.some(({ kind }) => kind !== 'period' && kind !== 'day')
   if (scene.slos.length === 0 || isOnSlo || !(hasNumbers || scene.thread.question)) return opened
-  const read = await readingOf(withoutSlos(opened))
-  return isSum(read, context) && read.ask?.code !== 'guess' ? withoutSlos(opened) : opened
+  const candidate = await readingOf(withoutSlos(opened))
+  return isSum(candidate, context) && candidate.ask?.code !== 'guess' ? withoutSlos(opened) : opened
 }
 
 /** Whether the message is a sum that the SLOs in sight have no part in, since they're other teams'. */
@@ -44,8 +41,8 @@ export const isSumApart = async (text: string, context: Context): Promise<boolea
 /** For the name of a term, unless it reads as a request, as "quiz" does. */
 export async function readTermName(text: string, context: Context): Promise<Candidate | undefined> {
   const opened = await openAsMeant(text, context)
-  const read = opened.scene.review ? undefined : await readingOf(opened)
-  return read?.call.command === 'concept' ? finished(read, opened) : undefined
+  const candidate = opened.scene.review ? undefined : await readingOf(opened)
+  return candidate?.call.command === 'concept' ? finished(candidate, opened) : undefined
 }
 
 export const readPlainForm: Step = async (text, context) => readForm(await openAsMeant(text, context))
@@ -68,55 +65,55 @@ export const readOwnSum: Step = async (text, context) => {
   const goesOn = hasOwnTarget(message, scene.thread) || (lacksSlo && scene.thread.question !== undefined)
   const isApart = message.asks && (lacksSlo || isUndatedSum(message))
   if (scene.review || !(goesOn || isApart)) return undefined
-  const read = await readingOf(opened)
-  const isWhole = !read.ask && missingValues(read, context).length === 0
-  return isSum(read, context) && (goesOn || isWhole) ? finished(read, opened) : undefined
+  const candidate = await readingOf(opened)
+  const isWhole = !candidate.ask && missingOptions(candidate.call, context).length === 0
+  return isSum(candidate, context) && (goesOn || isWhole) ? finished(candidate, opened) : undefined
 }
 
 /** "Maintenance checkout 20m sunday" only announces downtime. The small reader would store it on last Sunday. */
 export const readPlan: Step = async (text, context) => {
   const opened = await openAsMeant(text, context)
   const { message, scene } = opened
-  const read = message.asks || message.clauses.length > 1 ? undefined : await DOWNTIME_AHEAD.propose(message, scene)
-  return read && finished(read, opened)
+  const candidate =
+    message.asks || message.clauses.length > 1 ? undefined : await DOWNTIME_AHEAD.propose(message, scene)
+  return candidate && finished(candidate, opened)
 }
 
-const missingValues = ({ call }: Candidate, { commands }: Context): readonly string[] => {
-  const subcommand = findSubcommand(commands, call)
-  return subcommand ? missingOf(subcommand, call.raw) : []
-}
-
+/** A step that returns the shared reading if it's of this kind, and the message states nothing for the record. */
 const stepFor =
-  (isOwn: (read: Candidate, context: Context) => boolean): Step =>
+  (isOwn: (candidate: Candidate, context: Context) => boolean): Step =>
   async (text, context) => {
     const opened = await openAsMeant(text, context)
     const { message, scene } = opened
-    const read = await readingOf(opened)
-    return isOwn(read, context) && !isForSmallReader(read, message, scene) ? finished(read, opened) : undefined
+    const candidate = await readingOf(opened)
+    return isOwn(candidate, context) && !isForSmallReader(candidate, message, scene)
+      ? finished(candidate, opened)
+      : undefined
   }
-
-const isSum = ({ call }: Candidate, { commands }: Context): boolean => isCalculation(commands, call)
-const isUnanswered = ({ call, ask }: Candidate): boolean => !ask && (isDeclined(call) || call.form.startsWith('no-'))
 
 /** A calculation, or a follow-up on one. */
 export const readSum: Step = stepFor(isSum)
 
 /** A question for the record, the library, the team's documents or help. */
-export const readQuestion: Step = stepFor((read, context) => !isSum(read, context) && !isUnanswered(read))
+export const readQuestion: Step = stepFor((candidate, context) => !isSum(candidate, context) && !hasNoAnswer(candidate))
 
 /** For whatever is left: says that nothing was saved or what Nines can't do, or stays quiet. */
 export async function readUnknown(text: string, context: Context): Promise<Candidate> {
   const opened = await openAsMeant(text, context)
   const { message, scene } = opened
-  const read = await readingOf(opened)
-  if (isUnanswered(read) && scene.lacksStore && read.call.form !== 'quiet') throw storeIsDown()
-  if (isUnanswered(read)) refuseUnsaved(message, scene)
+  const candidate = await readingOf(opened)
+  if (hasNoAnswer(candidate) && scene.lacksStore && candidate.call.form !== 'quiet') throw storeIsDown()
+  if (hasNoAnswer(candidate)) refuseUnsaved(message, scene)
   // The library's words on a remark would pass for its confirmation.
-  if (scene.review && read.call.command === 'concept' && !isFragment(message) && !context.asker.readOnly)
+  if (scene.review && candidate.call.command === 'concept' && !isFragment(message) && !context.asker.readOnly)
     return askToKeep(text)
-  const reply = readStrayYes(message, scene) ?? (read.call.form === 'quiet' && readUnheard(text, message, scene))
-  const isLost = read.call.form === 'quiet' || (read.call.form === 'unsure' && !scene.review)
-  return reply || (isLost && !read.ask && readAboutSlo(text, message, scene)) || finished(read, opened)
+  const strayYes = readStrayYes(message, scene)
+  if (strayYes) return strayYes
+  const unheard = candidate.call.form === 'quiet' && readUnheard(text, message, scene)
+  if (unheard) return unheard
+  const isLost =
+    !candidate.ask && (candidate.call.form === 'quiet' || (candidate.call.form === 'unsure' && !scene.review))
+  return (isLost && readAboutSlo(text, message, scene)) || finished(candidate, opened)
 }
 
 /** For the words of a guessed command, which never reach the small reader and never write without a Yes. */

@@ -1,8 +1,12 @@
-// What the learned parts of the reader look at: the words around each number, its kind and size, and the other numbers beside it.
+// models/ has the reader's learned models. In "down 47m, slo 99.9", they find that a budget is wanted and that 99.9 is the target.
+// This file opens the weights for such questions, and has their features: each number's words, kind, size and neighbours.
 //
 // Every feature is a hash, so that no text is put together while a question is read. The weights belong to these numbers:
 // whoever changes something here has to run `npm run learn -- questions` again, which a test makes sure of.
 
+import type { LinearModel } from '../../../lib/math/regression.ts'
+import { weightsPath } from '../../../lib/runtime/paths.ts'
+import { openModels } from '../../../lib/runtime/weights.ts'
 import type { ScannedValue } from '../../../values/types.ts'
 import { EDGE, hashOf, KINDS, kindOf, mix, type Tokens } from '../../meanings/tokens.ts'
 
@@ -285,4 +289,22 @@ export function wantedFeatures(
   }
   add(mix(73, kinds))
   return out
+}
+
+export const weightsFile = weightsPath('questions')
+
+export interface LearnedModels extends Models {
+  readonly judge: readonly number[]
+}
+
+export function openWeights(): LearnedModels {
+  const { head, models } = openModels(weightsFile)
+  const [wanted, roles, speech] = models as [LinearModel, LinearModel, LinearModel]
+  return { wanted, roles, speech, judge: head.judge }
+}
+
+export interface Models {
+  readonly wanted: LinearModel
+  readonly roles: LinearModel
+  readonly speech: LinearModel
 }

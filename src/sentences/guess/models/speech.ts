@@ -6,7 +6,7 @@ import { addScores, type LinearModel, toLogs } from '../../../lib/math/regressio
 import { cachePerObject } from '../../../lib/runtime/recent.ts'
 import { scan } from '../../../values/scan/scan.ts'
 import { mix, tokensOf } from '../../meanings/tokens.ts'
-import { openWeights } from './weights.ts'
+import { openWeights } from './features.ts'
 
 /** The start of a longer message tells enough. */
 const LONGEST = 400

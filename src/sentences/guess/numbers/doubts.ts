@@ -1,5 +1,7 @@
-// Guards for follow-ups. One misread message makes every later answer in its thread wrong, so a likely reading is still asked back if
-// the words leave room for another.
+// numbers/ checks a sum's numbers against its words. After "down 47m", "the Redis one was 7 minutes" may correct an outage or add one.
+//
+// This file guards follow-ups. One misread message makes every later answer in its thread wrong, so a likely reading is still asked
+// back if the words leave room for another.
 
 import { isDeepStrictEqual } from 'node:util'
 import type { Facts, Question } from '../../../core/question.ts'
@@ -64,7 +66,8 @@ export function rivalsOf(before: Question, reading: WeighedReading, message: Sen
     (rest, { kind, from, to }) => (/time$|day|period/.test(kind) ? rest : `${rest.slice(0, from)}#${rest.slice(to)}`),
     text,
   )
-  const [known, next] = [oneByOne(knownIn(before), text), knownIn(reading)]
+  const known = oneByOne(knownIn(before), text)
+  const next = knownIn(reading)
   const followUp = { ...message, before, reading, masked, known, next }
   // The other doubts are about the thread's own outages, and a saved SLO's come from its ledger.
   if (before.isSaved) return windowIsInPassing(followUp)
@@ -115,7 +118,8 @@ const notAmong = (outages: readonly Outage[], others: readonly Outage[]): Outage
 
 function outageRivals(followUp: FollowUp): Rivals {
   const { known, next } = followUp
-  const [{ outages: old = [] }, { outages = [] }] = [known, next]
+  const old = known.outages ?? []
+  const outages = next.outages ?? []
   if (old.length === 0) return undefined
   const change = {
     ...followUp,
@@ -139,21 +143,13 @@ function outageRivals(followUp: FollowUp): Rivals {
 function plannedMayBeInside({ text, known, next, growth }: OutageChange): Rivals {
   const planned = known.excluded ? 0 : (next.excluded ?? 0)
   if (!(planned > 0) || growth !== 0 || SEPARATE.test(text)) return undefined
-  return [resizeOutage(known, -1, (seconds) => seconds - planned) ?? []].flat()
+  const shortened = resizeOutage(known, -1, (seconds) => seconds - planned)
+  return shortened ? [shortened] : []
 }
 
 /** The words speak of a difference, an exception, a repeat or a sum, and the reading does something else. */
-function wordsSayOtherwise({
-  text,
-  masked,
-  reading,
-  known,
-  next,
-  old,
-  outages,
-  growth,
-  isPointed,
-}: OutageChange): Rivals {
+function wordsSayOtherwise(change: OutageChange): Rivals {
+  const { text, masked, reading, known, next, old, outages, growth, isPointed } = change
   const missesDifference =
     !/longer|shorter/.test(reading.change ?? '') && DIFFERENCE.test(masked) && outages.length >= old.length
   const missesException =
@@ -180,7 +176,8 @@ function twoMayBeOne({ text, next, old, outages, lost: [lost], gained: [, second
 /** The other readings, if this one puts an outage in the place of another and the message doesn't say which. */
 function rivalsOfReplacing(change: OutageChange): Rivals {
   const { text, reading, known, next, isPointed } = change
-  const [[lost], [fresh, second]] = [change.lost, change.gained]
+  const [lost] = change.lost
+  const [fresh, second] = change.gained
   const replacesAll = IN_TOTAL.test(text) || reading.change === 'sum' || reading.change === 'undo'
   if (!lost || !fresh || second || replacesAll || isPointed || next.excluded !== known.excluded) return undefined
   return mayBeAdded(change, lost, fresh) ?? anotherMayBeReplaced(change, lost, fresh)

@@ -1,14 +1,15 @@
-// Follow-ups that the labels can't say: "it hit everybody", a missing unit, "one is enough".
+// Follow-ups that the labels can't say: "it hit everybody", a missing unit, "one is enough", and a change of one credit tier.
 
 import type { Facts, Question } from '../../../core/question.ts'
 import { omitUndefined } from '../../../lib/omit-undefined.ts'
 import { scanFully } from '../../../values/scan/full-scan.ts'
 import { secondsOf, UNIT } from '../../../values/scan/lengths.ts'
+import { exact } from '../../../values/scan/numbers.ts'
 import type { Clock, ScannedValue } from '../../../values/types.ts'
 import { joinsIn } from '../../sum-facts/joins.ts'
+import { isPercent } from '../../sum-facts/parts.ts'
 import { knownIn } from '../../sum-facts/thread.ts'
 import { pointedAt, type Sentence } from '../sums/follow-up.ts'
-import { withOneTier } from './one-tier.ts'
 
 interface FollowUp {
   readonly text: string
@@ -21,7 +22,7 @@ interface FollowUp {
 
 interface Change {
   /** Matches the message with its amount as "#". A message with an amount needs a pattern that has the "#". */
-  readonly said: RegExp
+  readonly pattern: RegExp
   apply(facts: Facts, followUp: FollowUp): Facts | undefined
 }
 
@@ -74,14 +75,14 @@ function joinParts({ need, ...facts }: Facts, { text }: FollowUp): Facts | undef
 
 const CHANGES: readonly Change[] = [
   {
-    said: new RegExp(
+    pattern: new RegExp(
       String.raw`^(?!.*#)(?:(?:${LEAD},? )*|.*[,.;] (?:${LEAD} )+)(?:${EVERYBODY})(?: ${TAIL})*(?:\W*$|, (?:then|what|how|not|sorry))`,
       'i',
     ),
     apply: hitEverybody,
   },
-  { said: new RegExp(`^[^#]*#|${ONLY_UNIT.source}`, 'iu'), apply: giveUnit },
-  { said: /^[^#]*\b(?:both|all|either|any|one|series|parallel|redundant)\b/i, apply: joinParts },
+  { pattern: new RegExp(`^[^#]*#|${ONLY_UNIT.source}`, 'iu'), apply: giveUnit },
+  { pattern: /^[^#]*\b(?:both|all|either|any|one|series|parallel|redundant)\b/i, apply: joinParts },
 ]
 
 const LONGEST = 120
@@ -111,7 +112,7 @@ function applyFirstChange(message: Sentence, before: Question): Facts | undefine
   const masked = amount ? `${text.slice(0, amount.from)}#${text.slice(amount.to)}` : text
   const pointers = quantities.filter((quantity) => quantity !== amount)
   const outageIndex = pointedAt(known.outages ?? [], { ...message, quantities: pointers }) ?? -1
-  const fitting = CHANGES.filter(({ said }) => said.exec(masked)?.[0].includes('#') === (amount !== undefined))
+  const fitting = CHANGES.filter(({ pattern }) => pattern.exec(masked)?.[0].includes('#') === (amount !== undefined))
   return fitting.flatMap(({ apply }) => apply(known, { text, amount, before, outageIndex }) ?? [])[0]
 }
 
@@ -122,4 +123,42 @@ export function factsAfterChange(text: string, before: Question, clock: Clock): 
   const changed = applyFirstChange(message, before)
   if (changed) return [changed]
   return before.facts.tiers ? withOneTier(knownIn(before), message) : []
+}
+
+/** With these, a percentage is a new tier, or no tier at all. */
+const OTHER =
+  /\b(?:add\w*|also|too|another|plus|forgot|an? (?!\d)|second (?!tier|one)|each|all|every|both|target|slo|reach|hit|enough|meet|promise|allow\w*|(?<!rather )than|without|remove)\b/i
+const OF_SOMETHING =
+  /^ (?!(?:instead|now|then|avail\w*|uptime|back|credit|tier|though|actually|sorry|please|for|on)\b)\p{L}/iu
+const BORDER = /\b(?:tier|threshold|border|kicks? in|cut-?off)\b/i
+const CREDIT = /\b(?:tier|credits?|back|refund|pays?)\b/i
+
+function tierValueOf(quantity: ScannedValue): number {
+  if (isPercent(quantity)) return exact(100 * quantity.value)
+  return quantity.kind === 'number' ? quantity.value : Number.NaN
+}
+
+/** Reads "make the 25% tier 30%". Returns the facts for each credit tier that it may mean, and none for any other message. */
+function withOneTier(facts: Facts, { text, quantities }: Sentence): Facts[] {
+  const { tiers = [] } = facts
+  const amounts = quantities.filter((each) => !/^(?:one|first|second|third)$/i.test(each.text))
+  const values = amounts.map(tierValueOf)
+  // Of two values one is new, and the other says which tier is meant.
+  const olds = values.length === 2 ? values.filter((each) => tiers.some((tier) => tier.includes(each))) : []
+  const old = /\b(?:not|instead of|rather than) \d/i.test(text) ? olds.at(-1) : olds[0]
+  const [value, other] = values.filter((each) => each !== old)
+  if (value === undefined || other !== undefined || !(value <= 100) || OTHER.test(text)) return []
+  // "The db is at 80% CPU" is a percentage of something else.
+  if (OF_SOMETHING.test(text.slice(amounts.at(-1)?.to))) return []
+  // "Which tier is 99.2 in?" asks about an availability.
+  if (/\b(?:which|what) (?:tier|credit)|credit (?:at|for|if)|users|customers|requests/i.test(text)) return []
+  const isBorder = value >= 90 && value < 100
+  // "25% below 98" is a whole tier.
+  const changesBorder = BORDER.test(text) || (old !== undefined && old >= 90)
+  const changesCredit = amounts.some(isPercent) && (old !== undefined || CREDIT.test(text))
+  if (!(isBorder ? changesBorder : changesCredit)) return []
+  return tiers.flatMap(([below, credit], at) => {
+    if (old !== undefined && !tiers[at]?.includes(old)) return []
+    return { ...facts, tiers: tiers.with(at, isBorder ? [value, credit] : [below, value]) }
+  })
 }

@@ -8,9 +8,10 @@ import { saysNothingSpent } from '../../sum-facts/parts.ts'
 import { hitEverybody } from '../sums/left-out.ts'
 
 interface Unstated {
-  readonly said: RegExp
+  readonly pattern: RegExp
   /** Whether the facts leave it open. */
   readonly open: (facts: Facts, text: string) => boolean
+  /** The question back. */
   readonly ask: string
   /** The option that the answer goes to, if there's one. */
   readonly option?: 'outages' | 'errors'
@@ -28,62 +29,67 @@ const hasCap = (text: string): boolean =>
 const UNSTATED: readonly Unstated[] = [
   {
     // "From 9h10 to 9h45" and "10m to 20m" aren't two outages.
-    said: /\d ?(?:h|m|min)\d* ?(?:to|until|till|[-–]) ?\d+ ?(?:h|m|min)|\b(?:start\w*|began|from|at) \d\d?h\d\d/i,
+    pattern: /\d ?(?:h|m|min)\d* ?(?:to|until|till|[-–]) ?\d+ ?(?:h|m|min)|\b(?:start\w*|began|from|at) \d\d?h\d\d/i,
     open: ({ outages = [] }) => outages.length > 1,
     ask: 'How long was it down? Write clock times with a colon, like 9:10-9:45.',
     option: 'outages',
   },
   {
-    said: /\b(?:(?:elevated|intermittent|sporadic|partial|some|increased) (?:errors?|5xx|failures|timeouts)|only some (?:\w+ ){1,3}fail\w*|brownout|not sure how many)\b/i,
+    pattern:
+      /\b(?:(?:elevated|intermittent|sporadic|partial|some|increased) (?:errors?|5xx|failures|timeouts)|only some (?:\w+ ){1,3}fail\w*|brownout|not sure how many)\b/i,
     open: hitEverybody,
     ask: 'What share of requests failed? Say “5%”, or “all of them”.',
     option: 'errors',
   },
   {
-    said: /\b(?:nobody|no one|no idea|not sure|unknown|don['’]?t know|didn['’]?t (?:note|write))\b.{0,40}\b(?:end(?:ed)?|long|over|stopp?ed|back)\b|\bdown since the last\b|\bas long as the (?:first|last|other|previous)\b/i,
+    pattern:
+      /\b(?:nobody|no one|no idea|not sure|unknown|don['’]?t know|didn['’]?t (?:note|write))\b.{0,40}\b(?:end(?:ed)?|long|over|stopp?ed|back)\b|\bdown since the last\b|\bas long as the (?:first|last|other|previous)\b/i,
     open: () => true,
     ask: 'How long was each outage, from start to end?',
     option: 'outages',
   },
   {
-    said: /\b(?:some|a few|several|many|most|\d[\d.,]*k?) (?:of (?:our|the) )?(?:users|customers|people|clients) (?:\w+ )?(?:couldn['’]?t|could not|can['’]?t|were|had|got|saw|lost|hit|affected|unable)\b/i,
+    pattern:
+      /\b(?:some|a few|several|many|most|\d[\d.,]*k?) (?:of (?:our|the) )?(?:users|customers|people|clients) (?:\w+ )?(?:couldn['’]?t|could not|can['’]?t|were|had|got|saw|lost|hit|affected|unable)\b/i,
     open: hitEverybody,
     ask: 'Which share of all users did it hit? Say “30% of users”, or “everybody”.',
   },
   {
-    said: /\b(?:every|each) (?:single )?(?:day|night|morning|evening|hour|week|\w+day)\b|\b(?:nightly|hourly)\b|\b(?:daily|weekly) (?:restart|reboot|deploy|release|patch|maint|backup|job)/i,
+    pattern:
+      /\b(?:every|each) (?:single )?(?:day|night|morning|evening|hour|week|\w+day)\b|\b(?:nightly|hourly)\b|\b(?:daily|weekly) (?:restart|reboot|deploy|release|patch|maint|backup|job)/i,
     open: (facts) => isDown(facts) && facts.repeats === undefined && !facts.outages?.[0]?.times,
     ask: 'How long was it down in the whole window, all times together?',
     option: 'outages',
   },
   {
-    said: /\b(?:daily|(?:a|per|each|every) day)\b/i,
+    pattern: /\b(?:daily|(?:a|per|each|every) day)\b/i,
     open: ({ total, failed, rate, window = '1d' }) =>
       total !== undefined && rate === undefined && (failed !== undefined || window !== '1d'),
     ask: 'How many requests were there in the whole window?',
   },
   {
-    said: /\b(?:excluded|ignor(?:e|ed|ing)|(?:does|do|did)(?:n['’]?t| not) count|not counted)\b/i,
+    pattern: /\b(?:excluded|ignor(?:e|ed|ing)|(?:does|do|did)(?:n['’]?t| not) count|not counted)\b/i,
     open: (facts, text) => isDown(facts) && facts.excluded === undefined && !INSIDE.test(text),
     ask: 'How long was it down without what doesn’t count?',
     option: 'outages',
   },
   {
     // "Only the overrun counts", "a minor one counts half"
-    said: /\bonly (?:the |what |\w+ing )?(?:\w+ ){1,3}counts?\b|\bcounts? (?:as |for |only )?(?:half|double|twice)\b|\bgrace\b/i,
+    pattern:
+      /\bonly (?:the |what |\w+ing )?(?:\w+ ){1,3}counts?\b|\bcounts? (?:as |for |only )?(?:half|double|twice)\b|\bgrace\b/i,
     open: (facts) => isDown(facts) || facts.excluded !== undefined,
     ask: 'How much downtime counts, in all?',
     option: 'outages',
   },
   {
     // "Only 4 hours a month are excluded" caps the planned work, and isn't an outage.
-    said: /\bexclude/i,
+    pattern: /\bexclude/i,
     open: (facts, text) => facts.excluded !== undefined && hasCap(text),
     ask: 'How much downtime counts, in all?',
     option: 'outages',
   },
   {
-    said: /\b(?:overlap\w*|at the same time|simultaneous\w*|concurrent\w*)\b/i,
+    pattern: /\b(?:overlap\w*|at the same time|simultaneous\w*|concurrent\w*)\b/i,
     open: ({ outages = [] }, text) =>
       outages.some(({ from, times }) => from === undefined && (times !== undefined || outages.length > 1)) &&
       !/\b(?:no|not|never|without|non)\W(?:\w+ )?overlap|n['’]t overlap/i.test(text),
@@ -91,7 +97,7 @@ const UNSTATED: readonly Unstated[] = [
     option: 'outages',
   },
   {
-    said: /\b(?:\d+|an?|two|three) (?:days|weeks?|months?) ago\b/i,
+    pattern: /\b(?:\d+|an?|two|three) (?:days|weeks?|months?) ago\b/i,
     open: ({ outages, window = '30d' }, text) =>
       outages !== undefined &&
       scan(text).some(
@@ -102,13 +108,14 @@ const UNSTATED: readonly Unstated[] = [
   },
   {
     // "99.9 per sprint" isn't the usual 30 days.
-    said: /\b9\d[\d.]*%? per \p{L}/iu,
+    pattern: /\b9\d[\d.]*%? per \p{L}/iu,
     open: (facts) => isDown(facts) && facts.window === undefined,
     ask: 'Over how many days is your SLO?',
   },
   {
     // "25 minutes last month and 10 this month"
-    said: /\b(?:last|previous) (month|quarter|year)\b.*\bthis \1\b|\bthis (month|quarter|year)\b.*\b(?:last|previous) \2\b/i,
+    pattern:
+      /\b(?:last|previous) (month|quarter|year)\b.*\bthis \1\b|\bthis (month|quarter|year)\b.*\b(?:last|previous) \2\b/i,
     open: ({ outages = [] }) => outages.length > 1,
     ask: 'How long was it down inside the window?',
     option: 'outages',
@@ -117,7 +124,7 @@ const UNSTATED: readonly Unstated[] = [
 
 /** What to ask before any number is given; undefined where everything was stated. */
 export const unstatedIn = (text: string, facts: Facts): Pick<Unstated, 'ask' | 'option'> | undefined =>
-  UNSTATED.find(({ said, open }) => said.test(text) && open(facts, text))
+  UNSTATED.find(({ pattern, open }) => pattern.test(text) && open(facts, text))
 
 /** Something was down, or the question only makes sense if it was. */
 const HAPPENED =

@@ -27,6 +27,7 @@ import { isNear, percentOf, statedPercent } from '../../trouble/stated-impact.ts
 import { tellsOfTrouble } from '../../trouble/trouble.ts'
 import { wholeImpact } from '../../trouble/unmarked-impact.ts'
 import { instantsOf, statedTimes, unplacedValues } from '../../trouble/unplaced.ts'
+import { isTimeOfDay } from '../statement.ts'
 import { allReadings, type Reading } from './readings.ts'
 
 const LONGEST_LABEL = 75
@@ -61,6 +62,7 @@ const compares = hasAnyOf('earlier, later, longer, shorter')
 const isOfPast = (stated: string): boolean =>
   PAST.test(stated) || tellsOfTrouble(stated) || words(stated).some((word) => word.endsWith('ed'))
 
+/** Whether the words around a value may be about the outage's own figures, and not about an event, a cause or an action. */
 function mayBeOfOutage(value: ScannedValue, stated: string): boolean {
   const clause = clausesOf(stated).find((each) => valuesIn(each).some(({ text }) => text === value.text)) ?? stated
   // "Kim looks into it on Monday" means the next one.
@@ -100,6 +102,7 @@ function phaseSetBy({ values: { phase, share }, figures }: Reading, clock: Clock
   return namesPhase(phase) ? figures.phases[Number(phase) - 1] : readPhaseList(phase, share, clock)[0]
 }
 
+/** The text of a reading's button, such as "It was on Monday". */
 function labelOf(reading: Reading, known: Figures, clock: Clock): string {
   const { day, figures, values } = reading
   if (day) return `It was on ${weekdayText(day, todayOf(clock))}`
@@ -115,8 +118,8 @@ function labelOf(reading: Reading, known: Figures, clock: Clock): string {
 export function readingChoices(stated: string, known: Figures, scene: Scene, incident?: Incident): Choice[] {
   const { turn } = scene
   const values = doubtedValues(stated, [known], scene).slice(0, MOST_VALUES)
-  const told = { stated, values, whole: wholeImpact(stated, known) }
-  return allReadings(told, known, turn.clock)
+  const statement = { stated, values, whole: wholeImpact(stated, known) }
+  return allReadings(statement, known, turn.clock)
     .slice(0, MOST_READINGS)
     .map((reading) => ({
       label: labelOf(reading, known, turn.clock),
@@ -144,10 +147,10 @@ export function mayChangeInWords(stated: string): boolean {
 
 /** How far the statement's nearest time of day lies from one of the incident's. */
 function distanceOf(stated: string, incident: Incident, clock: Clock): number {
-  const told = valuesIn(stated)
-    .filter(({ kind }) => kind === 'time' || kind === 'range')
+  const instants = valuesIn(stated)
+    .filter(isTimeOfDay)
     .flatMap((value) => instantsOf(value, startOf(incident), clock))
-  return Math.min(...told.flatMap((at) => statedTimes(incident).map((known) => Math.abs(at - known))))
+  return Math.min(...instants.flatMap((at) => statedTimes(incident).map((known) => Math.abs(at - known))))
 }
 
 /** If the words point at none of several, it's the one nearest to their times, or else the latest. */
@@ -173,6 +176,7 @@ export function askWhetherItChanges(stated: string, scene: Scene): Part[] {
   return compact([question(ask), buttonRow(choices, scene)])
 }
 
+/** Names the values that the figures lack. It's a question if there's one outage and its figures are exact. */
 function leftOutPart(values: readonly ScannedValue[], [figures, other]: readonly Figures[]): Part | undefined {
   const without = `That's without ${valuesText(values)}.`
   if (other) return caveat(without)

@@ -1,41 +1,50 @@
-// Decides what a statement's figures are for: a new outage, or one of the thread's incidents.
+// Decides what a statement's figures are for: a new outage, or one that the thread or the record has already.
 
 import { isDeepStrictEqual } from 'node:util'
 import { isGuest } from '../../../core/access/viewer.ts'
 import { compact } from '../../../core/reply.ts'
 import { entriesToKeep } from '../../../features/incidents/entries/parse/labels.ts'
-import { type Finding, type FoundEntry, onlyFills } from '../../../features/incidents/findings/finding.ts'
+import {
+  type Finding,
+  type FoundEntry,
+  type NewOutage,
+  onlyFills,
+} from '../../../features/incidents/findings/finding.ts'
+import { findMeant, findRepeated, nearby } from '../../../features/incidents/log/known.ts'
 import { readInstant } from '../../../features/incidents/options.ts'
 import { isNoCheaper } from '../../../features/record/bad-news.ts'
-import { figuresOnly } from '../../../features/record/phases.ts'
+import { afterAllClear, figuresOnly, timedPhase } from '../../../features/record/phases.ts'
+import { sloOf } from '../../../features/record/reader.ts'
 import { isOpen, isRunning, lacksLength, lengthOf, mayOverlap, sizeOf, startOf } from '../../../features/record/size.ts'
+import { troubleCall } from '../../../features/slos/asked-trouble.ts'
 import { withoutMentions } from '../../../lib/format/mentions.ts'
+import { hasAnyOf } from '../../../lib/format/phrases.ts'
 import { unlessRefused } from '../../../lib/refusal.ts'
-import type { Figures } from '../../../store/record.ts'
+import { isStop, words } from '../../../lib/search/words.ts'
+import type { Figures, Incident } from '../../../store/record.ts'
 import type { Ms } from '../../../store/schema.ts'
-import { hasOtherTopic } from '../../../values/outage/vocabulary.ts'
+import { hasOtherTopic, isCommonWord } from '../../../values/outage/vocabulary.ts'
 import { HOUR_MS } from '../../../values/time.ts'
-import { cuesOf } from '../../../values/timeline/cues.ts'
+import { cuesOf, END } from '../../../values/timeline/cues.ts'
 import type { ScannedValue } from '../../../values/types.ts'
-import { hasTime, isTimed, namesDay, valuesIn } from '../../../values/values.ts'
+import { blankOut, hasTime, isShare, isTimed, namesDay, valuesIn } from '../../../values/values.ts'
 import { isHedged } from '../../interview/hedges.ts'
 import { chanceOfMeaning, surelyMeans } from '../../meanings/review.ts'
 import { findCorrection } from '../../trouble/correction.ts'
-import { CORRECTS, OUTAGE, UNSURE } from '../../trouble/cues.ts'
+import { CORRECTS, OURS, OUTAGE, PAST, UNSURE } from '../../trouble/cues.ts'
 import { clausesOf, edgesIn } from '../../trouble/edges.ts'
 import { findOutages } from '../../trouble/first-report.ts'
-import { latestFigures } from '../../trouble/running.ts'
+import { failingOn, goesOn, latestFigures, withRunning } from '../../trouble/running.ts'
 import { incidentMeant, type Scene } from '../../trouble/scene.ts'
 import { splitMessage } from '../../trouble/split.ts'
 import { statedCount } from '../../trouble/stated-count.ts'
 import { onDay, statedDay } from '../../trouble/stated-day.ts'
-import { isNear, statedPercent } from '../../trouble/stated-impact.ts'
+import { isNear, saysDown, statedPercent } from '../../trouble/stated-impact.ts'
 import { wholeImpact } from '../../trouble/unmarked-impact.ts'
 import { statedTimes, unplacedValues } from '../../trouble/unplaced.ts'
+import { hasValueOfKind } from '../statement.ts'
 import { doubtedValues } from './ask-back.ts'
-import { findGap, mayBeGap, tellsOfGap } from './gap.ts'
-import { eitherOutage, weighReport } from './new-or-known.ts'
-import { wholeReadings } from './readings.ts'
+import { findGap, mayBeGap, tellsOfGap, wholeReadings } from './readings.ts'
 import { causeBeside, ledInEntry, onlyPromises } from './words.ts'
 
 /** Such as "paged at 18:12" in a first report. */
@@ -54,8 +63,8 @@ function detectionIn({ stated, turn, incidents }: Scene, near: Ms): FoundEntry['
 /** The cause and the detection that stand beside figures or a question. A guest's words aren't kept without a Yes. */
 export async function entriesBeside(scene: Scene, near: Ms): Promise<Finding[]> {
   const { asker } = scene.turn.context
-  const told = splitMessage(withoutMentions(scene.typed)).stated
-  const lines = compact([ledInEntry(told) ?? causeBeside(told), detectionIn(scene, near)]).filter(
+  const statement = splitMessage(withoutMentions(scene.typed)).stated
+  const lines = compact([ledInEntry(statement) ?? causeBeside(statement), detectionIn(scene, near)]).filter(
     ({ text }) => !scene.review?.entries.some((entry) => entry.text === text),
   )
   if (lines.length === 0 || asker.forwarded !== undefined || (await isGuest(asker))) return []
@@ -63,14 +72,15 @@ export async function entriesBeside(scene: Scene, near: Ms): Promise<Finding[]> 
 }
 
 /** A known incident only takes a count from a report if that's higher than its own. */
-function withCount(found: readonly Finding[], failed: number | null): Finding[] {
-  return found.map((each) => {
+function withCount(findings: readonly Finding[], failed: number | null): Finding[] {
+  return findings.map((each) => {
     if (failed === null || each.kind === 'line' || failed <= (each.figures.failed ?? 0)) return each
     return { ...each, figures: { ...figuresOnly(each.figures), failed } }
   })
 }
 
-async function newOutages(scene: Scene): Promise<Finding[]> {
+/** The outages that a statement reports, each weighed against the record, with any cause or detection beside them. */
+async function findNewOutages(scene: Scene): Promise<Finding[]> {
   const outages = findOutages(scene)
   const findings: Finding[] = []
   for (const outage of outages) {
@@ -93,7 +103,7 @@ const lacksTimes = ({ phases }: Figures): boolean =>
 /** "It was down again for 10 minutes" and "failing again, for 20%" give the known outage no new length or impact. */
 function isFurtherOutage({ stated, incidents, turn }: Scene): boolean {
   const comesBack = cuesOf(stated).comesBack && !CORRECTS.test(stated)
-  const hasTimeOfDay = valuesIn(stated).some(({ kind }) => kind === 'time' || kind === 'range')
+  const hasTimeOfDay = hasValueOfKind(stated, 'time', 'range')
   return comesBack && !hasTimeOfDay && !incidents.some((each) => isRunning(each, turn.now))
 }
 
@@ -163,7 +173,8 @@ function onlyAdds(scene: Scene, old: Figures, next: Figures): boolean {
   return isWhole && !tellsMore && areExact && isSmall && !UNSURE.test(stated) && isNoCheaper(old, next, turn.now)
 }
 
-async function corrections(scene: Scene): Promise<Finding[]> {
+/** What a statement such as "it ended at 14:50" changes of the incident that it means. */
+async function findCorrections(scene: Scene): Promise<Finding[]> {
   if (onlyPromises(scene.typed)) return []
   const incident = incidentMeant(scene)
   const known = incident && (await latestFigures(incident, scene))
@@ -188,22 +199,104 @@ async function corrections(scene: Scene): Promise<Finding[]> {
 /** A labelled line may tell of the thread's first outage, or put its start or end at another time than the record does. */
 export async function figuresInLine(scene: Scene): Promise<Finding[]> {
   const [entry, other] = entriesToKeep(scene.typed)
-  const mayBeFirst =
-    entry && !other && ['impact', 'note', 'timeline'].includes(entry.kind) && scene.incidents.length === 0
+  if (!entry || other) return []
+  const mayBeFirst = ['impact', 'note', 'timeline'].includes(entry.kind) && scene.incidents.length === 0
   if (mayBeFirst && scene.named.length > 0) return (await figuresIn(scene)).filter(({ kind }) => kind !== 'line')
-  if (!entry || other || !['timeline', 'note'].includes(entry.kind)) return []
+  if (!['timeline', 'note'].includes(entry.kind)) return []
   const { start, end } = edgesIn(entry.text)
   const tellsEdge = start?.isNamed || end?.isNamed || (hasTime(entry.text) && surelyMeans(entry.text, 'start', 'end'))
   const { asker } = scene.turn.context
   // A guest's entry waits for a Yes of its own, and one button can't answer two questions.
   if (!tellsEdge || asker.forwarded !== undefined || (await isGuest(asker))) return []
-  const found = await corrections({ ...scene, stated: entry.text })
-  return found.flatMap((each) => (each.kind === 'figures' ? { ...each, settles: false } : []))
+  const findings = await findCorrections({ ...scene, stated: entry.text })
+  return findings.flatMap((each) => (each.kind === 'figures' ? { ...each, settles: false } : []))
 }
 
 /** Somebody else may have written a forward, so its figures are never taken. */
 export async function figuresIn(scene: Scene): Promise<Finding[]> {
   if (scene.turn.context.asker.forwarded !== undefined) return []
   if (tellsOfGap(scene.stated)) return findGap(scene)
-  return isAnotherOutage(scene) ? newOutages(scene) : corrections(scene)
+  return isAnotherOutage(scene) ? findNewOutages(scene) : findCorrections(scene)
+}
+
+/** A report without times of day is most likely about an outage that its day already has. */
+async function isReportedAgain({ on, figures }: NewOutage, { turn, mayStandFor }: Scene): Promise<boolean> {
+  const slo = sloOf(on, turn)
+  if (!slo || figures.phases.some(({ kind }) => kind === 'timed')) return false
+  const lengthIn = (each: Figures): number => lengthOf(sizeOf(each, turn.now))
+  const others = (await nearby(slo, [figures], turn)).filter(
+    (each) => each.counts === 'yes' && mayOverlap(each, figures) && mayStandFor(each),
+  )
+  return others.some((each) => lengthIn(figures) === 0 || lengthIn(figures) === lengthIn(each))
+}
+
+/** "It went down at 14:50, but it's fine now" ended at some time in between. */
+function withAllClear(outage: NewOutage, { stated, turn }: Scene): NewOutage {
+  const { phases } = outage.figures
+  const last = phases.at(-1)
+  if (last?.kind !== 'timed' || last.lacksStart || !isOpen(last)) return outage
+  const news = clausesOf(stated).at(-1) ?? ''
+  // In "but search is fine", the good news is of something else.
+  const isOfIt = OURS.test(news) || words(news).every((word) => isStop(word) || cuesOf(word).end > END.none)
+  if (!isOfIt || cuesOf(news).end < END.works) return outage
+  const ended = afterAllClear({ ...last, end: last.start }, turn.now)
+  return { ...outage, figures: { ...outage.figures, phases: phases.with(-1, ended) } }
+}
+
+/** "Errors since 14:00, everybody since 14:30" has two times and no end. */
+function stillRunning(outage: NewOutage, { stated, turn }: Scene): NewOutage {
+  const [first] = outage.figures.phases
+  const lastTimed = clausesOf(stated).findLast(hasTime) ?? ''
+  const endsWithSince = words(lastTimed).includes('since') && !hasValueOfKind(lastTimed, 'range')
+  const isOver = PAST.test(stated) || cuesOf(stated).end >= END.works
+  if (first?.kind !== 'timed' || !endsWithSince || isOver || outage.figures.phases.some(isOpen)) return outage
+  const phases = [timedPhase(first.start, null, null, turn.now)]
+  return { ...outage, figures: { ...outage.figures, phases } }
+}
+
+/** "Add an outage for search" isn't about the channel's only SLO just because search has none. */
+function onNamedService(outage: NewOutage, { stated, named, asksToLog }: Scene): NewOutage {
+  const wordList = words(blankOut(stated, valuesIn(stated)).split(/[,:]/)[0] ?? '')
+  const service = wordList.find(
+    (word, at) => ['for', 'on'].includes(wordList[at - 1] ?? '') && !isCommonWord(word) && !isStop(word),
+  )
+  return asksToLog && named.length === 0 && service
+    ? { ...outage, on: { slo: null, service, objective: null } }
+    : outage
+}
+
+/** A report of a running outage updates the one that is already running on that SLO, if there is one. */
+async function weighRunning(outage: NewOutage, scene: Scene): Promise<Finding[]> {
+  const { on, figures } = outage
+  const slo = sloOf(on, scene.turn)
+  const known = slo && (await failingOn([slo], scene)).findLast((each) => each.slo === slo.id)
+  const [phase, other] = figures.phases
+  if (!known || phase?.kind !== 'timed' || other) return [outage]
+  return phase.lacksStart && !phase.share ? goesOn(known, scene) : [await withRunning(known, phase, scene)]
+}
+
+/** Empty if it only mentions an outage that the record has. */
+async function weighReport(reported: NewOutage, scene: Scene): Promise<Finding[]> {
+  const outage = withAllClear(stillRunning(onNamedService(reported, scene), scene), scene)
+  if (outage.figures.phases.some(isOpen)) return weighRunning(outage, scene)
+  if (await isReportedAgain(outage, scene)) return []
+  const incident = await findMeant(outage.figures, outage.on, scene.turn)
+  const isOfFailure = saysDown(scene.stated) || valuesIn(scene.stated).some(isShare)
+  if (!incident || (!isOfFailure && mayBeGap(incident, outage.figures, scene.stated))) return [outage]
+  return [findRepeated(incident, outage.figures, scene.turn) ?? outage]
+}
+
+const goesOnListing = hasAnyOf('and, again, then, plus')
+
+/** Times that lie wholly apart from an incident's are a second outage if they go on a list. Otherwise they may be one, or correct it. */
+function eitherOutage(incident: Incident, figures: Figures, { stated }: Scene): Finding | undefined {
+  const isOneSpan = (each: Figures): boolean => each.phases.length === 1 && statedTimes(each).length === 2
+  const hasRange = hasValueOfKind(stated, 'range')
+  if (!hasRange || !isOneSpan(incident) || !isOneSpan(figures) || mayOverlap(incident, figures)) return undefined
+  const on = { slo: incident.slo, service: incident.service, objective: incident.objective }
+  const second: Figures = { phases: figures.phases, failed: null, counts: 'yes' }
+  if (!CORRECTS.test(stated) && goesOnListing(blankOut(stated, valuesIn(stated))))
+    return { kind: 'outage', on, figures: second }
+  const call = troubleCall({ slos: compact([on.slo]), service: on.service, figures: second })
+  return { kind: 'figures', incident, figures, isBacked: true, readings: [{ label: "No, it's another outage", call }] }
 }

@@ -1,14 +1,17 @@
-// Asks whether a statement is about an outage, if only the learned weights think so. It would otherwise become a sum, or get no reply.
+// Reads trouble that Nines only asks about: more figures for an open question, and what only the learned weights take for an outage.
 
-import type { Finding } from '../../../features/incidents/findings/finding.ts'
+import type { Finding, Trouble } from '../../../features/incidents/findings/finding.ts'
 import { phaseOnDay } from '../../../features/incidents/interview/phases.ts'
 import { figuresOf } from '../../../features/incidents/log/given.ts'
 import { impactOf } from '../../../features/record/phases.ts'
+import { isOpen } from '../../../features/record/size.ts'
+import { openTrouble } from '../../../features/slos/asked-trouble.ts'
 import { ownSlos } from '../../../features/slos/choose.ts'
 import { Refusal, unlessRefused } from '../../../lib/refusal.ts'
 import { dayOf, todayOf } from '../../../values/day.ts'
 import { hasTime, isShare, valuesIn } from '../../../values/values.ts'
 import { chanceOfMeaning, surelyMeans } from '../../meanings/review.ts'
+import { findCorrection } from '../../trouble/correction.ts'
 import type { Scene } from '../../trouble/scene.ts'
 import { affectedMeant, onlyDenies } from '../../trouble/trouble.ts'
 
@@ -38,16 +41,37 @@ export const denialReply = (scene: Scene): Refusal | undefined =>
     ? new Refusal('guess', NOT_COUNTED, '/slo incidents')
     : undefined
 
+/** The trouble to ask about, for a statement such as "checkout, 14:00 to 14:20". It would otherwise become a sum, or get no reply. */
 export function possibleTrouble(scene: Scene): Finding[] {
   const { stated, report, turn } = scene
   const { clock } = turn
   if (!standsAlone(scene) || denialReply(scene) || !mayBePartOfReport(scene)) return []
-  const said = valuesIn(stated).find(({ kind }) => kind === 'day')
-  const day = (said && unlessRefused(() => dayOf(said.text, clock))) || todayOf(clock)
+  const dayValue = valuesIn(stated).find(({ kind }) => kind === 'day')
+  const day = (dayValue && unlessRefused(() => dayOf(dayValue.text, clock))) || todayOf(clock)
   if (Temporal.PlainDate.compare(day, todayOf(clock)) > 0) return []
   const { percent } = report.change
   const share = percent && percent <= 100 ? impactOf({ percent }) : null
   const reported = unlessRefused(() => figuresOf(report.outages, clock))?.[0]?.phases ?? [phaseOnDay(day, clock)]
   const figures = { phases: reported.map((phase) => ({ ...phase, share })), failed: null, counts: 'yes' } as const
   return affectedMeant(scene).map((on) => ({ kind: 'trouble', on, figures }))
+}
+
+/** The same trouble with all that has been told of it, to ask about again. A whole report stands by itself. */
+export function troubleWithMore(scene: Scene): Trouble[] {
+  const { turn, incidents, named } = scene
+  const asked = openTrouble(turn.context.thread, turn.now)
+  if (!asked || incidents.length > 0 || named.length > 0 || scene.asked !== '' || scene.stated === '') return []
+  const phases = asked.figures.phases.map((phase) =>
+    phase.kind === 'timed' && isOpen(phase) ? { ...phase, end: turn.now } : phase,
+  )
+  const figures = findCorrection(scene, { ...asked.figures, phases })
+  if (!figures) return []
+  const slos = asked.slos.length > 0 ? asked.slos : [null]
+  const details = asked.severity ? { severity: asked.severity } : {}
+  return slos.map((slo) => ({
+    kind: 'trouble',
+    on: { slo, service: asked.service, objective: null },
+    figures,
+    details,
+  }))
 }

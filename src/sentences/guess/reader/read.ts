@@ -1,4 +1,5 @@
-// The small reader: what a message states about an outage, without a language model. Words are kept at once, and figures ask.
+// The small reader finds what a message states about an outage, without a language model. Words are kept at once, and figures ask.
+// In a review, "it began at 14:05" proposes another start for the incident, and "the pool ran dry" is kept as an entry.
 
 import { askToConfirm } from '../../../core/ask-first.ts'
 import { sloCall } from '../../../core/call.ts'
@@ -58,10 +59,8 @@ import {
 import { DOWNTIME_AHEAD } from '../record-questions/ahead.ts'
 import { askWhatIsLeftOut, askWhetherItChanges, readingChoices } from './ask-back.ts'
 import { entriesBeside, figuresIn, figuresInLine } from './figures.ts'
-import { troubleWithMore } from './open-trouble.ts'
-import { denialReply, possibleTrouble } from './possible-report.ts'
-import { isTalkOfDay, tellsNothing } from './small-talk.ts'
-import { detectionQuestion, keepCall, onlyPromises } from './words.ts'
+import { denialReply, possibleTrouble, troubleWithMore } from './possible-report.ts'
+import { detectionQuestion, isTalkOfDay, keepCall, onlyPromises, tellsNothing } from './words.ts'
 
 export interface Statements {
   readonly findings: readonly Finding[]
@@ -86,6 +85,7 @@ const hasFigure = (stated: string): boolean =>
       (value.kind === 'number' && CORRECTS.test(stated) && (tellsOfTrouble(stated) || !hasOtherTopic(stated))),
   )
 
+/** Asks what an unclear correction means, with buttons for its likeliest readings and for the form. */
 function askWhichValue(scene: Scene): Candidate {
   const { incidents, stated, turn } = scene
   const meant = incidentMeant(scene)
@@ -117,11 +117,11 @@ function namesZoneOfTimes(stated: string): boolean {
 function isUnclear(scene: Scene): boolean {
   const { stated, incidents } = scene
   if (plansPart(stated) || isRelapse(stated) || hasSeveralImpacts(stated) || surelyMeans(stated, 'share')) return true
-  const told = sentencesOf(stated).filter(hasFigure)
-  if (told.some((sentence) => CORRECTS.test(sentence))) return true
+  const sentences = sentencesOf(stated).filter(hasFigure)
+  if (sentences.some((sentence) => CORRECTS.test(sentence))) return true
   if (incidents.some((each) => findCorrection(scene, each))) return incidents.length > 1
   // A value of the outage itself mustn't end as a note beside another figure.
-  return told.some((sentence) => {
+  return sentences.some((sentence) => {
     // Trouble at a time in the middle of the outage is an event.
     const hasOnlyTimes = valuesIn(sentence).every(({ kind }) => kind === 'time')
     return hasOnlyTimes ? surelyMeans(sentence, 'end') : surelyMeans(sentence, 'outage', 'start', 'end', 'share')
@@ -131,30 +131,37 @@ function isUnclear(scene: Scene): boolean {
 const onlyTells = (text: string): boolean => surelyMeans(text, 'action', 'cause', 'fix', 'note', 'detected', 'event')
 
 /** "Let's add an alert" and "could somebody add one?" are worded like requests, but not to Nines. */
-function wordsOfRequest(text: string): Pick<Statements, 'write'> {
+function keepRequestedAction(text: string): Pick<Statements, 'write'> {
   const call = keepCall(text)
-  if (!call || !text.includes('?')) return call ? { write: { call } } : {}
+  if (!call) return {}
+  if (!text.includes('?')) return { write: { call } }
   if (!surelyMeans(text, 'action')) return {}
   const asAction = sloCall('note', { text: `action: ${text}` })
   return { write: questionCandidate(askToConfirm('Should I add that as an action?', asAction)) }
 }
 
 /** What becomes of a statement that gave no figures. Beside a question, its words aren't kept. */
-function wordsOf(scene: Scene, text: string): Pick<Statements, 'write' | 'otherwise'> {
+function keepWords(scene: Scene, text: string): Pick<Statements, 'write' | 'otherwise'> {
   const { review, asked, stated, incidents } = scene
   const mayCorrect = incidents.length > 0 && hasFigure(stated) && !onlyPromises(text)
-  if (asked !== '' && review && onlyTells(text)) return wordsOfRequest(text)
-  if (asked !== '') return mayCorrect ? { otherwise: askWhichValue(scene) } : {}
-  const hasOtherSize =
-    incidents.length > 0 && OTHER_SIZE.test(stated) && !hasOtherTopic(stated.split(OTHER_SIZE)[0] ?? '')
-  if (hasOtherSize || (mayCorrect && isUnclear(scene))) return { write: askWhetherWorse(scene) }
-  if (incidents.length > 0 && namesZoneOfTimes(stated)) return { write: askWhichValue(scene) }
-  const detected = incidents.length > 0 && detectionQuestion(stated)
-  if (detected) return { write: questionCandidate(detected) }
+  const keepNothing = () => (mayCorrect ? { otherwise: askWhichValue(scene) } : {})
+  if (asked !== '') return review && onlyTells(text) ? keepRequestedAction(text) : keepNothing()
+  const question = incidents.length > 0 && questionOnIncident(scene, mayCorrect)
+  if (question) return { write: question }
   const call = review && !asksOfReview(text) && keepCall(text)
-  if (!call || tellsNothing(call, text)) return mayCorrect ? { otherwise: askWhichValue(scene) } : {}
-  const isTold = !text.includes('?') && surelyMeans(text, 'event', 'cause', 'fix', 'note')
-  return call.raw.kind === 'unsorted' && !isTold ? { otherwise: { call } } : { write: { call } }
+  if (!call || tellsNothing(call, text)) return keepNothing()
+  const isStatement = !text.includes('?') && surelyMeans(text, 'event', 'cause', 'fix', 'note')
+  return call.raw.kind === 'unsorted' && !isStatement ? { otherwise: { call } } : { write: { call } }
+}
+
+/** The question back for words that may change an incident's size, its zone or its detection. */
+function questionOnIncident(scene: Scene, mayCorrect: boolean): Candidate | undefined {
+  const { stated } = scene
+  const hasOtherSize = OTHER_SIZE.test(stated) && !hasOtherTopic(stated.split(OTHER_SIZE)[0] ?? '')
+  if (hasOtherSize || (mayCorrect && isUnclear(scene))) return askWhetherWorse(scene)
+  if (namesZoneOfTimes(stated)) return askWhichValue(scene)
+  const detection = detectionQuestion(stated)
+  return detection && questionCandidate(detection)
 }
 
 /** Times of day can't be read until the asker's zone is known, and a call asks for that. */
@@ -202,19 +209,20 @@ const WHICH_DATE = "I don't know that day's date, so I've kept nothing. Tell me 
 const DATED_EXAMPLE = '/slo log 26 March 14:00-14:30'
 
 /** The figures that a statement's values may be in. An outage that hit several SLOs has the same ones for each. */
-function figuresOfAll(found: readonly Finding[]): Figures[] {
-  const all = found.flatMap((each) => {
+function figuresOfAll(findings: readonly Finding[]): Figures[] {
+  const all = findings.flatMap((each) => {
     if (each.kind === 'figures') return [each.incident, each.figures]
     return each.kind === 'outage' ? [each.figures] : []
   })
   return [...new Set(all)]
 }
 
-function withFigures(found: readonly Finding[], scene: Scene): Statements {
+/** For a statement that gave figures: buttons for a new outage's other readings, and the question about values that were left out. */
+function withFigures(reported: readonly Finding[], scene: Scene): Statements {
   const { stated, asked } = scene
-  const all = figuresOfAll(found)
+  const all = figuresOfAll(reported)
   // Among several outages, nothing says whose a left-over value is.
-  const findings = found.map((each) =>
+  const findings = reported.map((each) =>
     each.kind === 'outage' && all.length === 1
       ? { ...each, readings: readingChoices(stated, each.figures, scene) }
       : each,
@@ -226,9 +234,9 @@ function withFigures(found: readonly Finding[], scene: Scene): Statements {
 function askBeside(scene: Scene, text: string): Part[] {
   const { stated, asked, turn } = scene
   const isOrder = asked !== '' && !text.includes('?') && !asksOfReview(text) && !WHAT_IF.test(text)
-  const told = isOrder ? `${stated} ${asked}`.trim() : stated
-  if (told === '' || onlyPromises(text) || turn.context.asker.forwarded !== undefined) return []
-  return askWhetherItChanges(told, scene)
+  const statement = isOrder ? `${stated} ${asked}`.trim() : stated
+  if (statement === '' || onlyPromises(text) || turn.context.asker.forwarded !== undefined) return []
+  return askWhetherItChanges(statement, scene)
 }
 
 /** For a statement that gave no figures: its words, the entries beside its question, and any question about its values. */
@@ -238,10 +246,10 @@ async function withoutFigures(
   { findings, write }: Pick<Statements, 'findings' | 'write'>,
 ): Promise<Statements> {
   const rest = scene.review ? respelled(text, scene.turn.context) : text
-  const told = write ? { write } : wordsOf(scene, text)
+  const proposed = write ? { write } : keepWords(scene, text)
   // The question about its trouble is the one to answer.
-  const isOnlyNote = !told.write || told.write.call.raw.kind === 'unsorted'
-  const kept: typeof told = findings.length > 0 && isOnlyNote ? {} : told
+  const isOnlyNote = !proposed.write || proposed.write.call.raw.kind === 'unsorted'
+  const kept: typeof proposed = findings.length > 0 && isOnlyNote ? {} : proposed
   const [incident] = scene.incidents
   const lines = incident && scene.asked !== '' && !kept.write ? await entriesBeside(scene, incident.startsAt) : []
   const askBack = kept.write?.ask || findings.length > 0 ? [] : askBeside(scene, text)
@@ -273,16 +281,18 @@ const isRegular = hasAnyOf(
 const isSchedule = ({ stated }: Scene): boolean =>
   isRegular(stated) && hasTime(stated) && !PAST.test(stated) && !isUpToNow(stated) && sentencesOf(stated).length === 1
 
+/** What a message states for the record, and what is left of it to answer. "Checkout was down 14:00-14:20" gives one finding. */
 export async function readStatements(text: string, context: Context): Promise<Statements> {
   // Somebody else has written what's pasted above "what do I do?".
   if (asksAboutPaste(text)) return { findings: await readTrouble(text, context), rest: text }
   const scene = await sceneOf(text, context)
-  if (!scene || (!scene.review && parseDefinition(text, context.library))) return { findings: [], rest: text }
-  if (scene.review && !text.includes('?') && entriesToKeep(text).length > 0)
-    return { findings: await figuresInLine(scene), write: { call: sloCall('note', { text }) }, rest: '', scene }
-  if (scene.review && !scene.incidents.some((each) => isRunning(each, scene.turn.now)) && isTalkOfDay(text))
-    return { findings: [], rest: text }
-  if (!scene.review && isSchedule(scene)) return { findings: [], rest: text }
+  const statesNothing = { findings: [], rest: text }
+  if (!scene) return statesNothing
+  if (scene.review) {
+    if (!text.includes('?') && entriesToKeep(text).length > 0)
+      return { findings: await figuresInLine(scene), write: { call: sloCall('note', { text }) }, rest: '', scene }
+    if (!scene.incidents.some((each) => isRunning(each, scene.turn.now)) && isTalkOfDay(text)) return statesNothing
+  } else if (parseDefinition(text, context.library) || isSchedule(scene)) return statesNothing
   if (targetsIn(scene.review ? scene.stated : text).length > 0) return withTarget(scene, text)
   // Downtime that is still ahead is no report, but trouble may stand beside it.
   if (await asksAboutPlan(text, context))
@@ -290,17 +300,19 @@ export async function readStatements(text: string, context: Context): Promise<St
   return readReport(scene, text)
 }
 
+/** Reads a statement as figures: more of the trouble that was asked about, a new outage, or a correction. */
 async function readReport(scene: Scene, text: string): Promise<Statements> {
   const write = zoneQuestion(scene)
   const again = write ? [] : troubleWithMore(scene)
   if (again.length > 0) return { findings: again, rest: '' }
   if (namesOnlyHoliday(scene.stated) && findOutages(scene).length > 0)
     return { findings: [], rest: '', write: questionCandidate(new Refusal('bad-date', WHICH_DATE, DATED_EXAMPLE)) }
-  const found = write || scene.stated === '' ? [] : await figuresIn(scene)
-  if (found.length > 0) return withFigures([...found, ...troubleBeside(found, scene)], scene)
+  const reported = write || scene.stated === '' ? [] : await figuresIn(scene)
+  if (reported.length > 0) return withFigures([...reported, ...troubleBeside(reported, scene)], scene)
   return readWithoutOutage(scene, text, write)
 }
 
+/** Tries what else a statement can be, in this order: a recovery, trouble, a denial, a possible report, or only words. */
 async function readWithoutOutage(scene: Scene, text: string, write: Candidate | undefined): Promise<Statements> {
   if (scene.asksToLog && !write) return { findings: [], write: offerForm(scene), rest: '' }
   const recovery = await findRecovery(scene)
@@ -331,7 +343,7 @@ export async function askAboutLine(text: string, context: Context): Promise<Part
   const beside = withoutEntries(text)
     .split('\n')
     .filter((row) => !hasTime(row) && entriesToKeep(row).length === 0)
-  const told = isOfOutage ? entry.text : beside.filter((row) => valuesIn(row).some(namesDay)).join('\n')
-  const scene = valuesIn(told).length > 0 ? await sceneOf(told, context) : undefined
+  const statement = isOfOutage ? entry.text : beside.filter((row) => valuesIn(row).some(namesDay)).join('\n')
+  const scene = valuesIn(statement).length > 0 ? await sceneOf(statement, context) : undefined
   return scene ? askWhetherItChanges(scene.stated, scene) : []
 }

@@ -1,22 +1,33 @@
 // Lists what some values could mean for an outage, by where they lie: before it, in it or after it. Words only put those in order.
+// "It was working from 11:00 to 11:20" is a gap in the outage, and never its own time.
 
 import { isDeepStrictEqual } from 'node:util'
 import { sloCall } from '../../../core/call.ts'
 import { correctedPhases, type NewValues } from '../../../features/incidents/corrected-phases.ts'
+import type { Finding } from '../../../features/incidents/findings/finding.ts'
 import { utcText } from '../../../features/incidents/options.ts'
-import { checkTimes, endOf } from '../../../features/record/phases.ts'
-import { isRunning, startOf } from '../../../features/record/size.ts'
-import { unlessRefused } from '../../../lib/refusal.ts'
+import { checkTimes, endOf, phasesBetween } from '../../../features/record/phases.ts'
+import { incidentsOn } from '../../../features/record/reader.ts'
+import { extentOf, isExact, isOpen, isRunning, startOf } from '../../../features/record/size.ts'
+import { usualSlos } from '../../../features/slos/choose.ts'
+import { quoted, unlessRefused } from '../../../lib/refusal.ts'
 import { words } from '../../../lib/search/words.ts'
-import type { Figures } from '../../../store/record.ts'
+import type { Figures, Incident } from '../../../store/record.ts'
 import type { Ms } from '../../../store/schema.ts'
-import { HOUR_MS } from '../../../values/time.ts'
+import { DENIED, NONE_WELL } from '../../../values/outage/timeline-words.ts'
+import { hasOtherTopic } from '../../../values/outage/vocabulary.ts'
+import { DAY_MS, HOUR_MS } from '../../../values/time.ts'
+import { cuesOf, END, START } from '../../../values/timeline/cues.ts'
 import type { Clock, ScannedValue } from '../../../values/types.ts'
-import { isShare } from '../../../values/values.ts'
+import { isShare, isTimed, valuesIn, withoutDenied } from '../../../values/values.ts'
+import { CORRECTS } from '../../trouble/cues.ts'
+import { clausesOf } from '../../trouble/edges.ts'
+import type { Scene } from '../../trouble/scene.ts'
 import { pastDayOf } from '../../trouble/stated-day.ts'
 import { failedPercent, statedPercent } from '../../trouble/stated-impact.ts'
+import { deniesTrouble } from '../../trouble/trouble.ts'
 import { instantsOf } from '../../trouble/unplaced.ts'
-import { tellsOfGap } from './gap.ts'
+import { hasValueOfKind } from '../statement.ts'
 
 /** The values for /slo edit, and the figures that they give. */
 export interface Reading {
@@ -36,7 +47,7 @@ interface Around {
   readonly clock: Clock
 }
 
-const stretch = (from: Ms, to: Ms): string =>
+const rangeText = (from: Ms, to: Ms): string =>
   to === Infinity ? `since ${utcText(from)}` : `${utcText(from)} to ${utcText(to)}`
 
 /** Trouble that came back longer ago than this is hardly still going on. */
@@ -45,11 +56,12 @@ const LIVE_MS = 2 * HOUR_MS
 /** With an impact, a time begins or ends a phase. */
 function phasesAt(at: Ms, isUntil: boolean, { start, end, clock }: Around): string[] {
   if (start === undefined || end === undefined) return []
-  if (at < start) return [stretch(at, start)]
-  if (at < end) return isUntil ? [stretch(start, at), stretch(at, end)] : [stretch(at, end), stretch(start, at)]
-  return !isUntil && clock.now.epochMilliseconds - at < LIVE_MS ? [stretch(at, Infinity)] : [stretch(end, at)]
+  if (at < start) return [rangeText(at, start)]
+  if (at < end) return isUntil ? [rangeText(start, at), rangeText(at, end)] : [rangeText(at, end), rangeText(start, at)]
+  return !isUntil && clock.now.epochMilliseconds - at < LIVE_MS ? [rangeText(at, Infinity)] : [rangeText(end, at)]
 }
 
+/** A time alone may be the outage's start or its end. If both are known, it replaces the nearer one. */
 function edgesAt(at: Ms, { start, end }: Around): NewValues[] {
   const asStart = { start: utcText(at) }
   const asEnd = { end: utcText(at) }
@@ -58,7 +70,13 @@ function edgesAt(at: Ms, { start, end }: Around): NewValues[] {
   return at - start < end - at ? [asStart] : [asEnd]
 }
 
-function ofTime(time: ScannedValue, length: Ms | undefined, share: string | undefined, around: Around): NewValues[] {
+/** What a time of day may mean, alone or with a length and an impact: "20 minutes from 15:00, for half of them". */
+function readingsOfTime(
+  time: ScannedValue,
+  length: Ms | undefined,
+  share: string | undefined,
+  around: Around,
+): NewValues[] {
   const { known, start, end, stated, clock } = around
   const [at] = instantsOf(time, startOf(known), clock)
   if (at === undefined) return []
@@ -66,49 +84,50 @@ function ofTime(time: ScannedValue, length: Ms | undefined, share: string | unde
     .slice(-2)
     .some((word) => word === 'until' || word === 'till')
   if (length !== undefined) {
-    const times = isUntil ? stretch(at - length, at) : stretch(at, at + length)
+    const times = isUntil ? rangeText(at - length, at) : rangeText(at, at + length)
     const isApart = (end !== undefined && at >= end) || (start !== undefined && at + length <= start)
-    return isApart
-      ? [
-          { phase: times, share },
-          { when: times, share },
-        ]
-      : [{ when: times, share }]
+    const asWhole = { when: times, share }
+    return isApart ? [{ phase: times, share }, asWhole] : [asWhole]
   }
   const edges = edgesAt(at, around).map((edge) => ({ ...edge, share }))
   const phases = phasesAt(at, isUntil, around).map((phase) => ({ phase, share }))
   return share ? [...phases, ...edges] : [...edges, ...phases.filter(({ phase }) => phase.startsWith('since'))]
 }
 
-function ofRange(range: ScannedValue, share: string | undefined, around: Around): NewValues[] {
+/** What a range such as "14:10-14:20" may be: the whole outage, a phase of it, or a gap in it. */
+function readingsOfRange(range: ScannedValue, share: string | undefined, around: Around): NewValues[] {
   const { known, start, end, stated, clock } = around
   const [from, to] = instantsOf(range, startOf(known), clock)
   if (from === undefined || to === undefined || tellsOfGap(stated)) return []
-  const asWhole = { when: stretch(from, to), share }
+  const asWhole = { when: rangeText(from, to), share }
   if (start === undefined || end === undefined) return [asWhole]
-  const asPhase = { phase: stretch(from, to), share }
+  const asPhase = { phase: rangeText(from, to), share }
   if (share || from >= end || to <= start) return [asPhase, asWhole]
   const [only, other] = known.phases
   if (from <= start || to >= end || other || !only?.share) return [asWhole]
-  const asGap = { phases: `${stretch(start, from)}; ${stretch(to, end)}`, share: `${statedPercent(only.share)}%` }
+  const asGap = { phases: `${rangeText(start, from)}; ${rangeText(to, end)}`, share: `${statedPercent(only.share)}%` }
   return [asGap, asWhole]
 }
 
-function ofLength(length: Ms, share: string | undefined, { start, end, stated }: Around): NewValues[] {
+/** What a length may be: that of the whole outage, more at its end, or with an impact, a phase. */
+function readingsOfLength(length: Ms, share: string | undefined, { start, end, stated }: Around): NewValues[] {
   const asWhole = { length: `${length / 1000}s`, share }
   if (start === undefined || end === undefined || end === Infinity) return [asWhole]
-  const said = words(stated)
+  const wordList = words(stated)
   if (!share) return [asWhole, { end: utcText(end + length) }]
-  if (said.includes('first')) return [{ phase: stretch(start, start + length), share }, asWhole]
-  return [{ phase: said.includes('last') ? stretch(end - length, end) : stretch(end, end + length), share }, asWhole]
+  if (wordList.includes('first')) return [{ phase: rangeText(start, start + length), share }, asWhole]
+  return [
+    { phase: wordList.includes('last') ? rangeText(end - length, end) : rangeText(end, end + length), share },
+    asWhole,
+  ]
 }
 
-function ofImpact(share: string | undefined, { known: { phases } }: Around): NewValues[] {
+function readingsOfImpact(share: string | undefined, { known: { phases } }: Around): NewValues[] {
   return phases.length > 1 ? phases.map((_, at) => ({ phase: `${at + 1}`, share })) : [{ share }]
 }
 
 /** Empty if two of the values are of one kind, since nothing says which go together. */
-function together(values: readonly ScannedValue[], whole: string | undefined, around: Around): NewValues[] {
+function jointReadings(values: readonly ScannedValue[], whole: string | undefined, around: Around): NewValues[] {
   const kinds = values.map((value) => (isShare(value) ? 'percent' : value.kind))
   if (new Set(kinds).size < kinds.length) return []
   const of = (kind: ScannedValue['kind']): ScannedValue | undefined => values[kinds.indexOf(kind)]
@@ -117,11 +136,11 @@ function together(values: readonly ScannedValue[], whole: string | undefined, ar
   const seconds = of('length')?.value
   const length = seconds === undefined ? undefined : Math.round(1000 * seconds)
   const range = of('range')
-  if (range) return ofRange(range, impact, around)
+  if (range) return readingsOfRange(range, impact, around)
   const time = of('time')
-  if (time) return ofTime(time, length, impact, around)
-  if (length !== undefined) return ofLength(length, impact, around)
-  return percent ? ofImpact(impact, around) : []
+  if (time) return readingsOfTime(time, length, impact, around)
+  if (length !== undefined) return readingsOfLength(length, impact, around)
+  return percent ? readingsOfImpact(impact, around) : []
 }
 
 function aroundOf(known: Figures, stated: string, clock: Clock): Around {
@@ -136,13 +155,13 @@ function aroundOf(known: Figures, stated: string, clock: Clock): Around {
 }
 
 /** Those that can be true, each once. */
-function possible(all: readonly NewValues[], known: Figures, clock: Clock): Reading[] {
+function possibleReadings(all: readonly NewValues[], known: Figures, clock: Clock): Reading[] {
   const last = known.phases.at(-1)?.share
-  const readings = all.flatMap((given) => {
+  const readings = all.flatMap((proposed) => {
     // A further phase keeps the last one's impact, and gets none that nobody has stated.
-    const needsImpact = given.phase !== undefined && given.share === undefined
+    const needsImpact = proposed.phase !== undefined && proposed.share === undefined
     if (needsImpact && !last) return []
-    const values = needsImpact && last ? { ...given, share: `${statedPercent(last)}%` } : given
+    const values = needsImpact && last ? { ...proposed, share: `${statedPercent(last)}%` } : proposed
     const figures = unlessRefused(() => {
       const next = { ...known, phases: correctedPhases(known.phases, values, sloCall('edit'), clock) }
       checkTimes(next, clock.now.epochMilliseconds)
@@ -164,19 +183,76 @@ interface Stated {
 
 /** The readings that use all of the values, the likeliest first. */
 export const wholeReadings = ({ stated, values, whole }: Stated, known: Figures, clock: Clock): Reading[] =>
-  possible(together(values, whole, aroundOf(known, stated, clock)), known, clock)
+  possibleReadings(jointReadings(values, whole, aroundOf(known, stated, clock)), known, clock)
 
 /** Those, with the ones that use only a day, or a single value of several. */
 export function allReadings({ stated, values, whole }: Stated, known: Figures, clock: Clock): Reading[] {
   const around = aroundOf(known, stated, clock)
   const moves = values.toReversed().flatMap((value) => {
     const day = pastDayOf(value, stated, clock)
-    return day ? possible([{ when: `${day}` }], known, clock).map((reading) => ({ ...reading, day })) : []
+    return day ? possibleReadings([{ when: `${day}` }], known, clock).map((reading) => ({ ...reading, day })) : []
   })
   const [latest, earlier] = moves
   const days = latest && earlier && latest.day.equals(earlier.day) ? [latest] : moves
-  const jointly = together(values, whole, around)
+  const jointly = jointReadings(values, whole, around)
   const rangesFirst = values.toSorted((a, b) => Number(b.kind === 'range') - Number(a.kind === 'range'))
-  const singly = jointly.length > 0 ? [] : rangesFirst.flatMap((value) => together([value], undefined, around))
-  return [...days, ...possible([...jointly, ...singly], known, clock)]
+  const singly = jointly.length > 0 ? [] : rangesFirst.flatMap((value) => jointReadings([value], undefined, around))
+  return [...days, ...possibleReadings([...jointly, ...singly], known, clock)]
+}
+
+/** "No impact" and "nobody was affected" do, but "no orders" and "nothing worked" tell of one. */
+function deniesFailure(denial: string): boolean {
+  const [first, ...rest] = words(denial)
+  if (NONE_WELL.test(denial)) return false
+  return (first === 'no' && rest[0] !== 'one') || cuesOf(rest.join(' ')).start >= START.symptom
+}
+
+/** Whether its only time is a range, and the clause of that says that things worked, or denies trouble. */
+export function tellsOfGap(stated: string): boolean {
+  const values = valuesIn(withoutDenied(stated))
+  const [range, other] = values.filter(isTimed)
+  if (range?.kind !== 'range' || other || values.some(isShare)) return false
+  const marked = `${stated.slice(0, range.from)}\0${stated.slice(range.to)}`
+  const rangeClause = clausesOf(marked).find((each) => each.includes('\0')) ?? ''
+  // These are good news in a timeline. With a range, they tell of another outage or of this one's times.
+  const clause = rangeClause.replace('\0', '').replace('again', '').replace('correct', '').trim()
+  const { start, end } = cuesOf(clause)
+  const isDenied = start < START.fault && clause.match(DENIED)?.some(deniesFailure)
+  return end >= END.works || isDenied || deniesTrouble(clause)
+}
+
+/** A range in the middle of an outage may be all of it, or a break in it. Beside words of unknown meaning, Nines offers both. */
+export function mayBeGap(known: Figures, next: Figures, stated: string): boolean {
+  const old = extentOf(known)
+  const { startsAt, endsAt } = extentOf(next)
+  const oldEnd = known.phases.some(isOpen) ? Infinity : (old.endsAt ?? Infinity)
+  const isInside = startsAt > old.startsAt && endsAt !== null && endsAt < oldEnd
+  const hasRange = hasValueOfKind(stated, 'range')
+  return isInside && hasRange && known.phases.every(isExact) && hasOtherTopic(stated) && !CORRECTS.test(stated)
+}
+
+/** Undefined unless that time is a part of the outage, and leaves some of it. */
+function withoutTime(known: Figures, from: Ms, to: Ms): Figures | undefined {
+  const timed = known.phases.filter((phase) => phase.kind === 'timed')
+  const phases = [...phasesBetween(timed, -Infinity, from), ...phasesBetween(timed, to, Infinity)]
+  const isPart = phases.length > 0 && phasesBetween(timed, from, to).length > 0
+  return isPart ? { phases, failed: known.failed, counts: known.counts } : undefined
+}
+
+async function candidatesOf({ incidents, named, turn }: Scene): Promise<readonly Incident[]> {
+  if (incidents.length > 0) return incidents
+  const slos = named.length > 0 ? named : usualSlos(turn.slos, turn.viewer.place)
+  return incidentsOn(turn, slos, turn.now - DAY_MS, turn.now)
+}
+
+/** Offers to leave that time out of the one incident that has it. */
+export async function findGap(scene: Scene): Promise<Finding[]> {
+  const range = valuesIn(withoutDenied(scene.stated)).find(isTimed)
+  const findings = (await candidatesOf(scene)).flatMap((incident): Finding[] => {
+    const [from, to] = range ? instantsOf(range, startOf(incident), scene.turn.clock) : []
+    const figures = from !== undefined && to !== undefined && withoutTime(incident, from, to)
+    const why = `I'd leave out ${quoted(range?.text ?? '')}, since it worked then.`
+    return figures ? [{ kind: 'figures', incident, figures, isBacked: true, why }] : []
+  })
+  return findings.length === 1 ? findings : []
 }

@@ -1,4 +1,5 @@
-// Keeps a statement in a review as it was typed. A lead-in gives its kind, a time of day makes it an event, and any other is unsorted.
+// Keeps a statement in a review as it was typed, unless it's small talk. A lead-in gives its kind, a time of day makes it an event,
+// and any other is unsorted. What's unclear isn't kept, and Nines asks about it later.
 
 import { askToConfirm } from '../../../core/ask-first.ts'
 import { type Call, sloCall } from '../../../core/call.ts'
@@ -9,6 +10,7 @@ import type { Refusal } from '../../../lib/refusal.ts'
 import { keywords } from '../../../lib/search/keywords.ts'
 import { words } from '../../../lib/search/words.ts'
 import type { EntryKind } from '../../../store/entry-groups.ts'
+import { wordSet } from '../../../values/scan/words-beside.ts'
 import { severityIn } from '../../../values/severity.ts'
 import { stampsIn } from '../../../values/stamps.ts'
 import { cuesOf, END } from '../../../values/timeline/cues.ts'
@@ -17,10 +19,11 @@ import { withoutRecordingOffsets } from '../../../values/timeline/recording.ts'
 import type { ScannedValue } from '../../../values/types.ts'
 import { hasTime, isShare, namesDay, valuesIn } from '../../../values/values.ts'
 import { isHedged, wasInVain } from '../../interview/hedges.ts'
-import { chanceOfMeaning, surelyMeans, tellsOfStory } from '../../meanings/review.ts'
+import { chanceOfMeaning, surelyMeans, TELLS, tellsOfStory } from '../../meanings/review.ts'
 import { FUTURE, LEAD_INS, PAST, PROMISES } from '../../trouble/cues.ts'
 import { clausesOf } from '../../trouble/edges.ts'
-import { isPresent } from '../../trouble/trouble.ts'
+import { isPresent, tellsOfTrouble } from '../../trouble/trouble.ts'
+import { hasValueOfKind } from '../statement.ts'
 
 /** Such as the cause in "it was down because the pool ran dry". */
 export function ledInEntry(stated: string): { readonly kind: EntryKind; readonly text: string } | undefined {
@@ -64,7 +67,7 @@ function causeCall(stated: string): Call | undefined {
   return sloCall('note', { text: `note: ${before}\ncause: ${stated.slice(at)}` })
 }
 
-const hasDayAhead = (text: string): boolean => valuesIn(text).some(({ kind }) => kind === 'day') && !PAST.test(text)
+const hasDayAhead = (text: string): boolean => hasValueOfKind(text, 'day') && !PAST.test(text)
 
 const pointsAhead = hasAnyOf(
   'to, by, until, due, owner, let s, lets, should, need, needs, must, will, ll, can, could, todo, action, owns, takes',
@@ -86,7 +89,7 @@ const isFix = (text: string): boolean =>
   chanceOfMeaning(text, ['fix']) >= (cuesOf(text).end === END.fix ? 0.7 : PLAIN_FIX) &&
   words(text).some((word) => word.endsWith('ed') || word.endsWith('back') || word === 'was') &&
   !(isHedged(text) || wasInVain(text) || cuesOf(text).still || hasDayAhead(text) || FUTURE.test(text)) &&
-  !valuesIn(text).some(({ kind }) => kind === 'time' || kind === 'range') &&
+  !hasValueOfKind(text, 'time', 'range') &&
   !words(text).some((word) => word === 'no' || word === 'nothing' || /n'?t$/.test(word))
 
 const givesFigure = (clause: string): boolean =>
@@ -94,8 +97,8 @@ const givesFigure = (clause: string): boolean =>
 
 /** Whether all its values belong to something that's still to do, as the day does in "Raj will add a test, due May 14". */
 export function onlyPromises(text: string): boolean {
-  const told = sentencesOf(text).filter((sentence) => hasTime(sentence) || PAST.test(sentence))
-  return isAction(text) && told.every(isAction) && !clausesOf(text).some(givesFigure)
+  const sentences = sentencesOf(text).filter((sentence) => hasTime(sentence) || PAST.test(sentence))
+  return isAction(text) && sentences.every(isAction) && !clausesOf(text).some(givesFigure)
 }
 
 const saysDone = hasAnyOf('already')
@@ -106,10 +109,10 @@ const isDone = (sentence: string): boolean =>
 
 /** Each sentence that promises something is an action of its own, and "Great." before one is none. */
 function actionsCall(stated: string): Call {
-  const told = sentencesOf(stated).filter((sentence) => keywords(sentence).length > 1)
-  const areSeveral = told.length > 0 && told.every((sentence) => surelyMeans(sentence, 'action', 'change'))
+  const sentences = sentencesOf(stated).filter((sentence) => keywords(sentence).length > 1)
+  const areSeveral = sentences.length > 0 && sentences.every((sentence) => surelyMeans(sentence, 'action', 'change'))
   const labelled = (each: string): string => `${isDone(each) ? 'note' : 'action'}: ${each}`
-  return sloCall('note', { text: (areSeveral ? told : [stated]).map(labelled).join('\n') })
+  return sloCall('note', { text: (areSeveral ? sentences : [stated]).map(labelled).join('\n') })
 }
 
 /** "Thanks all" and "makes sense" say nothing of the outage. */
@@ -134,7 +137,7 @@ function eventsCall(stated: string): Call | undefined {
 const eventTime = (time: ScannedValue, stated: string): string =>
   isPresent(stated) && words(stated).includes('since') && !namesDay(time) ? `today ${time.text}` : time.text
 
-/** Undefined for small talk. */
+/** The call that keeps a statement as an entry of the right kind: "Mia will add an alert" is an action. Undefined for small talk. */
 export function keepCall(stated: string): Call | undefined {
   const severity = severityIn(stated)
   const count = keywords(stated).length
@@ -148,17 +151,15 @@ export function keepCall(stated: string): Call | undefined {
     return sloCall('note', { kind: 'fix', text: stated })
   const cause = count >= FEWEST_KEYWORDS && causeCall(stated)
   if (cause) return cause
-  const times = valuesIn(withoutRecordingOffsets(stated)).filter(({ kind }) => kind === 'time')
   const events = eventsCall(stated)
   if (events) return events
+  const [time, otherTime] = valuesIn(withoutRecordingOffsets(stated)).filter(({ kind }) => kind === 'time')
   // A time alone tells of no event.
-  if (times[0]?.text === stated.replace(/[.!]$/, '')) return undefined
-  if (times.length === 1 && !FUTURE.test(stated) && !surelyMeans(stated, 'note', 'action'))
-    return sloCall('note', {
-      kind: 'timeline',
-      text: stated,
-      time: startsWithTime(stated) ? undefined : eventTime(times[0] as ScannedValue, stated),
-    })
+  if (time?.text === stated.replace(/[.!]$/, '')) return undefined
+  if (time && !otherTime && !FUTURE.test(stated) && !surelyMeans(stated, 'note', 'action')) {
+    const when = startsWithTime(stated) ? undefined : eventTime(time, stated)
+    return sloCall('note', { kind: 'timeline', text: stated, time: when })
+  }
   const saysEnough = count >= FEWEST_KEYWORDS || (count > 0 && tellsOfStory(stated))
   return saysEnough ? sloCall('note', { kind: 'unsorted', text: stated }) : undefined
 }
@@ -173,3 +174,31 @@ export function detectionQuestion(stated: string): Refusal | undefined {
   const detected = `${value.text} after the start`
   return askToConfirm(`Was it detected ${detected}?`, sloCall('edit', { detected }))
 }
+
+const OF_OUTAGE = TELLS.filter((meaning) => meaning !== 'talk')
+const LIKELY = 0.5
+/** With so many keywords, or in the past tense, a message says something, unless it's likely talk. */
+const MANY_KEYWORDS = 8
+
+/** Whether the text is only small talk, although this call would keep it as an event or an unsorted note. */
+export function tellsNothing({ raw }: Call, text: string): boolean {
+  if (raw.kind === 'timeline') return surelyMeans(text, 'talk')
+  const isTold = (keywords(text).length >= MANY_KEYWORDS || PAST.test(text)) && chanceOfMeaning(text, ['talk']) < LIKELY
+  return raw.kind === 'unsorted' && !isTold && chanceOfMeaning(text, OF_OUTAGE) < LIKELY
+}
+
+/** In "see you Friday", the day isn't the outage's. */
+export function isTalkOfDay(text: string): boolean {
+  const values = valuesIn(text)
+  const hasOnlyDays = values.length > 0 && values.every(({ kind }) => kind === 'day')
+  const looksBack = PAST.test(text) || words(text).some((word) => word.endsWith('ed'))
+  return hasOnlyDays && !looksBack && surelyMeans(text, 'talk') && !tellsOfTrouble(text)
+}
+
+const FAREWELLS = wordSet('bye goodbye goodnight cya ttyl gtg afk')
+
+/** Somebody who leaves has answered no question, although "bye all" has a word for everybody. */
+export const takesLeave = (text: string): boolean =>
+  words(text).some((word) => FAREWELLS.has(word)) &&
+  valuesIn(text).length === 0 &&
+  chanceOfMeaning(text, OF_OUTAGE) < LIKELY

@@ -114,47 +114,57 @@ function lastCluster(thread: Thread): Cluster | undefined {
   return { members: isTotal ? first : first + sumOf(rest), sites: raw.show === 'sites' ? rest.length : undefined, raw }
 }
 
-function acrossSites({ members, sites, failed = 1, others }: Counts, said: readonly string[]): Candidate | undefined {
-  const [each] = others
-  const stated =
-    each && sites && !others[1] && hasAnyOf(said, ['each', 'per']) ? Array<number>(sites).fill(each) : others
-  const groups = each ? stated : members && sites && splitEvenly(members, sites)
+/** The members in each site: as they were listed, "2 in each of 3 zones", or else spread evenly. */
+function membersPerSite(
+  { members, sites, others }: Counts,
+  wordList: readonly string[],
+): readonly number[] | undefined {
+  const [first, second] = others
+  if (!first) return members && sites ? splitEvenly(members, sites) : undefined
+  return sites && !second && hasAnyOf(wordList, ['each', 'per']) ? Array<number>(sites).fill(first) : others
+}
+
+/** The call for a cluster that is spread over sites. Undefined if its counts don't add up. */
+function acrossSites(counts: Counts, wordList: readonly string[]): Candidate | undefined {
+  const { members, sites, failed = 1, others } = counts
+  const groups = membersPerSite(counts, wordList)
   if (!groups || groups.length < 2 || failed > 1) return undefined
   if (groups.length !== (sites ?? groups.length) || sumOf(groups) !== (members ?? sumOf(groups))) return undefined
-  const isPartition = hasAnyOf(said, PARTITIONS) && groups.length === 2
+  const isPartition = hasAnyOf(wordList, PARTITIONS) && groups.length === 2
   return {
     call: calcCall('majority', {
       split: `${sumOf(groups)} into ${groups.join(' ')}`,
       show: isPartition ? undefined : 'sites',
     }),
-    ...(!each && { readings: ["I assumed that they're spread evenly."] }),
+    ...(!others[0] && { readings: ["I assumed that they're spread evenly."] }),
   }
 }
 
-const viewAsked = (said: readonly string[]): string | undefined =>
-  Object.entries(VIEWS).find(([, list]) => hasAnyOf(said, list))?.[0]
+const viewAsked = (wordList: readonly string[]): string | undefined =>
+  Object.entries(VIEWS).find(([, list]) => hasAnyOf(wordList, list))?.[0]
 
 /** A store's own settings: "RF 3 and min ISR 2" is how many copies a write needs, and "RF 3 with QUORUM" reads and writes a majority. */
-function fromSettings(said: readonly string[]): Raw | undefined {
-  const numbers = said.filter((word) => /^\d+$/.test(word))
+function fromSettings(wordList: readonly string[]): Raw | undefined {
+  const numbers = wordList.filter((word) => /^\d+$/.test(word))
   const numberAfter = (...names: string[]): string | undefined =>
-    said.find((word, at) => numbers.includes(word) && hasAnyOf(said.slice(Math.max(0, at - 3), at), names))
-  const [n, w] = [numberAfter('rf', 'factor'), numberAfter('isr', 'insync')]
+    wordList.find((word, at) => numbers.includes(word) && hasAnyOf(wordList.slice(Math.max(0, at - 3), at), names))
+  const n = numberAfter('rf', 'factor')
+  const w = numberAfter('isr', 'insync')
   if (!n) return undefined
-  const view = viewAsked(said)
+  const view = viewAsked(wordList)
   if (w) return numbers.length === 2 && view === 'failures' ? { n, w, show: 'writes' } : undefined
   const majority = `${majorityOf(Number(n))}`
   const areMajorities =
-    numbers.length === 1 && said.includes('quorum') && !hasAnyOf(said, ['one', 'all', 'any', 'local'])
+    numbers.length === 1 && wordList.includes('quorum') && !hasAnyOf(wordList, ['one', 'all', 'any', 'local'])
   return areMajorities && view === 'overlap' ? { n, r: majority, w: majority } : undefined
 }
 
 /** A question that tells its own cluster. */
-function ofOwnCluster(counts: Counts, said: readonly string[]): Candidate | undefined {
+function readOwnCluster(counts: Counts, wordList: readonly string[]): Candidate | undefined {
   const { members, sites, failed, others } = counts
-  const votes = hasAnyOf(said, VOTING)
-  if (hasAnyOf(said, SITES)) return votes && (sites || others[1]) ? acrossSites(counts, said) : undefined
-  if (!members || !failed || failed > members || others[0] || !(votes || said.includes('cluster'))) return undefined
+  const votes = hasAnyOf(wordList, VOTING)
+  if (hasAnyOf(wordList, SITES)) return votes && (sites || others[1]) ? acrossSites(counts, wordList) : undefined
+  if (!members || !failed || failed > members || others[0] || !(votes || wordList.includes('cluster'))) return undefined
   return {
     call: calcCall('quorum', { n: `${members}`, down: `${failed}` }),
     ...(!votes && { readings: ['I assumed that your cluster needs a majority, as etcd or ZooKeeper do.'] }),
@@ -162,38 +172,43 @@ function ofOwnCluster(counts: Counts, said: readonly string[]): Candidate | unde
 }
 
 /** "And across three zones?", "what about 2, 2 and 1?" */
-function spreadAnew({ members, sites, raw }: Cluster, counts: Counts, said: readonly string[]): Candidate | undefined {
-  const isSpread = counts.sites || sites || hasAnyOf(said, SITES)
+function spreadAnew(
+  { members, sites, raw }: Cluster,
+  counts: Counts,
+  wordList: readonly string[],
+): Candidate | undefined {
+  const isSpread = counts.sites || sites || hasAnyOf(wordList, SITES)
   // The calculator for sites only counts votes, and knows no other quorum sizes.
   if (!isSpread || (raw.r ?? raw.w)) return undefined
-  return acrossSites({ ...(!counts.others[0] && { members }), ...counts }, said)
+  return acrossSites({ ...(!counts.others[0] && { members }), ...counts }, wordList)
 }
 
-function followUp(last: Cluster, counts: Counts, said: readonly string[]): Candidate | undefined {
+/** Changes the thread's last cluster: "and if two fail?", "and with 7?", or asks something else of it. */
+function readFollowUp(last: Cluster, counts: Counts, wordList: readonly string[]): Candidate | undefined {
   const { sites, failed, others } = counts
   const [bare, otherBare] = others
   const { r, w, down } = last.raw
   const quorum = (more: Raw): Candidate => ({ call: calcCall('quorum', { n: `${last.members}`, r, w, ...more }) })
-  if (sites || otherBare) return spreadAnew(last, counts, said)
-  const members = counts.members ?? (said.includes('with') ? bare : undefined)
+  if (sites || otherBare) return spreadAnew(last, counts, wordList)
+  const members = counts.members ?? (wordList.includes('with') ? bare : undefined)
   if (failed) return bare ? undefined : quorum({ n: `${members ?? last.members}`, down: `${failed}` })
-  if (last.sites && (members ?? bare))
-    return acrossSites({ members: members ?? bare ?? 0, sites: last.sites, others: [] }, said)
-  if (down && (members ?? bare)) return quorum(members ? { n: `${members}`, down } : { down: `${bare}` })
-  const show = hasAnyOf(said, ASKS_FIGURE) && viewAsked(said)
-  return show && !members && !bare && !hasAnyOf(said, SITES) ? quorum({ show }) : undefined
+  const count = members ?? bare
+  if (count && last.sites) return acrossSites({ members: count, sites: last.sites, others: [] }, wordList)
+  if (count && down) return quorum(members ? { n: `${members}`, down } : { down: `${bare}` })
+  const show = hasAnyOf(wordList, ASKS_FIGURE) && viewAsked(wordList)
+  return show && !members && !bare && !hasAnyOf(wordList, SITES) ? quorum({ show }) : undefined
 }
 
 /** After the card of a term such as quorum, "how many can I lose with 5?" needn't say that the cluster votes. */
 function afterVotingTerm(text: string, { term, answered }: Thread): Candidate | undefined {
   if (answered !== 'concept' || !hasAnyOf(term?.ids[0]?.split('-') ?? [], VOTING)) return undefined
-  const said = words(text)
+  const wordList = words(text)
   const [size, other] = numbersIn(text)
-  if (size?.kind !== 'number' || other || !said.includes('many') || hasAnyOf(said, SITES)) return undefined
+  if (size?.kind !== 'number' || other || !wordList.includes('many') || hasAnyOf(wordList, SITES)) return undefined
   const isSize = hasAnyOf(words(text.slice(0, size.from)).slice(-1), ['with', 'of'])
   const isFailed = hasAnyOf(clausesOf(text.slice(size.to))[0] ?? [], FAILS)
   const isKnown = terms(blankOut(text, [size])).every((each) => OF_QUORUMS.includes(each))
-  const show = viewAsked(said)
+  const show = viewAsked(wordList)
   return isSize && !isFailed && isKnown && show ? { call: calcCall('quorum', { n: `${size.value}`, show }) } : undefined
 }
 
@@ -203,22 +218,21 @@ function readCluster(message: Message, { thread, context: { library } }: ReaderC
     return undefined
   // In a review, "with 5 etcd nodes in 3 zones we would have survived" is a lesson.
   if (isReview(thread) && !message.asks) return undefined
-  const said = words(text)
+  const wordList = words(text)
   const last = lastCluster(thread)
-  if (asksToExplain(message) || !(last || hasAnyOf(said, [...VOTING, 'cluster', 'rf', 'factor']))) return undefined
-  if (hasAnyOf(said, NOT_COVERED)) return undefined
-  const settings = fromSettings(said)
+  if (asksToExplain(message) || !(last || hasAnyOf(wordList, [...VOTING, 'cluster', 'rf', 'factor']))) return undefined
+  if (hasAnyOf(wordList, NOT_COVERED)) return undefined
+  const settings = fromSettings(wordList)
   if (settings) return { call: calcCall('quorum', settings) }
   // "R=2" sets an option, which the calculator's own follow-ups do.
-  const counts = hasAnyOf(said, ['r', 'w', 'rf']) ? undefined : countsIn(text)
-  const own = counts && ofOwnCluster(counts, said)
+  const counts = hasAnyOf(wordList, ['r', 'w', 'rf']) ? undefined : countsIn(text)
+  const own = counts && readOwnCluster(counts, wordList)
   if (own || !counts || !last) return own
   const values = numbersIn(text)
   const unknown = terms(blankOut(text, values)).filter((each) => !OF_QUORUMS.includes(each))
-  const isTerm = library.isName(text) && !hasAnyOf(said, ['the', 'then'])
-  return isTerm || unknown.length > MOST_UNKNOWN[values[0] ? 'withNumber' : 'without']
-    ? undefined
-    : followUp(last, counts, said)
+  const isTerm = library.isName(text) && !hasAnyOf(wordList, ['the', 'then'])
+  const isAboutCluster = !isTerm && unknown.length <= MOST_UNKNOWN[values[0] ? 'withNumber' : 'without']
+  return isAboutCluster ? readFollowUp(last, counts, wordList) : undefined
 }
 
 export const CLUSTER: Intent = {

@@ -48,12 +48,14 @@ const DAY = 86_400
 const isWindow = ({ kind, value, text }: ScannedValue): boolean =>
   kind === 'period' || (kind === 'length' && (value >= 7 * DAY || (value >= 3600 && !/\d/.test(text))))
 
-const windowOption = ({ kind, value, text }: ScannedValue): string =>
-  kind === 'period' ? text : value % DAY === 0 ? `${value / DAY}d` : `${value / 3600}h`
+function windowOption({ kind, value, text }: ScannedValue): string {
+  if (kind === 'period') return text
+  return value % DAY === 0 ? `${value / DAY}d` : `${value / 3600}h`
+}
 
 /** A text's values and words, if it has nothing but what a question on an availability has. */
 interface Asked {
-  readonly said: readonly string[]
+  readonly wordList: readonly string[]
   /** It has a word such as "that". */
   readonly points: boolean
   readonly show: string | undefined
@@ -68,38 +70,36 @@ function askedIn(text: string): Asked | undefined {
   const [figure, otherFigure] = values.filter((each) => !isWindow(each))
   const target = figure && percentIn(figure)
   if (otherWindow || otherFigure || (figure && !target)) return undefined
-  const said = words(blankOut(text, values))
-  const points = hasAnyOf(said, POINTERS)
-  const unknown = terms(said.join(' ')).filter((each) => !KNOWN.has(each))
-  const isOfOther = hasAnyOf(said, OF_PARTS) || (!points && hasAnyOf(said, OF_THE_PAST))
+  const wordList = words(blankOut(text, values))
+  const points = hasAnyOf(wordList, POINTERS)
+  const unknown = terms(wordList.join(' ')).filter((each) => !KNOWN.has(each))
+  const isOfOther = hasAnyOf(wordList, OF_PARTS) || (!points && hasAnyOf(wordList, OF_THE_PAST))
   if (isOfOther || unknown.length > (points || target ? MOST_UNKNOWN : 0)) return undefined
-  const [show] = Object.entries(WANTS).find(([, list]) => hasAnyOf(said, list)) ?? []
+  const [show] = Object.entries(WANTS).find(([, list]) => hasAnyOf(wordList, list)) ?? []
   // "Per working day" is a period that wasn't read.
-  if (!window && said.includes('per')) return undefined
+  if (!window && wordList.includes('per')) return undefined
   const period = window ? { window: windowOption(window) } : {}
-  return { said, points, show, period, target, hasUnknownWords: unknown.length > 0 }
+  return { wordList, points, show, period, target, hasUnknownWords: unknown.length > 0 }
 }
 
 /** "Does that meet 99.9?" holds the availability against its figure, and "what does 99.9 allow?" doesn't. */
-function isComparison({ said, points, show, hasUnknownWords }: Asked, wasCompared: boolean): boolean {
-  if (show) return points && (show === 'budget' || hasAnyOf(said, [...REACHES, ...TARGET_NAMES]))
-  const asksWhether = said[0] === 'is' ? points : said.includes('we')
-  return asksWhether || hasAnyOf(said, [...REACHES, ...TARGET_NAMES]) || (wasCompared && !hasUnknownWords)
+function isComparison({ wordList, points, show, hasUnknownWords }: Asked, wasCompared: boolean): boolean {
+  if (show) return points && (show === 'budget' || hasAnyOf(wordList, [...REACHES, ...TARGET_NAMES]))
+  const asksWhether = wordList[0] === 'is' ? points : wordList.includes('we')
+  return asksWhether || hasAnyOf(wordList, [...REACHES, ...TARGET_NAMES]) || (wasCompared && !hasUnknownWords)
 }
 
 /** What a text wants of an availability, as the options of `/availability convert`. Undefined if it's about something else. */
 export function conversionAsked(text: string, { of, target: lastTarget }: Partial<LastResult>): Raw | undefined {
   const asked = askedIn(text)
   if (!asked) return undefined
-  const { said, points, show, period, target } = asked
+  const { wordList, points, show, period, target } = asked
   // What was measured has its own budget, and after a target, another simply replaces it.
-  if (target)
-    return of === 'estimate' && isComparison(asked, lastTarget !== undefined)
-      ? { target: `${target}`, ...period }
-      : undefined
-  if (show === 'nines') return points || !hasAnyOf(said, ['need', 'should']) ? { show, ...period } : undefined
+  const isNewTarget = target && of === 'estimate' && isComparison(asked, lastTarget !== undefined)
+  if (target) return isNewTarget ? { target: `${target}`, ...period } : undefined
+  if (show === 'nines') return points || !hasAnyOf(wordList, ['need', 'should']) ? { show, ...period } : undefined
   // After an outage, "over the quarter?" spreads the same minutes over another window.
-  const asksLength = show ? show === 'downtime' : hasAnyOf(said, ['much', 'long']) && !hasAnyOf(said, LEAVES)
+  const asksLength = show ? show === 'downtime' : hasAnyOf(wordList, ['much', 'long']) && !hasAnyOf(wordList, LEAVES)
   if (of === 'measurement') return asksLength && points && period.window ? period : undefined
   if (of === 'target' || !(show ?? period.window)) return undefined
   if (lastTarget && show !== 'downtime') return { ...period, target: lastTarget }
@@ -108,10 +108,11 @@ export function conversionAsked(text: string, { of, target: lastTarget }: Partia
 
 /** "Does that meet our SLO?" */
 function asksOfOwnTarget(text: string): boolean {
-  const said = words(text)
-  return numbersIn(text).length === 0 && [POINTERS, REACHES, TARGET_NAMES].every((list) => hasAnyOf(said, list))
+  const wordList = words(text)
+  return numbersIn(text).length === 0 && [POINTERS, REACHES, TARGET_NAMES].every((list) => hasAnyOf(wordList, list))
 }
 
+/** Compares the result with the thread's target or the only saved SLO, and asks for a target if there's neither. */
 function againstOwnTarget(result: LastResult, { thread, slos }: ReaderContext): Candidate {
   const { availability, target: last } = result
   const [only, other] = slos

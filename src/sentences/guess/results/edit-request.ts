@@ -1,11 +1,15 @@
-// Takes apart what a clause asks of a system: the parts that it points at, a figure, a count, and the words for a kind of change.
+// Splits a message into the changes that it asks of a system, and takes each apart: its parts, its figure, its count and its kind.
 
+import type { Raw } from '../../../core/call.ts'
+import type { Message } from '../../../core/message.ts'
 import type { Leaf, SystemPart } from '../../../features/budgets/math/system.ts'
 import { leavesOf } from '../../../features/budgets/math/system-edits.ts'
 import { hasAnyOf, words } from '../../../lib/search/words.ts'
-import type { ScannedValue } from '../../../values/types.ts'
+import type { Clock, ScannedValue } from '../../../values/types.ts'
+import { joinsIn } from '../../sum-facts/joins.ts'
 import { OPTIONAL } from '../../sum-facts/system.ts'
-import { REACHES, TARGET_NAMES } from './convert.ts'
+import { verdictCall } from '../sums/question.ts'
+import { conversionAsked, REACHES, TARGET_NAMES } from './convert.ts'
 import { numbersIn, ordinalOf, percentIn } from './last.ts'
 import { namesAmong, type Pointed, partsNamed, partsPlaced, percentOfPart } from './part-names.ts'
 
@@ -42,7 +46,7 @@ const NEUTRAL = words(
 
 export interface EditRequest {
   readonly text: string
-  readonly said: readonly string[]
+  readonly wordList: readonly string[]
   /** For each mention of a part, all that it fits. */
   readonly parts: readonly (readonly Leaf[])[]
   /** New availabilities, in percent. */
@@ -71,10 +75,12 @@ interface Figure {
 }
 
 /** "To hit 99.9" and "gets us to 99.95" are goals. "The vendor promises 99.5" and "its SLA is 99.5" tell a part's figure. */
-function isGoal({ before }: Figure, said: readonly string[], isOfPart: boolean): boolean {
+function isGoal({ before }: Figure, wordList: readonly string[], isOfPart: boolean): boolean {
   if (before.includes('us')) return true
-  if (!isOfPart) return hasAnyOf(before, REACHES) || hasAnyOf(said, TARGET_NAMES) || before.includes('we')
-  return hasAnyOf(before, REACHES) && hasAnyOf(said, ['we', 'to', 'that', 'it', 'enough']) && !before.includes('rather')
+  if (!isOfPart) return hasAnyOf(before, REACHES) || hasAnyOf(wordList, TARGET_NAMES) || before.includes('we')
+  return (
+    hasAnyOf(before, REACHES) && hasAnyOf(wordList, ['we', 'to', 'that', 'it', 'enough']) && !before.includes('rather')
+  )
 }
 
 /** In "the 99.5 one" and "99.9 instead of 99.5", a figure is the old one, and says which part is meant. */
@@ -84,27 +90,27 @@ const isOldFigure = ({ before }: Figure, hasOther: boolean): boolean =>
 /** In "the last one", "another one" and "the 99.5 one", "one" counts nothing. */
 function isPronoun({ text: count, from }: ScannedValue, text: string): boolean {
   const before = words(text.slice(0, from)).slice(-NEAR)
-  return (
-    count === 'one' &&
-    (hasAnyOf(before, ['the', 'another']) || ordinalOf(before.at(-1)) > 0 || before.at(-1) === 'that')
-  )
+  const last = before.at(-1)
+  return count === 'one' && (hasAnyOf(before, ['the', 'another']) || ordinalOf(last) > 0 || last === 'that')
 }
 
-function partsPointedAt(whole: SystemPart, said: readonly string[]): Pointed {
+function partsPointedAt(whole: SystemPart, wordList: readonly string[]): Pointed {
   // "A replica" is a new one, also in a system that has a part of that name.
   const isNew = (word: string, at: number): boolean =>
-    CUES.standby.includes(word) && hasAnyOf(said.slice(0, at).slice(-2), ['a', 'an', 'another', 'second', 'no'])
+    CUES.standby.includes(word) && hasAnyOf(wordList.slice(0, at).slice(-2), ['a', 'an', 'another', 'second', 'no'])
   const named = partsNamed(
     whole,
-    said.map((word, at) => (isNew(word, at) ? '' : word)),
+    wordList.map((word, at) => (isNew(word, at) ? '' : word)),
   )
-  return named.parts[0] ? named : partsPlaced(whole, said)
+  return named.parts[0] ? named : partsPlaced(whole, wordList)
 }
 
+/** Takes one clause apart. "Give the db a standby at 99.5" has the part db, the figure 99.5 and the cue `standby`. */
 export function parseEditRequest(text: string, whole: SystemPart): EditRequest {
-  const [values, said] = [numbersIn(text), words(text)]
-  const pointed = partsPointedAt(whole, said)
-  const rest = said.filter((_, at) => !pointed.at.includes(at))
+  const values = numbersIn(text)
+  const wordList = words(text)
+  const pointed = partsPointedAt(whole, wordList)
+  const rest = wordList.filter((_, at) => !pointed.at.includes(at))
   const isLeftOut =
     OPTIONAL.test(text) || (rest.includes('out') && hasAnyOf(rest, ['take', 'took', 'leave', 'cut', 'rip']))
   const has = (...cues: Cue[]): boolean =>
@@ -115,7 +121,7 @@ export function parseEditRequest(text: string, whole: SystemPart): EditRequest {
     return percent ? [{ percent, before: words(text.slice(0, value.from)).slice(-NEAR) }] : []
   })
   const isOfPart = pointed.parts.length > 0 || has('standby', 'add', 'region', 'every')
-  const goal = figures.find((each) => isGoal(each, said, isOfPart))
+  const goal = figures.find((each) => isGoal(each, wordList, isOfPart))
   const stated = figures.filter((each) => each !== goal)
   const partsAt = ({ percent }: Figure): Leaf[] => leavesOf(whole).filter((leaf) => percentOfPart(leaf) === percent)
   const old = stated.find((each) => partsAt(each)[0] && isOldFigure(each, stated.length > 1))
@@ -125,14 +131,126 @@ export function parseEditRequest(text: string, whole: SystemPart): EditRequest {
   const known = [...Object.values(CUES).flat(), ...NEUTRAL, ...REACHES, ...values.flatMap((value) => words(value.text))]
   return {
     text,
-    said,
+    wordList,
     parts: old && !pointed.parts[0] ? [partsAt(old)] : pointed.parts,
     figures: stated.flatMap((each) => (each === old ? [] : each.percent)),
     goal: goal?.percent,
     counts: counts.flatMap((each) => (isPronoun(each, text) ? [] : each.value)),
     nth: Math.max(0, ...rest.map(ordinalOf)),
     hasOtherValue: values.length > figures.length + counts.length,
-    others: namesAmong(said, (word, at) => pointed.at.includes(at) || known.includes(word) || ordinalOf(word) > 0),
+    others: namesAmong(wordList, (word, at) => pointed.at.includes(at) || known.includes(word) || ordinalOf(word) > 0),
     has,
   }
+}
+
+/** So many words of a clause may be neither a cue nor a part. A figure says more than any word, so beside one there may be more. */
+const MOST_OTHER_WORDS = { withFigure: 4, without: 2 }
+/** A lower percentage beside an unknown word is one of something else, as in "the db is at 80% CPU". */
+const LEAST_USUAL = 95
+
+const QUESTION_WORDS = words('what whats which who is are does do did has have')
+
+/** It changes which parts there are, and not only a figure. */
+const changesShape = ({ has, nth }: EditRequest): boolean => has('add', 'drop', 'standby', 'region') || nth > 1
+
+export const isChange = (request: EditRequest): boolean =>
+  changesShape(request) || request.figures.length > 0 || (request.counts.length > 0 && request.parts.length > 0)
+
+/** "And 99.95?" doesn't say what the figure is of. */
+export const isBareFigure = (request: EditRequest): boolean =>
+  request.figures.length === 1 && !hasSubject(request) && !changesShape(request) && !request.has('every')
+
+/** "The db isn't 99.99" and "is the db 99.99?" have a figure, but don't say that it's the new one. */
+export function onlyDoubtsFigure({ text, wordList, figures, goal, has }: EditRequest): boolean {
+  if (!figures[0] || goal || numbersIn(text).length > 1 || has('add', 'standby')) return false
+  const isAsked = ['is', 'are'].includes(wordList[0] ?? '') && !wordList.includes('if') && !hasAnyOf(wordList, REACHES)
+  return isAsked || /(?:\bnot|n['’]?t) (?:\w+ )?\d/i.test(text)
+}
+
+const hasSubject = ({ parts, others, has }: EditRequest): boolean =>
+  parts.length > 0 || others.length > 0 || has('region')
+
+/** "Drop redis and make the db 99.99" is two changes, but "add a cache, 99.9" and "drop redis and the cdn" are one. */
+function isNextChange(piece: EditRequest, before: EditRequest): boolean {
+  if (!isChange(before) || !hasSubject(before) || !isChange(piece)) return false
+  const bothHaveFigures = before.figures.length > 0 && piece.figures.length > 0
+  return piece.parts.length > 0 || piece.has('region') || (bothHaveFigures && hasSubject(piece))
+}
+
+/** "It's only a cache" gives a reason, whose words would pass for a part's name. */
+const isReason = (piece: EditRequest): boolean =>
+  !isChange(piece) &&
+  !piece.parts[0] &&
+  !piece.counts[0] &&
+  !piece.hasOtherValue &&
+  !Object.values(joinsIn(piece.text)).includes(true)
+
+/** One clause for each change, and what is `asked` of the new availability, as the options of `/availability convert`. */
+export function clausesOf(text: string, whole: SystemPart): { clauses: readonly string[]; asked: Raw } {
+  const clauses: string[] = []
+  let asked: Raw = {}
+  for (const words of text.split(/[,;.?!] (?:and )?| - | (?:and|but) /)) {
+    const piece = parseEditRequest(words, whole)
+    const last = clauses.at(-1)
+    const before = last === undefined ? undefined : parseEditRequest(last, whole)
+    const conversion = before && !piece.parts[0] && !isChange(piece) && conversionAsked(words, { of: 'estimate' })
+    if (conversion) asked = { ...asked, ...conversion }
+    else if (!before) clauses.push(words)
+    // "Add a cache at 99.9 and kafka at 99.95" adds both.
+    else if (isNextChange(piece, before)) clauses.push(before.has('add') && !piece.parts[0] ? `add ${words}` : words)
+    // "MySQL is killing us. Give it a standby": only the part is needed.
+    else if (!isChange(before) && !before.has('not')) clauses.splice(-1, 1, `${withoutOtherWords(before)}, ${words}`)
+    else if (!isReason(piece)) clauses.splice(-1, 1, `${last}, ${words}`)
+  }
+  return { clauses, asked }
+}
+
+const withoutOtherWords = ({ text, parts, others }: EditRequest): string =>
+  parts[0] ? others.flatMap(words).reduce((rest, word) => rest.replace(word, ''), text.toLowerCase()) : text
+
+/** How many copies it takes, and the team's own SLO, are other readers' business. */
+function isForOtherReader({ wordList, parts }: EditRequest): boolean {
+  const namesOwnSlo = wordList.some((word, at) => word === 'our' && TARGET_NAMES.includes(wordList[at + 1] ?? ''))
+  return wordList.includes('many') || (namesOwnSlo && parts.length > 0)
+}
+
+/** Whether a clause has the makings of a change, and not too many words beside them. */
+function mayBeEdit(request: EditRequest): boolean {
+  const { has, figures, wordList, counts } = request
+  const [figure] = figures
+  const forbidsChange = has('not') && has('drop', 'add') && !wordList.includes('need')
+  if (request.hasOtherValue || forbidsChange || isForOtherReader(request)) return false
+  if (!isChange(request) && !has('not') && !counts[0]) return false
+  const otherWords = countOtherWords(request)
+  if (otherWords > MOST_OTHER_WORDS[figure ? 'withFigure' : 'without']) return false
+  const isLowFigureInTalk = figure && figure < LEAST_USUAL && otherWords > 0 && !has('add', 'standby')
+  return !isLowFigureInTalk
+}
+
+const countOtherWords = ({ others }: EditRequest): number => others.flatMap(words).length
+
+/** Whether a clause is meant for the system, and isn't a remark on one of its parts. */
+export function isMeant(request: EditRequest, { mood, asks }: Message, whole: SystemPart): boolean {
+  if (!mayBeEdit(request)) return false
+  const { has, parts, figures, wordList, counts } = request
+  const [figure] = figures
+  const otherWords = countOtherWords(request)
+  if (figure && (parts[0] || has('standby', 'every'))) return true
+  // The reader of sums changes the figure or the number of a system's only part.
+  const isOnlyPart = whole.kind === 'repeat' && leavesOf(whole).length === 1
+  if (isOnlyPart && !changesShape(request) && !(counts[0] === 1 && wordList.includes('of'))) return false
+  if (has('add', 'drop', 'change') || mood === 'hypothetical' || wordList[0] === 'and') return true
+  if (figure) return otherWords <= 1
+  // "Does the db have a backup?" supposes nothing.
+  if (QUESTION_WORDS.includes(wordList[0] ?? '')) return false
+  return otherWords === 0 && (asks || parts.length > 0 || hasAnyOf(wordList, ['a', 'no', 'back']))
+}
+
+/** "Web 99.9 and queue 99.5 in series" and "two replicas of 99.5" tell a system of their own. */
+export function tellsOwnSystem({ text, has, figures, parts, counts }: EditRequest, clock: Clock): boolean {
+  const hasCopies = counts.some((count) => count > 1)
+  if (has('add') || figures.length < (hasCopies ? 1 : 2)) return false
+  const { any, all } = joinsIn(text)
+  const isRestated = (any || all) && !has('change')
+  return (parts.length < figures.length || isRestated) && verdictCall(text, clock) !== undefined
 }

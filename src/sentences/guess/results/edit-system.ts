@@ -5,7 +5,6 @@ import type { Context, ReaderContext } from '../../../core/context.ts'
 import type { Candidate } from '../../../core/grammar/candidate.ts'
 import type { Message } from '../../../core/message.ts'
 import type { LastResult, Thread } from '../../../core/thread.ts'
-import { percentToKeep } from '../../../features/budgets/availability/downtime-table.ts'
 import { readExpression } from '../../../features/budgets/availability/system.ts'
 import { commonCause, type SystemPart, unavailability } from '../../../features/budgets/math/system.ts'
 import { leavesOf, withMajorityKept } from '../../../features/budgets/math/system-edits.ts'
@@ -19,8 +18,16 @@ import { matchWhole } from '../../forms/templates/template.ts'
 import { systemText } from '../../sum-facts/system.ts'
 import type { Intent } from '../intent.ts'
 import { TARGET_NAMES } from './convert.ts'
-import { clausesOf, isBareFigure, isChange, isMeant, onlyDoubtsFigure, tellsOwnSystem } from './edit-clauses.ts'
-import { type EditRequest, parseEditRequest } from './edit-request.ts'
+import {
+  clausesOf,
+  type EditRequest,
+  isBareFigure,
+  isChange,
+  isMeant,
+  onlyDoubtsFigure,
+  parseEditRequest,
+  tellsOwnSystem,
+} from './edit-request.ts'
 import { addedName, addPart, type Edit, editsFor, newPart } from './edits.ts'
 import { asksToExplain, LONGEST_FOLLOW_UP, lastResult } from './last.ts'
 import { systemOption } from './part-names.ts'
@@ -50,7 +57,8 @@ const composeCall = (system: SystemPart, { shared }: Last): Call =>
 const availabilityOf = (system: SystemPart, { shared }: Last): Ratio =>
   complement(shared ? commonCause(system, decimal(shared.replace('%', 'e-2'))) : unavailability(system))
 
-function ask(question: string, last: Last, edits: readonly Edit[] = []): Candidate {
+/** A question back, with a button for each of these edits. */
+function askBack(question: string, last: Last, edits: readonly Edit[] = []): Candidate {
   const choices = edits.map(({ label, system }) => ({ label: capitalized(label), call: composeCall(system, last) }))
   const call = choices[0]?.call ?? composeCall(last.whole, last)
   const refusal = new Refusal(choices[0] ? 'which' : 'not-understood', question, EXAMPLE)
@@ -69,19 +77,18 @@ function askForFigure(
     return edit ? { ...edit, label: `${percent}%` } : []
   })
   return {
-    ...ask(`How available is the ${name}?`, last, edits),
+    ...askBack(`How available is the ${name}?`, last, edits),
     next: { result: result && { ...result, adding: name } },
   }
 }
 
-/** The new system, what was changed, and the answer to what the message asks of it. */
-function answer(made: readonly Edit[], last: Last, asked: Raw = {}): Candidate {
-  const system = made.at(-1)?.system ?? last.whole
+/** The call for the new system, with what was changed. It's held against the target, if the message asks nothing else of it. */
+function answerEdits(applied: readonly Edit[], last: Last, asked: Raw = {}): Candidate {
+  const system = applied.at(-1)?.system ?? last.whole
   const call = composeCall(system, last)
   // This refuses a system that has grown too large, before the reply says that it was changed.
   readExpression(call.raw.system ?? '')
   const { target, ...view } = asked
-  const availability = percentToKeep(availabilityOf(system, last))
   const goal = {
     text: `${target}%`,
     field: 'availability',
@@ -89,22 +96,15 @@ function answer(made: readonly Edit[], last: Last, asked: Raw = {}): Candidate {
     rounding: 0,
     asks: 'goal',
   } as const
-  return {
-    call,
-    readings: [
-      ...made.map(({ did }) => `I ${did}.`),
-      `It was ${availabilityText(availabilityOf(last.whole, last))} before.`,
-    ],
-    // The question holds the old system, and the new one may have more levels than a question can hold.
-    next: { question: undefined },
-    ...(Object.keys(view).length > 0
-      ? { following: [{ call: availabilityCall('convert', { availability, ...asked }) }] }
-      : target && { claims: [goal] }),
-  }
+  const before = `It was ${availabilityText(availabilityOf(last.whole, last))} before.`
+  const readings = [...applied.map(({ did }) => `I ${did}.`), before]
+  // The question holds the old system, and the new one may have more levels than a question can hold.
+  const changed = { call, readings, next: { question: undefined } }
+  return target && Object.keys(view).length === 0 ? { ...changed, claims: [goal] } : changed
 }
 
-const unclear = (clause: string, last: Last): Candidate =>
-  ask(`I can't tell what ${quoted(clause)} changes. Name a part and its new figure.`, last)
+const askWhatChanges = (clause: string, last: Last): Candidate =>
+  askBack(`I can't tell what ${quoted(clause)} changes. Name a part and its new figure.`, last)
 
 /** A clause's one change, or else a question back. Undefined if it asks for no change. */
 function editOrQuestion(
@@ -115,37 +115,39 @@ function editOrQuestion(
 ): Edit | Candidate | undefined {
   const { text, parts, others, figures, counts } = request
   if (last.isUnsettled)
-    return others[0] ? ask('First tell me how those parts are joined, and then I can change one.', last) : undefined
-  if (parts[0] && onlyDoubtsFigure(request)) return unclear(text, last)
+    return others[0] ? askBack('First tell me how those parts are joined, and then I can change one.', last) : undefined
+  if (parts[0] && onlyDoubtsFigure(request)) return askWhatChanges(text, last)
   const name = addedName(request)
   if (name && !figures[0] && !counts[0]) return askForFigure(name, request, system, last, thread)
   const edits = editsFor(system, request)
-  if (edits[1]) return ask('Which change do you mean?', last, edits)
-  const majority = edits[0] && !edits[0].did.endsWith('needed') && withMajorityKept(system, edits[0].system)
-  if (majority && edits[0]) {
-    const kept = { ...edits[0], label: 'As many as before' }
-    return ask('How many of them must be up?', last, [{ ...kept, system: majority, label: 'A majority' }, kept])
-  }
-  return edits[0] ?? (parts[0] && isChange(request) ? unclear(text, last) : undefined)
+  const [edit, rival] = edits
+  if (!edit) return parts[0] && isChange(request) ? askWhatChanges(text, last) : undefined
+  if (rival) return askBack('Which change do you mean?', last, edits)
+  const majority = !edit.did.endsWith('needed') && withMajorityKept(system, edit.system)
+  if (!majority) return edit
+  return askBack('How many of them must be up?', last, [
+    { ...edit, system: majority, label: 'A majority' },
+    { ...edit, label: 'As many as before' },
+  ])
 }
 
 /** Makes each clause's change, or none of them if one is unclear. */
 function applyClauses(text: string, message: Message, last: Last, thread: Thread): Candidate | undefined {
   const { clauses, asked } = clausesOf(text, last.whole)
-  const made: Edit[] = []
+  const applied: Edit[] = []
   // Whoever has just held the system against a target changes it to reach that target.
   let { target } = last
   for (const clause of clauses) {
-    const system = made.at(-1)?.system ?? last.whole
+    const system = applied.at(-1)?.system ?? last.whole
     const request = parseEditRequest(clause, system)
     const edit = isMeant(request, message, system) ? editOrQuestion(request, system, last, thread) : undefined
-    if (!edit) return made[0] && unclear(clause, last)
+    if (!edit) return applied[0] && askWhatChanges(clause, last)
     // The answer to a question back would leave the other clauses out.
-    if ('call' in edit) return clauses[1] ? unclear(clause, last) : edit
+    if ('call' in edit) return clauses[1] ? askWhatChanges(clause, last) : edit
     target = request.goal?.toString() ?? target
-    made.push(edit)
+    applied.push(edit)
   }
-  return answer(made, last, { ...(target && { target }), ...asked })
+  return answerEdits(applied, last, { ...(target && { target }), ...asked })
 }
 
 /** After a sum on copies, "the dns has 99.95" would pass for the target or for each copy's figure. */
@@ -159,9 +161,9 @@ function askAboutFurtherPart(text: string, { thread }: Context, last: Last | und
   const name = others.find(hasOtherTopic)
   if (figure === undefined || name === undefined || figures.length > 1 || counts.length > 0) return undefined
   const hasRole = parts.length > 0 || has('standby', 'every', 'drop', 'region') || (last && has('add'))
-  if (hasRole || request.hasOtherValue || hasAnyOf(request.said, TARGET_NAMES)) return undefined
+  if (hasRole || request.hasOtherValue || hasAnyOf(request.wordList, TARGET_NAMES)) return undefined
   const question = `Is ${quoted(name)} a further part? If not, ask “what if each is ${figure}?” or “does that meet ${figure}?”`
-  return ask(question, copies, addPart(copies.whole, newPart(figure, name)))
+  return askBack(question, copies, addPart(copies.whole, newPart(figure, name)))
 }
 
 /** The thread's last result, if it was only about copies. An answer on how many it takes has no system, so they count as one part. */
@@ -181,7 +183,7 @@ function editSystem(message: Message, readerContext: ReaderContext): Candidate |
   if (!last.isUnsettled && matchWhole('<weakest-part>', message, readerContext))
     return { call: composeCall(last.whole, last) }
   if (last.before && matchWhole('<undo-edit>', message, readerContext))
-    return answer([{ system: readExpression(last.before), did: 'went back', label: 'Undo' }], last)
+    return answerEdits([{ system: readExpression(last.before), did: 'went back', label: 'Undo' }], last)
   const request = parseEditRequest(text, last.whole)
   if (asksToExplain(message) || context.library.isName(text) || tellsOwnSystem(request, clock)) return undefined
   const [figure] = request.figures

@@ -39,7 +39,8 @@ export const newPart = (percent: number, name?: string): Leaf => ({
 function nameOf(whole: SystemPart, leaf: Leaf): string {
   const leaves = leavesOf(whole)
   if (leaf.name && leaves.filter(({ name }) => name === leaf.name).length === 1) return leaf.name
-  return leaves[1] ? `part ${leaves.indexOf(leaf) + 1}` : copiesOf(whole, leaf) ? 'each part' : 'the part'
+  if (leaves[1]) return `part ${leaves.indexOf(leaf) + 1}`
+  return copiesOf(whole, leaf) ? 'each part' : 'the part'
 }
 
 const standbyFor = ({ name }: Leaf, percent: number): Leaf => newPart(percent, `${name ?? ''} standby`.trim())
@@ -82,10 +83,11 @@ function isLastAlternative(whole: SystemPart, leaf: Leaf): boolean {
 const addStandby =
   (percent: number | undefined): PartEdit =>
   (whole, leaf) => {
-    const [name, same] = [nameOf(whole, leaf), percentOfPart(leaf)]
+    const name = nameOf(whole, leaf)
+    const same = percentOfPart(leaf)
     const isInList = parentOf(whole, leaf)?.kind === 'choose'
-    const other = percent === undefined || percent === same ? undefined : percent
-    const standby = other === undefined ? undefined : isInList ? newPart(other) : standbyFor(leaf, other)
+    const standbyAt = (figure: number): Leaf => (isInList ? newPart(figure) : standbyFor(leaf, figure))
+    const standby = percent === undefined || percent === same ? undefined : standbyAt(percent)
     const what = hasSpare(parentOf(whole, leaf))
       ? `added one more${leavesOf(whole)[1] ? ` beside ${name}` : ''}`
       : `gave ${name} a standby`
@@ -105,18 +107,15 @@ const setCopies =
     if (times < 1 || (need ?? 1) > times || need === 0) return undefined
     const system = withCopies(whole, leaf, times, need)
     const what = `${plural(times, 'copy', 'copies')}${leavesOf(whole)[1] ? ` of ${nameOf(whole, leaf)}` : ''}`
-    const needed = need
-      ? `, ${need} needed`
-      : old || times === 1
-        ? ''
-        : `, and assumed that each is ${percentOfPart(leaf)}% and one is enough`
-    return { system, did: `made it ${what}${needed}`, label: what }
+    if (need) return { system, did: `made it ${what}, ${need} needed`, label: what }
+    const assumption = old || times === 1 ? '' : `, and assumed that each is ${percentOfPart(leaf)}% and one is enough`
+    return { system, did: `made it ${what}${assumption}`, label: what }
   }
 
 /** "A second db in series" is no standby. */
-function saysAllAreNeeded({ text, said }: EditRequest): boolean {
+function saysAllAreNeeded({ text, wordList }: EditRequest): boolean {
   const { all, any, isStated } = joinsIn(text)
-  return all && !any && (isStated || said.includes('series'))
+  return all && !any && (isStated || wordList.includes('series'))
 }
 
 /** @param count how many copies there are, all of them needed. It's one more by default. */
@@ -149,64 +148,76 @@ const regionsOf = (whole: SystemPart) =>
     .filter((each) => each.kind === 'repeat')
     .find((each) => hasSpare(each) && each.part.kind !== 'part')
 
-function editRegions(whole: SystemPart, { figures: [percent], counts: [count], nth, has, said }: EditRequest): Edit[] {
+/** How many regions there are after "drop a region", "two more regions", "three regions" or "a second region". */
+function regionCount(old: number, { counts: [count], nth, has, wordList }: EditRequest): number {
+  if (has('drop')) return old - (count ?? 1)
+  if (count === undefined) return nth || old + 1
+  return hasAnyOf(wordList, ['more', 'add']) ? old + count : count
+}
+
+/** Adds, drops or changes a copy of the whole system. */
+function editRegions(whole: SystemPart, request: EditRequest): Edit[] {
+  const { figures, counts, nth, has } = request
+  const [percent] = figures
   // "Two replicas of 99.5" may have been regions already, unless this is only the second.
-  const isCopied = whole.kind === 'repeat' && hasSpare(whole) && nth !== 2 && count !== 2
+  const isCopied = whole.kind === 'repeat' && hasSpare(whole) && nth !== 2 && counts[0] !== 2
   const regions = regionsOf(whole) ?? (isCopied ? whole : undefined)
-  const [stack, old] = [regions?.part ?? whole, regions?.times ?? 1]
+  const stack = regions?.part ?? whole
+  const old = regions?.times ?? 1
+  const label = 'Regions'
   if (percent !== undefined) {
     const region = newPart(percent, 'other region')
     if (regions && !has('add') && nth <= old)
-      return [
-        { system: withOneCopyAs(whole, regions, region), did: `changed one region to ${percent}%`, label: 'Regions' },
-      ]
-    return [{ system: withStandby(whole, stack, region), did: `added a region at ${percent}%`, label: 'Regions' }]
+      return [{ system: withOneCopyAs(whole, regions, region), did: `changed one region to ${percent}%`, label }]
+    return [{ system: withStandby(whole, stack, region), did: `added a region at ${percent}%`, label }]
   }
-  const isMore = count !== undefined && (said.includes('more') || said.includes('add'))
-  const times = has('drop') ? old - (count ?? 1) : isMore ? old + count : (count ?? (nth || old + 1))
+  const times = regionCount(old, request)
   if (times < 1 || times === old) return []
   const did = `made it ${plural(times, 'region')}${old === 1 ? ", and assumed that they're alike and one is enough" : ''}`
-  return [{ system: withCopies(whole, stack, times), did, label: 'Regions' }]
+  return [{ system: withCopies(whole, stack, times), did, label }]
+}
+
+/** How many of so many new copies are needed: one, all, or either if the words leave it open. */
+function possibleNeeds(count: number, text: string, wordList: readonly string[]): number[] {
+  const { any, all } = joinsIn(text)
+  if (count === 1 || (any && !all)) return [1]
+  return all && !any && !wordList.includes('front') ? [count] : [1, count]
 }
 
 /** A further part that is needed. Beside regions, it may stand in each of them or in front of all. */
 export function addPart(whole: SystemPart, added: Leaf, request?: EditRequest): Edit[] {
-  const { text = '', said = [], counts: [count = 1] = [] } = request ?? {}
+  const { text = '', wordList = [], counts: [count = 1] = [] } = request ?? {}
   const what = `${added.name ?? 'a part'} at ${percentOfPart(added)}%`
-  const { any, all } = joinsIn(text)
-  const needs = count === 1 || (any && !all) ? [1] : all && !any && !said.includes('front') ? [count] : [1, count]
+  const needs = possibleNeeds(count, text, wordList)
   const regions = regionsOf(whole)
-  const isInside = hasAnyOf(said, ['each', 'both', 'per', 'every'])
-  const isOutside = hasAnyOf(said, ['front', 'global', 'shared', 'top'])
+  const isInside = hasAnyOf(wordList, ['each', 'both', 'per', 'every'])
+  const isOutside = hasAnyOf(wordList, ['front', 'global', 'shared', 'top'])
   const places = [
     ...(regions && !isOutside ? [{ group: regions.part, where: ' in each region' }] : []),
     ...(regions && isInside && !isOutside ? [] : [{ group: whole, where: regions ? ' for all regions' : '' }]),
   ]
   return places.flatMap(({ group, where }) =>
     needs.map((need) => {
-      const copies = count === 1 ? '' : `${count} × `
-      const how = count === 1 ? '' : need === 1 ? ', one is enough' : ', all needed'
-      return {
-        system: withNeededPart(whole, group, withCopies(added, added, count, need)),
-        did: `added ${copies}${what}${where}${how}`,
-        label: `Add ${copies}${what}${where}${how}`,
-      }
+      const needed = need === 1 ? 'one is enough' : 'all needed'
+      const addition = count === 1 ? `${what}${where}` : `${count} × ${what}${where}, ${needed}`
+      const system = withNeededPart(whole, group, withCopies(added, added, count, need))
+      return { system, did: `added ${addition}`, label: `Add ${addition}` }
     }),
   )
 }
 
 const FURTHER = ['another', 'more', 'extra', 'additional']
 
-function dropEdit({ has, said, counts: [count], nth }: EditRequest): PartEdit {
-  if (count !== undefined) return setCopies((old) => (said.includes('to') ? count : old - count))
+function dropEdit({ has, wordList, counts: [count], nth }: EditRequest): PartEdit {
+  if (count !== undefined) return setCopies((old) => (wordList.includes('to') ? count : old - count))
   return has('standby') || nth > 1 ? dropStandby : dropPart
 }
 
 /** "Three app servers", "two more", "we need 2 of 3" */
-function countEdit(count: number, { said, counts: [, other] }: EditRequest): PartEdit | undefined {
-  if (other !== undefined) return said.includes('of') && count <= other ? setCopies(() => other, count) : undefined
-  if (hasAnyOf(said, ['need', 'needs', 'needed', 'must'])) return setCopies((old) => old, count)
-  return setCopies((old) => (hasAnyOf(said, [...FURTHER, 'add', 'standbys']) ? old + count : count))
+function countEdit(count: number, { wordList, counts: [, other] }: EditRequest): PartEdit | undefined {
+  if (other !== undefined) return wordList.includes('of') && count <= other ? setCopies(() => other, count) : undefined
+  if (hasAnyOf(wordList, ['need', 'needs', 'needed', 'must'])) return setCopies((old) => old, count)
+  return setCopies((old) => (hasAnyOf(wordList, [...FURTHER, 'add', 'standbys']) ? old + count : count))
 }
 
 /** "Another one" makes a chain of copies longer, and stands in for any other part. */
@@ -219,59 +230,55 @@ const addAnother =
   }
 
 /** "The standby is 99.5" speaks of one that is there, and "a standby at 99.5" of a new one. */
-const isOfOldCopy = ({ has, nth, said }: EditRequest): boolean =>
-  (has('standby') || nth > 1) && !has('add') && !hasAnyOf(said, ['a', 'an', 'give'])
+const isOfOldCopy = ({ has, nth, wordList }: EditRequest): boolean =>
+  (has('standby') || nth > 1) && !has('add') && !hasAnyOf(wordList, ['a', 'an', 'give'])
 
 /** What a clause does to each part that it points at. Undefined if it asks for no such change. */
 function partEditOf(request: EditRequest): PartEdit | undefined {
-  const {
-    has,
-    said,
-    figures: [percent],
-    counts: [count],
-    nth,
-    others,
-  } = request
-  const isDenied = has('not') && (has('standby') || said.includes('need'))
-  if (percent === undefined && (has('drop') || isDenied || hasAnyOf(said, ['fewer', 'less']))) return dropEdit(request)
-  const isFurther = nth > 1 || hasAnyOf(said, FURTHER)
+  const { has, wordList, figures, counts, nth, others } = request
+  const [percent] = figures
+  const [count] = counts
+  const isDenied = has('not') && (has('standby') || wordList.includes('need'))
+  if (percent === undefined && (has('drop') || isDenied || hasAnyOf(wordList, ['fewer', 'less'])))
+    return dropEdit(request)
+  const isFurther = nth > 1 || hasAnyOf(wordList, FURTHER)
   if ((isFurther || count) && saysAllAreNeeded(request)) return setChain(count, percent)
-  const isOneOf = count === 1 && said.includes('of')
+  const isOneOf = count === 1 && wordList.includes('of')
   if (count !== undefined && !isOneOf && !(count === 1 && isFurther))
     return percent === undefined ? countEdit(count, request) : undefined
   if (percent !== undefined && (isOneOf || isOfOldCopy(request))) return setFigureOfCopy(percent)
   // In "multi-AZ, 99.95", the figure is that of the whole part.
   if (has('standby') || (has('region') && percent === undefined)) return addStandby(percent)
   if (isFurther) return addAnother(percent)
-  return percent === undefined ? undefined : setFigure(percent, hasAnyOf(said, SWAPS) ? others.at(-1) : undefined)
+  return percent === undefined ? undefined : setFigure(percent, hasAnyOf(wordList, SWAPS) ? others.at(-1) : undefined)
 }
 
 /** The same change to one part after another. Each leaves the other parts as they are, so they can still be found. */
-function toEach(whole: SystemPart, leaves: readonly Leaf[], edit: PartEdit): Edit | undefined {
-  const made: Edit[] = []
+function editEach(whole: SystemPart, leaves: readonly Leaf[], edit: PartEdit): Edit | undefined {
+  const applied: Edit[] = []
   for (const leaf of leaves) {
-    const next = edit(made.at(-1)?.system ?? whole, leaf)
+    const next = edit(applied.at(-1)?.system ?? whole, leaf)
     if (!next) return undefined
-    made.push(next)
+    applied.push(next)
   }
-  const last = made.at(-1)
-  return last && { ...last, did: made.map(({ did }) => did).join(', and ') }
+  const last = applied.at(-1)
+  return last && { ...last, did: applied.map(({ did }) => did).join(', and ') }
 }
 
 /** The name of a part that the clause brings in, if it does. */
 export function addedName(request: EditRequest): string | undefined {
-  const { others, said, has, parts, nth } = request
-  const name = others.find((each) => ['a', 'an'].includes(said[said.indexOf(words(each)[0] ?? '') - 1] ?? ''))
-  const isSwap = hasAnyOf(said, [...SWAPS, 'move', 'instead', 'upgrade']) && parts[0]
+  const { others, wordList, has, parts, nth } = request
+  const name = others.find((each) => ['a', 'an'].includes(wordList[wordList.indexOf(words(each)[0] ?? '') - 1] ?? ''))
+  const isSwap = hasAnyOf(wordList, [...SWAPS, 'move', 'instead', 'upgrade']) && parts[0]
   // "A cache in front of the db" names a part only to say where.
-  const isPlace = !parts[0] || hasAnyOf(said, ['front', 'behind', 'before', 'after', 'between', 'depends', 'calls'])
+  const isPlace = !parts[0] || hasAnyOf(wordList, ['front', 'behind', 'before', 'after', 'between', 'depends', 'calls'])
   if (has('standby') || has('drop') || nth > 1 || isSwap || (!isPlace && !has('add'))) return undefined
   return name ?? (has('add') && isPlace ? others.at(-1) : undefined)
 }
 
 /** The same change to every part. */
-function toAll(whole: SystemPart, edit: PartEdit, { has, figures: [percent] }: EditRequest): Edit[] {
-  const all = toEach(whole, leavesOf(whole), edit)
+function editAllParts(whole: SystemPart, edit: PartEdit, { has, figures: [percent] }: EditRequest): Edit[] {
+  const all = editEach(whole, leavesOf(whole), edit)
   const standby = percent ? ` at ${percent}%` : ", and assumed that it's as good"
   const did = has('standby') ? `gave each part a standby${standby}` : percent && `changed each part to ${percent}%`
   return all ? [{ ...all, ...(did && { did }) }] : []
@@ -279,17 +286,11 @@ function toAll(whole: SystemPart, edit: PartEdit, { has, figures: [percent] }: E
 
 /** What a clause may mean that points at no part. */
 function unpointedEdits(whole: SystemPart, edit: PartEdit, request: EditRequest): Edit[] {
-  const {
-    figures: [percent],
-    has,
-    others,
-    said,
-    nth,
-    counts,
-  } = request
-  if (has('every')) return toAll(whole, edit, request)
+  const { figures, has, others, wordList, nth, counts } = request
+  const [percent] = figures
+  if (has('every')) return editAllParts(whole, edit, request)
   // "Add a third" and "make it four" mean the group that has several already, which its last part stands for.
-  const isCounted = nth > 2 || counts.length > 0 || said.includes('another')
+  const isCounted = nth > 2 || counts.length > 0 || wordList.includes('another')
   const inGroups = leavesOf(whole).filter((leaf) => copiesOf(whole, leaf) ?? isLastAlternative(whole, leaf))
   const meant = isCounted && inGroups[0] ? inGroups : leavesOf(whole)
   const edits = meant.flatMap((leaf) => edit(whole, leaf) ?? [])
@@ -301,11 +302,8 @@ function unpointedEdits(whole: SystemPart, edit: PartEdit, request: EditRequest)
 
 /** Each change that a clause may mean. None if it asks for no change, or for one that the system has no room for. */
 export function editsFor(whole: SystemPart, request: EditRequest): Edit[] {
-  const {
-    parts,
-    figures: [percent, otherFigure],
-    has,
-  } = request
+  const { parts, figures, has } = request
+  const [percent, otherFigure] = figures
   if (otherFigure !== undefined) return []
   const name = addedName(request)
   if (name !== undefined) return percent === undefined ? [] : addPart(whole, newPart(percent, name), request)
@@ -313,11 +311,10 @@ export function editsFor(whole: SystemPart, request: EditRequest): Edit[] {
   const edit = partEditOf(request)
   if (!edit) return []
   const isClear = parts.every((each) => each.length === 1) || has('every')
-  const edits = !parts[0]
-    ? unpointedEdits(whole, edit, request)
-    : (isClear ? [parts.flat()] : parts.flat().map((leaf) => [leaf])).flatMap(
-        (leaves) => toEach(whole, leaves, edit) ?? [],
-      )
+  const groups = isClear ? [parts.flat()] : parts.flat().map((leaf) => [leaf])
+  const edits = parts[0]
+    ? groups.flatMap((leaves) => editEach(whole, leaves, edit) ?? [])
+    : unpointedEdits(whole, edit, request)
   // "Drop the standby" fits both parts of a pair.
   return [...new Map(edits.map((each) => [each.label, each])).values()]
 }

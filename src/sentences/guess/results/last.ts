@@ -1,4 +1,5 @@
-// Finds the result that "that" stands for in a thread, and the numbers of a message that goes on from it.
+// results/ reads what goes on from a thread's last result. After "api 99.95 and db 99.9 in series", that may be "give the db a standby"
+// or "how much downtime is that?". This file finds the result that "that" stands for, and the numbers of such a message.
 
 import type { Context } from '../../../core/context.ts'
 import type { AnswerType } from '../../../core/known-names.ts'
@@ -34,32 +35,15 @@ export const isAfter = (types: readonly AnswerType[], thread: Thread): boolean =
 export const lastResult = ({ thread }: Context): LastResult | undefined =>
   isAfter(WITH_RESULT, thread) ? thread.result : undefined
 
+const EXPLANATIONS = words('why purpose example simpler downside trap source fix prevent check')
+
 /** Whether a message wants something explained, and not worked out. */
 export function asksToExplain({ unquotedText, mood }: Message): boolean {
   const { aspect = '' } = parseQuestion(unquotedText)
-  const isExplanation = [
-    'why',
-    'purpose',
-    'example',
-    'simpler',
-    'downside',
-    'trap',
-    'source',
-    'fix',
-    'prevent',
-    'check',
-  ]
-  return isExplanation.includes(aspect) || (aspect === 'how' && mood !== 'hypothetical' && !/\d/.test(unquotedText))
+  return EXPLANATIONS.includes(aspect) || (aspect === 'how' && mood !== 'hypothetical' && !/\d/.test(unquotedText))
 }
 
-const ORDINALS = [
-  ['first', '1st'],
-  ['second', '2nd'],
-  ['third', '3rd'],
-  ['fourth', '4th'],
-  ['fifth', '5th'],
-  ['sixth', '6th'],
-]
+const ORDINALS = ['first 1st', 'second 2nd', 'third 3rd', 'fourth 4th', 'fifth 5th', 'sixth 6th'].map(words)
 
 /** From 1, and 0 for any other word. */
 export const ordinalOf = (word = ''): number => ORDINALS.findIndex((each) => each.includes(word)) + 1

@@ -31,27 +31,26 @@ export const percentOfPart = ({ availability }: Leaf): number => exact(100 * toN
 const initialsOf = (list: readonly string[]): string => list.map(([letter]) => letter).join('')
 
 /** "db" is "database", and "auth" is "authentication". */
-function isSameWord(said: string, inName: string): boolean {
-  const [short = '', long = ''] = [said, inName].sort((a, b) => a.length - b.length)
-  const [stem] = stemsOf(said)
-  return (
-    said === inName ||
-    (short.length >= SHORTEST_PREFIX && long.startsWith(short)) ||
-    (stem !== undefined && [stemsOf(inName)[0], KINDS.get(inName)].includes(stem))
-  )
+function isSameWord(word: string, inName: string): boolean {
+  const isPrefix = (short: string, long: string): boolean => short.length >= SHORTEST_PREFIX && long.startsWith(short)
+  if (word === inName || isPrefix(word, inName) || isPrefix(inName, word)) return true
+  const [stem] = stemsOf(word)
+  return stem !== undefined && [stemsOf(inName)[0], KINDS.get(inName)].includes(stem)
 }
 
 /** The indexes of the words that say a part's name. "lb" and "load balancer" say each other. */
-function wordsNaming({ name = '' }: Leaf, said: readonly string[]): number[] {
+function wordsNaming({ name = '' }: Leaf, wordList: readonly string[]): number[] {
   const own = words(name)
-  const spelled = said.findIndex((_, at) => own[0]?.length === 2 && initialsOf(said.slice(at, at + 2)) === own[0])
+  const spelled = wordList.findIndex(
+    (_, at) => own[0]?.length === 2 && initialsOf(wordList.slice(at, at + 2)) === own[0],
+  )
   const isSpelled =
-    spelled >= 0 && said.slice(spelled, spelled + 2).every((word) => word.length > 3 && isNameWord(word))
-  return [...said.keys()].filter((at) => {
-    const word = said[at] ?? ''
+    spelled >= 0 && wordList.slice(spelled, spelled + 2).every((word) => word.length > 3 && isNameWord(word))
+  return [...wordList.keys()].filter((at) => {
+    const word = wordList[at] ?? ''
     if (isSpelled && (at === spelled || at === spelled + 1)) return true
     // A part may be called "A", but the "a" of "add a cache" doesn't mean it.
-    if (word === 'a' && isNameWord(said[at + 1] ?? '')) return false
+    if (word === 'a' && isNameWord(wordList[at + 1] ?? '')) return false
     return own.some((each) => isSameWord(word, each)) || (own.length > 1 && word === initialsOf(own))
   })
 }
@@ -62,16 +61,17 @@ export interface Pointed {
   readonly at: readonly number[]
 }
 
-export function partsNamed(whole: SystemPart, said: readonly string[]): Pointed {
-  const found = leavesOf(whole).flatMap((leaf) => {
-    const at = wordsNaming(leaf, said)
+/** The parts whose names these words say. A part that they name better wins over one that shares a word with it. */
+export function partsNamed(whole: SystemPart, wordList: readonly string[]): Pointed {
+  const matches = leavesOf(whole).flatMap((leaf) => {
+    const at = wordsNaming(leaf, wordList)
     return at.length > 0 ? { leaf, at, unsaid: Math.max(0, words(leaf.name ?? '').length - at.length) } : []
   })
   const isWithin = (some: readonly number[], all: readonly number[]): boolean => some.every((at) => all.includes(at))
   // "Auth service" isn't the "orders service", and "db" isn't the "db standby".
-  const best = found.filter(
+  const best = matches.filter(
     (one) =>
-      !found.some(
+      !matches.some(
         ({ at, unsaid }) => isWithin(one.at, at) && (at.length > one.at.length || (unsaid === 0 && one.unsaid > 0)),
       ),
   )
@@ -80,30 +80,27 @@ export function partsNamed(whole: SystemPart, said: readonly string[]): Pointed 
 }
 
 /** "The second one", "the last", "the weakest". "A second" is a further one, and no place. */
-export function partsPlaced(whole: SystemPart, said: readonly string[]): Pointed {
+export function partsPlaced(whole: SystemPart, wordList: readonly string[]): Pointed {
   const leaves = leavesOf(whole)
   const lowest = Math.min(...leaves.map(percentOfPart))
-  const places: Readonly<Record<string, readonly Leaf[]>> = {
-    last: leaves.slice(-1),
-    middle: leaves.length === 3 ? leaves.slice(1, 2) : [],
-    ...Object.fromEntries(
-      ['weakest', 'worst', 'lowest'].map((word) => [word, leaves.filter((each) => percentOfPart(each) === lowest)]),
-    ),
+  function partsAt(place: string): readonly Leaf[] {
+    if (place === 'last') return leaves.slice(-1)
+    if (place === 'middle') return leaves.length === 3 ? leaves.slice(1, 2) : []
+    if (['weakest', 'worst', 'lowest'].includes(place)) return leaves.filter((leaf) => percentOfPart(leaf) === lowest)
+    return leaves.filter((_, at) => at + 1 === ordinalOf(place))
   }
-  const found = said.flatMap((word, at) => {
-    if (['a', 'an'].includes(said[at - 1] ?? '') || (ordinalOf(word) && said[at - 1] === 'add')) return []
-    const parts = Object.hasOwn(places, word)
-      ? (places[word] ?? [])
-      : leaves.filter((_, k) => k + 1 === ordinalOf(word))
+  const matches = wordList.flatMap((word, at) => {
+    if (['a', 'an'].includes(wordList[at - 1] ?? '') || (ordinalOf(word) && wordList[at - 1] === 'add')) return []
+    const parts = partsAt(word)
     return parts[0] ? { parts, at } : []
   })
-  return { parts: found.map(({ parts }) => parts), at: found.map(({ at }) => at) }
+  return { parts: matches.map(({ parts }) => parts), at: matches.map(({ at }) => at) }
 }
 
 /** The stretches of words that could be a part's name, in their order. */
-export function namesAmong(said: readonly string[], isOther: (word: string, at: number) => boolean = () => false) {
+export function namesAmong(wordList: readonly string[], isOther: (word: string, at: number) => boolean = () => false) {
   const runs: string[][] = [[]]
-  for (const [at, word] of said.entries())
+  for (const [at, word] of wordList.entries())
     if (isNameWord(word) && !isOther(word, at)) runs.at(-1)?.push(word)
     else runs.push([])
   return runs.flatMap((run) => (run[0] ? run.slice(-MOST_IN_NAME).join(' ') : []))

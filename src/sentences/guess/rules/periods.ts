@@ -1,24 +1,42 @@
-// Keeps the default of 30 days from replacing a period that the message names. The period becomes the window, or Nines asks.
+// Rules on the time that a sum counts. A period that the message names becomes the window, in place of the usual 30 days. Planned work
+// is taken off its outage, and Nines asks what counts if an outage overlaps a maintenance window, because teams differ on that.
 
 import { isDeepStrictEqual } from 'node:util'
 import { type Call, withArguments } from '../../../core/call.ts'
+import type { ReaderContext } from '../../../core/context.ts'
 import type { Candidate } from '../../../core/grammar/candidate.ts'
-import { askForWindow, restsOnWindow } from '../../../features/budgets/typed/offers.ts'
-import { aboutText } from '../../../lib/format/numbers.ts'
+import type { Message } from '../../../core/message.ts'
+import {
+  askAboutMaintenance,
+  EXAMPLE,
+  hasSameTimes,
+  outagesAfter,
+  rangesIn,
+  withPlannedPartOff,
+} from '../../../features/budgets/typed/maintenance.ts'
+import { askForWindow, offer, restsOnWindow } from '../../../features/budgets/typed/offers.ts'
+import { aboutText, spanText } from '../../../lib/format/numbers.ts'
 import { fromNumber } from '../../../lib/math/rational.ts'
 import { ITS_LINE, quoted, Refusal } from '../../../lib/refusal.ts'
 import { words } from '../../../lib/search/words.ts'
+import { overlapInTime } from '../../../values/outage/doubts.ts'
+import { PLANNED } from '../../../values/outage/planned.ts'
+import { outagesText } from '../../../values/outage/print.ts'
 import { TROUBLE } from '../../../values/outage/roles.ts'
+import type { Outage } from '../../../values/outage/types.ts'
 import { scan } from '../../../values/scan/scan.ts'
 import { overlap } from '../../../values/spots.ts'
 import { type StatedPeriod, statedPeriods } from '../../../values/stated-period.ts'
 import { lengthAsTyped } from '../../../values/time.ts'
 import type { Clock, ScannedValue } from '../../../values/types.ts'
-import { isTimed } from '../../../values/values.ts'
+import { isTimed, valuesIn } from '../../../values/values.ts'
 import { endingAt } from '../../../values/window.ts'
 import { wordsAround } from '../../sum-facts/parts.ts'
+import { knownIn } from '../../sum-facts/thread.ts'
 import type { Rule } from '../intent.ts'
+import { inDoubt } from '../intents/ask-back.ts'
 import { isRemark, overWindow } from '../intents/window.ts'
+import { inWords } from '../sums/paraphrase.ts'
 
 const SIX_DAYS = 6 * 86_400
 
@@ -65,25 +83,26 @@ function possibleWindows(call: Call, text: string, clock: Clock): { periods: Sta
 function overPeriod(candidate: Candidate, period: StatedPeriod, text: string, isAsked: boolean): Candidate {
   const { call, ask, next: { question } = {} } = candidate
   const { kind, seconds, ends } = period
-  const said = quoted(text.slice(period.from, period.to).replace(/'s$/, ''))
+  const periodText = quoted(text.slice(period.from, period.to).replace(/'s$/, ''))
   // A question inside a sentence is a clause of its own.
   const isInPassing = isRemark(wordsAround(text.replaceAll(' how ', ';how '), period, /[,.:?!] |;/))
-  const likely = isSpent(call) ? ['30d', '1d'] : [isInPassing ? '30d' : '8h', '14d']
-  if (!seconds) throw askForWindow(candidate, `How long a period should I take for ${said}?`, likely)
+  const likelyIfUnspent = isInPassing ? ['30d', '14d'] : ['8h', '14d']
+  const likely = isSpent(call) ? ['30d', '1d'] : likelyIfUnspent
+  if (!seconds) throw askForWindow(candidate, `How long a period should I take for ${periodText}?`, likely)
   // Outages on the clock only count inside their window, so it has to end when the period does.
   const window =
     ends && call.raw.outages?.includes(':') ? endingAt(lengthAsTyped(seconds), ends) : lengthAsTyped(seconds)
   const length = aboutText(fromNumber(seconds))
-  const read = overWindow(candidate, window, `I took ${said} as ${length}.`)
+  const overThatPeriod = overWindow(candidate, window, `I took ${periodText} as ${length}.`)
   const isMonth = Math.abs(seconds / 86_400 - 30) <= 2
   const isItsUptime = call.form === 'observed' && (isAsked || kind === 'elapsed')
   const isMeant = isSpent(call) ? isItsUptime || ((call.raw.window ?? '30d') !== '30d' && !ask) : !isInPassing
-  if (isMeant || isMonth) return read
+  if (isMeant || isMonth) return overThatPeriod
   const choices = [
     { label: 'Over 30 days', call: withArguments(call, { window: '30d' }) },
-    { label: `Over ${length}`, call: read.call },
+    { label: `Over ${length}`, call: overThatPeriod.call },
   ]
-  const which = new Refusal('which', `Should I count over 30 days, or only ${said}?`, ITS_LINE)
+  const which = new Refusal('which', `Should I count over 30 days, or only ${periodText}?`, ITS_LINE)
   throw which.offering(choices, { call, ...(question && { question }) })
 }
 
@@ -106,3 +125,74 @@ export const STATED_PERIOD = {
     return overPeriod(candidate, period, text, isAsked)
   },
 } satisfies Rule
+
+/** A question back may be about a number that's no target, window or share of an outage. */
+function hasOtherNumber({ values, targets }: Message, call: Call, reported: readonly Outage[]): boolean {
+  const numbers = values.filter(({ kind, from, value }) =>
+    kind === 'length'
+      ? `${value / 86_400}d` !== call.raw.window
+      : ['number', 'percent', 'part'].includes(kind) && from !== targets[0]?.from,
+  )
+  return numbers.length > reported.filter(({ percent }) => percent !== undefined).length
+}
+
+/** The weights take planned work for an outage of the same length, and drop that outage. So this goes by the clock ranges. */
+function askInsteadOfReadings(call: Call, message: Message, { clock, thread }: ReaderContext): undefined {
+  const { text, report } = message
+  const { windows, told: ranges } = rangesIn(text, clock)
+  const reported = ranges.map((range) => report.outages.find((each) => hasSameTimes(each, range)) ?? range)
+  if (windows.length === 0 || hasOtherNumber(message, call, reported)) return undefined
+  const outages = outagesAfter(text, reported, (thread.question && knownIn(thread.question).outages) ?? [])
+  const whole = withArguments(call, { outages: outagesText(outages) })
+  askAboutMaintenance(whole, text, clock)
+  const isApart = (outage: Outage): boolean =>
+    outage.from !== undefined && !windows.some((window) => overlapInTime(outage, window))
+  if (call.form !== 'left' || call.raw.outages || !outages.some(isApart)) return undefined
+  const label = inWords({ wanted: 'budget', facts: { outages } })
+  const choice = { label, call: withArguments(whole, { excluded: outagesText(windows) }) }
+  throw offer([choice], EXAMPLE, thread.question && inDoubt(thread.question))
+}
+
+/**
+ * An excluded length lies beside the outages, and takes nothing off. So this asks if the call counts the whole outage,
+ * and the message leaves open whether the planned work was a part of that.
+ */
+function askAboutPlanned(candidate: Candidate, { report }: Message): Candidate {
+  const { call } = candidate
+  const counted = onlyLengthIn(call.raw.outages)
+  const planned = onlyLengthIn(call.raw.excluded)
+  const whole = report.roles.find(({ role }) => role === 'time')?.value.value
+  if (!counted || !planned || counted !== whole || planned >= counted || report.doubts.length === 0) return candidate
+  const choices = [
+    { label: 'Part of it', call: withArguments(call, { outages: lengthAsTyped(counted - planned) }) },
+    { label: 'On top of it', call },
+  ]
+  const question = `Was the planned work part of the ${spanText(fromNumber(counted))} of downtime, or on top of it?`
+  return { ...candidate, ask: new Refusal('which', question, ITS_LINE).offering(choices, { call }) }
+}
+
+export const DURING_MAINTENANCE: Rule = {
+  name: 'an outage overlaps a maintenance window',
+  after: ['guess'],
+  catches: 'planned maintenance was 02:00-04:00, we were down 03:30-04:30. slo 99.9, how much budget is left?',
+  leaves: 'planned maintenance was 02:00-04:00, we were down 04:30-05:30. slo 99.9, how much budget is left?',
+  apply(candidate, message, readerContext) {
+    const { call, ask } = candidate
+    const { question } = readerContext.thread
+    const earlier = question && knownIn(question).outages
+    // Whether it adds to earlier outages is for the weights to say, as long as they're sure.
+    const divided = (ask || !earlier?.[0]) && withPlannedPartOff(call, message.text, readerContext.clock, earlier)
+    if (divided) return { call: divided, isCertain: true }
+    if (!PLANNED.test(message.text)) return undefined
+    const checked = ask ? candidate : askAboutPlanned(candidate, message)
+    if (checked !== candidate) return checked
+    if (!ask) return askAboutMaintenance(call, message.text, readerContext.clock)
+    return ask.code === 'which' ? askInsteadOfReadings(call, message, readerContext) : undefined
+  },
+}
+
+/** In seconds. Undefined unless the option is a single length, such as "40m". */
+function onlyLengthIn(option = ''): number | undefined {
+  const [only, other] = valuesIn(option)
+  return only?.kind === 'length' && !other ? only.value : undefined
+}

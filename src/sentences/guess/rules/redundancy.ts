@@ -21,25 +21,28 @@ function countsOnCopies({ form }: Call, { parts = [], copies = 1, need, joined }
   return parts.some((part) => (part.copies ?? 1) > 1 && part.need === undefined) || (copies > 1 && joined !== 'all')
 }
 
+function firstPercentIn(option = ''): number | undefined {
+  const figure = scan(option).find((value) => isPercent(value) || value.kind === 'number')
+  return figure && percentOf(figure)
+}
+
 /** The router makes its call without any facts. */
 function questionOfRouter({ form, raw }: Call): Question | undefined {
   if (form !== 'redundancy' || raw.need) return undefined
-  const [percent, target] = [raw.part, raw.target].map(
-    (text = '') =>
-      scan(text)
-        .filter((value) => isPercent(value) || value.kind === 'number')
-        .map(percentOf)[0],
-  )
+  const percent = firstPercentIn(raw.part)
+  const target = firstPercentIn(raw.target)
   const copies = scan(raw.count ?? '')[0]?.value
   return percent ? { wanted: 'copies', facts: omitUndefined({ parts: [{ percent }], copies, target }) } : undefined
 }
 
+/** Asks "Do you need both, or is one enough?", with a button for each. */
 function askHowJoined(question: Question, call: Call): Refusal {
   const { facts } = question
   const { parts = [], copies } = facts
   const groups = parts.filter((part) => (part.copies ?? 1) > 1)
   const count = copies ?? groups[0]?.copies ?? parts.length
-  const all = groups[1] || count < 2 ? 'all of them' : count === 2 ? 'both' : `all ${count}`
+  const counted = count === 2 ? 'both' : `all ${count}`
+  const all = groups[1] || count < 2 ? 'all of them' : counted
   const isFlat = call.form === 'compose' && !groups[0]
   const choices = [
     { label: `I need ${all}`, call: inSeries(facts).call },
@@ -83,12 +86,7 @@ function saysCopies({ carried, ask }: Candidate, text: string, before: Question 
   return hasSettledParts && goesOn && !all
 }
 
-const refuseLengthOfChain = (): Refusal =>
-  new Refusal(
-    'not-understood',
-    "I can't work out how long a chain may be, only what each of its parts needs.",
-    '/availability 99.9 with 5 dependencies',
-  )
+const NO_LENGTH_OF_CHAIN = "I can't work out how long a chain may be, only what each of its parts needs."
 
 export const NO_ASSUMED_COPIES: Rule = {
   name: 'redundancy is never assumed',
@@ -108,7 +106,8 @@ export const NO_ASSUMED_COPIES: Rule = {
     const { all: needsAll } = joinsIn(text)
     const isChain = usualJoin(text) === 'all' || (needsAll && usualJoin(text) === undefined)
     const asksHowMany = call.form === 'redundancy' && !call.raw.count && (!needsAll || words(text).includes('many'))
-    if (asksHowMany && isChain && needsAll) throw refuseLengthOfChain()
+    if (asksHowMany && isChain && needsAll)
+      throw new Refusal('not-understood', NO_LENGTH_OF_CHAIN, '/availability 99.9 with 5 dependencies')
     if (asksHowMany) return undefined
     if (isChain && !ask) return { ...candidate, ...inSeries(facts) }
     throw askHowJoined(question, call)

@@ -12,11 +12,11 @@ import { words } from '../../../lib/search/words.ts'
 import { OPENING } from '../../forms/greeting.ts'
 import { matchWhole } from '../../forms/templates/template.ts'
 import { hasRecord, isReview } from '../../thread.ts'
+import { isWrite } from '../call-kinds.ts'
 import type { Rule } from '../intent.ts'
 import { isOurs, readWithoutNumbers } from '../intents/budget-question.ts'
 import { asksWhatToDo, EXPLAIN } from '../intents/guesses.ts'
 import { lookUp } from '../intents/subcommands.ts'
-import { isWrite } from '../is-write.ts'
 import { questionBefore } from '../last-sum.ts'
 import { speechIn } from '../models/speech.ts'
 import { isRelative } from '../numbers/relative.ts'
@@ -85,7 +85,8 @@ export const SILENCE_RULES = inConversation([
       const { unquotedText } = message
       const speech = speechIn(message)
       const isOffer = ask ? ask.code === 'confirm' : isWrite(call, readerContext.context)
-      if (isOffer ? ASKS.test(unquotedText) || ORDERS.test(unquotedText) || wantsQuiz(message) : !ask) return undefined
+      if (!isOffer && !ask) return undefined
+      if (isOffer && (ASKS.test(unquotedText) || ORDERS.test(unquotedText) || wantsQuiz(message))) return undefined
       const before = questionBefore(message, readerContext)
       if (before && isRelative(unquotedText)) return undefined
       const chance = before ? chanceOfChange(unquotedText, { ...readerContext.clock, before }) : 0
@@ -121,13 +122,8 @@ export const SILENCE_RULES = inConversation([
     leaves: 'what is an error budget?',
     apply(candidate, message, readerContext) {
       const { unquotedText } = message
-      if (
-        !isLookUp(candidate) ||
-        readerContext.thread.question ||
-        !OF_SLOS.test(unquotedText) ||
-        EXPLAIN.test(unquotedText)
-      )
-        return undefined
+      if (!isLookUp(candidate) || readerContext.thread.question) return undefined
+      if (!OF_SLOS.test(unquotedText) || EXPLAIN.test(unquotedText)) return undefined
       if (asksWhatToDo(message) || parseQuestion(unquotedText).aspect === 'difference') return undefined
       return speechIn(message).numbers >= LEAST_NUMBERS && !readerContext.context.library.isName(unquotedText)
         ? readWithoutNumbers(unquotedText, readerContext)
@@ -159,7 +155,7 @@ export const SILENCE_RULES = inConversation([
 ])
 
 /** A template for instructions that are only usual in a review, such as "split the outage" or "swap 1 and 2". */
-export const EDITING_ORDER = `(join|merge|combine|split|separate|swap|reorder|sort|rewrite|reword|replace|correct|shorten|clear|link|reopen|count|export) (the|that|this|these|those|it|them|both|all|action|actions|incident|incidents|line|lines|[#] {number}) [{text}]`
+const EDITING_ORDER = `(join|merge|combine|split|separate|swap|reorder|sort|rewrite|reword|replace|correct|shorten|clear|link|reopen|count|export) (the|that|this|these|those|it|them|both|all|action|actions|incident|incidents|line|lines|[#] {number}) [{text}]`
 
 export const REPLY_RULES = inConversation([
   {
@@ -186,6 +182,7 @@ export const CLOSING = `${NOD} [${NOD}]|[${NOD}] [many] (thanks|thank you|thx|ty
 /** How likely a message must be talk to get no reply. People say more to each other where an outage or a sum is being discussed. */
 const CLEARLY_TALK = { atFirst: 0.55, inDiscussion: 0.2 }
 
+/** Whether a message is meant for Nines, by where it was written and how much it sounds like small talk. */
 async function isForUs(message: Message, { thread, context: { asker } }: ReaderContext): Promise<boolean> {
   const { isCommand, unquotedText } = message
   const speech = speechIn(message)
@@ -207,12 +204,8 @@ export const ADDRESSED: Rule = {
     if (ask || call.command !== HOME || !hasWords) return undefined
     if (!readerContext.thread.answered && matchWhole(OPENING, message, readerContext))
       return { call: homeCall('greeting') }
-    if (
-      call.form !== 'quiet' ||
-      matchWhole(CLOSING, message, readerContext) ||
-      !(await isForUs(message, readerContext))
-    )
-      return undefined
+    if (call.form !== 'quiet' || matchWhole(CLOSING, message, readerContext)) return undefined
+    if (!(await isForUs(message, readerContext))) return undefined
     return { call: unsureCall(message.unquotedText, readerContext.context), ...(next && { next }) }
   },
 }

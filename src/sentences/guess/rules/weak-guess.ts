@@ -15,7 +15,7 @@ import { words } from '../../../lib/search/words.ts'
 import { isReview } from '../../thread.ts'
 import { notUnderstood } from '../intents/ask-back.ts'
 import { EXPLAIN } from '../intents/guesses.ts'
-import { askWhichReading } from '../sums/ask-back.ts'
+import { askWhichReading } from '../sums/candidate.ts'
 import { type Answerable, readQuestion } from '../sums/question.ts'
 
 /** How likely a message must be talk to get no reply: more if it reads as numbers than if it would only be asked about. */
@@ -87,11 +87,11 @@ function outweighsOwnWords(text: string, speech: Likely, library: Library): bool
   const question = parseQuestion(text)
   const { best, isWritten } = findAnswer({ question }, library)
   if (isWithTime(text) || !best || best.score < STRONG_PASSAGE || !isSpecific(best, question)) return false
-  const said = words(text)
+  const wordList = words(text)
   // "Do we use optimistic locking?" and "how is our cache set up?" share their words with many passages.
-  const isOpen = ['what', 'how'].includes(said[0] ?? '') && !said.includes('our')
+  const isOpen = ['what', 'how'].includes(wordList[0] ?? '') && !wordList.includes('our')
   if (speech.term > CLEARLY_TERM) return isOpen || isWritten === true
-  const isOfTeam = speech.term < 0.5 && said.some((word) => ['we', 'my', 'the'].includes(word))
+  const isOfTeam = speech.term < 0.5 && wordList.some((word) => ['we', 'my', 'the'].includes(word))
   return isOpen && !isOfTeam && best.score >= 2 * STRONG_PASSAGE
 }
 
@@ -163,6 +163,7 @@ function seemsToBeSum(text: string, speech: Likely): boolean {
   return looksLikeSum && likeliestOf(speech) === 'numbers' && speech.talk < TALK.overQuestionBack
 }
 
+/** Asks back about a message that looks like a sum, although no reading of it was likely enough. */
 function askAboutSum(text: string, before: Question | undefined, { clock }: ReaderContext): Candidate {
   // However unlikely, a reading gives the form something to start from.
   const readings = before ? [] : readQuestion(text, clock)

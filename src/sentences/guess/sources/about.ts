@@ -5,7 +5,7 @@ import type { Thread } from '../../../core/thread.ts'
 import { isStop, stem, words } from '../../../lib/search/words.ts'
 import { isReview } from '../../thread.ts'
 import { speechIn } from '../models/speech.ts'
-import type { About } from './offer.ts'
+import type { About } from './choose.ts'
 
 const NAMES_THE_BOT = ['you', 'your', 'u', 'bot', 'this thing', 'this tool', 'does nines', 'can nines', 'is nines']
 const POINTS_AT_THE_BOT = ['is this', 'does this', 'does that', 'does it', 'can it', 'will it', 'use this', 'here']
@@ -41,8 +41,8 @@ const LIKELY = 0.5
 const SURELY_TERM = 0.85
 
 export function hasAny(phrases: readonly string[], { unquotedText }: Message): boolean {
-  const said = ` ${words(unquotedText).join(' ')} `
-  return phrases.some((phrase) => said.includes(` ${phrase} `))
+  const text = ` ${words(unquotedText).join(' ')} `
+  return phrases.some((phrase) => text.includes(` ${phrase} `))
 }
 
 export const namesBot = (message: Message): boolean => hasAny(NAMES_THE_BOT, message)
@@ -84,6 +84,7 @@ export function isTalkAmongPeople(message: Message): boolean {
 
 const hasPastedText = ({ text, unquotedText }: Message): boolean => text !== unquotedText || text.includes('\n')
 
+/** Whom a message is about: "can you post weekly?" is about Nines, "why did we fail over?" about the team, and "why shard?" general. */
 export function aboutOf(message: Message, thread: Thread): Exclude<About, 'talk'> {
   const { asks } = message
   const speech = speechIn(message)

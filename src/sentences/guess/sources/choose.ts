@@ -1,6 +1,41 @@
-// Chooses who answers a message, from what each source offers. It's decided once, before anything runs.
+// What each source of answers offers for a message, and the choice among those offers. It's made once, before anything runs.
 
-import type { About, Source, SourceOffer } from './offer.ts'
+import type { Call } from '../../../core/call.ts'
+import type { Context } from '../../../core/context.ts'
+import type { Button, Text } from '../../../core/reply.ts'
+
+type Source = 'command' | 'library' | 'documents' | 'help'
+
+/** What a message is about. `talk` asks Nines nothing. */
+export type About = 'nines' | 'team' | 'general' | 'unclear' | 'talk'
+
+export interface SourceOffer {
+  readonly source: Source
+  /**
+   * - `exact`: it has this very question, or the message's own words.
+   * - `good`: it covers what was asked.
+   * - `fair`: it's better than no answer.
+   * - `weak`: it's only worth a button.
+   */
+  readonly fit: 'exact' | 'good' | 'fair' | 'weak'
+  /** Its call lists its guesses with a line on each, which is better than "I don't know". */
+  readonly lists?: boolean
+  /** Gives its answer. */
+  readonly call: Call
+  /** For when it doesn't lead, the best first. */
+  buttons(context: Context): readonly (Button | undefined)[]
+  /** Says what those are for, under a reply that asks something else. */
+  readonly hint?: Text | undefined
+  /** The documents that they open, for the JSON answer. */
+  readonly documents?: readonly object[]
+}
+
+/** What a reply says of the sources that didn't answer. */
+export interface Alternatives {
+  readonly offers: readonly SourceOffer[]
+  /** A sentence on what couldn't be searched. */
+  readonly gap?: string | undefined
+}
 
 /** The sources that such a message is meant for, in the order that breaks a tie. The architecture page has the same table. */
 const MEANT_FOR: Readonly<Record<About, readonly Source[]>> = {
@@ -14,18 +49,14 @@ const MEANT_FOR: Readonly<Record<About, readonly Source[]>> = {
 const FITS: readonly SourceOffer['fit'][] = ['exact', 'good', 'fair', 'weak']
 const WEAK = FITS.indexOf('weak')
 
-export interface Chosen<T> {
-  /** Undefined if no offer is good enough. */
-  readonly lead?: T | undefined
-  /** The offers that are worth a button, the best first. */
-  readonly others: readonly T[]
-}
-
-/** The best fit leads. If the message isn't meant for a source, its offer counts one step less, unless it's exact. */
+/**
+ * The best fit is the `lead`, if it's good enough, and the `others` are worth a button, the best first.
+ * If the message isn't meant for a source, its offer counts one step less, unless it's exact.
+ */
 export function choose<T extends Pick<SourceOffer, 'source' | 'fit' | 'lists'>>(
   about: About,
   offers: readonly T[],
-): Chosen<T> {
+): { lead: T | undefined; others: readonly T[] } {
   const order = [...new Set([...MEANT_FOR[about], ...MEANT_FOR.unclear])]
   function step({ source, fit }: T): number {
     if (fit === 'exact' || MEANT_FOR[about].includes(source)) return FITS.indexOf(fit)

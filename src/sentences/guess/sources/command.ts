@@ -4,17 +4,16 @@ import { type Call, HOME } from '../../../core/call.ts'
 import { findSubcommand } from '../../../core/command.ts'
 import type { ReaderContext } from '../../../core/context.ts'
 import type { Candidate } from '../../../core/grammar/candidate.ts'
-import { missingOf } from '../../../core/grammar/take-values.ts'
 import type { Message } from '../../../core/message.ts'
 import { isSubject } from '../../../features/documents/query.ts'
 import { termsOf } from '../../../lib/search/terms.ts'
 import { words } from '../../../lib/search/words.ts'
 import { isReview } from '../../thread.ts'
+import { isWrite, missingOptions } from '../call-kinds.ts'
 import { ownSentence } from '../intents/subcommands.ts'
-import { isWrite } from '../is-write.ts'
 import { speechIn } from '../models/speech.ts'
 import { asksAboutUse, asksHow, asksPolitely, hasAny, isTechnical, namesBot } from './about.ts'
-import type { SourceOffer } from './offer.ts'
+import type { SourceOffer } from './choose.ts'
 
 /** "Status?" and "what's left?" are never meant for anybody else. */
 const FEW_WORDS = 4
@@ -49,28 +48,29 @@ function fitOfQuestionBack(
   const isForRecord = isReview(thread) && !asksAboutUse(message) && !(message.asks && isTechnical(message))
   if (isForRecord) return 'exact'
   if (ask?.code === 'not-understood') return message.asks ? 'weak' : 'fair'
-  if (message.asks || asksHow(message)) return message.values.length > 0 && !asksHow(message) ? 'good' : 'fair'
+  if (asksHow(message)) return 'fair'
+  if (message.asks) return message.values.length > 0 ? 'good' : 'fair'
   return isWrite(call, context) && !OF_OUTAGE.includes(call.form) && call.form !== 'note' ? 'exact' : 'good'
 }
 
-function fitOf(read: Candidate, message: Message, readerContext: ReaderContext): SourceOffer['fit'] {
-  const { call, ask } = read
+/** How well the call that a message was read as answers it. The first case that applies decides. */
+function fitOf(candidate: Candidate, message: Message, readerContext: ReaderContext): SourceOffer['fit'] {
+  const { call, ask } = candidate
   const { context, slos, thread } = readerContext
   const { unquotedText, text } = message
   const speech = speechIn(message)
   if (isVagueQuiz(call, message, readerContext)) return call.form === 'show' ? 'fair' : 'weak'
-  if (ask) return fitOfQuestionBack(read, message, readerContext)
+  if (ask) return fitOfQuestionBack(candidate, message, readerContext)
   if (isBareStatus(call) && (text.includes('"') || (speech.numbers < LIKELY && !message.asks))) return 'good'
   // Doing a thing is better than saying how, unless that's the question.
   if (/\d/.test(unquotedText)) return asksHow(message) ? 'good' : 'exact'
   if (words(unquotedText).length < FEW_WORDS || call.form === 'similar') return 'exact'
   if (ownSentence(unquotedText, readerContext)?.call.command === HOME) return 'exact'
   const lacksSlo = call.command === 'slo' && slos.length === 0 && !thread.subject
-  const subcommand = findSubcommand(context.commands, call)
-  const lacksValue = subcommand !== undefined && missingOf(subcommand, call.raw).length > 0
+  const lacksValue = missingOptions(call, context).length > 0
   if (asksHow(message)) return 'fair'
-  if (lacksSlo || lacksValue) return namesBot(message) ? 'fair' : 'good'
-  if (!message.asks || asksPolitely(message) || isWrittenFor(call, message, readerContext)) return 'exact'
+  const isOrder = !message.asks || asksPolitely(message) || isWrittenFor(call, message, readerContext)
+  if (isOrder && !lacksSlo && !lacksValue) return 'exact'
   return namesBot(message) ? 'fair' : 'good'
 }
 
@@ -78,10 +78,10 @@ function fitOf(read: Candidate, message: Message, readerContext: ReaderContext):
 const dropsSubject = ({ form, raw }: Call, { unquotedText }: Message): boolean =>
   form === 'similar' && !raw.text && termsOf(unquotedText).filter(isSubject).length > 1
 
-export function commandOffer(read: Candidate, message: Message, readerContext: ReaderContext): SourceOffer {
-  const { call, ask } = read
+export function commandOffer(candidate: Candidate, message: Message, readerContext: ReaderContext): SourceOffer {
+  const { call, ask } = candidate
   const subcommand = findSubcommand(readerContext.context.commands, call)
-  const fit = dropsSubject(call, message) ? 'weak' : fitOf(read, message, readerContext)
+  const fit = dropsSubject(call, message) ? 'weak' : fitOf(candidate, message, readerContext)
   // A button mustn't write what its label doesn't show.
   const label =
     ask || fit === 'weak' || subcommand?.changes || subcommand?.hidden === 'plumbing' ? undefined : subcommand?.about

@@ -1,13 +1,96 @@
-// What the team's documents offer for a message.
+// What the team's documents offer for a message, and how well the best of them fits it.
 
 import { homeCall } from '../../../core/call.ts'
 import type { Context } from '../../../core/context.ts'
 import type { Message } from '../../../core/message.ts'
+import { spans } from '../../../core/reply.ts'
+import { documentToJson, sourceText } from '../../../features/documents/document.ts'
+import { isPostmortem } from '../../../features/documents/genre.ts'
+import { headingsOver } from '../../../features/documents/locate.ts'
+import { outlineOf } from '../../../features/documents/outline.ts'
+import { termLine } from '../../../features/documents/passages.ts'
+import { asksAspect, asksForSteps, hasSubject, isSubject, type Query } from '../../../features/documents/query.ts'
+import { coverageOf } from '../../../features/documents/rank.ts'
 import { type Corpus, isEmpty } from '../../../features/documents/readable.ts'
+import { COVERAGE, type DocumentHit, unmatchedText } from '../../../features/documents/search.ts'
 import { findDocuments } from '../../../features/documents/search-command.ts'
 import { STILL_READING } from '../../../features/documents/search-index.ts'
-import { offerOfHits } from './document-fit.ts'
-import type { SourceOffer } from './offer.ts'
+import { answerButton } from '../../../features/documents/show.ts'
+import { isNear } from '../../../features/documents/sure.ts'
+import { termsOf } from '../../../lib/search/terms.ts'
+import { isReview } from '../../thread.ts'
+import { speechIn } from '../models/speech.ts'
+import { asksAboutUse, asksHow, hasAny, isTechnical, namesTeam } from './about.ts'
+import type { SourceOffer } from './choose.ts'
+
+const LIKELY = 0.5
+const FEW_TERMS = 2
+const MOST_OFFERED = 2
+
+const asksOwner = (message: Message): boolean => hasAny(['owner', 'owns', 'maintains', 'maintainer'], message)
+
+const subjectTerms = (message: Message): string[] => termsOf(message.text).filter(isSubject)
+
+/** No document answers small talk or "is it working now?", though some document always has their words. */
+const isOfTheMoment = (message: Message): boolean =>
+  speechIn(message).talk + speechIn(message).live > LIKELY &&
+  subjectTerms(message).length <= FEW_TERMS &&
+  !message.asksOfPast &&
+  !asksAboutUse(message)
+
+/** Whether there's anything to search for. "How did we fix it?" is about the last document, or the review's cause. */
+export function isSearchable(message: Message, { thread }: Context): boolean {
+  const isFollowUp = message.asks && asksAspect(message.text) && (thread.document !== undefined || isReview(thread))
+  return !isOfTheMoment(message) && (hasSubject(message.text) || isFollowUp)
+}
+
+/** In a review, a statement may be meant for the record, and "did we restart it?" mustn't be answered from another incident. */
+function isForReview({ proof, literal, item }: DocumentHit, message: Message): boolean {
+  // "Can someone check the dashboard?" hands out a task.
+  if (!asksHow(message) && message.handsOutTask) return true
+  if ((proof && literal) || asksHow(message) || (message.asks && (message.asksOfPast || asksForSteps(message.text))))
+    return false
+  const isNamed =
+    proof === 'identifier' || (proof === 'title' && hasAny(['where'], message)) || (proof && asksOwner(message))
+  return !message.asks || !(isNamed || (isTechnical(message) && !isPostmortem(item)))
+}
+
+/** The library knows nothing of what this team did, or of its own way of doing something. */
+function beatsAdvice(hit: DocumentHit, query: Query, message: Message): boolean {
+  if (asksHow(message)) return isNear(hit, query)
+  return query.wants === 'story' && namesTeam(message) && isPostmortem(hit.item) && hit.coverage >= COVERAGE.close
+}
+
+const isQuestion = (message: Message, query: Query): boolean =>
+  message.asks || asksHow(message) || query.wants === 'steps'
+
+const isTitle = ({ item }: DocumentHit, message: Message): boolean =>
+  subjectTerms(message).length > FEW_TERMS && termsOf(item.title).join() === termsOf(message.text).join()
+
+/** Whether a message only shares words with a hit. One word, as in "any updates?", is wholly covered by any document that has it. */
+function isByChance(hit: DocumentHit, query: Query, message: Message): boolean {
+  const { proof, literal } = hit
+  if ((proof && literal) || isTitle(hit, message)) return false
+  if (speechIn(message).talk > LIKELY && !isQuestion(message, query)) return true
+  const isAsked = message.asksOfPast || asksAspect(message.text) || asksHow(message) || asksOwner(message)
+  return subjectTerms(message).length === 1 && !isAsked && proof !== 'identifier' && proof !== 'link'
+}
+
+/** A hit that the search is sure of is exact or good. Any other gets a list, which is fair at best unless it beats general advice. */
+function fitOf(hit: DocumentHit, query: Query, message: Message): SourceOffer['fit'] {
+  const { proof } = hit
+  if (proof === 'link' || (proof && hit.literal) || isTitle(hit, message)) return 'exact'
+  const terms = subjectTerms(message)
+  if (!proof && beatsAdvice(hit, query, message)) return 'good'
+  if (!proof) return hit.isClose ? 'fair' : 'weak'
+  if (!isQuestion(message, query)) return 'fair'
+  const headings = [hit.item.title, ...headingsOver(outlineOf(hit.item)[hit.at])]
+  const isThisQuestion = terms.length > 1 && coverageOf(termLine(hit.item.title), query) === 1
+  const isHowTo =
+    asksHow(message) &&
+    headings.some((heading) => termsOf(heading).length > 1 && termsOf(heading).join() === termsOf(message.text).join())
+  return isThisQuestion || isHowTo || proof === 'identifier' ? 'exact' : 'good'
+}
 
 /** Throws if the store fails. */
 export async function documentsOffer(
@@ -20,5 +103,24 @@ export async function documentsOffer(
   if (isEmpty(corpus) && !mayAnswer) return undefined
   const { matches: documents, query } = await findDocuments(message.text, corpus, context)
   const call = homeCall('search', { words: message.text })
-  return offerOfHits({ documents, query, corpus, call, mayAnswer }, message, context)
+  const isInReview = isReview(context.thread)
+  const hits = documents
+    .filter((hit) => hit.proof || hit.isClose || hit.coverage >= COVERAGE.offered)
+    .slice(0, MOST_OFFERED)
+  const [best] = hits
+  if (!best) return mayAnswer ? { source: 'documents', fit: 'fair', call, buttons: () => [] } : undefined
+  const isOutranked =
+    best !== documents[0] || (isInReview && isForReview(best, message)) || isByChance(best, query, message)
+  const fit = isOutranked ? 'weak' : fitOf(best, query, message)
+  return {
+    source: 'documents',
+    fit: mayAnswer && fit === 'weak' ? 'fair' : fit,
+    lists: !isOutranked,
+    call,
+    buttons: (each) => hits.map((hit) => answerButton(hit, each)),
+    hint: best.isClose
+      ? spans(unmatchedText(corpus, query), 'The closest in your documents is ', ...sourceText(best.item), '.')
+      : undefined,
+    documents: hits.map(({ item, passages }) => documentToJson(item, passages[0].text)),
+  }
 }

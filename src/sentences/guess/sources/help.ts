@@ -9,7 +9,7 @@ import { NAME } from '../../../values/slo-names.ts'
 import { isReview } from '../../thread.ts'
 import { LONGEST } from '../terms/concepts.ts'
 import { asksAboutUse, asksHow, isRequest, mayBeEngineering, namesTeam } from './about.ts'
-import type { SourceOffer } from './offer.ts'
+import type { SourceOffer } from './choose.ts'
 
 /** No entry has a team's own services and numbers, so they count against all of them. That's right for a remark, but not for a request. */
 function questionIn(message: Message): string {
@@ -25,13 +25,16 @@ function mayWantHelp(message: Message, thread: Thread): boolean {
   return !isInMessages || message.asks || message.isCommand || isRequest(message)
 }
 
+/** How well a help entry fits, by its score. It takes a higher one in a review, or if the message may be about engineering. */
 function fitOf({ entry, score }: HelpHit, message: Message, thread: Thread): SourceOffer['fit'] {
   // "I can't do that" doesn't tell people how they can.
   if (entry.id.startsWith('no-') && asksHow(message) && mayBeEngineering(message)) return 'weak'
   if (score >= MATCH.same) return 'exact'
   if (isReview(thread) && !(asksAboutUse(message) && score >= MATCH.good)) return 'weak'
-  if (mayBeEngineering(message))
-    return score < MATCH.clear ? 'weak' : namesTeam(message) && !asksHow(message) ? 'fair' : 'good'
+  if (mayBeEngineering(message)) {
+    if (score < MATCH.clear) return 'weak'
+    return namesTeam(message) && !asksHow(message) ? 'fair' : 'good'
+  }
   if (score >= MATCH.sure) return 'good'
   return score >= MATCH.likely ? 'fair' : 'weak'
 }
@@ -43,12 +46,12 @@ function isFoundAlready({ entry, score }: HelpHit, { form }: Call, message: Mess
   return (entry.id === form && !asksHow(message)) || (entry.id === 'no-live' && form === 'burns')
 }
 
-/** @param read the call that the message was read as */
-export async function helpOffer(message: Message, thread: Thread, read: Call): Promise<SourceOffer | undefined> {
+/** @param call the call that the message was read as */
+export async function helpOffer(message: Message, thread: Thread, call: Call): Promise<SourceOffer | undefined> {
   const hits = mayWantHelp(message, thread) ? await findHelp(questionIn(message)) : []
   const [best] = hits
   if (!best || (best.score < MATCH.likely && (mayBeEngineering(message) || isReview(thread)))) return undefined
-  if (isFoundAlready(best, read, message)) return undefined
+  if (isFoundAlready(best, call, message)) return undefined
   const entries = hits.map(({ entry }) => entry)
   return {
     source: 'help',

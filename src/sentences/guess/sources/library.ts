@@ -12,7 +12,7 @@ import { isReview } from '../../thread.ts'
 import { speechIn } from '../models/speech.ts'
 import { LONGEST } from '../terms/concepts.ts'
 import { namesBot } from './about.ts'
-import type { SourceOffer } from './offer.ts'
+import type { SourceOffer } from './choose.ts'
 
 /** From this score on, a passage is hardly ever beside the point. */
 const STRONG_PASSAGE = 2.5
@@ -29,11 +29,8 @@ export const isLookUp = ({ command, form, raw }: Call): boolean =>
 export function isLibraryQuestion({ unquotedText }: Message, { library, thread }: Context, isOfTeam: boolean): boolean {
   if (!isOfTeam && (library.isName(unquotedText) || library.asksMeaning(unquotedText))) return true
   const { aspect, subject } = parseQuestion(unquotedText)
-  if (
-    aspect === 'is-this' &&
-    library.namesIn(unquotedText).some(({ entry }) => library.concept(entry.id)?.kind === 'failure')
-  )
-    return true
+  const isFailure = (id: string): boolean => library.concept(id)?.kind === 'failure'
+  if (aspect === 'is-this' && library.namesIn(unquotedText).some(({ entry }) => isFailure(entry.id))) return true
   return thread.term !== undefined && subject.length === 0
 }
 
@@ -42,8 +39,7 @@ export function lookUpOffer(call: Call, message: Message, context: Context): Sou
   const { unquotedText } = message
   const { library } = context
   const question = parseQuestion(unquotedText)
-  if (findSystemAnswer({ question, lastShown: shownIn(context) }, library)[0])
-    return { source: 'library', fit: 'good', call, buttons: (each) => [each.button('General answer', call)] }
+  if (findSystemAnswer({ question, lastShown: shownIn(context) }, library)[0]) return answerOffer(call, 'good')
   const { best, topic, nearest } = findAnswer({ question, lastShown: shownIn(context) }, library)
   const isSameQuestion = best?.passage.question?.toLowerCase() === unquotedText.toLowerCase()
   if (!best && !topic && !call.raw.aspect) {
@@ -53,16 +49,14 @@ export function lookUpOffer(call: Call, message: Message, context: Context): Sou
   }
   // After a term, the "you" of "how do you test them?" isn't Nines.
   const isFollowUp = namesBot(message) && question.refersBack && best?.by === 'thread' && best.score >= STRONG_PASSAGE
-  const fit = isSameQuestion || isFollowUp ? 'exact' : 'good'
-  return { source: 'library', fit, call, buttons: (each) => [each.button('General answer', call)] }
+  return answerOffer(call, isSameQuestion || isFollowUp ? 'exact' : 'good')
 }
 
 /** The offer for a question that a calculator would only ask back about. A written answer to that very question is better. */
 export function writtenOffer({ unquotedText, asks }: Message, { library, thread }: Context): SourceOffer | undefined {
   if (!asks || thread.question || thread.subject || unquotedText.length > LONGEST) return undefined
   if (!findAnswer({ question: parseQuestion(unquotedText) }, library).isWritten) return undefined
-  const call = answerCall({ query: unquotedText })
-  return { source: 'library', fit: 'exact', call, buttons: (each) => [each.button('General answer', call)] }
+  return answerOffer(answerCall({ query: unquotedText }), 'exact')
 }
 
 /**
@@ -86,4 +80,8 @@ export function entriesOffer(message: Message, context: Context, mayLead: boolea
     buttons: (each) => opens(entries, each),
     hint: spans(`If you're after an explanation, “${entries[0]?.title}” may help.`),
   }
+}
+
+function answerOffer(call: Call, fit: SourceOffer['fit']): SourceOffer {
+  return { source: 'library', fit, call, buttons: (context) => [context.button('General answer', call)] }
 }

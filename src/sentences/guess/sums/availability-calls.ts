@@ -72,14 +72,11 @@ export const AVAILABILITY_CALLS: readonly CallTemplate[] = [
   {
     for: ['mend', 'had'],
     needs: ['outages', 'repeats', 'window'],
-    call: ({ outages: [one, other], repeats, window }) =>
-      one && !other
-        ? repair({
-            down: lengthAsTyped(one.seconds),
-            failures: count(repeats),
-            period: lengthAsTyped(windowSeconds(window)),
-          })
-        : undefined,
+    call: ({ outages: [one, other], repeats, window }) => {
+      if (!one || other) return undefined
+      const period = lengthAsTyped(windowSeconds(window))
+      return repair({ down: lengthAsTyped(one.seconds), failures: count(repeats), period })
+    },
   },
   {
     for: ['mend', 'allowed'],

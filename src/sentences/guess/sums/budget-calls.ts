@@ -1,9 +1,9 @@
-// Questions about what a target allows and what was spent of it, and the calls that answer them.
+// Questions about a budget, and the calls that answer them: what a target allows, what was spent, how fast it goes and whether that pages.
 
-import { availabilityCall, budgetCall } from '../../../core/call.ts'
-import type { Facts } from '../../../core/question.ts'
+import { type Arguments, availabilityCall, budgetCall, type Call } from '../../../core/call.ts'
+import type { FactName, Facts } from '../../../core/question.ts'
 import { windowSeconds } from '../../../values/calendar-names.ts'
-import { outagesText } from '../../../values/outage/print.ts'
+import { outagesText, printPercent } from '../../../values/outage/print.ts'
 import type { CallTemplate } from '../../sum-facts/option-texts.ts'
 import {
   count,
@@ -31,6 +31,10 @@ const spendRateCall = ({ window }: Facts, spends: string, lasts: string | undefi
 
 const observedCall = ({ window }: Facts, outages: string, excluded?: string) =>
   availabilityCall('observed', { outages, window, excluded })
+
+/** What is left after these percentages of good and bad requests. If most failed, it's given as the budget that was used. */
+const attainedCall = (f: Required<Facts>, good: number, bad: number) =>
+  remainingBudgetCall(f, good >= 50 ? { attained: percent(good) } : { used: spentText(bad, f.target) })
 
 export const BUDGET_CALLS: readonly CallTemplate[] = [
   // What is left of a budget.
@@ -78,21 +82,13 @@ export const BUDGET_CALLS: readonly CallTemplate[] = [
     needs: ['target', 'attained'],
     takes: ['window'],
     spares: ['used', 'total'],
-    call: (f) =>
-      remainingBudgetCall(
-        f,
-        f.attained >= 50 ? { attained: percent(f.attained) } : { used: spentText(100 - f.attained, f.target) },
-      ),
+    call: (f) => attainedCall(f, f.attained, 100 - f.attained),
   },
   {
     for: ['budget'],
     needs: ['target', 'errors'],
     takes: ['window'],
-    call: (f) =>
-      remainingBudgetCall(
-        f,
-        f.errors <= 50 ? { attained: percent(100 - f.errors) } : { used: spentText(f.errors, f.target) },
-      ),
+    call: (f) => attainedCall(f, 100 - f.errors, f.errors),
   },
   {
     for: ['afford'],
@@ -119,15 +115,11 @@ export const BUDGET_CALLS: readonly CallTemplate[] = [
     for: ['budget', 'burn', 'runout'],
     needs: ['burn', 'outages'],
     takes: ['window', 'target', 'used'],
-    call: (f) =>
-      onlyOutageLengthText(f.outages)
-        ? budgetCall('rate', {
-            rate: `${f.burn}x`,
-            window: f.window,
-            lasts: onlyOutageLengthText(f.outages),
-            left: spentBeforeText(f),
-          })
-        : undefined,
+    call: (f) => {
+      const lasts = onlyOutageLengthText(f.outages)
+      if (!lasts) return undefined
+      return budgetCall('rate', { rate: `${f.burn}x`, window: f.window, lasts, left: spentBeforeText(f) })
+    },
   },
   {
     for: ['burn', 'runout'],
@@ -189,5 +181,101 @@ export const BUDGET_CALLS: readonly CallTemplate[] = [
     for: ['had'],
     needs: ['failed', 'rate', 'window'],
     call: (f) => observedCall(f, `${count(f.failed)} of ${count(f.rate * windowSeconds(f.window))}`),
+  },
+]
+
+/** A burn rate is compared over a window of days; what it was measured over has no part in it. */
+const burnRateWindow = (window: string | undefined): string | undefined =>
+  window !== undefined && windowSeconds(window) >= 2 * 86_400 ? window : undefined
+
+/** The burn rates of the usual alerts, all of which /budget paged looks at. */
+const ALERTS = new Set([undefined, 14.4, 6, 3, 1])
+
+/** The ways to say an error rate. */
+const ERROR_RATES: readonly (readonly [needs: readonly FactName[], text: (facts: Required<Facts>) => string])[] = [
+  [['errors'], (f) => percent(f.errors)],
+  [['attained'], (f) => percent(100 - f.attained)],
+  [['failed', 'total'], (f) => `${count(f.failed)} of ${count(f.total)}`],
+]
+
+/** A burn rate is an error rate, once the target is known. */
+const errorsAt = ({ burn, target }: Required<Facts>): string => percent(Number((burn * (100 - target)).toPrecision(8)))
+
+/** Undefined if its outages don't say how long those errors lasted. */
+function wouldPageCall(f: Required<Facts>, errors: string, lasts = onlyOutageLengthText(f.outages)) {
+  const raw = { target: goal(f.target), errors, lasts, window: burnRateWindow(f.window) }
+  return f.outages[0] && !lasts ? undefined : budgetCall('paged', raw)
+}
+
+const burnRateCall = (f: Required<Facts>, errors: string, more: Arguments<'budget', 'burn'> = {}): Call =>
+  budgetCall('burn', { target: goal(f.target), errors, window: burnRateWindow(f.window), ...more })
+
+export const BURN_CALLS: readonly CallTemplate[] = [
+  // How fast a budget goes. Outages beside it are what was spent before.
+  ...ERROR_RATES.map(
+    ([needs, errors]): CallTemplate => ({
+      for: ['burn', 'runout'],
+      needs: ['target', ...needs],
+      takes: ['window', 'used', 'left', 'gone', ...(needs.includes('errors') ? (['outages'] as const) : [])],
+      spares: ['burn', 'rate', 'outages'],
+      call: (f) => {
+        if (f.outages.length > 0 && (spentBeforeText(f) || f.errors === undefined)) return undefined
+        const bad = (100 * weightedSeconds(f.outages)) / windowSeconds(f.window ?? '30d')
+        return burnRateCall(f, errors(f), {
+          left: f.outages[0] ? spentText(bad, f.target) : spentBeforeText(f),
+          gone: length(f.gone),
+        })
+      },
+    }),
+  ),
+  {
+    // How long it has gone on doesn't change the rate.
+    for: ['burn'],
+    needs: ['target', 'outages'],
+    takes: ['window'],
+    call: (f) =>
+      f.outages[0]?.percent && !f.outages[1] ? burnRateCall(f, printPercent(f.outages[0].percent)) : undefined,
+  },
+  {
+    // Which error rate that is.
+    for: ['burn'],
+    needs: ['target', 'burn'],
+    takes: ['window', 'used'],
+    call: (f) => burnRateCall(f, errorsAt(f), { left: spentBeforeText(f) }),
+  },
+  {
+    for: ['runout', 'burn'],
+    needs: ['burn'],
+    takes: ['window', 'used', 'target'],
+    call: (f) => budgetCall('rate', { rate: `${f.burn}x`, window: burnRateWindow(f.window), left: spentBeforeText(f) }),
+  },
+  // Whether somebody is paged.
+  {
+    for: ['page'],
+    needs: ['target', 'outages'],
+    takes: ['window', 'burn'],
+    call: (f) => {
+      const [one, other] = f.outages
+      return one && !other && ALERTS.has(f.burn)
+        ? wouldPageCall(f, percent(one.percent ?? 100), length(one.seconds))
+        : undefined
+    },
+  },
+  ...ERROR_RATES.map(
+    ([needs, errors]): CallTemplate => ({
+      for: ['page'],
+      needs: ['target', ...needs],
+      takes: ['window', 'burn', ...(needs.includes('errors') ? [] : (['outages'] as const))],
+      call: (f) => {
+        const lasts = f.outages[0] || burnRateWindow(f.window) ? undefined : f.window
+        return ALERTS.has(f.burn) ? wouldPageCall(f, errors(f), lasts) : undefined
+      },
+    }),
+  ),
+  {
+    for: ['alerts'],
+    needs: ['target'],
+    takes: ['window', 'burn'],
+    call: (f) => budgetCall('alerts', { target: goal(f.target), window: burnRateWindow(f.window) }),
   },
 ]

@@ -1,9 +1,15 @@
-// Turns a reading of a sum into the call to make.
+// Turns the readings of a sum into the call to make, or into the question which of them was meant.
 
 import type { Candidate } from '../../../core/grammar/candidate.ts'
+import { WHICH_ONE } from '../../../core/grammar/candidate.ts'
 import type { Question } from '../../../core/question.ts'
+import { offer } from '../../../features/budgets/typed/offers.ts'
+import { ITS_LINE, Refusal } from '../../../lib/refusal.ts'
+import { doubtText } from '../../../values/outage/report.ts'
 import { unusedTexts } from '../../../values/unused.ts'
+import { inWords } from './paraphrase.ts'
 import type { Answerable } from './question.ts'
+import { sameNumbers } from './question.ts'
 
 export const toCandidate = (reading: Answerable): Candidate & { readonly next: { readonly question: Question } } => {
   const { call, wanted, facts, aside, claims = [] } = reading
@@ -14,3 +20,19 @@ export const toCandidate = (reading: Answerable): Candidate & { readonly next: {
 export const isBare = (values: object): boolean => Object.keys(values).every((name) => /^(?:target|window)$/.test(name))
 
 export const unreadOf = ({ unused, call }: Answerable): readonly string[] => unusedTexts(unused, call.raw)
+
+/** Offers readings to press. The thread goes on from the first, and knows if another had other numbers. */
+export function askWhichReading(readings: readonly Answerable[], more: Partial<Question> = {}): Refusal {
+  const [first] = readings as [Answerable]
+  const { wanted, facts, aside = {} } = first
+  const differ = first.probability < 0.5 || readings.some((each) => sameNumbers(each) !== sameNumbers(first))
+  const choices = readings.map((reading) => ({
+    label: reading.label ?? inWords(reading, readings),
+    call: reading.call,
+  }))
+  const asked = offer(choices, ITS_LINE, { wanted, facts, aside, ...(differ && { unsure: true }), ...more })
+  const unclear = readings.find((each) => each.unclear)?.unclear
+  if (!unclear) return asked
+  const message = `${doubtText([unclear])} ${choices[1] ? WHICH_ONE : 'Which numbers should I use?'}`
+  return new Refusal('which', message, ITS_LINE).offering(choices, asked.understood)
+}

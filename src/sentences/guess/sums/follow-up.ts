@@ -111,6 +111,7 @@ export function applyFollowUp(
   return merged && nextQuestion(turn, merged, which)
 }
 
+/** Whether a value such as "twice" or "half" makes an outage larger or smaller. "A third" is more likely an ordinal. */
 const scalesOutage = ({ kind, value }: ScannedValue): boolean =>
   kind === 'times' ? value > 1 : /percent|part/.test(kind) && value !== 1 / 3
 
@@ -195,7 +196,8 @@ function nextQuestion(turn: Turn, merged: Facts, which: number | undefined): (Qu
   // "Would that have paged us?" is about one outage.
   const counted = wanted === 'page' ? merged.outages?.slice(which ?? -1).slice(0, 1) : inWindow
   const isDetour = isChange && wanted === 'allowed' && !tellsCase(before.facts) && !tellsCase(facts)
-  const asked = isDetour ? without(merged, ['outages']) : counted ? { ...merged, outages: counted } : merged
+  const withCounted = counted ? { ...merged, outages: counted } : merged
+  const asked = isDetour ? without(merged, ['outages']) : withCounted
   // What was said for another question may stay out of this one.
   const carried = factsIn(isChange ? without(known, factsIn(before.facts)) : known)
   const optional = carried.filter((name) => facts[name] === undefined)

@@ -103,20 +103,16 @@ const BY_WORDS: readonly MayMatter[] = [
     name: 'it may be what was spent',
     catches: 'budget | we were down [none:47], slo [target:99.9]',
     leaves: 'allowed | we run [none:14] services at [target:99.9], how long may each be down?',
-    holds: ({ value: { kind, value, text }, before, after, message, facts }) =>
-      saysNothingSpent(facts) &&
-      message.wanted !== 'correct' &&
-      (kind === 'time' ||
-        kind === 'range' ||
-        kind === 'percent' ||
-        ((kind === 'length' || kind === 'number') && value > 2 && /^\d/.test(text))) &&
+    holds({ value: { kind, value, text }, before, after, message, facts }) {
+      if (!saysNothingSpent(facts) || message.wanted === 'correct') return false
+      if (kind === 'time' || kind === 'range' || kind === 'percent') return true
+      const isAmount = (kind === 'length' || kind === 'number') && value > 2 && /^\d/.test(text)
+      if (!isAmount || message.wanted !== 'allowed' || kind !== 'number') return isAmount
       // What a target allows doesn't depend on what else is counted, unless it's requests or hours.
-      !(
-        message.wanted === 'allowed' &&
-        kind === 'number' &&
-        (/\p{L}-?$/u.test(before) ||
-          (value < 400 && !/^ (?:\w+ )?(?:hours|days|req|calls)/i.test(after) && /\S/.test(before + after)))
-      ),
+      const countsOtherThings =
+        value < 400 && !/^ (?:\w+ )?(?:hours|days|req|calls)/i.test(after) && /\S/.test(before + after)
+      return !/\p{L}-?$/u.test(before) && !countsOtherThings
+    },
   },
   {
     name: AN_END,
@@ -210,14 +206,8 @@ const BY_KIND: readonly MayMatter[] = [
     catches: 'budget | [failed:200] errors before it and [none:9,000] during it, of [total:10M], slo [target:99.9]',
     leaves: 'budget | [failed:200] errors on [none:12] hosts, of [total:10M], slo [target:99.9]',
     holds(number) {
-      const {
-        value,
-        role,
-        before,
-        after,
-        facts: { failed },
-        message,
-      } = number
+      const { value, role, before, after, facts, message } = number
+      const { failed } = facts
       if (role !== 'none' || !isCount(value) || failed === undefined || isDenied(number)) return false
       // "40 of those were tests, so 272" has done the sum already.
       if (value.value === Math.abs(failed - (message.known.failed ?? 0))) return false
@@ -306,16 +296,9 @@ export function mayMatter(
     const { role, quantity: value } = part
     if (role !== 'none' && role !== 'when') continue
     const next = message.parts[message.parts.indexOf(part) + 1]
-    const number = {
-      value,
-      role,
-      before: message.before(value),
-      after: message.after(value),
-      next,
-      message,
-      told,
-      facts,
-    }
+    const before = message.before(value)
+    const after = message.after(value)
+    const number = { value, role, before, after, next, message, told, facts }
     const rule = MAY_MATTER.find(({ holds }) => holds(number))
     if (rule) return { name: rule.name, value }
   }

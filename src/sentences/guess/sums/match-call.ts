@@ -4,8 +4,7 @@
 import type { Call } from '../../../core/call.ts'
 import { type FactName, type Facts, factsIn, type Question, without } from '../../../core/question.ts'
 import { AVAILABILITY_CALLS } from './availability-calls.ts'
-import { BUDGET_CALLS } from './budget-calls.ts'
-import { BURN_CALLS } from './burn-calls.ts'
+import { BUDGET_CALLS, BURN_CALLS } from './budget-calls.ts'
 
 const ROWS = [...BUDGET_CALLS, ...BURN_CALLS, ...AVAILABILITY_CALLS]
 
@@ -30,22 +29,24 @@ const asInRows = (name: FactName): FactName => (name === 'unspent' ? 'used' : na
  * @param carried facts from earlier in a thread, which may be left over
  */
 export function matchCall({ wanted, facts }: Question, carried: readonly FactName[] = []): MatchedCall | undefined {
-  const given = factsIn(facts)
+  const statedFacts = factsIn(facts)
   let best: { matched: MatchedCall; rank: number } | undefined
   for (const [at, row] of ROWS.entries()) {
     if (!row.for.includes(wanted)) continue
-    const over = given.filter((name) => !row.needs.includes(asInRows(name)) && !row.takes?.includes(asInRows(name)))
-    const unneeded = over.filter((name) => carried.includes(name))
-    const spare = over.filter((name) => !carried.includes(name))
+    const leftOver = statedFacts.filter(
+      (name) => !row.needs.includes(asInRows(name)) && !row.takes?.includes(asInRows(name)),
+    )
+    const unneeded = leftOver.filter((name) => carried.includes(name))
+    const spare = leftOver.filter((name) => !carried.includes(name))
     if (!spare.every((name) => row.spares?.includes(asInRows(name)))) continue
-    const missing = row.needs.filter((name) => !given.map(asInRows).includes(name))
-    if (missing.length > (given.length === 0 ? 2 : 1) || missing.some((name) => !ASKED.includes(name))) continue
+    const missing = row.needs.filter((name) => !statedFacts.map(asInRows).includes(name))
+    if (missing.length > (statedFacts.length === 0 ? 2 : 1) || missing.some((name) => !ASKED.includes(name))) continue
     // A row for this question comes before one that answers it too, and one with nothing missing before both.
     const lacks = 1000 * missing.length + 500 * spare.length + 450 * unneeded.length
     const rank = lacks + 100 * row.for.indexOf(wanted) + at - 10 * row.needs.length
     if (best && best.rank <= rank) continue
-    const made = row.call(withDefaults(without(facts, over)))
-    if (made) best = { rank, matched: { call: withoutMissing(made), missing, spare, unneeded } }
+    const call = row.call(withDefaults(without(facts, leftOver)))
+    if (call) best = { rank, matched: { call: withoutMissing(call), missing, spare, unneeded } }
   }
   return best?.matched
 }
@@ -59,6 +60,6 @@ const withDefaults = (facts: Facts): Required<Facts> =>
   ({ outages: [], ...(facts.unspent !== undefined && { used: 100 - facts.unspent }), ...facts }) as Required<Facts>
 
 function withoutMissing(call: Call): Call {
-  const said = Object.entries(call.raw).filter(([, text]) => !/NaN|undefined/.test(text))
-  return { ...call, raw: Object.fromEntries(said) }
+  const options = Object.entries(call.raw).filter(([, text]) => !/NaN|undefined/.test(text))
+  return { ...call, raw: Object.fromEntries(options) }
 }

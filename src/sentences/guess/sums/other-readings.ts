@@ -11,7 +11,7 @@ import { DAY_MS, lengthAsTyped } from '../../../values/time.ts'
 import type { ScannedValue } from '../../../values/types.ts'
 import { isCount, isPercent, type LabelledMessage, percentOf } from '../../sum-facts/parts.ts'
 
-export interface OtherReading {
+interface OtherReading {
   readonly facts: Facts
   /** For its button, if its facts would read the same as those of the first reading. */
   readonly label?: string
@@ -27,6 +27,7 @@ export function placedAt(time: ScannedValue, message: LabelledMessage): Outage |
   return placed?.problem ? undefined : placed?.outage
 }
 
+/** Places a spare count: as the part of the window that has passed, as the outage's repeats, or on the failed or the total requests. */
 function withCount(value: ScannedValue, facts: Facts, message: LabelledMessage): Facts | undefined {
   const { failed, total, outages: [only, other] = [] } = facts
   const count = value.value
@@ -48,6 +49,7 @@ function withCount(value: ScannedValue, facts: Facts, message: LabelledMessage):
 export const repeatsOutage = (value: ScannedValue, { text }: LabelledMessage): boolean =>
   placeValues(text).some((each) => each.role === 'repeats' && overlap(each.value, value))
 
+/** Places a spare length: as one more outage, or off the last one after a word such as "minus". */
 function withLength(value: ScannedValue, facts: Facts, message: LabelledMessage): Facts | undefined {
   const { outages: all = [] } = facts
   const counted = message.of('outage').includes(value)
@@ -88,6 +90,7 @@ function withoutUptime(period: ScannedValue, outage: Outage, facts: Facts, messa
   return { ...(hasOtherWindow ? facts : without(facts, ['window'])), outages }
 }
 
+/** The facts with an unclear value in its next likeliest role, or without it. */
 function withValue(value: ScannedValue, facts: Facts, message: LabelledMessage): Facts | undefined {
   if (message.of('bill').includes(value)) return { ...facts, bill: Number(value.text.replace(/\D/g, '')) }
   if (isCount(value)) return withCount(value, facts, message)

@@ -12,21 +12,21 @@ import { scan } from '../../../values/scan/scan.ts'
 import { weightedSeconds } from '../../sum-facts/option-texts.ts'
 import { knownIn } from '../../sum-facts/thread.ts'
 
-const spoken = (seconds: number): string => spanText(fromNumber(seconds))
-const short = (value: number): string => `${Number(value.toPrecision(12))}%`
+const lengthText = (seconds: number): string => spanText(fromNumber(seconds))
+const percentText = (value: number): string => `${Number(value.toPrecision(12))}%`
 const formatCount = (value: number): string => value.toLocaleString('en')
 
-function window(text: string): string {
+function windowText(text: string): string {
   const [, count, unit] = /^(\d+)([dh])$/.exec(text) ?? []
-  if (count !== undefined) return `over ${spoken(Number(count) * (unit === 'd' ? 86_400 : 3600))}`
+  if (count !== undefined) return `over ${lengthText(Number(count) * (unit === 'd' ? 86_400 : 3600))}`
   return /^(?:this|last) /.test(text) ? text : `in ${periodName(text) ?? text.replace(/@.*/, '')}`
 }
 
-const outage = ({ seconds, percent }: Outage): string =>
-  `${spoken(seconds)} ${percent === undefined || percent === 100 ? 'down' : `at ${Number(percent.toPrecision(4))}% impact`}`
+const outageText = ({ seconds, percent }: Outage): string =>
+  `${lengthText(seconds)} ${percent === undefined || percent === 100 ? 'down' : `at ${Number(percent.toPrecision(4))}% impact`}`
 
-const part = ({ name, percent, spares = [], copies }: Group): string =>
-  `${name ? `${name} ` : ''}${[percent, ...spares].map(short).join(' or ')}${copies ? ` ×${copies}` : ''}`
+const partText = ({ name, percent, spares = [], copies }: Group): string =>
+  `${name ? `${name} ` : ''}${[percent, ...spares].map(percentText).join(' or ')}${copies ? ` ×${copies}` : ''}`
 
 /** What is asked, where the facts alone don't say it. */
 const ASKS: Readonly<Partial<Record<QuestionType, string>>> = {
@@ -48,33 +48,33 @@ const ASKS: Readonly<Partial<Record<QuestionType, string>>> = {
 /** Each fact in words, in the order in which they are said. */
 function factsInWords(facts: Facts): string[] {
   const { outages = [], failed, total, parts = [] } = facts
-  const of = (value: number | undefined, say: (value: number) => string): string =>
+  const ifKnown = (value: number | undefined, say: (value: number) => string): string =>
     value === undefined ? '' : say(value)
-  const system = parts.map(part).join(', ')
+  const system = parts.map(partText).join(', ')
   return [
     outages.length > 3
-      ? `${outages.length} outages (${spoken(Math.round(weightedSeconds(outages)))})`
-      : outages.map((each) => (facts.burn && !each.percent ? spoken(each.seconds) : outage(each))).join(', '),
-    of(facts.unitless, (unitless) => `down for ${unitless}`),
-    of(facts.excluded, (excluded) => `${spoken(excluded)} planned`),
-    of(failed, (bad) => `${formatCount(bad)}${of(total, (all) => ` of ${formatCount(all)}`)} failed`),
+      ? `${outages.length} outages (${lengthText(Math.round(weightedSeconds(outages)))})`
+      : outages.map((each) => (facts.burn && !each.percent ? lengthText(each.seconds) : outageText(each))).join(', '),
+    ifKnown(facts.unitless, (unitless) => `down for ${unitless}`),
+    ifKnown(facts.excluded, (excluded) => `${lengthText(excluded)} planned`),
+    ifKnown(failed, (bad) => `${formatCount(bad)}${ifKnown(total, (all) => ` of ${formatCount(all)}`)} failed`),
     failed === undefined && total !== undefined ? `${formatCount(total)} requests` : '',
-    of(facts.rate, (rate) => `${formatCount(rate * 86_400)} requests a day`),
-    of(facts.attained, (attained) => `${short(attained)} reached`),
-    of(facts.errors, (errors) => `${short(Number(errors.toPrecision(4)))} errors`),
-    of(facts.unspent, (unspent) => `${short(unspent)} of the budget left`),
-    of(facts.used, (used) => `${short(used)} of the budget used`),
-    of(facts.left, (left) => `${spoken(left)} left`),
-    of(facts.burn, (burn) => `burn rate ${burn}`),
-    system && `${system}${facts.joined === undefined ? '' : facts.joined === 'all' ? ' in series' : ' in parallel'}`,
-    of(facts.mtbf, (mtbf) => `MTBF ${spoken(mtbf)}`),
-    of(facts.mttr, (mttr) => `${spoken(mttr)} per outage`),
-    of(facts.gone, (gone) => `${spoken(gone)} in`),
-    of(facts.copies, (copies) => `${copies} copies`),
-    of(facts.need, (need) => `${need} needed`),
-    of(facts.bill, (bill) => `a bill of ${formatCount(bill)}`),
-    facts.tiers?.map(([below, credit]) => `${short(credit)} below ${short(below)}`).join(', ') ?? '',
-    of(facts.target, (target) => `SLO ${short(target)}`),
+    ifKnown(facts.rate, (rate) => `${formatCount(rate * 86_400)} requests a day`),
+    ifKnown(facts.attained, (attained) => `${percentText(attained)} reached`),
+    ifKnown(facts.errors, (errors) => `${percentText(Number(errors.toPrecision(4)))} errors`),
+    ifKnown(facts.unspent, (unspent) => `${percentText(unspent)} of the budget left`),
+    ifKnown(facts.used, (used) => `${percentText(used)} of the budget used`),
+    ifKnown(facts.left, (left) => `${lengthText(left)} left`),
+    ifKnown(facts.burn, (burn) => `burn rate ${burn}`),
+    system && facts.joined ? `${system} in ${facts.joined === 'all' ? 'series' : 'parallel'}` : system,
+    ifKnown(facts.mtbf, (mtbf) => `MTBF ${lengthText(mtbf)}`),
+    ifKnown(facts.mttr, (mttr) => `${lengthText(mttr)} per outage`),
+    ifKnown(facts.gone, (gone) => `${lengthText(gone)} in`),
+    ifKnown(facts.copies, (copies) => `${copies} copies`),
+    ifKnown(facts.need, (need) => `${need} needed`),
+    ifKnown(facts.bill, (bill) => `a bill of ${formatCount(bill)}`),
+    facts.tiers?.map(([below, credit]) => `${percentText(credit)} below ${percentText(below)}`).join(', ') ?? '',
+    ifKnown(facts.target, (target) => `SLO ${percentText(target)}`),
   ].filter((each) => each !== '')
 }
 
@@ -82,12 +82,13 @@ function factsInWords(facts: Facts): string[] {
 export function carriedOver(before: Question | undefined, question: Question | undefined, message: string): string[] {
   // What a saved SLO brings along doesn't come from the thread.
   if (!before || !question || question.unsure || question.isSaved || before.isSaved) return []
-  const [known, { facts }] = [knownIn(before), question]
+  const known = knownIn(before)
+  const { facts } = question
   const changed = factsIn(facts).filter((name) => !isDeepStrictEqual(facts[name], known[name]))
   const same = without(facts, changed)
   const numbers = (text: string): string[] =>
     scan(text).map(({ kind, value }) => (kind === 'percent' ? 100 * value : value).toPrecision(9))
-  const given = numbers(message)
+  const repeated = numbers(message)
   const lists = (['outages', 'parts', 'tiers'] as const).flatMap((name) => {
     const all: readonly unknown[] = facts[name] ?? []
     const kept = all.filter((each) => known[name]?.some((old) => isDeepStrictEqual(old, each)))
@@ -98,25 +99,22 @@ export function carriedOver(before: Question | undefined, question: Question | u
   return [
     ...lists,
     ...factsInWords(without(same, ['outages', 'parts', 'tiers'])),
-    ...(same.window === undefined ? [] : [window(same.window).replace(/^(?:over|in) /, '')]),
-  ].filter((phrase) => !numbers(phrase).every((each) => given.includes(each)))
+    ...(same.window === undefined ? [] : [windowText(same.window).replace(/^(?:over|in) /, '')]),
+  ].filter((phrase) => !numbers(phrase).every((each) => repeated.includes(each)))
 }
 
 /** Characters, as a button holds them. */
-const MOST = 75
+const LONGEST_LABEL = 75
 
 /** @param offered all readings to choose from. What they share is left out if the button is too short. */
 export function inWords({ wanted, facts }: Question, offered: readonly Question[] = []): string {
   const all = factsInWords(facts)
   const distinctive = all.filter((phrase) => offered.some((other) => !factsInWords(other.facts).includes(phrase)))
-  const parts =
-    offered.length > 1 && all.join(', ').length > MOST - 25
-      ? distinctive.length > 0
-        ? distinctive
-        : all.slice(0, 1)
-      : all
-  const lead = ASKS[wanted]
-  const text = `${lead === undefined ? '' : `${lead}: `}${parts.join(', ')}${facts.window === undefined ? '' : ` ${window(facts.window)}`}`
-  const whole = capitalized(text) || 'The budget'
-  return whole.length > MOST ? `${whole.slice(0, MOST - 1)}…` : whole
+  const isTooLong = offered.length > 1 && all.join(', ').length > LONGEST_LABEL - 25
+  const fewest = distinctive.length > 0 ? distinctive : all.slice(0, 1)
+  const phrases = isTooLong ? fewest : all
+  const lead = ASKS[wanted] ? `${ASKS[wanted]}: ` : ''
+  const period = facts.window === undefined ? '' : ` ${windowText(facts.window)}`
+  const whole = capitalized(`${lead}${phrases.join(', ')}${period}`) || 'The budget'
+  return whole.length > LONGEST_LABEL ? `${whole.slice(0, LONGEST_LABEL - 1)}…` : whole
 }

@@ -1,4 +1,5 @@
-// Reads a question in plain words: what is wanted, the facts, and the call that answers it, with how likely that is what was meant.
+// sums/ reads a calculation in plain words. In "down 47m, slo 99.9, what's left?", label.ts gives each number a role, readings.ts makes
+// facts of those, and match-call.ts finds the call. This file weighs the readings, and decides whether to answer or to ask.
 
 import { isDeepStrictEqual } from 'node:util'
 import type { Call } from '../../../core/call.ts'
@@ -10,19 +11,18 @@ import { windowSeconds } from '../../../values/calendar-names.ts'
 import { scanFully } from '../../../values/scan/full-scan.ts'
 import { exact } from '../../../values/scan/numbers.ts'
 import { scan } from '../../../values/scan/scan.ts'
-import type { Clock } from '../../../values/types.ts'
+import type { Clock, ScannedValue } from '../../../values/types.ts'
 import { claimsIn } from '../../sum-facts/claims.ts'
 import type { QuantityRole } from '../../sum-facts/labels.ts'
 import { weightedSeconds } from '../../sum-facts/option-texts.ts'
 import { LabelledMessage, type LabelledQuantity } from '../../sum-facts/parts.ts'
 import { knownIn } from '../../sum-facts/thread.ts'
-import { type LearnedModels, openWeights } from '../models/weights.ts'
+import { type LearnedModels, openWeights } from '../models/features.ts'
 import type { Sentence } from './follow-up.ts'
 import { isTelling, mayMatter, speaksAgainst } from './left-out.ts'
 import { matchCall } from './match-call.ts'
 import { readingWith } from './other-readings.ts'
-import { featuresOfReadings } from './reading-features.ts'
-import { type ParsedQuestion, readingsOf } from './readings.ts'
+import { featuresOfReadings, type ParsedQuestion, readingsOf } from './readings.ts'
 import { unusualRole } from './unusual-roles.ts'
 
 export interface WeighedReading extends Question, Pick<ParsedQuestion, 'call' | 'missing'> {
@@ -42,7 +42,7 @@ export interface WeighedReading extends Question, Pick<ParsedQuestion, 'call' | 
   readonly label?: string
 }
 
-export interface QuestionContext extends Clock {
+interface QuestionContext extends Clock {
   /** The question that this message may go on with, as it was kept with the thread. */
   readonly before?: Question
 }
@@ -74,7 +74,8 @@ export function readQuestion(
 /** The judge may only go so far against the labels on whether a follow-up is talk. */
 function withinLabels(weights: readonly number[], readings: readonly ParsedQuestion[], text: string): number[] {
   const other = readings.findIndex(({ wanted }) => wanted === 'other')
-  const [byJudge, byLabels = 0] = [weights[other], readings[other]?.likely]
+  const byJudge = weights[other]
+  const byLabels = readings[other]?.likely ?? 0
   if (byJudge === undefined) return [...weights]
   // Numbers that no reading can place don't become talk for that.
   if (/\d/.test(text)) return weights.with(other, Math.min(byJudge, (1 + byLabels) / 2))
@@ -83,22 +84,28 @@ function withinLabels(weights: readonly number[], readings: readonly ParsedQuest
   return weights.map((weight, at) => (at === other ? talk : (weight * (1 - talk)) / (1 - byJudge || 1)))
 }
 
-/** A reading with the numbers that it leaves out. */
+/** The numbers without a part in the answer: spare facts, those without a role, and outages outside the window. */
+function unusedQuantities(reading: ParsedQuestion, parts: readonly LabelledQuantity[], text: string): ScannedValue[] {
+  const { facts, told, aside, spare } = reading
+  const outside =
+    told.outages?.filter(({ day }) => day && aside?.outages && !facts.outages?.some((each) => each.day === day)) ?? []
+  return [
+    ...parts.filter(({ role }) => spare.some((name) => (ROLE_OF[name] ?? name) === role)),
+    ...parts.filter((each) => isTelling(each, text, facts.outages?.length ?? 0)),
+    ...parts.filter(({ quantity }) => outside.some(({ seconds }) => seconds === quantity.value)),
+  ].map(({ quantity }) => quantity)
+}
+
+/** A reading with the numbers that it leaves out, any doubt about one of them, and the reading to offer beside it. */
 function toWeighedReading(
   reading: ParsedQuestion,
   probability: number,
   { text, quantities, ...clock }: Sentence,
   before?: Question,
 ): WeighedReading {
-  const { wanted, facts, told, aside, call, missing, spare, labelling } = reading
+  const { wanted, facts, told, aside, call, missing, labelling } = reading
   const parts = quantities.map((quantity, at): LabelledQuantity => ({ quantity, role: labelling.roles[at] ?? 'none' }))
-  const outside =
-    told.outages?.filter(({ day }) => day && aside?.outages && !facts.outages?.some((each) => each.day === day)) ?? []
-  const unused = [
-    ...parts.filter(({ role }) => spare.some((name) => (ROLE_OF[name] ?? name) === role)),
-    ...parts.filter((each) => isTelling(each, text, facts.outages?.length ?? 0)),
-    ...parts.filter(({ quantity }) => outside.some(({ seconds }) => seconds === quantity.value)),
-  ].map(({ quantity }) => quantity)
+  const unused = unusedQuantities(reading, parts, text)
   const claims = call ? claimsIn(text, reading, unused) : []
   const others = parts.filter(({ quantity }) => !claims.some((claim) => claim.text === quantity.text))
   const message = new LabelledMessage(text, labelling.wanted, parts, clock, before ? knownIn(before) : {})
@@ -133,7 +140,7 @@ const MOST_OPEN = 0.5
 export type Answerable = WeighedReading & { readonly call: Call }
 
 /** With neither, it's no question about a budget or availability, but rather one for the library. */
-export interface Verdict {
+interface Verdict {
   readonly sure?: Answerable
   /** Otherwise two readings at most, to choose from. */
   readonly offered: readonly Answerable[]
@@ -179,7 +186,8 @@ export function sameNumbers({ wanted, facts }: Question): string {
     ...counts,
     outages: ALIKE.has(wanted) && outages ? exact(weightedSeconds(outages)) : each,
   })
-  const over = counted && wanted === 'budget' ? '' : outages?.some(({ from }) => from) ? window : windowSeconds(window)
+  const period = outages?.some(({ from }) => from) ? window : windowSeconds(window)
+  const over = counted && wanted === 'budget' ? '' : period
   return JSON.stringify([ALIKE.has(wanted) ? 'budget' : wanted, over, Object.entries(others).sort()])
 }
 

@@ -11,6 +11,7 @@ import type { ScannedValue } from '../../../values/types.ts'
 import { isBesideOutage } from '../../sum-facts/downtime.ts'
 import { joinsIn, usualJoin } from '../../sum-facts/joins.ts'
 import { COUNTED, type LabelledMessage, wordsAround } from '../../sum-facts/parts.ts'
+import { saysAny } from '../last-sum.ts'
 import { mayPlay } from './cues.ts'
 import type { ReadingDoubt } from './left-out.ts'
 import { ownPeriodOf } from './other-readings.ts'
@@ -20,8 +21,6 @@ const OF_COPIES = 'many few number count copy instances each per apiece n x'.spl
 const OF_SYSTEM =
   `total together combined combine overall whole system stack end compound product times plus then needs need uses
   sum through relies runs both all`.split(/\s+/)
-
-const hasWord = (text: string, known: readonly string[]): boolean => words(text).some((word) => known.includes(word))
 
 function saysHowJoined(text: string): boolean {
   const { any, all } = joinsIn(text)
@@ -34,32 +33,28 @@ const isCalledBurnRate = (value: ScannedValue, message: LabelledMessage): boolea
 
 function speaksOfCopies(message: LabelledMessage): boolean {
   const isCounted = (value: ScannedValue): boolean => value.kind === 'times' || COUNTED.test(message.after(value))
-  return (
-    message.has('need') ||
-    message.of('copies').some(isCounted) ||
-    saysHowJoined(message.text) ||
-    hasWord(message.text, OF_COPIES)
-  )
+  if (message.has('need') || message.of('copies').some(isCounted)) return true
+  return saysHowJoined(message.text) || saysAny(message.text, OF_COPIES)
 }
 
 const speaksOfSystem = ({ text }: LabelledMessage): boolean =>
-  saysHowJoined(text) || hasWord(text, OF_SYSTEM) || /[*×+]| x /.test(text)
+  saysHowJoined(text) || saysAny(text, OF_SYSTEM) || /[*×+]| x /.test(text)
 
 /** In "2 regions with a balancer at 99.99", it isn't the balancer that there are two of. */
 function countsSomethingElse(count: ScannedValue, message: LabelledMessage): boolean {
   const after = message.after(count)
   const parts = message.of('part')
   if (parts.length < 2 || !parts.some(({ from }) => from === count.to + after.length)) return false
-  const said = words(after)
-  const link = said.findIndex((word) => word === 'with' || word === 'behind')
-  return link > 0 && !said.includes('each') && !said.slice(link + 1).every(isCommonWord)
+  const wordList = words(after)
+  const link = wordList.findIndex((word) => word === 'with' || word === 'behind')
+  return link > 0 && !wordList.includes('each') && !wordList.slice(link + 1).every(isCommonWord)
 }
 
 const OF_REPAIR = /\b(?:mttr|mdt|rep|recov|res|fix|down|out|back|take)/i
 
 /** In "MTBF 500h, reliability over 24h?", nothing takes 24 hours to repair. */
 function unnamedRepairTime(message: LabelledMessage): ScannedValue | undefined {
-  const isOnlyOfFailures = hasWord(message.text, ['mtbf', 'mttf']) && !OF_REPAIR.test(message.text)
+  const isOnlyOfFailures = saysAny(message.text, ['mtbf', 'mttf']) && !OF_REPAIR.test(message.text)
   return isOnlyOfFailures && message.known.mttr === undefined ? message.of('mttr')[0] : undefined
 }
 
@@ -77,22 +72,19 @@ function impactOfTheOutage(message: LabelledMessage): ScannedValue | undefined {
   return message.of('used').find((share) => {
     const after = message.after(share)
     const isBeforeOutage = message.of('outage').some(({ from }) => from === share.to + after.length)
-    return isBeforeOutage && !/[,.;?]/.test(after) && hasWord(after, BY_MEANS_OF)
+    return isBeforeOutage && !/[,.;?]/.test(after) && saysAny(after, BY_MEANS_OF)
   })
 }
 
 /** Words that say when an SLO came about, and not what it's measured over. */
-const OF_AGREEMENT = 'signed agreed negotiated introduced adopted set raised lowered changed renewed promised'.split(
-  ' ',
-)
+const OF_AGREEMENT = words('signed agreed negotiated introduced adopted set raised lowered changed renewed promised')
 
 /** In "we signed a 99.9% SLA last year", the year dates the contract. "For last year" would be its window. */
 function dateOfAgreement(message: LabelledMessage): ScannedValue | undefined {
   return message.of('window').find((period) => {
     const isItsWindow = ['for', 'over'].includes(words(message.before(period)).at(-1) ?? '')
-    return (
-      period.kind === 'period' && !isItsWindow && hasWord(wordsAround(message.text, period, /[,.;?] /), OF_AGREEMENT)
-    )
+    if (period.kind !== 'period' || isItsWindow) return false
+    return saysAny(wordsAround(message.text, period, /[,.;?] /), OF_AGREEMENT)
   })
 }
 
@@ -103,7 +95,7 @@ function uptimeOfOtherPeriod(message: LabelledMessage): ScannedValue | undefined
   return shares.find((share) => message.side(share) !== 'bad' && ownPeriodOf(share, message))
 }
 
-/** A role that the thread has given already needs no word. */
+/** The first doubt about a role that no word backs, with the number that it's about. A role that the thread has given needs no word. */
 export function unusualRole(message: LabelledMessage, { form }: Call): ReadingDoubt | undefined {
   const { known } = message
   const inName = message.parts.find(({ role, quantity }) => role !== 'none' && isPartOfName(quantity, message))

@@ -1,4 +1,4 @@
-// Gives a reply to a message that nothing has answered, unless it's small talk.
+// Replies to a message that nothing has answered, unless it's small talk. If it asked to save something, it's told the command.
 
 import { askToConfirm } from '../../core/ask-first.ts'
 import { homeCall, sloCall } from '../../core/call.ts'
@@ -7,16 +7,20 @@ import type { Message } from '../../core/message.ts'
 import { buttons, text as textBlock } from '../../core/reply.ts'
 import { lateYes } from '../../core/run/short-answer.ts'
 import { failingNow, troubleCall } from '../../features/slos/asked-trouble.ts'
+import { Refusal } from '../../lib/refusal.ts'
 import { keywords } from '../../lib/search/keywords.ts'
 import { words } from '../../lib/search/words.ts'
 import { wordSet } from '../../values/scan/words-beside.ts'
 import { findName } from '../../values/slo-names.ts'
 import { matchWhole } from '../forms/templates/template.ts'
-import { chanceOfMeaning } from '../meanings/review.ts'
+import { chanceOfMeaning, surelyMeans } from '../meanings/review.ts'
 import type { Scene } from '../message.ts'
 import { splitMessage } from '../trouble/split.ts'
-import { takesLeave, tellsNothing } from './reader/small-talk.ts'
+import { offerReviewForm } from './about-entry/correction.ts'
+import { chanceOf, type LedgerWant } from './models/ledger.ts'
+import { takesLeave, tellsNothing } from './reader/words.ts'
 import { CLOSING } from './rules/silence.ts'
+import { openingWords } from './statement.ts'
 
 const AGREES = wordSet('yes yep yeah yup')
 const MAY_BE_TALK = 0.4
@@ -35,7 +39,7 @@ export function readStrayYes({ text }: Message, { review }: Scene): Candidate | 
   return questionCandidate(isOpen ? askToConfirm('Should I log this outage?', sloCall('confirm')) : lateYes())
 }
 
-/** Undefined if silence is the answer. */
+/** In a review, or after a list of actions: keeps the words as a note, offers to, or says that Nines can't. Undefined for small talk. */
 export function readUnheard(text: string, message: Message, scene: Scene): Candidate | undefined {
   const { review, thread, context } = scene
   const isAfterActions = thread.answered === 'actions'
@@ -61,4 +65,48 @@ export function readAboutSlo(text: string, message: Message, { slos, review, con
   ])
   const blocks = [textBlock(`I can't tell what to do with that, so I've saved nothing about ${slo.name}.`), ...row]
   return { call: homeCall('unsure'), finish: (reply) => ({ ...reply, blocks, parts: [] }) }
+}
+
+const LIKELY = 0.5
+const SAVES = wordSet(
+  'save remember log record note add store keep track set change update edit remove delete forget mark strike drop close assign',
+)
+const OF_ENTRIES = wordSet('action actions todo task cause lesson timeline note fix')
+const SET = '/slo set checkout 99.9 30d'
+const LOG = '/slo log checkout 14:02-14:49'
+const NOTE = '/slo note action: Mia to rotate the keys'
+
+const COMMANDS: readonly (readonly [readonly LedgerWant[], string])[] = [
+  [['save'], SET],
+  [['log', 'told', 'started'], LOG],
+  [['ended'], '/slo end checkout 14:49'],
+  [['edit'], '/slo edit last 57m'],
+  [['remove'], '/slo remove last'],
+  [['forget'], '/slo forget checkout'],
+  [['weekly'], '/slo weekly mon 09:00'],
+  [['policy'], '/slo policy Only fixes ship.'],
+]
+
+const BY_VERB = new Map(Object.entries({ log: LOG, record: LOG, save: SET, remember: SET, note: NOTE }))
+
+export const asksToSave = (message: Message): boolean => openingWords(message).some((word) => SAVES.has(word))
+
+/** An example of the command that does what the message seems to ask: "remember our SLO is 99.9" gets `/slo set …`. */
+function commandFor(message: Message): string | undefined {
+  const wordList = words(message.unquotedText)
+  const hasVerb = asksToSave(message) || wordList.slice(0, 4).some((word) => SAVES.has(word))
+  if (hasVerb && wordList.some((word) => OF_ENTRIES.has(word))) return NOTE
+  // "Our SLO is 99.9" has no verb, but whoever says it expects it to be kept.
+  if (!hasVerb && message.targets.length === 0) return undefined
+  const likely = COMMANDS.find(([wants]) => chanceOf(message, ...wants) > LIKELY)?.[1]
+  return likely ?? (hasVerb ? wordList.map((word) => BY_VERB.get(word)).find(Boolean) : undefined)
+}
+
+/** Throws a Refusal if the message seems to ask for a change of the record. */
+export function refuseUnsaved(message: Message, { context, review }: Scene): void {
+  if (message.asks || context.asker.readOnly) return
+  const changesEntry = review?.entries.length && surelyMeans(message.masked, 'change')
+  const command = commandFor(message)
+  if (changesEntry && !command) throw offerReviewForm(message.text)
+  if (command) throw new Refusal('not-saved', "I didn't understand that, so I haven't saved anything.", command)
 }
