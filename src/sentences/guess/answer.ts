@@ -23,7 +23,7 @@ import { isWrite } from './call-kinds.ts'
 import { guessCall } from './decide.ts'
 import { speechIn } from './models/speech.ts'
 import { withChecks } from './record-questions/checks.ts'
-import { orFromReview } from './record-questions/lost-question.ts'
+import { orFromReview } from './record-questions/incident-question.ts'
 import { withBestSource } from './sources/best.ts'
 
 /** A guess never writes by itself, so a call that would write becomes a question with a Yes. */

@@ -1,29 +1,21 @@
 // Guesses the call for free words: the intents are heard in order, and the rules check the one that won.
 
-import { decodePress } from '../../core/buttons.ts'
-import type { Call } from '../../core/call.ts'
 import { type Candidate, orQuestionBack } from '../../core/grammar/candidate.ts'
 import type { Message } from '../../core/message.ts'
-import { labelKey } from '../../core/run/short-answer.ts'
-import type { Thread } from '../../core/thread.ts'
-import { unlessRefused } from '../../lib/refusal.ts'
 import type { Scene } from '../message.ts'
 import { type Intent, type Rule, STAGES } from './intent.ts'
 import { OVERLAP } from './intents/ask-back.ts'
-import { ACTIONS } from './intents/fixed-phrases.ts'
-import { GUESSES } from './intents/guesses.ts'
+import { ACTIONS, GUESSES } from './intents/guesses.ts'
 import { RECALCULATE } from './intents/recalculate.ts'
-import { isScheduleChange, quizRequests } from './quiz/requests.ts'
+import { QUIZ_RULES, QUIZ_SCHEDULE } from './quiz/requests.ts'
 import { DOWNTIME_AHEAD } from './record-questions/ahead.ts'
 import { BURNS } from './record-questions/burns.ts'
-import { FIGURE } from './record-questions/figure.ts'
 import { ACROSS, WHILE_AWAY } from './record-questions/history.ts'
 import { INCIDENT_QUESTION } from './record-questions/incident-question.ts'
-import { LEDGER_QUESTION } from './record-questions/ledger-question.ts'
-import { LATENCY_SLO, SAVE } from './record-questions/save.ts'
+import { FIGURE, LEDGER_QUESTION } from './record-questions/ledger-question.ts'
+import { LATENCY_SLO, SAVE, WEEKLY } from './record-questions/save.ts'
 import { SAVED_SLO_RULES } from './record-questions/saved-slo.ts'
 import { FREEZE } from './record-questions/topic.ts'
-import { WEEKLY } from './record-questions/weekly.ts'
 import { WHAT_IF } from './record-questions/what-if.ts'
 import { CLUSTER } from './results/cluster.ts'
 import { CONVERT_RESULT } from './results/convert.ts'
@@ -34,22 +26,8 @@ import { DURING_MAINTENANCE, STATED_PERIOD } from './rules/periods.ts'
 import { NO_ASSUMED_COPIES } from './rules/redundancy.ts'
 import { ADDRESSED, REPLY_RULES, SILENCE_RULES } from './rules/silence.ts'
 import { KEPT_ROLES, LOST_SUM, MISSED_CHANGE, THING_AS_PERIOD, THREAD_RULES } from './rules/thread.ts'
-import { BEST_GUESS, FOLLOW_UP, IN_THREAD, QUESTION as TERM_QUESTION } from './terms/concepts.ts'
+import { BEST_GUESS, FOLLOW_UP, IN_THREAD, TEAM_TERMS, QUESTION as TERM_QUESTION } from './terms/concepts.ts'
 import { SYSTEM_FOLLOW_UP, SYSTEM_QUESTION } from './terms/systems.ts'
-import { TEAM_TERMS } from './terms/team-terms.ts'
-
-/** The call behind the last reply's Yes, unless it was too long for its button. */
-function offeredCall({ lastReply }: Thread): Call | undefined {
-  const token = lastReply?.tokens[labelKey('Yes')]
-  const press = token && unlessRefused(() => decodePress(token))
-  return press && 'call' in press ? press.call : undefined
-}
-
-/** A schedule is the thread's open question while it lacks a value or a Yes. */
-const QUIZ = quizRequests(({ thread }) => {
-  const call = thread.lastReply?.awaits?.call ?? offeredCall(thread)
-  return call && isScheduleChange(call) ? call.raw : undefined
-})
 
 /** By stage, and then in this order. The last one takes any message. */
 const INTENTS: readonly Intent<Scene>[] = [
@@ -62,7 +40,7 @@ const INTENTS: readonly Intent<Scene>[] = [
   CLUSTER,
   WHILE_AWAY,
   ACROSS,
-  QUIZ.schedule,
+  QUIZ_SCHEDULE,
   RECALCULATE,
   SYSTEM_FOLLOW_UP,
   FOLLOW_UP,
@@ -95,7 +73,7 @@ const RULES: readonly Rule<Scene>[] = [
   OVERLAP,
   FREEZE,
   OTHER_OBJECTIVE,
-  ...QUIZ.rules,
+  ...QUIZ_RULES,
   ...REPLY_RULES,
   BEST_GUESS,
   ADDRESSED,

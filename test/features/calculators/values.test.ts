@@ -5,7 +5,7 @@ import type { Subcommand } from '../../../src/core/command.ts'
 import type { Context } from '../../../src/core/context.ts'
 import { takeSpots } from '../../../src/core/grammar/take-values.ts'
 import { calc } from '../../../src/features/calculators/command.ts'
-import { checkUnusedNumbers } from '../../../src/sentences/guess/intents/unused-numbers.ts'
+import { checkUnusedNumbers } from '../../../src/sentences/guess/intents/subcommands.ts'
 
 async function read(name: string, text: string) {
   const { options, call } = calc.subcommands[name as keyof typeof calc.subcommands] as Subcommand

@@ -1,33 +1,150 @@
-// A message that names one of a review's actions, or has no words but that action's, is about it. It gets a question, and writes nothing.
+// Reads a message about one of a review's actions, such as "Priya is taking the runbook instead", and asks before changing it.
 
 import { askToConfirm } from '../../../core/ask-first.ts'
 import { type Choice, sloCall } from '../../../core/call.ts'
 import { compact } from '../../../core/reply.ts'
 import { isSamePerson } from '../../../features/incidents/actions/parse/action.ts'
-import { peopleIn } from '../../../features/incidents/actions/parse/owner.ts'
+import { type IsWord, isName, peopleIn } from '../../../features/incidents/actions/parse/owner.ts'
 import { reviewFormCall } from '../../../features/incidents/buttons.ts'
 import { actionCall, entriesRef } from '../../../features/incidents/entries/describe.ts'
 import { hasWords } from '../../../features/incidents/entries/find.ts'
 import { entriesToKeep } from '../../../features/incidents/entries/parse/labels.ts'
 import { withRangesListed } from '../../../features/incidents/entries/parse/names.ts'
-import { mention } from '../../../lib/format/mentions.ts'
+import { MENTION, mention, personOf } from '../../../lib/format/mentions.ts'
 import { ownersOf } from '../../../lib/format/owners.ts'
-import { listText, shortened } from '../../../lib/format/text.ts'
+import { capitalized, listText, shortened } from '../../../lib/format/text.ts'
 import { quoted, Refusal } from '../../../lib/refusal.ts'
+import { keywords } from '../../../lib/search/keywords.ts'
 import { words } from '../../../lib/search/words.ts'
 import type { Entry } from '../../../store/record.ts'
-import { dueText } from '../../../values/due-day.ts'
+import { todayOf } from '../../../values/day.ts'
+import { ALSO_NAMES, dueDayIn, dueText } from '../../../values/due-day.ts'
+import { wordSet } from '../../../values/scan/words-beside.ts'
+import type { Clock } from '../../../values/types.ts'
 import { surelyMeans } from '../../meanings/review.ts'
 import { PAST } from '../../trouble/cues.ts'
 import { clausesOf } from '../../trouble/edges.ts'
 import { tellsOfTrouble } from '../../trouble/trouble.ts'
-import { type Listener, type Said, saidIn, withPeopleJoined } from './said.ts'
 
-export interface Heard extends Listener {
+/** A message in a review, with what it takes to read it. */
+export interface ReviewMessage {
   readonly text: string
+  readonly speaker: string
+  readonly clock: Clock
+  readonly isWord: IsWord
   readonly actions: readonly Entry[]
   /** The actions that the thread has just added. */
   readonly justAdded: readonly Entry[]
+}
+
+/** What a clause may say about an action. */
+interface ParsedClause {
+  /** Without whoever follows "not", "from" or "instead of". */
+  readonly people: readonly string[]
+  /** As 'YYYY-MM-DD'. */
+  readonly days: readonly string[]
+  /** It has a word for handing something over or for a deadline. */
+  readonly hasCue: boolean
+  readonly state: 'done' | 'drop' | undefined
+  readonly isDenied: boolean
+  /** The keywords that are none of these. */
+  readonly rest: readonly string[]
+}
+
+const CUES = wordSet(
+  'own owns owner owned take takes taking took assign assigned reassign give hand handing handle handles pick picks belongs instead mine',
+  'due deadline postpone postponed push pushed move moved slips',
+)
+/** These say nothing beside a cue. */
+const FILLERS = wordSet(
+  'action actions item task add set change date day sorry btw just rather ll actually nope oh wait one wrong oops',
+)
+const DONE = wordSet('done finished complete completed closed close')
+const DROPPED = wordSet('drop remove delete cancel scrap skip')
+const DENIALS = wordSet('not no never isnt wasnt dont doesnt wont cant isn wasn don doesn won')
+const BEFORE_OLD_OWNER = wordSet('not from of')
+const SPEAKER = wordSet('me mine myself')
+const UNITS = wordSet('day days week weeks month months')
+const BEFORE_UNIT = wordSet('in next this end')
+/** In words: "the end of next week". */
+const LONGEST_DAY = 5
+
+const withoutPunctuation = (token: string): string => token.replace(/^[("“]+|(?:['’]s)?[)"”,.;:!?]*$/g, '')
+const isOfChange = (word: string): boolean => [CUES, FILLERS, DONE, DROPPED].some((set) => set.has(word))
+const isDenial = (token: string): boolean => DENIALS.has(token.toLowerCase().replace(/['’]/, ''))
+
+/** "Two days" is a length, which may be earlier or later. */
+function dayOf(tokens: readonly string[], clock: Clock): string | undefined {
+  const wordList = words(tokens.join(' '))
+  const isLength = wordList.some((word) => UNITS.has(word)) && !wordList.some((word) => BEFORE_UNIT.has(word))
+  const day = isLength || ALSO_NAMES.has(wordList.join(' ')) ? undefined : dueDayIn(tokens.join(' '), clock)
+  return day !== undefined && day >= todayOf(clock).toString() ? day : undefined
+}
+
+/** Takes the days out of the tokens, longest phrase first. One after "not" or "from" is the old day, and is dropped. */
+function withoutDays(tokens: readonly string[], clock: Clock): { days: string[]; others: string[] } {
+  const days: string[] = []
+  const others: string[] = []
+  for (let at = 0; at < tokens.length; at++) {
+    const lengths = Array.from({ length: Math.min(LONGEST_DAY, tokens.length - at) }, (_, less) => less + 1)
+    const length = lengths.findLast((each) => dayOf(tokens.slice(at, at + each), clock))
+    if (length === undefined) {
+      others.push(tokens[at] ?? '')
+      continue
+    }
+    if (!BEFORE_OLD_OWNER.has(others.at(-1) ?? '')) days.push(dayOf(tokens.slice(at, at + length), clock) ?? '')
+    at += length - 1
+  }
+  return { days, others }
+}
+
+/** Keeps "Ben and Kai" in one clause and one token. */
+const TOGETHER = '+'
+
+const withPeopleJoined = (text: string, input: ReviewMessage): string =>
+  text.replace(
+    /(?<=(?:^| )(\S{1,80}))(?: and | & |, (?=\S{1,80}(?:,| by |$)))(?=(\S{1,80}))/g,
+    (joint, first: string, second: string) =>
+      personIn(first, '', input) && personIn(withoutPunctuation(second), 'will', input) ? TOGETHER : joint,
+  )
+
+/** The person or people that a token names: "ines" gives "Ines", and "Ben+Kai" gives "Ben and Kai". */
+function personIn(token: string, next: string, input: ReviewMessage): string | undefined {
+  const people = token.split(TOGETHER).map((each, _, all) => onePersonIn(each, all.length > 1 ? 'will' : next, input))
+  return people.every(Boolean) ? people.join(' and ') : undefined
+}
+
+function onePersonIn(token: string, next: string, { speaker, isWord }: ReviewMessage): string | undefined {
+  const word = token.toLowerCase().replace('’', "'")
+  const promises = word === "i'll" || (word === 'i' && (next === 'will' || next === 'can' || CUES.has(next)))
+  if (promises || SPEAKER.has(word)) return mention(speaker)
+  if (personOf(token) || (token.startsWith('@') && token.length > 1)) return token
+  return !isOfChange(word) && !word.includes("'") && isName(token, isWord) ? capitalized(token) : undefined
+}
+
+function stateIn(wordList: readonly string[], isDenied: boolean): ParsedClause['state'] {
+  if (isDenied) return wordList.includes('needed') || wordList.includes('need') ? 'drop' : undefined
+  if (wordList.some((word) => DROPPED.has(word))) return 'drop'
+  return wordList.some((word) => DONE.has(word)) ? 'done' : undefined
+}
+
+/** "Ines takes the runbook by Friday" gives the person Ines, Friday's date, a cue, and the rest "runbook". */
+function parseClause(clause: string, input: ReviewMessage): ParsedClause {
+  const tokens = clause.split(/\s+/).map(withoutPunctuation).filter(Boolean)
+  const { days, others } = withoutDays(tokens, input.clock)
+  const persons = others.map((token, at) => personIn(token, others[at + 1] ?? '', input))
+  const isOld = (at: number): boolean => BEFORE_OLD_OWNER.has(others[at - 1] ?? '')
+  const isDenied = others.some((token, at) => isDenial(token) && !(token === 'not' && persons[at + 1]))
+  const otherTokens = others.filter((token, at) => !persons[at] && !isDenial(token))
+  const wordList = words(otherTokens.join(' ').replace(MENTION, ' '))
+  return {
+    people: persons.flatMap((person, at) => (person && !isOld(at) ? person : [])),
+    days,
+    hasCue: words(clause).some((word) => CUES.has(word)),
+    state: stateIn(wordList, isDenied),
+    isDenied,
+    rest: keywords(wordList.filter((word) => !isOfChange(word) && word !== 'needed').join(' ')),
+  }
 }
 
 interface Change {
@@ -42,12 +159,12 @@ const MOST_OFFERED = 3
 const owns = (person: string, action: Entry): boolean => ownersOf(action).some((owner) => isSamePerson(owner, person))
 
 /** Undefined unless the clauses plainly say one thing. */
-function changeIn(clauses: readonly Said[], actions: readonly Entry[]): Change | undefined {
+function changeIn(clauses: readonly ParsedClause[], actions: readonly Entry[]): Change | undefined {
   const isOwner = (person: string): boolean =>
     actions.length > 0 && actions.every((action) => peopleIn(person).every((each) => owns(each, action)))
-  const told = clauses.filter(({ isDenied }) => !isDenied)
-  const [owner, second] = new Set(told.flatMap(({ people }) => people).filter((person) => !isOwner(person)))
-  const [due, otherDay] = new Set(told.flatMap(({ days }) => days))
+  const affirmed = clauses.filter(({ isDenied }) => !isDenied)
+  const [owner, second] = new Set(affirmed.flatMap(({ people }) => people).filter((person) => !isOwner(person)))
+  const [due, otherDay] = new Set(affirmed.flatMap(({ days }) => days))
   const to = clauses.find(({ state }) => state)?.state
   if (second || otherDay || (to && (owner ?? due))) return undefined
   return (to ?? owner ?? due) ? { owner, due, to } : undefined
@@ -59,8 +176,7 @@ function actionsText(actions: readonly Entry[]): string {
   return `actions ${listText(actions.map(({ number }) => `${number}`))}`
 }
 
-function changeText({ owner, due, to }: Change, actions: readonly Entry[], { clock }: Heard): string {
-  const named = actionsText(actions)
+function changeText({ owner, due, to }: Change, named: string, clock: Clock): string {
   const day = due && dueText(due, clock)
   if (to) return `${to === 'done' ? 'close' : 'drop'} ${named.replace(/,$/, '')}`
   return owner ? `give ${named} to ${owner}${day ? `, due ${day}` : ''}` : `make ${named} due ${day}`
@@ -76,7 +192,8 @@ export const asNote = (text: string): Choice => ({
   call: sloCall('note', { kind: 'note', text }),
 })
 
-function offerForm(actions: readonly Entry[], { text }: Heard): Refusal {
+/** For a message about these actions that says no one clear change. */
+function offerForm(actions: readonly Entry[], { text }: ReviewMessage): Refusal {
   const [only, other] = actions
   const forms =
     only && !other
@@ -89,10 +206,10 @@ function offerForm(actions: readonly Entry[], { text }: Heard): Refusal {
   return new Refusal('guess', message).offering([...forms, isLabel ? asNew : asNote(text)])
 }
 
-function askToChange(actions: readonly Entry[], change: Change, heard: Heard, other: Choice): Refusal {
+function askToChange(actions: readonly Entry[], change: Change, { clock }: ReviewMessage, other: Choice): Refusal {
   const [only, second] = actions
   const form = only && !second && { label: 'Owner or day', call: actionCall(only) }
-  const question = `Should I ${changeText(change, actions, heard)}?`
+  const question = `Should I ${changeText(change, actionsText(actions), clock)}?`
   return askToConfirm(question, changeCall(actions, change), compact([form, other]))
 }
 
@@ -107,7 +224,7 @@ function askWhich(actions: readonly Entry[], change: Change): Refusal {
 export const NUMBERED = /\b(?:action|item)s? #?(\d{1,3}(?:(?:, ?| and )\d{1,3})*)(?![\d%]|[:.]\d)/i
 
 /** The review's actions that a text calls by their numbers, and the text without that name. */
-export function namedByNumber({ text, actions }: Heard): { named: Entry[]; rest: string } | undefined {
+export function namedByNumber({ text, actions }: ReviewMessage): { named: Entry[]; rest: string } | undefined {
   const listed = withRangesListed(text)
   const [name = '', list = ''] = NUMBERED.exec(listed) ?? []
   const numbers = list.match(/\d+/g)?.map(Number) ?? []
@@ -117,23 +234,23 @@ export function namedByNumber({ text, actions }: Heard): { named: Entry[]; rest:
   return named.length > 0 ? { named, rest: listed.replace(name, others.join(' ')) } : undefined
 }
 
-const clausesSaid = (text: string, heard: Heard): Said[] =>
-  clausesOf(withPeopleJoined(text, heard)).map((clause) => saidIn(clause, heard))
+const parseClauses = (text: string, input: ReviewMessage): ParsedClause[] =>
+  clausesOf(withPeopleJoined(text, input)).map((clause) => parseClause(clause, input))
 
 /** For "action 2 belongs to ines". If any of its words are left over, the action's form is offered. */
-export function askAboutNumbered(named: readonly Entry[], rest: string, heard: Heard): Refusal {
-  const clauses = clausesSaid(rest, heard)
-  const isOwn = ({ rest: left }: Said): boolean => hasWords(named.map(({ text }) => text).join(' '), left)
-  const change = clauses.every(isOwn) ? changeIn(clauses, named) : undefined
-  return change ? askToChange(named, change, heard, asNote(heard.text)) : offerForm(named, heard)
+export function askAboutNumbered(named: readonly Entry[], rest: string, input: ReviewMessage): Refusal {
+  const clauses = parseClauses(rest, input)
+  const actionWords = named.map(({ text }) => text).join(' ')
+  const change = clauses.every((clause) => hasWords(actionWords, clause.rest)) && changeIn(clauses, named)
+  return change ? askToChange(named, change, input, asNote(input.text)) : offerForm(named, input)
 }
 
 /** "Ana left, reassign her actions to Di" names them by their owner. */
-function byOwner(clauses: readonly Said[], heard: Heard): Refusal | undefined {
-  const said = words(heard.text)
-  if (!said.includes('actions') || !clauses.some(({ hasCue }) => hasCue)) return undefined
+function askByOwner(clauses: readonly ParsedClause[], input: ReviewMessage): Refusal | undefined {
+  const wordList = words(input.text)
+  if (!wordList.includes('actions') || !clauses.some(({ hasCue }) => hasCue)) return undefined
   const people = clauses.flatMap(({ people }) => people)
-  const ownedBy = (person: string): Entry[] => heard.actions.filter((action) => !action.isDone && owns(person, action))
+  const ownedBy = (person: string): Entry[] => input.actions.filter((action) => !action.isDone && owns(person, action))
   const [from, to, third] = new Set(people)
   // In "Di takes Ana's actions", the new owner comes first.
   const isOldFirst = ownedBy(from ?? '-').length > 0
@@ -141,29 +258,29 @@ function byOwner(clauses: readonly Said[], heard: Heard): Refusal | undefined {
   const owned = ownedBy(leaving)
   const owner = isOldFirst ? to : from
   return owned.length > 0 && owner && !third
-    ? askToChange(owned, { owner, from: leaving }, heard, asNote(heard.text))
+    ? askToChange(owned, { owner, from: leaving }, input, asNote(input.text))
     : undefined
 }
 
 /** "Priya is taking the runbook instead". Another clause may give a reason, but no owner or day. */
-function byWords(clauses: readonly Said[], heard: Heard): Refusal | undefined {
-  const isAbout = (action: Entry, { rest }: Said): boolean => rest.length > 0 && hasWords(action.text, rest)
-  const fits = heard.actions.filter((action) => !action.isDone && clauses.some((clause) => isAbout(action, clause)))
-  const isOwn = (clause: Said): boolean => fits.some((action) => isAbout(action, clause))
-  const own = clauses.filter(isOwn)
-  const isBesideOtherTask = clauses.some((clause) => !isOwn(clause) && clause.rest[1] && clause.people[0])
+function askByWords(clauses: readonly ParsedClause[], input: ReviewMessage): Refusal | undefined {
+  const isAbout = (action: Entry, { rest }: ParsedClause): boolean => rest.length > 0 && hasWords(action.text, rest)
+  const fits = input.actions.filter((action) => !action.isDone && clauses.some((clause) => isAbout(action, clause)))
+  const isAboutAction = (clause: ParsedClause): boolean => fits.some((action) => isAbout(action, clause))
+  const aboutAction = clauses.filter(isAboutAction)
+  const isBesideOtherTask = clauses.some((clause) => !isAboutAction(clause) && clause.rest[1] && clause.people[0])
   // In "I'm out next week, Priya takes the runbook", the day is a reason.
-  const following = clauses.slice(clauses.findIndex(isOwn)).filter(({ rest }) => rest.length === 0)
-  const change = fits.length > 0 && !isBesideOtherTask ? changeIn([...own, ...following], fits) : undefined
+  const following = clauses.slice(clauses.findIndex(isAboutAction)).filter(({ rest }) => rest.length === 0)
+  const change = fits.length > 0 && !isBesideOtherTask ? changeIn([...aboutAction, ...following], fits) : undefined
   // In a review, "the rollback is done" is more likely an event.
   if (!change || change.to === 'done') return undefined
-  const asNew = { label: "It's a new action", call: sloCall('note', { kind: 'action', text: heard.text }) }
-  return fits.length > 1 ? askWhich(fits, change) : askToChange(fits, change, heard, asNew)
+  const asNew = { label: "It's a new action", call: sloCall('note', { kind: 'action', text: input.text }) }
+  return fits.length > 1 ? askWhich(fits, change) : askToChange(fits, change, input, asNew)
 }
 
 /** "Owner is ines" and "due 19 March" have no words of their own, so they're about the latest action. */
-function byPointing(clauses: readonly Said[], heard: Heard): Refusal | undefined {
-  const { actions, justAdded, text } = heard
+function askAboutLatest(clauses: readonly ParsedClause[], input: ReviewMessage): Refusal | undefined {
+  const { actions, justAdded, text } = input
   const change = clauses.every(({ rest }) => rest.length === 0) ? changeIn(clauses, []) : undefined
   if (!change || change.to) return undefined
   const lacksIt = ({ owner, due }: Entry): boolean => (change.owner ? owner : due) === null
@@ -172,29 +289,34 @@ function byPointing(clauses: readonly Said[], heard: Heard): Refusal | undefined
   const open = justAdded.length > 0 ? justAdded : actions.filter(({ isDone }) => !isDone)
   const meant = open.some(lacksIt) ? open.filter(lacksIt) : open
   if (meant.length === 0) return undefined
-  return meant.length > 1 ? askWhich(meant, change) : askToChange(meant, change, heard, asNote(text))
+  return meant.length > 1 ? askWhich(meant, change) : askToChange(meant, change, input, asNote(text))
 }
 
-/** Undefined if it's about something else, or also tells what happened. */
-export function askAboutUnnumbered(heard: Heard): Refusal | undefined {
-  const { text } = heard
+/** Finds the action by its owner, by its words, or as the latest one. Undefined if the message is about something else, or also tells what happened. */
+export function askAboutUnnumbered(input: ReviewMessage): Refusal | undefined {
+  const { text } = input
   if (tellsOfTrouble(text) || PAST.test(text)) return undefined
-  const clauses = clausesSaid(text, heard)
+  const clauses = parseClauses(text, input)
   const mayOnlyMention = text.includes('?') || words(text).includes('thanks')
   if (mayOnlyMention && !clauses.some(({ hasCue }) => hasCue)) return undefined
-  return byOwner(clauses, heard) ?? byWords(clauses, heard) ?? byPointing(clauses, heard)
+  return askByOwner(clauses, input) ?? askByWords(clauses, input) ?? askAboutLatest(clauses, input)
 }
 
 /** "Priya is taking over from me" names no action, so it may be about the incident, or about all of the speaker's. */
-export function askAboutLead(heard: Heard): Refusal | undefined {
-  const { text, speaker, actions } = heard
+export function askAboutLead(input: ReviewMessage): Refusal | undefined {
+  const { text, speaker, actions } = input
   if (!words(text).includes('over') || text.includes('?')) return undefined
-  const clause = clausesSaid(text, heard).find(({ hasCue, isDenied, rest }) => hasCue && !isDenied && rest.length === 0)
+  const clause = parseClauses(text, input).find(
+    ({ hasCue, isDenied, rest }) => hasCue && !isDenied && rest.length === 0,
+  )
   const [person, other] = clause?.people ?? []
   if (!person || other) return undefined
   const from = mention(speaker)
-  const own = actions.filter((action) => !action.isDone && owns(from, action) && from !== person)
-  const handOver = own.length > 0 && { label: 'Hand over my actions', call: changeCall(own, { owner: person, from }) }
+  const owned = actions.filter((action) => !action.isDone && owns(from, action) && from !== person)
+  const handOver = owned.length > 0 && {
+    label: 'Hand over my actions',
+    call: changeCall(owned, { owner: person, from }),
+  }
   return askToConfirm(
     `Should I make ${person} the lead?`,
     sloCall('edit', { lead: person }),

@@ -1,4 +1,5 @@
-// Reads a message about an entry that the review has. No sum, term or new note may take such a message.
+// Reads a message about an entry that the review already has. No sum, term or new note may take such a message.
+// Nothing here writes: "action 2 belongs to ines" gets the question "Should I give action 2 to Ines?".
 
 import { viewerOf } from '../../../core/access/viewer.ts'
 import { sloCall } from '../../../core/call.ts'
@@ -11,17 +12,23 @@ import { wordSet } from '../../../values/scan/words-beside.ts'
 import { LONGEST_SENTENCE } from '../../analyse.ts'
 import { openMessage } from '../../message.ts'
 import { isPresent, tellsOfTrouble } from '../../trouble/trouble.ts'
-import { askAboutLead, askAboutNumbered, askAboutUnnumbered, type Heard, NUMBERED, namedByNumber } from './action.ts'
-import { askAboutCorrection } from './correction.ts'
-import { askAboutCause, askAboutRetraction, askAboutWord } from './retraction.ts'
+import {
+  askAboutLead,
+  askAboutNumbered,
+  askAboutUnnumbered,
+  NUMBERED,
+  namedByNumber,
+  type ReviewMessage,
+} from './action.ts'
+import { askAboutCause, askAboutCorrection, askAboutRetraction, askAboutWord } from './correction.ts'
 
 const QUESTION_WORDS = wordSet('what whats who whos whose when why how where which is are was has have did does any')
 
-function readAboutAction(heard: Heard): Candidate | undefined {
-  const { named, rest = '' } = namedByNumber(heard) ?? {}
-  const onlyAsks = heard.text.includes('?') && QUESTION_WORDS.has(words(heard.text)[0] ?? '')
+function readAboutAction(input: ReviewMessage): Candidate | undefined {
+  const { named, rest = '' } = namedByNumber(input) ?? {}
+  const onlyAsks = input.text.includes('?') && QUESTION_WORDS.has(words(input.text)[0] ?? '')
   if (onlyAsks) return named && { call: sloCall('review', { part: 'actions' }) }
-  const ask = named && !tellsOfTrouble(rest) ? askAboutNumbered(named, rest, heard) : askAboutUnnumbered(heard)
+  const ask = named && !tellsOfTrouble(rest) ? askAboutNumbered(named, rest, input) : askAboutUnnumbered(input)
   return ask && questionCandidate(ask)
 }
 
@@ -37,7 +44,7 @@ export async function readAboutEntry(text: string, context: Context): Promise<Ca
   const [latest] = latestFirst
   // A question about it may have come since.
   const isOnEntries = thread.answered === 'review-lines' || thread.answered === 'refusal'
-  const heard: Heard = {
+  const input: ReviewMessage = {
     text,
     speaker: asker.person,
     clock: scene.clock,
@@ -45,7 +52,7 @@ export async function readAboutEntry(text: string, context: Context): Promise<Ca
     actions: entries.filter(({ kind }) => kind === 'action'),
     justAdded: entries.filter(({ kind, addedAt }) => isOnEntries && kind === 'action' && addedAt === latest?.addedAt),
   }
-  const ofAction = heard.actions.length > 0 ? readAboutAction(heard) : undefined
+  const ofAction = input.actions.length > 0 ? readAboutAction(input) : undefined
   // The small reader has to hear of trouble, whatever else the message says.
   if (ofAction || (tellsOfTrouble(text) && isPresent(text))) return ofAction
   const causes = latestFirst.filter(({ kind }) => kind === 'cause').reverse()
@@ -53,7 +60,7 @@ export async function readAboutEntry(text: string, context: Context): Promise<Ca
     askAboutCause(text, causes) ??
     askAboutWord(text, latestFirst) ??
     askAboutRetraction(text, latestFirst) ??
-    askAboutLead(heard) ??
+    askAboutLead(input) ??
     (message.names.length > 0 ? undefined : askAboutCorrection(text, latestFirst, isOnEntries ? latest : undefined))
   return ask && questionCandidate(ask)
 }
@@ -66,11 +73,10 @@ export async function readNumberedLabel(text: string, context: Context): Promise
 
 /** Whether it calls one of the review's entries by its kind and number, as in "remove cause 1". That number is no figure. */
 export async function namesEntry(text: string, context: Context): Promise<boolean> {
-  const names = [...text.matchAll(/(\p{L}+) #?(\d{1,3})(?![\d%]|[:.]\d)/gu)].filter(([, label = '']) =>
-    kindOfLabel(label),
-  )
-  const { review } = names.length > 0 ? (await openMessage(text, context)).scene : {}
-  return names.some(([, label = '', number]) =>
-    review?.entries.some((entry) => entry.kind === kindOfLabel(label) && entry.number === Number(number)),
-  )
+  const names = [...text.matchAll(/(\p{L}+) #?(\d{1,3})(?![\d%]|[:.]\d)/gu)]
+    .map(([, label = '', number]) => ({ kind: kindOfLabel(label), number: Number(number) }))
+    .filter(({ kind }) => kind)
+  if (names.length === 0) return false
+  const entries = (await openMessage(text, context)).scene.review?.entries ?? []
+  return entries.some((entry) => names.some(({ kind, number }) => entry.kind === kind && entry.number === number))
 }

@@ -1,14 +1,18 @@
-// Questions back: which of two readings was meant, and values without which an answer would only look right.
+// Asks back which of two readings was meant, or for a value without which an answer would only look right.
 
-import { budgetCall, type Call, HOME } from '../../../core/call.ts'
+import { budgetCall, type Call, HOME, withArguments } from '../../../core/call.ts'
 import type { Candidate } from '../../../core/grammar/candidate.ts'
+import type { Message } from '../../../core/message.ts'
 import { type Question, without } from '../../../core/question.ts'
 import { offersOf } from '../../../core/refusals.ts'
 import { LENGTHS } from '../../../features/budgets/missing-values.ts'
 import { listText } from '../../../lib/format/text.ts'
 import { ITS_LINE, quoted, Refusal } from '../../../lib/refusal.ts'
+import { outagesText, printOutages } from '../../../values/outage/print.ts'
+import { aroundWindow, readingsOf } from '../../../values/outage/within.ts'
 import { exact } from '../../../values/scan/numbers.ts'
 import { scan } from '../../../values/scan/scan.ts'
+import type { Clock } from '../../../values/types.ts'
 import { targetsIn, typedTarget, valuesIn } from '../../../values/values.ts'
 import { knownIn } from '../../sum-facts/thread.ts'
 import type { Rule } from '../intent.ts'
@@ -16,9 +20,6 @@ import { unstatedIn } from '../numbers/unstated.ts'
 import { AN_END } from '../sums/left-out.ts'
 import { matchCall } from '../sums/match-call.ts'
 import type { Answerable } from '../sums/question.ts'
-import { askWhichCounts } from './which-counts.ts'
-
-/** Offered where a length is asked for. */
 
 /** It's silence, or only says that the message wasn't understood or can't be met. */
 export const isUnanswered = ({ call, ask }: Candidate): boolean =>
@@ -77,11 +78,8 @@ export function askWindow({ doubt, unused, call, wanted, facts }: Answerable): v
     count * seconds > down && count * seconds <= 366 * 86_400 ? `${count}${unit}` : [],
   )
   const refusal = new Refusal('no-unit', `What unit is “${unused[0]}” in?`, ITS_LINE, likely, 'window')
-  if (likely[0])
-    throw refusal.offering([], {
-      call: { ...call, raw: { ...call.raw, window: `${count}` } },
-      question: { wanted, facts },
-    })
+  const unitless = { ...call, raw: { ...call.raw, window: `${count}` } }
+  if (likely[0]) throw refusal.offering([], { call: unitless, question: { wanted, facts } })
 }
 
 /** Throws a Refusal for an error rate such as "0.2", which a query shows as a ratio and a dashboard as a percentage. */
@@ -100,10 +98,31 @@ export function askUnstated(text: string, call: Call, question: Question): void 
   askRatio(text, call, question)
   const unstated = unstatedIn(text, question.facts)
   if (!unstated) return
-  const isLength = unstated.option === 'outages'
-  const likely = isLength ? LENGTHS : unstated.option && unstated.option in call.raw ? ['1%', '10%', '100%'] : []
-  const refusal = new Refusal('missing', unstated.ask, ITS_LINE, likely, likely[0] && unstated.option)
-  // Outages whose length is in doubt must not count in the next answer.
-  const rest: Question = { ...question, facts: without(question.facts, ['outages']), awaits: 'outages' }
-  throw refusal.offering([], { call, question: isLength ? rest : question })
+  const { ask, option } = unstated
+  if (option === 'outages') {
+    // Outages whose length is in doubt must not count in the next answer.
+    const awaiting: Question = { ...question, facts: without(question.facts, ['outages']), awaits: 'outages' }
+    throw new Refusal('missing', ask, ITS_LINE, LENGTHS, option).offering([], { call, question: awaiting })
+  }
+  const likely = option && option in call.raw ? ['1%', '10%', '100%'] : []
+  throw new Refusal('missing', ask, ITS_LINE, likely, likely[0] && option).offering([], { call, question })
+}
+
+/** Throws a Refusal if the call would add a length to a range of the same message that it may lie within. */
+function askWhichCounts(call: Call, { text, report }: Message, clock: Clock): undefined {
+  const counted = call.raw.outages?.split(';') ?? []
+  if (!counted[1]) return
+  const isLogged = call.command === 'slo'
+  const aboutPlanned = isLogged ? aroundWindow(report.outages, clock) : []
+  const readings = aboutPlanned.length > 0 ? aboutPlanned : readingsOf(text, report)
+  if (readings.length === 0) return
+
+  const print = isLogged ? printOutages : outagesText
+  const earlier = counted.slice(0, -2)
+  const choices = readings.map(({ label, outages }) => ({
+    label,
+    call: withArguments(call, { outages: [...earlier, print(outages)].join(';') }),
+  }))
+  const question = 'One of those may be a part of the other. What should I count?'
+  throw new Refusal('which-outage', question, '/budget 99.9 30d 47m').offering(choices)
 }

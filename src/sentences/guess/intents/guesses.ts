@@ -1,5 +1,6 @@
-// The intents that any message may have, in the order in which they're heard: names of terms, follow-ups, questions with numbers, the
-// subcommands' own sentences, and at last the library's search.
+// The intents that any message may have, in the order in which they're tried: names of terms, follow-ups, the subcommands' own
+// sentences, questions with numbers, and at last the library's search.
+// For example, "2% errors at 99.9, when do we run out?" becomes a call of /budget, and "mttr" looks that term up.
 
 import { availabilityCall, type Call, homeCall } from '../../../core/call.ts'
 import { findSubcommand } from '../../../core/command.ts'
@@ -9,7 +10,7 @@ import { withoutQuantities } from '../../../core/grammar/take-values.ts'
 import { findMistypedValue } from '../../../core/grammar/typos.ts'
 import type { Message } from '../../../core/message.ts'
 import { SENTENCE_RULES, spellOut } from '../../../features/budgets/typed/shorthand.ts'
-import { likelyEntries } from '../../../features/concepts/answers/answer.ts'
+import { findAnswer, LEAST, likelyEntries } from '../../../features/concepts/answers/answer.ts'
 import { parseQuestion } from '../../../features/concepts/answers/question.ts'
 import { Refusal } from '../../../lib/refusal.ts'
 import { cacheRecent } from '../../../lib/runtime/recent.ts'
@@ -21,18 +22,17 @@ import { replaceRange } from '../../../values/spots.ts'
 import { withoutRetracted } from '../../../values/values.ts'
 import { stripCodeAndBlockquoteMarks } from '../../analyse.ts'
 import { OF_BUDGET } from '../../cues.ts'
+import { readFixedPhrase } from '../../forms/fixed-phrases.ts'
 import { saysNothingSpent } from '../../sum-facts/parts.ts'
-import type { Intent } from '../intent.ts'
+import { type Intent, proposerOf } from '../intent.ts'
 import { questionBefore } from '../last-sum.ts'
 import { speechIn } from '../models/speech.ts'
 import { factsAfterChange, isRelative } from '../numbers/relative.ts'
 import { numbersIn, percentIn } from '../results/last.ts'
 import { readQuestion, verdictCall } from '../sums/question.ts'
-import { isKnownSymptom } from '../terms/known-symptom.ts'
 import { notUnderstood } from './ask-back.ts'
-import { isOurs, readAsked, readWithoutNumbers } from './budget-question.ts'
+import { budgetOfSentence, isBudgetCall, readBudgetQuestion, readWithoutNumbers } from './budget-question.ts'
 import { readFollowUp } from './in-thread.ts'
-import { budgetOfSentence } from './outage-budget.ts'
 import { readServiceHours } from './service-hours.ts'
 import { ASKS_WHY, lookUp, ownSentence, routeSentence, routesIn, withAllNumbers } from './subcommands.ts'
 
@@ -60,7 +60,7 @@ const spelled = cacheRecent((unquotedText) =>
 )
 /** The words as the learned models know them. */
 const sentenceOf = ({ unquotedText }: Message): string => spelled(unquotedText)
-const isCalculator = (call: Call): boolean => call.command === 'calc' && !isOurs(call)
+const isCalculator = (call: Call): boolean => call.command === 'calc' && !isBudgetCall(call)
 const hasNumbers = (message: Message): boolean => quantitiesIn(sentenceOf(message)).length > 0
 /** "One day off from the quiz" is no outage. */
 const isQuiz = ({ unquotedText }: Message): boolean =>
@@ -84,7 +84,7 @@ const asksForTerm = (message: Message, { library }: Context): boolean =>
   (/^\W*what is (?!the|our|that|it)\D*$/i.test(message.unquotedText) &&
     library.mentioned(message.unquotedText).length > 0)
 
-/** One with a slip in a number ("47mni") is left to the router, which refuses it. */
+/** Whether a message has numbers to work with. One with a slip in a number ("47mni") is left to the router, which refuses it. */
 function isCalculation(message: Message): boolean {
   const text = sentenceOf(message)
   if (!hasNumbers(message) || isQuiz(message)) return false
@@ -94,27 +94,26 @@ function isCalculation(message: Message): boolean {
 /** "Did we break the SLO?" has to remember that an outage is still to be told. */
 function awaitingValues(candidate: Candidate, message: Message, readerContext: ReaderContext): Candidate {
   const open =
-    isOurs(candidate.call) && !hasNumbers(message) ? readWithoutNumbers(sentenceOf(message), readerContext) : undefined
+    isBudgetCall(candidate.call) && !hasNumbers(message)
+      ? readWithoutNumbers(sentenceOf(message), readerContext)
+      : undefined
   return open?.call.form === candidate.call.form ? open : candidate
 }
 
+/** Reads a message that goes on with the thread's sum, such as "and for 99.95?". */
 function followUp(message: Message, readerContext: ReaderContext): Candidate | undefined {
+  const { clock, context } = readerContext
   const before = questionBefore(message, readerContext)
-  if (!before || isQuiz(message) || asksForTerm(message, readerContext.context)) return undefined
+  if (!before || isQuiz(message) || asksForTerm(message, context)) return undefined
   const { unquotedText } = message
   const speech = speechIn(message)
   const text = sentenceOf(message)
   // "Is that a split brain?" doesn't go on with the numbers.
   const least = unquotedText.split(' ').length > 8 && !/\d/.test(unquotedText) ? 0.15 : 0.02
   const isUnlikely = speech.numbers + speech.talk + speech.live < least
-  if (
-    isUnlikely &&
-    !isRelative(unquotedText) &&
-    factsAfterChange(unquotedText, before, readerContext.clock).length === 0
-  )
-    return undefined
+  if (isUnlikely && !isRelative(unquotedText) && !factsAfterChange(unquotedText, before, clock)[0]) return undefined
   try {
-    return readFollowUp(text, readerContext.clock, before)
+    return readFollowUp(text, clock, before)
   } catch (error) {
     // A whole question for a calculator has nothing to do with the outage before it.
     const [first] = routesIn(text, readerContext)
@@ -137,6 +136,14 @@ function meaningOfNines(text: string): Candidate | undefined {
   if (nines?.kind !== 'nines' || otherValues.length > 0) return undefined
   if (parseQuestion(text).aspect !== 'definition' || !words(text).includes('mean')) return undefined
   return { call: availabilityCall('table', { target: nines.text, show: 'nines' }), isCertain: true }
+}
+
+/** Whether the library knows the symptom. In a direct message nobody else is meant, so that needn't be a question. */
+function isKnownSymptom(text: string, { asker, thread, library }: Context): boolean {
+  const question = parseQuestion(text)
+  if (!asker.direct || !question.isSymptom || thread.question) return false
+  const { best } = findAnswer({ question }, library)
+  return Boolean(best?.evidence.symptom && best.score >= LEAST.certain)
 }
 
 /** The calculator that the message is likely meant for. A statement on that calculator's topic needs no more than to rank first. */
@@ -162,7 +169,7 @@ function refuseUnreadSum(text: string, message: Message, readerContext: ReaderCo
 function numbersQuestion(message: Message, readerContext: ReaderContext): Candidate | undefined {
   if (!isCalculation(message)) return undefined
   const text = sentenceOf(message)
-  const candidate = readAsked(text, readerContext)
+  const candidate = readBudgetQuestion(text, readerContext)
   const facts = candidate.next?.question?.facts
   const isLookUp = candidate.call.command === 'concept'
 
@@ -170,7 +177,7 @@ function numbersQuestion(message: Message, readerContext: ReaderContext): Candid
   const textWithQuotes = stripCodeAndBlockquoteMarks(message.text)
   const quotesValues = textWithQuotes !== message.unquotedText && scan(textWithQuotes).length > scan(text).length
   const lacksValues = facts ? saysNothingSpent(facts) : isLookUp
-  if (quotesValues && lacksValues) return readAsked(textWithQuotes, readerContext)
+  if (quotesValues && lacksValues) return readBudgetQuestion(textWithQuotes, readerContext)
   if (!isLookUp) return candidate
 
   const figure = meaningOfNines(text)
@@ -186,9 +193,8 @@ const INTENTS: readonly Omit<Intent, 'stage'>[] = [
     leaves: 'help me with quorum',
     propose({ unquotedText }, { thread }) {
       if (HELP.test(unquotedText)) return { call: homeCall('help') }
-      return GREETING.test(unquotedText) && !(thread.question && /^ok(?:ay)?\?/i.test(unquotedText))
-        ? { call: homeCall('greeting') }
-        : undefined
+      const asksIfFine = thread.question && /^ok(?:ay)?\?/i.test(unquotedText)
+      return GREETING.test(unquotedText) && !asksIfFine ? { call: homeCall('greeting') } : undefined
     },
   },
   {
@@ -196,14 +202,13 @@ const INTENTS: readonly Omit<Intent, 'stage'>[] = [
     catches: 'mttr',
     leaves: 'mttr of 12m 30m',
     propose(message, { context: { library, asker, commands } }) {
-      const isAsked = commands.some(({ asked }) =>
-        Object.values(asked).some((each) => each.includes(message.unquotedText)),
-      )
-      if (isAsked && library.namesIn(message.unquotedText)[0]?.entry.isShort) return undefined
+      const { unquotedText } = message
+      const isExample = commands.some(({ asked }) => Object.values(asked).some((texts) => texts.includes(unquotedText)))
+      if (isExample && library.namesIn(unquotedText)[0]?.entry.isShort) return undefined
       if (!hasNumbers(message) && library.isName(sentenceOf(message))) return lookUp(sentenceOf(message))
       const name = openingOf(message)
       const isOnly =
-        asker.conversation && name && !/\b(?:vs|versus|differ\w*|and|or|now|then|ours?)\b/i.test(message.unquotedText)
+        asker.conversation && name && !/\b(?:vs|versus|differ\w*|and|or|now|then|ours?)\b/i.test(unquotedText)
       return isOnly && library.isName(name) && speechIn(message).numbers < 0.5 ? lookUp(name) : undefined
     },
   },
@@ -273,3 +278,12 @@ const INTENTS: readonly Omit<Intent, 'stage'>[] = [
 ]
 
 export const GUESSES: readonly Intent[] = INTENTS.map((each) => ({ ...each, stage: 'guess' }))
+
+/** The fixed phrases come first, also in what is left of a longer message. */
+export const ACTIONS: Intent = {
+  name: 'the fixed words for actions and catching up',
+  stage: 'plain',
+  catches: 'who owns what?',
+  leaves: 'who owns the checkout SLO?',
+  propose: proposerOf(({ text }) => readFixedPhrase(text)),
+}

@@ -33,8 +33,7 @@ const COUNTS_TIMES = /\b(?:first|second|third|fourth|\d+(?:st|nd|rd|th)) time\b/
 
 /** A message that goes on with the question before it, such as "and for 99.95?"; undefined if it stands by itself. */
 export function readFollowUp(text: string, clock: Clock, before: Question): Candidate | undefined {
-  if (isNoFollowUp(text)) return undefined
-  if (isWholeQuestion(text, clock, before)) return undefined
+  if (isNoFollowUp(text) || isWholeQuestion(text, clock, before)) return undefined
   // The saved SLO's own intents know better what "undo" means after a logged incident.
   const relative = before.isSaved ? undefined : readRelativeChange(text, clock, before)
   return relative ?? readAnnouncedOutage(text, before) ?? readByWeights(text, clock, before)
@@ -48,14 +47,15 @@ function isNoFollowUp(text: string): boolean {
 }
 
 /** Whether a message is sure and whole by itself, and can't be meant to change or add to the thread's case. */
-export function isWholeQuestion(text: string, clock: Clock, before: Question): boolean {
+function isWholeQuestion(text: string, clock: Clock, before: Question): boolean {
   if (before.awaits || before.open || scan(text).length === 0 || SUPPOSES.test(text)) return false
   const { sure } = verdictOn(readQuestion(text, clock))
   // A system with its own parts, count and target needs nothing from a thread about something else.
   if (sure?.facts.parts && sure.facts.target && sure.facts.copies && !knownIn(before).parts) return true
   if (!sure || sure.missing.length + sure.unused.length > 0) return false
-  const [{ facts, wanted }, known] = [sure, knownIn(before)]
-  const [{ change = wanted } = {}] = readQuestion(text, { ...clock, before })
+  const { facts, wanted } = sure
+  const known = knownIn(before)
+  const change = readQuestion(text, { ...clock, before })[0]?.change ?? wanted
   if (MORE.has(change) || (tellsCase(known) && (ADDS.test(text) || ON_TOP.test(text)))) return false
   // An SLO alone only asks something with its window, and "is that within 99.95 a week?" has the thread's outage in mind.
   if (isBare(facts)) return facts.window !== undefined && wanted === 'allowed' && change === 'allowed'
@@ -108,11 +108,11 @@ function possibleReadings(text: string, clock: Clock, before: Question): readonl
   // "How much was left last month?" isn't asked about the window that the thread had.
   const namesWindow =
     readings[0]?.call && knownIn(readings[0]).window !== window && scan(text).length === 1 && periodIn(text)
-  const isRuledOut = (reading: WeighedReading): boolean =>
-    reading.call !== undefined &&
-    (isOfSpared
-      ? knownIn(reading).target !== target || knownIn(reading).attained !== attained
-      : Boolean(namesWindow) && hasSameFacts(reading, before))
+  function isRuledOut(reading: WeighedReading): boolean {
+    if (!reading.call) return false
+    if (isOfSpared) return knownIn(reading).target !== target || knownIn(reading).attained !== attained
+    return Boolean(namesWindow) && hasSameFacts(reading, before)
+  }
   const rest = 1 - sumOf(readings.filter(isRuledOut))
   return readings.flatMap((each) => (isRuledOut(each) ? [] : { ...each, probability: each.probability / rest }))
 }
@@ -171,7 +171,6 @@ export function withThread(alone: Candidate, text: string, before: Question, clo
   }
   const [reading] = askedWith({ ...question, aside: facts }, facts)
   if (reading && before.unsure) throw askWhichReading([reading], { unsure: true })
-  return reading
-    ? { ...alone, ...toCandidate(reading) }
-    : { ...alone, next: { question: { ...question, aside: facts } } }
+  if (reading) return { ...alone, ...toCandidate(reading) }
+  return { ...alone, next: { question: { ...question, aside: facts } } }
 }

@@ -7,6 +7,7 @@ import type { Context, ReaderContext } from '../../../core/context.ts'
 import { type Candidate, questionCandidate } from '../../../core/grammar/candidate.ts'
 import { takeSpots } from '../../../core/grammar/take-values.ts'
 import type { Message } from '../../../core/message.ts'
+import { compact } from '../../../core/reply.ts'
 import type { Calculation } from '../../../core/thread.ts'
 import { offer } from '../../../features/budgets/typed/offers.ts'
 import { capitalized } from '../../../lib/format/text.ts'
@@ -47,7 +48,6 @@ const BY = /\b(?:by|faster|slower|quicker|sooner|later|earlier|higher|bigger|sma
 /** "5 instead of 3", "from 3 to 5" */
 const OLD_VALUE = /\b(?:not|instead of|rather than|from(?= \S+(?: \S+)? to )) (\d[\d.,]*)(?<![.,])\S*/i
 
-const numbersIn = (text: string): string[] => quantitiesIn(text).map((each) => each.text)
 const sizeOf = (text = ''): number => scan(text)[0]?.value ?? Number.NaN
 /** "m" of "55m". Undefined for "1h30m". */
 const unitOf = (text = ''): string | undefined => /^[\d.,]+(?:[kM]\b)?(\D*)$/.exec(text)?.[1]
@@ -62,12 +62,10 @@ export const RECALCULATE: Intent = {
 
 /** What a message does to the calculator's call. */
 interface Edit {
-  /** The message with the value that was asked about, and without a value that it denies. */
-  readonly text: string
   /** Each way to give its values to options. */
   readonly changes: readonly Raw[]
   /** The words that remain without the values. */
-  readonly left: string
+  readonly otherWords: string
   /** It says which option each value is for. */
   readonly isNamed: boolean
   /** The words that belong neither to the calculator nor to a change. */
@@ -78,53 +76,41 @@ interface Edit {
   readonly sign: number
 }
 
-/** @param askedValue the value that the last reply couldn't give to an option */
-export async function recalculate(
-  message: Message,
-  readerContext: ReaderContext,
-  askedValue?: string,
-): Promise<(Candidate & { askedAbout?: { value: string } }) | undefined> {
+async function recalculate(message: Message, readerContext: ReaderContext): Promise<Candidate | undefined> {
   const { context } = readerContext
   const { calculation } = readerContext.thread
   const subcommand = calculation && findSubcommand(context.commands, calculation.call)
   if (!subcommand || message.text.length > LONGEST) return undefined
   const { call } = calculation
-  const edit = parseEdit(message, subcommand, calculation, context, askedValue)
+  const edit = parseEdit(message.text, subcommand, calculation, context)
   if (!edit || meansSomethingElse(edit, message.text, call, readerContext)) return undefined
-  const { text, sign, isNamed, unknownWords } = edit
   const example = subcommand.example ?? '/nines help'
   const changes = newValues(edit, call, subcommand)
   const unclear = "I can't tell what that changes. Give me the new value with its name."
   if (changes.length === 0) return { call, ask: new Refusal('not-understood', unclear, example) }
   const choices = (await Promise.all(changes.map((change) => choicesFor(call, change, subcommand, context)))).flat()
   const [only, other] = choices
-  if (only && !other && unknownWords.length <= (isNamed ? 2 : 0))
+  const mostUnknownWords = edit.isNamed ? 2 : 0
+  if (only && !other && edit.unknownWords.length <= mostUnknownWords)
     return { call: only.call, unread: [], carried: only.carried }
-  return {
-    ...questionCandidate(offer(choices, example)),
-    next: { calculation: { call } },
-    ...(sign === 0 && { askedAbout: { value: numbersIn(text).join(', ') } }),
-  }
+  return { ...questionCandidate(offer(choices, example)), next: { calculation: { call } } }
 }
 
 const withoutMoreOrLess = (text: string): string => text.replace(MORE, '').replace(LESS, '')
 
 /** Undefined if the message gives no option a value. */
 function parseEdit(
-  { text: message, agrees }: Message,
+  message: string,
   subcommand: Subcommand,
   calculation: Calculation,
   context: Context,
-  askedValue: string | undefined,
 ): Edit | undefined {
   const { call } = calculation
   const [denial = '', old] = OLD_VALUE.exec(message) ?? []
-  // A reply such as "the load" says which option the value that was asked about is for.
-  const isReply = askedValue !== undefined && numbersIn(message).length === 0
   // Without a comma before the "w", "r=1 w=5" would have a week in it.
-  const text = isReply ? `${message} ${askedValue}` : message.replace(denial, ' ').replace(/ (?=[a-z]+ ?=)/gi, ', ')
-  const { changes, left, isNamed } = changesIn(text, subcommand, calculation, context, old)
-  if (changes.length === 0 || (isReply && !isNamed && !agrees)) return undefined
+  const text = message.replace(denial, ' ').replace(/ (?=[a-z]+ ?=)/gi, ', ')
+  const { changes, otherWords, isNamed } = changesIn(text, subcommand, calculation, context, old)
+  if (changes.length === 0) return undefined
   // "What is a UUID?" names a value too.
   if (/^\W*(?:what(?:['’]?s| is| are| does)|why|explain)\b\D*$/i.test(message)) return undefined
 
@@ -135,13 +121,13 @@ function parseEdit(
     [subcommand.about, ...Object.values(subcommand.options).map((each) => each.about), ...asked].join(' '),
   )
   const isOfChange = (word: string): boolean => FILLER.has(word) || [MORE, LESS, BY].some((each) => each.test(word))
-  const unknownWords = words(left).filter(
+  const unknownWords = words(otherWords).filter(
     (word) => !namesOption(word) && !isOfChange(word) && terms(word).some((each) => !known.includes(each)),
   )
   const isQualified =
     BY.test(withoutMoreOrLess(text)) || (text.match(QUALIFIER) ?? []).some((word) => !namesOption(word))
-  const sign = Number(MORE.test(left)) - Number(LESS.test(left))
-  return { text, changes, left, isNamed, unknownWords, isQualified, sign }
+  const sign = Number(MORE.test(otherWords)) - Number(LESS.test(otherWords))
+  return { changes, otherWords, isNamed, unknownWords, isQualified, sign }
 }
 
 /** Whether the message is more likely about the thread's outage, small talk, or a question for another calculator. */
@@ -151,11 +137,11 @@ function meansSomethingElse(
   call: Call,
   { thread, clock, context }: ReaderContext,
 ): boolean {
-  const { left, isNamed, unknownWords, isQualified, sign } = edit
+  const { otherWords, isNamed, unknownWords, isQualified, sign } = edit
   const hasOtherWords = unknownWords.length > 0 || isQualified
   // "Another 10 minutes" more likely goes on with the outage that the thread began with.
   if (!isNamed && thread.question && (sign !== 0 || hasOtherWords)) return true
-  if (!isNamed && !isFiller(withoutMoreOrLess(left)) && speechOf(message).talk > TALK) return true
+  if (!isNamed && !isFiller(withoutMoreOrLess(otherWords)) && speechOf(message).talk > TALK) return true
   if (!hasOtherWords) return false
   const other =
     verdictCall(message, clock) ?? route(message, context.commands).find(({ probability }) => probability > 0.5)?.call
@@ -167,53 +153,52 @@ function meansSomethingElse(
 /** Each change with its new values, a difference being added to the old one. Empty if they can't be worked out. */
 function newValues({ changes, isQualified, sign }: Edit, call: Call, subcommand: Subcommand): readonly Raw[] {
   if (isQualified) return []
-  return sign === 0
-    ? changes
-    : changes.flatMap<Raw>((change) => shiftArguments(call.raw, change, sign, subcommand) ?? [])
+  if (sign === 0) return changes
+  return changes.flatMap<Raw>((change) => shiftArguments(call.raw, change, sign, subcommand) ?? [])
 }
 
 /** Whether the text has a word for this kind of value. Words such as "for" and "with" name nothing. */
 function isCalled({ words: pattern }: ValueKind<unknown>, text: string): boolean {
-  const found = pattern ? text.match(compile(`(?<!\\p{L})(?:${pattern})(?!\\p{L})`, 'giu')) : null
-  return found?.some((each) => !/^(?:for|with|on|at|of|to|the|from|over|again)$/i.test(each)) ?? false
+  const spotted = pattern ? text.match(compile(`(?<!\\p{L})(?:${pattern})(?!\\p{L})`, 'giu')) : null
+  return spotted?.some((each) => !/^(?:for|with|on|at|of|to|the|from|over|again)$/i.test(each)) ?? false
 }
 
 /** Keeps those that pass each test in turn, and skips a test that none passes. */
 const narrowByTests = (names: readonly string[], tests: readonly ((name: string) => boolean)[]): readonly string[] =>
   tests.reduce((all, test) => (all.some(test) ? all.filter(test) : all), names)
 
-/** Each way to give every value of the text to an option, and the words that remain. */
+/** Each way to give every value of the text to an option: "and with 7 nodes?" gives `{ nodes: '7' }`. `old` is a value that the text replaces. */
 function changesIn(
   text: string,
   { options }: Subcommand,
   { call: { raw }, option: awaited = '' }: Calculation,
   context: Context,
   old?: string,
-): { changes: Raw[]; left: string; isNamed: boolean } {
+): { changes: Raw[]; otherWords: string; isNamed: boolean } {
   const kindOf = (name: string): ValueKind<unknown> => options[name]?.kind as ValueKind<unknown>
   const reads = (name: string, value: string): boolean => tryParseValue(kindOf(name), value, context) !== undefined
   // The answer to a question back may be a unit, or a whole list.
   const whole = raw[awaited] ? `${raw[awaited]} ${text.trim()}` : text.trim()
   if (awaited && !reads(awaited, raw[awaited] ?? '') && reads(awaited, whole))
-    return { changes: [{ [awaited]: whole }], left: '', isNamed: true }
+    return { changes: [{ [awaited]: whole }], otherWords: '', isNamed: true }
 
   // As on a typed line, the words beside a value say whose it is. What a line would take by its order stays open.
-  const { raw: found, guessed } = takeSpots(options, text, 'line')
-  const values = numbersIn(text)
+  const { raw: spotted, guessed } = takeSpots(options, text, 'line')
+  const values = quantitiesIn(text).map((quantity) => quantity.text)
   const labelled = Object.entries(options).filter(
     ([name, { kind }]) =>
-      found[name] !== undefined &&
+      spotted[name] !== undefined &&
       !guessed.includes(name) &&
-      (!values.includes(found[name]) || (values.length > 1 && isCalled(kind, text))),
+      (!values.includes(spotted[name]) || (values.length > 1 && isCalled(kind, text))),
   )
   const taken = takeSpots(Object.fromEntries(labelled), text, 'line')
   const open = taken.quantities
-  const left = open.reduce((rest, each) => rest.replace(each.text, ' '), taken.left)
+  const otherWords = open.reduce((rest, each) => rest.replace(each.text, ' '), taken.left)
   let changes: Raw[] = labelled.length + open.length > 0 && open.length <= MOST_VALUES ? [taken.raw] : []
   let isNamed = true
   for (const quantity of open) {
     const value = quantity.text
-    const clause = values.length > 1 ? wordsAround(text, quantity, /,|\band\b/) : left
+    const clause = values.length > 1 ? wordsAround(text, quantity, /,|\band\b/) : otherWords
     const withUnit = (name: string): string =>
       reads(name, value) || /^9\d[.,]\d/.test(value) ? value : value + (unitOf(raw[name]) ?? '')
     const hadOldValue = (name: string): boolean => old !== undefined && /^[\d.,]+/.exec(raw[name] ?? '')?.[0] === old
@@ -232,16 +217,17 @@ function changesIn(
         !kindOf(name).rest &&
         (reads(name, withUnit(name)) || (/^-?[\d.]+$/.test(value) && (isMeant(name) || isAsked(name)))),
     )
-    const apart = (name: string): number => Math.abs(Math.log10(sizeOf(withUnit(name)) / sizeOf(raw[name])))
+    const magnitudesApart = (name: string): number => Math.abs(Math.log10(sizeOf(withUnit(name)) / sizeOf(raw[name])))
+    // The surest sign of the option that is meant comes first.
     const names = narrowByTests(fitting, [
       hadOldValue,
       hasName,
-      (name) => isMeant(name) && found[name] === value && !guessed.includes(name),
+      (name) => isMeant(name) && spotted[name] === value && !guessed.includes(name),
       hasWord,
       hasKind,
       // "20k rps" is hardly the new figure for 400 rps, if another option has 9,000.
-      (name) => isAsked(name) || !(apart(name) > 1 && fitting.some((other) => apart(other) < 0.5)),
-      (name) => isAsked(name) || (name === awaited && isFiller(left)),
+      (name) => isAsked(name) || !(magnitudesApart(name) > 1 && fitting.some((other) => magnitudesApart(other) < 0.5)),
+      (name) => isAsked(name) || (name === awaited && isFiller(otherWords)),
       (name) => name in raw,
       (name) => reads(name, value),
     ])
@@ -251,47 +237,51 @@ function changesIn(
       names.flatMap<Raw>((name) => (name in change ? [] : { ...change, [name]: withUnit(name) })),
     )
   }
-  return { changes, left, isNamed }
+  return { changes, otherWords, isNamed }
 }
 
-/** "Two more nodes": the sum, if the old value has the same unit. An option that had no value simply gets this one. */
-function shiftArguments(raw: Raw, change: Raw, sign: number, { options }: Subcommand): Raw | undefined {
-  const [[name, text] = ['', ''], other] = Object.entries(change)
-  const old = raw[name] ?? options[name]?.fallback
-  const [[a, more], [b]] = [scan(old ?? ''), scan(text)]
-  if (other || more || !b) return undefined
-  if (old === undefined) return sign > 0 && b.kind === 'length' ? change : undefined
-  const unit = a?.kind === b.kind && b.text === text ? UNITS[b.kind] : undefined
-  return a && unit ? { [name]: unit(exact(a.value + sign * b.value)) } : undefined
-}
 const UNITS: Readonly<Record<string, (value: number) => string>> = {
   number: String,
   length: (seconds) => (seconds % 60 === 0 ? `${seconds / 60}m` : `${seconds}s`),
   rate: (perSecond) => `${perSecond}/s`,
 }
 
+/** "Two more nodes": the sum, if the old value has the same unit. An option that had no value simply gets this one. */
+function shiftArguments(raw: Raw, change: Raw, sign: number, { options }: Subcommand): Raw | undefined {
+  const [first, other] = Object.entries(change)
+  const [name = '', text = ''] = first ?? []
+  const old = raw[name] ?? options[name]?.fallback
+  const [base, secondValue] = scan(old ?? '')
+  const [step] = scan(text)
+  if (other || secondValue || !step) return undefined
+  if (old === undefined) return sign > 0 && step.kind === 'length' ? change : undefined
+  const print = base?.kind === step.kind && step.text === text ? UNITS[step.kind] : undefined
+  return base && print ? { [name]: print(exact(base.value + sign * step.value)) } : undefined
+}
+
 /** The changed call. If a new option clashes with an old one, as attempts do with retries, each call that works without one. */
 async function choicesFor(call: Call, change: Raw, subcommand: Subcommand, context: Context) {
   const kept = Object.keys(call.raw).filter((name) => !(name in change))
   const nameOf = (name: string): string => subcommand.options[name]?.kind.name ?? name
-  const choice = (dropped?: string) => {
+  const choiceWithout = (dropped?: string) => {
     const names = kept.filter((name) => name !== dropped)
     const label = Object.entries(change).map(([name, value]) => `${nameOf(name)}: ${value}`)
     // How the answer is put isn't a value.
     const values = names.filter((name) => name !== 'show')
+    const keptValues = Object.fromEntries(names.map((name) => [name, call.raw[name] ?? '']))
     return {
-      label: capitalized([...label, ...(dropped ? [`find the ${nameOf(dropped)}`] : [])].join(', ')),
-      call: { ...call, raw: { ...Object.fromEntries(names.map((name) => [name, call.raw[name] ?? ''])), ...change } },
+      label: capitalized(compact([...label, dropped && `find the ${nameOf(dropped)}`]).join(', ')),
+      call: { ...call, raw: { ...keptValues, ...change } },
       carried: values.length > 2 ? ['all other values'] : values.map((name) => `the ${nameOf(name)}`),
     }
   }
-  const fault = (dropped?: string): Promise<string | undefined> =>
-    subcommand.call(choice(dropped).call.raw, context).then(
+  const refusalCodeWithout = (dropped?: string): Promise<string | undefined> =>
+    subcommand.call(choiceWithout(dropped).call.raw, context).then(
       () => undefined,
       (error: Refusal) => error.code,
     )
-  if (!['too-many', 'mixed'].includes((await fault()) ?? '')) return [choice()]
-  const faults = await Promise.all(kept.map(fault))
-  const clashing = kept.filter((_, at) => faults[at] === undefined)
-  return clashing.length > 0 ? clashing.map(choice) : [choice()]
+  if (!['too-many', 'mixed'].includes((await refusalCodeWithout()) ?? '')) return [choiceWithout()]
+  const codes = await Promise.all(kept.map(refusalCodeWithout))
+  const clashing = kept.filter((_, at) => codes[at] === undefined)
+  return clashing.length > 0 ? clashing.map(choiceWithout) : [choiceWithout()]
 }

@@ -23,14 +23,14 @@ import { readOutages } from '../../../values/outage/options.ts'
 import { readReport } from '../../../values/outage/report.ts'
 import { TROUBLE } from '../../../values/outage/roles.ts'
 import type { Outage } from '../../../values/outage/types.ts'
+import { withoutValues } from '../../../values/outage/vocabulary.ts'
 import { statedPeriods } from '../../../values/stated-period.ts'
 import { DAY_MS, HOUR_MS, lengthAsTyped } from '../../../values/time.ts'
 import type { Clock } from '../../../values/types.ts'
 import { targetsIn } from '../../../values/values.ts'
-import { readAsked } from './budget-question.ts'
-import { isRemark, overWindow } from './window.ts'
+import { readBudgetQuestion } from './budget-question.ts'
 
-export const LIMITS_SLO = /\b(?:only|applies|counts?|covers?|measured)\b/i
+const LIMITS_SLO = /\b(?:only|applies|counts?|covers?|measured)\b/i
 /** Beside one of these, the hours may be those that don't count. */
 const LEAVES_OUT = words('outside except excluding excluded apart minus not don doesn maintenance')
 
@@ -56,12 +56,13 @@ function countedRange(stretch: ReturnType<typeof stretchOf>, stated: StatedHours
   const length = stretch.to - stretch.from
   const schedule = scheduleIn(stated, 'UTC')
   const weeks = Math.floor(length / (7 * DAY_MS))
-  const each = Array.from({ length: 7 }, (_, day) =>
+  const byFirstDay = Array.from({ length: 7 }, (_, day) =>
     countedBetween(day * DAY_MS, day * DAY_MS + (length % (7 * DAY_MS)), schedule),
   )
   const whole = weeks * countedBetween(0, 7 * DAY_MS, schedule)
+  const most = whole + Math.max(...byFirstDay)
   // "A day" means one on which there's service.
-  return [whole + (length === DAY_MS ? Math.max(...each) : Math.min(...each)), whole + Math.max(...each)]
+  return [length === DAY_MS ? most : whole + Math.min(...byFirstDay), most]
 }
 
 /** The sum's outages. Its call has no day for a bare length, so that comes from the text. */
@@ -79,16 +80,16 @@ function outagesOf({ call }: Candidate, text: string, clock: Clock): readonly Ou
  * Outages without a day stay as they are.
  */
 function withCountedOutages(
-  read: Candidate,
+  candidate: Candidate,
   stated: StatedHours,
   stretch: Scheduled,
   outages: readonly Outage[],
   clock: Clock,
 ) {
-  const given = read.call.raw.outages ?? ''
+  const typedOutages = candidate.call.raw.outages ?? ''
   const dated = outages.filter(({ day, from }) => (day ?? from) !== undefined)
-  if (dated.length === 0) return given.includes(':') ? undefined : { read, note: '' }
-  if (!stated.isPlaced || dated.length < outages.length || read.call.raw.excluded) return undefined
+  if (dated.length === 0) return typedOutages.includes(':') ? undefined : { candidate, note: '' }
+  if (!stated.isPlaced || dated.length < outages.length || candidate.call.raw.excluded) return undefined
   if (outages.some(({ running }) => running)) return undefined
   const spells = outages.map((outage) => openSpellOf(phaseOf(outage, clock)))
   const period = { ...stretch, kind: 'rolling', text: '' } as const
@@ -98,63 +99,79 @@ function withCountedOutages(
   const whole = aboutText(ratio(lengthOf(spells), 1000))
   const note = equal(spent, spentIn(always)) ? '' : ` Of the ${whole} down, I left out what's outside them.`
   const seconds = toNumber(spent)
-  const question = read.next?.question
+  const question = candidate.next?.question
   const next = question && { question: { ...question, facts: { ...question.facts, outages: [{ seconds }] } } }
-  return {
-    read: { ...read, call: withArguments(read.call, { outages: lengthAsTyped(seconds) }), ...(next && { next }) },
-    note,
-  }
+  const call = withArguments(candidate.call, { outages: lengthAsTyped(seconds) })
+  return { candidate: { ...candidate, call, ...(next && { next }) }, note }
 }
 
 /** The sum that the rest of the message asks for. False if there's none, or the hours only say when an outage was. */
-function sumBeside(found: BusinessHours, ownClauses: readonly string[], text: string, readerContext: ReaderContext) {
+function sumBeside(mention: BusinessHours, ownClauses: readonly string[], text: string, readerContext: ReaderContext) {
   const isLimited = ownClauses.some((clause) => LIMITS_SLO.test(clause))
-  const told = statedHours(found)
-  const isClockOnly = found.limits.every(isBareRange)
+  const stated = statedHours(mention)
+  const isClockOnly = mention.limits.every(isBareRange)
   if (isClockOnly && !isLimited) return false
-  const read = unlessRefused(() => readAsked(found.rest, readerContext))
+  const candidate = unlessRefused(() => readBudgetQuestion(mention.rest, readerContext))
   // A range on the clock alone is an outage, unless the question is what a target allows.
   const mayBeWhen =
-    isClockOnly || (!isLimited && !told?.maintenance && ownClauses.every((clause) => TROUBLE.test(clause)))
-  if (mayBeWhen && read?.call.form !== 'table') return false
-  const isSum = targetsIn(found.rest)[0] ?? read?.next?.question ?? (found.isNamed && TROUBLE.test(text))
-  return isSum && { read, told, isLimited }
+    isClockOnly || (!isLimited && !stated?.maintenance && ownClauses.every((clause) => TROUBLE.test(clause)))
+  if (mayBeWhen && candidate?.call.form !== 'table') return false
+  const isSum = targetsIn(mention.rest)[0] ?? candidate?.next?.question ?? (mention.isNamed && TROUBLE.test(text))
+  return isSum && { candidate, stated, isLimited }
 }
 
 /** Undefined if the message has no service hours, or they only say when an outage was. Throws a Refusal if their sum isn't clear. */
 export function readServiceHours(text: string, readerContext: ReaderContext): Candidate | undefined {
   const { clock } = readerContext
-  const found = businessHoursIn(text)
-  const ownClauses = found ? text.split(/[,.;?] /).filter((clause) => businessHoursIn(clause)) : []
-  const sum = found && sumBeside(found, ownClauses, text, readerContext)
-  if (!found || !sum) return undefined
-  const { read: asked, told, isLimited } = sum
-  const besides = ownClauses.map((clause) => businessHoursIn(clause)?.rest ?? '')
-  const mayBeLeftOut = besides.flatMap(words).some((word) => LEAVES_OUT.includes(word))
+  const mention = businessHoursIn(text)
+  const ownClauses = mention ? text.split(/[,.;?] /).filter((clause) => businessHoursIn(clause)) : []
+  const sum = mention && sumBeside(mention, ownClauses, text, readerContext)
+  if (!mention || !sum) return undefined
+  const { candidate: asked, stated, isLimited } = sum
+  const otherWords = ownClauses.map((clause) => businessHoursIn(clause)?.rest ?? '')
+  const mayBeLeftOut = otherWords.flatMap(words).some((word) => LEAVES_OUT.includes(word))
   const unread = { call: homeCall('no-hours') }
-  if (!asked || !told || mayBeLeftOut || !restsOnWindow(asked.call) || asked.unread?.[0]) return unread
+  if (!asked || !stated || mayBeLeftOut || !restsOnWindow(asked.call) || asked.unread?.[0]) return unread
   const { window = '30d' } = asked.call.raw
-  const stretch = stretchOf(window, told, clock)
-  const counted = withCountedOutages(asked, told, stretch, outagesOf(asked, found.rest, clock), clock)
-  const [least, most] = countedRange(stretch, told)
+  const stretch = stretchOf(window, stated, clock)
+  const counted = withCountedOutages(asked, stated, stretch, outagesOf(asked, mention.rest, clock), clock)
+  const [least, most] = countedRange(stretch, stated)
   if (!counted || most === 0) return unread
 
-  const { read, note } = counted
+  const { candidate, note } = counted
   const inHours = (length: Ms): string => `${Number((length / HOUR_MS).toFixed(2))}h`
-  const hasOtherPeriod = statedPeriods(found.rest, clock).some(({ kind }) => kind !== 'whole' || !asked.call.raw.window)
+  const periods = statedPeriods(mention.rest, clock)
+  const hasOtherPeriod = periods.some(({ kind }) => kind !== 'whole' || !asked.call.raw.window)
   if (hasOtherPeriod && !note) {
-    const [, perDay] = countedRange({ ...stretch, from: 0, to: DAY_MS, isFixed: false }, told)
-    throw askForWindow(read, 'How many hours count in all?', [inHours(perDay)])
+    const [, perDay] = countedRange({ ...stretch, from: 0, to: DAY_MS, isFixed: false }, stated)
+    throw askForWindow(candidate, 'How many hours count in all?', [inHours(perDay)])
   }
-  const isInPassing = !isLimited && !note && besides.every((clause) => isRemark(clause) && !targetsIn(clause)[0])
-  const isGuess = least < most || (told.isGuess && (stretch.to - stretch.from > DAY_MS || !/\d/.test(found.words)))
+  const isInPassing = !isLimited && !note && otherWords.every((clause) => isRemark(clause) && !targetsIn(clause)[0])
+  const isGuess = least < most || (stated.isGuess && (stretch.to - stretch.from > DAY_MS || !/\d/.test(mention.words)))
   if (isGuess || isInPassing) {
-    const question = `How many hours count in all? With ${weekText(told)}, it's ${least < most ? 'up to ' : ''}${hoursText(most)}.${note}`
-    throw askForWindow(read, question, isInPassing ? [inHours(most), window] : [inHours(most)])
+    const question = `How many hours count in all? With ${weekText(stated)}, it's ${least < most ? 'up to ' : ''}${hoursText(most)}.${note}`
+    throw askForWindow(candidate, question, isInPassing ? [inHours(most), window] : [inHours(most)])
   }
-  return overWindow(
-    read,
-    lengthAsTyped(Math.round(most / 1000)),
-    `I counted ${weekText(told)}, which is ${hoursText(most)}.${note}`,
-  )
+  const windowNote = `I counted ${weekText(stated)}, which is ${hoursText(most)}.${note}`
+  return overWindow(candidate, lengthAsTyped(Math.round(most / 1000)), windowNote)
+}
+
+/** The same reading over another window. */
+export function overWindow({ ask, ...candidate }: Candidate, window: string, windowNote: string): Candidate {
+  const { unsure, ...question } = candidate.next?.question ?? { wanted: 'allowed', facts: {} }
+  return {
+    ...candidate,
+    call: withArguments(candidate.call, { window }),
+    ...(candidate.next && { next: { question: { ...question, facts: { ...question.facts, window } } } }),
+    windowNote,
+  }
+}
+
+const OF_SUM = words('how what whats downtime down budget allow allows allowed uptime availability')
+const LINKS = words('for over during per in on at of and just only the a an our slo sla target please')
+
+/** Whether a clause, without its period or its hours, is about something else than the sum, as "we launch tomorrow" is. */
+export function isRemark(clause: string): boolean {
+  const said = words(withoutValues(clause)).filter((word) => !LINKS.includes(word) && Number.isNaN(Number(word)))
+  return said.length > 0 && !said.some((word) => OF_SUM.includes(word))
 }

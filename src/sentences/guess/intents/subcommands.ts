@@ -1,21 +1,26 @@
-// Finds the subcommand that a sentence asks for: by one of the subcommand's own sentences, or else by the learned router.
+// Finds the subcommand that a sentence asks for, by the subcommand's own sentences or by the learned router, and checks the numbers left over.
 
-import { asCall, type Call, conceptCall } from '../../../core/call.ts'
+import { asCall, type Call, conceptCall, type Raw } from '../../../core/call.ts'
 import { type Commands, findSubcommand } from '../../../core/command.ts'
 import type { Context, ReaderContext } from '../../../core/context.ts'
 import type { Candidate } from '../../../core/grammar/candidate.ts'
 import { lineMended, writeLine } from '../../../core/grammar/command-line.ts'
 import { missingOf, takeSpots } from '../../../core/grammar/take-values.ts'
 import { findMistypedValue, refuseMistyped } from '../../../core/grammar/typos.ts'
+import type { Options } from '../../../core/option.ts'
+import { compact } from '../../../core/reply.ts'
 import { listText } from '../../../lib/format/text.ts'
 import { quoted, Refusal } from '../../../lib/refusal.ts'
 import { cachePerObject } from '../../../lib/runtime/recent.ts'
 import { terms, words } from '../../../lib/search/words.ts'
+import { UNSAID } from '../../../values/kind.ts'
+import { isOne, isVague } from '../../../values/labelled-values.ts'
 import { quantitiesIn } from '../../../values/quantity.ts'
+import type { Quantity } from '../../../values/types.ts'
+import { hasDigits, unusedTexts } from '../../../values/unused.ts'
 import { type RefinedCall, refineQuiz } from '../quiz/call.ts'
 import { verdictCall } from '../sums/question.ts'
 import { type RoutedSubcommand, route } from './route.ts'
-import { checkUnusedNumbers } from './unused-numbers.ts'
 
 /** No figure is a reason, so it isn't worth asking for more numbers. */
 export const ASKS_WHY = /\b(?:why|how come)\b(?!.*\b(?:page|alert|fire))/i
@@ -40,7 +45,7 @@ const wordForWord = (text: string): string => words(text).join(' ')
 export const lookUp = (term: string): Candidate => ({ call: conceptCall('show', { term }) })
 
 /** The calls of the subcommands' own sentences, by their words and by what they say. */
-const indexOf = cachePerObject((commands: Commands): ReadonlyMap<string, Call> => {
+const exampleIndexOf = cachePerObject((commands: Commands): ReadonlyMap<string, Call> => {
   const all = commands.flatMap(({ name: command, asked }) =>
     Object.entries(asked).flatMap(([form, texts]) =>
       texts.map((text) => ({ text, call: asCall({ command, form, raw: {} }) })),
@@ -54,7 +59,7 @@ const indexOf = cachePerObject((commands: Commands): ReadonlyMap<string, Call> =
 
 /** Word for word goes first, since "when is the next question" and "give us a question" differ only in stop words. */
 function callOfExampleSentence(text: string, commands: Commands): Call | undefined {
-  const known = indexOf(commands)
+  const known = exampleIndexOf(commands)
   return known.get(wordForWord(text)) ?? known.get(meaningKey(text))
 }
 
@@ -92,30 +97,24 @@ export function routesIn(text: string, readerContext: ReaderContext): Routes {
 }
 
 /** The call of a route. Throws a Refusal if a number that should have been one of its values isn't. */
-export function withAllNumbers(
-  { call, left, over }: RoutedSubcommand,
-  text: string,
-  readerContext: ReaderContext,
-): Candidate {
+export function withAllNumbers(routed: RoutedSubcommand, text: string, readerContext: ReaderContext): Candidate {
+  const { call, left, over } = routed
   const { commands } = readerContext.context
-  const wrong = findMistypedValue(text, left, false)
+  const mistyped = findMistypedValue(text, left, false)
   const read = (corrected: string): Call | undefined =>
     verdictCall(corrected, readerContext.clock) ?? routeSentence(corrected, readerContext).call
   try {
-    if (wrong) throw refuseMistyped(wrong, lineMended(text, wrong, call, commands, read))
+    if (mistyped) throw refuseMistyped(mistyped, lineMended(text, mistyped, call, commands, read))
     if (over.length === 0) return { call, unread: [] }
     const options = (call.command === 'calc' && findSubcommand(commands, call)?.options) || {}
     return { call, unread: checkUnusedNumbers({ said: text, raw: call.raw, over, options }, writeLine(call, commands)) }
   } catch (error) {
     if (!(error instanceof Refusal)) throw error
     const subcommand = findSubcommand(commands, call)
-    const isWhole =
-      error.code === 'unplaced-number' &&
-      subcommand &&
-      !subcommand.changes &&
-      missingOf(subcommand, call.raw).length === 0
+    const isWhole = subcommand && !subcommand.changes && missingOf(subcommand, call.raw).length === 0
+    const mayLeaveOut = error.code === 'unplaced-number' && isWhole && over.length <= 2
     const label = `Leave out ${listText(over.map((each) => quoted(each.text, 20)))}`
-    throw error.offering(isWhole && over.length <= 2 ? [{ label, call }] : [], { call })
+    throw error.offering(mayLeaveOut ? [{ label, call }] : [], { call })
   }
 }
 
@@ -126,12 +125,12 @@ export function routeSentence(
   except: (call: Call) => boolean = () => false,
 ): Candidate {
   const { commands } = readerContext.context
+  const writes = (call: Call) => findSubcommand(commands, call)?.changes
   const routes = routesIn(text, readerContext).filter(
-    ({ call, left }) => !except(call) && (!findSubcommand(commands, call)?.changes || mayWrite(text, left)),
+    ({ call, left }) => !except(call) && (!writes(call) || mayWrite(text, left)),
   )
   const verbatim = routes.find(
-    ({ call, left }) =>
-      !findSubcommand(commands, call)?.changes && callOfExampleSentence(left, commands)?.form === call.form,
+    ({ call, left }) => !writes(call) && callOfExampleSentence(left, commands)?.form === call.form,
   )
   if (verbatim && verbatim.over.length === 0) return withAllNumbers(verbatim, text, readerContext)
   const [best] = routes
@@ -141,12 +140,91 @@ export function routeSentence(
   const hasValues = best.left !== text || (subcommand.regardless && /\d/.test(text))
   const isWhole =
     (subcommand.changes && NAMES_QUIZ.test(text)) || (hasValues && missingOf(subcommand, call.raw).length === 0)
-  if (
-    (!isWhole && !subcommand.regardless && ASKS_WHY.test(text)) ||
-    best.probability < (isWhole ? SURE.whole : SURE.partial)
+  const asksForReason = !isWhole && !subcommand.regardless && ASKS_WHY.test(text)
+  if (asksForReason || best.probability < (isWhole ? SURE.whole : SURE.partial)) return lookUp(text)
+  return subcommand.changes ? { call, unread: compact([best.limit]) } : withAllNumbers(best, text, readerContext)
+}
+
+/** Days of a month, hours of a day and what is counted on fingers: mostly dates, and counts of what is listed anyway. */
+const LARGEST_SMALL = 31
+const YEAR_OR_STATUS = /^(?:19|20)\d\d$|^[45]\d\d$/
+
+/** "p99 1s": how slow the slowest are says nothing of how many they are. */
+const PERCENTILE = /\bp\d{2,4}\W*(?:of|is)?\s*$/i
+
+const NAMED = /\b(?:tier|sev|http|status) $/i
+/** Any distance is between two places. */
+const APART = /^(?:two|2) \w+ [^,.]{0,20}\bapart\b/i
+/** "Odds that two are the same" */
+const PAIR = /\b(?:two|twice)\b.*\b(?:same|collid\w*|clash|overlap|share|match|equal|identical)\b|\bsame\b.*\btwice\b/i
+
+/** A sentence, and the call that it was read as. */
+interface Reading {
+  readonly said: string
+  readonly raw: Raw
+  /** The numbers that the reader had no place for. */
+  readonly over: readonly Quantity[]
+  /** A calculator's, where a small count matters too. */
+  readonly options: Options
+}
+
+/** Throws a Refusal if a number that the call has no place for may change the answer. Otherwise it returns those to name under it. */
+export function checkUnusedNumbers(reading: Reading, example: string): readonly string[] {
+  const refusal = (message: string): Refusal => new Refusal('unplaced-number', message, example)
+  const unclear = reading.over.find((each) => !isWording(each, reading.said) && mayBeOption(each, reading))
+  const open = unclear ? optionsTaking(unclear, reading).filter(({ given: value }) => value === undefined) : []
+  if (unclear && open.length === 2) {
+    const meanings = open.map(({ name }) => `the ${name}`)
+    throw refusal(`Is ${quoted(unclear.text)} ${listText(meanings, 'or')}? Ask again with that beside the number.`)
+  }
+  const leftOver = reading.over.map(({ text }) => text)
+  const texts = unusedTexts(leftOver, reading.raw)
+  const unused = reading.over.filter((each) => texts.includes(each.text) && isWorthNaming(each, reading.said))
+  const asked = unclear ?? unused.find((each) => mayChange(each) || sharesUnit(each, reading.said))
+  if (asked) throw refusal(`I don't know what ${quoted(asked.text)} means here. Say it another way, or leave it out.`)
+  return unused.map(({ text }) => text)
+}
+
+/** Whether it's only a way to put something, or a part of a name such as "tier 2". */
+function isWording(number: Quantity, sentence: string): boolean {
+  const isOfPair = /^tw(?:o|ice)$/i.test(number.text) && PAIR.test(sentence)
+  return (
+    isOne(number) || isOfPair || NAMED.test(sentence.slice(0, number.from)) || APART.test(sentence.slice(number.from))
   )
-    return lookUp(text)
-  return subcommand.changes
-    ? { call, unread: best.limit ? [best.limit] : [] }
-    : withAllNumbers(best, text, readerContext)
+}
+
+/** The options that a number would fit, each with the value that the call gives it. */
+function optionsTaking(number: Quantity, { said: sentence, raw, over, options }: Reading) {
+  const passage = { text: sentence, whole: sentence, origin: 'sentence', sure: true, quantities: over } as const
+  return Object.entries(options)
+    .filter(([, { kind }]) => kind.wants?.takes(number, passage))
+    .map(([option, { kind }]) => ({ name: kind.name, given: raw[option] }))
+}
+
+function mayBeOption(number: Quantity, reading: Reading): boolean {
+  const { kind, text } = number
+  // "Keep a quarter free" is scanned as three months.
+  if (/quarter|third/i.test(text)) return Object.keys(reading.options).length > 0
+  // A timeline without one of its moments has other lengths.
+  if ('list' in reading.options && (kind === 'time' || kind === 'clock')) return true
+  const fitting = optionsTaking(number, reading)
+  // An option's own question comes next, and is the clearer one.
+  if (fitting.some(({ given: value }) => value === UNSAID)) return false
+  if (fitting.length > 0 && !isVague(number)) return true
+  // A bare number may have the unit of the value before it: "every 20 min, copied in 15".
+  const asLength = kind === 'number' ? quantitiesIn('1m').flatMap((length) => optionsTaking(length, reading)) : []
+  return [...fitting, ...asLength].some(({ given: value }) => value === undefined)
+}
+
+const isWorthNaming = (number: Quantity, sentence: string): boolean =>
+  hasDigits(number) && number.text !== '1' && !PERCENTILE.test(sentence.slice(0, number.from))
+
+/** In "8 min to detect, 15 to decide", the unit was said once. */
+const sharesUnit = ({ kind, to }: Quantity, sentence: string): boolean =>
+  kind === 'number' && /^ (?:to|for) \p{L}/u.test(sentence.slice(to))
+
+function mayChange({ kind, text }: Quantity): boolean {
+  if (kind === 'time' || kind === 'clock') return false
+  const isSmall = Number.isInteger(Number(text)) && Number(text) <= LARGEST_SMALL
+  return kind !== 'number' || !(isSmall || YEAR_OR_STATUS.test(text))
 }

@@ -1,8 +1,11 @@
 // Turns the answer to a question on an action's owner or day into the call that saves it.
 
 import { printJson, sloCall } from '../../../core/call.ts'
+import { compact } from '../../../core/reply.ts'
 import { beginsWithVerb } from '../../../features/incidents/actions/parse/owner.ts'
 import { entryRef } from '../../../features/incidents/entries/describe.ts'
+import type { Assigned } from '../../../features/incidents/interview/answer.ts'
+import type { Turn } from '../../../features/record/confirmation.ts'
 import { hasAnyOf } from '../../../lib/format/phrases.ts'
 import { keywords } from '../../../lib/search/keywords.ts'
 import { words } from '../../../lib/search/words.ts'
@@ -11,9 +14,53 @@ import { wordSet } from '../../../values/scan/words-beside.ts'
 import { valuesIn } from '../../../values/values.ts'
 import type { Answer, Open } from '../../interview/setting.ts'
 import { CORRECTS, PAST } from '../../trouble/cues.ts'
-import { assignmentsIn } from './assignments.ts'
-import { type Clause, saysUnknown, splitAnswer, takesBack, textOf } from './clauses.ts'
+import { type Clause, saysUnknown, splitAnswer, takesBack, textOf, typedText } from './clauses.ts'
 import { type Assignment, assignmentIn, undertakingIn, withoutDue } from './owner.ts'
+
+const ORDINALS = ['first', 'second', 'third']
+
+/** The actions that a word points at: by their place, or because they alone have it. */
+function pointedAt(word: string, next: string, actions: readonly Entry[]): Entry | undefined {
+  const place = ORDINALS.indexOf(words(word)[0] ?? '')
+  if (place >= 0 && words(next)[0] !== 'of') return actions[place]
+  const [key] = keywords(word)
+  const [only, other] = actions.filter(({ text }) => key !== undefined && keywords(text).includes(key))
+  return other || /^\p{Lu}/u.test(word) ? undefined : only
+}
+
+/** What a clause says besides the words that name its action. */
+function splitClause(text: string, actions: readonly Entry[]): { readonly named: Entry[]; readonly rest: string } {
+  const said = text.split(' ')
+  const pointed = said.map((word, at) => pointedAt(word, said[at + 1] ?? '', actions))
+  const named = [...new Set(pointed.filter((action) => action !== undefined))]
+  const isShared = (word: string): boolean =>
+    keywords(word).some((key) => named.some((each) => keywords(each.text).includes(key)))
+  return { named, rest: said.filter((word, at) => !pointed[at] && !isShared(word)).join(' ') }
+}
+
+/**
+ * Reads "Tom takes the canary, Ana the tests, both by Friday".
+ * Empty unless some clause names an action, and each has an owner or a day and nothing else.
+ * @param asked the action that a clause is about, as long as none has been named
+ */
+function assignmentsIn(clauses: readonly Clause[], actions: readonly Entry[], asked: Entry, turn: Turn): Assigned[] {
+  const all: Assigned[] = []
+  let meant: readonly Entry[] = [asked]
+  let namesAny = false
+  for (const { text } of clauses) {
+    // The words of a day name no action, even if one has them too.
+    const dated = withoutDue(text, turn)
+    if (dated.isPartial) return []
+    const { named, rest } = splitClause(dated.due ? dated.rest : text, actions)
+    const { owner, due, isForAll = false } = assignmentIn(compact([rest, dated.due]).join(' '), turn) ?? {}
+    if (named.length > 1 || (owner ?? due) === undefined) return []
+    namesAny ||= named.length > 0
+    if (named.length > 0) meant = named
+    const lacking = actions.filter((action) => (owner ? action.owner : action.due) === null)
+    all.push(...(isForAll ? lacking : meant).map(({ id }) => ({ id, owner, due })))
+  }
+  return namesAny ? all : []
+}
 
 const actionsOf = ({ seen }: Open): Entry[] => seen?.entries.filter(({ kind }) => kind === 'action') ?? []
 
@@ -30,29 +77,24 @@ const castsDoubt = hasAnyOf('or, not, t, no')
 
 /** Such as "as I said" or "if all goes well", which change nothing of the answer before them. */
 function isRemark(clauses: readonly Clause[]): boolean {
-  const text = clauses.map(({ typed }) => typed).join(' ')
+  const text = typedText(clauses)
   if (valuesIn(text).length > 0 || takesBack(text) || castsDoubt(text) || beginsWithVerb(text)) return false
   return OPENS_REMARK.has(words(text)[0] ?? '')
 }
 
-interface Found extends Assignment {
-  /** The clauses that other readers have to deal with. */
-  readonly others: readonly Clause[]
-}
-
-/** The owner and the day that a message opens with. */
-function openingOf(clauses: readonly Clause[], action: Entry, { turn }: Open): Found | undefined {
+/** The owner and the day that a message opens with, and the clauses after them, which other readers have to deal with. */
+function openingOf(clauses: readonly Clause[], action: Entry, { turn }: Open) {
   const ofFirst = clauses.filter(({ sentence }) => sentence === 0)
-  const read = (own: readonly Clause[]): Assignment | undefined =>
-    assignmentIn(textOf(own), turn) ?? (own === ofFirst ? undertakingIn(textOf(own), action, turn) : undefined)
-  const own = [clauses, ofFirst, ofFirst.slice(0, 2), ofFirst.slice(0, 1)].find(read)
-  const found = own && read(own)
-  if (!own || !found) return undefined
-  const others = clauses.slice(own.length)
+  const parse = (part: readonly Clause[]): Assignment | undefined =>
+    assignmentIn(textOf(part), turn) ?? (part === ofFirst ? undertakingIn(textOf(part), action, turn) : undefined)
+  const opening = [clauses, ofFirst, ofFirst.slice(0, 2), ofFirst.slice(0, 1)].find(parse)
+  const found = opening && parse(opening)
+  if (!opening || !found) return undefined
+  const others = clauses.slice(opening.length)
   const [next] = others
   if (next?.sentence !== 0 || (found.due && next.typed.startsWith('and '))) return { ...found, others }
   // "Tom, add an alert" is another action, and "sorry, it was Tuesday" a correction.
-  return isRemark(ofFirst.slice(own.length)) ? { ...found, others: clauses.slice(ofFirst.length) } : undefined
+  return isRemark(ofFirst.slice(opening.length)) ? { ...found, others: clauses.slice(ofFirst.length) } : undefined
 }
 
 /** "All by Friday" goes for each action that lacks it. */

@@ -28,7 +28,7 @@ import { statedDay } from '../../trouble/stated-day.ts'
 import { saysDown } from '../../trouble/stated-impact.ts'
 import { isPresent, onlyDenies, tellsOfTrouble } from '../../trouble/trouble.ts'
 import { asksAboutPlan, type Statements } from '../reader/read.ts'
-import { openSetting, readSorted, slosIn } from './read.ts'
+import { openSetting, readSorted, slosIn, wholeAnswer } from './read.ts'
 
 const namesReview = hasAnyOf(
   'retro, retrospective, postmortem, post mortem, debrief, rca, after action, incident review, incident report',
@@ -49,7 +49,7 @@ const onlyReads = hasAnyOf(
 )
 const ASKING = wordSet('what when how why who which where did was were is has have do does any show list')
 
-const mayBeOwn = (sentence: string): boolean =>
+const isPlainStatement = (sentence: string): boolean =>
   !ASKING.has(words(sentence)[0] ?? '') && !WHAT_IF.test(sentence.replace('would like', '')) && !onlyDenies(sentence)
 
 const chanceOfReport = (sentence: string): number => chanceOfMeaning(sentence, ['outage', 'start', 'end'])
@@ -67,7 +67,8 @@ function isSureMention(stated: string, isNamed: boolean, hasDay: boolean): boole
   const isTrouble = namesOutage(stated) || ((isNamed || OURS.test(stated)) && tellsOfTrouble(stated))
   const chance = chanceOfReport(stated)
   const isPlaced = isNamed && hasDay
-  return isTrouble ? chance >= (isPlaced ? 0.3 : 0.8) : isPlaced && hasTime(stated) && chance >= 0.8
+  if (isTrouble) return chance >= (isPlaced ? 0.3 : 0.8)
+  return isPlaced && hasTime(stated) && chance >= 0.8
 }
 
 /** Whether a sentence seems to tell of an outage of the team's that's over. */
@@ -83,21 +84,17 @@ function mentionsOutage(sentence: string, turn: Turn): boolean {
 }
 
 /** "Checkout had problems last week" names no day, but lies in nearly every window. */
-function tellsOfLastDays(text: string, { open: { turn }, name }: Opening): boolean {
+function tellsOfLastDays({ text, open: { turn }, name }: Opening): boolean {
   const [when, other] = valuesIn(text)
   const { stated, asked } = splitMessage(text)
   if (!when?.text.includes('week') || when.kind === 'length' || other || asked !== '') return false
   const isOurs = name !== undefined || (OURS.test(stated) && saysDown(stated))
   const isPast = PAST.test(stated) && !isPresent(stated) && !onlyDenies(stated) && !PLANNED.test(stated)
-  return (
-    (hasSloAtHand(turn) || slosIn(stated, turn).length > 0) &&
-    isOurs &&
-    isPast &&
-    tellsOfTrouble(stated) &&
-    chanceOfReport(stated) >= 0.3
-  )
+  const hasSlo = hasSloAtHand(turn) || slosIn(stated, turn).length > 0
+  return hasSlo && isOurs && isPast && tellsOfTrouble(stated) && chanceOfReport(stated) >= 0.3
 }
 
+/** A cheap first check, before the record is read. */
 function mayBegin(text: string, context: Context): boolean {
   const isOwn = context.asker.forwarded === undefined && targetsIn(text).length === 0 && !REHEARSAL.test(text)
   const mayTell = namesOutage(text) || PAST.test(text) || valuesIn(text).some(namesDay)
@@ -133,7 +130,7 @@ const mayBeFailing = ({ findings }: Statements): boolean =>
   findings.some((each) => each.kind === 'trouble' && each.figures.phases.some(isOpen))
 
 /** The words of the wish itself are no action. */
-function wishedFor(report: Answer, wishes: readonly string[]): Answer {
+function withoutWishes(report: Answer, wishes: readonly string[]): Answer {
   const { actions = '' } = report.call.raw
   const others = actions.split('\n').filter((action) => !wishes.some((wish) => wish.includes(action.slice(0, 20))))
   return { ...report, call: withArguments(report.call, { actions: others.join('\n') }), rest: '' }
@@ -148,17 +145,11 @@ interface Opening {
   readonly open: Open
 }
 
-const firstQuestion = ({ name }: Opening): Answer => ({
-  call: sloCall('interview', { name }),
-  rest: '',
-  hasValue: false,
-})
-
-const hasOwnDay = (report: Answer): boolean => report.hasValue || !report.call.raw.assumed
+const firstQuestion = ({ name }: Opening): Answer => wholeAnswer(sloCall('interview', { name }), false)
 
 /** A day alone puts nothing on the record, so the report waits for a Yes. */
-const asking = (words: string, { call }: Answer): Answer => ({
-  ...questionCandidate(askToConfirm(`I haven't saved anything. ${words}`, call)),
+const askBeforeSaving = (question: string, { call }: Answer): Answer => ({
+  ...questionCandidate(askToConfirm(`I haven't saved anything. ${question}`, call)),
   rest: '',
   hasValue: false,
 })
@@ -166,22 +157,25 @@ const asking = (words: string, { call }: Answer): Answer => ({
 const NUMBERED = /#(\d{1,9})\b/
 
 /** Without a day, it may be about an outage that the record has. */
-async function afterWish(opening: Opening, wishes: readonly string[]): Promise<Answer> {
+async function answerWish(opening: Opening, wishes: readonly string[]): Promise<Answer> {
   const { text, name, isTrouble, open } = opening
   const incident = NUMBERED.exec(wishes.join(' '))?.[1]
-  if (incident && !isTrouble) return { call: sloCall('review', { incident }), rest: '', hasValue: false }
+  if (incident && !isTrouble) return wholeAnswer(sloCall('review', { incident }), false)
   const report = reportIn(text, name, open)
-  const isNew = hasOwnDay(report) || (isTrouble && !(await hasRecentOutage(open.turn)))
-  return isNew ? asking('Should I begin a review of that outage?', wishedFor(report, wishes)) : firstQuestion(opening)
+  const hasOwnDay = report.hasValue || !report.call.raw.assumed
+  const isNew = hasOwnDay || (isTrouble && !(await hasRecentOutage(open.turn)))
+  return isNew
+    ? askBeforeSaving('Should I begin a review of that outage?', withoutWishes(report, wishes))
+    : firstQuestion(opening)
 }
 
-function afterMention(opening: Opening, sentences: readonly string[]): Answer | undefined {
+function answerMention(opening: Opening, sentences: readonly string[]): Answer | undefined {
   const { text, name, isTrouble, open } = opening
   const isMention = open.turn.slos.length > 0 && sentences.some((each) => mentionsOutage(each, open.turn))
-  if (isTrouble || !(isMention || tellsOfLastDays(text, opening))) return undefined
+  if (isTrouble || !(isMention || tellsOfLastDays(opening))) return undefined
   const report = reportIn(text, name, open)
   if (hasTime(text) && !report.hasValue) return undefined
-  return asking(name ? `Was that an outage of ${name}?` : 'Was that an outage?', report)
+  return askBeforeSaving(name ? `Was that an outage of ${name}?` : 'Was that an outage?', report)
 }
 
 /** In a thread that has an outage, the wish to review it takes up the questions again. */
@@ -190,11 +184,11 @@ export async function readBeginning(text: string, stated: Statements, context: C
   const open = await openSetting({}, context).catch(unlessBug)
   if (!open || (await asksAboutPlan(text, context))) return undefined
   const opening = { text, name: slosIn(text, open.turn)[0]?.name, isTrouble: stated.findings.length > 0, open }
-  const sentences = sentencesOf(text).filter(mayBeOwn)
+  const sentences = sentencesOf(text).filter(isPlainStatement)
   const wishes = sentences.filter((sentence) => wishesReview(sentence, open.turn))
   const goesOn = wishes.length > 0 && !opening.isTrouble && valuesIn(text).length === 0
   if (open.incident) return goesOn ? firstQuestion(opening) : undefined
   const isOfPast = wishes.some((wish) => statedDay(wish, open.turn.clock)) && sentences.length === 1
   if (mayBeFailing(stated) && !isOfPast) return undefined
-  return wishes.length > 0 ? afterWish(opening, wishes) : afterMention(opening, sentences)
+  return wishes.length > 0 ? answerWish(opening, wishes) : answerMention(opening, sentences)
 }

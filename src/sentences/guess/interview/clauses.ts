@@ -1,4 +1,4 @@
-// Splits a message into its questions and the clauses of its statements, each of which may answer something else.
+// Splits a message into its questions and the clauses of its statements, and tells an answer from a remark such as "refund them 10%".
 
 import { BULLET } from '../../../features/incidents/entries/parse/labels.ts'
 import { hasAnyOf } from '../../../lib/format/phrases.ts'
@@ -7,7 +7,7 @@ import { words } from '../../../lib/search/words.ts'
 import { hasOtherTopic, withoutValues } from '../../../values/outage/vocabulary.ts'
 import { wordSet } from '../../../values/scan/words-beside.ts'
 import { sentencesOf } from '../../../values/timeline/lines.ts'
-import { valuesIn } from '../../../values/values.ts'
+import { hasTime, isShare, valuesIn } from '../../../values/values.ts'
 import { isHedged } from '../../interview/hedges.ts'
 import { asksOfReview, chanceOfMeaning, surelyMeans } from '../../meanings/review.ts'
 import { ASKS, WHAT_IF } from '../../trouble/cues.ts'
@@ -59,10 +59,8 @@ function clauseStarts(stated: string): number[] {
     const before = all[at - 1]?.[0] ?? ''
     if (lengths.some(({ from, to }) => from < index && index < to) || JOINTS.has(before.toLowerCase())) return false
     if (DASHES.includes(before)) return !(isNumber(at) && isNumber(at - 2))
-    return (
-      /[,;]$/.test(before) ||
-      (JOINTS.has(word.toLowerCase()) && !(word === 'and' && isNumber(at + 1) && isNumber(at - 1)))
-    )
+    const joinsNumbers = word === 'and' && isNumber(at + 1) && isNumber(at - 1)
+    return /[,;]$/.test(before) || (JOINTS.has(word.toLowerCase()) && !joinsNumbers)
   }
   return all.filter((word, at) => at === 0 || begins(word, at)).map(({ index }) => index)
 }
@@ -78,13 +76,18 @@ function clausesIn(stated: string, sentence: number): Clause[] {
     const typed = stated.slice(from, starts[at + 1]).trim()
     const said = typed.split(' ')
     const first = said.findIndex((word) => !JOINTS.has(word.toLowerCase()))
-    return {
-      typed,
-      text: withoutMarks(said.slice(Math.max(first, 0)).join(' '), /[\s,;.!?–—-]+$/),
-      sentence,
-    }
+    const text = withoutMarks(said.slice(Math.max(first, 0)).join(' '), /[\s,;.!?–—-]+$/)
+    return { typed, text, sentence }
   })
 }
+
+/** The clauses exactly as they were typed. */
+export const typedText = (clauses: readonly Clause[]): string => clauses.map(({ typed }) => typed).join(' ')
+
+export const hasTimeOrImpact = (text: string): boolean => hasTime(text) || valuesIn(text).some(isShare)
+
+export const hasTimeOfDay = (text: string): boolean =>
+  valuesIn(text).some(({ kind }) => kind === 'time' || kind === 'range')
 
 /** The words of neighbouring clauses, without what joined them to others. */
 export function textOf(clauses: readonly Clause[]): string {
@@ -136,6 +139,7 @@ function questionStart(sentence: string): number {
   return asksNines(sentence, asked) ? Math.max(0, sentence.indexOf(asked.split(' ', 2).join(' '))) : sentence.length
 }
 
+/** "It was DNS, and Tom fixed it. What did it cost?" gives two clauses and one question. */
 export function splitAnswer(text: string): { readonly clauses: Clause[]; readonly questions: string[] } {
   const sentences = text
     .replaceAll('’', "'")
@@ -150,3 +154,35 @@ export function splitAnswer(text: string): { readonly clauses: Clause[]; readonl
     questions: parts.flatMap(({ asked }) => asked || []),
   }
 }
+
+const BESIDE_A_VALUE = wordSet(
+  // Hedges.
+  'about around roughly approx approximately maybe probably perhaps like ish say i d think guess believe or so nearly almost up just only some',
+  'sorry actually oh ah um hm hmm well ok okay yes yeah yep no nope',
+  'at on in out of from to till til until by for since between and a an the our it that this they them was were s is',
+  // The questions' own words.
+  'outage down failed hit affected request requests user users customers traffic people percent service',
+  'all every everything everybody everyone nobody one full fully total totally complete completely whole hard',
+  'day last morning afternoon evening night am pm start started began end ended over lasted later after past',
+)
+
+/** "+1" agrees with somebody, and measures nothing. */
+export const isSigned = (text: string): boolean => /^[+-]\d/.test(text)
+
+/** Such as "30%", "about a third of them" or "it was Tuesday, I think". */
+export const isOnlyValue = (text: string): boolean =>
+  !isSigned(text) && words(withoutValues(text)).every((word) => BESIDE_A_VALUE.has(word) || /^\d/.test(word))
+
+/** A remark such as "5% of revenue is gone" comes close to this. */
+const SURE = 0.85
+
+/** Whether a clause is nothing but its value, or says itself that it's about the outage. */
+export const isSureAnswer = (text: string): boolean =>
+  isOnlyValue(text) || (!isSigned(text) && chanceOfMeaning(text, ['outage', 'start', 'end', 'share']) >= SURE)
+
+const LONGEST_PAUSE_MS = 5 * 60_000
+const saysHowLong = hasAnyOf('for, lasted, down, outage, about, around')
+
+/** "1 sec" and "just a minute" may only ask for time to look it up. */
+export const mayBePause = (text: string, length: number | undefined): boolean =>
+  length !== undefined && length <= LONGEST_PAUSE_MS && !saysHowLong(text)

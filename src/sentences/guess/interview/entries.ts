@@ -12,18 +12,19 @@ import { withoutValues } from '../../../values/outage/vocabulary.ts'
 import { wordSet } from '../../../values/scan/words-beside.ts'
 import { sloNamesIn } from '../../../values/slo-names-in.ts'
 import { cuesOf, END } from '../../../values/timeline/cues.ts'
-import { hasTime, isShare, valuesIn } from '../../../values/values.ts'
+import { hasTime, valuesIn } from '../../../values/values.ts'
 import { isHedged, wasInVain } from '../../interview/hedges.ts'
 import type { Setting } from '../../interview/setting.ts'
 import { chanceOfMeaning, type Meaning, surelyMeans } from '../../meanings/review.ts'
 import { CORRECTS, FUTURE, OURS, PAST, PROMISES } from '../../trouble/cues.ts'
 import { isPresent, tellsOfTrouble } from '../../trouble/trouble.ts'
 import { isWordedAsTask, ledInEntry, PLAIN_CAUSE, PLAIN_FIX } from '../reader/words.ts'
-import { type Clause, isChat, saysUnknown, textOf } from './clauses.ts'
+import { type Clause, hasTimeOrImpact, isChat, saysUnknown, textOf } from './clauses.ts'
 import { assignmentIn } from './owner.ts'
 
 export type Kind = 'cause' | 'fix' | 'tried' | 'action' | 'talk' | 'other'
 
+/** Neighbouring clauses that make one entry. */
 export interface Piece {
   readonly kind: Kind
   readonly text: string
@@ -43,11 +44,13 @@ const takesOn = hasAnyOf(
   'todo, to do, action, actions, follow up, follow ups, put me down, should, need to, needs to, gonna',
 )
 
+/** Whether somebody says that something will or should be done, as in "Tom will add an alert". */
 export function isPromise(text: string): boolean {
+  if (keywords(text).length <= 1) return false
   const chance = chanceOfMeaning(text, ['action'])
-  if (PROMISES.test(text) && !isHedged(text)) return chance >= 0.1 && keywords(text).length > 1
-  if (FUTURE.test(text) || takesOn(text)) return chance >= 0.25 && keywords(text).length > 1
-  return chance >= LIKELY && isWordedAsTask(text) && !PAST.test(text) && keywords(text).length > 1
+  if (PROMISES.test(text) && !isHedged(text)) return chance >= 0.1
+  if (FUTURE.test(text) || takesOn(text)) return chance >= 0.25
+  return chance >= LIKELY && isWordedAsTask(text) && !PAST.test(text)
 }
 
 function soundsLikeCause(text: string): boolean {
@@ -56,7 +59,7 @@ function soundsLikeCause(text: string): boolean {
 }
 
 /** What the words say of themselves, if they do. */
-function ownKind(text: string): Kind | undefined {
+function kindByWords(text: string): Kind | undefined {
   if (isPromise(text)) return 'action'
   if (keywords(text).length <= 3 && surelyMeans(text, 'talk')) return 'talk'
   const led = ledInEntry(text)?.kind
@@ -74,58 +77,50 @@ const isRemark = (text: string): boolean => chanceOfMeaning(text, ['note']) >= 0
 const mayBe = (text: string, ...meanings: Meaning[]): boolean =>
   keywords(text).length <= 3 || chanceOfMeaning(text, meanings) >= 0.05
 
-function answersActions(text: string, own: Kind | undefined): boolean {
-  const isOfPast = PAST.test(text) || (own !== undefined && words(text).some((word) => word.endsWith('ed')))
+function answersActions(text: string, wordedKind: Kind | undefined): boolean {
+  const isOfPast = PAST.test(text) || (wordedKind !== undefined && words(text).some((word) => word.endsWith('ed')))
   const isOther = isOfPast || isRemark(text) || isOfOutage(text) || CORRECTS.test(text) || namesCause(text)
   return beginsWithVerb(text) || (!isOther && mayBe(text, 'action'))
 }
 
 /** The learned weights often take a cause for its fix and the other way round, so the question decides between those. */
-function answersCause(text: string, own: Kind | undefined, { turn }: Setting): boolean {
+function answersCause(text: string, wordedKind: Kind | undefined, { turn }: Setting): boolean {
   // Most sentences with a time tell of some step on the way.
-  if (!own && hasTime(text) && (isRemedy(text) || chanceOfMeaning(text, ['cause', 'event']) < 0.5)) return false
-  if (own) return own === 'cause' || (own === 'fix' && chanceOfMeaning(text, ['fix']) < (isRemedy(text) ? 0.8 : 0.95))
+  if (!wordedKind && hasTime(text) && (isRemedy(text) || chanceOfMeaning(text, ['cause', 'event']) < 0.5)) return false
+  if (wordedKind)
+    return (
+      wordedKind === 'cause' || (wordedKind === 'fix' && chanceOfMeaning(text, ['fix']) < (isRemedy(text) ? 0.8 : 0.95))
+    )
   // Trouble of something else, such as "card provider timing out", is what caused ours.
   const isOurs = OURS.test(text) || sloNamesIn(text, turn.slos).length > 0
-  if (
-    tellsOfTrouble(text) &&
-    !(isOurs || isPresent(text) || isFalseLead(text) || hasTime(text) || valuesIn(text).some(isShare))
-  )
-    return true
+  if (isFalseLead(text)) return false
+  if (tellsOfTrouble(text) && !isOurs && !isPresent(text) && !hasTimeOrImpact(text)) return true
   const isDirect = ['it was', 'because'].some((opening) => text.toLowerCase().startsWith(opening))
-  return (
-    !(isOfOutage(text) || (isRemark(text) && !isDirect) || isFalseLead(text)) &&
-    mayBe(text, 'cause', 'fix', 'event', 'note')
-  )
+  return !isOfOutage(text) && (isDirect || !isRemark(text)) && mayBe(text, 'cause', 'fix', 'event', 'note')
 }
 
-function answersFix(text: string, own: Kind | undefined): boolean {
-  if (own === 'action' || wasInVain(text)) return false
-  if (own === 'fix' || (isRemedy(text) && mayBe(text, 'fix', 'event', 'end'))) return true
-  if (own === 'cause') return !namesCause(text) && !surelyMeans(text, 'cause')
+function answersFix(text: string, wordedKind: Kind | undefined): boolean {
+  if (wordedKind === 'action') return false
+  if (wordedKind === 'fix' || (isRemedy(text) && mayBe(text, 'fix', 'event', 'end'))) return true
+  if (wordedKind === 'cause') return !namesCause(text) && !surelyMeans(text, 'cause')
   const isOther = isRemark(text) || isHedged(text) || surelyMeans(text, 'outage', 'start', 'share', 'detected')
   return !isOther && mayBe(text, 'fix', 'cause', 'event', 'end')
 }
 
-/** Undefined if it's plainly something else. */
-function kindAsked(text: string, own: Kind | undefined, setting: Setting): Kind | undefined {
+/** The kind of entry that the text is as an answer to the open question. Undefined if it's plainly something else. */
+function kindAsked(text: string, wordedKind: Kind | undefined, setting: Setting): Kind | undefined {
   const { asked } = setting
-  if (own === 'talk' || keywords(withoutValues(text)).length === 0 || surelyMeans(text, 'talk', 'change'))
+  if (wordedKind === 'talk' || keywords(withoutValues(text)).length === 0 || surelyMeans(text, 'talk', 'change'))
     return undefined
-  if (!own && isChat(text)) return undefined
-  if (asked === 'actions' && answersActions(text, own)) return 'action'
-  if (asked === 'cause' && answersCause(text, own, setting)) return 'cause'
+  if (!wordedKind && isChat(text)) return undefined
+  if (asked === 'actions' && answersActions(text, wordedKind)) return 'action'
+  if (asked === 'cause' && answersCause(text, wordedKind, setting)) return 'cause'
+  if (asked !== 'fix') return undefined
   // The cause may turn up after its question was skipped.
-  if (
-    asked === 'fix' &&
-    setting.lacks('cause') &&
-    ` ${text}`.includes(' it was ') &&
-    cuesOf(text).end !== END.fix &&
-    answersCause(text, undefined, setting)
-  )
-    return 'cause'
-  if (asked === 'fix' && wasInVain(text)) return 'tried'
-  return asked === 'fix' && answersFix(text, own) ? 'fix' : undefined
+  const mayBeLateCause = setting.lacks('cause') && ` ${text}`.includes(' it was ') && cuesOf(text).end !== END.fix
+  if (mayBeLateCause && answersCause(text, undefined, setting)) return 'cause'
+  if (wasInVain(text)) return 'tried'
+  return answersFix(text, wordedKind) ? 'fix' : undefined
 }
 
 /** In "add an alert, and Tom will write a runbook", each task is an action with an owner and a day of its own. */
@@ -135,14 +130,11 @@ function beginsAction({ text, typed }: Clause, before: readonly Clause[], { turn
   const hasSubject = subjectOf(text, knownWords(turn)) !== undefined
   const lead = textOf(before)
   const isListed = before.at(-1)?.typed.endsWith(typed.startsWith('and ') ? ',' : ';')
-  return (
-    isTask &&
-    keywords(lead).length > 1 &&
-    (hasSubject || isListed || (beginsWithVerb(text) && (beginsWithVerb(lead) || lead.endsWith(')'))))
-  )
+  if (!isTask || keywords(lead).length <= 1) return false
+  return hasSubject || isListed || (beginsWithVerb(text) && (beginsWithVerb(lead) || lead.endsWith(')')))
 }
 
-const givesFigure = (text: string): boolean => (hasTime(text) || valuesIn(text).some(isShare)) && isOfOutage(text)
+const givesFigure = (text: string): boolean => hasTimeOrImpact(text) && isOfOutage(text)
 
 /** Only the small reader ends a running outage, since that has to ask. */
 export const isAllClear = (text: string, { outage, turn }: Setting): boolean =>
@@ -152,26 +144,26 @@ export const isAllClear = (text: string, { outage, turn }: Setting): boolean =>
 
 /** Whether a fix begins here, after words on the cause or the outage. */
 function beginsFix({ text }: Clause, lead: string, { asked }: Setting): boolean {
-  const before = ownKind(lead)
+  const before = kindByWords(lead)
   const isOther = before === undefined ? asked === 'cause' || isOfOutage(lead) : before !== 'fix'
   return isOther && isRemedy(text) && surelyMeans(text, 'fix') && keywords(lead).length > 0
 }
 
 /** Whether a clause surely is of another kind than the words before it. */
 function changesKind(clause: Clause, lead: string, setting: Setting): boolean {
-  const before = ownKind(lead)
-  const own = ownKind(clause.text)
+  const before = kindByWords(lead)
+  const wordedKind = kindByWords(clause.text)
   if (clause.typed.startsWith('because') && !before) return tellsOfTrouble(lead) && isOfOutage(lead)
-  if (own === 'action') return !beginsWithVerb(lead) && !assignmentIn(lead, setting.turn)
-  if (before === 'tried' || wasInVain(lead)) return own === 'fix' || clause.typed.startsWith('then')
-  if (own === 'fix') return beginsFix(clause, lead, setting)
-  return own === 'cause' && (isFalseLead(lead) || before === 'talk' || isOfOutage(lead))
+  if (wordedKind === 'action') return !beginsWithVerb(lead) && !assignmentIn(lead, setting.turn)
+  if (before === 'tried' || wasInVain(lead)) return wordedKind === 'fix' || clause.typed.startsWith('then')
+  if (wordedKind === 'fix') return beginsFix(clause, lead, setting)
+  return wordedKind === 'cause' && (isFalseLead(lead) || before === 'talk' || isOfOutage(lead))
 }
 
 /** A task, a figure and a clause of another kind each begin a piece of their own. */
 function beginsPiece(clause: Clause, last: readonly Clause[], used: readonly Clause[], setting: Setting): boolean {
   const lead = textOf(last)
-  const before = ownKind(lead)
+  const before = kindByWords(lead)
   if (before === 'action' || (setting.asked === 'actions' && answersActions(lead, before) && !saysUnknown(lead)))
     return beginsAction(clause, last, setting)
   const isApart = (each: Clause): boolean =>
@@ -183,12 +175,8 @@ function beginsPiece(clause: Clause, last: readonly Clause[], used: readonly Cla
 function isListOfTasks(sentence: readonly Clause[], { asked, turn }: Setting): boolean {
   const isItem = ({ text }: Clause): boolean =>
     keywords(text).length > 0 && !assignmentIn(text, turn) && !subjectOf(text, knownWords(turn))
-  return (
-    asked === 'actions' &&
-    sentence.length > 2 &&
-    sentence.at(-1)?.typed.startsWith('and ') === true &&
-    sentence.every(isItem)
-  )
+  const endsWithAnd = sentence.at(-1)?.typed.startsWith('and ') === true
+  return asked === 'actions' && sentence.length > 2 && endsWithAnd && sentence.every(isItem)
 }
 
 /** Each clause is compared with those before it, so reading them all would take quadratic time in a sentence of hundreds. */
@@ -218,7 +206,7 @@ function withAssignment(action: string, next: string, { turn }: Setting): string
 }
 
 /** "Sadly that made it worse" takes back the fix before it, and "Tom, by Friday" belongs to the action before it. */
-function joined(last: Piece | undefined, next: Piece, setting: Setting): Piece | undefined {
+function mergePieces(last: Piece | undefined, next: Piece, setting: Setting): Piece | undefined {
   const clauses = [...(last?.clauses ?? []), ...next.clauses]
   if (last?.kind === 'fix' && wasInVain(next.text) && !isRemedy(next.text))
     return { kind: 'tried', text: `${last.text}. ${next.text}`, clauses }
@@ -247,7 +235,7 @@ function belongsToDetection(clauses: readonly Clause[], last: Piece, { asked }: 
   const [first] = clauses
   const text = textOf(clauses)
   const isSameSentence = first?.sentence === last.clauses[0]?.sentence
-  const isSymptom = isSameSentence && asked !== 'cause' && ownKind(text) === 'cause' && !namesCause(text)
+  const isSymptom = isSameSentence && asked !== 'cause' && kindByWords(text) === 'cause' && !namesCause(text)
   return (isSymptom || first?.typed.startsWith('because') === true) && surelyMeans(last.text, 'detected')
 }
 
@@ -260,54 +248,51 @@ function wordsFor(kind: Kind, clauses: readonly Clause[], isBecause: boolean): s
   return isBecause ? text.replace(/^of /, '') : text
 }
 
-function pieceOf(
-  clauses: readonly Clause[],
-  last: Piece | undefined,
-  used: readonly Clause[],
-  setting: Setting,
-): Piece {
+/** Decides which kind of entry a group of clauses is. */
+function pieceOf(clauses: Clause[], last: Piece | undefined, used: readonly Clause[], setting: Setting): Piece {
   const text = textOf(clauses)
   const followsTrouble = last !== undefined && tellsOfTrouble(last.text)
   const isBecause = clauses[0]?.typed.startsWith('because') === true && followsTrouble && !isHedged(text)
   if (last && belongsToDetection(clauses, last, setting)) return { kind: 'other', text, clauses }
-  const own = isBecause ? 'cause' : ownKind(text)
+  const wordedKind = isBecause ? 'cause' : kindByWords(text)
   const hasFigure = clauses.some((clause) => used.includes(clause))
   if (isAllClear(text, setting)) return { kind: 'other', text, clauses }
-  if (hasFigure && own !== 'cause' && own !== 'fix') return { kind: 'talk', text, clauses }
-  if (saysUnknown(text) && clauses.length === 1 && !own && valuesIn(text).length === 0)
+  if (hasFigure && wordedKind !== 'cause' && wordedKind !== 'fix') return { kind: 'talk', text, clauses }
+  if (saysUnknown(text) && clauses.length === 1 && !wordedKind && valuesIn(text).length === 0)
     return { kind: 'talk', text, clauses }
   // Beside a figure, a word or two only lead up to that.
   const isFiller = used.length > 0 && keywords(text).length < 2
-  const asked = hasFigure || isFiller ? undefined : kindAsked(text, own, setting)
-  const kind = asked ?? own ?? 'other'
-  return { kind, text: wordsFor(kind, clauses, isBecause), clauses, isByQuestion: kind !== own }
+  const asked = hasFigure || isFiller ? undefined : kindAsked(text, wordedKind, setting)
+  const kind = asked ?? wordedKind ?? 'other'
+  return { kind, text: wordsFor(kind, clauses, isBecause), clauses, isByQuestion: kind !== wordedKind }
 }
 
 /** "Both by Friday" goes for each action before it. */
-function forAll(pieces: readonly Piece[], next: Piece, setting: Setting): Piece[] | undefined {
+function assignToAll(pieces: readonly Piece[], next: Piece, setting: Setting): Piece[] | undefined {
   const { owner, due, isForAll } = assignmentIn(next.text, setting.turn) ?? {}
-  const each = { ...next, text: compact([owner, due]).join(', ') }
-  return isForAll
-    ? pieces.map((piece) => (piece.kind === 'action' && joined(piece, each, setting)) || piece)
-    : undefined
+  if (!isForAll) return undefined
+  const assignment = { ...next, text: compact([owner, due]).join(', ') }
+  return pieces.map((piece) => (piece.kind === 'action' && mergePieces(piece, assignment, setting)) || piece)
 }
 
-/** @param used the clauses that have given a figure */
+/** Adds the next piece, or merges it into those that it belongs to. */
+function withPiece(pieces: readonly Piece[], next: Piece, setting: Setting): Piece[] {
+  const last = pieces.at(-1)
+  const assigned = last?.kind === 'action' && assignToAll(pieces, next, setting)
+  if (assigned) return assigned
+  const both = mergePieces(last, next, setting)
+  return both ? pieces.with(-1, both) : [...pieces, next]
+}
+
+/** "A bad deploy, we rolled it back" gives a cause and a fix. `used` are the clauses that have given a figure. */
 export function piecesIn(clauses: readonly Clause[], used: readonly Clause[], setting: Setting): Piece[] {
   const sentences = Map.groupBy(clauses, ({ sentence }) => sentence).values()
-  const pieces: Piece[] = []
+  let pieces: Piece[] = []
   for (const group of sentences.flatMap((sentence) => groupsOf(sentence, used, setting))) {
     // Once one sentence has answered the question, a fix in the next one is no part of that.
-    const isAnswered = pieces.some(({ kind }) => kind === setting.asked) && ownKind(textOf(group)) === 'fix'
+    const isAnswered = pieces.some(({ kind }) => kind === setting.asked) && kindByWords(textOf(group)) === 'fix'
     const piece = pieceOf(group, pieces.at(-1), used, isAnswered ? { ...setting, asked: undefined } : setting)
-    const shared = pieces.at(-1)?.kind === 'action' ? forAll(pieces, piece, setting) : undefined
-    if (shared) {
-      pieces.splice(0, pieces.length, ...shared)
-      continue
-    }
-    const both = joined(pieces.at(-1), piece, setting)
-    if (both) pieces.splice(-1, 1, both)
-    else pieces.push(piece)
+    pieces = withPiece(pieces, piece, setting)
   }
   return pieces
 }

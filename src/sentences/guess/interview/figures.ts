@@ -1,5 +1,6 @@
 // Reads the figures in an answer that the review lacks. One that differs from the record is a correction, which is left to the small reader.
 
+import { compact } from '../../../core/reply.ts'
 import {
   answeredPhases,
   assumable,
@@ -29,8 +30,7 @@ import { hasSeveralImpacts } from '../../trouble/parts.ts'
 import { namesOnlyHoliday, statedDay } from '../../trouble/stated-day.ts'
 import { deniedSuccess, failedPercent } from '../../trouble/stated-impact.ts'
 import { hitsEverybody } from '../../trouble/unmarked-impact.ts'
-import { isOnlyValue } from './certainty.ts'
-import { type Clause, takesBack } from './clauses.ts'
+import { type Clause, hasTimeOfDay, isOnlyValue, takesBack, typedText } from './clauses.ts'
 import { type Moment, type StatedTimes, timesIn } from './times.ts'
 
 export interface AnsweredFigures extends Partial<Record<Moment | 'length', Ms | undefined>> {
@@ -50,9 +50,6 @@ const isOfAll = hasAnyOf(
   'all, every, everything, everyone, everybody, nobody, no one, full, fully, total, totally, complete, completely, whole, hard down',
 )
 const isLimited = hasAnyOf('not, t, almost, nearly, except, only, some, most, who, with, on, in, using, from')
-
-const hasTimeOfDay = ({ text }: Clause): boolean =>
-  valuesIn(text).some(({ kind }) => kind === 'time' || kind === 'range')
 
 /** Whoever is asked for an impact may write "30", "a quarter" or "all of them". */
 function askedImpact(typed: string): number | undefined {
@@ -108,13 +105,8 @@ function impactOfClause(clause: Clause, setting: Setting): string | undefined {
 }
 
 /** A number wins over "all", as in "all EU users, so about 30%". */
-function impactIn(
-  clauses: readonly Clause[],
-  timed: readonly Clause[],
-  message: string,
-  setting: Setting,
-): Pick<AnsweredFigures, 'share' | 'used'> {
-  const whole = clauses.map(({ typed }) => typed).join(' ')
+function impactIn(clauses: readonly Clause[], timed: readonly Clause[], message: string, setting: Setting) {
+  const whole = typedText(clauses)
   if (!setting.lacks('share') || hasSeveralImpacts(whole) || isOfStage(whole)) return { used: [] }
   const found = clauses.flatMap((clause) => {
     const share = impactOfClause(clause, setting)
@@ -128,7 +120,7 @@ function impactIn(
   const hasUnread = unread.some(({ text }) => !surelyMeans(text, 'cause', 'action'))
   // In "since 14:20 only 30%", it's the impact of a phase.
   const isOfPhase = found.some(
-    ({ clause }) => hasTimeOfDay(clause) && (!timed.includes(clause) || !setting.lacks('times')),
+    ({ clause }) => hasTimeOfDay(clause.text) && (!timed.includes(clause) || !setting.lacks('times')),
   )
   return other || hasUnread || isOfPhase ? { used: [] } : { share, used: found.map(({ clause }) => clause) }
 }
@@ -137,16 +129,15 @@ function impactIn(
 function correctsDay(whole: string, dated: readonly Clause[], { asked, answered = '' }: Setting): boolean {
   const isBare = dated.every(({ text }) => !hasOtherTopic(withoutDenied(text)))
   if (!isBare) return PAST.test(whole) && CORRECTS.test(whole)
-  const mayBeDue = [asked ?? '', answered].some((key) =>
-    ['actions', 'owner', 'due'].some((topic) => key.startsWith(topic)),
-  )
+  const mayBeDue = ['actions', 'owner', 'due'].some((topic) => asked?.startsWith(topic) || answered.startsWith(topic))
   const followsDay = (CORRECTS.test(whole) || takesBack(whole)) && !mayBeDue && !hasOtherTopic(withoutDenied(whole))
   return PAST.test(whole) || followsDay
 }
 
+/** The outage's day, if the review lacks it or the answer corrects it. */
 function dayIn(clauses: readonly Clause[], setting: Setting): Pick<AnsweredFigures, 'day' | 'used'> {
   const { asked, outage, lacks, turn } = setting
-  const whole = clauses.map(({ typed }) => typed).join(' ')
+  const whole = typedText(clauses)
   const isAhead = (text: string): boolean =>
     FUTURE.test(text) || (FUTURE.test(whole) && !PAST.test(whole)) || words(text).includes('due')
   const isOfDay = (text: string): boolean =>
@@ -166,9 +157,10 @@ function dayIn(clauses: readonly Clause[], setting: Setting): Pick<AnsweredFigur
   return day && isOneDay ? { day, used } : { used: [] }
 }
 
+/** Whether the answer puts the outage before or after noon. */
 function halfIn(clauses: readonly Clause[], { asked, lacks }: Setting): 'am' | 'pm' | undefined {
   if (!lacks('half')) return undefined
-  const text = clauses.map(({ typed }) => typed).join(' ')
+  const text = typedText(clauses)
   const part = partOfDayIn(text)
   const said = words(text.replaceAll('.', '').replace(/\d/g, ' '))
   if (part === 'afternoon' || part === 'evening' || said.includes('pm')) return 'pm'
@@ -201,6 +193,7 @@ function firstTimes(clauses: readonly Clause[], setting: Setting): StatedTimes {
 const isCorrection = (clauses: readonly Clause[]): boolean =>
   clauses.some(({ text }) => CORRECTS.test(text.toLowerCase()) || takesBack(text))
 
+/** The times of an answer that the outage doesn't have yet, read on the day and in the half of it that the answer states. */
 function timesFor(
   clauses: readonly Clause[],
   stated: Pick<AnsweredFigures, 'day' | 'half'>,
@@ -217,36 +210,33 @@ function timesFor(
   // "The logs have errors at 4:05" may be an earlier start.
   const mayBeStart = setting.asked !== 'detected' && hasStart(moved) && (times.detected ?? 0) < startOf(moved)
   const isOpen = lacks('detected', 'times', 'start') || answered === 'detected' || isCorrection(clauses)
-  const takesDetection = isNear && !mayBeStart && isOpen
-  const isNew = { start: !hasStart(moved), end: !hasEnd(moved, turn.now), detected: takesDetection }
   const { start, end, detected, ...rest } = times
   return {
     ...rest,
-    ...(isNew.start && start !== undefined && { start }),
-    ...(isNew.end && end !== undefined && { end }),
-    ...(isNew.detected && detected !== undefined && { detected }),
+    ...(!hasStart(moved) && start !== undefined && { start }),
+    ...(!hasEnd(moved, turn.now) && end !== undefined && { end }),
+    ...(isNear && !mayBeStart && isOpen && detected !== undefined && { detected }),
   }
 }
 
-/** @param message all of it, with its questions */
-export function figuresIn(clauses: readonly Clause[], message: string, given: Setting): AnsweredFigures {
-  const { outage, turn } = given
-  const setting = { ...given, part: partOfDayIn(clauses.map(({ typed }) => typed).join(' ')) ?? given.part }
+/** "Tuesday, 14:00 to 14:30, about 30%" gives a day, a start, an end and an impact. `message` is all of it, with its questions. */
+export function figuresIn(clauses: readonly Clause[], message: string, threadSetting: Setting): AnsweredFigures {
+  const { outage, turn } = threadSetting
+  const setting = { ...threadSetting, part: partOfDayIn(typedText(clauses)) ?? threadSetting.part }
   const dated = dayIn(clauses, setting)
   const half = halfIn(clauses, setting)
   const { written, ...times } = timesFor(clauses, { day: dated.day, half }, setting)
-  const shared = impactIn(clauses, times.used, message, setting)
+  const impact = impactIn(clauses, times.used, message, setting)
   const first = times.start ?? times.end
   const isFirstTime = first !== undefined && outage?.phases[0]?.kind !== 'timed'
   const day = isFirstTime ? dateOf(first, turn.clock.zone) : dated.day
   const placed = day && { phases: answeredPhases({ phases: [phaseOnDay(day, turn.clock)] }, times, turn.clock) }
-  const assumed = Object.entries({
-    day: placed && !dated.day && (outage ? given.lacks('day') : !isRecent(placed, turn.clock)),
-    half: placed && isFirstTime && !setting.part && mayBeAfternoon(written, placed, turn.clock),
-  }).flatMap(([what, isAssumed]) => (isAssumed ? what : []))
+  const assumesDay = placed && !dated.day && (outage ? threadSetting.lacks('day') : !isRecent(placed, turn.clock))
+  const assumesHalf = placed && isFirstTime && !setting.part && mayBeAfternoon(written, placed, turn.clock)
+  const assumed = compact([assumesDay && 'day', assumesHalf && 'half'])
   // A day beside other times is another outage's, or a part of a correction.
-  const keepsDay = dated.used.every((clause) => !hasTimeOfDay(clause) || times.used.includes(clause))
-  if (outage && !keepsDay && (!given.lacks('day') || hasEnd(outage, turn.now))) return { assumed: [], used: [] }
-  const ofHalf = half && given.asked === 'half' ? clauses.slice(0, 1) : []
-  return { ...times, ...shared, day, half, assumed, used: [...dated.used, ...times.used, ...shared.used, ...ofHalf] }
+  const keepsDay = dated.used.every((clause) => !hasTimeOfDay(clause.text) || times.used.includes(clause))
+  if (outage && !keepsDay && (!threadSetting.lacks('day') || hasEnd(outage, turn.now))) return { assumed: [], used: [] }
+  const ofHalf = half && threadSetting.asked === 'half' ? clauses.slice(0, 1) : []
+  return { ...times, ...impact, day, half, assumed, used: [...dated.used, ...times.used, ...impact.used, ...ofHalf] }
 }

@@ -141,10 +141,10 @@ export function undertakingIn(text: string, action: Entry, turn: Turn): Assignme
   if (!who || isPartial || backsOut(text) || PAST.test(text) || valuesIn(rest).length > 0) return undefined
   const said = words(rest.replace(who, ' '))
   const known = keywords(action.text)
-  const own = keywords(said.filter((word) => !isFiller(word)).join(' ')).filter((word) => !known.includes(word))
-  const isOfIt = own.length === 0 || (own.length <= MOST_OWN_WORDS && refersBack(said.slice(-2).join(' ')))
+  const newWords = keywords(said.filter((word) => !isFiller(word)).join(' ')).filter((word) => !known.includes(word))
+  const isOfIt = newWords.length === 0 || (newWords.length <= MOST_OWN_WORDS && refersBack(said.slice(-2).join(' ')))
   // In "I'll write a runbook for it", the article begins another task.
-  const hasOwnObject = own.length > 0 && said.some((word) => word === 'a' || word === 'an')
+  const hasOwnObject = newWords.length > 0 && said.some((word) => word === 'a' || word === 'an')
   if (!isOfIt || hasOwnObject) return undefined
   return { owner: SPEAKER.has(who.toLowerCase()) ? 'me' : capitalized(who), due, isForAll: false }
 }

@@ -1,4 +1,5 @@
-// Reads a message as the answer to a review's open question, or as the wish to begin one. Each becomes the call that a button would make.
+// Reads a message as the answer to a review's open question. It becomes the call that a button would make.
+// For example, after "Who takes it, and by when?", the words "Tom, by Friday" give that action its owner and its day.
 
 import { askToConfirm } from '../../../core/ask-first.ts'
 import { type Call, defined, sloCall } from '../../../core/call.ts'
@@ -50,22 +51,31 @@ import { statedTimes } from '../../trouble/unplaced.ts'
 import { namesAnother } from '../reader/ask-back.ts'
 import { tellsOfGap } from '../reader/readings.ts'
 import { readAssignment, readPartialDue } from './assign.ts'
-import { isOnlyValue, isSigned, isSureAnswer, mayBePause } from './certainty.ts'
-import { isDenial, saysUnknown, splitAnswer, textOf } from './clauses.ts'
+import {
+  isDenial,
+  isOnlyValue,
+  isSigned,
+  isSureAnswer,
+  mayBePause,
+  saysUnknown,
+  splitAnswer,
+  textOf,
+} from './clauses.ts'
 import { isPromise } from './entries.ts'
 import type { AnsweredFigures } from './figures.ts'
 import { figureOptions, sortMessage } from './sort.ts'
 import { isIdiom } from './times.ts'
 
+/** Loads the thread's review, and what it still lacks. */
 export async function openSetting(interview: Interview, context: Context): Promise<Open> {
   const turn = await openReader(context)
   const seen = await threadReview(turn)
   const missing = missingOf(seen, interview, turn)
   const question = missing.find(({ key }) => key === interview.asked)
   const incident = question?.incident ?? missing[0]?.incident ?? countedIncidents(seen).at(-1)
-  const hasLine = (topic: Topic): boolean => seen?.entries.some(({ kind }) => kind === topic) === true
+  const hasEntry = (topic: Topic): boolean => seen?.entries.some(({ kind }) => kind === topic) === true
   const lacks = (...topics: Topic[]): boolean =>
-    incident ? missing.some(({ topic }) => topics.includes(topic)) : !topics.every(hasLine)
+    incident ? missing.some(({ topic }) => topics.includes(topic)) : !topics.every(hasEntry)
   const { answered } = interview
   const { day, part: named } = context.thread.namedDay ?? {}
   // A night's small hours are on the next day, so they mustn't move again once the outage has.
@@ -73,6 +83,9 @@ export async function openSetting(interview: Interview, context: Context): Promi
   const part = named === 'night' && hasMoved ? undefined : named
   return { turn, seen, missing, question, incident, outage: incident, asked: question?.topic, answered, part, lacks }
 }
+
+/** An answer that leaves nothing of its message for other readers. */
+export const wholeAnswer = (call: Call, hasValue: boolean): Answer => ({ call, rest: '', hasValue })
 
 export const slosIn = (text: string, { slos }: Turn): SloRow[] =>
   sloNamesIn(text, withSharedNames(slos)).flatMap(({ from, to }) => slosCalled(text.slice(from, to), slos))
@@ -84,36 +97,33 @@ function reportsOtherDay(sentence: string, { turn, incident, missing }: Open): b
   return DOWN.test(sentence) && hasTime(sentence) && !day.equals(firstDayOf(incident, turn.clock))
 }
 
+/** "Checkout is down again" tells of trouble that is going on now. */
+function reportsNewTrouble(sentence: string, turn: Turn): boolean {
+  const { stated } = splitMessage(sentence)
+  const isFelt = DOWN.test(stated) || OUTAGE.test(stated) || cuesOf(stated).start >= START.symptom
+  const isOurs = isFelt && (OURS.test(stated) || slosIn(stated, turn).length > 0)
+  const isPastTense = words(stated).some((word) => word.endsWith('ed') || word === 'couldn')
+  return (isOurs || (tellsOfTrouble(stated) && namesAnother(stated))) && isPresent(stated) && !isPastTense
+}
+
+function reportsFurtherOutage(sentence: string): boolean {
+  const isAnother = (clause: string): boolean => namesAnother(clause) && surelyMeans(clause, 'outage', 'start')
+  return isRelapse(sentence) || clausesOf(sentence).some(isAnother) || (cuesOf(sentence).comesBack && hasTime(sentence))
+}
+
 /** New trouble, another outage, a time when it worked and an order to log one are never an answer. */
 function isOtherMatter(text: string, open: Open): boolean {
   const { turn, incident } = open
-  const told = sentencesOf(text).filter((sentence) => !isPromise(sentence) && !WHAT_IF.test(sentence))
-  const isOurs = (sentence: string): boolean => OURS.test(sentence) || slosIn(sentence, turn).length > 0
-  const isFailing = (sentence: string): boolean => {
-    const { stated } = splitMessage(sentence)
-    const isFelt = DOWN.test(stated) || OUTAGE.test(stated) || cuesOf(stated).start >= START.symptom
-    const isPastTense = words(stated).some((word) => word.endsWith('ed') || word === 'couldn')
-    const isNews = (isFelt && isOurs(stated)) || (tellsOfTrouble(stated) && namesAnother(stated))
-    return isNews && isPresent(stated) && !isPastTense
-  }
-  const isFurther = (sentence: string): boolean => {
-    const comesBack = clausesOf(sentence).some(
-      (clause) => namesAnother(clause) && surelyMeans(clause, 'outage', 'start'),
-    )
-    return isRelapse(sentence) || comesBack || (cuesOf(sentence).comesBack && hasTime(sentence))
-  }
   const named = slosIn(text, turn)
-  const isOfOtherSlo =
-    incident?.slo &&
-    named.length > 0 &&
-    named.every(({ id }) => id !== incident.slo) &&
-    (hasTime(text) || DOWN.test(text))
-  return (
-    Boolean(isOfOtherSlo) ||
-    splitMessage(text).asksToLog ||
-    tellsOfGap(text) ||
-    told.some((sentence) => isFailing(sentence) || isFurther(sentence) || reportsOtherDay(sentence, open))
-  )
+  const namesOtherSlo = incident?.slo && named.length > 0 && named.every(({ id }) => id !== incident.slo)
+  if (namesOtherSlo && (hasTime(text) || DOWN.test(text))) return true
+  if (splitMessage(text).asksToLog || tellsOfGap(text)) return true
+  return sentencesOf(text)
+    .filter((sentence) => !isPromise(sentence) && !WHAT_IF.test(sentence))
+    .some(
+      (sentence) =>
+        reportsNewTrouble(sentence, turn) || reportsFurtherOutage(sentence) || reportsOtherDay(sentence, open),
+    )
 }
 
 /** "Actually it wasn't the deploy, it was a config change" is a second cause, which asks whether it replaces the first. */
@@ -124,7 +134,7 @@ function readOtherCause(text: string, { seen }: Open): Answer | undefined {
   const cause = textOf(clauses.slice(denied + 1))
   const isCause = cause.toLowerCase().startsWith('it was ') && valuesIn(cause).length === 0
   if (denied < 0 || !isCause || questions.length > 0) return undefined
-  return { call: sloCall('note', { kind: 'cause', text: cause }), rest: '', hasValue: false }
+  return wholeAnswer(sloCall('note', { kind: 'cause', text: cause }), false)
 }
 
 const NOTHING = wordSet('no none nothing nope nobody never')
@@ -230,9 +240,6 @@ function correctionTo(at: Ms, incident: Incident, { seen, answered, turn }: Open
   return questionCandidate(askToConfirm(`Should I change ${incidentName(incident, turn)}: ${change}?`, call))
 }
 
-const isOnlyDetection = (values: object): boolean =>
-  Object.keys(values).every((name) => name === 'detected' || name === 'noticed')
-
 /** "It was checkout" and "checkout broke" say what was hit, but "not search" and "ask the search team" don't. */
 function saysWhatWasHit(clause: string, { slos }: Turn): boolean {
   const rest = blankOut(clause, sloNamesIn(clause, withSharedNames(slos)))
@@ -242,8 +249,8 @@ function saysWhatWasHit(clause: string, { slos }: Turn): boolean {
 /** The one SLO that a message names, unless the outage has its own. */
 function namedSlo(text: string, { incident, turn }: Open): string | undefined {
   if (incident?.slo) return undefined
-  const told = incident ? clausesOf(text).filter((clause) => saysWhatWasHit(clause, turn)) : [text]
-  const [slo, other] = new Set(told.flatMap((each) => slosIn(each, turn)))
+  const parts = incident ? clausesOf(text).filter((clause) => saysWhatWasHit(clause, turn)) : [text]
+  const [slo, other] = new Set(parts.flatMap((each) => slosIn(each, turn)))
   return other ? undefined : slo?.name
 }
 
@@ -254,6 +261,7 @@ function mayBeRemark(text: string, { day, half, start, end, length, share, used 
   return !used.some((clause) => isSureAnswer(clause.text))
 }
 
+/** The call that saves all the figures and entries of a message, as in "30% failed, and the cause was DNS". */
 export function readSorted(text: string, open: Open): Answer | undefined {
   const { question, incident } = open
   const { figures, lines, rest, isUnknown } = sortMessage(text, open)
@@ -262,18 +270,15 @@ export function readSorted(text: string, open: Open): Answer | undefined {
   const name = namedSlo(text, open)
   const values = defined({ ...figureOptions(figures), name: incident && name })
   const hasValue = Object.keys(values).length > 0 && (incident !== undefined || figures.day !== undefined)
-  const hasLine = [lines.cause, lines.fix, lines.tried, lines.actions].some(Boolean)
+  const hasEntry = [lines.cause, lines.fix, lines.tried, lines.actions].some(Boolean)
   const skip = isUnknown && !rest.startsWith(text.slice(0, 8)) ? question?.key : undefined
-  if (!hasValue && !hasLine) return skip ? { call: sloCall('interview', { skip }), rest, hasValue } : undefined
-  const onlyDetects = !hasLine && isOnlyDetection(values)
+  if (!hasValue && !hasEntry) return skip ? { call: sloCall('interview', { skip }), rest, hasValue } : undefined
+  const onlyDetects = !hasEntry && Object.keys(values).every((option) => option === 'detected' || option === 'noticed')
   const which = { incident: incident && shownRefOf(incident), name, skip }
   const unsure = incident && mayBeRemark(text, figures) ? 'yes' : undefined
   const figured = hasValue ? { ...values, assumed: figures.assumed.join(' '), unsure } : {}
-  return {
-    call: sloCall('answer-review', { ...which, ...figured, ...lines }),
-    rest,
-    hasValue: hasValue && !onlyDetects,
-  }
+  const call = sloCall('answer-review', { ...which, ...figured, ...lines })
+  return { call, rest, hasValue: hasValue && !onlyDetects }
 }
 
 /** "It went down at 13:02" starts no outage today if the thread has named another day, or if it isn't 13:02 yet. */
@@ -303,14 +308,11 @@ function inNamedZone(text: string, open: Open): Open {
 
 /** A message that doesn't answer the question, but says what should become of it. */
 function readAboutQuestion(text: string, open: Open): Answer | undefined {
-  const { question } = open
-  if (!question) return undefined
-  if (asksToStop(text)) return { call: sloCall('interview', { stop: 'yes' }), rest: '', hasValue: true }
-  if (declines(text, open)) return { call: sloCall('interview', { skip: question.key }), rest: '', hasValue: true }
-  if (onlyAnnounces(text, open)) return { call: sloCall('interview', { unclear: 'words' }), rest: '', hasValue: true }
-  return isLookingItUp(text, open)
-    ? { call: sloCall('interview', { unclear: 'later' }), rest: '', hasValue: false }
-    : undefined
+  if (!open.question) return undefined
+  if (asksToStop(text)) return wholeAnswer(sloCall('interview', { stop: 'yes' }), true)
+  if (declines(text, open)) return wholeAnswer(sloCall('interview', { skip: open.question.key }), true)
+  if (onlyAnnounces(text, open)) return wholeAnswer(sloCall('interview', { unclear: 'words' }), true)
+  return isLookingItUp(text, open) ? wholeAnswer(sloCall('interview', { unclear: 'later' }), false) : undefined
 }
 
 function readReply(text: string, open: Open): Answer | undefined {
@@ -318,9 +320,9 @@ function readReply(text: string, open: Open): Answer | undefined {
   const answer =
     readAssignment(text, open) ?? readPartialDue(text, open) ?? readOtherCause(text, open) ?? readSorted(text, open)
   const confirmed = answer?.hasValue ? undefined : readYes(text, open)
-  if (confirmed) return { call: confirmed, rest: '', hasValue: true }
+  if (confirmed) return wholeAnswer(confirmed, true)
   if (answer || !isVague(text, open)) return answer
-  return { call: sloCall('interview', { unclear: open.asked }), rest: '', hasValue: false }
+  return wholeAnswer(sloCall('interview', { unclear: open.asked }), false)
 }
 
 /** Undefined if it answers nothing. Somebody else may have written a forward, so that never does. */

@@ -24,10 +24,9 @@ import { surelyMeans } from '../../meanings/review.ts'
 import { lengthWithinRange } from '../../trouble/edges.ts'
 import { unplacedValues } from '../../trouble/unplaced.ts'
 import type { Statements } from '../reader/read.ts'
+import { hasTimeOfDay } from './clauses.ts'
 import { type Sorted, sortMessage } from './sort.ts'
 import { hoursInPart } from './times.ts'
-
-const hasTimeOfDay = (text: string): boolean => valuesIn(text).some(({ kind }) => kind === 'time' || kind === 'range')
 
 /** Times without a day go to the one that the thread has named, until somebody says which it was. */
 function onNamedDay(figures: Figures, text: string, { context, clock }: Turn): Figures {
@@ -84,12 +83,9 @@ function entriesOf({ lines, figures }: Sorted, known: readonly FoundEntry[], tur
   const drafts = unlessRefused(() => draftsIn(lines, turn)) ?? []
   const found = drafts.map((values): FoundEntry => ({ kind: 'line', values }))
   const kept = known.filter(({ values }) => !drafts.some(({ kind }) => kind === values.kind))
-  const isDetected = figures.detected !== undefined && !kept.some(({ values }) => values.role === 'detected')
-  const detection: FoundEntry = {
-    kind: 'line',
-    values: { kind: 'detected', text: '', happenedAt: figures.detected ?? null },
-  }
-  return [...kept, ...found, ...(isDetected ? [detection] : [])]
+  const happenedAt = figures.detected
+  if (happenedAt === undefined || kept.some(({ values }) => values.role === 'detected')) return [...kept, ...found]
+  return [...kept, ...found, { kind: 'line', values: { kind: 'detected', text: '', happenedAt } }]
 }
 
 /** A Yes to the question about trouble stores its figures, so those mustn't have such a length either. */
@@ -104,7 +100,7 @@ async function withoutLoneLengths(stated: Statements, text: string, context: Con
   return { ...stated, findings }
 }
 
-/** Any other statements stay as they are. */
+/** Adds what else the message says to the one outage that the small reader has found. Any other statements stay as they are. */
 export async function completeReport(stated: Statements, text: string, context: Context): Promise<Statements> {
   const outages = stated.findings.filter((each): each is NewOutage => each.kind === 'outage')
   const [first] = outages
@@ -115,26 +111,21 @@ export async function completeReport(stated: Statements, text: string, context: 
   // The ends of that range aren't the outage's.
   if (first.figures.phases[0]?.kind === 'untimed' && lengthWithinRange(text)) return stated
   const turn = await openReader(context)
-  const placed = onNamedDay(withoutLoneLength(first.figures, text, turn), text, turn)
+  const reported = withoutLoneLength(first.figures, text, turn)
+  const placed = onNamedDay(reported, text, turn)
   const sorted = sortMessage(text, settingFor(placed, text, turn))
   const { share, day, start, end, length } = sorted.figures
   const filled = unlessRefused(() => {
-    const values = {
-      day,
-      start,
-      end,
-      length,
-      share: share === undefined ? undefined : impactOf(readImpact(share, turn.clock)),
-    }
+    const impact = share === undefined ? undefined : impactOf(readImpact(share, turn.clock))
+    const values = { day, start, end, length, share: impact }
     const whole = { ...placed, phases: inSequence(answeredPhases(placed, values, turn.clock)) }
     checkTimes(whole, turn.now)
     return whole
   })
-  const figures = withoutUnclear(filled ?? withoutLoneLength(first.figures, text, turn), sorted, turn)
-  const hasMoved =
-    dateOf(startOf(figures), turn.clock.zone).until(dateOf(startOf(first.figures), turn.clock.zone)).days !== 0
+  const figures = withoutUnclear(filled ?? reported, sorted, turn)
+  const isSameDay = dateOf(startOf(figures), turn.clock.zone).equals(dateOf(startOf(first.figures), turn.clock.zone))
   const known = stated.findings.filter((each): each is FoundEntry => each.kind === 'line')
-  const isAsRead = !hasMoved && startOf(placed) === startOf(first.figures)
+  const isAsRead = isSameDay && startOf(placed) === startOf(first.figures)
   const kept = known.filter(({ values }) => isAsRead || !values.happenedAt)
   const entries = (await isGuest(context.asker)) ? [] : entriesOf(sorted, kept, turn)
   // Its other readings are of the figures that it was found with.

@@ -88,21 +88,19 @@ function onlyLeadUpToDetection(pieces: readonly Piece[], figures: AnsweredFigure
 }
 
 /** Small talk isn't kept, and nor are the words that only report the outage. */
-const isWorthKeeping = (text: string): boolean =>
-  chanceOfMeaning(
-    text,
-    keywords(text).length >= FEWEST_KEYWORDS ? ['cause', 'fix', 'event', 'note', 'action'] : ['cause', 'fix'],
-  ) >= 0.5
+function isWorthKeeping(text: string): boolean {
+  const isShort = keywords(text).length < FEWEST_KEYWORDS
+  return chanceOfMeaning(text, isShort ? ['cause', 'fix'] : ['cause', 'fix', 'event', 'note', 'action']) >= 0.5
+}
 
 export function sortMessage(text: string, setting: Setting): Sorted {
   const { clauses, questions } = splitAnswer(text)
-  const figures = figuresIn(beforePromises(clauses, setting), text, setting)
+  const ofOutage = beforePromises(clauses, setting)
+  const figures = figuresIn(ofOutage, text, setting)
   const isUnknown = clauses.slice(0, 2).some((clause) => clause.sentence === 0 && saysUnknown(clause.text))
   const isDoubted = (clause: Clause): boolean =>
     !figures.used.includes(clause) && !namesCulprit(clause.text) && mayCorrect(clause.text, setting)
-  const corrects =
-    (takesBack(clauses[0]?.text ?? '') && (hasValue(text) || isHedged(text))) ||
-    beforePromises(clauses, setting).some(isDoubted)
+  const corrects = (takesBack(clauses[0]?.text ?? '') && (hasValue(text) || isHedged(text))) || ofOutage.some(isDoubted)
   const retracts =
     !setting.lacks('cause') && clauses.slice(0, 2).some((clause) => takesBack(clause.text)) && isDenial(text)
   const beside = { asks: questions.length > 0, isUnknown, corrects, retracts }
@@ -111,7 +109,7 @@ export function sortMessage(text: string, setting: Setting): Sorted {
     .map((piece): Piece => (isAnswer(piece, beside) ? piece : { ...piece, kind: 'other' }))
   const hasFigure = (piece: Piece): boolean => piece.clauses.some((clause) => figures.used.includes(clause))
   const others = all.filter((piece) => isForOthers(piece, setting) && !hasFigure(piece))
-  const left = onlyLeadUpToDetection(others, figures, setting) ? [] : others
+  const unused = onlyLeadUpToDetection(others, figures, setting) ? [] : others
   const pieces = all.filter((piece) => !isForOthers(piece, setting))
   const textsOf = (kind: Kind): string[] => pieces.filter((piece) => piece.kind === kind).map((piece) => piece.text)
   const lines = {
@@ -121,7 +119,7 @@ export function sortMessage(text: string, setting: Setting): Sorted {
     actions: textsOf('action').join('\n'),
     unsorted: textsOf('other').filter(isWorthKeeping).join('\n'),
   }
-  const rest = [...left.map((piece) => `${textOf(piece.clauses)}.`), ...questions].join(' ')
+  const rest = [...unused.map((piece) => `${textOf(piece.clauses)}.`), ...questions].join(' ')
   return { figures, lines, rest, isUnknown }
 }
 

@@ -136,6 +136,7 @@ function edgesOfRange(clause: Clause, { fromTime = '', toTime, fromZone, toZone,
 const hasAlternatives = (text: string, values: readonly ScannedValue[]): boolean =>
   values.some(({ to }, at) => at < values.length - 1 && words(text.slice(to, values[at + 1]?.from)).includes('or'))
 
+/** "Down at 2, back 20 minutes later" has a start with a time of day in one clause, and an end with an offset in the other. */
 function timesOfClause(clause: Clause, { asked, outage, turn }: Setting): Timed[] {
   const asksTime = ['times', 'start', 'end', 'detected'].includes(asked ?? '') || (asked === 'day' && !outage)
   const kept = withoutDenied(clause.text)
@@ -146,27 +147,27 @@ function timesOfClause(clause: Clause, { asked, outage, turn }: Setting): Timed[
   const usualOffset = (length: ScannedValue): Ms | undefined => (asked === 'detected' ? 1000 * length.value : undefined)
   return values.flatMap((value, at): Timed[] => {
     const { kind, parts = {} } = value
-    const own = text.slice(values[at - 1]?.to ?? 0, values[at + 1] && value.to)
-    if (kind === 'time') return [{ clause, role: roleOf(own), parts }]
-    const isOfOther = !asksTime && surelyMeans(own, 'event', 'fix', 'cause', 'action', 'detected')
+    const nearby = text.slice(values[at - 1]?.to ?? 0, values[at + 1] && value.to)
+    if (kind === 'time') return [{ clause, role: roleOf(nearby), parts }]
+    const isOfOther = !asksTime && surelyMeans(nearby, 'event', 'fix', 'cause', 'action', 'detected')
     if (kind === 'range') return isOfOther ? [] : edgesOfRange(clause, parts)
     const offset = offsetIn(text, value) ?? usualOffset(value)
-    return offset === undefined ? [] : [{ clause, role: roleOf(withoutAnchor(own)), offset }]
+    return offset === undefined ? [] : [{ clause, role: roleOf(withoutAnchor(nearby)), offset }]
   })
 }
 
 /** In "we got paged, around 1:30", another clause says what a sentence's only time is. */
 function inSentence(timed: Timed, all: readonly Timed[], clauses: readonly Clause[]): Timed {
   const { sentence } = timed.clause
-  const own = clauses.filter((clause) => clause.sentence === sentence)
+  const nearby = clauses.filter((clause) => clause.sentence === sentence)
   const isOnly = all.every((each) => each === timed || each.clause.sentence !== sentence)
-  if (timed.role !== 'bare' || !isOnly || own.length === 1) return timed
-  const role = roleOf(textOf(own))
+  if (timed.role !== 'bare' || !isOnly || nearby.length === 1) return timed
+  const role = roleOf(textOf(nearby))
   return role === 'event' ? timed : { ...timed, role }
 }
 
 /** Gives the times that say nothing of themselves to what was asked. A single time is the answer, even if it's some step's. */
-function withAsked(all: readonly Timed[], { asked, lacks }: Setting): Timed[] {
+function withAskedRoles(all: readonly Timed[], { asked, lacks }: Setting): Timed[] {
   const wanted: Moment[] = asked === 'times' || (asked === 'day' && lacks('times')) ? ['start', 'end'] : []
   if (asked === 'start' || asked === 'end' || asked === 'detected') wanted.push(asked)
   if (asked === 'start' && lacks('end')) wanted.push('end')
@@ -187,13 +188,8 @@ function onlyCorrects(all: readonly Timed[], clauses: readonly Clause[], { outag
   const text = textOf(clauses)
   const lead = text.slice(0, text.search(/\d/))
   const isTimed = outage?.phases[0]?.kind === 'timed'
-  return (
-    isTimed &&
-    only?.role === 'bare' &&
-    only.parts !== undefined &&
-    !other &&
-    (takesBack(lead) || withoutDenied(text) !== text)
-  )
+  const isOneBareTime = only?.role === 'bare' && only.parts !== undefined && !other
+  return isTimed && isOneBareTime && (takesBack(lead) || withoutDenied(text) !== text)
 }
 
 const asCorrected = (timed: Timed): Timed => ({ ...timed, role: 'corrected' })
@@ -224,38 +220,36 @@ function onDay(parts: Parts, day: string, { part, turn: { clock, now } }: Settin
   return isJustPm ? later : at + hoursInPart(time, part) * HOUR_MS
 }
 
-/** What a message's next time is read against. */
-interface Reading {
-  readonly day: string
-  readonly isNewDay: boolean
-  readonly start: Ms | undefined
-  readonly previous: Ms | undefined
-}
+/** What a time is read against: the outage's day, its start, the message's time before it, and the time that it should be near. */
+type Anchors = { readonly day: string } & Readonly<Record<'start' | 'previous' | 'near', Ms | undefined>>
 
-function instantOf({ role, parts, offset = 0 }: Timed, reading: Reading, setting: Setting): Ms | undefined {
-  const { day, isNewDay, start, previous } = reading
-  const { outage, turn } = setting
+function instantOf({ role, parts, offset = 0 }: Timed, anchors: Anchors, setting: Setting): Ms | undefined {
+  const { day, start, previous, near } = anchors
+  const { clock } = setting.turn
   if (!parts) {
     const from = role === 'detected' ? start : (previous ?? start)
     return from === undefined ? undefined : from + offset
   }
-  if (parts.ago ?? parts.day ?? parts.onDay) return readTime(parts, turn.clock)
-  if (role === 'end' && start !== undefined) return readTimeAfter(start, parts, turn.clock)
-  const known = outage?.phases[0]?.kind === 'timed' && !isNewDay ? startOf(outage) : undefined
-  const near = previous ?? known
-  if (near !== undefined) return nearest(parts, near, setting)
-  return onDay(parts, day, setting)
+  if (parts.ago ?? parts.day ?? parts.onDay) return readTime(parts, clock)
+  if (role === 'end' && start !== undefined) return readTimeAfter(start, parts, clock)
+  return near === undefined ? onDay(parts, day, setting) : nearest(parts, near, setting)
 }
 
+/** Turns the times into instants in their order, and keeps the first one for each role. */
 function instantsOf(all: readonly Timed[], day: string, isNewDay: boolean, setting: Setting): StatedTimes {
-  const { outage } = setting
-  const knownStart = outage && hasStart(outage) && !isNewDay ? startOf(outage) : undefined
+  const outage = isNewDay ? undefined : setting.outage
+  const knownStart = outage && hasStart(outage) ? startOf(outage) : undefined
+  const knownTime = outage?.phases[0]?.kind === 'timed' ? startOf(outage) : undefined
   const found: Partial<Record<Moment | 'corrected', Ms>> = {}
   const used: Clause[] = []
   let previous: Ms | undefined
   for (const timed of all) {
     const { role, clause } = timed
-    const at = instantOf(timed, { day, isNewDay, start: found.start ?? knownStart, previous }, setting)
+    const at = instantOf(
+      timed,
+      { day, start: found.start ?? knownStart, previous, near: previous ?? knownTime },
+      setting,
+    )
     previous = at ?? previous
     // The time to detect counts from the start, so until there's one, a detection is an event like any other.
     const isEarly = role === 'detected' && knownStart === undefined && !all.some((each) => each.role === 'start')
@@ -280,17 +274,14 @@ export function isIdiom({ text, from }: ScannedValue, clause: string): boolean {
 
 /** Such as "it lasted 40 minutes", but not "the rollback took 40 minutes". */
 function lengthIn(clauses: readonly Clause[], { asked }: Setting): Pick<StatedTimes, 'length' | 'used'> {
+  if (asked === 'detected' || asked === 'share') return { used: [] }
   const [found, other] = clauses.flatMap((clause) => {
-    const [value, second] = valuesIn(withoutDenied(clause.text)).filter(
-      (each) => each.kind === 'length' && !isIdiom(each, clause.text),
-    )
+    const affirmed = withoutDenied(clause.text)
+    const [value, second] = valuesIn(affirmed).filter((each) => each.kind === 'length' && !isIdiom(each, clause.text))
     if (!value || second || 1000 * value.value >= 2 * DAY_MS || offsetIn(clause.text, value) !== undefined) return []
     const isOfOutage = !hasOtherTopic(clause.text) || chanceOfMeaning(clause.text, ['outage', 'end']) >= LIKELY
-    const said = withoutDenied(clause.text)
-    const isExact = !isLowerBound(value, said) && !mayBeOfEach(textOf(clauses))
-    return isOfOutage && isExact && asked !== 'detected' && asked !== 'share'
-      ? { length: 1000 * value.value, used: [clause] }
-      : []
+    const isExact = !isLowerBound(value, affirmed) && !mayBeOfEach(textOf(clauses))
+    return isOfOutage && isExact ? { length: 1000 * value.value, used: [clause] } : []
   })
   return found && !other ? found : { used: [] }
 }
@@ -303,7 +294,7 @@ export function timesIn(clauses: readonly Clause[], day: string, isNewDay: boole
   const all = clauses
     .flatMap((clause) => timesOfClause(clause, setting))
     .map((each, _, found) => inSentence(each, found, clauses))
-  const timed = onlyCorrects(all, clauses, setting) ? all.map(asCorrected) : withAsked(all, setting)
+  const timed = onlyCorrects(all, clauses, setting) ? all.map(asCorrected) : withAskedRoles(all, setting)
   const moments = unlessRefused(() => instantsOf(timed, day, isNewDay, setting)) ?? { used: [] }
   const hasBoth = moments.start !== undefined && moments.end !== undefined
   const lasted = setting.lacks('times', 'start', 'end') && !hasBoth ? lengthIn(clauses, setting) : { used: [] }

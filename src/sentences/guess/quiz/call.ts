@@ -18,7 +18,7 @@ const AFTER_CUE =
 const BEFORE_QUESTION = /[\p{L}-]+(?: [\p{L}-]+)?(?= (?:quiz|questions?)\b)/giu
 
 /** The topics of a sentence, and the sentence without them. After "about", "on" or "practise" an unknown name counts too, so that it's refused. */
-export function topicsSaid(text: string, library: Services['library']): { names: string; left: string } {
+export function topicsIn(text: string, library: Services['library']): { names: string; left: string } {
   const isTopic = (name: string): boolean => topicNamed(name, library) !== undefined
   const [cued = '', after = ''] = AFTER_CUE.exec(text) ?? []
   if (after) return { names: after, left: text.replace(cued, ' ') }
@@ -41,20 +41,20 @@ export interface RefinedCall {
 }
 
 /** The router can hardly tell skipping, pausing and stopping apart, but the kind of date that comes with them can. */
-export function byItsDates(call: Call, said: string): RefinedCall | undefined {
-  const as = (form: string, raw: Raw, left: string): RefinedCall => ({
+export function refineByDates(call: Call, text: string): RefinedCall | undefined {
+  const withForm = (form: string, raw: Raw, rest: string): RefinedCall => ({
     call: asCall({ ...call, form, raw }),
-    left: said,
-    limit: limitIn(left),
+    left: text,
+    limit: limitIn(rest),
   })
-  const [day = ''] = NAMED_DAY.exec(said) ?? []
-  if (call.form === 'resume') return day ? as('pause', { until: day }, said.replace(day, '')) : undefined
+  const [day = ''] = NAMED_DAY.exec(text) ?? []
+  if (call.form === 'resume') return day ? withForm('pause', { until: day }, text.replace(day, '')) : undefined
   if (!['skip', 'pause', 'off'].includes(call.form) || Object.keys(call.raw).length > 0) return undefined
-  const period = takeSpots(pause.options, said, 'sentence')
-  if (Object.keys(period.raw).length > 0) return as('pause', period.raw, period.left)
-  const { raw, left } = takeSpots({ days: optional(days, '') }, said, 'sentence')
-  if (raw.days && RECURRING.test(said)) return as('change', {}, left)
-  return day ? as('omit', { day }, said.replace(day, '')) : undefined
+  const period = takeSpots(pause.options, text, 'sentence')
+  if (Object.keys(period.raw).length > 0) return withForm('pause', period.raw, period.left)
+  const { raw, left } = takeSpots({ days: optional(days, '') }, text, 'sentence')
+  if (raw.days && RECURRING.test(text)) return withForm('change', {}, left)
+  return day ? withForm('omit', { day }, text.replace(day, '')) : undefined
 }
 
 const SCORES = wordSet('leaderboard scoreboard scores ranking rankings standings results stats winner winners won')
@@ -73,7 +73,7 @@ export function refineQuiz(call: Call, said: string, library: Services['library'
   if (call.form === 'daily')
     return { call: { ...call, form: Object.keys(call.raw)[0] ? 'change' : 'move' }, left: said }
   const option = TOPIC_OPTIONS[call.form]
-  if (!option) return byItsDates(call, said) ?? { call, left: said, limit: limitIn(said) }
-  const { names, left } = topicsSaid(said, library)
+  if (!option) return refineByDates(call, said) ?? { call, left: said, limit: limitIn(said) }
+  const { names, left } = topicsIn(said, library)
   return { call: names ? { ...call, raw: { ...call.raw, [option]: names } } : call, left }
 }

@@ -1,14 +1,18 @@
-// Free words about the quiz: a change of its schedule, and a request that nothing else has read.
+// Free words about the quiz: a change of its schedule, a pause, and a request that nothing else has read.
+// For example, "post the quiz every day at 9" becomes a call of `quiz change` with that time and those days.
 
+import { decodePress } from '../../../core/buttons.ts'
 import { type Call, homeCall, quizCall, type Raw } from '../../../core/call.ts'
-import type { Context, ReaderContext } from '../../../core/context.ts'
+import type { Context } from '../../../core/context.ts'
 import type { Candidate } from '../../../core/grammar/candidate.ts'
 import type { Message } from '../../../core/message.ts'
+import { labelKey } from '../../../core/run/short-answer.ts'
+import type { Thread } from '../../../core/thread.ts'
 import { getSchedule } from '../../../features/quiz/daily/schedule.ts'
 import { topicNamed } from '../../../features/quiz/focus.ts'
 import { withQuiz } from '../../../features/quiz/store.ts'
 import { listText } from '../../../lib/format/text.ts'
-import { quoted, Refusal } from '../../../lib/refusal.ts'
+import { quoted, Refusal, unlessRefused } from '../../../lib/refusal.ts'
 import { isStop, words } from '../../../lib/search/words.ts'
 import { withoutValues } from '../../../values/outage/vocabulary.ts'
 import { wordSet } from '../../../values/scan/words-beside.ts'
@@ -16,19 +20,30 @@ import { days, readDays, writeDays } from '../../../values/schedule.ts'
 import { LONGEST_SENTENCE } from '../../analyse.ts'
 import type { Intent, Rule } from '../intent.ts'
 import { isUnanswered } from '../intents/ask-back.ts'
-import { byItsDates, topicsSaid } from './call.ts'
+import { saysAny } from '../last-sum.ts'
+import { refineByDates, topicsIn } from './call.ts'
 import { DROPPING, readSchedule, type ScheduleWords } from './schedule.ts'
 
-export const isScheduleChange = ({ command, form }: Call): boolean =>
-  command === 'quiz' && ['change', 'move'].includes(form)
+const isQuizCall = ({ command, form }: Call, ...forms: string[]): boolean => command === 'quiz' && forms.includes(form)
+const isScheduleChange = (call: Call): boolean => isQuizCall(call, 'change', 'move')
+
+/** The call behind the last reply's Yes, unless it was too long for its button. */
+function offeredCall({ lastReply }: Thread): Call | undefined {
+  const token = lastReply?.tokens[labelKey('Yes')]
+  const press = token && unlessRefused(() => decodePress(token))
+  return press && 'call' in press ? press.call : undefined
+}
+
+/** The values of a schedule that still waits for a value or a Yes. */
+function offeredSchedule({ thread }: Context): Raw | undefined {
+  const call = thread.lastReply?.awaits?.call ?? offeredCall(thread)
+  return call && isScheduleChange(call) ? call.raw : undefined
+}
 
 /** What a message changes, on top of the schedule that was just offered or else the channel's. */
-async function scheduleIn(
-  { unquotedText }: Message,
-  context: Context,
-  offered: Raw | undefined,
-): Promise<ScheduleWords & { call: Call }> {
+async function scheduleIn({ unquotedText }: Message, context: Context): Promise<ScheduleWords & { call: Call }> {
   const { asker } = context
+  const offered = offeredSchedule(context)
   const saved = await withQuiz(context, ({ store }) => getSchedule(store, asker, asker.now))
   const known = {
     ...(saved && { time: saved.time, days: writeDays(saved.days), topics: saved.topics.join(', ') }),
@@ -41,12 +56,9 @@ async function scheduleIn(
 }
 
 function noPlaceInSchedule(strayWords: readonly string[]): Refusal {
-  if (strayWords[0]?.endsWith('board'))
-    return new Refusal(
-      'left-over',
-      `I can only post questions on a schedule, not the ${quoted(strayWords[0])}.`,
-      '/quiz board',
-    )
+  const [first] = strayWords
+  if (first?.endsWith('board'))
+    return new Refusal('left-over', `I can only post questions on a schedule, not the ${quoted(first)}.`, '/quiz board')
   const message = `I can't fit ${listText(strayWords.map((each) => quoted(each)))} into a schedule, so I haven't changed anything. When should I post the daily question? Say it like “quiz at 9am Berlin time on weekdays”.`
   return new Refusal('left-over', message, '/quiz daily 09:00 Europe/Berlin weekdays')
 }
@@ -107,35 +119,25 @@ function undatedOccasion({ unquotedText }: Message, { raw }: Call): string | und
   return found && QUIZ_WORDS.has(words(found)[0] ?? '') ? found.slice(found.indexOf(' ') + 1) : found
 }
 
-function refuseOccasion(message: Message, call: Call): void {
-  const occasion =
-    call.command === 'quiz' &&
-    PAUSE_FORMS.includes(call.form) &&
-    message.text.length <= LONGEST_SENTENCE &&
-    undatedOccasion(message, call)
+function refuseOccasion(message: Message, call: Call): undefined {
+  if (!isQuizCall(call, ...PAUSE_FORMS) || message.text.length > LONGEST_SENTENCE) return
+  const occasion = undatedOccasion(message, call)
   if (!occasion) return
-  throw new Refusal(
-    'left-over',
-    `Which days do you mean by ${quoted(occasion)}? I have no calendar of holidays, so give me dates, as in “skip the quiz on 26 Mar”.`,
-    '/quiz pause until next Monday',
-  )
+  const question = `Which days do you mean by ${quoted(occasion)}? I have no calendar of holidays, so give me dates, as in “skip the quiz on 26 Mar”.`
+  throw new Refusal('left-over', question, '/quiz pause until next Monday')
 }
 
 /** The router takes almost any date beside "quiz" for a pause, but "run the quiz until March" asks for the opposite. */
-function askIfPauseIsMeant({ unquotedText }: Message, call: Call): void {
-  if (call.command !== 'quiz' || call.form !== 'pause') return
-  const said = words(unquotedText)
-  const hasEnd = call.raw.during !== undefined || said.some((word) => ['until', 'till', 'til'].includes(word))
-  const stops = (word: string): boolean =>
-    DROPPING.includes(word) || ['suspend', 'snooze', 'hold', 'break', 'paused'].includes(word)
-  if (!hasEnd || said.some(stops)) return
+function askIfPauseIsMeant({ unquotedText }: Message, call: Call): undefined {
+  if (!isQuizCall(call, 'pause')) return
+  const hasEnd = call.raw.during !== undefined || saysAny(unquotedText, ['until', 'till', 'til'])
+  if (!hasEnd || saysAny(unquotedText, [...DROPPING, 'suspend', 'snooze', 'hold', 'break', 'paused'])) return
   const question =
     'Should the quiz run or pause in that time? To end it on a later day, say “pause the quiz from” and that day.'
   throw new Refusal('which', question).offering([{ label: 'Pause in that time', call }])
 }
 
-const hasWord = ({ unquotedText }: Message, cues: string): boolean =>
-  words(unquotedText).some((word) => cues.split(' ').includes(word))
+const hasWord = ({ unquotedText }: Message, cues: string): boolean => saysAny(unquotedText, cues.split(' '))
 
 const namesTheQuiz = (message: Message): boolean =>
   hasWord(message, 'quiz quizzes') ||
@@ -147,24 +149,19 @@ const onlyAsks = ({ asks, unquotedText }: Message): boolean =>
 
 const whenIn = ({ time, zone, days }: ScheduleWords['raw']): string | undefined => time ?? zone ?? days
 
-const isBareOrder = ({ command, form, raw }: Call): boolean =>
-  command === 'quiz' && ['pause', 'skip', 'off', 'resume', 'now'].includes(form) && Object.keys(raw).length === 0
+const isBareOrder = (call: Call): boolean =>
+  isQuizCall(call, 'pause', 'skip', 'off', 'resume', 'now') && Object.keys(call.raw).length === 0
 
 /** Undefined if the message gives no schedule. Throws a Refusal if a part of one can't be read. */
-async function wholeSchedule(
-  candidate: Candidate,
-  message: Message,
-  context: Context,
-  offered: Raw | undefined,
-): Promise<Candidate | undefined> {
+async function wholeSchedule(candidate: Candidate, message: Message, context: Context): Promise<Candidate | undefined> {
   const { call } = candidate
   const isUnclaimed =
-    (wantsQuiz(message) || offered) &&
+    (wantsQuiz(message) || offeredSchedule(context)) &&
     !ASKS_ABOUT.test(message.unquotedText) &&
     (call.command === 'concept' || isUnanswered(candidate))
   if (!(isScheduleChange(call) || isUnclaimed || isBareOrder(call)) || message.text.length > LONGEST_SENTENCE)
     return undefined
-  const { raw, strayWords, call: change } = await scheduleIn(message, context, offered)
+  const { raw, strayWords, call: change } = await scheduleIn(message, context)
   const isShifted = hasWord(message, 'later earlier move push shift') && !hasWord(message, 'pause stop skip resume')
   if (!(isScheduleChange(call) || isShifted || (isUnclaimed && whenIn(raw)))) return undefined
   // Other things are posted at a time too.
@@ -175,35 +172,34 @@ async function wholeSchedule(
   return { call: change }
 }
 
+/** "No quiz tomorrow" skips that day. */
 function skipAsked(message: Message): Candidate | undefined {
   const said = message.unquotedText
   if (!/\bno quiz\b/i.test(said) || ASKS_ABOUT.test(said)) return undefined
-  const meant = byItsDates(quizCall('skip'), said)
+  const meant = refineByDates(quizCall('skip'), said)
   if (!meant) return undefined
   refuseOccasion(message, meant.call)
   return { call: meant.call, unread: meant.limit ? [meant.limit] : [] }
 }
 
+/** "Quiz us on caching" asks a question now, "caching quiz" begins a practice, and anything else gets the help. */
 function quizAsked({ unquotedText }: Message, { library }: Context): Call {
   const [, about] = unquotedText.toLowerCase().split('quiz us ')
-  if (about) return quizCall('now', { topic: topicsSaid(about, library).names })
+  if (about) return quizCall('now', { topic: topicsIn(about, library).names })
   const name = words(unquotedText)
     .filter((word) => word !== 'quiz')
     .join(' ')
   return topicNamed(name, library) ? quizCall('practice', { topics: name }) : quizCall('help')
 }
 
-/** Gives the values of a schedule that waits for its Yes. */
-type Offered<C> = (context: C) => Raw | undefined
-
-const rulesFor = <C extends Context>(offeredSchedule: Offered<C>): readonly Rule<ReaderContext & { context: C }>[] => [
+export const QUIZ_RULES: readonly Rule[] = [
   {
     name: 'other things are paused too',
     after: ['guess'],
     catches: 'pause deploys until Monday',
     leaves: 'can we pause the quiz next week?',
     apply({ call }, message, { thread }) {
-      const isPause = call.command === 'quiz' && [...PAUSE_FORMS, 'resume'].includes(call.form)
+      const isPause = isQuizCall(call, ...PAUSE_FORMS, 'resume')
       if (!isPause || thread.answered?.startsWith('quiz') || !pausesSomethingElse(message)) return undefined
       throw new Refusal('left-over', "I can't tell what to pause or resume, so I haven't changed anything.").offering([
         { label: 'What I post unasked', call: homeCall('help-entry', { ids: 'noise' }) },
@@ -215,21 +211,21 @@ const rulesFor = <C extends Context>(offeredSchedule: Offered<C>): readonly Rule
     after: ['guess'],
     catches: 'skip the quiz on bank holidays',
     leaves: 'can we pause the quiz next week?',
-    apply: ({ call }, message) => void refuseOccasion(message, call),
+    apply: ({ call }, message) => refuseOccasion(message, call),
   },
   {
     name: 'a pause needs a word for it',
     after: ['guess'],
     catches: 'run the quiz until 31 March',
     leaves: 'can we pause the quiz next week?',
-    apply: ({ call }, message) => void askIfPauseIsMeant(message, call),
+    apply: ({ call }, message) => askIfPauseIsMeant(message, call),
   },
   {
     name: 'a schedule is read whole, or asked about',
     after: ['guess'],
     catches: 'post the quiz at 9 unless it rains',
     leaves: 'can we pause the quiz next week?',
-    apply: (candidate, message, { context }) => wholeSchedule(candidate, message, context, offeredSchedule(context)),
+    apply: (candidate, message, { context }) => wholeSchedule(candidate, message, context),
   },
   {
     name: 'a request about the quiz gets a reply',
@@ -245,7 +241,7 @@ const rulesFor = <C extends Context>(offeredSchedule: Offered<C>): readonly Rule
   },
 ]
 
-const scheduleFor = <C extends Context>(offeredSchedule: Offered<C>): Intent<ReaderContext & { context: C }> => ({
+export const QUIZ_SCHEDULE: Intent = {
   name: 'a schedule for the quiz, or a change of the one that was just shown',
   stage: 'label',
   catches: 'post the quiz every day at 9 || actually make it 10',
@@ -255,15 +251,10 @@ const scheduleFor = <C extends Context>(offeredSchedule: Offered<C>): Intent<Rea
     const namesQuiz = namesTheQuiz(message)
     if (!(isShown || namesQuiz) || message.text.length > LONGEST_SENTENCE) return undefined
     if (onlyAsks(message)) return undefined
-    const { raw, strayWords, call } = await scheduleIn(message, context, offeredSchedule(context))
+    const { raw, strayWords, call } = await scheduleIn(message, context)
     // "A quiz on security" may be for now.
     const isLasting = (isShown && !namesQuiz) || hasWord(message, 'daily only topic topics add')
     const isChange = whenIn(raw) ?? (isLasting && (raw.topics ?? raw.level))
     return isChange && strayWords.length === 0 ? { call } : undefined
   },
-})
-
-export const quizRequests = <C extends Context>(offered: Offered<C>) => ({
-  schedule: scheduleFor(offered),
-  rules: rulesFor(offered),
-})
+}

@@ -19,46 +19,33 @@ import type { TextRange } from '../../../values/types.ts'
 import { blankOut } from '../../../values/values.ts'
 import { countIn } from '../../forms/templates/slots.ts'
 
-const list = (words: string): readonly string[] => words.split(/\s+/)
+const wordList = (words: string): readonly string[] => words.split(/\s+/)
 
 const FILLER =
-  list(`a about actually an and are around ask asking at based be better bit but by can change channel come configure could
+  wordList(`a about actually an and are around ask asking at based be better bit but by can change channel come configure could
   covering create daily do each enable every everybody everyone focus for from get give go going have here hey hi i i'd in instead it
   it's just keep let's lets like little love make me mean meant move need now of ok okay on one only oops our out please pls post posted posting prefer
   put question questions quiz quizzes rather reschedule run running schedule send sending set setup sharp shift should so sorry
   start switch take team thanks that the them then time timezone to topic topics up update us use wait want wants we we'd we're with would
   yes you zone ah hm hmm maybe oh perhaps works`)
-const IDLE_PHRASES = [
-  'a day',
-  'per day',
-  'once a day',
-  'same time',
-  'another time',
-  'turn on',
-  'how about',
-  'what about',
-  'this channel',
-  'is too early',
-  'is too late',
-]
-const WEEKLY = [
-  'weekly',
-  'every week',
-  'each week',
-  'per week',
-  ...list('once twice quiz question').map((word) => `${word} a week`),
-]
+const phraseList = (phrases: string): readonly string[] => phrases.split(/,\s+/)
+const IDLE_PHRASES =
+  phraseList(`a day, per day, once a day, same time, another time, turn on, how about, what about, this channel,
+  is too early, is too late`)
+const WEEKLY = phraseList(
+  'weekly, every week, each week, per week, once a week, twice a week, quiz a week, question a week',
+)
 const ALL_TOPICS = ['all topics', 'any topic', 'everything']
-const OTHER_TIME = list('later earlier')
-export const DROPPING = list(
+const OTHER_TIME = wordList('later earlier')
+export const DROPPING = wordList(
   `no not don't dont never stop drop remove skip skipping cancel exclude excluding except without off pause`,
 )
-const ADDING = list('add also too plus include including well')
+const ADDING = wordList('add also too plus include including well')
 /** These only say nothing beside a word that drops or adds: "leave out", "no more", "as well". */
-const HELPING = list('leave more any as')
-const PARTS_OF_DAY = list('morning mornings afternoon afternoons evening evenings night nights')
-const BEFORE_HOUR = list('at to it that for around meant mean do actually not of from about daily')
-const BESIDE_TOPIC = list('about on covering from topic topics only just instead quiz question questions')
+const HELPING = wordList('leave more any as')
+const PARTS_OF_DAY = wordList('morning mornings afternoon afternoons evening evenings night nights')
+const BEFORE_HOUR = wordList('at to it that for around meant mean do actually not of from about daily')
+const BESIDE_TOPIC = wordList('about on covering from topic topics only just instead quiz question questions')
 
 /** A sentence as it's being read. */
 interface Reading {
@@ -84,13 +71,17 @@ const wordsIn = (text: string): Phrase[] =>
 const among = (words: readonly Phrase[], names: readonly string[]): Phrase[] =>
   words.filter(({ text }) => names.includes(text))
 
+/** The words of the list that haven't been taken yet. */
+const unread = ({ left }: Reading, names: readonly string[]): Phrase[] => among(wordsIn(left), names)
+
 function take(reading: Reading, ...ranges: TextRange[]): void {
   reading.left = blankOut(reading.left, ranges, TAKEN)
 }
 
 /** The longest runs of up to `most` words that fit, from left to right. */
-function find({ left }: Reading, most: number, fits: (phrase: Phrase) => unknown): Phrase[] {
-  const [words, found] = [wordsIn(left), [] as Phrase[]]
+function findPhrases({ left }: Reading, most: number, fits: (phrase: Phrase) => unknown): Phrase[] {
+  const words = wordsIn(left)
+  const found: Phrase[] = []
   for (const [at, { from }] of words.entries()) {
     if (from < (found.at(-1)?.to ?? 0)) continue
     const runs = words.slice(at, at + most).map(({ to }) => ({ from, to, text: left.slice(from, to) }))
@@ -128,39 +119,38 @@ function takeList(reading: Reading, range: TextRange): 'except' | 'plus' | undef
   const out = among(before, ['leave', 'take'])[0] ? among(all, ['out']) : []
   const dropping = [...among(before, DROPPING), ...among(after, ['off', 'excluded']), ...out]
   const adding = [...among(before, ADDING), ...among(after, ['too', 'well', 'included'])]
-  const cues = dropping.length > 1 ? [] : dropping[0] ? dropping : adding
   take(reading, range)
-  if (cues.length === 0) return undefined
-  take(reading, ...cues, ...adding, ...among(all, HELPING))
+  if (dropping.length > 1 || dropping.length + adding.length === 0) return undefined
+  take(reading, ...dropping, ...adding, ...among(all, HELPING))
   return dropping[0] ? 'except' : 'plus'
 }
 
 /** The schedule that is offered names the zone, so an abbreviation may stand for its region. The option asks about any other. */
-function takeZone(reading: Reading, own: string | undefined): string | undefined {
+function takeZone(reading: Reading, usersZone: string | undefined): string | undefined {
   const isOwn = (text: string): boolean => ['my time', 'my timezone', 'local time'].includes(text.toLowerCase())
   const isZone = ({ text }: Phrase): unknown =>
     leadingPlace(` ${text}`)?.length === text.length + 1 ||
     (text.endsWith(' time') && isCity(text)) ||
     zonesUsing(text)[0] ||
     (/[/\d]/.test(text) && zonesMeant(text)[0]) ||
-    (own && isOwn(text))
-  const name = takeWanted(reading, find(reading, 4, isZone))
-  if (!name || isOwn(name)) return name && own
-  const [zone, other] = zonesMeant(name, own)
+    (usersZone && isOwn(text))
+  const name = takeWanted(reading, findPhrases(reading, 4, isZone))
+  if (!name || isOwn(name)) return name && usersZone
+  const [zone, other] = zonesMeant(name, usersZone)
   return other || readOffset(name) ? name : zone
 }
 
 /** "An hour later". It stays unread if it crosses midnight, since the days would move too. */
 function takeShift(reading: Reading): string | undefined {
-  const [way] = among(wordsIn(reading.left), ['later', 'earlier', 'sooner', 'delay', 'back'])
+  const [way] = unread(reading, ['later', 'earlier', 'sooner', 'delay', 'back'])
   const length = way && scan(reading.left).find(({ kind }) => kind === 'length')
-  const pushing = among(wordsIn(reading.left), ['push'])
+  const pushing = unread(reading, ['push'])
   // "Move it back" may be either way.
   if (!way || !length || (way.text === 'back' && !pushing[0])) return undefined
   const minutes =
     minutesOf(reading.known.time ?? '') + length.value / (['earlier', 'sooner'].includes(way.text) ? -60 : 60)
   if (!(Number.isInteger(minutes) && minutes >= 0 && minutes < DAY_MINUTES)) return undefined
-  take(reading, way, length, ...pushing, ...among(wordsIn(reading.left), ['another']))
+  take(reading, way, length, ...pushing, ...unread(reading, ['another']))
   return timeOfDayText(minutes)
 }
 
@@ -168,6 +158,7 @@ function takeShift(reading: Reading): string | undefined {
 const inDigits = (text: string): string =>
   text.replace(/^(0\d)(\d\d)$/, '$1:$2').replace(/\p{L}+/gu, (word) => String(countIn(word) ?? word))
 
+/** The `time` option: "at 9 in the evening" gives "21:00". An hour that may be am or pm is left for the option to ask about. */
 function takeTime(reading: Reading): string | undefined {
   const isTime = (phrase: Phrase): boolean => {
     if (!readTimeOfDay(inDigits(phrase.text)) || phrase.text.toLowerCase().startsWith('at ')) return false
@@ -178,10 +169,10 @@ function takeTime(reading: Reading): string | undefined {
     const isCount = phrase.text.toLowerCase() === 'one' || after[0]?.text.startsWith('qu')
     return cue === 'at' || (!isCount && (cue === '' || BEFORE_HOUR.includes(cue)))
   }
-  const [part] = among(wordsIn(reading.left), PARTS_OF_DAY)
+  const [part] = unread(reading, PARTS_OF_DAY)
   // "In the evening" corrects the hour that was offered.
   const said =
-    takeWanted(reading, find(reading, 5, isTime)) ??
+    takeWanted(reading, findPhrases(reading, 5, isTime)) ??
     (part && reading.isOffered && reading.known.time?.replace(/^0/, ''))
   if (!said) return undefined
   const clock = readTimeOfDay(inDigits(said)) ?? ''
@@ -257,33 +248,29 @@ function takeDays(reading: Reading, sentence: string, hasTime: boolean): string 
     return undefined
   }
 
-  take(reading, ...find(reading, 3, (each) => WEEKLY.includes(each.text.toLowerCase())))
+  take(reading, ...findPhrases(reading, 3, (each) => WEEKLY.includes(each.text.toLowerCase())))
   const addsToList = continuesList(reading) && addedDays[0] && !newDays.some((day) => currentDays.includes(day))
   return writeDays(addsToList ? [...currentDays, ...newDays] : newDays) || text
 }
 
+/** The `topics` option as a whole list: "add caching" gives the current topics and that one. */
 function takeTopics(reading: Reading): string | undefined {
   const { known, context } = reading
   // Any word may be a typo of some term.
   const library = { ...context.library, isNearName: () => false }
-  const [all] = find(reading, 3, ({ text }) => ALL_TOPICS.includes(text.toLowerCase().replace(/ but$/, '')))
+  const [all] = findPhrases(reading, 3, ({ text }) => ALL_TOPICS.includes(text.toLowerCase().replace(/ but$/, '')))
   if (all) take(reading, all)
   const isExcept = all?.text.toLowerCase().endsWith(' but')
   const isFiller = (text: string): boolean =>
     wordsIn(text).every((word) => [...FILLER, ...DROPPING, ...ADDING].includes(word.text))
-  const names = find(reading, 6, ({ text }) => !isFiller(text) && topicNamed(text, library))
-  const gap = names.findIndex(
-    (name, at) =>
-      at > 0 &&
-      wordsIn(reading.left.slice(names[at - 1]?.to, name.from)).some(({ text }) => !['and', 'or'].includes(text)),
-  )
+  const names = findPhrases(reading, 6, ({ text }) => !isFiller(text) && topicNamed(text, library))
+  const breaksList = (between: string): boolean => wordsIn(between).some(({ text }) => !['and', 'or'].includes(text))
+  const gap = names.findIndex((name, at) => at > 0 && breaksList(reading.left.slice(names[at - 1]?.to, name.from)))
   const listed = gap < 0 ? names : names.slice(0, gap)
   const range = { from: listed[0]?.from ?? 0, to: listed.at(-1)?.to ?? 0 }
   const { before, after } = beside(reading, range)
-  const cues = among(
-    [...before.slice(-2), ...after.slice(0, 2)],
-    [...BESIDE_TOPIC.filter((cue) => cue !== 'quiz' || after[0]?.text === cue), ...DROPPING, ...ADDING, 'out'],
-  )
+  const topicCues = BESIDE_TOPIC.filter((cue) => cue !== 'quiz' || after[0]?.text === cue)
+  const cues = among([...before.slice(-2), ...after.slice(0, 2)], [...topicCues, ...DROPPING, ...ADDING, 'out'])
   if (listed.length === 0 || !(cues[0] || isExcept)) return all && 'all'
   const ids = listed.map(({ text }) => topicNamed(text, library))
   const current = known.topics && !all ? topicsKind.read(known.topics, context) : []
@@ -305,6 +292,7 @@ export interface ScheduleWords {
   readonly lacksTime: boolean
 }
 
+/** "Quiz at 9am on weekdays unless it rains" gives a time and days, and the last three words as stray. */
 export async function readSchedule(sentence: string, start: Omit<Reading, 'left'>): Promise<ScheduleWords> {
   const text = sentence.replaceAll('’', "'").replace(/^no[,.!] /i, '')
   const reading = { ...start, left: text }
@@ -312,16 +300,12 @@ export async function readSchedule(sentence: string, start: Omit<Reading, 'left'
   const time = takeShift(reading) ?? takeTime(reading)
   const days = takeDays(reading, text, time !== undefined)
   const topics = takeTopics(reading)
-  const level = levelNamed(
-    takeWanted(
-      reading,
-      find(reading, 1, (word) => levelNamed(word.text)),
-    ) ?? '',
-  )
-  const phrases = find(reading, 3, (each) => IDLE_PHRASES.includes(each.text.toLowerCase()))
+  const levelWords = findPhrases(reading, 1, (word) => levelNamed(word.text))
+  const level = levelNamed(takeWanted(reading, levelWords) ?? '')
+  const phrases = findPhrases(reading, 3, (each) => IDLE_PHRASES.includes(each.text.toLowerCase()))
   // "For a day" says how long, and not how often.
   take(reading, ...phrases.filter((each) => !text.slice(0, each.to).toLowerCase().endsWith('for a day')))
-  const lacksTime = !time && among(wordsIn(reading.left), [...PARTS_OF_DAY, ...OTHER_TIME]).length > 0
+  const lacksTime = !time && unread(reading, [...PARTS_OF_DAY, ...OTHER_TIME]).length > 0
   const idle = [...FILLER, ...(start.known.time ? [] : ['add']), ...(time ? [] : PARTS_OF_DAY), ...OTHER_TIME]
   const strayWords = reading.left.split(TAKEN).flatMap((part) => {
     const words = wordsIn(part).filter((word) => !idle.includes(word.text))

@@ -12,7 +12,7 @@ import { daysInMessage } from '../../../values/messages.ts'
 import { PLANNED, plannedIn } from '../../../values/outage/planned.ts'
 import { TROUBLE } from '../../../values/outage/roles.ts'
 import { wordSet } from '../../../values/scan/words-beside.ts'
-import type { Clock, TextRange } from '../../../values/types.ts'
+import type { Clock, ScannedValue, TextRange } from '../../../values/types.ts'
 import { blankOut, isShare, namesDay } from '../../../values/values.ts'
 import { isReview, sloOf } from '../../thread.ts'
 import type { Intent } from '../intent.ts'
@@ -65,10 +65,10 @@ function isAnnounced({ text, asks, names }: Message, length: TextRange, clause: 
  * @param end where its length and its day have both been said
  */
 function isPlan({ text, names, values }: Message, end: number): boolean {
-  const said = words(blankOut(text, values).slice(0, end)).filter((word) => !words(names.join(' ')).includes(word))
+  const wordList = words(blankOut(text, values).slice(0, end)).filter((word) => !words(names.join(' ')).includes(word))
   const rest = text.slice(end)
-  const isPlain = said.every((word) => LEADS_ON.has(word) || OF_PLANS.has(word) || PLANNED.test(word))
-  return isPlain && PLANNED.test(said.join(' ')) && !TROUBLE.test(rest) && plannedIn(`planned for ${rest}`) === true
+  const isPlain = wordList.every((word) => LEADS_ON.has(word) || OF_PLANS.has(word) || PLANNED.test(word))
+  return isPlain && PLANNED.test(wordList.join(' ')) && !TROUBLE.test(rest) && plannedIn(`planned for ${rest}`) === true
 }
 
 /** Without a word for the future, "1 September" in November is the one that has passed. */
@@ -76,15 +76,16 @@ const isSoon = (day: Temporal.PlainDate, clock: Clock): boolean => todayOf(clock
 
 /** Whether a day or a period can be the downtime's. In "down for 20 minutes, a fix is coming tomorrow", it's the fix's. */
 function isOfDowntime({ text }: Message, when: TextRange, clause: TextRange): boolean {
-  const said = words(text)
-  if (said.some((word) => PAST.has(word)) || !said.some((word) => DOWNTIME.has(word))) return false
+  const wordList = words(text)
+  if (wordList.some((word) => PAST.has(word)) || !wordList.some((word) => DOWNTIME.has(word))) return false
   return when.from < clause.to && !DEADLINES.has(words(text.slice(0, when.from)).at(-1) ?? '')
 }
 
 /** The days of the downtime, if they're after today. Taking a real outage for a what-if would clear a deploy, so a doubt is a no. */
 function daysAhead(message: Message, length: TextRange, clock: Clock): string[] {
   const days = daysInMessage(message.text)
-  const [day, clause] = [days[0], clauseAround(message.text, length)]
+  const [day] = days
+  const clause = clauseAround(message.text, length)
   if (!day || !isOfDowntime(message, day, clause)) return []
   const saysItself = day.from >= clause.from && ['next', 'tomorrow'].includes(words(day.day)[0] ?? '')
   const meant = days.flatMap((each) => dueDaysMeant(each.day, clock)[0] ?? [])
@@ -92,9 +93,8 @@ function daysAhead(message: Message, length: TextRange, clock: Clock): string[] 
   const isPlanned = isPlan(message, Math.max(day.to, length.to)) && meant.every((each) => isSoon(each, clock))
   // In early May, "20 May" is hardly last year's.
   const isComing = MONTH_IN.test(day.day) && meant.every((each) => todayOf(clock).until(each).days <= COMING_DAYS)
-  return isLater && (saysItself || isComing || isPlanned || isAnnounced(message, length, clause))
-    ? meant.map(String)
-    : []
+  const isAhead = isLater && (saysItself || isComing || isPlanned || isAnnounced(message, length, clause))
+  return isAhead ? meant.map(String) : []
 }
 
 const LATER_TODAY = ['tonight', 'this evening', 'later today']
@@ -103,26 +103,26 @@ const OF_TODAY = wordSet('today tonight goes')
 
 /** "Down today 18:00-18:30" at 17:00. Without such a word, the times may be yesterday's. */
 function isStillToCome({ text, values }: Message, clock: Clock): boolean {
-  const said = words(text)
+  const wordList = words(text)
   const { time, fromTime = time } = values.find(({ kind }) => kind === 'time' || kind === 'range')?.parts ?? {}
   const { hour, minute } = clock.now.toZonedDateTimeISO(clock.zone)
-  const isDowntime = said.some((word) => DOWNTIME.has(word)) && !said.some((word) => PAST.has(word))
-  return isDowntime && said.some((word) => OF_TODAY.has(word)) && minutesOf(fromTime ?? '') > 60 * hour + minute
+  const isDowntime = wordList.some((word) => DOWNTIME.has(word)) && !wordList.some((word) => PAST.has(word))
+  return isDowntime && wordList.some((word) => OF_TODAY.has(word)) && minutesOf(fromTime ?? '') > 60 * hour + minute
 }
 
 /** Whether the downtime is announced for the rest of today. With "another" or "still", it may have begun. */
 function isLaterToday(message: Message, length: TextRange, clock: Clock): boolean {
   const { text, asks, values } = message
   const clause = clauseAround(text, length)
-  const said = words(text)
-  if (!asks && (said.includes('another') || said.includes('still'))) return false
+  const wordList = words(text)
+  if (!asks && (wordList.includes('another') || wordList.includes('still'))) return false
   if (isStillToCome(message, clock)) return true
   const phrases = LATER_TODAY.map((phrase) => {
     const from = text.toLowerCase().indexOf(phrase)
     return { from, to: from + phrase.length }
   })
   // A question whether a time of day would be fine is about its next turn.
-  const asksLeave = asks && said.some((word) => ALLOWED.has(word) || word === 'afford') && !values.some(namesDay)
+  const asksLeave = asks && wordList.some((word) => ALLOWED.has(word) || word === 'afford') && !values.some(namesDay)
   const time = asksLeave ? values.find(({ kind }) => kind === 'time') : undefined
   const when = phrases.find(({ from }) => from >= clause.from) ?? time
   if (!when || !isOfDowntime(message, when, clause)) return false
@@ -144,6 +144,12 @@ function edgesAhead(message: Message, length: TextRange, clock: Clock): string[]
 function unknownName({ text, name, names }: Message): string | undefined {
   if (!name || names.length > 0) return undefined
   return text.includes(` on ${name}`) || text.includes(`${name} afford`) ? name : undefined
+}
+
+/** A length in seconds, or a range as "18:00-18:30". */
+function downtimeText({ kind, value, text, parts: { fromTime, toTime } = {} }: ScannedValue): string {
+  if (kind === 'length') return `${value}s`
+  return fromTime && toTime ? `${fromTime}-${toTime}` : text
 }
 
 const WHICH_DAY = 'On which day? What you have left depends on that.'
@@ -172,13 +178,9 @@ export const DOWNTIME_AHEAD: Intent = {
     if (on && otherDay && other) throw new Refusal('too-long', SEVERAL_DAYS, '/slo')
     const isWhole = on ? !otherDay && !figures[1] : edges[0] && !other && !figures[2]
     if (!isWhole || shares[1]) return undefined
-    const { fromTime, toTime } = length.parts ?? {}
-    const long =
-      length.kind === 'length' ? `${length.value}s` : fromTime && toTime ? `${fromTime}-${toTime}` : length.text
-    const another = `${long}${shares[0] ? ` at ${shares[0].text}` : ''}`
+    const another = `${downtimeText(length)}${shares[0] ? ` at ${shares[0].text}` : ''}`
     const call = sloCall('what-if', { name: unknownName(message) ?? meant.name, another, on })
-    return on
-      ? { call }
-      : questionCandidate(new Refusal('missing', WHICH_DAY, '/slo', edges, 'on').offering([], { call }))
+    if (on) return { call }
+    return questionCandidate(new Refusal('missing', WHICH_DAY, '/slo', edges, 'on').offering([], { call }))
   },
 }

@@ -49,16 +49,13 @@ export const BURNS: Intent = {
     const others = rest.replace(ASKS_EVENTS, ' ').replace(ASKS_STATE, ' ')
     const goesOn = others === rest && !ASKS_BURNS.test(masked)
     // In a review, "what happened?" and "what was the error rate?" ask about its incident.
-    const isOwn = goesOn
-      ? (period ?? names[0]) !== undefined
-      : !subject || rest !== masked || (period !== undefined && !/\bwas\b/i.test(masked))
+    const isBeyondReview = !subject || rest !== masked || (period !== undefined && !/\bwas\b/i.test(masked))
+    const isForPrometheus = goesOn ? (period ?? names[0]) !== undefined : isBeyondReview
     const isAsked = ASKS_BURNS.test(masked)
       ? !/\d|\ban (?:error )?budget/i.test(rest)
-      : isOwn && others.replace(FILLERS, '') === ''
+      : isForPrometheus && others.replace(FILLERS, '') === ''
     if (!isAsked) return undefined
-    return {
-      call: sloCall('burns', { name, period: period ?? (goesOn ? before?.period : undefined) }),
-      isCertain: true,
-    }
+    const keptPeriod = goesOn ? before?.period : undefined
+    return { call: sloCall('burns', { name, period: period ?? keptPeriod }), isCertain: true }
   },
 }

@@ -13,6 +13,7 @@ import { LONGEST_SENTENCE } from '../../analyse.ts'
 import { incidentsCall, LEVEL, splitQualifiers } from '../../forms/incident-filters.ts'
 import { hasOutage } from '../../thread.ts'
 import type { Intent } from '../intent.ts'
+import { saysAny } from '../last-sum.ts'
 
 const BY_NUMBER =
   /\bhow (?:often|many (?:incidents|outages|times))\b(?!.*\b(?:afford|can|could|may|fits?)\b).*\b(?:between|from|over|than) (?!the)/i
@@ -30,8 +31,7 @@ export const WHILE_AWAY: Intent = {
     const { asks, values, names, text } = message
     const [length, other] = values
     if (!asks || length?.kind !== 'length' || other || placeValues(text)[0]?.rule !== ABSENCE) return undefined
-    const isOfIncidents =
-      TROUBLE.test(text) || words(text).some((word) => ['miss', 'break', 'happen', 'happened'].includes(word))
+    const isOfIncidents = TROUBLE.test(text) || saysAny(text, ['miss', 'break', 'happen', 'happened'])
     const period = lengthAsTyped(Math.ceil(length.value / 3600) * 3600)
     return isOfIncidents ? { call: sloCall('incidents', { name: names[0], period }), isCertain: true } : undefined
   },
@@ -39,48 +39,22 @@ export const WHILE_AWAY: Intent = {
 
 /** "How many outages lasted over an hour?" picks incidents by a number, and reports none. */
 function picksByNumber(question: string): boolean {
-  const said = words(question)
-  const isWhich =
-    ['which', 'any', 'list'].includes(said[0] ?? '') &&
-    OF_MANY.test(question) &&
-    ['over', 'than'].some((word) => said.includes(word))
-  return (
-    (isWhich || BY_NUMBER.test(question)) &&
-    /\b(?:incidents|outages|down)\b/i.test(question) &&
-    valuesIn(question).length > 0
-  )
+  const asksWhich = ['which', 'any', 'list'].includes(words(question)[0] ?? '') && OF_MANY.test(question)
+  const picks = (asksWhich && saysAny(question, ['over', 'than'])) || BY_NUMBER.test(question)
+  return picks && /\b(?:incidents|outages|down)\b/i.test(question) && valuesIn(question).length > 0
 }
 
 /** The parts of a question that may be about many incidents. */
-interface HistoryQuestion {
-  readonly text: string
-  readonly hasPeriod: boolean
-  /** The text without its periods. */
-  readonly undated: string
-  /** The options of `/slo incidents` that it names. */
-  readonly filters: Raw
-  /** The text without its periods and filters. */
-  readonly rest: string
-  readonly isByNumber: boolean
-  /** "Only the SEV-1s" goes on from an earlier answer. */
-  readonly isFollowUp: boolean
-  /** The options of the list that the thread is about, if it is about one. */
-  readonly listBefore: Raw | undefined
-}
+type HistoryQuestion = ReturnType<typeof parseHistoryQuestion>
 
-function parseHistoryQuestion(text: string, { about }: Thread): HistoryQuestion {
+function parseHistoryQuestion(text: string, { about }: Thread) {
   const { periods, rest: undated } = splitPeriods(text)
   const { raw: filters, rest } = splitQualifiers(undated)
-  return {
-    text,
-    hasPeriod: periods.length > 0,
-    undated,
-    filters,
-    rest,
-    isByNumber: picksByNumber(undated),
-    isFollowUp: GOES_ON.test(text) && !OF_MANY.test(text.replace(new RegExp(LEVEL, 'i'), '')),
-    listBefore: about?.form === 'incidents' ? about.raw : undefined,
-  }
+  // "Only the SEV-1s" goes on from an earlier answer.
+  const isFollowUp = GOES_ON.test(text) && !OF_MANY.test(text.replace(new RegExp(LEVEL, 'i'), ''))
+  const listBefore = about?.form === 'incidents' ? about.raw : undefined
+  const hasPeriod = periods.length > 0
+  return { text, hasPeriod, undated, filters, rest, isByNumber: picksByNumber(undated), isFollowUp, listBefore }
 }
 
 function isAboutMany(question: HistoryQuestion, thread: Thread): boolean {

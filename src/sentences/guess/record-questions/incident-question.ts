@@ -1,10 +1,13 @@
 // Answers a question about one incident. The learned weights say which figure or which part of the review it wants.
 
-import { type Call, sloCall, withArguments } from '../../../core/call.ts'
+import { type Call, isDeclined, sloCall, withArguments } from '../../../core/call.ts'
+import { isCalculation } from '../../../core/command.ts'
 import { type Candidate, questionCandidate } from '../../../core/grammar/candidate.ts'
 import type { Message } from '../../../core/message.ts'
+import { compact, ranked, withParts } from '../../../core/reply.ts'
 import { hasAnyOf } from '../../../lib/format/phrases.ts'
 import { Refusal } from '../../../lib/refusal.ts'
+import { keywords } from '../../../lib/search/keywords.ts'
 import { words } from '../../../lib/search/words.ts'
 import { neighboursOf, standsAsUnknownName } from '../../../values/outage/name-place.ts'
 import { wordSet } from '../../../values/scan/words-beside.ts'
@@ -29,12 +32,51 @@ import { claimAsked, releaseAsked } from '../../yes-or-no/question.ts'
 import type { Intent } from '../intent.ts'
 import { isFragment, isRequest } from '../statement.ts'
 import { asksToSave } from '../unanswered.ts'
-import { deployCall } from './ledger-question.ts'
+import { deployCall, subjectIn } from './ledger-question.ts'
 import { incidentMeant, windowAsked } from './meant-incident.ts'
-import { ONLY_GOES_ON, parseQuery } from './query.ts'
-import { measure, REVIEW_CALLS } from './review-calls.ts'
-import { subjectIn } from './searched-words.ts'
-import { ASKS_ADVICE, SERVICE_RETURNS, turnedForFreeze } from './topic.ts'
+import { ASKS_ADVICE, ONLY_GOES_ON, parseQuery, SERVICE_RETURNS, turnedForFreeze } from './topic.ts'
+
+const reviewPart = (name: string): Call => sloCall('review', { part: name })
+const measure = (what: string, to?: string): Call => sloCall('measure', { what, to })
+
+/** The call that answers each kind of question in a review, and what a button calls it. */
+const REVIEW_CALLS: Readonly<Record<Ask, readonly [call: Call, label: string]>> = {
+  postmortem: [sloCall('postmortem'), 'Postmortem'],
+  summary: [reviewPart('summary'), 'Summary'],
+  customers: [reviewPart('customers'), 'Text for customers'],
+  timeline: [reviewPart('timeline'), 'Timeline'],
+  missing: [reviewPart('missing'), "What's missing?"],
+  actions: [reviewPart('actions'), 'Actions'],
+  owner: [reviewPart('actions'), 'Actions'],
+  lessons: [reviewPart('lessons'), 'Lessons'],
+  people: [reviewPart('card'), 'Show the card'],
+  why: [reviewPart('cause'), 'The cause'],
+  'what-fixed': [sloCall('ask', { question: 'fix' }), 'The fix'],
+  prevent: [sloCall('prevent'), 'How to prevent it'],
+  similar: [sloCall('similar'), 'Similar incidents'],
+  recall: [reviewPart('card'), 'Show the card'],
+  extent: [measure('extent'), 'Who was hit?'],
+  length: [measure('length'), 'How long was it?'],
+  between: [reviewPart('timeline'), 'Timeline'],
+  'when-start': [measure('when', 'start'), 'When did it start?'],
+  'when-end': [measure('when', 'end'), 'When was it over?'],
+  'when-detected': [measure('when', 'detected'), 'When was it detected?'],
+  'time-to-detect': [measure('between', 'detected'), 'Time to detect'],
+  'time-to-recover': [measure('metrics'), 'Time to recover'],
+  'time-from-detection': [sloCall('measure', { what: 'between', from: 'detected' }), 'From detection to the end'],
+  cost: [measure('cost'), 'What did it cost?'],
+  left: [measure('left'), "What's left?"],
+  met: [measure('verdict'), 'Did the SLO hold?'],
+  burn: [measure('burn'), 'Burn rate'],
+  recovery: [measure('recovery'), 'When is the budget back?'],
+  paged: [measure('paged'), 'Would it have paged?'],
+  again: [measure('again'), 'How many more fit?'],
+  compare: [measure('compare'), 'Which cost more?'],
+  before: [measure('before'), 'The budget before it'],
+  availability: [measure('availability'), 'Uptime'],
+  credit: [measure('credit'), 'SLA credit'],
+  deploy: [measure('deploy'), 'Can we deploy?'],
+}
 
 const isOfMany = hasAnyOf('incidents, outages, our slos, services')
 /** In the present tense, that's the mean of all incidents. */
@@ -58,7 +100,8 @@ const ALIKE: readonly (readonly Meaning[])[] = [
   ['between', 'time-from-detection'],
 ]
 
-function askOf(question: string): Ask | undefined {
+/** What the question asks of a review, if the learned weights are sure enough. */
+function likeliestAsk(question: string): Ask | undefined {
   const [{ meaning }] = meaningsOf(question)
   const alike = ALIKE.find((group) => group.includes(meaning)) ?? [meaning]
   return isAsk(meaning) && chanceOfMeaning(question, alike) >= LIKELY ? meaning : undefined
@@ -67,10 +110,12 @@ function askOf(question: string): Ask | undefined {
 /** Of two questions, one is answered and the other gets a button. A verdict on deploying mustn't wait behind one. */
 function firstOfTwo(question: string, { review }: Scene): { readonly rest: string } & Pick<Candidate, 'also'> {
   const clauses = question.split(/(?<=\?) /).flatMap((sentence) => sentence.split(' and '))
-  const parts = clauses.filter((part) => asksOfReview(part) && askOf(part))
-  const [first, second] = parts.toSorted((a, b) => Number(askOf(b) === 'deploy') - Number(askOf(a) === 'deploy'))
-  const other = second && askOf(second)
-  if (!review || !first || !other || other === askOf(first) || askOf(question) === 'time-to-recover')
+  const parts = clauses.filter((part) => asksOfReview(part) && likeliestAsk(part))
+  const [first, second] = parts.toSorted(
+    (a, b) => Number(likeliestAsk(b) === 'deploy') - Number(likeliestAsk(a) === 'deploy'),
+  )
+  const other = second && likeliestAsk(second)
+  if (!review || !first || !other || other === likeliestAsk(first) || likeliestAsk(question) === 'time-to-recover')
     return { rest: question }
   const [call, label] = REVIEW_CALLS[other]
   return { rest: first, also: { question: 'Do you want the other answer too?', label, call } }
@@ -99,7 +144,7 @@ function recoveryTimeCall({ values, text }: Message): Call | undefined {
 function callFor(rest: string, message: Message, { slos }: Scene): Call | undefined {
   // "And October?" moves the budget of a review that has no saved SLO to ask.
   if (slos.length === 0 && message.period && ONLY_GOES_ON.test(splitPeriods(rest).rest)) return measure('left')
-  const ask = askOf(rest)
+  const ask = likeliestAsk(rest)
   const claim = claimAsked(message)
   const isVerdict = (claim === 'met' || claim === 'missed') && (!ask || ask === 'left')
   if (isVerdict || ask === 'met' || (!ask && message.targets.length > 0)) return measure(verdictMeasure(message))
@@ -143,6 +188,7 @@ function asksForAll({ masked, period }: Message): boolean {
   return isCount && !isOfLikeness(masked) && subjectIn(splitPeriods(masked).rest) === ''
 }
 
+/** Whether a message may be a question about one incident, and not one about many, a what-if or a term. */
 function mayAsk(message: Message, { context, slos, review }: Scene): boolean {
   const { text, mood } = message
   if (text.length > LONGEST_SENTENCE || (slos.length === 0 && !review)) return false
@@ -175,7 +221,7 @@ const pointsBack = hasAnyOf('did that, did this, did it')
 
 /** "What did that cost?" in a thread of which Nines knows nothing is about an outage that it hasn't been told of. */
 function askWhichOutage({ masked, values }: Message, { thread }: Scene): Candidate | undefined {
-  if (thread.answered || values.length > 0 || !pointsBack(masked) || askOf(masked) !== 'cost') return undefined
+  if (thread.answered || values.length > 0 || !pointsBack(masked) || likeliestAsk(masked) !== 'cost') return undefined
   const refusal = new Refusal('no-outage', 'Which outage do you mean? Tell me when it was.', '/slo log 14:02-14:49')
   const latest = { label: 'The latest incident', call: sloCall('measure', { what: 'cost', incident: 'last' }) }
   return { ...questionCandidate(refusal.offering([latest])), isCertain: true }
@@ -192,7 +238,7 @@ export const INCIDENT_QUESTION: Intent<Scene> = {
     if (!meant) return askWhichOutage(message, scene)
     const { which, reading } = meant
     const { rest, also } = firstOfTwo(meant.rest, scene)
-    if ((!also && releaseAsked(message)) || askOf(rest) === 'deploy') {
+    if ((!also && releaseAsked(message)) || likeliestAsk(rest) === 'deploy') {
       const call = releaseCall(message, scene)
       return call && { call, ...(also && { also }), isCertain: true }
     }
@@ -205,11 +251,41 @@ export const INCIDENT_QUESTION: Intent<Scene> = {
     if (call.raw.what === 'left' && asksOfStranger(message, scene)) return undefined
     // A search of the past and general advice still compete with the team's documents.
     if (call.form === 'similar') return { call: withArguments(call, { text: subjectIn(rest), cause: 'yes' }) }
-    return {
-      call: withArguments(call, which),
-      isCertain: true,
-      readings: reading ? [reading] : [],
-      ...(also && { also }),
-    }
+    return { call: withArguments(call, which), isCertain: true, readings: compact([reading]), ...(also && { also }) }
   },
+}
+
+const WORTH_A_BUTTON = 0.03
+const MOST_BUTTONS = 3
+
+/** Whether the candidate doesn't answer what is asked of the review. */
+function isLost({ call, ask }: Candidate, { masked, values }: Message, { context, review }: Scene): boolean {
+  const [{ meaning }] = meaningsOf(masked)
+  // The library has something to say about any words.
+  if (call.command === 'concept' && isAsk(meaning) && meaning !== 'prevent') return true
+  // Help and the list of all incidents don't answer what is asked of this one.
+  const isGeneral =
+    call.form.startsWith('help') || (call.form === 'incidents' && !call.raw.severity && meaning === 'recall')
+  if (isGeneral && !ask && isAsk(meaning)) return true
+  // A sum that has no number to begin with is only a guess.
+  const isEmptySum = isCalculation(context.commands, call) && values.length === 0 && !surelyMeans(masked, 'sum')
+  if (ask) return ask.code === 'not-understood' || isEmptySum
+  if (isDeclined(call) || call.form === 'no-cause') return true
+  const reviewWords = keywords((review?.entries ?? []).map(({ text }) => text).join('. '))
+  return call.form.startsWith('no-') && keywords(masked).filter((word) => reviewWords.includes(word)).length > 1
+}
+
+/** Answers a question in a review that nothing else has understood: with the entries that share its words, and its likeliest meanings as buttons. */
+export function orFromReview(candidate: Candidate, message: Message, scene: Scene): Candidate {
+  const { asks, text, masked } = message
+  const isAsked = asksOfReview(masked) || (asks && (candidate.call.form !== 'quiet' || text.endsWith('?')))
+  if (!scene.review || !isAsked || !isLost(candidate, message, scene)) return candidate
+  const likely = meaningsOf(masked).flatMap(({ meaning, chance }) =>
+    isAsk(meaning) && chance >= WORTH_A_BUTTON ? [REVIEW_CALLS[meaning]] : [],
+  )
+  const choices = new Map(
+    [...likely.slice(0, MOST_BUTTONS - 1), REVIEW_CALLS.summary, ...likely].map(([call, label]) => [label, call]),
+  )
+  const row = () => [...choices].slice(0, MOST_BUTTONS).map(([label, call]) => scene.context.button(label, call))
+  return { call: sloCall('ask', { question: text }), finish: (reply) => withParts(reply, ranked('first', ...row())) }
 }

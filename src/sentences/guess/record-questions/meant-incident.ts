@@ -2,6 +2,7 @@
 
 import type { Arguments } from '../../../core/call.ts'
 import type { Message } from '../../../core/message.ts'
+import { hasWords } from '../../../features/incidents/entries/find.ts'
 import { incidentsNamed, latestToHappen, refOf } from '../../../features/incidents/find.ts'
 import { findSimilar } from '../../../features/incidents/views/search.ts'
 import { incidentName, serviceOf } from '../../../features/record/describe.ts'
@@ -12,7 +13,7 @@ import { findName } from '../../../values/slo-names.ts'
 import { listPointerIn } from '../../forms/list-pointer.ts'
 import type { Scene } from '../../message.ts'
 
-export interface Meant {
+interface MeantIncident {
   readonly which: Pick<Arguments<'slo', 'measure'>, 'incident' | 'name'>
   /** The question with "it" in place of the words that name the incident. */
   readonly rest: string
@@ -35,9 +36,11 @@ function namingWords(masked: string): string[] {
 }
 
 /** Undefined unless just one review has all of these words. */
-async function describedBy(naming: string, rest: string, { context, review }: Scene): Promise<Meant | undefined> {
-  const own = [...(review?.entries ?? []).map(({ text }) => text), ...(review?.incidents ?? []).map(({ note }) => note)]
-  if (review && keywords(naming).every((word) => keywords(own.join('. ')).includes(word))) return { which: {}, rest }
+async function describedBy(naming: string, rest: string, scene: Scene): Promise<MeantIncident | undefined> {
+  const { context, review } = scene
+  const { entries = [], incidents = [] } = review ?? {}
+  const texts = [...entries.map(({ text }) => text), ...incidents.map(({ note }) => note)]
+  if (review && hasWords(texts.join('. '), keywords(naming))) return { which: {}, rest }
   const reader = await openReader(context)
   const found = await findSimilar({ words: naming, library: context.library, keeps: () => true }, reader)
   const close = found.filter(({ isClose }) => isClose).map(({ incident }) => incident)
@@ -63,7 +66,7 @@ async function threadsIncident(
   rest: string,
   shown: readonly string[],
   scene: Scene,
-): Promise<Meant | undefined> {
+): Promise<MeantIncident | undefined> {
   const { review, thread } = scene
   const { masked, names } = message
   const wasListed = thread.answered === 'incident-list' || (!review && SEARCHES.includes(thread.answered ?? ''))
@@ -73,7 +76,7 @@ async function threadsIncident(
 }
 
 /** Undefined if the message points at no incident, and the thread has none. */
-export async function incidentMeant(message: Message, scene: Scene): Promise<Meant | undefined> {
+export async function incidentMeant(message: Message, scene: Scene): Promise<MeantIncident | undefined> {
   const { masked, names } = message
   const { review, thread } = scene
   const { incident, ordinal, rest } = listPointerIn(masked)

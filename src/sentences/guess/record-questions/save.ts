@@ -1,6 +1,6 @@
-// Reads an SLO from free words: "our SLO for checkout is 99.9", "raise checkout to 99.95".
+// Reads free words that set something up: an SLO ("raise checkout to 99.95") or the weekly post ("post a summary every monday at 9").
 
-import { type Arguments, availabilityCall, sloCall } from '../../../core/call.ts'
+import { type Arguments, availabilityCall, type Call, sloCall } from '../../../core/call.ts'
 import type { ReaderContext } from '../../../core/context.ts'
 import { type Candidate, questionCandidate } from '../../../core/grammar/candidate.ts'
 import type { Message } from '../../../core/message.ts'
@@ -19,8 +19,9 @@ import { targetsIn, typedTarget, withoutDenied } from '../../../values/values.ts
 import { CORRECTS } from '../../cues.ts'
 import { windowText } from '../../forms/ledger.ts'
 import { matchWhole } from '../../forms/templates/template.ts'
+import { isMonthly, weeklyCall } from '../../forms/weekly-post.ts'
 import { isReview } from '../../thread.ts'
-import type { Intent } from '../intent.ts'
+import { type Intent, proposerOf } from '../intent.ts'
 import { chanceOf } from '../models/ledger.ts'
 
 const SAVES =
@@ -35,6 +36,7 @@ const IN_NAMES =
 const PLACED =
   /(?:\bremember[:,]? (?:that )?|\b(?:slo|sla|target|objective) (?:for|of) )(?:the |our )?((?:(?!(?:it|that|this|the|our|us|for|of|now|slo|sla|target|objective|goal|availability|uptime|please)\b)[\p{L}\d_./&-]+ ){1,3}?)(?:is|to) \|/iu
 
+/** The words that may name the SLO, in a text whose values have been replaced by "|". */
 function namesIn(text: string): readonly string[] {
   // What stands in "remember: X is 99.9" or "the SLO for X is 99.9" is the name, whatever words it has.
   const plain = /"([^"]+)"/.exec(text)?.[1] ?? PLACED.exec(text)?.[1]
@@ -98,9 +100,8 @@ function readSlo(message: Message, readerContext: ReaderContext): Candidate | un
   if (secondTarget && remembers) throw new Refusal('several', 'Tell me one SLO at a time, please.', SET_EXAMPLE)
   const objective = parseObjective(request, target, readerContext)
   if (!objective || !(target || takesEarlierTarget(request, objective))) return undefined
-  return isGuess && meansSomethingElse(request, objective, readerContext)
-    ? undefined
-    : proposeSaving(request, objective, readerContext)
+  if (isGuess && meansSomethingElse(request, objective, readerContext)) return undefined
+  return proposeSaving(request, objective, readerContext)
 }
 
 function parseRequest(message: Message, { thread: { about } }: ReaderContext): Request {
@@ -109,15 +110,9 @@ function parseRequest(message: Message, { thread: { about } }: ReaderContext): R
   const { rest: undated = whole, day: firstDay } = firstDayIn(whole) ?? {}
   const { rest: text = undated, words: hours } = businessHoursIn(undated) ?? {}
   const saves = SAVES.test(text) && !/\b(?:don'?t|do not|never|i remember|should)\b/i.test(text)
-  return {
-    text,
-    hours,
-    firstDay,
-    saves,
-    remembers: saves && /\b(?:rem[ea]m?ber|save)\b/i.test(text),
-    corrects: about?.form === 'set' && CORRECTS.test(text),
-    shares: /\bshared?\b/i.test(text),
-  }
+  const remembers = saves && /\b(?:rem[ea]m?ber|save)\b/i.test(text)
+  const corrects = about?.form === 'set' && CORRECTS.test(text)
+  return { text, hours, firstDay, saves, remembers, corrects, shares: /\bshared?\b/i.test(text) }
 }
 
 /** Undefined if the text has a number that is neither the target nor the window. */
@@ -193,11 +188,8 @@ function proposeSaving(
 /** An SLO that is only stated gets its budget, with the offer to save it. */
 function offerToSave({ name, target, window }: Arguments<'slo', 'set'>): Candidate | undefined {
   if (!name || !target) return undefined
-  const also = {
-    question: `Should I save that as the SLO of ${name}?`,
-    label: 'Yes',
-    call: sloCall('set', { name, target, window }),
-  }
+  const save = sloCall('set', { name, target, window })
+  const also = { question: `Should I save that as the SLO of ${name}?`, label: 'Yes', call: save }
   return { call: availabilityCall('table', { target, window }), also, isCertain: true }
 }
 
@@ -215,4 +207,21 @@ export const LATENCY_SLO: Intent = {
     const name = names[0] ? `${names[0]} latency` : 'latency'
     return questionCandidate(latencyRefusal(name, { target: share.text, window: window?.text ?? '' }, latency))
   },
+}
+
+function readWeekly(message: Message, { slos }: ReaderContext): Call | undefined {
+  const { text, asks } = message
+  if (slos.length === 0 || /\b(?:quiz|question|meeting)/i.test(text)) return undefined
+  if (chanceOf(message, 'weekly') < 0.5 || !/weekly|every|each|days\b|a week|monthly|fortnight/i.test(text))
+    return undefined
+  const onlyLooks = asks || /\b(?:not|never|no reason)\b|n't\b/i.test(text)
+  return onlyLooks ? sloCall(isMonthly(text) ? 'monthly' : 'weekly') : weeklyCall(message)
+}
+
+export const WEEKLY: Intent = {
+  name: 'the weekly post',
+  stage: 'write',
+  catches: '/slo set api 99.9 || post a summary every monday at 9',
+  leaves: '/slo set api 99.9 || post the quiz every monday at 9',
+  propose: proposerOf(readWeekly),
 }

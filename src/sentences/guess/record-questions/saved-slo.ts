@@ -3,7 +3,6 @@
 import { type Call, homeCall, sloCall } from '../../../core/call.ts'
 import type { Candidate } from '../../../core/grammar/candidate.ts'
 import type { Message } from '../../../core/message.ts'
-import type { Facts } from '../../../core/question.ts'
 import { canUseRecord } from '../../../features/budgets/missing-values.ts'
 import { calculationOn, withRecord } from '../../../features/slos/calculations/from-record.ts'
 import { windowAsTyped } from '../../../features/slos/objective.ts'
@@ -17,22 +16,30 @@ import { ANOTHER, OF_BUDGET } from '../../cues.ts'
 import type { Scene } from '../../message.ts'
 import { hasOwnTarget, threadSlo } from '../../thread.ts'
 import type { Rule } from '../intent.ts'
-import { isOurs } from '../intents/budget-question.ts'
+import { isBudgetCall } from '../intents/budget-question.ts'
 import { saysAny, standsAlone } from '../last-sum.ts'
-import { APART_FROM_LEDGER } from './own-numbers.ts'
-import { offerToCount } from './tried-sum.ts'
+import { offerToCount } from './what-if.ts'
+
+/** Goes with a sum from a message's own numbers, in a channel that has saved SLOs. */
+const APART_FROM_LEDGER: Pick<Candidate, 'also'> = {
+  also: {
+    question: "That's from your numbers alone, without what's logged here.",
+    label: "What's logged",
+    call: sloCall('show'),
+  },
+}
 
 const asksWhatIsLeft = hasAnyOf('left, remain, remains, remaining')
 const isAboutUs = hasAnyOf('we, us, our, left, remain, remains, remaining')
 
-interface Saved {
+interface SavedSlo {
   readonly name: string | undefined
   /** Undefined if there are several, or the name is that of another service. */
   readonly slo: SloRow | undefined
 }
 
 /** Undefined if no SLO is saved, or the thread has a target of its own. */
-function savedFor(message: Message, { thread, slos }: Scene): Saved | undefined {
+function savedSloFor(message: Message, { thread, slos }: Scene): SavedSlo | undefined {
   if (slos.length === 0 || message.text.length > LONGEST_SENTENCE || hasOwnTarget(message, thread)) return undefined
   const only = slos.length === 1 ? slos[0]?.name : undefined
   const name = message.names[0] ?? thread.subject?.slo ?? message.name ?? threadSlo(thread) ?? only
@@ -40,7 +47,7 @@ function savedFor(message: Message, { thread, slos }: Scene): Saved | undefined 
 }
 
 /** A message's outages on top of what the record has. Unless they're only imagined, a button counts them. */
-export function withOutages(name: string | undefined, outages: string, { mood, period }: Message): Candidate {
+function withOutages(name: string | undefined, outages: string, { mood, period }: Message): Candidate {
   const call = sloCall('what-if', { name, another: outages, period })
   return mood === 'hypothetical' ? { call } : { call, also: offerToCount(name, outages) }
 }
@@ -54,21 +61,23 @@ function triesOwnTarget({ masked, mood, period }: Message, slo: SloRow | undefin
 }
 
 /** A sum that has its own target only goes to the record if that's the SLO's, or the SLO is named. */
-function withOwnTarget(read: Candidate, facts: Facts, { slo, name }: Saved, message: Message): Candidate | undefined {
-  const { target, window, outages } = facts
+function answerWithOwnTarget(candidate: Candidate, { slo, name }: SavedSlo, message: Message): Candidate | undefined {
+  const { target, window, outages } = candidate.next?.question?.facts ?? {}
   // "How much would be left at 99.8?" has no downtime but the record's.
   if (!outages && target && triesOwnTarget(message, slo))
     return { call: sloCall('what-if', { name, target: `${target}`, period: message.period }) }
   const period = window === (slo && windowAsTyped(slo)) ? undefined : window
   const isSame = slo && Number(slo.target) === target && period === undefined
-  if (!slo || !(isSame || message.names.length > 0)) return outages && { ...read, ...APART_FROM_LEDGER }
+  if (!slo || !(isSame || message.names.length > 0)) return outages && { ...candidate, ...APART_FROM_LEDGER }
   if (!outages && message.names.length === 0) return undefined
   const raw = { name: slo.name, another: outages && printOutages(outages), period }
-  const also = { question: "That's on top of what's on record.", label: 'Only my numbers', call: read.call }
+  const also = { question: "That's on top of what's on record.", label: 'Only my numbers', call: candidate.call }
   return { call: sloCall('what-if', { ...raw, target: isSame && outages ? undefined : `${target}` }), also }
 }
 
-function onLedger({ call }: Candidate, { outages }: Facts, { name }: Saved, message: Message): Candidate | undefined {
+/** A sum without a target as a call on the record: a what-if if it has outages, and otherwise the SLO's own figure. */
+function answerFromRecord({ call, next }: Candidate, { name }: SavedSlo, message: Message): Candidate | undefined {
+  const outages = next?.question?.facts.outages
   const { masked, names, period, asks } = message
   const isOfBudget = OF_BUDGET.test(masked.replace('minutes', '')) || period !== undefined
   if (outages && (isOfBudget || TROUBLE.test(masked) || ANOTHER.test(masked)))
@@ -83,20 +92,19 @@ const FROM_LEDGER: Rule<Scene> = {
   after: ['guess'],
   catches: '/slo set api 99.9 || what would 20 minutes offline cost?',
   leaves: '/slo set api 99.9 || what does 99.99 allow per month?',
-  apply(read, message, scene) {
-    const { call, next, ask, unread = [], windowNote } = read
-    const saved = isOurs(call) && !windowNote && !ask && savedFor(message, scene)
-    const facts = next?.question?.facts ?? {}
-    const { outages, target, window, ...others } = facts
+  apply(candidate, message, scene) {
+    const { call, next, ask, unread = [], windowNote } = candidate
+    const saved = isBudgetCall(call) && !windowNote && !ask && savedSloFor(message, scene)
+    const { outages, target, window, ...others } = next?.question?.facts ?? {}
     const hasOtherValues = Object.keys(next?.question ? others : call.raw).length > 0
     if (!saved || hasOtherValues || !['left', 'observed', 'table'].includes(call.form)) return undefined
     const saysTarget = message.targets.length > 0 || (target !== undefined && message.text.includes(`${target}`))
-    if (saysTarget) return withOwnTarget(read, facts, saved, message)
+    if (saysTarget) return answerWithOwnTarget(candidate, saved, message)
     // "Down 3 hours in August, what's the uptime?" brings all that it needs.
-    if (standsAlone(message) && message.names.length === 0) return { ...read, ...APART_FROM_LEDGER }
+    if (standsAlone(message) && message.names.length === 0) return { ...candidate, ...APART_FROM_LEDGER }
     // In a review, a length that no word adds may be its incident's, or a part of that.
     if (scene.review?.incidents.length && outages && !ANOTHER.test(message.masked)) return { call: homeCall('unsure') }
-    const found = onLedger(read, facts, saved, message)
+    const found = answerFromRecord(candidate, saved, message)
     return found && { ...found, unread }
   },
 }
@@ -110,22 +118,22 @@ const SAVED_TARGET: Rule<Scene> = {
   after: ['guess'],
   catches: '/slo set api 99.9 || 2% errors, when do we run out?',
   leaves: '/slo set api 99.9 || 2% errors at 99.5, when do we run out?',
-  async apply(read, message, scene) {
-    const { call, next: { question } = {}, ask, also } = read
-    const saved = !ask && !also && canUseRecord(call) && savedFor(message, scene)
+  async apply(candidate, message, scene) {
+    const { call, next: { question } = {}, ask, also } = candidate
+    const saved = !ask && !also && canUseRecord(call) && savedSloFor(message, scene)
     if (!saved || (saved.name && !saved.slo)) return undefined
     const { slo } = saved
     const needsTarget = message.targets.length === 0 && (call.command === 'budget' || call.form === 'table')
     if (!slo || !needsTarget) {
       const filled = lacksRecord(call, message) && (await calculationOn(saved.name, call, scene, message.period))
-      return filled ? { ...read, ...filled } : undefined
+      return filled ? { ...candidate, ...filled } : undefined
     }
     const facts = { window: windowAsTyped(slo), ...question?.facts, target: Number(slo.target) }
     const about = sloCall('show', { name: slo.name })
     // A follow-up on another SLO mustn't keep this one's target.
     const { target: _, ...raw } = call.raw
     return {
-      ...read,
+      ...candidate,
       ...(await withRecord({ ...call, raw }, slo, scene.context)),
       next: { question: { wanted: 'budget', ...question, facts, isSaved: true }, about },
     }

@@ -1,4 +1,4 @@
-// Decides whether plain words ask about the ledger, and what: "can we deploy?", "how often were we down in November?".
+// Decides whether plain words ask about the saved SLOs, and what: "can we deploy?", "how often were we down in November?".
 
 import { type Call, sloCall, withArguments } from '../../../core/call.ts'
 import type { ReaderContext } from '../../../core/context.ts'
@@ -6,15 +6,69 @@ import type { Message } from '../../../core/message.ts'
 import { Refusal } from '../../../lib/refusal.ts'
 import { isStop, words } from '../../../lib/search/words.ts'
 import { calendarWindowsIn } from '../../../values/calendar.ts'
-import { foreignWords, isCommonWord } from '../../../values/outage/vocabulary.ts'
+import { foreignWords, isCommonWord, withoutValues } from '../../../values/outage/vocabulary.ts'
+import { pointerIn } from '../../../values/pointer.ts'
 import { findName, NAME } from '../../../values/slo-names.ts'
+import { splitPeriods } from '../../../values/split-periods.ts'
+import { targetsIn, valuesIn } from '../../../values/values.ts'
 import { asksForSteps } from '../../alerts/questions.ts'
 import { ASKS_WHEN, OF_BUDGET, RECOVERS } from '../../cues.ts'
-import { hasOwnTarget, isOnLedger } from '../../thread.ts'
+import { hasOwnTarget, isOnLedger, threadSlo } from '../../thread.ts'
 import type { Rule } from '../intent.ts'
+import { saysAny } from '../last-sum.ts'
 import { chanceOf } from '../models/ledger.ts'
 import { speechIn } from '../models/speech.ts'
-import { ONLY_GOES_ON, parseQuery, type Query, TOPICS, type Topic } from './query.ts'
+
+/** What can be asked of the ledger. */
+const TOPICS = ['left', 'deploy', 'list', 'export', 'policy'] as const
+type Topic = (typeof TOPICS)[number]
+
+export interface Query {
+  readonly message: Message
+  readonly readerContext: ReaderContext
+  /** The message with the names of SLOs masked, and the same without its periods. */
+  readonly text: string
+  readonly rest: string
+  readonly period: string | undefined
+  /** It has a target, a length or another number besides its period. */
+  readonly hasNumbers: boolean
+  /** The SLO that the message itself names. */
+  readonly named: string | undefined
+  /** That SLO, or else the thread's. */
+  readonly name: string | undefined
+  /** The last call to the ledger, if the message only gives it another period or SLO: "and last month?". */
+  readonly followed: Call | undefined
+}
+
+/** Words that ask nothing new. */
+export const ONLY_GOES_ON =
+  /^(?:\b(?:and|what|how|about|in|for|over|on|the|of|then|last|past|just|only|now|ok|same|so|far|whole|all|please|since)\b|\W)*$/i
+/** "The third outage" has no number to calculate with. */
+const ORDINAL = /\b(?:\d+(?:st|nd|rd|th)|first|second|third|fourth|fifth) (?=time|outage|incident|one)/gi
+const ALL_SLOS = /\b(?:slos|budgets|services|overall|everything|all of them|overview|which (?:one|service|slo))\b/i
+
+/** Takes a question apart: which SLO and period it's about, and whether it only follows up the last one. */
+export function parseQuery(message: Message, readerContext: ReaderContext): Query {
+  const { masked: text, names } = message
+  const { thread } = readerContext
+  const { periods, rest } = splitPeriods(text.replace(ORDINAL, ''))
+  const period = periods[0]?.period
+  const hasNumbers =
+    targetsIn(text).length > 0 ||
+    valuesIn(pointerIn(rest).rest).some((value) => /\d/.test(value.text) || value.kind === 'length')
+  const isAboutAllSlos = names.length > 1 || ALL_SLOS.test(text)
+  const named = isAboutAllSlos && names.length !== 1 ? undefined : message.name
+  const isFollowUp =
+    thread.about !== undefined &&
+    (period !== undefined || named !== undefined) &&
+    !hasNumbers &&
+    ONLY_GOES_ON.test(withoutValues(rest).replace(names.length > 0 ? NAME : (named ?? NAME), '')) &&
+    (message.asks || /^and\b/i.test(text))
+  const followed = isFollowUp ? thread.about : undefined
+  const usualName = followed ? followed.raw.name : threadSlo(thread)
+  const name = named ?? (isAboutAllSlos ? undefined : usualName)
+  return { message, readerContext, text, rest, period, hasNumbers, named, name, followed }
+}
 
 /** A topic is only guessed if the message has one of its words. */
 const NEEDS: Partial<Record<Topic, RegExp>> = {
@@ -90,15 +144,13 @@ function asksRecovery(query: Query): boolean {
   )
 }
 
+const ONLY_WHOLE_PERIODS = "I can only tell what's left now, or what was left of a past week, month or quarter."
+
 /** Throws a Refusal for "what was left on Tuesday?". */
 function refuseOtherDay({ text, period = '', readerContext }: Query): void {
   if (calendarWindowsIn(period)[0]) return
   if (readerContext.slos.length > 0 && /\b(?:was|will(?: \w+){1,2}) left\b/i.test(text) && /day|\d|^next/i.test(period))
-    throw new Refusal(
-      'bad-window',
-      "I can only tell what's left now, or what was left of a past week, month or quarter.",
-      '/slo',
-    )
+    throw new Refusal('bad-window', ONLY_WHOLE_PERIODS, '/slo')
 }
 
 /** The topic of a follow-up, or of a review's question that names the budget outright. Neither needs the learned weights. */
@@ -111,7 +163,7 @@ function certainTopic({ message, readerContext, text, followed }: Query): Topic 
 /** "How much downtime can we have this week?" is about the budget, though its words are those of "how much did we have?". */
 function asksAllowance(text: string): boolean {
   const [, rest = ''] = text.toLowerCase().split('how much downtime ')
-  return words(rest).some((word) => ['can', 'may', 'allowed', 'afford'].includes(word))
+  return saysAny(rest, ['can', 'may', 'allowed', 'afford'])
 }
 
 /** The topic that the learned weights find likeliest, if it's likely enough. */
@@ -192,7 +244,7 @@ export const FREEZE: Rule = {
   after: ['ledger'],
   catches: '/slo set api 99.9 || do we have to freeze deploys?',
   leaves: '/slo set api 99.9 || can we deploy, or are we frozen?',
-  apply: ({ call, ask }, { unquotedText }) => {
+  apply({ call, ask }, { unquotedText }) {
     const turned = !ask && turnedForFreeze(call, unquotedText)
     return turned ? { call: turned } : undefined
   },

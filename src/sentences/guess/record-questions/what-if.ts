@@ -1,27 +1,36 @@
 // Reads a what-if on the record: one more outage, another target, or an incident that went differently.
 
-import { type Arguments, sloCall } from '../../../core/call.ts'
+import { isDeepStrictEqual } from 'node:util'
+import { type Arguments, budgetCall, type Call, sloCall } from '../../../core/call.ts'
+import { type Candidate, orQuestionBack, questionCandidate } from '../../../core/grammar/candidate.ts'
 import type { Message } from '../../../core/message.ts'
+import type { Question } from '../../../core/question.ts'
+import { offersOf } from '../../../core/refusals.ts'
+import { offer } from '../../../features/budgets/typed/offers.ts'
 import { latestToHappen, refOf } from '../../../features/incidents/find.ts'
 import { openReader } from '../../../features/record/reader.ts'
+import { windowAsTyped } from '../../../features/slos/objective.ts'
 import { hasAnyOf } from '../../../lib/format/phrases.ts'
 import { Refusal } from '../../../lib/refusal.ts'
+import type { SloRow } from '../../../store/schema.ts'
 import { printOutages } from '../../../values/outage/print.ts'
+import { findName } from '../../../values/slo-names.ts'
 import type { ScannedValue } from '../../../values/types.ts'
 import { unusedValues } from '../../../values/unused.ts'
 import { blankOut, isShare, typedTarget } from '../../../values/values.ts'
 import { LONGEST_SENTENCE } from '../../analyse.ts'
 import { chanceOfMeaning, type Meaning, surelyMeans, WHAT_IFS } from '../../meanings/review.ts'
 import type { Scene } from '../../message.ts'
+import { questionOf } from '../../sum-facts/recall.ts'
 import { hasOwnTarget, threadSlo } from '../../thread.ts'
 import { releaseAsked } from '../../yes-or-no/question.ts'
 import type { Intent } from '../intent.ts'
+import { readFollowUp } from '../intents/in-thread.ts'
 import { isRequest } from '../statement.ts'
 import { incidentMeant, windowAsked } from './meant-incident.ts'
-import { ONLY_GOES_ON } from './query.ts'
-import { followUpOnTriedSum } from './tried-sum.ts'
+import { ONLY_GOES_ON } from './topic.ts'
 
-type Tried = Arguments<'slo', 'what-if'>
+type WhatIfOptions = Arguments<'slo', 'what-if'>
 
 const supposes = hasAnyOf('if, suppose, assume, say that, hypothetically, imagine, would, afford, had it, had we')
 const isFurther = hasAnyOf('another, again, one more, a second, further, additional, afford, next')
@@ -39,42 +48,43 @@ const COMPARES = /thing|against|instead|with|at /gi
 const FACTORS = ['half as long', 'twice as long']
 
 const LIKELY = 0.5
-const means = (said: string, ...meanings: readonly Meaning[]): boolean => chanceOfMeaning(said, meanings) > LIKELY
+const means = (question: string, ...meanings: readonly Meaning[]): boolean =>
+  chanceOfMeaning(question, meanings) > LIKELY
 
-function withLength({ text }: ScannedValue, said: string): Tried | undefined {
-  if (isSooner(said)) return { length: `${text} shorter` }
-  if (isLater(said)) return { length: `${text} longer` }
-  if (means(said, 'if-detected')) return { detected: `${text} after the start` }
-  return means(said, 'if-lasted', 'if-ended') ? { length: text } : undefined
+function withLength({ text }: ScannedValue, question: string): WhatIfOptions | undefined {
+  if (isSooner(question)) return { length: `${text} shorter` }
+  if (isLater(question)) return { length: `${text} longer` }
+  if (means(question, 'if-detected')) return { detected: `${text} after the start` }
+  return means(question, 'if-lasted', 'if-ended') ? { length: text } : undefined
 }
 
-function withValue(value: ScannedValue, said: string): Tried | undefined {
+function withValue(value: ScannedValue, question: string): WhatIfOptions | undefined {
   if (isShare(value)) return { share: value.text }
-  if (value.kind === 'length') return withLength(value, said)
+  if (value.kind === 'length') return withLength(value, question)
   if (value.kind !== 'time') return undefined
-  if (means(said, 'if-detected')) return { detected: value.text }
-  return isOfEnd(said) || isBack(said) ? { end: value.text } : { step: said, at: value.text }
+  if (means(question, 'if-detected')) return { detected: value.text }
+  return isOfEnd(question) || isBack(question) ? { end: value.text } : { step: question, at: value.text }
 }
 
 /** How the thread's incident is imagined. Undefined unless every value has its part. */
-function changeIn(values: readonly ScannedValue[], said: string): Tried | undefined {
-  const factor = FACTORS.find((each) => said.includes(each))
+function imaginedChange(values: readonly ScannedValue[], question: string): WhatIfOptions | undefined {
+  const factor = FACTORS.find((each) => question.includes(each))
   if (factor) return unusedValues(values, { options: { factor } }).length === 0 ? { length: factor } : undefined
   const [value] = values
-  if (value) return values.length === 1 ? withValue(value, said) : undefined
-  if (neverHappens(said)) return { times: '0' }
-  if (means(said, 'if-repeated')) return { times: '2' }
-  if (means(said, 'if-detected') && !isSooner(said) && !isLater(said)) return { detected: 'start' }
-  return hitsAll(said) ? { share: '100%' } : undefined
+  if (value) return values.length === 1 ? withValue(value, question) : undefined
+  if (neverHappens(question)) return { times: '0' }
+  if (means(question, 'if-repeated')) return { times: '2' }
+  if (means(question, 'if-detected') && !isSooner(question) && !isLater(question)) return { detected: 'start' }
+  return hitsAll(question) ? { share: '100%' } : undefined
 }
 
-function furtherOutage({ report, masked }: Message): Tried | undefined {
+function furtherOutage({ report, masked }: Message): WhatIfOptions | undefined {
   const isWhole = report.outages.length > 0 && report.doubts.length + report.aside.length === 0 && !report.problem
   return isWhole && isOfOutage(masked) ? { another: printOutages(report.outages) } : undefined
 }
 
 /** "And for 99.95?" or "what about 30 minutes?" changes one value of the last what-if. */
-function followUp(message: Message, { thread: { about, answered } }: Scene): Tried | undefined {
+function followUp(message: Message, { thread: { about, answered } }: Scene): WhatIfOptions | undefined {
   const { masked, values, targets, report } = message
   const goesOn =
     answered === 'error-budget' &&
@@ -89,12 +99,17 @@ function followUp(message: Message, { thread: { about, answered } }: Scene): Tri
 }
 
 /** Outside a review, another end can only be that of the latest incident, which the answer names. */
-async function otherEnd(tried: Tried | undefined, name: string | undefined, scene: Scene): Promise<Tried | undefined> {
+async function otherEnd(
+  tried: WhatIfOptions | undefined,
+  name: string | undefined,
+  scene: Scene,
+): Promise<WhatIfOptions | undefined> {
   const latest = tried?.end && (await latestToHappen(name, await openReader(scene.context)))
   return latest ? { ...tried, incident: refOf(latest) } : undefined
 }
 
-async function triedIn(message: Message, scene: Scene): Promise<Tried | undefined> {
+/** The options of `/slo what-if` for a message: "what if it had lasted 5 minutes?" gives that length and the incident. */
+async function parseWhatIf(message: Message, scene: Scene): Promise<WhatIfOptions | undefined> {
   const { masked, names, targets, values } = message
   const period = windowAsked(message, scene)
   const meant = await incidentMeant(message, scene)
@@ -102,15 +117,18 @@ async function triedIn(message: Message, scene: Scene): Promise<Tried | undefine
   const others = unusedValues(values, { taken: targets }).filter(({ kind }) => kind !== 'period')
   // The "one" of "one more time" is no value.
   const isRepeat = meant && means(masked, 'if-repeated') && !others.some(({ kind }) => kind === 'length')
-  const own = others.filter((value) => (!meant || meant.rest.includes(value.text)) && (!isRepeat || isShare(value)))
+  const triedValues = others.filter(
+    (value) => (!meant || meant.rest.includes(value.text)) && (!isRepeat || isShare(value)),
+  )
   const further = furtherOutage(message)
   const target = targets.map(typedTarget)[0]
   const another = further && { ...further, name, period, target }
   // Without an incident, an outage with a target of its own is a sum.
-  if (!meant) return targets.length > 0 ? undefined : (another ?? otherEnd(changeIn(own, masked), name, scene))
-  if (isFurther(masked) && own.length > 0) return another
-  const change = changeIn(own, meant.rest)
-  const isOnlyTarget = own.length === 0 && targets.length > 0
+  if (!meant)
+    return targets.length > 0 ? undefined : (another ?? otherEnd(imaginedChange(triedValues, masked), name, scene))
+  if (isFurther(masked) && triedValues.length > 0) return another
+  const change = imaginedChange(triedValues, meant.rest)
+  const isOnlyTarget = triedValues.length === 0 && targets.length > 0
   if (change || isOnlyTarget) return { ...change, ...meant.which, target, period }
   return another
 }
@@ -141,9 +159,74 @@ export const WHAT_IF: Intent<Scene> = {
     const changed = followUp(message, scene)
     const onSum = !changed && !deploy && (await followUpOnTriedSum(message, scene))
     if (onSum) return onSum
-    const tried = changed ?? (isAsked ? await triedIn(message, scene) : undefined)
+    const tried = changed ?? (isAsked ? await parseWhatIf(message, scene) : undefined)
     if (tried) return { call: sloCall('what-if', { deploy, ...tried }), isCertain: true }
     if (review && opensWhatIf) throw new Refusal('left-over', UNCLEAR, '/slo what-if length=20m')
     return undefined
   },
 }
+
+/** The thread's last answer, if it only tried further outages. */
+function triedSum({
+  thread: { about, answered },
+  review,
+  slos,
+  clock,
+}: Scene): { slo: SloRow; question: Question } | undefined {
+  if (review || answered !== 'error-budget' || about?.form !== 'what-if') return undefined
+  const { name, another: outages, target, period, deploy: _, ...others } = about.raw
+  const slo = name === undefined && slos.length === 1 ? slos[0] : findName(name ?? '', slos)
+  if (!slo || !outages || Object.keys(others).length > 0) return undefined
+  const sum = budgetCall('left', { target: target ?? slo.target, window: period ?? windowAsTyped(slo), outages })
+  const question = questionOf(sum, clock)
+  return question && { slo, question }
+}
+
+/** Undefined for a sum that a what-if has no options for. */
+function asWhatIf({ form, raw }: Call, slo: SloRow): Call | undefined {
+  const { outages: another, target = slo.target, window = windowAsTyped(slo), ...others } = raw
+  if (!['left', 'observed'].includes(form) || !another || Object.keys(others).length > 0) return undefined
+  return sloCall('what-if', {
+    name: slo.name,
+    another,
+    target: Number.parseFloat(target) === Number(slo.target) ? undefined : target,
+    period: window === windowAsTyped(slo) ? undefined : window,
+  })
+}
+
+/** Goes on with a sum that was tried on a saved SLO, so the record still counts. Undefined unless the message changes one of its numbers. */
+async function followUpOnTriedSum(message: Message, scene: Scene): Promise<Candidate | undefined> {
+  const { values, names, unquotedText } = message
+  const tried = values.length > 0 ? triedSum(scene) : undefined
+  if (!tried || names.some((name) => findName(name, [tried.slo]) === undefined)) return undefined
+  const { slo, question: before } = tried
+  const candidate = await orQuestionBack(() => readFollowUp(unquotedText, scene.clock, before))
+  if (candidate?.ask) {
+    const choices = offersOf(candidate.ask).choices.flatMap(({ label, call }) => {
+      const whatIf = call.form === 'left' && asWhatIf(call, slo)
+      return whatIf ? { label, call: whatIf } : []
+    })
+    return choices.length > 0 ? { ...questionCandidate(offer(choices)), isCertain: true } : undefined
+  }
+  const after = candidate?.next?.question
+  const call = after && !isDeepStrictEqual(after.facts, before.facts) && asWhatIf(candidate.call, slo)
+  if (!call) return undefined
+  const isMore = (after.facts.outages?.length ?? 0) > (before.facts.outages?.length ?? 0)
+  const newOutage = isMore && message.mood !== 'hypothetical' && call.raw.another?.split(';').at(-1)?.trim()
+  return { call, isCertain: true, ...(newOutage && { also: offerToCount(slo.name, newOutage) }) }
+}
+
+/** A verdict only goes by the record, and mustn't pass for one on the sum before it. */
+export function withoutTriedSum(candidate: Candidate, _: Message, scene: Scene): Candidate {
+  if (!['deploy', 'needs-freeze'].includes(candidate.call.form) || !triedSum(scene)) return candidate
+  const tried = sloCall('what-if', { ...scene.thread.about?.raw, deploy: 'yes' })
+  const also = { question: "That's without the downtime in your last calculation.", label: 'With it', call: tried }
+  return { ...candidate, also }
+}
+
+/** For an outage that has happened, but is only tried. */
+export const offerToCount = (name: string | undefined, when: string): NonNullable<Candidate['also']> => ({
+  question: "I haven't counted that outage.",
+  label: 'Count it',
+  call: sloCall('tell', { name, when }),
+})

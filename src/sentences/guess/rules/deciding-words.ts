@@ -17,7 +17,7 @@ import { AMOUNT_LOST, TROUBLE, UNKNOWN_DIFFERENCE } from '../../../values/outage
 import { valuesIn } from '../../../values/values.ts'
 import { withoutText } from '../../sum-facts/bare-call.ts'
 import type { Rule } from '../intent.ts'
-import { isOurs } from '../intents/budget-question.ts'
+import { isBudgetCall } from '../intents/budget-question.ts'
 import { CERTAIN } from '../intents/guesses.ts'
 import { routesIn } from '../intents/subcommands.ts'
 import { hitEverybody } from '../sums/left-out.ts'
@@ -199,7 +199,7 @@ export const OTHER_OBJECTIVE: Rule = {
     if (!objective || !form || !values[0] || targets[0] || OF_BUDGET.some((word) => wordList.includes(word)))
       return undefined
     const isOfLedger = read.command === 'slo' && asks && ask
-    if (!isOfLedger && !isOurs(read) && ask?.code !== 'not-understood') return undefined
+    if (!isOfLedger && !isBudgetCall(read) && ask?.code !== 'not-understood') return undefined
     const [best] = routesIn(unquotedText, readerContext)
     if (best?.call.form === form && best.probability >= CERTAIN && !best.over[0]) return { call: best.call }
     const { options = {}, example = '/calc' } =

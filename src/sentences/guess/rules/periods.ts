@@ -35,7 +35,7 @@ import { wordsAround } from '../../sum-facts/parts.ts'
 import { knownIn } from '../../sum-facts/thread.ts'
 import type { Rule } from '../intent.ts'
 import { inDoubt } from '../intents/ask-back.ts'
-import { isRemark, overWindow } from '../intents/window.ts'
+import { isRemark, overWindow } from '../intents/service-hours.ts'
 import { inWords } from '../sums/paraphrase.ts'
 
 const SIX_DAYS = 6 * 86_400

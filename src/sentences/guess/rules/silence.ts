@@ -14,7 +14,7 @@ import { matchWhole } from '../../forms/templates/template.ts'
 import { hasRecord, isReview } from '../../thread.ts'
 import { isWrite } from '../call-kinds.ts'
 import type { Rule } from '../intent.ts'
-import { isOurs, readWithoutNumbers } from '../intents/budget-question.ts'
+import { isBudgetCall, readWithoutNumbers } from '../intents/budget-question.ts'
 import { asksWhatToDo, EXPLAIN } from '../intents/guesses.ts'
 import { lookUp } from '../intents/subcommands.ts'
 import { questionBefore } from '../last-sum.ts'
@@ -70,7 +70,7 @@ function isOnlyTalk({ call, next }: Candidate, message: Message, { thread, conte
   }
   const isGuessedHelp = form === 'help' && !/^\W*help\b/i.test(unquotedText)
   if (command === HOME && (form.startsWith('no-') || isGuessedHelp)) return isRemark(message, thread.question)
-  const isSum = next?.question || command === 'calc' || isOurs(call)
+  const isSum = next?.question || command === 'calc' || isBudgetCall(call)
   if (!isSum) return false
   const mayBeFollowUp = thread.question && (next?.question || Object.keys(raw).length === 0)
   return speechIn(message).talk >= (mayBeFollowUp ? TALK.overQuestionBack : TALK.overNumbers)

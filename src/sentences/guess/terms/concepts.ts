@@ -1,12 +1,15 @@
 // Decides which plain words are a question for the library: follow-ups on the thread's term, and questions that it has a sure answer to.
+// For example, "how do we prevent that?" after the card on split brain gets that term's passage on prevention.
 
 import { type Call, HOME, homeCall } from '../../../core/call.ts'
 import type { ReaderContext } from '../../../core/context.ts'
+import type { Candidate } from '../../../core/grammar/candidate.ts'
 import type { Message } from '../../../core/message.ts'
 import type { Library } from '../../../core/services/library.ts'
 import { findAnswer, likelyEntries, namesNumber, shownIn } from '../../../features/concepts/answers/answer.ts'
 import { parseQuestion } from '../../../features/concepts/answers/question.ts'
 import { answerCall } from '../../../features/concepts/calls.ts'
+import { proposeTerm } from '../../forms/team-terms.ts'
 import type { Intent, Rule } from '../intent.ts'
 import { ownSentence, routesIn } from '../intents/subcommands.ts'
 import { speechIn } from '../models/speech.ts'
@@ -15,12 +18,16 @@ import { isOwnState } from '../rules/weak-guess.ts'
 export const LONGEST = 300
 /** The score that a passage needs to go before the ledger and the calculators: more if they may have an answer too. */
 const SURE = { other: 1.5, calculated: 3.5, route: 0.9, symptom: 2.5 }
-export const MOST = { talk: 0.97, told: 0.45, live: 0.6, unknown: 0.85 }
+/** The highest chances of being something else at which a message still goes to the library. */
+export const MOST = { talk: 0.97, remark: 0.45, live: 0.6, unknown: 0.85 }
 /** These can only be about a term, so they still are after a detour. "Why?" could be about any answer. */
 const LASTING = new Set('prevent fix check downside trap when-not would-help example'.split(' '))
 
 export const followsTerm = ({ thread }: ReaderContext): boolean =>
-  thread.answered === 'concept' || thread.answered === 'comparison' || thread.answered === 'topic'
+  ['concept', 'comparison', 'topic'].includes(thread.answered ?? '')
+
+/** Has the library answer these words. */
+export const askLibrary = (query: string): Candidate => ({ call: answerCall({ query }) })
 
 export const FOLLOW_UP: Intent = {
   name: 'a follow-up on a term',
@@ -31,17 +38,17 @@ export const FOLLOW_UP: Intent = {
     if (!readerContext.thread.term?.ids.length || names.length > 0 || unquotedText.length > LONGEST) return undefined
     const next =
       followsTerm(readerContext) && /^(?:and|what about|how about) (?!the |our )(.+?)\??$/i.exec(unquotedText)?.[1]
-    if (next && readerContext.context.library.isName(next)) return { call: answerCall({ query: next }) }
+    if (next && readerContext.context.library.isName(next)) return askLibrary(next)
     const { aspect, subject, asks } = parseQuestion(unquotedText)
     if (!aspect || subject.length > 0) return undefined
-    const isMine =
+    const isForLibrary =
       LASTING.has(aspect) || (followsTerm(readerContext) && !isOwnState(unquotedText) && (asks || aspect !== 'how'))
-    return isMine ? { call: answerCall({ query: unquotedText }) } : undefined
+    return isForLibrary ? askLibrary(unquotedText) : undefined
   },
 }
 
 /** Whether the library has a passage for the message that is sure enough to go before the ledger and the calculators. */
-function isAnswered(message: Message, readerContext: ReaderContext): boolean {
+function hasSureAnswer(message: Message, readerContext: ReaderContext): boolean {
   const { unquotedText } = message
   const speech = speechIn(message)
   const question = parseQuestion(unquotedText)
@@ -59,7 +66,7 @@ function isAnswered(message: Message, readerContext: ReaderContext): boolean {
   if (!best || best.score < SURE.other) return false
   if (figures.some((figure) => !best.passage.question?.includes(figure))) return false
   if (isApplied) return best.by === 'name' && !canBeCalculated(best) && best.passage.section !== 'definition'
-  return best.by === 'thread' || beatsCalculators(best, question.isSymptom, message, readerContext)
+  return best.by === 'thread' || beatsCalculators(best, message, readerContext)
 }
 
 type BestPassage = NonNullable<ReturnType<typeof findAnswer>['best']>
@@ -73,12 +80,7 @@ const canBeCalculated = ({ passage }: BestPassage): boolean =>
   )
 
 /** The more a calculator could answer the message too, the better the passage has to match. */
-function beatsCalculators(
-  best: BestPassage,
-  isSymptom: boolean,
-  message: Message,
-  readerContext: ReaderContext,
-): boolean {
+function beatsCalculators(best: BestPassage, message: Message, readerContext: ReaderContext): boolean {
   const { unquotedText, values } = message
   const speech = speechIn(message)
   const { echo, covered, generalAnswer, sameAspect } = best.evidence
@@ -90,7 +92,7 @@ function beatsCalculators(
     const isSameQuestion = isAsWritten && sameAspect === true && isStrong && values.length === 0
     return (generalAnswer === true || isSameQuestion) && !ownSentence(unquotedText, readerContext)
   }
-  if (isSymptom || values.length > 0) return isAsWritten && isStrong
+  if (values.length > 0 || parseQuestion(unquotedText).isSymptom) return isAsWritten && isStrong
   if (!canBeCalculated(best) && !readerContext.thread.question) return true
   return isStrong && (isAsWritten || speech.numbers < 0.3)
 }
@@ -104,10 +106,10 @@ export const QUESTION: Intent = {
     const { unquotedText, names } = message
     const { library } = readerContext.context
     if (names.length > 0 || unquotedText.length > LONGEST) return undefined
-    const isMine = library.isName(unquotedText)
+    const isForLibrary = library.isName(unquotedText)
       ? !readerContext.thread.question && namesNumber(unquotedText, library)
-      : isAnswered(message, readerContext)
-    return isMine ? { call: answerCall({ query: unquotedText }) } : undefined
+      : hasSureAnswer(message, readerContext)
+    return isForLibrary ? askLibrary(unquotedText) : undefined
   },
 }
 
@@ -125,22 +127,18 @@ export const IN_THREAD: Rule = {
   },
 }
 
-/** The library's answer to a symptom that it's sure of, or else its nearest entries. `isTold` is for a remark that asks nothing. */
-function libraryGuess(
-  message: Message,
-  library: Library,
-  { isForUs, isTold }: { readonly isForUs: boolean; readonly isTold: boolean },
-): Call | undefined {
+/** The library's answer to a symptom that it's sure of, or else its nearest entries. `isRemark` is for a remark that asks nothing. */
+function libraryGuess(message: Message, library: Library, isForUs: boolean, isRemark: boolean): Call | undefined {
   const { unquotedText, values } = message
   const speech = speechIn(message)
   const question = parseQuestion(unquotedText)
   const { best } = findAnswer({ question }, library)
   if (isForUs && best?.evidence.symptom && best.score >= SURE.symptom) return answerCall({ query: unquotedText })
   // A remark with no symptom, aspect or passage only shares a word with its nearest entries.
-  if (isTold && !question.isSymptom && !question.aspect && !best) return undefined
+  if (isRemark && !question.isSymptom && !question.aspect && !best) return undefined
   // A symptom may sound like an outage to count, but without a value there's nothing to count.
   const ofTerm = speech.term + (question.isSymptom && values.length === 0 ? speech.numbers : 0)
-  const terms = likelyEntries(unquotedText, isTold ? ofTerm : 1, library).map(({ id }) => id)
+  const terms = likelyEntries(unquotedText, isRemark ? ofTerm : 1, library).map(({ id }) => id)
   if (!terms[0]) return undefined
   // A passage that was turned down is still worth a button.
   return isForUs && !best ? answerCall({ query: unquotedText }) : homeCall('unsure', { terms: terms.join(' ') })
@@ -160,10 +158,19 @@ export const BEST_GUESS: Rule = {
     // In a direct message nobody else is meant, so a symptom needn't be a question.
     const isForUs = question.asks || (asker.direct && question.isSymptom)
     const isSilent = call.form === 'quiet'
-    const isTold = isSilent && !isForUs
-    const isTalk = speech.talk >= (isTold ? MOST.told : MOST.talk)
+    const isRemark = isSilent && !isForUs
+    const isTalk = speech.talk >= (isRemark ? MOST.remark : MOST.talk)
     if (isSilent && (isTalk || isOwnState(unquotedText) || (thread.calculation && values[0]))) return undefined
-    const guess = libraryGuess(message, library, { isForUs, isTold })
+    const guess = libraryGuess(message, library, isForUs, isRemark)
     return guess && { call: guess }
   },
+}
+
+/** Defines, lists or removes a team's own terms. */
+export const TEAM_TERMS: Intent = {
+  name: "a team's own term",
+  stage: 'write',
+  catches: 'our terms',
+  leaves: 'that means trouble',
+  propose: proposeTerm,
 }

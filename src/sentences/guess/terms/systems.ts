@@ -5,7 +5,6 @@ import type { Message } from '../../../core/message.ts'
 import type { Library } from '../../../core/services/library.ts'
 import { shownIn } from '../../../features/concepts/answers/answer.ts'
 import { parseQuestion } from '../../../features/concepts/answers/question.ts'
-import { answerCall } from '../../../features/concepts/calls.ts'
 import { findSystemAnswer } from '../../../features/concepts/systems/answer.ts'
 import { asksInPassing, readSystemQuestion, systemsCompared } from '../../../features/concepts/systems/question.ts'
 import { cachePerObject } from '../../../lib/runtime/recent.ts'
@@ -16,7 +15,7 @@ import { isReview } from '../../thread.ts'
 import type { Intent } from '../intent.ts'
 import { speechIn } from '../models/speech.ts'
 import { isOwnState, isWithTime } from '../rules/weak-guess.ts'
-import { followsTerm, LONGEST, MOST } from './concepts.ts'
+import { askLibrary, followsTerm, LONGEST, MOST } from './concepts.ts'
 
 /** A message with one of these is there to be calculated with or recorded. */
 const OF_OUTAGES: readonly ScannedKind[] = ['length', 'percent', 'nines', 'time', 'range']
@@ -45,10 +44,10 @@ export const SYSTEM_FOLLOW_UP: Intent = {
     const { context } = readerContext
     if (!isOnSystem(readerContext) || !mayAsk(message)) return undefined
     const inquiry = { question: parseQuestion(unquotedText), lastShown: shownIn(context) }
-    const isMine = context.library.systemsIn(unquotedText)[0]
+    const isForLibrary = context.library.systemsIn(unquotedText)[0]
       ? readSystemQuestion(inquiry, context.library)?.isRepeat
       : inquiry.question.asks && !isOwnState(unquotedText) && findSystemAnswer(inquiry, context.library)[0]
-    return isMine ? { call: answerCall({ query: unquotedText }) } : undefined
+    return isForLibrary ? askLibrary(unquotedText) : undefined
   },
 }
 
@@ -62,7 +61,7 @@ export const SYSTEM_QUESTION: Intent = {
     const speech = speechIn(message)
     const { library, thread } = readerContext.context
     if (!mayAsk(message)) return undefined
-    if (asksForReport(text, readerContext)) return { call: answerCall({ query: text }) }
+    if (asksForReport(text, readerContext)) return askLibrary(text)
     if (library.systemsIn(text).length === 0) return undefined
     // An alternative doesn't change what is asked about: "is S3 still like that, or did they fix it?"
     const [asked = text] = text.split(' or ')
@@ -70,8 +69,8 @@ export const SYSTEM_QUESTION: Intent = {
     // In a review, "redis can lose writes" is a finding.
     const asks = parseQuestion(text).asks || (!thread.question && !isReview(thread) && asksInPassing(text))
     const isAnswered = asks && (hasAnswer(text, library) || hasAnswer(asked, library))
-    const isMine = asksForPage(text, readerContext) || isAnswered
-    return isMine ? { call: answerCall({ query: text }) } : undefined
+    const isForLibrary = asksForPage(text, readerContext) || isAnswered
+    return isForLibrary ? askLibrary(text) : undefined
   },
 }
 
