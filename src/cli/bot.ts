@@ -1,8 +1,8 @@
 // Puts the features on the core's runner, which makes the bot that adapters get.
 
 import { asksToCatchUp } from '../assistant/messages/catch-up.ts'
+import { readingChannel } from '../assistant/messages/channel.ts'
 import { forgetMessagesIn, keepExchange } from '../assistant/thread/kept.ts'
-import { readingChannel } from '../assistant/watching/open.ts'
 import type { Asker } from '../core/asker.ts'
 import type { Bot, Outcome } from '../core/bot.ts'
 import type { Input } from '../core/input.ts'

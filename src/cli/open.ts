@@ -1,7 +1,7 @@
 // Opens the bot with all that it works with: the store, the content, the model, watches and the jobs that run by the clock.
 
 import { randomUUID } from 'node:crypto'
-import { openMessageReader } from '../assistant/watching/open.ts'
+import { openMessageReader } from '../assistant/watching/watcher.ts'
 import type { Bot } from '../core/bot.ts'
 import { createNotation } from '../core/run/examples.ts'
 import { chainJobs, logRetry } from '../core/schedule/jobs.ts'

@@ -11,7 +11,7 @@ import { decide, type Verdict } from '../../features/slos/verdict.ts'
 import type { Incident } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { DAY_MS } from '../../values/time.ts'
-import { distinctRows } from '../messages/relevant.ts'
+import { distinctRows } from '../messages/reading/items.ts'
 import { slosNamedIn } from '../names.ts'
 
 const MOST = { slos: 12, troubledBesideOwn: 3, incidents: 60, ofEachTroubled: 2, ofAny: 20 }

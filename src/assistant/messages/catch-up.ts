@@ -1,7 +1,7 @@
 // /slo catch-up: has the model read a thread and keeps what the review lacks. What it finds in a transcript waits for a press.
 
 import { isMember } from '../../core/access/checks.ts'
-import { type Call, sloCall } from '../../core/call.ts'
+import { sloCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import type { Candidate } from '../../core/grammar/candidate.ts'
 import { optional } from '../../core/option.ts'
@@ -19,18 +19,17 @@ import { Refusal } from '../../lib/refusal.ts'
 import type { Ms } from '../../store/schema.ts'
 import { storedUploads } from '../../store/uploads.ts'
 import { clockOf } from '../../values/asker-zone.ts'
-import { catchUpAnswer } from './catch-up-answer.ts'
-import { toFindings } from './keep-reading.ts'
-import { keptReply, proposalReply } from './proposal.ts'
-import { toSaid } from './reading/read.ts'
+import { catchUpAnswer, keptReply, proposalReply } from './catch-up-reply.ts'
+import { toMessageItems } from './reading/message-items.ts'
 import { roomForItems, sizeForModel } from './reading/request.ts'
+import { toFindings } from './save.ts'
 import {
   findInMessages,
-  keepFound,
   keepsMembersWords,
   loadThreadSetting,
   openThreadReader,
   type Rules,
+  saveThreadFindings,
   toOverheard,
   visiblePartOf,
 } from './thread-setting.ts'
@@ -48,40 +47,42 @@ function needModel({ model }: Context): Model {
 
 interface Source {
   readonly history: History
-  readonly isTranscript: boolean
-  /** Gives the call that reads what comes after a time. */
-  readOn(until: Ms): Promise<Call>
+  /** Only a transcript has it. Resolves to the id under which it's kept, for reading on. */
+  readonly uploadId?: () => Promise<string>
 }
 
-async function catchUpOn({ history, isTranscript, readOn }: Source, after: Ms, context: Context): Promise<Reply> {
+/** Reads as many messages after a time as fit one request. A member's thread is saved at once, and anything else is proposed. */
+async function catchUpOn({ history, uploadId }: Source, after: Ms, context: Context): Promise<Reply> {
   const model = needModel(context)
-  const all = history.messages.filter((each) => each.at > after && !isBlank(each)).slice(0, MOST_MESSAGES)
-  const [fitting = []] = groupBySize(all, roomForItems(model), (message) => sizeForModel([message]))
+  const isTranscript = uploadId !== undefined
+  const unread = history.messages.filter((message) => message.at > after && !isBlank(message)).slice(0, MOST_MESSAGES)
+  const [fitting = []] = groupBySize(unread, roomForItems(model), (message) => sizeForModel([message]))
   const until = fitting.at(-1)?.at ?? after
-  const part = all.filter(({ at }) => at <= until)
+  const part = unread.filter(({ at }) => at <= until)
   const before = history.messages.filter(({ at }) => at <= after)
-  const split = isTranscript ? toSaid : toOverheard
+  const split = isTranscript ? toMessageItems : toOverheard
   const messages = { fresh: await split(part, context), earlier: await split(before, context) }
   const rules = isTranscript ? PROPOSING : { ...PROPOSING, keepsWords: keepsMembersWords(messages) }
   const toRead = { ...messages, rules }
-  const [turn, isMembers] = await Promise.all([openReader(context), isMember(context.asker)])
-  const reading = isMembers ? await openThreadReader(context) : turn
-  const read = await findInMessages(toRead, model, reading)
+  const [turn, isFromMember] = await Promise.all([openReader(context), isMember(context.asker)])
+  const reader = isFromMember ? await openThreadReader(context) : turn
+  const read = await findInMessages(toRead, model, reader)
   if (!read)
     throw new Refusal('not-now', "The language model isn't answering, so I couldn't read that. Try again in a minute.")
 
-  const hasMore = history.cutAt !== undefined || history.messages.some(({ at }) => at > until)
-  const progress = { history, count: part.length, next: hasMore && part.length > 0 ? await readOn(until) : undefined }
-  if (isMembers && !isTranscript) {
-    const { change } = await keepFound(read, toRead, reading, { beginsReview: true })
+  const hasMore = part.length > 0 && (history.cutAt !== undefined || history.messages.some(({ at }) => at > until))
+  const next = hasMore ? sloCall('catch-up', { upload: await uploadId?.(), after: `${until}` }) : undefined
+  const progress = { history, count: part.length, next }
+  if (isFromMember && !isTranscript) {
+    const { change } = await saveThreadFindings(read, toRead, reader, { beginsReview: true })
     return keptReply(visiblePartOf(change, turn), progress, turn)
   }
-  const setting = await loadThreadSetting(reading, toRead)
+  const setting = await loadThreadSetting(reader, toRead)
   const { findings } = toFindings(read, setting, { review: setting.own?.review.id })
   return proposalReply(await findingEdits(findings, turn, { isReading: true }), progress, turn)
 }
 
-async function ofThread(after: Ms, context: Context): Promise<Reply> {
+async function catchUpOnThread(after: Ms, context: Context): Promise<Reply> {
   const { asker, messageReader } = context
   needModel(context)
   if (!asker.history) throw needsTranscript()
@@ -89,8 +90,7 @@ async function ofThread(after: Ms, context: Context): Promise<Reply> {
     throw cannotRead(
       'Reading threads is off, so I only see messages that mention me. Whoever runs me can turn it on with NINES_READ_THREADS=questions. Until then, paste the messages under “catch up”, or use Add to review on them.',
     )
-  const readOn = async (until: Ms): Promise<Call> => sloCall('catch-up', { after: `${until}` })
-  return catchUpOn({ history: await asker.history(after), isTranscript: false, readOn }, after, context)
+  return catchUpOn({ history: await asker.history(after) }, after, context)
 }
 
 const needsTranscript = (): Refusal =>
@@ -98,16 +98,19 @@ const needsTranscript = (): Refusal =>
     'I need a transcript with lines like “[14:02] Mia: errors are up”. Paste it under “catch up”, or attach it.',
   )
 
-async function loadTranscript(texts: readonly string[], context: Context): Promise<History> {
+async function parseTranscripts(texts: readonly string[], context: Context): Promise<History> {
   const clock = await clockOf(context)
-  const all = texts.map((each) => readTranscript(each, clock, context.messageReader?.readExport))
+  const all = texts.map((text) => readTranscript(text, clock, context.messageReader?.readExport))
   const messages = all.flatMap((each) => each.messages).sort((a, b) => a.at - b.at)
   if (messages.length === 0) throw needsTranscript()
   return { messages, taken: [...new Set(all.flatMap(({ taken = [] }) => taken))] }
 }
 
 /** Keeps a transcript for a day, and resolves to its id. */
-async function hold(history: History, { asker: { workspace, place, now }, store }: Context): Promise<string> {
+async function storeTranscript(
+  history: History,
+  { asker: { workspace, place, now }, store }: Context,
+): Promise<string> {
   const id = newId()
   // Each text is masked by itself, because JSON's escapes would hide where a secret begins and ends.
   const text = JSON.stringify(history, (_, value) => (typeof value === 'string' ? maskSecrets(value) : value))
@@ -117,34 +120,32 @@ async function hold(history: History, { asker: { workspace, place, now }, store 
   return id
 }
 
-async function ofHeld(upload: string, after: Ms, context: Context): Promise<Reply> {
+async function catchUpOnUpload(upload: string, after: Ms, context: Context): Promise<Reply> {
   const { workspace, place, now } = context.asker
   const held = await (await context.store())
     .use(storedUploads)
     .held({ workspace, place, id: `transcript/${upload}` }, now.epochMilliseconds)
   if (!held) throw new Refusal('unknown-button', 'I only keep a transcript for a day. Send it again.')
-  const readOn = async (until: Ms): Promise<Call> => sloCall('catch-up', { upload, after: `${until}` })
-  return catchUpOn({ history: JSON.parse(held), isTranscript: true, readOn }, after, context)
+  return catchUpOn({ history: JSON.parse(held), uploadId: async () => upload }, after, context)
 }
 
 /** A file only goes to the model after a press. */
 async function offerToRead(context: Context): Promise<Reply> {
   const { name } = needModel(context)
-  const history = await loadTranscript(
-    context.files.map(({ text }) => text),
-    context,
+  const texts = context.files.map(({ text }) => text)
+  const history = await parseTranscripts(texts, context)
+  const button = context.button(
+    'Read with the model',
+    sloCall('catch-up', { upload: await storeTranscript(history, context) }),
   )
-  const button = context.button('Read with the model', sloCall('catch-up', { upload: await hold(history, context) }))
   const question = `Should I send this transcript to the language model (${name}), and propose what it finds?`
   const answer = { type: 'catch-up', read: 0, by: 'model', proposals: [], changes: [] } as Reply['answer']
   return { blocks: [text(question), ...buttons([button])], answer }
 }
 
-async function ofPasted(pasted: string, context: Context): Promise<Reply> {
-  const history = await loadTranscript([pasted], context)
-  const readOn = async (until: Ms): Promise<Call> =>
-    sloCall('catch-up', { upload: await hold(history, context), after: `${until}` })
-  return catchUpOn({ history, isTranscript: true, readOn }, 0, context)
+async function catchUpOnPaste(pasted: string, context: Context): Promise<Reply> {
+  const history = await parseTranscripts([pasted], context)
+  return catchUpOn({ history, uploadId: () => storeTranscript(history, context) }, 0, context)
 }
 
 export const catchUp = subcommand({
@@ -161,9 +162,9 @@ export const catchUp = subcommand({
   job: 'Review',
   answers: [catchUpAnswer],
   run({ after = '0', upload, pasted }, context): Promise<Reply> {
-    if (upload) return ofHeld(upload, Number(after), context)
-    if (pasted) return ofPasted(pasted, context)
-    return context.files.length > 0 ? offerToRead(context) : ofThread(Number(after), context)
+    if (upload) return catchUpOnUpload(upload, Number(after), context)
+    if (pasted) return catchUpOnPaste(pasted, context)
+    return context.files.length > 0 ? offerToRead(context) : catchUpOnThread(Number(after), context)
   },
 })
 

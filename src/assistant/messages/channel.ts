@@ -1,7 +1,9 @@
 // Widens what a question reads from its thread to its channel, if NINES_READ_THREADS is `channels`.
 
 import { seesChannel } from '../../core/access/checks.ts'
+import { viewerOf } from '../../core/access/viewer.ts'
 import { type Asker, placeOf } from '../../core/asker.ts'
+import type { Context } from '../../core/context.ts'
 import {
   type ChannelReader,
   cannotRead,
@@ -10,7 +12,14 @@ import {
   mergeMessages,
   RECENT_MS,
   type Recent,
+  type ThreadMessage,
 } from '../../core/platform/history.ts'
+import { recordQueries } from '../../features/record/queries.ts'
+import type { Reader } from '../../features/record/reader.ts'
+import { within } from '../../lib/runtime/timeout.ts'
+import { STORE_TIMEOUT_MS } from '../../store/lazy-store.ts'
+import type { Review } from '../../store/record.ts'
+import type { OpenStore } from '../../store/store.ts'
 import { DAY_MS } from '../../values/time.ts'
 
 /** Catching up is acknowledged first, so it may wait longer than a question. */
@@ -57,4 +66,30 @@ export async function withChannelMessages<A extends Asker>(asker: A, hasReview: 
   }
   if (channel.isTopLevel) return { ...asker, ...readersOf((ms) => channel.read(dayBefore(now.epochMilliseconds), ms)) }
   return recent ? { ...asker, recent: () => withDayBefore(recent, channel) } : asker
+}
+
+/**
+ * The thread in which a review began, for a retro or a draft in another thread of that channel.
+ * Empty unless the operator lets questions read their channel. A private thread is never read from outside.
+ */
+export async function loadOutageThread(
+  review: Review | undefined,
+  { context: { asker, messageReader }, viewer }: Reader<Context>,
+): Promise<readonly ThreadMessage[]> {
+  // An incident's channel is read as a whole.
+  if (!messageReader?.readsChannels || !seesChannel(asker) || asker.incidentChannel) return []
+  if (!review?.thread || review.isPrivate || review.place !== viewer.place || review.thread === viewer.thread) return []
+  // The review itself still answers most questions.
+  const read = await asker.channelReader?.readThread?.(review.thread).catch(() => undefined)
+  return read?.messages ?? []
+}
+
+/** The asker, with a way to read their channel. If the platform or the store fails, only their thread is read. */
+export function readingChannel(asker: Asker, store: OpenStore): Promise<Asker> {
+  const { workspace, place, thread } = viewerOf(asker)
+  async function hasReview(): Promise<boolean> {
+    if (thread === undefined) return false
+    return (await (await store()).use(recordQueries).find('review', { workspace, place, thread })).length > 0
+  }
+  return withChannelMessages(asker, () => within(STORE_TIMEOUT_MS, hasReview())).catch(() => asker)
 }

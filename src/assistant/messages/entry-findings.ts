@@ -18,10 +18,9 @@ import {
 import type { Entry, Incident } from '../../store/record.ts'
 import { MINUTE_MS } from '../../values/time.ts'
 import { pointsBack } from '../check/said.ts'
-import type { Reach } from './entry-reach.ts'
-import type { Findings, ReadEntry, ReadOutage, ReadRepeat, Said } from './reading/items.ts'
-import { wordsFrom } from './reading/source-words.ts'
-import type { Setting, Story } from './setting.ts'
+import type { Findings, MessageItem, ReadEntry, ReadOutage, ReadRepeat } from './reading/items.ts'
+import { wordsFrom } from './reading/material.ts'
+import type { Reach, Setting, TargetReview } from './setting.ts'
 
 type Values = FoundEntry['values']
 
@@ -29,13 +28,14 @@ type Values = FoundEntry['values']
 const MOST_ENTRIES = 200
 const MOST_SOURCES = 8
 
-function sourceOf({ at, author, editedAt, text, body = text, in: where }: Said, entry: Values): EntrySource {
+function sourceOf({ at, author, editedAt, text, body = text, in: where }: MessageItem, entry: Values): EntrySource {
   const source = { at, by: author, edited: editedAt }
   return where ? { ...source, place: where.source, thread: where.thread, words: wordsFrom(body, entry) } : source
 }
 
-function withReading(values: Values, sources: readonly Said[], old: EntryReading = {}): Values {
-  const all = [...(old.from ?? []), ...sources.map((each) => sourceOf(each, values))]
+/** Adds the stored `reading` field: the messages that an entry rests on, and a digest that shows if a person edits it later. */
+function withReading(values: Values, sources: readonly MessageItem[], old: EntryReading = {}): Values {
+  const all = [...(old.from ?? []), ...sources.map((source) => sourceOf(source, values))]
   const distinct = [...new Map(all.map((each) => [each.at, each])).values()]
   // The last one gives a decision its date, and the model names them in any order.
   const from = distinct.sort((a, b) => a.at - b.at).slice(-MOST_SOURCES)
@@ -43,11 +43,11 @@ function withReading(values: Values, sources: readonly Said[], old: EntryReading
 }
 
 /** An owner gets a reminder. So if an action rests on an app's or a pasted message, most of its words have to be a member's own. */
-function isMembers({ sources, text }: ReadEntry): boolean {
-  if (sources.every((each) => each.ownWords?.includes(each.text))) return true
-  const own = new Set(wordsIn(sources.map(({ ownWords }) => ownWords).join(' ')))
+function isInMembersWords({ sources, text }: ReadEntry): boolean {
+  if (sources.every((source) => source.ownWords?.includes(source.text))) return true
+  const membersWords = new Set(wordsIn(sources.map(({ ownWords }) => ownWords).join(' ')))
   const words = wordsIn(text).filter(({ length }) => length > 3)
-  return words.filter((word) => own.has(word)).length > words.length / 2
+  return words.filter((word) => membersWords.has(word)).length > words.length / 2
 }
 
 function valuesOf(found: ReadEntry): Values {
@@ -59,7 +59,7 @@ function valuesOf(found: ReadEntry): Values {
     ...values,
     ticket: ticket ?? null,
     isDone: done === 1,
-    ...(isMembers(found) && { owner: owner ?? null, due: due ?? null }),
+    ...(isInMembersWords(found) && { owner: owner ?? null, due: due ?? null }),
   }
 }
 
@@ -76,19 +76,21 @@ function isSameEvent(one: Values, other: Values): boolean {
 /** A model may word an entry anew each time, so it's also known by its messages. */
 function isKnown(found: ReadEntry, entries: readonly Entry[]): boolean {
   const { kind, text, sources } = found
-  const restsOn = (entry: Entry, { at, author, editedAt = 0 }: Said): boolean =>
-    entry.kind === kind &&
-    sourcesOf(entry).some(
-      ({ edited = 0, ...it }) => it.at === at && it.by === author && (entry.isRemoved || edited >= editedAt),
-    )
+  const ofKind = entries.filter((entry) => entry.kind === kind)
   const words = wordsIn(text).join(' ')
-  return (
-    entries.some((entry) => entry.isRemoved && sources.some((source) => restsOn(entry, source))) ||
-    sources.every((source) => entries.some((entry) => restsOn(entry, source))) ||
-    entries.some((entry) => entry.kind === kind && wordsIn(entry.text).join(' ') === words) ||
-    entries.some((entry) => isSameEvent(entry, valuesOf(found)))
+  const wasDropped = ofKind.some((entry) => entry.isRemoved && sources.some((source) => restsOn(entry, source)))
+  const hasNoNewMessage = sources.every((source) => ofKind.some((entry) => restsOn(entry, source)))
+  const isRepeated = ofKind.some(
+    (entry) => wordsIn(entry.text).join(' ') === words || isSameEvent(entry, valuesOf(found)),
   )
+  return wasDropped || hasNoNewMessage || isRepeated
 }
+
+/** Whether an entry was taken from this message. A later edit makes that a new message, unless the entry has been dropped. */
+const restsOn = (entry: Entry, { at, author, editedAt = 0 }: MessageItem): boolean =>
+  sourcesOf(entry).some(
+    (source) => source.at === at && source.by === author && (entry.isRemoved || (source.edited ?? 0) >= editedAt),
+  )
 
 const isReopened = (entry: Entry): boolean => !entry.isDone && readingOf(entry).hasClosed === true
 
@@ -105,7 +107,7 @@ export function closedValues(known: Entry): Values {
   return { ...values, reading: JSON.stringify({ ...readingOf(known), digest, hasClosed: true }) }
 }
 
-/** Talk never postpones an action, since "this week" is often only a brush-off. */
+/** A stored entry with the model's new values. A message never postpones an action, since "this week" is often only a brush-off. */
 function revisedValues(found: ReadEntry, known: Entry): Values {
   if (found.isDropped) return { ...known, isRemoved: true }
   const { kind, author, link, happenedAt, due, ...values } = valuesOf(found)
@@ -123,12 +125,13 @@ const reachOf = (known: Entry, setting: Setting): Reach =>
   isAsRead(known) && !isReopened(known) ? setting.reach(known) : 'none'
 
 /** The entry that the finding would be if it were new, unless its review has that. */
-function asNewEntry(found: ReadEntry, story: Story, setting: Setting): FoundEntry[] {
-  const others = setting.record.entries.filter(({ review }) => review === story.review)
+function asNewEntry(found: ReadEntry, target: TargetReview, setting: Setting): FoundEntry[] {
+  const others = setting.record.entries.filter(({ review }) => review === target.review)
   if (others.length >= MOST_ENTRIES || isKnown(found, others)) return []
-  return [addedEntry(withReading(valuesOf(found), found.sources), story)]
+  return [addedEntry(withReading(valuesOf(found), found.sources), target)]
 }
 
+/** Whether the words that are new in an entry may be stored. */
 const mayKeep = ({ text, action, sources }: ReadEntry, { keepsWords }: Setting, known?: Entry): boolean =>
   keepsWords(compact([text !== known?.text && text, action?.ticket]).join(' '), sources)
 
@@ -138,6 +141,7 @@ function besideKept(found: ReadEntry, known: Entry, setting: Setting): FoundEntr
   return isSettled && mayKeep(found, setting) ? asNewEntry(found, known, setting) : compact([closing(found, known)])
 }
 
+/** What the model's new version of a stored entry becomes: an edit, a new entry in its place or beside it, or nothing. */
 function changedEntry(found: ReadEntry, known: Entry, setting: Setting): FoundEntry[] {
   const { sources } = found
   if (known.isRemoved || !sources.some(setting.isFresh)) return []
@@ -154,29 +158,31 @@ function changedEntry(found: ReadEntry, known: Entry, setting: Setting): FoundEn
     return [{ kind: 'line', known, values: { ...known, isRemoved: true } }, added]
   }
   if (digestOf(revised) === old.digest) return []
-  const values = withReading(revised, sources, {
-    ...old,
-    ...(revised.isDone !== known.isDone && { hasClosed: revised.isDone }),
-  })
-  return [{ kind: 'line', known, values }]
+  const reading = revised.isDone === known.isDone ? old : { ...old, hasClosed: revised.isDone }
+  return [{ kind: 'line', known, values: withReading(revised, sources, reading) }]
 }
 
-const addedEntry = (values: Values, { review }: Story): FoundEntry => ({ kind: 'line', review, values })
+const addedEntry = (values: Values, { review }: TargetReview): FoundEntry => ({ kind: 'line', review, values })
 
 /** A review has one entry of such a kind. It stays as it is if a person has set or dropped it. */
-function fieldFindings(field: Values, sources: readonly Said[], story: Story, setting: Setting): FoundEntry[] {
+function fieldFindings(
+  field: Values,
+  sources: readonly MessageItem[],
+  target: TargetReview,
+  setting: Setting,
+): FoundEntry[] {
   const values = withReading(field, sources)
   const known = latestOf(
-    setting.record.entries.filter(({ review, kind }) => review === story.review && kind === field.kind),
+    setting.record.entries.filter(({ review, kind }) => review === target.review && kind === field.kind),
   )
-  if (!known) return [addedEntry(values, story)]
+  if (!known) return [addedEntry(values, target)]
   const reach = sources.some(setting.isFresh) ? reachOf(known, setting) : 'none'
   if (reach === 'none' || digestOf(field) === readingOf(known).digest) return []
-  return [reach === 'reword' ? { kind: 'line', known, values } : addedEntry(values, story)]
+  return [reach === 'reword' ? { kind: 'line', known, values } : addedEntry(values, target)]
 }
 
 /** An outage's title and its time of detection. */
-function fieldsOf(outage: ReadOutage, story: Story, setting: Setting): FoundEntry[] {
+function fieldsOf(outage: ReadOutage, target: TargetReview, setting: Setting): FoundEntry[] {
   const { title, titleSources = [], detected, isForeign } = outage
   const fields = compact<Values>([
     title && { kind: 'title', text: title, isWorded: true },
@@ -186,53 +192,55 @@ function fieldsOf(outage: ReadOutage, story: Story, setting: Setting): FoundEntr
     const sources = field.kind === 'title' ? [...outage.sources, ...titleSources] : outage.sources
     // A time has no words, so it may come from a pasted alert too.
     if (isForeign || (field.kind === 'title' && !setting.keepsWords(field.text, sources))) return []
-    return fieldFindings(field, sources, story, setting)
+    return fieldFindings(field, sources, target, setting)
   })
 }
 
 /** Undefined unless it's one outage of another review, which began before this one. */
-function earlierOf({ earlier }: ReadRepeat, { review }: Story, { record }: Setting): Incident | undefined {
-  const all = [...record.incidents, ...record.numbered].filter(({ isRemoved }) => !isRemoved)
-  const [first, ...others] = all.filter(({ id, number }) => id === earlier || number === earlier)
+function earlierOf({ earlier }: ReadRepeat, { review }: TargetReview, { record }: Setting): Incident | undefined {
+  const incidents = [...record.incidents, ...record.numbered].filter(({ isRemoved }) => !isRemoved)
+  const [first, ...others] = incidents.filter(({ id, number }) => id === earlier || number === earlier)
   if (!first || first.review === review || others.some((each) => each.review !== first.review)) return undefined
-  const own = all.find((each) => each.review === review)
-  return own && startOf(own) < startOf(first) ? undefined : first
+  const current = incidents.find((incident) => incident.review === review)
+  return current && startOf(current) < startOf(first) ? undefined : first
 }
 
-function repeatFindings(repeat: ReadRepeat, story: Story | undefined, setting: Setting): FoundEntry[] {
-  const earlier = story && earlierOf(repeat, story, setting)
-  if (!story || !earlier) return []
+/** Notes that an outage repeats an earlier one, if a member has said so in a new message. */
+function repeatFindings(repeat: ReadRepeat, target: TargetReview | undefined, setting: Setting): FoundEntry[] {
+  const earlier = target && earlierOf(repeat, target, setting)
+  if (!target || !earlier) return []
   const sources = repeat.sources.filter(({ ownWords = '' }) => pointsBack(ownWords, earlier.number))
   if (!sources.some(setting.isFresh) || !setting.keepsWords('', sources)) return []
-  return fieldFindings({ kind: 'repeats', ...repeatOf(earlier) }, sources, story, setting)
+  return fieldFindings({ kind: 'repeats', ...repeatOf(earlier) }, sources, target, setting)
 }
 
 /**
  * @param stories the review of each outage
- * @param own the review of an entry that names no outage, if there's one for such entries
+ * @param usualReview the review of an entry that names no outage, if there's one for such entries
  */
 export function entryFindings(
   { outages, entries, repeats = [] }: Findings,
-  stories: ReadonlyMap<string, Story>,
-  own: Story | undefined,
+  stories: ReadonlyMap<string, TargetReview>,
+  usualReview: TargetReview | undefined,
   setting: Setting,
 ): FoundEntry[] {
-  const firstOfEach = Map.groupBy(
+  const outagesByReview = Map.groupBy(
     outages.filter(({ id, isWithdrawn }) => stories.has(id) && !isWithdrawn),
     ({ id }) => stories.get(id)?.review,
   )
-  const fields = [...firstOfEach.values()].flatMap(([first]) =>
-    first ? fieldsOf(first, stories.get(first.id) as Story, setting) : [],
+  const fields = [...outagesByReview.values()].flatMap(([first]) =>
+    first ? fieldsOf(first, stories.get(first.id) as TargetReview, setting) : [],
   )
-  const storyOf = ({ outage }: Pick<ReadEntry, 'outage'>): Story | undefined => (outage ? stories.get(outage) : own)
-  const lastRepeats = new Map(repeats.map((each) => [storyOf(each)?.review, each]))
-  const repeated = [...lastRepeats.values()].flatMap((each) => repeatFindings(each, storyOf(each), setting))
+  const reviewFor = ({ outage }: Pick<ReadEntry, 'outage'>): TargetReview | undefined =>
+    outage ? stories.get(outage) : usualReview
+  const lastRepeats = new Map(repeats.map((repeat) => [reviewFor(repeat)?.review, repeat]))
+  const repeated = [...lastRepeats.values()].flatMap((each) => repeatFindings(each, reviewFor(each), setting))
   const found = entries.flatMap((entry) => {
     if (entry.sources.some(({ isForeign }) => isForeign)) return []
     const known = setting.record.entries.find(({ id }) => id === entry.id)
     if (known) return changedEntry(entry, known, setting)
-    const story = storyOf(entry)
-    return story && !entry.isDropped && mayKeep(entry, setting) ? asNewEntry(entry, story, setting) : []
+    const target = reviewFor(entry)
+    return target && !entry.isDropped && mayKeep(entry, setting) ? asNewEntry(entry, target, setting) : []
   })
   return [...fields, ...repeated, ...found]
 }

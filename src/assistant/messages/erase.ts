@@ -13,7 +13,7 @@ import { eraseQuotes } from '../../store/postmortem-quotes.ts'
 import type { Entry } from '../../store/record.ts'
 import type { Db, Ms } from '../../store/schema.ts'
 import type { Store } from '../../store/store.ts'
-import { wordsFrom } from './reading/source-words.ts'
+import { wordsFrom } from './reading/material.ts'
 
 /** Without a place, it's whichever message of the workspace was written in that millisecond. */
 type Message = Pick<MessageActivity, 'workspace' | 'at'> &
@@ -71,18 +71,17 @@ async function loadEntriesOf(message: Message, { store }: Scope): Promise<Entry[
   )
 }
 
-async function restOn(entry: Entry, left: readonly EntrySource[], { store, now }: Scope): Promise<void> {
+/** Stores an entry's remaining sources, or erases it if those no longer back its words. */
+async function restOn(entry: Entry, remaining: readonly EntrySource[], { store, now }: Scope): Promise<void> {
   const queries = store.use(erasing)
-  await (sourcesLeft(entry, left) ? queries.setSources(entry, left) : queries.erase(entry, now))
+  await (sourcesLeft(entry, remaining) ? queries.setSources(entry, remaining) : queries.erase(entry, now))
 }
 
 export async function eraseDeleted(message: Message, scope: Scope): Promise<void> {
-  for (const entry of await loadEntriesOf(message, scope))
-    await restOn(
-      entry,
-      sourcesOf(entry).filter((source) => !isSource(message, source)),
-      scope,
-    )
+  for (const entry of await loadEntriesOf(message, scope)) {
+    const remaining = sourcesOf(entry).filter((source) => !isSource(message, source))
+    await restOn(entry, remaining, scope)
+  }
 }
 
 /** @param loadText resolves to the message's new text, or to none if that can't be had */
@@ -92,10 +91,10 @@ export async function eraseEdited(message: Message, loadText: () => Promise<stri
   const entries = (await loadEntriesOf(message, scope)).filter((entry) => sourcesOf(entry).some(isEdited))
   const text = entries.length > 0 ? maskSecrets(await loadText()) : ''
   for (const entry of entries) {
-    const left = sourcesOf(entry).map((source) =>
+    const remaining = sourcesOf(entry).map((source) =>
       isEdited(source) ? { ...source, words: wordsFrom(text, entry) } : source,
     )
-    if (!isDeepStrictEqual(left, sourcesOf(entry))) await restOn(entry, left, scope)
+    if (!isDeepStrictEqual(remaining, sourcesOf(entry))) await restOn(entry, remaining, scope)
   }
 }
 

@@ -1,19 +1,125 @@
-// Loads the part of the record that some messages may be about, and puts it as a reading shows it to the model.
+// Loads the SLOs, outages and entries that some messages may be about, and puts them as a reading shows them to the model.
 
 import { isFromHere } from '../../core/access/rules.ts'
 import type { Viewer } from '../../core/access/viewer.ts'
 import { latestOf } from '../../features/incidents/detection.ts'
 import { mayBeForIncidents } from '../../features/record/other-teams.ts'
-import { badNewsFor, findEntries, findIncidents, inOrder, type Reader } from '../../features/record/reader.ts'
+import {
+  asSeen,
+  badNewsFor,
+  findEntries,
+  findIncidents,
+  incidentsOn,
+  inOrder,
+  type Reader,
+} from '../../features/record/reader.ts'
+import { isRunning, mayOverlap, startOf } from '../../features/record/size.ts'
 import { ownSlos } from '../../features/slos/choose.ts'
 import { filledFields } from '../../store/incident-fields.ts'
 import type { AuditEntry, BadNews, Entry, Figures, Incident } from '../../store/record.ts'
 import type { Ms, SloRow } from '../../store/schema.ts'
+import { DAY_MS } from '../../values/time.ts'
 import type { Clock } from '../../values/types.ts'
-import type { Findings, ReadEntry, ReadOutage } from './reading/items.ts'
+import { slosNamedIn } from '../names.ts'
+import { distinctRows, RECORD_DAYS, type ReadEntry, type ReadOutage } from './reading/items.ts'
 import { minuteText } from './reading/phases.ts'
-import type { Shown } from './reading/request.ts'
-import { type Around, distinctRows, loadRelevant } from './relevant.ts'
+import { type ShownRecord, takeWithin } from './reading/request.ts'
+
+interface Around {
+  /** When the conversation began. */
+  readonly since: Ms
+  /** The reviews that it's known to be about, however old they are. */
+  readonly reviews: readonly string[]
+  /** Its words. */
+  readonly text?: string | undefined
+}
+
+/** No request has room for more. */
+const MOST = { nameCharacters: 2000, ofFocus: 120, running: 10, alongside: 4, others: 30, actions: 100 }
+const NEAR_MS = 3 * DAY_MS
+const JUST_ENDED_MS = DAY_MS / 8
+
+/** In order, with the removed ones. */
+async function loadRecent(slos: readonly SloRow[], since: Ms, reader: Reader): Promise<Incident[]> {
+  const { queries, workspace, viewer, now } = reader
+  const from = Math.min(now - RECORD_DAYS * DAY_MS, since - NEAR_MS)
+  const [onSlos, withoutSlo, removed] = await Promise.all([
+    incidentsOn(reader, slos, from, now + DAY_MS),
+    queries.find('incident', { workspace, toldIn: viewer.place, slo: null }),
+    queries.find('incident', { workspace, slo: slos.map(({ id }) => id), isRemoved: true }),
+  ])
+  const others = asSeen([...withoutSlo, ...removed], reader).filter(
+    ({ endsAt, expiresAt }) => (endsAt ?? now) >= from && (expiresAt ?? Infinity) > now,
+  )
+  return inOrder(distinctRows([...onSlos, ...others]))
+}
+
+/** Messages may finish an action of any age: one on these SLOs, or one that was written here. */
+async function loadOpenActions(slos: readonly SloRow[], reader: Reader): Promise<Entry[]> {
+  const incidents = await findIncidents(reader, { slo: slos.map(({ id }) => id) })
+  const review = [...new Set(incidents.map((incident) => incident.review))]
+  const lists = await Promise.all([
+    findEntries(reader, { kind: 'action', isDone: false, review }),
+    findEntries(reader, { kind: 'action', isDone: false, place: reader.viewer.place }),
+  ])
+  return distinctRows(lists.flatMap((entries) => entries.sort((a, b) => b.addedAt - a.addedAt))).slice(0, MOST.actions)
+}
+
+/** The latest first, but those from the time of the messages before all others. */
+function nearest(incidents: readonly Incident[], since: Ms, most: number): Incident[] {
+  const latest = incidents.toReversed()
+  const near = latest.filter((each) => Math.abs(startOf(each) - since) <= NEAR_MS)
+  return [...new Set([...near, ...latest])].slice(0, most)
+}
+
+/** Other teams' outages that may be the same as one here: they have just ended, or overlap with a recent one of its own. */
+function alongside(others: readonly Incident[], ofChannel: readonly Incident[], since: Ms): Incident[] {
+  const isNear = (incident: Incident): boolean => Math.abs(startOf(incident) - since) <= NEAR_MS
+  const recent = ofChannel.filter(isNear)
+  const mayBeSame = (other: Incident): boolean =>
+    (other.endsAt ?? other.toldAt) >= since - JUST_ENDED_MS ||
+    recent.some((incident) => incident.review !== other.review && mayOverlap(incident, other))
+  return others.filter(isNear).filter(mayBeSame).slice(-MOST.alongside)
+}
+
+/** The channel's own SLOs and those that the messages name come first, then those that are failing, and then recent outages. */
+async function loadRelevant(all: readonly SloRow[], { since, reviews, text = '' }: Around, reader: Reader) {
+  const { viewer } = reader
+  const channelSlos = ownSlos({ slos: all, viewer })
+  const focus = [...new Set([...slosNamedIn(text, all), ...channelSlos])]
+  const [incidents, known, actions] = await Promise.all([
+    loadRecent(all, since, reader),
+    findIncidents(reader, { review: reviews }),
+    loadOpenActions(focus, reader),
+  ])
+  const isOfFocus = ({ slo, toldIn }: Incident): boolean =>
+    slo === null ? toldIn === viewer.place : focus.some(({ id }) => id === slo)
+  const {
+    ofFocus = [],
+    others = [],
+    removed = [],
+  } = Object.groupBy(incidents, (each) => {
+    if (each.isRemoved) return 'removed'
+    return isOfFocus(each) ? 'ofFocus' : 'others'
+  })
+  // A team's request mustn't grow with the other teams.
+  const wanted = others.filter(({ toldIn }) => channelSlos.length === 0 || toldIn === viewer.place)
+  const recent = distinctRows([
+    ...known,
+    ...nearest(ofFocus, since, MOST.ofFocus),
+    ...others.filter(isRunning).slice(-MOST.running),
+    ...alongside(others, ofFocus, since),
+    ...nearest(wanted, since, MOST.others),
+  ])
+  const hit = [...recent, ...others.toReversed()].flatMap(({ slo }) => all.find(({ id }) => id === slo) ?? [])
+  const leftOut = distinctRows([...recent, ...ofFocus, ...others]).length - recent.length
+  const slos = takeWithin(
+    [...new Set([...focus, ...hit, ...all])],
+    MOST.nameCharacters,
+    ({ name }) => name.length + ', '.length,
+  )
+  return { slos, recent, removed, actions, leftOut }
+}
 
 export interface RelevantRecord {
   /** Those whose outages the model looks for. */
@@ -29,7 +135,7 @@ export interface RelevantRecord {
   readonly entries: readonly Entry[]
   /** What the log has of those incidents and their bad news. */
   readonly auditEntries: readonly AuditEntry[]
-  readonly relevance?: Shown['relevance']
+  readonly relevance: ShownRecord['relevance']
 }
 
 /** Seeing a single SLO doesn't make it a channel's, unless that's for incidents. */
@@ -41,6 +147,7 @@ function usualSloOf(slos: readonly SloRow[], { viewer }: Reader): SloRow | undef
 
 const MOST_NUMBERS = 20
 
+/** The incidents that a text names, as in "same as #14". */
 async function loadNumbered(text: string, reader: Reader): Promise<Incident[]> {
   const number = [...new Set(text.match(/(?<=#)\d{1,7}\b/g))].slice(-MOST_NUMBERS).map(Number)
   return number.length > 0 ? findIncidents(reader, { number }) : []
@@ -79,30 +186,34 @@ export const withEntriesFromHere = (record: RelevantRecord, viewer: Viewer): Rel
 })
 
 /** A reading may only change the figures that a reading has written. */
-export const isReadings = ({ toldBy, isLogged, counts }: Incident): boolean =>
+export const isFromReading = ({ toldBy, isLogged, counts }: Incident): boolean =>
   toldBy === 'model' && !isLogged && counts !== 'excluded'
 
 /** When the incident last changed, or somebody answered bad news about it. */
 export function changedAt({ id, toldAt }: Incident, { auditEntries }: RelevantRecord): Ms {
-  const own = auditEntries.filter(({ incident, act }) => incident === id && act !== 'suggest')
-  return Math.max(toldAt, ...own.map(({ at }) => at))
+  const changes = auditEntries.filter(({ incident, act }) => incident === id && act !== 'suggest')
+  return Math.max(toldAt, ...changes.map(({ at }) => at))
 }
 
 /** The figures that new messages build on. For people's incident that's its latest bad news, which would otherwise be lost or found again. */
 export function latestFigures(incident: Incident, { badNews }: RelevantRecord): Figures {
-  const news = isReadings(incident) ? undefined : badNews.findLast((each) => each.incident === incident.id)
-  const { phases, failed, counts } = news ?? incident
-  return { phases, failed, counts }
+  const news = isFromReading(incident) ? undefined : badNews.findLast((news) => news.incident === incident.id)
+  return figuresOnly(news ?? incident)
 }
+
+export const figuresOnly = ({ phases, failed, counts }: Figures): Figures => ({ phases, failed, counts })
 
 function remarkOn(incident: Incident, record: RelevantRecord, { zone }: Clock): string | undefined {
   if (incident.counts === 'excluded') return "only give it if there's new trouble"
-  return isReadings(incident) ? undefined : `confirmed by people as of ${minuteText(changedAt(incident, record), zone)}`
+  return isFromReading(incident)
+    ? undefined
+    : `confirmed by people as of ${minuteText(changedAt(incident, record), zone)}`
 }
 
+/** A stored incident in the shape in which the model sees and returns outages. */
 export function outageOf(incident: Incident, record: RelevantRecord, clock: Clock): ReadOutage {
   const { id, review, slo, service } = incident
-  const first = record.incidents.find((each) => each.review === review && !each.isRemoved)
+  const first = record.incidents.find((incident) => incident.review === review && !incident.isRemoved)
   const field = (kind: Entry['kind']): Entry | undefined =>
     latestOf(record.entries.filter((entry) => entry.review === review && entry.kind === kind && !entry.isRemoved))
   return {
@@ -124,25 +235,21 @@ const UNSHOWN: readonly Entry['kind'][] = ['title', 'detected', 'repeats', 'unso
 function asReadEntry(entry: Entry, outage: string): ReadEntry {
   const { id, kind, text, happenedAt, owner, due, ticket, isDone, isWorded } = entry
   const action = kind === 'action' && { action: { owner, due, ticket, done: isDone ? (1 as const) : (0 as const) } }
-  return { id, outage, kind, text, happenedAt, isWorded, ...action, author: '', at: 0, isTicked: true, sources: [] }
+  return { id, outage, kind, text, happenedAt, isWorded, ...action, author: '', at: 0, sources: [] }
 }
 
 /** @param review the one that the messages have been about so far */
-export function shownRecord(
-  record: RelevantRecord,
-  clock: Clock,
-  review?: string,
-): Findings & Pick<Shown, 'slos' | 'sloRows' | 'relevance'> {
+export function shownRecord(record: RelevantRecord, clock: Clock, review?: string): ShownRecord {
   const isShown = ({ slo, isRemoved }: Incident): boolean =>
     !isRemoved && (slo === null || record.slos.some(({ id }) => id === slo))
   const incidents = record.incidents.filter(isShown)
-  const firstOf = (id: string): string => incidents.find((each) => each.review === id)?.id ?? ''
+  const firstOf = (id: string): string => incidents.find((incident) => incident.review === id)?.id ?? ''
   return {
     slos: record.slos.map(({ name }) => name),
     sloRows: record.slos,
     relevance: record.relevance,
-    about: incidents.findLast((each) => each.review === review)?.id,
-    outages: incidents.map((each) => outageOf(each, record, clock)),
+    about: incidents.findLast((incident) => incident.review === review)?.id,
+    outages: incidents.map((incident) => outageOf(incident, record, clock)),
     entries: record.entries
       .filter(({ kind, isRemoved }) => !isRemoved && !UNSHOWN.includes(kind))
       .map((entry) => asReadEntry(entry, firstOf(entry.review))),

@@ -14,19 +14,19 @@ import type { Figures, Incident, Phase } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { PLANNED } from '../../values/outage/planned.ts'
 import { rivalsFor, withSharedNames } from '../../values/slo-names.ts'
-import { withPeoples, withRepeatsKept } from './figures.ts'
-import type { Link } from './links.ts'
-import { changedAt, isReadings, latestFigures } from './load-record.ts'
-import { areSameOutage, matchOutage, withoutRemoved } from './match-outage.ts'
-import { lastSourceAt, type ReadOutage } from './reading/items.ts'
-import { areGivenByMembers } from './reading/member-backing.ts'
-import { sharePhase } from './reading/same-item.ts'
-import type { Setting, Story } from './setting.ts'
+import { areSameOutage, matchOutage, withConfirmedValues, withoutRemoved, withRepeatsKept } from './known-outage.ts'
+import { changedAt, figuresOnly, isFromReading, latestFigures } from './load-record.ts'
+import { areGivenByMembers } from './reading/backing.ts'
+import { lastSourceAt, type ReadOutage, sharePhase } from './reading/items.ts'
+import type { Setting, TargetReview } from './setting.ts'
+
+/** The ids of two incidents that members' messages treat as one outage. */
+export type Link = readonly [string, string]
 
 export interface OutageFindings {
   readonly findings: readonly Finding[]
   /** The review of each outage, by the id that the reading has for it. */
-  readonly stories: ReadonlyMap<string, Story>
+  readonly stories: ReadonlyMap<string, TargetReview>
   readonly links: readonly Link[]
 }
 
@@ -34,40 +34,43 @@ function sloNamed({ slo: name, service }: ReadOutage, { record }: Setting): SloR
   return name || service ? record.slos.find((slo) => slo.name === name) : record.usualSlo
 }
 
-function affectedBy(found: ReadOutage, slo: SloRow | undefined): Affected {
+/** What an outage counts on: its SLO, or else its service with any objective that people gave. */
+function affectedBy(outage: ReadOutage, slo: SloRow | undefined): Affected {
   if (slo) return { slo: slo.id, service: null, objective: null }
-  const window = unlessRefused(() => readWindow(found.window ?? '30d')) ?? '30d'
+  const window = unlessRefused(() => readWindow(outage.window ?? '30d')) ?? '30d'
   return {
     slo: null,
-    service: found.service ?? null,
-    objective: found.target ? { target: `${found.target}`, window } : null,
+    service: outage.service ?? null,
+    objective: outage.target ? { target: `${outage.target}`, window } : null,
   }
 }
 
+/** An outage's fields, such as its severity and its lead, as far as their words may be stored. */
 function detailsOf(outage: ReadOutage, setting: Setting): NonNullable<NewOutage['details']> {
   const isKept = (value: string): boolean => setting.keepsWords(value, outage.sources)
   return Object.fromEntries(Object.entries(filledFields(outage)).filter(([, value]) => isKept(value)))
 }
 
-/** What only a guest or a forward backs counts as theirs. */
-const tellersOf = ({ sources, isForeign }: ReadOutage) =>
-  sources.filter((each) => !each.isToNines && Boolean(each.isForeign) === Boolean(isForeign))
+/** The messages that report an outage. If only a guest or a forward backs it, they're theirs, and otherwise the members'. */
+const reportsOf = ({ sources, isForeign }: ReadOutage) =>
+  sources.filter((source) => !source.isToNines && Boolean(source.isForeign) === Boolean(isForeign))
 
 /** The name that people used may fit several SLOs. If the model can't tell which it was, the outage gets that name. */
-function withSharedName(found: ReadOutage, { record: { slos } }: Setting): ReadOutage {
-  const isSaid = (name: string): boolean => found.sources.some(({ text }) => namesWhole(text, name))
+function withSharedName(outage: ReadOutage, { record: { slos } }: Setting): ReadOutage {
+  const isSaid = (name: string): boolean => outage.sources.some(({ text }) => namesWhole(text, name))
   const shared = withSharedNames(slos).find(({ name }) => isSaid(name) && rivalsFor(name, slos).length > 0)
-  return { ...found, service: found.service ?? shared?.name }
+  return { ...outage, service: outage.service ?? shared?.name }
 }
 
-function newOutages(found: ReadOutage, figures: Figures, story: Story, setting: Setting): NewOutage[] {
+function newOutages(outage: ReadOutage, figures: Figures, target: TargetReview, setting: Setting): NewOutage[] {
   // If only the model calls it planned, it counts until a member agrees.
-  const isPlanGuessed = figures.counts === 'planned' && !tellersOf(found).some(({ text }) => PLANNED.test(text))
-  const slo = sloNamed(found, setting)
-  const on = affectedBy(slo ? found : withSharedName(found, setting), slo)
+  const isPlanGuessed = figures.counts === 'planned' && !reportsOf(outage).some(({ text }) => PLANNED.test(text))
+  const slo = sloNamed(outage, setting)
+  const origin = setting.originOf(slo, reportsOf(outage))
+  if (!origin) return []
+  const on = affectedBy(slo ? outage : withSharedName(outage, setting), slo)
   const counted = isPlanGuessed ? { ...figures, counts: 'yes' as const } : figures
-  const common = { on, figures: counted, details: detailsOf(found, setting), ...story }
-  return setting.originsOf(slo, tellersOf(found)).map((origin) => ({ kind: 'outage' as const, ...common, origin }))
+  return [{ kind: 'outage', on, figures: counted, details: detailsOf(outage, setting), ...target, origin }]
 }
 
 /**
@@ -78,19 +81,17 @@ const isClearedUp = ({ sources }: ReadOutage, incident: Incident, { isFresh }: S
   !hasSize(incident) && sources.filter(isFresh).every(({ text, ownWords }) => ownWords === text)
 
 /** Whether a member's own words have the new values. Nothing backs that an outage was planned. */
-function isBacked(found: ReadOutage, incident: Incident, setting: Setting): boolean {
+function isBacked(outage: ReadOutage, incident: Incident, setting: Setting): boolean {
   const { record, clock } = setting
-  if (found.counts === 'planned' || found.isForeign) return false
-  if (found.isWithdrawn) return isClearedUp(found, incident, setting)
+  if (outage.counts === 'planned' || outage.isForeign) return false
+  if (outage.isWithdrawn) return isClearedUp(outage, incident, setting)
   const slos = record.slos.map(({ name }) => name)
-  return !found.hasLostTime && areGivenByMembers(found, incident, { clock, slos })
+  return !outage.hasLostTime && areGivenByMembers(outage, incident, { clock, slos })
 }
 
-const figuresOnly = ({ phases, failed, counts }: Figures): Figures => ({ phases, failed, counts })
-
-/** Whether people could know of this talk when they set the figures, and it's nothing worse or what they've turned down. */
-function isOvertaken(found: ReadOutage, figures: Figures, incident: Incident, { record, clock }: Setting): boolean {
-  const toldAt = lastSourceAt(found)
+/** Whether people could know of these messages when they set the figures, and it's nothing worse or what they've turned down. */
+function isOvertaken(outage: ReadOutage, figures: Figures, incident: Incident, { record, clock }: Setting): boolean {
+  const toldAt = lastSourceAt(outage)
   const isTurnedDown = record.auditEntries.some(
     ({ incident: id, at, before }) =>
       id === incident.id &&
@@ -122,21 +123,27 @@ const withUnknownEnd = (figures: Figures): Figures => ({
   ),
 })
 
-function otherFigures(found: ReadOutage, reported: Figures, incident: Incident, setting: Setting): Figures | undefined {
+/** The figures to propose for a known incident. Undefined if what people have set or decided covers the report. */
+function otherFigures(
+  outage: ReadOutage,
+  reported: Figures,
+  incident: Incident,
+  setting: Setting,
+): Figures | undefined {
   const known = latestFigures(incident, setting.record)
-  const figures = found.isWithdrawn
+  const figures = outage.isWithdrawn
     ? { ...figuresOnly(incident), counts: 'excluded' as const }
     : withRepeatsKept(reported, known, setting.clock.zone)
-  if (isReadings(incident) && isRunning(incident, setting.clock.now.epochMilliseconds)) return figures
+  if (isFromReading(incident) && isRunning(incident, setting.clock.now.epochMilliseconds)) return figures
   // A time that failed its check may have been worse than the record's.
-  if (found.hasLostTime) return { ...withUnknownEnd(figures), counts: 'yes' }
-  if (isReadings(incident)) return figures
+  if (outage.hasLostTime) return { ...withUnknownEnd(figures), counts: 'yes' }
+  if (isFromReading(incident)) return figures
   if (incident.counts !== 'yes') {
     // People's decision only covers the time that they knew of, whatever state the model repeats.
-    return isInside(figures, incident, setting) || found.isWithdrawn ? undefined : { ...figures, counts: 'yes' }
+    return isInside(figures, incident, setting) || outage.isWithdrawn ? undefined : { ...figures, counts: 'yes' }
   }
-  const merged = withPeoples(figures, known, incident)
-  return isOvertaken(found, merged, incident, setting) ? undefined : merged
+  const merged = withConfirmedValues(figures, known, incident)
+  return isOvertaken(outage, merged, incident, setting) ? undefined : merged
 }
 
 const isNamedIn = ({ sources }: ReadOutage, slo: SloRow): boolean =>
@@ -145,123 +152,124 @@ const isNamedIn = ({ sources }: ReadOutage, slo: SloRow): boolean =>
   )
 
 /** Whether the outage goes to the SLO that the model now names: it had none, or a member has named one that may take it. */
-function movesTo(slo: SloRow, found: ReadOutage, incident: Incident, setting: Setting): boolean {
-  if (!isReadings(incident) || found.isForeign) return false
+function movesTo(slo: SloRow, outage: ReadOutage, incident: Incident, setting: Setting): boolean {
+  if (!isFromReading(incident) || outage.isForeign) return false
   if (incident.slo === null) return true
   const old = setting.record.slos.find(({ id }) => id === incident.slo)
   const isOfOneTeam = (old?.place ?? incident.toldIn) === slo.place
-  const isReportedInPublic = setting.originsOf(slo, tellersOf(found))[0]?.audience === 'public'
+  const isReportedInPublic = setting.originOf(slo, reportsOf(outage))?.audience === 'public'
   const areOpen = old?.shared === OPEN && slo.shared === OPEN
-  return isNamedIn(found, slo) && (isOfOneTeam || (areOpen && isReportedInPublic))
+  return isNamedIn(outage, slo) && (isOfOneTeam || (areOpen && isReportedInPublic))
 }
 
 /** A reading can't take an outage off the SLO that people have put it on. So it counts on both, and they're asked about the first. */
-function onBoth(slo: SloRow, found: ReadOutage, reported: Figures, incident: Incident, setting: Setting): Finding[] {
-  const added = newOutages(found, reported, { review: incident.review }, setting)
-  const isCorrection = !found.isForeign && isNamedIn(found, slo) && incident.counts === 'yes'
+function onBoth(slo: SloRow, outage: ReadOutage, incident: Incident, setting: Setting): Finding[] {
+  const added = newOutages(outage, figuresOnly(outage), { review: incident.review }, setting)
+  const isCorrection = !outage.isForeign && isNamedIn(outage, slo) && incident.counts === 'yes'
   return isCorrection
-    ? [...added, ...knownOutage({ ...found, slo: '', isWithdrawn: true }, reported, incident, setting)]
+    ? [...added, ...knownOutageFindings({ ...outage, slo: '', isWithdrawn: true }, incident, setting)]
     : added
 }
 
 /** An outage leaves its SLO with its own figures if the new ones are cheaper and need a Yes. */
-function movedFigures(found: ReadOutage, reported: Figures, incident: Incident, setting: Setting): Figures {
-  if (incident.slo === null || isBacked(found, incident, setting)) return reported
+function movedFigures(outage: ReadOutage, incident: Incident, setting: Setting): Figures {
+  const reported = figuresOnly(outage)
+  if (incident.slo === null || isBacked(outage, incident, setting)) return reported
   return isNoCheaper(incident, reported, setting.clock.now.epochMilliseconds) ? reported : figuresOnly(incident)
 }
 
-function knownOutage(found: ReadOutage, reported: Figures, incident: Incident, setting: Setting): Finding[] {
-  if (!found.sources.some(setting.isFresh)) return []
+/** What an outage of a reading means for its incident: other figures, another SLO, a second outage in its review, or nothing. */
+function knownOutageFindings(outage: ReadOutage, incident: Incident, setting: Setting): Finding[] {
+  if (!outage.sources.some(setting.isFresh)) return []
   // The assistant offers to remove it, where a reading could only offer to exclude it.
-  if (found.isWithdrawn && !isReadings(incident) && found.sources.every(setting.isDirect)) return []
-  const slo = sloNamed(found, setting)
-  const isElsewhere = slo !== undefined && slo.id !== incident.slo && !found.isWithdrawn
-  if (isElsewhere && !movesTo(slo, found, incident, setting)) return onBoth(slo, found, reported, incident, setting)
-  const figures = otherFigures(
-    found,
-    isElsewhere ? movedFigures(found, reported, incident, setting) : reported,
-    incident,
-    setting,
-  )
-  const own = isElsewhere ? slo : setting.record.slos.find(({ id }) => id === incident.slo)
-  const origins = setting.originsOf(own, tellersOf(found))
-  const origin = origins.find(({ toldIn }) => toldIn === incident.toldIn) ?? origins[0]
+  if (outage.isWithdrawn && !isFromReading(incident) && outage.sources.every(setting.isDirect)) return []
+  const slo = sloNamed(outage, setting)
+  const isElsewhere = slo !== undefined && slo.id !== incident.slo && !outage.isWithdrawn
+  if (isElsewhere && !movesTo(slo, outage, incident, setting)) return onBoth(slo, outage, incident, setting)
+  const proposed = isElsewhere ? movedFigures(outage, incident, setting) : figuresOnly(outage)
+  const figures = otherFigures(outage, proposed, incident, setting)
+  const countsOn = isElsewhere ? slo : setting.record.slos.find(({ id }) => id === incident.slo)
+  const origin = setting.originOf(countsOn, reportsOf(outage))
   if (!figures || !origin) return []
   // A decision on an incident that is still running would cover any bad news about it.
-  const isUncounted = incident.counts !== 'yes' && !isReadings(incident) && figures.counts === 'yes'
+  const isUncounted = incident.counts !== 'yes' && !isFromReading(incident) && figures.counts === 'yes'
   if (isUncounted && !isWorse(figures, incident, setting.clock.now.epochMilliseconds))
-    return newOutages(found, figures, { review: incident.review }, setting)
-  const more: Partial<OtherFigures> = {
-    details: detailsOf(found, setting),
-    ...(isElsewhere && { on: affectedBy(found, slo) }),
+    return newOutages(outage, figures, { review: incident.review }, setting)
+  const extras: Partial<OtherFigures> = {
+    details: detailsOf(outage, setting),
+    ...(isElsewhere && { on: affectedBy(outage, slo) }),
   }
-  return [{ kind: 'figures', incident, figures, isBacked: isBacked(found, incident, setting), origin, ...more }]
+  return [{ kind: 'figures', incident, figures, isBacked: isBacked(outage, incident, setting), origin, ...extras }]
 }
 
 /** A model may give one outage twice. */
-const isTwin = (found: ReadOutage, other: ReadOutage): boolean =>
-  !found.isWithdrawn && found.slo === other.slo && isDeepStrictEqual(found.phases, other.phases)
+const isTwin = (outage: ReadOutage, other: ReadOutage): boolean =>
+  !outage.isWithdrawn && outage.slo === other.slo && isDeepStrictEqual(outage.phases, other.phases)
 
 /** For "wrong service", a model may withdraw the outage and give it again on the other SLO. That's one outage that moves. */
 function withMovesJoined(outages: readonly ReadOutage[], { record, clock }: Setting): ReadOutage[] {
   const isNew = ({ id, isWithdrawn }: ReadOutage): boolean =>
-    !isWithdrawn && !record.incidents.some((each) => each.id === id)
-  function replaces(found: ReadOutage, { isWithdrawn, ...old }: ReadOutage): boolean {
-    const isOnOtherSlo = found.slo !== '' && found.slo !== old.slo
-    return isWithdrawn === true && isNew(found) && isOnOtherSlo && sharePhase(found.phases, old.phases, clock.zone)
+    !isWithdrawn && !record.incidents.some((incident) => incident.id === id)
+  function replaces(outage: ReadOutage, { isWithdrawn, ...old }: ReadOutage): boolean {
+    const isOnOtherSlo = outage.slo !== '' && outage.slo !== old.slo
+    return isWithdrawn === true && isNew(outage) && isOnOtherSlo && sharePhase(outage.phases, old.phases, clock.zone)
   }
-  const moves = new Map(outages.map((old) => [outages.find((it) => replaces(it, old)), old]))
-  const replaced = new Set(outages.map((each) => moves.get(each)))
-  return outages.flatMap((each) => (replaced.has(each) ? [] : { ...each, movesFrom: moves.get(each)?.id }))
+  const moves = new Map(outages.map((old) => [outages.find((other) => replaces(other, old)), old]))
+  const replaced = new Set(outages.map((outage) => moves.get(outage)))
+  return outages.flatMap((outage) => (replaced.has(outage) ? [] : { ...outage, movesFrom: moves.get(outage)?.id }))
 }
 
 /** The known outages that have one review by the reading's word, and don't yet. */
-function linksIn(outages: readonly ReadOutage[], stories: ReadonlyMap<string, Story>, setting: Setting): Link[] {
+function linksIn(outages: readonly ReadOutage[], stories: ReadonlyMap<string, TargetReview>, setting: Setting): Link[] {
   const kept = setting.record.incidents.filter(({ isRemoved }) => !isRemoved)
   const knownAs = (id = ''): Incident | undefined =>
-    kept.find((each) => each.id === id) ?? kept.find(({ review }) => review === stories.get(id)?.review)
+    kept.find((incident) => incident.id === id) ?? kept.find(({ review }) => review === stories.get(id)?.review)
   return outages.flatMap(({ id, with: other, sources, isForeign, isWithdrawn }): Link[] => {
-    const [one, partner] = [knownAs(id), knownAs(other)]
-    const isTold = !isForeign && !isWithdrawn && sources.some(setting.isFresh)
-    return isTold && one && partner && one.review !== partner.review ? [[one.id, partner.id]] : []
+    const one = knownAs(id)
+    const partner = knownAs(other)
+    const isReported = !isForeign && !isWithdrawn && sources.some(setting.isFresh)
+    return isReported && one && partner && one.review !== partner.review ? [[one.id, partner.id]] : []
   })
 }
 
+/** Matches each outage with the record. A known one gets other figures, and a new one joins a related review or begins its own. */
 export function outageFindings(outages: readonly ReadOutage[], setting: Setting): OutageFindings {
   const { record, clock } = setting
-  const stories = new Map<string, Story>(record.incidents.map(({ id, review }) => [id, { review }]))
+  const stories = new Map<string, TargetReview>(record.incidents.map(({ id, review }) => [id, { review }]))
   const findings: Finding[] = []
   const done: ReadOutage[] = []
   const changed = new Set<Incident>()
-  function storyOf(found: ReadOutage, figures: Figures): Story {
+  function reviewFor(outage: ReadOutage, figures: Figures): TargetReview {
     // Either of two outages may name the other.
-    const naming = outages.find((other) => other.with === found.id && stories.has(other.id))
-    const partners = [found.with, naming?.id, done.find((other) => areSameOutage(other, found, clock))?.id]
+    const naming = outages.find((other) => other.with === outage.id && stories.has(other.id))
+    const partners = [outage.with, naming?.id, done.find((other) => areSameOutage(other, outage, clock))?.id]
     const partner = partners.map((id) => stories.get(id ?? '')).find(Boolean)
-    return partner ?? setting.reviewOf(found, figures, affectedBy(found, sloNamed(found, setting)))
+    return partner ?? setting.reviewOf(outage, figures)
   }
-  function place(found: ReadOutage): Story | undefined {
-    const known = matchOutage({ ...found, id: found.movesFrom ?? found.id }, record, clock)
+  function addFindings(outage: ReadOutage): TargetReview | undefined {
+    const known = matchOutage({ ...outage, id: outage.movesFrom ?? outage.id }, record, clock)
     if (known && !changed.has(known)) {
       changed.add(known)
-      findings.push(...knownOutage(found, figuresOnly(found), known, setting))
+      findings.push(...knownOutageFindings(outage, known, setting))
       return { review: known.review }
     }
-    const figures = found.isWithdrawn ? undefined : withoutRemoved(found, record, clock)
+    const figures = outage.isWithdrawn ? undefined : withoutRemoved(outage, record, clock)
     if (!figures) return undefined
-    const story = storyOf(found, figures)
-    const added = newOutages(found, figures, story, setting)
+    const target = reviewFor(outage, figures)
+    const added = newOutages(outage, figures, target, setting)
     findings.push(...added)
-    return added.length > 0 ? story : undefined
+    return added.length > 0 ? target : undefined
   }
-  for (const found of withMovesJoined(outages, setting).toSorted(
+  // An outage that names another comes last, when that one has its review.
+  const ordered = withMovesJoined(outages, setting).sort(
     (a, b) => Number(a.with !== undefined) - Number(b.with !== undefined),
-  )) {
-    const twin = done.find((other) => isTwin(found, other))
-    const story = twin ? stories.get(twin.id) : place(found)
-    if (story) stories.set(found.id, story)
-    else stories.delete(found.id)
-    done.push(found)
+  )
+  for (const outage of ordered) {
+    const twin = done.find((other) => isTwin(outage, other))
+    const target = twin ? stories.get(twin.id) : addFindings(outage)
+    if (target) stories.set(outage.id, target)
+    else stories.delete(outage.id)
+    done.push(outage)
   }
   return { findings, stories, links: linksIn(outages, stories, setting) }
 }

@@ -3,7 +3,7 @@
 import { seesWorkspace } from '../../core/access/checks.ts'
 import { isGuest, strangersIn } from '../../core/access/viewer.ts'
 import type { Context } from '../../core/context.ts'
-import { isAtTopLevel, isBlank, type ThreadMessage } from '../../core/platform/history.ts'
+import { isAtTopLevel, isBlank } from '../../core/platform/history.ts'
 import { unlessBug } from '../../core/refusals.ts'
 import { partsOfReply, withoutButtons } from '../../core/replies/layout.ts'
 import {
@@ -25,30 +25,69 @@ import { editsOf, type Turn } from '../../features/record/confirmation.ts'
 import { incidentName } from '../../features/record/describe.ts'
 import { openReader, type SeenReview, seesIncident, threadReview } from '../../features/record/reader.ts'
 import { undoCall } from '../../features/record/refs.ts'
+import { isOpen } from '../../features/record/size.ts'
 import { mention } from '../../lib/format/mentions.ts'
 import { ifAnswered } from '../../lib/runtime/timeout.ts'
+import { isStop, words } from '../../lib/search/words.ts'
 import type { Change, Incident } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
+import { valuesInMessage } from '../../values/messages.ts'
+import { scan } from '../../values/scan/scan.ts'
 import { mentionsIn } from '../../values/slo-names.ts'
 import { isMembersOwn, loadKept } from '../thread/kept.ts'
 import { speaksOfDeploying } from '../verdict.ts'
-import { goodNewsIn } from './good-news.ts'
-import type { Messages } from './keep-reading.ts'
-import { claimJoinQuestion, JOIN_LABEL, joinLinked, type Link } from './links.ts'
-import { isBareQuestion, onlyAsksWhich, withoutAskedAbout } from './mere-question.ts'
-import type { Findings, Said } from './reading/items.ts'
-import { toSaid } from './reading/read.ts'
+import type { Link } from './outage-findings.ts'
+import { type Findings, lastEditedAt, type MessageItem, type Messages, type ReadOutage } from './reading/items.ts'
+import { toMessageItems } from './reading/message-items.ts'
+import { claimJoinQuestion, goodNewsIn, JOIN_LABEL, joinLinked } from './save.ts'
 import {
   findInMessages,
-  keepFound,
   keepsMembersWords,
   type MessagesToRead,
   openThreadReader,
   type Rules,
+  saveThreadFindings,
   toOverheard,
   visiblePartOf,
 } from './thread-setting.ts'
 import { holdForUnread, liftUnread } from './unread-hold.ts'
+
+const ONE_QUESTION = /^[^,;:.!?\n]+\?+$/
+/** It takes the outage as known, as "the 2 April outage" and "Monday's incident" do. */
+const REFERENCE = /\b(?:the|that|our|\w+['’]s)(?: [\w-]+){0,4}? (?:outage|incident|downtime)s?\b/gi
+
+/** One question without a time, a length, an impact or a count has nothing to keep. */
+const isBareQuestion = (text: string): boolean =>
+  /^(?:[^.!\n]|\.\d)*\?$/.test(text) && valuesInMessage(text).length === 0
+
+/** It only offers a choice, as "500s or 503s?" does, so its status codes report no new trouble. */
+function onlyAsksWhich(text: string): boolean {
+  const all = words(text)
+  const [one = '', joint, other = ''] = all.slice(-3)
+  const isChoice = joint === 'or' && [one, other].every((word) => /\d/.test(word))
+  return isChoice && isBareQuestion(text) && all.slice(0, -3).every(isStop)
+}
+
+/** Whether a message only asks about an outage, and says no more of it than its day. Before a deploy, even that counts. */
+function onlyAsksAboutOutage(text: string, tellsOfTrouble: (text: string) => boolean): boolean {
+  const rest = text.replace(REFERENCE, ' ')
+  if (!ONE_QUESTION.test(text.trim()) || rest === text || tellsOfTrouble(rest) || speaksOfDeploying(text)) return false
+  return scan(text).every(({ kind }) => kind === 'day' || kind === 'period')
+}
+
+/** The model has found that it's still going on, or has quoted words for its size. */
+const saysMore = ({ phases, inWords = [] }: ReadOutage): boolean => phases.some(isOpen) || inWords.length > 0
+
+/** Leaves out the outages that only rest on a question to Nines, which a model may take for a report. */
+function withoutAskedAbout(
+  read: Findings,
+  isDirect: (message: MessageItem) => boolean,
+  tellsOfTrouble: (text: string) => boolean,
+): Findings {
+  const isQuestion = (message: MessageItem): boolean =>
+    (message.isToNines === true || isDirect(message)) && onlyAsksAboutOutage(message.text, tellsOfTrouble)
+  return { ...read, outages: read.outages.filter((outage) => saysMore(outage) || !outage.sources.every(isQuestion)) }
+}
 
 export interface ThreadReading {
   /** Says what was saved, with the buttons that settle it. */
@@ -61,7 +100,7 @@ export interface ThreadReading {
   readonly isOfMessage: boolean
 }
 
-export interface Asked {
+export interface Question {
   /** Undefined if it's an edit, which is never read again. */
   readonly text: string | undefined
   readonly model: Model
@@ -76,25 +115,26 @@ const NO_ENTRIES: Reply = { blocks: [], answer: { type: 'review-lines', change: 
 /** All that a guest hears of an outage on an SLO that they can't see. */
 const NOTED = "I've noted that outage."
 
-const changedAt = ({ at, editedAt = at }: ThreadMessage): Ms => editedAt
-
 /** A statement on an SLO may tell of trouble in any language. */
 function mayAdd(text: string, isAboutOutage: boolean, { slos }: Turn): boolean {
   if (isAboutOutage) return !isBareQuestion(text)
   return !text.includes('?') && mentionsIn(text, slos).length > 0
 }
 
-async function ownMessage(text: string, { context, now }: Turn): Promise<Said[]> {
+async function ownMessage(text: string, { context, now }: Turn): Promise<MessageItem[]> {
   const { asker } = context
   const { forwarded } = asker
   const link = asker.direct ? undefined : await ifAnswered(asker.link?.())
   const words = forwarded === undefined ? text : text.replace(forwarded, '').trim()
   const message = { author: mention(asker.person), text: words, forwarded, at: now, link }
-  return toSaid([{ ...message, isOutsider: !seesWorkspace(asker) }], context)
+  return toMessageItems([{ ...message, isOutsider: !seesWorkspace(asker) }], context)
 }
 
 /** Tells which messages the channel's watch reads. */
-function watchedTest(messages: readonly Said[], { context, viewer }: Turn): (message: Said) => boolean {
+function createIsWatched(
+  messages: readonly MessageItem[],
+  { context, viewer }: Turn,
+): (message: MessageItem) => boolean {
   const since = context.messageReader?.watcher.watchedSince(viewer)
   if (since === undefined || viewer.isPrivate) return () => false
   // A watch reads a thread from its start, once somebody writes there.
@@ -102,43 +142,45 @@ function watchedTest(messages: readonly Said[], { context, viewer }: Turn): (mes
   return ({ at, isForeign }) => !isForeign && (isWhole || at > since)
 }
 
-interface Heard extends Messages {
+interface ThreadMessages extends Messages {
   /** When the last message was written or edited. */
   readonly until: Ms
   readonly isWhole: boolean
+  /** The thread's own, if it has one. */
+  readonly ownReview: SeenReview | undefined
 }
 
-async function loadHeard(turn: Turn, asked: Context): Promise<Heard> {
-  const { asker, overhears, thread } = asked
+async function loadThreadMessages(turn: Turn, context: Context): Promise<Omit<ThreadMessages, 'ownReview'>> {
+  const { asker, overhears, thread } = context
   const { messages = [], missing } = (overhears && (await asker.recent?.())) || {}
-  const written = messages.filter((each) => !isBlank(each))
+  const written = messages.filter((message) => !isBlank(message))
   // While the platform doesn't say who the authors are, the thread stays unread.
-  const heard = await toOverheard(written, asked).catch(unlessBug)
-  const talk = heard ?? []
-  const isWatched = watchedTest(talk, turn)
-  const { fresh = [], earlier = [] } = Object.groupBy(talk, (each) =>
-    changedAt(each) > (thread.readUntil ?? 0) && !isWatched(each) ? 'fresh' : 'earlier',
+  const overheard = await toOverheard(written, context).catch(unlessBug)
+  const items = overheard ?? []
+  const isWatched = createIsWatched(items, turn)
+  const { fresh = [], earlier = [] } = Object.groupBy(items, (item) =>
+    lastEditedAt(item) > (thread.readUntil ?? 0) && !isWatched(item) ? 'fresh' : 'earlier',
   )
   return {
     fresh,
     earlier,
-    until: Math.max(0, ...talk.map(changedAt)),
-    isWhole: heard !== undefined && missing === undefined,
+    until: Math.max(0, ...items.map(lastEditedAt)),
+    isWhole: overheard !== undefined && missing === undefined,
   }
 }
 
 const MOST_KEPT = 10
 
 /** Adds what members have said to Nines before, which a short answer may go on from. */
-async function withKept(earlier: readonly Said[], context: Context): Promise<Said[]> {
+async function withEarlierTurns(earlier: readonly MessageItem[], context: Context): Promise<MessageItem[]> {
   const kept = (await loadKept(context)).filter(({ isTrusted, text }) => isTrusted && text).slice(-MOST_KEPT)
   const toNines = kept.map(({ person, text, at }) => ({ author: mention(person), text, at, isToNines: true }))
   return [...earlier, ...toNines].sort((a, b) => a.at - b.at)
 }
 
 /** What's said to Nines is only kept as words if the member has typed it all. */
-function rulesFor(messages: Messages, direct: readonly Said[], isTyped: boolean): Rules {
-  const isDirect = (message: Said): boolean =>
+function rulesFor(messages: Messages, direct: readonly MessageItem[], isTyped: boolean): Rules {
+  const isDirect = (message: MessageItem): boolean =>
     direct.some(({ at, text, isForeign }) => !isForeign && at === message.at && text === message.text)
   const keepsWords = keepsMembersWords(messages)
   return {
@@ -149,40 +191,43 @@ function rulesFor(messages: Messages, direct: readonly Said[], isTyped: boolean)
 }
 
 /** The confirmation names the review if that's new. Otherwise the model may take the thread for the retro of a known one. */
-async function conclude(change: Change | undefined, known: Incident | undefined, asked: Context) {
-  const turn = await openReader(asked)
+async function confirmAndNameReview(change: Change | undefined, known: Incident | undefined, askerContext: Context) {
+  const turn = await openReader(askerContext)
   const visible = visiblePartOf(change, turn)
-  const isBrief = asked.model?.mayWrite === true
+  const isBrief = askerContext.model?.mayWrite === true
   const confirmation = visible
     ? await findingsConfirmation(visible, turn, { isBrief })
     : change && withParts(NO_ENTRIES, note(NOTED))
   const about = known && seesIncident(known, turn) ? known : undefined
-  const isFree = asked.thread.review !== '' && !isAtTopLevel(asked.asker) && !asked.asker.direct
-  if (!about || !isFree || confirmation?.thread?.review) return { confirmation, review: confirmation?.thread?.review }
+  const mayTakeReview =
+    askerContext.thread.review !== '' && !isAtTopLevel(askerContext.asker) && !askerContext.asker.direct
+  if (!about || !mayTakeReview || confirmation?.thread?.review)
+    return { confirmation, review: confirmation?.thread?.review }
   const words = bookkeeping(`This thread seems to be about ${incidentName(about, turn)}.`)
   return { confirmation: withParts(confirmation ?? NO_ENTRIES, words), review: about.review }
 }
 
 /** Joins the outages that the messages have linked, or asks. Only a member is told of other teams' outages. */
-async function linkParts(links: readonly Link[], asked: Context): Promise<Maybe<Part>[]> {
-  if (links.length === 0 || asked.asker.readOnly) return []
-  if ((await isGuest(asked.asker)) || (await strangersIn(asked))) return []
-  const turn = await openReader(asked)
+async function linkParts(links: readonly Link[], context: Context): Promise<Maybe<Part>[]> {
+  if (links.length === 0 || context.asker.readOnly) return []
+  if ((await isGuest(context.asker)) || (await strangersIn(context))) return []
+  const turn = await openReader(context)
   const { joins, waiting } = await joinLinked(links, turn)
   const confirmations = await Promise.all(joins.map((change) => joinedReviewsConfirmation(change, turn)))
   const join = waiting[0] && (await claimJoinQuestion(waiting[0], turn))
   return [
     ...confirmations.map((confirmation): Part => ({ role: 'change', blocks: withoutButtons(confirmation).blocks })),
-    ...joins.map((change) => ranked('first', asked.button('Keep their reviews apart', undoCall(change)))),
-    ...(join ? [asking(join.words), ranked('answer', asked.button(JOIN_LABEL, join.call))] : []),
+    ...joins.map((change) => ranked('first', context.button('Keep their reviews apart', undoCall(change)))),
+    ...(join ? [asking(join.words), ranked('answer', context.button(JOIN_LABEL, join.call))] : []),
   ]
 }
 
-async function keep(read: Findings, messages: MessagesToRead, turn: Turn, asked: Context) {
-  const { change, about, links, findings } = await keepFound(read, messages, turn)
+/** Saves the findings, and words the confirmation with any question about good news or a join. */
+async function saveAndConfirm(read: Findings, messages: MessagesToRead, turn: Turn, askerContext: Context) {
+  const { change, about, links, findings } = await saveThreadFindings(read, messages, turn)
   const hasNewReview = change !== undefined && editsOf('review', change).length > 0
-  const context = withFreshReach(asked)
-  const { confirmation: kept, review } = await conclude(change, hasNewReview ? undefined : about, context)
+  const context = withFreshReach(askerContext)
+  const { confirmation: kept, review } = await confirmAndNameReview(change, hasNewReview ? undefined : about, context)
   const offer = goodNewsIn({ read, findings, change }, await openReader(context)).at(-1)
   const parts = [...(offer ? partsOfReply(offer.reply, 'change', 'usual') : []), ...(await linkParts(links, context))]
   const confirmation = parts.length > 0 ? withParts(kept ?? NO_ENTRIES, ...parts) : kept
@@ -190,79 +235,90 @@ async function keep(read: Findings, messages: MessagesToRead, turn: Turn, asked:
 }
 
 /** The trouble that some messages may be about. A review's thread is about its own outage. */
-function troubleIn(messages: readonly Said[], own: SeenReview | undefined, { tellsOfTrouble }: Asked, { slos }: Turn) {
-  const reports = messages.filter((each) => !each.isForeign && (each.isApp || tellsOfTrouble(each.text)))
+function troubleIn(
+  messages: readonly MessageItem[],
+  ownReview: SeenReview | undefined,
+  { tellsOfTrouble }: Question,
+  { slos }: Turn,
+) {
+  const reports = messages.filter((message) => !message.isForeign && (message.isApp || tellsOfTrouble(message.text)))
   const troubled = slos.filter(
     (slo) =>
-      own?.incidents.some((each) => each.slo === slo.id) ||
+      ownReview?.incidents.some((incident) => incident.slo === slo.id) ||
       reports.some(({ text }) => mentionsIn(text, [slo]).length > 0),
   )
-  return { hasTrouble: own !== undefined || reports.length > 0, troubled }
+  return { hasTrouble: ownReview !== undefined || reports.length > 0, troubled }
 }
 
 /** Holds a thread that could only be read in part, and lifts that hold once nothing is left. */
-async function checkWhole(heard: Heard, own: SeenReview | undefined, question: Asked, turn: Turn): Promise<void> {
-  const { isWhole, earlier, fresh, until } = heard
+async function holdIfPartlyRead(conversation: ThreadMessages, question: Question, turn: Turn): Promise<void> {
+  const { isWhole, earlier, fresh, until, ownReview } = conversation
   if (isWhole) return fresh.length === 0 && until > 0 ? liftUnread(turn) : undefined
-  const { hasTrouble, troubled } = troubleIn([...earlier, ...fresh], own, question, turn)
+  const { hasTrouble, troubled } = troubleIn([...earlier, ...fresh], ownReview, question, turn)
   await holdForUnread({ until, troubled, hasTrouble, isOnDeploy: speaksOfDeploying(question.text ?? '') }, turn)
 }
 
 /** The asker's own message needs no Hold, since it goes on to the reader that needs no model. */
-async function holdAfterFailure({ fresh, until }: Heard, own: SeenReview | undefined, question: Asked, turn: Turn) {
+async function holdAfterFailure({ fresh, until, ownReview }: ThreadMessages, question: Question, turn: Turn) {
   // A thread that was also cut short has had a Hold for that same message, which may only hold there.
-  if (fresh.length > 0) await holdForUnread({ until: until + 1, ...troubleIn(fresh, own, question, turn) }, turn)
+  if (fresh.length > 0) await holdForUnread({ until: until + 1, ...troubleIn(fresh, ownReview, question, turn) }, turn)
 }
 
 /** @param isRead the asker's message may add to the record. Otherwise the model only gets it as the question. */
 async function loadMessagesToRead(
-  heard: Heard,
+  conversation: ThreadMessages,
   text: string | undefined,
   isRead: boolean,
   turn: Turn,
 ): Promise<MessagesToRead> {
   const { context } = turn
   const message = text === undefined ? [] : await ownMessage(text, turn)
-  const own = isRead ? message : message.map((each) => ({ ...each, isToNines: true }))
-  const messages = { earlier: await withKept(heard.earlier, context), fresh: [...heard.fresh, ...own] }
+  const latest = isRead ? message : message.map((each) => ({ ...each, isToNines: true }))
+  const messages = {
+    earlier: await withEarlierTurns(conversation.earlier, context),
+    fresh: [...conversation.fresh, ...latest],
+  }
   const rules = rulesFor(messages, isRead ? message : [], await isMembersOwn(text ?? '', context))
   return { ...messages, rules }
 }
 
-function readsMessage({ text, tellsOfTrouble, onlyAsks }: Asked, isAboutOutage: boolean, turn: Turn): boolean {
+/** Whether the asker's own message may add to the record: it reports trouble, or states something about an outage or an SLO. */
+function readsMessage({ text, tellsOfTrouble, onlyAsks }: Question, isAboutOutage: boolean, turn: Turn): boolean {
   if (text === undefined || turn.context.asker.readOnly) return false
   if (isAboutOutage && onlyAsksWhich(text)) return false
   return tellsOfTrouble(text) || (mayAdd(text, isAboutOutage, turn) && !onlyAsks(text))
 }
 
 /** In an outage's thread, people's bare questions to each other wait for their answers, unless a deploy may depend on them. */
-function isWorthReading({ fresh }: Heard, own: SeenReview | undefined, { text = '', tellsOfTrouble }: Asked): boolean {
-  const mayWait = ({ text: said, isApp, hasPicture }: Said): boolean =>
+function isWorthReading({ fresh, ownReview }: ThreadMessages, { text = '', tellsOfTrouble }: Question): boolean {
+  const mayWait = ({ text: said, isApp, hasPicture }: MessageItem): boolean =>
     !isApp && !hasPicture && isBareQuestion(said) && (onlyAsksWhich(said) || !tellsOfTrouble(said))
-  return fresh.length > 0 && (!own?.incidents[0] || speaksOfDeploying(text) || !fresh.every(mayWait))
+  return fresh.length > 0 && (!ownReview?.incidents[0] || speaksOfDeploying(text) || !fresh.every(mayWait))
 }
 
-export async function readThread(question: Asked, asked: Context): Promise<ThreadReading> {
-  const turn = await openThreadReader(asked)
-  const asAsked = { ...turn, context: asked }
-  const [heard, own] = await Promise.all([loadHeard(turn, asked), threadReview(turn)])
-  const hasNews = heard.fresh.length > 0
-  const isRead = readsMessage(question, hasNews || Boolean(own?.incidents[0]), asAsked)
-  await checkWhole(heard, own, question, turn)
-  if (!isRead && !isWorthReading(heard, own, question)) return NOTHING_READ
+/** Has the model read the thread if anything there is worth it, and saves what it finds. What stays unread holds deploys. */
+export async function readThread(question: Question, askerContext: Context): Promise<ThreadReading> {
+  const turn = await openThreadReader(askerContext)
+  const askerTurn = { ...turn, context: askerContext }
+  const [loaded, ownReview] = await Promise.all([loadThreadMessages(turn, askerContext), threadReview(turn)])
+  const conversation = { ...loaded, ownReview }
+  const hasNews = conversation.fresh.length > 0
+  const isRead = readsMessage(question, hasNews || Boolean(ownReview?.incidents[0]), askerTurn)
+  await holdIfPartlyRead(conversation, question, turn)
+  if (!isRead && !isWorthReading(conversation, question)) return NOTHING_READ
 
-  const messages = await loadMessagesToRead(heard, question.text, isRead, asAsked)
+  const messages = await loadMessagesToRead(conversation, question.text, isRead, askerTurn)
   const found = await findInMessages(messages, question.model, turn)
   if (!found) {
-    await holdAfterFailure(heard, own, question, turn)
+    await holdAfterFailure(conversation, question, turn)
     return { ...NOTHING_READ, found: 'failed' }
   }
   const read = withoutAskedAbout(found, messages.rules.isDirect, question.tellsOfTrouble)
-  const { confirmation, review } = await keep(read, messages, turn, asked)
-  const isAllRead = heard.isWhole && hasNews
+  const { confirmation, review } = await saveAndConfirm(read, messages, turn, askerContext)
+  const isAllRead = conversation.isWhole && hasNews
   if (isAllRead) await liftUnread(turn)
-  const thread = { ...(review && { review }), ...(isAllRead && { readUntil: heard.until }) }
-  const isInMessage = ({ sources }: { readonly sources: readonly Said[] }): boolean =>
+  const thread = { ...(review && { review }), ...(isAllRead && { readUntil: conversation.until }) }
+  const isInMessage = ({ sources }: { readonly sources: readonly MessageItem[] }): boolean =>
     sources.some(({ at }) => at === turn.now)
   const hasOutage = read.outages.some(isInMessage)
   return {

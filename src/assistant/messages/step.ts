@@ -1,5 +1,10 @@
-// The router's step before the assistant: reads the messages that an answer may depend on, and puts the confirmation under that answer.
+// Keeps the record from people's messages, with a language model. This file reads them before an answer or a command that depends on them.
+//
+// Asked "can we deploy?" in a thread that says "checkout was down for 20 minutes", Nines first saves that as an unconfirmed outage, and then
+// answers with the confirmation below. reading/ asks the model, the two findings files compare its reply with the record, and save.ts saves.
 
+import { placeOf } from '../../core/asker.ts'
+import type { Call } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import { partsOfReply } from '../../core/replies/layout.ts'
 import type { Part, Reply } from '../../core/reply.ts'
@@ -8,12 +13,44 @@ import { answerError } from '../../core/run/refusal-reply.ts'
 import type { Answered, AnswerTurn } from '../../core/run/turn.ts'
 import type { Model } from '../../core/services/model.ts'
 import { openReader } from '../../features/record/reader.ts'
-import { usualSlos } from '../../features/slos/choose.ts'
+import { slosMeant, usualSlos } from '../../features/slos/choose.ts'
+import { unlessRefused } from '../../lib/refusal.ts'
+import type { SloRow } from '../../store/schema.ts'
 import { mentionsIn } from '../../values/slo-names.ts'
 import { speaksOfDeploying } from '../verdict.ts'
-import { readWatched } from './read-before.ts'
-import { type Asked, readThread, type ThreadReading } from './read-thread.ts'
+import { type Question, readThread, type ThreadReading } from './read-thread.ts'
 import { TIMEOUT_MS } from './reading/request.ts'
+
+/** The subcommands of /slo that give a verdict, a budget, a list or a draft. */
+const DEPEND_ON_MESSAGES = [
+  'deploy',
+  'freeze',
+  'needs-freeze',
+  'gate',
+  'show',
+  'incidents',
+  'list',
+  'similar',
+  'report',
+  'since-last',
+  'write',
+]
+const LONGEST_WAIT_SECONDS = 120
+
+/** Reads the asker's channel, and those whose unread messages hold these SLOs. */
+async function readWatched(slos: readonly SloRow[], waitMs: number, { messageReader, asker }: Context): Promise<void> {
+  const here = { workspace: asker.workspace, place: placeOf(asker) }
+  await messageReader?.watcher.catchUp(here, slos, asker.now.epochMilliseconds, waitMs)
+}
+
+/** Has the watches read their unread messages before a command whose outcome depends on those. */
+export async function readBefore({ command, form, raw }: Call, context: Context): Promise<void> {
+  if (command !== 'slo' || !DEPEND_ON_MESSAGES.includes(form) || !context.messageReader?.watcher.isOn) return
+  const reader = await openReader(context)
+  const slos = unlessRefused(() => slosMeant(raw.name ?? raw.slo, reader)) ?? []
+  const seconds = Math.min(Number(raw.wait), LONGEST_WAIT_SECONDS)
+  await readWatched(slos, seconds > 0 ? 1000 * seconds : context.messageReader.verdictWaitsMs, context)
+}
 
 async function readWatchedFor(text: string, { answerMs }: Model, context: Context): Promise<void> {
   if (!context.messageReader?.watcher.isOn) return
@@ -36,7 +73,7 @@ function besideQuestion(confirmation: Reply): Reply {
 export async function withMessagesRead(
   text: string,
   turn: AnswerTurn,
-  tests: Pick<Asked, 'tellsOfTrouble' | 'onlyAsks'>,
+  tests: Pick<Question, 'tellsOfTrouble' | 'onlyAsks'>,
   answer: (turn: AnswerTurn, reading: ThreadReading) => Promise<Answered>,
 ): Promise<Answered | undefined> {
   const { context, input } = turn

@@ -12,17 +12,17 @@ import { openReader, type Reader, type SeenReview, seesIncident, threadReview } 
 import { audienceFor, changed } from '../../features/record/rows.ts'
 import { startOf } from '../../features/record/size.ts'
 import { personOf } from '../../lib/format/mentions.ts'
+import { isStop } from '../../lib/search/words.ts'
 import type { Change, Edit, Figures, Origin } from '../../store/record.ts'
 import type { Ms, SloRow } from '../../store/schema.ts'
 import { DAY_MS } from '../../values/time.ts'
-import { reachOn } from './entry-reach.ts'
 import { loadDeleted } from './erase.ts'
-import { askModel, type Messages, saveReading, toFindings, wordsOf } from './keep-reading.ts'
 import { loadRelevantRecord, shownRecord, withEntriesFromHere } from './load-record.ts'
-import type { Findings, Said } from './reading/items.ts'
-import { toSaid } from './reading/read.ts'
-import type { Setting } from './setting.ts'
-import { isWordedFrom } from './wording.ts'
+import { type Findings, type MessageItem, type Messages, wordsOf } from './reading/items.ts'
+import { toMessageItems } from './reading/message-items.ts'
+import { askModel } from './reading/read.ts'
+import { saveReading, toFindings } from './save.ts'
+import { reachOn, type Setting } from './setting.ts'
 
 /**
  * A reading rests on its messages, so it counts on the same SLOs whoever asks or reads along. This reader must never word a reply, and
@@ -44,23 +44,23 @@ export interface MessagesToRead extends Messages {
   readonly rules: Rules
 }
 
-function originFor(slo: SloRow | undefined, sources: readonly Said[], turn: Turn): Origin[] {
+function originFor(slo: SloRow | undefined, sources: readonly MessageItem[], turn: Turn): Origin | undefined {
   const { viewer, now } = turn
   const isGuests = sources.length > 0 && sources.every(({ isForeign }) => isForeign)
   const toldBy = isGuests ? 'guest' : 'member'
   // Another company changes nothing outside its thread.
   const isOutsiders = isGuests && sources.every(({ isOutsider }) => isOutsider)
   const audience = isOutsiders ? 'thread' : audienceFor(slo, toldBy, turn)
-  if (audience === 'thread' && viewer.thread === undefined) return []
-  const origin = {
+  if (audience === 'thread' && viewer.thread === undefined) return undefined
+  const toldAt = sources.length > 0 ? Math.min(now, Math.max(0, ...sources.map(({ at }) => at))) : now
+  return {
     toldIn: viewer.place,
     thread: viewer.thread ?? null,
     audience,
     toldBy,
     author: isGuests ? (personOf(sources[0]?.author ?? '') ?? '') : '',
-    toldAt: Math.min(now, Math.max(...sources.map(({ at }) => at), sources.length > 0 ? 0 : now)),
-  } as const
-  return [origin]
+    toldAt,
+  }
 }
 
 type ThreadSetting = Setting & { readonly own: SeenReview | undefined }
@@ -72,7 +72,7 @@ export async function loadThreadSetting(turn: Turn, messages: MessagesToRead): P
   const record = await loadRelevantRecord(turn, { since, reviews: own ? [own.review.id] : [], text: wordsOf(messages) })
   let firstStart: Ms | undefined
   /** A thread keeps one review, but a channel's top level and a direct chat tell of many outages. */
-  function isThreads(figures: Figures): boolean {
+  function belongsToThread(figures: Figures): boolean {
     if (own && !takesReport(own, figures)) return false
     firstStart ??= startOf(figures)
     const apart = Math.abs(startOf(figures) - firstStart)
@@ -84,8 +84,8 @@ export async function loadThreadSetting(turn: Turn, messages: MessagesToRead): P
     record,
     clock: turn.clock,
     reach: (entry) => reachOn(entry, record, turn),
-    originsOf: (slo, sources) => originFor(slo, sources, turn),
-    reviewOf: ({ id }, figures) => ({ review: isThreads(figures) ? own?.review.id : id }),
+    originOf: (slo, sources) => originFor(slo, sources, turn),
+    reviewOf: ({ id }, figures) => ({ review: belongsToThread(figures) ? own?.review.id : id }),
   }
 }
 
@@ -93,9 +93,9 @@ const hasForeignWords = ({ earlier, fresh }: Messages): boolean =>
   [...earlier, ...fresh].some(({ isForeign }) => isForeign)
 
 /** Splits the messages of the asker's thread into items that note where they stand, so that their entries can go with them. */
-export async function toOverheard(messages: readonly ThreadMessage[], context: Context): Promise<Said[]> {
+export async function toOverheard(messages: readonly ThreadMessage[], context: Context): Promise<MessageItem[]> {
   const { place: source, thread = '' } = viewerOf(context.asker)
-  return (await toSaid(messages, context)).map((each) => ({ ...each, in: { source, thread } }))
+  return (await toMessageItems(messages, context)).map((each) => ({ ...each, in: { source, thread } }))
 }
 
 /** Guests', other companies' and forwarded words aren't stored, not even under a member's message. */
@@ -128,16 +128,21 @@ const needsYes = (finding: Finding, reader: Reader): boolean =>
  * Saves what was found, apart from the words of messages that have been deleted meanwhile.
  * @param beginsReview entries begin one if the thread has none
  */
-export function keepFound(read: Findings, messages: MessagesToRead, turn: Turn, { beginsReview = false } = {}) {
+export function saveThreadFindings(
+  read: Findings,
+  messages: MessagesToRead,
+  turn: Turn,
+  { beginsReview = false } = {},
+) {
   return saveReading(turn, async () => {
     const [setting, deleted] = await Promise.all([loadThreadSetting(turn, messages), loadDeleted(turn)])
     const { own, record } = setting
     const keepsWords: Rules['keepsWords'] = (words, sources) =>
       !sources.some(({ at }) => deleted.has(at)) && setting.keepsWords(words, sources)
-    const story = own || beginsReview ? { review: own?.review.id } : undefined
-    const { findings, links } = toFindings(read, { ...setting, keepsWords }, story)
+    const target = own || beginsReview ? { review: own?.review.id } : undefined
+    const { findings, links } = toFindings(read, { ...setting, keepsWords }, target)
     const about = own ? undefined : record.incidents.find(({ id }) => id === read.about)
-    return { findings: findings.filter((each) => !needsYes(each, turn)), links, about, reader: turn }
+    return { findings: findings.filter((finding) => !needsYes(finding, turn)), links, about, reader: turn }
   })
 }
 
@@ -146,4 +151,23 @@ export function visiblePartOf(change: Change | undefined, turn: Turn): Change | 
   const isSeen = ({ kind, after }: Edit): boolean => kind !== 'incident' || !after || seesIncident(after, turn)
   const edits = change?.edits.filter(isSeen) ?? []
   return change && edits.some(({ kind }) => kind !== 'review') ? { ...change, edits } : undefined
+}
+
+/** What follows an apostrophe is only grammar. */
+const tokensIn = (text: string): string[] => text.replace(/(?<=\p{L})['’]\p{L}+/gu, '').match(/\p{L}+|\d+/gu) ?? []
+
+/** Whether a text that a model has worded has nothing from outside these messages. */
+function isWordedFrom(wording: string, messages: readonly MessageItem[]): boolean {
+  const there = tokensIn(
+    messages
+      .map(({ author, text, body = text }) => `${author} ${body}`)
+      .join(' ')
+      .toLowerCase(),
+  )
+  return tokensIn(wording).every((word) => {
+    const lower = word.toLowerCase()
+    if (/^\p{L}{4}/u.test(word)) return there.some((token) => token.startsWith(lower))
+    // In capitals, "us" and "it" are names.
+    return there.includes(lower) || (isStop(lower) && word.slice(1) === lower.slice(1))
+  })
 }

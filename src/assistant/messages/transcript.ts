@@ -33,22 +33,23 @@ const isJoin = (text: string): boolean =>
   ['joined #', 'left #', 'has joined the channel', 'has left the channel'].includes(text.replace(/(?<=#)\S+$|\.$/, ''))
 
 /** A message before its time is known. One from a thread's pane has `ago`, in milliseconds, instead of a stamp. */
-interface Found {
+interface Unplaced {
   readonly stamp?: Stamp | undefined
   readonly ago?: number | undefined
   readonly heading?: string | undefined
   readonly author: string
   readonly text: string
   readonly isApp: boolean
-  readonly more?: Partial<ThreadMessage>
+  readonly extras?: Partial<ThreadMessage>
 }
 
-function headOf(written: string, layout: RegExp): Found | undefined {
+/** Parses the line that begins a message, as "[14:02] Mia: errors are up". Undefined if it doesn't fit the layout. */
+function parseHead(written: string, layout: RegExp): Unplaced | undefined {
   // A chat that was saved as Markdown has its names in bold.
   const line = written.replace(/^\*\*([^*]{1,41})\*\*/, '$1').trimEnd()
   const [stamp] = stampsIn(line)
   const ago = stamp || !WINDOWS.includes(layout) ? null : AGO.exec(line)
-  const [from, to] = stamp ? [stamp.from, stamp.to] : [ago?.index, line.length]
+  const { from, to } = stamp ?? { from: ago?.index, to: line.length }
   const groups = from !== undefined && layout.exec(`${line.slice(0, from)}§${line.slice(to)}`.trim())?.groups
   if (!groups) return undefined
   const { author = '', text = '', app } = groups
@@ -65,40 +66,40 @@ function isOfLog(line: string): boolean {
 function withoutQuoting(lines: readonly string[]): readonly string[] {
   const bare = lines.map((line) => line.replace(/^(?: {0,3}(?:>|&gt;))+ ?/, ''))
   const heads = (all: readonly string[]): number =>
-    all.filter((line) => LAYOUTS.some((layout) => headOf(line, layout))).length
+    all.filter((line) => LAYOUTS.some((layout) => parseHead(line, layout))).length
   return heads(bare) > 2 * heads(lines) ? bare : lines
 }
 
 /** The layout of a window, if the transcript begins like one. Its messages may quote a log of many more lines. */
 function windowOf(lines: readonly string[]): RegExp | undefined {
-  const strict = [...LAYOUTS.filter((each) => each !== LOOSE_WINDOW), ...WINDOWS]
+  const strict = [...LAYOUTS.filter((layout) => layout !== LOOSE_WINDOW), ...WINDOWS]
   const first = lines
     .values()
-    .map((line) => strict.find((layout) => headOf(line, layout)))
+    .map((line) => strict.find((layout) => parseHead(line, layout)))
     .find(Boolean)
-  return WINDOWS.find((each) => each === first)
+  return WINDOWS.find((layout) => layout === first)
 }
 
 function commonestLayout(lines: readonly string[]): RegExp {
-  const counts = LAYOUTS.map((each) => lines.filter((line) => headOf(line, each)).length)
+  const counts = LAYOUTS.map((layout) => lines.filter((line) => parseHead(line, layout)).length)
   return LAYOUTS[counts.indexOf(Math.max(...counts))] as RegExp
 }
 
 /** Gives the messages their times, and leaves out those without a text. */
-function inTime(found: readonly Found[], stated: string | undefined, clock: Clock): History {
-  const entries = found.flatMap(({ stamp, heading }, at) => (stamp ? { stamp, heading, text: String(at) } : []))
+function withTimes(unplaced: readonly Unplaced[], stated: string | undefined, clock: Clock): History {
+  const entries = unplaced.flatMap(({ stamp, heading }, at) => (stamp ? { stamp, heading, text: String(at) } : []))
   const zoneName = stated ?? entries.find(({ stamp }) => stamp.zoneName)?.stamp.zoneName
   const setting = { now: clock.now, zone: clock.zone, zoneName }
-  const recent = found.flatMap(({ ago }, at) =>
+  const recent = unplaced.flatMap(({ ago }, at) =>
     ago === undefined ? [] : { at: clock.now.epochMilliseconds - ago, text: String(at) },
   )
   const messages = [...placeInTime({ entries }, setting), ...recent].flatMap(({ at, text: index }) => {
-    const { author, text: written, isApp, stamp, more } = found[Number(index)] as Found
+    const { author, text: written, isApp, stamp, extras } = unplaced[Number(index)] as Unplaced
     const text = written.replaceAll(/ ?\(edited\) *$/gm, '').trim()
     const named = stamp?.zoneName ?? zoneName
     const zone = named && zoneFor(named, clock.zone)
-    return author && (text || more?.forwarded) && !isJoin(text)
-      ? { ...more, author, text, at, isApp, ...(zone && { zone }) }
+    return author && (text || extras?.forwarded) && !isJoin(text)
+      ? { ...extras, author, text, at, isApp, ...(zone && { zone }) }
       : []
   })
   const taken = openQuestions({ entries, zoneName }, setting).map((question) => question.taken)
@@ -108,31 +109,36 @@ function inTime(found: readonly Found[], stated: string | undefined, clock: Cloc
   }
 }
 
-function fromText(transcript: string, clock: Clock): History {
+/** Parses a copied chat or a log. Each line begins a message, goes on with the last one, or is a heading with a day or a zone. */
+function parseText(transcript: string, clock: Clock): History {
   const copied = withoutQuoting(clean(transcript).split('\n'))
   const tidy = tidyCopiedChat(copied)
   const layout = windowOf(tidy) ?? commonestLayout(copied)
   const isWindow = layout === LOOSE_WINDOW || WINDOWS.includes(layout)
   const lines = isWindow ? tidy : copied.filter((line) => !isOfLog(line))
+  const messages: Unplaced[] = []
   /** A window draws the day between two messages. */
   function isDivider(at: number): boolean {
-    if (!isWindow || !found.at(-1)?.text || !/^\p{Lu}|^\d/u.test(lines[at] ?? '') || !isOnlyDay(lines[at] ?? ''))
-      return false
-    return headOf(lines.slice(at + 1, at + 5).find((line) => line.trim()) ?? '', layout) !== undefined
+    const line = lines[at] ?? ''
+    if (!isWindow || !messages.at(-1)?.text || !/^\p{Lu}|^\d/u.test(line) || !isOnlyDay(line)) return false
+    return parseHead(lines.slice(at + 1, at + 5).find((line) => line.trim()) ?? '', layout) !== undefined
   }
-  const found: Found[] = []
   let heading: string | undefined
   let zoneName: string | undefined
   for (const [at, line] of lines.entries()) {
-    const [head, last] = [headOf(line, layout), found.at(-1)]
-    const next = isWindow && last && headOf(line, GOES_ON)
-    if (head) found.push({ ...head, heading })
-    else if (next) found.push({ ...last, stamp: next.stamp, ago: undefined, text: next.text })
+    const head = parseHead(line, layout)
+    const last = messages.at(-1)
+    const next = isWindow && last && parseHead(line, GOES_ON)
+    if (head) messages.push({ ...head, heading })
+    else if (next) messages.push({ ...last, stamp: next.stamp, ago: undefined, text: next.text })
     else if (last && !/^[-–—=]{2}/.test(line) && !isDivider(at))
-      found.splice(-1, 1, { ...last, text: `${last.text}\n${line}`.trim() })
-    else [heading, zoneName] = [dayIn(line) ?? heading, zoneNamesIn(line)[0] ?? zoneName]
+      messages.splice(-1, 1, { ...last, text: `${last.text}\n${line}`.trim() })
+    else {
+      heading = dayIn(line) ?? heading
+      zoneName = zoneNamesIn(line)[0] ?? zoneName
+    }
   }
-  return inTime(found, zoneName, clock)
+  return withTimes(messages, zoneName, clock)
 }
 
 /** A time without an offset is in the asker's zone, and a number counts seconds or milliseconds. Throws for any other text. */
@@ -146,13 +152,13 @@ function instantOf(time: string, { zone }: Clock): number {
 }
 
 /** Throws if a message has no time that can be read. */
-function fromJson(objects: readonly unknown[], clock: Clock): History {
+function parseJson(objects: readonly unknown[], clock: Clock): History {
   const all = (objects as readonly (TranscriptMessage & { readonly ts?: string })[]).map((each) => ({
     time: String(each.time ?? each.ts),
     author: String(each.author ?? 'Somebody'),
     text: String(each.text ?? ''),
     isApp: Boolean(each.bot),
-    more: {
+    extras: {
       isOutsider: each.outsider === true,
       ...(each.forwarded && { forwarded: String(each.forwarded) }),
       ...(each.edited && /^[\d.]+$/.test(String(each.edited)) && { editedAt: instantOf(String(each.edited), clock) }),
@@ -161,13 +167,9 @@ function fromJson(objects: readonly unknown[], clock: Clock): History {
   // "12/11/2026 2:02 PM" can only be read beside the other times.
   const isWritten = ({ time }: (typeof all)[number]): boolean =>
     !/^[\d.]+$|^\d{4}-[\d:T .+Z-]+$/.test(time) && isOnlyTime(time)
-  if (all.every(isWritten))
-    return inTime(
-      all.map((each) => ({ ...each, stamp: stampsIn(each.time)[0] })),
-      undefined,
-      clock,
-    )
-  const messages = all.map(({ time, more, ...message }) => ({ ...message, ...more, at: instantOf(time, clock) }))
+  const withStamp = (message: (typeof all)[number]): Unplaced => ({ ...message, stamp: stampsIn(message.time)[0] })
+  if (all.every(isWritten)) return withTimes(all.map(withStamp), undefined, clock)
+  const messages = all.map(({ time, extras, ...message }) => ({ ...message, ...extras, at: instantOf(time, clock) }))
   return { messages: messages.sort((a, b) => a.at - b.at) }
 }
 
@@ -190,9 +192,9 @@ export function readTranscript(sent: string, clock: Clock, readExport?: ExportRe
   // People paste it as a code block, so that the chat leaves it alone.
   const text = /^```(?:\w*\r?\n)?(.*)```$/s.exec(sent.trim())?.[1] ?? sent
   const objects = readExport?.(text) ?? objectsIn(text)
-  if (!objects) return fromText(text, clock)
+  if (!objects) return parseText(text, clock)
   try {
-    return fromJson(objects, clock)
+    return parseJson(objects, clock)
   } catch {
     return { messages: [] }
   }

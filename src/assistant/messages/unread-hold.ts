@@ -18,10 +18,10 @@ async function loadOwnHolds(turn: Turn): Promise<Hold[]> {
   return (await turn.queries.holds(turn.workspace, 0)).filter(({ id }) => id.startsWith(prefixOf(turn)))
 }
 
-type Reach = Pick<Hold, 'place' | 'onlyIn' | 'slo' | 'toldIn' | 'audience'>
+type HoldPlace = Pick<Hold, 'place' | 'onlyIn' | 'slo' | 'toldIn' | 'audience'>
 
 /** A channel without SLOs of its own holds those of other teams, but only in the thread. */
-function holdsHere(isOfChannel: boolean, turn: Turn): Reach[] {
+function holdsHere(isOfChannel: boolean, turn: Turn): HoldPlace[] {
   const { viewer, slos } = turn
   if (isOfChannel && !viewer.isPrivate && ownSlos(turn).length > 0)
     return [{ place: viewer.place, onlyIn: null, slo: null }]
@@ -31,14 +31,14 @@ function holdsHere(isOfChannel: boolean, turn: Turn): Reach[] {
 }
 
 /** Trouble holds other teams too, if a report from here would. */
-function holdsElsewhere({ hasTrouble, troubled = [] }: Unread, turn: Turn): Reach[] {
+function holdsElsewhere({ hasTrouble, troubled = [] }: Unread, turn: Turn): HoldPlace[] {
   const { viewer } = turn
   const unplaced = hasTrouble && troubled.length === 0 ? othersHeld(turn) : []
   const holds = [...troubled, ...unplaced].map((slo) => ({ ...placedHold(slo, turn), onlyIn: null }))
   return viewer.isPrivate ? [] : holds.filter(({ toldIn }) => toldIn !== null)
 }
 
-export interface Unread {
+interface Unread {
   /** The time of its last message. */
   readonly until: Ms
   /** It tells of trouble, so it holds in the whole channel. */
@@ -49,7 +49,7 @@ export interface Unread {
   readonly troubled?: readonly SloRow[]
 }
 
-/** The same talk only holds once, so it stays answered if a member says that it was nothing. */
+/** The same messages only hold once, so they stay answered if a member says that it was nothing. */
 export async function holdForUnread(unread: Unread, turn: Turn): Promise<void> {
   const { until, hasTrouble, isOnDeploy = false } = unread
   const { workspace, now, store, context } = turn
@@ -63,7 +63,7 @@ export async function holdForUnread(unread: Unread, turn: Turn): Promise<void> {
   const common = { workspace, reason: 'unread', link, since: now, until: now + DAY_MS } as const
   const holds = places.map((where, nth) => added('hold', { ...common, ...where, id: `${prefix}${now}-${nth}` }))
   const replaced = earlier.filter(
-    ({ onlyIn, slo }) => onlyIn !== null || places.some((it) => it.onlyIn === null && it.slo === slo),
+    ({ onlyIn, slo }) => onlyIn !== null || places.some((place) => place.onlyIn === null && place.slo === slo),
   )
   await saveChange({ edits: [...holds, ...replaced.map((hold) => deleted('hold', hold))], summary: '' }, turn)
   await store.claims.claim(workspace, key, now)

@@ -126,8 +126,11 @@ async function turnOn(order: Order, scope: Scope<Context>): Promise<Reply> {
   return watchReply(source, closed, order, scope)
 }
 
-/** A watch can be ended after its operator has turned watching off, or its unread messages would stay in every verdict. */
-async function asOrder(
+/**
+ * Checks that a member has typed the order and that watching is on, and then does the work.
+ * @param isEnding a watch can be ended even while watching is off, or its unread messages would stay in every verdict
+ */
+async function runOrder(
   context: Context,
   work: (scope: Scope<Context>) => Promise<Reply>,
   { isEnding = false } = {},
@@ -136,8 +139,8 @@ async function asOrder(
   await checkMember(context)
   if (asker.forwarded !== undefined)
     throw new Refusal('not-yours', "I don't take that from a forwarded message. Type it yourself.")
-  const scope =
-    messageReader && (messageReader.watcher.isOn || isEnding) && (await openScope(context, messageReader.watcher))
+  const watcher = messageReader?.watcher
+  const scope = watcher && (watcher.isOn || isEnding) && (await openScope(context, watcher))
   const needsModel = model?.mayWrite ? '' : ' It also needs a language model with NINES_MODEL_WRITING on.'
   if (!scope)
     throw cannot(`Watching is off. Whoever runs me can turn it on with NINES_READ_THREADS=watch.${needsModel}`)
@@ -151,11 +154,7 @@ async function asOrder(
 async function watchWithSlo({ name, target, window }: Raw, order: Order, scope: Scope<Context>): Promise<Reply> {
   const saved = await set.call(sloCall('set', { name, target, window }).raw, scope.context)
   const status = await turnOn(order, scope)
-  return {
-    ...status,
-    public: true,
-    blocks: [...saved.blocks.slice(0, 1), ...status.blocks],
-  }
+  return { ...status, public: true, blocks: [...saved.blocks.slice(0, 1), ...status.blocks] }
 }
 
 export const watch = subcommand({
@@ -193,11 +192,11 @@ export const watch = subcommand({
   run({ turn, channel, since, opens, terms, past }, context, raw): Promise<Reply> {
     if (past) return stopPast(context)
     if (turn === 'off')
-      return asOrder(context, async (scope) => turnOff(await findStopped(channel, scope), scope), { isEnding: true })
+      return runOrder(context, async (scope) => turnOff(await findStopped(channel, scope), scope), { isEnding: true })
     // The offer's button has the id of the channel or the pattern that was named.
     if (since && (terms || (!turn && !channel)))
-      return asOrder(context, (scope) => orderPast({ since, named: channel, terms }, scope))
+      return runOrder(context, (scope) => orderPast({ since, named: channel, terms }, scope))
     const order = { channel, since, opens: opens === 'yes' }
-    return asOrder(context, (scope) => ('name' in raw ? watchWithSlo(raw, order, scope) : turnOn(order, scope)))
+    return runOrder(context, (scope) => ('name' in raw ? watchWithSlo(raw, order, scope) : turnOn(order, scope)))
   },
 })

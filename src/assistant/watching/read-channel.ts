@@ -4,12 +4,11 @@ import { groupBySize } from '../../core/replies/plain-text.ts'
 import type { Model } from '../../core/services/model.ts'
 import type { Ms } from '../../store/schema.ts'
 import { DAY_MS } from '../../values/time.ts'
-import type { Said } from '../messages/reading/items.ts'
+import { lastEditedAt, type MessageItem } from '../messages/reading/items.ts'
 import { roomForItems, sizeForModel } from '../messages/reading/request.ts'
-import { asGreeting, MOST_STRIKES, NOT_ASKED, Overtaken, withCheck } from './checked-model.ts'
-import { changedAt, type Fetched, fetchContext, fetchThread, inOrder } from './fetch.ts'
-import { giveUpOn } from './left-out.ts'
-import { askAbout, checkOn, readPart } from './read-part.ts'
+import { asGreeting, giveUpOn, MOST_STRIKES, NOT_ASKED, Overtaken, withCheck } from './failures.ts'
+import { type Fetched, fetchContext, fetchThread, inOrder } from './fetch.ts'
+import { checkStillWatched, findInChannel, readPart } from './read-part.ts'
 import type { Watched } from './scope.ts'
 
 /** Where the last reading of a channel failed. */
@@ -23,7 +22,7 @@ export interface Setback {
   readonly reason: string
 }
 
-export interface ChannelReading {
+interface ChannelReading {
   readonly scope: Watched
   readonly model: Model
   /** Call it before each request. */
@@ -34,48 +33,52 @@ export interface ChannelReading {
 const MOST_THREADS = 30
 
 /** Moves a thread's cursor past what is read. It stays unread if any of its messages are left. */
-async function moveOn(fetched: Fetched, left: readonly Said[], until: Ms, { watches, now }: Watched): Promise<void> {
+async function moveCursorOn(
+  fetched: Fetched,
+  unread: readonly MessageItem[],
+  until: Ms,
+  { watches, now }: Watched,
+): Promise<void> {
   const { cursor: seen } = fetched
   if (!seen) return
-  const own = fetched.fresh.filter((each) => left.includes(each))
-  const isDone = own.length === 0
-  const later = own.map(({ at }) => at).filter((at) => at > until)
-  const rest = isDone ? fetched.cutAt : Math.min(until + 1, ...later)
+  const stillUnread = fetched.fresh.filter((message) => unread.includes(message))
+  const isDone = stillUnread.length === 0
+  const later = stillUnread.map(({ at }) => at).filter((at) => at > until)
+  const unreadFrom = isDone ? fetched.cutAt : Math.min(until + 1, ...later)
   const readUntil = Math.max(seen.readUntil, isDone ? (fetched.cutAt ?? fetched.lastAt) : until)
   // Only threads that have told of something are searched for lost replies.
   const about = seen.about ?? (fetched.thread && fetched.fresh.length > 1 ? '{}' : null)
-  const hasMoved = await watches.moveCursor({ seen, readUntil, rest, keepsEdits: !isDone, about, at: now })
+  const hasMoved = await watches.moveCursor({ seen, readUntil, rest: unreadFrom, keepsEdits: !isDone, about, at: now })
   fetched.cursor = hasMoved && !isDone ? { ...seen, readUntil } : undefined
 }
 
 /** A message's pieces stay together. Halving what failed last time closes in on the one that the model can't read. */
-function toParts(fresh: readonly Said[], last: Setback | undefined, model: Model): Said[][] {
-  const instants = [...Map.groupBy(fresh, changedAt)]
-  const failed = instants.filter(([at]) => at <= (last?.until ?? 0))
+function toParts(fresh: readonly MessageItem[], last: Setback | undefined, model: Model): MessageItem[][] {
+  const messages = [...Map.groupBy(fresh, lastEditedAt).values()]
+  const failed = messages.filter(([piece]) => piece && lastEditedAt(piece) <= (last?.until ?? 0))
   const half = Math.ceil(failed.length / 2)
-  return [failed.slice(0, half), failed.slice(half), instants.slice(failed.length)]
+  return [failed.slice(0, half), failed.slice(half), messages.slice(failed.length)]
     .filter(({ length }) => length > 0)
-    .flatMap((some) =>
-      groupBySize(
-        some.map(([, pieces]) => pieces),
-        roomForItems(model),
-        sizeForModel,
-      ),
-    )
+    .flatMap((group) => groupBySize(group, roomForItems(model), sizeForModel))
     .map((part) => part.flat())
 }
 
 /** A message is only to blame if the model reads another in its place. */
-async function worksWithout(part: readonly Said[], { scope, model }: ChannelReading): Promise<boolean> {
-  return (await askAbout({ earlier: [], fresh: asGreeting(part) }, { reviews: [] }, model, scope)) !== undefined
+async function worksWithout(part: readonly MessageItem[], { scope, model }: ChannelReading): Promise<boolean> {
+  return (await findInChannel({ earlier: [], fresh: asGreeting(part) }, { reviews: [] }, model, scope)) !== undefined
 }
 
-async function setbackAt(part: readonly Said[], strikes: number, { scope, model }: ChannelReading): Promise<Setback> {
-  const message = part.at(-1) as Said
+/** Notes where the model has failed, and gives up on a message that has had all its strikes. */
+async function setbackAt(
+  part: readonly MessageItem[],
+  strikes: number,
+  { scope, model }: ChannelReading,
+): Promise<Setback> {
+  const message = part.at(-1) as MessageItem
   const reason = model.failure() ?? 'unusable'
   const setback = {
     at: scope.now,
-    until: changedAt(message),
+    until: lastEditedAt(message),
     reason,
     strikes: NOT_ASKED.includes(reason) ? 0 : strikes,
   }
@@ -84,28 +87,39 @@ async function setbackAt(part: readonly Said[], strikes: number, { scope, model 
   return { ...setback, strikes: 0 }
 }
 
+/** A part's earlier messages. A request that lacks room drops them from the start, so those of its own threads come last. */
+function earlierFor(
+  part: readonly MessageItem[],
+  before: readonly MessageItem[],
+  context: readonly MessageItem[],
+): MessageItem[] {
+  const isOfPart = (message: MessageItem): boolean => part.some((other) => other.in?.thread === message.in?.thread)
+  const isRepeated = ({ at, author }: MessageItem): boolean =>
+    part.some((other) => other.at === at && other.author === author)
+  const ofOtherThreads = before
+    .filter((message) => !isOfPart(message))
+    .map((message) => ({ ...message, isContext: true }))
+  return [...inOrder([...context, ...ofOtherThreads]), ...inOrder(before.filter(isOfPart))].filter(
+    (message) => !isRepeated(message),
+  )
+}
+
+/** Reads the threads' new messages a request at a time, and resolves to a setback at the first that fails. */
 async function readParts(threads: readonly Fetched[], last: Setback | undefined, reading: ChannelReading) {
   const { scope, model } = reading
-  const fresh = inOrder(threads.flatMap((each) => each.fresh))
+  const fresh = inOrder(threads.flatMap((thread) => thread.fresh))
   const parts = toParts(fresh, last, model)
-  const context = fresh[0] ? await fetchContext(threads, changedAt(fresh[0]) - DAY_MS, scope) : []
+  const context = fresh[0] ? await fetchContext(threads, lastEditedAt(fresh[0]) - DAY_MS, scope) : []
   for (const [nth, part] of parts.entries()) {
-    const isOfPart = (each: Said): boolean => part.some((it) => it.in?.thread === each.in?.thread)
     const before = [...threads.flatMap(({ earlier }) => earlier), ...parts.slice(0, nth).flat()]
-    const others = [
-      ...context,
-      ...before.filter((each) => !isOfPart(each)).map((each) => ({ ...each, isContext: true })),
-    ]
-    const isRepeated = ({ at, author }: Said): boolean => part.some((it) => it.at === at && it.author === author)
-    // A request that lacks room drops its earlier messages from the start.
-    const earlier = [...inOrder(others), ...inOrder(before.filter(isOfPart))].filter((each) => !isRepeated(each))
-    const isSuspect = last !== undefined && nth === 0 && part.every((each) => changedAt(each) === last.until)
+    const earlier = earlierFor(part, before, context)
+    const isSuspect = last !== undefined && nth === 0 && part.every((each) => lastEditedAt(each) === last.until)
     await reading.renewLease()
     if (isSuspect && !(await worksWithout(part, reading))) return setbackAt(part, 0, reading)
     const outcome = await readPart({ earlier, fresh: part }, model, scope)
     if (outcome === 'failed') return setbackAt(part, isSuspect ? last.strikes + 1 : 0, reading)
-    const until = changedAt(part.at(-1) as Said)
-    for (const thread of threads) await moveOn(thread, parts.slice(nth + 1).flat(), until, scope)
+    const until = lastEditedAt(part.at(-1) as MessageItem)
+    for (const thread of threads) await moveCursorOn(thread, parts.slice(nth + 1).flat(), until, scope)
   }
   return undefined
 }
@@ -122,8 +136,8 @@ export async function readChannel(reading: ChannelReading, last: Setback | undef
       (error: unknown) => errors.push(error),
     )
   // Such a thread may only have a guest's message.
-  for (const thread of threads) if (thread.fresh.length === 0) await moveOn(thread, [], 0, scope)
-  const model = withCheck(reading.model, () => checkOn(scope))
+  for (const thread of threads) if (thread.fresh.length === 0) await moveCursorOn(thread, [], 0, scope)
+  const model = withCheck(reading.model, () => checkStillWatched(scope))
   const setback = await readParts(threads, last, { ...reading, model }).catch((error: unknown) => {
     if (error instanceof Overtaken) return undefined
     throw error

@@ -10,31 +10,24 @@ import { loadFollowed, openReader } from '../../features/record/reader.ts'
 import { isExact, isOpen } from '../../features/record/size.ts'
 import type { Entry } from '../../store/record.ts'
 import { isOfService } from '../../values/slo-names.ts'
-import { askModel, type Messages, saveReading, toFindings } from '../messages/keep-reading.ts'
-import { joinLinked } from '../messages/links.ts'
 import { shownRecord } from '../messages/load-record.ts'
-import type { Findings, Said } from '../messages/reading/items.ts'
-import { answerReplies, type CardReply, offerGoodNews } from './answer-replies.ts'
-import { askFirst, askToJoin } from './ask-first.ts'
-import { wantCards } from './cards.ts'
-import { startCheck } from './check-watch.ts'
-import { Overtaken } from './checked-model.ts'
+import type { Findings, MessageItem, Messages } from '../messages/reading/items.ts'
+import { askModel } from '../messages/reading/read.ts'
+import { joinLinked, saveReading, toFindings } from '../messages/save.ts'
+import { startCheck } from './end-watch.ts'
+import { Overtaken } from './failures.ts'
+import { answerReplies, askFirst, askToJoin, type CardReply, offerGoodNews, wantCards } from './posts.ts'
 import { openPosting, type Watched } from './scope.ts'
 import { conversationOf, loadWatchSetting, needsYes } from './watch-setting.ts'
 
 const REMARK =
   "Nobody has asked: you read all that is written in this channel. Other teams may write there too, so leave out the outages of services that have no SLO above. A message that reports trouble for a service's users is enough for an outage, even without an end or a share. Trouble with one machine or job is none, unless something shows that users felt it."
 
-/** A thread whose review was joined with another goes on with that one. */
-async function loadSuccessors(ids: readonly string[], { context }: Watched): Promise<Map<string, string | undefined>> {
-  const reader = await openReader(context)
-  return new Map(await Promise.all(ids.map(async (id) => [id, (await loadFollowed(reader, id))?.review.id] as const)))
-}
-
+/** Finds the reviews that some messages are about, and the replies to cards among them. */
 async function loadAbout({ fresh }: Messages, scope: Watched): Promise<Required<Omit<About, 'until'>>> {
   const { workspace, place, store, watches } = scope
   const here = { workspace, place }
-  const thread = [...new Set(fresh.flatMap((each) => conversationOf(each, scope) ?? []))]
+  const thread = [...new Set(fresh.flatMap((message) => conversationOf(message, scope) ?? []))]
   const [begun, cards] = await Promise.all([
     store.use(recordQueries).find('review', { ...here, thread }),
     watches.cardsAtTopLevel(here),
@@ -44,8 +37,10 @@ async function loadAbout({ fresh }: Messages, scope: Watched): Promise<Required<
     return card ? { message, review: card.id } : []
   })
   const ids = [...new Set([...begun.map(({ id }) => id), ...below.map(({ review }) => review)])]
-  const followed = await loadSuccessors(ids, scope)
-  const current = (id: string): string => followed.get(id) ?? id
+  const reader = await openReader(scope.context)
+  // A thread whose review was joined with another goes on with that one.
+  const followed = new Map(await Promise.all(ids.map(async (id) => [id, await loadFollowed(reader, id)] as const)))
+  const current = (id: string): string => followed.get(id)?.review.id ?? id
   const replies = below.filter(({ message }) => message.ownWords?.trim())
   return {
     reviews: [...new Set(ids.map(current))],
@@ -62,7 +57,7 @@ function withSettling(finding: Finding, replies: readonly CardReply[]): Finding 
 }
 
 /** Throws an Overtaken if the watch has been stopped or may not go on, which can happen at any time while the model reads. */
-export async function checkOn(scope: Watched): Promise<void> {
+export async function checkStillWatched(scope: Watched): Promise<void> {
   const watch = await scope.watches.find(scope)
   if (watch?.state !== 'on' || !(await startCheck(scope).goesOn(watch))) throw new Overtaken()
 }
@@ -83,21 +78,21 @@ export async function entriesForModel(entries: readonly Entry[], scope: Watched)
 }
 
 /** What the model has found, without the outages of services that have no SLO. Undefined if it fails. */
-export async function askAbout(
+export async function findInChannel(
   messages: Messages,
   { reviews, replies = [], until = Infinity }: About,
   model: Model,
   scope: Watched,
 ) {
   const { record, reader } = await loadWatchSetting(scope, messages, reviews)
-  const isOneThread = new Set(messages.fresh.map((each) => each.in?.thread)).size === 1
+  const isOneThread = new Set(messages.fresh.map((message) => message.in?.thread)).size === 1
   const incidents = record.incidents.filter(({ startsAt }) => startsAt <= until)
   const entries = await entriesForModel(record.entries, scope)
   const shown = shownRecord({ ...record, incidents, entries }, reader.clock, isOneThread ? reviews.at(-1) : undefined)
-  function marked(message: Said): Said {
-    const review = replies.find((each) => each.message === message)?.review
-    const answers = incidents.findLast((each) => each.review === review && !each.isRemoved)?.id
-    return answers ? { ...message, question: 'card on', answers } : message
+  function marked(message: MessageItem): MessageItem {
+    const review = replies.find((reply) => reply.message === message)?.review
+    const answers = incidents.findLast((incident) => incident.review === review && !incident.isRemoved)?.id
+    return answers ? { ...message, answers } : message
   }
   // In its own words, the model could tell those readers of another team's SLO.
   const hasOthers = record.slos.some(({ place }) => place !== scope.place)
@@ -114,7 +109,7 @@ async function save(read: Findings, messages: Messages, { reviews, replies = [] 
     const { reader } = setting
     const own = reviews.length === 1 ? { review: reviews[0] } : undefined
     const found = toFindings(read, setting, own)
-    const all = found.findings.map((each) => withSettling(each, replies))
+    const all = found.findings.map((finding) => withSettling(finding, replies))
     const { findings = [], unsaved = [] } = Object.groupBy(all, (each) =>
       needsYes(each, reader) ? 'unsaved' : 'findings',
     )
@@ -124,19 +119,16 @@ async function save(read: Findings, messages: Messages, { reviews, replies = [] 
   for (const each of compact([change, ...joins])) await wantCards(each, read, setting, scope)
   await askToJoin(waiting, messages, scope)
   await askFirst(read, unsaved, setting, scope)
-  return { change, findings }
+  return { read, change, findings }
 }
 
 export async function readPart(messages: Messages, model: Model, scope: Watched): Promise<'read' | 'failed'> {
   const about = await loadAbout(messages, scope)
-  const read = await askAbout(messages, about, model, scope)
+  const read = await findInChannel(messages, about, model, scope)
   if (!read) return 'failed'
-  await checkOn(scope)
+  await checkStillWatched(scope)
   const hasFindings = read.outages.length + read.entries.length + (read.repeats?.length ?? 0) > 0
-  const outcome = {
-    read,
-    ...(hasFindings ? await save(read, messages, about, scope) : { change: undefined, findings: [] }),
-  }
+  const outcome = hasFindings ? await save(read, messages, about, scope) : { read, change: undefined, findings: [] }
   await answerReplies(about.replies, outcome, scope)
   await offerGoodNews(outcome, about.replies, scope)
   return 'read'

@@ -1,7 +1,10 @@
 // Decides when a watched channel is read: some minutes after people have written there, and at once if an answer depends on it.
 
+import { randomUUID } from 'node:crypto'
 import { setTimeout as pause } from 'node:timers/promises'
-import type { Event } from '../../lib/log.ts'
+import { LRUCache } from 'lru-cache'
+import type { Poster } from '../../core/platform/adapter.ts'
+import type { Event, LogProblem } from '../../lib/log.ts'
 import { within } from '../../lib/runtime/timeout.ts'
 import type { InPlace, Ms, WatchRow } from '../../store/schema.ts'
 import type { OpenStore } from '../../store/store.ts'
@@ -9,17 +12,81 @@ import { type UnreadChannel, watchQueries } from '../../store/watches.ts'
 import { clockOf } from '../../values/asker-zone.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { timeText } from '../../values/time-text.ts'
-import type { CardReplies } from './card-replies.ts'
-import { startCheck, type WatchCheck } from './check-watch.ts'
-import type { KnownWatches } from './known-watches.ts'
-import type { JobOutcome, RunLeased } from './leased.ts'
-import { needsProbe, probeFound } from './patterns.ts'
+import { needsProbe, probeFound } from './begin-watch.ts'
+import { startCheck, type WatchCheck } from './end-watch.ts'
+import { LEASE_MS } from './failures.ts'
 import { readChannel, type Setback } from './read-channel.ts'
-import { BECAUSE } from './reasons.ts'
-import type { AsChannel, Scope } from './scope.ts'
-import { ordererOf, tell } from './tell.ts'
-import { keepUp, needsUpkeep } from './upkeep.ts'
-import { inReadingOrder, isPattern, isReadFirst, isReading, keyOf, READ_AFTER_MS, watchText } from './watch.ts'
+import { type AsChannel, ordererOf, type Scope, tell } from './scope.ts'
+import { doUpkeep, needsUpkeep } from './upkeep.ts'
+import {
+  BECAUSE,
+  inReadingOrder,
+  isPattern,
+  isReadFirst,
+  isReading,
+  type KnownWatches,
+  keyOf,
+  READ_AFTER_MS,
+  watchText,
+} from './watch.ts'
+
+/** `busy` if another replica is at it. */
+type JobOutcome = 'done' | 'busy' | 'failed'
+
+type Work = (renewLease: () => Promise<void>) => Promise<JobOutcome>
+
+/** Runs a job on one replica at a time, and never rejects. Whoever asks for a job that is running here shares its outcome. */
+function createLeased(store: OpenStore, log: LogProblem) {
+  const replica = randomUUID()
+  const running = new Map<string, Promise<JobOutcome>>()
+
+  async function run(workspace: string, name: string, work: Work): Promise<JobOutcome> {
+    const { leases } = await store()
+    const take = (): Promise<boolean> => leases.take(workspace, name, replica, LEASE_MS)
+    async function renewLease(): Promise<void> {
+      if (!(await take())) throw new Error('another replica has taken over')
+    }
+    return (await take()) ? work(renewLease).finally(() => leases.release(workspace, name, replica)) : 'busy'
+  }
+
+  function failed(error: unknown): JobOutcome {
+    log('warn', 'watching failed, will retry', error)
+    return 'failed'
+  }
+
+  return (workspace: string, name: string, work: Work): Promise<JobOutcome> =>
+    running.getOrInsertComputed(`${workspace} ${name}`, (key) =>
+      run(workspace, name, work)
+        .catch(failed)
+        .finally(() => running.delete(key)),
+    )
+}
+
+/** People often answer in two or three messages. */
+const READ_REPLY_AFTER_MS = 30_000
+/** A retro may go on below a card, and mustn't cost a request for each message. */
+const MOST_EARLY_READINGS = 5
+
+/** Notices a reply below an outage's card, which is read within a minute because somebody may be waiting to deploy. */
+function createCardReplies(store: OpenStore, poster: Poster) {
+  /** By channel. */
+  const repliedAt = new Map<string, Ms>()
+  const earlyReadings = new LRUCache<string, number>({ max: 10_000 })
+  return {
+    async noteActivity(channel: InPlace, thread: string, now: Ms): Promise<void> {
+      const source = poster.channels?.(channel.workspace)
+      if (!thread || !source?.threadBelow || repliedAt.has(keyOf(channel))) return
+      const cards = await (await store()).use(watchQueries).cardsAtTopLevel(channel)
+      const card = cards.find(({ ref }) => ref && source.threadBelow?.(ref) === thread)
+      const count = earlyReadings.get(card?.id ?? '') ?? 0
+      if (!card || count === MOST_EARLY_READINGS) return
+      earlyReadings.set(card.id, count + 1)
+      repliedAt.set(keyOf(channel), now)
+    },
+    noteReading: (channel: InPlace): void => void repliedAt.delete(keyOf(channel)),
+    isDue: (channel: InPlace, now: Ms): boolean => now - (repliedAt.get(keyOf(channel)) ?? now) >= READ_REPLY_AFTER_MS,
+  }
+}
 
 /** Incident tools archive a channel as soon as it's resolved, and the bot may lose its access then. */
 const READ_PATTERN_AFTER_MS = 2 * 60_000
@@ -30,18 +97,17 @@ const POLL_MS = 250
 /** Nobody waits for more fetches than this in a row. */
 const MOST_ROUNDS = 10
 
-export interface ScheduleOptions {
+interface ScheduleOptions {
   readonly store: OpenStore
   readonly known: KnownWatches
   readonly asChannel: AsChannel
-  hasFewReads(workspace: string): boolean
-  readonly leased: RunLeased
-  readonly replies: CardReplies
+  readonly poster: Poster
+  readonly log: LogProblem
   onEvent(event: Event): void
 }
 
 /** Picks some of a workspace's watches. */
-export type IsMeant = (watch: WatchRow) => boolean
+type IsMeant = (watch: WatchRow) => boolean
 
 /** The console's clock may jump either way. */
 const isRecent = (failedAt: Ms | undefined, now: Ms, waitMs = RETRY_MS): boolean =>
@@ -53,7 +119,10 @@ function causeOf(setback: Setback | undefined, { context }: Scope): string {
   return BECAUSE[(['limit', 'unusable'] as const).find((each) => each === setback.reason) ?? 'model']
 }
 
-export function createSchedule({ store, known, asChannel, leased, replies, hasFewReads, onEvent }: ScheduleOptions) {
+export function createSchedule({ store, known, asChannel, poster, log, onEvent }: ScheduleOptions) {
+  const leased = createLeased(store, log)
+  const replies = createCardReplies(store, poster)
+  const hasFewReads = (workspace: string) => poster.channels?.(workspace)?.hasFewReads?.(workspace)
   /** Events from before this time may have been lost. */
   let startedAt: Ms | undefined
   const setbacks = new Map<string, Setback | undefined>()
@@ -95,7 +164,7 @@ export function createSchedule({ store, known, asChannel, leased, replies, hasFe
   async function sweepOne(watch: WatchRow, check: WatchCheck, scope: Scope): Promise<JobOutcome> {
     const { workspace, now } = scope
     const key = keyOf(watch)
-    const work = (): Promise<JobOutcome> => keepUp(watch, check, startedAt ?? now, scope)
+    const work = (): Promise<JobOutcome> => doUpkeep(watch, check, startedAt ?? now, scope).then(() => 'done')
     const outcome = await leased(workspace, `watch-sweep/${watch.place}`, work)
     if (outcome === 'done') unsweptSince.delete(key)
     else unsweptSince.set(key, unsweptSince.get(key) ?? now)
@@ -119,7 +188,7 @@ export function createSchedule({ store, known, asChannel, leased, replies, hasFe
     return (['busy', 'failed'] as const).find((each) => outcomes.has(each)) ?? 'done'
   }
 
-  /** Talk whose events may have been lost counts as unread from the first failed search on, so its hold lapses like any other. */
+  /** Messages whose events may have been lost count as unread from the first failed search on, so their hold lapses like any other. */
   async function markUnswept(workspace: string, isMeant: IsMeant, now: Ms): Promise<void> {
     const queries = await watches()
     for (const watch of (await queries.all(workspace)).filter((each) => isMeant(each) && !isPattern(each))) {
@@ -140,7 +209,7 @@ export function createSchedule({ store, known, asChannel, leased, replies, hasFe
     return outcome
   }
 
-  /** Reads until nothing is left that was noted by now. Later talk is read along with it, but nobody waits for that. */
+  /** Reads until nothing is left that was noted by now. Later messages are read too, but nobody waits for those. */
   async function readUpTo(channel: InPlace, now: Ms): Promise<JobOutcome> {
     for (let round = 0; round < MOST_ROUNDS; round++) {
       const unread = await (await watches()).unread(channel)
@@ -194,14 +263,14 @@ export function createSchedule({ store, known, asChannel, leased, replies, hasFe
   async function doDueWork(orderer: InPlace, unread: readonly UnreadChannel[], now: Ms): Promise<void> {
     const { workspace } = orderer
     const isMeant: IsMeant = ({ orderedIn }) => orderedIn === orderer.place
-    const own = (): WatchRow[] => known.ofWorkspace(workspace).filter(isMeant)
-    const found = own().find((watch) => needsProbe(watch, now))
+    const orderedHere = (): WatchRow[] => known.ofWorkspace(workspace).filter(isMeant)
+    const found = orderedHere().find((watch) => needsProbe(watch, now))
     if (found) await leased(workspace, 'watch-probe', () => asChannel(found, now, probeFound).then(() => 'done'))
     await sweep(workspace, (watch) => isMeant(watch) && !isFailing('sweep', watch, now), now)
 
-    const waiting = own().map((watch) => ({ watch, since: unsweptSince.get(keyOf(watch)) ?? now }))
+    const waiting = orderedHere().map((watch) => ({ watch, since: unsweptSince.get(keyOf(watch)) ?? now }))
     const unreadSince = new Map(unread.map((channel) => [keyOf(channel), channel.since]))
-    for (const watch of inReadingOrder(own())) {
+    for (const watch of inReadingOrder(orderedHere())) {
       const since = unreadSince.get(keyOf(watch))
       if (since === undefined) continue
       await readIfDue(watch, since, now)
@@ -214,6 +283,7 @@ export function createSchedule({ store, known, asChannel, leased, replies, hasFe
   return {
     catchUp,
     doDueWork,
+    noteReply: replies.noteActivity,
     setClock(now: Ms): void {
       startedAt ??= now
     },

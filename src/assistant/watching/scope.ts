@@ -1,19 +1,23 @@
-// What all parts of watching work with, whether a member has given an order or nobody has asked.
+// What all parts of watching work with, whether a member has given an order or nobody has asked, and how they post and log.
 
 import { takesIncidents } from '../../core/access/rules.ts'
-import { asAnyReader } from '../../core/access/viewer.ts'
+import { asAnyReader, strangersIn } from '../../core/access/viewer.ts'
 import { type Asker, nobodyIn, placeOf } from '../../core/asker.ts'
 import type { Context } from '../../core/context.ts'
 import { mayHaveOutsiders } from '../../core/platform/adapter.ts'
 import type { ChannelSource } from '../../core/platform/watching.ts'
+import { type Block, compact, type Reply, type Span, text } from '../../core/reply.ts'
 import type { Watcher } from '../../core/services/message-reader.ts'
 import { openReader, type ReadContext, type Reader } from '../../features/record/reader.ts'
+import { newId } from '../../features/record/rows.ts'
+import { recordWrites } from '../../features/record/saving/writes.ts'
 import { storedPastReadings } from '../../store/past-readings.ts'
 import type { InPlace, Ms, SloRow, WatchRow } from '../../store/schema.ts'
 import type { Store } from '../../store/store.ts'
 import { watchQueries } from '../../store/watches.ts'
+import { isPattern } from './watch.ts'
 
-export type WatchContext = ReadContext & Pick<Context, 'typed' | 'model' | 'button'>
+type WatchContext = ReadContext & Pick<Context, 'typed' | 'model' | 'button'>
 
 /** Its `place` is where the order was given, or else the channel that the work is for. */
 export interface Scope<C extends WatchContext = WatchContext> extends InPlace {
@@ -76,3 +80,29 @@ export const openPosting = async <C extends ReadContext>(context: C): Promise<Re
 
 /** The SLOs whose outages a channel's watch looks for: its own, and the open ones. */
 export const watchedSlos = ({ slos, viewer }: Reader): SloRow[] => slos.filter((slo) => takesIncidents(viewer, slo))
+
+export const asNotice = (blocks: readonly Block[]): Reply => ({ blocks, answer: { type: 'watch-notice' } })
+
+export const post = ({ watcher }: Scope, { workspace, place }: InPlace, key: string, blocks: readonly Block[]) =>
+  watcher.poster.post(workspace, place, asNotice(blocks), key)
+
+export const tell = (scope: Scope, channel: InPlace, key: string, ...words: (string | Span)[]) =>
+  post(scope, channel, key, [text(...words)])
+
+/** The channel that has ordered a watch, if another channel may be named there. Otherwise it's the watched one. */
+export async function ordererOf(watch: WatchRow, { context, watcher, now }: Scope): Promise<InPlace> {
+  const orderer = { workspace: watch.workspace, place: watch.orderedIn || watch.place }
+  if (orderer.place === watch.place) return watch
+  return (await strangersIn({ ...context, asker: watchAsker(orderer, watcher, now) })) ? watch : orderer
+}
+
+/** The watched channel's log gets it, and so does that of a channel which has given the order. */
+export async function audit(watch: WatchRow, act: 'watch' | 'unwatch', scope: Scope): Promise<void> {
+  const { workspace, context, store, now } = scope
+  const { person, direct, isUnasked } = context.asker
+  const isOrderedInChannel = !direct && !isUnasked
+  for (const place of new Set(compact([!isPattern(watch) && watch.place, isOrderedInChannel && scope.place]))) {
+    const purpose = place === watch.place ? 'own-channel' : 'other-channel'
+    await store.use(recordWrites).logWatch({ workspace, place, change: newId(), at: now, person, act, purpose })
+  }
+}

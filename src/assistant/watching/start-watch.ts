@@ -5,13 +5,11 @@ import type { FoundChannel } from '../../core/platform/watching.ts'
 import { Refusal } from '../../lib/refusal.ts'
 import type { WatchRow } from '../../store/schema.ts'
 import { clockOf } from '../../values/asker-zone.ts'
-import { begin } from './begin-watch.ts'
-import { startCheck } from './check-watch.ts'
-import { beginPattern } from './patterns.ts'
-import { BECAUSE } from './reasons.ts'
+import { beginPattern, beginWatch } from './begin-watch.ts'
+import { startCheck } from './end-watch.ts'
 import { readerIn, type Scope } from './scope.ts'
-import { loadConcerning } from './status.ts'
-import { bareWatch, isForIncidents, isPattern, isReading, MOST_CHANNELS } from './watch.ts'
+import { loadRelatedWatches } from './status.ts'
+import { BECAUSE, bareWatch, isForIncidents, isPattern, isReading, MOST_CHANNELS } from './watch.ts'
 
 export const EXAMPLE = '/slo watch #incidents'
 const PATTERN = /^#?([^\s*#]{3,79})\*$/
@@ -19,27 +17,27 @@ const PATTERN = /^#?([^\s*#]{3,79})\*$/
 export const cannot = (why: string): Refusal => new Refusal('not-here', why, EXAMPLE)
 
 /** The channel or the pattern that somebody has given, or else their own. Throws a Refusal if it's none of those. */
-export async function findSource(given: string | undefined, scope: Scope): Promise<FoundChannel> {
+export async function findSource(typed: string | undefined, scope: Scope): Promise<FoundChannel> {
   const { workspace, place, channels, context } = scope
-  if (given?.endsWith('*')) {
-    const prefix = PATTERN.exec(given)?.[1]
+  if (typed?.endsWith('*')) {
+    const prefix = PATTERN.exec(typed)?.[1]
     if (!prefix) throw cannot('A pattern needs the first three characters of a name or more, such as inc-*.')
     return { place: `${prefix.toLowerCase()}*`, name: '', isIn: true }
   }
-  const found = given ? await channels.lookUp(workspace, given) : { place, name: '', isIn: true }
-  if (!found) throw cannot("I can't find a public channel of that name.")
-  if (found.place === place && (context.asker.direct || !seesChannel(context.asker)))
+  const channel = typed ? await channels.lookUp(workspace, typed) : { place, name: '', isIn: true }
+  if (!channel) throw cannot("I can't find a public channel of that name.")
+  if (channel.place === place && (context.asker.direct || !seesChannel(context.asker)))
     throw cannot('I never watch direct chats or private threads. Name a public channel, or type that there.')
   // The answer is the same whether or not that channel is watched.
-  if (found.place !== place && (await channels.describe(workspace, found.place))?.isPrivate)
+  if (channel.place !== place && (await channels.describe(workspace, channel.place))?.isPrivate)
     throw cannot("That only works from inside the channel, because it's private.")
-  return found
+  return channel
 }
 
 /** Its name may be all that is left of a channel that somebody turns off. */
-export async function findStopped(given: string | undefined, scope: Scope): Promise<string> {
-  const named = (await loadConcerning(scope)).filter(({ name }) => name && given === `#${name}`)
-  return (named.find(isReading) ?? (await findSource(given, scope))).place
+export async function findStopped(typed: string | undefined, scope: Scope): Promise<string> {
+  const named = (await loadRelatedWatches(scope)).filter(({ name }) => name && typed === `#${name}`)
+  return (named.find(isReading) ?? (await findSource(typed, scope))).place
 }
 
 async function orderedWatch(source: FoundChannel, scope: Scope): Promise<WatchRow> {
@@ -75,7 +73,7 @@ export async function startWatch(source: FoundChannel, scope: Scope, { isQueued 
   if (known?.state === 'on' || !(await (known ? watches.change(known, watch) : watches.add(watch)))) return
   if (isQueued) return
   try {
-    if (!(await begin(watch, scope)))
+    if (!(await beginWatch(watch, scope)))
       throw cannot("I couldn't post my notice there, so I won't read it. Invite me to that channel, and try again.")
   } catch (error) {
     await watches.end(watch, 'idle')
@@ -89,6 +87,6 @@ export async function isWatchedAlready({ place }: FoundChannel, scope: Scope): P
   const isOn = async (): Promise<boolean> => (await scope.watches.find({ ...scope, place }))?.state === 'on'
   if (!(await isOn())) return false
   const check = startCheck(scope)
-  for (const watch of (await loadConcerning(scope, place)).filter(isReading)) await check.goesOn(watch)
+  for (const watch of (await loadRelatedWatches(scope, place)).filter(isReading)) await check.goesOn(watch)
   return isOn()
 }

@@ -9,9 +9,8 @@ import type { Ms, WatchRow } from '../../store/schema.ts'
 import { clockOf } from '../../values/asker-zone.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { isoText, timeText } from '../../values/time-text.ts'
-import { BECAUSE } from './reasons.ts'
 import type { Scope } from './scope.ts'
-import { concerns, isPattern, QUIET_DAYS, watchText } from './watch.ts'
+import { BECAUSE, concerns, isPattern, QUIET_DAYS, watchText } from './watch.ts'
 
 const MOST_NAMED = 12
 
@@ -27,18 +26,19 @@ export const namesText = (names: readonly string[]): string =>
   listText(names.length > MOST_NAMED ? [...names.slice(0, MOST_NAMED), `${names.length - MOST_NAMED} more`] : names)
 
 /** The rows that concern the asker's channel, and those of a channel or a pattern that they've named. */
-export async function loadConcerning({ workspace, place, watches }: Scope, named?: string): Promise<WatchRow[]> {
+export async function loadRelatedWatches({ workspace, place, watches }: Scope, named?: string): Promise<WatchRow[]> {
   const isNamed = (watch: WatchRow): boolean => watch.place === named || watch.pattern === named
   return (await watches.all(workspace)).filter((watch) => concerns(watch, place) || isNamed(watch))
 }
 
+/** As "#incidents", or "inc-* (now 3 channels)" for a pattern. */
 function orderText(order: WatchRow, rows: readonly WatchRow[], here: string): string {
   if (!isPattern(order)) return watchText(order, here)
   const count = (state: WatchRow['state']): number =>
-    rows.filter((each) => each.pattern === order.place && each.state === state).length
+    rows.filter((row) => row.pattern === order.place && row.state === state).length
   const waiting = count('found') + count('new')
-  const rest = waiting > 0 ? `, and I'll look at ${waiting} more in the next minutes` : ''
-  return `${order.place} (now ${plural(count('on'), 'channel')}${rest})`
+  const stillToCome = waiting > 0 ? `, and I'll look at ${waiting} more in the next minutes` : ''
+  return `${order.place} (now ${plural(count('on'), 'channel')}${stillToCome})`
 }
 
 async function progressText(since: Ms | undefined, places: ReadonlySet<string>, scope: Scope): Promise<string> {
@@ -66,7 +66,7 @@ export async function statusReply(
   { named, buttons: row = [], isAfterStop = false }: Extras = {},
 ): Promise<Reply<z.infer<typeof watchAnswer>>> {
   const { workspace, place: here, watches, context } = scope
-  const rows = await loadConcerning(scope, named)
+  const rows = await loadRelatedWatches(scope, named)
   const places = new Set(rows.map(({ place }) => place))
   const watching = rows.filter(({ state }) => state === 'on')
   const orders = watching.filter(({ pattern, place }) => !pattern || place === here)
@@ -83,3 +83,9 @@ export async function statusReply(
     answer: { type: 'watch', watching: watching.map(({ place }) => place), ...since },
   }
 }
+
+export const doneReply = (words: string): Reply => ({
+  public: true,
+  blocks: [text(words)],
+  answer: { type: 'watch', watching: [] } as Reply['answer'],
+})

@@ -1,17 +1,85 @@
-// /slo watch off: ends the watch of a channel or a pattern. It's the only way to drop unread talk.
+// /slo watch off: ends a watch, which is the only way to drop unread messages, and deletes what it has found and nobody has touched.
 
-import { sloCall } from '../../core/call.ts'
+import { askToConfirm } from '../../core/ask-first.ts'
+import { type Call, sloCall, withArguments } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import { compact, type Reply } from '../../core/reply.ts'
-import { openReader } from '../../features/record/reader.ts'
+import { saveChange } from '../../features/record/change.ts'
+import { badNewsFor, findIncidents, openReader, type Reader } from '../../features/record/reader.ts'
+import { changed, deleted, naming } from '../../features/record/rows.ts'
 import { mention } from '../../lib/format/mentions.ts'
+import { plural } from '../../lib/format/numbers.ts'
+import { isAsRead } from '../../store/entry-sources.ts'
+import type { Entry, Incident } from '../../store/record.ts'
 import type { CursorRow, WatchRow } from '../../store/schema.ts'
-import { findOwnUntouched } from './delete-found.ts'
+import { erasing } from '../messages/erase.ts'
+import { isFromReading } from '../messages/load-record.ts'
 import { stopWatch, unreadSinceText } from './end-watch.ts'
-import type { Scope } from './scope.ts'
-import { statusReply } from './status.ts'
-import { ordererOf, tell } from './tell.ts'
+import { ordererOf, type Scope, tell } from './scope.ts'
+import { doneReply, statusReply } from './status.ts'
 import { bareWatch, fitsPattern, isActive, isReading, watchText } from './watch.ts'
+
+interface Untouched {
+  readonly incidents: readonly Incident[]
+  /** Those that no other incident needs. */
+  readonly entries: readonly Entry[]
+}
+
+/** The unconfirmed incidents that a model has found in these channels. */
+export const findRead = (places: readonly string[], reader: Reader): Promise<Incident[]> =>
+  findIncidents(reader, { toldIn: places, toldBy: 'model', isLogged: false })
+
+/** Of these incidents, those that nobody has asked for, logged or worked on, with the entries that would go with them. */
+export async function findUntouched(
+  candidates: readonly Incident[],
+  { queries, workspace }: Reader,
+): Promise<Untouched> {
+  const reports = await queries.find('entry', { workspace, incident: candidates.map(({ id }) => id), act: 'report' })
+  // A reading that somebody has asked for is logged under their name.
+  const isUnasked = ({ id }: Incident): boolean =>
+    !reports.some(({ incident, person }) => incident === id && person !== '')
+  const found = candidates.filter((incident) => isFromReading(incident) && isUnasked(incident))
+  const review = found.map((each) => each.review)
+  // Somebody may have worked on it in a channel that the asker can't read.
+  const entries = await queries.find('line', { workspace, review, isRemoved: false })
+  const incidents = found.filter((each) => entries.every((entry) => entry.review !== each.review || isAsRead(entry)))
+  const staying = (await queries.find('incident', { workspace, review, isRemoved: false })).filter(
+    ({ id }) => !incidents.some((incident) => incident.id === id),
+  )
+  return {
+    incidents,
+    entries: entries.filter((entry) => !staying.some((incident) => incident.review === entry.review)),
+  }
+}
+
+/**
+ * Only those of the asker's own channel, since deleting another team's would give it budget back.
+ * @param sources the watched channels, between spaces
+ */
+export async function findOwnUntouched(sources: string, reader: Reader): Promise<Untouched> {
+  const found = await findRead(sources.split(' '), reader)
+  const own = found.filter(({ place }) => place === reader.viewer.place)
+  return findUntouched(own, reader)
+}
+
+/** There's no Undo, so it throws a Refusal that asks for a yes, unless the call has one for that many. */
+export async function deleteUntouched({ incidents, entries }: Untouched, call: Call, reader: Reader): Promise<Reply> {
+  const outages = plural(incidents.length, 'unconfirmed outage')
+  const stays = 'Whatever people have logged or changed stays.'
+  if (incidents.length > 0 && call.raw.count !== `${incidents.length}`) {
+    const question = `Should I delete ${outages}, and the review entries that I found? That can't be undone. ${stays}`
+    throw askToConfirm(question, withArguments(call, { count: `${incidents.length}` }))
+  }
+  // Nobody has said that these weren't outages, so they expire, and a later reading may find them again.
+  const removed = { isRemoved: true, expiresAt: reader.now }
+  const edits = [
+    ...incidents.map((each) => naming(['removal'], changed('incident', each, removed))),
+    ...(await badNewsFor(reader, incidents)).map((each) => deleted('news', each)),
+  ]
+  if (edits.length > 0) await saveChange({ edits, summary: `delete ${outages}` }, reader)
+  for (const entry of entries) await reader.store.use(erasing).erase(entry, reader.now)
+  return doneReply(`I've deleted ${outages}. ${stays}`)
+}
 
 async function droppedText(unread: readonly CursorRow[], scope: Scope): Promise<string | undefined> {
   if (unread.length === 0) return undefined
@@ -24,19 +92,24 @@ async function stopOne(watch: WatchRow, next: WatchRow['state'], scope: Scope): 
   return (await stopWatch(watch, { next, reason, spared: scope.place }, scope)) ?? []
 }
 
-async function tellOfStop(watch: WatchRow, places: readonly string[], more: string | undefined, scope: Scope) {
+async function tellOfStop(watch: WatchRow, places: readonly string[], droppedNote: string | undefined, scope: Scope) {
   for (const place of new Set(places).difference(new Set([scope.place]))) {
     const words = `${mention(scope.context.asker.person)} has stopped my watching ${watchText(watch, place)}.`
-    await tell(scope, { ...watch, place }, `watch-off-${watch.place}-${scope.now}`, compact([words, more]).join(' '))
+    await tell(
+      scope,
+      { ...watch, place },
+      `watch-off-${watch.place}-${scope.now}`,
+      compact([words, droppedNote]).join(' '),
+    )
   }
 }
 
-/** A channel that another pattern fits goes on under that one. Resolves to the threads that were unread. */
-async function stopChannels(found: readonly WatchRow[], scope: Scope): Promise<CursorRow[]> {
+/** Stops a pattern's channels, apart from those that another pattern fits. Resolves to the threads that were unread. */
+async function stopChannels(fitting: readonly WatchRow[], scope: Scope): Promise<CursorRow[]> {
   const patterns = await scope.watches.patterns(scope.workspace)
   const dropped: CursorRow[] = []
-  for (const watch of found.filter(isActive)) {
-    const other = patterns.find((each) => fitsPattern(watch.name, each))
+  for (const watch of fitting.filter(isActive)) {
+    const other = patterns.find((pattern) => fitsPattern(watch.name, pattern))
     if (other) {
       await scope.watches.change(watch, { pattern: other.place })
       continue
@@ -48,6 +121,7 @@ async function stopChannels(found: readonly WatchRow[], scope: Scope): Promise<C
   return dropped
 }
 
+/** A channel that says off itself is `barred`. One that a pattern fits is `off`, so that the pattern doesn't take it again. */
 async function nextState({ workspace, place, name }: WatchRow, scope: Scope): Promise<WatchRow['state']> {
   if (place === scope.place) return 'barred'
   return (await scope.watches.patterns(workspace)).some((each) => fitsPattern(name, each)) ? 'off' : 'idle'
@@ -66,22 +140,22 @@ export async function turnOff(place: string, scope: Scope<Context>): Promise<Rep
   if (!watch || !next || watch.state === 'barred' || watch.state === next)
     return statusReply("I don't watch that.", scope)
 
-  const found = (await watches.all(workspace)).filter(({ pattern }) => pattern === place)
-  const dropped = [...(await stopOne(watch, next, scope)), ...(await stopChannels(found, scope))]
+  const fitting = (await watches.all(workspace)).filter(({ pattern }) => pattern === place)
+  const dropped = [...(await stopOne(watch, next, scope)), ...(await stopChannels(fitting, scope))]
   await watcher.refresh()
-  const more = await droppedText(dropped, scope)
+  const droppedNote = await droppedText(dropped, scope)
   if (watch.state === 'on') {
     const places = [(await ordererOf(watch, scope)).place, place].filter((each) => each !== place || isReading(watch))
-    await tellOfStop(watch, places, more, scope)
+    await tellOfStop(watch, places, droppedNote, scope)
   }
 
-  const sources = [watch, ...found].map((each) => each.place).join(' ')
+  const sources = [watch, ...fitting].map((each) => each.place).join(' ')
   const hasFindings = (await findOwnUntouched(sources, await openReader(context))).incidents.length > 0
   const deleting =
     hasFindings && context.answerButton('Delete its unconfirmed outages', sloCall('tidy', { act: 'delete', sources }))
   const lead = compact([
     `${isActive(watch) ? "I've stopped watching" : "I won't watch"} ${watchText(watch, scope.place)}.`,
-    more,
+    droppedNote,
     isHere && `Only a member here can change that, with ${context.typed('/slo watch on')}.`,
   ])
   const status = await statusReply(lead.join(' '), scope, { named: place, buttons: [deleting], isAfterStop: isHere })

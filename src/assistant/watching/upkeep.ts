@@ -3,12 +3,9 @@
 import type { ThreadActivity } from '../../core/platform/watching.ts'
 import type { Ms, WatchRow } from '../../store/schema.ts'
 import { DAY_MS } from '../../values/time.ts'
-import { RECORD_DAYS } from '../messages/reading/request.ts'
-import { begin } from './begin-watch.ts'
-import type { WatchCheck } from './check-watch.ts'
-import { endWatch } from './end-watch.ts'
-import type { JobOutcome } from './leased.ts'
-import { adoptNewChannels } from './patterns.ts'
+import { RECORD_DAYS } from '../messages/reading/items.ts'
+import { adoptNewChannels, beginWatch } from './begin-watch.ts'
+import { endWatch, type WatchCheck } from './end-watch.ts'
 import type { Scope } from './scope.ts'
 import { isPattern, QUIET_DAYS } from './watch.ts'
 
@@ -33,7 +30,7 @@ async function markLostMessages(watch: WatchRow, scope: Scope): Promise<readonly
   const listed = await channels.activity(workspace, watch.place, Math.min(now - QUIET_DAYS * DAY_MS, unsweptFrom))
   const cursors = await scope.watches.cursors(watch)
   for (const { thread, lastAt } of listed) {
-    const knownUntil = cursors.find((each) => each.thread === thread)?.lastAt ?? watch.since
+    const knownUntil = cursors.find((cursor) => cursor.thread === thread)?.lastAt ?? watch.since
     if (lastAt > knownUntil) await scope.watches.mark(watch, thread, lastAt, false, now)
   }
   return listed
@@ -72,7 +69,7 @@ async function sweepChannel(watch: WatchRow, scope: Scope): Promise<void> {
     if (about && unreadSince === null) await scope.watches.mark(watch, thread, lastAt, true, now)
 }
 
-async function keepChannel(watch: WatchRow, check: WatchCheck, startedAt: Ms, scope: Scope): Promise<void> {
+async function sweepOrEnd(watch: WatchRow, check: WatchCheck, startedAt: Ms, scope: Scope): Promise<void> {
   const isEnding = (await check.obstacleTo(watch)) !== undefined || (await check.isArchived(watch))
   if (!isEnding) return sweepChannel(watch, scope)
   await markLastMessages(watch, startedAt, scope)
@@ -80,17 +77,16 @@ async function keepChannel(watch: WatchRow, check: WatchCheck, startedAt: Ms, sc
 }
 
 /** Rejects if the platform fails, or if the watch's notice is still to be posted. */
-export async function keepUp(known: WatchRow, check: WatchCheck, startedAt: Ms, scope: Scope): Promise<JobOutcome> {
+export async function doUpkeep(known: WatchRow, check: WatchCheck, startedAt: Ms, scope: Scope): Promise<void> {
   const { watches, now } = scope
   // Another replica may have been faster.
   const row = await watches.find(known)
-  if (!row || !needsUpkeep(row, startedAt, now)) return 'done'
-  if (row.state === 'new' && !(await begin(row, scope))) {
+  if (!row || !needsUpkeep(row, startedAt, now)) return
+  if (row.state === 'new' && !(await beginWatch(row, scope))) {
     if ((await watches.find(row))?.state === 'new') throw new Error("a watch's notice isn't posted yet")
-    return 'done'
+    return
   }
   const watch: WatchRow = { ...row, state: 'on' }
-  await (isPattern(watch) ? adoptNewChannels(watch, scope) : keepChannel(watch, check, startedAt, scope))
+  await (isPattern(watch) ? adoptNewChannels(watch, scope) : sweepOrEnd(watch, check, startedAt, scope))
   await watches.change(watch, { sweptAt: now })
-  return 'done'
 }

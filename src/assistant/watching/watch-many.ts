@@ -1,15 +1,44 @@
-// Starts the watches of several channels and patterns at once, each as its own order would.
+// For /nines setup: picks the channels and patterns that sound like incidents or reviews, and starts several watches at once.
 
 import type { Context } from '../../core/context.ts'
 import type { FoundChannel } from '../../core/platform/watching.ts'
 import { Refusal } from '../../lib/refusal.ts'
 import { isStoreDown } from '../../store/errors.ts'
-import { BECAUSE } from './reasons.ts'
 import { openScope, type Scope } from './scope.ts'
 import { cannot, startWatch } from './start-watch.ts'
-import { isPattern } from './watch.ts'
+import { BECAUSE, fitsPattern, hasIncidentName, isPattern } from './watch.ts'
 
-export interface WatchOutcome {
+const REVIEW_NAMES = new Set(['', 'sre', 'ops', 'incident'].flatMap((of) => [`${of}review`, `${of}reviews`]))
+/** The "inc-" of #inc-42. */
+const BEFORE_NUMBER = /^\p{L}{2,}[-_](?=\d)/u
+
+/** Only a whole name counts as a review's, since #code-reviews would otherwise hold up every team's deploys. */
+function isForReviews(name: string): boolean {
+  const letters = name.toLowerCase().replace(/\P{L}/gu, '')
+  return REVIEW_NAMES.has(letters) || letters.includes('postmortem')
+}
+
+export const isWorthWatching = (name: string): boolean => hasIncidentName(name) || isForReviews(name)
+
+/**
+ * A company may have hundreds of numbered channels and gets more every week, so a pattern stands for those.
+ * @param watchedPatterns those that are on already
+ */
+export function worthWatching(all: readonly FoundChannel[], watchedPatterns: readonly string[]): FoundChannel[] {
+  const named = all.filter(({ name }) => isWorthWatching(name))
+  const prefixes = named.flatMap(({ name }) => BEFORE_NUMBER.exec(name.toLowerCase()) ?? []).filter(hasIncidentName)
+  const isWatched = (name: string): boolean => watchedPatterns.some((place) => fitsPattern(name, { place }))
+  const patterns = [...new Set(prefixes)]
+    .filter((prefix) => !isWatched(prefix))
+    .map((prefix) => ({ place: `${prefix}*`, name: '', isIn: true }))
+  // A pattern lets a quiet channel go, and reviews may be weeks apart.
+  const needsOwnWatch = ({ name }: FoundChannel): boolean =>
+    (isForReviews(name) && !/\d/.test(name)) ||
+    !(isWatched(name) || patterns.some((pattern) => fitsPattern(name, pattern)))
+  return [...named.filter(needsOwnWatch), ...patterns]
+}
+
+interface WatchOutcome {
   readonly source: FoundChannel
   /** A watch that is `queued` gets its notice within minutes, and nothing is read before that. */
   readonly state: 'on' | 'queued' | 'failed'

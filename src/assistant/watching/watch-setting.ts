@@ -6,25 +6,23 @@ import { openReader, type Reader } from '../../features/record/reader.ts'
 import { originOf } from '../../features/record/rows.ts'
 import { sourcesOf } from '../../store/entry-sources.ts'
 import type { Entry } from '../../store/record.ts'
-import { reachOn } from '../messages/entry-reach.ts'
-import { type Messages, wordsOf } from '../messages/keep-reading.ts'
 import { loadRelevantRecord } from '../messages/load-record.ts'
-import type { Said } from '../messages/reading/items.ts'
-import type { Setting } from '../messages/setting.ts'
-import { deletedKey, loadLeftOut } from './left-out.ts'
+import { type MessageItem, type Messages, wordsOf } from '../messages/reading/items.ts'
+import { reachOn, type Setting } from '../messages/setting.ts'
+import { deletedKey, loadLeftOut } from './failures.ts'
 import { type Watched, watchedSlos } from './scope.ts'
 import { mayBePrivate } from './watch.ts'
 
 /** The conversation that an asker has where this message stands. */
-export function conversationOf(message: Said | undefined, { watch, channels }: Watched): string | null {
+export function conversationOf(message: MessageItem | undefined, { watch, channels }: Watched): string | null {
   if (isIncidentChannel(watch.name)) return `channel/${watch.place}`
   return message?.in?.thread ? channels.conversationOf(watch.place, message.in.thread) : null
 }
 
 /** The first of an outage's own messages that stands in a thread, or else the first. */
-export function homeMessage(sources: readonly Said[]): Said | undefined {
-  const own = sources.filter(({ isContext }) => !isContext)
-  return own.find((each) => each.in?.thread) ?? own[0] ?? sources[0]
+export function homeMessage(sources: readonly MessageItem[]): MessageItem | undefined {
+  const withoutContext = sources.filter(({ isContext }) => !isContext)
+  return withoutContext.find((each) => each.in?.thread) ?? withoutContext[0] ?? sources[0]
 }
 
 export interface WatchSetting extends Setting {
@@ -42,7 +40,7 @@ const isFromThisWatch = (entry: Entry, { viewer }: Reader): boolean =>
   sourcesOf(entry).length > 0 &&
   sourcesOf(entry).every(({ place }) => place === viewer.place)
 
-/** A closed channel's talk only changes the workspace's entries after a member's Yes. */
+/** A closed channel's messages only change the workspace's entries after a member's Yes. */
 export const needsYes = (finding: Finding, reader: Reader): boolean =>
   finding.kind === 'line' &&
   finding.known !== undefined &&
@@ -68,12 +66,12 @@ export async function loadWatchSetting(
     isFresh: (message) => fresh.some(({ at }) => at === message.at),
     isDirect: () => false,
     keepsWords: (_, sources) => !sources.some(({ at }) => leftOut.has(deletedKey(at, scope))),
-    originsOf(slo, sources) {
+    originOf(slo, sources) {
       const toldAt = Math.min(now, Math.max(since, ...sources.map(({ at }) => at)))
       const origin = originOf(slo, reader)
       // The channel's stored state may lag behind the check that this reading has just passed.
       const audience = slo && !mayBePrivate(scope.watch) ? 'public' : origin.audience
-      return [{ ...origin, audience, author: '', toldAt, thread: conversationOf(homeMessage(sources), scope) }]
+      return { ...origin, audience, author: '', toldAt, thread: conversationOf(homeMessage(sources), scope) }
     },
     reviewOf({ id, sources }) {
       const first = homeMessage(sources)

@@ -1,34 +1,33 @@
-// Where watching meets the rest of the bot: it takes the platforms' events, the ticks, and the questions that depend on unread messages.
+// Watches channels: keeps the record from their messages, without anybody asking. This file takes the platforms' events and the ticks.
+//
+// After `/slo watch #incidents` (order.ts), a message there marks its thread as unread. Some minutes later (schedule.ts), the model reads it
+// (read-channel.ts), and an outage that it finds gets a card (posts.ts). past/ does the same for the messages from before the watch.
 
 import type { Context } from '../../core/context.ts'
 import type { Poster } from '../../core/platform/adapter.ts'
 import type { MessageActivity, Watching } from '../../core/platform/watching.ts'
 import { createButtonMaker } from '../../core/run/stored-calls.ts'
 import { logRetry } from '../../core/schedule/jobs.ts'
-import type { Watcher } from '../../core/services/message-reader.ts'
+import type { MessageReader, Watcher } from '../../core/services/message-reader.ts'
 import type { WithModel } from '../../core/services/model.ts'
 import { holdsSlo } from '../../features/record/holds.ts'
 import type { Event, LogProblem } from '../../lib/log.ts'
 import type { Ms, WatchRow } from '../../store/schema.ts'
 import { watchQueries } from '../../store/watches.ts'
 import { eraseDeleted, eraseEdited } from '../messages/erase.ts'
-import { createCardReplies } from './card-replies.ts'
-import { startCheck } from './check-watch.ts'
-import { createKnownWatches } from './known-watches.ts'
-import { createLeased } from './leased.ts'
-import { noteDeleted } from './left-out.ts'
+import { readBefore } from '../messages/step.ts'
+import { adopt } from './begin-watch.ts'
+import { startCheck } from './end-watch.ts'
+import { noteDeleted } from './failures.ts'
 import { createPastJob } from './past/job.ts'
-import { adopt } from './patterns.ts'
 import { createSchedule } from './schedule.ts'
 import { type AsChannel, openScope, type Scope, watchAsker } from './scope.ts'
-import { fitsPattern, inReadingOrder, isPattern } from './watch.ts'
+import { createKnownWatches, fitsPattern, inReadingOrder, isPattern } from './watch.ts'
 
 const REFRESH_MS = 10_000
 const WORKSPACES_AT_ONCE = 4
 
-export interface WatcherOptions
-  extends Pick<Context, 'store' | 'prometheus' | 'typed'>,
-    Pick<Watcher, 'isOn' | 'pastDays'> {
+interface WatcherOptions extends Pick<Context, 'store' | 'prometheus' | 'typed'>, Pick<Watcher, 'isOn' | 'pastDays'> {
   readonly poster: Poster
   readonly withModel: WithModel
   readonly log: LogProblem
@@ -44,7 +43,7 @@ export interface RunningWatcher extends Watcher, Watching {
   unreadSince(): Ms | undefined
 }
 
-export function createWatcher(options: WatcherOptions): RunningWatcher {
+function createWatcher(options: WatcherOptions): RunningWatcher {
   const { store, prometheus, typed, poster, withModel, isOn, pastDays, log, onEvent = () => {} } = options
   const known = createKnownWatches(store, isOn)
   const failed = (what: string) => logRetry(log, what, 'warn')
@@ -63,10 +62,7 @@ export function createWatcher(options: WatcherOptions): RunningWatcher {
     })
   }
   const readPast = createPastJob(store, asChannel, log)
-  const replies = createCardReplies(store, poster)
-  const hasFewReads = (workspace: string): boolean => poster.channels?.(workspace)?.hasFewReads?.(workspace) ?? false
-  const leased = createLeased(store, log)
-  const schedule = createSchedule({ store, known, asChannel, leased, replies, hasFewReads, onEvent })
+  const schedule = createSchedule({ store, known, asChannel, poster, log, onEvent })
   let refreshedAt: Ms = 0
   let unreadSince: Ms | undefined
 
@@ -74,7 +70,7 @@ export function createWatcher(options: WatcherOptions): RunningWatcher {
     try {
       if (!known.find(channel)) return
       await (await store()).use(watchQueries).mark(channel, thread, at, change === 'edited', now)
-      await replies.noteActivity(channel, thread, now)
+      await schedule.noteReply(channel, thread, now)
     } catch (error) {
       schedule.noteLostEvent(now)
       failed('noting a message')(error)
@@ -87,7 +83,7 @@ export function createWatcher(options: WatcherOptions): RunningWatcher {
     async function loadText(): Promise<string> {
       if (!watcher.isWatched(workspace, place)) return ''
       const read = await scope.channels.read(workspace, place, thread, at).catch(() => undefined)
-      return read?.messages.find((each) => each.at === at)?.text ?? ''
+      return read?.messages.find((message) => message.at === at)?.text ?? ''
     }
     if (event.change === 'edited') return eraseEdited(event, loadText, scope)
     await noteDeleted(at, scope)
@@ -156,4 +152,23 @@ export function createWatcher(options: WatcherOptions): RunningWatcher {
     },
   }
   return watcher
+}
+
+const VERDICT_WAITS_MS = 20_000
+
+interface Allowed extends Pick<MessageReader<Context>, 'readsThreads' | 'overhears' | 'readsChannels'> {
+  readonly watches: boolean
+  readonly pastDays: number
+}
+
+/** Puts the reading of messages together for the bot: what the operator allows, the watcher, and what a command reads first. */
+export function openMessageReader(
+  { readsThreads, overhears, readsChannels, watches, pastDays }: Allowed,
+  options: Omit<WatcherOptions, 'isOn' | 'pastDays'> &
+    Pick<MessageReader<Context>, 'readExport'> & { readonly verdictWaitsMs?: number | undefined },
+): { readonly messageReader: MessageReader<Context>; readonly watcher: RunningWatcher } {
+  const { readExport, verdictWaitsMs = VERDICT_WAITS_MS } = options
+  const watcher = createWatcher({ ...options, isOn: watches, pastDays })
+  const messageReader = { readsThreads, overhears, readsChannels, readExport, watcher, verdictWaitsMs, readBefore }
+  return { messageReader, watcher }
 }

@@ -1,7 +1,7 @@
 // The items of the setup's checklist that people can take care of in chat. Each says what's there, and what its button would do.
 
 import { isPattern } from '../../assistant/watching/watch.ts'
-import { isWorthWatching } from '../../assistant/watching/worth-watching.ts'
+import { isWorthWatching } from '../../assistant/watching/watch-many.ts'
 import { type Call, homeCall, sloCall } from '../../core/call.ts'
 import { code, compact, type Maybe, type Span, spans, type Text } from '../../core/reply.ts'
 import { plural } from '../../lib/format/numbers.ts'

@@ -1,7 +1,7 @@
 // Works out what each step of the setup would do if the asker pressed its button now.
 
 import { isPattern } from '../../assistant/watching/watch.ts'
-import { worthWatching } from '../../assistant/watching/worth-watching.ts'
+import { worthWatching } from '../../assistant/watching/watch-many.ts'
 import { OPEN } from '../../core/access/rules.ts'
 import { digestOf } from '../../core/buttons.ts'
 import { type Call, homeCall } from '../../core/call.ts'

@@ -1,7 +1,7 @@
 // Watching loses no talk and posts no card twice, whatever fails.
 
 import { describe, expect, test } from 'vitest'
-import { FOR_MODEL } from '../../../src/assistant/messages/reading/request.ts'
+import { FOR_MODEL } from '../../../src/assistant/messages/reading/items.ts'
 import { expectFaults } from '../../support/faults.ts'
 import { finds } from '../../support/readings.ts'
 import { direct, ENGINES } from '../../support/stores.ts'

@@ -5,10 +5,10 @@
 import type { ThreadMessage } from '../../../core/platform/history.ts'
 import { compact } from '../../../core/reply.ts'
 import { saysAllFailed, withoutNames } from '../../../features/incidents/log/extent.ts'
-import { spellOf } from '../../../features/record/size.ts'
+import { extentOf, hasSize, isExact, isOpen, lacksEnd, spellOf } from '../../../features/record/size.ts'
 import { inDays, readWindow } from '../../../features/slos/definition.ts'
 import { unlessRefused } from '../../../lib/refusal.ts'
-import type { Figures, Phase } from '../../../store/record.ts'
+import type { Figures, Incident, Phase } from '../../../store/record.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { dayOf, todayOf } from '../../../values/day.ts'
 import { clockTimesOf, daysInMessage, lowerEndsIn, typedSecondsOf, valuesInMessage } from '../../../values/messages.ts'
@@ -17,21 +17,16 @@ import { DAY_MS, dateOf, localOf, MINUTE_MS } from '../../../values/time.ts'
 import { clockText } from '../../../values/time-text.ts'
 import type { Clock } from '../../../values/types.ts'
 import { sharesIn } from '../../check/shares.ts'
-import type { Said, Value } from './items.ts'
+import { type MessageItem, type ReadOutage, sharePhase, type Value } from './items.ts'
 import { percentOf } from './phases.ts'
 
 const HALF_DAY = 720
 /** Of a longer message only this much is searched for values. It's a log, whose times are found as they're written. */
 export const LONGEST_SCANNED = 2000
 
-const wordsOf = ({ text, forwarded = '' }: ThreadMessage): string => `${text}\n${forwarded}`
-const scannedOf = (message: ThreadMessage): string => wordsOf(message).slice(0, LONGEST_SCANNED)
+const fullTextOf = ({ text, forwarded = '' }: ThreadMessage): string => `${text}\n${forwarded}`
+const scannedOf = (message: ThreadMessage): string => fullTextOf(message).slice(0, LONGEST_SCANNED)
 const valuesIn = (message: ThreadMessage) => valuesInMessage(scannedOf(message))
-
-interface Objective {
-  readonly target?: string | number | undefined
-  readonly window?: string | undefined
-}
 
 /** Whether a message has this time of day. One without a zone may be on the team's clock, or a machine's. */
 export function isTypedIn(at: Ms, messages: readonly ThreadMessage[], { zone }: Pick<Clock, 'zone'>): boolean {
@@ -68,12 +63,13 @@ function daysNamedIn(message: ThreadMessage, zone: string): (string | undefined)
 function isOnKnownDay(at: Ms, messages: readonly ThreadMessage[], zone: string): boolean {
   const typedAt = messages.flatMap((message) => (isTypedIn(at, [message], { zone }) ? message.at : []))
   const until = typedAt.length > 0 ? Math.max(...typedAt) : Infinity
-  if (messages.some((each) => each.at <= until && at > each.at - DAY_MS && at < each.at + DAY_MS / 2)) return true
+  if (messages.some((message) => message.at <= until && at > message.at - DAY_MS && at < message.at + DAY_MS / 2))
+    return true
   // "Thursday night" goes on after midnight.
   const dates = [at, at - DAY_MS / 4].flatMap((each) => [zone, 'UTC'].map((one) => `${dateOf(each, one)}`))
   return messages.some(
     (message) =>
-      dates.some((date) => wordsOf(message).includes(date)) ||
+      dates.some((date) => fullTextOf(message).includes(date)) ||
       daysNamedIn(message, zone).some((day) => day === undefined || dates.includes(day)),
   )
 }
@@ -83,24 +79,24 @@ const NEEDS = { dateAfterMs: 7 * DAY_MS, yearAfterMs: 330 * DAY_MS }
 
 /**
  * False for a time long before its messages that nothing in them points to. A wrong month or year would take an outage out of its window.
- * @param own the messages that the outage rests on
+ * @param sources the messages that the outage rests on
  */
 export function mayBeThatOld(
   at: Ms,
-  own: readonly Said[],
-  messages: readonly Said[],
+  sources: readonly MessageItem[],
+  messages: readonly MessageItem[],
   known: Figures | undefined,
   { zone }: Clock,
 ): boolean {
   const recorded = (known?.phases ?? []).map((phase) => spellOf(phase).from)
-  const age = Math.min(...own.map((message) => message.at), ...recorded) - at
+  const age = Math.min(...sources.map((message) => message.at), ...recorded) - at
   if (age < NEEDS.dateAfterMs) return true
   const { year, day } = dateOf(at, zone)
-  const says = (said: readonly Said[], pattern: string): boolean =>
-    said.some((each) => new RegExp(pattern, 'i').test(wordsOf(each)))
+  const says = (some: readonly MessageItem[], pattern: string): boolean =>
+    some.some((each) => new RegExp(pattern, 'i').test(fullTextOf(each)))
   if (age > NEEDS.yearAfterMs) return says(messages, `${year}|last year|years? ago`)
   // The day's number alone is enough, as in "am 3. März", unless it's a part of a time or a share.
-  return says(own, `(?<![\\d:])0?${day}(?![\\d:%])`) || isOnKnownDay(at, messages, zone)
+  return says(sources, `(?<![\\d:])0?${day}(?![\\d:%])`) || isOnKnownDay(at, messages, zone)
 }
 
 const wholeDays = (seconds: number): number => Math.round((seconds * 1000) / DAY_MS)
@@ -109,32 +105,22 @@ const wholeDays = (seconds: number): number => Math.round((seconds * 1000) / DAY
 const daysOf = (window: string): number =>
   wholeDays(scan(unlessRefused(() => readWindow(inDays(window))) ?? '')[0]?.value ?? Number.NaN)
 
-/** Names a target or a window that neither the thread nor one of the known objectives has. */
-export function findUnbackedObjective(
-  given: Objective,
-  known: readonly Objective[],
-  messages: readonly ThreadMessage[],
-) {
-  const texts = messages.map(wordsOf)
-  const { nines = [], length = [] } = Object.groupBy(
-    texts.flatMap((text) => scan(text.slice(0, LONGEST_SCANNED))),
-    ({ kind }) => kind,
+/** Whether the messages have this target, in digits or as "three nines", and this window. One of 30 days needs no message. */
+export function hasObjective(target: number, window: string | undefined, messages: readonly ThreadMessage[]): boolean {
+  const values = messages.flatMap((message) => scan(scannedOf(message)))
+  const { nines = [], length = [] } = Object.groupBy(values, ({ kind }) => kind)
+  const numbers = messages.flatMap(
+    (message) =>
+      fullTextOf(message)
+        .replaceAll(',', '.')
+        .match(/\d+(?:\.\d+)?/g) ?? [],
   )
-  const numbers = texts.flatMap((text) => text.replaceAll(',', '.').match(/\d+(?:\.\d+)?/g) ?? [])
-  const inWords = nines.map(({ value }) => (100 * value).toPrecision(12))
-  const targets = [...numbers, ...inWords, ...known.map(({ target }) => target)].map(Number)
-  const windows = [
-    ...known.map(({ window }) => daysOf(window ?? '')),
-    ...length.map(({ value }) => wholeDays(value)),
-    30,
-  ]
-  const { target, window } = given
-  return compact([
-    target !== undefined && !targets.includes(Number(target)) && `${target}%`,
-    window && !windows.includes(daysOf(window)) && window,
-  ])
+  const targets = [...numbers, ...nines.map(({ value }) => (100 * value).toPrecision(12))].map(Number)
+  const windows = [...length.map(({ value }) => wholeDays(value)), 30]
+  return targets.includes(target) && (!window || windows.includes(daysOf(window)))
 }
 
+/** The figures of some phases. "14:00 to 14:20 at 30%" has two times and an impact. */
 export const valuesOf = (phases: readonly Phase[]): Value[] =>
   phases.flatMap((phase) =>
     compact<Value>([
@@ -145,12 +131,12 @@ export const valuesOf = (phases: readonly Phase[]): Value[] =>
   )
 
 /** The model writes whole minutes. "33%" stands for a third, but "30%" doesn't. */
-export function isSameValue(given: Value, { kind, amount }: Value): boolean {
+export function isSameValue(value: Value, { kind, amount }: Value): boolean {
   const leeway = { time: MINUTE_MS - 1, length: 0, share: Number.isInteger(amount) ? 0.5 : 0.05 }[kind]
-  return given.kind === kind && Math.abs(given.amount - amount) <= leeway
+  return value.kind === kind && Math.abs(value.amount - amount) <= leeway
 }
 
-export interface Surroundings {
+interface Surroundings {
   readonly clock: Clock
   readonly slos: readonly string[]
 }
@@ -178,11 +164,13 @@ export function backingOf(
 ): (value: Value) => boolean {
   const written = messages.flatMap(({ at, editedAt = at }) => [at, editedAt]).filter((at) => at > since)
   const typed = messages.flatMap((message) => amountsIn(message, slos))
-  const given = [...known, ...typed, ...written.map((amount): Value => ({ kind: 'time', amount }))]
-  const has = (value: Value): boolean => given.some((each) => isSameValue(each, value))
+  const stated = [...known, ...typed, ...written.map((amount): Value => ({ kind: 'time', amount }))]
+  const has = (value: Value): boolean => stated.some((other) => isSameValue(other, value))
   const hasTime = (amount: Ms): boolean => has({ kind: 'time', amount }) || isTypedIn(amount, messages, clock)
   const isInLog = (at: Ms): boolean =>
-    messages.some((message) => [clock.zone, 'UTC'].some((zone) => wordsOf(message).includes(`${clockText(at, zone)}:`)))
+    messages.some((message) =>
+      [clock.zone, 'UTC'].some((zone) => fullTextOf(message).includes(`${clockText(at, zone)}:`)),
+    )
   const lengths = new Set(typed.flatMap(({ kind, amount }) => (kind === 'length' && amount >= MINUTE_MS ? amount : [])))
   return (value) => {
     const { kind, amount } = value
@@ -200,4 +188,26 @@ export const hasCount = (count: string, messages: readonly ThreadMessage[]): boo
 export function hasQuotient(written: string, messages: readonly ThreadMessage[]): boolean {
   const counts = /^([\d.]+)(?:\/| of )([\d.]+)$/.exec(written.replaceAll(',', ''))?.slice(1)
   return counts?.every((count) => hasCount(count, messages)) === true
+}
+
+/** A later sign of trouble lowers nothing, so nobody has to have typed its time. */
+function withoutLaterSign(phase: Phase, incident: Incident): Phase {
+  const isLater = phase.kind === 'timed' && isOpen(phase) && phase.end >= (extentOf(incident).endsAt ?? Infinity)
+  return isLater ? { ...phase, end: phase.start } : phase
+}
+
+/** Whether members have given each value that the incident lacks. Only a figure that they've typed or put in words replaces an exact one. */
+export function areGivenByMembers(found: ReadOutage, incident: Incident, around: Surroundings): boolean {
+  const { phases, failed, inWords = [] } = found
+  const { zone, now } = around.clock
+  const membersWords = found.sources.flatMap(({ ownWords: text, at }) => (text?.trim() ? { author: '', text, at } : []))
+  const isVague = !incident.phases.every(isExact) || !hasSize(incident) || lacksEnd(incident, now.epochMilliseconds)
+  const old = valuesOf(incident.phases)
+  const isGiven = backingOf(membersWords, [...old, ...inWords], around, isVague ? incident.toldAt : Infinity)
+  const values = valuesOf(phases.map((phase) => withoutLaterSign(phase, incident)))
+  const checks = values.flatMap((value) => (old.some((stored) => isSameValue(stored, value)) ? [] : isGiven(value)))
+  if (failed !== incident.failed) checks.push(hasCount(`${failed}`, membersWords))
+  // Leaving out a phase changes no value, and nothing shows that a member meant it.
+  const dropsPhase = incident.phases[1] && incident.phases.some((phase) => !sharePhase([phase], phases, zone))
+  return checks.length > 0 && checks.every(Boolean) && !dropsPhase
 }

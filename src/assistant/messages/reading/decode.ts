@@ -4,15 +4,22 @@ import { randomUUID } from 'node:crypto'
 import { compact } from '../../../core/reply.ts'
 import { withinMostOwners } from '../../../features/incidents/actions/parse/action.ts'
 import { peopleIn } from '../../../features/incidents/actions/parse/owner.ts'
-import { CAUSES, ENTRY_KINDS } from '../../../features/record/entry-kinds.ts'
+import { CAUSES, ENTRY_KINDS, NOTES } from '../../../features/record/entry-kinds.ts'
 import { ownerField, ownersOf } from '../../../lib/format/owners.ts'
 import { cut, oneLine } from '../../../lib/format/text.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { dueDayIn } from '../../../values/due-day.ts'
 import type { Clock } from '../../../values/types.ts'
 import { clausesAt, findExactly, mayMislead, saidIn } from '../../check/said.ts'
-import { withDecisionsKept } from './decisions.ts'
-import { type Findings, REPLY_KINDS, type ReadEntry, type ReadRepeat, type ReadReply, type Said } from './items.ts'
+import {
+  type Findings,
+  FOR_MODEL,
+  type MessageItem,
+  REPLY_KINDS,
+  type ReadEntry,
+  type ReadRepeat,
+  type ReadReply,
+} from './items.ts'
 import {
   acceptWording,
   hasWhole,
@@ -23,9 +30,48 @@ import {
   readPerson,
   sourcesOf,
 } from './material.ts'
-import { itemToProposal, saidAt } from './message-items.ts'
-import { FOR_MODEL, type Shown, type Written, type WrittenEntry } from './request.ts'
+import { effectiveAt, quoteAsEntry } from './message-items.ts'
+import type { Shown, Written, WrittenEntry } from './request.ts'
 import { readOutage } from './usable-outage.ts'
+
+/** An entry's messages without the questions, since the first is often the one that it settles. */
+function statementsOf({ sources }: ReadEntry): readonly MessageItem[] {
+  const statements = sources.filter((source) => !source.text.trim().endsWith('?'))
+  return statements.length > 0 ? statements : sources
+}
+
+/** An objection has the words of what it objects to, so an entry that rests on several people's messages is nobody's, unless one of them only agrees. */
+function withAuthor(entry: ReadEntry): ReadEntry {
+  const statements = statementsOf(entry).toSorted((a, b) => a.at - b.at)
+  const last = statements.at(-1)
+  if (!entry.isWorded || !last) return entry
+  const authors = [...new Set(statements.map(({ author }) => author))]
+  // A decision names those who have agreed.
+  const [author = '', rival] = authors[1] ? authors.filter((each) => !entry.text.includes(each)) : authors
+  return { ...entry, author: rival ? '' : author, link: last.link, at: last.at }
+}
+
+/** What a change to a known decision becomes. If the model has only dropped that, the message that reverses it is quoted. */
+function laterDecision(entry: ReadEntry, known: ReadEntry, all: readonly ReadEntry[], material: Material): ReadEntry[] {
+  const sources = entry.sources.filter((source) => material.items.indexOf(source) >= material.earlier)
+  const message = sources.at(-1)
+  if (!message) return []
+  const later = { ...entry, id: randomUUID(), kind: 'decision' as const, isDropped: false, sources }
+  if (entry.text !== known.text) return [withAuthor(later)]
+  const hasOwnEntry = all.some(
+    (other) => other !== entry && other.kind === 'decision' && other.sources.includes(message),
+  )
+  if (!entry.isDropped || hasOwnEntry) return []
+  return [{ ...later, ...quoteAsEntry(message, 'decision', material.clock.zone), isWorded: false }]
+}
+
+/** Keeps each decision with whoever made it. A later one stands beside it, and never takes its place. */
+const withDecisionsKept = (entries: readonly ReadEntry[], material: Material): ReadEntry[] =>
+  entries.flatMap((entry) => {
+    const known = material.entries.find(({ id }) => id === entry.id)
+    if (known?.kind === 'decision') return laterDecision(entry, known, entries, material)
+    return NOTES.includes(entry.kind) ? withAuthor(entry) : entry
+  })
 
 /** The part of a message that the model copied, or all of the message if it doesn't have that part. */
 function copiedPart(text: string, part: string, kind: string): string {
@@ -56,44 +102,50 @@ function readAction(
 }
 
 /** Nothing shows that an entry's first message states the cause or the fix. And one with more than plain words only does for an action. */
-function mayStandIn({ text, hasPicture, unseen }: Said, kind: ReadEntry['kind']): boolean {
+function mayStandIn({ text, hasPicture, unseen }: MessageItem, kind: ReadEntry['kind']): boolean {
   if (CAUSES.includes(kind) || kind === 'fix') return false
   return kind === 'action' || !(hasPicture || unseen || /[\n[<`]/.test(text))
 }
+
+/** The model only sees the start of a long entry, and may leave out a text that stays. */
+const repeatsText = (wording: string, { text }: ReadEntry): boolean =>
+  ['', text, oneLine(cut(text, FOR_MODEL.line))].includes(wording)
 
 /** An entry of an unknown kind is dropped. One whose words can't be checked stays as it was, and a new one becomes a quote if its message can stand in. */
 function readEntry(written: WrittenEntry, material: Material): ReadEntry | undefined {
   const { zone } = material.clock
   const id = material.idOf(written.id)
-  const known = material.entries.find((each) => each.id === id)
+  const known = material.entries.find((entry) => entry.id === id)
   const sources = sourcesOf(written.from, material).filter(({ isToNines, text }) => !isToNines && text)
-  const kind = ENTRY_KINDS.find((each) => each === written.kind) ?? known?.kind
-  const part = oneLine(written.text)
-  const quoted = sources.find(({ text }) => findExactly(part, text))
-  const { isToNines, isForeign, ownWords, ...item } = quoted ?? sources[0] ?? { author: '', text: '', at: 0 }
+  const kind = ENTRY_KINDS.find((name) => name === written.kind) ?? known?.kind
+  const wording = oneLine(written.text)
+  const quoted = sources.find(({ text }) => findExactly(wording, text))
   if (!sources[0] || !kind) return undefined
-  const quote = itemToProposal({ ...item, text: copiedPart(item.text, part, kind) }, kind, zone)
-  // The model only sees the start of a long entry, and may leave out a text that stays.
-  const isUnchanged = known && ['', known.text, oneLine(cut(known.text, FOR_MODEL.line))].includes(part)
-  const isKept = known && (isUnchanged || !quoted)
+  const { isToNines, isForeign, ownWords, ...item } = quoted ?? sources[0]
+  const quote = quoteAsEntry({ ...item, text: copiedPart(item.text, wording, kind) }, kind, zone)
   // A few words of a message are only a quote with their clauses, which may hold other things too.
-  const isQuote = quoted && quote.text.length <= part.length
-  const isWorded = !isQuote && !isUnchanged && acceptWording(written.id, { kind, text: part }, known?.text, material)
-  if (material.mayWord && part && !isWorded && !quoted && !known && !mayStandIn(sources[0], kind)) return undefined
-  const words = isWorded ? { text: part, isWorded } : isKept && { text: known.text, isWorded: known.isWorded }
+  const isQuote = quoted && quote.text.length <= wording.length
+  const isUnchanged = known && repeatsText(wording, known)
+  const isWorded = !isQuote && !isUnchanged && acceptWording(written.id, { kind, text: wording }, known?.text, material)
+  const isRejected = material.mayWord && wording !== '' && !isWorded && !quoted
+  if (isRejected && !known && !mayStandIn(sources[0], kind)) return undefined
+  const keptWords = known && (isUnchanged || !quoted) && { text: known.text, isWorded: known.isWorded }
+  const words = isWorded ? { text: wording, isWorded } : keptWords
   const outage = known?.outage ?? (written.outage && material.idOf(written.outage))
   const entry = { ...quote, ...words, id, outage, sources, isDropped: written.state === 'dropped' } as ReadEntry
-  if (kind === 'action') {
-    const action = readAction(written, known?.action, item.at, material)
-    const { text, owner = null } = withinMostOwners({ text: entry.text, owner: action.owner })
-    return { ...entry, text, action: { ...action, owner } }
-  }
-  const at = pastTime(written.time, material.clock)
-  // Use the model's time, unless it dates an alert's later edit to "resolved" back to when the alert was posted.
-  if (at && !(saidAt(item) > item.at && at <= item.at))
-    return { ...entry, happenedAt: at, isInferred: !isTimeStated(at, written.time, material) }
-  // A document's line has no time of writing to fall back on, so a timeline line without a time becomes a note.
-  return item.author === '' && kind === 'timeline' ? { ...entry, kind: 'note', happenedAt: null } : entry
+  if (kind !== 'action') return withTime(entry, written.time, item, material)
+  const action = readAction(written, known?.action, item.at, material)
+  const { text, owner = null } = withinMostOwners({ text: entry.text, owner: action.owner })
+  return { ...entry, text, action: { ...action, owner } }
+}
+
+/** Gives an entry the model's time, unless that dates an alert's later edit to "resolved" back to when the alert was posted. */
+function withTime(entry: ReadEntry, time: string, item: MessageItem, material: Material): ReadEntry {
+  const at = pastTime(time, material.clock)
+  if (at && !(effectiveAt(item) > item.at && at <= item.at))
+    return { ...entry, happenedAt: at, isInferred: !isTimeStated(at, time, material) }
+  // Words without an author have no time of writing to fall back on, so such an event becomes a note.
+  return item.author === '' && entry.kind === 'timeline' ? { ...entry, kind: 'note', happenedAt: null } : entry
 }
 
 /** A quote that is a cause or a fix keeps its time, so it needn't stand in the timeline too. */
@@ -105,6 +157,7 @@ function withoutRepeats(entries: readonly ReadEntry[]): ReadEntry[] {
   })
 }
 
+/** The outages that repeat an earlier one, which the model names as "o2" or "#14". */
 function readRepeats({ lines = [] }: Written, material: Material): ReadRepeat[] {
   return lines.flatMap(({ kind, outage, text, from }) => {
     const [, id, number] = /\b(o\d+)\b|#(\d+)/.exec(text) ?? []
@@ -116,8 +169,8 @@ function readRepeats({ lines = [] }: Written, material: Material): ReadRepeat[] 
 
 /** Only a member's own words below a card or a question are a reply. */
 function readReplies({ replies = [] }: Written, { items }: Shown): ReadReply[] {
-  return replies.flatMap(({ from, says: given }) => {
-    const says = REPLY_KINDS.find((each) => each === given)
+  return replies.flatMap(({ from, says: written }) => {
+    const says = REPLY_KINDS.find((kind) => kind === written)
     const message = items[(from.at(-1) ?? 0) - 1]
     return says && message?.answers && message.ownWords?.trim() ? { message, says } : []
   })
@@ -134,17 +187,17 @@ export function decodeReply(
   shown: Shown,
   clock: Clock,
   mayWord: boolean,
-  people: readonly string[] = [],
+  people: readonly string[],
 ): Decoded {
   const ids = new Map<string, string>([
     ...shown.outages.map(({ id }, at) => [`o${at + 1}`, id] as const),
     ...shown.entries.map(({ id }, at) => [`l${at + 1}`, id] as const),
   ])
-  const idOf = (name: string): string => ids.get(name) ?? (ids.set(name, randomUUID()).get(name) as string)
+  const idOf = (name: string): string => ids.getOrInsertComputed(name, () => randomUUID())
   const words = [...shown.items.map(({ text, body = text }) => body), ...people].join('\n').toLowerCase()
   const isSaid = saidIn(words, shown.slos)
   const material: Material = { ...shown, clock, mayWord, words, isSaid, idOf, problems: [] }
-  const outages = written.outages.flatMap((each) => readOutage(each, material) ?? [])
+  const outages = written.outages.flatMap((outage) => readOutage(outage, material) ?? [])
   const read = withoutRepeats((written.lines ?? []).flatMap((each) => readEntry(each, material) ?? []))
   const entries = withDecisionsKept(read, material)
   const about = [...shown.outages, ...outages].find(({ id }) => id === ids.get(written.about))?.id

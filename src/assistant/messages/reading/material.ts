@@ -1,19 +1,21 @@
-// Looks for a model's names, times and wordings in the messages that it was shown.
+// Looks for a model's names, times and wordings in the messages that it was shown, and notes which message gave which words.
 
 import { compact } from '../../../core/reply.ts'
 import { mention, mentionsIn } from '../../../lib/format/mentions.ts'
 import { withoutArticle } from '../../../lib/format/owners.ts'
 import { listText } from '../../../lib/format/text.ts'
+import { isStop } from '../../../lib/search/words.ts'
+import { wordKey, wordsIn } from '../../../store/entry-sources.ts'
 import type { Entry } from '../../../store/record.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { scan } from '../../../values/scan/scan.ts'
 import type { Clock } from '../../../values/types.ts'
 import { impliedLengths } from '../../check/common-figures.ts'
-import { type SaidTest, saidIn } from '../../check/said.ts'
-import type { Said } from './items.ts'
-import { saidAt } from './message-items.ts'
+import { isSameWord, type SaidTest, saidIn } from '../../check/said.ts'
+import { FOR_MODEL, type MessageItem } from './items.ts'
+import { effectiveAt } from './message-items.ts'
 import { parseTime } from './phases.ts'
-import { FOR_MODEL, pseudonym, type Shown } from './request.ts'
+import { pseudonym, type Shown } from './request.ts'
 
 /** Something in a reply that can't be used, with a sentence for the model. */
 export interface Problem {
@@ -40,7 +42,7 @@ export const pastTime = (written: string | undefined, clock: Clock): Ms | undefi
   compact([parseTime(written ?? '', clock)]).find((at) => at <= clock.now.epochMilliseconds)
 
 /** The messages that an item names. It has none if they were all said to Nines. */
-export function sourcesOf(numbers: readonly number[], { items }: Material): Said[] {
+export function sourcesOf(numbers: readonly number[], { items }: Material): MessageItem[] {
   const named = compact([...new Set(numbers)].map((number) => items[number - 1]))
   return named.some(({ isToNines }) => !isToNines) ? named : []
 }
@@ -59,25 +61,27 @@ export function readPerson(written = '', material: Material): string | undefined
 }
 
 /** A name may be put together of what people wrote, as "IPv6" is of "v6", and "users.email" of a table and its column. */
-function isKnownName(word: string, said: string): boolean {
+function isKnownName(word: string, messages: string): boolean {
   const [, version] = /^\p{L}+(\d+)$/u.exec(word) ?? []
-  if (version) return new RegExp(`\\p{L}${version}(?!\\d)`, 'u').test(said)
+  if (version) return new RegExp(`\\p{L}${version}(?!\\d)`, 'u').test(messages)
   // A short ending may be a domain's.
-  return /^[a-z_]+\.[a-z_]{5,}$/.test(word) && word.split('.').every((part) => hasWhole({ words: said }, part))
+  return /^[a-z_]+\.[a-z_]{5,}$/.test(word) && word.split('.').every((part) => hasWhole({ words: messages }, part))
 }
 
-/** The figures, names and addresses of a text that `said` lacks. */
-function unknownIn(text: string, said: string): string[] {
+/** The figures, names and addresses of a text that the messages lack, such as "14" or "db-3.internal". */
+function unknownIn(text: string, messages: string): string[] {
   // A number is judged apart from the letters behind it, so "500s" is as fair as "500 errors".
-  const all = text.toLowerCase().split(/ |(?<=\d)-(?=[a-z]+\b(?![./]))|(?<=(?:^|[ (])\d+)(?=[a-z]+\b(?![./@-]))/)
-  const unknown = all
+  const words = text.toLowerCase().split(/ |(?<=\d)-(?=[a-z]+\b(?![./]))|(?<=(?:^|[ (])\d+)(?=[a-z]+\b(?![./@-]))/)
+  const unknown = words
     .filter((word) => /[\d/@]|\w\.\w/.test(word))
     .map((word) => word.replace(/^\W+|(?:['’]s)?\W*$/g, ''))
-    .filter((word) => !said.includes(word) && !isKnownName(word, said))
+    .filter((word) => !messages.includes(word) && !isKnownName(word, messages))
   if (unknown.length === 0) return []
   // People write "two weeks" for 14 days.
-  const theirs = [...said.split('\n'), ...impliedLengths(said)].flatMap((line) => scan(line))
-  const respelled = scan(text).filter(({ kind, value }) => theirs.some((it) => it.kind === kind && it.value === value))
+  const stated = [...messages.split('\n'), ...impliedLengths(messages)].flatMap((line) => scan(line))
+  const respelled = scan(text).filter(({ kind, value }) =>
+    stated.some((figure) => figure.kind === kind && figure.value === value),
+  )
   return unknown.filter((word) => !respelled.some(({ text: figure }) => hasWhole({ words: figure }, word)))
 }
 
@@ -122,5 +126,33 @@ export function isTimeStated(at: Ms, written: string, { items, words }: Material
   const [hour, minute] = written.slice(11, 16).split(':')
   const hours = `(?:0?${Number(hour)}|0?${Number(hour) % 12 || 12})`
   const isNamed = new RegExp(`(?<!\\d)${hours}(?:[:.h]${minute}${minute === '00' ? '| ?[ap]m' : ''})`).test(words)
-  return isNamed || items.some((it) => it.author && [it.at, saidAt(it)].some((ms) => ms >= at && ms < at + 60_000))
+  return (
+    isNamed ||
+    items.some((item) => item.author && [item.at, effectiveAt(item)].some((ms) => ms >= at && ms < at + 60_000))
+  )
+}
+
+const keyWordsOf = (text: string): string[] => [...new Set(wordsIn(text))].filter((word) => !isStop(word))
+
+/** The keys of the entry's words that a text has. They're stored, so that the entry can go when its message does. */
+export function wordsFrom(text: string, entry: { readonly text: string }): string[] {
+  const there = keyWordsOf(text)
+  return keyWordsOf(entry.text)
+    .filter((word) => there.some((token) => isSameWord(word, token)))
+    .map(wordKey)
+}
+
+/** The model names no messages for a title. So it also rests on each watched one that is the first to have another of its words. */
+export function findTitleSources(
+  title: string,
+  named: readonly MessageItem[],
+  all: readonly MessageItem[],
+): MessageItem[] {
+  const keysOf = ({ text, body = text }: MessageItem): string[] => wordsFrom(body, { text: title })
+  const known = new Set(named.flatMap(keysOf))
+  return all.filter((message) => {
+    const added = message.in ? keysOf(message).filter((key) => !known.has(key)) : []
+    for (const key of added) known.add(key)
+    return added.length > 0
+  })
 }

@@ -1,53 +1,61 @@
-// Splits a message into the items that can be quoted, and makes an entry of one.
+// Splits messages into the items that a model gets whole and can quote, and makes an entry of one. Only a pasted log is shortened.
 
+import { isSurelyGuest } from '../../../core/access/viewer.ts'
+import type { Asker } from '../../../core/asker.ts'
 import type { ThreadMessage } from '../../../core/platform/history.ts'
-import type { EntryToKeep } from '../../../features/incidents/entries/parse/labels.ts'
-import { BULLET, entriesToKeep } from '../../../features/incidents/entries/parse/labels.ts'
+import { personOf } from '../../../lib/format/mentions.ts'
+import { maskSecrets } from '../../../lib/format/secrets.ts'
 import { cut } from '../../../lib/format/text.ts'
+import { mapInSlices } from '../../../lib/runtime/time-slices.ts'
 import type { EntryKind } from '../../../store/entry-groups.ts'
-import type { Entry } from '../../../store/record.ts'
-import type { Flag, Ms } from '../../../store/schema.ts'
+import type { Ms } from '../../../store/schema.ts'
 import { impactOfAlert, stateOfAlert, titleOfAlert } from '../../../values/alert.ts'
 import { stampsIn } from '../../../values/stamps.ts'
+import { MINUTE_MS } from '../../../values/time.ts'
 import { LOGGED } from '../../../values/timeline/find.ts'
 import { placeInTime } from '../../../values/timeline/instants.ts'
 import { withoutStamp } from '../../../values/timeline/lines.ts'
+import { FOR_MODEL, type MessageItem } from './items.ts'
 
-/** A message, or one of its lines if it has several that stand by themselves. A part of a document has no author. */
-export interface Item extends ThreadMessage {
-  readonly label?: EntryToKeep | undefined
-  /** A program wrote it, or it has too many lines for a person's list. */
-  readonly isLog?: true
-  /** All of an app's message, of which `text` has the gist. */
-  readonly body?: string
+/** Where a piece may end, with the best place first. */
+const BREAKS = ['\n', '. ', ' ']
+/** Prose may quote this many lines of a log. */
+const MOST_QUOTED_LINES = 10
+
+function firstPiece(text: string): string {
+  if (text.length <= FOR_MODEL.item) return text
+  // One letter with a thousand accents has no place for a clean cut.
+  const most = cut(text, FOR_MODEL.item) || text.slice(0, FOR_MODEL.item)
+  const end = BREAKS.map((mark) => most.lastIndexOf(mark)).find((at) => at > most.length / 2)
+  return end === undefined ? most : most.slice(0, end + 1)
 }
 
-export interface SuggestedEntry extends ThreadMessage {
-  readonly kind: EntryKind
-  /** For a timeline line, this is the time that the text names, or else the time when the message was written. */
-  readonly happenedAt: Ms | null
-  /** True if the text doesn't name `happenedAt`, so the model worked it out. */
-  readonly isInferred?: boolean | undefined
-  readonly role?: Entry['role']
-  /** The picker has taken it for a cause or a fix. */
-  readonly isGuess?: true
-  /** An action's owner, day, ticket and state, if they were read already. Without this, they're read from the text. */
-  readonly action?: Partial<Pick<Entry, 'owner' | 'due' | 'ticket'>> & { readonly done: Flag }
-  readonly isTicked: boolean
-  /** A language model has worded it, so it's no quote of its author. */
-  readonly isWorded?: boolean
+function splitText(text: string): string[] {
+  const pieces: string[] = []
+  let rest = text.trim()
+  while (rest !== '') {
+    const piece = firstPiece(rest)
+    pieces.push(piece.trimEnd())
+    rest = rest.slice(piece.length).trimStart()
+  }
+  return pieces
+}
+
+function splitLong(message: ThreadMessage): MessageItem[] {
+  const lines = message.text.split('\n')
+  const { log = [], prose = [] } = Object.groupBy(lines, (line) => (LOGGED.test(cut(line, 200)) ? 'log' : 'prose'))
+  const hasLog = log.length > MOST_QUOTED_LINES
+  const pieces = splitText((hasLog ? prose : lines).join('\n')).map((text) => ({ ...message, text }))
+  return hasLog ? [...pieces, { ...message, text: firstPiece(log.join('\n')), isLog: true }] : pieces
 }
 
 const LONGEST_QUOTE = 900
 /** Nobody reads further into a line than a quote goes. */
 const LONGEST_LINE = 1000
-/** A message with more lines is taken for a log. */
-export const MOST_LINES = 100
+/** So many lines of an app's message are searched for its gist. */
+const MOST_LINES = 100
 
-/** A labelled line has its further lines behind it, and its code in quotes. */
-const unspaced = (text: string): string => text.replace(/```\w*\n|[\s`"]/g, '')
-
-export const startsWithTime = (text: string): boolean =>
+const startsWithTime = (text: string): boolean =>
   stampsIn(text).some(({ from }) => /^[\s•*[(~-]*$/.test(text.slice(0, from)))
 
 /** Whether an alert's title says only its state, such as "Alert triggered", and not what it's about. */
@@ -68,94 +76,66 @@ function gistOfAlert(text: string): string {
  * Returns when a message was written. For a resolved alert it returns the time of the last edit, because monitoring
  * tools edit an alert when it resolves.
  */
-export const saidAt = ({ isApp, text, at, editedAt = at }: ThreadMessage): Ms =>
+export const effectiveAt = ({ isApp, text, at, editedAt = at }: ThreadMessage): Ms =>
   isApp && stateOfAlert(text) === 'resolved' ? editedAt : at
 
-const linesIn = (text: string): string[] =>
-  text.split('\n').flatMap((line) => (line.trim() === '' ? [] : cut(line, LONGEST_LINE)))
-
-const asOneItem = (message: ThreadMessage, lines: readonly string[]): Item => ({
-  ...message,
-  text: cut(lines.join('\n'), LONGEST_LINE),
-})
-
-/** Where a log begins and ends among a message's lines. A timeline may quote a line of one, so most of them have to look like it. */
-function findLog(lines: readonly string[], mostLines: number): readonly [number, number] | undefined {
-  const isLogged = (line: string): boolean => LOGGED.test(line)
-  const first = lines.findIndex(isLogged)
-  const last = lines.findLastIndex(isLogged)
-  const isEntry = (line: string): boolean => startsWithTime(line) || BULLET.test(line)
-  if (lines.length > mostLines)
-    return [isEntry(lines[0] ?? '') || first === 0 ? 0 : 1, last < lines.length - 4 ? lines.length : last + 1]
-  const count = lines.filter(isLogged).length
-  const opens = lines.filter(isEntry).length
-  return count > 1 && count > 0.6 * opens ? [first, last + 1] : undefined
+/** An alert is quoted by its title. */
+function alertItem(message: MessageItem): MessageItem {
+  const lines = message.text.split('\n').filter((line) => line.trim() !== '')
+  const body = lines
+    .slice(0, MOST_LINES)
+    .map((line) => cut(line, LONGEST_LINE))
+    .join('\n')
+  return { ...message, text: gistOfAlert(body), body: cut(body, LONGEST_LINE) }
 }
 
-/** Splits a message into items that can be quoted separately, such as list entries and labelled lines. A log is one item. */
-export const splitIntoItems = (message: ThreadMessage): readonly Item[] => splitMessage(message, false)
-
-export function splitMessage({ forwarded, ...message }: ThreadMessage, staysWhole: boolean): readonly Item[] {
-  const { text, isApp, hasPicture, unseen } = message
-  // Forwarded text has no known author, so an "I" in it refers to nobody.
-  if (forwarded)
-    return [message, { ...message, author: '', isApp: false, text: forwarded }].flatMap((each) =>
-      splitMessage(each, staysWhole),
-    )
-  if (text === '') return hasPicture || unseen ? [message] : []
-  const lines = linesIn(text)
-  const body = lines.slice(0, MOST_LINES).join('\n')
-  if (isApp) return [{ ...message, text: gistOfAlert(body), body: cut(body, LONGEST_LINE) }]
-  const log = lines[1] && findLog(lines, staysWhole ? MOST_LINES / 10 : MOST_LINES)
-  const split = (some: readonly string[]): Item[] =>
-    staysWhole && some[1] ? [asOneItem(message, some)] : splitLines(message, some)
-  if (!log) return split(lines)
-  const [from, to] = log
-  return [
-    ...split(lines.slice(0, from)),
-    { ...asOneItem(message, lines.slice(from, to)), isLog: true },
-    ...split(lines.slice(to)),
-  ]
+/** Each piece has all the other fields of its message. Forwarded words have no known author, so an "I" in them refers to nobody. */
+function toPieces({ forwarded, ...message }: ThreadMessage): readonly MessageItem[] {
+  if (forwarded) return [message, { ...message, author: '', isApp: false, text: forwarded }].flatMap(toPieces)
+  if (message.text === '') return message.hasPicture || message.unseen ? [message] : []
+  const pieces = message.text.length > FOR_MODEL.item ? splitLong(message) : [message]
+  return message.isApp ? pieces.map(alertItem) : pieces
 }
 
-function splitLines(message: ThreadMessage, lines: readonly string[]): Item[] {
-  const text = lines.join('\n')
-  const from = lines.findIndex((line) => entriesToKeep(`${line}\nx`).length > 0)
-  const labelled =
-    from < 0
-      ? []
-      : entriesToKeep(lines.slice(from).join('\n')).filter((label) => unspaced(text).includes(unspaced(label.text)))
-  const rest = labelled.length > 0 ? lines.slice(0, from) : lines
-  const isList = rest.slice(1).some((line) => startsWithTime(line) || BULLET.test(line))
-  return [
-    ...(isList ? rest : [rest.join('\n')])
-      .filter(Boolean)
-      .map((line) => ({ ...message, text: line.replace(BULLET, '') })),
-    ...labelled.map((label) => ({ ...message, text: label.text, label })),
-  ]
+const QUOTED = /```[\s\S]*?(?:```|$)|`[^`\n]*`|^\s*>.*|"[^"\n]*"|“[^”\n]*”/gm
+
+/** Splits messages into the items that a reading can name, without their secrets, and notes whose words each has. It rejects if that's unknown. */
+export async function toMessageItems(
+  messages: readonly ThreadMessage[],
+  { asker }: { readonly asker: Asker },
+): Promise<MessageItem[]> {
+  const people = [...new Set(messages.flatMap(({ author }) => personOf(author) ?? []))]
+  const areGuests = await Promise.all(people.map((person) => isSurelyGuest(asker, person)))
+  const marked = messages.map(({ text, forwarded, ...message }) => ({
+    ...message,
+    text: maskSecrets(text),
+    forwarded: forwarded && maskSecrets(forwarded),
+    ownWords: text.slice(0, 4000).replace(QUOTED, '\n'),
+  }))
+  return (await mapInSlices(marked, toPieces))
+    .flat()
+    .sort((a, b) => a.at - b.at)
+    .map(({ ownWords = '', ...item }: MessageItem): MessageItem => {
+      const isGuest = areGuests[people.indexOf(personOf(item.author) ?? '')] === true
+      const isForeign = !item.author || item.isOutsider || isGuest
+      return { ...item, isForeign, ...(!isForeign && !item.isApp && !item.isLog && { ownWords }) }
+    })
 }
 
-/** Turns an item into a proposed line of this kind. A timeline line also gets its time. */
-export function itemToProposal(
-  { label: _, isLog, body, ...item }: Item,
-  kind: EntryKind,
-  zone: string,
-): SuggestedEntry {
-  const isTimeline = kind === 'timeline'
-  const [stamp, other] = isTimeline && !item.isApp ? stampsIn(item.text) : []
-  const leads = stamp && !stamp.until && startsWithTime(item.text)
+/** The time and the text of an event. "14:02 rolled back" gives 14:02 and "rolled back". */
+function parseEvent(item: MessageItem, zone: string): { text: string; happenedAt: Ms } {
+  const [stamp, secondStamp] = item.isApp ? [] : stampsIn(item.text)
+  const isLeading = stamp && !stamp.until && startsWithTime(item.text)
   const now = Temporal.Instant.fromEpochMilliseconds(item.at)
-  const entries = stamp && (leads || !other) ? [{ stamp, text: '', heading: undefined }] : []
+  const entries = stamp && (isLeading || !secondStamp) ? [{ stamp, text: '', heading: undefined }] : []
   const [named] = placeInTime({ entries }, { now, zone: item.zone ?? zone, near: item.at })
-  // A time in the future, as in "Next update at 15:00", isn't the line's time. The line then gets the time when it was written.
-  const isPast = named !== undefined && named.at <= item.at + 60_000
-  const text = (isPast && leads && withoutStamp(item.text, stamp)) || item.text
-  const at = isPast ? named.at : saidAt(item)
-  return {
-    ...item,
-    kind,
-    text: text.length > LONGEST_QUOTE ? `${cut(text, LONGEST_QUOTE)}…` : text,
-    happenedAt: isTimeline ? at : null,
-    isTicked: !item.isOutsider,
-  }
+  // A time in the future, as in "Next update at 15:00", isn't the event's time.
+  if (!named || named.at > item.at + MINUTE_MS) return { text: item.text, happenedAt: effectiveAt(item) }
+  return { text: (isLeading && withoutStamp(item.text, stamp)) || item.text, happenedAt: named.at }
+}
+
+/** An entry of this kind in the item's own words. */
+export function quoteAsEntry({ isLog, body, ...item }: MessageItem, kind: EntryKind, zone: string) {
+  const { text, happenedAt } = kind === 'timeline' ? parseEvent(item, zone) : { text: item.text, happenedAt: null }
+  return { ...item, kind, happenedAt, text: text.length > LONGEST_QUOTE ? `${cut(text, LONGEST_QUOTE)}…` : text }
 }

@@ -101,6 +101,7 @@ interface Start {
   readonly kind: 'stated' | 'first-sign' | 'day'
 }
 
+/** "2026-11-16 19:02" is stated, "?..2026-11-16 19:02" is the first sign of trouble, and "2026-11-16" is only a day. */
 export function parseStart(written: string, clock: Clock): Start {
   const [first, second] = sidesOf(written)
   const at = parseTime(second, clock)
@@ -127,6 +128,7 @@ const ENDINGS: Readonly<Record<string, End['ending']>> = {
   over: 'unknown',
 }
 
+/** "20m" is a length, "2026-11-16 19:34" a known end, and "2026-11-16 19:34..19:40" the last sign of trouble and the all-clear. */
 export function parseEnd(written: string, clock: Clock): End {
   const [first, second] = sidesOf(written)
   const at = parseTime(first, clock)
@@ -142,6 +144,7 @@ export function parseEnd(written: string, clock: Clock): End {
   return { at, ending: ending || 'none', ...(later && { allClear: later }) }
 }
 
+/** A phase is timed if it has a time of day to go by, and otherwise only has its day and any length. */
 function parsePhase(written: WrittenPhase, toldAt: Ms, clock: Clock): Phase {
   const start = parseStart(written.start, clock)
   const { length, at, ending = 'none', allClear } = parseEnd(written.end, clock)
@@ -194,6 +197,7 @@ export function parsePhases(written: readonly WrittenPhase[], toldAt: Ms, clock:
   return inSequence(ended)
 }
 
+/** The reverse of parsing: an open phase is { start: "2026-11-16 19:02", end: "2026-11-16 19:34..?", share: "30%" }. */
 export function printPhase(phase: Phase, zone: string): WrittenPhase {
   const share = phase.share ? `${percentOf(phase.share)}%` : UNKNOWN
   if (phase.kind === 'untimed')

@@ -1,25 +1,25 @@
-// The one reading that turns a team's messages into changes of its record. It stores nothing.
+// Has a language model read a team's messages, and checks its reply against them. It stores nothing.
+//
+// From "checkout was down 14:02 to 14:20, I'll add an alert" it returns one outage with one phase, and one action. request.ts writes the
+// request, and decode.ts checks the reply. The model gets a second try at the items that had a problem, which can't take an outage away.
 
 import { randomUUID } from 'node:crypto'
-import { isSurelyGuest } from '../../../core/access/viewer.ts'
-import type { Asker } from '../../../core/asker.ts'
-import type { ThreadMessage } from '../../../core/platform/history.ts'
 import { groupBySize } from '../../../core/replies/plain-text.ts'
 import { compact } from '../../../core/reply.ts'
-import { personOf } from '../../../lib/format/mentions.ts'
-import { maskSecrets } from '../../../lib/format/secrets.ts'
-import { mapInSlices } from '../../../lib/runtime/time-slices.ts'
-import type { SloRow } from '../../../store/schema.ts'
+import type { Model } from '../../../core/services/model.ts'
+import type { Reader } from '../../../features/record/reader.ts'
 import type { Clock } from '../../../values/types.ts'
 import { peopleLines } from '../../names.ts'
+import { burnTimesText } from './burn-times.ts'
 import { type Decoded, decodeReply } from './decode.ts'
-import { type Findings, lastSourceAt, type Said, withFindings } from './items.ts'
-import { hasWhole } from './material.ts'
-import { toPieces } from './pieces.ts'
+import { type Findings, lastSourceAt, type Messages, MOST_EARLIER, mayBeAnother, withFindings } from './items.ts'
+import { hasWhole, type Problem } from './material.ts'
+import { isUnstated } from './phases.ts'
 import {
   fitRequest,
+  printMessages,
   printRequest,
-  type ReadingModel,
+  type Reading,
   replyTokens,
   roomForItems,
   type Shown,
@@ -28,64 +28,35 @@ import {
   sizeForModel,
   systemPrompt,
   TIMEOUT_MS,
-  type Wanted,
   type Written,
+  type WrittenOutage,
 } from './request.ts'
-import { mayBeAnother } from './same-item.ts'
-import { mergeReplies, problemText, secondTurns, withDistinctIds } from './second-try.ts'
 
-export interface Reader {
-  readonly model: ReadingModel
-  readonly wanted: Wanted
-  readonly clock: Clock
-  readonly asker: Asker
+interface Options {
+  readonly model: Model
+  readonly wantsEntries: boolean
+  /** An entry has to be copied from its message, so that it can't have anything else that the model has seen. */
+  readonly mustQuote: boolean
   /** Somebody's answer waits for it. */
   readonly isAwaited?: boolean
-  /** Tells the model when Prometheus saw these SLOs failing, around the time of these messages. */
-  burnTimes(slos: readonly SloRow[], messages: readonly Said[]): Promise<string>
 }
 
-/** Longer talk counts as a failure, since each part may take minutes. */
-export const MOST_PARTS = 12
-export const MOST_EARLIER = 40
+/** A longer conversation counts as a failure, since each part may take minutes. */
+const MOST_PARTS = 12
 const FEW_MESSAGES = 5
-
-const QUOTED = /```[\s\S]*?(?:```|$)|`[^`\n]*`|^\s*>.*|"[^"\n]*"|“[^”\n]*”/gm
-
-/** Splits messages into the items that a reading can name, without their secrets, and notes whose words each has. It rejects if that's unknown. */
-export async function toSaid(
-  messages: readonly ThreadMessage[],
-  { asker }: { readonly asker: Asker },
-): Promise<Said[]> {
-  const people = [...new Set(messages.flatMap(({ author }) => personOf(author) ?? []))]
-  const areGuests = await Promise.all(people.map((person) => isSurelyGuest(asker, person)))
-  const marked = messages.map(({ text, forwarded, ...message }) => ({
-    ...message,
-    text: maskSecrets(text),
-    forwarded: forwarded && maskSecrets(forwarded),
-    ownWords: text.slice(0, 4000).replace(QUOTED, '\n'),
-  }))
-  return (await mapInSlices(marked, toPieces))
-    .flat()
-    .sort((a, b) => a.at - b.at)
-    .map(({ ownWords = '', ...item }: Said): Said => {
-      // Forwarded words have no author.
-      const isForeign =
-        !item.author || item.isOutsider || areGuests[people.indexOf(personOf(item.author) ?? '')] === true
-      return { ...item, isForeign, ...(!isForeign && !item.isApp && !item.isLog && { ownWords }) }
-    })
-}
 
 /** One request, and one more if a figure or a wording in its reply can't be used. */
 async function readPart(
   shown: Shown,
-  { model, wanted, clock, asker, isAwaited, burnTimes }: Reader,
+  messages: Messages,
+  reading: Reading & Options,
+  reader: Reader,
 ): Promise<Findings | undefined> {
-  const slos = compact(shown.slos.map((name) => shown.sloRows?.find((slo) => slo.name === name)))
+  const { model, wanted, clock, isAwaited } = reading
   // An outage's own times are matched with its burn afterwards, so only its entries need this.
-  const burns = wanted !== 'figures' && (await burnTimes(slos, shown.items.slice(shown.earlier)))
+  const burns = wanted !== 'figures' && (await burnTimesText(shown, messages, reader))
   const text = printRequest({ ...shown, remark: compact([shown.remark, burns]).join('\n') }, clock)
-  const people = await peopleLines(text, { asker })
+  const people = await peopleLines(text, { asker: reader.context.asker })
   const request = [...people, text].join('\n')
   // A few messages take no longer than an answer.
   const isQuick = isAwaited && shown.items.length - shown.earlier <= FEW_MESSAGES
@@ -99,7 +70,13 @@ async function readPart(
       schema: schemaFor(wanted, hasReplies),
       limits,
     })
-    return written && { ...written, ...withDistinctIds(written) }
+    return (
+      written && {
+        ...written,
+        outages: withDistinctIds(written.outages, 'o'),
+        lines: withDistinctIds(written.lines ?? [], 'l'),
+      }
+    )
   }
 
   const first = await ask([request])
@@ -108,7 +85,7 @@ async function readPart(
   if (problems.length === 0) return findings
   for (const problem of problems) model.explain(`one more try: ${problemText(problem)}`)
   const second = await ask(secondTurns(request, first, problems, shown, clock))
-  return second ? decode({ ...first, ...mergeReplies(first, second, problems, decode) }).findings : findings
+  return second ? decode(mergeReplies(first, second, problems, decode)).findings : findings
 }
 
 /** An outage without an SLO only holds deploys for a day. So if the model's name for it was no use, its messages may tell. */
@@ -131,25 +108,98 @@ function keptApart(later: Findings, earlier: Findings, zone: string): Findings {
   return { ...later, outages }
 }
 
+type Decode = (written: Written) => Decoded
+
+/** Of two items with one id, the later would replace the earlier. */
+function withDistinctIds<T extends { readonly id: string }>(items: readonly T[], letter: string): T[] {
+  return items.map((item, at) => {
+    const isFirst = item.id !== '' && items.findIndex(({ id }) => id === item.id) === at
+    return isFirst ? item : { ...item, id: `${letter}-new${at + 1}` }
+  })
+}
+
+const problemText = ({ id, sentence }: Problem): string => `${id}: ${sentence}`
+
+const isOfFigures = ({ part }: Problem): boolean => part === 'figures'
+
+/** A figure may come from anywhere in the first request, but a wording only needs its own messages. */
+function secondTurns(
+  request: string,
+  first: Written,
+  problems: readonly Problem[],
+  shown: Shown,
+  clock: Clock,
+): string[] {
+  const hasProblem = (item: { readonly id: string }): boolean => problems.some(({ id }) => id === item.id)
+  const outages = first.outages.filter(hasProblem)
+  const lines = first.lines?.filter(hasProblem) ?? []
+  const sources = [...outages, ...lines].flatMap(({ from }) => from)
+  return [
+    problems.some(isOfFigures) ? request : printMessages(shown, sources, clock),
+    JSON.stringify({ about: first.about, outages, ...(lines.length > 0 && { lines }) }),
+    [...problems.map(problemText), 'Give only these items again, with the same ids.'].join('\n'),
+  ]
+}
+
+/** The second version, if it's still an outage and has fewer problems. Giving up on its SLO or its phases mends nothing. */
+function betterOf(first: WrittenOutage, retried: WrittenOutage, decode: Decode): WrittenOutage {
+  function faultsOf(outage: WrittenOutage): number {
+    const { findings, problems } = decode({ about: '', outages: [outage] })
+    return findings.outages.length > 0 ? problems.filter(isOfFigures).length : Infinity
+  }
+  const second = {
+    ...retried,
+    slo: isUnstated(retried.slo) ? first.slo : retried.slo,
+    phases: retried.phases.length > 0 ? retried.phases : first.phases,
+    // Its state wasn't in question, and "planned" would be the easy way out.
+    state: first.state,
+  }
+  return faultsOf(second) < faultsOf(first) ? second : first
+}
+
+/** The first reply, with the corrections from the second. */
+function mergeReplies(first: Written, second: Written, problems: readonly Problem[], decode: Decode): Written {
+  const wasAsked = (id: string, part: Problem['part']): boolean =>
+    problems.some((problem) => problem.id === id && problem.part === part)
+  const outages = first.outages.map((outage) => {
+    const again = second.outages.find(({ id }) => id === outage.id) ?? outage
+    const figures = wasAsked(outage.id, 'figures') ? betterOf(outage, again, decode) : outage
+    return { ...figures, title: (wasAsked(outage.id, 'title') ? again.title : outage.title) ?? '' }
+  })
+  const lines = (first.lines ?? []).map((entry) => {
+    const text = second.lines?.find(({ id }) => id === entry.id)?.text
+    return text && wasAsked(entry.id, 'text') ? { ...entry, text } : entry
+  })
+  // Mending an outage may split it in two.
+  const added = second.outages.filter(
+    ({ id }) => problems.some(isOfFigures) && !outages.some((outage) => outage.id === id),
+  )
+  return { ...first, outages: [...outages, ...added], lines }
+}
+
 /**
- * Returns the outages and entries that the new messages add or change, each one whole. Long talk is read in parts, in order. Undefined if
- * the model fails on any part, and then nothing has changed.
- * @param earlier messages that were read before, for context
+ * Returns the outages and entries that the new messages add or change, each one whole. Many messages are read in parts, in order. Undefined
+ * if the model fails on any part, and then nothing has changed.
  */
-export async function readMessages(
+export async function askModel(
   record: ShownRecord,
-  earlier: readonly Said[],
-  fresh: readonly Said[],
+  messages: Messages,
+  options: Options,
   reader: Reader,
 ): Promise<Findings | undefined> {
-  const parts = groupBySize(fresh, roomForItems(reader.model), (item) => sizeForModel([item]))
+  const { model, wantsEntries, mustQuote } = options
+  const { clock } = reader
+  const entries = model.mayWrite && !mustQuote ? 'worded' : 'quoted'
+  const reading = { ...options, clock, wanted: wantsEntries ? entries : 'figures' } as const
+  const parts = groupBySize(messages.fresh, roomForItems(model), (item) => sizeForModel([item]))
   if (parts.length > MOST_PARTS) return undefined
   let changed: Findings = { outages: [], entries: [] }
   for (const [nth, part] of parts.entries()) {
-    const before = [...earlier, ...parts.slice(0, nth).flat().slice(-MOST_EARLIER)]
-    const findings = await readPart(fitRequest(withFindings(record, changed), before, part, reader), reader)
+    const earlier = [...messages.earlier.slice(-MOST_EARLIER), ...parts.slice(0, nth).flat().slice(-MOST_EARLIER)]
+    const shown = fitRequest(withFindings(record, changed), earlier, part, reading)
+    const findings = await readPart(shown, messages, reading, reader)
     if (!findings) return undefined
-    changed = withFindings(changed, keptApart(withNamedSlos(findings, record.slos), changed, reader.clock.zone))
+    changed = withFindings(changed, keptApart(withNamedSlos(findings, record.slos), changed, clock.zone))
   }
   return changed
 }

@@ -8,12 +8,20 @@ import { type FieldKind, LONGEST_FIELD, mapFields } from '../../../store/inciden
 import type { Figures } from '../../../store/record.ts'
 import { readSeverity } from '../../../values/severity.ts'
 import { findName, formerKeysOf, nameKey } from '../../../values/slo-names.ts'
-import { backingOf, findUnbackedObjective, hasCount, valuesOf } from './backing.ts'
-import type { ReadOutage, Said } from './items.ts'
-import { acceptWording, hasWhole, isTimeStated, type Material, pastTime, readPerson, sourcesOf } from './material.ts'
+import { backingOf, hasCount, hasObjective, valuesOf } from './backing.ts'
+import type { MessageItem, ReadOutage } from './items.ts'
+import {
+  acceptWording,
+  findTitleSources,
+  hasWhole,
+  isTimeStated,
+  type Material,
+  pastTime,
+  readPerson,
+  sourcesOf,
+} from './material.ts'
 import { isUnstated, printPhase } from './phases.ts'
 import type { WrittenOutage } from './request.ts'
-import { findTitleSources } from './source-words.ts'
 import { type Evidence, isStillToCome, readPhases } from './usable-phases.ts'
 
 /** "Severity: 1" and "sev-1" are both "sev1". */
@@ -52,9 +60,9 @@ const coreOf = (name: string): string[] => wordsOfName(name).filter((word) => !F
 /** Undefined unless the name can only mean one of the SLOs. */
 function findSlo(name: string, slos: readonly string[]): string | undefined {
   function isMeant(slo: string): boolean {
-    const own = wordsOfName(slo)
-    const given = wordsOfName(name).filter((word) => own.includes(word) || !FILLERS.includes(word))
-    return given.length > 0 && [own.join(''), coreOf(slo).join('')].includes(given.join(''))
+    const sloWords = wordsOfName(slo)
+    const nameWords = wordsOfName(name).filter((word) => sloWords.includes(word) || !FILLERS.includes(word))
+    return nameWords.length > 0 && [sloWords.join(''), coreOf(slo).join('')].includes(nameWords.join(''))
   }
   const meant = slos.filter(isMeant)
   return slos.find((slo) => nameKey(slo) === nameKey(name)) ?? (meant.length === 1 ? meant[0] : undefined)
@@ -67,29 +75,33 @@ function resembles(name: string, slo: string): boolean {
   return has(name, slo) || has(slo, name)
 }
 
+type Affected = Pick<ReadOutage, 'slo' | 'service' | 'target' | 'window' | 'hasLostSlo'>
+
 /** The SLO that an outage is on, or else its service with the objective that people gave. */
-function readService(
-  written: WrittenOutage,
-  { material, sources, complain }: Evidence,
-): Pick<ReadOutage, 'slo'> & Partial<ReadOutage> {
-  const { slos, sloRows = [], items } = material
+function readService(written: WrittenOutage, evidence: Evidence): Affected {
+  const { slos, sloRows } = evidence.material
   const name = written.slo
-  const renamed = sloRows.find((each) => slos.includes(each.name) && findSlo(name, formerKeysOf(each)))
-  const slo = findSlo(name, slos) ?? renamed?.name
+  const slo = findSlo(name, slos) ?? sloRows.find((row) => findSlo(name, formerKeysOf(row)))?.name
   if (slo) return { slo }
-  const shown = sloRows.filter((each) => slos.includes(each.name))
-  const served = findSlo(name, [...new Set(shown.flatMap((each) => each.service ?? []))])
-  const only = served && findName(served, shown)
+  const service = findSlo(name, [...new Set(sloRows.flatMap((row) => row.service ?? []))])
+  if (!service) return readUnknownService(written, evidence)
+  const onlySlo = findName(service, sloRows)
   // Nines asks people which of a service's several SLOs it was.
-  if (served) return only ? { slo: only.name } : { slo: '', service: served }
+  return onlySlo ? { slo: onlySlo.name } : { slo: '', service }
+}
+
+/** A name that fits no SLO is another service if people have written it. Otherwise the model has slipped, and is asked again. */
+function readUnknownService(written: WrittenOutage, { material, sources, complain }: Evidence): Affected {
+  const { slos, items } = material
+  const name = written.slo
   const service = !isUnstated(name) && hasWhole(material, name) && !hasMention(name) ? name : undefined
-  const given = { target: Number.parseFloat(written.target) || undefined, window: written.window || undefined }
-  const hasOwnTarget = given.target && given.target < 100 && !findUnbackedObjective(given, [], items)[0]
-  if (hasOwnTarget) return { slo: '', service, ...given }
+  const target = Number.parseFloat(written.target)
+  const window = written.window || undefined
+  if (target && target < 100 && hasObjective(target, window, items)) return { slo: '', service, target, window }
   if (isUnstated(name) || slos.length === 0) return { slo: '', service }
-  const isOtherService = service !== undefined && !slos.some((each) => resembles(name, each))
+  const isOtherService = service !== undefined && !slos.some((slo) => resembles(name, slo))
   // In "checkout failed because redis did", a model may name the cause.
-  const namesSlo = sources.some(({ text }) => slos.some((each) => hasWhole({ words: text.toLowerCase() }, each)))
+  const namesSlo = sources.some(({ text }) => slos.some((slo) => hasWhole({ words: text.toLowerCase() }, slo)))
   if (!isOtherService || namesSlo)
     complain(`${JSON.stringify(name)} isn't one of the SLOs. If one of them failed, give its exact name.`)
   return isOtherService ? { slo: '', service } : { slo: '', hasLostSlo: true }
@@ -105,17 +117,12 @@ function readCount(written: string, { known, material, complain }: Evidence): nu
 }
 
 /** If it names no message that exists, it may rest on any new one. Those then can't vouch for a lower cost. */
-function findSources(written: WrittenOutage, { known, material, complain }: Omit<Evidence, 'sources'>): Said[] {
+function findSources(written: WrittenOutage, { known, material, complain }: Omit<Evidence, 'sources'>): MessageItem[] {
   const { items, earlier, clock } = material
   if (written.from.some((number) => items[number - 1])) return sourcesOf(written.from, material)
   const shown = known?.phases.map((phase) => printPhase(phase, clock.zone))
-  const addsNothing =
-    written.state === 'withdrawn' ||
-    isDeepStrictEqual(
-      written.phases.map(({ said, ...values }) => values),
-      shown,
-    )
-  if (addsNothing) return []
+  const phases = written.phases.map(({ said, ...values }) => values)
+  if (written.state === 'withdrawn' || isDeepStrictEqual(phases, shown)) return []
   complain('Give the numbers of its messages in "from".')
   return items.slice(earlier).flatMap(({ ownWords, ...item }) => (item.isToNines ? [] : item))
 }
@@ -128,7 +135,9 @@ function restsOnForeign({ phases, failed }: Figures, { sources, known, material 
   const isInAll = backingOf(sources, recorded, material)
   const isInMembers = backingOf(ofMembers, recorded, material)
   const values = valuesOf(
-    phases.map((it) => (it.kind === 'timed' && it.ending !== 'known' ? { ...it, end: it.start } : it)),
+    phases.map((phase) =>
+      phase.kind === 'timed' && phase.ending !== 'known' ? { ...phase, end: phase.start } : phase,
+    ),
   )
   const isCountForeign = failed !== null && failed !== known?.failed && !hasCount(`${failed}`, ofMembers)
   return isCountForeign || values.some((value) => value.amount !== 100 && isInAll(value) && !isInMembers(value))
@@ -144,12 +153,13 @@ function readFigures(written: WrittenOutage, evidence: Evidence): Figures & Part
   return { ...figures, isForeign: areForeign(sources) || restsOnForeign(figures, evidence) }
 }
 
-const areForeign = (sources: readonly Said[]): boolean => sources.every((each) => each.isForeign || each.isToNines)
+const areForeign = (sources: readonly MessageItem[]): boolean =>
+  sources.every((source) => source.isForeign || source.isToNines)
 
 /** Undefined if it only repeats the record, was only said to Nines, never was an outage, or is planned work that is still to come. */
 export function readOutage(written: WrittenOutage, material: Material): ReadOutage | undefined {
   const id = material.idOf(written.id)
-  const known = material.outages.find((each) => each.id === id)
+  const known = material.outages.find((outage) => outage.id === id)
   const complain = (sentence: string): void =>
     void material.problems.push({ id: written.id, part: 'figures', sentence })
   const sources = findSources(written, { known, material, complain })

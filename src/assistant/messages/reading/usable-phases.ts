@@ -6,13 +6,16 @@ import { ratio, toNumber } from '../../../lib/math/rational.ts'
 import { unlessRefused } from '../../../lib/refusal.ts'
 import type { Phase } from '../../../store/record.ts'
 import type { Ms } from '../../../store/schema.ts'
+import { clockTimesOf, typedSecondsOf, valuesInMessage } from '../../../values/messages.ts'
 import { dateOf, MINUTE_MS } from '../../../values/time.ts'
 import type { Clock } from '../../../values/types.ts'
-import { statedShares, withExactFractions } from '../../check/shares.ts'
+import { isShare } from '../../../values/values.ts'
+import { findExactly } from '../../check/said.ts'
+import { sharesIn, statedShares, withExactFractions } from '../../check/shares.ts'
 import { backingOf, hasQuotient, isSameValue, isTypedIn, LONGEST_SCANNED, mayBeThatOld, valuesOf } from './backing.ts'
-import type { ReadOutage, Said, Value } from './items.ts'
+import type { MessageItem, ReadOutage, Value } from './items.ts'
 import type { Material } from './material.ts'
-import { saidAt } from './message-items.ts'
+import { effectiveAt } from './message-items.ts'
 import {
   inUsualSpelling,
   isUnstated,
@@ -27,12 +30,46 @@ import {
   UNKNOWN,
   type WrittenPhase,
 } from './phases.ts'
-import { FIELDS, type Field, isQuoted } from './said.ts'
+
+/** In the order of their quotes. */
+const FIELDS = ['start', 'end', 'share'] as const
+type Field = (typeof FIELDS)[number]
+
+/** A value's words are short, and a long quote could hide anything. */
+const LONGEST_QUOTE = 120
+/** "Just under half" may be this far from a half, relative to it. */
+const HEDGE = 0.2
+
+/** A single quote is the impact's. */
+function quoteOf({ said = '' }: WrittenPhase, field: Field): string {
+  const parts = said.split('|').map((each) => each.trim())
+  return (parts.length === 1 ? ['', '', ...parts] : parts)[FIELDS.indexOf(field)] ?? ''
+}
+
+/** Whether the scanner reads something else in a quote. It would have backed the value if it had read that. */
+function hasOtherValue(quote: string, { kind, amount }: Value): boolean {
+  const values = valuesInMessage(quote)
+  if (values.some((value) => clockTimesOf(value)[0] ?? typedSecondsOf(value))) return true
+  if (!values.some(isShare)) return false
+  const [impact = 0] = sharesIn(quote)
+  return kind !== 'share' || Math.abs(amount / 100 - impact) > HEDGE * impact
+}
+
+/**
+ * Whether a member has written the words that the model quotes for a value, as "nothing goes through" for 100%.
+ * A quote for a field with two figures backs neither, since the model has made those up.
+ */
+function isQuoted(phase: WrittenPhase, field: Field, value: Value, sources: readonly MessageItem[]): boolean {
+  const quote = quoteOf(phase, field)
+  const hasTwoFigures = /\d.*\.\.\d/.test(phase[field])
+  if (quote === '' || quote.length > LONGEST_QUOTE || hasTwoFigures || hasOtherValue(quote, value)) return false
+  return sources.some(({ ownWords }) => ownWords && findExactly(quote, ownWords))
+}
 
 /** What one outage's values are checked against. */
 export interface Evidence {
   readonly material: Material
-  readonly sources: readonly Said[]
+  readonly sources: readonly MessageItem[]
   /** The record's outage with that id. */
   readonly known: ReadOutage | undefined
   /** Notes what to tell the model when it's asked once more. */
@@ -43,8 +80,9 @@ type Checking = Evidence & { isBacked(value: Value): boolean }
 
 /** In whole minutes, as the model sees them. */
 const reportedAt = ({ sources }: Evidence): Ms[] =>
-  sources.flatMap((message) => (message.isToNines ? [] : saidAt(message) - (saidAt(message) % MINUTE_MS)))
+  sources.flatMap((message) => (message.isToNines ? [] : effectiveAt(message) - (effectiveAt(message) % MINUTE_MS)))
 
+/** Whether any of the phases ends after now, as announced maintenance does. */
 export function isStillToCome(written: readonly WrittenPhase[], clock: Clock): boolean {
   return written.map(inUsualSpelling).some(({ start, end }) => {
     const from = unlessRefused(() => parseStart(start, clock))?.at ?? 0
@@ -100,6 +138,7 @@ function valuesInWords(phase: WrittenPhase, { sources, material }: Evidence): Va
   })
 }
 
+/** What to tell the model about a time that can't be true. Undefined if it can. */
 function timeFault(at: Ms, { material, sources, known }: Evidence): string | undefined {
   const { clock, items } = material
   if (at > clock.now.epochMilliseconds + LEEWAY_MS) return "It's in the future, so check its day and its zone."
@@ -177,7 +216,7 @@ function repeatedIn(written: readonly WrittenPhase[], { outages, clock }: Materi
   return outages.flatMap(({ phases }) =>
     phases.filter((phase) => {
       const { start, end } = printPhase(phase, clock.zone)
-      return written.some((each) => each.start === start && each.end === end)
+      return written.some((writtenPhase) => writtenPhase.start === start && writtenPhase.end === end)
     }),
   )
 }
@@ -195,15 +234,15 @@ function withKnownStart(phases: readonly WrittenPhase[], { known, material: { cl
 
 /** Returns at least one phase, whatever the model has written. An outage that loses a time has no length, so no yes rests on it. */
 export function readPhases(
-  given: readonly WrittenPhase[],
+  fromModel: readonly WrittenPhase[],
   evidence: Evidence,
 ): Pick<ReadOutage, 'phases' | 'inWords' | 'hasLostTime' | 'unchecked'> {
   const { sources, known, material, complain } = evidence
-  const whole = withKnownStart(given.map(inUsualSpelling), evidence)
-  const spelled = whole.map((phase) => withExactImpact(phase, evidence))
+  const started = withKnownStart(fromModel.map(inUsualSpelling), evidence)
+  const spelled = started.map((phase) => withExactImpact(phase, evidence))
   const inWords = spelled.flatMap((phase) => valuesInWords(phase, evidence))
   const isShown = backingOf(sources, valuesOf([...(known?.phases ?? []), ...repeatedIn(spelled, material)]), material)
-  const isBacked = (value: Value): boolean => isShown(value) || inWords.some((each) => isSameValue(each, value))
+  const isBacked = (value: Value): boolean => isShown(value) || inWords.some((stated) => isSameValue(stated, value))
   const checking = { ...evidence, isBacked }
   const written = spelled.map((phase) => withWidestTimes(phase, checking))
   const checked = written.map((phase, nth) =>

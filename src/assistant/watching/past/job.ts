@@ -1,20 +1,21 @@
-// The background job that reads channels' pasts, a step at a time, and keeps each order's message up to date.
+// The backfill: a background job that reads what people wrote before a watch began, and keeps each order's message up to date.
+//
+// `/slo watch since=90d` makes an offer (offer-past.ts). After the press, each tick takes a step (step.ts), and summary.ts shows the result.
 
 import { randomUUID } from 'node:crypto'
 import { plainReply } from '../../../core/replies/plain-text.ts'
 import type { Reply } from '../../../core/reply.ts'
 import type { LogProblem } from '../../../lib/log.ts'
-import { isIncidentChannel } from '../../../store/incident-channel.ts'
 import { isRunning, type PastOrder, storedPastReadings } from '../../../store/past-readings.ts'
 import type { Ms, PastReadingRow } from '../../../store/schema.ts'
 import type { OpenStore } from '../../../store/store.ts'
-import { Overtaken } from '../checked-model.ts'
-import { LEASE_MS } from '../leased.ts'
+import { LEASE_MS, Overtaken } from '../failures.ts'
 import type { AsChannel, Scope } from '../scope.ts'
-import { progressReply, type Readings } from './progress.ts'
-import type { Run } from './run.ts'
+import { hasIncidentName } from '../watch.ts'
+import type { Run } from './read-part.ts'
 import { takeStep, type Wait } from './step.ts'
-import { pastSummary } from './summary.ts'
+import { pastSummary, progressReply } from './summary.ts'
+import type { Readings } from './tidy.ts'
 
 /** Rate limits count by the minute. */
 const RETRY_MS = 60_000
@@ -59,7 +60,7 @@ async function showProgress(readings: Readings, wait: Wait | undefined, job: Job
 /** An action is mostly agreed in an incident's channel and called done in the team's, so that one is read last. */
 function nextReading(readings: readonly PastReadingRow[]): PastReadingRow | undefined {
   const rankOf = ({ name, place, orderedIn }: PastReadingRow): number =>
-    Number(!isIncidentChannel({ name, isForIncidents: 0 })) + Number(place === orderedIn)
+    Number(!hasIncidentName(name)) + Number(place === orderedIn)
   return readings.filter(isRunning).sort((a, b) => rankOf(a) - rankOf(b))[0]
 }
 
@@ -126,8 +127,7 @@ export function createPastJob(store: OpenStore, asChannel: AsChannel, log: LogPr
     const due = await (await store()).use(storedPastReadings).due()
     for (const key of jobs.keys()) if (!due.some((order) => keyOf(order) === key)) jobs.delete(key)
     for (const order of due) {
-      const job: Job = jobs.get(keyOf(order)) ?? { order, retryAt: 0 }
-      jobs.set(keyOf(order), job)
+      const job = jobs.getOrInsert(keyOf(order), { order, retryAt: 0 })
       if (now < (job.pausedUntil ?? 0)) continue
       await asChannel({ ...order, place: order.orderedIn }, now, (scope) => work(job, scope)).catch(
         (error: unknown) => {

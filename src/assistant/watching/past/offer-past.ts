@@ -104,23 +104,24 @@ interface Planned {
   readonly last: PastReadingRow | undefined
 }
 
-async function plan(channels: readonly PastChannel[], from: Ms, scope: Scope<Context>): Promise<Planned[]> {
+async function planReadings(channels: readonly PastChannel[], from: Ms, scope: Scope<Context>): Promise<Planned[]> {
   const { workspace, context, watches, pastReadings, now } = scope
   const reader = await openReader(context)
   const order = { setBy: context.asker.person, orderedAt: now, zone: reader.clock.zone }
   const times = { askedFrom: from, startsAt: from, hiddenUntil: 0, readUntil: from - 1 }
   const blank = { isTold: 0, messages: 0, skipped: 0, hasStops: 0, ref: null, isDue: 1 } as const
   const open = reader.slos.filter(({ shared }) => shared === OPEN)
-  const stored = await reader.queries.find('slo', { workspace, removed: 0 })
+  const allSlos = await reader.queries.find('slo', { workspace, removed: 0 })
   const planned: Planned[] = []
   for (const channel of channels) {
-    const slos = new Set([...open, ...stored.filter(({ place }) => place === channel.place)].map(({ id }) => id))
-    const found = await pastReadings.find(channel)
-    const last = found && (isRunning(found) || slos.isSubsetOf(new Set(found.slos.split(' ')))) ? found : undefined
+    const slos = new Set([...open, ...allSlos.filter(({ place }) => place === channel.place)].map(({ id }) => id))
+    const previous = await pastReadings.find(channel)
+    const stillCounts = previous && (isRunning(previous) || slos.isSubsetOf(new Set(previous.slos.split(' '))))
+    const last = stillCounts ? previous : undefined
     const state = channel.obstacle ? 'stopped' : 'running'
     const until = firstUnreadAt(await watches.unread(channel), now)
-    const own = { state, until, slos: [...slos].join(' '), recordFrom: last?.recordFrom ?? null } as const
-    planned.push({ next: { ...channel, ...order, ...times, ...blank, ...own }, last })
+    const ofChannel = { state, until, slos: [...slos].join(' '), recordFrom: last?.recordFrom ?? null } as const
+    planned.push({ next: { ...channel, ...order, ...times, ...blank, ...ofChannel }, last })
   }
   return planned
 }
@@ -134,11 +135,11 @@ export async function orderPast(request: PastRequest, scope: Scope<Context>): Pr
   const from = await readSince(request.since, scope)
   if (!isInChannel(scope))
     throw new Refusal('not-here', 'Type that in a channel, where I can show my progress and what I find.')
-  const planned = await plan(await listChannels(request.named, scope), from, scope)
+  const planned = await planReadings(await listChannels(request.named, scope), from, scope)
   const { answer } = await statusReply('', scope, { named: request.named })
   const say = (words: string): Reply => ({ blocks: [text(words)], answer })
   const covered = planned.filter(isCovered).flatMap(({ last }) => last ?? [])
-  const readings = planned.filter((each) => !isCovered(each)).map(({ next }) => next)
+  const readings = planned.filter((plan) => !isCovered(plan)).map(({ next }) => next)
   if (readable(readings).length === 0) {
     if (covered.some(isRunning)) return say(RUNNING)
     const since = Math.max(...covered.map(({ startsAt }) => startsAt))

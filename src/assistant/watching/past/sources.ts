@@ -3,14 +3,11 @@
 import { listText } from '../../../lib/format/text.ts'
 import type { PastObstacle, PastReadingRow, WatchRow } from '../../../store/schema.ts'
 import { dateText } from '../../../values/day.ts'
-import { askedText, audienceText } from '../begin-watch.ts'
-import { startCheck } from '../check-watch.ts'
-import { fittingChannels, rowFor } from '../patterns.ts'
-import { BECAUSE } from '../reasons.ts'
-import { readerIn, type Scope, type Watched } from '../scope.ts'
-import { loadConcerning, namesText } from '../status.ts'
-import { tell } from '../tell.ts'
-import { fitsPattern, isPattern, isReading } from '../watch.ts'
+import { askedText, audienceText, fittingChannels, rowFor } from '../begin-watch.ts'
+import { startCheck } from '../end-watch.ts'
+import { readerIn, type Scope, tell, type Watched } from '../scope.ts'
+import { loadRelatedWatches, namesText } from '../status.ts'
+import { BECAUSE, fitsPattern, isPattern, isReading } from '../watch.ts'
 
 export type PastChannel = Pick<PastReadingRow, 'workspace' | 'place' | 'name' | 'obstacle' | 'orderedIn'>
 
@@ -31,7 +28,7 @@ export async function watchFor(channel: PastChannel, { workspace, watches }: Sco
  */
 export async function listChannels(named: string | undefined, scope: Scope): Promise<PastChannel[]> {
   const order = { workspace: scope.workspace, orderedIn: scope.place }
-  const rows = (await loadConcerning(scope, named)).filter(({ place }) => place === (named ?? place))
+  const rows = (await loadRelatedWatches(scope, named)).filter(({ place }) => place === (named ?? place))
   const found = new Map<string, PastChannel>()
   for (const { place, name } of rows.filter(isReading)) found.set(place, { ...order, place, name, obstacle: null })
   for (const pattern of rows.filter(isPattern))

@@ -4,16 +4,22 @@ import type { Model } from '../../../core/services/model.ts'
 import { isRunning, wholeFrom } from '../../../store/past-readings.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { roomForItems } from '../../messages/reading/request.ts'
-import { Overtaken } from '../checked-model.ts'
-import { loadStops } from '../readable.ts'
-import type { Delay } from '../reasons.ts'
+import { Overtaken } from '../failures.ts'
+import { loadStops } from '../fetch.ts'
 import type { Scope, Watched } from '../scope.ts'
-import { READ_AFTER_MS } from '../watch.ts'
-import { addToPart, pickPart } from './part.ts'
-import { readPastPart } from './read-part.ts'
-import { advance, checkRunning, giveUp, type Run } from './run.ts'
+import { type Delay, READ_AFTER_MS } from '../watch.ts'
+import { advance, checkRunning, giveUp, type Run, readPastPart } from './read-part.ts'
 import { obstacleTo, tellChannel, watchFor } from './sources.ts'
-import { fetchPage, keepNewest, type PastPage, type Stretch, startSurvey, surveyPage } from './survey.ts'
+import {
+  addToPart,
+  fetchPage,
+  keepNewest,
+  type PastPage,
+  pickPart,
+  type Stretch,
+  startSurvey,
+  surveyPage,
+} from './survey.ts'
 
 /** A shutdown and the other orders wait for a step, so it's kept short. */
 const PAGES_IN_A_STEP = 50
@@ -25,7 +31,7 @@ const FRESH_MS = 15 * 60_000
 export type Wait = Delay | 'new-talk'
 
 /** If the work fails for good, the channel is given up. The error is passed on either way. */
-async function tryThere(run: Run, scope: Scope, work: () => Promise<void>): Promise<void> {
+async function countingStrikes(run: Run, scope: Scope, work: () => Promise<void>): Promise<void> {
   await checkRunning(run, scope)
   try {
     await work()
@@ -42,7 +48,7 @@ async function tryThere(run: Run, scope: Scope, work: () => Promise<void>): Prom
   }
 }
 
-async function tell(run: Run, scope: Watched): Promise<void> {
+async function postNotice(run: Run, scope: Watched): Promise<void> {
   const obstacle = await tellChannel(run.reading, scope)
   await (obstacle ? giveUp(run, obstacle, scope) : advance(run, { isTold: 1 }, scope))
 }
@@ -64,7 +70,7 @@ async function fetchAll(todo: Stretch[], run: Run, scope: Scope, take: TakePage)
     const [stretch] = todo
     if (!stretch) break
     if (!(await watchFor(run.reading, scope))) return false
-    await tryThere(run, scope, () => fetchNext(stretch, take, run, scope))
+    await countingStrikes(run, scope, () => fetchNext(stretch, take, run, scope))
     if (stretch.from > stretch.to) todo.shift()
   }
   return todo.length === 0
@@ -80,6 +86,7 @@ async function finish(run: Run, scope: Watched): Promise<void> {
   await advance(run, { state: 'done', hasStops: hasStops ? 1 : 0, recordFrom }, scope)
 }
 
+/** Goes on with the survey, fetches the next part, and has the model read it. Whatever isn't done in time goes on at the next step. */
 async function readNextPart(run: Run, model: Model, scope: Watched): Promise<Delay | undefined> {
   run.survey ??= startSurvey(run.reading)
   const { survey } = run
@@ -101,7 +108,7 @@ async function readNextPart(run: Run, model: Model, scope: Watched): Promise<Del
 }
 
 /** The operator may have lowered the setting since the order. */
-const isAllowed = ({ reading }: Run, { watcher: { pastDays } }: Scope): boolean =>
+const isWithinPastDays = ({ reading }: Run, { watcher: { pastDays } }: Scope): boolean =>
   pastDays > 0 && reading.orderedAt - reading.askedFrom <= (pastDays + 1) * DAY_MS
 
 async function hasDueMessages(
@@ -109,19 +116,19 @@ async function hasDueMessages(
   { watches, now }: Scope,
 ): Promise<boolean> {
   const unread = (await watches.unreadChannels()).filter((each) => each.workspace === workspace)
-  return unread.some((each) => [place, orderedIn].includes(each.place) && now - each.since >= READ_AFTER_MS)
+  return unread.some((channel) => [place, orderedIn].includes(channel.place) && now - channel.since >= READ_AFTER_MS)
 }
 
 /** Resolves to why the reading has to wait, if it does. Rejects if the platform or the store fails. */
 export async function takeStep(run: Run, scope: Scope): Promise<Wait | undefined> {
   const { model } = scope.context
   const watch = await watchFor(run.reading, scope)
-  if (!isAllowed(run, scope)) await advance(run, { state: 'stopped' }, scope)
+  if (!isWithinPastDays(run, scope)) await advance(run, { state: 'stopped' }, scope)
   else if (!watch) await giveUp(run, 'stopped', scope)
   if (!watch || !isRunning(run.reading)) return undefined
   if (!model?.mayWrite) return 'no-model'
   if (await hasDueMessages(run, scope)) return 'new-talk'
   const watched = { ...scope, watch }
-  if (!run.reading.isTold) await tryThere(run, scope, () => tell(run, watched))
+  if (!run.reading.isTold) await countingStrikes(run, scope, () => postNotice(run, watched))
   return isRunning(run.reading) ? readNextPart(run, model, watched) : undefined
 }

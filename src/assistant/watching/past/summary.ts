@@ -1,4 +1,4 @@
-// The summary that the message of a reading of the past becomes.
+// The one message of a backfill: its progress while it runs, and then the summary of what it has found.
 
 import { sloCall } from '../../../core/call.ts'
 import {
@@ -16,21 +16,63 @@ import {
 } from '../../../core/reply.ts'
 import { changeCall } from '../../../features/incidents/buttons.ts'
 import { figuresText, incidentName } from '../../../features/record/describe.ts'
+import { pastRecordText } from '../../../features/record/gaps.ts'
 import { findEntries, type Reader } from '../../../features/record/reader.ts'
 import { isExact } from '../../../features/record/size.ts'
 import { balanceSpans } from '../../../features/slos/budget-text.ts'
 import { usualSlos } from '../../../features/slos/choose.ts'
 import { loadStandings } from '../../../features/slos/standing.ts'
 import { decide, type Verdict } from '../../../features/slos/verdict.ts'
-import { plural } from '../../../lib/format/numbers.ts'
+import { countText, plural } from '../../../lib/format/numbers.ts'
 import { cut } from '../../../lib/format/text.ts'
-import { totalOf } from '../../../store/past-readings.ts'
+import { isRunning, totalOf, wholeFrom } from '../../../store/past-readings.ts'
 import type { Incident } from '../../../store/record.ts'
+import { dateText } from '../../../values/day.ts'
 import { dateOf } from '../../../values/time.ts'
-import { openPosting, type Scope } from '../scope.ts'
-import { asMessage, gapsText, headline, isFinished, OLD_DAYS, type Readings } from './progress.ts'
+import { asNotice, openPosting, type Scope } from '../scope.ts'
+import { BECAUSE } from '../watch.ts'
 import { obstaclesText } from './sources.ts'
-import { isOld, loadFoundActions, loadFoundIncidents } from './tidy.ts'
+import type { Wait } from './step.ts'
+import { MOST_PAST_MESSAGES } from './survey.ts'
+import { isOld, loadFoundActions, loadFoundIncidents, OLD_DAYS, type Readings } from './tidy.ts'
+
+function waitText(wait: Wait): string {
+  if (wait === 'limit') return " I've used today's quota of requests to the language model, and go on tomorrow."
+  return ` I'm waiting, because ${wait === 'new-talk' ? 'new messages come first' : BECAUSE[wait]}.`
+}
+
+export function progressReply(readings: Readings, wait: Wait | undefined, { context }: Scope): Reply {
+  const [{ askedFrom, zone }] = readings
+  const messages = totalOf(readings, 'messages')
+  const toGo = plural(readings.filter(isRunning).length, 'channel')
+  const progress =
+    messages > 0
+      ? ` I've read ${plural(messages, 'message')}, with ${toGo} to go.`
+      : " I'm looking through the channels first."
+  return asNotice([
+    text(bold(`I'm reading what people wrote since ${dateText(askedFrom, zone)}.`), progress, wait && waitText(wait)),
+    ...buttons([context.button('Stop', sloCall('watch', { turn: 'off', past: 'yes' }))]),
+  ])
+}
+
+/** Whether it has read some channel, and all that it could. */
+const isFinished = (readings: Readings): boolean =>
+  readings.some(({ state }) => state === 'done') &&
+  readings.every(({ state, obstacle }) => state === 'done' || obstacle)
+
+function headline(readings: Readings, outages: number): string {
+  const since = dateText(Math.max(...readings.map(wholeFrom)), readings[0].zone)
+  const found = `${outages > 0 ? plural(outages, 'outage') : 'no new outage'} in ${plural(totalOf(readings, 'messages'), 'message')} since ${since}`
+  return isFinished(readings) ? `I found ${found}.` : `I stopped early, with ${found}.`
+}
+
+function gapsText(readings: Readings): string {
+  const isCut = readings.some(({ startsAt, askedFrom }) => startsAt > askedFrom)
+  return compact([
+    isCut && `A channel had over ${countText(MOST_PAST_MESSAGES)} messages, so I only read its newest.`,
+    pastRecordText(readings, readings[0].zone),
+  ]).join(' ')
+}
 
 /** It all has to fit into one message. */
 const MOST = { outages: 5, budgets: 5, actions: 3, questions: 3, characters: 100 }
@@ -42,15 +84,15 @@ function section(title: string, items: readonly Text[], most: number): Block[] {
   return [text(bold(title), items.length > most && ` (${most} of ${items.length})`), list(items.slice(0, most))]
 }
 
-async function outageLines(found: readonly Incident[], reader: Reader): Promise<Text[]> {
-  const id = found.map(({ review }) => review)
+async function outageLines(incidents: readonly Incident[], reader: Reader): Promise<Text[]> {
+  const id = incidents.map(({ review }) => review)
   const [reviews, titles] = await Promise.all([
     reader.queries.find('review', { workspace: reader.workspace, id }),
     findEntries(reader, { review: id, kind: 'title' }),
   ])
-  return found.toReversed().map((incident) => {
+  return incidents.toReversed().map((incident) => {
     const name = incidentName(incident, reader)
-    const url = reviews.find((each) => each.id === incident.review)?.link
+    const url = reviews.find((review) => review.id === incident.review)?.link
     const title = titles.find(({ review }) => review === incident.review)?.text
     return spans(
       url ? link(name, url) : name,
@@ -67,9 +109,9 @@ function questionBlocks(verdicts: readonly Verdict[], reader: Reader, { context 
     .flatMap(({ budget }) => budget.unconfirmed.filter(({ phases }) => !phases.every(isExact)))
     .slice(0, MOST.questions)
   if (vague.length === 0) return []
-  const asked = vague.map((each) => ({
-    text: spans(`${incidentName(each, reader)}: ${figuresText(each, reader.clock)}`),
-    buttons: compact([context.button(`Log #${each.number}…`, changeCall(each))]),
+  const asked = vague.map((incident) => ({
+    text: spans(`${incidentName(incident, reader)}: ${figuresText(incident, reader.clock)}`),
+    buttons: compact([context.button(`Log #${incident.number}…`, changeCall(incident))]),
   }))
   return [
     text(
@@ -96,7 +138,7 @@ async function findingsReply(readings: Readings, reader: Reader, scope: Scope): 
   const outages = new Set(found.map(({ review }) => review)).size
   const isWhole = reader.viewer.readsWorkspace
   const period = `since ${dateOf(reading.askedFrom, reading.zone)}`
-  return asMessage([
+  return asNotice([
     text(
       bold(headline(readings, outages)),
       hasFindings && ' A language model read them, and nobody has confirmed this yet.',
@@ -121,9 +163,9 @@ async function findingsReply(readings: Readings, reader: Reader, scope: Scope): 
 
 export async function pastSummary(readings: Readings, scope: Scope): Promise<Reply> {
   if (readings[0].state === 'removed')
-    return asMessage([text("I've removed what the backfill found, unless somebody had touched it.")])
+    return asNotice([text("I've removed what the backfill found, unless somebody had touched it.")])
   const reader = await openPosting(scope.context)
   if (isFinished(readings) || totalOf(readings, 'messages') > 0) return findingsReply(readings, reader, scope)
   const words = ["I've stopped the backfill, and have saved nothing.", unreadText(readings, reader, scope)]
-  return asMessage([text(compact(words).join(' '))])
+  return asNotice([text(compact(words).join(' '))])
 }

@@ -1,18 +1,21 @@
-// Finds when and where people wrote, so that the past can be read in order across a channel's threads.
+// Finds when and where people wrote, and picks as much of that as one request takes, so that the past is read in order across threads.
 //
-// It keeps no words. Each part is fetched again when its turn comes, which may be days later, so edits and deletions until then count.
+// The survey keeps no words. Each part is fetched again when its turn comes, which may be days later, so edits and deletions until then count.
 
+import type { ThreadMessage } from '../../../core/platform/history.ts'
 import type { ChannelHistory } from '../../../core/platform/watching.ts'
 import type { Ms, PastReadingRow } from '../../../store/schema.ts'
+import { type Findings, type MessageItem, MOST_EARLIER } from '../../messages/reading/items.ts'
 import { sizeForModel } from '../../messages/reading/request.ts'
-import { roomName } from '../readable.ts'
-import type { Scope } from '../scope.ts'
+import { deletedKey, loadLeftOut } from '../failures.ts'
+import { inOrder, readableIn, roomName } from '../fetch.ts'
+import type { Scope, Watched } from '../scope.ts'
 
 /** Of more messages than this, only the newest are read. */
 export const MOST_PAST_MESSAGES = 100_000
 
 /** A message without its words. */
-export interface Stub {
+interface Stub {
   /** Empty for the top level. */
   readonly thread: string
   readonly at: Ms
@@ -73,10 +76,68 @@ export async function surveyPage(
   for (const { thread, lastAt } of threads)
     if (!known.has(thread) && lastAt > reading.readUntil) survey.todo.push({ thread, from: survey.startsAt, to })
 
-  for (const { at, author, text } of page.messages.filter((each) => each.at >= survey.startsAt)) {
+  for (const { at, author, text } of page.messages.filter((message) => message.at >= survey.startsAt)) {
     const size =
       text.length + sizeForModel([{ at, author, text: '', room: roomName(reading.name, stretch.thread, 10) }])
     survey.stubs.push({ thread: stretch.thread, at, size })
   }
   if (survey.stubs.length > 1.1 * MOST_PAST_MESSAGES) keepNewest(survey)
+}
+
+/** So that a part's words are only minutes old, even under a rate limit. */
+const MOST = { threads: 40, messages: Infinity }
+const MOST_WITH_FEW_READS = { threads: 3, messages: 50 }
+
+export interface PastPart {
+  readonly stubs: readonly Stub[]
+  readonly until: Ms
+  readonly pickedAt: Ms
+  readonly todo: Stretch[]
+  readonly messages: Map<string, ThreadMessage[]>
+  /** What the model has found in these of its messages, while the check before saving that has no answer. */
+  readonly unsaved?: { readonly findings: Findings; readonly readable: readonly MessageItem[] }
+}
+
+/**
+ * The oldest messages after `readUntil`. Those of one instant stay together. Undefined if none is left.
+ * @param space in characters
+ */
+export function pickPart(all: readonly Stub[], readUntil: Ms, space: number, scope: Scope): PastPart | undefined {
+  const most = scope.channels.hasFewReads?.(scope.workspace) ? MOST_WITH_FEW_READS : MOST
+  const start = all.findIndex(({ at }) => at > readUntil)
+  if (start < 0) return undefined
+  const stubs: Stub[] = []
+  const threads = new Set<string>()
+  let size = 0
+  let until = readUntil
+  for (const stub of all.values().drop(start)) {
+    size += stub.size
+    const isFull =
+      size > space || stubs.length >= most.messages || (threads.size >= most.threads && !threads.has(stub.thread))
+    if (isFull && stubs.length > 0 && stub.at > until) break
+    stubs.push(stub)
+    threads.add(stub.thread)
+    until = stub.at
+  }
+  const earlier = all.filter(({ thread, at }) => at <= readUntil && threads.has(thread)).slice(-MOST_EARLIER)
+  const todo = [...Map.groupBy([...earlier, ...stubs], ({ thread }) => thread)].map(([thread, ofThread]) => {
+    const times = ofThread.map(({ at }) => at)
+    return { thread, from: Math.min(...times), to: Math.max(...times) }
+  })
+  return { stubs, until, pickedAt: scope.now, todo, messages: new Map() }
+}
+
+export function addToPart({ thread }: Stretch, page: PastPage, { messages }: PastPart): void {
+  messages.set(thread, [...(messages.get(thread) ?? []), ...page.messages])
+}
+
+/** The part's messages that may go to the model right now, the oldest first. */
+export async function readableOf(part: PastPart, scope: Watched): Promise<MessageItem[]> {
+  const leftOut = await loadLeftOut(scope)
+  const readable: MessageItem[] = []
+  for (const [nth, [thread, messages]] of [...part.messages].entries()) {
+    const standing = messages.filter(({ at }) => !leftOut.has(deletedKey(at, scope)))
+    readable.push(...(await readableIn(standing, thread, nth + 1, scope)))
+  }
+  return inOrder(readable).sort((a, b) => a.at - b.at)
 }

@@ -3,7 +3,7 @@
 import { type Call, sloCall } from '../../../core/call.ts'
 import type { Context } from '../../../core/context.ts'
 import { needed, optional } from '../../../core/option.ts'
-import { type Reply, text } from '../../../core/reply.ts'
+import type { Reply } from '../../../core/reply.ts'
 import { subcommand } from '../../../core/subcommand.ts'
 import { saveChange } from '../../../features/record/change.ts'
 import { findEntries, openReader, type Reader } from '../../../features/record/reader.ts'
@@ -15,12 +15,17 @@ import { Refusal } from '../../../lib/refusal.ts'
 import { isAsRead, readingOf, sourcesOf } from '../../../store/entry-sources.ts'
 import { isRunning, storedPastReadings } from '../../../store/past-readings.ts'
 import type { Entry, Incident } from '../../../store/record.ts'
-import type { Ms } from '../../../store/schema.ts'
+import type { Ms, PastReadingRow } from '../../../store/schema.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { closedValues } from '../../messages/entry-findings.ts'
-import { deleteUntouched, findOwnUntouched, findRead, findUntouched } from '../delete-found.ts'
-import { OLD_DAYS, type Readings } from './progress.ts'
-import { isFromPast } from './save.ts'
+import { doneReply } from '../status.ts'
+import { deleteUntouched, findOwnUntouched, findRead, findUntouched } from '../turn-off.ts'
+import { isFromPast } from './read-part.ts'
+
+/** Those of one order. */
+export type Readings = readonly [PastReadingRow, ...PastReadingRow[]]
+
+export const OLD_DAYS = 30
 
 const isUntouched = (entry: Entry): boolean => readingOf(entry).past !== undefined && isAsRead(entry)
 
@@ -38,16 +43,13 @@ export async function loadFoundActions(readings: Readings, reader: Reader): Prom
 
 /** The unconfirmed incidents that an order has found. */
 export async function loadFoundIncidents(readings: Readings, reader: Reader): Promise<Incident[]> {
-  const own = await findRead(placesOf(readings), reader)
-  const entries = await reader.queries.find('entry', { workspace: reader.workspace, incident: own.map(({ id }) => id) })
-  return own.filter((each) => isFromPast(each, entries, readings[0]))
+  const incidents = await findRead(placesOf(readings), reader)
+  const entries = await reader.queries.find('entry', {
+    workspace: reader.workspace,
+    incident: incidents.map(({ id }) => id),
+  })
+  return incidents.filter((incident) => isFromPast(incident, entries, readings[0]))
 }
-
-const pastReply = (words: string): Reply => ({
-  public: true,
-  blocks: [text(words)],
-  answer: { type: 'watch', watching: [] } as Reply['answer'],
-})
 
 /** The last order that was given in the asker's channel. */
 async function openPast(context: Context) {
@@ -63,7 +65,7 @@ async function openPast(context: Context) {
 export async function stopPast(context: Context): Promise<Reply> {
   const { reader, stored } = await openPast(context)
   if (!(await stored.stop(reader.viewer))) throw new Refusal('changed-since', 'No backfill is running right now.')
-  return pastReply("I've stopped. No more old messages go to the language model.")
+  return doneReply("I've stopped. No more old messages go to the language model.")
 }
 
 async function closeOldActions(context: Context): Promise<Reply> {
@@ -74,7 +76,7 @@ async function closeOldActions(context: Context): Promise<Reply> {
   const edits = old.map((action) => changed('line', action, closedValues(action)))
   if (edits.length > 0) await saveChange({ edits, summary: `close ${what}` }, reader)
   await stored.change(order, { isDue: 1 })
-  return pastReply(`I've closed ${what}.`)
+  return doneReply(`I've closed ${what}.`)
 }
 
 async function deleteFromPast(call: Call, context: Context): Promise<Reply> {
@@ -82,12 +84,12 @@ async function deleteFromPast(call: Call, context: Context): Promise<Reply> {
   if (readings.some(isRunning))
     throw new Refusal('not-now', 'A backfill is running right now. Press Stop on its message first.')
   const { incidents, entries } = await findUntouched(await loadFoundIncidents(readings, reader), reader)
-  const own = await reader.queries.find('line', {
+  const ofChannels = await reader.queries.find('line', {
     workspace: reader.workspace,
     place: placesOf(readings),
     isRemoved: false,
   })
-  const added = own.filter((entry) => isUntouched(entry) && readingOf(entry).past === 'added')
+  const added = ofChannels.filter((entry) => isUntouched(entry) && readingOf(entry).past === 'added')
   const reply = await deleteUntouched({ incidents, entries: [...entries, ...added] }, call, reader)
   await stored.change(order, { state: 'removed', recordFrom: null, isDue: 1 })
   return reply

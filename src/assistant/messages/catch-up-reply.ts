@@ -1,6 +1,6 @@
 // Shows what catching up has added to the record, or what it would add with the button that saves exactly that.
 
-import type { z } from 'zod'
+import { z } from 'zod'
 import type { Call } from '../../core/call.ts'
 import type { History } from '../../core/platform/history.ts'
 import { offersOf } from '../../core/refusals.ts'
@@ -18,9 +18,33 @@ import { sourcesOf } from '../../store/entry-sources.ts'
 import { fieldFacts } from '../../store/incident-fields.ts'
 import type { Change, Edit, Entry } from '../../store/record.ts'
 import { clockText, isoText } from '../../values/time-text.ts'
-import type { catchUpAnswer } from './catch-up-answer.ts'
 
-export interface Progress {
+export const catchUpAnswer = z.strictObject({
+  type: z.literal('catch-up'),
+  read: z.number(),
+  by: z.enum(['model', 'rules']),
+  proposals: z.array(
+    z.strictObject({
+      kind: z.string(),
+      text: z.string(),
+      author: z.string(),
+      at: z.string(),
+      link: z.string().optional(),
+      ticked: z.boolean(),
+      owner: z.string().optional(),
+      owners: z.array(z.string()).optional(),
+      due: z.string().optional(),
+    }),
+  ),
+  /** Descriptions of what the offer would change apart from adding entries. */
+  changes: z.array(z.string()),
+  /** The likeliest values of the outage, the best first. */
+  heard: z
+    .strictObject({ starts: z.array(z.string()), ends: z.array(z.string()), shares: z.array(z.number()) })
+    .optional(),
+})
+
+interface Progress {
   readonly history: History
   /** How many of its messages were read. */
   readonly count: number
@@ -94,25 +118,25 @@ function summaryOf(edits: readonly Edit[], { history, count, next }: Progress, t
   return {
     answer,
     lead: `I read ${plural(count, 'message')}${next || history.isPart ? ", which isn't all of them" : ''}`,
-    items: list([...changes.map((each) => spans(each)), ...entries.map((entry) => entryRow(entry, turn))]),
-    more: next && turn.context.button('Read on', next),
+    items: list([...changes.map((change) => spans(change)), ...entries.map((entry) => entryRow(entry, turn))]),
+    readOn: next && turn.context.button('Read on', next),
   }
 }
 
 function nothingNewReply(progress: Progress, turn: Turn): Reply {
-  const { lead, more, answer } = summaryOf([], progress, turn)
-  return { blocks: [text(`${lead}, and found nothing new for the review.`), ...buttons([more])], answer }
+  const { lead, readOn, answer } = summaryOf([], progress, turn)
+  return { blocks: [text(`${lead}, and found nothing new for the review.`), ...buttons([readOn])], answer }
 }
 
 export function keptReply(change: Change | undefined, progress: Progress, turn: Turn): Reply {
   if (!change) return nothingNewReply(progress, turn)
-  const { lead, items, more, answer } = summaryOf(change.edits, progress, turn)
+  const { lead, items, readOn, answer } = summaryOf(change.edits, progress, turn)
   const undo = undoCall(change)
   const review = [...editsOf('incident', change), ...editsOf('line', change)][0]?.after?.review
   const words = text(`${lead}, and kept this. It logs nothing.`)
   return {
     public: true,
-    blocks: [words, items, ...buttons([turn.context.button('Undo', undo), more])],
+    blocks: [words, items, ...buttons([turn.context.button('Undo', undo), readOn])],
     answer,
     thread: { undo, ...(review && { review }) },
   }
@@ -120,7 +144,7 @@ export function keptReply(change: Change | undefined, progress: Progress, turn: 
 
 export async function proposalReply(edits: readonly Edit[], progress: Progress, turn: Turn): Promise<Reply> {
   if (edits.length === 0) return nothingNewReply(progress, turn)
-  const { lead, items, more, answer } = summaryOf(edits, progress, turn)
+  const { lead, items, readOn, answer } = summaryOf(edits, progress, turn)
   const waiting = await askFirst({ edits, summary: 'keep what I found in that discussion', purpose: 'reading' }, turn)
   const { understood } = offersOf(waiting)
   const keep = understood && turn.context.answerButton('Keep all', understood.call)
@@ -129,7 +153,7 @@ export async function proposalReply(edits: readonly Edit[], progress: Progress, 
     taken.length > 0 && ` I took ${listText(taken)}. If that's wrong, write it out in the transcript and send it again.`
   return {
     public: true,
-    blocks: [text(`${lead}. Should I keep this? It logs nothing.`, readings), items, ...buttons([keep, more])],
+    blocks: [text(`${lead}. Should I keep this? It logs nothing.`, readings), items, ...buttons([keep, readOn])],
     answer,
   }
 }

@@ -1,26 +1,57 @@
-// Remembers the messages that a reading has to leave out: those that are deleted while it runs, and those that the model can't read.
+// What a reading does when things go wrong: its watch ends, a message is deleted while it runs, or the model can't read one.
 
 import type { ThreadMessage } from '../../core/platform/history.ts'
 import { link } from '../../core/reply.ts'
+import type { Model } from '../../core/services/model.ts'
 import type { MissedMessagesRow, Ms, WatchRow } from '../../store/schema.ts'
 import { clockOf } from '../../values/asker-zone.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { timeText } from '../../values/time-text.ts'
+import type { MessageItem } from '../messages/reading/items.ts'
+import { TIMEOUT_MS } from '../messages/reading/request.ts'
 import { holdForMissed } from './end-watch.ts'
-import type { Scope } from './scope.ts'
-import { ordererOf, tell } from './tell.ts'
-import { QUIET_DAYS } from './watch.ts'
+import { ordererOf, type Scope, tell } from './scope.ts'
+import { type Delay, QUIET_DAYS } from './watch.ts'
 
-const startOf = ({ place }: Scope): string => `watch-left-out/${place}/`
+/** The watch has ended, another replica has read these messages, or one has been deleted. */
+export class Overtaken extends Error {}
 
-export const deletedKey = (at: Ms, scope: Scope): string => `${startOf(scope)}deleted/${at}`
+/** A watch may end at any time, so each request and each retry looks first. */
+export const withCheck = (model: Model, check: () => Promise<void>): Model => ({
+  ...model,
+  async ask(request) {
+    await check()
+    return model.ask({ ...request, beforeRetry: check })
+  },
+})
+
+/** A message is given up once it has failed this often, each time right after the model has taken the same request without it. */
+export const MOST_STRIKES = 2
+/** With these, no request was sent. */
+export const NOT_ASKED = ['paused', 'busy', 'limit', 'store']
+
+export function delayOf(model: Pick<Model, 'failure'>): Delay {
+  const failure = model.failure()
+  if (failure === 'limit') return 'limit'
+  if (failure === 'store') return 'platform'
+  return failure === 'unusable' || failure === 'guards' ? 'unusable' : 'model'
+}
+
+/** A harmless message in place of these, to find out whether the model fails on them or on anything. */
+export const asGreeting = (messages: readonly MessageItem[]): MessageItem[] =>
+  messages.slice(0, 1).map(({ at, author, in: where }) => ({ at, author, in: where, text: 'Hello' }) as MessageItem)
+
+const keyPrefix = ({ place }: Scope): string => `watch-left-out/${place}/`
+
+export const deletedKey = (at: Ms, scope: Scope): string => `${keyPrefix(scope)}deleted/${at}`
 
 /** An edit gives the message another try. */
 export const unreadableKey = ({ at, editedAt = at }: ThreadMessage, scope: Scope): string =>
-  `${startOf(scope)}unreadable/${editedAt}`
+  `${keyPrefix(scope)}unreadable/${editedAt}`
 
+/** The keys of the channel's messages that were deleted or can't be read. */
 export const loadLeftOut = async (scope: Scope): Promise<Set<string>> =>
-  new Set(await scope.store.claims.keys(scope.workspace, startOf(scope)))
+  new Set(await scope.store.claims.keys(scope.workspace, keyPrefix(scope)))
 
 export const noteDeleted = (at: Ms, scope: Scope): Promise<boolean> =>
   scope.store.claims.claim(scope.workspace, deletedKey(at, scope), scope.now)
@@ -54,3 +85,6 @@ export async function giveUpOn(message: ThreadMessage, watch: WatchRow, scope: S
     ` from ${timeText(message.at, clock)}, because the language model keeps failing on it. If it reports an outage, please log that. It blocks deploys for a day.`,
   )
 }
+
+/** How long a replica may keep a reading to itself. It's renewed before each request to the model. */
+export const LEASE_MS = 2 * TIMEOUT_MS + 60_000
