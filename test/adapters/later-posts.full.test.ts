@@ -2,7 +2,7 @@
 // has a twin in which it shows.
 
 import { describe, expect, test } from 'vitest'
-import { storedReports } from '../../src/features/help/queries.ts'
+import { storedReports } from '../../src/features/help/report.ts'
 import { GUEST, markersIn, openSharingTeam, type SharingTeam } from './sharing-team.ts'
 import { textOf } from './watched-team.ts'
 

@@ -1,7 +1,7 @@
 // What a review needs of each platform without a model, through Bolt and discord.js. Both local servers check every payload's limits.
 
 import { describe, expect, test } from 'vitest'
-import { MOST_PHASES } from '../../src/values/outage/report.ts'
+import { MOST_PHASES } from '../../src/values/outage/types.ts'
 import { labelsOf, textOf } from './calendar.ts'
 import type { Seen } from './contract.ts'
 import type { Handle } from './discord/driver.ts'

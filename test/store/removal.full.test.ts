@@ -1,7 +1,7 @@
 // What goes when a person, a place or a workspace does, and what stays. The same on both engines.
 
 import { beforeEach, describe, expect, test } from 'vitest'
-import { storedReports } from '../../src/features/help/queries.ts'
+import { storedReports } from '../../src/features/help/report.ts'
 import { storedAnswers, storedCards } from '../../src/features/quiz/queries/answers.ts'
 import { storedSchedules } from '../../src/features/quiz/queries/schedules.ts'
 import type { StoreConfig } from '../../src/store/config.ts'

@@ -2,7 +2,7 @@
 
 import { copyFileSync, mkdirSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { storedReports } from '../../src/features/help/queries.ts'
+import { storedReports } from '../../src/features/help/report.ts'
 import { storedCards } from '../../src/features/quiz/queries/answers.ts'
 import { storedSchedules } from '../../src/features/quiz/queries/schedules.ts'
 import type { StoreConfig } from '../../src/store/config.ts'

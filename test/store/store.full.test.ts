@@ -1,7 +1,7 @@
 // What the store keeps, the same on both engines.
 
 import { beforeEach, describe, expect, test } from 'vitest'
-import { storedReports } from '../../src/features/help/queries.ts'
+import { storedReports } from '../../src/features/help/report.ts'
 import { storedAnswers, storedCards } from '../../src/features/quiz/queries/answers.ts'
 import { storedPosts } from '../../src/features/quiz/queries/posts.ts'
 import { storedSchedules } from '../../src/features/quiz/queries/schedules.ts'

@@ -33,8 +33,8 @@ export async function findHelp(question: string): Promise<HelpHit[]> {
   return best < MATCH.possible ? [] : hits.filter(({ score }) => score >= CLOSE * best).slice(0, MOST_BUTTONS)
 }
 
-/** Each of these has a subcommand of its own, which the reader and the language model call. */
-export const LIMITS = [
+/** What Nines can't do. Each of these has a subcommand of its own, which the reader and the language model call. */
+const LIMITS = [
   'live',
   'forecast',
   'act',
@@ -138,15 +138,13 @@ const limitSubcommand = (limit: Limit): Subcommand<Record<never, never>> =>
     run: async (_, context) => showEntry(await entriesWith(`no-${limit}`), context),
   })
 
-const options = {
-  ids: needed(passage, 'Ids of help entries'),
-  term: optional(plainText('id', 200, '/nines help'), 'Id of a term that may have been meant instead'),
-}
-
 export const entrySubcommands = {
   'help-entry': subcommand({
     about: 'Shows a help entry, and offers others',
-    options,
+    options: {
+      ids: needed(passage, 'Ids of help entries'),
+      term: optional(plainText('id', 200, '/nines help'), 'Id of a term that may have been meant instead'),
+    },
     hidden: 'plumbing',
     run: async ({ ids, term }, context): Promise<Reply> => showEntry(await entriesWith(ids), context, term),
   }),

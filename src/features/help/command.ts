@@ -1,4 +1,6 @@
 // /nines: help, the greeting, the asker's time zone, and which terms a message mentions.
+//
+// "/nines help slo log" gets a usage from usage.ts, and "/nines help who can see our incidents?" an entry of content/help from answers.ts.
 
 import { z } from 'zod'
 import { alias, REST, SHOW, wordOf } from '../../core/alias.ts'
@@ -218,17 +220,15 @@ function greeting(context: Context): HelpReply {
 async function setZone(given: string | undefined, context: Context): Promise<HelpReply> {
   const { asker, zones } = context
   if (given !== undefined) await zones.set(given)
-  const now = given ?? (await zones.get())
-  const there = asker.now
-    .toZonedDateTimeISO(now ?? 'UTC')
-    .toPlainTime()
-    .toString({ smallestUnit: 'minute' })
-  const field = { name: 'zone', label: 'Time zone', placeholder: 'Europe/Berlin', ...(now && { value: now }) }
+  const current = given ?? (await zones.get())
+  const localTime = asker.now.toZonedDateTimeISO(current ?? 'UTC').toPlainTime()
+  const there = localTime.toString({ smallestUnit: 'minute' })
+  const field = { name: 'zone', label: 'Time zone', placeholder: 'Europe/Berlin', ...(current && { value: current }) }
   return {
     private: true,
     blocks: compact([
-      now
-        ? text(`Your time zone is ${given ? 'now ' : ''}`, bold(now), `. It's ${there} there.`)
+      current
+        ? text(`Your time zone is ${given ? 'now ' : ''}`, bold(current), `. It's ${there} there.`)
         : text("I don't know your time zone yet."),
       !given &&
         context.form(
@@ -238,7 +238,7 @@ async function setZone(given: string | undefined, context: Context): Promise<Hel
           homeCall('zone'),
         ),
     ]),
-    answer: { type: 'zone', zone: now ?? null },
+    answer: { type: 'zone', zone: current ?? null },
   }
 }
 
@@ -261,19 +261,21 @@ function explain(message: string | undefined, context: Context): HelpReply {
 /** The entries with these ids, each in a line. Shared by its ids: a name by itself may be an ordinary word. */
 function terms(ids: readonly string[], context: Context): HelpReply {
   const entries = ids.flatMap((id) => context.library.concept(id) ?? [])
-  const [shown, rest] = [entries.slice(0, TERMS_SHOWN), entries.slice(TERMS_SHOWN)]
-  return {
-    ...(entries.length === 0 && { private: true }),
-    blocks:
-      entries.length === 0
-        ? [text("I didn't find any terms I know in that message."), ...helpButtons(context, 'All topics')]
-        : [
-            text(`I found ${plural(entries.length, 'term')} in that message:`),
-            list(shown.map(entryLine)),
-            ...(rest.length > 0 ? [text('Also: ', rest.map(({ title }) => title).join(', '), '.')] : []),
-            ...buttons(opens(entries.slice(0, 20), context)),
-          ],
+  const shown = entries.slice(0, TERMS_SHOWN)
+  const otherTitles = entries.slice(TERMS_SHOWN).map(({ title }) => title)
+  const reply: Omit<HelpReply, 'blocks'> = {
     answer: { type: 'terms', ids: [...ids] },
     ...(ids.length > 0 && { again: homeCall('terms', { ids: shown.map(({ id }) => id).join(' ') }) }),
   }
+  if (entries.length === 0) {
+    const blocks = [text("I didn't find any terms I know in that message."), ...helpButtons(context, 'All topics')]
+    return { private: true, blocks, ...reply }
+  }
+  const blocks = compact([
+    text(`I found ${plural(entries.length, 'term')} in that message:`),
+    list(shown.map(entryLine)),
+    otherTitles.length > 0 && text('Also: ', otherTitles.join(', '), '.'),
+    ...buttons(opens(entries.slice(0, 20), context)),
+  ])
+  return { blocks, ...reply }
 }

@@ -13,14 +13,10 @@ import { HELP_BUTTONS } from './buttons.ts'
 
 export const quietAnswer = z.strictObject({ type: z.literal('quiet') })
 
-export const privateRefusalReply = (reason: string, message: string, context: Context): Reply => ({
-  private: true,
-  blocks: [text(message)],
-  answer: { type: 'refusal', code: reason, message, example: context.typed('/nines help') },
-})
-
 /** A dead end leads to help. In a direct message nobody else will answer, so it gets something to try too. */
-function withWayOn(reply: Reply, context: Context, guesses: readonly (Button | undefined)[] = []): Reply {
+function deadEnd(message: string, context: Context, guesses: readonly (Button | undefined)[] = []): Reply {
+  const answer = { type: 'refusal', code: 'not-known', message, example: context.typed('/nines help') } as const
+  const reply: Reply = { private: true, blocks: [text(message)], answer }
   const isAlone = context.asker.direct && compact(guesses).length === 0
   const helpButton = (label: keyof typeof HELP_BUTTONS) => context.button(label, HELP_BUTTONS[label])
   return withParts(
@@ -49,8 +45,7 @@ export const quietSubcommands = {
     options: {},
     hidden: 'fixed',
     timeless: true,
-    run: (_, context) =>
-      withWayOn(privateRefusalReply('not-known', "Sorry, I can't do that, so I've changed nothing.", context), context),
+    run: (_, context) => deadEnd("Sorry, I can't do that, so I've changed nothing.", context),
   }),
   unsure: subcommand({
     about: 'Says that this is none of what it knows',
@@ -63,10 +58,7 @@ export const quietSubcommands = {
     run({ name, terms = '' }, context) {
       const named = terms.split(' ').flatMap((id) => context.library.entry(id) ?? [])
       const define = name === undefined ? undefined : context.button('Define it', defineCall(name))
-      return withWayOn(privateRefusalReply('not-known', dontKnowText(named), context), context, [
-        ...opens(named, context),
-        define,
-      ])
+      return deadEnd(dontKnowText(named), context, [...opens(named, context), define])
     },
   }),
 } as const

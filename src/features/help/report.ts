@@ -1,18 +1,40 @@
-// Reports of mistakes in entries and quiz questions: the form, a workspace's weekly post, and the operator's list.
+// Reports of mistakes in entries and quiz questions: their queries, the form, a workspace's weekly post, and the operator's list.
 
+import { randomBytes } from 'node:crypto'
 import { z } from 'zod'
 import type { Context } from '../../core/context.ts'
 import { needed, optional } from '../../core/option.ts'
-import { bold, code, list, type Reply, spans, text } from '../../core/reply.ts'
+import { bold, code, compact, list, type Reply, spans, text } from '../../core/reply.ts'
 import { WEEKLY } from '../../core/schedule/recurrence.ts'
 import { scheduleAnswerOf, type WeeklyPost, weeklySubcommand } from '../../core/schedule/weekly.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { cut } from '../../lib/format/text.ts'
-import type { ReportRow } from '../../store/schema.ts'
+import type { Db, Ms, ReportRow } from '../../store/schema.ts'
 import type { Store } from '../../store/store.ts'
+import { table } from '../../store/table.ts'
 import { plainText } from '../../values/literals.ts'
 import { reportCall } from '../concepts/calls.ts'
-import { storedReports } from './queries.ts'
+
+export function storedReports(db: Db) {
+  const reports = table(db, 'reports')
+  return {
+    /** Resolves to the id of the new report. */
+    async add({ text, suggestion, ...report }: Omit<ReportRow, 'id'>): Promise<string> {
+      const id = randomBytes(6).toString('hex')
+      await reports.add({ ...report, id, text: withoutNul(text), suggestion: withoutNul(suggestion) })
+      return id
+    },
+    /** A workspace's reports from `from` up to but not including `to`, oldest first. */
+    between: (workspace: string, from: Ms, to: Ms): Promise<ReportRow[]> =>
+      reports.select({ workspace }).where('at', '>=', from).where('at', '<', to).orderBy('at').orderBy('id').execute(),
+    /** Of all workspaces, newest first. */
+    all: (limit: number): Promise<ReportRow[]> =>
+      db.selectFrom('reports').selectAll().orderBy('at', 'desc').orderBy('id').limit(limit).execute(),
+  }
+}
+
+/** PostgreSQL's text can't hold a NUL. */
+const withoutNul = (text: string): string => text.replaceAll('\0', '')
 
 export const reportAnswer = z.strictObject({ type: z.literal('report'), id: z.string().nullable() })
 
@@ -27,7 +49,7 @@ export const report = subcommand({
     suggestion: optional({ ...plainText('correction', 2000, EXAMPLE), prose: true }, 'What it should say'),
   },
   async run({ about, text: wrong, suggestion }, context): Promise<Reply<z.infer<typeof reportAnswer>>> {
-    if (wrong === undefined) return ask(about, context, suggestion)
+    if (wrong === undefined) return reportForm(about, context, suggestion)
     const { workspace, place, person, now } = context.asker
     const reports = (await context.store()).use(storedReports)
     const id = await reports.add({
@@ -47,7 +69,7 @@ export const report = subcommand({
   },
 })
 
-const ask = (about: string, context: Context, suggestion = ''): Reply<z.infer<typeof reportAnswer>> => ({
+const reportForm = (about: string, context: Context, suggestion = ''): Reply<z.infer<typeof reportAnswer>> => ({
   private: true,
   blocks: [
     text('What did I get wrong?'),
@@ -90,9 +112,9 @@ export const weeklyReports: WeeklyPost = {
     const room = Math.floor(ROOM / 2 / shown.length)
     const items = shown.map(({ about, text: wrong, suggestion }) =>
       spans(
-        bold(oneLine(about, 60)),
-        `: "${oneLine(wrong, room)}"`,
-        suggestion && ` Suggested: "${oneLine(suggestion, room)}"`,
+        bold(excerpt(about, 60)),
+        `: "${excerpt(wrong, room)}"`,
+        suggestion && ` Suggested: "${excerpt(suggestion, room)}"`,
       ),
     )
     const lead = all.length === 1 ? 'Someone reported a mistake.' : `People reported ${all.length} mistakes.`
@@ -107,31 +129,28 @@ export const reports = {
 }
 export const reportsAnswer = scheduleAnswerOf('reports-weekly')
 
-function oneLine(words: string, most: number): string {
+function excerpt(words: string, most: number): string {
   const line = words.replace(/\s+/g, ' ')
   return line.length > most ? `${cut(line, most - 1)}…` : line
 }
 
-const MOST = 500
+const MOST_PRINTED = 500
 
 /** One paragraph a report: when, about what, by whom, the sentence, and what it should say. */
 export function reportText({ id, at, workspace, place, person, about, text, suggestion }: ReportRow): string {
   const when = Temporal.Instant.fromEpochMilliseconds(at).toString({ smallestUnit: 'minute' })
   const by = person === '' ? 'somebody' : person
   const indented = (words: string): string => words.replaceAll('\n', '\n           ')
-  return (
-    [
-      `${when}  ${about}  (${id}; ${by} in ${workspace} ${place})`,
-      `  wrong:   ${indented(text)}`,
-      ...(suggestion === '' ? [] : [`  better:  ${indented(suggestion)}`]),
-    ]
-      .join('\n')
-      // Control characters would be commands to the operator's terminal.
-      .replace(/(?!\n)\p{Cc}/gu, '')
-  )
+  const lines = compact([
+    `${when}  ${about}  (${id}; ${by} in ${workspace} ${place})`,
+    `  wrong:   ${indented(text)}`,
+    suggestion && `  better:  ${indented(suggestion)}`,
+  ])
+  // Control characters would be commands to the operator's terminal.
+  return lines.join('\n').replace(/(?!\n)\p{Cc}/gu, '')
 }
 
 export async function printReports(store: Store, out: NodeJS.WritableStream): Promise<void> {
-  const all = await store.use(storedReports).all(MOST)
+  const all = await store.use(storedReports).all(MOST_PRINTED)
   out.write(all.length === 0 ? 'No reports.\n' : `${all.map(reportText).join('\n\n')}\n`)
 }

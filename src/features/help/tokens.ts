@@ -110,16 +110,16 @@ async function create(context: Context, scope: Scope): Promise<TokensReply> {
     throw new Refusal('too-many', `You have ${MOST_OWNED} tokens here already. Revoke one first.`, EXAMPLE)
   const owner = { ...inPlace(asker), person: asker.person, at: asker.now.epochMilliseconds, scope }
   const token = await withStore(context, ({ tokens }) => tokens.create(owner))
-  const made = toJson({ ...owner, hash: hashToken(token) })
+  const created = toJson({ ...owner, hash: hashToken(token) })
   return {
     private: true,
     blocks: [
       text(bold('Copy your token now'), ", because I won't show it again."),
       { kind: 'code', text: token },
-      text(...powerSpans(scope, made.ends), ' Its id is ', code(made.id), '.'),
+      text(...powerSpans(scope, created.ends), ' Its id is ', code(created.id), '.'),
       ...buttons([context.button('All tokens', LIST)]),
     ],
-    answer: { type: 'tokens', token, tokens: [made] },
+    answer: { type: 'tokens', token, tokens: [created] },
   }
 }
 

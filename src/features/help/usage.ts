@@ -4,7 +4,7 @@ import { type Command, findCommand, findSubcommand, isAskable } from '../../core
 import type { Context } from '../../core/context.ts'
 import { readExample } from '../../core/grammar/command-line.ts'
 import { subcommandNamed, typedNames } from '../../core/grammar/subcommand-names.ts'
-import { bold, code, compact, list, type Reply, spans, text } from '../../core/reply.ts'
+import { type Block, bold, code, compact, list, type Reply, spans, text } from '../../core/reply.ts'
 import { unlessRefused } from '../../lib/refusal.ts'
 
 const MOST_EXAMPLES = 8
@@ -12,23 +12,14 @@ const MOST_EXAMPLES = 8
 const formOf = (line: string, { commands }: Context): string | undefined =>
   unlessRefused(() => readExample(line, commands))?.form
 
-const wordOf = (line: string): string | undefined => line.split(' ')[1]
+/** The "log" of "/slo log 20m". */
+const secondWord = (line: string): string | undefined => line.split(' ')[1]
 
-function usageReply(
-  name: string,
-  about: string,
-  lines: readonly string[],
-  { typed }: Context,
-  more?: Reply['blocks'][number],
-): Reply {
-  const examples = [...new Set(lines.map(typed))].slice(0, MOST_EXAMPLES)
+function usageReply(name: string, about: string, lines: readonly string[], { typed }: Context, footer?: Block): Reply {
+  const examples = [...new Set(lines.map(typed))].slice(0, MOST_EXAMPLES).map((line) => spans(code(line)))
   return {
     private: true,
-    blocks: compact([
-      text(bold(name), `: ${about}. For example:`),
-      list(examples.map((line) => spans(code(line)))),
-      more,
-    ]),
+    blocks: compact([text(bold(name), `: ${about}. For example:`), list(examples), footer]),
     answer: { type: 'help' },
   }
 }
@@ -39,7 +30,7 @@ function usageByJob({ name, about, subcommands, groups, usage = [] }: Command, {
   const rows = [...Map.groupBy(listed, ([, { job = '' }]) => job)].map(([job, members]) => {
     const names = members.map(([each]) => each)
     const [first = ''] = names
-    const example = usage.find((line) => names.includes(wordOf(line) ?? '')) ?? subcommands[first]?.example
+    const example = usage.find((line) => names.includes(secondWord(line) ?? '')) ?? subcommands[first]?.example
     return spans(bold(job), `: ${names.join(', ')}. Try `, code(typed(example ?? `/${name} ${first}`)))
   })
   return {
@@ -61,28 +52,34 @@ function commandUsage(command: Command, context: Context): Reply {
   const lines = usage ?? [...firsts.flatMap((each) => each.slice(0, 1)), ...examples]
   const names = typedNames(command).filter((each) => each !== usual)
   const line = `/${name} ${names[0]} help`
-  const more = text(`You can use ${names.join(', ')}. Each has its own help, as in `, code(context.typed(line)))
-  return usageReply(name, about, lines, context, names[0] ? more : undefined)
+  const footer = text(`You can use ${names.join(', ')}. Each has its own help, as in `, code(context.typed(line)))
+  return usageReply(name, about, lines, context, names[0] ? footer : undefined)
+}
+
+/** The usage for the word after a command, which may be a group, a subcommand or an alias. Undefined if it's none of those. */
+function wordUsage(command: Command, word: string, context: Context): Reply | undefined {
+  const { name, usage = [], examples, groups = {} } = command
+  const title = `${name} ${word}`
+  const allLines = [...usage, ...examples]
+  const withWord = allLines.filter((line) => secondWord(line) === word)
+  if (Object.hasOwn(groups, word)) return usageReply(title, groups[word]?.about ?? '', withWord, context)
+
+  const form =
+    formOf(withWord[0] ?? '', context) ?? subcommandNamed(command, word) ?? formOf(`/${title}`, context) ?? ''
+  const subcommand = findSubcommand([command], { command: name, form })
+  // Any unknown word parses as a value of the usual subcommand.
+  if (!subcommand || (form === command.usual && word !== form)) return undefined
+  const example = subcommand.example ?? (!subcommand.hidden && `/${name} ${form}`)
+  const lines = compact([example, ...allLines]).filter((line) => formOf(line, context) === form)
+  if (lines.length === 0) return undefined
+  const options = word === form && isAskable(subcommand) ? Object.keys(subcommand.options) : []
+  const footer = options.length > 1 ? text(`You can also give values by name: ${options.join(', ')}.`) : undefined
+  return usageReply(title, subcommand.about, lines, context, footer)
 }
 
 /** The usage for words such as "slo" or "slo log". Undefined if they name no command. */
 export function usageOf(words: string, context: Context): Reply | undefined {
-  const [name = '', word = ''] = words.toLowerCase().replace(/^\//, '').split(' ')
+  const [name = '', word] = words.toLowerCase().replace(/^\//, '').split(' ')
   const command = findCommand(context.commands, name)
-  if (!command || word === '') return command && commandUsage(command, context)
-  const { usage = [], examples, groups = {} } = command
-  const all = [...usage, ...examples]
-  const spelled = all.filter((line) => wordOf(line) === word)
-  if (Object.hasOwn(groups, word)) return usageReply(`${name} ${word}`, groups[word]?.about ?? '', spelled, context)
-  const form =
-    formOf(spelled[0] ?? '', context) ?? subcommandNamed(command, word) ?? formOf(`/${name} ${word}`, context) ?? ''
-  const subcommand = findSubcommand([command], { command: name, form })
-  const own = compact([subcommand?.example ?? (!subcommand?.hidden && `/${name} ${form}`), ...all]).filter(
-    (line) => formOf(line, context) === form,
-  )
-  if (!subcommand || own.length === 0 || (form === command.usual && word !== form))
-    return commandUsage(command, context)
-  const options = word === form && isAskable(subcommand) ? Object.keys(subcommand.options) : []
-  const named = text(`You can also give values by name: ${options.join(', ')}.`)
-  return usageReply(`${name} ${word}`, subcommand.about, own, context, options[1] ? named : undefined)
+  return command && ((word && wordUsage(command, word, context)) || commandUsage(command, context))
 }

@@ -1,14 +1,13 @@
 // An incident as a row of a table has it: exact times and one impact, or several phases of those.
 
 import { isDeepStrictEqual } from 'node:util'
+import { fractionOf } from '../../lib/math/fraction.ts'
 import { compare, mul, type Ratio, ratio, sum } from '../../lib/math/rational.ts'
 import type { SomeFields } from '../../store/incident-fields.ts'
 import type { Counted } from '../../store/record.ts'
 import type { Flag, Ms } from '../../store/schema.ts'
 import { todayOf } from '../../values/day.ts'
-import { fractionOf } from '../../values/outage/impact.ts'
-import { badWhen, MOST_PHASES } from '../../values/outage/report.ts'
-import type { Outage } from '../../values/outage/types.ts'
+import { badWhen, MOST_PHASES, type Outage } from '../../values/outage/types.ts'
 import { exact } from '../../values/scan/numbers.ts'
 import { localOf } from '../../values/time.ts'
 import type { Clock } from '../../values/types.ts'

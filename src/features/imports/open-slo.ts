@@ -3,7 +3,7 @@
 import { toNumber } from '../../lib/math/rational.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { type Indicator, inEverySpelling, parseIndicator } from '../prometheus/indicator.ts'
-import { allHoursText } from '../slos/hours/all-hours.ts'
+import { allHoursText } from '../slos/hours/text.ts'
 import { isCalendar, targetAsRatio, windowDays } from '../slos/objective.ts'
 import { TRAFFIC_ANNOTATION } from '../slos/traffic.ts'
 import { SERVICE_ANNOTATION } from './read/slo-files.ts'

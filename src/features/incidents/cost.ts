@@ -13,7 +13,8 @@ import { accountOf, type Budget, computeBudget, incidentCosts } from '../slos/bu
 import { asMeasured, spentBy } from '../slos/ledger.ts'
 import { incidentOfBurn, measuredUntil, scrapedBy, sightOf } from '../slos/measured/cost.ts'
 import { fittingBurns, hasExactTimes, LAG_MS } from '../slos/measured/match.ts'
-import { BRIEF_WAIT_MS, loadSeries, type Problem, type Series } from '../slos/measured/series.ts'
+import type { Problem, Series } from '../slos/measured/measure.ts'
+import { BRIEF_WAIT_MS, loadSeries } from '../slos/measured/series.ts'
 import { isCalendar, objectiveUntil, periodAt } from '../slos/objective.ts'
 import { objectiveOf } from './budget.ts'
 

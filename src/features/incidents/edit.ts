@@ -12,7 +12,7 @@ import type { Edit, Entry, Incident, Named, TimedPhase } from '../../store/recor
 import type { Ms } from '../../store/schema.ts'
 import { yesOrNo } from '../../values/choice.ts'
 import { readChange } from '../../values/outage/options.ts'
-import { badWhen } from '../../values/outage/report.ts'
+import { badWhen } from '../../values/outage/types.ts'
 import { DAY_MS } from '../../values/time.ts'
 import type { Clock } from '../../values/types.ts'
 import { untilSaved } from '../record/change.ts'

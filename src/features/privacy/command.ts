@@ -4,14 +4,13 @@
 
 import { z } from 'zod'
 import { quizCall } from '../../core/call.ts'
-import type { Context } from '../../core/context.ts'
+import { type Context, withStore } from '../../core/context.ts'
 import { optional } from '../../core/option.ts'
 import { type Block, buttons, code, compact, type Reply, text } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import type { Thread } from '../../core/thread.ts'
 import { plural } from '../../lib/format/numbers.ts'
 import { listText } from '../../lib/format/text.ts'
-import { unlessSlow } from '../../store/attempt.ts'
 import type { Store } from '../../store/store.ts'
 import { namedChoice } from '../../values/choice.ts'
 import { storedTerms } from '../concepts/team/queries.ts'
@@ -49,12 +48,6 @@ const QUESTIONS = {
   on: 'Should I show you on the boards again?',
   delete: "Should I delete all that I store about you? That can't be undone.",
 }
-
-/** Platforms wait three seconds for an answer. */
-const STORE_TIMEOUT_MS = 1800
-
-const withStore = <T>({ store }: Context, use: (store: Store) => Promise<T>): Promise<T> =>
-  unlessSlow(STORE_TIMEOUT_MS, store().then(use))
 
 export const privacy = subcommand({
   about: 'Hides you from the boards (off), shows you again (on), or deletes what I store about you',

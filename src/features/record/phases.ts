@@ -1,12 +1,11 @@
 // Builds an incident's phases from stated values, and keeps them in order.
 
 import { isDeepStrictEqual } from 'node:util'
+import { fractionOf } from '../../lib/math/fraction.ts'
 import type { Figures, Impact, Phase, TimedPhase } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { todayOf } from '../../values/day.ts'
-import { fractionOf } from '../../values/outage/impact.ts'
-import { badWhen, MOST_PHASES } from '../../values/outage/report.ts'
-import type { Outage } from '../../values/outage/types.ts'
+import { badWhen, MOST_PHASES, type Outage } from '../../values/outage/types.ts'
 import { DAY_MS } from '../../values/time.ts'
 import type { Clock } from '../../values/types.ts'
 import { EVERYTHING, isOpen, isRunning, LATE_MS, largerImpact, type Sized, spellOf, startOf } from './size.ts'

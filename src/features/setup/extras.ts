@@ -11,17 +11,16 @@ import { NEVER_WAITS } from '../record/approvers.ts'
 import { APPROVERS_EXAMPLE } from '../slos/policies.ts'
 import { isAmong, mayWatch } from './facts.ts'
 import { type ItemOf, typed } from './items.ts'
-import { mayTakeSteps } from './plan.ts'
-import { channelsText } from './words.ts'
+import { channelsText, mayTakeSteps } from './plan.ts'
 
 const OPERATOR = 'Whoever runs me can set '
+const NEEDS_API = spans('Whoever runs me has to set ', code('NINES_API_PORT'), ' for that.')
 
 export const zoneItem: ItemOf = (setup) => {
   if (setup.zone !== undefined) return undefined
   return {
     id: 'zone',
     title: 'Time zone',
-    isLeft: false,
     text: spans("I don't know yours, so I'll ask before I schedule anything."),
     note: spans('Everybody sets their own, as in ', typed(setup, '/nines zone Europe/Berlin')),
   }
@@ -29,7 +28,7 @@ export const zoneItem: ItemOf = (setup) => {
 
 export const modelItem: ItemOf = ({ turn: { context } }) => {
   const { model } = context
-  const item = { id: 'model', title: 'Language model', isLeft: false }
+  const item = { id: 'model', title: 'Language model' }
   if (!model)
     return {
       ...item,
@@ -53,7 +52,7 @@ export const modelItem: ItemOf = ({ turn: { context } }) => {
 
 export const prometheusItem: ItemOf = (setup) => {
   const { hasPrometheus, teams, turn } = setup
-  const item = { id: 'prometheus', title: 'Prometheus', isLeft: false }
+  const item = { id: 'prometheus', title: 'Prometheus' }
   if (!hasPrometheus)
     return {
       ...item,
@@ -83,15 +82,16 @@ export const alertsItem: ItemOf = (setup) => {
   // A direct chat gets no token, unless it's the console.
   const isOffered = turn.slos.length > 0 && setup.here
   if (!mayTakeSteps(setup) || (alertTokens.length === 0 && !isOffered)) return undefined
-  const item = { id: 'alerts', title: 'Alerts', isLeft: false }
+  const item = { id: 'alerts', title: 'Alerts' }
   if (alertTokens.length === 0)
     return {
       ...item,
       text: spans('Your monitoring can tell me of outages that nobody reports. This channel has no token for that.'),
-      note: spans('Whoever runs me has to set ', code('NINES_API_PORT'), ' for that.'),
+      note: NEEDS_API,
       next: { label: 'Get a token for alerts', call: FOR_ALERTS },
     }
-  const [{ ignoredAt, ignoredFor } = {}] = alertTokens.toSorted((a, b) => (b.ignoredAt ?? 0) - (a.ignoredAt ?? 0))
+  const [latest] = alertTokens.toSorted((a, b) => (b.ignoredAt ?? 0) - (a.ignoredAt ?? 0))
+  const { ignoredAt, ignoredFor } = latest ?? {}
   const ignored =
     ignoredAt &&
     ignoredFor &&
@@ -111,7 +111,6 @@ export const actionsItem: ItemOf = (setup) => {
   return {
     id: 'actions',
     title: 'Actions',
-    isLeft: false,
     text: spans(
       'I remind the owner of an action that has a due day',
       muted.length > 0 ? `, but reminders are off in ${channelsText(muted)}.` : '.',
@@ -126,7 +125,7 @@ export const actionsItem: ItemOf = (setup) => {
 export const approversItem: ItemOf = (setup) => {
   const { approvers, isAdmin, teams, turn } = setup
   if (teams.length === 0 || !turn.viewer.readsWorkspace) return undefined
-  const item = { id: 'approvers', title: 'Approvers', isLeft: false }
+  const item = { id: 'approvers', title: 'Approvers' }
   if (approvers.length > 0)
     return {
       ...item,
@@ -150,8 +149,7 @@ export const gateItem: ItemOf = (setup) => {
   return {
     id: 'gate',
     title: 'Deploy gate',
-    isLeft: false,
     text: spans('A policy only stops a pipeline that asks me, with a token from ', typed(setup, '/nines token'), '.'),
-    note: spans('Whoever runs me has to set ', code('NINES_API_PORT'), ' for that.'),
+    note: NEEDS_API,
   }
 }

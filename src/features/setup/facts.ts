@@ -8,13 +8,23 @@ import type { FoundChannel } from '../../core/platform/watching.ts'
 import { unlessRefused } from '../../lib/refusal.ts'
 import { ifAnswered } from '../../lib/runtime/timeout.ts'
 import { WORKSPACE } from '../../store/audience.ts'
-import type { PlaceRow, SloRow, TokenRow, WatchRow } from '../../store/schema.ts'
+import type { Db, PlaceRow, ScheduleRow, SloRow, TokenRow, WatchRow, WeeklyRow } from '../../store/schema.ts'
+import { table } from '../../store/table.ts'
 import { watchQueries } from '../../store/watches.ts'
 import { approversOf } from '../record/approvers.ts'
 import type { Turn } from '../record/confirmation.ts'
 import { openReader } from '../record/reader.ts'
 import type { Policy } from '../slos/policies.ts'
-import { setupQueries } from './queries.ts'
+
+/** These know nothing of who may see a row. */
+export const setupQueries = (db: Db) => ({
+  publicPlaces: (workspace: string): Promise<PlaceRow[]> =>
+    table(db, 'places').select({ workspace, visibility: 'public' }).orderBy('name').execute(),
+  posts: (workspace: string): Promise<WeeklyRow[]> => table(db, 'weeklyPosts').select({ workspace }).execute(),
+  quizzes: (workspace: string): Promise<ScheduleRow[]> => table(db, 'schedules').select({ workspace }).execute(),
+  /** False if the channel has that post already. */
+  addPost: async (row: WeeklyRow): Promise<boolean> => (await table(db, 'weeklyPosts').add(row)) > 0,
+})
 
 /** A large workspace's list has many pages. */
 const LIST_WAITS_MS = 8000
@@ -33,7 +43,7 @@ export interface Team extends Channel {
 }
 
 /** A weekly post, a monthly one or a quiz. */
-export interface Scheduled extends Channel {
+interface Scheduled extends Channel {
   readonly kind: string
   readonly isPaused: boolean
 }

@@ -10,24 +10,28 @@ import { weeklyPost } from '../reports/weekly.ts'
 import type { Policy } from '../slos/policies.ts'
 import { type Channel, isAmong, mayWatch, QUIZ, type Setup, scheduledAs, type Team } from './facts.ts'
 import {
+  channelsText,
+  DOES,
   hasCompanyReport,
   lackingPost,
+  MOST_NAMED,
   openSteps,
   type Plan,
   type Step,
+  someText,
   stepsCall,
   USUAL_MINIMUM,
   unwatched,
+  usualTimeText,
 } from './plan.ts'
 import { TRACK_EXAMPLE } from './track.ts'
-import { channelsText, DOES, MOST_NAMED, someText, timeText } from './words.ts'
 
 export interface Item {
   /** Its name in JSON. */
   readonly id: string
   readonly title: string
   /** Somebody in the chat still has to do something about it. */
-  readonly isLeft: boolean
+  readonly isLeft?: boolean
   readonly text: Text
   readonly note?: Text
   readonly next?: Maybe<{ readonly label: string; readonly call: Call }>
@@ -50,8 +54,8 @@ export const upgradeItem: ItemOf = (setup) => {
     label: 'Open this channel',
     call: sloCall('share', { what: 'reviews' }),
   }
-  const isWatched = (channel: Channel): number => Number(isAmong(watched(setup), channel))
-  const watchedFirst = closed.byUpgrade.toSorted((a, b) => isWatched(b) - isWatched(a))
+  const rank = (channel: Channel): number => (isAmong(watched(setup), channel) ? 0 : 1)
+  const watchedFirst = closed.byUpgrade.toSorted((a, b) => rank(a) - rank(b))
   return {
     id: 'closed',
     title: 'Closed since the upgrade',
@@ -73,14 +77,11 @@ export const upgradeItem: ItemOf = (setup) => {
 function teamsText(teams: readonly Team[]): string {
   const count = teams.reduce((sum, { slos }) => sum + slos.length, 0)
   if (teams.length > MOST_NAMED) return `${plural(count, 'SLO')} in ${teams.length} teams: ${channelsText(teams)}.`
-  const each = teams.map(
-    ({ slos, label }) =>
-      `${someText(
-        slos.map(({ name }) => name),
-        4,
-      )} in ${label}`,
-  )
-  return `${each.join('; ')}.`
+  const byTeam = teams.map(({ slos, label }) => {
+    const names = slos.map(({ name }) => name)
+    return `${someText(names, 4)} in ${label}`
+  })
+  return `${byTeam.join('; ')}.`
 }
 
 /** The open channels that the bot is in, and that may be a team's. */
@@ -93,7 +94,7 @@ function withoutSlo(setup: Setup): Channel[] {
 export const sloItem: ItemOf = (setup) => {
   const { teams, sharedSlos, closed, here, turn } = setup
   const hasNone = turn.slos.length === 0
-  const bare = hasNone ? [] : withoutSlo(setup)
+  const lackingSlo = hasNone ? [] : withoutSlo(setup)
   const shared = someText(sharedSlos.map(({ name }) => name))
   const how = spans("Each team saves its own. In a team's channel, type ", typed(setup, TRACK_EXAMPLE))
   const mayAddHere = here !== undefined && !isAmong(teams, here) && !isWorthWatching(here.name)
@@ -104,7 +105,7 @@ export const sloItem: ItemOf = (setup) => {
     text: hasNone
       ? spans('I see none from here. ', ...how)
       : spans(compact([teams.length > 0 && teamsText(teams), shared && `Other channels share ${shared}.`]).join(' ')),
-    note: spans(bare.length > 0 && `I see no SLO in ${channelsText(bare)}. `, ...(hasNone ? [] : how)),
+    note: spans(lackingSlo.length > 0 && `I see no SLO in ${channelsText(lackingSlo)}. `, ...(hasNone ? [] : how)),
     next: mayAddHere && { label: 'Add SLOs here', call: homeCall('track') },
   }
 }
@@ -187,11 +188,11 @@ function workspacePolicyText({ minimum }: Policy): string {
 
 export const policyItem: ItemOf = (setup, plan) => {
   const { teams, workspacePolicy } = setup
-  const own = teams.flatMap(({ label, policy }) => (policy ? `${label} (${minimumText(policy)})` : []))
-  const isUnbound = !workspacePolicy && (teams.length === 0 || own.length < teams.length)
+  const teamPolicies = teams.flatMap(({ label, policy }) => (policy ? `${label} (${minimumText(policy)})` : []))
+  const isUnbound = !workspacePolicy && (teams.length === 0 || teamPolicies.length < teams.length)
   const sentences = compact([
     workspacePolicy ? workspacePolicyText(workspacePolicy) : 'The workspace has none.',
-    own.length > 0 && `Teams have their own in ${someText(own)}.`,
+    teamPolicies.length > 0 && `Teams have their own in ${someText(teamPolicies)}.`,
     isUnbound && 'A team without one may deploy until its budget is spent.',
     isUnbound && plan.policy.length > 0 && `I can ${DOES.policy(plan.policy)}.`,
   ])
@@ -241,7 +242,7 @@ export const postsItem: ItemOf = (setup, plan) => {
   const sentences = compact([
     ...scheduledText('The weekly post', weeklyPost.kind, setup),
     ...scheduledText('The monthly report', monthlyPost.kind, setup),
-    offers.length > 0 && `At ${timeText(setup.zone)}, I can ${offers.join(', and ')}.`,
+    offers.length > 0 && `At ${usualTimeText(setup.zone)}, I can ${offers.join(', and ')}.`,
   ])
   const hasTeams = setup.teams.length > 0
   const nothing = hasTeams ? 'I see none from here.' : "Once I see a team's SLO, I can post its budgets and its report."
@@ -257,7 +258,7 @@ export const postsItem: ItemOf = (setup, plan) => {
 
 export const quizItem: ItemOf = (setup, plan) => {
   const current = scheduledText('A daily question', QUIZ, setup)
-  const offer = plan.quiz.length > 0 && `At ${timeText(setup.zone)}, I can ${DOES.quiz(plan.quiz)}.`
+  const offer = plan.quiz.length > 0 && `At ${usualTimeText(setup.zone)}, I can ${DOES.quiz(plan.quiz)}.`
   return {
     id: 'quiz',
     title: 'Quiz',
@@ -275,7 +276,6 @@ export const closedItem: ItemOf = (setup) => {
   return {
     id: 'closed-by-choice',
     title: 'Closed channels',
-    isLeft: false,
     text: spans(`Members have closed ${channelsText(byChoice)}, so what's written there stays there.`),
     note: spans('A member there can open one with ', typed(setup, '/slo share reviews')),
   }

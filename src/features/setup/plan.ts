@@ -1,10 +1,12 @@
-// Works out what each step of the setup would do if the asker pressed its button now.
+// Works out and words what each step of the setup would do if the asker pressed its button now.
 
 import { isPattern } from '../../assistant/watching/watch.ts'
 import { worthWatching } from '../../assistant/watching/watch-many.ts'
 import { OPEN } from '../../core/access/rules.ts'
 import { digestOf } from '../../core/buttons.ts'
 import { type Call, homeCall } from '../../core/call.ts'
+import { listText } from '../../lib/format/text.ts'
+import { zoneLabel } from '../../lib/format/zone.ts'
 import { ifAnswered } from '../../lib/runtime/timeout.ts'
 import { WORKSPACE } from '../../store/audience.ts'
 import { monthlyPost } from '../reports/monthly.ts'
@@ -102,3 +104,26 @@ export const isAsNamed = (steps: readonly Step[], terms: string, plan: Plan): bo
 
 export const stepsCall = (steps: readonly Step[], plan: Plan): Call =>
   homeCall('take-steps', { steps: steps.join(';'), terms: termsOf(steps, plan) })
+
+export const MOST_NAMED = 6
+
+/** Such as "a, b and 5 more". */
+export const someText = (names: readonly string[], most = MOST_NAMED): string =>
+  listText(names.length > most ? [...names.slice(0, most - 1), `${names.length - most + 1} more`] : names)
+
+export function channelsText(channels: readonly Channel[], most = MOST_NAMED): string {
+  const labels = channels.map(({ label }) => label)
+  return someText(labels, most)
+}
+
+export const usualTimeText = (zone: string | undefined): string =>
+  zone ? `${USUAL_TIME} ${zoneLabel(zone)}` : USUAL_TIME
+
+/** What a step has the bot do from then on, to follow "I'll" or "I can". */
+export const DOES: Readonly<Record<Step, (channels: readonly Channel[]) => string>> = {
+  watch: (channels) => `watch ${channelsText(channels, channels.length)}`,
+  policy: (channels) => `say no to a deploy below ${USUAL_MINIMUM}% of a budget left, for ${channelsText(channels)}`,
+  weekly: (channels) => `post the error budgets on Mondays in ${channelsText(channels)}`,
+  monthly: (channels) => `post last month's report on the 1st in ${channelsText(channels)}`,
+  quiz: (channels) => `ask a quiz question on weekdays in ${channelsText(channels)}`,
+}

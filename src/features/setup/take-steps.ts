@@ -1,11 +1,13 @@
 // The buttons of the setup's checklist. A press takes one step or several, and its reply says what was done and what's left.
 
+import pLimit from 'p-limit'
 import { watchMany } from '../../assistant/watching/watch-many.ts'
 import { asAskerIn } from '../../core/access/viewer.ts'
 import { type Call, homeCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import { optional } from '../../core/option.ts'
-import { buttons, code, compact, type Reply, text } from '../../core/reply.ts'
+import { mayHaveOutsiders, type Poster } from '../../core/platform/adapter.ts'
+import { type Block, buttons, code, compact, type Reply, text } from '../../core/reply.ts'
 import { offerAlwaysAnswer } from '../../core/run/outsiders.ts'
 import { postButton } from '../../core/schedule/jobs.ts'
 import { subcommand } from '../../core/subcommand.ts'
@@ -17,11 +19,15 @@ import type { ValueKind } from '../../values/kind.ts'
 import { plainText } from '../../values/literals.ts'
 import { daily } from '../quiz/daily/settings.ts'
 import type { Turn } from '../record/confirmation.ts'
+import { monthlyPost } from '../reports/monthly.ts'
+import { weeklyPost } from '../reports/weekly.ts'
 import { checkDecider } from '../slos/choose.ts'
 import { policy } from '../slos/policy.ts'
 import { checklist } from './checklist.ts'
-import { type Channel, isAmong, loadSetup } from './facts.ts'
+import { type Channel, isAmong, loadSetup, setupQueries } from './facts.ts'
 import {
+  channelsText,
+  DOES,
   isAsNamed,
   openSteps,
   type Plan,
@@ -31,9 +37,64 @@ import {
   termsOf,
   USUAL_MINIMUM,
   USUAL_TIME,
+  usualTimeText,
 } from './plan.ts'
-import { announce, startPosts } from './start-posts.ts'
-import { channelsText, DOES, timeText } from './words.ts'
+
+const POSTS = [
+  { step: 'weekly', post: weeklyPost, day: 'mon', what: 'the error budgets on Mondays', off: '/slo weekly off' },
+  { step: 'monthly', post: monthlyPost, day: '1', what: "last month's report on the 1st", off: '/slo monthly off' },
+] as const
+type Kind = (typeof POSTS)[number]
+
+/** With a platform's limit of about 50 lookups a minute, more at once would only wait. */
+const AT_ONCE = 5
+
+/** How a step went in one channel. */
+interface Outcome {
+  readonly channel: Channel
+  /** A sentence on why it failed, if it did. */
+  readonly why?: string | undefined
+}
+
+const posterOf = ({ context }: Turn): Poster | undefined => context.messageReader?.watcher.poster
+
+/** Resolves to whether the post may have arrived. */
+async function announce(place: string, what: string, blocks: readonly Block[], turn: Turn): Promise<boolean> {
+  const reply = { blocks, answer: { type: 'setup-notice' } } as const
+  const sent = await posterOf(turn)?.post(turn.workspace, place, reply, `setup-${what}-${turn.now}`)
+  return sent?.outcome === 'posted' || sent?.outcome === 'unknown'
+}
+
+function noticeOf(kinds: readonly Kind[], zone: string, { context }: Turn): Block {
+  const what = kinds.map((kind) => kind.what).join(', and ')
+  const ways = kinds.flatMap(({ off }, index) => [index > 0 && ' and ', code(context.typed(off))])
+  const lead = `${mention(context.asker.person)} has asked me to post here at ${usualTimeText(zone)}: ${what}.`
+  return text(lead, ' You can stop that with ', ...ways)
+}
+
+/** False if somebody was faster. */
+function schedule(place: string, { post, day }: Kind, zone: string, turn: Turn): Promise<boolean> {
+  const { workspace, now, store, context } = turn
+  const time = { day, time: USUAL_TIME, zone }
+  const unsent = { nextAt: post.rhythm.next(time, now).at, sentAt: 0, coveredUntil: 0, reason: null, failures: 0 }
+  return store
+    .use(setupQueries)
+    .addPost({ workspace, place, kind: post.kind, setBy: context.asker.person, ...time, ...unsent })
+}
+
+/** It never replaces a schedule, and keeps none in a channel that couldn't be told who has set it and how to stop it. */
+async function startIn(channel: Channel, wanted: readonly Kind[], zone: string, turn: Turn): Promise<Outcome> {
+  const { workspace, store, viewer } = turn
+  const { place } = channel
+  const poster = posterOf(turn)
+  if (place !== viewer.place && poster && (await mayHaveOutsiders(poster, { workspace, place })))
+    return { channel, why: 'Another company may be reading along, so that has to be set up there.' }
+  const added: Kind[] = []
+  for (const kind of wanted) if (await schedule(place, kind, zone, turn)) added.push(kind)
+  if (added.length === 0 || (await announce(place, 'posts', [noticeOf(added, zone, turn)], turn))) return { channel }
+  for (const { post } of added) await store.weeklyPosts.remove({ workspace, place, kind: post.kind })
+  return { channel, why: "I couldn't post there just now. Check that I'm in it, and try again." }
+}
 
 const EXAMPLE = '/nines setup'
 const TIMED: readonly Step[] = ['weekly', 'monthly', 'quiz']
@@ -78,13 +139,8 @@ function zoneForm(steps: readonly Step[], plan: Plan, context: Context): Reply {
   return { private: true, blocks: [form], answer: { type: 'review-form' } }
 }
 
-interface Failure {
-  readonly channel: Channel
-  readonly why?: string | undefined
-}
-
 /** One line for each reason. */
-const failureLines = (what: string, failures: readonly Failure[]): string[] =>
+const failureLines = (what: string, failures: readonly Outcome[]): string[] =>
   [...Map.groupBy(failures, ({ why }) => why)].map(([why, some]) => {
     const channels = some.map(({ channel }) => channel)
     return `${what} ${channelsText(channels, channels.length)}. ${why}`
@@ -93,7 +149,7 @@ const failureLines = (what: string, failures: readonly Failure[]): string[] =>
 async function takeWatch(channels: readonly Channel[], { context }: Turn): Promise<string[]> {
   const outcomes = (await watchMany(channels, context)).map((each) => ({ ...each, channel: each.source as Channel }))
   const { on = [], queued = [], failed = [] } = Object.groupBy(outcomes, ({ state }) => state)
-  const named = (some: readonly Failure[]): string => channelsText(some.map(({ channel }) => channel))
+  const named = (some: readonly Outcome[]): string => channelsText(some.map(({ channel }) => channel))
   return compact([
     on.length > 0 && `I now watch ${named(on)}.`,
     queued.length > 0 &&
@@ -108,65 +164,51 @@ async function takePolicy(scope: readonly Channel[], turn: Turn): Promise<string
   const teams = isAmong(scope, { place: WORKSPACE }) && { teams: 'all' }
   const saved = await policy.call({ min: `${USUAL_MINIMUM}`, ...teams }, context)
   const words = text(`${mention(context.asker.person)} has asked me to ${DOES.policy(scope)}.`)
-  await announce(
-    context.asker.place,
-    'policy',
-    [words, ...buttons([postButton('Undo', saved.thread?.undo as Call)])],
-    turn,
-  )
+  const undo = postButton('Undo', saved.thread?.undo as Call)
+  await announce(context.asker.place, 'policy', [words, ...buttons([undo])], turn)
   return [`I'll ${DOES.policy(scope)}.`]
 }
 
 async function takePosts(plan: Plan, zone: string, turn: Turn): Promise<string[]> {
-  const failures = (await startPosts(plan, zone, turn)).filter(({ why }) => why !== undefined)
+  const planned = [...plan.weekly, ...plan.monthly.filter((channel) => !isAmong(plan.weekly, channel))]
+  const wantedIn = (channel: Channel): Kind[] => POSTS.filter(({ step }) => isAmong(plan[step], channel))
+  const outcomes = await pLimit(AT_ONCE).map(planned, (channel) => startIn(channel, wantedIn(channel), zone, turn))
+  const failures = outcomes.filter(({ why }) => why !== undefined)
   const failed = failures.map(({ channel }) => channel)
   const started = (['weekly', 'monthly'] as const).flatMap((step) => {
     const channels = plan[step].filter((each) => !isAmong(failed, each))
     return channels.length > 0 ? DOES[step](channels) : []
   })
   return compact([
-    started.length > 0 && `At ${timeText(zone)}, I'll ${started.join(', and ')}.`,
+    started.length > 0 && `At ${usualTimeText(zone)}, I'll ${started.join(', and ')}.`,
     ...failureLines("I've scheduled nothing in", failures),
   ])
 }
 
 async function takeQuiz(here: readonly Channel[], zone: string, turn: Turn): Promise<string[]> {
   const { context, viewer } = turn
-  await daily.call(
-    { time: USUAL_TIME, zone, days: 'weekdays' },
-    { ...context, asker: asAskerIn(context.asker, { place: viewer.place }) },
-  )
-  const lead = `${mention(context.asker.person)} has asked me to ${DOES.quiz(here)}, at ${timeText(zone)}. `
-  await announce(
-    viewer.place,
-    'quiz',
-    [text(lead, 'They or an admin can stop that with ', code(context.typed('/quiz off')))],
-    turn,
-  )
-  return [`At ${timeText(zone)}, I'll ${DOES.quiz(here)}.`]
+  const asker = asAskerIn(context.asker, { place: viewer.place })
+  await daily.call({ time: USUAL_TIME, zone, days: 'weekdays' }, { ...context, asker })
+  const lead = `${mention(context.asker.person)} has asked me to ${DOES.quiz(here)}, at ${usualTimeText(zone)}. `
+  const notice = text(lead, 'They or an admin can stop that with ', code(context.typed('/quiz off')))
+  await announce(viewer.place, 'quiz', [notice], turn)
+  return [`At ${usualTimeText(zone)}, I'll ${DOES.quiz(here)}.`]
 }
 
 /** A step that is refused doesn't hide those that were taken before it. */
-async function attempt(work: () => Promise<string[]>): Promise<string[]> {
-  try {
-    return await work()
-  } catch (error) {
-    if (error instanceof Refusal) return [error.message]
-    throw error
-  }
+function refusalLines(error: unknown): string[] {
+  if (error instanceof Refusal) return [error.message]
+  throw error
 }
 
 /** Resolves to a line for each thing that was done, or couldn't be. */
 async function takeAll(plan: Plan, zone: string, turn: Turn): Promise<string[]> {
-  const work = compact([
-    plan.watch.length > 0 && (() => takeWatch(plan.watch, turn)),
-    plan.policy.length > 0 && (() => takePolicy(plan.policy, turn)),
-    () => takePosts(plan, zone, turn),
-    plan.quiz.length > 0 && (() => takeQuiz(plan.quiz, zone, turn)),
-  ])
-  const lines: string[] = []
-  for (const each of work) lines.push(...(await attempt(each)))
-  return lines
+  return [
+    ...(plan.watch.length > 0 ? await takeWatch(plan.watch, turn).catch(refusalLines) : []),
+    ...(plan.policy.length > 0 ? await takePolicy(plan.policy, turn).catch(refusalLines) : []),
+    ...(await takePosts(plan, zone, turn).catch(refusalLines)),
+    ...(plan.quiz.length > 0 ? await takeQuiz(plan.quiz, zone, turn).catch(refusalLines) : []),
+  ]
 }
 
 const onlySteps = (steps: readonly Step[], plan: Plan): Plan =>

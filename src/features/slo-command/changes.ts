@@ -1,10 +1,13 @@
-// The buttons under every change: Undo takes it back, and Yes or Approve makes one that has been waiting. All find its confirmation here.
+// Finds the confirmation of any change, and has the buttons under it: Undo takes it back, and Yes or Approve makes one that has been waiting.
 
+import { mayRead } from '../../core/access/rules.ts'
+import type { Call } from '../../core/call.ts'
+import type { Context } from '../../core/context.ts'
 import { needed, optional } from '../../core/option.ts'
 import type { Reply } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { Refusal } from '../../lib/refusal.ts'
-import type { Change } from '../../store/record.ts'
+import type { Change, Edit } from '../../store/record.ts'
 import { yesOrNo } from '../../values/choice.ts'
 import { importConfirmation, unimportConfirmation } from '../imports/confirmations.ts'
 import { mutedConfirmation } from '../incidents/actions/reminders/setting.ts'
@@ -20,7 +23,7 @@ import { fieldsConfirmation, newsConfirmation } from '../incidents/revision-conf
 import { sharingConfirmation } from '../incidents/sharing/channel.ts'
 import { sharedConfirmation } from '../incidents/sharing/review.ts'
 import type { Confirmation, Turn } from '../record/confirmation.ts'
-import { openReader } from '../record/reader.ts'
+import { openReader, type Reader, seesIncident, withReadableEdit } from '../record/reader.ts'
 import { approveChange, declineChange, loadAuditEntries, undoChange } from '../record/undo.ts'
 import { freezeConfirmation } from '../slos/freeze/command.ts'
 import { words } from '../slos/options.ts'
@@ -54,8 +57,10 @@ const CONFIRMATIONS: Readonly<Record<string, Confirmation>> = {
   hold: holdConfirmation,
 }
 
-export const confirmationOf = (change: Change, turn: Turn): Reply | Promise<Reply> =>
-  ((CONFIRMATIONS[change.purpose ?? ''] ?? CONFIRMATIONS[change.edits[0]?.kind ?? '']) as Confirmation)(change, turn)
+export function confirmationOf(change: Change, turn: Turn): Reply | Promise<Reply> {
+  const confirm = CONFIRMATIONS[change.purpose ?? ''] ?? CONFIRMATIONS[change.edits[0]?.kind ?? '']
+  return (confirm as Confirmation)(change, turn)
+}
 
 /** An approval, or an Undo in the policy's channel, may be pressed far from the team that a confirmation speaks to. */
 async function pressReply(change: Change, turn: Turn): Promise<Reply> {
@@ -104,3 +109,23 @@ export const decision = subcommand({
     return { private: true, ...(await decisionReply({ state, entries, places: [] }, turn)) }
   },
 })
+
+function isReadable(edit: Edit, reader: Reader): boolean {
+  const { viewer } = reader
+  // A review's own row has no words.
+  if (edit.kind === 'review') return true
+  if (edit.kind === 'incident') return [edit.before, edit.after].every((row) => !row || seesIncident(row, reader))
+  return [edit.before, edit.after].every((row) => !row || mayRead(viewer, row))
+}
+
+/** Words a saved change again for another reader, so that it can be posted beside guests. Undefined if they may not see one of its rows. */
+export async function retell({ raw: { change: id = '' } }: Call, context: Context): Promise<Reply | undefined> {
+  const turn = await openReader(context)
+  const entries = await turn.queries.entries(turn.workspace, id)
+  const edits = entries.map(({ kind, before, after }) => ({ kind, before, after }) as Edit)
+  const [first] = entries
+  if (!first || !edits.every((edit) => isReadable(edit, turn))) return undefined
+  const { reason, purpose } = first
+  const readable = edits.map((edit) => withReadableEdit(edit, turn))
+  return confirmationOf({ id, edits: readable, reason, purpose, isUndo: false }, turn)
+}

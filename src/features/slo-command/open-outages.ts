@@ -37,13 +37,7 @@ export function createOpening(open: OpenStore, channelsOf: Poster['channels']): 
     const places = await store.use(unopenedOutages).places(workspace)
     await Promise.all(places.map((channel) => openIfPublic(channel, channels, store)))
   }
-  return (workspace) => {
-    // If this fails, the job does it later.
-    if (!begun.has(workspace))
-      begun.set(
-        workspace,
-        within(STORE_TIMEOUT_MS, openAll(workspace)).catch(() => {}),
-      )
-    return begun.get(workspace) as Promise<void>
-  }
+  // If this fails, the job does it later.
+  return (workspace) =>
+    begun.getOrInsertComputed(workspace, () => within(STORE_TIMEOUT_MS, openAll(workspace)).catch(() => {}))
 }

@@ -3,8 +3,7 @@
 // At 99.9% over 30 days, 43 minutes are `allowed`. A logged outage of 14 minutes and an unconfirmed one of 10 make `spent.logged` 14
 // minutes and `spent.seen` 24. load-budget.ts reads the record for it, verdict.ts decides on it, and budget-text.ts words it.
 
-import type { Ratio } from '../../lib/math/rational.ts'
-import { compare, div, most, ONE, ratio, sub, ZERO } from '../../lib/math/rational.ts'
+import { compare, div, most, ONE, type Ratio, ratio, sub, ZERO } from '../../lib/math/rational.ts'
 import type { BadNews, Figures, Incident } from '../../store/record.ts'
 import type { Ms, SloRow } from '../../store/schema.ts'
 import type { Period } from '../../values/budget-period.ts'
@@ -12,13 +11,18 @@ import { countedBetween, countedLength, isInMaintenance } from '../../values/hou
 import { DAY_MS } from '../../values/time.ts'
 import { budgetOf } from '../budgets/math/error-budget.ts'
 import { asOutage } from '../record/bad-news.ts'
-import type { Sized } from '../record/size.ts'
-import { hasSize, isExact, isRunning, lacksLength, mayOverlap, sizeOf, startOf } from '../record/size.ts'
-import type { Account, Ledger, Spent } from './ledger.ts'
-import { asMeasured, costsOf, spentBy, spentByCostliest, touches } from './ledger.ts'
-import type { Measured } from './measured/measure.ts'
-import { measure } from './measured/measure.ts'
-import type { Problem, Series } from './measured/series.ts'
+import { hasSize, isExact, isRunning, lacksLength, mayOverlap, type Sized, sizeOf, startOf } from '../record/size.ts'
+import {
+  type Account,
+  asMeasured,
+  costsOf,
+  type Ledger,
+  type Spent,
+  spentBy,
+  spentByCostliest,
+  touches,
+} from './ledger.ts'
+import { type Measured, measure, type Problem, type Series } from './measured/measure.ts'
 import { isAccountedFor, measuredSpent } from './measured/spent.ts'
 import { objectiveUntil, periodTraffic, savedAt, targetAsRatio, withSchedule } from './objective.ts'
 

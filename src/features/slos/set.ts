@@ -35,10 +35,8 @@ import {
   sloAnswer,
   targetToPercent,
 } from './definition.ts'
-import { businessHoursIn } from './hours/business-hours.ts'
-import { keepsZone, scheduleColumns, setsSchedule } from './hours/change.ts'
-import { NONE, SCHEDULE_OPTIONS } from './hours/options.ts'
-import { statedHours } from './hours/stated.ts'
+import { keepsZone, NONE, SCHEDULE_OPTIONS, scheduleColumns, setsSchedule } from './hours/change.ts'
+import { businessHoursIn, statedHours } from './hours/stated.ts'
 import { weekText } from './hours/text.ts'
 import { reasonKind, sharing, sloName, window } from './options.ts'
 import { hasNamesake, sloConfirmation } from './set-confirmation.ts'

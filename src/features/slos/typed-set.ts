@@ -1,7 +1,6 @@
 // Reads the unnamed values of /slo set and /slo rename, such as "order service 99.9 calendar month private".
 
-import type { Call } from '../../core/call.ts'
-import { sloCall } from '../../core/call.ts'
+import { type Call, sloCall } from '../../core/call.ts'
 import { quotedName, savedName } from '../../core/grammar/saved-names.ts'
 import { firstWord } from '../../core/grammar/tokenize.ts'
 import { noPlaceFor } from '../../core/grammar/unnamed-values.ts'
@@ -14,7 +13,7 @@ import { readDays } from '../../values/schedule.ts'
 import { findName } from '../../values/slo-names.ts'
 import { SET_EXAMPLE } from './choose.ts'
 import { leadingWindow, readWindow, windowIn } from './definition.ts'
-import { businessHoursIn } from './hours/business-hours.ts'
+import { businessHoursIn } from './hours/stated.ts'
 import { splitName, unquote } from './options.ts'
 
 const TARGET = /^(?:\d{2,3}(?:[.,]\d+)?\s?%?|0[.,]9\d*|(?:two|three|four|five|six|\d(?:\.5)?)[ -]nines)(?=\s|$)/i

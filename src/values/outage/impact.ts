@@ -1,6 +1,5 @@
 // Reads the share of users or requests that an outage hit, and tells it from the share that was fine.
 
-import { fractionOf } from '../../lib/math/fraction.ts'
 import { quoted, Refusal } from '../../lib/refusal.ts'
 import { scanFully } from '../scan/full-scan.ts'
 import { exact } from '../scan/numbers.ts'
@@ -65,5 +64,3 @@ export function unclearImpact(text: string): Refusal | undefined {
   const likely = [...new Set(readings)].map((percent) => `${percent}%`)
   return badImpact(`Should I count ${quoted(text)} as ${likely.join(' or ')} of users?`, likely)
 }
-
-export { fractionOf }

@@ -9,8 +9,8 @@ import { applyChange } from './change.ts'
 import { badImpact, unclearImpact } from './impact.ts'
 import { placeValues } from './place.ts'
 import { CONTINUES } from './print.ts'
-import { badWhen, hasUnknown, MOST_OUTAGES, readReport } from './report.ts'
-import type { Outage, OutageChange, OutageReport } from './types.ts'
+import { hasUnknown, MOST_OUTAGES, readReport } from './report.ts'
+import { badWhen, type Outage, type OutageChange, type OutageReport } from './types.ts'
 import { foreignWords } from './vocabulary.ts'
 
 /** The report in an option, which has no place for a note. Throws a Refusal for anything that it can't use. */

@@ -7,8 +7,8 @@ import type { Clock } from '../types.ts'
 import { namesDay, valuesIn } from '../values.ts'
 import { readOption } from './options.ts'
 import { printImpact } from './print.ts'
-import { badWhen, MOST_OUTAGES } from './report.ts'
-import type { Outage } from './types.ts'
+import { MOST_OUTAGES } from './report.ts'
+import { badWhen, type Outage } from './types.ts'
 
 const needsTimes = (part: string) =>
   badWhen(`I need a start and an end for ${quoted(part)}, such as 14:02-14:49, or “since 14:02” if it's still going.`)

@@ -23,14 +23,10 @@ import { PLANNED, plannedIn, withAnsweredPlanned, withPlannedHour } from './plan
 import { printWhen } from './print.ts'
 import type { OutageRole } from './roles.ts'
 import { readTimes } from './times.ts'
-import type { Outage, OutageChange, OutageReport } from './types.ts'
+import { badWhen, type Outage, type OutageChange, type OutageReport } from './types.ts'
 import { isPlainReport } from './vocabulary.ts'
 
-export const badWhen = (message: string, likely: readonly string[] = []): Refusal =>
-  new Refusal('bad-when', message, '/slo log checkout 14:02-14:49', likely, 'when')
-
 export const MOST_OUTAGES = 50
-export const MOST_PHASES = 20
 export const tooMany = (count: number): Refusal =>
   new Refusal(
     'too-many',

@@ -1,7 +1,13 @@
 // An outage as people tell it, and a change to one. Questions, typed lines, the ledger and threads all use these, and both are plain JSON.
 
-import type { Refusal } from '../../lib/refusal.ts'
+import { Refusal } from '../../lib/refusal.ts'
 import type { ScannedValue } from '../types.ts'
+
+export const MOST_PHASES = 20
+
+/** Refuses the times of an outage. */
+export const badWhen = (message: string, likely: readonly string[] = []): Refusal =>
+  new Refusal('bad-when', message, '/slo log checkout 14:02-14:49', likely, 'when')
 
 export interface Outage {
   /** Nobody has said how many were hit, so counting all is an upper bound. It has the impact that the timeline mentions, if any. */

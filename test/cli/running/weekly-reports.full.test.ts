@@ -2,8 +2,7 @@
 
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
-import { storedReports } from '../../../src/features/help/queries.ts'
-import { reportText } from '../../../src/features/help/report.ts'
+import { reportText, storedReports } from '../../../src/features/help/report.ts'
 import { at, openQuizWorld, type QuizWorld } from '../../features/quiz/world.ts'
 import { hasPostgres } from '../../support/postgres.ts'
 import { freshPostgres, freshSqlite } from '../../support/stores.ts'

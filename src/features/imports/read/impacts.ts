@@ -1,7 +1,7 @@
 // Finds the column that says what share of users an incident hit. "Impact" may also hold a severity, and "Users affected" a count.
 
+import { fractionOf } from '../../../lib/math/fraction.ts'
 import { quoted } from '../../../lib/refusal.ts'
-import { fractionOf } from '../../../values/outage/impact.ts'
 import { parseNumber, readImpact } from '../../../values/table/cells.ts'
 import { type Column, withRole } from '../../../values/table/columns.ts'
 import { badFile, ImportQuestion } from '../../../values/table/problems.ts'

@@ -1,9 +1,9 @@
 // Checks whether a row's other columns could change its figure: with a saved SLO, an impact or a time in its note, or a
 // state that no ended incident has. The preview names the columns that weren't used.
 
+import { fractionOf } from '../../../lib/math/fraction.ts'
 import { quoted } from '../../../lib/refusal.ts'
 import type { SloRow } from '../../../store/schema.ts'
-import { fractionOf } from '../../../values/outage/impact.ts'
 import { nameKey } from '../../../values/slo-names.ts'
 import { stampsIn } from '../../../values/stamps.ts'
 import { findMentions, isOfTrouble, isStatedImpact, type Mention, percentHit } from '../../../values/stated-values.ts'

@@ -2,7 +2,7 @@
 
 import type { TimedPhase } from '../../../store/record.ts'
 import type { AlertRow, Ms } from '../../../store/schema.ts'
-import { MOST_PHASES } from '../../../values/outage/report.ts'
+import { MOST_PHASES } from '../../../values/outage/types.ts'
 import { HOUR_MS } from '../../../values/time.ts'
 import { impactOf } from '../../record/phases.ts'
 import { FIRING_MS } from '../../record/size.ts'

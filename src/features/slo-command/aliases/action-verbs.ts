@@ -86,10 +86,12 @@ function actionVerb(
 const LONGEST_VALUE = 6
 
 type Change = Arguments<'slo', 'change-action'>
+/** Parts the words after a verb into the action's name and its new value. `endsWithName` means that the library doesn't know the last word. */
 type Split = (words: readonly string[], endsWithName: boolean) => Change | undefined
 
 const JOINTS = ['to', 'for', 'until', 'till', 'by', 'on', 'is', 'as', 'over', 'back', 'out', '-', '->']
 
+/** The "dns" of "dns over to". */
 function withoutJoints(words: readonly string[]): string {
   return words.slice(0, words.findLastIndex((word) => !JOINTS.includes(word.toLowerCase())) + 1).join(' ')
 }
@@ -110,6 +112,7 @@ const ending =
 const isMention = (word = ''): boolean => word.startsWith('@') || hasMention(word)
 const NO_NAMES: Known = { names: [] }
 
+/** Whether these words can only be people, as "@Mia", "me" or "Mia and Ben" can. */
 function isPlainlyOwner(owner: string, endsWithName: boolean): boolean {
   const people = peopleIn(owner)
   const isMarked = (who: string): boolean =>
@@ -171,6 +174,7 @@ const VERBS: readonly (readonly [verbs: readonly string[], ...splits: Split[]])[
 /** With a capital, any other verb begins a new action, as in "Delete the stale replicas". */
 const NEVER_TEXT = ['done', 'reopen', 'assign', 'reassign', 'unassign', 'postpone', 'snooze']
 
+/** Reads "assign dns to Mia" by the table of verbs. */
 function readVerb(text: string, endsWithName: boolean): Change | undefined {
   const [first = '', ...words] = text.split(' ')
   const verb = NEVER_TEXT.includes(first.toLowerCase()) ? first.toLowerCase() : first
@@ -185,8 +189,8 @@ function readVerbLast(text: string, endsWithName: boolean): Change | undefined {
   const isState = ['done', 'closed', 'finished', 'completed'].includes(words.at(-1) ?? '')
   if (isState && !beginsWithVerb(text)) return withState(words, endsWithName)
   const due = words.indexOf('due')
-  const change =
-    due > 0 ? withDay(words.toSpliced(due, 1), endsWithName) : isMention(words.at(-1)) && withOwner(words, endsWithName)
+  if (due <= 0 && !isMention(words.at(-1))) return undefined
+  const change = due > 0 ? withDay(words.toSpliced(due, 1), endsWithName) : withOwner(words, endsWithName)
   return change && readActionName(change.line ?? '').keywords.length < 2 && !beginsWithVerb(text) ? change : undefined
 }
 

@@ -1,4 +1,6 @@
 // All aliases of /slo in the order in which they're tried, with those for SLOs and settings, and the lines that its help shows.
+//
+// An alias turns another wording into a line or a call: "/slo unfreeze checkout" is "/slo freeze off checkout". With `confirm`, it asks first.
 
 import {
   ADD,
@@ -217,6 +219,13 @@ const SEVERAL_SLOS = alias(['set', slot(hasSeveralSlos)], (slos) => ({
   question: `Should I save an SLO for each of ${listText(splitSlos(slos).map((each) => quoted(each)))}?`,
 }))
 
+/** These ask for one figure of a budget, or compare two periods. */
+const FIGURES: readonly Alias[] = [
+  alias([unlessSlo(wordOf(['forecast'])), maybe(SLO)], (_, name) => sloCall('show', { name, figure: 'pace' })),
+  alias([unlessSlo(wordOf(['uptime'])), maybe(SLO)], (_, name) => sloCall('show', { name, figure: 'uptime' })),
+  alias([maybe(SLO), ['vs', 'versus'], TEXT], (name, versus) => sloCall('show', { name, versus })),
+]
+
 export const ALIASES: readonly Alias[] = [
   SEVERAL_SLOS,
   alias([unlessSlo(wordOf(['track'])), slot(hasSeveralSlos)], (_, slos) => homeCall('track', { slos })),
@@ -232,4 +241,5 @@ export const ALIASES: readonly Alias[] = [
   alias(['note', [...SHOW, ...REMOVE], maybe(SLO), ['last', 'all', '']], () => usageCall('slo', 'note')),
   ...INCIDENTS,
   ...SLOS,
+  ...FIGURES,
 ]

@@ -63,6 +63,7 @@ async function withLastHour(entries: readonly AuditEntry[], { queries, workspace
   return [...joined.values()]
 }
 
+/** Whether a change loosens a rule or still gives budget back, without its exempt parts and with its author's last hour. */
 async function mustWait(entries: readonly AuditEntry[], reader: Reader): Promise<boolean> {
   const remaining = (edits: readonly Edit[]): Edit[] => edits.map((edit) => withoutExemptPart(edit, reader.now))
   const edits = entries as readonly Edit[]

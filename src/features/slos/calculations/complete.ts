@@ -1,23 +1,39 @@
-// Completes a typed or pressed calculation from the saved SLOs, if it names one or has no target.
+// Completes a calculation from the saved SLOs, if it names one or has no target.
+//
+// "/budget burn checkout 2%" is calculated with checkout's target, window and balance, and "/availability last month" shows the
+// record's uptime. from-record.ts supplies the numbers, and figure.ts answers a line that has none of its own.
 
-import { withArguments } from '../../../core/call.ts'
+import { type Call, sloCall, withArguments } from '../../../core/call.ts'
 import { findSubcommand, isCalculation } from '../../../core/command.ts'
 import type { Context } from '../../../core/context.ts'
 import { type CommandLine, helpCall } from '../../../core/grammar/aliases.ts'
-import type { Candidate } from '../../../core/grammar/candidate.ts'
+import { type Candidate, orQuestionBack, questionCandidate } from '../../../core/grammar/candidate.ts'
 import { missingOf } from '../../../core/grammar/take-values.ts'
-import { unlessStoreDown } from '../../../core/refusals.ts'
+import { offersOf, unlessStoreDown } from '../../../core/refusals.ts'
 import { withReadingNotes } from '../../../core/run/answer.ts'
+import { parseLine } from '../../../core/run/request.ts'
 import type { CallRequest } from '../../../core/run/turn.ts'
+import { unlessRefused } from '../../../lib/refusal.ts'
 import { within } from '../../../lib/runtime/timeout.ts'
+import { isStop, words } from '../../../lib/search/words.ts'
 import { STORE_TIMEOUT_MS } from '../../../store/lazy-store.ts'
+import type { SloRow } from '../../../store/schema.ts'
 import { UNSAID } from '../../../values/kind.ts'
-import { findName } from '../../../values/slo-names.ts'
+import { periodIn } from '../../../values/period.ts'
+import { findName, mentionsIn, NAME } from '../../../values/slo-names.ts'
+import { sloNamesIn } from '../../../values/slo-names-in.ts'
+import { replaceRange } from '../../../values/spots.ts'
+import { outagesOrFailed } from '../../budgets/downtime.ts'
 import { canUseRecord } from '../../budgets/missing-values.ts'
 import { openReader, threadReview } from '../../record/reader.ts'
 import { hasSloAtHand } from '../choose.ts'
-import { readWithSavedSlo } from './named-in-line.ts'
-import { onSavedSlo, type Saved } from './on-saved-slo.ts'
+import { answerFigure, figureIn } from './figure.ts'
+import { calculationOn, type SavedSlos } from './from-record.ts'
+
+interface Saved extends SavedSlos {
+  /** Whether a line that names no SLO may be about a saved one. Seeing other teams' isn't enough for that. */
+  readonly hasSlo: boolean
+}
 
 /** A calculation works without the store, as if nothing were saved. */
 async function loadSaved(context: Context): Promise<Saved> {
@@ -29,9 +45,9 @@ async function loadSaved(context: Context): Promise<Saved> {
   return loaded || { context, slos: [], hasSlo: false }
 }
 
-const asRequest = (read: Candidate, context: Context): CallRequest => ({
+const asRequest = (parsed: Candidate, context: Context): CallRequest => ({
   act: 'call',
-  ...withReadingNotes(read, context),
+  ...withReadingNotes(parsed, context),
 })
 
 /** Fills in a calculation's target. A menu asks for a target, so people put their SLO's name there. */
@@ -70,4 +86,136 @@ function mayNameSlo({ call, ask, unread = [] }: Candidate, { commands }: Context
   if (call.command === 'calc') return canUseRecord(call)
   const subcommand = findSubcommand(commands, call)
   return subcommand !== undefined && missingOf(subcommand, call.raw).includes('target')
+}
+
+/** Parses a line that has SLOs' names in place of numbers. Undefined if it needs no saved SLO, or the channel has none. */
+async function readWithSavedSlo(line: CommandLine, saved: Saved): Promise<Candidate | undefined> {
+  if (saved.slos.length === 0) return undefined
+  const system = line.command.name === 'availability' ? await asSystem(line, saved) : undefined
+  return system ?? (await asFigure(line, saved)) ?? orQuestionBack(() => withOneName(line, saved))
+}
+
+/** "/availability checkout > db 99.9" has an SLO's target for each name that has no figure after it. */
+async function asSystem({ command, rest }: CommandLine, { slos, context }: Saved): Promise<Candidate | undefined> {
+  const bare = mentionsIn(rest, slos).filter(({ to }) => Number.isNaN(Number.parseFloat(rest.slice(to))))
+  if (bare.length === 0) return undefined
+  const values = bare.reduceRight(
+    (text, { from, to }) => replaceRange(text, { from: to, to }, ` ${findName(rest.slice(from, to), slos)?.target}`),
+    rest,
+  )
+  const typed = await parseLine(`/${command.name} ${values}`, context)
+  if (!typed || typed.ask || typed.call.form !== 'compose') return undefined
+  return { ...typed, readings: ["That's from your SLOs' targets."] }
+}
+
+/** The subcommands whose names ask for nothing that their command doesn't. */
+const USUAL_NAMES = ['table', 'observed', 'left', 'incidents']
+
+/** A line without numbers, such as "/availability last month" or "/calc mttr checkout", asks for a figure of the record. */
+async function asFigure({ command, rest }: CommandLine, saved: Saved): Promise<Candidate | undefined> {
+  const { slos } = saved
+  const asked = rest.split(' ').filter((word) => !USUAL_NAMES.includes(word.toLowerCase()))
+  const text = (command.name === 'availability' ? [command.name, ...asked] : asked).join(' ')
+  const mentions = sloNamesIn(text, slos)
+  const masked = mentions.reduceRight((left, mention) => replaceRange(left, mention, NAME), text)
+  const names = mentions.map(({ from, to }) => text.slice(from, to))
+  const question = figureIn(masked, names, slos)
+  if (!question) return undefined
+  const candidates = question.named.length > 0 ? question.named : slos
+  const name = candidates.length === 1 ? candidates[0]?.name : undefined
+  const figure = await orQuestionBack(() => answerFigure(question, name, saved))
+  // Without a name, an empty record mustn't keep anybody from the calculator.
+  return figure?.ask?.code === 'no-data' && names.length === 0 ? undefined : figure
+}
+
+/** The period of "for last month", if the text says nothing else. */
+function onlyPeriodIn(text: string): string | undefined {
+  const found = periodIn(text)
+  return found?.to === text.length && words(text.slice(0, found.from)).every(isStop) ? found.period : undefined
+}
+
+/** Parses "/budget burn checkout 2%" with the SLO's target in place of its name, or else without the name. */
+async function withOneName({ command, rest }: CommandLine, saved: Saved): Promise<Candidate | undefined> {
+  const mentions = mentionsIn(rest, saved.slos)
+  const [mention] = mentions
+  const slo = mention && mentions.length === 1 && findName(rest.slice(mention.from, mention.to), saved.slos)
+  if (!slo) return undefined
+  const others = replaceRange(rest, mention, '').trim()
+  const period = command.name === 'budget' && onlyPeriodIn(others)
+  if (period) return { call: sloCall('show', { name: slo.name, period }) }
+
+  const parse = (values: string) => parseLine(`/${command.name} ${values}`, saved.context)
+  const target = `${slo.target}%`
+  // With a share of errors, "rate" means the burn rate.
+  const isBurn = others.startsWith('rate ') && others.endsWith('%')
+  const line = replaceRange(rest, mention, `target=${target}`)
+  const typed = command.name === 'calc' ? undefined : await parse(isBurn ? line.replace('rate', 'burn') : line)
+  if (typed?.call.raw.target === target) return forSlo(typed, slo, saved)
+  const bare = await parse(others)
+  const takesNoTarget = bare && !bare.ask && ['rate', 'sla-credit'].includes(bare.call.form)
+  return takesNoTarget ? onSavedSlo(bare.call, slo, saved) : undefined
+}
+
+/** A line that was read with an SLO's target in place of its name. If it asks back, each button is for that SLO too. */
+async function forSlo(typed: Candidate, slo: SloRow, saved: Saved): Promise<Candidate> {
+  const onSlo = (call: Call) => onSavedSlo(withArguments(call, { target: '' }), slo, saved)
+  const { ask } = typed
+  if (!ask) return (await onSlo(typed.call)) ?? { ...typed, usedSlo: slo.name }
+  const choices = await Promise.all(
+    offersOf(ask).choices.map(async ({ label, call }) => {
+      const meant = await onSlo(call)
+      return { label: label.replace(`${slo.target}%`, slo.name), call: meant && !meant.ask ? meant.call : call }
+    }),
+  )
+  return { ...questionCandidate(ask.offering(choices)), usedSlo: slo.name }
+}
+
+/** Answers a calculation without a target from a saved SLO. Undefined if the record has no part in it. */
+async function onSavedSlo(typed: Call, slo: SloRow | undefined, saved: Saved): Promise<Candidate | undefined> {
+  const call = withoutLowTarget(typed)
+  if (!(slo || saved.hasSlo) || !canUseRecord(call) || call.raw.target !== undefined) return undefined
+  // "/availability checkout this month" asks how it went, and not what its target allows.
+  if (slo && call.form === 'table')
+    return { call: sloCall('show', { name: slo.name, period: call.raw.window, figure: 'uptime' }) }
+  if (call.form === 'left') return budgetLeft(call, slo, saved)
+  const filled = await orQuestionBack(() => calculationOn(slo?.name, call, saved))
+  // If the record has no failures, the calculator asks for its numbers.
+  if (call.form === 'repair' && filled?.ask?.code === 'no-data') return undefined
+  return filled?.usedSlo && call.form === 'burn' ? rememberedAsTyped(filled, call) : filled
+}
+
+/** Without a target, the only percentage of "/budget burn 2%" is its error rate. */
+function withoutLowTarget(call: Call): Call {
+  const { target = '', errors } = call.raw
+  const isErrorRate = call.form === 'burn' && !errors && target.endsWith('%') && Number.parseFloat(target) < 50
+  return isErrorRate ? withArguments(call, { target: '', errors: target }) : call
+}
+
+/** "/budget left" shows the saved budget, and "/budget left 20m" what that outage would leave. Other values need the calculator. */
+async function budgetLeft(call: Call, slo: SloRow | undefined, saved: Saved): Promise<Candidate | undefined> {
+  const { window: period, outages, ...others } = call.raw
+  const fitsRecord = Object.keys(others).length === 0 && !isCount(outages, saved.context)
+  if (fitsRecord)
+    return outages ? whatIf(slo?.name, outages, period) : { call: sloCall('show', { name: slo?.name, period }) }
+  const filled = slo && (await orQuestionBack(() => calculationOn(slo.name, call, saved)))
+  if (!filled || call.raw.each) return filled
+  return { ...filled, readings: [`That leaves out the incidents of ${slo?.name}.`] }
+}
+
+/** The record has lengths, so failed requests such as "500 of 2M" can't be added to it. */
+const isCount = (outages: string | undefined, context: Context): boolean =>
+  (unlessRefused(() => outagesOrFailed.read(outages ?? '', context))?.basis ?? 'time') !== 'time'
+
+/** A command only calculates, so its outage is a what-if until somebody counts it. */
+function whatIf(name: string | undefined, outages: string, period: string | undefined): Candidate {
+  const count = sloCall('tell', { name, when: outages })
+  const also = { question: "I haven't counted that outage.", label: 'Count it', call: count }
+  return { call: sloCall('what-if', { name, another: outages, period }), also }
+}
+
+/** A follow-up on another SLO mustn't start from this one's balance. */
+function rememberedAsTyped(filled: Candidate, typed: Call): Candidate {
+  const { target, window } = filled.call.raw
+  const about = sloCall('show', { name: filled.usedSlo })
+  return { ...filled, withoutBalance: withArguments(typed, { target, window }), next: { about } }
 }

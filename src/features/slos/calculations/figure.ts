@@ -25,7 +25,10 @@ const TO_DATE: Readonly<Record<string, string>> = { ytd: 'this year', qtd: 'this
 const spellOut = (text: string, [short, period]: [string, string]): string =>
   text.replace(short, period).replace(short.toUpperCase(), period)
 
-/** @param masked the text with `NAME` in place of each of its `names` */
+/**
+ * Finds the figure that a text such as "uptime of checkout last month" asks for.
+ * @param masked the text with `NAME` in place of each of its `names`
+ */
 export function figureIn(
   masked: string,
   names: readonly string[],

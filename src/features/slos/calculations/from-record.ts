@@ -1,4 +1,4 @@
-// Fills in what a calculation lacks from a saved SLO: its target and window, what it has left, and what it spent in a period.
+// Fills in what a calculation lacks from a saved SLO: its target, window and service hours, what it has left, and what it spent in a period.
 
 import { placeOf } from '../../../core/asker.ts'
 import { type Call, withArguments } from '../../../core/call.ts'
@@ -6,34 +6,24 @@ import type { Context } from '../../../core/context.ts'
 import { type Candidate, questionCandidate } from '../../../core/grammar/candidate.ts'
 import { compact } from '../../../core/reply.ts'
 import { possessive } from '../../../lib/format/text.ts'
-import {
-  div,
-  floor,
-  most,
-  mul,
-  ONE,
-  type Ratio,
-  ratio,
-  sub,
-  toFixed,
-  toNumber,
-  ZERO,
-} from '../../../lib/math/rational.ts'
+import { div, floor, most, mul, ONE, ratio, sub, toFixed, toNumber, ZERO } from '../../../lib/math/rational.ts'
 import { Refusal } from '../../../lib/refusal.ts'
 import type { SloRow } from '../../../store/schema.ts'
+import type { Period } from '../../../values/budget-period.ts'
+import { countedLength } from '../../../values/hours/counted.ts'
 import { findName } from '../../../values/slo-names.ts'
-import { DAY_MS, lengthAsTyped } from '../../../values/time.ts'
+import { DAY_MS, HOUR_MS, lengthAsTyped } from '../../../values/time.ts'
 import { canUseRecord } from '../../budgets/missing-values.ts'
 import { openReader } from '../../record/reader.ts'
 import { startOf } from '../../record/size.ts'
-import { accountOf, type Budget, isUntracked } from '../budget.ts'
+import { accountOf, type Budget, isUntracked, loggedIn } from '../budget.ts'
 import { isSettled, pendingSentences, spentText, uncountedText } from '../budget-text.ts'
 import { usualSlos } from '../choose.ts'
 import { hasBegun, uptimeText, youngRecordText } from '../figures.ts'
+import { allHoursText, countedTimeText } from '../hours/text.ts'
 import { downtime } from '../ledger.ts'
 import { loadBudget, periodFor } from '../load-budget.ts'
-import { savedAt, windowAsTyped } from '../objective.ts'
-import { countedHours, type Filled, whichSlo, withHours } from './counted-time.ts'
+import { periodAt, savedAt, windowAsTyped, withSchedule } from '../objective.ts'
 
 export interface SavedSlos {
   readonly context: Context
@@ -41,15 +31,10 @@ export interface SavedSlos {
   readonly slos: readonly SloRow[]
 }
 
-interface Source {
-  readonly budget: Budget
-  readonly spent: Ratio
-  /** Says whose record that is, and what is unsure about it. */
-  readonly text: string
-}
+type Filled = Pick<Candidate, 'call' | 'readings' | 'usedSlo'>
 
-/** Throws a Refusal if the record says nothing of the period. */
-async function loadSource(slo: SloRow, period: string | undefined, context: Context): Promise<Source> {
+/** Loads a period's budget, with a text that says whose record it is and what's unsure. Throws a Refusal if there's no record. */
+async function loadSource(slo: SloRow, period: string | undefined, context: Context) {
   const turn = await openReader(context)
   const budget = await loadBudget(turn, slo, await periodFor(slo, period, turn))
   const when = budget.period.text
@@ -77,8 +62,8 @@ async function withBalance(call: Call, slo: SloRow, context: Context): Promise<F
   if (!drainsBudget || (left ?? gone ?? spends) || !isOwnObjective) return { call }
   const { budget, spent, text } = await loadSource(slo, undefined, context)
   const used = Number((toNumber(div(spent, budget.allowed)) * 100).toFixed(6))
-  const rest = Number(Math.max(0, 100 - used).toFixed(6))
-  const values = each ? { outages: '', used: used ? `${used}% used` : '' } : { left: used ? `${rest}% left` : '' }
+  const remaining = Number(Math.max(0, 100 - used).toFixed(6))
+  const values = each ? { outages: '', used: used ? `${used}% used` : '' } : { left: used ? `${remaining}% left` : '' }
   return { call: withArguments(call, values), readings: [text] }
 }
 
@@ -101,11 +86,9 @@ async function withAvailability(call: Call, slo: SloRow, asked: string | undefin
 async function withFailures(call: Call, slo: SloRow, asked: string | undefined, context: Context): Promise<Filled> {
   const { budget, text } = await loadSource(slo, asked, context)
   const { period, now } = budget
-  const logged = budget.incidents.filter(({ isLogged, counts }) => isLogged && counts === 'yes')
-  const down = downtime(
-    logged.flatMap((each) => accountOf(each, now).spells),
-    period,
-  )
+  const logged = loggedIn(budget)
+  const spells = logged.flatMap((incident) => accountOf(incident, now).spells)
+  const down = downtime(spells, period)
   if (down === 0)
     throw new Refusal(
       'no-data',
@@ -133,6 +116,8 @@ export async function withRecord(call: Call, slo: SloRow, context: Context, peri
   return canUseRecord(call) ? { ...(await fill(call, slo, context, period)), usedSlo: slo.name } : { call }
 }
 
+const MOST_OFFERED = 8
+
 /** The same for the SLO that is named, or else the channel's only one. With several, it asks which. */
 export async function calculationOn(
   name: string | undefined,
@@ -143,8 +128,15 @@ export async function calculationOn(
   const usual = usualSlos(slos, placeOf(context.asker))
   const fitting = name === undefined ? usual : compact([findName(name, slos)])
   if (fitting.length === 1) return withRecord(call, fitting[0] as SloRow, context, period)
-  const which = await whichSlo(usual, async (each) => (await withRecord(call, each, context, period)).call)
-  return questionCandidate(which.at('target').offering(which.choices, { call }))
+  const offers = await Promise.allSettled(
+    usual
+      .slice(0, MOST_OFFERED)
+      .map(async (slo) => ({ label: slo.name, call: (await withRecord(call, slo, context, period)).call })),
+  )
+  // An SLO without the numbers gets no button.
+  const choices = offers.flatMap((offer) => (offer.status === 'fulfilled' ? offer.value : []))
+  const which = new Refusal('which', 'Which SLO do you mean?', '/slo').at('target')
+  return questionCandidate(which.offering(choices, { call }))
 }
 
 /** What an SLO stands for as a part of a system: its uptime in a period, or else its target. */
@@ -153,4 +145,21 @@ export async function availabilityOfPart(slo: SloRow, period: string | undefined
   const { budget } = await loadSource(slo, period, context)
   checkSettled(budget)
   return uptimeText(budget)
+}
+
+const countedHours = (period: Period): string => `${Number((countedLength(period) / HOUR_MS).toFixed(4))}h`
+
+/** These calculations only need a window's length, so they can take its counted time. An alert goes by the clock. */
+const BY_COUNTED_TIME = ['table', 'left', 'burn', 'rate']
+
+/** Gives a calculation the counted time of the SLO's own window, or else says that it takes every hour. */
+function withHours({ call, readings = [] }: Filled, slo: SloRow, { asker }: Context): Filled {
+  if (!slo.schedule) return { call, readings }
+  const period = withSchedule(slo, periodAt(slo, asker.now), asker.now.epochMilliseconds)
+  const { window, outages = '' } = call.raw
+  const canCount = BY_COUNTED_TIME.includes(call.form) && window === windowAsTyped(slo) && !outages.includes(':')
+  if (!canCount || countedLength(period) === 0)
+    return { call, readings: [...readings, allHoursText('That counts', [slo]).trim()] }
+  const counts = `${countedTimeText(slo.name, period)} Times here are in those hours, without the ones between.`
+  return { call: withArguments(call, { window: countedHours(period) }), readings: [...readings, counts.trim()] }
 }

@@ -1,24 +1,56 @@
-// Works out the schedule that /slo set stores, and words the change before it's made.
+// The options of /slo set for service hours, maintenance and holidays, and the schedule that they store.
 
 import type { Raw } from '../../../core/call.ts'
-import type { Args } from '../../../core/option.ts'
+import { type Args, optional } from '../../../core/option.ts'
 import { compact } from '../../../core/reply.ts'
 import { listText } from '../../../lib/format/text.ts'
 import { zoneLabel } from '../../../lib/format/zone.ts'
 import { Refusal } from '../../../lib/refusal.ts'
 import type { Ms, SloRow } from '../../../store/schema.ts'
+import { clockOf, zoneBeside } from '../../../values/asker-zone.ts'
+import { todayOf } from '../../../values/day.ts'
 import { countedLength } from '../../../values/hours/counted.ts'
-import { HOURS_EXAMPLE } from '../../../values/hours/spans.ts'
+import { HOURS_EXAMPLE, readNewSpans, spansText } from '../../../values/hours/spans.ts'
 import type { Schedule } from '../../../values/hours/week.ts'
+import type { ValueKind } from '../../../values/kind.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import type { Clock } from '../../../values/types.ts'
 import { isCalendar } from '../objective.ts'
-import type { SCHEDULE_OPTIONS } from './options.ts'
+import { HOLIDAYS_EXAMPLE } from './holiday-list.ts'
+import { readHolidays } from './holidays.ts'
 import { allTimeIn, changedSchedule, parseSchedule, spliced, storedSchedule } from './schedule.ts'
 import { holidaysText } from './text.ts'
 
-export type ScheduleArgs = Args<typeof SCHEDULE_OPTIONS>
-export type ScheduleColumns = Partial<Pick<SloRow, 'schedule' | 'zone'>>
+export const NONE = 'none'
+const isNone = (text: string): boolean => text.toLowerCase() === NONE
+
+/** Its value is the list as it's stored, or empty for "none". */
+const weeklySpans = (part: 'hours' | 'maintenance'): ValueKind<string> => ({
+  name: 'times',
+  expects: 'days and times such as Mon-Fri 08:00-18:00, or none',
+  example: HOURS_EXAMPLE,
+  takesWords: true,
+  read: (text) => (isNone(text) ? '' : spansText(readNewSpans(text, part))),
+})
+
+const holidayList: ValueKind<readonly string[]> = {
+  name: 'dates',
+  expects: 'dates such as 2027-05-06, 2027-05-17, or none',
+  example: HOLIDAYS_EXAMPLE,
+  takesWords: true,
+  // Pinning has put the dates into figures, so the zone no longer matters.
+  read: (text, { asker }) => (isNone(text) ? [] : readHolidays(text, todayOf({ ...asker, zone: 'UTC' }))),
+  pin: async (text, context) => (isNone(text) ? text : readHolidays(text, todayOf(await clockOf(context))).join(', ')),
+}
+
+export const SCHEDULE_OPTIONS = {
+  hours: optional(weeklySpans('hours'), 'Only these count: Mon-Fri 8-18'),
+  maintenance: optional(weeklySpans('maintenance'), 'Every week: Sun 2-4, or none'),
+  holidays: optional(holidayList, 'Their dates'),
+  zone: optional({ ...zoneBeside, example: HOURS_EXAMPLE }, 'Its time zone'),
+}
+
+type ScheduleArgs = Args<typeof SCHEDULE_OPTIONS>
 
 export const setsSchedule = ({ hours, maintenance, holidays }: Raw): boolean =>
   Boolean(hours || maintenance || holidays)
@@ -32,7 +64,7 @@ export const scheduleOf = (slo: SloRow | undefined, zone: string): Schedule => (
   zone,
 })
 
-/** Throws a Refusal that asks for it if nobody has ever given one. */
+/** The zone that is given, or else the SLO's, or else the asker's. Throws a Refusal that asks if it's needed and nobody has given one. */
 function zoneOfHours(
   { zone, hours, maintenance, holidays }: ScheduleArgs,
   slo: SloRow | undefined,
@@ -41,7 +73,8 @@ function zoneOfHours(
   // A calendar window is in UTC if whoever saved it had no zone.
   const isKnown = slo && keepsZone(slo) && (slo.schedule || slo.zone !== 'UTC' || !clock.isAssumed)
   const known = zone ?? (isKnown ? slo.zone : undefined)
-  if (known || !clock.isAssumed || !(hours || maintenance || holidays?.length)) return known ?? clock.zone
+  const needsZone = hours || maintenance || holidays?.length
+  if (known || !clock.isAssumed || !needsZone) return known ?? clock.zone
   const likely = ['UTC', 'Europe/Berlin', 'America/New_York']
   throw new Refusal('missing', 'Which time zone is that in?', `${HOURS_EXAMPLE} zone=Europe/Berlin`, likely, 'zone')
 }
@@ -65,7 +98,7 @@ export function scheduleColumns(
   clock: Clock,
   firstDay?: Temporal.PlainDate,
   window = slo?.window ?? '30d',
-): ScheduleColumns {
+): Partial<Pick<SloRow, 'schedule' | 'zone'>> {
   const { hours, maintenance, holidays } = args
   if ([hours, maintenance, holidays, args.zone].every((each) => each === undefined)) return {}
   const zone = zoneOfHours(args, slo, clock)

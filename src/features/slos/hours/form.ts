@@ -12,19 +12,11 @@ import { openReader } from '../../record/reader.ts'
 import { ownSloMeant } from '../choose.ts'
 import { buildSloAnswer } from '../definition.ts'
 import { note, sloName } from '../options.ts'
-import { askedText, keepsZone, scheduleOf } from './change.ts'
-import { NONE, SCHEDULE_OPTIONS } from './options.ts'
+import { askedText, keepsZone, NONE, SCHEDULE_OPTIONS, scheduleOf } from './change.ts'
 import { dayAt, weekAt } from './schedule.ts'
 
-interface Current {
-  readonly hours: string
-  readonly maintenance: string
-  /** The form only has the holidays that are still to come. */
-  readonly coming: readonly string[]
-  readonly past: readonly string[]
-}
-
-function currentOf(slo: SloRow, now: Ms): Current {
+/** What the form shows. It only has the holidays that are still to come. */
+function currentOf(slo: SloRow, now: Ms) {
   const schedule = scheduleOf(slo, slo.zone)
   const { hours = '', maintenance = '' } = weekAt(schedule, now)
   const today = dayAt(now, schedule)

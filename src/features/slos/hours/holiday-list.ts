@@ -65,7 +65,7 @@ const IN_HEADINGS = wordSet(
 )
 
 /** A word that limits a holiday, such as "afternoon". */
-export const qualifierIn = (text: string): string | undefined => words(text).find((word) => QUALIFIERS.has(word))
+const qualifierIn = (text: string): string | undefined => words(text).find((word) => QUALIFIERS.has(word))
 
 const weekdayOf = (word = ''): number | undefined =>
   new RegExp(`^${WEEKDAY}$`, 'i').test(word)
@@ -110,13 +110,10 @@ const isRun = (tokens: readonly Token[], line: string): boolean =>
 
 /** The 26 of "Dec 24-26" with its month. */
 function withMonthBefore(upTo: readonly Token[], line: string): string | undefined {
-  const run = upTo.slice(
-    Math.max(
-      0,
-      upTo.findLastIndex(({ isBare }) => !isBare),
-    ),
-  )
-  const [dated, bare] = [run[0] as Token, run.at(-1) as Token]
+  const lastDated = upTo.findLastIndex(({ isBare }) => !isBare)
+  const run = upTo.slice(Math.max(0, lastDated))
+  const dated = run[0] as Token
+  const bare = run.at(-1) as Token
   if (dated.isBare || /^\d/.test(dated.text) || !isRun(run, line)) return undefined
   const [month, year] = monthAndYear(dated)
   return `${month} ${bare.text}${year && !/\d{4}/.test(bare.text) ? ` ${year}` : ''}`
@@ -125,7 +122,8 @@ function withMonthBefore(upTo: readonly Token[], line: string): string | undefin
 /** The 24 of "24, 25 and 26 Dec" with its month. */
 function withMonthAfter(onward: readonly Token[], line: string): string | undefined {
   const run = onward.slice(0, onward.findIndex(({ isBare }) => !isBare) + 1)
-  const [bare, dated] = [run[0], run.at(-1)]
+  const [bare] = run
+  const dated = run.at(-1)
   const month = dated && /^\d/.test(dated.text) ? monthAndYear(dated).join(' ') : ''
   return bare && month && isRun(run, line) ? `${dayNumber(bare)}${/^\d/.test(month) ? '.' : ' '}${month}` : undefined
 }
@@ -192,6 +190,13 @@ function mayRelate(gap: string, lead: string): boolean {
   return gap.lastIndexOf('(') > gap.lastIndexOf(')') || (words(gap).at(-1) === 'observed' && mark !== ')')
 }
 
+/** The 5 of "Good Friday". A short word such as "sun" may mean something else. */
+const weekdayInName = (name: string): number | undefined =>
+  words(name)
+    .filter((word) => word.length > 3)
+    .map((word) => weekdayOf(word))
+    .find(Boolean)
+
 /** One item of a list, which may hold several dates if its line breaks were lost. Throws a Refusal for words that aren't names. */
 function namedEntries(found: readonly Found[], item: string, start: number): readonly ListedDays[] {
   const gaps = [...found, undefined].map((each, at) =>
@@ -205,13 +210,8 @@ function namedEntries(found: readonly Found[], item: string, start: number): rea
         `I can't tell which days ${quoted(item.trim())} means. List only the days that are off, with commas.`,
       )
   }
-  const [only, other] = found
-  const inName =
-    only && !other && !only.last
-      ? words(gaps.join(' '))
-          .map((word) => (word.length > 3 ? weekdayOf(word) : undefined))
-          .find(Boolean)
-      : undefined
+  const isOneDay = found.length === 1 && !found[0]?.last
+  const inName = isOneDay ? weekdayInName(gaps.join(' ')) : undefined
   return found.map(({ first, last }) => ({ first: { text: first.text, weekday: first.weekday ?? inName }, last }))
 }
 
@@ -222,10 +222,10 @@ function entriesOfLine(line: string, pattern: RegExp, isTableRow: boolean): read
   const cuts = [...line.matchAll(/[,&](?! Jr)| and /g)].filter(
     ({ index }) => !found.some(({ from, to }) => from <= index && index < to),
   )
-  const items = [...cuts, undefined]
-    .map((cut, at) => {
-      const start = cuts[at - 1] ? (cuts[at - 1]?.index ?? 0) + (cuts[at - 1]?.[0].length ?? 0) : 0
-      const text = line.slice(start, cut?.index)
+  const starts = [0, ...cuts.map(({ 0: mark, index }) => index + mark.length)]
+  const items = starts
+    .map((start, at) => {
+      const text = line.slice(start, cuts[at]?.index)
       return { start, text, dates: found.filter(({ from }) => from >= start && from < start + text.length) }
     })
     .filter(({ text }) => hasWords(text))
@@ -233,6 +233,9 @@ function entriesOfLine(line: string, pattern: RegExp, isTableRow: boolean): read
   if (nameOnly) throw noCalendar(nameOnly.text)
   return items.flatMap(({ dates, text, start }) => namedEntries(dates, text, start))
 }
+
+/** The "1. " of "1. New Year, 1 Jan", but not that of "1. May". */
+const ROW_NUMBER = new RegExp(String.raw`^\d\d?[.)] (?!${MONTH}(?! \d\d?\b))`, 'i')
 
 const isHeading = (line: string): boolean =>
   words(line).every((word) => IN_HEADINGS.has(word) || /^20\d\d$/.test(word)) ||
@@ -252,16 +255,14 @@ export function entriesIn(given: string): readonly ListedDays[] {
   const lines = text
     .replace(/^[^\d\n]*20\d\d:/gm, '$&\n')
     .split(/[\n;]/)
-    .map((line) =>
-      line.trim().replace(isOneLine ? /^$/ : new RegExp(String.raw`^\d\d?[.)] (?!${MONTH}(?! \d\d?\b))`, 'i'), ''),
-    )
+    .map((line) => (isOneLine ? line.trim() : line.trim().replace(ROW_NUMBER, '')))
+  const isTable = !isOneLine || text.includes(';')
+  const entries: ListedDays[] = []
   let year: string | undefined
-  const entries = lines.flatMap((line) => {
+  for (const line of lines) {
     if (isHeading(line)) year = /20\d\d/.exec(line)?.[0] ?? year
-    return (isHeading(line) ? [] : entriesOfLine(line, pattern, !isOneLine || text.includes(';'))).map((entry) =>
-      inYear(entry, year),
-    )
-  })
+    else entries.push(...entriesOfLine(line, pattern, isTable).map((entry) => inYear(entry, year)))
+  }
   if (entries.length === 0) throw noCalendar(given)
   return entries
 }

@@ -7,7 +7,7 @@ import { badDate, entriesIn, type ListedDays, type WrittenDate } from './holiday
 
 type Day = Temporal.PlainDate
 
-export const MOST_HOLIDAYS = 100
+const MOST_HOLIDAYS = 100
 /** Longer text is refused unread. */
 const LONGEST_LIST = 60 * MOST_HOLIDAYS
 /** In December, "1 Jan" is surely the coming one. */

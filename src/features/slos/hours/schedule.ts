@@ -1,4 +1,7 @@
-// Stores and changes an SLO's schedule.
+// Stores and changes an SLO's schedule: the service hours, maintenance and holidays that decide which time counts.
+//
+// "/slo set portal 99.5 hours=Mon-Fri 8-18" is stored as { zone, weeks: [{ since: 0, hours: 'Mon-Fri 08:00-18:00' }], holidays: [] }.
+// A change from some day on adds a week with that `since`.
 
 import { Refusal } from '../../../lib/refusal.ts'
 import { cacheRecent } from '../../../lib/runtime/recent.ts'
@@ -26,7 +29,7 @@ export const weekAt = ({ weeks }: Schedule, at: Ms): Week => weeks.findLast(({ s
 export const dayAt = (at: Ms, { zone }: Schedule): string => localOf(at, zone).toPlainDate().toString()
 
 /** New lists. An empty one removes that part, and a missing one keeps it. */
-export interface ScheduleChange {
+interface ScheduleChange {
   readonly hours?: string | undefined
   readonly maintenance?: string | undefined
   readonly holidays?: readonly string[] | undefined

@@ -4,11 +4,12 @@ import { compact } from '../../../core/reply.ts'
 import { plural } from '../../../lib/format/numbers.ts'
 import { listText } from '../../../lib/format/text.ts'
 import { zoneLabel } from '../../../lib/format/zone.ts'
-import type { Ms } from '../../../store/schema.ts'
+import type { Ms, SloRow } from '../../../store/schema.ts'
 import type { Period } from '../../../values/budget-period.ts'
 import { dateText } from '../../../values/day.ts'
 import { countedLength, type Scheduled } from '../../../values/hours/counted.ts'
 import type { Schedule, Week } from '../../../values/hours/week.ts'
+import { HOUR_MS } from '../../../values/time.ts'
 import { dayAt, weekAt } from './schedule.ts'
 
 const MOST_NAMED = 4
@@ -32,16 +33,16 @@ export function scheduleText(schedule: Schedule, from: Ms, to: Ms): string {
 
 /** Follows a period's name, as in "in May 2027, in service hours". Empty if all of the period counts. */
 export function limitText(period: Period): string {
-  const [limit] = limitsIn(period)
+  const limit = limitIn(period)
   return limit ? `, ${limit}` : ''
 }
 
-export const hoursText = (length: Ms): string => plural(Number((length / 3_600_000).toFixed(2)), 'hour')
+export const hoursText = (length: Ms): string => plural(Number((length / HOUR_MS).toFixed(2)), 'hour')
 
 /** Such as "portal counts 210 hours in May 2027: Mon-Fri 08:00-18:00 (Berlin time)." Empty if all of the period counts. */
 export function countedTimeText(name: string, period: Period): string {
   const { from, to, schedule } = period
-  if (!schedule || limitsIn(period).length === 0) return ''
+  if (!schedule || !limitIn(period)) return ''
   return `${name} counts ${hoursText(countedLength(period))} ${period.text}: ${scheduleText(schedule, from, to)}.`
 }
 
@@ -50,7 +51,7 @@ export const countedTimeAssumed = ({ from, to, schedule }: Period): string[] =>
   schedule ? [`only this time counts: ${scheduleText(schedule, from, to)}`] : []
 
 /** The parts of a schedule that bear on a stretch of time. */
-export function partsIn(schedule: Schedule, from: Ms, to: Ms): Schedule {
+function partsIn(schedule: Schedule, from: Ms, to: Ms): Schedule {
   const first = dayAt(from, schedule)
   const last = to === Infinity ? '9999' : dayAt(Math.max(from, to - 1), schedule)
   return {
@@ -60,14 +61,20 @@ export function partsIn(schedule: Schedule, from: Ms, to: Ms): Schedule {
   }
 }
 
-/** Such as ["in service hours", "outside maintenance"]. Empty if a stretch has no limits. */
-export function limitsIn({ from, to, schedule }: Scheduled): string[] {
-  if (!schedule) return []
+/** Such as "in service hours" or "outside maintenance". Undefined if all of a stretch counts. */
+function limitIn({ from, to, schedule }: Scheduled): string | undefined {
+  if (!schedule) return undefined
   const { weeks, holidays } = partsIn(schedule, from, to)
-  const hasHours = weeks.some(({ hours }) => hours)
-  const outside = compact([
-    weeks.some(({ maintenance }) => maintenance) && 'maintenance',
-    !hasHours && holidays.length > 0 && 'holidays',
-  ])
-  return compact([hasHours && 'in service hours', outside.length > 0 && `outside ${listText(outside)}`])
+  if (weeks.some(({ hours }) => hours)) return 'in service hours'
+  const hasMaintenance = weeks.some(({ maintenance }) => maintenance)
+  const outside = compact([hasMaintenance && 'maintenance', holidays.length > 0 && 'holidays'])
+  return outside.length > 0 ? `outside ${listText(outside)}` : undefined
+}
+
+/** Says that something which can't go by an SLO's schedule doesn't, with a space before it. Empty if none has one. */
+export function allHoursText(subject: string, slos: readonly SloRow[]): string {
+  const names = slos.filter(({ schedule }) => schedule).map(({ name }) => name)
+  return names.length > 0
+    ? ` ${subject} every hour, without the service hours, maintenance and holidays of ${listText(names)}.`
+    : ''
 }

@@ -1,36 +1,167 @@
-// /slo connect and /slo disconnect, which say what measures an SLO in Prometheus.
+// /slo discover, /slo connect and /slo disconnect, which say what measures an SLO: typed selectors, or an SLO of Sloth or Pyrra.
 
-import { isOfCompany } from '../../../core/access/checks.ts'
+import { z } from 'zod'
+import { isOfCompany, seesWorkspace } from '../../../core/access/checks.ts'
 import { sloCall } from '../../../core/call.ts'
 import type { Overwrite } from '../../../core/command.ts'
 import type { Context } from '../../../core/context.ts'
 import { type Args, optional } from '../../../core/option.ts'
-import { bold, code, compact, type Reply, smallText, text } from '../../../core/reply.ts'
+import { bold, code, compact, list, type Reply, smallText, spans, type Text, text } from '../../../core/reply.ts'
 import type { MetricsAccess } from '../../../core/services/model.ts'
-import type { Indicator } from '../../../core/services/prometheus.ts'
+import type { DiscoveredSlos, Indicator, Origin, Prometheus } from '../../../core/services/prometheus.ts'
 import { subcommand } from '../../../core/subcommand.ts'
+import { percentText, plural } from '../../../lib/format/numbers.ts'
+import { clean, cut, oneLine } from '../../../lib/format/text.ts'
+import { toNumber } from '../../../lib/math/rational.ts'
 import { quoted, Refusal } from '../../../lib/refusal.ts'
 import { TimeoutError, within } from '../../../lib/runtime/timeout.ts'
-import type { SloRow } from '../../../store/schema.ts'
+import type { Ms, SloRow } from '../../../store/schema.ts'
+import type { ValueKind } from '../../../values/kind.ts'
+import { LONGEST_NAME, nameKey } from '../../../values/slo-names.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { labelsOnlyOfTotal } from '../../prometheus/check.ts'
 import { LIMITS } from '../../prometheus/client.ts'
 import { prometheusOf, tooSlow } from '../../prometheus/prometheus.ts'
-import { CONNECT_EXAMPLE } from '../../prometheus/promql.ts'
+import { CONNECT_EXAMPLE, readSelector, stripCodeMarks } from '../../prometheus/promql.ts'
 import { saveChange } from '../../record/change.ts'
 import { confirmation, type Turn } from '../../record/confirmation.ts'
 import { openReader } from '../../record/reader.ts'
 import { balanceSpans } from '../budget-text.ts'
-import { chooseSlo, correctedNameText, ownSloMeant, requireChannelSlo, sloMeant, slosMeant } from '../choose.ts'
+import {
+  buttonsOrMenu,
+  chooseSlo,
+  correctedNameText,
+  ownSloMeant,
+  requireChannelSlo,
+  SET_EXAMPLE,
+  sloMeant,
+  slosMeant,
+} from '../choose.ts'
 import { buildSloAnswer, promiseText, readName, readWindow } from '../definition.ts'
 import { outlookText } from '../figures.ts'
 import { tryBudget } from '../load-budget.ts'
-import { windowDays } from '../objective.ts'
+import { targetAsRatio, windowDays } from '../objective.ts'
 import { sloName } from '../options.ts'
 import { sloEdit } from '../set.ts'
 import { sloConfirmation } from '../set-confirmation.ts'
-import { discoveredIndicator, refuseOutsider } from './discover.ts'
-import { discoveredObjective, selector, shownName, toolsName, typedIndicator, whichSeries } from './indicator.ts'
+
+const selector: ValueKind<string> = {
+  name: 'selector',
+  expects: 'a metric with its labels',
+  example: SET_EXAMPLE,
+  read: String,
+}
+const toolsName: ValueKind<string> = {
+  ...selector,
+  name: 'name',
+  expects: 'a name from /slo discover',
+  read: stripCodeMarks,
+}
+
+/** Cleans and shortens a name from Prometheus, where a label's value can hold anything. */
+const shownName = (name: string): string => cut(oneLine(clean(name)), LONGEST_NAME)
+const discoveredObjective = ({ target, days }: Origin) => ({ target, window: `${days}d` })
+
+const whichSeries = (): Refusal =>
+  new Refusal(
+    'missing',
+    'Which series measure it? Give me errors: and total:, good: and total:, only up:, or only from:.',
+    CONNECT_EXAMPLE,
+  ).offering([{ label: 'Look for Sloth and Pyrra', call: sloCall('discover') }])
+
+/** Takes `errors` and `total`, `good` and `total`, or only `up`. */
+async function typedIndicator(
+  given: Record<'errors' | 'good' | 'total' | 'up', string | undefined>,
+): Promise<Indicator> {
+  const [kind, second] = (['errors', 'good', 'up'] as const).filter((each) => given[each] !== undefined)
+  if (!kind || second || (kind === 'up') !== (given.total === undefined)) throw whichSeries()
+  const series = await readSelector(given[kind] ?? '', kind)
+  return kind === 'up'
+    ? { kind, selector: series }
+    : { kind, selector: series, total: await readSelector(given.total ?? '', 'total') }
+}
+
+const discoveredAnswer = z.strictObject({
+  type: z.literal('slo-discovered'),
+  slos: z.array(
+    z.strictObject({
+      name: z.string(),
+      target: z.number(),
+      windowSeconds: z.number(),
+      tool: z.enum(['Sloth', 'Pyrra']),
+      hasCounts: z.boolean(),
+    }),
+  ),
+})
+
+/** Somebody from another company in a shared channel may read its SLOs, but not look around in Prometheus. */
+function refuseOutsider({ asker }: Pick<Context, 'asker'>): void {
+  if (!seesWorkspace(asker))
+    throw new Refusal('not-yours', 'Only people from the workspace that added me can do that.', '/slo')
+}
+
+async function discoveredIndicator(from: string, context: Context): Promise<Indicator> {
+  const { workspace, now } = context.asker
+  const { slos } = await prometheusOf(context, workspace).discover(now.epochMilliseconds)
+  const found = slos.find(({ origin }) => nameKey(clean(origin.name)) === nameKey(from))
+  if (found) return found
+  const near = slos.map(({ origin }) => origin.name).filter((name) => nameKey(name).includes(nameKey(from).slice(0, 4)))
+  throw new Refusal('which', `I found no SLO of Sloth or Pyrra called ${quoted(from)}.`, '/slo discover', near, 'from')
+}
+
+const MOST_SHOWN = 10
+
+type Discovered = DiscoveredSlos['slos'][number]
+
+async function rowOf({ origin, kind }: Discovered, prometheus: Prometheus, now: Ms): Promise<Text> {
+  const figure = kind === 'ratio' ? await prometheus.recordedFigure(origin, now) : undefined
+  return spans(
+    bold(shownName(origin.name)),
+    `: ${promiseText(discoveredObjective(origin))}, from ${origin.tool}`,
+    figure !== undefined && `, which says ${percentText(figure)} is spent`,
+    kind === 'ratio' && '. I can only read its error ratio, without counts.',
+  )
+}
+
+const discoveredJson = ({ origin, kind }: Discovered): z.infer<typeof discoveredAnswer>['slos'][number] => ({
+  name: origin.name,
+  target: toNumber(targetAsRatio(origin.target)),
+  windowSeconds: (origin.days * DAY_MS) / 1000,
+  tool: origin.tool,
+  hasCounts: kind !== 'ratio',
+})
+
+export const discover = subcommand({
+  about: 'Find the SLOs of Sloth and Pyrra',
+  options: { name: optional(toolsName, 'A part of the name') },
+  example: '/slo discover',
+  job: 'Measure with Prometheus',
+  unnamed: ['name'],
+  answers: [discoveredAnswer],
+  async run({ name }, context): Promise<Reply<z.infer<typeof discoveredAnswer>>> {
+    refuseOutsider(context)
+    const now = context.asker.now.epochMilliseconds
+    const prometheus = prometheusOf(context, context.asker.workspace)
+    const { slos, incomplete } = await prometheus.discover(now)
+    const found = slos.filter(({ origin }) => nameKey(origin.name).includes(nameKey(name ?? '')))
+    const shown = found.slice(0, MOST_SHOWN)
+    const lead = text(
+      bold(`I found ${found.length === 0 ? 'no SLOs of Sloth or Pyrra' : plural(found.length, 'SLO')}`),
+      ` in Prometheus${name === undefined ? '' : ` with ${quoted(name)} in the name`}.`,
+      found.length > shown.length && ` Here are the first ${shown.length}. Add a part of a name to see others.`,
+      incomplete.length > 0 && ` I left out ${incomplete.length} whose target or window I can't find.`,
+      ...(slos.length === 0 ? ['\nYou can name the counters yourself: ', code(context.typed(CONNECT_EXAMPLE))] : []),
+    )
+    const rows = await Promise.all(shown.map((each) => rowOf(each, prometheus, now)))
+    const offers = shown.map(({ origin }) =>
+      context.button(`Connect ${shownName(origin.name)}`, sloCall('connect', { from: origin.name })),
+    )
+    return {
+      blocks: found.length === 0 ? [lead] : [lead, list(rows), ...buttonsOrMenu(offers, 'Connect one')],
+      answer: { type: 'slo-discovered', slos: found.map(discoveredJson) },
+    }
+  },
+})
 
 const OPTIONS = {
   name: optional(sloName, 'Which SLO'),
@@ -75,7 +206,7 @@ function remarksOn({ indicator, hasSeries }: Tried, slo: SloRow, before: SloRow 
   ])
 }
 
-export const MODEL_SEES: Readonly<Record<MetricsAccess, string>> = {
+const MODEL_SEES: Readonly<Record<MetricsAccess, string>> = {
   0: 'The language model only gets its totals. Whoever runs me can set NINES_MODEL_METRICS to let it look at pods and routes.',
   slo: "The language model may query this service's metrics for its answers, so their label values go to it.",
   all: 'The language model may query all of Prometheus for its answers here, so label values go to it.',
@@ -92,11 +223,8 @@ async function connectSlo(args: Args<typeof OPTIONS>, context: Context): Promise
   })
   const { indicator } = tried
   const { origin } = indicator
-  const edit = sloEdit(
-    tried.name,
-    { ...(origin && discoveredObjective(origin)), indicator: JSON.stringify(indicator) },
-    turn,
-  )
+  const columns = { ...(origin && discoveredObjective(origin)), indicator: JSON.stringify(indicator) }
+  const edit = sloEdit(tried.name, columns, turn)
   const change = await saveChange({ edits: [edit], summary: `connect ${tried.name} to Prometheus` }, turn)
   const slo = edit.after
   const before = edit.before?.removed === 0 ? edit.before : undefined

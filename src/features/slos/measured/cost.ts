@@ -1,19 +1,22 @@
-// What Prometheus has of an incident: its errors, the balance around it, and the words for whose figures count. It's all pure.
+// What Prometheus has of an incident: its errors, the balance around it, and its share of the budget. It's all pure.
 
 import { compact } from '../../../core/reply.ts'
 import type { Counts } from '../../../core/services/prometheus.ts'
-import { add, mul, type Ratio, ratio } from '../../../lib/math/rational.ts'
+import { percentText } from '../../../lib/format/numbers.ts'
+import { add, mul, type Ratio, ratio, toNumber } from '../../../lib/math/rational.ts'
 import type { Incident } from '../../../store/record.ts'
 import type { Ms } from '../../../store/schema.ts'
+import { countedBetween, countedLength } from '../../../values/hours/counted.ts'
 import { HOUR_MS } from '../../../values/time.ts'
 import type { TimeSpan } from '../../../values/types.ts'
 import { countedSpan, countsDuring, overlapOf, SCRAPE_MS, sumOf } from '../../prometheus/counts.ts'
 import { lengthOf, type Spell, sizeOf, spellOf } from '../../record/size.ts'
 import type { Budget } from '../budget.ts'
 import { asMeasured, partsIn, spentInGaps } from '../ledger.ts'
+import { isCalendar, objectiveUntil, periodAt, targetAsRatio, withSchedule } from '../objective.ts'
 import { spanAround } from './match.ts'
-import type { Measured } from './measure.ts'
-import { countsText } from './text.ts'
+import { countsRequests, type Measured } from './measure.ts'
+import { countsText, coveredText } from './text.ts'
 
 const timedSpells = (incidents: readonly Incident[], now: Ms): Spell[] =>
   incidents.flatMap((each) => sizeOf(each, now)).filter(({ isTimed }) => isTimed)
@@ -61,7 +64,7 @@ export function atMeasuredImpact(spell: Spell, { steps, gaps, allowedRate }: Mea
 }
 
 /** What Prometheus has for the time of some incidents. */
-export type Sight =
+type Sight =
   /** They have no time of day. */
   | { readonly kind: 'untimed' }
   | { readonly kind: 'gap' }
@@ -100,4 +103,44 @@ export function sightText(sight: Sight, measured: Measured, { isExact }: { reado
     case 'errors':
       return compact(["That's going by Prometheus", isExact && ` (${countsText(measured, sight)})`, '.']).join('')
   }
+}
+
+export interface WindowShare {
+  readonly seconds: number
+  readonly share: number
+  /** Such as "14% of the budget for the 3 days with data". */
+  readonly text: string
+}
+
+/**
+ * What errors cost in the window that ended with them, without working out its whole budget. Undefined if it has no data.
+ * @param spent the errors that were counted, and the seconds that are estimated for gaps
+ * @param measured has the steps of that whole window
+ */
+export function shareOfWindow(
+  spent: { readonly bad: number; readonly seconds: number },
+  end: Ms,
+  { slo, now }: Budget,
+  measured: Measured,
+): WindowShare | undefined {
+  const at = Math.round(Math.min(end, now))
+  // An outage that ends at midnight doesn't touch the next month.
+  const last = Temporal.Instant.fromEpochMilliseconds(isCalendar(slo.window) ? at - 1 : at)
+  const window = withSchedule(slo, periodAt(slo, last), now)
+  const allowedRate = 1 - toNumber(targetAsRatio(objectiveUntil(slo, window.to, now).target))
+  let total = 0
+  let coveredMs = 0
+  for (const step of measured.counted) {
+    const overlap = overlapOf(step, window)
+    if (overlap > 0) total += step.total
+    coveredMs += overlap
+  }
+  if (total === 0 || allowedRate === 0) return undefined
+  const aheadMs = countedBetween(Math.min(now, window.to), window.to, window.schedule)
+  const whole = countsRequests(measured) ? countedLength(window) / 1000 : total + spent.seconds + aheadMs / 1000
+  const secondsEach = countsRequests(measured) ? (whole * coveredMs) / (coveredMs + aheadMs) / total : 1
+  const seconds = spent.bad * secondsEach + spent.seconds
+  const share = seconds / (allowedRate * whole)
+  const coverage = { coveredMs, passedMs: countedLength(window) - aheadMs }
+  return { seconds, share, text: `${percentText(share)} of the budget${coveredText({ measured: coverage })}` }
 }

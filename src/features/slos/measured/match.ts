@@ -5,8 +5,7 @@
 import type { Step } from '../../../core/services/prometheus.ts'
 import type { Incident, Phase, TimedPhase } from '../../../store/record.ts'
 import type { Ms } from '../../../store/schema.ts'
-import { DAY_MS, HOUR_MS, lengthAsTyped } from '../../../values/time.ts'
-import { isoText } from '../../../values/time-text.ts'
+import { DAY_MS, HOUR_MS } from '../../../values/time.ts'
 import type { TimeSpan } from '../../../values/types.ts'
 import { type Burn, isFastBurn } from '../../prometheus/burns.ts'
 import { findDataGaps, overlapOf, sumOf } from '../../prometheus/counts.ts'
@@ -86,6 +85,13 @@ export function reportedTimesOf(outage: Reported): ReportedTimes {
   }
 }
 
+/** The gaps between the first step and the last. */
+export const innerGaps = (steps: readonly Step[]): readonly TimeSpan[] =>
+  findDataGaps(steps, { from: steps[0]?.from ?? 0, to: steps.at(-1)?.to ?? 0 })
+
+/** The percentage that failed, to two digits. */
+export const failedPercent = ({ bad, total }: Burn): number => Number(((100 * bad) / total).toPrecision(2))
+
 const timeBetween = (a: TimeSpan, b: TimeSpan): Ms => Math.max(0, a.from - b.to, b.from - a.to)
 
 export const burnFits = (burn: Burn, { start, sure }: ReportedTimes): boolean =>
@@ -105,18 +111,6 @@ function fitsLength({ from, to }: Burn, { phases: [first] }: Reported): boolean 
 
 export const fittingBurns = (outage: Reported, { burns }: Pick<Evidence, 'burns'>): Burn[] =>
   burns.filter((burn) => !burn.isInGap && burnFits(burn, reportedTimesOf(outage)) && fitsLength(burn, outage))
-
-/** The options that give an incident a burn's times and impact. */
-export function burnOptions(
-  { from, to, bad, total }: Burn,
-  { isRunning = false } = {},
-): Record<'when' | 'share', string> {
-  const start = `${isoText(from).slice(0, 19).replace('T', ' ').replace(/:00$/, '')} UTC`
-  return {
-    when: isRunning ? `since ${start}` : `${start} for ${lengthAsTyped((to - from) / 1000)}`,
-    share: `${Number(((100 * bad) / total).toPrecision(2))}% of requests`,
-  }
-}
 
 /** Whether the service may have been dead after a burn: it had no data, or no requests right away. */
 function isSilentAfter(burn: Burn, { until }: ReportedTimes, { steps, span }: Evidence): boolean {
@@ -169,20 +163,18 @@ function restAfter(
   return rest.length > 0 || last.ending === 'known' ? rest : [{ ...startingAt(last, burn.to), end: burn.to }]
 }
 
+/** The burn as a phase, and what people reported of the time after it if the outage may have gone on. */
 function phasesWithBurn(
   burn: Burn,
   phases: readonly Phase[],
   reported: ReportedTimes,
   evidence: Evidence,
 ): Phase[] | undefined {
-  const impact = impactOf({ percent: Number(((100 * burn.bad) / burn.total).toPrecision(2)) })
-  const own = phaseAt(burn, impact)
+  const ofBurn = phaseAt(burn, impactOf({ percent: failedPercent(burn) }))
   const goesOn = isSilentAfter(burn, reported, evidence) || (reported.sure?.to ?? 0) > burn.to + LAG_MS
-  if (goesOn)
-    return phases.every((each) => each.kind === 'timed')
-      ? [own, ...restAfter(burn, phases, reported, evidence)]
-      : undefined
-  return isStillBurning(burn, reported, evidence) ? [{ ...own, ending: 'none' }] : [own]
+  if (!goesOn) return [isStillBurning(burn, reported, evidence) ? { ...ofBurn, ending: 'none' } : ofBurn]
+  if (!phases.every((phase) => phase.kind === 'timed')) return undefined
+  return [ofBurn, ...restAfter(burn, phases, reported, evidence)]
 }
 
 /** Whether a gap agrees with all that people said of an outage's times. */
@@ -199,9 +191,7 @@ function phaseInGap(
   others: readonly TimeSpan[],
   evidence: Evidence,
 ): Phase | undefined {
-  const { steps } = evidence
-  const gaps = findDataGaps(steps, { from: steps[0]?.from ?? 0, to: steps.at(-1)?.to ?? 0 })
-  const fitting = gaps.filter((each) => gapFits(each, reported, evidence))
+  const fitting = innerGaps(evidence.steps).filter((gap) => gapFits(gap, reported, evidence))
   const [gap] = fitting
   if (!gap || fitting.length > 1 || others.some((each) => overlapOf(each, gap) > 0)) return undefined
   const from = reported.start.from === phase.start ? phase.start : gap.from

@@ -1,6 +1,7 @@
-// Adds up a connected SLO's steps in a period. It's all pure.
+// Adds up what Prometheus has measured of a connected SLO in a period, without planned work and exclusions. It's all pure.
 //
-// Failed requests become the seconds of a full outage that would spend as much, so that every reply can treat all budgets alike.
+// Failed requests become the seconds of a full outage that would spend as much, so that every reply can treat all budgets alike:
+// if 1 in 10,000 requests has failed in 30 days, that's 259 seconds. series.ts loads the steps, and spent.ts adds the incidents.
 
 import type { Counts, Indicator, Step } from '../../../core/services/prometheus.ts'
 import { add, complement, div, mul, ONE, type Ratio, ratio, toNumber } from '../../../lib/math/rational.ts'
@@ -8,15 +9,40 @@ import type { Incident } from '../../../store/record.ts'
 import type { Ms } from '../../../store/schema.ts'
 import type { Period } from '../../../values/budget-period.ts'
 import { countedBetween, countedLength } from '../../../values/hours/counted.ts'
+import { HOUR_MS } from '../../../values/time.ts'
 import type { TimeSpan } from '../../../values/types.ts'
-import { type Burn, findBurns } from '../../prometheus/burns.ts'
-import { addUp, blindSpans, countedSpan, inCountedTime, overlapOf, sumOf } from '../../prometheus/counts.ts'
-import { sizeOf } from '../../record/size.ts'
-import { type Counters, spentInGaps } from '../ledger.ts'
+import { type Burn, findBurns, findWorsening } from '../../prometheus/burns.ts'
+import {
+  addUp,
+  blindSpans,
+  countedSpan,
+  errorRate,
+  inCountedTime,
+  overlapOf,
+  sumOf,
+  touches,
+} from '../../prometheus/counts.ts'
+import { impactRatio, type Spell, sizeOf } from '../../record/size.ts'
+import { asMeasured, type Counters, spentInGaps } from '../ledger.ts'
 import { countedSeconds, targetAsRatio } from '../objective.ts'
-import { matchAll } from './match.ts'
-import type { Problem, Series } from './series.ts'
-import { withoutWork, workIn } from './work.ts'
+import { type Evidence, LAG_MS, matchAll } from './match.ts'
+
+/** What Prometheus has for some time, which may be more than a period. */
+export interface Series {
+  readonly indicator: Indicator
+  readonly steps: readonly Step[]
+  /** The share of the budget that Sloth or Pyrra says is spent. */
+  readonly recordedFigure?: number | undefined
+  /** Set if its incidents were matched with more of the data than a period has. */
+  readonly matched?: ReadonlyMap<string, Incident> | undefined
+  /** A what-if's incidents, whose errors are in the steps. `seconds` is what those without a time of day add. */
+  readonly imagined?: { readonly ids: ReadonlySet<string>; readonly seconds: Ratio } | undefined
+}
+
+/** Why there are no steps, as a sentence. */
+export interface Problem {
+  readonly problem: string
+}
 
 /** `bad` and `total` add up the counted steps. They're requests, or seconds for a gauge. */
 export interface Measured extends Omit<Series, 'matched'>, Counters, Counts {
@@ -36,7 +62,7 @@ export interface Measured extends Omit<Series, 'matched'>, Counters, Counts {
 }
 
 /** What a period is measured from. */
-export interface Measuring {
+interface Measuring {
   readonly name: string
   readonly target: string
   readonly period: Period
@@ -51,6 +77,12 @@ export const countsRequests = ({ indicator }: { readonly indicator: Indicator })
 
 export const passedSpan = ({ from, to }: TimeSpan, now: Ms): TimeSpan => ({ from, to: Math.min(to, now) })
 
+/** The spells of these incidents, at the times that Prometheus shows for them. */
+export const measuredSpells = (
+  incidents: readonly Incident[],
+  basis: { readonly measured?: Measured | undefined; readonly now: Ms },
+): Spell[] => incidents.flatMap((incident) => sizeOf(asMeasured(incident, basis), basis.now))
+
 function nothingCountedText(steps: readonly Step[], counted: readonly Step[], { name, period }: Measuring): string {
   if (steps.length === 0) return `Prometheus shows no data for ${name} ${period.text}.`
   if (inCountedTime(steps, period).length === 0)
@@ -60,17 +92,12 @@ function nothingCountedText(steps: readonly Step[], counted: readonly Step[], { 
 
 /** A gauge's budget is a share of the time that is known. Requests stand for the whole period, at the pace so far. */
 function scaleOf(
-  {
-    total,
-    coveredMs,
-    passedMs,
-    gaps,
-    indicator,
-  }: Pick<Measured, 'total' | 'coveredMs' | 'passedMs' | 'gaps' | 'indicator'>,
+  known: Pick<Measured, 'total' | 'coveredMs' | 'passedMs' | 'gaps' | 'indicator'>,
   { period, incidents, now, withTimeToCome }: Measuring,
 ): Pick<Measured, 'whole' | 'wholeSoFar' | 'secondsEach'> {
+  const { total, coveredMs, passedMs, gaps } = known
   const aheadMs = withTimeToCome ? countedLength(period) - passedMs : 0
-  if (countsRequests({ indicator })) {
+  if (countsRequests(known)) {
     const whole = countedSeconds(period)
     const soFar = aheadMs > 0 ? ratio(Math.round(coveredMs), Math.round(coveredMs + aheadMs)) : ONE
     const wholeSoFar = mul(soFar, whole)
@@ -109,4 +136,52 @@ export function measure(series: Series, of: Measuring): Measured | Problem {
     bad: Math.min(total, Math.max(0, Math.round(sums.bad))),
     matched: series.matched ?? matchAll(incidents, { steps, burns, allowedRate, span: passed, now }),
   }
+}
+
+/** The work's share is only a rough mean, so it takes this much more to be an outage. */
+const WORK_LEEWAY = 0.5
+/** Trouble that begins later in running work is a new outage. */
+const LONGEST_WORK_MS = 4 * HOUR_MS
+
+/** A time that doesn't count. */
+interface Work extends TimeSpan {
+  /** The largest share of errors that it covers. */
+  readonly rate: number
+}
+
+type Shown = Pick<Evidence, 'steps' | 'allowedRate'>
+
+/** Somebody may have forgotten to end it, so a running incident only covers the time until a new burn. An excluded one also ends once it gets far worse. */
+function coveredUntil({ phases, counts }: Incident, { steps, allowedRate }: Shown): Ms {
+  const last = phases.at(-1)
+  if (last?.kind !== 'timed' || last.ending !== 'none') return Infinity
+  const known = Math.max(last.end + LAG_MS, counts === 'planned' ? last.start + LONGEST_WORK_MS : 0)
+  const next = findBurns(steps, allowedRate).find(({ from }) => from > known)
+  const worse = counts === 'excluded' ? findWorsening(steps, { from: last.start, to: known }, allowedRate) : undefined
+  return Math.min(next?.from ?? Infinity, worse?.from ?? Infinity)
+}
+
+/** The times of planned work and of excluded incidents. */
+export function workIn(incidents: readonly Incident[], shown: Shown, now: Ms): Work[] {
+  return incidents
+    .filter(({ isLogged, counts }) => isLogged && counts !== 'yes')
+    .flatMap((incident) => {
+      const until = coveredUntil(incident, shown)
+      const spans = sizeOf(incident, now)
+        .filter(({ isTimed }) => isTimed)
+        .map(({ from, to, share }) => ({
+          from,
+          to: Math.min(to, until),
+          rate: toNumber(impactRatio(share)) + WORK_LEEWAY,
+        }))
+      if (incident.counts !== 'excluded') return spans
+      // An exclusion is about the very errors that had been measured when its outage was reported, whatever their rate.
+      const seen = spans.map(({ from, to }) => ({ from, to: Math.min(to, incident.toldAt), rate: Infinity }))
+      return [...spans, ...seen.filter(({ from, to }) => from < to)]
+    })
+}
+
+export function withoutWork(steps: readonly Step[], work: readonly Work[]): readonly Step[] {
+  if (work.length === 0) return steps
+  return steps.filter((step) => !work.some((each) => touches(step, each) && errorRate(step) <= each.rate))
 }

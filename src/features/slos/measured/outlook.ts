@@ -12,10 +12,9 @@ import type { Clock } from '../../../values/types.ts'
 import { errorRate, overlapOf } from '../../prometheus/counts.ts'
 import { isBucket, STEP_MS } from '../../prometheus/indicator.ts'
 import { lengthText } from '../../record/describe.ts'
-import { sizeOf } from '../../record/size.ts'
-import { type Budget, leftAfter, overWholePeriod } from '../budget.ts'
-import { asMeasured, partsIn, spentBy } from '../ledger.ts'
-import { countsRequests, type Measured } from './measure.ts'
+import { type Budget, countedIn, leftAfter, overWholePeriod } from '../budget.ts'
+import { partsIn, spentBy } from '../ledger.ts'
+import { countsRequests, type Measured, measuredSpells } from './measure.ts'
 import { troubleText } from './text.ts'
 import { type RunningBurn, runningBurnOf, troubleOf } from './trouble.ts'
 
@@ -26,25 +25,21 @@ interface Return {
 }
 
 /** What these steps and the incidents in gaps give back, in order. */
-function returnsOf(steps: readonly Step[], measured: Measured, { period, incidents, now }: Budget): Return[] {
+function returnsOf(steps: readonly Step[], measured: Measured, budget: Budget): Return[] {
+  const { period } = budget
   const length = period.to - period.from
-  const each = toNumber(measured.secondsEach)
-  const counted = incidents
-    .filter(({ counts }) => counts === 'yes')
-    .map((incident) => asMeasured(incident, { measured }))
+  const secondsEach = toNumber(measured.secondsEach)
+  const outages = countedIn(budget)
   const inGaps = measured.gaps.map((gap) => {
-    const spells = partsIn(
-      counted.flatMap((incident) => sizeOf(incident, now)),
-      [gap],
-    )
+    const spells = partsIn(measuredSpells(outages, { measured, now: budget.now }), [gap])
     const end = Math.max(gap.from, ...spells.map(({ to }) => to))
     return { at: end + length, seconds: toNumber(spentBy([{ spells, failed: null }], { period })) }
   })
-  const ofSteps = steps.map(({ to, bad }) => ({ at: to + length, seconds: bad * each }))
+  const ofSteps = steps.map(({ to, bad }) => ({ at: to + length, seconds: bad * secondsEach }))
   return [...ofSteps, ...inGaps].filter(({ seconds }) => seconds > 0).sort((a, b) => a.at - b.at)
 }
 
-/** Undefined if they never add up to that much. */
+/** When that many seconds have come back. Undefined if they never do. */
 function whenBack(returns: readonly Return[], seconds: number): Ms | undefined {
   let back = 0
   for (const each of returns) {

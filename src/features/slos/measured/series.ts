@@ -1,8 +1,7 @@
 // Reads a connected SLO's steps from Prometheus.
 
-import type { Indicator, Objective, Origin, Step } from '../../../core/services/prometheus.ts'
-import { complement, type Ratio, toNumber } from '../../../lib/math/rational.ts'
-import type { Incident } from '../../../store/record.ts'
+import type { Indicator, Objective, Origin } from '../../../core/services/prometheus.ts'
+import { complement, toNumber } from '../../../lib/math/rational.ts'
 import type { Ms, SloRow } from '../../../store/schema.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import type { TimeSpan } from '../../../values/types.ts'
@@ -13,6 +12,7 @@ import { parseIndicator } from '../../prometheus/indicator.ts'
 import { prometheusOf } from '../../prometheus/prometheus.ts'
 import type { Reader } from '../../record/reader.ts'
 import { targetAsRatio, windowDays } from '../objective.ts'
+import { type Problem, passedSpan, type Series } from './measure.ts'
 
 /** Its shares are of time or of instances, and say nothing of requests. */
 export const isGauge = (slo: SloRow | undefined): boolean =>
@@ -23,23 +23,6 @@ export const objectiveToMeasure = ({ target, window }: SloRow): Objective => ({
   allowed: toNumber(complement(targetAsRatio(target))),
   windowMs: windowDays(window) * DAY_MS,
 })
-
-/** What Prometheus has for some time, which may be more than a period. */
-export interface Series {
-  readonly indicator: Indicator
-  readonly steps: readonly Step[]
-  /** The share of the budget that Sloth or Pyrra says is spent. */
-  readonly recordedFigure?: number | undefined
-  /** Set if its incidents were matched with more of the data than a period has. */
-  readonly matched?: ReadonlyMap<string, Incident> | undefined
-  /** A what-if's incidents, whose errors are in the steps. `seconds` is what those without a time of day add. */
-  readonly imagined?: { readonly ids: ReadonlySet<string>; readonly seconds: Ratio } | undefined
-}
-
-/** Why there are no steps, as a sentence. */
-export interface Problem {
-  readonly problem: string
-}
 
 /** How long a reply waits if it's still useful without the budget. A large SLO's read goes on in the background. */
 export const BRIEF_WAIT_MS = 4000
@@ -53,7 +36,7 @@ const isComparable = ({ target, days }: Origin, slo: SloRow, { from, to }: TimeS
 async function readSeries(slo: SloRow, span: TimeSpan, { context, now }: Reader, waitMs?: number): Promise<Series> {
   const indicator = parseIndicator(slo) as Indicator
   const prometheus = prometheusOf(context, slo.workspace)
-  const passed = { from: span.from, to: Math.min(span.to, now) }
+  const passed = passedSpan(span, now)
   if (passed.from > now) throw new NoData("That's in the future, so Prometheus has no data for it.")
   if (passed.to - passed.from > MOST_DAYS_READ * DAY_MS)
     throw new NoData("That's too long to read from Prometheus. Ask for a year or less.")

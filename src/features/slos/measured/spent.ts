@@ -12,10 +12,9 @@ import { addUp, inCountedTime, overlapOf, sumOf } from '../../prometheus/counts.
 import { isExact, isOpen, lengthOf, openSpellOf, type Spell, sizeOf, spellOf } from '../../record/size.ts'
 import { asMeasured, partsIn, type Spent, spentByCostliest, spentInGaps } from '../ledger.ts'
 import { burnFits, LAG_MS, type Reported, reportedTimesOf, takenTimes } from './match.ts'
-import type { Measured } from './measure.ts'
-import { withoutWork, workIn } from './work.ts'
+import { type Measured, measuredSpells, withoutWork, workIn } from './measure.ts'
 
-export interface Spending {
+interface Spending {
   readonly measured: Measured
   readonly period: Period
   readonly incidents: readonly Incident[]
@@ -126,12 +125,10 @@ function disputedErrors({ measured, period, incidents, badNews, now }: Spending)
  * @param sized the unconfirmed outages that the budget counts
  */
 export function measuredSpent(spending: Spending, sized: readonly Incident[]): Spent {
-  const { measured, period, incidents, now } = spending
+  const { measured, period, incidents } = spending
   const base = most(ZERO, add(mul(ratio(measured.bad), measured.secondsEach), measured.imagined?.seconds ?? ZERO))
-  function withGaps(some: readonly Incident[]): Ratio {
-    const spells = some.flatMap((each) => sizeOf(asMeasured(each, spending), now))
-    return add(base, spentInGaps(spells, measured.gaps, period))
-  }
+  const withGaps = (outages: readonly Incident[]): Ratio =>
+    add(base, spentInGaps(measuredSpells(outages, spending), measured.gaps, period))
   const logged = incidents.filter((each) => each.isLogged && isCounted(each))
   const seen = withGaps([...logged, ...sized])
   const disputed = mul(ratio(disputedErrors(spending)), measured.secondsEach)

@@ -5,16 +5,16 @@ import type { Counts } from '../../../core/services/prometheus.ts'
 import { aboutText, countText, percentText, plural } from '../../../lib/format/numbers.ts'
 import { div, ratio, sign, toNumber } from '../../../lib/math/rational.ts'
 import { countedLength } from '../../../values/hours/counted.ts'
-import { DAY_MS, HOUR_MS } from '../../../values/time.ts'
-import { timeText } from '../../../values/time-text.ts'
+import { DAY_MS, HOUR_MS, lengthAsTyped } from '../../../values/time.ts'
+import { isoText, timeText } from '../../../values/time-text.ts'
 import type { Clock, TimeSpan } from '../../../values/types.ts'
-import { findDataGaps, overlapOf, SCRAPE_MS, sumOf } from '../../prometheus/counts.ts'
+import type { Burn } from '../../prometheus/burns.ts'
+import { overlapOf, SCRAPE_MS, sumOf } from '../../prometheus/counts.ts'
 import { isBucket, STEP_MS } from '../../prometheus/indicator.ts'
 import { lengthText } from '../../record/describe.ts'
-import { sizeOf } from '../../record/size.ts'
 import type { Budget } from '../budget.ts'
-import { asMeasured } from '../ledger.ts'
-import { countsRequests, type Measured } from './measure.ts'
+import { failedPercent, innerGaps } from './match.ts'
+import { countsRequests, type Measured, measuredSpells } from './measure.ts'
 import { burnRateNow, type Trouble } from './trouble.ts'
 
 /** Such as "1,204 of 3.1 million requests failed" or "12 minutes of downtime". */
@@ -29,7 +29,7 @@ export function countsText(measured: Pick<Measured, 'indicator'>, { bad, total }
   return `${bad === 0 ? 'none' : countText(bad)} of ${all} ${isBucket(measured.indicator.selector) ? 'were too slow' : 'failed'}`
 }
 
-export type Coverage = Pick<Measured, 'coveredMs' | 'passedMs'>
+type Coverage = Pick<Measured, 'coveredMs' | 'passedMs'>
 
 /** Less missing time than this changes no figure that is shown by much. */
 const NEARLY_ALL = 0.95
@@ -58,6 +58,15 @@ export function sourceText(measured: Measured): string {
   return `That's from ${from}, with ${coverageText(measured)}.${isRough ? rough : ''}`
 }
 
+/** The options that give an incident a burn's times and impact. */
+export function burnOptions(burn: Burn, { isRunning = false } = {}): Record<'when' | 'share', string> {
+  const start = `${isoText(burn.from).slice(0, 19).replace('T', ' ').replace(/:00$/, '')} UTC`
+  return {
+    when: isRunning ? `since ${start}` : `${start} for ${lengthAsTyped((burn.to - burn.from) / 1000)}`,
+    share: `${failedPercent(burn)}% of requests`,
+  }
+}
+
 /** Follows the SLO's name. */
 export const troubleText = (trouble: Trouble, clock: Clock): string =>
   trouble.kind === 'burning'
@@ -72,10 +81,10 @@ export function stillBurningText(budget: Budget): string {
 }
 
 /** The gaps in the middle of the data that no incident lies in, the longest first. The service may have been dead. */
-export function unexplainedGaps({ measured, period, incidents, now }: Budget): TimeSpan[] {
-  const steps = measured?.steps ?? []
-  const spells = incidents.flatMap((each) => sizeOf(asMeasured(each, { measured }), now))
-  return findDataGaps(steps, { from: steps[0]?.from ?? 0, to: steps.at(-1)?.to ?? 0 })
+export function unexplainedGaps(budget: Budget): TimeSpan[] {
+  const { measured, period, incidents } = budget
+  const spells = measuredSpells(incidents, budget)
+  return innerGaps(measured?.steps ?? [])
     .filter((gap) => countedLength({ ...period, ...gap }) > SCRAPE_MS)
     .filter((gap) => !spells.some((spell) => spell.isTimed && overlapOf(spell, gap) > 0))
     .sort((a, b) => b.to - b.from - (a.to - a.from))

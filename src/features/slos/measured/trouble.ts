@@ -10,8 +10,7 @@ import { type Burn, findBurns, findWorsening, HOLDING, holdsDeploys, isFastBurn 
 import { errorRate, findDataGaps, sumOf } from '../../prometheus/counts.ts'
 import { STEP_MS } from '../../prometheus/indicator.ts'
 import type { Budget } from '../budget.ts'
-import { countsRequests, type Measured } from './measure.ts'
-import { withoutWork, workIn } from './work.ts'
+import { countsRequests, type Measured, withoutWork, workIn } from './measure.ts'
 
 export type Trouble =
   /** At a rate of 6 or more. */
@@ -19,6 +18,7 @@ export type Trouble =
   /** That may be a broken scrape as well as a dead service. */
   | { readonly kind: 'silent'; readonly lacks: 'data' | 'requests'; readonly since: Ms }
 
+/** What was wrong in the last step before a time: no data, no requests, or a fast burn. */
 function troubleAt(at: Ms, measured: Measured, { period, incidents, now }: Budget): Trouble | undefined {
   const steps = measured.steps.filter(({ from }) => from < at)
   const stopped = findDataGaps(steps, { from: period.from, to: at }).find(({ to }) => to === at)
@@ -42,6 +42,7 @@ export function troubleOf(budget: Budget): Trouble | undefined {
   return latestTrouble(budget) ?? (burnRateNow(budget) >= HOLDING.rate ? { kind: 'burning' } : undefined)
 }
 
+/** What's wrong in the last step, unless a maintenance window explains it. */
 function latestTrouble(budget: Budget): Trouble | undefined {
   const { measured, period, now } = budget
   const trouble = measured && period.to >= now ? troubleAt(now, measured, budget) : undefined
@@ -54,10 +55,10 @@ function latestTrouble(budget: Budget): Trouble | undefined {
 /** As a share of the budget. */
 export const SMALLEST_BURN = 0.01
 
-/** The burns that took at least this share of the budget, in order. */
-export function notableBurns({ measured, allowed }: Budget, smallest = SMALLEST_BURN): Burn[] {
+/** The burns that took at least `SMALLEST_BURN`, in order. */
+export function notableBurns({ measured, allowed }: Budget): Burn[] {
   if (!measured) return []
-  return measured.burns.filter(({ bad }) => bad * toNumber(measured.secondsEach) >= smallest * toNumber(allowed))
+  return measured.burns.filter(({ bad }) => bad * toNumber(measured.secondsEach) >= SMALLEST_BURN * toNumber(allowed))
 }
 
 export interface RunningBurn {

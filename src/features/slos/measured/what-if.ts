@@ -7,13 +7,11 @@ import type { Ms } from '../../../store/schema.ts'
 import { countsDuring, errorRate, overlapShare, sumOf, touches } from '../../prometheus/counts.ts'
 import { STEP_MS } from '../../prometheus/indicator.ts'
 import { impactRatio, type Spell, sizeOf } from '../../record/size.ts'
-import { type Basis, type Budget, computeBudget } from '../budget.ts'
-import { asMeasured, spentBy } from '../ledger.ts'
+import { type Basis, type Budget, computeBudget, countedIn } from '../budget.ts'
+import { spentBy } from '../ledger.ts'
 import { withData } from '../load-budget.ts'
-import type { Measured } from './measure.ts'
+import { type Measured, measuredSpells } from './measure.ts'
 import { troubleOf } from './trouble.ts'
-
-const isCounted = ({ counts }: Incident): boolean => counts === 'yes'
 
 /** Steps at the average traffic and without errors, from the last real one until a later time. */
 function stepsUntil(end: Ms, { steps }: Measured): Step[] {
@@ -43,6 +41,7 @@ function failingIn(next: Incident, was: readonly Spell[], { steps }: Measured, n
   }))
 }
 
+/** A step without the errors of the spells that are gone, and with those of the imagined ones. */
 function withErrors(step: Step, gone: readonly Spell[], added: readonly Failing[]): Step {
   const kept = gone.some((spell) => touches(step, spell)) ? 0 : step.bad
   const impact = added.reduce((total, spell) => total + overlapShare(step, spell) * spell.rate, 0)
@@ -55,10 +54,10 @@ export function computeWhatIf(real: Budget, basis: Omit<Basis, 'series'>): Budge
   const { measured } = real
   if (!measured) return computeBudget({ ...basis, series: real.series })
   const { incidents, period, now } = basis
-  const gone = real.incidents.filter((each) => isCounted(each) && !incidents.includes(each))
-  const added = incidents.filter((each) => isCounted(each) && !real.incidents.includes(each))
-  const timesOf = (some: readonly Incident[]): Spell[] =>
-    some.flatMap((each) => sizeOf(asMeasured(each, real), real.now)).filter(({ isTimed }) => isTimed)
+  const gone = countedIn(real).filter((incident) => !incidents.includes(incident))
+  const added = countedIn(basis).filter((incident) => !real.incidents.includes(incident))
+  const timesOf = (outages: readonly Incident[]): Spell[] =>
+    measuredSpells(outages, real).filter(({ isTimed }) => isTimed)
   const failing = added.flatMap((next) =>
     failingIn(next, timesOf(gone.filter(({ id }) => id === next.id)), measured, now),
   )

@@ -6,8 +6,13 @@ import type { Candidate } from '../../../core/grammar/candidate.ts'
 import { askForWindow, restsOnWindow } from '../../../features/budgets/typed/offers.ts'
 import { phaseOf } from '../../../features/record/phases.ts'
 import { lengthOf, openSpellOf } from '../../../features/record/size.ts'
-import { type BusinessHours, businessHoursIn, isBareRange } from '../../../features/slos/hours/business-hours.ts'
-import { type StatedHours, statedHours } from '../../../features/slos/hours/stated.ts'
+import {
+  type BusinessHours,
+  businessHoursIn,
+  isBareRange,
+  type StatedHours,
+  statedHours,
+} from '../../../features/slos/hours/stated.ts'
 import { hoursText, weekText } from '../../../features/slos/hours/text.ts'
 import { spentBy } from '../../../features/slos/ledger.ts'
 import { aboutText } from '../../../lib/format/numbers.ts'

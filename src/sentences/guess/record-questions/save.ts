@@ -6,7 +6,7 @@ import { type Candidate, questionCandidate } from '../../../core/grammar/candida
 import type { Message } from '../../../core/message.ts'
 import { SET_EXAMPLE } from '../../../features/slos/choose.ts'
 import { latencyIn, latencyRefusal } from '../../../features/slos/definition.ts'
-import { businessHoursIn } from '../../../features/slos/hours/business-hours.ts'
+import { businessHoursIn } from '../../../features/slos/hours/stated.ts'
 import { firstDayIn } from '../../../features/slos/typed-set.ts'
 import { Refusal } from '../../../lib/refusal.ts'
 import { words } from '../../../lib/search/words.ts'
