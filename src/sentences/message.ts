@@ -11,7 +11,7 @@ import { hasMention, withoutMentions } from '../lib/format/mentions.ts'
 import { cachePerObject } from '../lib/runtime/recent.ts'
 import { within } from '../lib/runtime/timeout.ts'
 import { STORE_TIMEOUT_MS } from '../store/lazy-store.ts'
-import { withoutRecordingOffsets } from '../values/timeline/recording.ts'
+import { withoutRecordingOffsets } from '../values/timeline/lines.ts'
 import { analyse } from './analyse.ts'
 
 export interface Scene extends ReaderContext {

@@ -1,17 +1,30 @@
-// Says what an import has saved, or what its Undo has taken back.
+// Says what an import has saved, or what its Undo has taken back, in words and as JSON.
 
-import type { z } from 'zod'
+import { z } from 'zod'
 import { compact, type Reply, text } from '../../core/reply.ts'
 import { plural } from '../../lib/format/numbers.ts'
 import { listText } from '../../lib/format/text.ts'
 import type { Change, Edit } from '../../store/record.ts'
+import { QUESTION_TOPICS } from '../../values/table/problems.ts'
 import { confirmation, editsOf, type Turn } from '../record/confirmation.ts'
-import { type importAnswer, NOTHING } from './answers.ts'
-import { flatten } from './convert.ts'
-import { updateLine } from './plan-incidents.ts'
-import { sloLine } from './plan-slos.ts'
-import { firstFew } from './read/first-few.ts'
-import { totalText } from './read/notes.ts'
+import { flatten } from './flat-incident.ts'
+import { firstFew } from './plan.ts'
+import { totalText, updateLine } from './plan-incidents.ts'
+import { sloLine } from './slos/plan.ts'
+
+export const importAnswer = z.strictObject({
+  type: z.literal('slo-import'),
+  added: z.number(),
+  known: z.number(),
+  /** How many logged incidents were ended or made longer. */
+  updated: z.number().optional(),
+  /** How many wait for the Import button. */
+  waiting: z.number().optional(),
+  asks: z.array(z.enum(QUESTION_TOPICS)).optional(),
+  undone: z.number().optional(),
+})
+
+export const NOTHING = { type: 'slo-import', added: 0, known: 0 } as const
 
 export type ImportReply = Reply<z.infer<typeof importAnswer>>
 

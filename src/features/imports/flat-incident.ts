@@ -1,19 +1,19 @@
-// An incident as a row of a table has it: exact times and one impact, or several phases of those.
+// An incident as a row of a table has it (exact times and one impact, or several phases), and its conversion to and from the record's.
 
 import { isDeepStrictEqual } from 'node:util'
 import { fractionOf } from '../../lib/math/fraction.ts'
 import { compare, mul, type Ratio, ratio, sum } from '../../lib/math/rational.ts'
-import type { SomeFields } from '../../store/incident-fields.ts'
-import type { Counted } from '../../store/record.ts'
+import { fieldsOf, type SomeFields } from '../../store/incident-fields.ts'
+import type { Counted, Figures, Incident, Phase } from '../../store/record.ts'
 import type { Flag, Ms } from '../../store/schema.ts'
 import { todayOf } from '../../values/day.ts'
 import { badWhen, MOST_PHASES, type Outage } from '../../values/outage/types.ts'
-import { exact } from '../../values/scan/numbers.ts'
-import { localOf } from '../../values/time.ts'
 import type { Clock } from '../../values/types.ts'
+import { timedPhase } from '../record/phases.ts'
+import { EVERYTHING, isOpen, spellOf } from '../record/size.ts'
 
 /** A stretch of an incident with one impact. */
-export interface Phase {
+export interface FlatPhase {
   readonly startsAt: Ms
   /** Null while it is running. */
   readonly endsAt: Ms | null
@@ -26,12 +26,11 @@ export interface Phase {
 }
 
 /** If it has several phases, it has their first start, last end and worst impact. */
-export interface FlatIncident extends Phase, SomeFields {
-  readonly number: number
+export interface FlatIncident extends FlatPhase, SomeFields {
   /** The id of its SLO. */
   readonly slo: string
   /** Only if there are several. */
-  readonly phases?: readonly Phase[] | null | undefined
+  readonly phases?: readonly FlatPhase[] | null | undefined
   /** The same for all incidents of one outage that hit several services. */
   readonly outage?: string | null | undefined
   /** The count of failed events, in digits. */
@@ -43,23 +42,20 @@ export interface FlatIncident extends Phase, SomeFields {
   readonly note: string
 }
 
-/** A logged incident, with what it was before each change. */
-export interface LoggedRow extends FlatIncident {
-  readonly earlier: readonly FlatIncident[]
-}
-
 /** The impact as a ratio. For an incident with several phases, it's that of the worst one. */
-export function impactAsRatio({ share }: Pick<Phase, 'share'>): Ratio {
+export function impactAsRatio({ share }: Pick<FlatPhase, 'share'>): Ratio {
   const [part = '1', whole = '1'] = share.split('/')
   return ratio(BigInt(part), BigInt(whole))
 }
 
-/** The phases of an incident, at least one. Each has the shape of an incident, so functions that take an incident take a phase too. */
-export const splitIntoPhases = <T extends FlatIncident>(incident: T): readonly T[] =>
-  incident.phases ? incident.phases.map((phase) => ({ ...incident, ...phase, phases: null })) : [incident]
+/** The phases of an incident, at least one. */
+export const phasesOf = (incident: FlatIncident): readonly FlatPhase[] => incident.phases ?? [incident]
+
+export const worseOf = (a: FlatPhase, b: FlatPhase): FlatPhase =>
+  compare(impactAsRatio(b), impactAsRatio(a)) > 0 ? b : a
 
 /** Only the fields of a phase, always in the same shape, so that two can be compared. */
-export const barePhase = ({ startsAt, endsAt, clocked, share, shareOf = '' }: Phase): Phase => ({
+const barePhase = ({ startsAt, endsAt, clocked, share, shareOf = '' }: FlatPhase): FlatPhase => ({
   startsAt,
   endsAt,
   clocked,
@@ -68,12 +64,12 @@ export const barePhase = ({ startsAt, endsAt, clocked, share, shareOf = '' }: Ph
 })
 
 export const haveSamePhases = (a: FlatIncident, b: FlatIncident): boolean =>
-  isDeepStrictEqual(splitIntoPhases(a).map(barePhase), splitIntoPhases(b).map(barePhase))
+  isDeepStrictEqual(phasesOf(a).map(barePhase), phasesOf(b).map(barePhase))
 
-export const endOrNever = ({ endsAt }: Phase): Ms => endsAt ?? Number.POSITIVE_INFINITY
+export const endOrNever = ({ endsAt }: FlatPhase): Ms => endsAt ?? Number.POSITIVE_INFINITY
 
 /** Throws a Refusal unless these phases, which are in the order of their starts, can be one incident. */
-function checkPhases(phases: readonly Phase[]): void {
+function checkPhases(phases: readonly FlatPhase[]): void {
   if (phases.length === 0 || phases.some((phase) => endOrNever(phase) <= phase.startsAt))
     throw badWhen('That would end before it starts.')
   if (phases.length > MOST_PHASES) throw badWhen(`An incident can have ${MOST_PHASES} phases.`)
@@ -84,42 +80,39 @@ function checkPhases(phases: readonly Phase[]): void {
 }
 
 /** The incident with these phases. Neighbours with the same impact become one. Throws a Refusal if they can't be one incident. */
-export function withPhases<T extends FlatIncident>(incident: T, given: readonly Phase[]): T {
-  const sorted = given.map(barePhase).sort((a, b) => a.startsAt - b.startsAt)
+export function withPhases<T extends FlatIncident>(incident: T, unordered: readonly FlatPhase[]): T {
+  const sorted = unordered.map(barePhase).sort((a, b) => a.startsAt - b.startsAt)
   checkPhases(sorted)
-  const phases: Phase[] = []
+  const phases: FlatPhase[] = []
   for (const phase of sorted) {
     const last = phases.at(-1)
     const goesOn = last?.endsAt === phase.startsAt && last.share === phase.share && last.shareOf === phase.shareOf
     if (goesOn) phases[phases.length - 1] = { ...last, endsAt: phase.endsAt }
     else phases.push(phase)
   }
-  const first = phases[0] as Phase
-  const last = phases.at(-1) as Phase
-  const worst = phases.reduce((most, each) => (compare(impactAsRatio(each), impactAsRatio(most)) > 0 ? each : most))
   return {
     ...incident,
-    ...worst,
-    startsAt: first.startsAt,
-    endsAt: last.endsAt,
+    ...phases.reduce(worseOf),
+    startsAt: (phases[0] as FlatPhase).startsAt,
+    endsAt: (phases.at(-1) as FlatPhase).endsAt,
     phases: phases.length > 1 ? phases : null,
   }
 }
 
 /** The parts of these phases between two times. */
-export const phasesBetween = (phases: readonly Phase[], from: Ms, to: Ms): Phase[] =>
+export const phasesBetween = (phases: readonly FlatPhase[], from: Ms, to: Ms): FlatPhase[] =>
   phases.flatMap((phase) => {
     const startsAt = Math.max(phase.startsAt, from)
     const end = Math.min(endOrNever(phase), to)
     return startsAt < end ? { ...phase, startsAt, endsAt: Number.isFinite(end) ? end : null } : []
   })
 
-/** The time from an incident's first start to its last end, or to now if it's still running. */
-export const timeToRecover = ({ startsAt, endsAt }: Phase, now: Ms): Ms => Math.max(0, (endsAt ?? now) - startsAt)
+/** The time from a phase's start to its end, or to now if it's still running. */
+const lengthSoFar = ({ startsAt, endsAt }: FlatPhase, now: Ms): Ms => Math.max(0, (endsAt ?? now) - startsAt)
 
 /** How long an incident took, or has taken so far, without the gaps between its phases. */
 export const incidentLength = (incident: FlatIncident, now: Ms): Ms =>
-  incident.phases?.reduce((total, phase) => total + timeToRecover(phase, now), 0) ?? timeToRecover(incident, now)
+  phasesOf(incident).reduce((total, phase) => total + lengthSoFar(phase, now), 0)
 
 /**
  * The mean impact of an incident's phases, weighted by their lengths, so that length times impact is what the incident
@@ -128,40 +121,68 @@ export const incidentLength = (incident: FlatIncident, now: Ms): Ms =>
 export function meanImpact(incident: FlatIncident, now: Ms): Ratio {
   const length = incidentLength(incident, now)
   if (!incident.phases || length === 0) return impactAsRatio(incident)
-  return sum(incident.phases.map((phase) => mul(impactAsRatio(phase), ratio(timeToRecover(phase, now), length))))
+  return sum(incident.phases.map((phase) => mul(impactAsRatio(phase), ratio(lengthSoFar(phase, now), length))))
 }
 
-export type IncidentTime = Pick<Phase, 'startsAt' | 'endsAt' | 'clocked'>
-
-export function outageToPhase({ seconds, percent = 100, of, from, day, running }: Outage, clock: Clock): Phase {
+export function outageToPhase({ seconds, percent = 100, of, from, day, running }: Outage, clock: Clock): FlatPhase {
   const length = Math.round(seconds * 1000)
-  const time: IncidentTime =
-    from === undefined
-      ? onDay(day === undefined ? todayOf(clock) : Temporal.PlainDate.from(day), length, clock)
-      : { startsAt: from, endsAt: running ? null : from + length, clocked: 1 }
-  return { ...time, share: fractionOf(percent / 100), ...(of && { shareOf: of }) }
-}
-
-/** Converts an incident with one phase to an outage. */
-export function incidentToOutage(
-  { startsAt, endsAt, clocked, share, shareOf, planned }: FlatIncident,
-  clock: Clock,
-): Outage {
-  const [part = 1, whole = 1] = share.split('/').map(Number)
-  return {
-    seconds: ((endsAt ?? clock.now.epochMilliseconds) - startsAt) / 1000,
-    day: localOf(startsAt, clock.zone).toPlainDate().toString(),
-    ...(clocked === 1 && { from: startsAt }),
-    ...(part !== whole && { percent: exact((100 * part) / whole) }),
-    ...(part !== whole && shareOf && { of: shareOf }),
-    ...(endsAt === null && { running: true }),
-    ...(planned > 0 && { planned: true }),
-  }
+  const impact = { share: fractionOf(percent / 100), ...(of && { shareOf: of }) }
+  if (from !== undefined) return { startsAt: from, endsAt: running ? null : from + length, clocked: 1, ...impact }
+  const startsAt = startOnDay(day === undefined ? todayOf(clock) : Temporal.PlainDate.from(day), clock)
+  return { startsAt, endsAt: startsAt + length, clocked: 0, ...impact }
 }
 
 /** A length without a time of day is placed at noon, which is the same day for colleagues in most other zones. */
-export function onDay(day: Temporal.PlainDate, length: Ms, clock: Clock): IncidentTime {
+export function startOnDay(day: Temporal.PlainDate, clock: Clock): Ms {
   const noon = day.toZonedDateTime({ timeZone: clock.zone, plainTime: '12:00' }).epochMilliseconds
-  const startsAt = day.equals(todayOf(clock)) ? Math.min(noon, clock.now.epochMilliseconds) : noon
-  return { startsAt, endsAt: startsAt + length, clocked: 0 }
+  return day.equals(todayOf(clock)) ? Math.min(noon, clock.now.epochMilliseconds) : noon
 }
+
+/** An incident that was read from a table, with the values that go into its review. */
+export interface NewIncident extends FlatIncident {
+  readonly cause?: string
+  readonly detectedAt?: Ms
+}
+
+/** How the record counts an incident, by the `planned` of the flat one. */
+const COUNTS = ['yes', 'planned', 'excluded'] as const
+
+function flatPhase(phase: Phase): FlatPhase {
+  const { from, to, share, isTimed } = spellOf(phase)
+  return {
+    startsAt: from,
+    endsAt: isOpen(phase) ? null : to,
+    clocked: isTimed ? 1 : 0,
+    share,
+    shareOf: phase.share?.of ?? '',
+  }
+}
+
+/** Converts an incident of the record to a flat one. It has to be logged, since a flat incident has all its figures. */
+export function flatten(incident: Incident): FlatIncident {
+  const { slo, note, failed, counted, counts, phases } = incident
+  const flatPhases = phases.map(flatPhase)
+  const flat: FlatIncident = {
+    ...(flatPhases[0] as FlatPhase),
+    slo: slo ?? '',
+    note,
+    ...fieldsOf(incident),
+    failed: failed === null ? null : String(failed),
+    ...(counted && { counted }),
+    planned: COUNTS.indexOf(counts) as FlatIncident['planned'],
+  }
+  return flatPhases.length > 1 ? withPhases(flat, flatPhases) : flat
+}
+
+function recordPhase({ startsAt, endsAt, clocked, share: fraction, shareOf }: FlatPhase, now: Ms): Phase {
+  const share = { value: fraction, ...(shareOf && fraction !== EVERYTHING && { of: shareOf }) }
+  if (clocked || endsAt === null) return timedPhase(startsAt, endsAt, share, now)
+  return { kind: 'untimed', day: startsAt, length: endsAt - startsAt, share }
+}
+
+export const figuresOfRow = (row: FlatIncident, now: Ms): Figures => ({
+  phases: phasesOf(row).map((phase) => recordPhase(phase, now)),
+  failed: row.failed ? Number(row.failed) : null,
+  counted: row.counted ?? null,
+  counts: COUNTS[row.planned],
+})

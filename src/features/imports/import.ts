@@ -1,9 +1,13 @@
 // /slo import: takes a file or a paste, asks about what's unclear, shows what it read, and saves that as one change.
+//
+// "service,start,end" with the row "checkout,2026-03-12 14:02,2026-03-12 14:49" gives the preview "I found 1 new incident" and an
+// Import button. Each press reads the file again, with the answers so far. `read/` reads tables of incidents, `slos/` files of SLOs,
+// `documents/` postmortems, and `export/` is the way back.
 
 import { hash } from 'node:crypto'
 import { type Call, type Raw, sloCall } from '../../core/call.ts'
 import type { Overwrite } from '../../core/command.ts'
-import type { Context } from '../../core/context.ts'
+import type { Context, TextFile } from '../../core/context.ts'
 import { labelsIn } from '../../core/grammar/tokenize.ts'
 import { type Args, type Option, optional } from '../../core/option.ts'
 import { unlessBug } from '../../core/refusals.ts'
@@ -11,32 +15,77 @@ import { type Block, buttons, type Reply, text } from '../../core/reply.ts'
 import { noSuchOption, subcommand } from '../../core/subcommand.ts'
 import { plural } from '../../lib/format/numbers.ts'
 import { listText } from '../../lib/format/text.ts'
-import { Refusal } from '../../lib/refusal.ts'
+import { quoted, Refusal, unlessRefused } from '../../lib/refusal.ts'
 import { storedUploads } from '../../store/uploads.ts'
-import { type Answers, badFile, DOUBTS, ImportQuestion, UnknownLayout } from '../../values/table/problems.ts'
+import {
+  type Answers,
+  badFile,
+  FORMATS,
+  ImportQuestion,
+  QUESTION_TOPICS,
+  UnknownLayout,
+} from '../../values/table/problems.ts'
 import { saveChange } from '../record/change.ts'
 import type { Turn } from '../record/confirmation.ts'
 import { openReader } from '../record/reader.ts'
 import { buttonsOrMenu, placeKey } from '../slos/choose.ts'
+import { HOLIDAYS_EXAMPLE } from '../slos/hours/holiday-list.ts'
 import { note, window as windowKind } from '../slos/options.ts'
-import { importAnswer, NOTHING } from './answers.ts'
-import { type ImportReply, importConfirmation, knownText } from './confirmations.ts'
-import { isDocumentFile } from './documents/document-file.ts'
+import { type ImportReply, importAnswer, importConfirmation, knownText, NOTHING } from './confirmations.ts'
 import { importDocuments } from './documents/import.ts'
-import type { Batch, Plan } from './plan.ts'
+import { type Batch, firstFew, type Plan, SHOWN } from './plan.ts'
 import { planIncidents } from './plan-incidents.ts'
-import { planSlos } from './plan-slos.ts'
-import { firstFew, SHOWN } from './read/first-few.ts'
-import { definesSlos } from './read/recognise.ts'
-import { askedWindow } from './read/requests.ts'
-import { askForColumns, fileText, leftOutText, refuseOtherFormats } from './read/sent-file.ts'
-import { meanings } from './read/state-question.ts'
+import { guessColumns, pickedTexts, withPickedColumns } from './read/columns.ts'
+import { meanings } from './read/states.ts'
+import { askedWindow, definesSlos, isCalendarFile, isDocumentFile, parseTable, unsupportedFormat } from './recognise.ts'
+import { planSlos } from './slos/plan.ts'
+import { isSloFile } from './slos/yaml.ts'
+
+/** Offers a guess at which columns to use. Undefined if the table's cells allow none. */
+function askForColumns({ message }: UnknownLayout, file: string): ImportQuestion | undefined {
+  const table = unlessRefused(() => parseTable(file, true))
+  const guess = table && guessColumns(table)
+  if (!guess) return undefined
+  const label = `Take ${listText(pickedTexts(withPickedColumns(table, guess), guess))}`
+  return new ImportQuestion('columns', message, { [guess]: label })
+}
+
+/** A runbook may well have an SLO as an example, so a document doesn't count. */
+const isSloYaml = (file: TextFile): boolean => isSloFile(file.text) && !isDocumentFile(file)
+
+/** A folder of SLOs has other files too, such as a kustomization or a README. Empty if none is left out. */
+function leftOutText({ files }: Pick<Context, 'files'>): string {
+  const others = files.some(isSloYaml) ? files.filter((file) => !isSloYaml(file)) : []
+  const names = listText(firstFew(others.map(({ name }) => quoted(name))))
+  return names && `I left out ${names}, since I only took the files with OpenSLO, Sloth or Pyrra.`
+}
+
+/**
+ * The text to import: the one file or paste without its code fence, or all files of SLOs joined. Undefined if nothing
+ * was sent.
+ */
+function fileText(pasted: string | undefined, { files }: Pick<Context, 'files'>): string | undefined {
+  const slos = files.filter(isSloYaml)
+  if (files.length > 1 && slos.length > 0) return slos.map((file) => file.text).join('\n---\n')
+  if (files.length + Number(pasted?.includes('\n') ?? 0) > 1)
+    throw badFile('I import one table at a time. Send me each by itself.')
+  return (files[0]?.text ?? pasted)?.replaceAll('\u00a0', ' ').replace(/^\uFEFF|^```(?:[a-z]+\n)?|```\s*$/g, '')
+}
+
+function refuseOtherFormats(file: string, context: Pick<Context, 'typed'>): void {
+  if (isCalendarFile(file))
+    throw badFile(
+      `I can't read calendar files. For holidays, list their dates, as in ${context.typed(HOLIDAYS_EXAMPLE)}`,
+    )
+  const other = unsupportedFormat(file)
+  if (other) throw badFile(`That's ${other}. ${FORMATS}`)
+}
 
 /** A file's times don't go by the zone of the thread that it was sent in. */
 const openTurn = (context: Context): Promise<Turn> => openReader({ ...context, thread: {} })
 
 /** What the asker has said about a file. */
-type Given = Answers & { readonly window?: string | undefined }
+type FileAnswers = Answers & { readonly window?: string | undefined }
 
 const fileId = (file: string): string => hash('sha256', file, 'base64url').slice(0, 16)
 const fileKey = (id: string, { context }: Turn) => ({ ...placeKey(context.asker), id })
@@ -52,22 +101,22 @@ async function waitingFile(id: string, turn: Turn): Promise<string> {
 }
 
 /** Keeps the file for a day, and returns a maker of the calls that go on with it. */
-async function keepWaiting(file: string, answers: Given, turn: Turn): Promise<(more: Raw) => Call> {
+async function keepWaiting(file: string, answers: FileAnswers, turn: Turn): Promise<(more: Raw) => Call> {
   const id = fileId(file)
   await turn.store.use(storedUploads).hold({ ...fileKey(id, turn), text: file, at: turn.now })
-  const given = Object.fromEntries(Object.entries(answers).flatMap(([name, value]) => (value ? [[name, value]] : [])))
-  return (more) => sloCall('import', { file: id, ...given, ...more })
+  const filled = Object.fromEntries(Object.entries(answers).filter(([, value]) => value))
+  return (more) => sloCall('import', { file: id, ...filled, ...more })
 }
 
-/** Resolves to the question that has to be answered first, if there is one. Throws a Refusal for a faulty file. */
-async function readFile(file: string, answers: Given, turn: Turn): Promise<Plan | ImportQuestion> {
+/** Plans the import, or resolves to the question that has to be answered first. Throws a Refusal for a faulty file. */
+async function planImport(file: string, answers: FileAnswers, turn: Turn): Promise<Plan | ImportQuestion> {
   refuseOtherFormats(file, turn.context)
   if (definesSlos(file)) return planSlos(file, answers.window, turn)
   if (answers.window) throw badFile("A window is only for a file of SLOs, so I haven't imported anything.")
   try {
     return await planIncidents(file, answers, turn)
   } catch (error) {
-    const question = error instanceof UnknownLayout && !answers.columns ? askForColumns(error, file, {}) : error
+    const question = error instanceof UnknownLayout && !answers.columns ? askForColumns(error, file) : error
     if (question instanceof ImportQuestion) return question
     throw error
   }
@@ -76,7 +125,7 @@ async function readFile(file: string, answers: Given, turn: Turn): Promise<Plan 
 async function ask(
   { about, message, choices, unanswered }: ImportQuestion,
   file: string,
-  answers: Given,
+  answers: FileAnswers,
   turn: Turn,
 ): Promise<ImportReply> {
   const callWith = await keepWaiting(file, answers, turn)
@@ -89,35 +138,34 @@ async function ask(
   }
 }
 
-async function showPreview(plan: Plan, file: string, answers: Given, turn: Turn): Promise<ImportReply> {
-  const { additions, updates, read } = plan
+async function showPreview(plan: Plan, file: string, answers: FileAnswers, turn: Turn): Promise<ImportReply> {
+  const { additions, updates, total } = plan
   const waiting = additions.count + updates.count
-  const answer = { ...NOTHING, known: read - waiting, waiting }
+  const answer = { ...NOTHING, known: total - waiting, waiting }
   if (waiting === 0) return { private: true, blocks: plan.preview, answer }
   const callWith = await keepWaiting(file, answers, turn)
   const hasBoth = plan.noun === 'incident' && additions.count > 0 && updates.count > 0
+  const addOnly = callWith({ ok: 'yes', updates: 'no' })
+  // An update that the preview didn't show mustn't come with a later press.
+  const importAll = plan.noun === 'incident' && updates.count === 0 ? addOnly : callWith({ ok: 'yes' })
   const row = buttons([
-    // An update that the preview didn't show mustn't come with a later press.
-    turn.context.button(
-      'Import',
-      callWith({ ok: 'yes', ...(plan.noun === 'incident' && updates.count === 0 && { updates: 'no' }) }),
-    ),
-    hasBoth && turn.context.button('Only add the new ones', callWith({ ok: 'yes', updates: 'no' })),
+    turn.context.button('Import', importAll),
+    hasBoth && turn.context.button('Only add the new ones', addOnly),
   ])
   return { private: true, blocks: [...plan.preview, ...row], answer }
 }
 
-async function save({ noun, read }: Plan, batches: readonly Batch[], turn: Turn): Promise<ImportReply> {
+async function save({ noun, total }: Plan, batches: readonly Batch[], turn: Turn): Promise<ImportReply> {
   const lines = batches.flatMap((batch) => batch.lines)
   if (lines.length === 0)
     return {
       private: true,
-      blocks: [text(`There's no new ${noun} in that.`, knownText(read))],
-      answer: { ...NOTHING, known: read },
+      blocks: [text(`There's no new ${noun} in that.`, knownText(total))],
+      answer: { ...NOTHING, known: total },
     }
   const summary = `import ${plural(lines.length, noun)} (${firstFew(lines).join('; ')})`
   const change = await saveChange({ edits: batches.flatMap(({ edits }) => edits), summary, purpose: 'import' }, turn)
-  return importConfirmation(change, turn, read - lines.length)
+  return importConfirmation(change, turn, total - lines.length)
 }
 
 function pasteForm(window: string | undefined, context: Context): ImportReply {
@@ -136,20 +184,21 @@ function windowBeside(typed: string, file: string, { files }: Context): string |
   return definesSlos(file) ? askedWindow(typed) : undefined
 }
 
-async function begin(
+/** Takes a new file. It's only saved at once if the asker has asked for the import and there's nothing to check. */
+async function beginImport(
   { text: pasted, window }: Args<typeof OPTIONS>,
   context: Context,
-  { isAsked = false } = {},
+  isAsked: boolean,
 ): Promise<ImportReply> {
   const file = fileText(pasted, context)
   if (file === undefined) return pasteForm(window, context)
   const turn = await openTurn(context)
-  const given = { window: window ?? windowBeside(pasted ?? '', file, context) }
-  const plan = await readFile(file, given, turn)
-  if (plan instanceof ImportQuestion) return ask(plan, file, given, turn)
+  const answers = { window: window ?? windowBeside(pasted ?? '', file, context) }
+  const plan = await planImport(file, answers, turn)
+  if (plan instanceof ImportQuestion) return ask(plan, file, answers, turn)
   const leftOut = leftOutText(context)
   if (isAsked && plan.isCertain && !leftOut) return save(plan, [plan.additions], turn)
-  return showPreview({ ...plan, preview: [...plan.preview, ...(leftOut ? [text(leftOut)] : [])] }, file, given, turn)
+  return showPreview({ ...plan, preview: [...plan.preview, ...(leftOut ? [text(leftOut)] : [])] }, file, answers, turn)
 }
 
 const OPTIONS = {
@@ -158,16 +207,16 @@ const OPTIONS = {
 }
 
 const ANSWERS = Object.fromEntries(
-  DOUBTS.map((name) => [name, optional(note, 'The answer to a question about the file')]),
+  QUESTION_TOPICS.map((name) => [name, optional(note, 'The answer to a question about the file')]),
 ) as Record<keyof Answers, Option<string | undefined>>
 
-type Decided = Given & { readonly ok: string | undefined; readonly updates: string | undefined }
+type Decided = FileAnswers & { readonly ok: string | undefined; readonly updates: string | undefined }
 
 /** Goes on with a file that waits, when somebody presses one of its buttons. */
-async function goOn(id: string, { ok, updates, ...answers }: Decided, context: Context): Promise<ImportReply> {
+async function resumeImport(id: string, { ok, updates, ...answers }: Decided, context: Context): Promise<ImportReply> {
   const turn = await openTurn(context)
   const file = await waitingFile(id, turn)
-  const plan = await readFile(file, answers, turn)
+  const plan = await planImport(file, answers, turn)
   if (plan instanceof ImportQuestion) return ask(plan, file, answers, turn)
   if (!ok) return showPreview(plan, file, answers, turn)
   const reply = await save(plan, updates === 'no' ? [plan.additions] : [plan.additions, plan.updates], turn)
@@ -207,10 +256,10 @@ export const importFile = subcommand({
     return { values: lines, question: `Should I still import the file? Then ${listText(firstFew(lines))}.` }
   },
   run({ text: pasted, as, file, ...decided }, context): Promise<Reply> {
-    if (file !== undefined) return goOn(file, decided, context)
+    if (file !== undefined) return resumeImport(file, decided, context)
     const hasOnlyDocuments = pasted === undefined && context.files.length > 0 && context.files.every(isDocumentFile)
     return as === 'documents' || hasOnlyDocuments
       ? importDocuments(context)
-      : begin({ text: pasted, window: decided.window }, context, { isAsked: as !== 'preview' })
+      : beginImport({ text: pasted, window: decided.window }, context, as !== 'preview')
   },
 })

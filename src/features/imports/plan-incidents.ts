@@ -1,30 +1,28 @@
-// Works out which incidents a table would add or update, and shows that.
+// Works out which incidents a table would add or update, and words the preview of that.
 
 import { type Block, bold, compact, list, spans, text } from '../../core/reply.ts'
 import { plural } from '../../lib/format/numbers.ts'
 import { listText } from '../../lib/format/text.ts'
-import { Refusal } from '../../lib/refusal.ts'
+import { quoted, Refusal } from '../../lib/refusal.ts'
 import { createPause, mapInSlices } from '../../lib/runtime/time-slices.ts'
 import { fieldsOf } from '../../store/incident-fields.ts'
 import type { Edit, Incident, Origin } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
+import type { Column } from '../../values/table/columns.ts'
 import type { Answers } from '../../values/table/problems.ts'
 import { revise } from '../incidents/figure-edits.ts'
 import { editsOf } from '../record/confirmation.ts'
-import { figuresText, incidentName } from '../record/describe.ts'
+import { figuresText, incidentName, lengthText } from '../record/describe.ts'
 import { type Reader, sloOf } from '../record/reader.ts'
 import { added, newEntry, newIncident, newReview, originOf } from '../record/rows.ts'
 import { ALL_FIGURES } from '../record/saving/guard.ts'
 import { mayLog, SET_EXAMPLE, slosMeant, writableSlo } from '../slos/choose.ts'
-import { type Compared, compareRows, rowText } from './compare.ts'
-import { figuresOfRow } from './convert.ts'
-import type { Batch, Plan } from './plan.ts'
-import { SHOWN } from './read/first-few.ts'
+import { type Comparison, compareRows, rowText } from './compare.ts'
+import { figuresOfRow, incidentLength, type NewIncident } from './flat-incident.ts'
+import { type Batch, firstFew, type Plan, SHOWN } from './plan.ts'
+import { pickedTexts, withPickedColumns } from './read/columns.ts'
 import { type ParsedIncidentTable, readIncidents } from './read/incidents.ts'
-import type { NewIncident } from './read/join.ts'
-import { readingNotes, totalText } from './read/notes.ts'
-import { parseTable } from './read/recognise.ts'
-import { pickedTexts, withPickedColumns } from './read/unknown-layout.ts'
+import { parseTable } from './recognise.ts'
 
 /** The edits for one outage, whose rows are on different SLOs if there are several. */
 function outageEdits(rows: readonly NewIncident[], origin: Origin, reader: Reader): Edit[] {
@@ -67,18 +65,19 @@ export function updateLine({ before, after }: Edit<'incident'>, reader: Reader, 
   return `${incidentName(after as Incident, reader)} ${verb} ${is} (was ${was})`
 }
 
-async function updatesOf({ updates, logged }: Compared, table: ParsedIncidentTable, given: Reader): Promise<Batch> {
+/** The edits that give logged incidents the figures of their rows. */
+async function updatesOf({ updates }: Comparison, table: ParsedIncidentTable, uncached: Reader): Promise<Batch> {
   // Each revision looks at the bad news, so that's loaded once for all.
-  const badNews = updates.length > 0 ? await given.queries.badNews(given.workspace) : []
-  const reader = { ...given, queries: { ...given.queries, badNews: async () => badNews } }
+  const badNews = updates.length > 0 ? await uncached.queries.badNews(uncached.workspace) : []
+  const reader = { ...uncached, queries: { ...uncached.queries, badNews: async () => badNews } }
   const plannedStarts = new Set(
     table.incidents.flatMap(({ planned, slo, startsAt }) => (planned ? `${slo} ${startsAt}` : [])),
   )
   const edits: Edit[] = []
   const pause = createPause()
-  for (const { updated } of updates) {
+  for (const updated of updates) {
     await pause()
-    const before = logged.get(updated.number) as Incident
+    const before = updated.incident
     const { phases, failed, counts } = figuresOfRow(updated, reader.now)
     const staysPlanned = before.counts === 'planned' && plannedStarts.has(`${updated.slo} ${updated.startsAt}`)
     const values = {
@@ -92,13 +91,14 @@ async function updatesOf({ updates, logged }: Compared, table: ParsedIncidentTab
   return { count: updates.length, edits, lines }
 }
 
-const someOf = ({ lines }: Batch, rest: string): string[] =>
-  lines.length > SHOWN ? [...lines.slice(0, SHOWN), plural(lines.length - SHOWN, rest)] : [...lines]
+/** The first few lines of a batch, and a count of the rest, such as "3 earlier ones". */
+const firstLines = ({ lines }: Batch, rest: string): readonly string[] =>
+  lines.length > SHOWN ? [...lines.slice(0, SHOWN), plural(lines.length - SHOWN, rest)] : lines
 
-function preview(table: ParsedIncidentTable, compared: Compared, additions: Batch, updates: Batch): Block[] {
+function preview(table: ParsedIncidentTable, compared: Comparison, additions: Batch, updates: Batch): Block[] {
   const known = table.incidents.length - additions.count - updates.count
-  const items = [...someOf(additions, 'earlier one'), ...someOf(updates, 'more update')]
-  const found = text(
+  const items = [...firstLines(additions, 'earlier one'), ...firstLines(updates, 'more update')]
+  const summary = text(
     'I found ',
     bold(plural(additions.count, 'new incident')),
     additions.count > 0 && ` (${totalText(compared.added)})`,
@@ -107,13 +107,16 @@ function preview(table: ParsedIncidentTable, compared: Compared, additions: Batc
     known > 0 ? `, and ${known} known already.` : '.',
   )
   return compact([
-    found,
+    summary,
     items.length > 0 && list(items.map((item) => spans(item))),
     text(readingNotes(table, compared.outdated)),
   ])
 }
 
-/** Throws an ImportQuestion if something is unclear, and a Refusal for a faulty table. */
+/**
+ * Plans the import of a table of incidents. Throws an ImportQuestion if something is unclear, and a Refusal for a
+ * faulty table.
+ */
 export async function planIncidents(file: string, answers: Answers, reader: Reader): Promise<Plan> {
   const { columns } = answers
   const cells = withPickedColumns(parseTable(file, columns !== undefined), columns)
@@ -131,10 +134,51 @@ export async function planIncidents(file: string, answers: Answers, reader: Read
   const remarks = compact([columns && `I read ${listText(pickedTexts(cells, columns))}.`, ...table.remarks])
   return {
     noun: 'incident',
-    read: table.incidents.length,
+    total: table.incidents.length,
     additions,
     updates,
     isCertain: table.isNinesCsv && !columns && updates.count + compared.outdated.length === 0,
     preview: preview({ ...table, remarks }, compared, additions, updates),
   }
+}
+
+/** Sums up the incidents, as in "1 hour 17 minutes in all, 1 planned, 1 still running". */
+export function totalText(incidents: readonly NewIncident[]): string {
+  const ended = incidents.filter(({ endsAt }) => endsAt !== null)
+  const length = ended.reduce((sum, incident) => sum + incidentLength(incident, 0), 0)
+  const planned = incidents.filter((each) => each.planned === 1).length
+  const excluded = incidents.filter((each) => each.planned === 2).length
+  const running = incidents.length - ended.length
+  return compact([
+    length > 0 && `${lengthText(length)} in all`,
+    planned > 0 && `${planned} planned`,
+    excluded > 0 && `${excluded} excluded`,
+    running > 0 && `${running} still running`,
+  ]).join(', ')
+}
+
+const columnLabel = ({ name, index }: Column): string => (name ? quoted(name, 40) : `column ${index + 1}`)
+const columnLabels = (columns: readonly Column[]): string =>
+  listText(firstFew([...new Set(columns.map(columnLabel))], 25))
+
+/** Says what was left out, assumed and used. */
+function readingNotes(
+  { used, unused, assumptions, remarks, leftOut }: ParsedIncidentTable,
+  outdated: Comparison['outdated'],
+): string {
+  const kept = listText(firstFew(outdated.map(({ number }) => `#${number}`)))
+  const omissions = [...leftOut].map(
+    ([why, rows]) => `${rows.length === 1 ? rows[0]?.where.toLowerCase() : plural(rows.length, 'row')} (${why})`,
+  )
+  const notes = [
+    omissions.length > 0 && `I left out ${listText(firstFew(omissions))}.`,
+    outdated.length > 0 &&
+      `The file has other times for ${kept}. I kept what's logged, which you can change with /slo edit.`,
+    remarks.join(' '),
+    assumptions.slice(0, SHOWN).join(' '),
+    assumptions.length > SHOWN && `I matched ${plural(assumptions.length - SHOWN, 'more name')} in the same way.`,
+    used.length > 0 &&
+      `I used ${columnLabels(used)}.${unused.length > 0 ? ` I didn't use ${columnLabels(unused)}.` : ''}`,
+  ]
+  return notes.filter(Boolean).join('\n')
 }

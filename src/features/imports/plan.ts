@@ -1,4 +1,4 @@
-// An import that has been read and not yet saved, whether of incidents or of SLOs.
+// An import that has been read and not yet saved, whether of incidents or of SLOs, and how its preview shortens lists.
 
 import type { Block } from '../../core/reply.ts'
 import type { Edit } from '../../store/record.ts'
@@ -15,7 +15,7 @@ export interface Batch {
 export interface Plan {
   readonly noun: 'incident' | 'SLO'
   /** How many incidents or SLOs the file has. */
-  readonly read: number
+  readonly total: number
   readonly additions: Batch
   /** They change what's logged or saved already. */
   readonly updates: Batch
@@ -23,3 +23,10 @@ export interface Plan {
   readonly isCertain: boolean
   readonly preview: readonly Block[]
 }
+
+/** How many items of a list a preview shows. */
+export const SHOWN = 5
+
+/** Shortens a list, so that seven items become five and "2 more". */
+export const firstFew = (items: readonly string[], most = SHOWN): readonly string[] =>
+  items.length > most ? [...items.slice(0, most), `${items.length - most} more`] : items

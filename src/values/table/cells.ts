@@ -24,23 +24,23 @@ export interface Timestamp {
 const NUMERIC_DATE = /(?<=^(?:[a-z]{3,9},? )?)(\d\d?)([./-])(\d\d?)(?:\2(\d{4}|\d\d)\b|(?<=\/\d+)(?= |$))/i
 export const INSTANT = /^\d{4}-\d\d-\d\d[T ]\d\d:\d\d(?::\d\d(?:\.\d+)?)?(?:Z|(?<=T.*|:\d\d:.*)[+-]\d\d(?::?\d\d)?)$/
 
-/** Whether the day comes before the month in these cells. Throws a Doubt if it matters and no cell shows it. */
+/** Whether the day comes before the month in these cells. Throws an ImportQuestion if it matters and no cell shows it. */
 export function isDayFirst(cells: readonly string[]): boolean {
   const dates = cells.flatMap((cell) => {
     const [text = '', first, sign, second] = NUMERIC_DATE.exec(cell) ?? []
     return first === undefined ? [] : [{ text, sign, first: Number(first), second: Number(second) }]
   })
-  const [dayFirst, monthFirst] = [dates.find(({ first }) => first > 12), dates.find(({ second }) => second > 12)]
+  const dayFirst = dates.find(({ first }) => first > 12)
+  const monthFirst = dates.find(({ second }) => second > 12)
   if (dayFirst && monthFirst && dayFirst !== monthFirst)
     throw badFile(`${dayFirst.text} has the day first, but ${monthFirst.text} the month. Write all dates the same way.`)
   if (dayFirst || monthFirst) return dayFirst !== undefined
   const open = dates.find(({ first, sign, second }) => sign !== '.' && first !== second && first * second > 0)
   if (!open) return true
-  const [day, month] = [`${open.first} ${MONTHS[open.second - 1]}`, `${open.second} ${MONTHS[open.first - 1]}`]
-  throw new ImportQuestion('dates', `Is ${open.text} ${day} or ${month}? I'll read all dates the same way.`, {
-    day,
-    month,
-  })
+  const day = `${open.first} ${MONTHS[open.second - 1]}`
+  const month = `${open.second} ${MONTHS[open.first - 1]}`
+  const question = `Is ${open.text} ${day} or ${month}? I'll read all dates the same way.`
+  throw new ImportQuestion('dates', question, { day, month })
 }
 
 const two = (digits: string): string => digits.padStart(2, '0')
@@ -49,6 +49,7 @@ const DAY_ZERO = Date.UTC(1899, 11, 30)
 
 const TIME_OF_CELL = new RegExp(`(?<=^| )${WITHOUT_COLON}(?= [A-Za-z]|$)`)
 
+/** Rewrites the dates that only files have, such as a spreadsheet's serial number, or "12/03/26" to "2026-03-12". */
 const normalizeDateCell = (cell: string, dayFirst: boolean): string =>
   cell
     .replace(/^[345]\d{4}([.,]\d+)?$/, (serial, fraction) => {

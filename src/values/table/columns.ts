@@ -96,6 +96,7 @@ function endOfSubject(words: string) {
   return known?.role === 'end' && words.endsWith('ed') ? known : undefined
 }
 
+/** Finds a column's role and unit by its name. "Duration (mins)" is a length in minutes. */
 export function recogniseColumn(name: string, index: number): Column {
   if (name.length > LONGEST_NAME) return { name, index, role: undefined, rank: 0, unit: undefined }
   const unit = UNIT.exec(normalizedName(name))?.[1]
@@ -115,6 +116,10 @@ export function recogniseColumn(name: string, index: number): Column {
   return { name, words, index, role: known?.role, rank, unit }
 }
 
+export const hasRole = (columns: readonly Column[], ...roles: readonly ColumnRole[]): boolean =>
+  columns.some(({ role }) => role !== undefined && roles.includes(role))
+
+/** The columns with this role, the best first. */
 export const withRole = (columns: readonly Column[], role: ColumnRole): readonly Column[] =>
   columns.filter((column) => column.role === role).sort((a, b) => a.rank - b.rank)
 
@@ -123,12 +128,10 @@ export const withRole = (columns: readonly Column[], role: ColumnRole): readonly
  * length.
  */
 const isOfChecks = (columns: readonly Column[]): boolean =>
-  columns.some(({ role }) => role === 'up') &&
+  hasRole(columns, 'up') &&
   columns.every(({ role, name }) => role !== 'end' && (role !== 'start' || /time|date/i.test(name))) &&
   withRole(columns, 'length').every(({ name }) => !/down/i.test(name))
 
 /** Whether the columns say when each incident started and when it was over. */
 export const hasTimes = (columns: readonly Column[]): boolean =>
-  columns.some(({ role }) => role === 'start') &&
-  !isOfChecks(columns) &&
-  columns.some(({ role }) => role === 'end' || role === 'length' || role === 'updated')
+  hasRole(columns, 'start') && !isOfChecks(columns) && hasRole(columns, 'end', 'length', 'updated')

@@ -1,10 +1,10 @@
-// What stops an import: a fault in the file, or a doubt that the asker can settle with a button.
+// What stops an import: a fault in the file, or a question that the asker can answer with a button.
 
 import { amendingRefusal, Refusal } from '../../lib/refusal.ts'
 import { mapInSlices } from '../../lib/runtime/time-slices.ts'
 
 /** What an import may ask about. Each answer is an option of the button's call. */
-export const DOUBTS = [
+export const QUESTION_TOPICS = [
   'dates',
   'zone',
   'length',
@@ -29,7 +29,7 @@ export const DOUBTS = [
   'marked',
   'same',
 ] as const
-export type Answers = { readonly [About in (typeof DOUBTS)[number]]?: string | undefined }
+export type Answers = { readonly [About in (typeof QUESTION_TOPICS)[number]]?: string | undefined }
 
 export class ImportQuestion extends Error {
   readonly about: keyof Answers

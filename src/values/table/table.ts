@@ -1,8 +1,10 @@
 // Finds the table in a CSV file, in copied cells or in Markdown: its separator, its header, and its rows.
+//
+// In "Start;End" above "14:02;14:49" it finds two columns and one row. `columns.ts` gives each column its role, and `cells.ts` parses a cell.
 
 import { CsvError, parse } from 'csv-parse/sync'
 import { quoted } from '../../lib/refusal.ts'
-import { type Column, hasTimes, recogniseColumn } from './columns.ts'
+import { type Column, hasRole, hasTimes, recogniseColumn } from './columns.ts'
 import { badFile, FORMATS, MOST_ROWS, tooManyRows, UnknownLayout } from './problems.ts'
 
 export interface Row {
@@ -59,7 +61,7 @@ export function findHeader(text: string): Header | undefined {
     })),
   )
   return headers
-    .filter((header) => header.columns.some(({ role }) => role === 'start') && headerScore(header) > 1)
+    .filter((header) => hasRole(header.columns, 'start') && headerScore(header) > 1)
     .sort((a, b) => headerScore(b) - headerScore(a))[0]
 }
 
@@ -68,12 +70,10 @@ function anyHeader(text: string): Header | undefined {
   const lines = text.split(/\r\n?|\n/, TITLE_LINES)
   const headers = lines.slice(0, -1).flatMap((names, line) =>
     SEPARATORS.flatMap((separator) => {
-      const [header = [], below = []] = [names, lines[line + 1] ?? ''].map((each) =>
-        each.split(separator, MOST_COLUMNS),
-      )
-      return header.length > 1 && below.length >= header.length
-        ? { line, separator, columns: header.map(recogniseColumn) }
-        : []
+      const header = names.split(separator, MOST_COLUMNS)
+      const below = lines[line + 1]?.split(separator, MOST_COLUMNS) ?? []
+      if (header.length < 2 || below.length < header.length) return []
+      return { line, separator, columns: header.map(recogniseColumn) }
     }),
   )
   return headers.sort((a, b) => a.line - b.line || b.columns.length - a.columns.length)[0]
@@ -117,20 +117,24 @@ export function readTable(text: string, takesAny = false): Table {
   // If spaces separate the cells, a short row doesn't show which of its cells is empty.
   const narrow = separator === SPACES && rows.find(({ cells }) => cells.length < names.length)
   if (narrow) throw badFile(`${narrow.where} has an empty cell, and I can't tell which. Send me the table as a file.`)
-  let heading: string | undefined
   return {
     columns: names.map(recogniseColumn),
     wideRows,
-    rows: rows
-      .filter((row) => !isWide(row))
-      .map((row) => {
-        const [only, other] = row.cells.filter(Boolean)
-        if (other === undefined) heading = only
-        return other === undefined ? row : { ...row, heading }
-      }),
+    rows: withHeadings(rows.filter((row) => !isWide(row))),
     title,
     hasDecimalPoints: separator === ',',
   }
+}
+
+/** Gives each row the nearest line above it that has only one cell. */
+function withHeadings(rows: readonly Row[]): Row[] {
+  let heading: string | undefined
+  return rows.map((row) => {
+    const [first, second] = row.cells.filter(Boolean)
+    if (second !== undefined) return { ...row, heading }
+    heading = first
+    return row
+  })
 }
 
 /** Parsing stops this many rows past the limit, because repeated headers are only dropped afterwards. */

@@ -80,6 +80,7 @@ function goodNewsStrength(clause: string): number {
   return words.RECOVERED.test(clause) || words.AGAIN.test(clause) ? END.service : END.works
 }
 
+/** How strongly one clause says that the impact starts, ends or goes on. */
 function readClause(text: string): Clause {
   const affirmed = text.replace(words.DENIED, ' ').trim()
   const { CHANGE, FAULT, SYMPTOM, STATED_START } = words
@@ -122,6 +123,7 @@ export const isDetectionField = (text: string): boolean =>
       .trim(),
   )
 
+/** Reads what a line's words speak for. "Rolled back, but errors continue" has a fix, and says that the trouble goes on. */
 export function cuesOf(line: string): Cues {
   const text = line.slice(0, LONGEST_READ).replaceAll('’', "'").replace(EMPHASIS, '')
   const clauses = text
@@ -130,14 +132,14 @@ export function cuesOf(line: string): Cues {
     .filter(Boolean)
     .map(readClause)
   const strongest = Math.max(END.none, ...clauses.map(({ end }) => end))
-  const well = strongest > END.fix ? clauses.findLastIndex(({ end }) => end > END.fix) : -1
+  const lastGoodNews = strongest > END.fix ? clauses.findLastIndex(({ end }) => end > END.fix) : -1
   // In "errors stop after the bad node is drained", only what follows the good news can take it back.
-  const rest = clauses.slice(well + 1).filter((clause) => well < 0 || !REASON.test(clause.text))
-  const isTakenBack = well >= 0 && rest.some((each) => each.start >= START.fault && CONTRAST.test(each.text))
+  const rest = clauses.slice(lastGoodNews + 1).filter((clause) => lastGoodNews < 0 || !REASON.test(clause.text))
+  const isTakenBack = lastGoodNews >= 0 && rest.some((each) => each.start >= START.fault && CONTRAST.test(each.text))
   // "Login is broken but browsing works" tells of the trouble.
   const isAside =
     strongest === END.works &&
-    CONTRAST.test(clauses[well]?.text ?? '') &&
+    CONTRAST.test(clauses[lastGoodNews]?.text ?? '') &&
     clauses.some((each) => each.start >= START.fault)
   const still =
     strongest < END.stated &&
@@ -145,17 +147,16 @@ export function cuesOf(line: string): Cues {
       isAside ||
       rest.some((each) => each.still) ||
       (strongest < END.works && clauses.some((each) => each.still)))
-  const end = !still ? strongest : strongest > END.fix ? END.better : END.none
+  const endDespiteTrouble = strongest > END.fix ? END.better : END.none
+  const end = still ? endDespiteTrouble : strongest
   const start = Math.max(START.none, ...rest.map((each) => each.start))
   const affirmed = text.replace(words.DENIED, ' ').replace(/status ?page/gi, ' ')
   const isOver = end > END.better && start < START.symptom
   const has = (cue: RegExp): boolean =>
     cue.test(affirmed) || clauses.some((each) => affirmed.includes(each.text) && cue.test(each.text))
-  const [noticed, responded, causeFound] = [words.NOTICED, words.RESPONDED, words.CAUSE_FOUND].map(has) as [
-    boolean,
-    boolean,
-    boolean,
-  ]
+  const noticed = has(words.NOTICED)
+  const responded = has(words.RESPONDED)
+  const causeFound = has(words.CAUSE_FOUND)
   const comesBack = ({ text: clause, start: level }: Clause): boolean =>
     words.RETURNS.test(clause) || (words.AGAIN.test(clause) && (level >= START.fault || words.NOTICED.test(clause)))
   return {

@@ -37,6 +37,7 @@ export const LONG_MS = 180 * MINUTE_MS
 
 export const isAware = ({ noticed, responded, causeFound }: Cues): boolean => noticed || responded || causeFound
 
+/** The lines at which the impact may have started, the likeliest first. */
 export function findStart(lines: readonly CuedLine[]): readonly CuedLine[] {
   const starts = likeliestStart(lines)
   const [first, second] = starts
@@ -51,6 +52,7 @@ export function findStart(lines: readonly CuedLine[]): readonly CuedLine[] {
   return isRival ? [rival, first] : starts
 }
 
+/** A line that states the start, or else the first symptom before the detection, or else a fault or a change shortly before it. */
 function likeliestStart(lines: readonly CuedLine[]): readonly CuedLine[] {
   const awareAt = lines.findIndex(isAware)
   const aware = lines[awareAt]
@@ -114,18 +116,20 @@ function startBeforeDetection(
   return aware.at - last.at > 8 * LONG_MS ? [aware] : [...before.slice(-2).toReversed(), aware]
 }
 
-const tellsOfTrouble = ({ start, end, causeFound, text }: CuedLine): boolean =>
+/** Whether a line says that users are hit, and doesn't explain that or look back on it. */
+const reportsTrouble = ({ start, end, causeFound, text }: CuedLine): boolean =>
   start >= START.symptom && end === END.none && !causeFound && !AFTERMATH.test(text)
 
 const isWork = ({ end, causeFound }: Cues): boolean => end === END.fix || causeFound
 
 /** Whether a line speaks of what broke, and not as trouble. */
-const answers = (line: CuedLine, start: CuedLine): boolean =>
+const speaksOfWhatBroke = (line: CuedLine, start: CuedLine): boolean =>
   line.start < START.fault && line.neutral.some((stem) => start.broken.includes(stem))
 
 /** As stems. */
 const OF_RECOVERY = ['back', 'again', 'onlin', 'normal', 'recove', 'restor']
 
+/** Whether good news, such as "back up", names nothing beyond what the start does. */
 const namesNoPart = ({ end, stems }: CuedLine, start: CuedLine): boolean =>
   end >= END.service && stems.every((stem) => start.stems.includes(stem) || OF_RECOVERY.includes(stem))
 
@@ -151,7 +155,7 @@ function findRecovery(start: CuedLine, open: readonly CuedLine[]): readonly Cued
   const measured = later.find(({ text, closes }) => SERVICE.test(text) && !closes && !CONFIRMS.test(text))
   const isOfAPart = !SERVICE.test(first.text) && REMEDY.test(first.text) && !/[,;.] \w| and /.test(first.text)
   if (measured && isOfAPart && measured.at - first.at <= SOON_MS) return [measured]
-  const trouble = open.find((line) => line.at > first.at && tellsOfTrouble(line))
+  const trouble = open.find((line) => line.at > first.at && reportsTrouble(line))
   const next = trouble && later.find(({ at }) => at > trouble.at)
   return next ? [next, first] : [first]
 }
@@ -188,9 +192,13 @@ function findImpliedRecovery(start: CuedLine, steps: readonly CuedLine[]): reado
   const begun = steps.find(isWork)?.at ?? steps.at(-1)?.at ?? 0
   const implied = steps.filter(
     (line) =>
-      (line.end > END.none || line.at >= begun) && !UNDER_WAY.test(line.text) && !isAware(line) && answers(line, start),
+      (line.end > END.none || line.at >= begun) &&
+      !UNDER_WAY.test(line.text) &&
+      !isAware(line) &&
+      speaksOfWhatBroke(line, start),
   )
-  const [first, last] = [implied[0], implied.at(-1)]
+  const [first] = implied
+  const last = implied.at(-1)
   return first && last && last.at - first.at <= SOON_MS ? [last] : implied
 }
 
@@ -210,7 +218,7 @@ function withEarlierRival(fix: CuedLine, steps: readonly CuedLine[]): readonly C
   return rival && fix.at - rival.at > SOON_MS ? [rival, fix] : [fix]
 }
 
-/** @param after the lines after the start */
+/** The lines among those `after` the start at which the impact may have ended, the likeliest first. */
 export function findEnd(start: CuedLine, after: readonly CuedLine[]): readonly CuedLine[] {
   const stated = after.find(({ end }) => end === END.stated)
   if (stated) return [stated]
@@ -229,6 +237,7 @@ export function findEnd(start: CuedLine, after: readonly CuedLine[]): readonly C
   return findLastStep(start, closed ? open.slice(0, open.indexOf(closed)) : open, closed)
 }
 
+/** Whether a line has a word with which an earlier one described the trouble. */
 const sharesWords = (line: CuedLine, earlier: readonly CuedLine[]): boolean =>
   earlier.some(({ broken }) => broken.some((stem) => line.stems.includes(stem)))
 
@@ -265,7 +274,7 @@ export function doubtAboutEnd(start: CuedLine, end: CuedLine, after: readonly Cu
     const isAfterWork = step.end !== END.fix && before.some((line) => line.at <= step.at && isWork(line))
     return isAfterWork || !/resol|fixed|\bend|over/i.test(end.text) ? [step, end] : []
   }
-  const goesOn = !end.closes && !later.some((line) => line.end > END.better) && later.some(tellsOfWork)
+  const goesOn = !end.closes && !later.some((line) => line.end > END.better) && later.some(reportsOngoingWork)
   // "Europe is fine, Asia is still dropping"
   const isForSome = end.start >= START.fault || RESERVATION.test(end.text)
   if (goesOn || (isForSome && next.some(({ closes }) => !closes))) return [end, ...next]
@@ -285,16 +294,16 @@ function differInOneWord(a: CuedLine, b: CuedLine): boolean {
 }
 
 /** It says that the trouble, or the search for its cause, goes on. */
-const tellsOfWork = (line: CuedLine): boolean =>
+const reportsOngoingWork = (line: CuedLine): boolean =>
   !AFTERMATH.test(line.text) &&
   !HINDSIGHT.test(line.text) &&
-  (line.still || tellsOfTrouble(line) || (line.responded && STILL.test(line.text)))
+  (line.still || reportsTrouble(line) || (line.responded && STILL.test(line.text)))
 
 /** Users are hit or an alert fires, and the line doesn't look back. */
 const isNewTrouble = (line: CuedLine): boolean =>
   !line.still &&
   !HINDSIGHT.test(line.text) &&
-  (tellsOfTrouble(line) || (line.noticed && line.end === END.none && FIRES.test(line.text)))
+  (reportsTrouble(line) || (line.noticed && line.end === END.none && FIRES.test(line.text)))
 
 /** Splits the lines, the first of which is the start, where the trouble comes back after the service had recovered. */
 export function splitAtRelapses(lines: readonly CuedLine[]): (readonly CuedLine[])[] {
@@ -323,11 +332,11 @@ export function splitAtRelapses(lines: readonly CuedLine[]): (readonly CuedLine[
  */
 function breaksAfterRecovery(line: CuedLine, start: CuedLine, between: readonly CuedLine[], hasEnd: boolean): boolean {
   const wasOver = between.some(({ closes, end }) => closes || end === END.stated)
-  const isNew = hasEnd && (isNewTrouble(line) || (tellsOfTrouble(line) && !line.still && (line.onset || wasOver)))
+  const isNew = hasEnd && (isNewTrouble(line) || (reportsTrouble(line) && !line.still && (line.onset || wasOver)))
   if (!line.relapse && !isNew) return false
   const [end, other] = findEnd(start, between)
   // "Consul is healthy" and "Consul is down again" lie within one outage, because no line said that users were fine.
   if (!end || other || end.end < END.closed || (end.end === END.part && COMPONENT.test(end.text))) return false
   const wasBack = end.end >= END.service && !FINDING.test(end.text) && speaksForService(end, [start, ...between])
-  return line.relapse || wasOver || (line.onset && tellsOfTrouble(line)) || wasBack
+  return line.relapse || wasOver || (line.onset && reportsTrouble(line)) || wasBack
 }

@@ -3,9 +3,8 @@
 import { atMinutes, mayBePm, minutesOf, startBefore } from '../clock-time.ts'
 import { weekdayNear } from '../day.ts'
 import type { Stamp } from '../stamps.ts'
-import { DAY_MS, HOUR_MS } from '../time.ts'
+import { DAY_MS, dateOf, HOUR_MS, localOf } from '../time.ts'
 import { seasonOf, zoneFor } from '../time-zones.ts'
-import { withSecondPass } from './clock-changes.ts'
 import { cuesOf, END } from './cues.ts'
 import { dateReader } from './dates.ts'
 import type { Layout, TimelineEntry } from './layout.ts'
@@ -40,9 +39,6 @@ export interface TimelineContext {
 /** A line that is earlier than the one before it by less than this is out of order, and not on the next day. */
 const SLIP_MS = 6 * HOUR_MS
 
-const dateAt = (at: number, zone: string): Temporal.PlainDate =>
-  Temporal.Instant.fromEpochMilliseconds(at).toZonedDateTimeISO(zone).toPlainDate()
-
 /** A zone, and which of its offsets is meant in the hour that repeats. */
 interface Zone {
   readonly zone: string
@@ -59,12 +55,14 @@ const instantOf = (day: Temporal.PlainDate, minutes: number, { zone, disambiguat
 
 /** The first instant that a clock shows this time, from `earliest` on. "1:10" after "12:50" is in the afternoon. */
 function nextAfter(earliest: number, stamp: Stamp, where: Zone, hasPm: boolean): number {
-  const day = dateAt(earliest, where.zone)
+  const day = dateOf(earliest, where.zone)
   const shifts = hasPm && mayBePm(stamp.time) ? [-720, 0, 720, 1440] : [0, 1440]
-  return shifts.map((more) => instantOf(day, startOf(stamp) + more, where)).find((at) => at >= earliest) ?? earliest
+  return (
+    shifts.map((more) => instantOf(day, startMinutes(stamp) + more, where)).find((at) => at >= earliest) ?? earliest
+  )
 }
 
-const startOf = ({ time, until }: Stamp): number => minutesOf(startBefore(time, until?.time))
+const startMinutes = ({ time, until }: Stamp): number => minutesOf(startBefore(time, until?.time))
 
 interface Dated extends TimelineEntry {
   readonly index: number
@@ -78,7 +76,7 @@ function isNewestFirst(entries: readonly Dated[]): boolean {
     const before = entries[at] as Dated
     const days = entry.date && before.date ? Temporal.PlainDate.compare(entry.date, before.date) : 0
     if (entry.stamp.zoneName !== before.stamp.zoneName && entry.stamp.zoneName && before.stamp.zoneName) return days
-    return days || Math.sign(startOf(entry.stamp) - startOf(before.stamp))
+    return days || Math.sign(startMinutes(entry.stamp) - startMinutes(before.stamp))
   })
   const ends = (entry?: TimelineEntry): number => (entry && cuesOf(entry.text).end > END.better ? 2 : 0)
   return steps.reduce((sum, step) => sum + step, ends(entries.at(-1)) - ends(entries[0])) < 0
@@ -113,7 +111,7 @@ function withDates(
 ): Dated[] {
   const hasYesterday = entries.some(({ stamp, heading }) => /yesterday/i.test(`${heading} ${stamp.day}`))
   // A whole paste may be about another incident than the one at hand.
-  const around = setting.near === undefined || entries[1] ? undefined : dateAt(setting.near, setting.zone)
+  const around = setting.near === undefined || entries[1] ? undefined : dateOf(setting.near, setting.zone)
   let previous: Temporal.PlainDate | undefined
 
   /** The date of a line's weekday, if there's a date to count from. */
@@ -135,16 +133,28 @@ function withDates(
     const weekday = findWeekday(entry, read)
     const date = weekday ?? (read && inSameWeek(read, written ?? '', previous))
     previous = date ?? previous
-    if (Number.isNaN(startOf(stamp) + startOf(stamp.until ?? stamp)) || (written && !date)) return []
+    if (Number.isNaN(startMinutes(stamp) + startMinutes(stamp.until ?? stamp)) || (written && !date)) return []
     const usesItsDay = weekday !== undefined || written === stamp.day
     return [{ ...entry, stamp: usesItsDay ? stamp : { ...stamp, day: undefined }, date, index }]
   })
 }
 
+/**
+ * How many days these lines have to move back. Those before the first date end by that date, and a timeline without any is near the
+ * incident at hand, or else ends by now.
+ */
+function daysTooLate(lines: readonly TimedLine[], firstDated: number, { now, near }: TimelineContext): number {
+  const atOf = (index: number): number => lines.at(index)?.at ?? now.epochMilliseconds
+  if (firstDated === 0) return 0
+  if (firstDated > 0) return Math.ceil((atOf(firstDated - 1) - atOf(firstDated)) / DAY_MS)
+  if (near !== undefined) return Math.round((atOf(0) - near) / DAY_MS)
+  return Math.ceil((atOf(-1) - now.epochMilliseconds - HOUR_MS / 6) / DAY_MS)
+}
+
 /** The lines in the order in which they happened. Those with a time or a date that doesn't exist are left out. */
-export function placeInTime({ entries }: Pick<Layout, 'entries'>, given: TimelineContext): readonly TimedLine[] {
-  const setting = { ...given, zone: zoneFor(given.zoneName, given.zone) }
-  const zoneOf = ({ zoneName = given.zoneName }: Stamp): Zone => zoneBy(zoneName, given.zone)
+export function placeInTime({ entries }: Pick<Layout, 'entries'>, context: TimelineContext): readonly TimedLine[] {
+  const setting = { ...context, zone: zoneFor(context.zoneName, context.zone) }
+  const zoneOf = ({ zoneName = context.zoneName }: Stamp): Zone => zoneBy(zoneName, context.zone)
   const readDate = dateReader(entries, setting)
   const dated = withDates(entries, setting, readDate)
   const { listed = [], recalled = [] } = Object.groupBy(dated, (entry) => (entry.isRecalled ? 'recalled' : 'listed'))
@@ -164,42 +174,37 @@ export function placeInTime({ entries }: Pick<Layout, 'entries'>, given: Timelin
   }
   /** A timeline that opens with "2:05" goes with an outage at 14:05. */
   function isAfternoon(stamp: Stamp): boolean {
-    const [{ near }, zone] = [setting, zoneOf(stamp)]
-    if (near === undefined || !entries[1] || !hasPm || !mayBePm(stamp.time) || startOf(stamp) >= 720) return false
-    return Math.abs(instantOf(dateAt(near, zone.zone), startOf(stamp) + 720, zone) - near) < SLIP_MS / 2
+    const { near } = setting
+    const zone = zoneOf(stamp)
+    if (near === undefined || !entries[1] || !hasPm || !mayBePm(stamp.time) || startMinutes(stamp) >= 720) return false
+    return Math.abs(instantOf(dateOf(near, zone.zone), startMinutes(stamp) + 720, zone) - near) < SLIP_MS / 2
   }
-  const walk = (firstDay: Temporal.PlainDate): TimedLine[] => {
-    let last: number | undefined
+  /** The instant of an entry, from that of the entry before it. */
+  function instantAfter(last: number, previous: Dated, { stamp, heading, date, isNextDay }: Dated): number {
+    const zone = zoneOf(stamp)
+    // A line of an earlier day doesn't take those below it along.
+    const isBehind = date && previous.stamp.day && Temporal.PlainDate.compare(dateOf(last, zone.zone), date) < 0
+    const isNewDay = date && (stamp.day !== undefined || heading !== previous.heading || isBehind)
+    if (isNewDay) return instantOf(date, startMinutes(stamp), zone)
+    if (isNextDay) return instantOf(dateOf(last, zone.zone).add({ days: 1 }), startMinutes(stamp), zone)
+    return nextAfter(last - (hasPm ? SLIP_MS / 2 : SLIP_MS), stamp, zone, hasPm)
+  }
+  function placeFrom(firstDay: Temporal.PlainDate): TimedLine[] {
+    let last = 0
     return ordered.map((entry, index) => {
-      const { stamp, heading, date } = entry
-      const zone = zoneOf(stamp)
-      // A line of an earlier day doesn't take those below it along.
-      const isBehind =
-        date && ordered[index - 1]?.stamp.day && Temporal.PlainDate.compare(dateAt(last ?? 0, zone.zone), date) < 0
-      const isNewDay = date && (stamp.day !== undefined || heading !== ordered[index - 1]?.heading || isBehind)
-      last =
-        last === undefined || isNewDay
-          ? instantOf(date ?? firstDay, startOf(stamp) + (index === 0 && isAfternoon(stamp) ? 720 : 0), zone)
-          : entry.isNextDay
-            ? instantOf(dateAt(last, zone.zone).add({ days: 1 }), startOf(stamp), zone)
-            : nextAfter(last - (hasPm ? SLIP_MS / 2 : SLIP_MS), stamp, zone, hasPm)
+      const { stamp, date = firstDay } = entry
+      const previous = ordered[index - 1]
+      if (previous) last = instantAfter(last, previous, entry)
+      else last = instantOf(date, startMinutes(stamp) + (isAfternoon(stamp) ? 720 : 0), zoneOf(stamp))
       return lineAt(last, entry)
     })
   }
 
-  // Lines before the first date end by that date, and a timeline without any ends by now.
-  const now = setting.now.epochMilliseconds
-  const known = ordered.findIndex(({ date }) => date)
-  const guess = ordered[known]?.date ?? dateAt(setting.near ?? now, setting.zone)
-  const lines = walk(guess)
-  const atOf = (index: number): number => lines.at(index)?.at ?? now
-  const late =
-    known > 0
-      ? Math.ceil((atOf(known - 1) - atOf(known)) / DAY_MS)
-      : setting.near === undefined
-        ? Math.ceil((atOf(-1) - now - HOUR_MS / 6) / DAY_MS)
-        : Math.round((atOf(0) - setting.near) / DAY_MS)
-  const placed = known === 0 || late === 0 ? lines : walk(guess.subtract({ days: late }))
+  const firstDated = ordered.findIndex(({ date }) => date)
+  const guess = ordered[firstDated]?.date ?? dateOf(setting.near ?? setting.now.epochMilliseconds, setting.zone)
+  const lines = placeFrom(guess)
+  const late = daysTooLate(lines, firstDated, setting)
+  const placed = late === 0 ? lines : placeFrom(guess.subtract({ days: late }))
   // A time that is recalled lies around the first line, unless it has a date.
   const [first] = placed
   const added = recalled.flatMap((entry) => {
@@ -208,16 +213,55 @@ export function placeInTime({ entries }: Pick<Layout, 'entries'>, given: Timelin
     if (!first) return []
     const at =
       date && stamp.day
-        ? instantOf(date, startOf(stamp), zone)
+        ? instantOf(date, startMinutes(stamp), zone)
         : nextAfter(first.at - (hasPm ? SLIP_MS : 2 * SLIP_MS), stamp, zone, hasPm)
     return lineAt(at, entry)
   })
   const openZone = ({ entry = 0 }: TimedLine, edge: 'at' | 'until'): string | undefined => {
     const { stamp } = entries[entry] as TimelineEntry
-    const name = (edge === 'until' ? stamp.until?.zoneName : undefined) ?? stamp.zoneName ?? given.zoneName
-    const zone = zoneFor(name, given.zone)
+    const name = (edge === 'until' ? stamp.until?.zoneName : undefined) ?? stamp.zoneName ?? context.zoneName
+    const zone = zoneFor(name, context.zone)
     // "T+5" is a length, which no clock changes.
     return stamp.later || seasonOf(name, zone) ? undefined : zone
   }
-  return withSecondPass([...added, ...placed], openZone, given.secondPassFrom).toSorted((a, b) => a.at - b.at)
+  return withSecondPass([...added, ...placed], openZone, context.secondPassFrom).toSorted((a, b) => a.at - b.at)
+}
+
+/** How much later the clocks showed the same time again, in milliseconds. 0 if they didn't. */
+export const repeatsAfter = (at: number, zone: string): number =>
+  localOf(at, zone).toPlainDateTime().toZonedDateTime(zone, { disambiguation: 'later' }).epochMilliseconds - at
+
+/**
+ * Moves the times that came after the clocks went back. If nothing says which those are, it lists the open ones in `twice`.
+ * @param lines in the order in which they were written, each at the first instant that shows its time
+ * @param zoneOf the zone of a line's time, or undefined if its name says which offset is meant, as "CEST" does
+ * @param secondPassFrom times from this instant on are the second ones
+ */
+function withSecondPass(
+  lines: readonly TimedLine[],
+  zoneOf: (line: TimedLine, edge: 'at' | 'until') => string | undefined,
+  secondPassFrom: number | undefined,
+): readonly TimedLine[] {
+  const repeated = lines.flatMap((line) =>
+    (['at', 'until'] as const).flatMap((edge) => {
+      const at = line[edge]
+      const zone = zoneOf(line, edge)
+      const by = at !== undefined && zone ? repeatsAfter(at, zone) : 0
+      return at !== undefined && by > 0 ? { line, edge, at, by } : []
+    }),
+  )
+  // "02:50" and then "02:10" show where the change was.
+  const listed = repeated.filter(({ line }) => !line.isRecalled)
+  const turn = listed.findIndex(({ at }, nth) => at < (listed[nth - 1]?.at ?? at))
+  const second = new Set(
+    turn > 0 ? listed.slice(turn) : repeated.filter(({ at }) => at >= (secondPassFrom ?? Number.POSITIVE_INFINITY)),
+  )
+  const isOpen = turn < 0 && secondPassFrom === undefined
+  const byLine = Map.groupBy(repeated, ({ line }) => line)
+  return lines.map((line) => {
+    const lineEntries = byLine.get(line)
+    if (!lineEntries) return line
+    const moved = lineEntries.filter((each) => second.has(each)).map(({ edge, at, by }) => [edge, at + by])
+    return { ...line, ...Object.fromEntries(moved), ...(isOpen && { twice: lineEntries.map(({ at }) => at) }) }
+  })
 }

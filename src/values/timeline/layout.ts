@@ -49,6 +49,10 @@ export interface Layout {
   readonly picks?: Readonly<Record<'start' | 'detected' | 'end', readonly number[]>>
 }
 
+/**
+ * Splits a paste into entries, each with its timestamp and its text, and finds the title, the zone and the request
+ * around them.
+ */
 export function readLayout(pasted: string): Layout {
   const { lines, request } = readLines(pasted)
   const shape = findShape(lines)
@@ -246,16 +250,20 @@ function tellsOfEdge({ text }: TimelineEntry): boolean {
   )
 }
 
+/** Joins the texts of one entry. "Resolved", "All is well" and "Sorry" give "Resolved: All is well. Sorry". */
 const joinEntryParts = (parts: readonly string[]): string =>
   parts
     .filter(Boolean)
     .map((part, at, all) => (at < all.length - 1 ? part.replace(/:$| [–—-]$/, '') : part))
-    .reduce(
-      (all, part) => (all === '' ? part : `${all}${/[.!?]$/.test(all) ? '' : all.includes(': ') ? '.' : ':'} ${part}`),
-      '',
-    )
+    .reduce((text, part) => {
+      if (text === '') return part
+      if (/[.!?]$/.test(text)) return `${text} ${part}`
+      return `${text}${text.includes(': ') ? '.' : ':'} ${part}`
+    }, '')
 
-export const AWAITS_TIME = /\b(?:till?|until|after|before|from|to|was|than|only) $/i
+const CLAUSE_JOINT = /[,;] (?:and |but )?| (?:and|but|then|→|->|\|) /g
+
+const AWAITS_TIME = /\b(?:till?|until|after|before|from|to|was|than|only) $/i
 
 /** Gives each time of a sentence its clause. */
 function inSentences(line: Line): Omit<TimelineEntry, 'heading'>[] {
@@ -268,14 +276,14 @@ function inSentences(line: Line): Omit<TimelineEntry, 'heading'>[] {
     const cuts = stamps.map(({ from }, at) => {
       const before = stamps[at - 1]
       if (!before) return 0
-      const joint = [...sentence.slice(before.to, from).matchAll(/[,;] (?:and |but )?| (?:and|but|then|→|->|\|) /g)].at(
-        -1,
-      )
-      return joint ? before.to + joint.index : stamps[0]?.from === 0 ? from : before.to
+      const joint = [...sentence.slice(before.to, from).matchAll(CLAUSE_JOINT)].at(-1)
+      if (joint) return before.to + joint.index
+      return stamps[0]?.from === 0 ? from : before.to
     })
     return stamps.map((stamp, at) => {
       const cut = cuts[at] ?? 0
-      const [before, after] = [sentence.slice(cut, stamp.from), sentence.slice(stamp.to, cuts[at + 1])]
+      const before = sentence.slice(cut, stamp.from)
+      const after = sentence.slice(stamp.to, cuts[at + 1])
       // A time in the middle of a sentence stays, because the sentence would break without it.
       const isInside =
         /\p{L},? $/u.test(before) && tidy(before) !== '' && (tidy(after) !== '' || AWAITS_TIME.test(before))

@@ -1,10 +1,10 @@
 // Turns the rows of a pasted timeline into lines: without markup, joined where an editor wrapped them, and apart from any request.
 
 import { matchesInAnyScript } from '../../lib/format/text.ts'
+import { words } from '../../lib/search/words.ts'
 import { WITHOUT_COLON } from '../clock-time.ts'
 import { DAY_AFTER } from '../scan/alternatives.ts'
 import { dayIn, type Stamp, stampsIn } from '../stamps.ts'
-import { withRelativeTimes } from './relative.ts'
 
 export interface Line {
   readonly text: string
@@ -34,7 +34,7 @@ function withoutLayout(whole: string, mark: string, inner: string, at: number, l
   return isTime || (mark !== '`' && (isFirst || isName)) ? inner : whole
 }
 
-/** @param isApart the rows above and below it are empty */
+/** Strips a pasted row of its markup and its bullet, and finds its times. `isApart` says that the rows around it are empty. */
 function lineOf(pasted: string, isApart = false): Line {
   const text = pasted
     .replace(/[\u2010\u2011]/g, '-')
@@ -65,7 +65,8 @@ const cellsOf = (row: string): string[] =>
 
 /** What a text says besides its time, character for character. */
 export function withoutStamp(text: string, { from, to }: Pick<Stamp, 'from' | 'to'>): string {
-  const [before, after] = [text.slice(0, from), text.slice(to)]
+  const before = text.slice(0, from)
+  const after = text.slice(to)
   if (/[|\t] *$/.test(before) || /^ *[|\t]/.test(after)) return cellsOf(`${before}|${after}`).join(' – ')
   const rest = after.replace(/^[:,;.)\]-]*(?:[\s→·–—]|[:,;.)\]=>|-]+(?=\s|$))*/, '').trimEnd()
   return [tidy(before), rest].filter(Boolean).join(/^[,.;] /.test(after) ? after.slice(0, 2) : ' ')
@@ -87,7 +88,8 @@ const TEMPLATE =
 /** Takes the requests out of the lines up to the first time and from the last one on. */
 function splitRequest(all: readonly Line[]): { readonly lines: Line[]; readonly request: string } {
   const isTimed = ({ stamps }: Line): boolean => stamps.length > 0
-  const [first, last] = [all.findIndex(isTimed), all.findLastIndex(isTimed)]
+  const first = all.findIndex(isTimed)
+  const last = all.findLastIndex(isTimed)
   const asked: string[] = []
   const lines = all.flatMap((line, at) => {
     if (at > first && at < last) return line
@@ -101,7 +103,8 @@ function splitRequest(all: readonly Line[]): { readonly lines: Line[]; readonly 
         : 'rest',
     )
     asked.push(...request)
-    return request.length === 0 ? line : rest.length === 0 ? [] : lineOf(rest.join(' '))
+    if (request.length === 0) return line
+    return rest.length === 0 ? [] : lineOf(rest.join(' '))
   })
   return { lines, request: asked.join(' ') }
 }
@@ -177,4 +180,72 @@ export function readLines(pasted: string): { readonly lines: readonly Line[]; re
     lineOf(row, rows[at - 1] === '' && rows[at + 1] === ''),
   )
   return splitRequest(withRelativeTimes(all.filter(({ text }) => /[\p{L}\d]/u.test(text))))
+}
+
+const AMOUNT = String.raw`(?:\d+(?:\.\d+)? ?(?:h(?:ours?|rs?)?|m(?:in(?:ute)?s?)?|s(?:ec(?:ond)?s?)?)(?![a-z]) ?){1,3}`
+const FROM_ZERO = new RegExp(
+  String.raw`^(?:T ?([+−–-]|=?(?=0\b))|(\+)) ?(\d+:\d\d(?::\d\d)?|${AMOUNT}|\d+(?![\d%]))`,
+  'i',
+)
+const LATER = new RegExp(`^(?:about |~)?(${AMOUNT})later\\b`, 'i')
+const SECONDS: Readonly<Record<string, number>> = { h: 3600, m: 60, s: 1 }
+
+/** A bare number is minutes, and "1:05" is hours and minutes. */
+function secondsOf(amount: string): number {
+  if (amount.includes(':')) return amount.split(':').reduce((sum, part, at) => sum + Number(part) * 60 ** (2 - at), 0)
+  return [...amount.toLowerCase().matchAll(/([\d.]+) ?([hms])?/g)].reduce(
+    (sum, [, count, unit = 'm']) => sum + Number(count) * (SECONDS[unit] ?? 0),
+    0,
+  )
+}
+
+/** The seconds from T at which a line starts, if it starts with such a time. */
+function offsetIn(text: string): { readonly seconds: number; readonly to: number } | undefined {
+  const match = FROM_ZERO.exec(text)
+  if (!match) return undefined
+  return { seconds: secondsOf(match[3] ?? '') * (/[−–-]/.test(match[1] ?? '') ? -1 : 1), to: match[0].length }
+}
+
+/** Whether a text's lines count from a T that it doesn't name. */
+export const lacksZero = (text: string): boolean =>
+  (text.match(/^\W*T ?\+ ?\d/gim) ?? []).length >= 2 && stampsIn(text.replace(/T ?[+-] ?[\d:]+/gi, '')).length === 0
+
+/** Gives each line that starts with a relative time a stamp. T is the first clock time, less the offset that stands beside it. */
+function withRelativeTimes(lines: readonly Line[]): readonly Line[] {
+  const clocksOf = ({ text, stamps }: Line): readonly Stamp[] =>
+    stamps.filter(({ from }) => from >= (offsetIn(text)?.to ?? 0))
+  const anchor =
+    lines.find((line) => clocksOf(line).length > 0 && /\bT ?[+=]? ?0\b|\bT ?=/i.test(line.text)) ??
+    lines.find((line) => clocksOf(line).length > 0)
+  const [zero] = anchor ? clocksOf(anchor) : []
+  if (!anchor || !zero) return lines
+  const shift = offsetIn(anchor.text.slice(Math.max(0, anchor.text.search(/\bT ?[+−–-] ?\d/))))?.seconds ?? 0
+  let last: Stamp | undefined
+  return lines.map((line) => {
+    const offset = offsetIn(line.text)
+    const later = LATER.exec(line.text)
+    const [clock] = clocksOf(line)
+    // "T+5 (14:07)" needs no sum.
+    if (clock && clock.from - (offset?.to ?? 0) < 4) last = { ...clock, from: offset ? 0 : clock.from }
+    else if (offset) last = { ...zero, from: 0, to: offset.to, later: offset.seconds - shift }
+    else if (later && last)
+      last = { ...last, from: 0, to: later[0].length, later: (last.later ?? 0) + secondsOf(later[1] ?? '') }
+    else return line
+    return offset || later ? { ...line, stamps: [last] } : line
+  })
+}
+
+const ANYWHERE = /\[\d\d?(?::\d\d){1,2}\]/g
+/** A chat's export puts its times in front, and a call's notes end each point with one. */
+const AT_END = /(?<=\S )\[\d\d?(?::\d\d){1,2}\](?=[^\w\n]*$)/gm
+const RECORDINGS = ['recording', 'huddle', 'video']
+
+/**
+ * Blanks the places in a recording that a call's notes cite. "[02:40]" looks like a time of day, but is counted from
+ * the call's start.
+ */
+export function withoutRecordingOffsets(text: string): string {
+  const [heading = ''] = text.split('[', 1)
+  const isOfRecording = words(heading).some((word) => RECORDINGS.includes(word))
+  return text.replace(isOfRecording ? ANYWHERE : AT_END, '')
 }

@@ -7,13 +7,12 @@ import { mayBePm, minutesOf, startBefore } from '../clock-time.ts'
 import { todayOf, whichDay } from '../day.ts'
 import { amOrPm, DAY_MS, dateTimeText, localOf } from '../time.ts'
 import { whichZone, ZONE_NAME, zoneFor, zonesMeant } from '../time-zones.ts'
-import { repeatsAfter, wasSkipped } from './clock-changes.ts'
 import { dateReader, writtenDates } from './dates.ts'
-import { placeInTime, type TimedLine, type TimelineContext } from './instants.ts'
+import { placeInTime, repeatsAfter, type TimedLine, type TimelineContext } from './instants.ts'
 import type { Layout, TimelineEntry } from './layout.ts'
 import { findRoles } from './roles.ts'
 
-export interface OpenReading {
+interface OpenReading {
   readonly label: string
   /** Writes this reading out in a text. */
   rewrite(text: string): string
@@ -21,7 +20,7 @@ export interface OpenReading {
   readonly secondPassFrom?: number
 }
 
-export interface OpenQuestion {
+interface OpenQuestion {
   readonly question: string
   /** The likeliest first. Empty for a time that didn't exist. */
   readonly readings: readonly OpenReading[]
@@ -31,6 +30,7 @@ export interface OpenQuestion {
 
 const standingAlone = (written: string): RegExp => new RegExp(`(?<![\\w/])${RegExp.escape(written)}(?![\\w/])`, 'g')
 
+/** Turns the Refusal for an ambiguous zone or date, such as "IST", into a question whose readings replace those words. */
 const aboutWords = (written: string, { message, likely }: Refusal): OpenQuestion => ({
   question: message,
   readings: likely.map((label) => ({ label, rewrite: (text) => text.replace(standingAlone(written), label) })),
@@ -42,7 +42,8 @@ const clockText = (at: number, zone: string): string => dateTimeText(at, zone).s
 /** A single time gets its offset. Of several, the answer says from which one on the clocks had gone back. */
 function repeatedReadings(twice: readonly number[], entries: readonly TimelineEntry[], zone: string): OpenReading[] {
   const [first = 0, ...later] = twice
-  const [before, after] = [first, first + repeatsAfter(first, zone)].map((at) => `UTC${localOf(at, zone).offset}`)
+  const before = `UTC${localOf(first, zone).offset}`
+  const after = `UTC${localOf(first + repeatsAfter(first, zone), zone).offset}`
   const [{ stamp }, other] = entries as [TimelineEntry, ...TimelineEntry[]]
   if (!other && later.length === 0 && !stamp.until)
     return [before, after].map((offset) => {
@@ -59,6 +60,14 @@ function repeatedReadings(twice: readonly number[], entries: readonly TimelineEn
   ]
 }
 
+/** Whether a time that was written as these minutes after midnight only got its instant because the clocks jumped over it. */
+function wasSkipped(at: number, minutes: number, zone: string): boolean {
+  const local = localOf(at, zone)
+  const isAsWritten = (local.hour * 60 + local.minute - Math.floor(minutes)) % 720 === 0
+  return !isAsWritten && local.offsetNanoseconds > local.subtract({ hours: 1 }).offsetNanoseconds
+}
+
+/** Asks about a time that the clocks skipped, or about those that happened twice. */
 function aboutClockChanges(entries: readonly TimelineEntry[], setting: TimelineContext): OpenQuestion[] {
   const lines = placeInTime({ entries }, setting)
   const stampOf = ({ entry = 0 }: TimedLine) => (entries[entry] as TimelineEntry).stamp
@@ -68,7 +77,8 @@ function aboutClockChanges(entries: readonly TimelineEntry[], setting: TimelineC
     return !later && wasSkipped(line.at, minutesOf(startBefore(time, until?.time)), zoneOf(line))
   })
   if (skipped) {
-    const [{ time }, zone] = [stampOf(skipped), zoneOf(skipped)]
+    const { time } = stampOf(skipped)
+    const zone = zoneOf(skipped)
     const question = `I can't use that time, because the clocks in ${zone} skipped ${time} that day. Check it and its zone.`
     return [{ question, readings: [], taken: `${time}, which the clocks skipped, as ${clockText(skipped.at, zone)}` }]
   }
@@ -113,10 +123,10 @@ export function aboutBareHours(entries: readonly TimelineEntry[], setting: Timel
   const hasHalves = entries.some(({ stamp }) => /[ap]/i.test(stamp.time))
   const isBare = (line: TimedLine): boolean =>
     mayBePm(stampOf(line).time) && !stampOf(line).later && (hasHalves || minutesOf(stampOf(line).time) < 600)
-  const [earlier, later] = [lines.slice(0, split), lines.slice(split)]
+  const earlier = lines.slice(0, split)
   const isStart = earlier.every(isBare)
   const isDated = stampOf(next).day ?? new Set(entries.map(({ heading }) => heading)).size > 1
-  const [first, ...others] = isStart ? earlier : later.filter(isBare)
+  const [first, ...others] = isStart ? earlier : lines.slice(split).filter(isBare)
   if (!first || (!isStart && (first !== next || isDated))) return []
   const { time, zoneName = setting.zoneName } = stampOf(first)
   const zone = zoneFor(zoneName, setting.zone)

@@ -5,10 +5,11 @@ import { ALERT, CHANGE, NAME, PEOPLE } from '../outage/timeline-words.ts'
 import { cuesOf, END, START } from './cues.ts'
 import { type CuedLine, doubtAboutEnd, findEnd, findStart, LONG_MS, splitAtRelapses } from './edges.ts'
 import type { TimedLine } from './instants.ts'
+import type { Layout } from './layout.ts'
 
 export type LineRole = 'start' | 'detected' | 'responded' | 'cause' | 'end'
 
-export interface TimelineLine extends TimedLine {
+interface TimelineLine extends TimedLine {
   readonly role?: LineRole | undefined
 }
 
@@ -19,7 +20,7 @@ export interface Stretch {
 }
 
 /** What the lines don't settle, with the lines that it may be, the likeliest first. */
-export interface UnclearEdge {
+interface UnclearEdge {
   readonly about: 'start' | 'end'
   readonly choices: readonly TimelineLine[]
   /** If the timeline has several outages: the start of the one whose end is open. */
@@ -59,7 +60,8 @@ function findDetection(during: readonly CuedLine[], wasKnown: boolean): CuedLine
   if (aware?.noticed && (aware === start || ALERT.test(aware.text) || /\bpage/i.test(aware.text))) return aware
   // People come into a timeline when they learn of the trouble, in whatever words.
   const working = lines.findIndex((line) => line !== start && (line.end > END.none || line.causeFound))
-  const before = lines.slice(0, aware ? at : working < 0 ? undefined : working)
+  const beforeWork = working < 0 ? lines : lines.slice(0, working)
+  const before = aware ? lines.slice(0, at) : beforeWork
   const unknown = before.filter((line) => line.isUnknown && line !== start)
   const human = wasKnown ? undefined : unknown.find(({ text }) => PEOPLE.test(text) || NAME.test(text))
   return human ?? (unknown.length === 0 || aware?.noticed ? aware : undefined)
@@ -73,7 +75,24 @@ function withCues(line: TimedLine, nth: number): CuedLine {
   return { ...line, ...cues, noticed: cues.noticed || reports }
 }
 
+/** Finds the end of the outage that starts at `first`. `to` is undefined unless `ends` has exactly one line that's clear enough. */
+function readOutage(first: CuedLine, rest: readonly CuedLine[], mayGuess: boolean) {
+  const after = rest.filter(({ at }) => at > first.at)
+  const ends = findEnd(first, after)
+  // "Requests failed from 14:02 to 14:49" has its own end, unless another line tells of the recovery.
+  const until = first.until ?? Number.POSITIVE_INFINITY
+  const endsLater = ends.some(({ at, end }) => (end > END.closed && at > until) || first.start < START.symptom)
+  const isWhole = first.until !== undefined && (first.start === START.stated || first.isRecalled || !endsLater)
+  if (isWhole) return { first, after, ends: [], to: first.until }
+  const [end, other] = ends
+  if (!end || other) return { first, after, ends, to: undefined }
+  const doubted = mayGuess ? [] : doubtAboutEnd(first, end, after)
+  if (doubted.length > 0) return { first, after, ends: doubted, to: undefined }
+  return { first, after, ends, to: end.until ?? end.at }
+}
+
 /**
+ * Gives each line its role, and finds the stretches of impact.
  * @param timed at least one line, in the order in which they happened
  * @param mayGuess an unclear end is taken and listed in `guessed`, for a caller that offers the whole reading anyway
  */
@@ -82,21 +101,7 @@ export function findRoles(timed: readonly TimedLine[], mayGuess = false): Roles 
   const starts = findStart(cued)
   const start = starts[0] as CuedLine
   const since = cued.filter((line) => line !== start && line.at >= start.at)
-  const parts = splitAtRelapses([start, ...since]).map(([first = start, ...rest]) => {
-    const after = rest.filter(({ at }) => at > first.at)
-    const ends = findEnd(first, after)
-    // "Requests failed from 14:02 to 14:49" has its own end, unless another line tells of the recovery.
-    const until = first.until ?? Number.POSITIVE_INFINITY
-    const endsLater = ends.some(({ at, end }) => (end > END.closed && at > until) || first.start < START.symptom)
-    const isWhole = first.until !== undefined && (first.start === START.stated || first.isRecalled || !endsLater)
-    if (isWhole) return { first, after, ends: [], to: first.until }
-    const [end, other] = ends
-    if (!end || other) return { first, after, ends, to: undefined }
-    const doubted = mayGuess ? [] : doubtAboutEnd(first, end, after)
-    return doubted.length > 0
-      ? { first, after, ends: doubted, to: undefined }
-      : { first, after, ends, to: end.until ?? end.at }
-  })
+  const parts = splitAtRelapses([start, ...since]).map(([first = start, ...rest]) => readOutage(first, rest, mayGuess))
   const during = [start, ...since].filter(({ at }) => at < (parts[0]?.to ?? Number.POSITIVE_INFINITY))
   const warnings = cued.filter((line) => line.at < start.at && start.at - line.at < LONG_MS && line.noticed)
   const early = warnings.find(({ at, text }) => start.at - at <= JUST_BEFORE_MS && ALERT.test(text))
@@ -109,12 +114,8 @@ export function findRoles(timed: readonly TimedLine[], mayGuess = false): Roles 
   for (const { first, ends, to } of parts) {
     if (first !== start || starts.length === 1) roles.set(first, 'start')
     if (to !== undefined) roles.set(ends[0], 'end')
-    const duringOutage = since.filter(({ at }) => at > first.at && at < (to ?? at))
-    if (first !== start)
-      roles.set(
-        duringOutage.find(({ noticed }) => noticed),
-        'detected',
-      )
+    const noticing = since.find(({ at, noticed }) => noticed && at > first.at && at < (to ?? at))
+    if (first !== start) roles.set(noticing, 'detected')
   }
   roles.set(detected, 'detected')
   const lineOf = (line: CuedLine): TimelineLine => ({
@@ -153,5 +154,40 @@ export function roleOf(line: string): LineRole | null {
   // In "deployed the new alert rules", nobody was alerted.
   const [verb = '', ...rest] = words(line)
   if (verb.endsWith('ed') && CHANGE.test(verb) && noticed && !line.includes(',') && !rest.includes('and')) return null
-  return noticed || /\bdeclar/i.test(line) ? 'detected' : responded ? 'responded' : null
+  if (noticed || /\bdeclar/i.test(line)) return 'detected'
+  return responded ? 'responded' : null
+}
+
+type Picks = NonNullable<Layout['picks']>
+
+/**
+ * Gives the lines the roles that a language model picked. The roles by our own rules stand if no start was picked, and
+ * they still tell of the response and the cause.
+ */
+export function pickedRoles(picks: Picks, byRules: Roles): Roles {
+  const picked = (role: keyof Picks): TimelineLine[] =>
+    byRules.lines.filter(({ entry = -1 }) => picks[role].includes(entry))
+  const starts = picks.start.length > 0 ? picked('start') : picked('detected').slice(0, 1)
+  const [first] = starts
+  if (!first) return byRules
+  const roles = new Map<TimedLine | undefined, LineRole>()
+  const stretches: Stretch[] = []
+  let unended: TimedLine | undefined
+  for (const start of starts) {
+    if (unended || start.at < (stretches.at(-1)?.to ?? start.at)) continue
+    const end = picked('end').find(({ at, until = at }) => until > start.at)
+    const to = end?.until ?? end?.at ?? start.until
+    roles.set(end, 'end').set(start, 'start')
+    if (to === undefined) unended = start
+    else stretches.push({ from: start.at, to })
+  }
+  const detected = picked('detected').find(({ at }) => at >= first.at)
+  if (roles.get(detected) !== 'end') roles.set(detected, 'detected')
+  const lines = byRules.lines.map((line) => ({
+    ...line,
+    role: roles.get(line) ?? (line.role === 'responded' || line.role === 'cause' ? line.role : undefined),
+  }))
+  if (!unended) return { lines, stretches, guessed: [] }
+  const choices = lines.filter(({ at }) => at > unended.at).toReversed()
+  return { lines, stretches: [], guessed: [], doubt: { about: 'end', choices } }
 }

@@ -94,29 +94,26 @@ function pauseIn(during: readonly CuedLine[], { from, to }: Stretch): Finding | 
     const breaksAgain = isWell && line.end >= END.service && isTrouble(next) && !next.still
     return pause > SILENCE_MS || breaksAgain || (isPause && mayBeTrouble(next))
   })
-  const [line, next] = [during[at], during[at + 1]]
+  const line = during[at]
+  const next = during[at + 1]
   if (!line || !next) return undefined
-  return {
-    line,
-    instead: [
-      { from, to: line.at },
-      { from: next.at, to },
-    ],
-  }
+  const firstOutage = { from, to: line.at }
+  return { line, instead: [firstOutage, { from: next.at, to }] }
 }
 
 /** An outage that begins as planned work may only count from the line at which that should have ended. */
 function overrunIn([first, ...later]: readonly CuedLine[], { to }: Stretch): Finding | undefined {
   if (!first || !PLANNED.test(first.text)) return undefined
   const line = later.find(({ text }) => {
-    const said = words(text)
-    return (PLANNED.test(text) || said.includes('window')) && said.some((word) => RUNS_OUT.includes(word))
+    const lineWords = words(text)
+    return (PLANNED.test(text) || lineWords.includes('window')) && lineWords.some((word) => RUNS_OUT.includes(word))
   })
   return line && { line, instead: [{ from: line.at, to }] }
 }
 
 const RUNS_OUT = ['end', 'ends', 'ended', 'over', 'closes', 'closed', 'overruns', 'overran']
 
+/** The lines that don't fit these stretches of impact, each with the stretches that it suggests instead. */
 export function uncountedLines(lines: readonly TimedLine[], stretches: readonly Stretch[]): Finding[] {
   const cued = lines.map((line): CuedLine => ({ ...line, ...cuesOf(line.text) }))
   const inside = Map.groupBy(cued, ({ at }) => stretchAt(stretches, at))

@@ -9,7 +9,7 @@ import { parse, parseAllDocuments } from 'yaml'
 import type { Asker } from '../../../src/core/asker.ts'
 import type { PostOutcome } from '../../../src/core/platform/adapter.ts'
 import type { Reply } from '../../../src/core/reply.ts'
-import { stripFormulaGuard, writeCsv } from '../../../src/features/imports/csv.ts'
+import { stripFormulaGuard, writeCsv } from '../../../src/features/imports/export/csv.ts'
 import { readTable } from '../../../src/values/table/table.ts'
 import { asker, openBot, remembering } from '../../support/world.ts'
 

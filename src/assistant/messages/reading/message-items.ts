@@ -12,9 +12,9 @@ import type { Ms } from '../../../store/schema.ts'
 import { impactOfAlert, stateOfAlert, titleOfAlert } from '../../../values/alert.ts'
 import { stampsIn } from '../../../values/stamps.ts'
 import { MINUTE_MS } from '../../../values/time.ts'
-import { LOGGED } from '../../../values/timeline/find.ts'
 import { placeInTime } from '../../../values/timeline/instants.ts'
 import { withoutStamp } from '../../../values/timeline/lines.ts'
+import { LOGGED } from '../../../values/timeline/timeline.ts'
 import { FOR_MODEL, type MessageItem } from './items.ts'
 
 /** Where a piece may end, with the best place first. */

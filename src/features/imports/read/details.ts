@@ -1,6 +1,8 @@
-// Reads what a row says beside its times: its fields, its root cause and its failed events.
+// Reads what a row says beside its times and its impact: its fields, root cause, failed events, phases and id.
 
+import { shareText } from '../../../lib/format/numbers.ts'
 import { cut } from '../../../lib/format/text.ts'
+import { toNumber } from '../../../lib/math/rational.ts'
 import { quoted, unlessRefused } from '../../../lib/refusal.ts'
 import {
   type FieldName,
@@ -11,24 +13,27 @@ import {
 } from '../../../store/incident-fields.ts'
 import type { Counted } from '../../../store/record.ts'
 import type { Ms } from '../../../store/schema.ts'
+import { readPhases } from '../../../values/outage/phases.ts'
 import { readSeverity } from '../../../values/severity.ts'
+import { readLengths } from '../../../values/table/cells.ts'
 import { type Column, type ColumnRole, withRole } from '../../../values/table/columns.ts'
-import { badFile } from '../../../values/table/problems.ts'
-import type { Row, Table } from '../../../values/table/table.ts'
+import { badFile, ImportQuestion } from '../../../values/table/problems.ts'
+import type { Row } from '../../../values/table/table.ts'
+import { dateTimeText } from '../../../values/time.ts'
 import { saysNothing } from '../../incidents/entries/parse/labels.ts'
-import { stripFormulaGuard } from '../csv.ts'
-import type { FlatIncident } from '../flat-incident.ts'
-import { cellText, type Sheet } from './sheet.ts'
-import { filledCells } from './states.ts'
-import { PLANNED } from './unnamed.ts'
-
-/** The values from a row that go into the incident's review. */
-export interface Findings {
-  readonly cause?: string
-  readonly detectedAt?: Ms
-  /** An id that the incidents of one outage share. Only Nines' own CSV has it. */
-  readonly outage?: string | null | undefined
-}
+import { LONGEST_NOTE } from '../../incidents/options.ts'
+import { lengthText } from '../../record/describe.ts'
+import { stripFormulaGuard } from '../export/csv.ts'
+import {
+  impactAsRatio,
+  incidentLength,
+  meanImpact,
+  type NewIncident,
+  outageToPhase,
+  withPhases,
+} from '../flat-incident.ts'
+import { PLANNED } from './columns.ts'
+import { cellText, filledCells, type Sheet } from './sheet.ts'
 
 /** Status pages call the severity "impact". */
 const IMPACT_LEVELS = ['critical', 'major', 'minor', 'high', 'medium', 'low']
@@ -36,20 +41,6 @@ const IMPACT_LEVELS = ['critical', 'major', 'minor', 'high', 'medium', 'low']
 const ROOT_CAUSE = ['root cause', 'root causes', 'root cause summary', 'root cause description', 'root cause category']
 const UNKNOWN = ['unknown', 'not known', 'undetermined', 'under investigation', 'investigating', 'pending']
 const LONGEST_CAUSE = 1000
-
-const OWN_ROLES = new Map<string, ColumnRole>([
-  ['failed', 'failed'],
-  ['excluded', 'ownExcluded'],
-])
-
-/** If Nines wrote the table, "failed" is a count and an "excluded" row is kept. In other tables, both say whether a row is an outage. */
-export function withOwnRoles(table: Table): Table {
-  const isNinesExport = ['slo', 'seconds', 'share', 'failed'].every((required) =>
-    table.columns.some(({ name }) => name === required),
-  )
-  if (!isNinesExport) return table
-  return { ...table, columns: table.columns.map((each) => ({ ...each, role: OWN_ROLES.get(each.name) ?? each.role })) }
-}
 
 function readCount(text: string): string | null {
   if (text !== '' && !/^\d{1,15}$/.test(text)) throw badFile(`I need a count under “failed”, not ${quoted(text)}.`)
@@ -63,6 +54,7 @@ function readCounted(text: string): Counted {
   return { from, to }
 }
 
+/** The column with the severities, which may also be called "impact" or "priority". */
 function severityColumn(sheet: Sheet): Column | undefined {
   const hasLevels = (column: Column): boolean =>
     filledCells(sheet, column).some((cell) => IMPACT_LEVELS.includes(cell.toLowerCase()))
@@ -81,7 +73,7 @@ function readLevel(level: string, column: Column, sheet: Sheet): string | null {
   return unlessRefused(() => readSeverity(isPriority ? `P${level}` : level)) ?? null
 }
 
-type Details = Findings & FieldValues & Pick<FlatIncident, 'failed' | 'counted'>
+type Details = FieldValues & Pick<NewIncident, 'cause' | 'outage' | 'failed' | 'counted'>
 
 export function createDetailReader(sheet: Sheet): (row: Row) => Details {
   const { columns } = sheet
@@ -112,3 +104,71 @@ export function createDetailReader(sheet: Sheet): (row: Row) => Details {
     ...(read(row, cause) && { cause: cut(read(row, cause), LONGEST_CAUSE) }),
   })
 }
+
+/** A spreadsheet drops the seconds of a time, and rounds an impact. */
+const LEEWAY_MS = 60_000
+const LEEWAY_OF_IMPACT = 0.006
+
+/** Says which column disagrees with the row's phases, and what each says. Undefined if they agree. */
+function disagreement(plain: NewIncident, phased: NewIncident, row: Row, sheet: Sheet, now: Ms): string | undefined {
+  const differ = (a: Ms | null, b: Ms | null): boolean =>
+    a === null || b === null ? a !== b : Math.abs(a - b) >= LEEWAY_MS
+  const timeText = (at: Ms | null): string => (at === null ? 'no end' : `${dateTimeText(at, 'UTC')} UTC`)
+  const [length] = sheet.cells(row, 'length')
+  const lengths = length && Object.values(readLengths(length.text, length.column.unit, sheet.hasDecimalPoints))
+  const total = incidentLength(phased, now)
+  const impact = meanImpact(phased, now)
+  // The length and the mean impact of a running incident change by the minute.
+  const isOver = phased.endsAt !== null
+  const isOtherImpact = Math.abs(toNumber(impactAsRatio(plain)) - toNumber(impact)) > LEEWAY_OF_IMPACT
+  const checks: readonly (readonly [ColumnRole, isWrong: boolean | undefined, ofPhases: string])[] = [
+    ['start', differ(plain.startsAt, phased.startsAt), timeText(phased.startsAt)],
+    ['end', differ(plain.endsAt, phased.endsAt), timeText(phased.endsAt)],
+    ['length', isOver && lengths?.every((seconds) => differ(seconds * 1000, total)), lengthText(total)],
+    ['share', isOver && isOtherImpact, shareText(impact)],
+  ]
+  for (const [role, isWrong, ofPhases] of checks) {
+    const column = sheet.columns.find((each) => each.role === role)
+    if (isWrong && column)
+      return `${quoted(column.name)} says ${quoted(row.cells[column.index] || 'nothing')}, but its phases say ${ofPhases}`
+  }
+  return undefined
+}
+
+/**
+ * The incident with the phases of its row, which Nines' own CSV has. Somebody may have edited the rest of the row in a
+ * spreadsheet, so this throws an ImportQuestion if the two disagree.
+ */
+export function withRowPhases(plain: NewIncident, row: Row, sheet: Sheet): NewIncident {
+  const { clock } = sheet
+  const [cell] = sheet.cells(row, 'phases')
+  // Another tool's "phases" may hold words such as "triage".
+  if (!cell || !/\d:\d\d/.test(cell.text)) return plain
+  sheet.used.add(cell.column)
+  const parts = readPhases(cell.text, clock, plain.startsAt).map((outage) => outageToPhase(outage, clock))
+  const phased = withPhases(plain, parts)
+  const differs = disagreement(plain, phased, row, sheet, clock.now.epochMilliseconds)
+  for (const { column } of sheet.cells(row, 'length')) sheet.used.add(column)
+  if (!differs) return phased
+  if (!sheet.answers.phases)
+    throw new ImportQuestion('phases', `${row.where}: ${differs}. Which should I use where they differ?`, {
+      columns: 'The start, end and impact',
+      phases: 'The phases',
+    })
+  if (sheet.answers.phases === 'phases') return phased
+  sheet.assumptions.add('Rows that differ from their phases count from their start to their end, without gaps.')
+  return plain
+}
+
+const LONGEST_ID = 60
+
+/**
+ * Keeps a row's id at the end of its note, as in "DNS (id INC-7)". Without a time of day, nothing else tells two like
+ * outages of one day apart.
+ */
+export function noteWithId(note: string, id: string): string {
+  const mark = `(id ${cut(id.replace(/[\s()]+/g, '-'), LONGEST_ID)})`
+  return `${cut(note, LONGEST_NOTE - mark.length - 1)} ${mark}`.trim()
+}
+
+export const idInNote = (note: string): string | undefined => /\(id ([^\s()]+)\)$/.exec(note)?.[1]

@@ -1,14 +1,19 @@
-// Finds the column that says what share of users an incident hit. "Impact" may also hold a severity, and "Users affected" a count.
+// Reads the impact of a row, from its column or its note. "Impact" may also hold a severity, and "Users affected" a count.
 
 import { fractionOf } from '../../../lib/math/fraction.ts'
 import { quoted } from '../../../lib/refusal.ts'
+import { stampsIn } from '../../../values/stamps.ts'
+import { findMentions, isOfTrouble, isStatedImpact, type Mention, percentHit } from '../../../values/stated-values.ts'
 import { parseNumber, readImpact } from '../../../values/table/cells.ts'
-import { type Column, withRole } from '../../../values/table/columns.ts'
+import { type Column, hasRole, withRole } from '../../../values/table/columns.ts'
 import { badFile, ImportQuestion } from '../../../values/table/problems.ts'
 import type { Row } from '../../../values/table/table.ts'
-import type { Phase } from '../flat-incident.ts'
-import { cellText, type Sheet } from './sheet.ts'
-import { BY_CELLS } from './unnamed.ts'
+import { placeInTime } from '../../../values/timeline/instants.ts'
+import type { Clock } from '../../../values/types.ts'
+import { isUsed } from '../../../values/unused.ts'
+import type { FlatPhase } from '../flat-incident.ts'
+import { BY_CELLS } from './columns.ts'
+import { cellText, hasImpact, type Sheet } from './sheet.ts'
 
 /** Works out which bare number means everybody in this column, 1 or 100. Undefined if the column holds no impacts. */
 function findScale({ name, rank }: Column, cells: readonly string[], answer: string | undefined): number | undefined {
@@ -37,17 +42,14 @@ function findScale({ name, rank }: Column, cells: readonly string[], answer: str
   })
 }
 
-/** Whether a row without an impact is a full outage. An empty cell usually means that, but "n/a" says that nobody knows. Throws a Doubt. */
+/** Whether a row without an impact is a full outage. An empty cell usually means that, but "n/a" says that nobody knows. Throws an ImportQuestion. */
 function countsAll(row: Row, { name, index }: Column, { answers, assumptions }: Sheet): boolean {
   const written = row.cells[index]
   if (written && !answers.blank)
     throw new ImportQuestion(
       'blank',
       `${row.where} has ${quoted(written)} under ${quoted(name)}, so I don't know its impact. How should I count such rows?`,
-      {
-        all: 'As full outages',
-        no: 'Leave them out',
-      },
+      { all: 'As full outages', no: 'Leave them out' },
     )
   if (written && answers.blank !== 'all') return false
   assumptions.add('Rows without a percentage count for all users.')
@@ -56,31 +58,76 @@ function countsAll(row: Row, { name, index }: Column, { answers, assumptions }: 
 
 /**
  * Makes a reader that gives a row's impact, or the reason why the row is left out. This function and the reader can both
- * throw a Doubt, and the reader can also throw a Refusal.
+ * throw an ImportQuestion, and the reader can also throw a Refusal.
  */
-export function createImpactReader(sheet: Sheet): (row: Row) => Pick<Phase, 'share' | 'shareOf'> | string {
+export function createImpactReader(sheet: Sheet): (row: Row) => Pick<FlatPhase, 'share' | 'shareOf'> | string {
   for (const column of withRole(sheet.columns, 'share')) {
-    const impactCell = (row: Row) => cellText(row, column) || undefined
-    const scale = findScale(
-      column,
-      [...new Set(sheet.rows.map(impactCell))].filter((text) => text !== undefined),
-      sheet.answers.share,
-    )
+    const values = new Set(sheet.rows.map((row) => cellText(row, column)))
+    const scale = findScale(column, [...values].filter(Boolean), sheet.answers.share)
     if (scale === undefined) continue
     sheet.used.add(column)
     return (row) => {
-      const text = impactCell(row)
+      const text = cellText(row, column) || undefined
       if (text === undefined && !countsAll(row, column, sheet)) return 'impact unknown'
       const impact = text === undefined ? 1 : (readImpact(text) ?? parseNumber(text) / scale)
       if (!(impact >= 0 && impact <= 1)) throw badFile(`${quoted(text ?? '')} isn't a percentage between 0% and 100%.`)
-      const [of] = sheet.cells(row, 'shareOf')
-      if (of) sheet.used.add(of.column)
+      const of = sheet.take(row, 'shareOf')
       const ofUsers = of?.text === 'users' ? 'users' : ''
       const shareOf = /request|traffic|error/i.test(`${of?.text} ${column.name} ${text}`) ? 'requests' : ofUsers
       return impact === 0 ? 'no downtime' : { share: fractionOf(impact), shareOf }
     }
   }
-  if (sheet.columns.some(({ role }) => role === 'share'))
+  if (hasRole(sheet.columns, 'share'))
     sheet.assumptions.add('No column gives the impact, so each incident counts for all users.')
   return () => ({ share: '1/1', shareOf: '' })
+}
+
+/** The preview shows only this many remarks on notes, which is enough to make somebody check the file. */
+const MOST_REMARKS = 3
+
+/** Whether a time that a note mentions lies outside the row's outage. */
+function isOutside({ text }: Mention, { startsAt, endsAt, clocked }: FlatPhase, clock: Clock): boolean {
+  const [stamp] = clocked ? stampsIn(text) : []
+  if (!stamp) return false
+  const [line] = placeInTime({ entries: [{ stamp, text, heading: undefined }] }, { ...clock, near: startsAt })
+  if (!line) return false
+  const instants = [line.at, line.until ?? line.at]
+  return !isUsed({ text, instants, leeway: 60 }, { instants: [[startsAt, endsAt ?? Infinity]] })
+}
+
+/**
+ * Makes a check that returns the share which a row's notes state, after throwing an ImportQuestion to ask whether to count such
+ * shares. The check also adds a remark on anything else in the notes that doesn't fit the row's figures.
+ */
+export function createNoteCheck(sheet: Sheet): (row: Row, figures: FlatPhase) => Partial<FlatPhase> {
+  function remark(row: Row, column: Column, { phrase }: Mention): void {
+    if (sheet.remarks.size < MOST_REMARKS)
+      sheet.remarks.add(`${row.where} says ${quoted(phrase)} under ${quoted(column.name)}, which I haven't counted.`)
+  }
+  return (row, figures) => {
+    const hasRoom = sheet.remarks.size < MOST_REMARKS
+    const hasImpactCell = hasImpact(row, sheet)
+    if (!hasRoom && (hasImpactCell || sheet.answers.noted === 'no')) return {}
+    const mentions = sheet
+      .cells(row, 'note')
+      .filter(({ text }) => /%|\d:\d\d|\b(?:half|third|quarter)/i.test(text))
+      .flatMap(({ column, text }) => findMentions(text).map((mention) => ({ column, mention })))
+    const impacts = mentions.filter(({ mention }) => !hasImpactCell && (percentHit(mention) ?? 100) < 100)
+    const stated = impacts.length === 1 ? impacts.find(({ mention }) => isStatedImpact(mention)) : undefined
+    if (stated && !sheet.answers.noted)
+      throw new ImportQuestion(
+        'noted',
+        `${row.where} says ${quoted(stated.mention.phrase)} under ${quoted(stated.column.name)}. Should I count the percentages that the notes give?`,
+        { yes: 'Count those percentages', no: 'Count all users' },
+      )
+    const times = mentions.filter(
+      ({ mention }) =>
+        hasRoom && mention.kind === 'time' && isOfTrouble(mention) && isOutside(mention, figures, sheet.clock),
+    )
+    for (const { column, mention } of [...(stated ? [] : impacts), ...times]) remark(row, column, mention)
+    if (!stated || sheet.answers.noted !== 'yes') return {}
+    sheet.used.add(stated.column)
+    const shareOf = stated.mention.phrase.toLowerCase().includes('request') ? 'requests' : ''
+    return { share: fractionOf((percentHit(stated.mention) ?? 100) / 100), shareOf }
+  }
 }

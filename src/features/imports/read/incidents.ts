@@ -1,24 +1,26 @@
 // Reads the rows of a table as incidents of the channel's SLOs, and says which rows and columns it left out.
+//
+// The row "checkout,2026-03-12 14:02,47,30%" under "service,start,minutes,impact" is 47 minutes at 30% on checkout. This file settles
+// the columns' roles, and `rows.ts` reads each row with the help of the other files. Anything unclear throws an ImportQuestion.
 
-import { setImmediate as turn } from 'node:timers/promises'
+import { setImmediate } from 'node:timers/promises'
+import { plural } from '../../../lib/format/numbers.ts'
 import { cut } from '../../../lib/format/text.ts'
-import { quoted, Refusal } from '../../../lib/refusal.ts'
+import { quoted, Refusal, unlessRefused } from '../../../lib/refusal.ts'
 import type { SloRow } from '../../../store/schema.ts'
 import { isAboutZone } from '../../../values/stamps.ts'
 import { INSTANT } from '../../../values/table/cells.ts'
-import { type Column, hasTimes } from '../../../values/table/columns.ts'
+import { type Column, hasRole, hasTimes } from '../../../values/table/columns.ts'
 import { type Answers, badFile, FORMATS, faultAt, mapRows, UnknownLayout } from '../../../values/table/problems.ts'
 import { mostFaulty, type Row, refuseWideRows, type Table, TOO_WIDE, trimCell } from '../../../values/table/table.ts'
 import type { Clock } from '../../../values/types.ts'
-import { COLUMNS } from '../csv.ts'
-import { withOwnRoles } from './details.ts'
-import { SHOWN } from './first-few.ts'
-import { withDurationSettled, withStatusSettled, withWindowSettled } from './health.ts'
-import { type IncidentPart, joinIncidentRows, type NewIncident } from './join.ts'
-import { createRowReader, type LeaveOut } from './rows.ts'
-import { openSheet, type Sheet } from './sheet.ts'
-import { isLog, mostlyHas } from './states.ts'
-import { withUnnamed } from './unnamed.ts'
+import { COLUMNS } from '../export/csv.ts'
+import { type NewIncident, phasesOf, withPhases } from '../flat-incident.ts'
+import { SHOWN } from '../plan.ts'
+import { withOwnRoles, withUnnamed } from './columns.ts'
+import { createRowReader, type IncidentPart } from './rows.ts'
+import { isLog, leaveOut, mostlyHas, openSheet, type Sheet, withRoles } from './sheet.ts'
+import { withDurationSettled, withStatusSettled, withWindowSettled } from './states.ts'
 
 export interface ParsedIncidentTable {
   readonly incidents: readonly NewIncident[]
@@ -35,38 +37,27 @@ export interface ParsedIncidentTable {
 const TOTAL = /^(?:(?:grand |sub)?totals?|sum|summe|gesamt|average|avg|mean|count)\b/i
 
 /**
- * Reads a table's rows as incidents. Throws a Doubt if there's a question to ask first, and a Refusal for a faulty
+ * Reads a table's rows as incidents. Throws an ImportQuestion if there's a question to ask first, and a Refusal for a faulty
  * table.
  */
 export async function readIncidents(
-  given: Table,
+  parsed: Table,
   slos: readonly SloRow[],
   clock: Clock,
   answers: Answers,
 ): Promise<ParsedIncidentTable> {
   // Each pass over a wide table takes a while, so other people's messages get their turn in between.
-  await turn()
-  const withStatus = withStatusSettled(withUnnamed(withOwnRoles(given), slos), answers)
+  await setImmediate()
+  const withStatus = withStatusSettled(withUnnamed(withOwnRoles(parsed), slos), answers)
   const table = asLog(withDurationSettled(withWindowSettled(withStatus, answers), answers))
-  await turn()
-  const leftOut = new Map<string, Row[]>()
-  const leave: LeaveOut = (row, why) => {
-    leftOut
-      .set(why, leftOut.get(why) ?? [])
-      .get(why)
-      ?.push(row)
-    return []
-  }
-  const whole = openSheet(table, answers)
-  const rows = table.rows.flatMap((row) => (isSummary(row, whole) ? leave(row, 'a total or a remark') : row))
-  const onZones = [...leftOut.values()].flat().flatMap(({ cells }) => cells.filter((cell) => isAboutZone(cell)))
-  const sheet = { ...whole, rows, title: trimCell([...onZones, table.title].join('\n')) }
-  const isNinesCsv = hasNinesFormat(sheet)
+  await setImmediate()
+  const sheet = withoutSummaries(openSheet(table, answers, clock))
+  const { isNinesCsv, leftOut } = sheet
   refuseListOfSlos(sheet)
   // In a log, a missing row may be the end of an outage.
   if (isLog(sheet)) refuseWideRows(sheet)
-  else checkColumns(sheet, isNinesCsv)
-  const parts = await readRows(sheet, leave, await createRowReader(sheet, slos, clock, isNinesCsv, leave))
+  else checkColumns(sheet)
+  const parts = await readRows(sheet, await createRowReader(sheet, slos))
   const incidents = isNinesCsv ? parts.map(({ incident }) => incident) : joinIncidentRows(parts, sheet)
   return {
     incidents,
@@ -82,22 +73,18 @@ export async function readIncidents(
 }
 
 /** Leaves out the odd row that can't be read, and says why. Throws the first one's Refusal if there are many, or if nothing else is left. */
-async function readRows(
-  sheet: Sheet,
-  leave: LeaveOut,
-  read: (row: Row) => readonly IncidentPart[],
-): Promise<IncidentPart[]> {
+async function readRows(sheet: Sheet, read: (row: Row) => readonly IncidentPart[]): Promise<IncidentPart[]> {
   const { wideRows = [] } = sheet
   const most = mostFaulty(sheet.rows.length + wideRows.length)
   const faults = wideRows.map(({ where }) => ({ where, message: `It ${TOO_WIDE}` }))
-  for (const row of wideRows) leave(row, 'unreadable')
+  for (const row of wideRows) leaveOut(row, 'unreadable', sheet)
   const parts = await mapRows(sheet.rows, (row) => {
     try {
       return faults.length > most ? [] : read(row)
     } catch (error) {
       if (!(error instanceof Refusal)) throw error
       faults.push({ where: row.where, message: error.message })
-      return leave(row, 'unreadable')
+      return leaveOut(row, 'unreadable', sheet)
     }
   })
   const [first] = faults
@@ -110,15 +97,22 @@ async function readRows(
 /** Corrects the roles in a monitor's log: there "Name" is the monitor and not a title, and a duration is how long a check took. */
 function asLog(table: Table): Table {
   if (!isLog(table)) return table
-  const isUnnamed = table.columns.every(({ role }) => role !== 'slo')
+  const isUnnamed = !hasRole(table.columns, 'slo')
   // A check can fail with status 200, so a yes-or-no column for the check's result overrules the status code.
-  const hasVerdict = table.columns.some(({ role }) => role === 'up')
-  const roleInLog = (column: Column): Column['role'] => {
+  const hasVerdict = hasRole(table.columns, 'up')
+  return withRoles(table, (column) => {
     if (isUnnamed && column.words === 'name') return 'slo'
     const isStatusCode = column.role === 'kind' && hasVerdict && mostlyHas(table, column, /^\d+$/)
     return column.role === 'length' || isStatusCode ? undefined : column.role
-  }
-  return { ...table, columns: table.columns.map((column) => ({ ...column, role: roleInLog(column) })) }
+  })
+}
+
+/** Leaves out totals and remarks. One such as "All times UTC" joins the title. */
+function withoutSummaries(whole: Sheet): Sheet {
+  const rows = whole.rows.flatMap((row) => (isSummary(row, whole) ? leaveOut(row, 'a total or a remark', whole) : row))
+  const onZones = [...whole.leftOut.values()].flat().flatMap(({ cells }) => cells.filter((cell) => isAboutZone(cell)))
+  const sheet = { ...whole, rows, title: trimCell([...onZones, whole.title].join('\n')) }
+  return { ...sheet, isNinesCsv: hasNinesFormat(sheet) }
 }
 
 /** Whether the row is a total, a subheading or a footer. */
@@ -132,22 +126,21 @@ function isSummary(row: Row, sheet: Sheet): boolean {
 }
 
 const hasNinesFormat = ({ columns, rows, cells }: Sheet): boolean =>
-  columns.some(({ role }) => role === 'slo') &&
+  hasRole(columns, 'slo') &&
   columns.every(({ name }) => name === '' || COLUMNS.some((exported) => exported === name.toLowerCase())) &&
   rows.every((row) => INSTANT.test(cells(row, 'start')[0]?.text.replace(/ day$/, 'Z') ?? ''))
 
 /** Refuses an exported list of SLOs, whose "created" and "updated" times would otherwise be read as outages. */
 function refuseListOfSlos({ columns, rows: [first], cells }: Sheet): void {
-  const has = (role: Column['role']): boolean => columns.some((column) => column.role === role)
-  const hasOutageColumns = (['end', 'length', 'up', 'down'] as const).some(has)
-  if (!first || !has('target') || hasOutageColumns) return
+  if (!first || !hasRole(columns, 'target') || hasRole(columns, 'end', 'length', 'up', 'down')) return
   const target = cells(first, 'target').find(({ text }) => /^9\d(?:\.\d+)?%?$/.test(text))?.text
   const name = [...cells(first, 'slo'), ...cells(first, 'note')][0]?.text ?? 'checkout'
   const byHand = target ? ` You can save one with /slo set ${cut(name.replace(/\s+/g, '-'), 60)} ${target}.` : ''
   throw badFile(`That looks like a list of SLOs, in a format that I can't read. ${FORMATS}${byHand}`)
 }
 
-function checkColumns({ columns, rows, cells }: Sheet, isNinesCsv: boolean): void {
+/** Throws a Refusal unless the table has rows, and says when each incident started and ended. */
+function checkColumns({ columns, rows, cells, isNinesCsv }: Sheet): void {
   const [first] = rows
   if (!first) throw badFile('I found no incidents in that. Each needs a line of its own, under the header.')
   const hasRange = cells(first, 'start').some(({ text }) =>
@@ -158,4 +151,47 @@ function checkColumns({ columns, rows, cells }: Sheet, isNinesCsv: boolean): voi
   throw new UnknownLayout(
     `I can't tell from ${names} when each incident started and ended. Name the columns start, and end or minutes. A monitor's log needs a time, and a status that says up or down.`,
   )
+}
+
+/**
+ * Joins the rows that belong to one incident. Rows belong together if they have the same id and their times touch or
+ * overlap. Without an id, they need the same note, and one has to end as the next begins. Left apart, they'd
+ * shorten the time to repair.
+ */
+function joinIncidentRows(parts: readonly IncidentPart[], sheet: Sheet): readonly NewIncident[] {
+  const joined = new Map(parts.map((part) => [part, part.incident]))
+  const latest = new Map<string, IncidentPart>()
+  for (const part of parts.toSorted((a, b) => a.incident.startsAt - b.incident.startsAt)) {
+    const { incident: next, row } = part
+    const [id] = sheet.cells(row, 'id')
+    const key = [next.slo, next.planned, next.shareOf, id?.text ?? `\t${next.note}`].join('\t')
+    const first = latest.get(key)
+    const before = first && joined.get(first)
+    const both = before && mergeIncidents(before, next, id !== undefined)
+    if (before && id) sheet.used.add(id.column)
+    if (before && id && !both)
+      sheet.assumptions.add(
+        `Rows with the same ${quoted(id.column.name)} stay apart if one doesn't go on from the other.`,
+      )
+    if (!both) latest.set(key, part)
+    else joined.set(first, both).delete(part)
+  }
+  const count = parts.length - joined.size
+  if (count > 0) sheet.assumptions.add(`I joined ${plural(count, 'row')} to an earlier row of the same incident.`)
+  return [...joined.values()]
+}
+
+/** The two as one incident. Undefined unless `next` goes on from `first`. */
+function mergeIncidents(first: NewIncident, next: NewIncident, mayOverlap: boolean): NewIncident | undefined {
+  if (next.phases || !first.clocked || !next.clocked || first.endsAt === null) return undefined
+  const gap = next.startsAt - first.endsAt
+  // A phase may end at 14:09:59 and the next begin at 14:10:00.
+  if (gap > 1000 || (gap < 0 && !mayOverlap)) return undefined
+  const note = first.note || next.note
+  if (!first.phases && first.share === next.share)
+    return { ...first, endsAt: next.endsAt && Math.max(first.endsAt, next.endsAt), note }
+  if (gap < 0) return undefined
+  // Each row keeps its own impact, because an average would hide the worst minutes from whatever overlaps them.
+  const phases = [...phasesOf(first), { ...next, startsAt: first.endsAt }]
+  return unlessRefused(() => withPhases({ ...first, note }, phases))
 }

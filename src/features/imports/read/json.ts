@@ -1,12 +1,14 @@
 // Turns a JSON list of incidents into a table, so that its keys are read like the columns of a CSV file.
 
+import { mapFields } from '../../../store/incident-fields.ts'
+import { printPhases } from '../../../values/outage/phases.ts'
 import { type Column, hasTimes, recogniseColumn } from '../../../values/table/columns.ts'
 import { badFile, MOST_ROWS, tooManyRows } from '../../../values/table/problems.ts'
 import { type Table, trimCell } from '../../../values/table/table.ts'
-import { withOwnColumns } from './own-json.ts'
+import { type IncidentJson, incidentFields } from '../../record/describe.ts'
 
 type Fields = Readonly<Record<string, unknown>>
-type Cell = readonly [column: string, text: string]
+type NamedText = readonly [column: string, text: string]
 
 const isFields = (value: unknown): value is Fields =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
@@ -35,6 +37,7 @@ function textUnder(value: unknown, keys: readonly string[]): string | undefined 
   return undefined
 }
 
+/** The text for a value's cell. An object such as {"name": "checkout"} gives its name. */
 function displayText(value: unknown): string {
   if (typeof value !== 'object') return String(value)
   const { value: listed, $date } = (value ?? {}) as Fields
@@ -48,13 +51,13 @@ const hasStartAndEnd = (value: Fields): boolean =>
   !displayText(value)
 
 /** Flattens an item into cells. A nested object becomes its name, and each named value in a list, such as "Impact started", a column. */
-function flatten(item: Fields, depth = DEPTH): Cell[] {
+function cellsOf(item: Fields, depth = DEPTH): NamedText[] {
   if (Object.keys(item).length > MOST_ROWS) throw tooManyKeys()
-  return Object.entries(item).flatMap(([key, value]): Cell[] => {
+  return Object.entries(item).flatMap(([key, value]): NamedText[] => {
     const isWrapper = isFields(value) && (WRAPPERS.includes(key) || hasStartAndEnd(value))
-    if (isWrapper && depth > 0) return flatten(value, depth - 1)
+    if (isWrapper && depth > 0) return cellsOf(value, depth - 1)
     if (!Array.isArray(value)) return [[key, displayText(value)]]
-    const named = value.flatMap((each): Cell[] => {
+    const named = value.flatMap((each): NamedText[] => {
       const text = textUnder(each, ['value', 'occurred_at'])
       return text !== undefined && recogniseColumn(displayText(each), 0).role ? [[displayText(each), text]] : []
     })
@@ -64,7 +67,7 @@ function flatten(item: Fields, depth = DEPTH): Cell[] {
 
 const hasEnd = (item: Fields): boolean =>
   hasTimes(
-    flatten(item)
+    cellsOf(item)
       .map(([name], at) => recogniseColumn(name, at))
       .filter(({ role }) => role !== 'updated'),
   )
@@ -91,6 +94,7 @@ function monitorChecks(monitor: unknown): readonly Fields[] | undefined {
   return checks.length > 0 ? checks.map((check) => ({ ...check, name, ...(group ? { group } : {}) })) : undefined
 }
 
+/** Finds the lists in a JSON value that may hold incidents or a monitor's checks, each with the key that it's under. */
 function findLists(value: unknown, key?: string, depth = DEPTH): List[] {
   if (isFields(value) && Object.keys(value).length > MOST_ROWS) throw tooManyRows()
   const monitors = Array.isArray(value) ? value : [value, ...(isFields(value) ? Object.values(value) : [])]
@@ -145,7 +149,7 @@ export function readJson(text: string): Table {
     list.items.map((item) => ({ item, key: list.key })),
   )
   if (items.length > MOST_ROWS) throw tooManyRows()
-  const records = items.map(({ item }) => new Map(flatten(withLastingFix(withOwnColumns(item)))))
+  const records = items.map(({ item }) => new Map(cellsOf(withLastingFix(withOwnColumns(item)))))
   const names = [...new Set(records.flatMap((record) => [...record.keys()]))]
   if (names.length > MOST_COLUMNS) throw tooManyKeys()
   return {
@@ -157,5 +161,45 @@ export function readJson(text: string): Table {
     })),
     title: '',
     hasDecimalPoints: true,
+  }
+}
+
+const ownIncident = incidentFields.loose()
+
+function phasesText({ phases = [] }: IncidentJson): string {
+  if (phases.length < 2) return ''
+  const outages = phases.map(({ from, to, share }, at) => ({
+    from: Date.parse(from),
+    seconds: (Date.parse(to ?? from) - Date.parse(from)) / 1000,
+    ...(share < 1 && { percent: 100 * share }),
+    ...(to === undefined && { running: true as const }),
+    ...(at > 0 && { continues: true as const }),
+  }))
+  return outages.every(({ seconds }) => seconds >= 0) ? printPhases(outages) : ''
+}
+
+/**
+ * Gives an incident of Nines' own JSON answers the columns of its CSV, so that both come back the same. Any other item
+ * stays as it is.
+ */
+function withOwnColumns(item: Fields): Fields {
+  const { data } = ownIncident.safeParse(item)
+  if (!data) return item
+  const { name, from, to, seconds, share, note, planned, excluded, running, unconfirmed } = data
+  return {
+    slo: name,
+    from: from ?? '',
+    to: to ?? '',
+    seconds: running ? '' : seconds,
+    share,
+    planned: planned ? 'yes' : 'no',
+    note,
+    phases: phasesText(data),
+    ...mapFields((field) => data[field] ?? ''),
+    failed: data.failed ?? '',
+    counted_in: data.countedIn ?? '',
+    ...(excluded && { excluded: 'yes' }),
+    // An import logs its rows, so this one is left out.
+    ...(unconfirmed && { counts: 'no' }),
   }
 }

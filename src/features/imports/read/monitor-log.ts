@@ -4,13 +4,12 @@ import { listText } from '../../../lib/format/text.ts'
 import { quoted } from '../../../lib/refusal.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { nameKey } from '../../../values/slo-names.ts'
-import type { Column } from '../../../values/table/columns.ts'
+import { type Column, hasRole } from '../../../values/table/columns.ts'
 import { ImportQuestion, mapRows } from '../../../values/table/problems.ts'
 import type { Row } from '../../../values/table/table.ts'
-import { firstFew } from './first-few.ts'
-import type { States } from './health.ts'
-import { cellText, type Sheet } from './sheet.ts'
-import { filledCells, isUncountedDegradation, NO } from './states.ts'
+import { firstFew } from '../plan.ts'
+import { cellText, filledCells, isUncountedDegradation, leaveOut, NO, type Sheet } from './sheet.ts'
+import { isPlanned, type States } from './states.ts'
 
 type State = 'up' | 'down' | 'planned'
 
@@ -22,9 +21,6 @@ interface Check {
   readonly probe: string
 }
 
-/** The end of each outage by the row that begins it, or null if it has none. */
-type OutageEnds = ReadonlyMap<Row, Ms | null>
-
 /** Names of columns that say which monitor a row belongs to. */
 const WATCHED = /^(?:(?:monitor|check).?id|group|url|host(?:name)?|site|target|instance|endpoint|env(?:ironment)?)$/i
 /** Names of columns that say where a check ran from. */
@@ -34,10 +30,11 @@ const PROBES = ['probe', 'prober', 'location', 'region', 'agent', 'checker', 'ch
 const RULES = { any: 'Any of them says so', all: 'All of them say so', latest: 'The latest check says so' }
 type Rule = keyof typeof RULES
 
+/** The columns that together say which monitor a row belongs to. */
 function monitorColumns(sheet: Sheet): Column[] {
   // A check that couldn't connect may have no host, and still belongs to its monitor.
   const isAlwaysFilled = (each: Column): boolean => filledCells(sheet, each).length === sheet.rows.length
-  const isNamed = sheet.columns.some(({ role }) => role === 'slo')
+  const isNamed = hasRole(sheet.columns, 'slo')
   return sheet.columns.filter(
     (each) =>
       each.role === 'slo' ||
@@ -47,13 +44,6 @@ function monitorColumns(sheet: Sheet): Column[] {
 
 const isProbeColumn = ({ role, words = '' }: Column): boolean =>
   !role && PROBES.some((name) => [name, `${name} id`, `${name} name`].includes(words) || words.endsWith(` ${name}`))
-
-/** What the log's reader needs to know of a row. */
-interface RowReaders {
-  timeOf(row: Row): Ms
-  isPlanned(row: Row): boolean
-  leave(row: Row, why: string): []
-}
 
 /** The checks of one monitor at which its state changes. */
 function changesOfState(checks: readonly Check[], rule: Rule): Check[] {
@@ -65,19 +55,11 @@ function changesOfState(checks: readonly Check[], rule: Rule): Check[] {
     const isUp = check.state === 'up'
     if (isUp) failing.delete(probe)
     else failing.add(probe)
-    const isOutvoted = isUp === failing.size >= needed
+    const isServiceDown = failing.size >= needed
+    const isOutvoted = isUp === isServiceDown
     if (!isOutvoted && check.state !== changes.at(-1)?.state) changes.push(check)
   }
   return changes
-}
-
-/** @param monitors each monitor's changes of state */
-function outageEnds(monitors: readonly (readonly Check[])[]): OutageEnds {
-  const ends = new Map<Row, Ms | null>()
-  for (const changes of monitors)
-    for (const [index, { row, state }] of changes.entries())
-      if (state !== 'up') ends.set(row, changes[index + 1]?.at ?? null)
-  return ends
 }
 
 /** A log doesn't say when a maintenance window closed, so an outage that outlasted one would be planned to its end. */
@@ -114,23 +96,26 @@ function chooseRule(monitors: readonly (readonly Check[])[], { answers, assumpti
   return rule
 }
 
-/** Rows without a state are passed to `leave`. Can throw an ImportQuestion. */
+/**
+ * Finds each outage's end (or null) by the row that begins it. Leaves out rows without a state, and can throw an
+ * ImportQuestion.
+ */
 export async function findOutageEnds(
   sheet: Sheet,
   { column, meaningOf }: States,
-  { timeOf, isPlanned, leave }: RowReaders,
-): Promise<OutageEnds> {
+  timeOf: (row: Row) => Ms,
+): Promise<Map<Row, Ms | null>> {
   function stateOf(row: Row): State | undefined {
     const meaning = meaningOf(row)
     if (meaning !== 'down') return meaning
     if (isUncountedDegradation(row, row.cells[column.index] ?? '', sheet)) return 'up'
-    return isPlanned(row) ? 'planned' : 'down'
+    return isPlanned(row, sheet) ? 'planned' : 'down'
   }
   const watched = monitorColumns(sheet)
   const probes = sheet.columns.filter(isProbeColumn)
   const checks = await mapRows(sheet.rows, (row): Check[] => {
     const state = stateOf(row)
-    if (!state) return leave(row, `marked ${quoted(row.cells[column.index] ?? '')}`)
+    if (!state) return leaveOut(row, `marked ${quoted(row.cells[column.index] ?? '')}`, sheet)
     const monitor = watched.map(({ index }) => nameKey(row.cells[index] ?? '')).join('\t')
     const probe = probes.map((each) => cellText(row, each).toLowerCase()).join(' ')
     return [{ row, at: timeOf(row), state, monitor, probe }]
@@ -143,7 +128,12 @@ export async function findOutageEnds(
   const same = watched.length > 0 ? ` with the same ${listText(watched.map(({ name }) => quoted(name)))}` : ''
   sheet.assumptions.add(`An outage runs from a row that says down to the next one${same} that says up.`)
   const rule = chooseRule(monitors, sheet)
-  const changes = monitors.map((each) => changesOfState(each, rule))
-  for (const each of changes) remarkOnOverruns(each, sheet)
-  return outageEnds(changes)
+  const ends = new Map<Row, Ms | null>()
+  for (const monitor of monitors) {
+    const changes = changesOfState(monitor, rule)
+    remarkOnOverruns(changes, sheet)
+    for (const [index, { row, state }] of changes.entries())
+      if (state !== 'up') ends.set(row, changes[index + 1]?.at ?? null)
+  }
+  return ends
 }

@@ -6,27 +6,23 @@ import type { Ms, SloRow } from '../../../store/schema.ts'
 import { badFile, ImportQuestion } from '../../../values/table/problems.ts'
 import type { Row } from '../../../values/table/table.ts'
 import { DAY_MS } from '../../../values/time.ts'
-import type { Clock } from '../../../values/types.ts'
 import { LONGEST_NOTE } from '../../incidents/options.ts'
 import { IMPACT_COLUMNS, NO_IMPACT, NOT_PRODUCTION } from '../../incidents/phrases.ts'
-import { stripFormulaGuard } from '../csv.ts'
-import type { FlatIncident } from '../flat-incident.ts'
-import { createDetailReader } from './details.ts'
-import { readStates, type States } from './health.ts'
-import { noteWithId } from './ids.ts'
-import { createImpactReader } from './impacts.ts'
-import type { IncidentPart } from './join.ts'
+import { stripFormulaGuard } from '../export/csv.ts'
+import type { FlatIncident, NewIncident } from '../flat-incident.ts'
+import { PLANNED, PRODUCTION } from './columns.ts'
+import { createDetailReader, noteWithId, withRowPhases } from './details.ts'
+import { createImpactReader, createNoteCheck } from './impacts.ts'
 import { findOutageEnds } from './monitor-log.ts'
-import { createNoteCheck, createOtherSloFinder, createRunningCheck } from './other-columns.ts'
-import { withRowPhases } from './phased.ts'
-import { createSloFinder } from './services.ts'
-import type { Cell, Sheet } from './sheet.ts'
-import { filledCells, isLog, isUncountedDegradation, NO, OVER, UP, YES } from './states.ts'
-import { createTimeReader, type Times } from './times.ts'
-import { PLANNED, PRODUCTION } from './unnamed.ts'
+import { createOtherSloFinder, createSloFinder } from './services.ts'
+import { type Cell, filledCells, isLog, isUncountedDegradation, leaveOut, OVER, type Sheet, UP } from './sheet.ts'
+import { isPlanned, isYes, readStates, type States } from './states.ts'
+import { createRunningCheck, createTimeReader, type Times } from './times.ts'
 
-/** Records why a row isn't imported. It returns an empty list, so that a `flatMap` can return it. */
-export type LeaveOut = (row: Row, why: string) => []
+export interface IncidentPart {
+  readonly row: Row
+  readonly incident: NewIncident
+}
 
 const NO_OUTAGE = /^(?:declined|cancell?ed|duplicate|merged|false (?:alarm|positive)|test|tutorial)$/i
 const DRILLS_AND_NOTICES = [
@@ -47,22 +43,10 @@ const LEFT_OUT_IF = [
   ['excluded', true],
 ] as const
 
-function isYes({ column, text }: Cell, sheet: Sheet): boolean {
-  sheet.used.add(column)
-  if (![YES, NO, PLANNED].some((words) => words.test(text)))
-    throw badFile(`I need a yes or a no under ${quoted(column.name)}, not ${quoted(text)}.`)
-  return !NO.test(text)
-}
-
-function isPlanned(row: Row, sheet: Sheet): boolean {
-  const [unplanned] = sheet.cells(row, 'unplanned')
-  const marked =
-    sheet.cells(row, 'planned')[0] ??
-    [...sheet.cells(row, 'kind'), ...sheet.cells(row, 'share')].find(({ text }) => PLANNED.test(text))
-  return marked ? isYes(marked, sheet) : unplanned !== undefined && !isYes(unplanned, sheet)
-}
-
-/** Only Nines' own rows come back as excluded incidents. In other tables, such a row may be a drill or a duplicate. */
+/**
+ * Whether a row counts, is planned or is excluded. Only Nines' own rows come back as excluded incidents, because in
+ * other tables such a row may be a drill or a duplicate.
+ */
 function readCounts(row: Row, sheet: Sheet): FlatIncident['planned'] {
   const isWork = isPlanned(row, sheet)
   if (sheet.cells(row, 'ownExcluded').some((cell) => isYes(cell, sheet))) return 2
@@ -112,11 +96,10 @@ function createMarkCheck(sheet: Sheet, states: States | undefined): (row: Row) =
   }
 }
 
-function readNote(row: Row, sheet: Sheet, isNinesCsv: boolean): string {
-  const [cell] = sheet.cells(row, 'note')
+function readNote(row: Row, sheet: Sheet): string {
+  const cell = sheet.take(row, 'note')
   if (!cell) return ''
-  sheet.used.add(cell.column)
-  return cut(stripFormulaGuard(isNinesCsv ? cell.text : cell.text.replace(/\s+/g, ' ')), LONGEST_NOTE)
+  return cut(stripFormulaGuard(sheet.isNinesCsv ? cell.text : cell.text.replace(/\s+/g, ' ')), LONGEST_NOTE)
 }
 
 const isInFuture = ({ startsAt, endsAt, clocked }: Times, now: Ms): boolean =>
@@ -124,31 +107,23 @@ const isInFuture = ({ startsAt, endsAt, clocked }: Times, now: Ms): boolean =>
 
 /**
  * Makes the reader that turns a row into an incident for each of its SLOs. Call the reader on the rows in their order.
- * This function and the reader can both throw a Doubt or a Refusal.
+ * This function and the reader can both throw an ImportQuestion or a Refusal.
  */
 export async function createRowReader(
   sheet: Sheet,
   slos: readonly SloRow[],
-  clock: Clock,
-  isNinesCsv: boolean,
-  leave: LeaveOut,
 ): Promise<(row: Row) => readonly IncidentPart[]> {
-  const readTimes = createTimeReader(sheet, clock)
+  const { clock, isNinesCsv } = sheet
+  const readTimes = createTimeReader(sheet)
   const readImpact = createImpactReader(sheet)
-  const findSlos = createSloFinder(sheet, slos, isNinesCsv)
+  const findSlos = createSloFinder(sheet, slos)
   const findOtherSlos = createOtherSloFinder(sheet, isNinesCsv ? [] : slos)
   const isRunning = createRunningCheck(sheet)
-  const checkNotes = createNoteCheck(sheet, clock)
+  const checkNotes = createNoteCheck(sheet)
   const readDetails = createDetailReader(sheet)
   const states = readStates(sheet, (value) => PLANNED.test(value) || isNoOutageMark(value))
-  const endsInLog =
-    states && isLog(sheet)
-      ? await findOutageEnds(sheet, states, {
-          timeOf: (row) => readTimes(row).startsAt,
-          isPlanned: (row) => isPlanned(row, sheet),
-          leave,
-        })
-      : undefined
+  const startOf = (row: Row): Ms => readTimes(row).startsAt
+  const endsInLog = states && isLog(sheet) ? await findOutageEnds(sheet, states, startOf) : undefined
   const whyNoOutage = createMarkCheck(sheet, states)
   const now = clock.now.epochMilliseconds
   const seen = new Set<string>()
@@ -182,7 +157,7 @@ export async function createRowReader(
   }
 
   /** The row's incident, without its SLO yet, or the reason why it's left out. */
-  function readIncident(row: Row, note: string): IncidentPart['incident'] | string {
+  function readIncident(row: Row, note: string): NewIncident | string {
     const times = { ...readTimes(row), ...((endsInLog || isRunning(row)) && { endsAt: endsInLog?.get(row) ?? null }) }
     const impact = readImpact(row)
     const planned = readCounts(row, sheet)
@@ -191,33 +166,22 @@ export async function createRowReader(
     if (notCounted) return notCounted
     // The notes in Nines' own CSV were written beside these figures, so they can't add to them.
     const figures = { ...times, ...impact, ...(!isNinesCsv && !endsInLog && checkNotes(row, { ...times, ...impact })) }
-    const [id] = times.clocked ? [] : sheet.cells(row, 'id')
-    if (id) sheet.used.add(id.column)
-    return withRowPhases(
-      {
-        ...figures,
-        slo: '',
-        planned,
-        note: id ? noteWithId(note, id.text) : note,
-        ...readDetails(row),
-      },
-      row,
-      sheet,
-      clock,
-    )
+    const id = times.clocked ? undefined : sheet.take(row, 'id')
+    const incident = { ...figures, slo: '', planned, note: id ? noteWithId(note, id.text) : note, ...readDetails(row) }
+    return withRowPhases(incident, row, sheet)
   }
 
   return (row) => {
     if (endsInLog && !endsInLog.has(row)) return []
     const noOutage = whyNoOutage(row)
-    if (noOutage) return leave(row, noOutage)
-    const note = readNote(row, sheet, isNinesCsv)
+    if (noOutage) return leaveOut(row, noOutage, sheet)
+    const note = readNote(row, sheet)
     const slosOrReason = findSlos(row, note)
     const named = typeof slosOrReason === 'string' ? [] : slosOrReason
-    const found = [...new Set([...named, ...findOtherSlos(row, named)])]
-    if (found.length === 0) return leave(row, String(slosOrReason))
+    const rowSlos = [...new Set([...named, ...findOtherSlos(row, named)])]
+    if (rowSlos.length === 0) return leaveOut(row, String(slosOrReason), sheet)
     const incident = readIncident(row, note)
-    if (typeof incident === 'string') return leave(row, incident)
-    return found.map(({ id }) => ({ row, incident: { ...incident, slo: id } }))
+    if (typeof incident === 'string') return leaveOut(row, incident, sheet)
+    return rowSlos.map(({ id }) => ({ row, incident: { ...incident, slo: id } }))
   }
 }

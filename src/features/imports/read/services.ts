@@ -10,13 +10,13 @@ import { type Answers, badFile, ImportQuestion } from '../../../values/table/pro
 import type { Row } from '../../../values/table/table.ts'
 import { cuesOf, START } from '../../../values/timeline/cues.ts'
 import { rivalsText } from '../../slos/choose.ts'
-import { stripFormulaGuard } from '../csv.ts'
-import type { Cell, Sheet } from './sheet.ts'
-import { DOWN, NO, UP, YES } from './states.ts'
-import { serviceName } from './unnamed.ts'
+import { stripFormulaGuard } from '../export/csv.ts'
+import { serviceName } from './columns.ts'
+import { type Cell, cellText, DOWN, filledCells, NO, notYesOrNo, type Sheet, UP, YES } from './sheet.ts'
 
 /** Special answers to "which SLO?". They're in capitals, so they can't be mistaken for an SLO's key. */
-const [ABOVE, LEAVE_OUT] = ['ABOVE', 'NONE']
+const ABOVE = 'ABOVE'
+const LEAVE_OUT = 'NONE'
 
 /** The SLOs of a row, or the reason why it's left out. */
 type SlosOrReason = readonly SloRow[] | string
@@ -66,29 +66,27 @@ function pickedSlos(names: readonly string[], slos: readonly SloRow[], { service
 }
 
 /**
- * Makes the finder for a row's SLOs, which can throw a Doubt or a Refusal. Call the finder on the rows in their order,
+ * Makes the finder for a row's SLOs, which can throw an ImportQuestion or a Refusal. Call the finder on the rows in their order,
  * because a row may take its service from the row above.
  */
-export function createSloFinder(
-  sheet: Sheet,
-  slos: readonly SloRow[],
-  isNinesCsv: boolean,
-): (row: Row, note: string) => SlosOrReason {
-  const mentioned = (text: string): readonly SloRow[] => [
+export function createSloFinder(sheet: Sheet, slos: readonly SloRow[]): (row: Row, note: string) => SlosOrReason {
+  const { isNinesCsv } = sheet
+  const slosMentionedIn = (text: string): readonly SloRow[] => [
     ...new Set(mentionsIn(text, slos).flatMap(({ from, to }) => findName(text.slice(from, to), slos) ?? [])),
   ]
-  const named = (name: string): readonly SloRow[] => {
+  const slosCalled = (name: string): readonly SloRow[] => {
     const slo = findName(stripFormulaGuard(name), slos)
     if (rivalsFor(name, slos).length > 0) return picked(name)
-    return slo ? [slo] : isNinesCsv ? [] : mentioned(name.slice(0, 200))
+    if (slo) return [slo]
+    return isNinesCsv ? [] : slosMentionedIn(name.slice(0, 200))
   }
   /** The cells of the best service column. Jira repeats that column for each further value. */
   const serviceCells = (row: Row): readonly Cell[] =>
     sheet.cells(row, 'slo').filter(({ column }, _, [best]) => column.name === best?.column.name)
   const names = new Set(sheet.rows.flatMap((row) => serviceCells(row).map(({ text }) => text)))
   const picked = pickedSlos([...names], slos, sheet.answers)
-  const services = new Map([...names].map((name) => [name, named(name)]))
-  const isAnyKnown = [...services.values()].some((found) => found.length > 0)
+  const services = new Map([...names].map((name) => [name, slosCalled(name)]))
+  const isAnyKnown = [...services.values()].some((matches) => matches.length > 0)
   // If the table also has "Checkout" itself, then "Checkout staging" is another service.
   const standsFor = (name: string, slo: SloRow): boolean => isCalled(slo, name) || isOfService(slo, name)
   const keys = new Set([...names].map(nameKey))
@@ -102,53 +100,54 @@ export function createSloFinder(
 
   // A row without a service only counts against the channel's one SLO if the table has no other services. Otherwise the
   // empty cell may be part of a merged cell that names another service.
-  const isOnly = slos.length === 1 && (keys.size <= 1 || [...services.values()].every((found) => found.length > 0))
+  const hasOnlyOneSlo =
+    slos.length === 1 && (keys.size <= 1 || [...services.values()].every((matches) => matches.length > 0))
   let above: readonly Cell[] = []
 
   // Without a service column, the titles may name the service. If only some name the SLO, the rest may be other monitors.
-  const titles = isOnly && names.size === 0 && !isNinesCsv ? sheet.rows.map((row) => sheet.cells(row, 'note')[0]) : []
+  const titles =
+    hasOnlyOneSlo && names.size === 0 && !isNinesCsv ? sheet.rows.map((row) => sheet.cells(row, 'note')[0]) : []
   // An uptime monitor's export has the monitor's name, and a cause such as "Status 502".
   const isOfMonitors =
     titles.some((cell) => cell?.column.words === 'name') &&
     withRole(sheet.columns, 'note').some(({ words }) => words === 'cause' || words === 'reason')
   const isMixed =
-    titles.some((cell) => cell && mentioned(cell.text).length > 0) &&
+    titles.some((cell) => cell && slosMentionedIn(cell.text).length > 0) &&
     titles.every((cell) => !cell || isOfMonitors || !tellsOfTrouble(cell.text))
 
   const flags = withRole(sheet.columns, 'hit')
-  const flagNames = listText(
-    flags.map(({ name }) => quoted(name)),
-    'or',
-  )
+  const flagLabels = flags.map(({ name }) => quoted(name))
+  const flagNames = listText(flagLabels, 'or')
   for (const column of flags) sheet.used.add(column)
   if (flags.length > 0)
     sheet.assumptions.add(`A 1, a yes or a “down” under ${flagNames} means that this service was hit.`)
 
+  /** The SLOs that a service cell stands for. The preview mentions each that the cell doesn't spell out. */
   function matchSlos({ column, text }: Cell): readonly SloRow[] {
     sheet.used.add(column)
     const listed = [stripFormulaGuard(text), ...text.split(/[,;&+]| and |\.$/)].map(nameKey)
-    const found =
+    const matches =
       isAnyKnown || isNinesCsv
         ? (services.get(text) ?? []).filter((slo) => listed.some((name) => standsFor(name, slo)) || !exact.has(slo))
         : picked(text)
-    for (const { key, name } of found)
+    for (const { key, name } of matches)
       if (!listed.includes(key)) sheet.assumptions.add(`I read ${quoted(text)} as ${name}.`)
-    return found
+    return matches
   }
 
   /** Finds a row's SLOs in a table that has a yes-or-no column for each service. */
   function byFlags(row: Row): SlosOrReason {
     const cells = sheet.cells(row, 'hit')
     const odd = cells.find(({ text }) => ![YES, NO, UP, DOWN].some((words) => words.test(text)))
-    if (odd) throw badFile(`I need a yes or a no under ${quoted(odd.column.name)}, not ${quoted(odd.text)}.`)
+    if (odd) throw notYesOrNo(odd)
     const hit = cells.filter(({ text }) => YES.test(text) || DOWN.test(text))
-    const found = hit.flatMap(({ column }) => named(serviceName(column)))
-    return found.length > 0 ? found : `not marked under ${flagNames}`
+    const matches = hit.flatMap(({ column }) => slosCalled(serviceName(column)))
+    return matches.length > 0 ? matches : `not marked under ${flagNames}`
   }
 
   function byServiceCells(first: Cell, cells: readonly Cell[]): SlosOrReason {
-    const found = new Set(cells.flatMap(matchSlos))
-    if (found.size > 0) return [...found]
+    const matches = new Set(cells.flatMap(matchSlos))
+    if (matches.size > 0) return [...matches]
     if (isNinesCsv) throw badFile(`There's no SLO called ${quoted(first.text)} here. Save it first.`)
     return `no SLO called ${quoted(first.text)}`
   }
@@ -158,21 +157,21 @@ export function createSloFinder(
    * asker chose.
    */
   function byDefault(row: Row, note: string): SlosOrReason {
-    const found = [isOnly ? slos : mentioned(note), chosen].find((each) => each.length > 0)
-    if (!found && sheet.answers.name === LEAVE_OUT) return 'no service'
-    if (!found)
+    const matches = [hasOnlyOneSlo ? slos : slosMentionedIn(note), chosen].find((each) => each.length > 0)
+    if (!matches && sheet.answers.name === LEAVE_OUT) return 'no service'
+    if (!matches)
       throw ask(`${row.where} names no service.`, {
         ...(names.size > 0 && { [ABOVE]: 'The service above' }),
         ...((names.size > 0 || slos.length > 1) && { [LEAVE_OUT]: 'Leave them out' }),
       })
     sheet.assumptions.add(
-      `Rows without a service count against ${isOnly || found === chosen ? found[0]?.name : 'the SLOs that their notes name'}.`,
+      `Rows without a service count against ${hasOnlyOneSlo || matches === chosen ? matches[0]?.name : 'the SLOs that their notes name'}.`,
     )
-    return found
+    return matches
   }
 
   const mayBeOtherService = (note: string): boolean =>
-    note !== '' && (isMixed || isOfMonitors) && mentioned(note).length === 0 && chosen.length === 0
+    note !== '' && (isMixed || isOfMonitors) && slosMentionedIn(note).length === 0 && chosen.length === 0
 
   return (row, note) => {
     if (flags.length > 0) return byFlags(row)
@@ -185,7 +184,42 @@ export function createSloFinder(
   }
 }
 
+/** Whether a title describes an outage, and so isn't just the name of a monitor. */
 function tellsOfTrouble(title: string): boolean {
   const { start, noticed } = cuesOf(title)
   return start >= START.fault || noticed || /incident|maintenance/i.test(title)
+}
+
+/** A cell with more characters than this is prose, and isn't searched for a list of names. */
+const LONGEST_LIST = 300
+
+/**
+ * Makes a finder for the saved SLOs that a row lists outside its service column. The finder throws an ImportQuestion to ask
+ * whether those SLOs should count.
+ */
+export function createOtherSloFinder(sheet: Sheet, slos: readonly SloRow[]) {
+  const byKey = new Map(slos.map((slo) => [slo.key, slo]))
+  function listedSlos(cell: string): SloRow[] {
+    const lower = cell.length > LONGEST_LIST ? '' : cell.toLowerCase()
+    if (!slos.some(({ name }) => lower.includes(name.toLowerCase()))) return []
+    return cell.split(/[,;|]/).flatMap((name) => byKey.get(nameKey(name)) ?? [])
+  }
+  const columns = sheet.columns.filter(
+    (column) =>
+      (column.role ?? 'slo') === 'slo' && filledCells(sheet, column).some((cell) => listedSlos(cell).length > 0),
+  )
+  return (row: Row, counted: readonly SloRow[]): SloRow[] =>
+    columns.flatMap((column) => {
+      const others = listedSlos(cellText(row, column)).filter((slo) => !counted.includes(slo))
+      if (!others[0] || sheet.answers.also === 'no') return []
+      // Don't ask if the row has no SLO yet and this column is a known service column.
+      if (!sheet.answers.also && !(column.role && counted.length === 0))
+        throw new ImportQuestion(
+          'also',
+          `${row.where} names ${others[0].name} under ${quoted(column.name)}. Should such rows count against the SLOs there too?`,
+          { yes: 'Count them too', no: 'Ignore that column' },
+        )
+      sheet.used.add(column)
+      return others
+    })
 }

@@ -1,124 +1,258 @@
-// Reads what a row says about a service's health, and recognises a monitor's log.
+// Works out whether the service was up in each row, and asks about every state, flag or duration whose meaning isn't certain.
 
-import { quoted } from '../../../lib/refusal.ts'
-import { type Column, hasTimes, recogniseColumn, withRole } from '../../../values/table/columns.ts'
-import { ImportQuestion } from '../../../values/table/problems.ts'
+import { listText } from '../../../lib/format/text.ts'
+import { quoted, unlessRefused } from '../../../lib/refusal.ts'
+import type { ValueKind } from '../../../values/kind.ts'
+import { readLengths } from '../../../values/table/cells.ts'
+import { type Column, type ColumnRole, hasRole, withRole } from '../../../values/table/columns.ts'
+import { type Answers, ImportQuestion } from '../../../values/table/problems.ts'
 import type { Row, Table } from '../../../values/table/table.ts'
-import type { Sheet } from './sheet.ts'
+import { note } from '../../slos/options.ts'
+import { firstFew } from '../plan.ts'
+import { PLANNED } from './columns.ts'
+import {
+  BACK_UP,
+  type Cell,
+  cellText,
+  DOWN,
+  distinctValues,
+  filledCells,
+  findStateColumn,
+  isLog,
+  isNamedState,
+  mostlyHas,
+  NO,
+  NO_VALUE,
+  notYesOrNo,
+  type Sheet,
+  UP,
+  withRoles,
+  wordsOf,
+  YES,
+} from './sheet.ts'
 
-export const YES = /^(?:y|yes|true|t|1|1\.0|x|checked|✓|✔|✅|ja|wahr|oui)$/i
-export const NO = /^(?:n|no|false|f|0|0\.0|unplanned|unscheduled|not planned|nein|falsch|non)$/i
-/** The words for a service that is up or down. The numbers in them are HTTP statuses. */
-export const UP =
-  /^(?:up|ok|operational|online|healthy|available|pass(?:ed|ing)?|success(?:ful)?|paused|2\d\d(?: ok)?)$/i
-export const DOWN =
-  /^(?:down|degraded|partial|(?:under.)?maintenance|(?:major.)?outage|offline|unhealthy|unavailable|fail|error|firing|time.?out|5\d\d\b)/i
-export const OVER = /^(?:resolved|closed|done|completed|postmortem)$/i
-/** These only mean "up" in a monitor's log. In a list of incidents, a resolved one was an outage. */
-export const BACK_UP = /^(?:resolved|recovered|restored)$/i
+export interface States {
+  readonly column: Column
+  /** Undefined if the row's state is empty, or marks it as something else, such as a drill. */
+  meaningOf(row: Row): Meaning | undefined
+}
 
-/** The cells of a column that aren't empty. A plain loop, because a wide table has millions and `flatMap` is several times slower. */
-export function filledCells({ rows }: Table, { index }: Column): string[] {
-  const filled: string[] = []
-  for (const { cells } of rows) if (cells[index]) filled.push(cells[index])
-  return filled
+/** What a value means without asking, such as "down" for "offline", or for a no under "Healthy". */
+function certainMeaning(value: string, { role }: Column, isOfLog: boolean): Meaning | undefined {
+  if (role !== 'kind') {
+    if (!YES.test(value) && !NO.test(value)) return undefined
+    return YES.test(value) === (role === 'up') ? 'up' : 'down'
+  }
+  if (UP.test(value) || (isOfLog && BACK_UP.test(value))) return 'up'
+  return DOWN.test(value) ? 'down' : undefined
 }
 
 /**
- * Whether at least half of a column's filled cells match these words. A total or a typo mustn't hide what a column is,
- * and such a row is left out or refused later.
+ * Gives each value in the table's column of states its meaning. Throws an ImportQuestion until all have one. Undefined if
+ * there's no such column.
+ * @param isMark whether a value says what sort of row it is, such as planned work or a drill, and so needs no meaning
  */
-export function mostlyHas(table: Table, column: Column, ...words: readonly RegExp[]): boolean {
-  const filled = filledCells(table, column)
-  return filled.length > 0 && 2 * filled.filter((cell) => words.some((each) => each.test(cell))).length >= filled.length
+export function readStates(sheet: Sheet, isMark: (value: string) => boolean): States | undefined {
+  const column = findStateColumn(sheet)
+  const isOfLog = isLog(sheet)
+  // Outside a log, a row with an odd yes or no is named as unreadable.
+  if (!column || (column.role !== 'kind' && !isOfLog)) return undefined
+  const answered = readMeanings(sheet.answers.states)
+  const meaningOf = (value: string): Meaning | undefined =>
+    certainMeaning(value, column, isOfLog) ?? answered.get(stateKey(value))
+  const values = distinctValues(sheet, column).filter((value) => !NO_VALUE.test(value))
+  const uncertain = values.filter((value) => !certainMeaning(value, column, isOfLog) && (isOfLog || !isMark(value)))
+  const unclear = uncertain.filter((value) => !meaningOf(value))
+  if (unclear.length > 0) throw askForMeanings(column, values, unclear, sheet.answers.states)
+
+  for (const [meaning, group] of Map.groupBy(uncertain, meaningOf)) {
+    sheet.used.add(column)
+    sheet.assumptions.add(`I counted ${listText(firstFew(group.map(valueText)))} as ${meaning}.`)
+  }
+  return { column, meaningOf: (row) => meaningOf(row.cells[column.index] ?? '') }
 }
 
-const has = ({ rows }: Table, { index }: Column, ...words: readonly RegExp[]): boolean =>
-  rows.some(({ cells }) => words.some((each) => each.test(cells[index] ?? '')))
-
-/** A column's values in the order in which they first appear, without those that only differ in case. */
-export function distinctValues(table: Table, column: Column): string[] {
-  const groups = Map.groupBy(new Set(filledCells(table, column)), (cell) => cell.toLowerCase())
-  return [...groups.values()].flatMap((spellings) => spellings.slice(0, 1))
-}
-
-/** The words and numbers of a value, in lower case. A symbol such as a red dot counts as a word. */
-export const wordsOf = (value: string): string[] =>
-  value
-    .toLowerCase()
-    .replaceAll('’', "'")
-    .match(/-?\d+(?:\.\d+)?|\p{L}[\p{L}\d']*|\p{So}/gu) ?? []
-
-/** A column with more values than this, or with longer ones, has texts and not states. */
-const MOST_STATES = 12
-const LONGEST_STATE_WORDS = 3
-
-export const areFewAndShort = (values: readonly string[]): boolean =>
-  values.length <= MOST_STATES && values.every((value) => wordsOf(value).length <= LONGEST_STATE_WORDS)
-
-/** Whether one of a value's words is such a state, as in "HOST UP" or "OK (HARD)". */
-export const mentions = (value: string, state: RegExp): boolean => wordsOf(value).some((word) => state.test(word))
-
-/** "Resolved" and "Fixed" say how far the work on an incident is, and not whether its service was up. */
-const isProgress = (value: string): boolean => OVER.test(value) || recogniseColumn(value, 0).role === 'end'
-
-export const isNamedState = ({ role, words = '' }: Column): boolean =>
-  role === 'kind' && ['state', 'status', 'health'].includes(words)
-
-/** Whether some of the rows may be healthy ones, although the column doesn't have the usual words for up and down. */
-function mayHoldStates(table: Table, column: Column): boolean {
-  const values = distinctValues(table, column)
-  if (values.length === 0) return false
-  // Without ends, it takes a change of state to make an outage.
-  const mayChange = values.length > 1 && values.some((value) => !DOWN.test(value))
-  if (!hasTimes(table.columns) && !mayChange) return false
-  if (values.every((value) => /^-?\d{1,3}$/.test(value))) return column.words !== 'category'
-  if (!areFewAndShort(values)) return false
-  if (values.some((value) => mentions(value, UP))) return true
-  if (!isNamedState(column) || values.some(isProgress)) return false
-  // The status of an incident that hasn't ended is a step such as "investigating", and so is that of one of its phases.
-  const [end] = withRole(table.columns, 'end')
-  const hasEnded = !end || table.rows.some(({ cells }) => cells[column.index] && cells[end.index])
-  return hasEnded && !listsPhases(table)
-}
-
-function listsPhases(table: Table): boolean {
-  const [id] = withRole(table.columns, 'id')
-  return (
-    id !== undefined && /incident/i.test(id.name) && distinctValues(table, id).length < filledCells(table, id).length
-  )
-}
-
-/** The column that says whether the service was up in each row. */
-export function findStateColumn(table: Table): Column | undefined {
-  const kinds = table.columns.filter(({ role }) => role === 'kind')
-  const healthy = hasTimes(table.columns) ? [UP] : [UP, BACK_UP]
-  return (
-    table.columns.find(({ role }) => role === 'up' || role === 'down') ??
-    kinds.find((column) => has(table, column, DOWN) && has(table, column, ...healthy)) ??
-    kinds.find((column) => mayHoldStates(table, column))
-  )
-}
-
-/** Whether the table is a monitor's log, whose rows are moments with a state and not spans of time. */
-export const isLog = (table: Table): boolean =>
-  !hasTimes(table.columns) &&
-  findStateColumn(table) !== undefined &&
-  table.columns.some((column) => column.role === 'start' && has(table, column, /^(?!\d\d?:\d\d)./))
+const withColumnAs = (table: Table, target: Column, role: ColumnRole | undefined): Table =>
+  withRoles(table, (column) => (column === target ? role : column.role))
 
 /**
- * Whether a row is only degraded, and the asker doesn't count that as down. Throws an ImportQuestion until they've said,
- * because such a row would otherwise be a full outage.
+ * Gives a status column of 1s and 0s its role. A 0 can mean up or down, so this throws an ImportQuestion until there's an
+ * answer.
  */
-export function isUncountedDegradation(row: Row, state: string, sheet: Sheet): boolean {
-  const isDegraded = ['degraded', 'partial'].some((word) => state.toLowerCase().startsWith(word))
-  if (!isDegraded || sheet.cells(row, 'share').some(({ column }) => sheet.used.has(column))) return false
-  const { degraded } = sheet.answers
-  if (degraded !== 'down' && degraded !== 'up')
-    throw new ImportQuestion('degraded', `${row.where} says ${quoted(state)}. Should such times count as down?`, {
-      down: 'Count them as fully down',
-      up: "Don't count them",
-    })
-  sheet.assumptions.add(`Degraded and partial states count as ${degraded}.`)
-  return degraded === 'up'
+export function withStatusSettled(table: Table, { state: answer }: Answers): Table {
+  // Beside a 2, they're codes and not a yes and a no.
+  const isCode = (cell: string): boolean => /^-?\d$/.test(cell) && !YES.test(cell) && !NO.test(cell)
+  const status = table.columns.find(
+    (column) => isNamedState(column) && mostlyHas(table, column, YES, NO) && !filledCells(table, column).some(isCode),
+  )
+  const no = status && filledCells(table, status).find((cell) => NO.test(cell))
+  if (!no) return table
+  if (answer === 'up' || answer === 'down') return withColumnAs(table, status, answer)
+  throw new ImportQuestion('state', `Does ${quoted(no)} under ${quoted(status.name)} mean that the service was down?`, {
+    up: 'It was down',
+    down: 'It was up',
+  })
 }
+
+/** Reads a yes-or-no cell, and throws a Refusal for anything else. */
+export function isYes({ column, text }: Cell, sheet: Sheet): boolean {
+  sheet.used.add(column)
+  if (![YES, NO, PLANNED].some((words) => words.test(text))) throw notYesOrNo({ column, text })
+  return !NO.test(text)
+}
+
+export function isPlanned(row: Row, sheet: Sheet): boolean {
+  const [unplanned] = sheet.cells(row, 'unplanned')
+  const marked =
+    sheet.cells(row, 'planned')[0] ??
+    [...sheet.cells(row, 'kind'), ...sheet.cells(row, 'share')].find(({ text }) => PLANNED.test(text))
+  return marked ? isYes(marked, sheet) : unplanned !== undefined && !isYes(unplanned, sheet)
+}
+
+/** Most checks are over before this. */
+const LONGEST_CHECK_SECONDS = 120
+
+/**
+ * Drops the role of a duration that says how long each check took, which makes the table a log. Throws an ImportQuestion if it
+ * may be one.
+ */
+export function withDurationSettled(table: Table, { checks: answer }: Answers): Table {
+  const [length] = withRole(table.columns, 'length')
+  if (!length || /down/i.test(length.name) || isLog(table)) return table
+  if (hasRole(table.columns, 'end') || !findStateColumn(table)) return table
+  function mayBeOfCheck(cell: string): boolean {
+    // A bare number may be milliseconds.
+    const readings = unlessRefused(() => readLengths(cell, length?.unit ?? 'ms', table.hasDecimalPoints))
+    return Object.values(readings ?? { unreadable: 0 }).some((seconds) => seconds <= LONGEST_CHECK_SECONDS)
+  }
+  // A check that hangs can take far longer than the others.
+  const cells = filledCells(table, length)
+  const short = new Set([...new Set(cells)].filter(mayBeOfCheck))
+  if (length.unit !== 'ms' && 2 * cells.filter((cell) => short.has(cell)).length < cells.length) return table
+  if (answer) return answer === 'yes' ? withColumnAs(table, length, undefined) : table
+  throw new ImportQuestion('checks', `What does ${quoted(length.name)} measure in each row?`, {
+    yes: 'How long the check took',
+    no: 'How long the state lasted',
+  })
+}
+
+/**
+ * Monitors flag the rows in a maintenance window with a column such as "in_downtime", but elsewhere that name means an outage.
+ * Throws an ImportQuestion until the asker has said which.
+ */
+export function withWindowSettled(table: Table, { marked: answer }: Answers): Table {
+  const flag = table.columns.find(
+    (column) =>
+      !column.role &&
+      /downtime|maint/i.test(column.name) &&
+      mostlyHas(table, column, YES, NO) &&
+      table.rows.some((row) => YES.test(cellText(row, column))),
+  )
+  if (!flag || answer === 'no') return table
+  if (answer === 'planned' || answer === 'down') return withColumnAs(table, flag, answer)
+  throw new ImportQuestion('marked', `Some rows are marked under ${quoted(flag.name)}. What does that mean?`, {
+    planned: "It's planned work",
+    ...(!findStateColumn(table) && { down: 'Only those were down' }),
+    no: 'Ignore that column',
+  })
+}
+
+// The answer to "which values mean down?" is a query string with a meaning for each value, such as "crit=down&warn=up". A value that
+// is still being asked about has an empty one, which is how a typed answer knows the values.
+type Meaning = 'up' | 'down'
+
+/** Any further values get a question of their own. */
+const MOST_ASKED = 10
+const LONGEST_VALUE = 60
+
+/** Values with the same key share their meaning. */
+const stateKey = (value: string): string => value.slice(0, LONGEST_VALUE).toLowerCase()
+
+/** The meanings that the asker has given, by `stateKey`. */
+function readMeanings(answer: string | undefined): ReadonlyMap<string, Meaning> {
+  const entries = [...new URLSearchParams(answer)]
+  return new Map(entries.filter((entry): entry is [string, Meaning] => entry[1] === 'up' || entry[1] === 'down'))
+}
+
+function withMeaning(answer: string | undefined, values: readonly string[], meaning: Meaning | ''): string {
+  const meanings = new URLSearchParams(answer)
+  for (const value of values) meanings.set(stateKey(value), meaning)
+  return meanings.toString()
+}
+
+/** The answer in which the values of `down` mean down, and the rest of `asked` don't. */
+const withOnlyDown = (answer: string | undefined, asked: readonly string[], down: readonly string[]): string =>
+  withMeaning(withMeaning(answer, asked, 'up'), down, 'down')
+
+const valueText = (value: string): string => quoted(value, 40)
+
+/** The label of each button, by its answer. */
+function choicesFor(asked: readonly string[], answer: string | undefined): Record<string, string> {
+  const all = withMeaning(answer, asked, 'down')
+  const none = withMeaning(answer, asked, 'up')
+  if (asked.length === 1) return { [all]: 'It was down', [none]: "It wasn't down" }
+  if (asked.length === 2) {
+    const each = asked.map((value) => [withOnlyDown(answer, asked, [value]), `Only ${valueText(value)}`])
+    return { ...Object.fromEntries(each), [all]: 'Both', [none]: 'Neither' }
+  }
+  // There's no room for each combination, so a press settles one value, and the rest are asked about again.
+  const each = asked.map((value) => [withMeaning(answer, [value], 'down'), valueText(value)])
+  return { ...Object.fromEntries(each), [all]: 'All of them', [none]: 'None of them' }
+}
+
+/**
+ * @param values all of the column's values
+ * @param unclear those without a meaning yet
+ */
+function askForMeanings(
+  column: Column,
+  values: readonly string[],
+  unclear: readonly string[],
+  answer: string | undefined,
+): ImportQuestion {
+  const asked = unclear.slice(0, MOST_ASKED)
+  const askedText = listText(asked.map(valueText))
+  const which = asked.length === values.length ? 'Which of them mean' : `Which of ${askedText} mean`
+  const question = `${asked.length === 1 ? `Does ${askedText} mean` : which} that the service was down?`
+  const shown = `${quoted(column.name)} has ${listText(firstFew(values.map(valueText), MOST_ASKED))}.`
+  return new ImportQuestion('states', `${shown} ${question}`, choicesFor(asked, answer), withMeaning(answer, asked, ''))
+}
+
+/** The words that an answer may have around its values, as in "only CRIT means down". */
+const FILLER = ['only', 'just', 'mean', 'means', 'is', 'are', 'it', 'was', 'down', 'of', 'them']
+
+/** The values that a typed answer calls down. Undefined if it says anything else, which might be a "not". */
+function valuesNamed(text: string, asked: readonly string[]): readonly string[] | undefined {
+  const isNamedBy = (words: readonly string[], value: string): boolean =>
+    words.every((word) => wordsOf(value).includes(word) || FILLER.includes(word)) &&
+    words.some((word) => wordsOf(value).includes(word) && !FILLER.includes(word))
+  const named: string[] = []
+  for (const part of text.split(/[,;&]| and | or /i).filter((each) => each.trim())) {
+    const words = wordsOf(part)
+    const exact = asked.filter((value) => wordsOf(value).join() === words.join())
+    const fitting = exact.length > 0 ? exact : asked.filter((value) => isNamedBy(words, value))
+    const isKnownDown = fitting.length === 0 && words.length === 1 && DOWN.test(words.join())
+    if (fitting.length !== 1 && !isKnownDown) return undefined
+    named.push(...fitting)
+  }
+  return named.length > 0 ? named : undefined
+}
+
+/** Adds a typed reply, such as "only CRIT" or "both", to the answer so far. Undefined if it isn't an answer. */
+function withTyped(text: string, before: string): string | undefined {
+  const asked = [...new URLSearchParams(before)].flatMap(([value, meaning]) => (meaning ? [] : value))
+  if (asked.length === 0) return undefined
+  const named = valuesNamed(text, asked)
+  if (named) return withOnlyDown(before, asked, named)
+  const reply = wordsOf(text)
+    .filter((word) => !FILLER.includes(word))
+    .join(' ')
+  if (reply === 'all' || reply === 'both') return withMeaning(before, asked, 'down')
+  if (reply === 'none' || reply === 'neither') return withMeaning(before, asked, 'up')
+  if (asked.length > 1) return undefined
+  if (reply === "wasn't" || reply === 'no') return withMeaning(before, asked, 'up')
+  const agrees = text.toLowerCase() === 'yes' || wordsOf(text).join(' ') === 'it was down'
+  return agrees ? withMeaning(before, asked, 'down') : undefined
+}
+
+export const meanings: ValueKind<string> = { ...note, takesWords: true, complete: withTyped }

@@ -5,19 +5,16 @@ import type { Ms } from '../../../store/schema.ts'
 import { dayOf, readDay, todayOf, withYearNear } from '../../../values/day.ts'
 import { dayIn } from '../../../values/stamps.ts'
 import { findZoneName, isDayFirst, readLengths, readTimestamp, type Timestamp } from '../../../values/table/cells.ts'
-import { type ColumnRole, withRole } from '../../../values/table/columns.ts'
+import { type ColumnRole, hasRole, withRole } from '../../../values/table/columns.ts'
 import { badFile, ImportQuestion } from '../../../values/table/problems.ts'
 import type { Row } from '../../../values/table/table.ts'
 import { DAY_MS, rangeBetween, readRange, readTime } from '../../../values/time.ts'
 import { zoneFor, zonesMeant } from '../../../values/time-zones.ts'
-import type { Clock } from '../../../values/types.ts'
 import { lengthText } from '../../record/describe.ts'
-import type { Phase } from '../flat-incident.ts'
-import { onDay } from '../flat-incident.ts'
-import type { Findings } from './details.ts'
-import { cellText, type Sheet } from './sheet.ts'
+import { type FlatPhase, type NewIncident, startOnDay } from '../flat-incident.ts'
+import { cellText, OVER, type Sheet, UP } from './sheet.ts'
 
-export type Times = Pick<Phase, 'startsAt' | 'endsAt' | 'clocked'> & Pick<Findings, 'detectedAt'>
+export type Times = Pick<FlatPhase, 'startsAt' | 'endsAt' | 'clocked'> & Pick<NewIncident, 'detectedAt'>
 
 const DETECTED = /detect|alerted|paged/i
 
@@ -35,37 +32,9 @@ const isTimed = (timestamp: Timestamp | undefined): timestamp is Timestamp =>
 /** Durations are often rounded to the minute. */
 const agree = (a: Ms, b: Ms): boolean => Math.abs(a - b) <= Math.max(60_000, a * 0.02)
 
-/**
- * Makes the reader for a row's start, end and detection. This function and the reader can both throw a Doubt or a
- * Refusal.
- */
-export function createTimeReader(sheet: Sheet, clock: Clock): (row: Row) => Times {
-  const { answers, columns, rows } = sheet
-  const endRole = columns.some(({ role }) => role === 'end' || role === 'length') ? 'end' : 'updated'
-  const updated = endRole === 'updated' && columns.find(({ role }) => role === 'updated')
-  if (updated && !answers.end)
-    throw new ImportQuestion(
-      'end',
-      `No column says when an incident ended. Should I take ${quoted(updated.name)} as the end? It's too late for any that were edited afterwards.`,
-      { updated: 'Use it as the end' },
-    )
-  const dayFirst = answers.dates
-    ? answers.dates === 'day'
-    : isDayFirst(
-        rows.flatMap((row) => [...sheet.cells(row, 'start'), ...sheet.cells(row, endRole)].map(({ text }) => text)),
-      )
-  const findClearZone = (text: string): string | undefined =>
-    [findZoneName(text)].find((name) => name && zonesMeant(name, clock.zone).length === 1)
-  const zones = new Map(
-    columns
-      .filter(({ role }) => role === 'start' || role === endRole)
-      .map((column) => [column, findClearZone(column.name)]),
-  )
-  const tableZone = [...zones.values()].find(Boolean) ?? findClearZone(sheet.title) ?? answers.zone
-  const unclearZone =
-    [...zones.keys()]
-      .map(({ name }) => findZoneName(name) ?? /\b[A-Z]{2,3}T\b(?=\W*$)(?<!^\w+)/.exec(name)?.[0])
-      .find(Boolean) ?? findZoneName(sheet.title)
+/** Makes the function that gives a row's start and end their years. One that has none goes by the other, also across New Year. */
+function createYearFiller(sheet: Sheet) {
+  const { clock } = sheet
   const [tableYear, otherYear] = new Set(sheet.title.match(/(?<![\w./-])20\d\d(?![\w/-]|\.\d)/g))
 
   const titleDay = dayOf(dayIn(sheet.title) ?? '', clock)
@@ -91,54 +60,116 @@ export function createTimeReader(sheet: Sheet, clock: Clock): (row: Row) => Time
    * later read as the most recent such day, as in chat.
    */
   function withYear(day: string, row: Row): string {
-    const [yearCell] = hasYear(day) ? [] : sheet.cells(row, 'year')
-    if (yearCell) sheet.used.add(yearCell.column)
+    if (hasYear(day)) {
+      lastDated = day
+      return day
+    }
+    const yearCell = sheet.take(row, 'year')
     if (yearCell) return `${day} ${yearCell.text}`
-    const year = hasYear(day) ? undefined : yearByTitle(day)
+    const year = yearByTitle(day)
     const near = year === undefined && beside(day, lastDated)
-    if (hasYear(day) || near) lastDated = near || day
-    if (hasYear(day)) return day
+    if (near) lastDated = near
     const taken = near ? 'being near those above them' : (year ?? 'being in the last 12 months')
     sheet.assumptions.add(`I read dates without a year as ${taken}.`)
     return near || (year ? `${day} ${year}` : day)
   }
 
-  /** A row's start and end, each with its year. One that has none goes by the other, also across New Year. */
-  function withYears(
-    row: Row,
-    start: Timestamp,
-    end: Timestamp | undefined,
-  ): readonly [Timestamp, Timestamp | undefined] {
+  return (row: Row, start: Timestamp, end: Timestamp | undefined): readonly [Timestamp, Timestamp | undefined] => {
     const byEnd = end?.day && hasYear(end.day) ? beside(start.day, end.day) : undefined
     const first = start.day && withYear(byEnd ?? start.day, row)
     const last = end?.day && (hasYear(end.day) ? end.day : (beside(end.day, first) ?? withYear(end.day, row)))
     return [{ ...start, day: first }, end && { ...end, day: last }]
   }
+}
 
-  /** Reads a row's start or end, whose day and time may be in two separate columns. */
-  function readRowTimestamp(row: Row, role: ColumnRole, cells = sheet.cells(row, role)): Timestamp | undefined {
-    let timestamp: Timestamp | undefined
-    for (const { column, text } of cells) {
-      const read = readTimestamp(text.replace(/\s+/g, ' '), dayFirst)
-      if (read.at !== undefined && timestamp) continue
-      // The time of "Created" doesn't belong to the day in "Start date".
-      if (timestamp?.day && read.day) continue
-      sheet.used.add(column)
-      timestamp = {
-        ...(timestamp?.time ? timestamp : { ...read, zone: read.zone ?? zones.get(column) }),
-        day: timestamp?.day ?? read.day,
-      }
-      if (timestamp.at !== undefined || (timestamp.day && timestamp.time)) break
-    }
-    return timestamp
-  }
+const hasPhases = (row: Row, sheet: Sheet): boolean =>
+  sheet.cells(row, 'phases').some((each) => /\d:\d\d/.test(each.text))
 
+/**
+ * The length from the row's duration column, if that's to be used.
+ * @param between how far apart the row's start and end are, if it has both
+ */
+function readDuration(row: Row, between: Ms | undefined, sheet: Sheet): Ms | undefined {
+  const { answers } = sheet
+  const [cell, second] = sheet.cells(row, 'length')
+  // The length of an incident with phases leaves out the gaps between them.
+  const goesByTimes = between !== undefined && (hasPhases(row, sheet) || answers.trust === 'times')
+  if (!cell || goesByTimes) return undefined
+  const { column, text } = cell
+  sheet.used.add(column)
+  const readings = Object.entries(readLengths(text, column.unit, sheet.hasDecimalPoints)).map(
+    ([name, seconds]) => [name, Math.round(seconds * 1000)] as const,
+  )
+  if (between !== undefined && readings.some(([, ms]) => agree(ms, between))) return between
+  if (between !== undefined && !answers.trust)
+    throw new ImportQuestion(
+      'trust',
+      `${row.where} has times that are ${lengthText(between)} apart, but ${quoted(column.name)} says ${quoted(text)}. Which should I use where they differ?`,
+      { times: 'The start and end', length: 'The duration' },
+    )
+  const chosen = readings.length === 1 ? readings[0] : readings.find(([name]) => name === answers.length)
+  if (!chosen && answers.length) throw badFile(`${quoted(text)} isn't written like the other durations.`)
+  if (!chosen)
+    throw new ImportQuestion(
+      'length',
+      `How long is ${quoted(text)} in the column ${quoted(column.name)}?`,
+      Object.fromEntries(readings.map(([name, ms]) => [name, lengthText(ms)])),
+    )
+  // "Hours" and "Minutes" may be two parts of one duration.
+  if (second?.column.rank !== column.rank) return chosen[1]
+  const otherReadings = Object.values(readLengths(second.text, second.column.unit, sheet.hasDecimalPoints))
+  if (!otherReadings.some((seconds) => agree(seconds * 1000, chosen[1])))
+    throw badFile(
+      `${quoted(column.name)} and ${quoted(second.column.name)} give different durations. Put the whole duration in one column.`,
+    )
+  return chosen[1]
+}
+
+/** Throws a Refusal for a year or a length that can't be right, and an ImportQuestion for a very long one that only the times or only the duration give. */
+function checkPlausible(row: Row, from: Ms, length: Ms, isUnconfirmed: boolean, sheet: Sheet): void {
+  if (from < Date.UTC(2000, 0) || length > 3660 * DAY_MS) throw badFile("Its year or its duration can't be right.")
+  const isSuspiciouslyLong = length > LONGEST_LIKELY_MS && isUnconfirmed && !hasPhases(row, sheet)
+  if (isSuspiciouslyLong && !sheet.answers.long)
+    throw new ImportQuestion(
+      'long',
+      `${row.where} lasts ${lengthText(length)}. Is that right? If not, fix it and send me the file again.`,
+      { yes: "That's right" },
+    )
+}
+
+/** The role of the columns that give the end. Throws an ImportQuestion before it takes the time of the last update. */
+function findEndRole({ answers, columns }: Sheet): ColumnRole {
+  if (hasRole(columns, 'end', 'length')) return 'end'
+  const updated = columns.find(({ role }) => role === 'updated')
+  if (updated && !answers.end)
+    throw new ImportQuestion(
+      'end',
+      `No column says when an incident ended. Should I take ${quoted(updated.name)} as the end? It's too late for any that were edited afterwards.`,
+      { updated: 'Use it as the end' },
+    )
+  return 'updated'
+}
+
+/** Finds the zone that each column of times names, as in "Start (UTC)", and that of a row whose cells name none. */
+function findZones(sheet: Sheet, endRole: ColumnRole) {
+  const { answers, clock, columns } = sheet
+  const findClearZone = (text: string): string | undefined =>
+    [findZoneName(text)].find((name) => name && zonesMeant(name, clock.zone).length === 1)
+  const columnZones = new Map(
+    columns
+      .filter(({ role }) => role === 'start' || role === endRole)
+      .map((column) => [column, findClearZone(column.name)]),
+  )
+  const tableZone = [...columnZones.values()].find(Boolean) ?? findClearZone(sheet.title) ?? answers.zone
+  const unclearZone =
+    [...columnZones.keys()]
+      .map(({ name }) => findZoneName(name) ?? /\b[A-Z]{2,3}T\b(?=\W*$)(?<!^\w+)/.exec(name)?.[0])
+      .find(Boolean) ?? findZoneName(sheet.title)
+
+  /** The zone of a row's times: from its cell, the header, the title or the asker. Throws an ImportQuestion if that's unclear. */
   function rowZone(row: Row): string {
-    const [zoneCell] = sheet.cells(row, 'zone')
-    if (zoneCell) {
-      sheet.used.add(zoneCell.column)
-      return zoneCell.text
-    }
+    const zoneCell = sheet.take(row, 'zone')
+    if (zoneCell) return zoneCell.text
     if (tableZone === undefined && clock.isAssumed)
       throw new ImportQuestion(
         'zone',
@@ -155,6 +186,42 @@ export function createTimeReader(sheet: Sheet, clock: Clock): (row: Row) => Time
     return tableZone ?? clock.zone
   }
 
+  return { columnZones, rowZone }
+}
+
+/**
+ * Makes the reader for a row's start, end and detection. This function and the reader can both throw an ImportQuestion or a
+ * Refusal.
+ */
+export function createTimeReader(sheet: Sheet): (row: Row) => Times {
+  const { answers, clock, columns, rows } = sheet
+  const endRole = findEndRole(sheet)
+  const dayFirst = answers.dates
+    ? answers.dates === 'day'
+    : isDayFirst(
+        rows.flatMap((row) => [...sheet.cells(row, 'start'), ...sheet.cells(row, endRole)].map(({ text }) => text)),
+      )
+  const { columnZones, rowZone } = findZones(sheet, endRole)
+  const withYears = createYearFiller(sheet)
+
+  /** Reads a row's start or end, whose day and time may be in two separate columns. */
+  function readRowTimestamp(row: Row, role: ColumnRole, cells = sheet.cells(row, role)): Timestamp | undefined {
+    let timestamp: Timestamp | undefined
+    for (const { column, text } of cells) {
+      const read = readTimestamp(text.replace(/\s+/g, ' '), dayFirst)
+      if (read.at !== undefined && timestamp) continue
+      // The time of "Created" doesn't belong to the day in "Start date".
+      if (timestamp?.day && read.day) continue
+      sheet.used.add(column)
+      timestamp = {
+        ...(timestamp?.time ? timestamp : { ...read, zone: read.zone ?? columnZones.get(column) }),
+        day: timestamp?.day ?? read.day,
+      }
+      if (timestamp.at !== undefined || (timestamp.day && timestamp.time)) break
+    }
+    return timestamp
+  }
+
   function toInstants(row: Row, start: Timestamp, end: Timestamp | undefined): { from: Ms; to?: Ms } {
     const parts = ({ day, time, zone }: Timestamp) => ({
       day,
@@ -167,50 +234,6 @@ export function createTimeReader(sheet: Sheet, clock: Clock): (row: Row) => Time
     if (isClockRange) return readRange(rangeBetween(parts(start), parts(end)), clock)
     const from = instant(start)
     return { from, to: instant(end, from) }
-  }
-
-  const hasPhases = (row: Row): boolean => sheet.cells(row, 'phases').some((each) => /\d:\d\d/.test(each.text))
-
-  /**
-   * The length from the row's duration column, if that's to be used.
-   * @param between how far apart the row's start and end are, if it has both
-   */
-  function readDuration(row: Row, between: Ms | undefined): Ms | undefined {
-    const [cell, second] = sheet.cells(row, 'length')
-    // The length of an incident with phases leaves out the gaps between them.
-    const goesByTimes = between !== undefined && (hasPhases(row) || answers.trust === 'times')
-    if (!cell || goesByTimes) return undefined
-    const { column, text } = cell
-    sheet.used.add(column)
-    const readings = Object.entries(readLengths(text, column.unit, sheet.hasDecimalPoints)).map(
-      ([name, seconds]) => [name, Math.round(seconds * 1000)] as const,
-    )
-    if (between !== undefined && readings.some(([, ms]) => agree(ms, between))) return between
-    if (between !== undefined && !answers.trust)
-      throw new ImportQuestion(
-        'trust',
-        `${row.where} has times that are ${lengthText(between)} apart, but ${quoted(column.name)} says ${quoted(text)}. Which should I use where they differ?`,
-        { times: 'The start and end', length: 'The duration' },
-      )
-    const chosen = readings.length === 1 ? readings[0] : readings.find(([name]) => name === answers.length)
-    if (!chosen && answers.length) throw badFile(`${quoted(text)} isn't written like the other durations.`)
-    if (!chosen)
-      throw new ImportQuestion(
-        'length',
-        `How long is ${quoted(text)} in the column ${quoted(column.name)}?`,
-        Object.fromEntries(readings.map(([name, ms]) => [name, lengthText(ms)])),
-      )
-    // "Hours" and "Minutes" may be two parts of one duration.
-    if (
-      second?.column.rank === column.rank &&
-      !Object.values(readLengths(second.text, second.column.unit, sheet.hasDecimalPoints)).some((seconds) =>
-        agree(seconds * 1000, chosen[1]),
-      )
-    )
-      throw badFile(
-        `${quoted(column.name)} and ${quoted(second.column.name)} give different durations. Put the whole duration in one column.`,
-      )
-    return chosen[1]
   }
 
   /** When the incident was detected. Undefined unless a separate column, such as "Detected", has a time after the start. */
@@ -246,26 +269,15 @@ export function createTimeReader(sheet: Sheet, clock: Clock): (row: Row) => Time
    * times, for example, are later than the outage's.
    */
   function noteStandIn(row: Row, role: 'start' | 'end'): void {
-    const [used, best] = [sheet.cells(row, role)[0]?.column, usual[role]]
+    const used = sheet.cells(row, role)[0]?.column
+    const best = usual[role]
     if (used && best && used !== best)
       sheet.assumptions.add(`If ${quoted(best.name)} is empty, I took ${quoted(used.name)} as the ${role}.`)
   }
 
-  /** Throws a Refusal for a year or a length that can't be right, and a Doubt for a very long one that only the times or only the duration give. */
-  function checkPlausible(row: Row, from: Ms, length: Ms, isUnconfirmed: boolean): void {
-    if (from < Date.UTC(2000, 0) || length > 3660 * DAY_MS) throw badFile("Its year or its duration can't be right.")
-    const isSuspiciouslyLong = length > LONGEST_LIKELY_MS && isUnconfirmed && !hasPhases(row)
-    if (isSuspiciouslyLong && !answers.long)
-      throw new ImportQuestion(
-        'long',
-        `${row.where} lasts ${lengthText(length)}. Is that right? If not, fix it and send me the file again.`,
-        { yes: "That's right" },
-      )
-  }
-
   /** The start in epoch milliseconds, and the time from there to the end if both have a time of day. */
   function readSpan(row: Row, start: Timestamp, end: Timestamp | undefined): { from: Ms; between?: Ms } {
-    if (!isTimed(start)) return { from: onDay(readDay((start as Timestamp).day ?? '', clock), 0, clock).startsAt }
+    if (!isTimed(start)) return { from: startOnDay(readDay((start as Timestamp).day ?? '', clock), clock) }
     const { from, to } = toInstants(row, start, end)
     if (to === undefined) return { from }
     if (to < from) throw badFile('It ends before it begins.')
@@ -280,11 +292,11 @@ export function createTimeReader(sheet: Sheet, clock: Clock): (row: Row) => Time
     noteEndColumn(row)
     const clocked = isTimed(start) && !sheet.cells(row, 'start')[0]?.text.endsWith(' day')
     const { from, between } = readSpan(row, start, end)
-    const duration = readDuration(row, between)
+    const duration = readDuration(row, between, sheet)
     const length = duration ?? between
     if (length === undefined && (end || !clocked))
       throw badFile('It needs a duration, or a time of day for its start and its end.')
-    checkPlausible(row, from, length ?? 0, duration !== between)
+    checkPlausible(row, from, length ?? 0, duration !== between, sheet)
     const detectedAt = clocked ? readDetection(row, start, from) : undefined
     return {
       startsAt: from,
@@ -292,5 +304,32 @@ export function createTimeReader(sheet: Sheet, clock: Clock): (row: Row) => Time
       clocked: clocked ? 1 : 0,
       ...(detectedAt !== undefined && { detectedAt }),
     }
+  }
+}
+
+/**
+ * Makes a check for whether a row with a length but no end is still running. If the row's state suggests so, the check
+ * throws an ImportQuestion to ask.
+ */
+export function createRunningCheck(sheet: Sheet): (row: Row) => boolean {
+  const state = sheet.columns.find(({ words }) => words === 'status' || words === 'state')
+  if (!state || !hasRole(sheet.columns, 'end')) return () => false
+  const hasEnd = (row: Row): boolean => sheet.cells(row, 'end').length > 0
+  const stateText = (row: Row): string => row.cells[state.index] ?? ''
+  const statesOfEnded = new Set(sheet.rows.filter(hasEnd).map(stateText))
+  return (row) => {
+    const [length] = sheet.cells(row, 'length')
+    const text = stateText(row)
+    if (!length || !text) return false
+    const isOver = hasEnd(row) || statesOfEnded.has(text) || OVER.test(text) || UP.test(text)
+    if (isOver) return false
+    if (!sheet.answers.open)
+      throw new ImportQuestion(
+        'open',
+        `${row.where} has no end, and ${quoted(state.name)} says ${quoted(text)}. Is it still running, or was it over after ${quoted(length.text)}?`,
+        { yes: "It's still running", no: 'It was over' },
+      )
+    sheet.used.add(state)
+    return sheet.answers.open === 'yes'
   }
 }

@@ -1,33 +1,42 @@
 // /slo export: gives SLOs as OpenSLO, incidents as CSV, or alert rules for Prometheus.
+//
+// "/slo export csv checkout last month" answers with the file incidents.csv, which /slo import reads back unchanged.
 
-import type { z } from 'zod'
-import type { Raw } from '../../core/call.ts'
-import { type Args, optional } from '../../core/option.ts'
-import { loadMentionReplacer } from '../../core/people.ts'
-import { type Block, compact, type Reply, text } from '../../core/reply.ts'
-import { subcommand } from '../../core/subcommand.ts'
-import { plural } from '../../lib/format/numbers.ts'
-import { PERSON_FIELDS } from '../../store/incident-fields.ts'
-import type { Incident } from '../../store/record.ts'
-import type { SloRow } from '../../store/schema.ts'
-import { readPeriod } from '../../values/asked-period.ts'
-import { yesOrNo } from '../../values/choice.ts'
-import { isAllTime } from '../../values/period.ts'
-import { parseIndicator } from '../prometheus/indicator.ts'
-import type { Turn } from '../record/confirmation.ts'
-import { incidentsOn, openReader } from '../record/reader.ts'
-import { sloMeant, slosMeant } from '../slos/choose.ts'
-import { keepsZone } from '../slos/hours/change.ts'
-import { allHoursText } from '../slos/hours/text.ts'
-import { fileFormat, incidentNumber, period, query, sloName } from '../slos/options.ts'
-import { makeErrorRatioQuery, prometheusRules } from './alert-rules.ts'
-import { exportAnswer } from './answers.ts'
-import { flatten } from './convert.ts'
-import { type Cells, writeCsv } from './csv.ts'
-import { csvCells, csvPage } from './csv-rows.ts'
-import { openSlo } from './open-slo.ts'
-import { slug } from './slug.ts'
-import { readExport } from './typed-export.ts'
+import { z } from 'zod'
+import { type Call, type Raw, sloCall } from '../../../core/call.ts'
+import { savedName } from '../../../core/grammar/saved-names.ts'
+import { type Args, optional } from '../../../core/option.ts'
+import { loadMentionReplacer } from '../../../core/people.ts'
+import { type Block, compact, type Reply, text } from '../../../core/reply.ts'
+import { subcommand } from '../../../core/subcommand.ts'
+import { plural } from '../../../lib/format/numbers.ts'
+import { PERSON_FIELDS } from '../../../store/incident-fields.ts'
+import type { Incident } from '../../../store/record.ts'
+import type { SloRow } from '../../../store/schema.ts'
+import { readPeriod } from '../../../values/asked-period.ts'
+import { yesOrNo } from '../../../values/choice.ts'
+import { isPeriod } from '../../../values/first-value.ts'
+import type { UnnamedWords } from '../../../values/kind.ts'
+import { isAllTime } from '../../../values/period.ts'
+import { findName } from '../../../values/slo-names.ts'
+import { parseIndicator } from '../../prometheus/indicator.ts'
+import type { Turn } from '../../record/confirmation.ts'
+import { incidentsOn, openReader } from '../../record/reader.ts'
+import { sloMeant, slosMeant } from '../../slos/choose.ts'
+import { keepsZone } from '../../slos/hours/change.ts'
+import { allHoursText } from '../../slos/hours/text.ts'
+import { fileFormat, incidentNumber, nameAndPeriod, nameFirst, period, query, sloName } from '../../slos/options.ts'
+import { flatten } from '../flat-incident.ts'
+import { slug } from '../slos/yaml.ts'
+import { type Cells, csvCells, csvPage, writeCsv } from './csv.ts'
+import { makeErrorRatioQuery, openSlo, prometheusRules } from './yaml.ts'
+
+const exportAnswer = z.strictObject({
+  type: z.literal('slo-export'),
+  format: z.enum(['openslo', 'csv', 'prometheus']),
+  text: z.string(),
+  csv: z.string().optional(),
+})
 
 const OPTIONS = {
   as: optional(fileFormat, 'Which format'),
@@ -72,7 +81,7 @@ async function csvRows(all: readonly Incident[], slos: readonly SloRow[], turn: 
   })
 }
 
-/** A file without them would look better than the budget does. */
+/** Says how many unconfirmed outages the CSV lacks, since a file without them would look better than the budget does. */
 function unconfirmedBlocks(all: readonly Incident[], slos: readonly SloRow[]): Block[] {
   const { length } = all.filter(({ isLogged, slo }) => !isLogged && (slo === null || slos.some(({ id }) => id === slo)))
   return length > 0
@@ -80,6 +89,7 @@ function unconfirmedBlocks(all: readonly Incident[], slos: readonly SloRow[]): B
     : []
 }
 
+/** The CSV as a file, or one page of it if the asker is paging. */
 function csvBlocks(rows: readonly Cells[], skip: number | undefined, raw: Raw, { context }: Turn): Block[] {
   if (skip === undefined)
     return [{ kind: 'file', name: 'incidents.csv', text: writeCsv(rows), instead: csvPage(rows, 0, raw, context) }]
@@ -88,12 +98,7 @@ function csvBlocks(rows: readonly Cells[], skip: number | undefined, raw: Raw, {
   return csvPage(rows, skip, raw, context)
 }
 
-interface Csv {
-  readonly text: string
-  readonly blocks: readonly Block[]
-}
-
-async function incidentsCsv(args: ExportArgs, slos: readonly SloRow[], raw: Raw, turn: Turn): Promise<Csv> {
+async function incidentsCsv(args: ExportArgs, slos: readonly SloRow[], raw: Raw, turn: Turn) {
   const all = await incidentsIn(args.period ?? 'all', slos, turn)
   const rows = await csvRows(all, slos, turn)
   const skip = args.skip === undefined ? undefined : Math.max(0, Number(args.skip) | 0)
@@ -114,7 +119,10 @@ async function alertRules(args: ExportArgs, slo: SloRow): Promise<ExportReply> {
   }
 }
 
-async function sloFile(slos: readonly SloRow[], csv: Csv | undefined): Promise<ExportReply> {
+async function sloFile(
+  slos: readonly SloRow[],
+  csv?: { text: string; blocks: readonly Block[] },
+): Promise<ExportReply> {
   const yaml = await openSlo(slos)
   const placeholder =
     !slos.every(parseIndicator) && " The indicator is a placeholder for any that isn't connected to Prometheus."
@@ -141,9 +149,24 @@ export const exportFiles = subcommand({
     const turn = await openReader(context)
     if (args.as === 'prometheus') return alertRules(args, sloMeant(args.name, turn))
     const slos = slosMeant(args.name, turn)
-    if (args.as === 'openslo') return sloFile(slos, undefined)
+    if (args.as === 'openslo') return sloFile(slos)
     const csv = await incidentsCsv(args, slos, raw, turn)
     if (args.as === undefined) return sloFile(slos, csv)
     return { blocks: csv.blocks, answer: { type: 'slo-export', format: 'csv', text: csv.text } }
   },
 })
+
+const FORMATS = ['csv', 'openslo', 'prometheus']
+
+/** Reads the unnamed values of /slo export, such as "csv checkout last month". */
+function readExport(words: UnnamedWords): Call {
+  if (findName(words.text, words.saved)) return sloCall('export', { name: words.text })
+  const [first = ''] = words.text.split(/\s/, 1)
+  const isName = !FORMATS.includes(first.toLowerCase()) && savedName(words.text, words.saved)
+  const as = words.given.as || isName || isPeriod(words.text) ? '' : first
+  const rest = { ...words, text: words.text.slice(as.length).trim() }
+  if (['', 'csv'].includes((words.given.as ?? as).toLowerCase()))
+    return sloCall('export', { as, ...nameAndPeriod(rest) })
+  const [name, query] = nameFirst(rest)
+  return sloCall('export', { as, name, query })
+}

@@ -1,14 +1,15 @@
-// Gives a role to columns whose names aren't known, if their cells show that they hold services, impacts or states.
+// Gives columns the roles that their names don't: by their cells, by a guess that the asker confirms, or as in Nines' own CSV.
 
+import { quoted, unlessRefused } from '../../../lib/refusal.ts'
 import { words } from '../../../lib/search/words.ts'
+import { FIELD_NAMES } from '../../../store/incident-fields.ts'
 import type { SloRow } from '../../../store/schema.ts'
 import { nameKey } from '../../../values/slo-names.ts'
 import { findMentions } from '../../../values/stated-values.ts'
-import { readImpact } from '../../../values/table/cells.ts'
-import type { Column, ColumnRole } from '../../../values/table/columns.ts'
+import { readImpact, readLengths, readTimestamp } from '../../../values/table/cells.ts'
+import { type Column, type ColumnRole, hasRole } from '../../../values/table/columns.ts'
 import type { Table } from '../../../values/table/table.ts'
-import { NO_VALUE } from './sheet.ts'
-import { areFewAndShort, DOWN, filledCells, mentions, mostlyHas, NO, UP, YES } from './states.ts'
+import { areFewAndShort, DOWN, filledCells, mentions, mostlyHas, NO, NO_VALUE, UP, withRoles, YES } from './sheet.ts'
 
 /** The rank of a column that got its role from its cells. A column that has the same role by its name wins. */
 export const BY_CELLS = 1000
@@ -46,20 +47,18 @@ const FLAGS: readonly (ColumnRole | undefined)[] = ['up', 'down', 'excluded']
 /** Returns the service in a column's name, such as "api" for "api_affected". */
 export const serviceName = ({ name }: Column): string => name.replace(/[ _](?:affected|impacted|down)$/i, '')
 
-export function withUnnamed(given: Table, slos: readonly SloRow[]): Table {
+/** Gives a role to the columns whose names aren't known, if their cells show that they hold services, impacts or states. */
+export function withUnnamed(original: Table, slos: readonly SloRow[]): Table {
   const keys = new Set(slos.map(({ key }) => key))
   const isSlo = (cell = ''): boolean => cell !== '' && cell.length < 100 && keys.has(nameKey(cell))
-  const isNamed = given.columns.some(({ role }) => role === 'slo')
-  const headed = !isNamed && given.rows.some(({ heading }) => isSlo(heading)) ? withHeadings(given) : given
+  const isNamed = hasRole(original.columns, 'slo')
+  const headed = !isNamed && original.rows.some(({ heading }) => isSlo(heading)) ? withHeadings(original) : original
   const distinctCells = (column: Column): string[] => [...new Set(filledCells(headed, column))]
   // A column called "Outage" or "Success" may hold a text or a count, so it only keeps its role if its cells say yes or no.
   const isFlag = (column: Column): boolean => mostlyHas(headed, column, YES, NO)
-  const table = {
-    ...headed,
-    columns: headed.columns.map((column) =>
-      FLAGS.includes(column.role) && !isFlag(column) ? { ...column, role: undefined } : column,
-    ),
-  }
+  const table = withRoles(headed, (column) =>
+    FLAGS.includes(column.role) && !isFlag(column) ? undefined : column.role,
+  )
   const services = isNamed
     ? undefined
     : table.columns.find((each) => (!each.role || each.words === 'name') && distinctCells(each).some(isSlo))
@@ -78,13 +77,11 @@ export function withUnnamed(given: Table, slos: readonly SloRow[]): Table {
     return holdsKinds(cells, table, column) ? 'kind' : undefined
   }
 
-  return {
-    ...table,
-    columns: table.columns.map((column) => {
-      const role = roleByCells(column)
-      return role ? { ...column, role, rank: BY_CELLS } : column
-    }),
-  }
+  const columns = table.columns.map((column) => {
+    const role = roleByCells(column)
+    return role ? { ...column, role, rank: BY_CELLS } : column
+  })
+  return { ...table, columns }
 }
 
 /** Adds a column that has, for each row, the subheading above it. */
@@ -98,4 +95,70 @@ function withHeadings(table: Table): Table {
       cells: [...table.columns.map((each) => row.cells[each.index] ?? ''), row.heading ?? ''],
     })),
   }
+}
+
+const OWN_ROLES = new Map<string, ColumnRole>([
+  ['failed', 'failed'],
+  ['excluded', 'ownExcluded'],
+])
+
+/** If Nines wrote the table, "failed" is a count and an "excluded" row is kept. In other tables, both say whether a row is an outage. */
+export function withOwnRoles(table: Table): Table {
+  const isNinesExport = ['slo', 'seconds', 'share', 'failed'].every((required) =>
+    table.columns.some(({ name }) => name === required),
+  )
+  return isNinesExport ? withRoles(table, ({ name, role }) => OWN_ROLES.get(name) ?? role) : table
+}
+
+const PICKABLE = [
+  'slo',
+  'start',
+  'end',
+  'length',
+  'share',
+  'planned',
+  'kind',
+  ...FIELD_NAMES,
+  'note',
+] as const satisfies ColumnRole[]
+/** How many rows a guess looks at. */
+const SAMPLE_ROWS = 5
+
+/**
+ * Gives the picked columns their roles.
+ * @param picked pairs of a column's index and its role, such as "2=start 3=end"
+ */
+export function withPickedColumns(table: Table, picked: string | undefined): Table {
+  if (!picked) return table
+  const roles = new Map(picked.split(' ').map((pair) => pair.split('=') as [string, string]))
+  const taken = new Set(roles.values())
+  const columns = table.columns.map((column): Column => {
+    const role = PICKABLE.find((each) => each === roles.get(String(column.index)))
+    return role || taken.has(column.role ?? '') ? { ...column, role, rank: 0 } : column
+  })
+  return { ...table, columns }
+}
+
+const TITLES: Partial<Record<ColumnRole, string>> = { slo: 'service', length: 'duration', kind: 'status' }
+
+/** Describes each column that was picked, as in "“Kaputt” as the start". */
+export const pickedTexts = (table: Table, picked: string): string[] =>
+  table.columns.flatMap(({ name, index, role }) =>
+    role && picked.split(' ').includes(`${index}=${role}`) ? `${quoted(name, 30)} as the ${TITLES[role] ?? role}` : [],
+  )
+
+/**
+ * Guesses that the first column of dates is the start, and that the next is the end. Without a second column of dates,
+ * a column of durations is used.
+ */
+export function guessColumns({ columns, rows }: Table): string | undefined {
+  const holds = ({ index }: Column, read: (cell: string) => unknown): boolean => {
+    const cells = rows.slice(0, SAMPLE_ROWS).flatMap((row) => row.cells[index] || [])
+    return cells.length > 0 && cells.every((cell) => unlessRefused(() => read(cell)))
+  }
+  const isTimed = (cell: string): boolean => cell.includes(':') && cell.length > 8 && Boolean(readTimestamp(cell, true))
+  const [start, end] = columns.filter((column) => holds(column, isTimed))
+  const length = columns.find((column) => holds(column, (cell) => readLengths(cell, undefined, true).written))
+  const over = end ? `${end.index}=end` : length && `${length.index}=length`
+  return start && over && `${start.index}=start ${over}`
 }

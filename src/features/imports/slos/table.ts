@@ -8,7 +8,7 @@ import { hasTimes } from '../../../values/table/columns.ts'
 import { at, badFile } from '../../../values/table/problems.ts'
 import { readTable, refuseWideRows, type Table } from '../../../values/table/table.ts'
 import { readWindow } from '../../slos/definition.ts'
-import { asPercent, checkedSlo, inService, type WrittenSlo } from './slo-files.ts'
+import { asPercent, checkedSlo, inService, type WrittenSlo } from './yaml.ts'
 
 /** The better names come first. A column called "SLO" is the target unless another one is. */
 const HEADERS = {
@@ -36,7 +36,10 @@ function percentIn(cell: string): number {
 /** Enough for a title, the header and some rows. */
 const FIRST_LINES = 10
 
-/** A spreadsheet pads a title with empty cells, so that it would pass for the header. The lines keep their numbers. */
+/**
+ * Blanks the lines above the header, so the rest keep their numbers. A spreadsheet pads a title with empty cells, so
+ * that it would pass for the header.
+ */
 function withoutTitle(text: string): string {
   const lines = text.split('\n')
   const header = lines
@@ -56,7 +59,10 @@ export function isSloTable(text: string): boolean {
 
 const MEASURES = wordSet('availability uptime latency freshness durability correctness throughput success error errors')
 
-/** Any service may have an SLO called "Latency", so another table would overwrite it. */
+/**
+ * Puts the service before a name such as "Latency". Any service may have an SLO of that name, so another table would
+ * overwrite it.
+ */
 const fullName = (name: string, service: string): string =>
   service && MEASURES.has(words(name)[0] ?? '') ? inService(name, service) : name
 
@@ -73,7 +79,8 @@ export function readSloTable(text: string): WrittenSlo[] {
   return table.rows.map(({ where, cells }) =>
     at(where, () => {
       const cell = (role: keyof typeof HEADERS): string => cells[columns[role]?.index ?? -1] ?? ''
-      const [name, service] = [fullName(cell('name'), cell('service')) || cell('service'), cell('service')]
+      const service = cell('service')
+      const name = fullName(cell('name'), service) || service
       const percent = percentIn(cell('target'))
       if (Number.isNaN(percent) || percent < LOWEST_TARGET)
         throw badFile(`I need a target such as 99.9%, not ${quoted(cell('target'))}.`)

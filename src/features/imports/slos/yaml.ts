@@ -1,13 +1,14 @@
 // Reads the names, services, targets and windows of SLOs from OpenSLO, Sloth and Pyrra files.
 
 import { z } from 'zod'
+import { compact } from '../../../core/reply.ts'
 import { listText } from '../../../lib/format/text.ts'
 import { quoted, Refusal, unlessRefused } from '../../../lib/refusal.ts'
+import { nameKey } from '../../../values/slo-names.ts'
 import { at, badFile } from '../../../values/table/problems.ts'
 import { zoneNamed } from '../../../values/time-zones.ts'
 import { readName, readService, readWindow } from '../../slos/definition.ts'
 import { TRAFFIC_ANNOTATION } from '../../slos/traffic.ts'
-import { slug } from '../slug.ts'
 
 /** An SLO as its file has it, before its name and its target are checked. */
 export interface WrittenSlo {
@@ -94,13 +95,14 @@ const UNITS: Readonly<Record<string, string>> = {
   y: 'year',
 }
 
+/** Converts a file's duration, such as "720h" or "1M", to a window. */
 function readFileWindow(duration: string, isCalendar = false): string {
   const [, count, letters = ''] = /^(\d+) ?([a-z]+)$/i.exec(duration) ?? []
   if (letters === 'm') throw badFile(`${quoted(duration)} is in minutes. For months, write ${count}M.`)
   const unit = UNITS[letters] ?? letters.toLowerCase()
   if (isCalendar) return readWindow(count === '1' ? `calendar ${unit}` : `calendar ${duration}`)
-  if ((unit === 'hour' && Number(count) % 24 === 0) || unit === 'quarter')
-    return readWindow(`${unit === 'hour' ? Number(count) / 24 : Number(count) * 90}d`)
+  if (unit === 'hour' && Number(count) % 24 === 0) return readWindow(`${Number(count) / 24}d`)
+  if (unit === 'quarter') return readWindow(`${Number(count) * 90}d`)
   return readWindow(count === undefined ? duration : `${count} ${unit}`)
 }
 
@@ -112,6 +114,7 @@ const STARTS: Readonly<Record<string, readonly [when: string, fits: (day: Tempor
   year: ['on the 1st of January', ({ dayOfYear }) => dayOfYear === 1],
 }
 
+/** A warning if the file's calendar window starts at another time than Nines' does. */
 function startRemark(name: string, window = '', startTime?: string): string | undefined {
   const [when, fits] = STARTS[window] ?? []
   if (!fits || startTime === undefined) return undefined
@@ -149,6 +152,7 @@ function readPyrra(document: unknown): WrittenSlo {
   return { name: metadata.name, service, percent: spec.target, window: readFileWindow(spec.window) }
 }
 
+/** Picks an SLO's name and service from its id, its display name and its annotations. */
 function openSloNames({ metadata, spec }: z.infer<typeof openSlo>): Pick<WrittenSlo, 'name' | 'title' | 'service'> {
   const { name: id, displayName = id, annotations } = metadata
   const service = annotations?.[SERVICE_ANNOTATION] ?? spec.service
@@ -184,11 +188,11 @@ function readOpenSlo(document: unknown): WrittenSlo[] {
   const { timeZone, startTime } = over?.calendar ?? {}
   const zone = zoneNamed(timeZone?.replace('Etc/UTC', 'UTC') ?? '')
   const { name, title, service } = openSloNames({ metadata, spec })
-  const remarks = [
+  const remarks = compact([
     startRemark(name, window, startTime),
     timeZone && !zone && `I don't know the time zone ${quoted(timeZone)}, so ${name} gets yours.`,
     second && `I only took the first window of ${name}.`,
-  ].flatMap((remark) => remark || [])
+  ])
   return spec.objectives.map((objective, index, { length }) => {
     const suffix = length > 1 ? ` ${objective.displayName ?? index + 1}` : ''
     return {
@@ -269,13 +273,14 @@ async function readDocuments(text: string): Promise<readonly WrittenSlo[]> {
     }
     return at(`Document ${index + 1}`, () => readSlos(data).map(checkedSlo))
   })
-  if (slos.length === 0)
-    throw badFile(
-      [
-        'I found no SLO in that file.',
-        ...unknownKinds(text).slice(0, 1),
-        `The kind has to be ${listText(SLO_KINDS, 'or')}.`,
-      ].join(' '),
-    )
-  return slos
+  if (slos.length > 0) return slos
+  const hints = [...unknownKinds(text).slice(0, 1), `The kind has to be ${listText(SLO_KINDS, 'or')}.`]
+  throw badFile(`I found no SLO in that file. ${hints.join(' ')}`)
 }
+
+/** Names in OpenSLO are small letters, digits and "-". */
+export const slug = (name: string): string =>
+  nameKey(name)
+    .replace(/[^a-z0-9]+/g, '-')
+    .slice(0, 54)
+    .replace(/^-+|-+$/g, '') || 'slo'
