@@ -1,6 +1,7 @@
 // The plain forms in docs/reference/sentences.md.
 
 import { ACTION_FORMS } from '../src/sentences/forms/action-list.ts'
+import { PLAIN_FORMS } from '../src/sentences/forms/answer.ts'
 import { BUDGET_FORMS } from '../src/sentences/forms/budget.ts'
 import { CHANNEL_FORMS } from '../src/sentences/forms/channel.ts'
 import type { PlainForm } from '../src/sentences/forms/form.ts'
@@ -11,7 +12,6 @@ import { QUESTION_FORMS } from '../src/sentences/forms/questions.ts'
 import { RECORD_FORMS } from '../src/sentences/forms/record.ts'
 import { REVIEW_FORMS } from '../src/sentences/forms/review.ts'
 import { SUM_FORMS } from '../src/sentences/forms/sums.ts'
-import { PLAIN_FORMS } from '../src/sentences/forms/table.ts'
 import { UNSUPPORTED_FORMS } from '../src/sentences/forms/unsupported.ts'
 import { cell } from './markdown.ts'
 

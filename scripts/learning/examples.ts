@@ -19,7 +19,7 @@ import {
   readingsOf,
 } from '../../src/sentences/guess/sums/readings.ts'
 import { tokensOf } from '../../src/sentences/meanings/tokens.ts'
-import { MORE, type QuantityRole, ROLES, UNMARKED } from '../../src/sentences/sum-facts/labels.ts'
+import { MORE, type QuantityRole, ROLES, UNMARKED } from '../../src/sentences/sum-facts/parts.ts'
 import { knownIn } from '../../src/sentences/sum-facts/thread.ts'
 import { scan } from '../../src/values/scan/scan.ts'
 import type { Clock, ScannedValue } from '../../src/values/types.ts'

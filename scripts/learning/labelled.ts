@@ -2,7 +2,7 @@
 
 import { SPEECH, type Speech } from '../../src/core/message.ts'
 import { type QuestionType, WANTED } from '../../src/core/question.ts'
-import { type QuantityRole, ROLES } from '../../src/sentences/sum-facts/labels.ts'
+import { type QuantityRole, ROLES } from '../../src/sentences/sum-facts/parts.ts'
 
 export interface Mark {
   readonly role: QuantityRole

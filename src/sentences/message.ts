@@ -1,4 +1,7 @@
-// Takes a message apart once for all steps, and loads what it's read against: the channel's SLOs, the clock and the thread's review.
+// Opens a message for every reader in this folder, which answers sentences without a language model.
+//
+// "Checkout is down" is taken apart once (analyse.ts), and gets its scene: the channel's SLOs, the clock and the thread's review.
+// Then a plain form (forms/) makes the call `/slo log checkout since now` of it. Wording that no form has goes to guess/.
 
 import type { Context, ReaderContext } from '../core/context.ts'
 import type { Message } from '../core/message.ts'
@@ -15,7 +18,7 @@ import { withoutRecordingOffsets } from '../values/timeline/lines.ts'
 import { analyse } from './analyse.ts'
 
 export interface Scene extends ReaderContext {
-  /** The thread's review, if it has an incident or a line. */
+  /** The thread's review, if it has an incident or an entry. */
   readonly review?: SeenReview | undefined
   /** Whether words that name no SLO may be about a saved one. Seeing other teams' isn't enough for that. */
   readonly hasSlo?: boolean
@@ -38,13 +41,13 @@ function subjectOf({ review, incidents }: SeenReview, reader: Reader): Subject {
   return { told: [], zone, review: review.id, slo, incidents: incidents.map(({ number }) => number) }
 }
 
-async function loadFromStore(given: Context): Promise<Scene> {
-  const reader = await openReader(given)
+async function loadFromStore(context: Context): Promise<Scene> {
+  const reader = await openReader(context)
   const seen = await threadReview(reader)
   const review = seen && seen.incidents.length + seen.entries.length > 0 ? seen : undefined
-  const thread = review ? { ...given.thread, subject: subjectOf(review, reader) } : given.thread
+  const thread = review ? { ...context.thread, subject: subjectOf(review, reader) } : context.thread
   return {
-    context: { ...given, thread },
+    context: { ...context, thread },
     thread,
     slos: reader.slos,
     hasSlo: hasSloAtHand(reader, review),
@@ -53,7 +56,7 @@ async function loadFromStore(given: Context): Promise<Scene> {
   }
 }
 
-export async function loadScene(text: string, context: Context): Promise<Scene> {
+async function loadScene(text: string, context: Context): Promise<Scene> {
   const { thread, library, store } = context
   // A question about a term doesn't wait for the store.
   const isTerm = !thread.about && !thread.review && library.asksMeaning(text)
@@ -62,20 +65,16 @@ export async function loadScene(text: string, context: Context): Promise<Scene> 
   return loaded || { context, thread, slos: [], clock: await clockFor(text, context), lacksStore: needsStore }
 }
 
-async function open(text: string, context: Context): Promise<OpenMessage> {
+async function loadAndAnalyse(text: string, context: Context): Promise<OpenMessage> {
   const bare = withoutRecordingOffsets(withoutMentions(text)).trim()
   const scene = await loadScene(bare, context)
-  const isCommand = context.isCommand === true
-  const origin = { isCommand, hasGaps: hasMention(text) }
+  const origin = { isCommand: context.isCommand === true, hasGaps: hasMention(text) }
   const message = analyse(bare, scene, origin)
   return { message, withMentions: origin.hasGaps ? analyse(text, scene, origin) : message, scene }
 }
 
 const openedIn = cachePerObject((_: Context) => new Map<string, Promise<OpenMessage>>())
 
-export function openMessage(text: string, context: Context): Promise<OpenMessage> {
-  const known = openedIn(context)
-  const opened = known.get(text) ?? open(text, context)
-  known.set(text, opened)
-  return opened
-}
+/** Every step that asks for the same text gets the same analysis. */
+export const openMessage = (text: string, context: Context): Promise<OpenMessage> =>
+  openedIn(context).getOrInsertComputed(text, () => loadAndAnalyse(text, context))

@@ -27,14 +27,16 @@ export function threadSlo({ subject, about }: Thread): string | undefined {
 export const hasOwnTarget = ({ names }: Message, { question }: Thread): boolean =>
   names.length === 0 && question?.facts.target !== undefined && !question.isSaved
 
-/** Undefined without a saved SLO or in a thread with a target of its own, because then the calculators take the question. */
-export const sloOf = (
+/** The SLO that a question is about. Undefined without a saved SLO or in a thread with its own target, where it's a calculation. */
+export function sloOf(
   service: string | undefined,
   { slos, thread }: ReaderContext,
-): { name: string | undefined } | undefined =>
-  slos[0] && !(thread.question && !thread.question.isSaved && !service)
-    ? { name: service ?? threadSlo(thread) ?? (slos[1] ? undefined : slos[0].name) }
-    : undefined
+): { name: string | undefined } | undefined {
+  const [first, second] = slos
+  const isCalculation = thread.question && !thread.question.isSaved && !service
+  if (!first || isCalculation) return undefined
+  return { name: service ?? threadSlo(thread) ?? (second ? undefined : first.name) }
+}
 
 /** In a thread about something else, "the answer" and "that question" are about that. */
 export const isAwayFromQuiz = ({ answered = 'quiz' }: Thread): boolean => !answered.startsWith('quiz')

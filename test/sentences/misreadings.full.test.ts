@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { asCall } from '../../src/core/call.ts'
 import type { Context } from '../../src/core/context.ts'
 import { commands } from '../../src/features/index.ts'
-import { withoutText } from '../../src/sentences/sum-facts/bare-call.ts'
+import { withoutText } from '../../src/sentences/sum-facts/remember.ts'
 import { asker, openBot } from '../support/world.ts'
 
 const bot = await openBot()

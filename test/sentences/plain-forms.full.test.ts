@@ -1,8 +1,8 @@
 // Every example in docs/reference/sentences.md is understood, and only those that the manual lists as changes write.
 
 import { expect, test } from 'vitest'
+import { PLAIN_FORMS } from '../../src/sentences/forms/answer.ts'
 import { leftToGuessing } from '../../src/sentences/forms/form.ts'
-import { PLAIN_FORMS } from '../../src/sentences/forms/table.ts'
 import { openTeam, type Team } from '../support/team.ts'
 
 /** The examples whose answer is a refusal or a question back, with its code. */

@@ -1,11 +1,17 @@
-// Reads a question about an alert that is pasted with it.
+// Turns a pasted alert, or a question under one, into a search. "[FIRING] DiskFull, what do I do?" looks for that alert's runbook.
 //
 // An alert is a stranger's text. So is anything forwarded. It mostly becomes a search, and never writes without a Yes.
 
 import type { Asker } from '../../core/asker.ts'
+import { homeCall, sloCall } from '../../core/call.ts'
+import type { Context } from '../../core/context.ts'
+import type { Candidate } from '../../core/grammar/candidate.ts'
+import { withReadingNotes } from '../../core/run/answer.ts'
+import { tellingLines } from '../../features/documents/query.ts'
+import { stateOfAlert } from '../../values/alert.ts'
 import { readAlert, searchableText } from '../../values/alert-names.ts'
 import { targetsIn } from '../../values/values.ts'
-import { asksForSteps, asksToCount, asksWhatToDo, pointsAtMessage } from './questions.ts'
+import { asksForSteps, asksToCount, asksToLog, asksWhatToDo, pointsAtMessage } from './questions.ts'
 
 const LONGEST_REQUEST = 60
 const LONGEST_BULLET = 4
@@ -13,14 +19,14 @@ const LONGEST_BULLET = 4
 const CAUSE_LABELS = ['cause', 'root cause']
 const CLOCK_TIME = /(?<![\w.])\d\d?:\d\d(?!\d)/
 
-export interface PastedAlert {
+interface PastedAlert {
   readonly alert: string
   /** What the person wrote above or below it. */
   readonly words: string
 }
 
 /** What somebody wrote above the message that they forward. */
-export function ownWords(message: string, forwarded: string): string {
+function ownWords(message: string, forwarded: string): string {
   const lines = message.trim().split('\n')
   return lines.slice(0, -forwarded.trim().split('\n').length).join('\n').trim()
 }
@@ -66,7 +72,7 @@ function requestBelow(lines: readonly string[], head: number): string {
 }
 
 /** Undefined if the message has no alert, or is a timeline that starts with one. */
-export function pastedAlert(message: string, forwarded = ''): PastedAlert | undefined {
+function pastedAlert(message: string, forwarded = ''): PastedAlert | undefined {
   const words = ownWords(message, forwarded)
   if (forwarded && pointsAtMessage(words)) return { alert: searchableText(forwarded), words }
   const { head = -1, names = [] } = readAlert(message) ?? {}
@@ -84,5 +90,23 @@ export function pastedAlert(message: string, forwarded = ''): PastedAlert | unde
   return { alert: alert.slice(0, alert.length - last.length).trim(), words: above || below }
 }
 
-export const isForLedger = ({ words }: PastedAlert): boolean =>
+const isForLedger = ({ words }: PastedAlert): boolean =>
   (asksToCount(words) || CLOCK_TIME.test(words)) && !asksForSteps(words)
+
+export function readAlertQuestion(text: string, context: Context): Candidate | undefined {
+  const { asker, files } = context
+  const [log] = files
+  // A log's lines have times too, but it's no timeline.
+  if (log && pointsAtMessage(text))
+    return { call: homeCall('search', { words: searchableText(tellingLines(log.text)) }) }
+  const pasted = pastedAlert(text, asker.forwarded)
+  if (!pasted) return undefined
+  const call = homeCall('search', { words: pasted.alert })
+  // An alert that is over may just as well have been pasted to log it.
+  const mayBeOutage = (stateOfAlert(pasted.alert) === 'resolved' || isForLedger(pasted)) && !asker.readOnly
+  if (!mayBeOutage) return { call }
+  const form = sloCall('log-form', { text: pasted.alert })
+  if (asksToLog(pasted.words)) return { call: form }
+  const question = "I haven't counted it. Was it an outage?"
+  return withReadingNotes({ call, also: { question, label: 'Log as incident', call: form } }, context)
+}

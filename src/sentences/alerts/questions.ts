@@ -6,11 +6,12 @@ import { hasAnyOf } from '../../lib/format/phrases.ts'
 import { termsOf } from '../../lib/search/terms.ts'
 
 export const asksOfPast = hasAnyOf('before, last time, familiar, seen this, seen it, seen that')
-export const asksForRunbook = hasAnyOf('runbook, runbooks, playbook')
+
 const asksHowToAct =
   hasAnyOf(`what do i do, what do we do, what should i do, what should we do, what to do, what now, now what,
   fix this, fix it, fix that, resolve this, handle this, where do i start, where do we start,
   what does this mean, any idea, any ideas, help with this, should i check`)
+const asksForRunbook = hasAnyOf('runbook, runbooks, playbook')
 export const asksForSteps = (words: string): boolean => asksForRunbook(words) || asksHowToAct(words)
 const asksWhatItIs = hasAnyOf('what is this, what s this, whats this')
 export const asksWhatToDo = (words: string): boolean => asksForSteps(words) || asksWhatItIs(words)

@@ -4,16 +4,26 @@ import { sloCall } from '../../core/call.ts'
 import { isTicket, knownWords } from '../../features/incidents/actions/parse/action.ts'
 import { isName } from '../../features/incidents/actions/parse/owner.ts'
 import { words } from '../../lib/search/words.ts'
-import { assigned, assignedIfPerson, changingBy, done, doneIfStated, postponed } from './action-changes.ts'
-import { actionNamed, changeOwnAction, hasActions, wordsOfAction } from './find-action.ts'
-import { LOGGED, type PlainForm } from './form.ts'
+import {
+  actionNamed,
+  assigned,
+  assignedIfPerson,
+  changeOwnAction,
+  changing,
+  done,
+  doneIfStated,
+  hasActions,
+  postponed,
+  wordsOfAction,
+} from './find-action.ts'
+import { formsAfter, LOGGED } from './form.ts'
 
-export const AFTER = `${LOGGED} || action: Mia to add a canary stage || ^/slo actions`
+const AFTER = `${LOGGED} || action: Mia to add a canary stage || ^/slo actions`
 const OWN = `${LOGGED} || /slo note action: add a canary stage owner=me`
 const ACTIONS = '(actions|action items|tasks|todos|follow-ups|followups)'
 const DONE = '(done|finished|complete|completed|closed)'
 const OWNER = '({person}|myself|nobody)'
-export const WHY = '[(,|.|;|-|–|—|because|since) {text}]'
+const WHY = '[(,|.|;|-|–|—|because|since) {text}]'
 const ADD = '(add|create|log|record|make) [a|an|one|another] [new] (action [item]|todo|follow-up|task)'
 const TO_INCIDENT = '(to|for|on|under) ((incident [#]|#) {number}|{incident})'
 const FROM_REVIEWS = '[from [the|our] (incidents|reviews|postmortems|outages)]'
@@ -24,9 +34,7 @@ const orPolitely = (...orders: readonly string[]): string[] => [
   `((can|could) we [please]|let's) (${orders.join('|')}) [?]`,
 ]
 
-const changing = changingBy(actionNamed)
-
-export const ACTION_FORMS: readonly PlainForm[] = [
+export const ACTION_FORMS = formsAfter(AFTER, [
   {
     does: 'Adds an action to the incident that you name',
     templates: [
@@ -34,7 +42,6 @@ export const ACTION_FORMS: readonly PlainForm[] = [
       `(action|todo) ${TO_INCIDENT} : {text}`,
     ],
     examples: ['add an action to #1: rotate the keys'],
-    after: AFTER,
     read: ({ person: owner, number, incident = number, text }) =>
       sloCall('note', { kind: 'action', text, owner, incident }),
   },
@@ -42,7 +49,6 @@ export const ACTION_FORMS: readonly PlainForm[] = [
     does: 'Adds an action',
     templates: [`${ADD} [for {person}] (to|:|,|-) {text}`],
     examples: ['add an action for Mia to rotate the keys'],
-    after: AFTER,
     read: ({ person: owner, text = '' }) =>
       ['the', 'this', 'that', 'incident'].includes(words(text)[0] ?? '') || text.startsWith('#')
         ? undefined
@@ -56,7 +62,6 @@ export const ACTION_FORMS: readonly PlainForm[] = [
       `(tick|check|cross) {task} off ${WHY}`,
     ),
     examples: ['close the canary action'],
-    after: AFTER,
     read: changing('order', done),
   },
   {
@@ -69,14 +74,12 @@ export const ACTION_FORMS: readonly PlainForm[] = [
       '{task} [:|-] done',
     ],
     examples: ['the canary stage is done'],
-    after: AFTER,
     read: changing('hint', doneIfStated),
   },
   {
     does: 'Closes the one that was just listed',
     templates: [`(that's|it's|thats) [now|all|already] ${DONE} [now|already]`],
     examples: ["that's done"],
-    after: AFTER,
     read: (_, message, scene) => changing('hint', done)({ task: 'that' }, message, scene),
   },
   {
@@ -95,7 +98,6 @@ export const ACTION_FORMS: readonly PlainForm[] = [
       'assign {person} to {task}',
     ),
     examples: ['give the canary action to Ana'],
-    after: AFTER,
     read: changing('order', assigned),
   },
   {
@@ -108,40 +110,34 @@ export const ACTION_FORMS: readonly PlainForm[] = [
       'move {task} to {person}',
     ],
     examples: ["I'll take the canary action"],
-    after: AFTER,
-    read(filled, message, readerContext) {
-      const { person = '' } = filled
+    read(slots, message, scene) {
+      const { person = '' } = slots
       // "Give me the canary action" may only ask to see it.
       const isNobody = ['me', 'we', 'who', 'they', 'someone', 'somebody', 'nobody'].includes(person.toLowerCase())
       const isValue = message.values.some(({ kind, text }) => kind !== 'number' && text === person)
-      return isNobody || isValue ? undefined : changing('hint', assignedIfPerson)(filled, message, readerContext)
+      return isNobody || isValue ? undefined : changing('hint', assignedIfPerson)(slots, message, scene)
     },
   },
   {
     does: 'Does that for a name in lower case',
     templates: ['(assign|reassign|give) {task} to {name}'],
     examples: ['assign canary to priya'],
-    after: AFTER,
-    read: ({ name: person = '', ...filled }, message, readerContext) =>
-      isName(person, knownWords(readerContext))
-        ? changing('order', assigned)({ ...filled, person }, message, readerContext)
-        : undefined,
+    read: ({ name: person = '', ...slots }, message, scene) =>
+      isName(person, knownWords(scene)) ? changing('order', assigned)({ ...slots, person }, message, scene) : undefined,
   },
   {
     does: 'Does that after a reason, with a Yes',
     templates: ['{term} (,|.|;) [so] [please] (give|hand|assign|reassign) {task} [over] to ({person}|{name})'],
     examples: ["Mia's out, give the canary one to Ana"],
-    after: AFTER,
-    read({ name, person = name, task = '' }, message, readerContext) {
-      const change = changing('order', (filled) => ({ ...assigned(filled, message), unsure: 'yes' }))
-      return change({ task, ...(person && { person }) }, message, readerContext)
+    read({ name, person = name, task = '' }, message, scene) {
+      const change = changing('order', (slots) => ({ ...assigned(slots, message), unsure: 'yes' }))
+      return change({ task, ...(person && { person }) }, message, scene)
     },
   },
   {
     does: 'Takes its owner away',
     templates: ['unassign {task}'],
     examples: ['unassign the canary action'],
-    after: AFTER,
     read: changing('order', () => ({ owner: 'nobody' })),
   },
   {
@@ -153,7 +149,6 @@ export const ACTION_FORMS: readonly PlainForm[] = [
       'make {task} due [on|by] {due}',
     ),
     examples: ['postpone the canary action by a week'],
-    after: AFTER,
     read: changing('order', postponed),
   },
   {
@@ -165,7 +160,6 @@ export const ACTION_FORMS: readonly PlainForm[] = [
       '{task} is [now] due [on|by] {due} [now|instead]',
     ],
     examples: ['push the canary action to 3 Dec'],
-    after: AFTER,
     read: changing('hint', postponed),
   },
   {
@@ -185,7 +179,7 @@ export const ACTION_FORMS: readonly PlainForm[] = [
     ),
     examples: ['push it to 3 Dec'],
     after: OWN,
-    read: (filled, _, scene) => changeOwnAction(postponed(filled), scene),
+    read: (slots, _, scene) => changeOwnAction(postponed(slots), scene),
   },
   {
     does: 'Moves it to another incident',
@@ -198,9 +192,10 @@ export const ACTION_FORMS: readonly PlainForm[] = [
     does: 'Sets its ticket',
     templates: ['link {task} to {term}'],
     examples: ['link the canary action to OPS-412'],
-    after: AFTER,
-    read: (filled, ...rest) =>
-      isTicket(filled.term ?? '') ? changing('order', ({ term }) => ({ ticket: term }))(filled, ...rest) : undefined,
+    read(slots, message, scene) {
+      const setTicket = changing('order', ({ term }) => ({ ticket: term }))
+      return isTicket(slots.term ?? '') ? setTicket(slots, message, scene) : undefined
+    },
   },
   {
     does: 'Says how an action stands',
@@ -217,7 +212,6 @@ export const ACTION_FORMS: readonly PlainForm[] = [
       '(did|has|have) (we|anyone|{person}) (finish|finished|close|closed|do|done) {task} [yet] [?]',
     ],
     examples: ['who owns the canary action?'],
-    after: AFTER,
     async read({ task = '' }, _, scene) {
       const named = await actionNamed(task, 'hint', scene)
       return named && sloCall('actions', { about: await wordsOfAction(named.line, scene) })
@@ -240,7 +234,6 @@ export const ACTION_FORMS: readonly PlainForm[] = [
     does: 'Lists them outside a review, if there are any',
     templates: ["(what (is|'s)|whats|[is] anything) [still] (open|outstanding|left to do) [?]"],
     examples: ["what's open?"],
-    after: AFTER,
     read: (_, __, { slos, review }) => (slos.length > 0 || review ? sloCall('actions') : undefined),
   },
   {
@@ -252,7 +245,6 @@ export const ACTION_FORMS: readonly PlainForm[] = [
       `do I [still] have any [open] ${ACTIONS} [?]`,
     ],
     examples: ['my actions'],
-    after: AFTER,
     read: () => sloCall('my-actions'),
   },
   {
@@ -266,7 +258,6 @@ export const ACTION_FORMS: readonly PlainForm[] = [
       `[what are|show [me]|list] {task} [open] ${ACTIONS} [?]`,
     ],
     examples: ["what's on Mia's plate?"],
-    after: AFTER,
     async read({ term, task = '' }, _, scene) {
       const owner = (term ?? task).replace(/['’]s$/, '')
       return owner !== task && (await hasActions(owner, scene)) ? sloCall('actions', { owner }) : undefined
@@ -278,7 +269,6 @@ export const ACTION_FORMS: readonly PlainForm[] = [
       `(what ('s|is)|[is] anything|[what|which|any|show [me]|list] [the] ${ACTIONS} [are]) due [by|before|until|on|in] {due} [?]`,
     ],
     examples: ["what's due by the end of next week?"],
-    after: AFTER,
     read: ({ due }, { text }) => sloCall('actions', { due: words(text).includes('before') ? `before ${due}` : due }),
   },
   {
@@ -289,7 +279,6 @@ export const ACTION_FORMS: readonly PlainForm[] = [
       `[show [me]|list|any] [the|all] (unassigned|unowned) ${ACTIONS} [?]`,
     ],
     examples: ['which actions have no owner?'],
-    after: AFTER,
     read: () => sloCall('actions', { owner: 'nobody' }),
   },
-]
+])

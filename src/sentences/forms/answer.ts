@@ -1,54 +1,105 @@
-// Answers a sentence of docs/reference/sentences.md, which is as exact as a command.
+// Answers the plain forms: the sentences of docs/reference/sentences.md, which are as exact as a command.
+//
+// "Close the canary action" matches the template "close {task}", whose form makes the call `/slo change-action` of it.
 
 import { withArguments } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import { type Candidate, orQuestionBack } from '../../core/grammar/candidate.ts'
+import type { Message } from '../../core/message.ts'
 import { answerCall } from '../../core/run/answer.ts'
 import type { Answered, AnswerTurn } from '../../core/run/turn.ts'
 import { hasAnyOf } from '../../lib/format/phrases.ts'
+import { cachePerObject } from '../../lib/runtime/recent.ts'
 import { words } from '../../lib/search/words.ts'
 import { pointerIn } from '../../values/pointer.ts'
 import { isOfService } from '../../values/slo-names.ts'
-import { type OpenMessage, openMessage } from '../message.ts'
-import { withNotes } from '../notes.ts'
-import { withOnlyBudget } from '../only-budget.ts'
-import { matchForms } from './form.ts'
-import { PLAIN_FORMS } from './table.ts'
+import { LONGEST_SENTENCE } from '../analyse.ts'
+import { type OpenMessage, openMessage, type Scene } from '../message.ts'
+import { withNotes, withOnlyBudget } from '../yes-or-no/answer.ts'
+import { ACTION_FORMS } from './action-list.ts'
+import { BUDGET_FORMS } from './budget.ts'
+import { CHANNEL_FORMS } from './channel.ts'
+import { DECISION_FORMS } from './decisions.ts'
+import { DOCUMENT_FORMS } from './documents.ts'
+import { FIRST_STEP_FORMS } from './first-steps.ts'
+import type { PlainForm } from './form.ts'
+import { HISTORY_FORMS } from './history.ts'
+import { LEARNING_FORMS } from './learning.ts'
+import { LEDGER_FORMS } from './ledger.ts'
+import { QUESTION_FORMS } from './questions.ts'
+import { RECORD_FORMS } from './record.ts'
+import { REVIEW_FORMS } from './review.ts'
+import { AFTER_WHAT_IF_FORMS, SUM_FORMS } from './sums.ts'
+import { matchWhole } from './templates/template.ts'
+import { UNSUPPORTED_FORMS } from './unsupported.ts'
+
+/** In the order in which they're tried. `npm run docs` lists them in the manual, and a test says each of their examples. */
+export const PLAIN_FORMS: readonly PlainForm[] = [
+  ...AFTER_WHAT_IF_FORMS,
+  ...DECISION_FORMS,
+  ...RECORD_FORMS,
+  ...LEDGER_FORMS,
+  ...REVIEW_FORMS,
+  ...QUESTION_FORMS,
+  ...HISTORY_FORMS,
+  ...ACTION_FORMS,
+  ...DOCUMENT_FORMS,
+  ...BUDGET_FORMS,
+  ...SUM_FORMS,
+  ...CHANNEL_FORMS,
+  ...FIRST_STEP_FORMS,
+  ...LEARNING_FORMS,
+  ...UNSUPPORTED_FORMS,
+]
 
 /** Adds the message to a reading of it, with what the reply has to say about that reading. */
-export const finished = (read: Candidate, { message, scene }: OpenMessage): Candidate =>
-  withNotes({ ...read, message }, message, scene.context)
+export const finished = (candidate: Candidate, { message, scene }: OpenMessage): Candidate =>
+  withNotes({ ...candidate, message }, message, scene.context)
 
 const namesOutage = hasAnyOf('outage, incident, the start, the end')
 
 /** After "the status page is down too", "it's back" may be about that. Such a change asks before it touches a logged incident. */
-function markedIfUnsure(read: Candidate, { message, scene }: OpenMessage): Candidate {
-  const { call } = read
+function markedIfUnsure(candidate: Candidate, { message, scene }: OpenMessage): Candidate {
+  const { call } = candidate
   const { names, text } = message
-  const changesOutage = call.command === 'slo' && ['edit', 'end'].includes(call.form) && !read.ask
-  if (!changesOutage || scene.thread.isOnOutage) return read
+  const changesOutage = call.command === 'slo' && ['edit', 'end'].includes(call.form) && !candidate.ask
+  if (!changesOutage || scene.thread.isOnOutage) return candidate
   const namesService = words(text).some((word) => scene.slos.some((slo) => isOfService(slo, word)))
   const isNamed = names.length > 0 || namesService || namesOutage(text) || pointerIn(text).incident !== undefined
-  return isNamed ? read : { ...read, call: withArguments(call, { unsure: 'yes' }) }
+  return isNamed ? candidate : { ...candidate, call: withArguments(call, { unsure: 'yes' }) }
 }
 
+const asOneTemplate = cachePerObject((templates: readonly string[]) => templates.join('|'))
+
+/** Of the forms that match the whole message, the first one that has a reading. */
+async function matchForms(message: Message, scene: Scene): Promise<Candidate | undefined> {
+  if (message.text.length > LONGEST_SENTENCE) return undefined
+  for (const { templates, read } of PLAIN_FORMS) {
+    const slots = matchWhole(asOneTemplate(templates), message, scene)
+    const reading = slots && (await read(slots, message, scene))
+    if (reading) return 'call' in reading ? reading : { call: reading }
+  }
+  return undefined
+}
+
+/** A form may name a person, so the message is first tried with its mentions. */
 export async function readForm(opened: OpenMessage): Promise<Candidate | undefined> {
   const { message, withMentions, scene } = opened
-  const named = withMentions === message ? undefined : await matchForms(PLAIN_FORMS, withMentions, scene)
-  const read = named ?? (await matchForms(PLAIN_FORMS, message, scene))
-  return read && finished(markedIfUnsure(read, opened), opened)
+  const withPerson = withMentions === message ? undefined : await matchForms(withMentions, scene)
+  const candidate = withPerson ?? (await matchForms(message, scene))
+  return candidate && finished(markedIfUnsure(candidate, opened), opened)
 }
 
 /** Whether the text is a plain form that reports an outage, such as "checkout is down". */
 export async function isPlainReport(text: string, context: Context): Promise<boolean> {
-  const read = await orQuestionBack(async () => readForm(await openMessage(text, context)))
-  return read?.call.command === 'slo' && ['log', 'tell'].includes(read.call.form)
+  const candidate = await orQuestionBack(async () => readForm(await openMessage(text, context)))
+  return candidate?.call.command === 'slo' && ['log', 'tell'].includes(candidate.call.form)
 }
 
 /** Undefined if the text is none of the plain forms. */
 export async function answerForm(text: string, turn: AnswerTurn): Promise<Answered | undefined> {
-  const read = await orQuestionBack(async () => readForm(await openMessage(text, turn.context)))
-  return read && answerCall(withOnlyBudget(read, text, turn.context), turn)
+  const candidate = await orQuestionBack(async () => readForm(await openMessage(text, turn.context)))
+  return candidate && answerCall(withOnlyBudget(candidate, text, turn.context), turn)
 }
 
 /** Nobody may answer "Which SLO?", so such a report still has to be kept without one. */

@@ -1,13 +1,12 @@
 // The plain forms for looking around the saved SLOs: which there are, what spent a budget, its chart, and the policy.
 
-import { askToConfirm } from '../../core/ask-first.ts'
 import { homeCall, sloCall } from '../../core/call.ts'
-import { type Candidate, questionCandidate } from '../../core/grammar/candidate.ts'
+import type { Candidate } from '../../core/grammar/candidate.ts'
 import { words } from '../../lib/search/words.ts'
 import { findName } from '../../values/slo-names.ts'
 import type { Scene } from '../message.ts'
 import { isReview, sloOf } from '../thread.ts'
-import { LOGGED, type PlainForm, SAVED } from './form.ts'
+import { afterYes, formsAfter, LOGGED, SAVED } from './form.ts'
 
 const BUDGET = '([the|our] [{service}] [error] budget [<on>]|{service}|it|that)'
 
@@ -19,20 +18,18 @@ function budgetInFull(service: string | undefined, scene: Scene): Candidate | un
     : undefined
 }
 
-export const BUDGET_FORMS: readonly PlainForm[] = [
+export const BUDGET_FORMS = formsAfter(SAVED, [
   {
     does: 'Renames an SLO, after a Yes',
     templates: ['rename [the] {service} [slo] (to|as) {name}'],
     examples: ['rename checkout to payments'],
-    after: SAVED,
     read: ({ service: name, name: to }) =>
-      questionCandidate(askToConfirm(`Should I rename ${name} to ${to}?`, sloCall('rename', { name, to }))),
+      afterYes(`Should I rename ${name} to ${to}?`, sloCall('rename', { name, to })),
   },
   {
     does: 'Lists the budgets',
     templates: ['status [?]', '(which|what) (services|SLOs) <exist> [?]', '<show> (services|SLOs|budgets)'],
     examples: ['what services are there?'],
-    after: SAVED,
     read: (_, __, { slos, thread }) => (slos[0] && !isReview(thread) ? sloCall('show') : undefined),
   },
   {
@@ -68,7 +65,6 @@ export const BUDGET_FORMS: readonly PlainForm[] = [
     does: 'Says whether the policy allows a deploy',
     templates: ['(are we|is {service}) [still] (within|inside) [the|our] [[error] budget] policy [?]'],
     examples: ['are we within policy?'],
-    after: SAVED,
     read: ({ service }, _, { slos }) => (slos[0] ? sloCall('deploy', { name: service }) : undefined),
   },
   {
@@ -78,7 +74,6 @@ export const BUDGET_FORMS: readonly PlainForm[] = [
       "what ('s|is) (the|our) policy [?]",
     ],
     examples: ['what does the policy say?'],
-    after: SAVED,
     read: (_, __, { slos, thread }) => (slos[0] && !thread.document ? sloCall('policy') : undefined),
   },
-]
+])

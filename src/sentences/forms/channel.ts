@@ -1,20 +1,29 @@
-// The plain forms for the quiz, a team's terms and a person's time zone.
+// The plain forms for a channel's settings: the quiz, the team's terms, the weekly post, and a person's time zone.
 
-import { askToConfirm } from '../../core/ask-first.ts'
-import { type Call, homeCall, quizCall } from '../../core/call.ts'
+import { type Call, conceptCall, homeCall, quizCall, sloCall } from '../../core/call.ts'
 import type { ReaderContext } from '../../core/context.ts'
 import type { Candidate } from '../../core/grammar/candidate.ts'
+import { takeSpots } from '../../core/grammar/take-values.ts'
 import type { Message } from '../../core/message.ts'
+import { optional } from '../../core/option.ts'
+import { nameKey } from '../../features/concepts/content/entry.ts'
+import { OUR_TERMS, parseDefinition, refuseSeveralDefinitions } from '../../features/concepts/team/definitions.ts'
+import { EXAMPLE } from '../../features/concepts/team/subcommands.ts'
 import { whyCall } from '../../features/quiz/commands/why.ts'
 import { topicNamed } from '../../features/quiz/focus.ts'
-import { readDate } from '../../values/dates.ts'
+import { oneLine } from '../../lib/format/text.ts'
+import { Refusal } from '../../lib/refusal.ts'
+import { words } from '../../lib/search/words.ts'
+import { zoneBeside } from '../../values/asker-zone.ts'
+import { limitIn, readDate } from '../../values/dates.ts'
 import { todayOf } from '../../values/day.ts'
 import { dateIn } from '../../values/messages.ts'
+import { days, readDays, timeOfDay } from '../../values/schedule.ts'
 import { isAwayFromQuiz } from '../thread.ts'
-import type { PlainForm } from './form.ts'
-import { proposeTerm } from './team-terms.ts'
+import { afterYes, type PlainForm } from './form.ts'
 
 const DAILY = '/quiz daily 09:00'
+
 const quizOrder = (does: string, template: string, example: string, read: PlainForm['read']): PlainForm => ({
   does,
   templates: [template],
@@ -32,17 +41,17 @@ function whichQuestion({ text }: Message): 'daily' | 'closed' | 'latest' {
 }
 
 /** "No more Raft questions" names one term, and its whole topic would go. That's worth a question. */
-export function withoutTopic(name: string, { context: { library } }: ReaderContext): Candidate {
+function withoutTopic(name: string, { context: { library } }: ReaderContext): Candidate {
   const topic = library.topic(topicNamed(name, library) ?? '')
   const call = quizCall('leave-out', { topics: topic?.id })
-  const found = library.look(name)
-  if (found.type !== 'entry' || found.entry.type === 'topic' || found.entry.title === topic?.title) return { call }
-  const question = `I can only leave out whole topics. Should I leave out ${topic?.title}, which has ${found.entry.title} in it?`
-  return { call, ask: askToConfirm(question, call) }
+  const lookup = library.look(name)
+  if (lookup.type !== 'entry' || lookup.entry.type === 'topic' || lookup.entry.title === topic?.title) return { call }
+  const question = `I can only leave out whole topics. Should I leave out ${topic?.title}, which has ${lookup.entry.title} in it?`
+  return afterYes(question, call)
 }
 
-function termCall(text: string, message: Message, readerContext: ReaderContext, form: string): Call | undefined {
-  const calls = [message.text, text].map((each) => proposeTerm({ ...message, text: each }, readerContext)?.call)
+function termCall(text: string, message: Message, scene: ReaderContext, form: string): Call | undefined {
+  const calls = [message.text, text].map((each) => proposeTerm({ ...message, text: each }, scene)?.call)
   return calls.findLast((call) => call?.form === form)
 }
 
@@ -85,7 +94,7 @@ export const CHANNEL_FORMS: readonly PlainForm[] = [
     ],
     examples: ['no more CAP questions in the quiz', 'drop security from the quiz'],
     after: DAILY,
-    read: ({ topic = '' }, _, readerContext) => withoutTopic(topic, readerContext),
+    read: ({ topic = '' }, _, scene) => withoutTopic(topic, scene),
   },
   {
     does: 'Explains the answer to a quiz question',
@@ -96,8 +105,8 @@ export const CHANNEL_FORMS: readonly PlainForm[] = [
     ],
     examples: ['why not B?', "what was yesterday's answer?"],
     after: DAILY,
-    read: ({ letter }, message, readerContext) =>
-      letter || meansQuiz(message, readerContext) ? whyCall(whichQuestion(message), letter?.toLowerCase()) : undefined,
+    read: ({ letter }, message, scene) =>
+      letter || meansQuiz(message, scene) ? whyCall(whichQuestion(message), letter?.toLowerCase()) : undefined,
   },
   {
     does: 'Offers to report a quiz question',
@@ -106,22 +115,22 @@ export const CHANNEL_FORMS: readonly PlainForm[] = [
     ],
     examples: ['that question was unfair'],
     after: DAILY,
-    read: (_, message, readerContext) =>
-      meansQuiz(message, readerContext) ? quizCall('complain', { which: whichQuestion(message) }) : undefined,
+    read: (_, message, scene) =>
+      meansQuiz(message, scene) ? quizCall('complain', { which: whichQuestion(message) }) : undefined,
   },
   {
     does: "Saves a team's term",
     templates: ['[remember [that|:]] {term} (means|also means|stands for|is short for) [:] {text}'],
     examples: ['FOO means our order service'],
-    read: ({ term = '' }, message, readerContext) =>
-      termCall(message.text.slice(message.text.indexOf(term)), message, readerContext, 'term-save'),
+    read: ({ term = '' }, message, scene) =>
+      termCall(message.text.slice(message.text.indexOf(term)), message, scene, 'term-save'),
   },
   {
     does: 'Removes it',
     templates: ['forget {term}'],
     examples: ['forget FOO'],
     after: 'FOO means our order service',
-    read: ({ term }, message, readerContext) => termCall(`forget ${term}`, message, readerContext, 'term-remove'),
+    read: ({ term }, message, scene) => termCall(`forget ${term}`, message, scene, 'term-remove'),
   },
   {
     does: 'Sets your time zone',
@@ -130,3 +139,67 @@ export const CHANNEL_FORMS: readonly PlainForm[] = [
     read: ({ term: zone }) => homeCall('zone', { zone }),
   },
 ]
+
+const FORGET =
+  /^(?:please )?(?:forget|remove|delete) (the (?:term|word|definition of) |what )?(.{1,60}?)(?: means)?[.!]?$/i
+
+const ASKS_MEANING = /^(?:what|whats|who|define|explain)\b/i
+
+/** The call for plain words that define, list or remove a team's own terms, such as "FOO means our order service". */
+export function proposeTerm(
+  { text: said, hasGaps, isCommand }: Message,
+  { context: { library }, slos }: ReaderContext,
+): Candidate | undefined {
+  const line = oneLine(said)
+  refuseSeveralDefinitions(said, library)
+  const definition = parseDefinition(line, library)
+  if (definition?.isSure && hasGaps)
+    throw new Refusal(
+      'not-plain-text',
+      `I haven't saved ${definition.name}, because I can't keep mentions in a term. Say it again with the names written out.`,
+      EXAMPLE,
+    )
+  if (definition?.isSure && !isCommand)
+    return { call: conceptCall('term-save', { name: definition.name, meaning: definition.meaning }) }
+  if (definition) return { call: conceptCall('term-offer', { name: definition.name, meaning: definition.meaning }) }
+  if (OUR_TERMS.test(line)) return { call: conceptCall('term-list', {}) }
+  // A name alone is left to the other readers, so that a term called "help" or "undo" takes no command away.
+  if (ASKS_MEANING.test(line) && library.teamTerm(line)) return { call: conceptCall('show', { term: line }) }
+  const [, saysTerm, name] = FORGET.exec(line) ?? []
+  const row = name === undefined ? undefined : library.teamTerm(name)
+  if (!row) return undefined
+  // "Forget checkout" means the SLO if there is one of that name too.
+  const isSlo = !saysTerm && slos.some((slo) => nameKey(slo.name) === row.key)
+  return isSlo ? undefined : { call: conceptCall('term-remove', { name: row.title }) }
+}
+
+const WEEKLY_VALUES = { days: optional(days, ''), time: optional(timeOfDay, ''), zone: optional(zoneBeside, '') }
+
+/** "Monthly" or "every month" makes it the monthly report, unless the weekly post is named too. */
+export function isMonthly(text: string): boolean {
+  const tokens = words(text)
+  return (
+    !tokens.includes('weekly') &&
+    tokens.some(
+      (word, at) => word === 'monthly' || (word === 'month' && ['every', 'each'].includes(tokens[at - 1] ?? '')),
+    )
+  )
+}
+
+/** The schedule or the state that a sentence gives the weekly post or the monthly report. Without either, the call only shows it. */
+export function weeklyCall({ text }: Message): Call {
+  const isStopped = /\b(?:stop|off|no more|cancel|disable)\b/i.test(text)
+  const state = /\b(?:pause|resume)\b/i.exec(text)?.[0] ?? (isStopped ? 'off' : undefined)
+  const { raw, left: unread } = takeSpots(WEEKLY_VALUES, text, 'sentence')
+  if (isMonthly(text) && !words(raw.days ?? '').some((word) => readDays(word))) {
+    // The monthly report has no choice of day or time, and no pause. Its status says what can be done.
+    const isPlain = !/\d/.test(text) && !limitIn(unread) && !raw.time && !raw.zone
+    const turn = state ?? 'on'
+    return sloCall('monthly', { turn: isPlain && ['on', 'off'].includes(turn) ? turn : undefined })
+  }
+  if (!state && !raw.days) return sloCall('weekly', { when: '' })
+  // What limits the schedule goes along, so that the option refuses it by name.
+  const limit = limitIn(state?.toLowerCase() === 'pause' ? text : unread)
+  const parts = state ? [state, limit] : [raw.days, raw.time, raw.zone, limit]
+  return sloCall('weekly', { when: parts.filter(Boolean).join(' ').replaceAll(';', ' ') })
+}

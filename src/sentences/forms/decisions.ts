@@ -1,6 +1,5 @@
 // The plain forms for freezes, a policy's minimum and approvers. They close gates or bind other teams, so each change waits for a Yes.
 
-import { askToConfirm } from '../../core/ask-first.ts'
 import { type Call, sloCall, withArguments } from '../../core/call.ts'
 import type { ReaderContext } from '../../core/context.ts'
 import { toSavedNames } from '../../core/grammar/saved-names.ts'
@@ -14,7 +13,7 @@ import { UNSAID } from '../../values/kind.ts'
 import { valuesIn } from '../../values/values.ts'
 import type { Scene } from '../message.ts'
 import { isPresent, tellsOfTrouble } from '../trouble/trouble.ts'
-import { type PlainForm, SAVED } from './form.ts'
+import { afterYes, formsAfter, SAVED } from './form.ts'
 
 const DEPLOYS = '[all|the|our] [{service}|{whose}] (deploys|deployments|releases)'
 const STOP = "[let's] (freeze|block|hold|lock|pause|suspend|stop|halt)"
@@ -32,10 +31,9 @@ function freezeCall(name: string | undefined, text: string, { slos, clock }: Rea
   if (reportsOutage(text)) return undefined
   const saved = toSavedNames(slos.map((slo) => slo.name))
   const call = unlessRefused(() => readFreeze({ text, given: name ? { name } : {}, isTail: false, saved, clock }))
-  const hasTime = call?.raw.from ?? call?.raw.until
-  return hasTime && hasTime !== OFF
-    ? withArguments(call as Call, { name: name ?? call?.raw.name, unsure: 'yes' })
-    : undefined
+  const time = call?.raw.from ?? call?.raw.until
+  if (!call || !time || time === OFF) return undefined
+  return withArguments(call, { name: name ?? call.raw.name, unsure: 'yes' })
 }
 
 /** Undefined unless a freeze fits, since the question is then about the budget or the term. */
@@ -46,7 +44,7 @@ async function listingCall(name: string | undefined, fits: typeof isInForce, sce
   return freezes.some((each) => fits(each, reader.now)) ? sloCall('freeze', { name }) : undefined
 }
 
-export const DECISION_FORMS: readonly PlainForm[] = [
+export const DECISION_FORMS = formsAfter(SAVED, [
   {
     does: "Offers a policy's minimum",
     templates: [
@@ -54,11 +52,9 @@ export const DECISION_FORMS: readonly PlainForm[] = [
       "(change|set|lower|raise|move) [the|our] (freeze|deploy|policy|policy's) (threshold|minimum) to {share} [left] [?]",
     ],
     examples: ['block deploys below 25%', 'set the freeze threshold to 10%'],
-    after: SAVED,
     read({ share }) {
-      const call = sloCall('policy', { min: share })
       const question = `Should I say no to a deploy if less than ${share} of a budget is left? That's for all of this channel's SLOs.`
-      return { call, ask: askToConfirm(question, call) }
+      return afterYes(question, sloCall('policy', { min: share }))
     },
   },
   {
@@ -89,14 +85,12 @@ export const DECISION_FORMS: readonly PlainForm[] = [
       `([we have|there's|there is|we're in|we are in|start] a|[we have]) ${FREEZE} {text}`,
     ],
     examples: ['freeze deploys until Monday', 'we have a code freeze on checkout until 15 Jan'],
-    after: SAVED,
-    read: ({ service, whose, text = '' }, _, readerContext) => freezeCall(service ?? whose, text, readerContext),
+    read: ({ service, whose, text = '' }, _, scene) => freezeCall(service ?? whose, text, scene),
   },
   {
     does: 'Offers a freeze without an end',
     templates: [`${STOP} ${DEPLOYS} [now|until further notice]`],
     examples: ['freeze deploys'],
-    after: SAVED,
     read: ({ service, whose }) => sloCall('freeze', { name: service ?? whose, from: 'now', unsure: 'yes' }),
   },
   {
@@ -118,7 +112,6 @@ export const DECISION_FORMS: readonly PlainForm[] = [
       '(set|set up|add|name|require) [the|an] (approver|approvers|approvals)',
     ],
     examples: ['only leads can exclude outages'],
-    after: SAVED,
     read: () => sloCall('policy', { approvers: UNSAID, teams: 'all' }),
   },
-]
+])

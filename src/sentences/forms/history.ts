@@ -1,7 +1,8 @@
-// The plain forms for questions across incidents.
+// The plain forms for questions across incidents, and for a budget or an uptime over other periods.
 
 import { sloCall, withArguments } from '../../core/call.ts'
 import { quoted } from '../../lib/refusal.ts'
+import { words } from '../../lib/search/words.ts'
 import { readPeriod } from '../../values/asked-period.ts'
 import type { Period } from '../../values/budget-period.ts'
 import { todayOf } from '../../values/day.ts'
@@ -10,16 +11,22 @@ import { periodIn } from '../../values/period.ts'
 import { periodBefore } from '../../values/period-before.ts'
 import { severityIn } from '../../values/severity.ts'
 import { spanIn } from '../../values/span-in-sentence.ts'
-import { LOGGED, type PlainForm } from './form.ts'
+import { sloOf } from '../thread.ts'
+import { formsAfter, LOGGED, type PlainForm } from './form.ts'
 import { figureAsked, incidentsCall } from './incident-filters.ts'
-import { PERIOD_FORMS } from './periods.ts'
+
+const ASKS = "[(what|how) (is|was|'s|would be|would|are)] [the|our] [{service}]"
+const UPTIME = '(uptime|availability) [be] [(of|for) {service}]'
+const BUDGET = `(${ASKS} [error] budget [be] [left]|(what's|what (is|was|would be)|how much [error] [budget] [is|was|would be]) left) [<on>]`
+const INCIDENT =
+  '(the (outage|incident|downtime|one) [on|of|from] {day}|the {day} (outage|incident)|(#|incident [#]) {number})'
 
 const SCOPE = '[<on>] [[in|for|over] [the] {period}]'
 
-const askedOfRecord: PlainForm['read'] = (_, message, readerContext) =>
-  readerContext.slos.length > 0 ? incidentsCall(message, readerContext) : undefined
+const askedOfRecord: PlainForm['read'] = (_, message, scene) =>
+  scene.slos.length > 0 ? incidentsCall(message, scene) : undefined
 
-export const HISTORY_FORMS: readonly PlainForm[] = [
+export const HISTORY_FORMS = formsAfter(LOGGED, [
   {
     does: 'Counts some of the incidents, or compares their times',
     templates: [
@@ -39,7 +46,6 @@ export const HISTORY_FORMS: readonly PlainForm[] = [
       'MTTR for SEV1 this year',
       'is our MTTR better than last month?',
     ],
-    after: LOGGED,
     read: askedOfRecord,
   },
   {
@@ -49,7 +55,6 @@ export const HISTORY_FORMS: readonly PlainForm[] = [
       '[have we had|were there] any (incidents|outages) (lately|recently) [?]',
     ],
     examples: ['how many incidents has checkout had?'],
-    after: LOGGED,
     read: askedOfRecord,
   },
   {
@@ -68,21 +73,18 @@ export const HISTORY_FORMS: readonly PlainForm[] = [
     does: "Lists a period's incidents",
     templates: ['is (this|that) the (first|second|third|fourth) (time|outage|incident) {period} [?]'],
     examples: ['is this the second time this month?'],
-    after: LOGGED,
     read: ({ period }, _, { thread }) => sloCall('incidents', { name: thread.subject?.slo, period }),
   },
   {
     does: 'Lists the incidents',
     templates: ['(list incidents|<show> reviews|(which|what) reviews <exist>) [?]'],
     examples: ['what reviews do we have?'],
-    after: LOGGED,
     read: () => sloCall('incidents', { period: 'all' }),
   },
   {
     does: "Adds up a period's downtime, in the review of a logged incident too",
     templates: ['how much downtime [did we have|have we had] [in] {period} [?]'],
     examples: ['how much downtime this month?'],
-    after: LOGGED,
     read: ({ period }, _, { thread: { subject } }) =>
       subject?.slo ? sloCall('incidents', { name: subject.slo, period }) : undefined,
   },
@@ -93,7 +95,6 @@ export const HISTORY_FORMS: readonly PlainForm[] = [
       '[show [me]|list|(are there|do we have) [any]|any] [the|our|all] <late> (actions|action items) [<on>] [?]',
     ],
     examples: ['which actions are overdue?'],
-    after: LOGGED,
     read: ({ service }) => sloCall('actions', { name: service, overdue: 'yes' }),
   },
   {
@@ -103,7 +104,6 @@ export const HISTORY_FORMS: readonly PlainForm[] = [
       "(what's|what is) [still] (open|outstanding|left to do) from (our|the) (postmortems|reviews|incidents) [?]",
     ],
     examples: ['what action items do we have?'],
-    after: LOGGED,
     read: () => sloCall('actions'),
   },
   {
@@ -114,7 +114,6 @@ export const HISTORY_FORMS: readonly PlainForm[] = [
       `(which|what) causes (came|keep coming) back ${SCOPE} [?]`,
     ],
     examples: ['write the reliability report for last month'],
-    after: LOGGED,
     read: ({ service, period }, { text }) =>
       sloCall('report', {
         name: service,
@@ -127,7 +126,6 @@ export const HISTORY_FORMS: readonly PlainForm[] = [
       '(export|download) [the|a|our] [{period}] [reliability|SLO] report [(for|of) {period}] [(as|to) [a|an] {name} [file]] [?]',
     ],
     examples: ['export the October report'],
-    after: LOGGED,
     read: ({ period, name: format = 'markdown' }) => ({
       call: sloCall('report', { period }),
       readings: format.toLowerCase() === 'markdown' ? [] : [`I can only write it as Markdown, not ${quoted(format)}.`],
@@ -139,7 +137,6 @@ export const HISTORY_FORMS: readonly PlainForm[] = [
       '(<produce> [a|an|the] (summary|overview|recap) (of|for)|summarize|summarise|sum up|write up) {period} [<on>|for [the|our] {term}] [?]',
     ],
     examples: ['give me a summary of October for the board'],
-    after: LOGGED,
     read: ({ period }, { names }, { slos }) =>
       slos.length > 0 ? sloCall('report', { name: names[0], period }) : undefined,
   },
@@ -150,7 +147,6 @@ export const HISTORY_FORMS: readonly PlainForm[] = [
       '<produce> [the|our] {period} (in review|year in review|[reliability|SLO] report) [<on>] [?]',
     ],
     examples: ['give me our year in review', '2026 in review'],
-    after: LOGGED,
     read({ service, period }, _, { clock }) {
       // In January, people look back on the year that has just ended.
       const year = todayOf(clock).month === 1 ? 'last year' : 'this year'
@@ -163,7 +159,6 @@ export const HISTORY_FORMS: readonly PlainForm[] = [
       '(show [me]|open|<return>|what was|what happened in|tell me about) (incident|outage) [number|#] {number} [<on>] [?]',
     ],
     examples: ['show incident 1'],
-    after: LOGGED,
     read: ({ number, service }) => sloCall('review', { incident: number, name: service }),
   },
   {
@@ -173,14 +168,12 @@ export const HISTORY_FORMS: readonly PlainForm[] = [
       'what did we (promise|agree|decide|commit) [to [do]|on] after the {term} (incident|outage) [?]',
     ],
     examples: ['find the incident called Kestrel rollout', 'what did we promise after the DNS outage?'],
-    after: LOGGED,
     read: ({ term = '' }) => (term.split(' ').every(isCommonWord) ? undefined : sloCall('similar', { text: term })),
   },
   {
     does: 'Lists the incidents of all time that mention something',
     templates: ['(which|what) (incidents|outages) (involved|involve|mentioned|mention) {term} [?]'],
     examples: ['which incidents involved the mailer?'],
-    after: LOGGED,
     read: askedOfRecord,
   },
   {
@@ -199,22 +192,20 @@ export const HISTORY_FORMS: readonly PlainForm[] = [
     does: 'Compares a period with the one before it',
     templates: ['(was|is) {period} (worse|better) than {term} [?]'],
     examples: ['is this month worse than last month?'],
-    after: LOGGED,
     async read({ period = '', term = '' }, _, { slos, context, clock: { zone } }) {
       const other = periodIn(term)
       if (!slos[0] || other?.from !== 0 || other.to !== term.length) return undefined
       const [first, second] = await Promise.all([readPeriod(period, context, zone), readPeriod(term, context, zone)])
       const follows = (later: Period, earlier: Period): boolean =>
         later.from === earlier.to && periodBefore(later, zone).from === earlier.from
-      const later = follows(first, second) ? period : follows(second, first) && term
-      return later ? sloCall('incidents', { period: later, compare: 'yes' }) : undefined
+      if (follows(first, second)) return sloCall('incidents', { period, compare: 'yes' })
+      return follows(second, first) ? sloCall('incidents', { period: term, compare: 'yes' }) : undefined
     },
   },
   {
     does: 'Lists all logged incidents with their severities',
     templates: ['<show> (incidents|outages|postmortems) (by|with [their]) (severity|severities) [?]'],
     examples: ['list all incidents with their severities'],
-    after: LOGGED,
     read: () => sloCall('incidents', { period: 'all' }),
   },
   {
@@ -224,14 +215,12 @@ export const HISTORY_FORMS: readonly PlainForm[] = [
       'how long ago was (the|our) last (incident|outage) [<on>] [?]',
     ],
     examples: ['how long since the last incident?'],
-    after: LOGGED,
     read: ({ service }) => sloCall('since-last', { name: service }),
   },
   {
     does: 'Names the last incident, also if it only has a postmortem',
     templates: ['(what|when|which) was (the|our) (last|latest|most recent) (incident|outage|postmortem) [?]'],
     examples: ['what was our last outage?'],
-    after: LOGGED,
     read: (_, __, { slos }) =>
       slos.length > 0 ? sloCall('incidents', { period: 'all', figure: 'latest' }) : sloCall('since-last'),
   },
@@ -242,8 +231,77 @@ export const HISTORY_FORMS: readonly PlainForm[] = [
       '(which|what|how many) postmortems [(do|did) we (have|write)] [in|of|from|for] [the] {period} [?]',
     ],
     examples: ['list the postmortems from last year'],
-    after: LOGGED,
     read: ({ period }) => sloCall('incidents', { period }),
   },
-  ...PERIOD_FORMS,
-]
+  {
+    does: 'Leaves incidents out of the uptime or the budget',
+    templates: [
+      `(${ASKS} ${UPTIME}|${BUDGET}) [[in|for|over] {period}] [,] (without|excluding|ignoring|not counting|except [for]|if we (ignore|exclude|leave out)) (${INCIDENT}|{day}|[the] {severity} [incidents]) [?]`,
+    ],
+    examples: ['what is our uptime without #1?', "what's left, not counting the outage today?"],
+    read({ service, period, day, number, severity }, _, scene) {
+      const slo = sloOf(service, scene)
+      return slo && sloCall('show', { ...slo, period, without: number ?? day ?? severity })
+    },
+  },
+  {
+    does: 'Gives them for a day, a range of days or several months',
+    templates: [
+      `(${ASKS} ${UPTIME}|${BUDGET}) [in|for|over|from|between] {span} [?]`,
+      `${ASKS} ${UPTIME} [on|for|since] {day} [?]`,
+    ],
+    examples: ['uptime from 2026-11-01 to 2026-11-10', 'what was our uptime in September and October?'],
+    read({ service, day }, { text }, scene) {
+      const tokens = words(text)
+      const period = day ? `${tokens.includes('since') ? 'since ' : ''}${day}` : spanIn(text)?.period
+      const figure = tokens.includes('uptime') || tokens.includes('availability') ? 'uptime' : undefined
+      const slo = sloOf(service, scene)
+      return slo && sloCall('show', { ...slo, period, figure })
+    },
+  },
+  {
+    does: 'Says how a period went',
+    templates: ['how did <we> do [in|over] [the] {period} [?]'],
+    examples: ['how did we do last month?'],
+    read: ({ service: name, period }, _, { slos }) => slos[0] && sloCall('show', { name, period }),
+  },
+  {
+    does: 'Says how much of the budget is there to spend today',
+    templates: [
+      '(how much downtime can we (have|afford|take)|how long can (we|{service}) be down) (today|tonight) [?]',
+    ],
+    examples: ['how much downtime can we have today?'],
+    read({ service }, _, scene) {
+      const slo = sloOf(service, scene)
+      return slo && !scene.thread.subject?.told[0] ? sloCall('show', slo) : undefined
+    },
+  },
+  {
+    does: 'Lists the budgets, the tightest first',
+    templates: [
+      '(which|what) (service|SLO|budget) (is (closest to (breaching|a breach|running out)|[the] most at risk)|has the least [error] [budget] left) [?]',
+    ],
+    examples: ['which service is closest to breaching?'],
+    read: (_, __, { slos }) => slos[0] && sloCall('show'),
+  },
+  {
+    does: 'Shows the budgets behind a verdict on a deploy',
+    templates: ['(why [not|is that]|how come) [?]'],
+    examples: ['why?'],
+    after: `${LOGGED} || /slo deploy`,
+    read: (_, __, { thread: { about, answered } }) =>
+      about?.form === 'deploy' && (answered === 'slos' || answered === 'error-budget')
+        ? sloCall('show', { name: about.raw.name })
+        : undefined,
+  },
+  {
+    does: 'Marks an incident as planned, by its day or its number',
+    templates: [
+      `mark ${INCIDENT} as (planned [maintenance|work]|maintenance)`,
+      `${INCIDENT} was (planned [maintenance|work]|maintenance)`,
+    ],
+    examples: ['mark the downtime today as maintenance'],
+    read: ({ day, number }, _, { slos, review }) =>
+      slos.length > 0 || review ? sloCall('edit', { incident: number ?? day, planned: 'yes' }) : undefined,
+  },
+])

@@ -2,7 +2,7 @@
 //
 // Whatever else narrows it is named in a question back, because the count of all incidents would be the answer to another question.
 
-import { type Call, type Raw, sloCall } from '../../core/call.ts'
+import { type Call, type Raw, sloCall, withArguments } from '../../core/call.ts'
 import type { ReaderContext } from '../../core/context.ts'
 import type { Message } from '../../core/message.ts'
 import { isStandout, lengthBoundIn } from '../../features/reports/filter-options.ts'
@@ -18,12 +18,22 @@ import { periodBefore } from '../../values/period-before.ts'
 import { NAME } from '../../values/slo-names.ts'
 import { COMPARES, splitPeriods } from '../../values/split-periods.ts'
 import { valuesIn } from '../../values/values.ts'
-import { overWholeRecord } from './whole-record.ts'
+
+/** These words point to the SLO's own window. */
+const OF_WINDOW = ['lately', 'recently', 'recent', 'window', 'period', 'budget']
+
+/** A question on history that names no period is about the whole record, while the typed command is about the SLO's window. */
+function overWholeRecord(call: Call, question: string): Call {
+  const { period, compare, figure } = call.raw
+  if (call.command !== 'slo' || call.form !== 'incidents' || period !== undefined || compare === 'yes') return call
+  const isOfWindow = figure !== 'latest' && words(question).some((word) => OF_WINDOW.includes(word))
+  return isOfWindow ? call : withArguments(call, { period: 'all' })
+}
 
 export const LEVEL = String.raw`(?:sev(?:erity)?[ -]?\d|p[0-5])(?:'?s)?(?![\d.%])`
 
 /** Each takes its words out of the sentence. The first group is the option's value. */
-const QUALIFIERS: readonly (readonly [option: string, said: RegExp, value?: string])[] = [
+const QUALIFIERS: readonly (readonly [option: string, pattern: RegExp, value?: string])[] = [
   [
     'missing',
     /\b(?:no|without|missing|lack(?:s|ing)?|(?:not|\w+n't) have|needs?) (?:an?y? )?(?:\w+ed |known )?((?:root )?cause|action|lesson|review|postmortem)(?: items?|s)?(?: learned| recorded)?\b/i,
@@ -78,14 +88,15 @@ async function comparedPeriod(
   )
 }
 
+/** Takes the filters out of a question. "SEV1s caused by DNS" gives the options `severity` and `about`, and the words that remain. */
 export function splitQualifiers(text: string): { readonly raw: Raw; readonly rest: string } {
   const raw: Record<string, string> = {}
   let rest = text
-  for (const [option, said, value] of QUALIFIERS) {
-    const found = option in raw ? null : said.exec(rest)
-    if (!found) continue
-    raw[option] = value ?? found[1] ?? ''
-    rest = rest.replace(found[0], ' ')
+  for (const [option, pattern, value] of QUALIFIERS) {
+    const match = option in raw ? null : pattern.exec(rest)
+    if (!match) continue
+    raw[option] = value ?? match[1] ?? ''
+    rest = rest.replace(match[0], ' ')
   }
   // "Over 5 minutes to detect" isn't the incident's length.
   const length = raw.figure ? undefined : lengthBoundIn(rest)?.words
@@ -129,16 +140,16 @@ const RUNNERS_UP = ['second', 'third', '2nd', '3rd', 'next']
 
 /** "The longest time without an incident" and "the second longest" aren't the longest incident. */
 function refuseOtherRanking(rest: string, { raw }: Call): void {
-  const said = rest.toLowerCase().split(/\W+/)
-  const at = said.findIndex(isStandout)
+  const tokens = rest.toLowerCase().split(/\W+/)
+  const at = tokens.findIndex(isStandout)
   if (at < 0) return
   const refusal = (message: string): Refusal =>
     new Refusal('bad-choice', message, '/slo incidents').offering([
       { label: 'List the incidents', call: sloCall('incidents', { ...raw, figure: undefined }) },
     ])
-  if (RUNNERS_UP.includes(said[at - 1] ?? ''))
-    throw refusal(`I can only pick the ${said[at]} incident, not the ones after it.`)
-  if (said.slice(at).some((word) => BETWEEN_INCIDENTS.includes(word)))
+  if (RUNNERS_UP.includes(tokens[at - 1] ?? ''))
+    throw refusal(`I can only pick the ${tokens[at]} incident, not the ones after it.`)
+  if (tokens.slice(at).some((word) => BETWEEN_INCIDENTS.includes(word)))
     throw refusal('I can only rank incidents, not the times between them.')
 }
 
@@ -150,8 +161,8 @@ function refuseUnknownFilter(rest: string, call: Call): void {
   const words = (SUBJECT.exec(withoutValues(rest))?.[0] ?? '').match(/\p{L}[\p{L}\d'-]*/gu) ?? []
   const isKnown = (word: string): boolean =>
     (isCommonWord(word) || ASKING.includes(word.toLowerCase())) && !NARROWS.test(word)
-  const left = [...words.filter((word) => !isKnown(word.replace(/'s$/, ''))), ...numbers].join(' ')
-  if (left === '') return
+  const filter = [...words.filter((word) => !isKnown(word.replace(/'s$/, ''))), ...numbers].join(' ')
+  if (filter === '') return
   const refusal = (why: string) =>
     new Refusal(
       'bad-choice',
@@ -160,11 +171,16 @@ function refuseUnknownFilter(rest: string, call: Call): void {
     )
   if (/\b(?:not|without|exc\w+|\w+n't)\b/i.test(rest)) throw refusal('leave some incidents out')
   const canSearch = !call.raw.about && numbers.length === 0
-  throw refusal(`pick incidents by ${quoted(left)}`).offering([
+  throw refusal(`pick incidents by ${quoted(filter)}`).offering([
     ...(canSearch
-      ? [{ label: `Search causes for ${quoted(left, 30)}`, call: sloCall('incidents', { ...call.raw, about: left }) }]
+      ? [
+          {
+            label: `Search causes for ${quoted(filter, 30)}`,
+            call: sloCall('incidents', { ...call.raw, about: filter }),
+          },
+        ]
       : []),
-    { label: `Count without ${quoted(left, 30)}`, call },
+    { label: `Count without ${quoted(filter, 30)}`, call },
   ])
 }
 
@@ -187,15 +203,15 @@ const FIGURE_WORDS = {
 }
 
 export function figureAsked(question: string): string | undefined {
-  const said = words(question).filter((word) => word !== NAME)
-  const isSaid = (phrase: string): boolean => ` ${said.join(' ')} `.includes(` ${phrase} `)
-  return said.find(isStandout) ?? Object.entries(FIGURE_WORDS).find(([, phrases]) => phrases.some(isSaid))?.[0]
+  const tokens = words(question).filter((word) => word !== NAME)
+  const isSaid = (phrase: string): boolean => ` ${tokens.join(' ')} `.includes(` ${phrase} `)
+  return tokens.find(isStandout) ?? Object.entries(FIGURE_WORDS).find(([, phrases]) => phrases.some(isSaid))?.[0]
 }
 
 /** The list of incidents that a question asks for. Throws a Refusal if it can't be narrowed as the question says. */
 export async function incidentsCall(
   { masked, names }: Message,
-  readerContext: ReaderContext,
+  scene: ReaderContext,
   known: Partial<Raw> = {},
 ): Promise<Call> {
   const { periods, rest: undated } = splitPeriods(masked)
@@ -213,7 +229,7 @@ export async function incidentsCall(
     ...(basePeriod && !known.period && { period: basePeriod }),
     // Nothing comes before the whole record.
     ...(compare && known.period === 'all' && { period: basePeriod }),
-    ...(other && { period: await comparedPeriod(basePeriod, other.period, readerContext) }),
+    ...(other && { period: await comparedPeriod(basePeriod, other.period, scene) }),
     ...(compare && { compare, ...(/mttr|repair|recover/i.test(rest) && { figure: 'repair' }) }),
     ...(figure && { figure }),
     ...raw,
@@ -222,12 +238,7 @@ export async function incidentsCall(
   const call = overWholeRecord(asked, masked)
   refuseCountByLead(rest, call)
   refuseOtherRanking(rest, call)
-  refuseUnknownFilter(
-    rest
-      .replace(known.name ?? '', '')
-      .split(COMPARES)
-      .join(' '),
-    call,
-  )
+  const withoutName = rest.replace(known.name ?? '', '')
+  refuseUnknownFilter(withoutName.split(COMPARES).join(' '), call)
   return call
 }

@@ -25,8 +25,8 @@ const ANSWERED = `${ASKED} || A`
 /** After any other answer, "why?" and "next" are about that. */
 const followsQuiz = ({ thread: { answered = '' } }: ReaderContext): boolean => answered.startsWith('quiz')
 
-const practiceInHand = (readerContext: ReaderContext): Practice | undefined =>
-  followsQuiz(readerContext) ? ownPractice(readerContext.context) : undefined
+const practiceInHand = (scene: ReaderContext): Practice | undefined =>
+  followsQuiz(scene) ? ownPractice(scene.context) : undefined
 
 /** The post whose thread this is. Elsewhere it's the channel's open one, unless the thread is about something else. */
 async function postInHand(
@@ -44,11 +44,11 @@ async function postInHand(
 const subjectsSaid = ({ subjects, that }: SlotValues, { thread }: ReaderContext): string | undefined =>
   subjects ?? (that && (thread.term?.ids.join(', ') || UNSAID))
 
-const practiceCall = (filled: SlotValues, readerContext: ReaderContext): Call =>
+const practiceCall = (slots: SlotValues, scene: ReaderContext): Call =>
   quizCall('practice', {
-    topics: subjectsSaid(filled, readerContext),
-    level: levelNamed(filled.level ?? ''),
-    count: countIn(filled.count ?? '')?.toString(),
+    topics: subjectsSaid(slots, scene),
+    level: levelNamed(slots.level ?? ''),
+    count: countIn(slots.count ?? '')?.toString(),
   })
 
 const ORDINALS: Readonly<Record<string, string>> = { first: 'A', second: 'B', third: 'C', fourth: 'D', last: 'D' }
@@ -126,11 +126,12 @@ export const LEARNING_FORMS: readonly PlainForm[] = [
     ],
     examples: ['next', 'a harder one'],
     after: ANSWERED,
-    async read({ level: said = '' }, _, readerContext) {
-      const [practice, level] = [practiceInHand(readerContext), levelNamed(said)]
+    async read({ level: difficulty = '' }, _, scene) {
+      const practice = practiceInHand(scene)
+      const level = levelNamed(difficulty)
       if (practice) return level ? atLevel(practice, level) : nextCall(practice)
       // A posted question stays for the others, so the next one is private.
-      return (await postInHand(readerContext)) && nextCall({ level })
+      return (await postInHand(scene)) && nextCall({ level })
     },
   },
   {
@@ -138,8 +139,8 @@ export const LEARNING_FORMS: readonly PlainForm[] = [
     templates: ['(now [one] [on|about]|(switch|change|move on) to) {subjects} [instead]'],
     examples: ['now on security'],
     after: ANSWERED,
-    read({ subjects: topics }, _, readerContext) {
-      const practice = practiceInHand(readerContext)
+    read({ subjects: topics }, _, scene) {
+      const practice = practiceInHand(scene)
       return practice && nextCall({ ...practice, only: undefined, topics })
     },
   },
@@ -148,7 +149,7 @@ export const LEARNING_FORMS: readonly PlainForm[] = [
     templates: ["(stop|quit|[that's] enough|[I'm|I am] done) [for (now|today)]"],
     examples: ["I'm done"],
     after: ANSWERED,
-    read: (_, __, readerContext) => practiceInHand(readerContext) && quizCall('me'),
+    read: (_, __, scene) => practiceInHand(scene) && quizCall('me'),
   },
   {
     does: 'Starts practice, on any topic, term or level',
@@ -163,7 +164,7 @@ export const LEARNING_FORMS: readonly PlainForm[] = [
       '({count} [{level}] (quiz|practice|{subjects})|{level} (quiz|practice|{subjects})|{count} {level}) questions [?]',
     ],
     examples: ['quiz me on CAP, hard ones', '5 questions on availability', 'give me an easy question'],
-    read: (filled, _, readerContext) => practiceCall(filled, readerContext),
+    read: (slots, _, scene) => practiceCall(slots, scene),
   },
   {
     does: 'Posts a quiz question on a term or of a level',
@@ -171,8 +172,8 @@ export const LEARNING_FORMS: readonly PlainForm[] = [
       '(((ask|give) us|post) (a|an) [{level}] [quiz|{subjects}] question|quiz us) [<about>] [<how-hard>] [now]',
     ],
     examples: ['ask us a quiz question', 'give us a hard question on quorums'],
-    read: (filled, _, readerContext) =>
-      quizCall('now', { topic: subjectsSaid(filled, readerContext), level: levelNamed(filled.level ?? '') }),
+    read: (slots, _, scene) =>
+      quizCall('now', { topic: subjectsSaid(slots, scene), level: levelNamed(slots.level ?? '') }),
   },
   {
     does: 'Answers your practice question, or the posted one',
@@ -183,18 +184,14 @@ export const LEARNING_FORMS: readonly PlainForm[] = [
     ],
     examples: ["I think it's B", 'the first one'],
     after: ASKED,
-    async read({ letter }, { text }, readerContext) {
+    async read({ letter }, { text }, scene) {
       // After a list of anything else, "the first one" is on that list.
-      if (!letter && isAwayFromQuiz(readerContext.thread)) return undefined
-      const choice =
-        letter ??
-        words(text)
-          .map((word) => ORDINALS[word])
-          .find(Boolean) ??
-        ''
-      const practice = ownPractice(readerContext.context)
+      if (!letter && isAwayFromQuiz(scene.thread)) return undefined
+      const [byOrdinal = ''] = words(text).flatMap((word) => ORDINALS[word] ?? [])
+      const choice = letter ?? byOrdinal
+      const practice = ownPractice(scene.context)
       if (practice) return practice.isAnswered ? undefined : answerCall(practice, choice)
-      const post = await postInHand(readerContext, letter ? undefined : followsQuiz(readerContext))
+      const post = await postInHand(scene, letter ? undefined : followsQuiz(scene))
       return post && quizCall('answer', { post: post.id, choice })
     },
   },
@@ -206,10 +203,10 @@ export const LEARNING_FORMS: readonly PlainForm[] = [
     ],
     examples: ["I don't know"],
     after: ASKED,
-    async read(_, __, readerContext) {
-      const practice = practiceInHand(readerContext)
+    async read(_, __, scene) {
+      const practice = practiceInHand(scene)
       if (practice) return practice.isAnswered ? whyCall('latest') : answerCall(practice, 'none')
-      const post = await postInHand(readerContext)
+      const post = await postInHand(scene)
       return post && quizCall('stuck', { post: post.id })
     },
   },
@@ -218,9 +215,9 @@ export const LEARNING_FORMS: readonly PlainForm[] = [
     templates: ['[(can|could) I (get|have)|give me|I need] [a|any] (hint|hints|clue) [?]'],
     examples: ['hint'],
     after: ASKED,
-    async read(_, __, readerContext) {
-      if (practiceInHand(readerContext)?.isAnswered === false) return quizCall('stuck')
-      const post = await postInHand(readerContext)
+    async read(_, __, scene) {
+      if (practiceInHand(scene)?.isAnswered === false) return quizCall('stuck')
+      const post = await postInHand(scene)
       return post && quizCall('stuck', { post: post.id })
     },
   },
@@ -231,11 +228,11 @@ export const LEARNING_FORMS: readonly PlainForm[] = [
     ],
     examples: ['too easy'],
     after: ANSWERED,
-    async read({ level: said = '' }, _, readerContext) {
-      const level = levelNamed(said) === 'easier' ? 'harder' : 'easier'
-      const practice = practiceInHand(readerContext)
+    async read({ level: difficulty = '' }, _, scene) {
+      const level = levelNamed(difficulty) === 'easier' ? 'harder' : 'easier'
+      const practice = practiceInHand(scene)
       if (practice) return atLevel(practice, level)
-      return (await postInHand(readerContext)) && quizCall('offer-level', { level })
+      return (await postInHand(scene)) && quizCall('offer-level', { level })
     },
   },
   {
@@ -245,16 +242,16 @@ export const LEARNING_FORMS: readonly PlainForm[] = [
     ],
     examples: ['why?', "I don't get it"],
     after: ANSWERED,
-    read: (_, __, readerContext) => (followsQuiz(readerContext) ? whyCall('latest') : undefined),
+    read: (_, __, scene) => (followsQuiz(scene) ? whyCall('latest') : undefined),
   },
   {
     does: 'Explains the question before the open one',
     templates: ["explain ((the|that) (last|previous)|yesterday's) (one|[quiz] question|answer) [again] [?]"],
     examples: ['explain the last one'],
     after: ANSWERED,
-    async read(_, { text }, readerContext) {
+    async read(_, { text }, scene) {
       if (text.includes('yesterday')) return whyCall('daily')
-      return (practiceInHand(readerContext) ?? (await postInHand(readerContext))) && whyCall('previous')
+      return (practiceInHand(scene) ?? (await postInHand(scene))) && whyCall('previous')
     },
   },
 ]

@@ -1,24 +1,100 @@
-// The plain forms for SLOs and incidents.
+// The plain forms for SLOs and incidents. Their corrections are the only sentences that change an incident's figures at once.
 
-import { homeCall, sloCall } from '../../core/call.ts'
+import { type Call, homeCall, sloCall } from '../../core/call.ts'
+import type { Message } from '../../core/message.ts'
 import { logCall } from '../../features/incidents/log/typed.ts'
 import { utcText } from '../../features/incidents/options.ts'
-import { EVERYTHING, spellOf, startOf } from '../../features/record/size.ts'
+import { shownRefOf } from '../../features/record/refs.ts'
+import { EVERYTHING, lengthOf, sizeOf, spellOf, startOf } from '../../features/record/size.ts'
 import { chooseSlo, requireChannelSlo } from '../../features/slos/choose.ts'
 import { businessHoursIn } from '../../features/slos/hours/stated.ts'
 import { words } from '../../lib/search/words.ts'
 import type { Incident } from '../../store/record.ts'
 import { printOutages } from '../../values/outage/print.ts'
+import { pointerIn } from '../../values/pointer.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { rivalsFor } from '../../values/slo-names.ts'
+import { HOUR_MS } from '../../values/time.ts'
 import type { ScannedValue } from '../../values/types.ts'
 import { targetsIn, typedTarget } from '../../values/values.ts'
-import { ANOTHER } from '../cues.ts'
+import { ANOTHER } from '../analyse.ts'
+import type { Scene } from '../message.ts'
 import { hasOwnTarget, threadSlo } from '../thread.ts'
-import { correctImpact, correctTimes, countAgain, removeIncident } from './corrections.ts'
-import { LOGGED, leftToGuessing, type PlainForm, SAVED } from './form.ts'
+import { weeklyCall } from './channel.ts'
+import { formsAfter, LOGGED, leftToGuessing, type PlainForm, SAVED } from './form.ts'
 import { isOn, runningOn } from './running.ts'
-import { weeklyCall } from './weekly-post.ts'
+import type { SlotValues } from './templates/template.ts'
+
+/** Up to this length, people give an outage in minutes. */
+const IN_MINUTES_MS = 3 * HOUR_MS
+
+/** Undefined if the sentence names no incident, and may as well be about a sum or a what-if. */
+function whichIn({ text }: Message, { review, thread, slos }: Scene): { incident?: string } | undefined {
+  const { incident, ordinal } = pointerIn(text)
+  if (incident) return slos.length > 0 || review ? { incident } : undefined
+  const isAfterSum = thread.about?.form === 'what-if' || thread.question !== undefined || thread.calculation
+  if (!review?.incidents.length || isAfterSum) return undefined
+  const picked = ordinal === undefined ? undefined : review.incidents[ordinal]
+  if (picked) return { incident: shownRefOf(picked) }
+  return ordinal === undefined ? {} : undefined
+}
+
+/** "No, it was 57" has the unit that the length had. If only some requests failed, it may as well be their share. */
+function bareLength({ text }: Message, { review, clock }: Scene): string | undefined {
+  const number = words(pointerIn(text).rest).findLast((word) => Number(word) > 0)
+  const [incident] = review?.incidents ?? []
+  const before = incident && lengthOf(sizeOf(incident, clock.now.epochMilliseconds))
+  const mayBeImpact = Number(number) < 100 && incident?.phases.some(({ share }) => share && share.value !== EVERYTHING)
+  const wasInMinutes = before && before < IN_MINUTES_MS && review?.incidents.length === 1
+  return number && !mayBeImpact && wasInMinutes ? `${number}m` : undefined
+}
+
+function timesIn({ moment, range, length }: SlotValues, message: Message, scene: Scene): Call['raw'] | undefined {
+  const tokens = words(message.text)
+  if (moment) return tokens.includes('end') || tokens.includes('ended') ? { end: moment } : { start: moment }
+  if (range) return { when: range }
+  const by = tokens.find((word) => word === 'longer' || word === 'shorter')
+  if (length) return { length: by ? `${length} ${by}` : length }
+  const bare = bareLength(message, scene)
+  return bare ? { length: bare } : undefined
+}
+
+const NAMES_OUTAGE = ['it', 'that', 'the', 'incident']
+
+const correctTimes: PlainForm['read'] = (slots, message, scene) => {
+  // A bare "no, 20 minutes" may answer anybody, unless it follows the change that it corrects.
+  const isBare = !words(message.text).some((word) => NAMES_OUTAGE.includes(word)) && !message.text.includes('#')
+  const which = isBare && !scene.thread.undo ? undefined : whichIn(message, scene)
+  const times = which && timesIn(slots, message, scene)
+  return times && sloCall('edit', { ...which, ...times })
+}
+
+const correctImpact: PlainForm['read'] = ({ share }, message, scene) => {
+  const which = whichIn(message, scene)
+  const values = share
+    ? { share: message.text.slice(message.text.lastIndexOf(share)).replace(/[.!]+$/, '') }
+    : { planned: 'yes' }
+  return which && sloCall('edit', { ...which, ...values })
+}
+
+const countAgain: PlainForm['read'] = (_, message, scene) => {
+  const which = whichIn(message, scene)
+  const isExcluded = scene.review?.incidents.some(({ counts }) => counts === 'excluded')
+  return which && (isExcluded ? sloCall('include', which) : sloCall('edit', { ...which, planned: 'no' }))
+}
+
+const removeIncident: PlainForm['read'] = ({ number, length }, { values }, { review, slos, thread, clock }) => {
+  if (number) return slos.length > 0 || review ? sloCall('remove', { incident: number }) : undefined
+  // After a list of actions or a new entry, "the last one" is one of those.
+  if (!length && ['actions', 'review-lines'].includes(thread.answered ?? '')) return undefined
+  const now = clock.now.epochMilliseconds
+  const own = review?.incidents ?? []
+  const fitting = length
+    ? own.filter((each) => lengthOf(sizeOf(each, now)) === 1000 * (values[0]?.value ?? 0))
+    : own.toSorted((a, b) => b.toldAt - a.toldAt).slice(0, 1)
+  if (fitting.length === 1) return sloCall('remove', { incident: fitting.map(shownRefOf).join() })
+  return !length && slos.length > 0 && !thread.question ? sloCall('remove', { incident: 'last' }) : undefined
+}
 
 /** "Checkout is down" confirms such an outage as it stands. */
 const mayBeFull = ({ isLogged, slo, phases }: Incident): boolean =>
@@ -28,7 +104,7 @@ const mayBeFull = ({ isLogged, slo, phases }: Incident): boolean =>
 const isPartialPlan = ({ counts, phases }: Incident): boolean =>
   counts === 'planned' && phases.slice(-1).some((phase) => spellOf(phase).share !== EVERYTHING)
 
-export const LEDGER_FORMS: readonly PlainForm[] = [
+export const LEDGER_FORMS = formsAfter(SAVED, [
   {
     does: 'Saves an SLO',
     templates: [
@@ -36,6 +112,7 @@ export const LEDGER_FORMS: readonly PlainForm[] = [
       'set the SLO (for|of) {name} to {target} [(over|per) {window}]',
     ],
     examples: ['remember: checkout is 99.9 over 30 days'],
+    after: undefined,
     read({ name, target = '', window }, { text }) {
       if (businessHoursIn(name ?? '')?.rest) return undefined
       const over = scan(text).findLast((each) => each.text === window)
@@ -47,7 +124,6 @@ export const LEDGER_FORMS: readonly PlainForm[] = [
     does: 'Fills in the form for a maintenance window',
     templates: ['<we> (has|have) a [weekly] maintenance window (every|each) {text}'],
     examples: ['checkout has a maintenance window every Sunday 02:00-04:00'],
-    after: SAVED,
     read: ({ service: name, text = '' }, { values }, { slos }) =>
       slos[0] && values.some(({ kind }) => kind === 'range')
         ? sloCall('hours', { name, maintenance: text })
@@ -57,7 +133,6 @@ export const LEDGER_FORMS: readonly PlainForm[] = [
     does: 'Forgets an SLO',
     templates: ['forget the (SLO (of|for) {service}|{service} SLO) [, {text}]'],
     examples: ['forget the SLO of checkout'],
-    after: SAVED,
     read: ({ service }) => sloCall('forget', { name: service }),
   },
   {
@@ -76,7 +151,6 @@ export const LEDGER_FORMS: readonly PlainForm[] = [
       '(log|record) [{service} [,]] [{day}] <long> [of downtime] [<when>] [<on>] <details> [: {text}|<left>]',
     ],
     examples: ['log 47 minutes on checkout, yesterday 14:02, 30% of users: database failover'],
-    after: SAVED,
     read: ({ service }, { report }, { thread, clock }) =>
       logCall(service ?? threadSlo(thread), report, clock, printOutages),
   },
@@ -84,7 +158,6 @@ export const LEDGER_FORMS: readonly PlainForm[] = [
     does: 'Opens the form for an incident',
     templates: ['(log|record) an (outage|incident) [<on>]'],
     examples: ['log an outage on checkout'],
-    after: SAVED,
     read: ({ service: name }, _, { slos, review }) => (slos[0] && !review ? sloCall('log-form', { name }) : undefined),
   },
   {
@@ -108,7 +181,6 @@ export const LEDGER_FORMS: readonly PlainForm[] = [
       '{service} down (since|at) {time} [: {text}]',
     ],
     examples: ['checkout went down at 14:02', 'checkout is down', 'checkout has been down since 14:02'],
-    after: SAVED,
     async read({ service, time = 'now', text }, _, scene) {
       const name = service ?? threadSlo(scene.thread)
       // It has to count while Nines asks which SLO, and a command that asks stores nothing.
@@ -119,7 +191,7 @@ export const LEDGER_FORMS: readonly PlainForm[] = [
       const hasSlo = scene.slos.some(({ isOthers }) => !isOthers || name !== undefined)
       // An excluded incident that nobody has ended hides no new one.
       const [running, other] = (hasSlo ? await runningOn(name, scene) : []).filter(
-        (it) => it.counts !== 'excluded' && !isPartialPlan(it),
+        (incident) => incident.counts !== 'excluded' && !isPartialPlan(incident),
       )
       if (running && !other && time === 'now' && mayBeFull(running))
         return sloCall('log', { name, when: `since ${utcText(startOf(running))}`, note: text })
@@ -146,7 +218,6 @@ export const LEDGER_FORMS: readonly PlainForm[] = [
       '(another|plus) {length} <details> [<left>]',
     ],
     examples: ["down 12 minutes, what's left?", 'another 10 minutes yesterday'],
-    after: SAVED,
     read({ service }, message, { slos, review, thread }) {
       const { report, masked } = message
       const isReportedAgain = review?.incidents.length && !ANOTHER.test(masked)
@@ -161,7 +232,6 @@ export const LEDGER_FORMS: readonly PlainForm[] = [
     does: 'Calculates with an SLO of its own',
     templates: ['[we were] down [for] <long> , [our] SLO [is] {target} over {window} [<left>]'],
     examples: ['we were down 47 minutes, SLO 99.9 over 30 days'],
-    after: SAVED,
     // The reader of sums knows whether that SLO is a saved one.
     read: leftToGuessing,
   },
@@ -169,7 +239,6 @@ export const LEDGER_FORMS: readonly PlainForm[] = [
     does: 'Tries an outage',
     templates: ["what if (we|{service}) ('re|are|were|is|was) down [for] [another] {length} [?]"],
     examples: ["what if we're down another 20 minutes?"],
-    after: SAVED,
     read({ service, length: another }, message, { slos, review, thread }) {
       const isOnRecord = review?.incidents.length
         ? ANOTHER.test(message.masked)
@@ -240,14 +309,12 @@ export const LEDGER_FORMS: readonly PlainForm[] = [
     does: 'Saves the policy',
     templates: ['[remember] our [error budget] policy [is] : {text}', 'set (our|the) policy to {text}'],
     examples: ['our policy is: only fixes'],
-    after: SAVED,
     read: ({ text }, _, { slos }) => slos[0] && sloCall('policy', { text }),
   },
   {
     does: 'Schedules the weekly post',
     templates: ['post our SLOs (every|on) {days} at {hour}', '(pause|resume|stop) the weekly post'],
     examples: ['post our SLOs every Monday at 9'],
-    after: SAVED,
     read: (_, message) => weeklyCall(message),
   },
   {
@@ -257,12 +324,12 @@ export const LEDGER_FORMS: readonly PlainForm[] = [
       'disconnect [{service}] from Prometheus',
     ],
     examples: ['disconnect checkout from Prometheus'],
-    after: SAVED,
     read: ({ service: name }, { masked }) =>
       /disconnect/i.test(masked) ? sloCall('disconnect', { name }) : sloCall('connect', { name }),
   },
-]
+])
 
+/** A window as the option takes it: "30 days" is "30d", and "this quarter" is "calendar quarter". */
 export function windowText({ kind, text, value }: ScannedValue, sentence: string): string {
   const unit = /week|month|quarter|year/i.exec(text)?.[0].toLowerCase()
   if (unit !== undefined && (kind === 'period' || /calendar/i.test(sentence))) return `calendar ${unit}`

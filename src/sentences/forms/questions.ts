@@ -1,18 +1,48 @@
-// The plain forms for the questions about a review that the manual shows. Other wordings are left to the tagger.
+// The plain forms for the questions about a review that the manual shows. Other wordings are left to guessing.
 
-import { askToConfirm } from '../../core/ask-first.ts'
 import { type Call, sloCall } from '../../core/call.ts'
+import type { Context } from '../../core/context.ts'
+import { refOf } from '../../features/incidents/find.ts'
+import { incidentsOn, openReader } from '../../features/record/reader.ts'
 import { shownRefOf } from '../../features/record/refs.ts'
+import { slosMeant } from '../../features/slos/choose.ts'
+import { unlessRefused } from '../../lib/refusal.ts'
+import { dayOf } from '../../values/day.ts'
 import { nameKey } from '../../values/slo-names.ts'
+import { openMessage, type Scene } from '../message.ts'
 import { isReview, threadSlo } from '../thread.ts'
-import { ANNOUNCEMENT, reviewOfDay } from './announcement.ts'
-import { LOGGED, type PlainForm, SAVED } from './form.ts'
+import { afterYes, formsAfter, LOGGED, type PlainForm, SAVED } from './form.ts'
 import { isOn } from './running.ts'
+import { matchWhole, type SlotValues } from './templates/template.ts'
+
+const BEGINS = '(review|go (over|through)|(do|start|starting|begin) (a|the) (review|retro|postmortem) (of|for|on))'
+const OUTAGE = '[{service}] (outage|incident)'
+/** "Let's review yesterday's outage" opens that one's review. If the record has none, it's a first report. */
+const ANNOUNCEMENT = `[let's|can we|we need to|time to] ${BEGINS} ({day} ['s] ${OUTAGE}|the ${OUTAGE} [from|of|on] {day}) [?]`
+
+async function reviewOfDay({ day = '', service }: SlotValues, scene: Scene): Promise<Call | undefined> {
+  const date = scene.slos.length > 0 && unlessRefused(() => dayOf(day, scene.clock))
+  if (!date) return undefined
+  const reader = await openReader(scene.context)
+  const start = date.toZonedDateTime(scene.clock.zone)
+  const last = start.add({ days: 1 }).epochMilliseconds - 1
+  const [first, ...others] = await incidentsOn(reader, slosMeant(service, reader), start.epochMilliseconds, last)
+  if (!first) return undefined
+  const isClear = others.every(({ review }) => review === first.review)
+  return sloCall('review', isClear ? { incident: refOf(first) } : { name: service, incident: date.toString() })
+}
+
+/** The report that an announcement amounts to, and any other message as it is. */
+export async function asReport(text: string, context: Context): Promise<string> {
+  const { message, scene } = await openMessage(text, context)
+  const { day, service = 'we' } = matchWhole(ANNOUNCEMENT, message, scene) ?? {}
+  return day ? `${service} had an outage ${day.replace(/['’]s\b/, '')}` : text
+}
 
 const AFTER = `${LOGGED} || timeline: 14:10 paged || action: add fencing`
 
 /** What each does, its template, an example and its call. */
-export const QUESTIONS: readonly (readonly [string, string, string, Call])[] = [
+const QUESTIONS: readonly (readonly [string, string, string, Call])[] = [
   [
     'Shows the card',
     '(show|see|edit|open) [me|us] the (review|card)',
@@ -70,10 +100,6 @@ export const QUESTIONS: readonly (readonly [string, string, string, Call])[] = [
     sloCall('review', { part: 'customers' }),
   ],
   ['Writes its postmortem', 'write the postmortem', 'write the postmortem', sloCall('postmortem')],
-]
-
-/** A language model says more about these, so they only hold without one. */
-export const WITHOUT_MODEL: typeof QUESTIONS = [
   [
     'Finds its repeats',
     'how often (does this happen|has this happened)',
@@ -96,16 +122,18 @@ export const WITHOUT_MODEL: typeof QUESTIONS = [
   ],
 ]
 
-export const QUESTION_FORMS: readonly PlainForm[] = [
-  ...[...QUESTIONS, ...WITHOUT_MODEL].map(
+/** Whether "it" is the thread's review. After a list or a quote, it may be one of their items. */
+const meansReview = ({ review, thread }: Scene): boolean =>
+  review !== undefined && !thread.document && thread.answered !== 'incident-list'
+
+export const QUESTION_FORMS = formsAfter(LOGGED, [
+  ...QUESTIONS.map(
     ([does, template, example, call]): PlainForm => ({
       does,
       templates: [`(${template}) [?]`],
       examples: [example],
       after: AFTER,
-      // After a list or a quote, "it" may be one of its items.
-      read: (_, __, { review, thread }) =>
-        review && !thread.document && thread.answered !== 'incident-list' ? call : undefined,
+      read: (_, __, scene) => (meansReview(scene) ? call : undefined),
     }),
   ),
   {
@@ -129,7 +157,6 @@ export const QUESTION_FORMS: readonly PlainForm[] = [
     does: 'Gives its SLO',
     templates: ["what ('s|is) our (SLO [target]|target) [again|here] [?]"],
     examples: ["what's our SLO?"],
-    after: LOGGED,
     read: (_, __, { thread, slos }) =>
       slos.length > 0 ? sloCall('show', { name: threadSlo(thread), figure: 'target' }) : undefined,
   },
@@ -158,17 +185,12 @@ export const QUESTION_FORMS: readonly PlainForm[] = [
     does: 'Says when it was',
     templates: ['when was (that|it|this) [?]'],
     examples: ['when was that?'],
-    after: LOGGED,
-    read: (_, __, { review, thread }) =>
-      review && !thread.document && thread.answered !== 'incident-list'
-        ? sloCall('measure', { what: 'when', to: 'start' })
-        : undefined,
+    read: (_, __, scene) => (meansReview(scene) ? sloCall('measure', { what: 'when', to: 'start' }) : undefined),
   },
   {
     does: 'Checks it against another target',
     templates: ['did we breach {target} this calendar month [?]'],
     examples: ['did we breach 99.95 this calendar month?'],
-    after: LOGGED,
     read: ({ target }, _, { thread }) =>
       isReview(thread) ? sloCall('measure', { what: 'breach', target, period: 'this month' }) : undefined,
   },
@@ -212,14 +234,13 @@ export const QUESTION_FORMS: readonly PlainForm[] = [
       if (incident?.counts !== 'yes' || other || (incident.slo !== null && !isOn(incident, service, scene)))
         return undefined
       const call = sloCall('exclude', { incident: shownRefOf(incident), reason: text })
-      return { call, ask: askToConfirm(`Should I stop counting #${incident.number}?`, call) }
+      return afterYes(`Should I stop counting #${incident.number}?`, call)
     },
   },
   {
     does: "Deletes this thread's review, after a Yes",
     templates: ['(delete|remove|discard) (this|the|that) [whole] review'],
     examples: ['delete this review'],
-    after: LOGGED,
     read: () => sloCall('delete-review'),
   },
   {
@@ -227,13 +248,12 @@ export const QUESTION_FORMS: readonly PlainForm[] = [
     templates: [ANNOUNCEMENT],
     examples: ["let's review yesterday's outage"],
     after: `${SAVED} || /slo log checkout yesterday 14:02-14:49 || new conversation`,
-    read: (filled, _, scene) => reviewOfDay(filled, scene),
+    read: (slots, _, scene) => reviewOfDay(slots, scene),
   },
   {
     does: 'Opens the review of a logged incident',
     templates: ["[[let's] review] [incident] # {number} [?]"],
     examples: ['#1'],
-    after: LOGGED,
     read: ({ number }, _, { slos }) => slos[0] && sloCall('review', { incident: number }),
   },
   {
@@ -253,7 +273,6 @@ export const QUESTION_FORMS: readonly PlainForm[] = [
     does: 'Moves on to another matter, and keeps the review',
     templates: ["[let's] [start a] new (conversation|chat)"],
     examples: ['new conversation'],
-    after: LOGGED,
     read: (_, __, { context }) => context.asker.conversation && sloCall('move-on'),
   },
-]
+])

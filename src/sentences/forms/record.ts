@@ -1,8 +1,6 @@
 // The plain forms for an incident while it runs, its phases, its severity and lead, and an action's ticket.
 
-import { askToConfirm } from '../../core/ask-first.ts'
 import { budgetCall, type Call, defined, sloCall, withArguments } from '../../core/call.ts'
-import type { Candidate } from '../../core/grammar/candidate.ts'
 import { isTicket } from '../../features/incidents/actions/parse/action.ts'
 import { hasNoEnd } from '../../features/incidents/end.ts'
 import { leadsReviews } from '../../features/incidents/interview/ask.ts'
@@ -14,7 +12,7 @@ import { outagesText } from '../../values/outage/print.ts'
 import { pointerIn } from '../../values/pointer.ts'
 import type { Scene } from '../message.ts'
 import { hasOutage } from '../thread.ts'
-import { LOGGED, leftToGuessing, type PlainForm, SAVED } from './form.ts'
+import { afterYes, formsAfter, LOGGED, leftToGuessing, SAVED } from './form.ts'
 import { isOn, justEnded, runningOn, yesToTrouble } from './running.ts'
 
 const ENDED = `${SAVED} || checkout went down at 16:02 || checkout is back`
@@ -30,9 +28,7 @@ function endedSum({ thread: { subject }, clock }: Scene): Call | undefined {
   return budgetCall('left', { target: target?.toString(), window, outages: outagesText(ended) })
 }
 
-const asking = (question: string, call: Call): Candidate => ({ call, ask: askToConfirm(question, call) })
-
-export const RECORD_FORMS: readonly PlainForm[] = [
+export const RECORD_FORMS = formsAfter(LOGGED, [
   {
     does: 'Starts a review where no SLO is saved',
     templates: [
@@ -40,6 +36,7 @@ export const RECORD_FORMS: readonly PlainForm[] = [
       '{name} is down',
     ],
     examples: ['api is down', 'api is down since 16:02, SLO 99.9 over 30 days'],
+    after: undefined,
     read: ({ name, time = 'now', target, window }, _, { slos, thread, context }) =>
       slos.length === 0 && context.asker.conversation && !hasOutage(thread.subject)
         ? sloCall('tell', { service: name, when: `since ${time}`, target, window })
@@ -50,9 +47,9 @@ export const RECORD_FORMS: readonly PlainForm[] = [
     templates: ['(it (started|began) at|since) {time} [[,] [for] [about] <users>]', '[for] [about] <users>'],
     examples: ['since 14:20, 30% of users'],
     after: `${SAVED} || checkout is throwing errors`,
-    async read({ time: start, share: said }, { text }, scene) {
+    async read({ time: start, share: impact }, { text }, scene) {
       const trouble = await yesToTrouble(undefined, scene)
-      const share = said && text.slice(text.lastIndexOf(said)).replace(/[.!]+$/, '')
+      const share = impact && text.slice(text.lastIndexOf(impact)).replace(/[.!]+$/, '')
       return trouble && withArguments(trouble, defined({ start, share }))
     },
   },
@@ -110,7 +107,6 @@ export const RECORD_FORMS: readonly PlainForm[] = [
     does: 'Gives a part of it its own impact',
     templates: ['[from] {range} [it] (was|hit) [only] <users>', 'since {time} [,] [it (is|has been)] [only] <users>'],
     examples: ['14:20-14:49 was only 30% of requests'],
-    after: LOGGED,
     read({ range, time }, { text, values }, { review }) {
       const share = text.slice(values.at(-1)?.from).replace(/[.!]$/, '')
       const fits =
@@ -147,7 +143,7 @@ export const RECORD_FORMS: readonly PlainForm[] = [
       const hasOwn = numbers.some((number) => own.includes(Number(number)))
       const isOfIncidents = slos.length > 0 && (hasOwn || text.includes('#') || words(text).includes('incidents'))
       return isOfIncidents && numbers.length > 0
-        ? asking(`Should I join #${numbers.join(' and #')} into one incident?`, call)
+        ? afterYes(`Should I join #${numbers.join(' and #')} into one incident?`, call)
         : undefined
     },
   },
@@ -167,12 +163,11 @@ export const RECORD_FORMS: readonly PlainForm[] = [
     does: 'Reopens an incident',
     templates: ['reopen ((the|this) (incident|outage)|(incident [#]|#) {number})'],
     examples: ['reopen the incident'],
-    after: LOGGED,
     read({ number }, _, { slos, review }) {
       const call = sloCall('edit', { incident: number, end: 'running' })
       if (!number && review?.incidents.length) return call
       return slos.length > 0
-        ? asking(`Should I reopen ${number ? `incident #${number}` : 'the last incident'}?`, call)
+        ? afterYes(`Should I reopen ${number ? `incident #${number}` : 'the last incident'}?`, call)
         : undefined
     },
   },
@@ -200,7 +195,6 @@ export const RECORD_FORMS: readonly PlainForm[] = [
       '(set|change|raise|lower) (the severity|it) to {severity}|make it [a] {severity}',
     ],
     examples: ['sev 1, I was IC', 'set the severity to SEV1', 'Mia is incident commander'],
-    after: LOGGED,
     read: ({ severity, person }, { text }, { thread }) =>
       hasOutage(thread.subject)
         ? sloCall('edit', { severity, lead: person ?? (/\bI\b/i.test(text) ? 'me' : undefined) })
@@ -231,4 +225,4 @@ export const RECORD_FORMS: readonly PlainForm[] = [
     after: `${LOGGED} || action: add fencing`,
     read: () => sloCall('actions', { as: 'tickets' }),
   },
-]
+])

@@ -14,25 +14,25 @@ import { clausesIn } from '../../values/outage/clauses.ts'
 import { foreignWords } from '../../values/outage/vocabulary.ts'
 import { zoneNamed } from '../../values/time-zones.ts'
 import { isReview } from '../thread.ts'
-import { LOGGED, type PlainForm } from './form.ts'
+import { formsAfter, LOGGED } from './form.ts'
 import type { SlotValues } from './templates/template.ts'
 
 const WITH_ACTION = `${LOGGED} || cause: someone merged a regex || action: add fencing`
 
 /** The action that a form's words name, as the option `line` takes it. */
-export const actionNamed = ({ number }: SlotValues, { text }: Message): string =>
+const actionOption = ({ number }: SlotValues, { text }: Message): string =>
   number ? `action ${number}` : (/\w+ action/i.exec(text)?.[0] ?? '')
 
 /** The call that gives an entry new words. "Change the impact to 30%" and "change the timeline to UTC" aren't about its words. */
-export function rewordCall(filled: SlotValues, message: Message, { thread, clock }: ReaderContext): Call | undefined {
-  const { label, text = '' } = filled
+function rewordCall(slots: SlotValues, message: Message, { thread, clock }: ReaderContext): Call | undefined {
+  const { label, text = '' } = slots
   const isValue = foreignWords(text).length === 0 || zoneNamed(text) !== undefined
-  const line = label ? `the ${label}` : actionNamed(filled, message)
+  const line = label ? `the ${label}` : actionOption(slots, message)
   if (isReview(thread) && !label && dueDayIn(text, clock)) return sloCall('line', { line, due: text })
   return isReview(thread) && !isValue ? sloCall('line', { line, to: text.replace(/^"(.*)"\.?$/, '$1') }) : undefined
 }
 
-export const REVIEW_FORMS: readonly PlainForm[] = [
+export const REVIEW_FORMS = formsAfter(WITH_ACTION, [
   {
     does: 'Keeps the cause and the fix',
     templates: ['the [root] cause was {term} (.|,|;) [and] we fixed it (by|with) {text}'],
@@ -63,12 +63,11 @@ export const REVIEW_FORMS: readonly PlainForm[] = [
       '[i|we] finished <action>',
     ],
     examples: ['1 is done'],
-    after: WITH_ACTION,
-    read(filled, message, { review }) {
+    read(slots, message, { review }) {
       // A bare number is only an action if the review has that one.
-      const isKnown = review?.entries.some(({ kind, number }) => kind === 'action' && `${number}` === filled.number)
+      const isKnown = review?.entries.some(({ kind, number }) => kind === 'action' && `${number}` === slots.number)
       return isKnown || words(message.text).includes('action')
-        ? sloCall('line', { line: actionNamed(filled, message), to: 'done' })
+        ? sloCall('line', { line: actionOption(slots, message), to: 'done' })
         : undefined
     },
   },
@@ -77,7 +76,7 @@ export const REVIEW_FORMS: readonly PlainForm[] = [
     templates: ['reopen <action>'],
     examples: ['reopen action 1'],
     after: `${WITH_ACTION} || 1 is done`,
-    read: (filled, message) => sloCall('line', { line: actionNamed(filled, message), to: 'open' }),
+    read: (slots, message) => sloCall('line', { line: actionOption(slots, message), to: 'open' }),
   },
   {
     does: "Hands all of somebody's open actions in the review to another owner",
@@ -100,26 +99,19 @@ export const REVIEW_FORMS: readonly PlainForm[] = [
       '(push|postpone) <action> to {due}',
     ],
     examples: ['assign action 1 to Mia', 'action 1 is due 3 Dec'],
-    after: WITH_ACTION,
-    read: (filled, message) =>
-      sloCall('line', {
-        line: actionNamed(filled, message),
-        owner: filled.person,
-        due: filled.due,
-      }),
+    read: (slots, message) =>
+      sloCall('line', { line: actionOption(slots, message), owner: slots.person, due: slots.due }),
   },
   {
     does: 'Drops it',
     templates: ['(drop|delete|remove|get rid of) <action>'],
     examples: ['drop the last action'],
-    after: WITH_ACTION,
-    read: (filled, message) => sloCall('line', { line: actionNamed(filled, message), to: 'drop' }),
+    read: (slots, message) => sloCall('line', { line: actionOption(slots, message), to: 'drop' }),
   },
   {
     does: 'Drops any entries of the review',
     templates: ['(drop|delete|remove|get rid of) [the] {label} [{term}]'],
     examples: ['remove cause 1'],
-    after: WITH_ACTION,
     read({ label = '', term = '' }, _, { review }) {
       const { kind, words: others } = readEntryName(`${label} ${term}`)
       const isThere = review?.entries.some((entry) => entry.kind === kind)
@@ -136,14 +128,12 @@ export const REVIEW_FORMS: readonly PlainForm[] = [
       '(<action>|[the] {label}) should (say|read) : {text}',
     ],
     examples: ['change the cause to a bad regex'],
-    after: WITH_ACTION,
     read: rewordCall,
   },
   {
     does: 'Replaces words in an entry',
     templates: ['change {quote} to {quote}'],
     examples: ["change 'someone' to 'a PR'"],
-    after: WITH_ACTION,
     read({ quote = '' }, { text }, { review }) {
       const old = text.slice(text.indexOf('change ') + 'change '.length, text.lastIndexOf(` to ${quote}`)).slice(1, -1)
       const having = review?.entries.filter((entry) => entry.text.split(old).length === 2) ?? []
@@ -171,4 +161,4 @@ export const REVIEW_FORMS: readonly PlainForm[] = [
     after: '/budget 99.9 47m',
     read: (_, __, { thread }) => (thread.question ?? thread.subject) && sloCall('start-over'),
   },
-]
+])

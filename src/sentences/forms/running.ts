@@ -32,16 +32,17 @@ async function recentOn(name: string | undefined, { slos, context }: Scene): Pro
 export const runningOn = async (name: string | undefined, scene: Scene): Promise<Incident[]> =>
   (await recentOn(name, scene)).filter((each) => isRunning(each, scene.clock.now.epochMilliseconds))
 
-/** The review's latest incident, or else the named SLO's, if that has just ended. */
+/** The incident that "it's down again" is about: the review's latest, or else the named SLO's, if that has just ended. */
 export async function justEnded(name: string | undefined, scene: Scene): Promise<Incident | undefined> {
   const now = scene.clock.now.epochMilliseconds
-  const own = scene.review?.incidents.filter((each) => isOn(each, name, scene)) ?? []
-  const all = own.length > 0 || name === undefined ? own : await recentOn(name, scene)
-  const last = all.findLast(({ phases }) => phases.every(({ kind }) => kind === 'timed'))
+  const inReview = scene.review?.incidents.filter((incident) => isOn(incident, name, scene)) ?? []
+  const incidents = inReview.length > 0 || name === undefined ? inReview : await recentOn(name, scene)
+  const last = incidents.findLast(({ phases }) => phases.every(({ kind }) => kind === 'timed'))
+  if (!last || incidents.some((incident) => isRunning(incident, now))) return undefined
   // Nobody has said that it's over, so it may have gone on all the time.
-  if (last && own.length === 1 && !isRunning(last, now) && hasNoEnd(last)) return last
-  const endsAt = last && !all.some((each) => isRunning(each, now)) ? extentOf(last).endsAt : null
-  const isOfOneService = new Set(all.map(({ slo, service }) => slo ?? service)).size === 1
+  if (inReview.length === 1 && hasNoEnd(last)) return last
+  const { endsAt } = extentOf(last)
+  const isOfOneService = new Set(incidents.map(({ slo, service }) => slo ?? service)).size === 1
   return endsAt !== null && isOfOneService && now - endsAt < RELAPSE_MS ? last : undefined
 }
 

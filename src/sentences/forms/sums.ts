@@ -1,17 +1,18 @@
-// The plain forms for everyday sums, such as counting nines or comparing two targets.
+// The plain forms for everyday sums, such as counting nines or comparing two targets, and for going on from a what-if.
 
-import { availabilityCall, budgetCall, defined } from '../../core/call.ts'
+import { availabilityCall, budgetCall, type Call, defined, sloCall, withArguments } from '../../core/call.ts'
 import type { ReaderContext } from '../../core/context.ts'
 import { windowAsTyped } from '../../features/slos/objective.ts'
 import { words } from '../../lib/search/words.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { findName } from '../../values/slo-names.ts'
-import { targetsIn } from '../../values/values.ts'
+import { targetsIn, valuesIn } from '../../values/values.ts'
+import type { Scene } from '../message.ts'
 import { percentOf } from '../sum-facts/parts.ts'
 import { inSeries } from '../sum-facts/system.ts'
 import { knownIn, tellsCase } from '../sum-facts/thread.ts'
 import { hasOutage, threadSlo } from '../thread.ts'
-import { type PlainForm, SAVED } from './form.ts'
+import { afterYes, type PlainForm, SAVED } from './form.ts'
 
 const BUDGET = '[of] [the|our] [{window}] [error] budget'
 const USED = '(used [up]|spent|burned|burnt|consumed|gone)'
@@ -50,18 +51,18 @@ export const SUM_FORMS: readonly PlainForm[] = [
       '40% of the budget used after 10 of 30 days, when does it run out?',
       "we've spent 25% of our budget in 6 days. how long will it last at this pace?",
     ],
-    read({ share, number, length, window }, { text }, readerContext) {
-      const said = words(text)
+    read({ share, number, length, window }, { text }, scene) {
+      const tokens = words(text)
       // The 10 of "10 of 30 days" has the window's unit.
-      const unit = said.includes('day') ? 'days' : /^\d+ ?(\D+)$/.exec(window ?? '')?.[1]
+      const unit = tokens.includes('day') ? 'days' : /^\d+ ?(\D+)$/.exec(window ?? '')?.[1]
       const lasts = length ?? (unit && `${number} ${unit}`)
       // A template keeps only the last of two windows.
       const windows = new Set(
         scan(text).flatMap((each) => (each.kind === 'length' && each.text !== length ? each.value : [])),
       )
       if (!lasts || windows.size > 1) return undefined
-      const left = `${share} ${said.includes('left') ? 'left' : 'used'}`
-      return budgetCall('rate', { left, lasts, window: window ?? knownWindow(readerContext) })
+      const left = `${share} ${tokens.includes('left') ? 'left' : 'used'}`
+      return budgetCall('rate', { left, lasts, window: window ?? knownWindow(scene) })
     },
   },
   {
@@ -70,11 +71,11 @@ export const SUM_FORMS: readonly PlainForm[] = [
       `(${WHICH} {target} (or|and|to|with|vs [.]|versus)|{target} (or|vs [.]|versus)|how much (more|less) downtime does {target} allow than) {versus} [in (minutes|hours|downtime)] [[,] [per|in|over|for] ({window}|{period})] [?]`,
     ],
     examples: ['should we go for 99.9 or 99.95?', 'three nines vs four nines over 90 days'],
-    read({ target, versus, window, period }, _, readerContext) {
-      const { question, subject } = readerContext.thread
+    read({ target, versus, window, period }, _, scene) {
+      const { question, subject } = scene.thread
       // After an outage, it rather asks what that outage costs at each target.
       if (hasOutage(subject) || (question && !question.isSaved && tellsCase(knownIn(question)))) return undefined
-      return availabilityCall('compare', { target, versus, window: window ?? period ?? knownWindow(readerContext) })
+      return availabilityCall('compare', { target, versus, window: window ?? period ?? knownWindow(scene) })
     },
   },
   {
@@ -113,5 +114,41 @@ export const SUM_FORMS: readonly PlainForm[] = [
     ],
     examples: ['is 99.9 about 43 minutes a month?', 'is 10 minutes right for 99.9 a week?'],
     read: ({ target, length, window }) => availabilityCall('table', defined({ target, window, check: length })),
+  },
+]
+
+const TRIED = `${SAVED} || /slo what-if another=47m`
+
+/** Undefined in a review, where these words are about its incident, and for downtime that is still ahead. */
+function triedOutage({ review, thread: { about, answered } }: Scene): Call | undefined {
+  const isFresh = !review && answered === 'error-budget' && about?.form === 'what-if'
+  return isFresh && about.raw.another && !about.raw.on && !about.raw.period ? about : undefined
+}
+
+export const AFTER_WHAT_IF_FORMS: readonly PlainForm[] = [
+  {
+    does: 'Corrects the length in a what-if',
+    templates: ['<sorry> [it was|that was|make (it|that)] ({length}|{number})'],
+    examples: ['no, it was 57'],
+    after: TRIED,
+    read({ length, number }, _, scene) {
+      const tried = triedOutage(scene)
+      const [before, other] = valuesIn(tried?.raw.another ?? '')
+      if (!tried || before?.kind !== 'length' || other) return undefined
+      // A bare number only has a clear unit after a length in minutes.
+      if (!length && (before.value < 60 || before.value >= 3600)) return undefined
+      return withArguments(tried, { another: length ?? `${number}m` })
+    },
+  },
+  {
+    does: "Logs a what-if's outage, after a Yes",
+    templates: ['(log|record|count) (it|that)'],
+    examples: ['record that'],
+    after: TRIED,
+    read(_, __, scene) {
+      const { name, another: when } = triedOutage(scene)?.raw ?? {}
+      const question = `Should I log an outage of ${when}${name ? ` on ${name}` : ''}?`
+      return when === undefined ? undefined : afterYes(question, sloCall('log', { name, when }))
+    },
   },
 ]

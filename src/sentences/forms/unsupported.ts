@@ -2,8 +2,8 @@
 
 import { type Call, homeCall } from '../../core/call.ts'
 import { words } from '../../lib/search/words.ts'
-import { ASKS_WHEN, RECOVERS } from '../cues.ts'
-import { type PlainForm, SAVED } from './form.ts'
+import { ASKS_WHEN, RECOVERS } from '../analyse.ts'
+import { formsAfter, SAVED } from './form.ts'
 
 const helpOn = (ids: string): Call => homeCall('help-entry', { ids })
 
@@ -16,7 +16,7 @@ const DEPLOYS =
 const FOR_A_WHILE = '(for [the next|another] {length}|[from|between] {range}|until {time}) [[on] {day}]'
 const WATCHED = ['budget', 'slo', 'sla', 'uptime', 'availability']
 
-export const UNSUPPORTED_FORMS: readonly PlainForm[] = [
+export const UNSUPPORTED_FORMS = formsAfter(SAVED, [
   {
     does: "Says that a budget can't be set or paused",
     templates: [
@@ -29,7 +29,6 @@ export const UNSUPPORTED_FORMS: readonly PlainForm[] = [
       `${WE} (pause|suspend|snooze) (${BUDGET}|[the|our] [{service}] (SLO|SLOs)) [{term}] [?]`,
     ],
     examples: ['increase the budget by 30 minutes'],
-    after: SAVED,
     // In a sum, another budget is a what-if.
     read: (_, __, { slos, thread }) =>
       slos[0] && (!thread.question || thread.question.isSaved) ? helpOn('no-grant') : undefined,
@@ -41,7 +40,6 @@ export const UNSUPPORTED_FORMS: readonly PlainForm[] = [
       `(mute|silence|snooze|ignore|watch|monitor|block|hold|lock|pause|suspend|stop) ${DEPLOYS} ${FOR_A_WHILE} [?]`,
     ],
     examples: ['mute checkout for 2 hours'],
-    after: SAVED,
     read: (_, __, { slos }) => slos[0] && homeCall('unable'),
   },
   {
@@ -53,11 +51,10 @@ export const UNSUPPORTED_FORMS: readonly PlainForm[] = [
       `tell (me|us) (when|whenever|once|as soon as) (<we>|${BUDGET}) (has|have|hit|hits|reach|reaches|drops|falls|goes|is (down|below|under|at)) [{task}] [?]`,
     ],
     examples: ['warn us when the budget runs low'],
-    after: SAVED,
     read(_, { text, names }) {
       const isOfSlo = names.length > 0 || words(text).some((word) => WATCHED.includes(word))
       const asksRecovery = ASKS_WHEN.test(text) && RECOVERS.test(text) && words(text).includes('tell')
       return isOfSlo && !asksRecovery ? helpOn('warnings') : undefined
     },
   },
-]
+])

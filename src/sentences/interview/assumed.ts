@@ -15,12 +15,12 @@ import type { Clock } from '../../values/types.ts'
 import { hasTime, isShare, namesDay, valuesIn } from '../../values/values.ts'
 import { surelyMeans } from '../meanings/review.ts'
 import { FUTURE } from '../trouble/cues.ts'
-import { clausesOf, isOfOtherEvent } from '../trouble/edges.ts'
+import { clausesOf, isOfOtherEvent, valuesOfKind } from '../trouble/edges.ts'
 import { statedDay } from '../trouble/stated-day.ts'
+import { hitsEverybody } from '../trouble/stated-impact.ts'
 import { isPresent, tellsOfTrouble } from '../trouble/trouble.ts'
-import { hitsEverybody } from '../trouble/unmarked-impact.ts'
 import { unplacedValues } from '../trouble/unplaced.ts'
-import { deniesAll } from './not-all.ts'
+import { deniesAll } from './hedges.ts'
 
 const PARTS = new Map<string, PartOfDay>([
   ['morning', 'morning'],
@@ -41,9 +41,9 @@ const isOfOutage = (clause: string): boolean =>
 
 export function partOfDayIn(text: string): PartOfDay | undefined {
   const partsIn = (clause: string): PartOfDay[] => {
-    const said = words(clause)
-    const isGreeting = said.includes('good') || (said[0] === 'morning' && clause !== text)
-    return isGreeting ? [] : said.flatMap((word) => PARTS.get(word) ?? [])
+    const tokens = words(clause)
+    const isGreeting = tokens.includes('good') || (tokens[0] === 'morning' && clause !== text)
+    return isGreeting ? [] : tokens.flatMap((word) => PARTS.get(word) ?? [])
   }
   const clauses = clausesOf(text).flatMap((clause) => clause.split(' because '))
   return clauses.filter((clause) => partsIn(clause).length > 0 && isOfOutage(clause)).flatMap(partsIn)[0]
@@ -52,7 +52,7 @@ export function partOfDayIn(text: string): PartOfDay | undefined {
 /** Undefined unless the text names a day that has begun, or a part of the day. Of several days, it's the first. */
 export function namedDayIn(text: string, clock: Clock): Thread['namedDay'] {
   if (FUTURE.test(text)) return undefined
-  const [first] = valuesIn(text).filter(({ kind }) => kind === 'day')
+  const [first] = valuesOfKind(text, 'day')
   const day = (statedDay(text, clock) ?? statedDay(first?.text ?? '', clock))?.toString()
   const part = partOfDayIn(text)
   return (day ?? part) ? { day, part } : undefined
@@ -90,7 +90,7 @@ function statesDay(text: string, outage: Figures, clock: Clock): boolean {
   return valuesIn(text).filter(namesDay).length > unusedDaysIn(text, outage, clock) && !hasRival
 }
 
-/** For an outage that this text has just reported. */
+/** What the record only assumes of an outage that this text has just reported. "Errors from 2:10 to 2:40" leaves all three open. */
 export function assumedIn(text: string, outage: Figures, thread: Thread, clock: Clock): (keyof Assumed)[] {
   const values = valuesIn(text)
   const { time, fromTime = time } = values.find(({ kind }) => kind === 'time' || kind === 'range')?.parts ?? {}

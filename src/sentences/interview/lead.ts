@@ -1,24 +1,61 @@
 // Leads a review without a language model. After each input it decides whether an interview begins, goes on or is over.
+//
+// The confirmation of "checkout was down 14:02-14:49" gets the review's next question under it, such as the one for its cause.
 
 import { asAnyReader } from '../../core/access/viewer.ts'
+import type { Context } from '../../core/context.ts'
+import type { Candidate } from '../../core/grammar/candidate.ts'
 import { messageOf } from '../../core/input.ts'
 import { unlessBug } from '../../core/refusals.ts'
 import type { Answered, AnswerTurn } from '../../core/run/turn.ts'
-import type { Assumed, Interview, Thread } from '../../core/thread.ts'
+import type { Assumed, Interview, PartOfDay, Thread } from '../../core/thread.ts'
 import { leadsReviews } from '../../features/incidents/interview/ask.ts'
 import { assumable } from '../../features/incidents/interview/phases.ts'
+import type { Question, Topic } from '../../features/incidents/interview/questions.ts'
 import { countedIncidents } from '../../features/incidents/interview/questions.ts'
 import type { Turn } from '../../features/record/confirmation.ts'
+import type { SeenReview } from '../../features/record/reader.ts'
 import { loadReview, openReader, threadReview } from '../../features/record/reader.ts'
 import { EVERYTHING, startOf } from '../../features/record/size.ts'
-import type { Incident } from '../../store/record.ts'
+import type { Figures, Incident } from '../../store/record.ts'
 import { clockOf } from '../../values/asker-zone.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { isShare, namesDay, valuesIn } from '../../values/values.ts'
 import { splitMessage } from '../trouble/split.ts'
 import { assumedIn, isRecent, namedDayIn, partOfDayIn } from './assumed.ts'
 import { withNextQuestion } from './next.ts'
-import { ongoingInterview } from './setting.ts'
+
+/** What a message in an interview is read against: the open question, and what the review lacks. */
+export interface Setting {
+  readonly turn: Turn
+  /** Undefined if no question is open. A statement then only counts for what its own words say. */
+  readonly asked: Topic | undefined
+  /** The question before it, whose answer a bare correction is about. */
+  readonly answered: string | undefined
+  readonly outage: Figures | undefined
+  /** The part of the day that the thread has named. */
+  readonly part: PartOfDay | undefined
+  /** Whether the review lacks any of these, or only assumes it. */
+  lacks(...topics: Topic[]): boolean
+}
+
+export interface Answer extends Pick<Candidate, 'call' | 'ask'> {
+  /** What is left to answer. */
+  readonly rest: string
+  /** It gives a value, so a plain form mustn't take it for another outage's. */
+  readonly hasValue: boolean
+}
+
+export interface Open extends Setting {
+  readonly seen: SeenReview | undefined
+  readonly missing: readonly Question[]
+  readonly question: Question | undefined
+  readonly incident: Incident | undefined
+}
+
+/** People have moved on if they've written nothing for a day. */
+export const ongoingInterview = ({ thread: { interview }, asker }: Context): Interview | undefined =>
+  asker.now.epochMilliseconds > (interview?.until ?? Infinity) ? undefined : interview
 
 /** A program may send these, so they begin no interview. */
 const isCommand = ({ input }: AnswerTurn): boolean => 'call' in input || messageOf(input)?.trimStart()[0] === '/'
@@ -35,17 +72,15 @@ function assumedOf(incident: Incident, turn: AnswerTurn, { clock }: Turn): Assum
   const values = assumable(incident, clock)
   // A typed yes to the question about some trouble is like its button.
   const isYes = message !== undefined && thread.askedTrouble !== undefined && valuesIn(message).every(isShare)
-  if (message === undefined || isYes) {
-    const lacksDay = thread.namedDay?.day !== values.day && !isRecent(incident, clock)
-    const lacksImpact = valuesIn(message ?? '').length === 0
-    return 'press' in turn.input || isYes
-      ? { ...(lacksImpact && { share: EVERYTHING }), ...(lacksDay && { day: values.day }) }
-      : {}
+  if (message !== undefined && !isYes) {
+    const assumed = assumedIn(message, incident, thread, clock)
+    const unsaid = assumed.filter((field) => field !== 'share' || !splitMessage(message).asksToLog)
+    return Object.fromEntries(unsaid.map((field) => [field, values[field]]))
   }
-  const assumed = assumedIn(message, incident, thread, clock).filter(
-    (what) => what !== 'share' || !splitMessage(message).asksToLog,
-  )
-  return Object.fromEntries(assumed.map((what) => [what, values[what]]))
+  if (!isYes && !('press' in turn.input)) return {}
+  const lacksDay = thread.namedDay?.day !== values.day && !isRecent(incident, clock)
+  const lacksImpact = valuesIn(message ?? '').length === 0
+  return { ...(lacksImpact && { share: EVERYTHING }), ...(lacksDay && { day: values.day }) }
 }
 
 /** An older outage that's logged in passing doesn't take over the thread of a review. */
@@ -77,6 +112,7 @@ function interviewAfter({ changes = {} }: Answered, { context }: AnswerTurn): In
   return changes.interview ?? (hasLeft || changes.review === '' ? undefined : ongoingInterview(context))
 }
 
+/** Begins an interview if the input has reported an outage, goes on with the one that is there, or ends it. */
 async function lead(answered: Answered, turn: AnswerTurn): Promise<Answered> {
   const { thread } = turn.context
   const { changes = {}, outcome } = answered

@@ -35,7 +35,7 @@ import { chanceOfMeaning } from '../meanings/review.ts'
 import { isHedged, wasInVain } from './hedges.ts'
 
 /** A reply, and the review as its input has left it. */
-export interface Leading {
+interface Leading {
   readonly answered: Answered
   readonly interview: Interview
   readonly seen: SeenReview | undefined
@@ -103,7 +103,11 @@ function questionParts(asked: Question, { answered, asksToLog, turn }: Leading):
 }
 
 const WORTH_A_YES = 0.3
-const KINDS = { cause: 'cause', fix: 'fix', actions: 'action' } as const
+const KINDS: Partial<Record<Question['topic'], 'cause' | 'fix' | 'action'>> = {
+  cause: 'cause',
+  fix: 'fix',
+  actions: 'action',
+}
 const MOST_OFFERED = 2
 const LONGEST_LABEL = 60
 
@@ -118,37 +122,27 @@ function withOffers(
   next: Question,
   { seen, interview: { skipped = [] } }: Leading,
 ): Question & { readonly offered?: string } {
-  const kind = Object.entries(KINDS).find(([topic]) => topic === next.topic)?.[1]
+  const kind = KINDS[next.topic]
   if (!kind || !seen) return next
   const notes = seen.entries.filter(
     (entry) => ['unsorted', 'note', 'timeline'].includes(entry.kind) && !wasInVain(entry.text),
   )
-  const chanceOf = (entry: Entry): number => (isHedged(entry.text) ? 0 : chanceOfMeaning(entry.text, [kind]))
   const [best] = notes
     .filter(({ id }) => !skipped.includes(`${kind} ${id}`))
-    .map((entry) => ({ ...entry, chance: chanceOf(entry) }))
+    .map((entry) => ({ ...entry, chance: isHedged(entry.text) ? 0 : chanceOfMeaning(entry.text, [kind]) }))
     .sort((a, b) => b.chance - a.chance)
   if (best && best.chance >= WORTH_A_YES) {
     const choices = () => [{ label: 'Yes', call: sortingCall(best, kind) }]
     return { ...next, words: `${next.words} Is it ${quoted(best.text, 150)}?`, choices, offered: `${kind} ${best.id}` }
   }
   // A guess at the cause reads like any other note.
-  const mayBe = ({ text: words }: Entry): boolean =>
-    chanceOfMeaning(words, kind === 'cause' ? [kind, 'note'] : [kind]) >= 0.1
-  const unsorted = notes.filter(
-    (entry) => entry.kind === 'unsorted' && !skipped.some((key) => key.endsWith(entry.id)) && mayBe(entry),
-  )
-  const choices = unsorted
+  const meanings = kind === 'cause' ? ([kind, 'note'] as const) : [kind]
+  const choices = notes
+    .filter((entry) => entry.kind === 'unsorted' && !skipped.some((key) => key.endsWith(entry.id)))
+    .filter((entry) => chanceOfMeaning(entry.text, meanings) >= 0.1)
     .slice(-MOST_OFFERED)
     .map((entry) => ({ label: quoted(entry.text, LONGEST_LABEL), call: sortingCall(entry, kind) }))
   return { ...next, choices: () => choices }
-}
-
-function asking(next: Question, leading: Leading): Step {
-  const { interview } = leading
-  const asked = withOffers(next, leading)
-  const parts = questionParts(asked, leading)
-  return { parts, asked: next.key, skipped: compact([...(interview.skipped ?? []), asked.offered]) }
 }
 
 /** Bad news that nobody has answered would be missing from the record, so it's asked once more before that's shown. */
@@ -181,6 +175,7 @@ function isIgnored(open: readonly Question[], { answered, interview, isMessage }
   return isMessage && isStillOpen && open.length >= (interview.missing ?? 0) && !isAtWork
 }
 
+/** Asks the first open question, or closes with the record. It waits while the outage runs or the reply asks something else. */
 async function nextStep(open: readonly Question[], leading: Leading): Promise<Step> {
   const { answered, interview, seen, isMessage } = leading
   const [next] = open
@@ -190,9 +185,13 @@ async function nextStep(open: readonly Question[], leading: Leading): Promise<St
   const ignored = isIgnored(open, leading) ? (interview.ignored ?? 0) + 1 : 0
   if (next && ignored >= MOST_IGNORED) return { ...stopping(next, leading), ignored }
   if (!hasRoom(answered.outcome.reply)) return { ignored }
-  return { ...(next ? { ...asking(next, leading), missing: open.length } : await closing(leading)), ignored }
+  if (!next) return { ...(await closing(leading)), ignored }
+  const asked = withOffers(next, leading)
+  const skipped = compact([...(interview.skipped ?? []), asked.offered])
+  return { parts: questionParts(asked, leading), asked: next.key, skipped, missing: open.length, ignored }
 }
 
+/** Adds the interview's next step to the reply, and has the thread remember what was asked. */
 export async function withNextQuestion(leading: Leading): Promise<Answered> {
   const { answered, interview: before, seen, turn } = leading
   const open = unskipped(missingOf(seen, before, turn), before)

@@ -4,8 +4,15 @@ import type { Facts } from '../../core/question.ts'
 import { omitUndefined } from '../../lib/omit-undefined.ts'
 import { exact } from '../../values/scan/numbers.ts'
 import type { ScannedValue } from '../../values/types.ts'
-import type { QuantityRole } from './labels.ts'
-import { countOf, impossible, isPercent, type LabelledMessage, percentOf, targetOf } from './parts.ts'
+import {
+  countOf,
+  impossible,
+  isPercent,
+  type LabelledMessage,
+  percentOf,
+  type QuantityRole,
+  targetOf,
+} from './parts.ts'
 import { tellsCase } from './thread.ts'
 
 const FAILED_AFTER =
@@ -88,11 +95,10 @@ export function goneOf(message: LabelledMessage): number | undefined {
 
 const OF_THE_BUDGET = /\b(?:of|the|our|error|budget|is|was|already|still)\b/gi
 
-/** What was spent before: a share of the budget, or the time that is left of it. */
-export function beforeOf(message: LabelledMessage): Pick<Facts, 'used' | 'unspent' | 'left'> {
-  const [used, left] = [message.of('used').filter(({ kind }) => kind !== 'length'), message.of('left')]
+/** Rules the reading out if the words say that these aren't the used and the remaining part of a budget. */
+function checkIsOfBudget(message: LabelledMessage, used: readonly ScannedValue[], left: readonly ScannedValue[]): void {
   const both = [...used, ...left]
-  if (both.some((each) => /error rate/i.test(message.before(each)))) return impossible('no part of a budget')
+  if (both.some((each) => /error rate/i.test(message.before(each)))) impossible('no part of a budget')
   // After an outage, "is that half the budget?" only compares.
   const isGuess = (each: ScannedValue): boolean =>
     /^[^.;]*\?/.test(message.text.slice(each.to)) || /^\W*(?:so )?(?:is|was|are|did)\b/i.test(message.text)
@@ -102,12 +108,19 @@ export function beforeOf(message: LabelledMessage): Pick<Facts, 'used' | 'unspen
     both.some(isGuess) &&
     !/\b(?:if|already|before|with|only|start\w*|from|had|assum\w+)\b/i.test(message.text)
   )
-    return impossible('a comparison')
-  if (message.introduces('left', /^ \+ $/)) return impossible('one of a sum of outages')
+    impossible('a comparison')
+  if (message.introduces('left', /^ \+ $/)) impossible('one of a sum of outages')
   const says = (all: readonly ScannedValue[], words: RegExp): boolean =>
     all.some((each) => words.test(message.after(each).replace(OF_THE_BUDGET, '').trim()))
   if (says(used, /^(?:left|remain)\w*(?:$| +before)/i) || says(left, /^(?:used|spent|gone)$/i))
-    return impossible('the other part of the budget')
+    impossible('the other part of the budget')
+}
+
+/** What was spent before: a share of the budget, or the time that is left of it. */
+export function beforeOf(message: LabelledMessage): Pick<Facts, 'used' | 'unspent' | 'left'> {
+  const used = message.of('used').filter(({ kind }) => kind !== 'length')
+  const left = message.of('left')
+  checkIsOfBudget(message, used, left)
   const target = message.of('target').map(percentOf)[0]
   // "SLO 95%, so the error budget is 5%" says the target again.
   const isBudget = (each: ScannedValue): boolean =>
@@ -121,7 +134,7 @@ export function beforeOf(message: LabelledMessage): Pick<Facts, 'used' | 'unspen
   const distinct = [...new Set(shares.map(exact))]
   if (distinct.length > 1) return impossible('two shares of the budget')
   const lengths = left.filter(({ kind }) => kind === 'length')
-  if (lengths[1] || !both.every((each) => isPercent(each) || lengths.includes(each)))
+  if (lengths[1] || ![...used, ...left].every((each) => isPercent(each) || lengths.includes(each)))
     return impossible('no part of a budget')
   if (lengths.length > 0 && distinct.length > 0) return impossible('two parts of the budget')
   const [share] = distinct

@@ -31,14 +31,16 @@ function figureOf(quantity: ScannedValue, wanted: QuestionType): Figure | undefi
   if (kind === 'length' || kind === 'money') return kind
   const isHigh = isPercent(quantity) ? value >= 0.5 : kind === 'number' && value >= 90 && value <= 100
   if (isHigh && FIELDS[wanted]?.availability) return 'availability'
-  return isPercent(quantity) ? 'share' : kind === 'number' || kind === 'times' ? 'number' : undefined
+  if (isPercent(quantity)) return 'share'
+  return kind === 'number' || kind === 'times' ? 'number' : undefined
 }
 
 /** A budget has several figures of one kind, so the words must say which one is meant. */
 function budgetField(figure: Figure, words: string, isUntouched: boolean): string | undefined {
   if (isUntouched) return FIELDS.allowed?.[figure]
-  const unit = figure === 'share' ? 'Ratio' : figure === 'length' ? 'Seconds' : undefined
-  if (unit && /\b(?:left|leaves|remain)/i.test(words)) return `remaining${unit}`
+  const isOfRest = /\b(?:left|leaves|remain)/i.test(words)
+  if (isOfRest && figure === 'share') return 'remainingRatio'
+  if (isOfRest && figure === 'length') return 'remainingSeconds'
   return figure === 'share' && /\b(?:used|spent|burn|consumed|gone|of (?:the|our) budget)/i.test(words)
     ? 'spentRatio'
     : undefined
@@ -55,7 +57,7 @@ export function claimsIn(text: string, { wanted, facts }: Question, leftOut: rea
     const field = wanted === 'budget' ? budgetField(figure, words, saysNothingSpent(facts)) : FIELDS[wanted]?.[figure]
     if (field === undefined) return []
     const value = figure === 'availability' ? percentOf(each) / 100 : each.value
-    const asks = isGoal ? 'goal' : DOUBTS.test(text) ? 'open' : 'yes or no'
-    return { text: each.text, field, value, rounding: value * roundingOf(each.text), asks }
+    const checking = DOUBTS.test(text) ? 'open' : 'yes or no'
+    return { text: each.text, field, value, rounding: value * roundingOf(each.text), asks: isGoal ? 'goal' : checking }
   })
 }

@@ -1,4 +1,4 @@
-// The outages of a question: lengths and clock ranges, each with the share of users or requests that it hit, and planned work.
+// Reads a question's outages: lengths and clock ranges, each with its impact, and planned work.
 
 import { unlessRefused } from '../../lib/refusal.ts'
 import { dayOf } from '../../values/day.ts'
@@ -11,8 +11,17 @@ import { exact, numberOf } from '../../values/scan/numbers.ts'
 import { isAbsolute, readRange } from '../../values/time.ts'
 import { cuesOf } from '../../values/timeline/cues.ts'
 import type { ScannedValue } from '../../values/types.ts'
-import { impactsOf } from './impacts.ts'
-import { COUNTED, impossible, isQuarter, type LabelledMessage, percentOf, secondsOf, wantsPace } from './parts.ts'
+import {
+  COUNTED,
+  impossible,
+  isCount,
+  isPercent,
+  isQuarter,
+  type LabelledMessage,
+  percentOf,
+  secondsOf,
+  wantsPace,
+} from './parts.ts'
 
 /** In seconds. */
 const MINUTE = 60
@@ -26,6 +35,7 @@ interface Downtime {
   readonly unitless?: number
 }
 
+/** "30% for 47 minutes, and 12 minutes yesterday" gives two outages. A lone time of day moves an edge of the thread's last one. */
 export function outagesOf(message: LabelledMessage): Downtime {
   const [first] = message.of('outage')
   if (first && lacksUnit(message, first))
@@ -127,8 +137,8 @@ function moveOutageEdge(message: LabelledMessage, time: ScannedValue): Outage | 
   const last = message.known.outages?.at(-1)
   const around = `${message.before(time)} ${message.after(time)}`
   const words = STARTS.test(around) || ENDS.test(around) ? around : message.text
-  const [starts, ends] = [STARTS.test(words), ENDS.test(words)]
-  if (last?.from === undefined || starts === ends || message.wanted === 'add') return undefined
+  const starts = STARTS.test(words)
+  if (last?.from === undefined || starts === ENDS.test(words) || message.wanted === 'add') return undefined
   const next = unlessRefused(() => applyChange(last, starts ? { start: time.text } : { end: time.text }, message.clock))
   // If that moves it by half a day, "3:40" probably stood for 15:40.
   return next && next.seconds > 0 && Math.abs(next.seconds - last.seconds) < 8 * 3600 ? next : undefined
@@ -162,7 +172,8 @@ function timesOf(message: LabelledMessage): ScannedValue[] {
 /** Rules the reading out if the words around the quantity say that it's something else than downtime. */
 function checkIsDowntime(message: LabelledMessage, quantity: ScannedValue): void {
   const { kind, text } = quantity
-  const [before, after] = [message.before(quantity), message.after(quantity)]
+  const before = message.before(quantity)
+  const after = message.after(quantity)
   if (isQuarter(text)) impossible('rather a share than three months')
   const isGap = /^ (?:later|ago|afterwards)\b/i.test(after) && !/\b(?:for|another|plus|of|down|lost) $/i.test(before)
   if (message.wanted === 'add' && isGap) impossible('a gap')
@@ -195,7 +206,8 @@ function bareNumberAsLength(message: LabelledMessage, number: ScannedValue): Sca
 
 /** "96.4% of calls were fine for two hours": what was reached during the outage, not over the window. */
 export function isBesideOutage(message: LabelledMessage): boolean {
-  const [reached, outage] = [message.of('attained')[0], message.of('outage')[0]]
+  const [reached] = message.of('attained')
+  const [outage] = message.of('outage')
   if (!reached || !outage) return false
   const between = message.text.slice(Math.min(reached.to, outage.to), Math.max(reached.from, outage.from))
   // "It shows 99.98%, but we were down for an hour" is no hour at 99.98%.
@@ -205,24 +217,85 @@ export function isBesideOutage(message: LabelledMessage): boolean {
 
 const COUNTS_TOO =
   /\b(?:maintenance|planned(?: \w+)?) (?:also |does |still )?counts?\b(?<!(?:not|n['’]?t|never) counts?)(?! not)|\bcounts? (?:too|as well)\b|(?:not|n['’]?t) exclud/i
+
+function plannedSeconds(message: LabelledMessage, work: ScannedValue, isLast: boolean): number {
+  const range = work.kind === 'range' && unlessRefused(() => readRange(work.parts ?? {}, message.clock))
+  if (range) return (range.to - range.from) / 1000
+  if (work.kind !== 'number') return secondsOf(work)
+  if (isLast && message.after(work) === ' and ') impossible('one of a list of outages')
+  const unit = unitOf(message, work)
+  return unit ? unit * work.value : secondsOf(work)
+}
+
+/** The length of the planned work, and whether that lies inside the outage, as in "2 hours, of which 30 minutes were planned". */
 export function excludedOf(message: LabelledMessage, outages: readonly Outage[]): { seconds: number; inside: boolean } {
-  const all = message.of('excluded')
-  if (all.length > 0 && COUNTS_TOO.test(message.text)) impossible('planned work that counts')
-  let seconds = 0
-  for (const each of all) {
-    const range = each.kind === 'range' ? unlessRefused(() => readRange(each.parts ?? {}, message.clock)) : undefined
-    if (each.kind === 'number' && message.after(each) === ' and ' && each === all.at(-1))
-      impossible('one of a list of outages')
-    const unit = each.kind === 'number' ? unitOf(message, each) : undefined
-    seconds += range ? (range.to - range.from) / 1000 : unit ? unit * each.value : secondsOf(each)
-  }
-  const [first] = all
-  const around = first
-    ? `${message.text.slice(Math.max(0, first.from - 24), first.from)}#${message.text.slice(first.to, first.to + 24)}`
-    : ''
-  const inside = INSIDE.test(around)
-  if (inside && outages.length === 0 && message.known.outages) return { seconds, inside }
-  if (inside && (outages.length !== 1 || (outages[0]?.seconds ?? 0) < seconds))
-    return impossible('planned work of which outage')
+  const { text, known } = message
+  const planned = message.of('excluded')
+  const [first] = planned
+  if (!first) return { seconds: 0, inside: false }
+  if (COUNTS_TOO.test(text)) impossible('planned work that counts')
+  const seconds = planned.reduce((sum, work) => sum + plannedSeconds(message, work, work === planned.at(-1)), 0)
+  const inside = INSIDE.test(
+    `${text.slice(Math.max(0, first.from - 24), first.from)}#${text.slice(first.to, first.to + 24)}`,
+  )
+  if (!inside || (outages.length === 0 && known.outages)) return { seconds, inside }
+  if (outages.length !== 1 || (outages[0]?.seconds ?? 0) < seconds) impossible('planned work of which outage')
   return { seconds, inside }
+}
+
+/** "0.00083" is a ratio, and so is any fraction that is called one or stands beside a target like 0.999. "1.4" is a percentage. */
+const isRatio = ({ value, text: valueText }: ScannedValue, text: string): boolean =>
+  value < 1 &&
+  (/^0\.0\d{2}|e-/.test(valueText) ||
+    /\b(?:ratio|fraction|proportion|probability)\b|(?<![\d.])0?\.9\d+(?![\d%])/i.test(text))
+
+/** The share that one value says, in percent. */
+function percentHit(message: LabelledMessage, value: ScannedValue): number {
+  const { outages, errors } = message.known
+  // "Half of them were fine" weighs the thread's outage by the others.
+  if (message.side(value) === 'good')
+    return outages && isPercent(value) ? exact(100 - percentOf(value)) : impossible('a failure rate that succeeded')
+  if (isPercent(value) || isQuarter(value.text)) return percentOf(value)
+  const isBare = value.kind === 'number' && value.value < 99 && !COUNTED.test(message.after(value))
+  const isRate = errors === undefined ? !Number.isInteger(value.value) : !/\b(?:period|window)\b/i.test(message.text)
+  if (!isBare || !isRate) return impossible('a share of nothing')
+  return exact(isRatio(value, message.text) ? value.value * 100 : value.value)
+}
+
+/** Rules out a reading whose share only looks like one: "half of the budget", "two hours and a half", "a third outage". */
+function checkIsImpact(message: LabelledMessage, value: ScannedValue): void {
+  const { text, from, to } = value
+  if (/^(?:[^.?]|\.\d)* of (?:the |our |an? )?(?:\S+ )?budget/i.test(message.text.slice(from, to + 24)))
+    impossible('a share of the budget')
+  const followsHours = value.kind === 'part' && /hours? and $/i.test(message.text.slice(0, from))
+  if (followsHours && !/\bof\b|users/i.test(text + message.after(value))) impossible('a part of an hour')
+  if (/^half.?way\b/i.test(message.text.slice(from))) impossible('a point in the window')
+  if (/^an? \w+ (?:one|outage|incident|time|blip)$/i.test(text)) impossible('an ordinal')
+}
+
+/** "1 of 3 regions" is two numbers that say one share. */
+function isPartOf(message: LabelledMessage, part: ScannedValue, whole: ScannedValue): boolean {
+  const areNearCounts = isCount(part) && isCount(whole) && whole.from - part.to < 40
+  return areNearCounts && part.value <= whole.value && message.side(part) !== 'good'
+}
+
+function impactOfCounts(message: LabelledMessage, part: ScannedValue, whole: ScannedValue): Impact {
+  if (message.known.outages && whole.value > 200 * part.value) impossible('rather counts than the share of an outage')
+  return { percent: exact((100 * part.value) / whole.value), from: part.from, to: whole.to }
+}
+
+/** Each share, with its place in the text. */
+function impactsOf(message: LabelledMessage): Impact[] {
+  const unread = message.of('bad')
+  const impacts: Impact[] = []
+  for (let value = unread.shift(); value; value = unread.shift()) {
+    checkIsImpact(message, value)
+    const whole = unread[0] && isPartOf(message, value, unread[0]) ? unread.shift() : undefined
+    const impact = whole
+      ? impactOfCounts(message, value, whole)
+      : { percent: percentHit(message, value), from: value.from, to: value.to }
+    if (!(impact.percent > 0 && impact.percent <= 100)) impossible('no such share')
+    impacts.push(impact)
+  }
+  return impacts
 }

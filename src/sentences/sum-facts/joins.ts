@@ -1,7 +1,11 @@
 // Whether the words about a system say that all its parts are needed, or that any one is enough. Taking one for the other is off by
 // several nines, so words that leave it open give no answer, and the asker is asked.
 
-export type Join = 'all' | 'any'
+/**
+ * Whether all parts are needed, or any one is enough. Taking one for the other is off by several nines, so words that leave it
+ * open give no answer, and the asker is asked.
+ */
+type Join = 'all' | 'any'
 
 const OUT = '(?:down|out|off(?:line)?|fail(?!s?[- ]?over)\\w*|breaks?|broken|dead|dies?|missing|gone|unavailable)'
 const IS =
@@ -33,7 +37,7 @@ const ALL =
 const NOT_SO =
   /\b(?:no|without(?: an?)?|not|isn't|aren't|can't) (?:\w+ )?(?:back-?ups?|fail[- ]?over|fall-?back|redundan\w*|stand-?by|spare|replicas?|copies)\b/gi
 
-export interface Joins {
+interface Joins {
   readonly any: boolean
   readonly all: boolean
   /** By a statement, and not only by a word that usually goes with it. */
@@ -62,6 +66,7 @@ export const areInterchangeable = (text: string): boolean =>
 
 /** How several of these things usually stand. For copies, that's only the reading to offer. */
 export function usualJoin(text: string): Join | undefined {
-  const [row, beside] = [IN_A_ROW.test(text), SIDE_BY_SIDE.test(text)]
-  return row === beside ? undefined : row ? 'all' : 'any'
+  const isInRow = IN_A_ROW.test(text)
+  if (isInRow === SIDE_BY_SIDE.test(text)) return undefined
+  return isInRow ? 'all' : 'any'
 }

@@ -1,10 +1,45 @@
-// The numbers of a question with the part that each plays, and what they are worth in it.
+// The numbers of a question with the role that each plays, such as a target or an outage, and what they are worth in it.
 
 import type { Facts, QuestionType } from '../../core/question.ts'
+import { CHANGES } from '../../core/question.ts'
 import { sideOf } from '../../values/outage/impact.ts'
 import { exact, numberOf } from '../../values/scan/numbers.ts'
 import type { Clock, ScannedValue, TextRange } from '../../values/types.ts'
-import type { QuantityRole } from './labels.ts'
+
+/** What changes the question before, and means nothing without one. */
+export const MORE: ReadonlySet<QuestionType> = new Set(CHANGES)
+
+/** The numbers of these play no role. */
+export const UNMARKED: ReadonlySet<QuestionType> = new Set(['other', 'adjust'])
+
+export const ROLES = [
+  'none',
+  'target',
+  'attained',
+  'bad',
+  'outage',
+  'excluded',
+  'window',
+  'when',
+  'threshold',
+  'failed',
+  'good',
+  'total',
+  'rate',
+  'repeats',
+  'used',
+  'left',
+  'burn',
+  'part',
+  'copies',
+  'need',
+  'mtbf',
+  'mttr',
+  'bill',
+  'credit',
+  'tier',
+] as const
+export type QuantityRole = (typeof ROLES)[number]
 
 /** A quantity and the part that it plays. */
 export interface LabelledQuantity {
@@ -110,12 +145,11 @@ export function targetOf(quantity: ScannedValue): number {
 }
 
 /** "43,200 minutes" may be a count of minutes. */
-export const countOf = ({ kind, value, text }: ScannedValue): number => {
+export function countOf({ kind, value, text }: ScannedValue): number {
   // As a count, "2.2m" is no length and "61B" no size.
   if (/^\d{1,3}(?:\.\d+)?[mB]$/.test(text)) return numberOf(text)
-  const plain = kind === 'number' || kind === 'times' ? value : Number.NaN
-  const count = kind === 'length' ? numberOf(/^[\d.,]+/.exec(text)?.[0] ?? '') : plain
-  return Number.isFinite(count) ? count : impossible('no count')
+  const count = kind === 'length' ? numberOf(/^[\d.,]+/.exec(text)?.[0] ?? '') : value
+  return ['length', 'number', 'times'].includes(kind) && Number.isFinite(count) ? count : impossible('no count')
 }
 
 export const secondsOf = ({ kind, value }: ScannedValue): number =>

@@ -21,6 +21,7 @@ import {
   percentOf,
   secondsOf,
   targetOf,
+  wantsPace,
 } from './parts.ts'
 import { systemOf } from './system.ts'
 import { repeatsOf, windowOf } from './windows.ts'
@@ -65,8 +66,10 @@ const ALL_FAIL =
 
 const EQUALS = /\b(?:is|means?|allows?|gives?|equals?)(?: about| really)? $|= ?$/i
 
-const metricOf = (text: string): Facts['metric'] =>
-  /mttd|detect/i.test(text) ? 'mttd' : /mtta|acknowledg|to ack/i.test(text) ? 'mtta' : 'mttr'
+function metricOf(text: string): Facts['metric'] {
+  if (/mttd|detect/i.test(text)) return 'mttd'
+  return /mtta|acknowledg|to ack/i.test(text) ? 'mtta' : 'mttr'
+}
 
 const isMinutes = (seconds = 0): boolean => seconds >= 60 && seconds < 3600
 
@@ -205,6 +208,7 @@ function asksRateOfFullOutage(message: LabelledMessage): boolean {
   return asksRate && ALL_FAIL.test(message.text)
 }
 
+/** All facts of a labelled message. Any step may rule the reading out, by `impossible`. */
 function assemble(message: LabelledMessage): Facts {
   const { text, wanted, known } = message
   checkPercentages(message)
@@ -231,7 +235,7 @@ function assemble(message: LabelledMessage): Facts {
     window,
     ...counts,
     repeats: keepsRepeats(message, outages, repeats) ? repeats : undefined,
-    gone: wanted === 'burn' || wanted === 'runout' ? goneOf(message) : undefined,
+    gone: wantsPace(wanted) ? goneOf(message) : undefined,
     ...(wanted === 'burn' && first && !message.has('burn') && ALL_OF_IT.test(text) && { used: 100 }),
     ...beforeOf(message),
     burn: message.one('burn', ({ value, kind }) =>

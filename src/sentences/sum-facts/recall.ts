@@ -9,8 +9,7 @@ import type { Outage } from '../../values/outage/types.ts'
 import { inPlainSpelling, parseListedOutages } from '../../values/outages.ts'
 import { scan } from '../../values/scan/scan.ts'
 import type { Clock, ScannedValue } from '../../values/types.ts'
-import type { QuantityRole } from './labels.ts'
-import { isCount, isPercent, type LabelledQuantity } from './parts.ts'
+import { isCount, isPercent, type LabelledQuantity, type QuantityRole } from './parts.ts'
 import { readFacts } from './read.ts'
 import { systemIn } from './system.ts'
 
@@ -89,10 +88,11 @@ function calendarWindowIn(raw: Raw): { window?: string } {
 function outsidePlannedWork({ outages, ...others }: Raw, clock: Clock): Raw | undefined {
   if (!outages || !others.excluded) return undefined
   const outagesIn = (text: string): Outage[] => parseListedOutages(text, clock)?.map(({ outage }) => outage) ?? []
-  const [all, windows] = [outagesIn(outages), outagesIn(others.excluded)]
+  const all = outagesIn(outages)
+  const windows = outagesIn(others.excluded)
   if (!all.some((outage) => windows.some((window) => overlapInTime(outage, window)))) return undefined
-  const left = all.flatMap((outage) => outsideWindows(outage, windows))
-  return left.length > 0 ? { ...others, outages: outagesText(left) } : others
+  const unplanned = all.flatMap((outage) => outsideWindows(outage, windows))
+  return unplanned.length > 0 ? { ...others, outages: outagesText(unplanned) } : others
 }
 
 /** An outage that a window cuts in two stays one outage, without times, so that a later impact holds for all of it. */
@@ -123,27 +123,24 @@ function labelledOptions(raw: Raw): { text: string; parts: LabelledQuantity[] } 
     const found = scan(name === 'tiers' ? value.replaceAll(':', ';') : value)
     // The command refuses so many, and pairing them with their impacts is slow.
     if (found.length > MOST_VALUES) return undefined
-    const roles = rolesOf(name, value, found)
-    for (const [at, { from, to, ...quantity }] of found.entries())
-      parts.push({
-        role: roles[at] as QuantityRole,
-        quantity: { ...quantity, from: from + text.length, to: to + text.length },
-      })
+    for (const quantity of found) {
+      const shifted = { ...quantity, from: quantity.from + text.length, to: quantity.to + text.length }
+      parts.push({ role: roleOf(quantity, name, value, found), quantity: shifted })
+    }
     text += `${value}; `
   }
   return { text, parts }
 }
 
-/** The role of each number that was found in an option's value. */
-function rolesOf(name: string, value: string, found: readonly ScannedValue[]): QuantityRole[] {
-  if (name === 'outages') return found.map(roleInOutages)
-  const isCredit = (each: ScannedValue): boolean =>
-    (isPercent(each) && each.value < 0.9) || value[each.from - 1] === ':'
-  if (name === 'tiers') return found.map((each) => (isCredit(each) ? 'credit' : 'tier'))
+/** The role of one of the numbers in an option's value. */
+function roleOf(quantity: ScannedValue, option: string, value: string, all: readonly ScannedValue[]): QuantityRole {
+  if (option === 'outages') return roleInOutages(quantity, all.indexOf(quantity), all)
+  const isCredit = (isPercent(quantity) && quantity.value < 0.9) || value[quantity.from - 1] === ':'
+  if (option === 'tiers') return isCredit ? 'credit' : 'tier'
   // The option for what was used before also takes "40% left", and the other way round.
-  const sides = ['used', 'left'] as const
-  const side = sides.some((each) => each === name) && sides.find((each) => value.includes(each))
-  return found.map(() => side || (ROLES[name] as QuantityRole))
+  if (option === 'used' || option === 'left')
+    return (['used', 'left'] as const).find((side) => value.includes(side)) ?? option
+  return ROLES[option] as QuantityRole
 }
 
 /** "30% 47m; 12m" are outages with their impacts, and "8300 of 12M" are counts of requests. */

@@ -12,7 +12,7 @@ import { CHECKS } from './claims.ts'
 import { joinsIn, usualJoin } from './joins.ts'
 import { countOf, impossible, type LabelledMessage, percentOf } from './parts.ts'
 
-export type System = Pick<Facts, 'parts' | 'copies' | 'need' | 'joined'>
+type System = Pick<Facts, 'parts' | 'copies' | 'need' | 'joined'>
 
 /** One is enough of all that are listed, and not only of some of them. */
 const ANY_OF_ALL =
@@ -42,6 +42,7 @@ function availabilityOf(message: LabelledMessage, part: ScannedValue): number {
 
 const copiesOf = (count: ScannedValue): number => countOf(count) || impossible('no copies')
 
+/** The parts of a system, and how they're joined. A reading is ruled out if one of its parts is really the whole, or is optional. */
 export function systemOf(message: LabelledMessage): System {
   const named = message.of('part')
   for (const each of named) {
@@ -79,6 +80,7 @@ function joinOfCopies(text: string): System['joined'] {
   return all ? 'all' : usualJoin(text)
 }
 
+/** Copies of one part, such as "three replicas at 99.5". Without a part, only their counts change. */
 function onePart(message: LabelledMessage, part: ScannedValue | undefined): System {
   const { text } = message
   const { any, isStated } = joinsIn(text)
@@ -110,40 +112,48 @@ function announcesList({ text }: LabelledMessage, count: ScannedValue, named: re
   return true
 }
 
-/** Gives each count to its part. */
+/** Whether a count goes with the part before it, as in "app 99.9 in two regions" and "99.9 x3". */
+function followsPart({ text }: LabelledMessage, count: ScannedValue, named: readonly ScannedValue[]): boolean {
+  const before = named.findLast(({ from }) => from < count.from)
+  if (count.kind === 'times' || named.every(({ from }) => from <= count.from)) return true
+  return before !== undefined && /^ (?:in|across|on) $/.test(text.slice(before.to, count.from))
+}
+
+/** In "two links, 99% and 98%", they are listed and not copied. */
+function countsAllParts({ text }: LabelledMessage, count: ScannedValue, named: readonly ScannedValue[]): boolean {
+  const [first, second] = named as [ScannedValue, ScannedValue]
+  const opensList = count.from < first.from && second.from - first.to <= 24
+  return (
+    copiesOf(count) === named.length && opensList && !/each|apiece|pair of|x\s?\d/i.test(text.slice(0, second.to + 10))
+  )
+}
+
+/** Gives each count to its part. "3 web servers at 99.5, and a database at 99.9" has three copies of the first. */
 function groupsOf(message: LabelledMessage, named: readonly ScannedValue[]): Group[] {
-  const { text } = message
-  const groups: { percent: number; copies?: number; need?: number }[] = named.map((each) => ({
-    percent: availabilityOf(message, each),
+  const groups: { percent: number; copies?: number; need?: number }[] = named.map((part) => ({
+    percent: availabilityOf(message, part),
   }))
   const counts = message.parts.filter(({ role }) => role === 'copies' || role === 'need')
-  const [first, second] = named as [ScannedValue, ScannedValue]
-  let last: (typeof groups)[number] | undefined
+  let lastCounted: (typeof groups)[number] | undefined
   for (const [at, { role, quantity }] of counts.entries()) {
-    const name = role as 'copies' | 'need'
-    const next = named.findIndex(({ from }) => from > quantity.from)
-    const before = named.findLastIndex(({ from }) => from < quantity.from)
-    const isSecond = counts.slice(0, at).some((one) => one.role !== role && quantity.from - one.quantity.from < 24)
-    // "99.5, where one is enough, then the database", "app 99.9 in two regions"
+    const field = role as 'copies' | 'need'
+    const next = groups[named.findIndex(({ from }) => from > quantity.from)]
+    const before = groups[named.findLastIndex(({ from }) => from < quantity.from)]
+    // The two counts of "2 of 3" are of one part.
+    const isPaired = counts
+      .slice(0, at)
+      .some((other) => other.role !== role && quantity.from - other.quantity.from < 24)
+    const paired = isPaired && lastCounted?.[field] === undefined ? lastCounted : undefined
+    // "99.5, where one is enough, then the database"
     const isBehind =
-      quantity.kind === 'times' ||
-      next < 0 ||
-      (name === 'need' && last && last === groups[before]) ||
-      (/^ (?:in|across|on) $/.test(text.slice(named[before]?.to ?? 0, quantity.from)) && before >= 0)
-    const group =
-      (isSecond && last?.[name] === undefined ? last : undefined) ??
-      groups[isBehind && !/^ (?:out )?of $/.test(message.after(quantity)) ? before : next] ??
-      impossible('a count of no part')
-    // "Two links, 99% and 98%": they are listed, not copied.
-    const isListed =
-      quantity.from < first.from &&
-      second.from - first.to <= 24 &&
-      !/each|apiece|pair of|x\s?\d/i.test(text.slice(0, second.to + 10))
-    if (name === 'copies' && copiesOf(quantity) === named.length && isListed) continue
-    if (name === 'copies' && announcesList(message, quantity, named)) continue
-    if (group[name] !== undefined) impossible('two counts of one part')
-    group[name] = copiesOf(quantity)
-    last = group
+      followsPart(message, quantity, named) || (field === 'need' && lastCounted && lastCounted === before)
+    const nearest = isBehind && !/^ (?:out )?of $/.test(message.after(quantity)) ? before : next
+    const group = paired ?? nearest ?? impossible('a count of no part')
+    if (field === 'copies' && (countsAllParts(message, quantity, named) || announcesList(message, quantity, named)))
+      continue
+    if (group[field] !== undefined) impossible('two counts of one part')
+    group[field] = copiesOf(quantity)
+    lastCounted = group
   }
   return groups
 }
@@ -167,6 +177,7 @@ function withInnerChain(
     : { parts: [{ percent }], copies, need, joined: 'all' }
 }
 
+/** A system of different parts, such as "app 99.9 x2, then a database at 99.95". */
 function severalParts(message: LabelledMessage, named: readonly ScannedValue[]): System {
   const { text } = message
   const groups = groupsOf(message, named)
@@ -284,6 +295,7 @@ export function systemIn(text: string): System | undefined {
   return { parts: [only], copies, ...(need && need < copies ? { need } : { joined: need ? 'all' : 'any' }) }
 }
 
+/** The call for these parts in a row, with all their copies needed. A target is checked against the result. */
 export function inSeries(facts: Facts): Candidate {
   const parts = (facts.parts ?? []).map((part) => (part.copies ? { need: part.copies, ...part } : part))
   const question: Question = { wanted: 'together', facts: { ...facts, parts, joined: 'all' } }

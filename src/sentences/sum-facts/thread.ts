@@ -6,7 +6,7 @@ import { windowSeconds } from '../../values/calendar-names.ts'
 import { repeatOutage, withDuration } from '../../values/outage/change.ts'
 import type { Outage } from '../../values/outage/types.ts'
 import { exact } from '../../values/scan/numbers.ts'
-import { MORE } from './labels.ts'
+import { MORE, wantsPace } from './parts.ts'
 
 /** The ways to say how much of the budget was spent before. */
 const SPENT_BEFORE: readonly FactName[] = ['used', 'unspent', 'left']
@@ -34,7 +34,7 @@ export function merge(known: Facts, wanted: QuestionType, now: Facts, which?: nu
   if (MORE.has(wanted) || !tellsCase(now)) return (CHANGES[wanted] ?? replaceFacts)(known, now, which)
   const { target, window, tiers, bill, outages, used, unspent, left } = known
   // What fails now burns what the outages before have left.
-  const burns = (wanted === 'burn' || wanted === 'runout') && now.target === undefined
+  const burns = wantsPace(wanted) && now.target === undefined
   const spent = burns && !SPENT_BEFORE.some((name) => name in now) ? { outages, used, unspent, left } : {}
   return { ...omitUndefined({ target, window, tiers, bill, ...spent }), ...now }
 }
@@ -76,6 +76,7 @@ function mergeTiers(old: Facts['tiers'] = [], added?: Facts['tiers']): Facts['ti
   return [...kept, ...added].sort(([a], [b]) => b - a)
 }
 
+/** "And another 10 minutes" adds an outage, and counts, tiers and planned work add up too. Undefined if they can't be added. */
 function addFacts(before: Facts, now: Facts): Facts | undefined {
   if (now.parts) return addParts(before, now, now.parts)
   const sum = (name: 'failed' | 'total' | 'excluded' | 'copies'): number | undefined =>
@@ -117,6 +118,7 @@ function measuredDowntime({ attained, window = '30d' }: Facts): Outage[] | undef
   return seconds > 0 ? [{ seconds }] : []
 }
 
+/** Takes out some failed requests, the outage that is pointed at or has that length, or a part of one. Undefined if none fits. */
 function removeFacts(before: Facts, now: Facts, which?: number): Facts | undefined {
   const { outages = [], failed = 0 } = before
   if (now.failed !== undefined) return now.failed < failed ? { ...before, failed: failed - now.failed } : undefined

@@ -1,4 +1,4 @@
-// Reads other figures for the thread's incident out of a statement. A member's Yes applies them.
+// Reads other figures for the thread's incident out of a statement, such as "no, it ended at 14:55". A member's Yes applies them.
 
 import { sloCall } from '../../core/call.ts'
 import { correctedPhases, type NewValues } from '../../features/incidents/corrected-phases.ts'
@@ -9,7 +9,7 @@ import { isExact, isRunning, lengthOf, sizeOf, startOf } from '../../features/re
 import { hasAnyOf } from '../../lib/format/phrases.ts'
 import { unlessRefused } from '../../lib/refusal.ts'
 import { words } from '../../lib/search/words.ts'
-import type { Figures, Phase } from '../../store/record.ts'
+import type { Figures, Phase, TimedPhase } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { dateText } from '../../values/day.ts'
 import { phrasesIn } from '../../values/outage/clauses.ts'
@@ -17,20 +17,47 @@ import { PLANNED } from '../../values/outage/planned.ts'
 import { printImpact } from '../../values/outage/print.ts'
 import { hasOtherTopic, withoutValues } from '../../values/outage/vocabulary.ts'
 import { sloNamesIn } from '../../values/slo-names-in.ts'
-import { DAY_MS } from '../../values/time.ts'
+import { DAY_MS, HOUR_MS } from '../../values/time.ts'
 import { cuesOf, END } from '../../values/timeline/cues.ts'
 import { blankOut, hasTime, isShare, isTimed, namesDay, valuesIn, withoutDenied } from '../../values/values.ts'
 import { chanceOfMeaning, surelyMeans } from '../meanings/review.ts'
 import { CORRECTS, DEPLOYS, OURS, PAST, UNSURE } from './cues.ts'
-import { clausesOf, type Edge, edgesIn } from './edges.ts'
-import { phaseByEdges } from './first-report.ts'
+import { clausesOf, type Edge, edgesIn, instantNear } from './edges.ts'
+import { arePossible, phaseByEdges } from './first-report.ts'
 import { hasSeveralImpacts, inParts, phaseMeant, phasesByClauses, phasesByImpacts } from './parts.ts'
-import { isRelapse, withRelapse } from './relapse.ts'
 import type { Scene } from './scene.ts'
 import { firstDayOf, isDayOfOutage, onDay, statedDay } from './stated-day.ts'
-import { deniedSuccess, replacingImpact, statedPercent } from './stated-impact.ts'
-import { tellsOfTrouble } from './trouble.ts'
-import { unmarkedImpact } from './unmarked-impact.ts'
+import { deniedSuccess, replacingImpact, statedPercent, unmarkedImpact } from './stated-impact.ts'
+import { isPresent, tellsOfTrouble } from './trouble.ts'
+
+const HALF_DAY_MS = 12 * HOUR_MS
+
+/** Such as "then it fell over again at 10:15". One with a range of its own is a whole outage instead. */
+export function isRelapse(stated: string): boolean {
+  const times = valuesIn(stated).filter(isTimed)
+  if (times.length !== 1 || times[0]?.kind !== 'time') return false
+  const { comesBack } = cuesOf(stated)
+  // "It's down again since 16:00" also reads as a start.
+  if (comesBack && isPresent(stated.replace('again', ''))) return surelyMeans(stated, 'outage', 'start')
+  return (comesBack || words(stated).includes('back')) && surelyMeans(stated, 'outage')
+}
+
+/** Adds the relapse as a phase, if it lies after a known end. It keeps the last impact, so a statement with another is left to the form. */
+function withRelapse({ stated, turn }: Scene, known: Figures): Figures | undefined {
+  const last = known.phases.at(-1)
+  const time = valuesIn(stated).find(isTimed)
+  if (!time || last?.kind !== 'timed' || last.ending !== 'known' || valuesIn(stated).some(isShare)) return undefined
+  return unlessRefused(() => {
+    const written = readInstant(time.text, 'when', last.end, turn.clock)
+    // After an end at 21:58, "10:15" is in the evening too.
+    const from = last.end - written > HALF_DAY_MS - 3 * HOUR_MS ? written + HALF_DAY_MS : written
+    const lastSign = isPresent(stated.replace('again', '')) ? turn.now : from
+    const next: TimedPhase = { kind: 'timed', start: from, end: lastSign, ending: 'none', share: last.share }
+    const figures = { phases: [...known.phases, next], failed: known.failed, counts: known.counts }
+    checkTimes(figures, turn.now)
+    return from > last.end ? figures : undefined
+  })
+}
 
 /** When it began and ended, as far as people have said. */
 function statedEdges({ phases }: Figures): { readonly start: Ms | undefined; readonly end: Ms | undefined } {
@@ -46,18 +73,18 @@ function statedEdges({ phases }: Figures): { readonly start: Ms | undefined; rea
 function edgeValues({ stated, turn }: Scene, known: Figures): NewValues {
   const old = statedEdges(known)
   const { start, end } = edgesIn(stated)
-  const take = (edge: Edge | undefined, was: Ms | undefined, outwards: 1 | -1): string | undefined => {
-    const at = edge && unlessRefused(() => readInstant(edge.time.text, 'when', was ?? startOf(known), turn.clock))
+  function newTime(side: 'start' | 'end', edge: Edge | undefined): string | undefined {
+    const before = old[side]
+    const at = edge && instantNear(edge.time.text, before ?? startOf(known), turn.clock)
     if (!edge || at === undefined) return undefined
-    const isTold = outwards === 1 ? surelyMeans(stated, 'end') : surelyMeans(stated, 'start') && cuesOf(stated).onset
-    const isNamed = edge.isNamed || isTold
-    const isMeant = isNamed || CORRECTS.test(stated) || was === undefined || (at - was) * outwards > 0
-    return isMeant ? utcText(at) : undefined
+    const isNamed = edge.isNamed || (surelyMeans(stated, side) && (side === 'end' || cuesOf(stated).onset))
+    const widens = before === undefined || (side === 'end' ? at > before : at < before)
+    return isNamed || widens || CORRECTS.test(stated) ? utcText(at) : undefined
   }
   // In "the last good order was at 16:42, and none since", good news is the start.
   if (old.start === undefined && !start && words(stated).includes('since') && words(stated).includes('last'))
-    return { start: take(end, undefined, -1) }
-  return { start: take(start, old.start, -1), end: take(end, old.end, 1) }
+    return { start: newTime('start', end) }
+  return { start: newTime('start', start), end: newTime('end', end) }
 }
 
 /** Hearsay names its source first, as in "Tom thinks it took 30 minutes". */
@@ -95,7 +122,7 @@ function replacedValue({ stated, turn }: Scene, known: Figures): NewValues {
   const oldTime = timeIn(denied.text)
   if (time?.kind !== 'time' || !oldTime) return {}
   const old = statedEdges(known)
-  const at = unlessRefused(() => readInstant(oldTime.text, 'when', startOf(known), turn.clock))
+  const at = instantNear(oldTime.text, startOf(known), turn.clock)
   if (at === undefined) return {}
   return { start: at === old.start ? time.text : undefined, end: at === old.end ? time.text : undefined }
 }
@@ -121,7 +148,7 @@ function edgeFor(time: string, { stated, turn }: Scene, known: Figures): NewValu
   if (surelyMeans(stated, 'detected', 'event', 'fix')) return {}
   if (old.start === undefined) return { start: time }
   if (old.end === undefined || surelyMeans(stated, 'end')) return { end: time }
-  const at = unlessRefused(() => readInstant(time, 'when', old.start, turn.clock))
+  const at = instantNear(time, old.start, turn.clock)
   if (at === undefined || !(CORRECTS.test(stated) || chanceOfMeaning(stated, ['start', 'end']) >= WORTH_ASKING))
     return {}
   const isStart = Math.abs(at - old.start) <= NEAR_MS
@@ -143,6 +170,7 @@ function onlyValue(scene: Scene, known: Figures): NewValues {
   return edgeFor(value.text, scene, known)
 }
 
+/** The new start, end or length, by the first rule that finds one: "10 minutes earlier", "twice as long", "36, not 34" or "it ended at 9". */
 function timeValues(scene: Scene, known: Figures): NewValues {
   const { stated, report } = scene
   const { endBy, startBy, factor } = report.change
@@ -162,6 +190,7 @@ function timeValues(scene: Scene, known: Figures): NewValues {
   return onlyValue(scene, known)
 }
 
+/** The one new impact in a statement, as the option takes it, such as "30%". */
 function impactValue({ stated, report }: Scene, known: Figures): string | undefined {
   if (hasSeveralImpacts(stated)) return undefined
   const old = known.phases.at(-1)?.share
@@ -214,13 +243,11 @@ const goingOn = (phases: readonly Phase[]): Phase[] =>
 /** "Now it's at 70%" leaves the impact until now as it was. */
 function isImpactOfNow({ stated, turn }: Scene, known: Figures): boolean {
   const isOfNow = words(stated).includes('now') && !hasTime(stated) && !CORRECTS.test(stated)
-  return (
-    isOfNow &&
-    isRunning({ phases: goingOn(known.phases) }, turn.now) &&
-    known.phases.every((phase) => phase.share !== null)
-  )
+  const hasImpacts = known.phases.every((phase) => phase.share !== null)
+  return isOfNow && hasImpacts && isRunning({ phases: goingOn(known.phases) }, turn.now)
 }
 
+/** The options of `/slo edit` that a statement amounts to. With an impact, a range may be a phase instead of the whole outage. */
 function newValues(scene: Scene, known: Figures): NewValues {
   if (endsNow(scene, known)) return { end: utcText(scene.turn.now) }
   const share = impactValue(scene, known)
@@ -230,10 +257,9 @@ function newValues(scene: Scene, known: Figures): NewValues {
   // In "the 10% tail lasted until 03:57", the impact only names a phase.
   if (known.phases.length > 1 && !times.when && (times.start ?? times.end)) return times
   if (times.when && isFurther(scene.stated)) return { phase: times.when, share }
-  const said = words(scene.stated)
   const isCorrection = CORRECTS.test(scene.stated)
   if (share && isImpactOfNow(scene, known)) return { phase: `since ${utcText(scene.turn.now)}`, share }
-  if (share && times.length && known.phases[0]?.kind === 'timed' && said.includes('first'))
+  if (share && times.length && known.phases[0]?.kind === 'timed' && words(scene.stated).includes('first'))
     return firstPart(scene, known, share)
   const isWhole = known.phases.every(isExact)
   // A range with an impact of its own is a part of a known outage, and doesn't replace it.
@@ -250,15 +276,14 @@ function withImpact(scene: Scene, figures: Figures): Figures {
   return phases ? { ...figures, phases } : figures
 }
 
-/** Undefined if the statement gives none, or none that can be. */
+/** The incident's figures as the statement corrects them. Undefined if it gives none, or none that can be. */
 export function findCorrection(scene: Scene, known: Figures): Figures | undefined {
   const { stated, turn } = scene
   const { failed, counts } = known
   // The values in "2 hours of that were planned" are of the part that doesn't count.
   if (plansPart(stated)) return undefined
   const listed = phasesByClauses(scene, startOf(known))
-  if (listed && unlessRefused(() => checkTimes({ phases: listed, counts }, turn.now) ?? true))
-    return { phases: listed, failed, counts }
+  if (listed && arePossible({ phases: listed, counts }, turn.now)) return { phases: listed, failed, counts }
   const [first] = known.phases
   // An outage that only has a day has no length that a first time of day could keep.
   const day = first?.kind === 'untimed' && first.length === null && dateText(first.day, turn.clock.zone)
@@ -268,13 +293,15 @@ export function findCorrection(scene: Scene, known: Figures): Figures | undefine
   const stepped = phasesByImpacts(scene, known)
   if (stepped) return { phases: stepped, failed, counts }
   if (hasSeveralImpacts(stated)) return undefined
+  const phases = editedPhases(scene, known)
+  return phases && arePossible({ phases, counts }, turn.now) ? { phases, failed, counts } : undefined
+}
+
+/** The phases on the statement's day and with its values, as `/slo edit` would leave them. Undefined if it has neither. */
+function editedPhases(scene: Scene, known: Figures): readonly Phase[] | undefined {
   const moved = onOtherDay(scene, known)
   const values = newValues(scene, known)
-  const hasValues = Object.values(values).some((value) => value !== undefined)
-  const old = values.phase && isImpactOfNow(scene, known) ? goingOn(known.phases) : (moved ?? known).phases
-  return unlessRefused(() => {
-    const phases = hasValues ? correctedPhases(old, values, sloCall('edit'), turn.clock) : moved?.phases
-    if (phases) checkTimes({ phases, counts }, turn.now)
-    return phases && { phases, failed, counts }
-  })
+  if (Object.values(values).every((value) => value === undefined)) return moved?.phases
+  const before = values.phase && isImpactOfNow(scene, known) ? goingOn(known.phases) : (moved ?? known).phases
+  return unlessRefused(() => correctedPhases(before, values, sloCall('edit'), scene.turn.clock))
 }

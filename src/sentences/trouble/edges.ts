@@ -1,14 +1,27 @@
 // Finds which of a statement's times of day are an outage's start and its end, by the words of each one's clause.
 
+import { readInstant } from '../../features/incidents/options.ts'
 import { hasAnyOf } from '../../lib/format/phrases.ts'
+import { unlessRefused } from '../../lib/refusal.ts'
 import { isStop, words } from '../../lib/search/words.ts'
 import type { Ms } from '../../store/schema.ts'
 import { foreignWords, hasOtherTopic, withoutValues } from '../../values/outage/vocabulary.ts'
 import { cuesOf, END, START } from '../../values/timeline/cues.ts'
-import type { ScannedValue } from '../../values/types.ts'
+import type { Clock, ScannedValue } from '../../values/types.ts'
 import { hasTime, valuesIn, withoutDenied } from '../../values/values.ts'
 import { chanceOfMeaning, surelyMeans } from '../meanings/review.ts'
 import { DEPLOYS, ENDED, GOES_ON, NOT_UNTIL, STARTED } from './cues.ts'
+
+/** The values of these kinds in a text, in their order. */
+export const valuesOfKind = (text: string, ...kinds: ScannedValue['kind'][]): ScannedValue[] =>
+  valuesIn(text).filter(({ kind }) => kinds.includes(kind))
+
+export const hasValueOfKind = (text: string, ...kinds: ScannedValue['kind'][]): boolean =>
+  valuesIn(text).some(({ kind }) => kinds.includes(kind))
+
+/** A time of day, on the day that puts it nearest to `near`. Undefined if it can't be read. */
+export const instantNear = (time: string, near: Ms, clock: Clock): Ms | undefined =>
+  unlessRefused(() => readInstant(time, 'when', near, clock))
 
 export interface Edge {
   readonly time: ScannedValue
@@ -16,7 +29,7 @@ export interface Edge {
   readonly isNamed: boolean
 }
 
-export interface Edges {
+interface Edges {
   readonly start?: Edge | undefined
   readonly end?: Edge | undefined
 }
@@ -62,39 +75,46 @@ function timedClauses(stated: string): string[] {
   })
 }
 
-/** An edge is left out if two times have the same claim to it. */
+/** A time that may be an edge, and whether the learned weights agree with that. */
+type PossibleEdge = Edge & Role & { readonly isLearned: boolean }
+
+function edgeOfClause(clause: string): PossibleEdge | undefined {
+  const [time, other] = valuesOfKind(clause, 'time', 'range')
+  if (time?.kind !== 'time' || other) return undefined
+  const role = roleOf(clause.trim())
+  // "A total outage to 06:45" tells of trouble, but not of its start.
+  if (!role || (role.edge === 'start' && words(clause.slice(0, time.from)).at(-1) === 'to')) return undefined
+  return { ...role, time, isLearned: learnedEdge(clause.trim()) === role.edge }
+}
+
+/** A named edge beats the others, and among unnamed ones the learned weights decide. Undefined if two have the same claim. */
+function bestEdge(edge: keyof Edges, possible: readonly PossibleEdge[]): Edge | undefined {
+  const rivals = possible.filter((time) => time.edge === edge)
+  if (rivals.length === 1) return rivals[0]
+  const named = rivals.filter(({ isNamed }) => isNamed)
+  const best = named.length > 0 ? named : rivals.filter(({ isLearned }) => isLearned)
+  return best.length === 1 ? best[0] : undefined
+}
+
+/** In "it broke at 9:05, and was back at 9:40", those are the start and the end. */
 export function edgesIn(stated: string): Edges {
-  const found = timedClauses(withoutDenied(stated)).flatMap((clause) => {
-    const times = valuesIn(clause).filter(({ kind }) => kind === 'time' || kind === 'range')
-    const [time] = times
-    const role = times.length === 1 && time?.kind === 'time' ? roleOf(clause.trim()) : undefined
-    // "A total outage to 06:45" tells of trouble, but not of its start.
-    if (role?.edge === 'start' && words(clause.slice(0, time?.from)).at(-1) === 'to') return []
-    return role && time ? { ...role, time, isLearned: learnedEdge(clause.trim()) === role.edge } : []
-  })
-  const only = (edge: keyof Edges): Edge | undefined => {
-    const all = found.filter((each) => each.edge === edge)
-    const best = all.some(({ isNamed }) => isNamed) ? all.filter(({ isNamed }) => isNamed) : all
-    const [edgeTime, rival] = best.length > 1 ? best.filter(({ isLearned, isNamed }) => isLearned && !isNamed) : best
-    return rival ? undefined : edgeTime
-  }
-  return { start: only('start'), end: only('end') }
+  const possible = timedClauses(withoutDenied(stated)).flatMap((clause) => edgeOfClause(clause) ?? [])
+  return { start: bestEdge('start', possible), end: bestEdge('end', possible) }
 }
 
 const saysHowLong = hasAnyOf('lasted, lasting, for')
 
 /** The length in "it began at 22:40 and lasted 45 minutes", if its clause is about nothing else. */
 export function lastedIn(stated: string): Ms | undefined {
-  const lengthsIn = (text: string): ScannedValue[] => valuesIn(text).filter(({ kind }) => kind === 'length')
-  const [clause = '', other] = clausesOf(withoutDenied(stated)).filter((each) => lengthsIn(each).length > 0)
-  const [length, second] = lengthsIn(clause)
+  const [clause = '', other] = clausesOf(withoutDenied(stated)).filter((each) => hasValueOfKind(each, 'length'))
+  const [length, second] = valuesOfKind(clause, 'length')
   if (!length || other || second || GOES_ON.test(stated) || words(clause).includes('first')) return undefined
   return saysHowLong(clause) && !hasOtherTopic(clause) ? 1000 * length.value : undefined
 }
 
 /** The length in "down for 20 minutes between 9 and 10", where the range only says roughly when that was. */
 export function lengthWithinRange(stated: string): ScannedValue | undefined {
-  const [first, second, third] = valuesIn(stated).filter(({ kind }) => ['length', 'range', 'time'].includes(kind))
+  const [first, second, third] = valuesOfKind(stated, 'length', 'range', 'time')
   if (!first || !second || third) return undefined
   const [length, range] = first.kind === 'length' ? [first, second] : [second, first]
   const gap = words(stated.slice(first.to, second.from)).join(' ')
@@ -128,9 +148,9 @@ function aboutTimes(stated: string): string {
 /** Whether "9:40" is 21:40, because "last night" goes with it. */
 export function isAfterNoon(written: string, stated: string): boolean {
   const hour = Number(/^([1-9]|1[01])(?:[:.]\d\d)?$/.exec(written)?.[1])
-  const told = stated.replace(/\bgood (?:morning|afternoon|evening)/gi, '')
-  const first = FIRST_HOURS.find(([isNamed]) => isNamed(aboutTimes(told)))?.[1]
-  if (first === undefined || isEarly(told)) return false
+  const withoutGreeting = stated.replace(/\bgood (?:morning|afternoon|evening)/gi, '')
+  const first = FIRST_HOURS.find(([isNamed]) => isNamed(aboutTimes(withoutGreeting)))?.[1]
+  if (first === undefined || isEarly(withoutGreeting)) return false
   return hour >= first && (first > 1 || hour <= LAST_AFTERNOON_HOUR)
 }
 

@@ -37,13 +37,21 @@ import type { Clock } from '../../values/types.ts'
 import { blankOut, hasTime, isShare, namesDay, valuesIn } from '../../values/values.ts'
 import { chanceOfMeaning, surelyMeans } from '../meanings/review.ts'
 import { GOES_ON, OURS, OUTAGE, PAST, UNSURE } from './cues.ts'
-import { type Edge, edgesIn, inPartOfDay, isAfterNoon, lastedIn, lengthWithinRange } from './edges.ts'
+import {
+  type Edge,
+  edgesIn,
+  hasValueOfKind,
+  inPartOfDay,
+  isAfterNoon,
+  lastedIn,
+  lengthWithinRange,
+  valuesOfKind,
+} from './edges.ts'
 import { inParts, phasesByClauses } from './parts.ts'
-import type { Scene } from './scene.ts'
+import { onOnlySlo, onSlo, type Scene } from './scene.ts'
 import { hasReadDay, isDayOfOutage, namesEarlierDay, onDay, statedDay } from './stated-day.ts'
-import { deniedSuccess, saysDown } from './stated-impact.ts'
+import { deniedSuccess, hitsEverybody, saysDown } from './stated-impact.ts'
 import { deniesTrouble, isAboutUs, isPresent, tellsOfTrouble } from './trouble.ts'
-import { hitsEverybody } from './unmarked-impact.ts'
 
 /** In "the EU region was down" and "down for most users", only a part was. An order to log needs no word for trouble. */
 function isOfPart({ stated, asksToLog, turn }: Scene): boolean {
@@ -79,22 +87,22 @@ function withinRange({ stated, report }: Scene): Outage | undefined {
 function clearFigures(scene: Scene): Figures[] {
   const { turn, stated } = scene
   const within = withinRange(scene)
-  const report = within ? { ...scene.report, outages: [within], doubts: [] } : scene.report
-  const hasOtherTimes = stampsIn(stated).length > 2 * report.outages.length
-  const hasOpenTime = hasOtherTimes || report.problem !== undefined || report.doubts.some(hasTime)
-  const isGuessedRunning = report.outages.some(({ running }) => running) && !isGoingOn(stated, turn.clock)
+  const { outages, doubts, problem } = within ? { ...scene.report, outages: [within], doubts: [] } : scene.report
+  const hasOpenTime = stampsIn(stated).length > 2 * outages.length || problem !== undefined || doubts.some(hasTime)
+  const isGuessedRunning = outages.some(({ running }) => running) && !isGoingOn(stated, turn.clock)
   if (hasOpenTime || isGuessedRunning) return []
+  const placed = outages.map((outage) => runningIfSaid(outage, scene))
+  const all = unlessRefused(() => figuresOf(placed, turn.clock)) ?? []
+  if (outages.length > 1 && outages.some(({ percent }) => percent !== undefined)) return all
   const share = impactIn(scene)
-  const hasOwnImpacts = report.outages.length > 1 && report.outages.some(({ percent }) => percent !== undefined)
-  // "It has been down for 10 minutes" isn't over.
-  const outages = report.outages.map((outage) =>
-    outage.from === undefined && sentencesOf(stated).some((each) => hasTime(each) && GOES_ON.test(each))
-      ? { ...outage, from: turn.now - 1000 * outage.seconds, running: true as const }
-      : outage,
-  )
-  const all = unlessRefused(() => figuresOf(outages, turn.clock)) ?? []
-  if (hasOwnImpacts) return all
   return all.map((figures) => ({ ...figures, phases: figures.phases.map((phase) => ({ ...phase, share })) }))
+}
+
+/** "It has been down for 10 minutes" began that long ago, and isn't over. */
+function runningIfSaid(outage: Outage, { stated, turn }: Scene): Outage {
+  const goesOn =
+    outage.from === undefined && sentencesOf(stated).some((sentence) => hasTime(sentence) && GOES_ON.test(sentence))
+  return goesOn ? { ...outage, from: turn.now - 1000 * outage.seconds, running: true } : outage
 }
 
 /** "At least 20 minutes" isn't its length, so Nines asks for that. */
@@ -115,9 +123,9 @@ function onStatedDay(figures: Figures, { stated, report, turn: { clock } }: Scen
   return day && !hasDay && isDayOfOutage(stated) ? onDay(figures, day, clock) : figures
 }
 
-/** The same for the half of the day. */
+/** Moves "9:00-9:40" twelve hours on, if "last night" or the like stands apart from it. */
 function inStatedHalf(figures: Figures, { stated, turn: { clock, now } }: Scene): Figures {
-  const [range, other] = valuesIn(stated).filter(({ kind }) => kind === 'range')
+  const [range, other] = valuesOfKind(stated, 'range')
   const isMorning = localOf(startOf(figures), clock.zone).hour < 12
   if (!range || other || !isMorning || !isAfterNoon(range.parts?.fromTime ?? '', stated)) return figures
   const later = (at: Ms): Ms => localOf(at, clock.zone).add({ hours: 12 }).epochMilliseconds
@@ -128,7 +136,7 @@ function inStatedHalf(figures: Figures, { stated, turn: { clock, now } }: Scene)
 /** An outage that began this recently, and of which nobody speaks in the past, isn't over. */
 const RECENT_MS = HOUR_MS
 
-/** Undefined if no cue word gives either edge. */
+/** The phase of "it began at 9:05 and ended at 9:40", or of one of those halves. Undefined if no cue word gives either edge. */
 export function phaseByEdges(
   { stated, turn: { clock, now } }: Scene,
   share: Impact | null,
@@ -136,15 +144,15 @@ export function phaseByEdges(
 ): TimedPhase | undefined {
   const edges = edgesIn(stated)
   const day = statedDay(stated, clock)?.toString() ?? knownDay
-  const read = (edge: Edge | undefined, near?: Ms): Ms | undefined =>
+  const instantOf = (edge: Edge | undefined, near?: Ms): Ms | undefined =>
     edge &&
     unlessRefused(() =>
       readTimeOption(inPartOfDay(edge.time, stated), 'when', clock, near === undefined ? { day } : { near }),
     )
-  const from = read(edges.start)
+  const from = instantOf(edges.start)
   const lasted = lastedIn(stated)
   const afterLength = from !== undefined && lasted !== undefined && from + lasted <= now ? from + lasted : undefined
-  const to = read(edges.end, from) ?? afterLength
+  const to = instantOf(edges.end, from) ?? afterLength
   if (from === undefined) return to === undefined ? undefined : { ...timedPhase(to, to, share, now), lacksStart: true }
   if (to !== undefined) return to > from ? timedPhase(from, to, share, now) : undefined
   const isRunning = isGoingOn(stated, clock) || (now - from <= RECENT_MS && !PAST.test(stated))
@@ -163,8 +171,7 @@ function isPlainOutage({ stated, turn }: Scene): boolean {
   return !UNSURE.test(stated) && (isOfSlo || saysDown(stated) || OUTAGE.test(stated))
 }
 
-const isPlaced = (stated: string): boolean =>
-  valuesIn(stated).some(({ kind }) => kind === 'day' || kind === 'time' || kind === 'range')
+const isPlaced = (stated: string): boolean => hasValueOfKind(stated, 'day', 'time', 'range')
 
 const BEYOND_DOUBT = 0.95
 
@@ -173,15 +180,14 @@ function soundsLikeReport({ stated, asked, turn, named, hasSlo }: Scene): boolea
   if (!hasSlo || turn.context.thread.question || asked !== '') return false
   const unnamed = blankOut(stated, sloNamesIn(stated, turn.slos))
   const isSentence = words(withoutValues(stated)).length > 1 || sloNamesIn(stated, turn.slos).length > 0
-  if (!isPlaced(stated) || !isSentence || isPresent(stated) || !surelyMeans(stated, 'outage', 'start', 'end'))
-    return false
+  const tellsOfPast = isSentence && isPlaced(stated) && !isPresent(stated)
+  if (!tellsOfPast || !surelyMeans(stated, 'outage', 'start', 'end')) return false
   // Beside a word for planned work, the range may be that work's.
-  const hasRange = valuesIn(stated).some(({ kind }) => kind === 'range') && !PLANNED.test(stated)
+  const hasRange = hasValueOfKind(stated, 'range') && !PLANNED.test(stated)
   const isOfSlo = named.length > 0 && chanceOfMeaning(stated, ['outage']) >= (hasRange ? LIKELY : BEYOND_DOUBT)
   const { start, end } = edgesIn(stated)
-  return (
-    isOfSlo || !hasOtherTopic(unnamed) || start?.isNamed === true || (end?.isNamed === true && tellsOfTrouble(stated))
-  )
+  const namesEdge = start?.isNamed === true || (end?.isNamed === true && tellsOfTrouble(stated))
+  return isOfSlo || namesEdge || !hasOtherTopic(unnamed)
 }
 
 /** Without a usable time, only plain words such as "was down" make it an outage. */
@@ -208,14 +214,9 @@ function openPhase(scene: Scene): Phase | undefined {
 function namesOtherSubject(stated: string): boolean {
   const [subject = ''] = stated.split(' ', 1)
   const isName = /^\p{L}+$/u.test(subject) && !OURS.test(subject) && !isStop(subject.toLowerCase()) && !hasTime(subject)
-  return (
-    isName &&
-    isSaidToBeDown(neighboursOf(stated, { from: 0, to: subject.length })) &&
-    mayNameService(subject.toLowerCase())
-  )
+  if (!isName || !mayNameService(subject.toLowerCase())) return false
+  return isSaidToBeDown(neighboursOf(stated, { from: 0, to: subject.length }))
 }
-
-const UNNAMED: Affected = { slo: null, service: null, objective: null }
 
 /** What it hit: the SLOs that it names, or another service, or the channel's only SLO. Empty if it may be nothing of the team's. */
 function affectedIn(scene: Scene): Affected[] {
@@ -226,15 +227,14 @@ function affectedIn(scene: Scene): Affected[] {
   const service = failingServiceIn(stated, isTerm)
   // Without a saved SLO, there's nothing else that a review could be of.
   const isReviewed = hasTime(stated) || (!scene.hasSlo && isPlainOutage(scene))
-  if (service) return isReviewed ? [{ ...UNNAMED, service }] : []
+  if (service) return isReviewed ? [{ ...onSlo(null), service }] : []
   const [known] = review?.incidents ?? []
   if (known && !namesOtherSubject(stated))
     return [{ slo: known.slo, service: known.service, objective: known.objective }]
   if (!isAboutUs(scene) && !hasTime(stated) && !soundsLikeReport(scene)) return []
   // The library knows "billing" too, so "the billing service" may or may not be the team's.
-  if (namesOtherSubject(stated) || failingServiceIn(stated, isPart)) return [UNNAMED]
-  const own = ownSlos(turn)
-  return [{ ...UNNAMED, slo: own.length === 1 ? (own[0]?.id ?? null) : null }]
+  if (namesOtherSubject(stated) || failingServiceIn(stated, isPart)) return [onSlo(null)]
+  return [onOnlySlo(ownSlos(turn))]
 }
 
 /** Without a saved SLO, "we were down 47 minutes" is the start of a sum. */
@@ -250,13 +250,14 @@ function hasOnlyOutageTimes({ stated, turn, hasSlo }: Scene): boolean {
   return hasEdges === true || (isDatedRange && !hasOtherTopic(stated))
 }
 
+/** Whether a statement has the words, or at least the times, of a report of an outage. */
 function mayBeReport(scene: Scene): boolean {
-  const { stated, named, asksToLog, hasSlo } = scene
+  const { stated, typed, named, asksToLog, hasSlo } = scene
   if ((!hasSlo && !isDated(stated)) || deniesTrouble(stated)) return false
+  if (asksToLog) return true
   // "6 hours of downtime a year is how many nines" and "blips under a minute aren't downtime" tell of none.
-  if (!asksToLog && !isPlaced(scene.typed) && !isPlainOutage(scene) && surelyMeans(scene.typed, 'sum', 'note', 'term'))
-    return false
-  if (asksToLog || saysDown(stated) || [OUTAGE, SYMPTOM].some((cue) => cue.test(stated))) return true
+  if (!isPlaced(typed) && !isPlainOutage(scene) && surelyMeans(typed, 'sum', 'note', 'term')) return false
+  if (saysDown(stated) || OUTAGE.test(stated) || SYMPTOM.test(stated)) return true
   return (named.length > 0 && tellsOfTrouble(stated)) || hasOnlyOutageTimes(scene) || soundsLikeReport(scene)
 }
 
@@ -271,6 +272,11 @@ function singleOutage(scene: Scene, clear: Figures | undefined): Figures[] {
   return open ? [inParts(scene, { phases: [open], failed: null, counts: 'yes' })] : []
 }
 
+/** Whether the record would take these times. */
+export const arePossible = (figures: Pick<Figures, 'phases' | 'counts'>, now: Ms): boolean =>
+  unlessRefused(() => checkTimes(figures, now) ?? true) === true
+
+/** The new outages in a statement. "Checkout and search were down 14:02-14:49" gives one on each SLO. */
 export function findOutages(scene: Scene): NewOutage[] {
   const { stated, turn } = scene
   if (!mayBeReport(scene)) return []
@@ -278,7 +284,7 @@ export function findOutages(scene: Scene): NewOutage[] {
     inStatedHalf(onStatedDay(withOpenLength(figures, scene), scene), scene),
   )
   const parted = clear.length > 1 ? clear : singleOutage(scene, clear[0])
-  const possible = parted.filter((figures) => unlessRefused(() => checkTimes(figures, turn.now) ?? true))
+  const possible = parted.filter((figures) => arePossible(figures, turn.now))
   const severity = severityIn(stated)
   const details = severity ? { severity } : {}
   return affectedIn(scene).flatMap((on) => possible.map((figures) => ({ kind: 'outage', on, figures, details })))

@@ -47,15 +47,16 @@ function mayBeOutsiders({ slo, service }: Affected, scene: Scene): boolean {
 function plainReports(clauses: readonly Clause[], scene: Scene): Clause[] {
   if (isUndated(scene.stated) || clauses.some(takesBack)) return []
   const isNamed = clauses.some(({ subject }) => subject === 'named')
-  const told = clauses.filter(({ isPlain, hasPlainLead, subject }) => isPlain && hasPlainLead && subject !== 'other')
-  if (scene.review) return told
-  const about = told.filter(({ subject }) => subject === 'named' || (!isNamed && needsNoName(scene)))
+  const plain = clauses.filter(({ isPlain, hasPlainLead, subject }) => isPlain && hasPlainLead && subject !== 'other')
+  if (scene.review) return plain
+  const about = plain.filter(({ subject }) => subject === 'named' || (!isNamed && needsNoName(scene)))
   return about.filter(({ text }) => saysItFailed(text))
 }
 
 const hasStatedTime = (phase: Phase): boolean =>
   phase.kind === 'timed' ? !phase.lacksStart || phase.ending === 'known' : phase.length !== null
 
+/** Whether a new outage is reported plainly enough to store, as "checkout was down 14:02-14:49" is. */
 function isReport({ on, figures }: NewOutage, scene: Scene): boolean {
   const { stated, asksToLog, turn } = scene
   // One with a target of its own counts on no SLO.
@@ -80,6 +81,7 @@ function isPlainNews({ incident }: OtherFigures, scene: Scene): boolean {
   return withNews.length === 0 || withNews.some(({ isPlain }) => isPlain)
 }
 
+/** Other figures that would change the record become a question, unless they are plainly reported. */
 function checkedFigures(finding: OtherFigures, scene: Scene): Finding {
   const { incident, figures } = finding
   // A report that adds nothing is still a sign that an unconfirmed outage goes on.

@@ -1,10 +1,8 @@
 // Reads what a statement says of an outage's parts: "10% for 20 minutes, then everybody", "the first part was 15%".
 
-import { readInstant } from '../../features/incidents/options.ts'
 import { type ImpactFrom, steppedPhases } from '../../features/incidents/paste/phases.ts'
 import { endingAt, impactOf, timedPhase } from '../../features/record/phases.ts'
 import { isOpen, startOf } from '../../features/record/size.ts'
-import { unlessRefused } from '../../lib/refusal.ts'
 import { words } from '../../lib/search/words.ts'
 import type { Figures, Phase, TimedPhase } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
@@ -13,10 +11,9 @@ import { wordSet } from '../../values/scan/words-beside.ts'
 import type { ScannedValue } from '../../values/types.ts'
 import { hasTime, isShare, isTimed, valuesIn, withoutDenied } from '../../values/values.ts'
 import { CORRECTS } from './cues.ts'
-import { clausesOf } from './edges.ts'
+import { clausesOf, instantNear } from './edges.ts'
 import type { Scene } from './scene.ts'
-import { percentOf, saysDown, statedPercent } from './stated-impact.ts'
-import { hitsEverybody } from './unmarked-impact.ts'
+import { hitsEverybody, percentOf, saysDown, statedPercent } from './stated-impact.ts'
 import { instantsOf } from './unplaced.ts'
 
 interface Part {
@@ -33,10 +30,10 @@ const BEFORE_EXTENT = wordSet('for until till from')
 
 /** "Fully down" and a bare "full for 12", but not "the disk was full for an hour". */
 function saysFull(text: string): boolean {
-  const said = words(text).filter((word) => word !== 'then')
-  const [first = '', second] = said
+  const tokens = words(text).filter((word) => word !== 'then')
+  const [first = '', second] = tokens
   if (WHOLLY.has(first) && (second === undefined || BEFORE_EXTENT.has(second))) return true
-  return said.some((word, at) => OUT.has(word) && WHOLLY.has(said[at - 1] ?? ''))
+  return tokens.some((word, at) => OUT.has(word) && WHOLLY.has(tokens[at - 1] ?? ''))
 }
 
 const saysAll = (text: string): boolean =>
@@ -59,6 +56,7 @@ export function hasSeveralImpacts(stated: string): boolean {
   return new Set(percents.filter((percent) => percent > 0)).size > 1
 }
 
+/** The impact and the one time or length of a clause, such as "10% for 20 minutes". Undefined if it has no impact, or further values. */
 function partOf(text: string, values: readonly ScannedValue[] = valuesIn(text)): Part | undefined {
   const [impact, second] = values.filter(isShare)
   const [extent, other] = values.filter((value) => !isShare(value))
@@ -68,12 +66,9 @@ function partOf(text: string, values: readonly ScannedValue[] = valuesIn(text)):
   return { percent: impact ? percentOf(impact) : 100, extent, isFrom }
 }
 
-const readTime = ({ text }: ScannedValue, near: Ms, { turn }: Scene): Ms | undefined =>
-  unlessRefused(() => readInstant(text, 'when', near, turn.clock))
-
 /** In "for 20 minutes, then for 12", the bare number is minutes too. */
 function endOfPart({ extent, isFrom }: Part, from: Ms, scene: Scene): Ms | undefined {
-  if (extent?.kind === 'time') return isFrom ? undefined : readTime(extent, from, scene)
+  if (extent?.kind === 'time') return isFrom ? undefined : instantNear(extent.text, from, scene.turn.clock)
   if (extent?.kind === 'length') return from + 1000 * extent.value
   const hasMinutes = valuesIn(scene.stated).some(({ kind, value }) => kind === 'length' && value < 3600)
   return extent?.kind === 'number' && hasMinutes ? from + 60_000 * extent.value : undefined
@@ -82,7 +77,7 @@ function endOfPart({ extent, isFrom }: Part, from: Ms, scene: Scene): Ms | undef
 /** In "from 13:00, 10% for 20 minutes", the time is the known start, and the length is the part's. */
 function openingPart(text: string, known: Figures, scene: Scene): Part | undefined {
   const isStart = (value: ScannedValue): boolean =>
-    value.kind === 'time' && readTime(value, startOf(known), scene) === startOf(known)
+    value.kind === 'time' && instantNear(value.text, startOf(known), scene.turn.clock) === startOf(known)
   const others = valuesIn(text).filter((value) => !isStart(value) && value.kind !== 'day')
   return partOf(text) ?? (others.some(({ kind }) => kind === 'length') ? partOf(text, others) : undefined)
 }
@@ -97,7 +92,8 @@ export function phasesByImpacts(scene: Scene, known: Figures): readonly Phase[] 
   const steps: ImpactFrom[] = []
   let end: Ms | undefined = startOf(known)
   for (const part of parts) {
-    const at: Ms | undefined = part?.extent && part.isFrom ? readTime(part.extent, startOf(known), scene) : end
+    const at: Ms | undefined =
+      part?.extent && part.isFrom ? instantNear(part.extent.text, startOf(known), scene.turn.clock) : end
     if (!part || at === undefined || (steps.length === 0 && at !== end)) return undefined
     steps.push({ at, percent: part.percent })
     end = endOfPart(part, at, scene)
@@ -110,10 +106,8 @@ export function phasesByImpacts(scene: Scene, known: Figures): readonly Phase[] 
 export function phasesByClauses({ stated, turn: { clock, now } }: Scene, near: Ms): TimedPhase[] | undefined {
   const phases: TimedPhase[] = []
   for (const clause of clausesOf(withoutDenied(stated)).filter(hasTime)) {
-    const part = partOf(
-      clause,
-      valuesIn(clause).filter((value) => isShare(value) || isTimed(value)),
-    )
+    const values = valuesIn(clause).filter((value) => isShare(value) || isTimed(value))
+    const part = partOf(clause, values)
     const lastEnd = phases.at(-1)?.end
     if (!part?.extent || part.extent.kind === 'length' || part.isFrom) return undefined
     const times = instantsOf(part.extent, lastEnd ?? near, clock)
@@ -146,12 +140,12 @@ export function phaseMeant(scene: Scene, known: Figures): number | undefined {
   const denied = valuesIn(stated).find((value) => isShare(value) && kept.slice(value.from, value.to).trim() === '')
   const part = partOf(kept)
   if (phases.length < 2 || !part || (part.extent && !part.isFrom)) return undefined
-  const from = part.extent && readTime(part.extent, startOf(known), scene)
-  const said = words(kept)
+  const from = part.extent && instantNear(part.extent.text, startOf(known), scene.turn.clock)
+  const tokens = words(kept)
   const isMeant = (phase: Phase, at: number): boolean => {
     if (part.extent) return phase.kind === 'timed' && phase.start === from
     if (denied) return phase.share !== null && statedPercent(phase.share) === percentOf(denied)
-    return said.includes(['first', 'second', 'third'][at] ?? '')
+    return tokens.includes(['first', 'second', 'third'][at] ?? '')
   }
   const [index, other] = phases.flatMap((phase, at) => (isMeant(phase, at) ? at : []))
   return other === undefined ? index : undefined

@@ -1,8 +1,11 @@
 // Splits a statement into clauses, and tells which of them have only the words of an outage's report.
 
 import { entriesToKeep } from '../../features/incidents/entries/parse/labels.ts'
+import { checkFailed } from '../../features/incidents/figure-edits.ts'
 import type { Affected } from '../../features/incidents/log/affected.ts'
+import { sloOf } from '../../features/record/reader.ts'
 import { hasAnyOf } from '../../lib/format/phrases.ts'
+import { unlessRefused } from '../../lib/refusal.ts'
 import { isStop, words } from '../../lib/search/words.ts'
 import { clausesIn } from '../../values/outage/clauses.ts'
 import { SERVES } from '../../values/outage/name-place.ts'
@@ -16,6 +19,7 @@ import { cuesOf, END } from '../../values/timeline/cues.ts'
 import { sentencesOf } from '../../values/timeline/lines.ts'
 import { blankOut, valuesIn, withoutDenied } from '../../values/values.ts'
 import { BROKE, CORRECTS, DEPLOYS, DOWN, NOT_UNTIL, OUTAGE } from './cues.ts'
+import { hasValueOfKind } from './edges.ts'
 import type { Scene } from './scene.ts'
 import { OF_HOLIDAYS } from './stated-day.ts'
 import { chanceOfOutage, tellsOfTrouble } from './trouble.ts'
@@ -82,6 +86,7 @@ const simplified = (clause: string): string =>
     .replace(HIT, 'for ')
     .replace(INABILITY, (phrase, verb) => (isInability(phrase, verb) ? 'down' : phrase))
 
+/** "Checkout was down for an hour" is, but "checkout traffic was down 20%" isn't. */
 function isPlain(clause: string): boolean {
   const text = simplified(clause)
   // "Didn't end until 16:00" denies no trouble.
@@ -138,10 +143,11 @@ function subjectOf(text: string): Clause['subject'] {
 /** A report may follow the team's own story, as in "we deployed at 9, and checkout was down until 10", or the words of a correction. */
 function leadsUpToReport({ text, isPlain }: Clause, next: Clause['subject']): boolean {
   if (!text.endsWith(',')) return isPlain
-  const isStory = next === 'named' && (words(text)[0] === 'we' || valuesIn(text).some(({ kind }) => kind === 'time'))
+  const isStory = next === 'named' && (words(text)[0] === 'we' || hasValueOfKind(text, 'time'))
   return isPlain || isStory || CORRECTS.test(text)
 }
 
+/** The statement's clauses, each with whether it names this SLO or service, and whether it has only a report's words. */
 export function reportClauses(on: Affected, scene: Scene): Clause[] {
   const clauses: Clause[] = []
   for (const sentence of sentencesOf(withNamesMasked(on, scene))) {
@@ -176,8 +182,24 @@ const retracts = hasAnyOf('false alarm, kidding, ignore, never mind')
 
 /** Such as "it wasn't" and "we were not affected". */
 export function takesBack({ text }: Clause): boolean {
-  const said = words(text)
-  const rest = said.filter((word) => !DENIALS.has(word))
-  const onlyDenies = rest.length > 0 && rest.length < said.length && rest.every((word) => DENIED.has(word))
+  const tokens = words(text)
+  const rest = tokens.filter((word) => !DENIALS.has(word))
+  const onlyDenies = rest.length > 0 && rest.length < tokens.length && rest.every((word) => DENIED.has(word))
   return onlyDenies || retracts(text)
+}
+
+/** A count replaces the estimate, so it has to be of all requests: neither "3 payments failed" nor "200 requests failed a minute". */
+const FAILED_REQUESTS = /^ (?:requests (?:\w+ )?failed|failed requests)\b(?! ?(?:\/|(?:per|an?|each|every|more)\b))/i
+
+/** The count of failed requests. Null unless there's just one, in plain words, and the SLO has the traffic to measure it against. */
+export function statedCount(on: Affected, scene: Scene): number | null {
+  const slo = sloOf(on, scene.turn)
+  if (!slo?.traffic) return null
+  const [count, other] = reportClauses(on, scene)
+    .filter(({ isPlain, subject }) => isPlain && subject !== 'other')
+    .flatMap(({ text }) =>
+      valuesIn(text).filter(({ kind, to }) => kind === 'number' && FAILED_REQUESTS.test(text.slice(to))),
+    )
+  if (!count || other || !Number.isInteger(count.value)) return null
+  return unlessRefused(() => checkFailed(count.value, slo) ?? count.value) ?? null
 }

@@ -29,7 +29,13 @@ export async function latestFigures(incident: Incident, { turn }: Scene): Promis
   return { ...incident, phases: incident.phases.with(-1, { ...last, end: Math.max(last.end, turn.now) }) }
 }
 
-const unchanged = (incident: Incident): Finding => ({ kind: 'figures', incident, figures: incident, isBacked: true })
+/** The finding that an incident has these figures. With its own, that's only a sign that it goes on. */
+export const otherFigures = (incident: Incident, figures: Figures): Finding => ({
+  kind: 'figures',
+  incident,
+  figures,
+  isBacked: true,
+})
 
 /** What a running report adds to a failing incident: an earlier start, or a larger impact. Without a start it counts from now. */
 export async function withRunning(incident: Incident, report: TimedPhase, scene: Scene): Promise<Finding> {
@@ -39,9 +45,9 @@ export async function withRunning(incident: Incident, report: TimedPhase, scene:
   const reported = { ...startingAt(report, report.start), share: report.share ?? last.share }
   const untilNow = isOpen(last) ? known.with(-1, { ...last, end: report.end }) : known
   const figures = { ...latest, phases: merged([...untilNow, reported]) }
-  if (isWorse(figures, { ...incident, phases: untilNow }, scene.turn.now))
-    return { kind: 'figures', incident, figures, isBacked: true }
-  return 'incident' in latest ? { kind: 'figures', incident, figures: latest, isBacked: true } : unchanged(incident)
+  if (isWorse(figures, { ...incident, phases: untilNow }, scene.turn.now)) return otherFigures(incident, figures)
+  const isBadNews = 'incident' in latest
+  return otherFigures(incident, isBadNews ? latest : incident)
 }
 
 /** For trouble without a time. "It's down" says that everything fails by now, and any other words only that it goes on. */
@@ -49,15 +55,15 @@ export async function goesOn(incident: Incident, scene: Scene): Promise<Finding[
   const { stated, asked, named, review, turn } = scene
   const { still } = cuesOf(stated)
   const report = { ...failingPhase(turn.now, turn.now), share: saysDown(stated) && !still ? impactOf({}) : null }
-  const found = await withRunning(incident, report, scene)
-  const isNews = report.share !== null && found.kind === 'figures' && found.figures !== incident
+  const finding = await withRunning(incident, report, scene)
+  const isNews = report.share !== null && finding.kind === 'figures' && finding.figures !== incident
   // A review keeps any other words as a note, and a question has its own answer.
   const onlySaysStill = still && !hasOtherTopic(blankOut(stated, sloNamesIn(stated, named)))
-  if (isNews) return [found]
+  if (isNews) return [finding]
   // An override only covers the part that was known to fail.
   const isPartial = incident.phases.every((phase) => spellOf(phase).share !== EVERYTHING)
   const overrides = isPartial && !still ? await turn.queries.overrides(turn.workspace, turn.now) : []
   if (overrides.some(({ id }) => id === incident.slo))
     return [{ kind: 'trouble', on: incident, figures: failingNow(turn.now) }]
-  return asked === '' && (!review || onlySaysStill) ? [unchanged(incident)] : []
+  return asked === '' && (!review || onlySaysStill) ? [otherFigures(incident, incident)] : []
 }

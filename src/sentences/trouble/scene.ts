@@ -48,10 +48,14 @@ function namesakesIn(text: string, { slos }: Turn, find = reportedNamesIn): (rea
   return [...new Map(all.flatMap((each) => (each[0] ? [[each[0], each] as const] : []))).values()]
 }
 
+/** An outage on this SLO. With null, it may be on any of the channel's. */
+export const onSlo = (slo: string | null): Affected => ({ slo, service: null, objective: null })
+
+/** The SLO, if there's just one that can be meant. */
+export const onOnlySlo = ([only, other]: readonly SloRow[]): Affected => onSlo(only && !other ? only.id : null)
+
 const affectedBy = (slos: readonly SloRow[]): Affected =>
-  slos.length > 1
-    ? { slo: null, service: sharedNameOf(slos) ?? null, objective: null }
-    : { slo: slos[0]?.id ?? null, service: null, objective: null }
+  slos.length > 1 ? { ...onSlo(null), service: sharedNameOf(slos) ?? null } : onOnlySlo(slos)
 
 /** "We were down because checkout was" is the channel's own outage too. */
 function ownBeside(stated: string, named: readonly SloRow[], turn: Turn): Affected[] {
@@ -59,7 +63,7 @@ function ownBeside(stated: string, named: readonly SloRow[], turn: Turn): Affect
   const from = ` ${stated.toLowerCase()} `.indexOf(' we ')
   const areWeDown = from >= 0 && isSaidToBeDown(neighboursOf(stated, { from, to: from + 2 }))
   if (own.length === 0 || !areWeDown || named.length === 0 || !named.every(({ isOthers }) => isOthers)) return []
-  return [affectedBy(own.length === 1 ? own : [])]
+  return [onOnlySlo(own)]
 }
 
 /** Its targets, and then their window. They're no part of an outage. */
@@ -99,6 +103,7 @@ function withEvenings(stated: string, incidents: readonly Incident[], clock: Clo
   return times.reduceRight((text, { to }) => `${text.slice(0, to)}pm${text.slice(to)}`, stated)
 }
 
+/** Loads the thread's review, and finds the SLOs, incidents and values that the message's statement names. */
 export async function openScene(typed: string, split: Split, context: Context): Promise<Scene> {
   const turn = await openReader(context)
   const seen = await threadReview(turn)

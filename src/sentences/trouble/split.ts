@@ -1,14 +1,70 @@
 // Splits a message into what it states and what it asks, since only a statement may leave anything on the record.
 
+import type { Context } from '../../core/context.ts'
 import { REHEARSAL } from '../../features/incidents/phrases.ts'
-import { words } from '../../lib/search/words.ts'
+import { distance } from '../../lib/format/distance.ts'
+import { isStop, words } from '../../lib/search/words.ts'
 import { clausesIn } from '../../values/outage/clauses.ts'
 import { PLANNED } from '../../values/outage/planned.ts'
 import { wordSet } from '../../values/scan/words-beside.ts'
 import { sentencesOf, withoutRecordingOffsets } from '../../values/timeline/lines.ts'
-import { hasTime, valuesIn } from '../../values/values.ts'
+import { blankOut, hasTime, namesDay, valuesIn } from '../../values/values.ts'
+import { commonWords, isLearnedWord } from '../meanings/review.ts'
 import { ASKS, AWAY, BEFORE_QUESTION, FUTURE, MEANWHILE, ORDERS, PAST, PRESENT, WHAT_IF } from './cues.ts'
-import { requestToLog } from './log-request.ts'
+import { hasValueOfKind } from './edges.ts'
+
+/** A word with a capital, a digit or a sign in it may be a name. */
+const WORD = /(?<![^\s(])[a-z]{3,14}(?=[.,:;!?)]*(?:\s|$))/g
+/** A shorter word is one letter from too many others. */
+const SHORTEST_WITH_GAP = 5
+
+const sorted = (word: string): string => [...word].sort().join('')
+
+/** Two swapped letters, or one too few or too many. A wrong letter mostly makes another real word. */
+function isSlipFor(typed: string, word: string): boolean {
+  if (typed[0] !== word[0] || distance(typed, word, 1) !== 1) return false
+  if (typed.length === word.length) return sorted(typed) === sorted(word)
+  return word.length >= SHORTEST_WITH_GAP && !typed.startsWith(word)
+}
+
+/** Mends typos in the words that people use most in a review, so that "went dwon" is read. Kept entries stay as typed. */
+export function respelled(text: string, { library }: Pick<Context, 'library'>): string {
+  return text.replace(WORD, (typed) => {
+    if (isStop(typed) || commonWords().includes(typed)) return typed
+    const word = commonWords().find((each) => isSlipFor(typed, each))
+    // The lines that were learned from have a few typos too, and swapped letters hardly ever make a word.
+    const isReal = word?.length !== typed.length && isLearnedWord(typed)
+    return !word || isReal || library.search.knows(typed) ? typed : word
+  })
+}
+
+const POLITE = wordSet(
+  "and but so ok okay oh hey hi also now then please pls kindly right anyway btw just can could would will you u i i'd id we we'd let let's lets s d need want like have forgot to",
+)
+/** These need no word for an outage, as in "log 20 minutes". */
+const LOGS = wordSet('log record')
+const ADDS = wordSet('add enter file register create')
+const OUTAGES = wordSet('outage outages incident incidents')
+/** After one of these, the outage is only where something else goes, as in "add an action to the incident". */
+const OF_OTHER_THINGS = wordSet('to into about on for from in under as')
+
+/** Turns "could you add an outage at 9?" into "log an outage at 9". Undefined if the clause asks for something else. */
+function requestToLog(clause: string): string | undefined {
+  const values = valuesIn(clause)
+  const tokens = words(blankOut(clause, values))
+  const at = tokens.findIndex((word) => !POLITE.has(word))
+  const verb = tokens[at] ?? ''
+  if (!LOGS.has(verb) && !ADDS.has(verb)) return undefined
+  const rest = tokens.slice(at + 1)
+  const noun = rest.findIndex((word) => OUTAGES.has(word) || (word === 'downtime' && values.some(namesDay)))
+  const isOfOutage = noun >= 0 && rest.slice(0, noun).every((word) => !OF_OTHER_THINGS.has(word))
+  // An incident report is no incident.
+  const endsThere = hasTime(clause) || isStop(rest[noun + 1] ?? 'on')
+  const isOfTimes =
+    LOGS.has(verb) && hasTime(clause) && !['it', 'this', 'that'].includes(rest[0] ?? '') && rest[1] !== 'same'
+  const from = clause.toLowerCase().indexOf(verb) + verb.length
+  return (isOfOutage && endsThere) || isOfTimes ? `log${clause.slice(from).replaceAll('?', '')}` : undefined
+}
 
 export interface Split {
   /** What it says has happened in production. */
@@ -31,7 +87,7 @@ const asks = (clause: string): boolean =>
 
 /** In "it's down now, maintenance on Sunday", the work is still to come. */
 function liesAhead(clause: string, all: readonly string[]): boolean {
-  const isDatedWork = PLANNED.test(clause) && valuesIn(clause).some(({ kind }) => kind === 'day')
+  const isDatedWork = PLANNED.test(clause) && hasValueOfKind(clause, 'day')
   const isNow = (other: string): boolean => other !== clause && PRESENT.test(other) && !PAST.test(other)
   return FUTURE.test(clause) || (isDatedWork && !PAST.test(clause) && all.some(isNow))
 }
@@ -50,16 +106,19 @@ function splitSentence(sentence: string): { stated: string[]; asked: string[] } 
   // "Could you log 20 minutes?" reports an outage, although it's worded as a question.
   const clauses = typed.map((clause) => requestToLog(clause) ?? clause)
   const isQuestion = /\?\W*$/.test(sentence) && (!clauses.some(requestToLog) || clauses.some(asks))
-  const found = clauses.findIndex((clause, at) => asks(clause) && (isQuestion || at === 0 || !goesOnTelling(clause)))
-  if (found < 0 && !isQuestion) return { stated: clauses, asked: [] }
+  const firstAsking = clauses.findIndex(
+    (clause, at) => asks(clause) && (isQuestion || at === 0 || !goesOnTelling(clause)),
+  )
+  if (firstAsking < 0 && !isQuestion) return { stated: clauses, asked: [] }
   // In "we're down another hour, would we breach?", the first clause is imagined too.
   if (WHAT_IF.test(sentence) && hasTime(sentence)) return { stated: [], asked: clauses }
-  const first = found < 0 ? clauses.length - 1 : found
+  const first = firstAsking < 0 ? clauses.length - 1 : firstAsking
   const isAsked = (clause: string, at: number): boolean => at === first || (at > first && (isQuestion || asks(clause)))
   const [asked = '', ...meanwhile] = clauses.filter(isAsked).join(' ').split(MEANWHILE)
   return { stated: [...clauses.filter((clause, at) => !isAsked(clause, at)), ...meanwhile], asked: [asked] }
 }
 
+/** "Checkout is down, can we ship?" states its first clause and asks its second. What is imagined, rehearsed or still to come isn't stated. */
 export function splitMessage(text: string): Split {
   const sentences = withoutRecordingOffsets(text)
     .replace(QUOTED, '')

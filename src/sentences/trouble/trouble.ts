@@ -24,11 +24,31 @@ import { cuesOf, END, START } from '../../values/timeline/cues.ts'
 import type { Clock } from '../../values/types.ts'
 import { blankOut, hasTime, isShare, isTimed, valuesIn } from '../../values/values.ts'
 import { chanceOfMeaning } from '../meanings/review.ts'
-import { DEPLOYS, DOWN, OURS, OUTAGE, PAST, PRESENT, WHAT_IF } from './cues.ts'
-import { clausesOf } from './edges.ts'
-import { saysNotOver } from './not-over.ts'
+import { DEPLOYS, DOWN, FUTURE, OURS, OUTAGE, PAST, PRESENT, WHAT_IF } from './cues.ts'
+import { clausesOf, hasValueOfKind, valuesOfKind } from './edges.ts'
 import { failingOn, goesOn } from './running.ts'
-import type { Scene } from './scene.ts'
+import { onOnlySlo, onSlo, type Scene } from './scene.ts'
+
+const NEGATIONS = wordSet('not never isn aren hasn haven')
+const OVER = wordSet('fixed recovered resolved back')
+/** They say nothing of what a clause is about. */
+const ASIDE = wordSet('yet happening')
+
+function clauseSaysNotOver(clause: string): boolean {
+  const tokens = words(clause)
+  const subject = tokens.filter((word) => !NEGATIONS.has(word) && !ASIDE.has(word)).join(' ')
+  const isOfOtherTime = PAST.test(clause) || FUTURE.test(clause) || valuesIn(clause).length > 0
+  if (isOfOtherTime || clause.includes('?') || hasOtherTopic(subject)) return false
+  if (tokens.some((word) => NEGATIONS.has(word))) return tokens.some((word) => OVER.has(word))
+  const { start, end, still } = cuesOf(clause)
+  const isBack = tokens.includes('again') && end < END.better
+  const isOfNow = tokens.includes('is') || tokens.includes('are') || clause.includes("'s ")
+  return isOfNow && (DOWN.test(clause) || isBack || (still && start >= START.fault))
+}
+
+/** Whether it says that an outage isn't over. Only its last clause counts, since "it's down, we roll back, it recovers" tells a story. */
+export const saysNotOver = (stated: string): boolean =>
+  !WHAT_IF.test(stated) && clauseSaysNotOver(clausesOf(stated).at(-1) ?? '')
 
 export const isUpToNow = hasAnyOf('since, ago, for the last, for the past')
 
@@ -61,7 +81,7 @@ function limitsDenial(clause: string): boolean {
   const [, after] = clause.split(DENIED_TROUBLE)
   if (after === undefined) return hasTime(clause) && !hasOtherTopic(clause)
   const [next] = words(after)
-  if (next === 'for') return !valuesIn(after).some(({ kind }) => kind === 'length')
+  if (next === 'for') return !hasValueOfKind(after, 'length')
   return next === 'until' || next === 'till'
 }
 
@@ -72,7 +92,7 @@ export const isAboutUs = ({ stated, asked, named }: Scene): boolean =>
   named.length > 0 || OURS.test(stated) || DEPLOYS.test(asked)
 
 function isOfAnotherDay(stated: string, clock: Clock): boolean {
-  const days = valuesIn(stated).filter(({ kind }) => kind === 'day' || kind === 'period')
+  const days = valuesOfKind(stated, 'day', 'period')
   return days.length > 0 && !isPresent(stated) && days.every(({ text }) => !dayOf(text, clock)?.equals(todayOf(clock)))
 }
 
@@ -80,13 +100,13 @@ export const chanceOfOutage = (stated: string): number => chanceOfMeaning(stated
 
 /** "Seeing timeouts" and "the db just crashed" have no present tense either. */
 function isOfNow(stated: string): boolean {
-  const said = words(stated)
-  const isUnderWay = said.some((word) => word.endsWith('ing')) && !said.some((word) => word.endsWith('ed'))
-  return isPresent(stated) || (!PAST.test(stated) && !hasTime(stated) && (isUnderWay || said.includes('just')))
+  const tokens = words(stated)
+  const isUnderWay = tokens.some((word) => word.endsWith('ing')) && !tokens.some((word) => word.endsWith('ed'))
+  return isPresent(stated) || (!PAST.test(stated) && !hasTime(stated) && (isUnderWay || tokens.includes('just')))
 }
 
 /** In a review, the past tense is about its outage, and "we can't reproduce it" is about the work on that. */
-function isRelapse(scene: Scene): boolean {
+function isFailingAgain(scene: Scene): boolean {
   const { stated, named } = scene
   const { start, comesBack } = cuesOf(stated)
   if (!isOfNow(stated) || onlyDenies(stated)) return false
@@ -148,11 +168,11 @@ const OTHERS = wordSet('another other')
 
 /** The SLOs that a review has no incident on, if a statement says that its outage has reached them. */
 function alsoHit({ stated, named, review, turn }: Scene): readonly SloRow[] {
-  const said = words(stated)
+  const tokens = words(stated)
   const incidents = review?.incidents ?? []
-  const hasSpread = said.some((word) => ALSO.has(word)) && !said.some((word) => DENIALS.has(word))
+  const hasSpread = tokens.some((word) => ALSO.has(word)) && !tokens.some((word) => DENIALS.has(word))
   if (incidents.length === 0 || !hasSpread || cuesOf(stated).end >= END.part) return []
-  const isOfAny = said.some((word, at) => OTHERS.has(word) && said[at + 1]?.startsWith('service'))
+  const isOfAny = tokens.some((word, at) => OTHERS.has(word) && tokens[at + 1]?.startsWith('service'))
   const meant = isOfAny ? ownSlos(turn) : named
   return meant.filter(({ id }) => !incidents.some(({ slo }) => slo === id))
 }
@@ -164,21 +184,14 @@ async function isTakenForGranted({ asked, named, turn }: Scene): Promise<boolean
   const clause = opens < 0 || WHAT_IF.test(asked) ? '' : all.slice(opens + 1).join(' ')
   const isOfUs = OURS.exec(clause)?.index === 0 || sloNamesIn(clause, turn.slos)[0]?.from === 0
   if (!isOfUs || !tellsOfTrouble(clause) || isOfAnotherDay(clause, turn.clock)) return false
-  return (
-    (
-      await incidentsOn(
-        turn,
-        named.length > 0 ? named : usualSlos(turn.slos, turn.viewer.place),
-        turn.now - DAY_MS,
-        turn.now,
-      )
-    ).length === 0
-  )
+  const slos = named.length > 0 ? named : usualSlos(turn.slos, turn.viewer.place)
+  const recent = await incidentsOn(turn, slos, turn.now - DAY_MS, turn.now)
+  return recent.length === 0
 }
 
 /** Trouble that users feel at a time of day is most likely the team's, whatever it names. */
 const isFeltAtTime = (stated: string): boolean =>
-  cuesOf(stated).start >= START.symptom && valuesIn(stated).some(({ kind }) => kind === 'time' || kind === 'range')
+  cuesOf(stated).start >= START.symptom && hasValueOfKind(stated, 'time', 'range')
 
 /** "Sev1 on checkout" names no symptom. */
 function declaresIncident({ stated, asked, named, review }: Scene): boolean {
@@ -192,18 +205,17 @@ function hasReasonToAsk({ stated, asked, named, review }: Scene): boolean {
   return asksIfDown && !review && OURS.test(stated) && cuesOf(stated).end < END.works && !PAST.test(stated)
 }
 
+/** Whether the message tells of trouble today that the thread's review doesn't cover. */
 async function isNews(scene: Scene, isReport: boolean): Promise<boolean> {
   const { stated, review, turn } = scene
   const isGoodNews = isPresent(stated) && cuesOf(stated).end >= END.works
-  if (isOfReview(scene)) return saysNotOver(stated) || (isRelapse(scene) && !isGoodNews)
+  if (isOfReview(scene)) return saysNotOver(stated) || (isFailingAgain(scene) && !isGoodNews)
   if (declaresIncident(scene) || hasReasonToAsk(scene)) return true
   const isTrouble = (tellsOfTrouble(stated) && !onlyDenies(stated)) || isUnknownState(scene)
-  const isTold = isTrouble && (isAboutUs(scene) || soundsLikeOutage(scene) || (!review && isFeltAtTime(stated)))
-  if (!(isTold || isReport || isBareReport(scene))) return !review && (await isTakenForGranted(scene))
+  const isOurTrouble = isTrouble && (isAboutUs(scene) || soundsLikeOutage(scene) || (!review && isFeltAtTime(stated)))
+  if (!(isOurTrouble || isReport || isBareReport(scene))) return !review && (await isTakenForGranted(scene))
   return !isOfAnotherDay(stated, turn.clock) && !isGoodNews
 }
-
-const onSlo = (slo: string | null): Affected => ({ slo, service: null, objective: null })
 
 /** One without an SLO may be on any of the channel's. In a review, "again" means that review's service. */
 export function affectedMeant({ stated, affected, incidents, turn }: Scene): readonly Affected[] {
@@ -211,7 +223,7 @@ export function affectedMeant({ stated, affected, incidents, turn }: Scene): rea
   if (incidents.length > 0 && words(stated).includes('again')) return incidents
   const own = ownSlos(turn)
   const meant = own.length > 0 ? own : turn.slos.filter(({ id }) => incidents.some(({ slo }) => slo === id))
-  return [onSlo(meant.length === 1 ? (meant[0]?.id ?? null) : null)]
+  return [onOnlySlo(meant)]
 }
 
 function troubleOn(all: readonly Affected[], figures: Figures, { stated }: Scene): Finding[] {
@@ -220,14 +232,17 @@ function troubleOn(all: readonly Affected[], figures: Figures, { stated }: Scene
 }
 
 /** "It was down 16:00-16:10 and is down again" tells of more than its figures. */
-export function troubleBeside(found: readonly Finding[], scene: Scene): Finding[] {
+export function troubleBeside(findings: readonly Finding[], scene: Scene): Finding[] {
   const { now } = scene.turn
-  const areOver = found.every((each) => each.kind === 'line' || !isRunning(each.figures, now))
+  const areOver = findings.every((each) => each.kind === 'line' || !isRunning(each.figures, now))
   const isMore = areOver && scene.hasSlo && saysNotOver(scene.stated)
   return isMore ? troubleOn(affectedMeant(scene), failingNow(now), scene) : []
 }
 
-/** @param isReport it would have been a new outage if its day had none yet, so it may be another one whatever its words are */
+/**
+ * The trouble to ask about, or a sign that a failing outage goes on. With `isReport`, the statement would have been a new outage
+ * if its day had none yet, so it may be another one whatever its words are.
+ */
 export async function findTrouble(scene: Scene, isReport = false): Promise<Finding[]> {
   const { stated, review, turn } = scene
   if (!scene.hasSlo || parseDefinition(scene.typed, turn.context.library)) return []

@@ -85,12 +85,12 @@ function resultOf(all: readonly Figures[], { now, zone }: Clock): Result {
   }
 }
 
-/** @param all the figures before a correction and after it, or those of a first report */
+/** The values of a statement that none of these figures show. They're those before and after a correction, or a first report's. */
 export function unplacedValues(stated: string, all: readonly Figures[], clock: Clock): ScannedValue[] {
   const near = Math.min(...all.map(startOf))
-  const told = valuesIn(withoutDenied(stated)).flatMap((value) => {
+  const meanings = valuesIn(withoutDenied(stated)).flatMap((value) => {
     const meaning = meaningOf(value, stated, near, clock)
     return meaning ? { ...meaning, text: value.text, value } : []
   })
-  return unusedValues(told, resultOf(all, clock)).map(({ value }) => value)
+  return unusedValues(meanings, resultOf(all, clock)).map(({ value }) => value)
 }

@@ -70,8 +70,8 @@ function questionsIn({ unquotedText: text, targets }: Message): string[][] {
     // "Another one" gives no length.
     if (words(said).at(-1) === 'one' || said === 'another') return rest
     const isTarget = kind === 'nines' || targets.some((target) => target.text === said)
-    const mask = isTarget ? 'slo' : kind === 'period' || kind === 'day' ? 'period' : 'value'
-    return `${rest.slice(0, from)} ${mask} ${rest.slice(to)}`
+    const mask = kind === 'period' || kind === 'day' ? 'period' : 'value'
+    return `${rest.slice(0, from)} ${isTarget ? 'slo' : mask} ${rest.slice(to)}`
   }, text)
   return masked
     .split(CLAUSE_END)
@@ -104,9 +104,9 @@ export function claimAsked(message: Message): Claim | undefined {
   const said = ` ${question.join(' ')} end `
   if (said.includes(' value budget ')) return undefined
   const isSaid = (phrase: string): boolean => said.includes(` ${phrase} `)
-  const [found, rival] = PHRASES.filter(([, phrases]) => phrases.some(isSaid))
-  if (!found || rival) return undefined
-  const [claim, phrases] = found
+  const [match, rival] = PHRASES.filter(([, phrases]) => phrases.some(isSaid))
+  if (!match || rival) return undefined
+  const [claim, phrases] = match
   return isPlain(question, phrases.filter(isSaid), message) ? claim : undefined
 }
 
@@ -120,17 +120,18 @@ export function releaseAsked({ unquotedText, names }: Message): 'deploy' | 'free
   const known = [...BEFORE_VERB, ...words(names.join(' '))]
   for (const clause of unquotedText.split(CLAUSE_END)) {
     // In "a release freeze", it's the freeze that is asked about.
-    const said = words(clause).filter(
+    const tokens = words(clause).filter(
       (word, at, all) =>
         !FILLERS.includes(word) && !(['release', 'deploy', 'code'].includes(word) && all[at + 1] === 'freeze'),
     )
-    const verb = said.find((word) => !known.includes(word)) ?? ''
-    if (!OPENERS.includes(said[0] ?? '')) continue
+    const verb = tokens.find((word) => !known.includes(word)) ?? ''
+    if (!OPENERS.includes(tokens[0] ?? '')) continue
     // As in "stop the freeze" and "push it back".
-    if (said.slice(said.indexOf(verb) + 1).some((word) => HOLDS.includes(word) || word === 'back')) return undefined
-    if (HOLDS.includes(verb) && said.some((word) => ['we', 'i', 'are'].includes(word))) return 'freeze'
+    if (tokens.slice(tokens.indexOf(verb) + 1).some((word) => HOLDS.includes(word) || word === 'back')) return undefined
+    if (HOLDS.includes(verb) && tokens.some((word) => ['we', 'i', 'are'].includes(word))) return 'freeze'
     // In "is the deploy risky?", it's a noun.
-    if (SHIPS.includes(verb) && ['we', 'i', 'to', 'keep'].includes(said[said.indexOf(verb) - 1] ?? '')) return 'deploy'
+    if (SHIPS.includes(verb) && ['we', 'i', 'to', 'keep'].includes(tokens[tokens.indexOf(verb) - 1] ?? ''))
+      return 'deploy'
   }
   return undefined
 }
@@ -142,11 +143,11 @@ const isReleaseVerb = (word: string): boolean => word === 'freeze' || (word !== 
 function possibleServices({ masked }: Message): string[] {
   return masked.split(CLAUSE_END).flatMap((clause) => {
     if (!words(clause).some(isReleaseVerb)) return []
-    const said = words(withoutValues(clause))
-    const at = said.findIndex(isReleaseVerb)
-    const subject = OPENERS.includes(said[at - 2] ?? '') ? said[at - 1] : undefined
-    const object = said.slice(at + 1).find((word) => !['to', NAME, 'and'].includes(word))
-    return [subject ?? '', object ?? '', said[said.indexOf('service') - 1] ?? ''].filter(mayBeName)
+    const tokens = words(withoutValues(clause))
+    const at = tokens.findIndex(isReleaseVerb)
+    const subject = OPENERS.includes(tokens[at - 2] ?? '') ? tokens[at - 1] : undefined
+    const object = tokens.slice(at + 1).find((word) => !['to', NAME, 'and'].includes(word))
+    return [subject ?? '', object ?? '', tokens[tokens.indexOf('service') - 1] ?? ''].filter(mayBeName)
   })
 }
 

@@ -21,40 +21,40 @@ import { readDays, readTimeOfDay } from '../../../values/schedule.ts'
 import { isOfService, nameKey } from '../../../values/slo-names.ts'
 import { spanIn } from '../../../values/span-in-sentence.ts'
 import { zoneNamed } from '../../../values/time-zones.ts'
-import type { ScannedValue } from '../../../values/types.ts'
+import type { ScannedValue, TextRange } from '../../../values/types.ts'
 import { isShare, namesDay, targetsIn } from '../../../values/values.ts'
 
-interface Slot {
-  /** An example, for whoever writes a template. */
-  readonly takes: string
-  /** The ends of the values that begin at `from`, usually the longest first. */
-  ends(from: number, message: Message, readerContext: ReaderContext): readonly number[]
+/** Finds the ends of the slot's values that begin at `from`, usually the longest first. */
+type Slot = (from: number, message: Message, scene: ReaderContext) => readonly number[]
+
+/** A value that the scanner has found, such as a length. */
+function value(fits: (value: ScannedValue) => boolean): Slot {
+  return (from, { values }) => values.filter((each) => each.from === from && fits(each)).map(({ to }) => to)
 }
 
-const value = (takes: string, fits: (value: ScannedValue) => boolean): Slot => ({
-  takes,
-  ends: (from, { values }) => values.filter((each) => each.from === from && fits(each)).map(({ to }) => to),
-})
+/** Up to `most` words. */
+function phrase(most: number, fits: (text: string, scene: ReaderContext) => unknown): Slot {
+  return (from, message, scene) =>
+    nextWordEnds(from, message, most)
+      .filter((to) => fits(message.text.slice(from, to), scene))
+      .reverse()
+}
+
+function pattern(start: RegExp): Slot {
+  return (from, { text }) => (start.exec(text.slice(from)) ?? []).map(({ length }) => from + length)
+}
+
+const endsFrom = (from: number, ranges: readonly (TextRange | undefined)[]): number[] =>
+  ranges.flatMap((range) => (range?.from === from ? range.to : []))
+
+const nextWordEnds = (from: number, message: Message, most: number): number[] =>
+  wordEnds(message)
+    .filter((to) => to > from)
+    .slice(0, most)
 
 const wordEnds = cachePerObject(({ text }: Message) =>
   matchesOf(text, /[^\s,:.!?](?=[,:.!?]*(?:\s|$))/g).map(({ index }) => index + 1),
 )
-
-/** Up to `most` words. */
-const phrase = (takes: string, most: number, fits: (text: string, readerContext: ReaderContext) => unknown): Slot => ({
-  takes,
-  ends: (from, message, readerContext) =>
-    wordEnds(message)
-      .filter((to) => to > from)
-      .slice(0, most)
-      .filter((to) => fits(message.text.slice(from, to), readerContext))
-      .reverse(),
-})
-
-const pattern = (takes: string, start: RegExp): Slot => ({
-  takes,
-  ends: (from, { text }) => (start.exec(text.slice(from)) ?? []).map(({ length }) => from + length),
-})
 
 const isTarget = ({ text }: ScannedValue): boolean => targetsIn(`SLO ${text}`).length > 0
 const isName = (text: string): boolean => /^[\p{L}\d_./& -]+$/u.test(text) && !text.split(' ').some(isCommonWord)
@@ -91,26 +91,13 @@ const isPerson = (text: string): boolean =>
   NAME_OR_TEAM.test(text.replace(MENTION, 'me')) ||
   (/\p{Ll}/u.test(text) && (isCapitalName(text) || isLongerName(text)))
 
-const people = phrase('a mention, a name or a team', 5, (text) => peopleIn(text).every(isPerson))
+const people = phrase(5, (text) => peopleIn(text).every(isPerson))
 
 /** The stop of an initial, as in "Lee K.", belongs to the name. */
 const withInitialsStop = (to: number, { text }: Message): number =>
   text[to] === '.' && / \p{Lu}$/u.test(text.slice(0, to)) ? to + 1 : to
 
-const SMALL_NUMBERS = [
-  'one',
-  'two',
-  'three',
-  'four',
-  'five',
-  'six',
-  'seven',
-  'eight',
-  'nine',
-  'ten',
-  'eleven',
-  'twelve',
-]
+const SMALL_NUMBERS = 'one two three four five six seven eight nine ten eleven twelve'.split(' ')
 const POINTERS = ['that', 'this', 'it', 'them', 'these', 'those', 'that topic', 'this topic', 'what i just read']
 
 export const countIn = (text: string): number | undefined =>
@@ -121,69 +108,49 @@ const areSubjects = (text: string, { context: { library } }: ReaderContext): boo
     names.every((name) => !levelNamed(name.trim()) && subjectNamed(name, library)),
   )
 
+const lastsDays = ({ kind, value }: ScannedValue): boolean => kind === 'length' && value >= 86_400
+
 export const SLOTS = {
-  service: phrase('a saved SLO', 5, isSaved),
-  whose: phrase(
-    "checkout's",
-    5,
-    (text, readerContext) => text.endsWith("'s") && isSaved(text.slice(0, -2), readerContext),
-  ),
-  name: phrase('a name for an SLO', 2, (text, readerContext) => isName(text) || isSaved(text, readerContext)),
-  target: value('99.9 or three nines', isTarget),
-  versus: value('a second target', isTarget),
-  window: {
-    takes: '30 days or calendar month',
-    ends: (from, { text }) =>
-      scan(text).flatMap((each) =>
-        each.from === from && each.kind === 'length' && each.value >= 86_400 ? each.to : [],
-      ),
-  },
-  length: value('47 minutes', ({ kind }) => kind === 'length'),
-  range: value('14:02-14:49', ({ kind }) => kind === 'range'),
-  time: value('14:02 or 10 minutes ago', (each) => each.kind === 'time' && (!namesDay(each) || !!each.parts?.ago)),
-  moment: value('14:02 or yesterday 14:02', ({ kind }) => kind === 'time'),
-  day: value('yesterday or 3 Nov', ({ kind }) => kind === 'day'),
-  period: {
-    takes: 'last month, November or Q3',
-    ends: (from, { text }) => [periodIn(text) ?? []].flat().flatMap((each) => (each.from === from ? each.to : [])),
-  },
-  span: {
-    takes: '1 Nov to 10 Dec, or October and November',
-    ends: (from, { text }) => [spanIn(text) ?? []].flat().flatMap((each) => (each.from === from ? each.to : [])),
-  },
-  share: value('30% or half', isShare),
-  days: phrase('Fridays or weekdays', 3, readDays),
-  hour: phrase('9 or 10:30', 2, (text) => readTimeOfDay(text) ?? /^\d\d?$/.test(text)),
-  due: phrase('Friday or 3 Dec', 5, (text, { clock }) => dueDaysMeant(text, clock)[0]),
-  date: phrase('tomorrow, 1 Jan or Christmas Eve', 4, dateIn),
-  ahead: phrase('Friday, 7 Jan or January', 5, (text, { clock }) => daysMeant(text, todayOf(clock), 'future')[0]),
-  zone: phrase('Europe/Berlin', 2, (text) => zoneNamed(text)),
-  person: {
-    takes: people.takes,
-    ends: (from, message, readerContext) =>
-      people.ends(from, message, readerContext).map((to) => withInitialsStop(to, message)),
-  },
-  topic: phrase('a topic of the quiz', 3, (text, { context }) => topicNamed(text, context.library)),
-  subjects: phrase('topics or terms', 8, areSubjects),
-  that: phrase('that, this or it', 4, (text) => POINTERS.includes(text.toLowerCase())),
-  level: phrase('easy, hard or a word like them', 1, levelNamed),
-  count: phrase('5 or five', 1, (text) => countIn(text) !== undefined),
-  label: phrase('cause, fix or another label', 3, kindOfLabel),
-  incident: phrase('#1 or the DNS incident', 6, (text) => isOnlyNumber(text) || isIncident(text)),
-  term: phrase('a few words', 6, () => true),
-  task: {
-    takes: "an action's words, its owner or its reference",
-    // The shortest first, so that what may follow it isn't taken for its words.
-    ends: (from, message) =>
-      wordEnds(message)
-        .filter((to) => to > from)
-        .slice(0, 12),
-  },
-  severity: pattern('sev 1 or P2', /^(?:sev(?:erity)?[ -]?|p)\ds?\b/i),
-  letter: pattern('A, B, C or D', /^[a-d]\b/i),
-  number: pattern('2', /^\d{1,6}\b/),
-  quote: pattern('words in quotes', /^(?:"[^"]+"|'.+?'(?!\w))/),
-  text: pattern('the rest of the message', /^.*[^?]$/),
+  service: phrase(5, isSaved), // a saved SLO
+  whose: phrase(5, (text, scene) => text.endsWith("'s") && isSaved(text.slice(0, -2), scene)), // checkout's
+  name: phrase(2, (text, scene) => isName(text) || isSaved(text, scene)), // a name for an SLO
+  target: value(isTarget), // 99.9 or three nines
+  versus: value(isTarget), // a second target
+  // 30 days or calendar month
+  window: (from, { text }) => endsFrom(from, scan(text).filter(lastsDays)),
+  length: value(({ kind }) => kind === 'length'), // 47 minutes
+  range: value(({ kind }) => kind === 'range'), // 14:02-14:49
+  time: value((each) => each.kind === 'time' && (!namesDay(each) || !!each.parts?.ago)), // 14:02 or 10 minutes ago
+  moment: value(({ kind }) => kind === 'time'), // 14:02 or yesterday 14:02
+  day: value(({ kind }) => kind === 'day'), // yesterday or 3 Nov
+  // last month, November or Q3
+  period: (from, { text }) => endsFrom(from, [periodIn(text)]),
+  // 1 Nov to 10 Dec, or October and November
+  span: (from, { text }) => endsFrom(from, [spanIn(text)]),
+  share: value(isShare), // 30% or half
+  days: phrase(3, readDays), // Fridays or weekdays
+  hour: phrase(2, (text) => readTimeOfDay(text) ?? /^\d\d?$/.test(text)), // 9 or 10:30
+  due: phrase(5, (text, { clock }) => dueDaysMeant(text, clock)[0]), // Friday or 3 Dec
+  date: phrase(4, dateIn), // tomorrow, 1 Jan or Christmas Eve
+  ahead: phrase(5, (text, { clock }) => daysMeant(text, todayOf(clock), 'future')[0]), // Friday, 7 Jan or January
+  zone: phrase(2, (text) => zoneNamed(text)), // Europe/Berlin
+  // a mention, a name or a team
+  person: (from, message, scene) => people(from, message, scene).map((to) => withInitialsStop(to, message)),
+  topic: phrase(3, (text, { context }) => topicNamed(text, context.library)), // a topic of the quiz
+  subjects: phrase(8, areSubjects), // topics or terms
+  that: phrase(4, (text) => POINTERS.includes(text.toLowerCase())), // that, this or it
+  level: phrase(1, levelNamed), // easy, hard or a word like them
+  count: phrase(1, (text) => countIn(text) !== undefined), // 5 or five
+  label: phrase(3, kindOfLabel), // cause, fix or another label
+  incident: phrase(6, (text) => isOnlyNumber(text) || isIncident(text)), // #1 or the DNS incident
+  term: phrase(6, () => true), // a few words
+  // an action's words, owner or reference. The shortest comes first, so that what may follow isn't taken for its words.
+  task: (from, message) => nextWordEnds(from, message, 12),
+  severity: pattern(/^(?:sev(?:erity)?[ -]?|p)\ds?\b/i), // sev 1 or P2
+  letter: pattern(/^[a-d]\b/i), // A, B, C or D
+  number: pattern(/^\d{1,6}\b/), // 2
+  quote: pattern(/^(?:"[^"]+"|'.+?'(?!\w))/), // words in quotes
+  text: pattern(/^.*[^?]$/), // the rest of the message
 } satisfies Record<string, Slot>
 
 export type SlotName = keyof typeof SLOTS

@@ -1,13 +1,53 @@
 // Matches a whole message against a template, such as "{service} went down [at {time}]".
 //
-// `(a|b)` is one of several, `[a]` may be left out, `<name>` is a phrase from `phrases.ts`, and `{name}` is a slot from `slots.ts`.
+// `(a|b)` is one of several, `[a]` may be left out, `<name>` is one of the `PHRASES`, and `{name}` is a slot from `slots.ts`.
 
 import type { ReaderContext } from '../../../core/context.ts'
 import type { Message } from '../../../core/message.ts'
 import { cachePerObject } from '../../../lib/runtime/recent.ts'
 import { wordSet } from '../../../values/scan/words-beside.ts'
-import { PHRASES } from './phrases.ts'
 import { SLOTS, type SlotName } from './slots.ts'
+
+/** The phrases that templates share. Every plain form may start with <opening> and end with <closing>. */
+const PHRASES: Readonly<Record<string, string>> = {
+  opening: '[(ok|okay|so|yes|and|hey|fyi) [,]] [(can|could) you] [please|pls]',
+  closing: '[,] (please|pls|thanks)',
+  sorry: '(no|nope|sorry|oops|actually|correction) [,|:]',
+  we: '({service}|we)',
+  on: '(on|for|against) {service}',
+  it: '(it|that [one]|the (outage|incident)|the (first|second|third|last|earlier|later) (one|outage|incident)|(#|incident) {number})',
+  long: '([about] {length}|[from|between] {range})',
+  when: '[,] ([on] {day}|[at|on|from] {moment})',
+  users: '{share} [of [the|our] (users|customers|requests|traffic)]',
+  details: '[<when>] [(,|at) <users>] [, planned]',
+
+  'has-slo': '{name} has (a|an) ({target} (SLO|target)|(SLO|target) of {target}) [(over|per) {window}]',
+  left: "(,|.) (what's|what is|how much [budget] is) left [?]",
+  action: '(action [item] [#] {number}|the (first|second|third|last) action [item])',
+  reword: '((change|reword|update|correct|edit) <line> to [say]|replace <line> with)',
+  line: '(<action>|[the|that|this] {label})',
+  late: '(overdue|late|past [their] due [date|day])',
+  led: "({person} (is|was)|I (am|was|'m)) [the] (IC|lead|incident (commander|lead))",
+  show: '(list|show [me]) [all] [our|the|your]',
+  produce: '[write|make|show [me]|give (me|us)]',
+  exist: '(do (we|you) have|are there)',
+  return: "[let's] (([go|switch] back|go|switch|return) to|continue [with]|resume)",
+  read: '(open|read|show [me]|tell me about)',
+  whole: 'the (whole|full) (postmortem|runbook|document|thing)',
+  section: '(what (was|were) the {label}|what did (we|they) learn [from (it|that)]) [?]',
+  'undo-edit': '(undo|revert|take back|scratch) [that|it|this|the last change]|(go|change it|put it) back',
+  part: '[part|one|link|component]',
+  'weakest-part':
+    "((which <part> is|what's|whats|what is|where is|where's) [the|our] (weakest|bottleneck|worst) <part> [now]|(what|which <part>) should (we|I) (improve|fix) [first]) [?]",
+  quiz: 'the [daily] quiz',
+  board: '[the|our] ([quiz] (leaderboard|scoreboard)|quiz (board|scores|ranking|rankings|standings|results|stats))',
+  wish: "(I (want|need|would like) to|I wanna|I'd like to|let me|let's|can I|could I|help me)",
+  give: "((give|ask|send|throw) me|gimme|hit me with|(can|could) I (have|get)|I (want|need|would like)|I'd like)",
+  questions:
+    '[{count}|a|an|some|a few|a couple of|another] [more] [quick] [{level}] [{subjects}] [quiz|practice|interview] (question|questions|quiz) [in a row]',
+  about: '(on|about|of|regarding) ({that}|[the] {subjects})',
+  'how-hard': '[,] [and|but] [make (it|them)|with|only|at] {level} [one|ones|questions|level|mode] [only]',
+}
 
 type Part = { readonly word: string } | { readonly slot: SlotName } | { readonly anyOf: readonly (readonly Part[])[] }
 
@@ -77,11 +117,8 @@ function choicesAt(step: Choices, char: string | undefined): readonly (Step | un
 
 const firstSteps = new Map<string, Step | undefined>()
 
-function firstStep(template: string): Step | undefined {
-  if (!firstSteps.has(template))
-    firstSteps.set(template, [template, '[<closing>]'].map(parse).reduceRight(linkPart, undefined))
-  return firstSteps.get(template)
-}
+const firstStep = (template: string): Step | undefined =>
+  firstSteps.getOrInsertComputed(template, () => [template, '[<closing>]'].map(parse).reduceRight(linkPart, undefined))
 
 const isLetter = (char = ''): boolean => /[\p{L}\d]/u.test(char)
 
@@ -95,11 +132,9 @@ const knownEnds = cachePerObject((_: Message) =>
 )
 
 /** Dozens of templates try the same slot at the same place of a message. */
-function slotEnds(slot: SlotName, at: number, message: Message, readerContext: ReaderContext): readonly number[] {
-  const [known, key] = [knownEnds(message)(readerContext), `${slot} ${at}`]
-  const ends = known.get(key) ?? SLOTS[slot].ends(at, message, readerContext)
-  known.set(key, ends)
-  return ends
+function slotEnds(slot: SlotName, at: number, message: Message, scene: ReaderContext): readonly number[] {
+  const known = knownEnds(message)(scene)
+  return known.getOrInsertComputed(`${slot} ${at}`, () => SLOTS[slot](at, message, scene))
 }
 
 const EMOJI = /:([\w+'-]+):|(\p{Extended_Pictographic})|\p{Emoji_Modifier}|\ufe0f|\u200d|:-?[)D]/gu
@@ -136,18 +171,18 @@ const edgesOf = cachePerObject(({ text }: Message) => {
 })
 
 /** Undefined unless the template accounts for every word. "Checkout is back?" only matches one that has the question mark. */
-export function matchWhole(template: string, message: Message, readerContext: ReaderContext): SlotValues | undefined {
+export function matchWhole(template: string, message: Message, scene: ReaderContext): SlotValues | undefined {
   const { text } = message
   const { starts, end } = edgesOf(message)
 
-  function match(step: Step | undefined, from: number, filled: SlotValues): SlotValues | undefined {
-    if (!step) return end.test(withoutEmoji(text.slice(from))) ? filled : undefined
+  function match(step: Step | undefined, from: number, slots: SlotValues): SlotValues | undefined {
+    if (!step) return end.test(withoutEmoji(text.slice(from))) ? slots : undefined
     const at = afterSpaces(text, from)
     if ('word' in step)
-      return hasWordAt(text, at, step.word) ? match(step.next, at + step.word.length, filled) : undefined
-    if ('anyOf' in step) return firstResult(choicesAt(step, text[at]), (choice) => match(choice, at, filled))
-    return firstResult(slotEnds(step.slot, at, message, readerContext), (to) =>
-      match(step.next, to, { ...filled, [step.slot]: text.slice(at, to) }),
+      return hasWordAt(text, at, step.word) ? match(step.next, at + step.word.length, slots) : undefined
+    if ('anyOf' in step) return firstResult(choicesAt(step, text[at]), (choice) => match(choice, at, slots))
+    return firstResult(slotEnds(step.slot, at, message, scene), (to) =>
+      match(step.next, to, { ...slots, [step.slot]: text.slice(at, to) }),
     )
   }
   return firstResult(starts, (from) => match(firstStep(template), from, {}))
@@ -155,8 +190,8 @@ export function matchWhole(template: string, message: Message, readerContext: Re
 
 function firstResult<T>(options: readonly T[], attempt: (option: T) => SlotValues | undefined): SlotValues | undefined {
   for (const option of options) {
-    const filled = attempt(option)
-    if (filled) return filled
+    const slots = attempt(option)
+    if (slots) return slots
   }
   return undefined
 }

@@ -15,8 +15,7 @@ import { splitPeriods } from '../../../values/split-periods.ts'
 import type { ScannedValue } from '../../../values/types.ts'
 import { hasDigits, unusedValues } from '../../../values/unused.ts'
 import { typedTarget } from '../../../values/values.ts'
-import { LONGEST_SENTENCE } from '../../analyse.ts'
-import { ASKS_WHEN } from '../../cues.ts'
+import { ASKS_WHEN, LONGEST_SENTENCE } from '../../analyse.ts'
 import {
   type Ask,
   asksOfReview,
@@ -27,7 +26,7 @@ import {
   surelyMeans,
 } from '../../meanings/review.ts'
 import type { Scene } from '../../message.ts'
-import { verdictMeasure } from '../../yes-or-no/holds.ts'
+import { verdictMeasure } from '../../yes-or-no/answer.ts'
 import { claimAsked, releaseAsked } from '../../yes-or-no/question.ts'
 import type { Intent } from '../intent.ts'
 import { isFragment, isRequest } from '../statement.ts'

@@ -10,7 +10,7 @@ import { openReader } from '../../../features/record/reader.ts'
 import { keywords } from '../../../lib/search/keywords.ts'
 import { words } from '../../../lib/search/words.ts'
 import { findName } from '../../../values/slo-names.ts'
-import { listPointerIn } from '../../forms/list-pointer.ts'
+import { listPointerIn } from '../../forms/find-action.ts'
 import type { Scene } from '../../message.ts'
 
 interface MeantIncident {

@@ -3,7 +3,7 @@
 
 import type { Facts, QuestionType } from '../../../core/question.ts'
 import { BEGAN } from '../../../values/outage/report.ts'
-import type { QuantityRole } from '../../sum-facts/labels.ts'
+import type { QuantityRole } from '../../sum-facts/parts.ts'
 
 /** Alerts are only asked about in so many words. A web page isn't one of them. */
 const ALERTING =

@@ -6,7 +6,7 @@ import { type Facts, factsIn, type Question, type QuestionType, WANTED } from '.
 import { addScores, type LinearModel, toLogs } from '../../../lib/math/regression.ts'
 import type { ScannedValue } from '../../../values/types.ts'
 import { EDGE, hashOf, kindOf, mix, type Tokens, tokensOf } from '../../meanings/tokens.ts'
-import { MORE, type QuantityRole, ROLES, UNMARKED } from '../../sum-facts/labels.ts'
+import { MORE, type QuantityRole, ROLES, UNMARKED } from '../../sum-facts/parts.ts'
 import { knownIn } from '../../sum-facts/thread.ts'
 import { type Models, quantityFeatures, roleFeatures, sizeOf, wantedFeatures } from '../models/features.ts'
 import { awaitedIn } from './match-call.ts'

@@ -14,13 +14,13 @@ import { DAY_MS, localOf } from '../../../values/time.ts'
 import type { ScannedValue } from '../../../values/types.ts'
 import { unusedValues } from '../../../values/unused.ts'
 import { namesDay, withoutDenied } from '../../../values/values.ts'
-import type { QuantityRole } from '../../sum-facts/labels.ts'
 import {
   COUNTED,
   isCount,
   isPercent,
   type LabelledMessage,
   type LabelledQuantity,
+  type QuantityRole,
   saysNothingSpent,
 } from '../../sum-facts/parts.ts'
 import { TOTAL } from '../../sum-facts/read.ts'
