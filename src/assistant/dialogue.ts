@@ -3,7 +3,7 @@
 import { compact } from '../core/reply.ts'
 import type { Citation } from '../core/services/documents.ts'
 import type { Model } from '../core/services/model.ts'
-import { versionOf } from '../features/documents/citations.ts'
+import { versionOf } from '../features/documents/document.ts'
 import { notSearchedText } from '../features/documents/readable.ts'
 import { startOf } from '../features/record/size.ts'
 import { Refusal } from '../lib/refusal.ts'

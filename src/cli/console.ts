@@ -41,8 +41,8 @@ function logErrors({ core }: Config): (event: Event) => void {
 /** Somebody is waiting at a terminal, so start as soon as possible and say what takes time. */
 const INTERACTIVE = { lazyIndex: true, onProgress: (message: string) => process.stderr.write(`${message}\n`) }
 
-export async function openAtTerminal(config: Config, more: { readonly poster?: Poster } = {}): Promise<OpenedBot> {
-  const options = { ...INTERACTIVE, ...more, onEvent: logErrors(config) }
+export async function openAtTerminal(config: Config, posting: { readonly poster?: Poster } = {}): Promise<OpenedBot> {
+  const options = { ...INTERACTIVE, ...posting, onEvent: logErrors(config) }
   const opened = await open({ ...config, store: whenWritten(config.store) }, options)
   const { faults } = opened.library()
   // Somebody who has just written a term needs to know why it isn't there.
@@ -82,18 +82,18 @@ export async function explainLast(config: Config, messages: readonly string[]): 
 /** Throws a UsageError. */
 export async function openConsole(config: Config, flags: readonly string[]): Promise<number> {
   let store: StoreConfig | undefined
-  let lines = false
-  for (let at = 0; at < flags.length; at++) {
-    const flag = flags[at]
-    const file = flags[at + 1]
-    if (flag === '--jsonl') lines = true
-    else if (flag === '--store' && file?.startsWith('--') === false) {
+  let isJsonLines = false
+  const pending = [...flags]
+  while (pending.length > 0) {
+    const flag = pending.shift()
+    if (flag === '--jsonl') isJsonLines = true
+    else if (flag === '--store') {
+      const file = pending.shift()
+      if (file === undefined || file.startsWith('--')) throw new UsageError('--store needs a file, or :memory:')
       store = { engine: 'sqlite', file }
-      at++
-    } else
-      throw new UsageError(flag === '--store' ? '--store needs a file, or :memory:' : `console doesn't take "${flag}".`)
+    } else throw new UsageError(`console doesn't take "${flag}".`)
   }
-  if (lines) return runJsonLines({ ...config, store: store ?? IN_MEMORY })
+  if (isJsonLines) return runJsonLines({ ...config, store: store ?? IN_MEMORY })
   await prompt(store ? { ...config, store } : config, { ticks: false })
   return 0
 }
@@ -123,36 +123,27 @@ async function runJsonLines(config: Config): Promise<number> {
 
 /** Runs if no platform has credentials. Throws a ConfigError if there's no input either, since the credentials were probably forgotten. */
 export async function promptAlone(config: Config): Promise<number> {
-  const read = await prompt(config, { ticks: true })
-  if (read === 0 && !process.stdin.isTTY)
+  const lineCount = await prompt(config, { ticks: true })
+  if (lineCount === 0 && !process.stdin.isTTY)
     throw new ConfigError([
       "There are no Slack or Discord credentials, and there's no terminal for the console. See docs/install.md",
     ])
   return 0
 }
 
-interface Beginning {
-  /** Answers what is typed at the prompt. */
-  readonly bot: Bot
-  readonly greeting: readonly Block[]
-}
+/** Resolves to the greeting, and to the bot that answers what is typed. */
+type Begin = (opened: OpenedBot, outbox: Outbox) => Promise<{ bot: Bot; greeting: readonly Block[] }>
 
 /** Whether the prompt's thread has numbers or a review from an earlier run. */
 async function isResumed(store: OpenStore): Promise<boolean> {
   if (store.isEmpty?.()) return false
   const asker = { ...operator(Temporal.Now.instant()), conversation: { id: PROMPT_THREAD } }
-  const { question, review } = await loadThread(
-    createLookups(
-      store,
-      createStoreBreaker(store, () => {}),
-      asker,
-    ),
-    asker,
-  )
+  const breaker = createStoreBreaker(store, () => {})
+  const { question, review } = await loadThread(createLookups(store, breaker, asker), asker)
   return question !== undefined || Boolean(review)
 }
 
-async function greet({ bot, parts }: OpenedBot): Promise<Beginning> {
+const greet: Begin = async ({ bot, parts }) => {
   if (!process.stdin.isTTY) return { bot, greeting: [] }
   const resumed = await ifAnswered(isResumed(parts.store))
   return { bot, greeting: usualGreeting(bot, resumed) }
@@ -160,7 +151,7 @@ async function greet({ bot, parts }: OpenedBot): Promise<Beginning> {
 
 export async function openDemo(): Promise<number> {
   const [{ demoConfig }, { beginDemo }] = await Promise.all([import('./demo-team.ts'), import('./demo.ts')])
-  const begin = async ({ bot, parts }: OpenedBot, outbox: Outbox): Promise<Beginning> => {
+  const begin: Begin = async ({ bot, parts }, outbox) => {
     await parts.store()
     const demo = await beginDemo(bot, operator(Temporal.Now.instant()))
     // The made-up past has reminders due, which would push the introduction off the screen.
@@ -168,19 +159,15 @@ export async function openDemo(): Promise<number> {
     outbox.take()
     return demo
   }
-  await prompt(demoConfig(), { ticks: true, begin })
+  await prompt(demoConfig(), { ticks: true }, begin)
   return 0
 }
 
-interface PromptOptions {
-  /** Nobody else uses this store, so questions that are due come here. */
-  readonly ticks: boolean
-  /** Runs before the first prompt. */
-  readonly begin?: (opened: OpenedBot, outbox: Outbox) => Promise<Beginning>
-}
-
-/** Resolves to how many lines were read. */
-async function prompt(config: Config, { ticks, begin = greet }: PromptOptions): Promise<number> {
+/**
+ * Chats in the terminal, and resolves to how many lines were read. `begin` runs before the first prompt.
+ * @param ticks nobody else uses this store, so questions that are due come here
+ */
+async function prompt(config: Config, { ticks }: { ticks: boolean }, begin: Begin = greet): Promise<number> {
   const outbox = createOutbox()
   const here: Route = {
     post: (place, reply, key) => outbox.poster.post('console', place, reply, key),
@@ -191,8 +178,8 @@ async function prompt(config: Config, { ticks, begin = greet }: PromptOptions): 
   const { bot, greeting } = await begin(opened, outbox)
   const ticker = createTicker({ tick: () => parts.tick(Temporal.Now.instant()), onError: () => {} })
   if (ticks && process.stdin.isTTY) ticker.start()
-  const read = await runPrompt(bot, process.stdin, process.stdout, outbox, greeting)
+  const lineCount = await runPrompt(bot, process.stdin, process.stdout, outbox, greeting)
   await ticker.stop()
   await parts.close()
-  return read
+  return lineCount
 }

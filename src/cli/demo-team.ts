@@ -20,8 +20,8 @@ export const SUGGESTIONS = [
 export const STORY = 'search had an outage yesterday at 09:00'
 
 /** It takes none of the operator's settings but the cache, so it can't reach their database, model or documents. */
-export const demoConfig = ({ NINES_CACHE_DIR } = process.env): Config => ({
-  ...readEnvironment({ NINES_CACHE_DIR, NINES_DOCS_DIR: join(CONTENT, 'demo') }),
+export const demoConfig = (): Config => ({
+  ...readEnvironment({ NINES_CACHE_DIR: process.env.NINES_CACHE_DIR, NINES_DOCS_DIR: join(CONTENT, 'demo') }),
   store: IN_MEMORY,
 })
 

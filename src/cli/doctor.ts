@@ -3,13 +3,19 @@
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import { isIPv6 } from 'node:net'
+import { extname } from 'node:path'
 import { type CheckResult, type Finding, fine, probe, wrong } from '../core/platform/doctor-checks.ts'
 import type { HttpOptions } from '../core/platform/http-server.ts'
+import type { FolderConfig } from '../core/services/documents.ts'
 import type { Fault } from '../core/services/entry.ts'
 import { ContentError, describeFaults } from '../features/concepts/content/faults.ts'
+import { openFolder } from '../features/documents/folder.ts'
 import { commands } from '../features/index.ts'
+import { createClient, LIMITS, NoData } from '../features/prometheus/client.ts'
+import type { PrometheusConfig } from '../features/prometheus/config.ts'
 import { openQuizFiles } from '../features/quiz/read-questions.ts'
 import { plural } from '../lib/format/numbers.ts'
+import { MASK } from '../lib/format/secrets.ts'
 import { ConfigError } from '../lib/runtime/config.ts'
 import { readEnvFile } from '../lib/runtime/env-file.ts'
 import { OLDEST_NODE } from '../lib/runtime/node-version.ts'
@@ -19,8 +25,6 @@ import { shellLine } from '../lib/runtime/shell-line.ts'
 import { checkStore, countByKey, freeBytes } from '../store/inspect.ts'
 import { type Config, misspeltVariables, readEnvironment } from './config.ts'
 import { libraryOf } from './content.ts'
-import { checkDocuments } from './documents-doctor.ts'
-import { checkPrometheus } from './prometheus-doctor.ts'
 
 /** Prints the findings as they come. Resolves to the exit code. */
 export async function doctor(): Promise<number> {
@@ -84,12 +88,12 @@ async function* serviceFindings({ core, slack, discord, api, model }: Config): A
   if (api) yield await apiFinding(core, api.port)
 }
 
-async function apiFinding({ host, port: other }: Config['core'], port: number): Promise<Finding> {
-  if (port !== 0 && port === other)
+async function apiFinding({ host, port: pagesPort }: Config['core'], port: number): Promise<Finding> {
+  if (port !== 0 && port === pagesPort)
     return wrong('API', `NINES_API_PORT and PORT are both ${port}`, 'Give the API a port of its own')
-  const found = { ...(await checkPort({ host, port, setting: 'NINES_API_PORT' })), about: 'API' }
-  if (!found.ok || ['127.0.0.1', '::1', 'localhost'].includes(host)) return found
-  return { ...found, fix: 'If other machines reach it, put a proxy in front, because it has no TLS' }
+  const finding = { ...(await checkPort({ host, port, setting: 'NINES_API_PORT' })), about: 'API' }
+  if (!finding.ok || ['127.0.0.1', '::1', 'localhost'].includes(host)) return finding
+  return { ...finding, fix: 'If other machines reach it, put a proxy in front, because it has no TLS' }
 }
 
 /** A team may well choose not to have its threads read, so that's advice and no fault. */
@@ -109,17 +113,17 @@ function threadsFinding(
       'NINES_READ_PAST_DAYS does nothing without watching',
       'Remove it, or set NINES_READ_THREADS=watch',
     )
-  const past =
+  const backfill =
     pastDays > 0
       ? `, up to ${pastDays} days back`
       : '. NINES_READ_PAST_DAYS=90 would let me backfill from its older messages too'
   if (watches)
-    return fine('Threads', `I read a channel when somebody there asks me about it, or has told me to watch it${past}`)
-  if (overhears)
     return fine(
       'Threads',
-      `I read a thread${readsChannels ? ' or a channel' : ''} when somebody there asks me about it`,
+      `I read a channel when somebody there asks me about it, or has told me to watch it${backfill}`,
     )
+  const readable = readsChannels ? 'a thread or a channel' : 'a thread'
+  if (overhears) return fine('Threads', `I read ${readable} when somebody there asks me about it`)
   const reads = readsThreads
     ? 'I only read a thread when somebody says "catch up"'
     : 'I only see messages that mention me'
@@ -228,4 +232,62 @@ export async function checkPort({ host, port, setting = 'PORT' }: HttpOptions): 
   } finally {
     server.close()
   }
+}
+
+const CHECK_CREDENTIALS =
+  'Check PROMETHEUS_TOKEN, or PROMETHEUS_USERNAME and PROMETHEUS_PASSWORD, and PROMETHEUS_TENANT'
+const CHECK_ADDRESS = 'Check the server and PROMETHEUS_URL. docs/operating.md has the paths of hosted servers'
+
+/** Checks whether Prometheus answers a query, and who may ask it. */
+export async function checkPrometheus(config: PrometheusConfig, hasStrangers: boolean): Promise<readonly Finding[]> {
+  const listed = config.workspaces.filter((id) => !id.endsWith('*'))
+  const access =
+    listed.length === 0 && hasStrangers
+      ? wrong(
+          'Prometheus',
+          'no workspace or server is listed that may query it',
+          'Put their ids in PROMETHEUS_WORKSPACES',
+        )
+      : fine('Prometheus', `${listed.join(', ') || 'this workspace'} may query it`)
+  try {
+    await createClient(config, { ...LIMITS, requestMs: 10_000 }).instant('vector(1)', Date.now())
+    return [fine('Prometheus', `${config.url} answers queries`), access]
+  } catch (error) {
+    if (!(error instanceof NoData)) throw error
+    const isRefused = error.status === 401 || error.status === 403
+    return [wrong('Prometheus', error.message, isRefused ? CHECK_CREDENTIALS : CHECK_ADDRESS), access]
+  }
+}
+
+const DOCUMENTS = 'Documents'
+
+/** @param hasStrangers anybody can add the bot, so no workspace is trusted unless it's listed */
+export async function checkDocuments(config: FolderConfig, hasStrangers: boolean): Promise<Finding[]> {
+  const folder = openFolder(config)
+  const { skipped, ignored } = await folder.scan()
+  folder.close()
+  const unopened = skipped.get(config.dir)
+  if (unopened) return [wrong(DOCUMENTS, `I can't open ${config.dir}, because ${unopened}`, 'Check NINES_DOCS_DIR')]
+
+  const { documentCount, characters } = folder.index
+  const summary = `I read ${plural(documentCount, 'document')} with ${(characters / 1e6).toFixed(1)} MB of text`
+  const findings = [
+    documentCount > 0
+      ? fine(DOCUMENTS, summary)
+      : wrong(DOCUMENTS, summary, 'Check NINES_DOCS_DIR. The formats are in docs/runbooks-and-postmortems.md'),
+  ]
+  if (ignored.length > 0) {
+    const extensions = [...new Set(ignored.map((path) => extname(path).toLowerCase() || 'no extension'))].sort()
+    findings.push(
+      fine(DOCUMENTS, `I left out ${plural(ignored.length, 'file')} of other formats (${extensions.join(', ')})`),
+    )
+  }
+  for (const [path, why] of skipped)
+    findings.push({ about: DOCUMENTS, ok: false, says: `I skipped ${JSON.stringify(path)}, because ${why}` })
+  for (const { path, text } of folder.index.items.values())
+    if (text.includes(MASK))
+      findings.push(fine(DOCUMENTS, `I masked what looks like a secret in ${JSON.stringify(path)}`))
+  if (hasStrangers && config.workspaces.includes('console:*'))
+    findings.push(wrong(DOCUMENTS, 'no workspace may read them', 'Put the ids of yours into NINES_DOCS_WORKSPACES'))
+  return findings
 }

@@ -1,20 +1,91 @@
 // Runs `eval`: puts cases to the language model and to the built-in reader, and says which does better. Nothing is stored.
 
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { parse } from 'yaml'
+import { z } from 'zod'
+import { operator } from '../../adapters/console/receive.ts'
+import type { TokenUsage } from '../assistant/client.ts'
+import type { Bot, Outcome } from '../core/bot.ts'
+import { buttonsOf } from '../core/replies/layout.ts'
+import { plainReply } from '../core/replies/plain-text.ts'
+import { compact } from '../core/reply.ts'
 import { countText } from '../lib/format/numbers.ts'
 import type { Event } from '../lib/log.ts'
 import { ConfigError, UsageError } from '../lib/runtime/config.ts'
+import { CONTENT } from '../lib/runtime/paths.ts'
 import { shellLine } from '../lib/runtime/shell-line.ts'
 import { IN_MEMORY } from '../store/lazy-store.ts'
 import type { Config } from './config.ts'
-import { type Case, GRADES, type Grade, type Result, readCases, tryCase } from './eval-cases.ts'
 import { evaluateWatching } from './eval-watch.ts'
 import { open } from './open.ts'
+
+const GRADES = ['right', 'asked', 'wrong'] as const
+type Grade = (typeof GRADES)[number]
+
+interface Result {
+  readonly grade: Grade
+  readonly reply: string
+  /** Of each message in plain words. */
+  readonly ms: readonly number[]
+  readonly tokens: readonly TokenUsage[]
+  /** Why the built-in reader answered in place of the model. */
+  readonly fallbacks: readonly string[]
+}
+
+/** The file's own comment explains them. */
+const expected = z.strictObject({ say: z.string(), has: z.string(), afterwards: z.string().optional() })
+const group = z.strictObject({ before: z.array(z.string()), cases: z.array(expected) })
+type Case = z.infer<typeof expected> & { readonly before: readonly string[] }
+
+export const readCases = (): Case[] =>
+  z
+    .array(group)
+    .parse(parse(readFileSync(join(CONTENT, 'eval-assistant.yaml'), 'utf8')))
+    .flatMap(({ cases, before }) => cases.map((testCase) => ({ ...testCase, before })))
+
+const NOW = Temporal.Instant.from('2026-11-20T16:00Z')
+/** Answers that claim nothing. */
+const NO_CLAIM = ['refusal', 'choice', 'unknown', 'quiet', 'cannot', 'help']
+
+/** @param shown the reply, or the record afterwards */
+function gradeOutcome({ has, afterwards }: Case, { reply, writes }: Outcome, shown: string): Grade {
+  if (writes && !afterwards) return 'wrong'
+  if (new RegExp(has, 'is').test(shown)) return 'right'
+  return NO_CLAIM.includes(reply.answer.type) && !writes ? 'asked' : 'wrong'
+}
+
+async function tryCase(testCase: Case, nth: number, bot: Bot, events: Event[]): Promise<Result> {
+  const asker = {
+    ...operator(NOW),
+    direct: false,
+    workspace: `eval-${nth}`,
+    zone: async () => 'UTC',
+    conversation: { id: 'eval' },
+  }
+  for (const say of testCase.before) await bot.answer({ say }, asker)
+  events.length = 0
+  const began = performance.now()
+  const first = await bot.answer({ say: testCase.say }, asker)
+  const ms = [performance.now() - began]
+  const yes = testCase.afterwards && buttonsOf(first.reply).find(({ label }) => label === 'Yes')
+  const outcome = yes ? await bot.answer({ press: yes.token, on: 'public' }, asker) : first
+  const shown = testCase.afterwards ? await bot.answer({ command: testCase.afterwards }, asker) : outcome
+  return {
+    grade: gradeOutcome(testCase, outcome, plainReply(shown.reply)),
+    reply: plainReply(first.reply).replace(/\s+/g, ' '),
+    ms,
+    tokens: events.flatMap(({ tokens }) => tokens ?? []),
+    fallbacks: events.flatMap(({ outcome: kind, code = '' }) => (kind === 'fallback' ? code : [])),
+  }
+}
 
 const SIGNALS = ['SIGINT', 'SIGTERM'] as const
 /** As shells report Ctrl-C. */
 const INTERRUPTED = 130
 
-const count = (results: readonly Result[], wanted: Grade): number => results.filter((it) => it.grade === wanted).length
+const count = (results: readonly Result[], wanted: Grade): number =>
+  results.filter(({ grade }) => grade === wanted).length
 const median = (values: readonly number[]): number => values.toSorted((a, b) => a - b)[values.length >> 1] ?? 0
 const row = (label: string, cells: readonly string[]): string =>
   label.padEnd(16) + cells.map((cell) => cell.padStart(14)).join('')
@@ -22,52 +93,44 @@ const row = (label: string, cells: readonly string[]): string =>
 function verdict(model: readonly Result[], builtIn: readonly Result[]): string {
   if (model.every(({ tokens }) => tokens.length === 0))
     return `The model never answered, so this says nothing about it. Try \`${shellLine('doctor')}\`.`
-  const more = (wanted: Grade): number => count(model, wanted) - count(builtIn, wanted)
-  if (more('wrong') > 0 || more('right') < 0)
+  const lead = (wanted: Grade): number => count(model, wanted) - count(builtIn, wanted)
+  if (lead('wrong') > 0 || lead('right') < 0)
     return 'This model does worse than none. Unset NINES_MODEL, or try a larger one.'
-  return more('right') > 0 || more('wrong') < 0
+  return lead('right') > 0 || lead('wrong') < 0
     ? 'This model does better than none.'
     : 'This model does no better than none.'
 }
 
 function report(model: readonly Result[], builtIn: readonly Result[]): string {
   const cells = (results: readonly Result[]): string[] => [
-    ...GRADES.map((each) => `${count(results, each)} (${Math.round((100 * count(results, each)) / results.length)}%)`),
+    ...GRADES.map(
+      (grade) => `${count(results, grade)} (${Math.round((100 * count(results, grade)) / results.length)}%)`,
+    ),
     `${countText(Math.round(median(results.flatMap(({ ms }) => ms))))} ms`,
   ]
   const requests = model.flatMap(({ tokens }) => tokens)
-  const [input, cached, output] = (['input', 'cached', 'output'] as const).map((kind) =>
-    countText(median(requests.map((tokens) => tokens[kind]))),
-  )
-  const fallbacks = Map.groupBy(
-    model.flatMap((result) => result.fallbacks),
-    String,
-  )
-  const reasons = [...fallbacks].map(([reason, { length }]) => `${length} ${reason}`).join(', ')
-  return [
+  const typical = (kind: keyof TokenUsage): string => countText(median(requests.map((tokens) => tokens[kind])))
+  const fallbacks = model.flatMap((result) => result.fallbacks)
+  const reasons = [...Map.groupBy(fallbacks, String)].map(([reason, { length }]) => `${length} ${reason}`).join(', ')
+  return compact([
     row(`${model.length} cases`, [...GRADES, 'median time']),
     row('With the model', cells(model)),
     row('Built-in reader', cells(builtIn)),
-    ...(requests.length > 0
-      ? [
-          `\nA typical request took ${input} tokens, and its reply ${output}. The server said that ${cached} came from its cache.`,
-        ]
-      : []),
-    ...(reasons
-      ? [`\nThe built-in reader stood in for the model on some: ${reasons}. See docs/language-model.md.`]
-      : []),
+    requests.length > 0 &&
+      `\nA typical request took ${typical('input')} tokens, and its reply ${typical('output')}. The server said that ${typical('cached')} came from its cache.`,
+    reasons && `\nThe built-in reader stood in for the model on some: ${reasons}. See docs/language-model.md.`,
     `\n${verdict(model, builtIn)}\n`,
-  ].join('\n')
+  ]).join('\n')
 }
 
 async function openReader({ core }: Config, model: Config['model']) {
   const events: Event[] = []
   const { bot, parts } = await open(
     { core: { ...core, overhears: true }, store: IN_MEMORY, model },
-    { onEvent: (it) => events.push(it) },
+    { onEvent: (event) => events.push(event) },
   )
   await parts.store()
-  return { results: [] as Result[], try: (each: Case, nth: number) => tryCase(each, nth, bot, events), parts }
+  return { results: [] as Result[], try: (testCase: Case, nth: number) => tryCase(testCase, nth, bot, events), parts }
 }
 
 /** Prints how the model and the built-in reader do on these cases. Resolves to whether it got through all of them. */
@@ -79,15 +142,15 @@ async function tryCases(cases: readonly Case[], config: Config, listsMisses: boo
   const interrupted = Promise.withResolvers<undefined>()
   const interrupt = (): void => interrupted.resolve(undefined)
   for (const signal of SIGNALS) process.once(signal, interrupt)
-  for (const [nth, each] of cases.entries()) {
-    const result = await Promise.race([interrupted.promise, model.try(each, nth)])
+  for (const [nth, testCase] of cases.entries()) {
+    const result = await Promise.race([interrupted.promise, model.try(testCase, nth)])
     if (!result) break
     model.results.push(result)
-    builtIn.results.push(await builtIn.try(each, nth))
+    builtIn.results.push(await builtIn.try(testCase, nth))
     if (process.stderr.isTTY) process.stderr.write(`${nth + 1} of ${size}\r`)
-    const said = each.say.replace(/\s+/g, ' ')
+    const question = testCase.say.replace(/\s+/g, ' ')
     if (result.grade !== 'right' && listsMisses)
-      process.stdout.write(`${result.grade}: ${said}\n  ${result.reply || '(silence)'}\n`)
+      process.stdout.write(`${result.grade}: ${question}\n  ${result.reply || '(silence)'}\n`)
   }
   for (const signal of SIGNALS) process.off(signal, interrupt)
   const done = model.results.length

@@ -48,7 +48,7 @@ async function play({ slo, messages }: Team, core: Config['core'], model: ModelC
   const { poster, overheard } = createOutbox()
   const { bot, parts } = await open(
     { core: { ...core, overhears: true, readsChannels: true, watches: true }, store: IN_MEMORY, model },
-    { poster, onEvent: (it) => events.push(it) },
+    { poster, onEvent: (event) => events.push(event) },
   )
   const askerAt = (at: number, place = 'team'): Asker => ({
     ...operator(instant(at)),
@@ -76,34 +76,32 @@ async function play({ slo, messages }: Team, core: Config['core'], model: ModelC
     const { unconfirmed, budgetSeconds } = budget.parse((await bot.answer({ say: `/slo ${slo}` }, asker)).reply.answer)
     const minutes = (budgetSeconds - (unconfirmed?.remainingSeconds ?? budgetSeconds)) / 60
     const reader = await openReader({ asker, store: parts.store, thread: {}, zones: { get: async () => 'UTC' } })
-    const found = await findIncidents(reader, { isLogged: false })
-    const entries = await findEntries(reader, { review: found.map(({ review }) => review) })
-    return { minutes, outages: found.length, entries }
+    const incidents = await findIncidents(reader, { isLogged: false })
+    const entries = await findEntries(reader, { review: incidents.map(({ review }) => review) })
+    return { minutes, outages: incidents.length, entries }
   } finally {
     await parts.close()
   }
 }
 
-/** Each check has its label, its cell in the table, and whether the record is right. */
+/** Compares the record with what happened. Each check is a cell of the table. */
 function compare({ truth }: Team, { minutes, outages, entries }: Awaited<ReturnType<typeof play>>) {
-  function found(label: string, wanted: readonly RegExp[], kind: string, isDone = false) {
-    const among = entries.filter((each) => each.kind === kind && each.isDone === isDone)
-    const { length } = wanted.filter((pattern) => among.some(({ text }) => pattern.test(text)))
-    // A cause may take two lines, but an extra open action is work that nobody has to do.
-    const extra = wanted === truth.open ? among.length - length : 0
-    return [
-      label,
-      `${length} of ${wanted.length}${extra > 0 ? `, ${extra} extra` : ''}`,
-      length === wanted.length && extra <= 0,
-    ] as const
+  function checkEntries(label: string, wanted: readonly RegExp[], kind: string, isDone = false) {
+    const saved = entries.filter((entry) => entry.kind === kind && entry.isDone === isDone)
+    const matched = wanted.filter((pattern) => saved.some(({ text }) => pattern.test(text))).length
+    // A cause may take two entries, but an extra open action is work that nobody has to do.
+    const extra = wanted === truth.open ? saved.length - matched : 0
+    const cell = `${matched} of ${wanted.length}${extra > 0 ? `, ${extra} extra` : ''}`
+    return { label, cell, isRight: matched === wanted.length && extra <= 0 }
   }
+  const isWithinMinute = Math.abs(minutes - truth.minutes) <= 1
   return [
-    ['Minutes spent', `${Math.round(minutes)} of ${truth.minutes}`, Math.abs(minutes - truth.minutes) <= 1],
-    ['Outages', `${outages} of ${truth.outages}`, outages === truth.outages],
-    found('Causes', truth.causes, 'cause'),
-    found('Open actions', truth.open, 'action'),
-    found('Finished actions', truth.finished, 'action', true),
-  ] as const
+    { label: 'Minutes spent', cell: `${Math.round(minutes)} of ${truth.minutes}`, isRight: isWithinMinute },
+    { label: 'Outages', cell: `${outages} of ${truth.outages}`, isRight: outages === truth.outages },
+    checkEntries('Causes', truth.causes, 'cause'),
+    checkEntries('Open actions', truth.open, 'action'),
+    checkEntries('Finished actions', truth.finished, 'action', true),
+  ]
 }
 
 const row = (label: string, cells: readonly string[]): string =>
@@ -122,24 +120,20 @@ export async function evaluateWatching(core: Config['core'], model: ModelConfig)
   const requests = events.filter(({ outcome }) => outcome === 'model')
   if (!requests.some(({ tokens }) => tokens))
     return `The model never answered, so I can't say whether it's fit to watch. Try \`${shellLine('doctor')}\`.\n`
-  const [input, output] = (['input', 'output'] as const).map((kind) =>
-    countText(requests.reduce((sum, { tokens }) => sum + (tokens?.[kind] ?? 0), 0)),
-  )
+  const total = (kind: 'input' | 'output'): string =>
+    countText(requests.reduce((sum, { tokens }) => sum + (tokens?.[kind] ?? 0), 0))
   const failed = events.filter(({ outcome, code }) => outcome === 'reading' && code === 'failed').length
   const checks = columns.flat()
-  const wrong = checks.filter(([, , isRight]) => !isRight).length
+  const wrong = checks.filter(({ isRight }) => !isRight).length
+  const head = teams.map(({ slo }) => `${slo} team`)
+  const rows = [...Map.groupBy(checks, ({ label }) => label)].map(([label, ofLabel]) => {
+    const cells = ofLabel.map(({ cell, isRight }) => (isRight ? cell : `wrong: ${cell}`))
+    return row(label, cells)
+  })
   return [
-    row(
-      'Watching',
-      teams.map(({ slo }) => `${slo} team`),
-    ),
-    ...[...Map.groupBy(checks, ([label]) => label)].map(([label, cells]) =>
-      row(
-        label,
-        cells.map(([, cell, isRight]) => (isRight ? cell : `wrong: ${cell}`)),
-      ),
-    ),
-    `\nThat took ${plural(requests.length, 'request')} with ${input} tokens, and ${output} for the replies.${failed ? ` ${plural(failed, 'reading')} failed.` : ''}`,
+    row('Watching', head),
+    ...rows,
+    `\nThat took ${plural(requests.length, 'request')} with ${total('input')} tokens, and ${total('output')} for the replies.${failed ? ` ${plural(failed, 'reading')} failed.` : ''}`,
     wrong
       ? `\nThis model isn't fit to watch, because it got ${wrong} of ${checks.length} checks wrong. Leave watching off, or try a larger model.\n`
       : '\nThis model is fit to watch.\n',

@@ -1,8 +1,8 @@
-// Loads content as a running bot does, in the child process of heap-check.ts. All that counts is whether it runs out of memory.
+// Loads content as a running bot does, in the child process of content.ts. All that counts is whether it runs out of memory.
 
 import { readLibrary } from '../features/concepts/read-library.ts'
 import { openQuizFiles } from '../features/quiz/read-questions.ts'
-import type { Trial } from './heap-check.ts'
+import type { Trial } from './content.ts'
 
 /** Exported, so that it isn't collected. */
 export const ballast: number[][] = []

@@ -1,26 +1,18 @@
-// Prometheus metrics. Label values never come from users, so nobody can create new series by asking.
+// The health and metrics pages of a running bot. Label values never come from users, so nobody can create new series by asking.
 
 import { Counter, collectDefaultMetrics, Gauge, Histogram, Registry } from '@prometheus-io/client'
-import type { Poster, PostOutcome } from '../core/platform/adapter.ts'
+import type { Adapter, Page, Poster, PostOutcome } from '../core/platform/adapter.ts'
+import { HEALTHZ, JSON_TYPE } from '../core/platform/http-server.ts'
 import type { Event } from '../lib/log.ts'
-import type { Ready } from '../store/store.ts'
+import type { Ready, Store } from '../store/store.ts'
 
-export interface HealthChecks {
+interface HealthChecks {
   /** By platform: whether it can reach us, or we it. */
   connected(): Readonly<Record<string, boolean>>
   store(): Promise<Ready>
 }
 
-export interface Metrics {
-  event(event: Event): void
-  /** The same poster, its posts counted. */
-  counted(poster: Poster): Poster
-  /** For a platform that is served: to be called each time that it turns a request of ours away as one too many. */
-  rateLimitedBy(platform: string): () => void
-  /** All of it, as Prometheus asks for it. */
-  text(): Promise<string>
-  readonly type: string
-}
+export type Metrics = ReturnType<typeof createMetrics>
 
 /** Seconds. An answer from memory takes less than a millisecond; after three seconds the platforms hang up. */
 const BUCKETS = [0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2, 3]
@@ -36,7 +28,7 @@ export function createMetrics(
   names: readonly string[],
   contentFaults = (): number => 0,
   unreadMs = (): number => 0,
-): Metrics {
+) {
   const registry = new Registry()
   const registers = [registry]
   collectDefaultMetrics({ register: registry })
@@ -44,14 +36,15 @@ export function createMetrics(
     new Counter({ name, help, labelNames, registers })
   const gauge = (name: string, help: string, ...labelNames: string[]): Gauge<string> =>
     new Gauge({ name, help, labelNames, registers })
+  const histogram = (name: string, help: string, label: string, buckets: number[]): Histogram<string> =>
+    new Histogram({ name, help, labelNames: [label], buckets, registers })
   const commands = counter('nines_commands_total', 'Calls by command and outcome', 'command', 'outcome')
-  const seconds = new Histogram({
-    name: 'nines_command_duration_seconds',
-    help: 'From the arrival of a call in the bot to its answer',
-    labelNames: ['command'],
-    buckets: BUCKETS,
-    registers,
-  })
+  const seconds = histogram(
+    'nines_command_duration_seconds',
+    'From the arrival of a call in the bot to its answer',
+    'command',
+    BUCKETS,
+  )
   const missed = counter('nines_lookups_not_found_total', 'Lookups that found nothing')
   const limited = counter(
     'nines_rate_limited_total',
@@ -73,13 +66,12 @@ export function createMetrics(
     'nines_store_faults_total',
     'Times that the store failed or kept an answer waiting too long',
   )
-  const modelSeconds = new Histogram({
-    name: 'nines_model_request_duration_seconds',
-    help: 'Requests to the language model by outcome, and how long they took',
-    labelNames: ['outcome'],
-    buckets: [0.25, 0.5, 1, 2, 4, 8, 15, 30, 60],
-    registers,
-  })
+  const modelSeconds = histogram(
+    'nines_model_request_duration_seconds',
+    'Requests to the language model by outcome, and how long they took',
+    'outcome',
+    [0.25, 0.5, 1, 2, 4, 8, 15, 30, 60],
+  )
   const modelTokens = counter(
     'nines_model_tokens_total',
     'Tokens that the language model read (input) and wrote (output)',
@@ -112,7 +104,7 @@ export function createMetrics(
 
   return {
     type: registry.contentType,
-    event({ command = NO_COMMAND, outcome, code = '', limit, ms, tokens }) {
+    event({ command = NO_COMMAND, outcome, code = '', limit, ms, tokens }: Event) {
       if (outcome === 'store') return storeFaults.inc()
       if (outcome === 'reading') return readings.inc({ outcome: code })
       if (outcome === 'fallback') return fallbacks.inc({ reason: code })
@@ -124,12 +116,13 @@ export function createMetrics(
       else if (ms !== undefined) seconds.observe({ command }, ms / 1000)
       if (outcome === 'unknown') missed.inc()
     },
-    counted: (poster) => ({
+    /** The same poster, with its posts counted. */
+    counted: (poster: Poster): Poster => ({
       ...poster,
-      async post(workspace, ...given) {
+      async post(workspace, ...message) {
         const [platform = ''] = workspace.split(':')
         try {
-          const posted = await poster.post(workspace, ...given)
+          const posted = await poster.post(workspace, ...message)
           posts.inc({ platform, outcome: posted.outcome })
           return posted
         } catch (error) {
@@ -138,17 +131,61 @@ export function createMetrics(
         }
       },
     }),
-    rateLimitedBy(platform) {
+    /** Returns what to call each time that the platform turns a request away as one too many. */
+    rateLimitedBy(platform: string): () => void {
       turnedAway.inc({ platform }, 0)
       for (const outcome of POSTED) posts.inc({ platform, outcome }, 0)
       return () => turnedAway.inc({ platform })
     },
-    async text() {
-      for (const [platform, is] of Object.entries(connected())) platforms.set({ platform }, Number(is))
+    async text(): Promise<string> {
+      for (const [platform, isConnected] of Object.entries(connected()))
+        platforms.set({ platform }, Number(isConnected))
       storeReady.set(Number((await store()).ready))
       faults.set(contentFaults())
       unreadAge.set(unreadMs() / 1000)
       return registry.metrics()
     },
   }
+}
+
+/** Until a store that has not answered counts as not reachable, in milliseconds. */
+const STORE_MS = 1000
+
+/** `adapters` may be filled later; the store is opened where it is not open yet. */
+export function healthChecks(
+  adapters: Readonly<Record<string, Pick<Adapter, 'connected'>>>,
+  store: () => Promise<Pick<Store, 'ready'>>,
+): HealthChecks {
+  return {
+    connected: () =>
+      Object.fromEntries(Object.entries(adapters).map(([name, adapter]) => [name, adapter.connected()] as const)),
+    async store() {
+      try {
+        return await (await store()).ready(STORE_MS)
+      } catch (error) {
+        return { ready: false, reason: (error as Error).message }
+      }
+    },
+  }
+}
+
+/**
+ * `/healthz`: the process answers. `/readyz`: the store can save and at least one platform is connected, else 503; the body says
+ * which is missing. `/metrics`: for Prometheus.
+ */
+export function pages({ connected, store }: HealthChecks, metrics: Pick<Metrics, 'text' | 'type'>): readonly Page[] {
+  return [
+    HEALTHZ,
+    {
+      path: '/readyz',
+      async read() {
+        const platforms = connected()
+        const storeState = await store()
+        const ready = storeState.ready && Object.values(platforms).includes(true)
+        const body = `${JSON.stringify({ ready, store: storeState.ready, platforms })}\n`
+        return { status: ready ? 200 : 503, type: JSON_TYPE, body }
+      },
+    },
+    { path: '/metrics', read: async () => ({ status: 200, type: metrics.type, body: await metrics.text() }) },
+  ]
 }

@@ -1,12 +1,15 @@
 // Opens the bot with all that it works with: the store, the content, the model, watches and the jobs that run by the clock.
 
 import { randomUUID } from 'node:crypto'
+import { readDiscordExport } from '../../adapters/discord/export.ts'
+import { readSlackExport } from '../../adapters/slack/markup.ts'
+import { objectsIn } from '../assistant/messages/transcript.ts'
 import { openMessageReader } from '../assistant/watching/watcher.ts'
 import type { Bot } from '../core/bot.ts'
+import type { ExportReader } from '../core/platform/history.ts'
 import { createNotation } from '../core/run/examples.ts'
 import { chainJobs, logRetry } from '../core/schedule/jobs.ts'
-import type { Fault } from '../core/services/entry.ts'
-import type { Library } from '../core/services/library.ts'
+import type { Folder, FolderConfig } from '../core/services/documents.ts'
 import { WITHOUT_MODEL } from '../core/services/model.ts'
 import type { ReadOptions } from '../features/concepts/read-library.ts'
 import { wakeThread, withCardUpdates } from '../features/incidents/cards/update.ts'
@@ -16,9 +19,8 @@ import type { Event } from '../lib/log.ts'
 import { isTemporary } from '../store/errors.ts'
 import { placeStates } from '../store/place-states.ts'
 import { createBot } from './bot.ts'
-import { readExport } from './chat-exports.ts'
 import type { Config } from './config.ts'
-import { type OpenContent, openContent } from './content.ts'
+import { openContent } from './content.ts'
 import { listAllJobs } from './jobs.ts'
 import { NOWHERE, openParts, type Parts, type PartsOptions } from './parts.ts'
 
@@ -36,46 +38,34 @@ export interface OpenOptions extends ReadOptions, Pick<PartsOptions, 'poster' | 
   readonly scansLater?: boolean
 }
 
-export interface OpenedBot {
-  readonly bot: Bot
-  readonly parts: Parts
-  readonly library: () => Library
-  /** What is left out of a team's folders now. */
-  leftOut(): Promise<readonly Fault[]>
-  /** Reads the content again. Throws a ContentError with what is newly wrong, and then all stays as it was. */
-  reload(): Promise<Library>
-  /** Since when watched messages have been waiting to be read, in epoch milliseconds. */
-  unreadSince(): number | undefined
+export type OpenedBot = Awaited<ReturnType<typeof open>>
+
+async function openDocumentFolder(config: FolderConfig, { log, onProgress, scansLater }: OpenOptions): Promise<Folder> {
+  const { openFolder } = await import('../features/documents/folder.ts')
+  const folder = openFolder(config, log?.bind(undefined, 'warn') ?? onProgress)
+  if (!scansLater) await folder.scan()
+  return folder
 }
 
-/** Opens the library and the folder of documents, and gives the options for the other parts. */
-async function openFiles(
-  { core, prometheus, documents }: Settings,
-  options: OpenOptions,
-): Promise<{ readonly content: OpenContent; readonly partsOptions: PartsOptions }> {
-  const content = await openContent(core, options)
-  const warn = options.log ? options.log.bind(undefined, 'warn') : options.onProgress
-  const folder = documents && (await import('../features/documents/folder.ts')).openFolder(documents, warn)
-  if (!options.scansLater) await folder?.scan()
-  const { library, folders } = content
-  const replica = randomUUID().slice(0, 8)
-  return {
-    content,
-    partsOptions: { ...options, library, content: folders, caches: core.caches, prometheus, folder, replica },
-  }
-}
-
-export async function open(config: Settings, options: OpenOptions = {}): Promise<OpenedBot> {
-  const { prefix, allowsOverrides } = config.core
-  const { content, partsOptions } = await openFiles(config, options)
-  const base = openParts(config.store, partsOptions)
+export async function open(config: Settings, options: OpenOptions = {}) {
+  const { prefix, allowsOverrides, caches } = config.core
+  const { library, folders, leftOut, reload } = await openContent(config.core, options)
+  const folder = config.documents && (await openDocumentFolder(config.documents, options))
+  const base = openParts(config.store, {
+    ...options,
+    library,
+    content: folders,
+    caches,
+    prometheus: config.prometheus,
+    folder,
+    replica: randomUUID().slice(0, 8),
+  })
   const { store } = base
   // A database that mustn't be used stops the start. One that is only away doesn't, and is checked when it's back.
   if (!store.isEmpty?.())
     await store().catch((error: unknown) => {
       if (!isTemporary(error)) throw error
     })
-  const { library, leftOut } = content
   const { poster = NOWHERE, log = () => {} } = options
   // The SDK takes a while to load, so only a bot with a model does that.
   const withModel = config.model
@@ -98,7 +88,7 @@ export async function open(config: Settings, options: OpenOptions = {}): Promise
       .then((opened) => opened.use(placeStates).note(where, facts, now.epochMilliseconds))
       .catch(logRetry(log, 'noting who can read a channel'))
   const jobs = listAllJobs({ ...base, poster, log }, watcher, lost.saveHolds)
-  const parts = { ...base, jobs, tick: chainJobs(jobs) }
+  const parts: Parts = { ...base, jobs, tick: chainJobs(jobs) }
   const bot = createBot({
     ...parts,
     library,
@@ -116,12 +106,20 @@ export async function open(config: Settings, options: OpenOptions = {}): Promise
     withCardUpdates(await bot.answer(input, asker), asker, openSender)
   await watcher.refresh().catch(logRetry(log, 'loading the watches'))
   const watching = watcher.isOn ? watcher : undefined
+  const fullBot: Bot = { ...bot, answer, watching, notePlace, wakeThread: wakeThread(openSender) }
   return {
-    bot: { ...bot, answer, watching, notePlace, wakeThread: wakeThread(openSender) },
+    bot: fullBot,
     parts,
     library,
     leftOut,
+    /** Since when watched messages have been waiting to be read, in epoch milliseconds. */
     unreadSince: watcher.unreadSince,
-    reload: () => content.reload(parts.reloadQuestions),
+    reload: () => reload(parts.reloadQuestions),
   }
+}
+
+/** Reads the exports of every platform, since a file from one may be sent on another. */
+const readExport: ExportReader = (text) => {
+  const objects = objectsIn(text)
+  return objects ? readSlackExport(objects) : readDiscordExport(text)
 }

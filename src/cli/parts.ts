@@ -5,9 +5,9 @@ import type { Documents, Services } from '../core/context.ts'
 import type { Poster } from '../core/platform/adapter.ts'
 import type { RunnerOptions } from '../core/run/runner.ts'
 import { chainJobs, type Job } from '../core/schedule/jobs.ts'
+import type { Folder } from '../core/services/documents.ts'
 import type { Library } from '../core/services/library.ts'
-import type { Folder } from '../features/documents/folder.ts'
-import { createStoredIndexes } from '../features/documents/stored-indexes.ts'
+import { createStoredIndexes } from '../features/documents/search-index.ts'
 import type { PrometheusConfig } from '../features/prometheus/config.ts'
 import { openPrometheus } from '../features/prometheus/prometheus.ts'
 import { openQuizLazily } from '../features/quiz/quiz.ts'
@@ -51,11 +51,11 @@ export const NOWHERE: Poster = {
 }
 
 /** The store and the quiz are opened on first use, since a lookup needs neither. */
-export function openParts(config: StoreConfig, given: PartsOptions): Parts {
-  const { poster = NOWHERE, replica = 'only', log = () => {} } = given
+export function openParts(config: StoreConfig, options: PartsOptions): Parts {
+  const { poster = NOWHERE, replica = 'only', log = () => {} } = options
   const store = openStoreLazily(config, (error) => log('warn', 'a connection to the database broke', error))
-  const quiz = openQuizLazily({ ...given, store, poster, replica, log })
-  const connection = given.prometheus && openPrometheus(given.prometheus)
+  const quiz = openQuizLazily({ ...options, store, poster, replica, log })
+  const connection = options.prometheus && openPrometheus(options.prometheus)
   const prometheus = connection?.forWorkspace
 
   const jobs = listPostingJobs({ store, quiz, poster, log, prometheus })
@@ -63,17 +63,19 @@ export function openParts(config: StoreConfig, given: PartsOptions): Parts {
     store,
     quiz,
     prometheus,
-    documents: { folder: given.folder, indexOfRows: createStoredIndexes() },
+    documents: { folder: options.folder, indexOfRows: createStoredIndexes() },
     jobs,
     tell(workspace, place, reply) {
-      const lost = (error?: unknown): void => log('warn', "a channel wasn't told of a change", error)
-      poster.post(workspace, place, reply, randomUUID()).then(({ outcome }) => outcome === 'posted' || lost(), lost)
+      const logLoss = (error?: unknown): void => log('warn', "a channel wasn't told of a change", error)
+      poster
+        .post(workspace, place, reply, randomUUID())
+        .then(({ outcome }) => outcome === 'posted' || logLoss(), logLoss)
     },
     tick: chainJobs(jobs),
     reloadQuestions: quiz.reload,
     close() {
       connection?.close()
-      given.folder?.close()
+      options.folder?.close()
       return store.close()
     },
   }

@@ -16,11 +16,9 @@ import { usesProxy } from '../lib/runtime/proxy.ts'
 import { createTicker } from '../lib/runtime/ticker.ts'
 import { isTemporary } from '../store/errors.ts'
 import type { Config } from './config.ts'
-import { createMetrics } from './metrics.ts'
+import { createMetrics, healthChecks, pages as makePages } from './metrics.ts'
 import { open } from './open.ts'
-import { pages as makePages } from './pages.ts'
-import { createReload, healthChecks, shutDown, startAdapters } from './start-stop.ts'
-import { FIRST_MESSAGES, laterMessages, warmUp } from './warm-up.ts'
+import { createReload, FIRST_MESSAGES, laterMessages, shutDown, startAdapters, warmUp } from './start-stop.ts'
 
 /** Posts need no connection to come in by, so they wait no longer than this for one, in milliseconds. */
 const STARTING_MS = 10_000
@@ -54,10 +52,10 @@ export async function serve(config: Config): Promise<number> {
   const stopping = new AbortController()
   const givingUp = new AbortController()
   const adapters: Record<string, Adapter> = {}
-  const observed = healthChecks(adapters, () => parts.store())
+  const health = healthChecks(adapters, () => parts.store())
   let contentFaults = 0
   const metrics = createMetrics(
-    observed,
+    health,
     commands.map(({ name }) => name),
     () => contentFaults,
     (): number => Math.max(0, Date.now() - (unreadSince() ?? Infinity)),
@@ -77,7 +75,8 @@ export async function serve(config: Config): Promise<number> {
   })
   const guarded = withRateLimits(bot, { onEvent })
   async function logContentFaults(): Promise<void> {
-    const [faults, { taken }] = [await leftOut(), library()]
+    const faults = await leftOut()
+    const { taken } = library()
     contentFaults = faults.length
     if (faults.length > 0)
       log.warn({ count: faults.length, faults: describeFaults(faults) }, 'left out of your content')
@@ -90,7 +89,7 @@ export async function serve(config: Config): Promise<number> {
     problem('warn', 'starting without the database, will keep trying', error)
   })
   const claims = createSharedClaims(parts.store, (error) => problem('warn', 'a delivery could not be claimed', error))
-  const address = { pages: makePages(observed, metrics), host: core.host, port: core.port }
+  const address = { pages: makePages(health, metrics), host: core.host, port: core.port }
   // One server a port: where Slack is served by HTTP, it serves the pages too.
   const http = slack && slack.mode.kind !== 'socket' ? undefined : createHttp(address)
   let server: { port(): number | undefined } | undefined = http
@@ -131,29 +130,29 @@ export async function serve(config: Config): Promise<number> {
     },
     onRefused: onError,
   })
-  const folder = parts.documents?.folder
-  const scanFolder = (): void =>
-    void folder
-      ?.scan()
-      .then(({ skipped }) =>
-        log.info({ documents: folder.index.documentCount, skipped: skipped.size }, 'documents read'),
-      )
+  const { folder } = parts.documents
+  async function scanFolder(): Promise<void> {
+    if (!folder) return
+    const { skipped } = await folder.scan()
+    log.info({ documents: folder.index.documentCount, skipped: skipped.size }, 'documents read')
+  }
   process.on('SIGHUP', onHangUp).on('SIGHUP', scanFolder)
-  scanFolder()
+  void scanFolder()
   try {
     await warmUp(FIRST_MESSAGES, library, stopping.signal)
     // Only now that the sources are loaded, because V8 rejects cached code that was compiled under other flags.
     limitHeapGrowth()
     await http?.start()
     await api?.start()
-    const begun = startAdapters(adapters, {
+    const adaptersStarted = startAdapters(adapters, {
       stopping: stopping.signal,
       onProblem: (message, error) => problem('warn', message, error),
       onLate: (platform) => log.info({ platform }, 'connected'),
     })
     // A start that waits for a platform can be stopped too, and does not keep the others waiting for ever.
     const wait = setTimeout(STARTING_MS, undefined, { ref: false })
-    if (typeof (await Promise.race([begun, stopped, wait])) !== 'string') {
+    const earlySignal = await Promise.race([adaptersStarted, stopped, wait])
+    if (!earlySignal) {
       for (const ticker of tickers) ticker.start()
       log.info(
         {
@@ -168,18 +167,18 @@ export async function serve(config: Config): Promise<number> {
       )
       warmUp(laterMessages(library()), library, stopping.signal).catch((error) => onError('warming up failed', error))
     }
-    log.info({ signal: await Promise.race([stopped, begun.then(() => stopped)]) }, 'stopping')
+    log.info({ signal: await Promise.race([stopped, adaptersStarted.then(() => stopped)]) }, 'stopping')
   } finally {
     stopping.abort()
     void setTimeout(MODEL_GRACE_MS, undefined, { ref: false }).then(() => givingUp.abort())
     void setTimeout(WRITE_GRACE_MS, undefined, { ref: false }).then(stopWaitingForWrites)
     process.off('SIGHUP', onHangUp).off('SIGHUP', scanFolder)
-    const ends = Object.entries(adapters).map(([name, adapter]) => [name, () => adapter.stop()] as const)
+    const adapterStops = Object.entries(adapters).map(([name, adapter]) => [name, () => adapter.stop()] as const)
     await shutDown(
       {
         ticker: () => Promise.all(tickers.map((ticker) => ticker.stop())),
         api: async () => api?.stop(),
-        ...Object.fromEntries(ends),
+        ...Object.fromEntries(adapterStops),
       },
       { store: () => parts.close(), http: async () => http?.stop() },
       onError,

@@ -1,4 +1,6 @@
-// Parses the command line, runs the subcommand, and explains why it failed.
+// The program's command line, and the folder that wires all features together. This file runs a subcommand, or explains why it failed.
+//
+// For example, `nines ask "/concept cap"` reads the settings (config.ts), opens the bot (open.ts), and prints its reply (console.ts).
 
 import { Unreachable } from '../core/platform/adapter.ts'
 import { ConfigError, UsageError } from '../lib/runtime/config.ts'
@@ -7,7 +9,7 @@ import { versionText } from '../lib/runtime/version.ts'
 import { createSpeller } from '../lib/search/words.ts'
 import { StoreError } from '../store/errors.ts'
 import { openStoreLazily } from '../store/lazy-store.ts'
-import { type Config, misspeltVariables, readEnvironment } from './config.ts'
+import { misspeltVariables, readEnvironment } from './config.ts'
 
 interface SubcommandHelp {
   /** What is typed: the name, then what it takes. */
@@ -22,21 +24,19 @@ const FLAGS: readonly SubcommandHelp[] = [
 
 const COLUMN = 26
 
-/** All of them, in two columns; what is too long for the first has its second on the next line. */
-const usageOf = (listed: readonly SubcommandHelp[]): string =>
-  `${USAGE}\n\n${listed
-    .map(({ usage, about }) =>
-      usage.length + 4 > COLUMN
-        ? `  ${usage}\n${' '.repeat(COLUMN)}${about}\n`
-        : `  ${usage.padEnd(COLUMN - 2)}${about}\n`,
-    )
-    .join('')}`
+/** A usage that is too long for the first column has its description on the next line. */
+function helpLine({ usage, about }: SubcommandHelp): string {
+  const isLong = usage.length + 4 > COLUMN
+  return isLong ? `  ${usage}\n${' '.repeat(COLUMN)}${about}\n` : `  ${usage.padEnd(COLUMN - 2)}${about}\n`
+}
+
+const usageOf = (listed: readonly SubcommandHelp[]): string => `${USAGE}\n\n${listed.map(helpLine).join('')}`
 
 interface CliSubcommand extends SubcommandHelp {
   /** Stands before the reasons. */
   readonly failed: string
-  /** Resolves to the exit code. Reads the configuration where it needs it; throws a UsageError for what it does not take. */
-  run(rest: readonly string[], read: () => Config): Promise<number>
+  /** Resolves to the exit code. Throws a UsageError for arguments that it doesn't take. */
+  run(args: readonly string[]): Promise<number>
 }
 
 const subcommands: Readonly<Record<string, CliSubcommand>> = {
@@ -44,8 +44,8 @@ const subcommands: Readonly<Record<string, CliSubcommand>> = {
     usage: '(none)',
     about: 'start the bot, or the console if there are no Slack or Discord credentials',
     failed: "Nines can't start",
-    async run(_, read) {
-      const config = read()
+    async run() {
+      const config = readEnvironment()
       if (config.slack || config.discord || config.api) return (await import('./serve.ts')).serve(config)
       return (await import('./console.ts')).promptAlone(config)
     },
@@ -60,13 +60,13 @@ const subcommands: Readonly<Record<string, CliSubcommand>> = {
     usage: 'console [--jsonl] [--store FILE|:memory:]',
     about: 'chat in the terminal, or in JSON lines',
     failed: "I can't open the console",
-    run: async (flags, read) => (await import('./console.ts')).openConsole(read(), flags),
+    run: async (flags) => (await import('./console.ts')).openConsole(readEnvironment(), flags),
   },
   ask: {
     usage: 'ask "<line>" [--explain] [--file FILE] [--press BUTTON] [--out FOLDER] [--store FILE]',
     about: 'answer one question (exit code 2 if it is refused); --explain shows how it was read',
     failed: "I couldn't answer that",
-    async run(words, read) {
+    async run(words) {
       const messages = words.filter((each) => each !== '--explain')
       const question = (await import('../../adapters/console/ask.ts')).readQuestion(messages)
       if (question.line === '' && question.files.length === 0)
@@ -75,34 +75,33 @@ const subcommands: Readonly<Record<string, CliSubcommand>> = {
       const storeOverride = question.store !== undefined && {
         store: { engine: 'sqlite', file: question.store } as const,
       }
-      if (messages.length === words.length) return answerLine({ ...read(), ...storeOverride }, question)
+      if (messages.length === words.length) return answerLine({ ...readEnvironment(), ...storeOverride }, question)
       if (storeOverride) throw new UsageError('--explain starts from an empty store in memory, so leave out --store.')
       // Without quotes, the shell has split one message into its words.
-      return explainLast(read(), messages.some((each) => each.includes(' ')) ? messages : [question.line])
+      return explainLast(readEnvironment(), messages.some((each) => each.includes(' ')) ? messages : [question.line])
     },
   },
   mcp: {
     usage: 'mcp',
     about: 'serve the terms, calculators and documents to an assistant, over standard input and output',
     failed: "I can't serve MCP",
-    run: async (_, read) => (await import('./mcp.ts')).serveMcp(read()),
+    run: async () => (await import('./mcp.ts')).serveMcp(readEnvironment()),
   },
   manifest: {
     usage: 'manifest [--link] [--http URL [--many]]',
     about: 'print the Slack app manifest, or a link to create the app (--many: for any workspace)',
     failed: "I couldn't write the manifest",
-    async run(given, read) {
+    async run(args) {
       const { manifestLink, manifestText } = await import('../../adapters/slack/manifest.ts')
-      const print = given.includes('--link') ? manifestLink : manifestText
-      const flags = given.filter((each) => each !== '--link')
+      const print = args.includes('--link') ? manifestLink : manifestText
+      const flags = args.filter((each) => each !== '--link')
       const many = flags.includes('--many')
-      const [flag, url, ...more] = flags.filter((each) => each !== '--many')
-      if (flags.length > 0 && (flag !== '--http' || more.length > 0 || !isBase(url)))
+      const [flag, url, ...extra] = flags.filter((each) => each !== '--many')
+      if (flags.length > 0 && (flag !== '--http' || extra.length > 0 || !isBase(url)))
         throw new UsageError(
           'manifest takes --http and the public URL of this bot, such as https://nines.example.org (no "?" or "#"). --many only works with --http.',
         )
-      const { core } = read()
-      const { prefix, readsThreads, watches } = core
+      const { prefix, readsThreads, watches } = readEnvironment().core
       const { commands } = await import('../features/index.ts')
       process.stdout.write(print(commands, prefix, url, many, readsThreads, watches))
       return 0
@@ -112,8 +111,8 @@ const subcommands: Readonly<Record<string, CliSubcommand>> = {
     usage: 'register',
     about: 'upload the slash commands to Discord, and print the install link',
     failed: "I couldn't upload the commands",
-    async run(_, read) {
-      const { core, discord } = read()
+    async run() {
+      const { core, discord } = readEnvironment()
       if (!discord)
         throw new ConfigError(['DISCORD_TOKEN and DISCORD_APPLICATION_ID: set both first. See docs/install.md'])
       const { installLink, setDefaultInstall, uploadCommands } = await import('../../adapters/discord/manifest.ts')
@@ -135,8 +134,8 @@ const subcommands: Readonly<Record<string, CliSubcommand>> = {
     usage: 'eval [CASES|watch] [--misses]',
     about: 'test how well the language model reads and watches',
     failed: "I couldn't run the cases",
-    async run(flags, read) {
-      const code = await (await import('./eval-run.ts')).evaluate(read(), flags)
+    async run(flags) {
+      const code = await (await import('./eval-run.ts')).evaluate(readEnvironment(), flags)
       // After Ctrl-C, the request that was under way would keep the process alive.
       return code === 0 ? code : process.exit(code)
     },
@@ -145,10 +144,9 @@ const subcommands: Readonly<Record<string, CliSubcommand>> = {
     usage: 'reports',
     about: 'list the mistakes people have reported, newest first',
     failed: "I can't read the reports",
-    async run(_, read) {
+    async run() {
       const { printReports } = await import('../features/help/report.ts')
-      const config = read()
-      const store = openStoreLazily(config.store)
+      const store = openStoreLazily(readEnvironment().store)
       await printReports(await store(), process.stdout)
       await store.close()
       return 0
@@ -158,11 +156,11 @@ const subcommands: Readonly<Record<string, CliSubcommand>> = {
     usage: 'backup FILE',
     about: 'copy the SQLite database, even while the bot runs',
     failed: 'The backup failed',
-    async run([file, ...more], read) {
-      if (file === undefined || file.startsWith('-') || more.length > 0)
+    async run([file, ...extra]) {
+      if (file === undefined || file.startsWith('-') || extra.length > 0)
         throw new UsageError(`backup needs the file to write: ${shellLine('backup nines-backup.db')}`)
       const { backupStore } = await import('../store/backup.ts')
-      await backupStore(read().store, file)
+      await backupStore(readEnvironment().store, file)
       process.stdout.write(`Copied to ${file}.\n`)
       return 0
     },
@@ -199,7 +197,7 @@ export async function main([name = '', ...rest]: readonly string[]): Promise<num
     const takesNothing = subcommand.usage === name
     if (takesNothing && rest[0] !== undefined)
       throw new UsageError(`${name} takes no arguments, but you gave it "${rest[0]}".`)
-    return await subcommand.run(rest, readEnvironment)
+    return await subcommand.run(rest)
   } catch (error) {
     process.stderr.write(await explain(error, subcommand))
     return 1

@@ -2,8 +2,7 @@
 
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { readEnvironment } from '../../src/cli/config.ts'
-import { readCases } from '../../src/cli/eval-cases.ts'
-import { evaluate } from '../../src/cli/eval-run.ts'
+import { evaluate, readCases } from '../../src/cli/eval-run.ts'
 import { checkModel } from '../../src/cli/model-doctor.ts'
 import { type Said, serveModel } from '../support/model-server.ts'
 

@@ -2,7 +2,7 @@
 
 import { readEnvironment } from '../../src/cli/config.ts'
 import { open } from '../../src/cli/open.ts'
-import { warmUp } from '../../src/cli/warm-up.ts'
+import { warmUp } from '../../src/cli/start-stop.ts'
 import { INSIDER } from '../../src/core/asker.ts'
 import { plainReply } from '../../src/core/replies/plain-text.ts'
 

@@ -4,10 +4,9 @@ import { homeCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import { type Button, spans, type Text } from '../../core/reply.ts'
 import type { Citation } from '../../core/services/documents.ts'
-import { MOST, versionOf } from '../../features/documents/citations.ts'
-import { documentToJson, sourceText } from '../../features/documents/document.ts'
-import { readButton } from '../../features/documents/read.ts'
+import { CITATION_LIMITS, documentToJson, sourceText, versionOf } from '../../features/documents/document.ts'
 import { readableFolder, readableRows } from '../../features/documents/readable.ts'
+import { readButton } from '../../features/documents/show.ts'
 import { plural } from '../../lib/format/numbers.ts'
 import { shortened } from '../../lib/format/text.ts'
 
@@ -28,9 +27,9 @@ export function sourcesText({ citations, isAdapted }: { citations: readonly Cita
   if (citations.length === 0) return []
   const label = citations.length > 1 ? 'Sources: ' : 'Source: '
   const lead = isAdapted ? 'Adapted from ' : label
-  if (citations.length > MOST.named) return spans(lead, plural(citations.length, 'document'), '.')
+  if (citations.length > CITATION_LIMITS.named) return spans(lead, plural(citations.length, 'document'), '.')
   const sources = citations.flatMap(({ document }, at) =>
-    spans(at > 0 && '; ', ...sourceText({ ...document, title: shortened(document.title, MOST.title) })),
+    spans(at > 0 && '; ', ...sourceText({ ...document, title: shortened(document.title, CITATION_LIMITS.title) })),
   )
   const last = sources.at(-1)
   const isCut = last && 'text' in last && last.text.endsWith('…')
@@ -39,7 +38,8 @@ export function sourcesText({ citations, isAdapted }: { citations: readonly Cita
 
 export function citationButtons(citations: readonly Citation[], context: Context): (Button | undefined)[] {
   const cites = citations.map(({ document }) => versionOf(document)).join(' ')
-  if (citations.length > MOST.named) return [context.button('Show the sources', homeCall('sources', { cites }))]
+  if (citations.length > CITATION_LIMITS.named)
+    return [context.button('Show the sources', homeCall('sources', { cites }))]
   const label = citations.length === 1 ? 'Read on' : undefined
   return citations.map(({ document, passage }) => readButton(document, passage.number, context, label))
 }

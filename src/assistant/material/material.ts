@@ -5,7 +5,7 @@
 import { isGuest } from '../../core/access/viewer.ts'
 import type { Context } from '../../core/context.ts'
 import { compact } from '../../core/reply.ts'
-import type { Document } from '../../features/documents/document.ts'
+import type { Document } from '../../core/services/documents.ts'
 import { type Corpus, isEmpty, loadCorpus } from '../../features/documents/readable.ts'
 import { cardHead } from '../../features/incidents/views/card.ts'
 import { entriesOf, type View } from '../../features/incidents/views/view.ts'

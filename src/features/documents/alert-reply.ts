@@ -7,33 +7,28 @@ import {
   compact,
   list,
   menu,
-  type Part,
   type Reply,
   ranked,
   spans,
   text,
   withParts,
 } from '../../core/reply.ts'
-import { listText } from '../../lib/format/text.ts'
 import { quoted } from '../../lib/refusal.ts'
 import { type Alert, partsOfName } from '../../values/alert-names.ts'
-import { documentToJson, NOT_REMEMBERED, sourceText } from './document.ts'
-import { isPostmortem } from './genre.ts'
+import { documentToJson, isPostmortem, NOT_REMEMBERED, sourceText } from './document.ts'
 import { outlineOf } from './outline.ts'
 import { parseQuery } from './query.ts'
 import { type Corpus, notSearchedText } from './readable.ts'
 import type { AlertDocuments, Runbook } from './runbooks.ts'
 import { COVERAGE, searchDocuments } from './search.ts'
-import { answerButton, documentButton, showAnswer } from './show.ts'
+import { answerButton, documentButton, firstNamesText, MOST_NAMED, showAnswer } from './show.ts'
 
-export const MOST_NAMED = 3
-
-export function namesText(names: readonly string[]): string {
-  const first = names.slice(0, MOST_NAMED).map((name) => quoted(name, LONGEST_NAME))
-  return listText(names.length > MOST_NAMED ? [...first, `${names.length - MOST_NAMED} more`] : first) || 'this alert'
-}
+export const LONGEST_NAME = 80
 
 const MOST_IN_MENU = 25
+
+const namesText = (names: readonly string[]): string =>
+  firstNamesText(names.map((name) => quoted(name, LONGEST_NAME))) || 'this alert'
 
 async function nearRunbooks({ names }: Alert, corpus: Corpus): Promise<Runbook[]> {
   if (!names[0]) return []
@@ -42,42 +37,34 @@ async function nearRunbooks({ names }: Alert, corpus: Corpus): Promise<Runbook[]
   return hits.filter(({ coverage }) => coverage >= COVERAGE.close).map(({ item }) => ({ item, at: 0 }))
 }
 
-type Shown = {
-  readonly blocks: readonly Block[]
-  readonly parts: readonly Part[]
-  readonly documents: readonly Runbook[]
-}
-
 /** Only names pages, since their steps may be for another alert. */
-async function withoutRunbook(
-  alert: Alert,
-  { unsure }: AlertDocuments,
-  corpus: Corpus,
-  context: Context,
-): Promise<Shown> {
+async function withoutRunbook(alert: Alert, unsure: readonly Runbook[], corpus: Corpus, context: Context) {
   const listed = (unsure.length > 0 ? unsure : await nearRunbooks(alert, corpus)).slice(0, MOST_NAMED)
-  const isLinked = alert.links.some(({ isRunbook }) => isRunbook)
   const lead =
     unsure.length > 0
       ? text(`I'm not sure which page is the runbook for ${namesText(alert.names)}. It may be here:`)
-      : text(
-          alert.names.length > 0
-            ? `I found no runbook for ${namesText(alert.names)}.`
-            : "I can't tell the alert's name from this message. Tell me with “alertname: …”, and I'll look for its runbook.",
-          isLinked && " The page that it links to isn't among my documents, so open that link.",
-          listed.length > 0 && ' These are near, but may be for other alerts:',
-        )
+      : noRunbookLead(alert, listed.length > 0)
   const lines = listed.map(({ item }) => spans(...sourceText(item), unsure.length > 1 && `, ${item.path}`))
   return {
     blocks: compact([lead, lines.length > 0 && list(lines)]),
-    parts: [ranked('answer', ...listed.map((each) => answerButton(each, context)))],
+    parts: [ranked('answer', ...listed.map((runbook) => answerButton(runbook, context)))],
     documents: listed,
   }
 }
 
-async function withRunbook(first: Runbook, { names }: Alert, found: AlertDocuments, context: Context): Promise<Shown> {
+const noRunbookLead = ({ names, links }: Alert, hasNearPages: boolean): Block =>
+  text(
+    names.length > 0
+      ? `I found no runbook for ${namesText(names)}.`
+      : "I can't tell the alert's name from this message. Tell me with “alertname: …”, and I'll look for its runbook.",
+    links.some(({ isRunbook }) => isRunbook) &&
+      " The page that it links to isn't among my documents, so open that link.",
+    hasNearPages && ' These are near, but may be for other alerts:',
+  )
+
+async function withRunbook(first: Runbook, { names }: Alert, pages: AlertDocuments, context: Context) {
   const shown = await showAnswer(first.item, first.at, context)
-  const others = found.runbooks.slice(1, MOST_IN_MENU + 1)
+  const others = pages.runbooks.slice(1, MOST_IN_MENU + 1)
   const labelOf = ({ item, at }: Runbook) => (at > 0 ? outlineOf(item)[at]?.section.heading.slice(0, 50) : undefined)
   const choices = others.map((each) => documentButton(each.item, { at: each.at }, context, labelOf(each)))
   return {
@@ -94,7 +81,7 @@ async function withRunbook(first: Runbook, { names }: Alert, found: AlertDocumen
     ],
     parts: compact([
       ...shown.parts,
-      found.missing.length > 0 && caveat(`I found no runbook for ${namesText(found.missing)}.`),
+      pages.missing.length > 0 && caveat(`I found no runbook for ${namesText(pages.missing)}.`),
       ranked('first', others.length === 1 && choices[0]),
       ranked('usual', ...shown.buttons),
     ]),
@@ -104,14 +91,14 @@ async function withRunbook(first: Runbook, { names }: Alert, found: AlertDocumen
 
 export async function runbookReply(
   alert: Alert,
-  found: AlertDocuments,
+  pages: AlertDocuments,
   corpus: Corpus,
   context: Context,
 ): Promise<Reply> {
-  const [first] = found.runbooks
+  const [first] = pages.runbooks
   const shown = await (first
-    ? withRunbook(first, alert, found, context)
-    : withoutRunbook(alert, found, corpus, context))
+    ? withRunbook(first, alert, pages, context)
+    : withoutRunbook(alert, pages.unsure, corpus, context))
   const documents = shown.documents.map(({ item, at }) => documentToJson(item, outlineOf(item)[at]?.text ?? ''))
   const reply: Reply = {
     blocks: shown.blocks,
@@ -126,5 +113,3 @@ export async function runbookReply(
 /** A link that leads to no document is only searched for, like any other words. */
 export const isOnlyLink = ({ head, names }: Alert, { runbooks }: AlertDocuments): boolean =>
   head < 0 && names.length + runbooks.length === 0
-
-export const LONGEST_NAME = 80

@@ -50,6 +50,7 @@ interface Box {
 
 const TITLE_ATTRIBUTES = ['title', 'label', 'name', 'header', 'tabname', 'summary', 'value']
 
+/** Reads what follows a box's name, such as `type="warning" title="Data loss"`. */
 function parseArguments(rest: string): { title: string; kind: string | undefined } {
   const pairs = [...rest.matchAll(/([\w-]{1,30})=\{?(?:"([^"]*)"|'([^']*)')/g)]
   const attributes = new Map(pairs.map(([, name = '', double, single]) => [name.toLowerCase(), double ?? single ?? '']))
@@ -90,10 +91,8 @@ function closesBox(box: Box, line: string): boolean {
   if (box.fence) return closesFence(line, box.fence)
   const closing = CLOSING.exec(line)
   const name = closing?.slice(1).find(Boolean)?.toLowerCase()
-  return (
-    closing !== null &&
-    (name ? name === (box.syntax === 'liquid' ? `end${box.name}` : box.name) : box.syntax === 'colons')
-  )
+  if (!name) return closing !== null && box.syntax === 'colons'
+  return name === (box.syntax === 'liquid' ? `end${box.name}` : box.name)
 }
 
 /** Blocks of HTML by how they start and end. A comment may hide steps that nobody should take any more. */
@@ -120,13 +119,15 @@ function htmlBlockAt(lines: readonly string[], at: number, unclosed: Set<string>
   return { html: block.isShown ? lines.slice(at, last + 1).join('\n') : undefined, last, after }
 }
 
+/** Rewrites a page line by line. For example, "!!! warning" over an indented text becomes "**Warning:**" over that text. */
 export async function withoutDialects(source: string, isRst = false): Promise<string> {
   const lines = source.split('\n')
   const out: string[] = []
   const boxes: Box[] = []
   const unclosed = new Set<string>()
   let fence: { marks: string; indent: number } | undefined
-  let [converted, codeColumn] = [0, 4]
+  let converted = 0
+  let codeColumn = 4
 
   function close(): void {
     const box = boxes.pop()
@@ -135,9 +136,9 @@ export async function withoutDialects(source: string, isRst = false): Promise<st
   }
 
   /** Takes off the indentation of the boxes that a line is in, and closes those that it has left. */
-  function withinBoxes(given: string): string {
-    if (given.trim() === '') return given
-    let line = given
+  function withinBoxes(indented: string): string {
+    if (indented.trim() === '') return indented
+    let line = indented
     for (const [depth, box] of boxes.entries()) {
       const isIndented = INDENTED.includes(box.syntax)
       if (isIndented && !fence && indentOf(line) <= box.indent) {

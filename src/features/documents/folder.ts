@@ -3,17 +3,15 @@
 // It polls, because file watchers miss a swapped link and most network mounts. Each file is read in its own turn of the event loop.
 
 import { hash } from 'node:crypto'
-import { readFile, realpath } from 'node:fs/promises'
+import { readdir, readFile, realpath, stat } from 'node:fs/promises'
+import { isAbsolute, join, relative, sep } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
 import pLimit from 'p-limit'
 import type { Folder, FolderConfig, FolderFile, Listing } from '../../core/services/documents.ts'
-import { EMPTY, UNREAD_FONT, UnreadableDocument } from './document.ts'
-import { listFiles, TOO_MANY, whySkipped } from './folder-files.ts'
+import { EMPTY, formatOf, UNREAD_FONT, UnreadableDocument } from './document.ts'
 import { ownAddress } from './front-matter.ts'
 import { parseDocument } from './parse.ts'
 import { createDocumentIndex, heapShare, NO_ROOM, SOME_SKIPPED, STILL_READING } from './search-index.ts'
-
-export type { Folder } from '../../core/services/documents.ts'
 
 const POLL_MS = 20_000
 const MOST_FILE_BYTES = 30e6
@@ -44,7 +42,7 @@ export function openFolder(
   const index = createDocumentIndex()
   const states = new Map<string, FileState>()
   const oneAtATime = pLimit(1)
-  let last: Listing | undefined
+  let lastListing: Listing | undefined
   let timer: NodeJS.Timeout | undefined
   let isClosed = false
   /** This scan has found files that the index lacks. */
@@ -76,7 +74,7 @@ export function openFolder(
         : { version, digest }
     } catch (error) {
       index.delete(shortHash(path))
-      // A file that couldn't be opened is tried again at the next scan.
+      // Without a version, a file that couldn't be opened is tried again at the next scan.
       return { version: digest && version, digest, problem: whySkipped(error) }
     }
   }
@@ -102,7 +100,7 @@ export function openFolder(
   }
 
   function warnOfNew(skipped: Listing['skipped']): void {
-    const fresh = [...skipped].filter(([path, why]) => last?.skipped.get(path) !== why)
+    const fresh = [...skipped].filter(([path, why]) => lastListing?.skipped.get(path) !== why)
     for (const [path, why] of fresh.slice(0, MOST_WARNINGS)) warn(`I skipped ${JSON.stringify(path)}, because ${why}`)
     if (fresh.length > MOST_WARNINGS) warn(`I skipped ${fresh.length} documents in all. \`doctor\` lists them`)
   }
@@ -124,7 +122,7 @@ export function openFolder(
       if (problem) listing.skipped.set(file.path, problem)
     }
     warnOfNew(listing.skipped)
-    last = listing
+    lastListing = listing
     isBehind = false
     if (!isClosed) timer = setTimeout(scan, POLL_MS).unref()
     return listing
@@ -136,14 +134,80 @@ export function openFolder(
     index,
     scan,
     gap() {
-      if (!last || isBehind) return STILL_READING
-      if (last.skipped.has(config.dir)) return "I can't open the folder of documents right now."
-      if (last.skipped.values().some((why) => isFull(why) || why === TOO_MANY)) return NO_ROOM
-      return last.skipped.values().some((why) => why !== EMPTY) ? SOME_SKIPPED : undefined
+      if (!lastListing || isBehind) return STILL_READING
+      if (lastListing.skipped.has(config.dir)) return "I can't open the folder of documents right now."
+      if (lastListing.skipped.values().some((why) => isFull(why) || why === TOO_MANY)) return NO_ROOM
+      return lastListing.skipped.values().some((why) => why !== EMPTY) ? SOME_SKIPPED : undefined
     },
     close() {
       isClosed = true
       clearTimeout(timer)
     },
   }
+}
+
+const MOST = { documents: 20_000, entries: 200_000 }
+const TOO_MANY = 'the folder has over 20,000 documents or 200,000 files. I stopped there, and skipped the rest too'
+
+/** Completes "I skipped notes.pdf, because ...". It never quotes the file, since it goes into the log. */
+function whySkipped(error: unknown): string {
+  if (error instanceof UnreadableDocument) return error.message
+  const { code, name } = error as NodeJS.ErrnoException
+  return code === 'ENOENT' ? "it doesn't exist" : `I can't read it (${code ?? name})`
+}
+
+/** Word keeps a lock file beside each open document. */
+const isHidden = (name: string): boolean => name.startsWith('.') || name.startsWith('~$') || name === 'node_modules'
+
+async function linkTarget(link: string, root: string): Promise<string> {
+  const target = await realpath(link)
+  const inside = relative(root, target)
+  const names = inside.split(sep)
+  if (isAbsolute(inside) || names[0] === '..') throw new UnreadableDocument("it's a link that leaves the folder")
+  // Kubernetes mounts each file of a ConfigMap as a link into a folder whose name starts with "..".
+  if (names.some((name) => isHidden(name) && !name.startsWith('..')))
+    throw new UnreadableDocument("it's a link to a hidden file")
+  return target
+}
+
+/** Leaves out hidden files, and links that lead out of the folder. Throws if that can't be read. `root` has no links in it. */
+async function listFiles(root: string): Promise<Listing> {
+  const listing: Listing = { files: [], skipped: new Map(), ignored: [] }
+  const seen = new Set([root])
+  // Links come last, so that a file is known by its own path.
+  const pending = { plain: [] as string[], links: [] as string[] }
+
+  async function enter(folder: string): Promise<void> {
+    for (const entry of await readdir(join(root, folder), { withFileTypes: true })) {
+      const path = folder === '' ? entry.name : `${folder}/${entry.name}`
+      if (isHidden(entry.name)) continue
+      if (entry.isSymbolicLink()) pending.links.push(path)
+      else if (entry.isDirectory() || formatOf(path)) pending.plain.push(path)
+      else listing.ignored.push(path)
+    }
+  }
+
+  async function visit(path: string, isLink: boolean): Promise<void> {
+    const realPath = isLink ? await linkTarget(join(root, path), root) : join(root, path)
+    if (seen.has(realPath)) return
+    seen.add(realPath)
+    const stats = await stat(realPath)
+    if (stats.isDirectory()) return enter(path)
+    if (!stats.isFile() || !formatOf(path)) return
+    const { size, ino, ctimeMs, mtimeMs } = stats
+    listing.files.push({ path, realPath, size, version: `${ino} ${size} ${ctimeMs} ${mtimeMs}` })
+  }
+
+  await enter('')
+  for (;;) {
+    const isLink = pending.plain.length === 0
+    const path = pending.plain.pop() ?? pending.links.pop()
+    if (path === undefined) break
+    if (listing.files.length >= MOST.documents || seen.size + listing.ignored.length > MOST.entries) {
+      listing.skipped.set(path, TOO_MANY)
+      break
+    }
+    await visit(path, isLink).catch((error: unknown) => listing.skipped.set(path, whySkipped(error)))
+  }
+  return listing
 }

@@ -2,10 +2,11 @@
 
 import type { Context } from '../../core/context.ts'
 import { type Reply, text } from '../../core/reply.ts'
+import type { Document } from '../../core/services/documents.ts'
 import { hasAnyOf, wordsIn } from '../../lib/format/phrases.ts'
 import { cachePerObject } from '../../lib/runtime/recent.ts'
-import { type Document, documentToJson, sourceText } from './document.ts'
-import { type Outline, outlineOf, type Piece, trailOf } from './outline.ts'
+import { documentToJson, sourceText } from './document.ts'
+import { headingsOver, type Outline, outlineOf, type Piece } from './outline.ts'
 import { headingText, LIST_ITEM } from './paragraphs.ts'
 import { parseQuery } from './query.ts'
 import { loadCorpus } from './readable.ts'
@@ -23,9 +24,9 @@ const cellsOf = (row: string): string[] =>
     .map((cell) => cell.trim())
     .filter(Boolean)
 
-function isInGlossary({ kind, text: rows, section }: Piece, { title, path }: Document): boolean {
-  if (kind === 'table' && namesTermColumn(cellsOf(rows)[0] ?? '')) return true
-  return [title, path, ...trailOf(section).map(({ heading }) => heading)].some(namesGlossary)
+function isInGlossary(piece: Piece, { title, path }: Document): boolean {
+  if (piece.kind === 'table' && namesTermColumn(cellsOf(piece.text)[0] ?? '')) return true
+  return [title, path, ...headingsOver(piece)].some(namesGlossary)
 }
 
 interface Definition {
@@ -58,10 +59,10 @@ const glossaryOf = cachePerObject((document: Document): Definition[] => {
   const all = [document.title, document.path, document.text].join('\n')
   if (!namesGlossary(all) && !namesTermColumn(all)) return []
   const outline = outlineOf(document)
-  const found = outline
+  return outline
     .filter((piece) => isInGlossary(piece, document))
     .flatMap((piece) => definitionsIn(piece, outline))
-  return found.filter(({ meaning }) => meaning !== '')
+    .filter(({ meaning }) => meaning !== '')
 })
 
 const keyOf = (name: string): string => wordsIn(name).join(' ').toLowerCase()
@@ -75,12 +76,12 @@ export async function glossaryReply(name: string, context: Context) {
   const corpus = await loadCorpus(context)
   const definitionIn = (document: Document) => glossaryOf(document).find((each) => isCalled(each, name))
   const [hit] = await searchDocuments(corpus, parseQuery(name, corpus.indexes), (each) => Boolean(definitionIn(each)))
-  const found = hit && definitionIn(hit.item)
-  if (!found) return undefined
-  const line = `**${found.term.replace(/[*_`]/g, '')}**: ${found.meaning}`
+  const definition = hit && definitionIn(hit.item)
+  if (!definition) return undefined
+  const line = `**${definition.term.replace(/[*_`]/g, '')}**: ${definition.meaning}`
   // The line names its term, so it needs no headings above it.
-  const section = { ...found.piece.section, level: 0, parent: undefined }
-  const pieces = [{ ...found.piece, kind: 'prose' as const, text: line, section }]
+  const section = { ...definition.piece.section, level: 0, parent: undefined }
+  const pieces = [{ ...definition.piece, kind: 'prose' as const, text: line, section }]
   const shown = await showExcerpt(hit.item, { pieces }, context)
   return {
     blocks: [text('From ', ...sourceText(hit.item), ':'), ...shown.blocks],

@@ -172,8 +172,20 @@ function markStruck(page: Root): void {
   for (const node of findAll(page, isMarked)) strikeOut(node)
 }
 
+/** A highlighter's table becomes a block of code, and one that only lays a page out becomes paragraphs. */
+function tableReplacement(table: Element): Node[] {
+  repeatSpannedCells(table)
+  const lines = findAll(table, (cell) => cell.tagName === 'td' && hasClass(cell, 'code', 'blob-code', 'hljs-ln-code'))
+  if (lines.length > 0 && byTag(table, 'pre').length === 0)
+    return [element('pre', textNode(lines.map((cell) => textOf(cell).trimEnd()).join('\n')))]
+  const caption = byTag(table, 'caption').map(({ children }) => element('p', ...children))
+  const hasBlocks = byTag(table, 'pre', 'table', 'ol', 'ul', 'blockquote').length > 0
+  const isLayout = hasBlocks || findAll(table, (cell) => hasClass(cell, 'icon')).length > 0
+  return [...caption, ...(isLayout ? tableAsBlocks(table) : [table])]
+}
+
 /** What takes an element's place, once its children are tidy. */
-function tidied(node: Element, isInCell: boolean): Node[] {
+function replacementOf(node: Element, isInCell: boolean): Node[] {
   const { tagName, children } = node
   if (tagName === 'pre')
     return [element('pre', textNode(textOf(node).replace(/[ \t]*(?:#|\/\/|;;)? ?(?:\0 ?)+$/gm, '')))]
@@ -183,23 +195,14 @@ function tidied(node: Element, isInCell: boolean): Node[] {
   if (tagName === 'ac:task-body') return children
   if (hasClass(node, 'inline-task-list'))
     for (const item of byTag(node, 'li')) item.children.unshift(textNode(checkbox(hasClass(item, 'checked'))))
-  if (tagName === 'table') {
-    repeatSpannedCells(node)
-    const caption = byTag(node, 'caption').map((each) => element('p', ...each.children))
-    const lines = findAll(node, (cell) => cell.tagName === 'td' && hasClass(cell, 'code', 'blob-code', 'hljs-ln-code'))
-    if (lines.length > 0 && byTag(node, 'pre').length === 0)
-      return [element('pre', textNode(lines.map((cell) => textOf(cell).trimEnd()).join('\n')))]
-    const isLayout =
-      byTag(node, 'pre', 'table', 'ol', 'ul', 'blockquote').length > 0 ||
-      findAll(node, (cell) => hasClass(cell, 'icon')).length > 0
-    return [...caption, ...(isLayout ? tableAsBlocks(node) : [node])]
-  }
+  if (tagName === 'table') return tableReplacement(node)
   // Paragraphs of one cell would run into each other.
   if (isInCell && (LINE_TAGS.includes(tagName) || /^h\d$/.test(tagName)) && tagName !== 'tr' && tagName !== 'li')
     return [element('br'), node, element('br')]
   return [tagName.startsWith('ac:') && tagName.includes('body') ? element('div', ...children) : node]
 }
 
+/** Drops what no reader sees, and rewrites the rest as elements that Markdown has. A warning's box becomes a quote with its label. */
 function tidy(parent: Root | Element, place = { isInCode: false, isInCell: false }): void {
   parent.children = parent.children.flatMap((node): Node[] => {
     if (node.type !== 'element') return node.type === 'text' ? [node] : []
@@ -214,7 +217,8 @@ function tidy(parent: Root | Element, place = { isInCode: false, isInCell: false
     const isInCode = place.isInCode || tagName === 'pre'
     tidy(node, { isInCode, isInCell: !isInCode && (place.isInCell || ['td', 'th'].includes(tagName)) })
     if (place.isInCode) return [node]
-    if (!kind) return title ? [labelLine(`${title}:`), element('div', ...node.children)] : tidied(node, place.isInCell)
+    if (!kind)
+      return title ? [labelLine(`${title}:`), element('div', ...node.children)] : replacementOf(node, place.isInCell)
     const isLabelled = textOf(node).trimStart().toLowerCase().startsWith(kind)
     const label = isLabelled && !title ? [] : [labelLine(`${capitalized(kind)}: ${title}`)]
     return [element('blockquote', ...label, ...node.children)]

@@ -99,13 +99,13 @@ function withoutTags(prose: string, isTable: boolean, { closedTags }: Page): str
 
 const BOXES = ['warning', 'danger', 'caution', 'note', 'tip']
 
-function cleanProse(given: string, page: Page): string {
-  const isTable = given.split('\n').some(isTableRule)
+function cleanProse(source: string, page: Page): string {
+  const isTable = source.split('\n').some(isTableRule)
   const outsideCode = (prose: string, change: (part: string) => string): string =>
     splitAtCode(prose)
       .map((part, at) => (at % 2 === 1 ? part : change(part)))
       .join('')
-  const converted = outsideCode(withStruckMarked(given.replace(DEFINITION, '')), (part) =>
+  const converted = outsideCode(withStruckMarked(source.replace(DEFINITION, '')), (part) =>
     UNSEEN.reduce((rest, markup) => rest.replace(markup, ''), part)
       .replace(INNERMOST_ELEMENT, elementText)
       .replace(INNERMOST_ELEMENT, elementText),

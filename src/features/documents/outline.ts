@@ -1,9 +1,8 @@
 // Divides a document into sections and pieces, and knows which pieces mustn't be parted, such as a command and its warning.
 
 import { LRUCache } from 'lru-cache'
-import type { Paragraph } from '../../core/services/documents.ts'
+import type { Document, Paragraph } from '../../core/services/documents.ts'
 import { hasAnyOf, wordsIn } from '../../lib/format/phrases.ts'
-import type { Document } from './document.ts'
 import { headingText, indentOf, isTableRule, LIST_ITEM, levelOf, parseParagraphs } from './paragraphs.ts'
 import { splitProse, weightOf } from './passages.ts'
 
@@ -87,6 +86,7 @@ function proseParts(lines: readonly string[]): Part[] {
   return items.flatMap((text) => splitProse({ kind: 'prose', text }, LONGEST_PIECE.prose)).map(toPart)
 }
 
+/** Splits a paragraph into its items and groups of table rows. Code and a heading stay whole. */
 function partsOf(paragraph: Paragraph): Part[] {
   const { kind, text } = paragraph
   if (kind === 'code' || (kind === 'heading' && text.length <= LONGEST_PIECE.heading)) return [toPart(paragraph)]
@@ -109,6 +109,7 @@ function sizeOf({ kind, text }: Part): number {
   return text.length - (3 * addresses) / 4 + SIZE.gap
 }
 
+/** How firmly a piece belongs to the one before it. Code, for example, belongs to the sentence that introduces it. */
 function tieOf(piece: Piece, previous: Piece | undefined, isInStep: boolean): number {
   if (!previous) return TIE.section
   if (piece.kind === 'heading') return previous.kind === 'heading' ? TIE.introduction : TIE.section
@@ -150,12 +151,14 @@ export const squeezed = (text: string): string => wordsIn(text.toLowerCase()).jo
 function divide(text: string, title: string): Outline {
   const pieces: Piece[] = []
   let section: Section = { heading: '', level: 0, parent: undefined, start: 0, textEnd: 0, end: 0 }
-  let [offset, isInStep] = [0, false]
+  let offset = 0
+  let isInStep = false
   for (const part of parseParagraphs(text).flatMap(partsOf)) {
     const index = pieces.length
     offset += part.weight
     if (part.kind === 'heading') {
-      const [heading, level] = [headingText(part), levelOf(part)]
+      const heading = headingText(part)
+      const level = levelOf(part)
       // A reply names the title anyway.
       if (section.level === 0 && squeezed(heading) === squeezed(title)) continue
       while (section.parent && section.level >= level) section = section.parent
@@ -177,6 +180,10 @@ function divide(text: string, title: string): Outline {
 /** A section and those that it's in, from the top of the page down. */
 export const trailOf = (section: Section | undefined): Section[] =>
   section ? [...trailOf(section.parent), section] : []
+
+/** The headings that a piece stands under. */
+export const headingsOver = (piece: Piece | undefined): string[] =>
+  trailOf(piece?.section).map(({ heading }) => heading)
 
 export const totalSize = (pieces: readonly Piece[]): number => pieces.reduce((sum, { size }) => sum + size, 0)
 

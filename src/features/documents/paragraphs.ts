@@ -32,7 +32,8 @@ export function indentOf(line: string): number {
 
 /** Takes off up to so many columns of indentation. */
 export function outdent(line: string, columns: number): string {
-  let [at, taken] = [0, 0]
+  let at = 0
+  let taken = 0
   while (taken < columns && (line[at] === ' ' || line[at] === '\t')) taken += line[at++] === ' ' ? 1 : 4 - (taken % 4)
   return ' '.repeat(Math.max(0, taken - columns)) + line.slice(at)
 }
@@ -89,13 +90,47 @@ function trackItem(line: string, items: OpenItems): string {
  * - `converted`: the same, but its numbers are right already.
  * - `flat`: whatever is indented is code. So are plain texts, and the Markdown that `printParagraphs` makes.
  */
-export type Nesting = 'markdown' | 'converted' | 'flat'
+type Nesting = 'markdown' | 'converted' | 'flat'
 
+/** A block of code whose lines are indented by `least` columns or more. Up to `most` of those are taken off. */
 function indentedCode(lines: readonly string[], at: number, least: number, most: number): Parsed {
-  const next = nextLine(lines, at, (each) => FENCE.test(each) || (each.trim() !== '' && indentOf(each) < least))
+  const next = nextLine(lines, at, (line) => FENCE.test(line) || (line.trim() !== '' && indentOf(line) < least))
   return { kind: 'code', text: dedent(lines.slice(at, next), most), next }
 }
 
+/** Whether the line below makes this one a heading, as "=====" does. */
+function isUnderlined(line: string, below: string, nesting: Nesting): boolean {
+  if (!UNDERLINE.test(below)) return false
+  if (nesting === 'flat') return below[0] !== '~' || below.length >= line.length
+  return !LIST_ITEM.test(line) && /^[-=]/.test(below)
+}
+
+const endOfProse = (lines: readonly string[], at: number): number =>
+  nextLine(lines, at, (line) => line.trim() === '' || FENCE.test(line) || HEADING.test(line))
+
+/** Prose or indented code in a text whose lists don't nest. `previous` is the paragraph before it. */
+function flatParagraph(lines: readonly string[], at: number, previous: string): Parsed {
+  const line = lines[at] ?? ''
+  // reStructuredText announces its code, and indents it by any amount.
+  if (previous.endsWith('::') && indentOf(line) > 0) return indentedCode(lines, at, indentOf(line), Infinity)
+  if (INDENTED.test(line) && !LIST_ITEM.test(line)) return indentedCode(lines, at, 4, Infinity)
+  const next = endOfProse(lines, at)
+  return { kind: 'prose', text: lines.slice(at, next).join('\n').trimEnd(), next }
+}
+
+/** Prose or indented code in Markdown, where code is indented four columns further than the item that it's in. */
+function nestedParagraph(lines: readonly string[], at: number, nesting: Nesting, items: OpenItems): Parsed {
+  const line = lines[at] ?? ''
+  const codeColumn = (items.at(-1)?.content ?? 0) + 4
+  if (indentOf(line) >= codeColumn) return indentedCode(lines, at, codeColumn, codeColumn)
+  const next = endOfProse(lines, at)
+  const written = lines.slice(at, next)
+  const renumbered = written.map((each) => trackItem(each, items))
+  const text = (nesting === 'markdown' ? renumbered : written).join('\n')
+  return { kind: 'prose', text: LIST_ITEM.test(line) ? text.trimEnd() : text.trim(), next }
+}
+
+/** Parses the paragraph that starts at this line. A blank line or a rule gives one without text. */
 function paragraphAt(
   lines: readonly string[],
   at: number,
@@ -103,7 +138,8 @@ function paragraphAt(
   nesting: Nesting,
   items: OpenItems,
 ): Parsed {
-  const [line = '', below = ''] = [lines[at], lines[at + 1]]
+  const line = lines[at] ?? ''
+  const below = lines[at + 1] ?? ''
   if (line.trim() === '') return { kind: 'prose', text: '', next: at + 1 }
   const isItem = LIST_ITEM.test(line)
   while (!isItem && indentOf(line) < (items.at(-1)?.content ?? 0)) items.pop()
@@ -111,22 +147,9 @@ function paragraphAt(
   if (fence) return fencedCode(lines, at, fence)
   if (UNDERLINE.test(line)) return { kind: 'prose', text: '', next: at + 1 }
   if (HEADING.test(line)) return { kind: 'heading', text: line.trim(), next: at + 1 }
-  const mayBeHeading =
-    nesting === 'flat' ? below[0] !== '~' || below.length >= line.length : !isItem && /^[-=]/.test(below)
-  if (mayBeHeading && UNDERLINE.test(below))
+  if (isUnderlined(line, below, nesting))
     return { kind: 'heading', text: `${below[0] === '=' ? '#' : '##'} ${line.trim()}`, next: at + 2 }
-  const codeColumn = (items.at(-1)?.content ?? 0) + 4
-  if (nesting !== 'flat' && indentOf(line) >= codeColumn) return indentedCode(lines, at, codeColumn, codeColumn)
-  // reStructuredText announces its code, and indents it by any amount.
-  if (nesting === 'flat' && previous.endsWith('::') && indentOf(line) > 0)
-    return indentedCode(lines, at, indentOf(line), Infinity)
-  if (nesting === 'flat' && INDENTED.test(line) && !isItem) return indentedCode(lines, at, 4, Infinity)
-  const next = nextLine(lines, at, (each) => each.trim() === '' || FENCE.test(each) || HEADING.test(each))
-  const prose = lines.slice(at, next)
-  if (nesting === 'flat') return { kind: 'prose', text: prose.join('\n').trimEnd(), next }
-  const numbered = prose.map((each) => trackItem(each, items))
-  const text = (nesting === 'markdown' ? numbered : prose).join('\n')
-  return { kind: 'prose', text: isItem ? text.trimEnd() : text.trim(), next }
+  return nesting === 'flat' ? flatParagraph(lines, at, previous) : nestedParagraph(lines, at, nesting, items)
 }
 
 export function parseParagraphs(markdown: string, nesting: Nesting = 'flat'): Paragraph[] {

@@ -1,15 +1,14 @@
 // Turns a file into a document's title, date, front matter and text. The text is kept whole, but for its secrets and markup that no reader would see.
 
 import { basename } from 'node:path'
-import type { FrontMatter, Paragraph } from '../../core/services/documents.ts'
+import type { Document, FrontMatter, Paragraph } from '../../core/services/documents.ts'
 import { decodeText } from '../../lib/format/decode.ts'
 import { maskSecrets } from '../../lib/format/secrets.ts'
 import { cut, withoutInvisible } from '../../lib/format/text.ts'
 import { calendarDay, MONTHS } from '../../values/day.ts'
 import { convert } from './convert.ts'
 import { withoutDialects } from './dialects.ts'
-import { type Document, EMPTY, UnreadableDocument } from './document.ts'
-import { barePath, type Format, formatOf } from './formats.ts'
+import { barePath, EMPTY, type Format, formatOf, UnreadableDocument } from './document.ts'
 import { fieldNames, maskedFields, splitFrontMatter } from './front-matter.ts'
 import { IMAGE_DATA, withoutMarkup } from './markup.ts'
 import { headingText, levelOf, parseParagraphs, printParagraphs } from './paragraphs.ts'

@@ -4,10 +4,8 @@ import { LRUCache } from 'lru-cache'
 import type { Paragraph, Passage } from '../../core/services/documents.ts'
 import { cut } from '../../lib/format/text.ts'
 import { termsOf } from '../../lib/search/terms.ts'
-import { identifierTerms } from './identifiers.ts'
 import { headingText, parseParagraphs, printParagraphs } from './paragraphs.ts'
-
-export type { Passage } from '../../core/services/documents.ts'
+import { identifierTerms } from './query.ts'
 
 /** In characters. Code is never cut, so that nobody copies half of a command. */
 const LENGTH = { passage: 1500, section: 500, prose: 700 }
@@ -15,6 +13,7 @@ const LENGTH = { passage: 1500, section: 500, prose: 700 }
 /** Where prose is best cut: after a sentence or before an item of a list, else after a line, a word, or before inline code. */
 const BREAKS = [/(?<=\D[.!?])\s|\n(?= *(?:[-*+|]|\d+\.) )/g, /\n/g, / /g, / (?=`)/g]
 
+/** The start of a text, up to the best break within `most` characters. */
 function openingOf(text: string, most: number): string {
   if (text.length <= most) return text
   const start = text.slice(0, most)
@@ -48,6 +47,7 @@ function startsPassage(next: Paragraph, previous: Paragraph | undefined, length:
 /** The length of a text without its spaces, which is the same however it's cut. */
 export const weightOf = (text: string): number => text.replace(/\s+/g, '').length
 
+/** A text's terms with a space on both sides of each, as in " disk full ", so that `includes` finds a whole one. */
 export const termLine = (text: string): string => ` ${[...termsOf(text), ...identifierTerms(text)].join(' ')} `
 
 /** Many postmortems have a label in place of a heading, as in "**Root cause**: …". */
@@ -63,7 +63,8 @@ export function headingsIn(paragraphs: readonly Paragraph[]): string[] {
 function splitPassages(markdown: string): Passage[] {
   const groups: { heading: string; offset: number; paragraphs: Paragraph[] }[] = []
   let heading = ''
-  let [length, offset] = [0, 0]
+  let length = 0
+  let offset = 0
   for (const paragraph of parseParagraphs(markdown).flatMap((each) => splitProse(each, LENGTH.prose))) {
     if (paragraph.kind === 'heading') heading = headingText(paragraph)
     if (startsPassage(paragraph, groups.at(-1)?.paragraphs.at(-1), length)) {

@@ -1,10 +1,13 @@
-// Reads a question or a pasted log as a query: its rarest terms, each weighted by how few of the readable texts have it.
+// Reads a question or a pasted log as a query of weighted terms, and finds its identifiers and its very words in a text.
 
+import type { Document } from '../../core/services/documents.ts'
 import { withoutMentions } from '../../lib/format/mentions.ts'
-import { hasAnyOf } from '../../lib/format/phrases.ts'
+import { hasAnyOf, WORD, wordsIn } from '../../lib/format/phrases.ts'
+import { cachePerObject } from '../../lib/runtime/recent.ts'
 import { rarity } from '../../lib/search/scores.ts'
+import type { SearchIndex } from '../../lib/search/search-index.ts'
 import { isAcronym, termsOf, termsOfWord, wordsToSearch } from '../../lib/search/terms.ts'
-import { identifiersIn, identifierTerms } from './identifiers.ts'
+import { matchesOf } from '../../values/scan/patterns.ts'
 
 /** Words that ask, and don't say what about. Documents rarely have them, so they'd pass for the most telling ones. */
 export const ASKING: ReadonlySet<string> = new Set(
@@ -67,11 +70,6 @@ export interface Query {
   readonly isLong: boolean
 }
 
-export interface Frequencies {
-  readonly documentCount: number
-  frequency(term: string): number
-}
-
 const isAspect = (term: string): boolean => ASPECTS.some((aspect) => aspect.includes(term))
 
 /** Whether a text asks for a fix, a cause or the steps. */
@@ -85,8 +83,10 @@ export const asksForSteps = hasAnyOf(
   'how do, how to, how can, how should, command, runbook, playbook, checklist, procedure, steps',
 )
 
-const wantOf = (text: string): Query['wants'] =>
-  asksForSteps(text) ? 'steps' : asksForStory(text) ? 'story' : undefined
+function wantOf(text: string): Query['wants'] {
+  if (asksForSteps(text)) return 'steps'
+  return asksForStory(text) ? 'story' : undefined
+}
 
 /** Three words in capitals in a row are no acronyms. */
 const withoutShouting = (text: string): string =>
@@ -126,8 +126,8 @@ export function tellingLines(text: string): string {
     .slice(-LONGEST.query)
 }
 
-export function parseQuery(given: string, indexes: readonly Frequencies[]): Query {
-  const text = withoutMentions(given).trim()
+export function parseQuery(question: string, indexes: readonly SearchIndex<Document>[]): Query {
+  const text = withoutMentions(question).trim()
   const count = indexes.reduce((sum, { documentCount }) => sum + documentCount, 0)
   const words = wordsByTerm(withoutShouting(text))
   const all = [...words].map(([term, word]): QueryTerm => {
@@ -154,4 +154,85 @@ export function parseQuery(given: string, indexes: readonly Frequencies[]): Quer
     identifiers: isLong ? [] : identifiersIn(text),
     isLong,
   }
+}
+
+/** An identifier is a word and its number, or an IP address: pg-2, 10.2.4.17. It only matches whole, since pg-3 is another thing. */
+const NUMBERED =
+  /(?<![A-Za-z\d])[A-Za-z]{1,30}\d{0,4}-\d{1,12}[a-z]?(?![A-Za-z\d])|(?<![\d.])\d{1,3}(?:\.\d{1,3}){3}(?!\.?\d)/g
+/** The same with all of its words, as in db-prod-3. */
+const WHOLE = new RegExp(`(?:[A-Za-z][A-Za-z\\d]{0,30}-){0,5}(?:${NUMBERED.source})`, 'g')
+
+/** The pattern is tried at every word, so it only gets the lines that may have such a name. */
+export function identifierTerms(text: string): string[] {
+  const lines = text.split('\n').filter((line) => /[-.]\d/.test(line))
+  return (lines.join('\n').match(NUMBERED) ?? []).map((name) => name.toLowerCase())
+}
+
+/** As they're written. A word before a date, as in mid-2023, is none. */
+const identifiersIn = (text: string): string[] =>
+  [...new Set(text.match(WHOLE))].filter((name) => !/^[a-z]+-20\d\d$/.test(name))
+
+export function hasIdentifier(text: string, identifier: string): boolean {
+  const pattern = `(?<![a-z\\d]|\\d\\.)${identifier.replaceAll('.', '\\.')}(?![a-z\\d]|\\.\\d)`
+  return new RegExp(pattern, 'i').test(text)
+}
+
+const familyOf = (identifier: string): string => identifier.toLowerCase().replace(/\d+[a-z]?$/, '')
+
+/** Whether a text has another of the same kind, such as pg-3, and not the identifier itself. */
+export const hasOnlySibling = (text: string, identifier: string): boolean =>
+  !hasIdentifier(text, identifier) && identifiersIn(text).some((other) => familyOf(other) === familyOf(identifier))
+
+/** A shorter run of words is common by chance. */
+const LEAST = { words: 4, terms: 3 }
+/** A name such as MaxVolumeCount has its own term and one for each part. GitHub has too few. */
+const LEAST_NAME_TERMS = 4
+/** These bound the work. Only a block of code makes a passage that long. */
+const MOST_WORDS = 20
+const LONGEST_PASSAGE = 10_000
+
+const lowerWords = (text: string): string[] => wordsIn(text).map((word) => word.toLowerCase())
+const wordLine = (text: string): string => ` ${lowerWords(text).join(' ')} `
+
+const wordsOfQuery = cachePerObject(({ text }: Query) => ({ line: wordLine(text), count: wordsIn(text).length }))
+
+/** The longest run of the passage's words that the query has too, as the passage writes it. */
+function longestRun(passage: string, query: Query): string {
+  const { line, count } = wordsOfQuery(query)
+  if (count < LEAST.words) return ''
+  const words = matchesOf(passage, WORD)
+  const lower = words.map(([word]) => word.toLowerCase())
+  let longest = ''
+  let length = LEAST.words
+  for (let from = 0; from + length <= words.length && length <= MOST_WORDS;) {
+    if (!line.includes(lower[from] as string) || !line.includes(` ${lower.slice(from, from + length).join(' ')} `)) {
+      from++
+      continue
+    }
+    const last = words[from + length - 1] as RegExpExecArray
+    longest = passage.slice(words[from]?.index, last.index + last[0].length)
+    length++
+  }
+  return longest
+}
+
+/** The quotes in a log or in JSON aren't the asker's. */
+export const quotedPhrases = ({ text, isLong }: Query): string[] =>
+  isLong ? [] : [...text.matchAll(/(?<=^|\s)["`]([^"`]+ [^"`]+)["`]/g)].map(([, words = '']) => words)
+
+export const hasPhrase = (text: string, phrase: string): boolean => wordLine(text).includes(wordLine(phrase))
+
+/**
+ * Returns what a passage has just as the query writes it: a run of words, a phrase in quotes, or a long name in CamelCase. Only then
+ * does a reply claim a match, since no score tells a right hit from a near one.
+ */
+export function literalMatch(passage: string, query: Query): string | undefined {
+  const isSearched = (term: string): boolean => query.terms.some((each) => each.term === term)
+  const run = longestRun(passage.slice(0, LONGEST_PASSAGE), query)
+  const runTerms = termsOf(run).filter(isSubject)
+  if (runTerms.length >= LEAST.terms && runTerms.some(isSearched)) return run
+  const names = query.terms.map(({ word }) => word).filter((word) => termsOfWord(word).length >= LEAST_NAME_TERMS)
+  const phrases = [...quotedPhrases(query), ...names]
+  const line = phrases.length > 0 ? wordLine(passage) : ''
+  return phrases.find((words) => line.includes(wordLine(words)))
 }

@@ -6,6 +6,7 @@ import { viewerOf } from '../../core/access/viewer.ts'
 import type { Asker } from '../../core/asker.ts'
 import { type Context, withStore } from '../../core/context.ts'
 import { compact } from '../../core/reply.ts'
+import type { Document, Folder } from '../../core/services/documents.ts'
 import { isListed } from '../../lib/runtime/config.ts'
 import { TimeoutError } from '../../lib/runtime/timeout.ts'
 import type { SearchIndex } from '../../lib/search/search-index.ts'
@@ -13,11 +14,9 @@ import { type Audience, privateTo, WORKSPACE } from '../../store/audience.ts'
 import { type ListedDocument, REVIEWS_FOLDER } from '../../store/document-rows.ts'
 import { isStoreDown } from '../../store/errors.ts'
 import { placeStates } from '../../store/place-states.ts'
-import type { Document } from './document.ts'
-import type { Folder } from './folder.ts'
+import type { DocumentRow } from '../../store/schema.ts'
 import { storedDocuments } from './queries.ts'
-import { SOME_SKIPPED } from './search-index.ts'
-import { storedDocument } from './stored-indexes.ts'
+import { SOME_SKIPPED, storedDocument } from './search-index.ts'
 
 /** It doesn't need the store, so that the folder can be searched while that's away. */
 export async function documentAudience(asker: Asker): Promise<Audience> {
@@ -25,7 +24,7 @@ export async function documentAudience(asker: Asker): Promise<Audience> {
 }
 
 /** The setting that keeps the operator's folder from this workspace or channel, if one does. */
-export function settingThatBars({ config }: Folder, asker: Asker): string | undefined {
+function settingThatBars({ config }: Folder, asker: Asker): string | undefined {
   if (!isListed(config.workspaces, asker.workspace)) return 'NINES_DOCS_WORKSPACES'
   const isOtherChannel = config.channels.length > 0 && !config.channels.includes(asker.channel ?? asker.place)
   return isOtherChannel ? 'NINES_DOCS_CHANNELS' : undefined
@@ -39,7 +38,7 @@ export async function readableFolder({ asker, documents }: Context): Promise<Fol
 }
 
 /** So that an answer which may have used one of these isn't posted beside guests unchecked. */
-export function noteReach(rows: readonly ListedDocument[], asker: Asker): void {
+function noteReach(rows: readonly ListedDocument[], asker: Asker): void {
   const here = viewerOf(asker)
   if (rows.some((row) => !isFromHere(here, row) || row.path.startsWith(REVIEWS_FOLDER))) reachBeyond(asker)
 }
@@ -108,13 +107,18 @@ export const documentIn = ({ indexes }: Corpus, id = ''): Document | undefined =
 
 export const isEmpty = ({ indexes }: Corpus): boolean => indexes.every(({ items }) => items.size === 0)
 
+export async function findReadableRow(id: string, context: Context): Promise<DocumentRow | undefined> {
+  const audience = await documentAudience(context.asker)
+  const row = await withDocuments(context, (documents) => documents.find(audience, id))
+  if (row) noteReach([row], context.asker)
+  return row
+}
+
 /** Undefined if it's gone, or may not be read here. */
 export async function findDocument(id: string, context: Context): Promise<Document | undefined> {
   const inFolder = (await readableFolder(context))?.index.items.get(id)
   if (inFolder) return inFolder
-  const audience = await documentAudience(context.asker)
-  const row = await withDocuments(context, (documents) => documents.find(audience, id))
-  if (row) noteReach([row], context.asker)
+  const row = await findReadableRow(id, context)
   return row && storedDocument(row, row.text)
 }
 
@@ -123,3 +127,14 @@ export const withDocuments = <T>(
   context: Context,
   query: (documents: ReturnType<typeof storedDocuments>) => Promise<T>,
 ): Promise<T> => withStore(context, (store) => query(store.use(storedDocuments)))
+
+/** Why a runbook may exist although none was found. */
+export async function limitText(corpus: Corpus, { asker, documents }: Context): Promise<string | undefined> {
+  if (!(await documentAudience(asker)).readsWorkspace)
+    return 'I only looked in this channel. I only search further for full members, and only they get the answer.'
+  const setting = documents?.folder && settingThatBars(documents.folder, asker)
+  if (setting) return `I may not search the folder of documents here, unless whoever runs me changes ${setting}.`
+  return isEmpty(corpus) && !corpus.gap
+    ? 'I have no documents here yet. Send me your runbooks with “import this”.'
+    : undefined
+}

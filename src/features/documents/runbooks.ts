@@ -1,21 +1,19 @@
 // Finds an alert's runbook by its link, and then by its exact name. The nearest name is another alert's, so it never counts.
 
 import { compact } from '../../core/reply.ts'
+import type { Document } from '../../core/services/documents.ts'
 import { wordsIn } from '../../lib/format/phrases.ts'
 import { cachePerObject } from '../../lib/runtime/recent.ts'
 import { termsOf } from '../../lib/search/terms.ts'
 import { type Alert, type AlertLink, isAlertName, partsOfName, runsIn } from '../../values/alert-names.ts'
-import type { Document } from './document.ts'
-import { barePath, formatOf } from './formats.ts'
+import { barePath, formatOf, isPostmortem, retirementOf } from './document.ts'
 import { fieldsOf } from './front-matter.ts'
-import { isPostmortem } from './genre.ts'
-import { headingsOver } from './locate.ts'
-import { outlineOf, squeezed } from './outline.ts'
+import { headingsOver, outlineOf, squeezed } from './outline.ts'
 import { parseQuery } from './query.ts'
 import { MOST_HITS } from './rank.ts'
 import { type Corpus, documentsIn } from './readable.ts'
-import { retirementOf } from './retired.ts'
 import { type DocumentHit, searchWithin } from './search.ts'
+import { withAllTerms } from './search-index.ts'
 
 export interface Runbook {
   readonly item: Document
@@ -34,8 +32,6 @@ export interface AlertDocuments {
   readonly postmortems: readonly Document[]
   /** The names that have no runbook, as far as that can be told. */
   readonly missing: readonly string[]
-  /** The links that lead to one of the runbooks. */
-  readonly matchedLinks: readonly AlertLink[]
   /** What earlier incidents may call the alert. If its title is only a summary, the linked runbook has its name. */
   readonly knownAs: readonly string[]
 }
@@ -46,18 +42,19 @@ const FOLDER_PAGES = ['index', 'readme']
 const SITES = ['wiki', 'docs']
 const MOST_READ = 30
 
-function stepsOf(path: string): string[] {
-  const steps = compact(barePath(path).split('/').map(squeezed))
-  return FOLDER_PAGES.includes(steps.at(-1) ?? '') ? steps.slice(0, -1) : steps
+/** "Payments/Restart/index.md" has the segments "payments" and "restart". */
+function segmentsOf(path: string): string[] {
+  const segments = compact(barePath(path).split('/').map(squeezed))
+  return FOLDER_PAGES.includes(segments.at(-1) ?? '') ? segments.slice(0, -1) : segments
 }
 
 /** A page's folders and file name, and what it's called, without case and punctuation. */
-const keysOf = cachePerObject((document: Document): { readonly steps: string[]; readonly names: string[] } => {
-  const steps = stepsOf(document.path)
+const keysOf = cachePerObject((document: Document): { readonly segments: string[]; readonly names: string[] } => {
+  const segments = segmentsOf(document.path)
   const aliases = fieldsOf(document.frontMatter, 'aliases')
     .flatMap((each) => each.split(','))
     .filter((each) => isAlertName(each.trim()))
-  return { steps, names: compact([steps.at(-1), ...[document.title, ...aliases].map(squeezed)]) }
+  return { segments, names: compact([segments.at(-1), ...[document.title, ...aliases].map(squeezed)]) }
 })
 
 function decoded(text: string): string {
@@ -87,11 +84,15 @@ export function hasName(text: string, name: string): boolean {
 const isHeadedBy = (heading: string, name: string): boolean =>
   isAlertName(name) ? hasName(heading, name) : partsOfName(name).length > 1 && squeezed(heading) === squeezed(name)
 
-const headingAt = (item: Document, isIt: (heading: string) => boolean): number | undefined =>
-  outlineOf(item).find(({ kind, section }) => kind === 'heading' && isIt(section.heading))?.index
+const fromTop = (item: Document): Runbook => ({ item, at: 0 })
+
+const isCalled = (page: Document, name: string): boolean => keysOf(page).names.includes(squeezed(name))
+
+const headingAt = (item: Document, matches: (heading: string) => boolean): number | undefined =>
+  outlineOf(item).find(({ kind, section }) => kind === 'heading' && matches(section.heading))?.index
 
 /** The current pages, if there are any. The same text in two places is one page. */
-function current(all: readonly Runbook[]): Runbook[] {
+function preferCurrent(all: readonly Runbook[]): Runbook[] {
   const distinct = [...new Map(all.map((each) => [each.item.text, each])).values()]
   const live = distinct.filter(({ item }) => !retirementOf(item))
   return live.length > 0 ? live : distinct
@@ -104,31 +105,32 @@ function pagesAt(
   all: readonly Document[],
 ): { pages: Document[]; isSure: boolean } {
   const bare = (link: string): string => link.replace(/\/?(?:#.*)?$/, '')
-  const own = all.filter(({ link }) => link !== undefined && bare(link) === bare(address))
-  if (own.length > 0) return { pages: own, isSure: true }
-  const steps = stepsOf(decoded(url.pathname))
-  const named = all.filter((each) => keysOf(each).names.includes(steps.at(-1) ?? ''))
-  const folder = steps.at(-2)
-  const inFolder = named.filter((each) => folder !== undefined && keysOf(each).steps.at(-2) === folder)
+  const sameAddress = all.filter(({ link }) => link !== undefined && bare(link) === bare(address))
+  if (sameAddress.length > 0) return { pages: sameAddress, isSure: true }
+  const segments = segmentsOf(decoded(url.pathname))
+  const named = all.filter((page) => keysOf(page).names.includes(segments.at(-1) ?? ''))
+  const folder = segments.at(-2)
+  const inFolder = named.filter((page) => folder !== undefined && keysOf(page).segments.at(-2) === folder)
   if (inFolder.length > 0) return { pages: inFolder, isSure: true }
   // payments/restart isn't search/restart, and a dashboard may be called like a page.
-  const isOtherFolder = folder !== undefined && all.some((each) => keysOf(each).steps.at(-2) === folder)
+  const isOtherFolder = folder !== undefined && all.some((page) => keysOf(page).segments.at(-2) === folder)
   const isPage = isRunbook || formatOf(url.pathname) || SITES.some((word) => address.includes(word))
   return { pages: isPage && !isOtherFolder ? named : [], isSure: isRunbook }
 }
 
-interface Found {
+interface Lookup {
   readonly sure?: Runbook | undefined
   readonly unsure: readonly Runbook[]
 }
 
-const onlyOne = (all: readonly Runbook[]): Found => (all.length === 1 ? { sure: all[0], unsure: [] } : { unsure: all })
+const onlyOne = (all: readonly Runbook[]): Lookup => (all.length === 1 ? { sure: all[0], unsure: [] } : { unsure: all })
 
-function byLink(link: AlertLink, names: readonly string[], all: readonly Document[]): Found {
+/** Finds the page that a link leads to, and in it the section that its anchor or the alert names. */
+function findByLink(link: AlertLink, names: readonly string[], all: readonly Document[]): Lookup {
   const url = URL.parse(link.address)
   if (!url) return { unsure: [] }
-  const { pages: found, isSure } = pagesAt(link, url, all)
-  const pages = current(found.map((item) => ({ item, at: 0 })))
+  const { pages: candidates, isSure } = pagesAt(link, url, all)
+  const pages = preferCurrent(candidates.map(fromTop))
   const item = onlyOne(pages).sure?.item
   if (!item || !isSure) return { unsure: pages }
   const anchor = squeezed(decoded(url.hash))
@@ -140,15 +142,13 @@ function byLink(link: AlertLink, names: readonly string[], all: readonly Documen
   return at !== undefined || isWhole ? onlyOne([{ item, at: at ?? 0 }]) : { unsure: pages }
 }
 
+/** The documents that have a name such as DiskFull, whole or in parts. */
 function withWordsOf(name: string, { indexes }: Corpus): Document[] {
-  const terms = termsOf(partsOfName(name).join(' ')).join(' ')
-  const whole = termsOf(name).join(' ')
-  const found = indexes.flatMap((index) =>
-    [whole, terms]
-      .flatMap((each) => index.search(each, { combineWith: 'AND' }).slice(0, MOST_READ))
-      .map(({ id }) => index.items.get(id)),
+  const spellings = [name, partsOfName(name).join(' ')].map((spelling) => termsOf(spelling).join(' '))
+  const documents = indexes.flatMap((index) =>
+    spellings.flatMap((terms) => withAllTerms(index, terms).slice(0, MOST_READ)),
   )
-  return compact([...new Set(found)])
+  return [...new Set(documents)]
 }
 
 /** Another alert's runbook may mention this one, and so may a list of all alerts. */
@@ -159,68 +159,79 @@ function isAboutOther({ item, at }: Runbook, name: string): boolean {
   return isListed || wordsIn(around).some((word) => isAlertName(word) && !hasName(word, name))
 }
 
-/** @param linksAway the alert says that its runbook is another page, so one that only mentions it isn't sure */
-function byName(name: string, all: readonly Document[], withWords: readonly Document[], linksAway: boolean): Found {
-  const isNamed = (item: Document): boolean =>
-    keysOf(item).names.includes(squeezed(name)) || isHeadedBy(item.title, name)
-  const pages = withWords.filter((item) => !isPostmortem(item))
-  const where = (find: (item: Document) => number | undefined): Runbook[] =>
-    pages.map((item) => ({ item, at: find(item) ?? -1 })).filter(({ at }) => at >= 0)
-  const candidates = new Set([...all.filter((item) => keysOf(item).names.includes(squeezed(name))), ...pages])
-  const named = [...candidates].filter((item) => isNamed(item) && !isPostmortem(item)).map((item) => ({ item, at: 0 }))
-  const headed = named.length > 0 ? named : where((item) => headingAt(item, (heading) => isHeadedBy(heading, name)))
-  if (headed.length > 0) return onlyOne(current(headed))
-  const spaced = where(({ title }) => (runsIn(title, 2).map(squeezed).includes(squeezed(name)) ? 0 : undefined))
-  const mentions = current(where((item) => outlineOf(item).find(({ text }) => hasName(text, name))?.index))
+/**
+ * Looks for a page that is called like the alert, then for such a heading, and then for a mention.
+ * @param linksAway the alert says that its runbook is another page, so one that only mentions it isn't sure
+ */
+function findByName(
+  name: string,
+  all: readonly Document[],
+  withWords: readonly Document[],
+  linksAway: boolean,
+): Lookup {
+  const pages = withWords.filter((page) => !isPostmortem(page))
+  const called = all.filter((page) => isCalled(page, name) && !isPostmortem(page))
+  const titled = new Set([...called, ...pages.filter((page) => isHeadedBy(page.title, name))])
+  if (titled.size > 0) return onlyOne(preferCurrent([...titled].map(fromTop)))
+
+  const openAt = (findPiece: (page: Document) => number | undefined): Runbook[] =>
+    pages.map((item) => ({ item, at: findPiece(item) ?? -1 })).filter(({ at }) => at >= 0)
+  const sections = openAt((page) => headingAt(page, (heading) => isHeadedBy(heading, name)))
+  if (sections.length > 0) return onlyOne(preferCurrent(sections))
+
+  const mentions = preferCurrent(openAt((page) => outlineOf(page).find(({ text }) => hasName(text, name))?.index))
   const { sure } = onlyOne(mentions)
-  const isIt = sure && isAlertName(name) && !linksAway && !isAboutOther(sure, name)
-  return isIt ? { sure: { ...sure, isMention: true }, unsure: [] } : { unsure: [...spaced, ...mentions] }
+  if (sure && isAlertName(name) && !linksAway && !isAboutOther(sure, name))
+    return { sure: { ...sure, isMention: true }, unsure: [] }
+  const withNameInTitle = pages.filter(({ title }) => runsIn(title, 2).map(squeezed).includes(squeezed(name)))
+  return { unsure: [...withNameInTitle.map(fromTop), ...mentions] }
 }
 
 const distinct = (all: readonly Runbook[]): Runbook[] => [
   ...new Map(all.map((each) => [`${each.item.id} ${each.at}`, each])).values(),
 ]
 
-function byGuess(guesses: readonly string[], all: readonly Document[]): Runbook[] {
+function findByGuess(guesses: readonly string[], all: readonly Document[]): Runbook[] {
   const keys = new Set(guesses.map(squeezed))
   const pages = all.filter((item) => keysOf(item).names.some((name) => keys.has(name)) && !isPostmortem(item))
-  return current(pages.map((item) => ({ item, at: 0 })))
+  return preferCurrent(pages.map(fromTop))
 }
 
 const fileName = ({ path }: Document): string => barePath(path).split('/').at(-1) ?? ''
 
 export function documentsOfAlert({ names, guesses, links }: Alert, corpus: Corpus): AlertDocuments {
   const all = documentsIn(corpus)
-  const linked = links.map((link) => byLink(link, names, all))
+  const linked = links.map((link) => findByLink(link, names, all))
   const byLinks = distinct(compact(linked.map(({ sure }) => sure)))
   const linksAway = byLinks.length === 0 && links.some(({ isRunbook }) => isRunbook)
   const linkedNames = names.some(isAlertName) ? [] : byLinks.map(({ item }) => fileName(item)).filter(isAlertName)
   const knownAs = [...new Set([...linkedNames, ...names])]
   const withWords = new Map(knownAs.map((name) => [name, withWordsOf(name, corpus)]))
-  const named = names.map((name) => ({ name, ...byName(name, all, withWords.get(name) ?? [], linksAway) }))
+  const named = names.map((name) => ({ name, ...findByName(name, all, withWords.get(name) ?? [], linksAway) }))
   const postmortems = [...withWords].flatMap(([name, items]) =>
     items.filter((item) => isPostmortem(item) && hasName(`${item.title}\n${item.text}`, name)),
   )
   // Each alert has one link, which outranks its name.
-  const rest = byLinks.length >= names.length ? [] : named
-  const byNames = compact(rest.map(({ sure }) => sure)).filter(
+  const unlinked = byLinks.length >= names.length ? [] : named
+  const byNames = compact(unlinked.map(({ sure }) => sure)).filter(
     ({ item, at }) => !byLinks.some((each) => each.item === item && (at === 0 || each.at === at)),
   )
   const isPaired = byLinks.every(({ item }) => named.some(({ sure }) => sure?.item === item))
   return {
     runbooks: distinct([...byLinks, ...byNames]),
-    unsure: distinct([...byGuess(guesses, all), ...[...linked, ...named].flatMap(({ unsure }) => unsure)]),
+    unsure: distinct([...findByGuess(guesses, all), ...[...linked, ...named].flatMap(({ unsure }) => unsure)]),
     postmortems: [...new Set(postmortems)].sort((a, b) => (b.date ?? '').localeCompare(a.date ?? '')),
-    matchedLinks: links.filter((_, at) => linked[at]?.sure),
     knownAs,
-    missing: isPaired ? rest.filter(({ sure, unsure }) => !sure && unsure.length === 0).map(({ name }) => name) : [],
+    missing: isPaired
+      ? unlinked.filter(({ sure, unsure }) => !sure && unsure.length === 0).map(({ name }) => name)
+      : [],
   }
 }
 
 /** An alert's runbooks and postmortems as the hits of a search, each with the passages of its section first. */
 export function hitsOfAlert(alert: Alert, corpus: Corpus): DocumentHit[] {
   const { runbooks, postmortems } = documentsOfAlert(alert, corpus)
-  return [...runbooks, ...postmortems.map((item) => ({ item, at: 0 }))].slice(0, MOST_HITS).flatMap(({ item, at }) => {
+  return [...runbooks, ...postmortems.map(fromTop)].slice(0, MOST_HITS).flatMap(({ item, at }) => {
     const words = [...headingsOver(outlineOf(item)[at]).slice(-1), ...alert.names.slice(0, 1)].join(' ')
     return searchWithin(item, parseQuery(words, corpus.indexes)).map((hit) => ({ ...hit, at }))
   })

@@ -1,16 +1,31 @@
-// The documents' part of /nines search: finds the answer to some words or an error in them.
+// The documents' part of /nines search: shows the answer if it's sure, or else a list.
 
+import { type Call, homeCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import { needed } from '../../core/option.ts'
-import { caveat, type Reply, text, withParts } from '../../core/reply.ts'
+import {
+  asChoices,
+  type Block,
+  buttons,
+  caveat,
+  compact,
+  list,
+  menu,
+  type Reply,
+  spans,
+  text,
+  withParts,
+} from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
+import { quoted } from '../../lib/refusal.ts'
 import { passage } from '../../values/literals.ts'
-import { documentToJson, SEARCH_EXAMPLE } from './document.ts'
-import { limitText } from './nothing-found.ts'
-import { hasSubject, parseQuery, tellingLines } from './query.ts'
-import { type Corpus, documentIn, loadCorpus, notSearchedText } from './readable.ts'
-import { searchDocuments, searchWithin } from './search.ts'
-import { allMatchesBlocks, documentReply, listReply } from './search-reply.ts'
+import { documentToJson, SEARCH_EXAMPLE, sourceText } from './document.ts'
+import type { Role } from './excerpt.ts'
+import { outlineOf } from './outline.ts'
+import { hasSubject, parseQuery, type Query, tellingLines } from './query.ts'
+import { type Corpus, documentIn, limitText, loadCorpus, notSearchedText } from './readable.ts'
+import { type DocumentHit, searchDocuments, searchWithin, unmatchedText } from './search.ts'
+import { answerButton, showAnswer } from './show.ts'
 
 const options = {
   words: needed(
@@ -21,13 +36,12 @@ const options = {
 }
 
 export const SEARCH = { about: 'Search your postmortems, runbooks and incidents', options, example: SEARCH_EXAMPLE }
-export const SEARCH_RESULTS = { about: 'All that a search has found', hidden: 'plumbing', options } as const
 
 /** Words without a subject, such as "how did we fix it?", are about the document that was quoted last. */
 export async function findDocuments(words: string, corpus: Corpus, { thread }: Context) {
   const query = parseQuery(tellingLines(words), corpus.indexes)
-  const quoted = hasSubject(words) ? undefined : documentIn(corpus, thread.document)
-  const matches = quoted ? searchWithin(quoted, query) : await searchDocuments(corpus, query)
+  const lastQuoted = hasSubject(words) ? undefined : documentIn(corpus, thread.document)
+  const matches = lastQuoted ? searchWithin(lastQuoted, query) : await searchDocuments(corpus, query)
   const documents = matches.map(({ item, passages }) => documentToJson(item, passages[0].text))
   return { query, corpus, matches, answer: { type: 'documents', documents } as const }
 }
@@ -38,21 +52,86 @@ export async function replyToWords(
   corpus: Corpus,
   context: Context,
 ): Promise<Reply> {
-  const { answer, ...found } = await findDocuments(words, corpus, context)
-  const [best] = found.matches
+  const search = await findDocuments(words, corpus, context)
+  const { answer, matches } = search
+  const [best] = matches
   if (!best) {
     const why = corpus.gap ?? (await limitText(corpus, context))
     return { blocks: [text('I found no document with those words.', why && ` ${why}`)], answer }
   }
-  if (shows === 'all') return { blocks: allMatchesBlocks(found, context), answer }
+  if (shows === 'all') return { blocks: allHitsBlocks(matches, context), answer }
 
   const isSure = best.proof !== undefined
-  const shown = await (isSure ? documentReply(best, found, context) : listReply(found, context))
+  const shown = await (isSure ? answerReply(best, search, context) : closestReply(search, context))
   const thread = { document: isSure ? best.item.id : undefined }
   return withParts<Reply>({ ...shown, answer, thread }, caveat(notSearchedText(corpus, isSure)))
 }
 
 export const searchResults = subcommand({
-  ...SEARCH_RESULTS,
+  about: 'All that a search has found',
+  hidden: 'plumbing',
+  options,
   run: async ({ words }, context): Promise<Reply> => replyToWords(words, 'all', await loadCorpus(context), context),
 })
+
+type Search = Awaited<ReturnType<typeof findDocuments>>
+
+const MOST_LISTED = 3
+
+/** A button's call is stored, so it only has the words of a paste that were searched for. */
+function resultsCall(query: Query, { files }: Context): Call {
+  const matched = new Set(query.terms.filter(({ frequency }) => frequency > 0).map(({ word }) => word))
+  const words = query.isLong || files.length > 0 ? [...matched].join(' ') : query.text
+  return homeCall('search-results', { words })
+}
+
+/** The one part of a postmortem that a follow-up asks for. */
+function askedPart({ text: words, aspects }: Query): Role | undefined {
+  const asksForFix = aspects.includes('fix')
+  if (hasSubject(words) || asksForFix === aspects.includes('reason')) return undefined
+  return asksForFix ? 'fix' : 'cause'
+}
+
+/** Quotes the hit that is sure. Its third button leads to the other hits. */
+async function answerReply(hit: DocumentHit, { matches, query }: Search, context: Context) {
+  const { item, literal, at } = hit
+  const shown = await showAnswer(item, at, context, askedPart(query))
+  const lead =
+    literal && !item.title.includes(literal)
+      ? text(...sourceText(item), ` has ${quoted(literal.replace(/\s+/g, ' '), 80)}:`)
+      : text('From ', ...sourceText(item), ':')
+  const [, second, third] = matches
+  const moreResults = third && context.button('More results', resultsCall(query, context))
+  const hasRoom = !moreResults || shown.buttons.length < 2
+  const row = compact([...shown.buttons.slice(0, 2), second && hasRoom && answerButton(second, context), moreResults])
+  return { blocks: [lead, ...shown.blocks, ...buttons(row)], parts: shown.parts }
+}
+
+/** The best three, each with a line of prose and a button that shows its answer. */
+async function closestReply({ matches, corpus, query }: Search, context: Context) {
+  // It needs the Markdown parser, which is only loaded when a document is shown.
+  const { teaserOf } = await import('./teaser.ts')
+  const lines = matches.slice(0, MOST_LISTED).map((hit) => {
+    const teaser = teaserOf(hit, query)
+    return spans(...sourceText(hit.item), teaser && `: ${teaser}`)
+  })
+  const lead = unmatchedText(corpus, query) || "I'm not sure that your documents cover that. "
+  const choices = matches.map((hit) => answerButton(hit, context))
+  return {
+    blocks: [
+      text(lead, lines.length > 1 ? 'These are the closest:' : 'This is the closest:'),
+      list(lines),
+      ...buttons(asChoices(choices.slice(0, MOST_LISTED))),
+      ...menu('More results', choices.slice(MOST_LISTED)),
+    ],
+  }
+}
+
+function allHitsBlocks(hits: readonly DocumentHit[], context: Context): Block[] {
+  const lines = hits.map(({ item, at }) => {
+    const heading = outlineOf(item)[at]?.section.heading
+    return spans(...sourceText(item), heading && heading !== item.title && `, under ${quoted(heading, 60)}`)
+  })
+  const choices = hits.map((hit) => answerButton(hit, context))
+  return [text('These are the closest, the best first:'), list(lines, true), ...menu('Open one', choices)]
+}

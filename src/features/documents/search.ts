@@ -1,27 +1,63 @@
-// Searches the documents that may be read here, and says how sure each hit is.
+// Searches the documents that may be read here, and decides whether the best hit is the answer or only the first of a list.
 
 import { setImmediate } from 'node:timers/promises'
 import { compact } from '../../core/reply.ts'
+import type { Document } from '../../core/services/documents.ts'
 import { listText } from '../../lib/format/text.ts'
 import { quoted } from '../../lib/refusal.ts'
 import { cachePerObject } from '../../lib/runtime/recent.ts'
 import { byScore } from '../../lib/search/scores.ts'
 import { termsOf } from '../../lib/search/terms.ts'
-import type { Document } from './document.ts'
-import { isPostmortem } from './genre.ts'
-import { hasIdentifier, identifierTerms } from './identifiers.ts'
-import { hasPhrase, literalMatch, quotedPhrases } from './literal.ts'
-import { linkedPiece, locate } from './locate.ts'
+import { isPostmortem, type Retirement, retirementOf } from './document.ts'
+import { frontMatterText } from './front-matter.ts'
+import { headingsOver, outlineOf } from './outline.ts'
 import { termLine } from './passages.ts'
-import { isAskedSection, type Query } from './query.ts'
-import { coverageOf, type Hit, isPrefix, LONG_TEXT, MOST_HITS, rank, rankPassages } from './rank.ts'
+import {
+  hasIdentifier,
+  hasOnlySibling,
+  hasPhrase,
+  identifierTerms,
+  isAskedSection,
+  isSubject,
+  literalMatch,
+  type Query,
+  quotedPhrases,
+} from './query.ts'
+import {
+  coverageOf,
+  type Hit,
+  isPrefix,
+  LONG_TEXT,
+  linkedPiece,
+  locate,
+  MOST_HITS,
+  rank,
+  rankPassages,
+} from './rank.ts'
 import { type Corpus, documentsIn, isEmpty } from './readable.ts'
-import { retirementOf } from './retired.ts'
-import { namesOf } from './search-index.ts'
-import { type Candidate, type Proof, proofOf } from './sure.ts'
+import { namesOf, withAllTerms } from './search-index.ts'
 
-export interface DocumentHit extends Candidate {
-  /** What makes it the answer. Only the best hit can have one, and without it a reply lists the hits. */
+/** What makes a hit the answer. */
+type Proof = 'link' | 'identifier' | 'literal' | 'title' | 'heading'
+
+interface Ranked extends Hit {
+  /** Words of the query that its best passage has just as they were written. */
+  readonly literal: string | undefined
+  /** It covers the query well enough to be quoted without being asked for. */
+  readonly isClose: boolean
+  /** The share of the query that its names and its best passage have. A long text covers much of any query, but not in one place. */
+  readonly passageCoverage: number
+  /** The query has its address. */
+  readonly isLinked: boolean
+  /** The query has identifiers, and it has them all. */
+  readonly isIdentified: boolean
+  readonly retirement: Retirement | undefined
+}
+
+export interface DocumentHit extends Ranked {
+  /** The index of the piece that has matched, in its outline. */
+  readonly at: number
+  /** Only the best hit can have one, and without it a reply lists the hits. */
   readonly proof: Proof | undefined
 }
 
@@ -38,14 +74,13 @@ const AS_WELL = 0.7
 const MOST_UNMATCHED = 3
 
 /** A postmortem is found by its symptom, and tells of the fix elsewhere. A file with several such sections has several incidents. */
-function withAskedSectionFirst({ item, passages }: Hit<Document>, query: Query): Hit<Document>['passages'] {
+function withAskedSectionFirst({ item, passages }: Hit, query: Query): Hit['passages'] {
   const [section, ...others] = passages.filter(({ headingTerms }) => isAskedSection(headingTerms, query))
   if (!item.date || !section || others.length > 1) return passages
   return [section, ...passages.filter((passage) => passage !== section)]
 }
 
-type Ranked = Omit<Candidate, 'at'>
-
+/** Whether the query has the document's address, and not just a longer one that starts like it. */
 const isLinkedIn = ({ text }: Query, { link }: Document): boolean =>
   link !== undefined &&
   text
@@ -53,13 +88,15 @@ const isLinkedIn = ({ text }: Query, { link }: Document): boolean =>
     .slice(1)
     .some((after) => !/^[\w%-]|^[./]\w/.test(after))
 
-function toRanked(hit: Hit<Document>, query: Query): Ranked {
+/** Notes what has matched besides the terms, such as a link or an identifier, and boosts the hit's score for it. */
+function toRanked(hit: Hit, query: Query): Ranked {
   const { item } = hit
   const [best] = hit.passages
   const literal = literalMatch(best.text, query)
   const identifies = (text: string): boolean =>
     query.identifiers.length > 0 && query.identifiers.every((name) => hasIdentifier(text, name))
-  const [isLinked, isIdentified] = [isLinkedIn(query, item), identifies(`${namesOf(item)}\n${item.text}`)]
+  const isLinked = isLinkedIn(query, item)
+  const isIdentified = identifies(`${namesOf(item)}\n${item.text}`)
   const retirement = retirementOf(item)
   const boosts = [
     isLinked && BOOST.link,
@@ -98,7 +135,7 @@ function withRetiredLater(hits: readonly Ranked[]): Ranked[] {
 }
 
 /** An address shares no words with its page, so the ranking wouldn't find it. */
-function linkedHits(corpus: Corpus, query: Query, ranked: readonly Hit<Document>[]): Hit<Document>[] {
+function linkedHits(corpus: Corpus, query: Query, ranked: readonly Hit[]): Hit[] {
   const linked = query.text.includes('://') ? documentsIn(corpus).filter((item) => isLinkedIn(query, item)) : []
   const score = Math.max(1, ...ranked.map((hit) => hit.score))
   return linked.slice(0, MOST_HITS).flatMap((item) => searchWithin(item, query).map((hit) => ({ ...hit, score })))
@@ -108,10 +145,10 @@ function linkedHits(corpus: Corpus, query: Query, ranked: readonly Hit<Document>
 export async function searchDocuments(
   corpus: Corpus,
   query: Query,
-  isWanted?: (document: Document) => boolean,
+  isWanted: (document: Document) => boolean = () => true,
 ): Promise<DocumentHit[]> {
-  const ranked = (await Promise.all(corpus.indexes.map((index) => rank(index, query, { isWanted })))).flat()
-  const linked = linkedHits(corpus, query, ranked).filter(({ item }) => isWanted?.(item) ?? true)
+  const ranked = (await Promise.all(corpus.indexes.map((index) => rank(index, query, isWanted)))).flat()
+  const linked = linkedHits(corpus, query, ranked).filter(({ item }) => isWanted(item))
   const hits = withRetiredLater([...linked, ...ranked].map((hit) => toRanked(hit, query))).sort(byScore)
   const isFirst = ({ item }: Ranked, at: number): boolean => hits.findIndex((hit) => hit.item.text === item.text) === at
   const best = hits.filter(isFirst).slice(0, MOST_HITS)
@@ -123,7 +160,7 @@ export async function searchDocuments(
     pieceOf(hit)
     await setImmediate()
   }
-  const located = (hit: Ranked, passages = hit.passages, proof?: Proof): DocumentHit => ({
+  const withPiece = (hit: Ranked, passages = hit.passages, proof?: Proof): DocumentHit => ({
     ...hit,
     passages,
     proof,
@@ -131,9 +168,9 @@ export async function searchDocuments(
       return pieceOf(hit)
     },
   })
-  const [first, ...others] = best.map((hit) => located(hit))
+  const [first, ...others] = best.map((hit) => withPiece(hit))
   const proof = first && proofOf(first, others, query)
-  return best.map((hit, place) => located(hit, withAskedSectionFirst(hit, query), place === 0 ? proof : undefined))
+  return best.map((hit, place) => withPiece(hit, withAskedSectionFirst(hit, query), place === 0 ? proof : undefined))
 }
 
 /** One document as a hit, for a follow-up about it. */
@@ -154,14 +191,9 @@ export function unmatchedWords({ indexes, gap }: Corpus, { terms }: Query): stri
 
 function isInNoDocument({ indexes }: Corpus, words: string, has: (text: string, words: string) => boolean): boolean {
   const terms = [...termsOf(words), ...identifierTerms(words)].join(' ')
-  const candidates = indexes.flatMap((index) =>
-    index.search(terms, { combineWith: 'AND' }).flatMap(({ id }) => index.items.get(id) ?? []),
-  )
-  return (
-    terms !== '' &&
-    candidates.length <= MOST_READ &&
-    !candidates.some((item) => has(`${namesOf(item)}\n${item.text}`, words))
-  )
+  const candidates = indexes.flatMap((index) => withAllTerms(index, terms))
+  if (terms === '' || candidates.length > MOST_READ) return false
+  return !candidates.some((item) => has(`${namesOf(item)}\n${item.text}`, words))
 }
 
 /**
@@ -178,3 +210,82 @@ export function unmatchedText(corpus: Corpus, query: Query): string {
   const named = missing.slice(0, MOST_UNMATCHED).map((words) => quoted(words))
   return named.length > 0 ? `No document has ${listText(named, 'or')}. ` : ''
 }
+
+/** Shares of a query's weight. `titled` is enough if the query has all of the title, as in "the label printer is busted". */
+const SHARE = { covered: 0.8, titled: 0.6 }
+/** A second hit with this much of the first one's score is its rival. */
+const RIVAL = 0.8
+/** So few terms in a row may be an everyday phrase, such as "free disk space". */
+const EVERYDAY_TERMS = 3
+
+/** Whether the words in common prove a match, and are no everyday phrase. */
+function isLiteral({ literal, item, passages }: DocumentHit, query: Query): boolean {
+  if (!literal) return false
+  const isPasted = query.isLong || /[:=[]|\d/.test(query.text) || quotedPhrases(query).length > 0
+  const isTelling = !literal.includes(' ') || termsOf(literal).filter(isSubject).length > EVERYDAY_TERMS
+  return (
+    isPasted ||
+    isTelling ||
+    passages.some(({ terms }) => coverageOf(termLine(namesOf(item)) + terms, query) >= SHARE.covered)
+  )
+}
+
+/** A few words are a literal match too, if they stand together in just one document. */
+function isOnlyOneWithWords(hit: DocumentHit, others: readonly DocumentHit[], query: Query): boolean {
+  const phrase = ` ${query.terms.map(({ term }) => term).join(' ')} `
+  const has = ({ passages }: DocumentHit): boolean => passages.some(({ terms }) => terms.includes(phrase))
+  const isSearch = query.terms.length > 1 || !query.text.includes(' ')
+  return isSearch && !query.isLong && has(hit) && !others.some(has)
+}
+
+/** Whether the document's names cover the query, by themselves or with the headings over the piece that matched. */
+function namedBy(hit: DocumentHit, query: Query): 'title' | 'heading' | undefined {
+  if (query.isLong) return undefined
+  const { item } = hit
+  const names = termLine(`${namesOf(item)}\n${frontMatterText(item.frontMatter)}`)
+  const title = termsOf(item.title).filter(isSubject)
+  const hasWholeTitle = title.length > 1 && title.every((term) => query.terms.some((each) => each.term === term))
+  const least = hasWholeTitle ? SHARE.titled : SHARE.covered
+  if (coverageOf(names, query) >= least) return 'title'
+  const headings = termLine(headingsOver(outlineOf(item)[hit.at]).join('\n'))
+  return coverageOf(names + headings, query) >= least ? 'heading' : undefined
+}
+
+/** "Roll back a release" answers "how do I roll back checkout?" if its steps name checkout. */
+function isRunbookFor({ item, passages }: DocumentHit, query: Query): boolean {
+  const [task] = termsOf(item.title)
+  const isCovered = coverageOf(termLine(item.title) + passages[0].terms, query) === 1
+  return query.wants === 'steps' && query.terms.length > 1 && query.terms[0]?.term === task && isCovered
+}
+
+/** Says what makes the best hit the answer, if anything. A score can't tell, so it goes by what has matched. `others` come after it. */
+function proofOf(hit: DocumentHit, others: readonly DocumentHit[], query: Query): Proof | undefined {
+  const { item, at } = hit
+  if (hit.isLinked) return 'link'
+  const names = [namesOf(item), ...headingsOver(outlineOf(item)[at])].join('\n')
+  if (query.identifiers.some((name) => hasOnlySibling(names, name))) return undefined
+  const rivals = others.filter((other) => !other.retirement || hit.retirement)
+  if (query.identifiers.length > 0) {
+    const isNamed = query.identifiers.every((name) => hasIdentifier(names, name))
+    const isOnlyOne = !rivals.some((other) => other.isIdentified)
+    const isCovered = coverageOf(termLine(names) + hit.passages[0].terms, query) >= SHARE.covered
+    if (hit.isIdentified && (isNamed || (isOnlyOne && isCovered))) return 'identifier'
+    // ORA-01001 has the same words around it as ORA-01000, and a host's name in a pasted error doesn't matter.
+    const isAboutSibling = query.identifiers.some((name) => hasOnlySibling(hit.passages[0].text, name))
+    if (!hit.isIdentified && (!hit.literal || isAboutSibling)) return undefined
+  }
+  if (isLiteral(hit, query)) return 'literal'
+  // A postmortem's command may be the one that did the damage.
+  if (query.wants === 'steps' && isPostmortem(item)) return undefined
+  const named = namedBy(hit, query)
+  const isRival = (other: DocumentHit): boolean =>
+    other.score >= RIVAL * hit.score && [named, 'title'].includes(namedBy(other, query))
+  if (named) return rivals.some(isRival) ? undefined : named
+  if (isRunbookFor(hit, query) && !rivals.some((other) => isRunbookFor(other, query))) return 'heading'
+  return isOnlyOneWithWords(hit, rivals, query) ? 'literal' : undefined
+}
+
+/** Whether an unsure hit is about what was asked all the same: another page is as good, or it's about the next host. */
+export const isNear = (hit: DocumentHit, query: Query): boolean =>
+  (query.terms.length > 1 && namedBy(hit, query) === 'title') ||
+  query.identifiers.some((name) => hasOnlySibling(namesOf(hit.item), name))

@@ -3,34 +3,47 @@
 import { homeCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import { type Block, type Button, caveat, compact, note, type Part, text } from '../../core/reply.ts'
+import type { Document } from '../../core/services/documents.ts'
 import { plural } from '../../lib/format/numbers.ts'
 import { cut, listText, shortened } from '../../lib/format/text.ts'
-import type { Document } from './document.ts'
-import { type Excerpt, excerptAt, ROOM, sectionExcerpt, stepsAfter } from './excerpt.ts'
+import { isPostmortem } from './document.ts'
+import { type Excerpt, excerptAt, postmortemExcerpt, ROOM, type Role, sectionExcerpt, stepsAfter } from './excerpt.ts'
 import { fieldsOf } from './front-matter.ts'
-import { isPostmortem } from './genre.ts'
 import { type Outline, outlineOf, totalSize } from './outline.ts'
 import { printParagraphs } from './paragraphs.ts'
-import { postmortemExcerpt, type Role } from './postmortem.ts'
 
 const LONGEST = { label: 50, field: 80 }
-const MOST_NAMED = 3
+export const MOST_NAMED = 3
+
+/** "a, b, c and 2 more" */
+export function firstNamesText(names: readonly string[]): string {
+  const unnamed = names.length - MOST_NAMED
+  return listText(unnamed > 0 ? [...names.slice(0, MOST_NAMED), `${unnamed} more`] : names)
+}
 
 /** Where a button opens a document. `part` is the number of a passage, and the others are indexes of pieces. See the subcommand `read`. */
-type Place = Partial<Record<'part' | 'at' | 'from' | 'to', number>>
+export type Position = { readonly [name in 'part' | 'at' | 'from' | 'to']?: number | undefined }
 
 /** It's labelled with the title by default. */
 export function documentButton(
   document: Omit<Document, 'text'>,
-  place: Place,
+  position: Position,
   context: Context,
   label?: string,
 ): Button | undefined {
   const { id, digest, title } = document
   const short = title.length > LONGEST.label ? `${cut(title, LONGEST.label - 1).trimEnd()}…` : title
-  const numbers = Object.fromEntries(Object.entries(place).map(([name, number]) => [name, String(number)]))
+  const numbers = Object.fromEntries(Object.entries(position).map(([name, number]) => [name, String(number)]))
   return context.button(label ?? short, homeCall('read', { id, version: digest, ...numbers }))
 }
+
+/** A button that opens a document at a passage. It's labelled with the title by default. */
+export const readButton = (
+  document: Omit<Document, 'text'>,
+  part: number,
+  context: Context,
+  label?: string,
+): Button | undefined => documentButton(document, { part }, context, label)
 
 /** A button that shows a hit's answer. */
 export const answerButton = (
@@ -39,7 +52,7 @@ export const answerButton = (
 ): Button | undefined => documentButton(item, { at }, context)
 
 /** What goes under the line that names a document. */
-export interface ShownDocument {
+interface ShownDocument {
   readonly blocks: readonly Block[]
   /** The most useful first. */
   readonly buttons: readonly Button[]
@@ -54,14 +67,12 @@ function endText(outline: Outline, excerpt: Excerpt): string | undefined {
   return steps > 0 ? `${plural(steps, 'more step')} ${steps === 1 ? 'follows' : 'follow'}.` : 'This section goes on.'
 }
 
-function smallPrint({ frontMatter }: Document, { leftOut = [] }: Excerpt): Part | undefined {
-  const [owner, reviewed] = (['owner', 'reviewed'] as const).map((kind) =>
-    shortened(fieldsOf(frontMatter, kind)[0] ?? '', LONGEST.field),
-  )
-  const names = leftOut.slice(0, MOST_NAMED).map((heading) => `“${shortened(heading, LONGEST.label)}”`)
-  const skipped = leftOut.length > MOST_NAMED ? [...names, `${leftOut.length - MOST_NAMED} more`] : names
+function smallPrint({ frontMatter }: Document, leftOut: readonly string[]): Part | undefined {
+  const owner = shortened(fieldsOf(frontMatter, 'owner')[0] ?? '', LONGEST.field)
+  const reviewed = shortened(fieldsOf(frontMatter, 'reviewed')[0] ?? '', LONGEST.field)
+  const headings = leftOut.map((heading) => `“${shortened(heading, LONGEST.label)}”`)
   const sentences = [
-    names.length > 0 && `I left out ${listText(skipped)}.`,
+    headings.length > 0 && `I left out ${firstNamesText(headings)}.`,
     owner && `Its owner is ${owner}.`,
     reviewed && `It was last reviewed on ${reviewed}.`,
   ]
@@ -88,7 +99,7 @@ export async function showExcerpt(document: Document, excerpt: Excerpt, context:
     ]),
     parts: compact([
       unread && caveat(`Some of this document's text is missing, because ${shortened(unread, LONGEST.field)}.`),
-      smallPrint(document, excerpt),
+      smallPrint(document, leftOut),
     ]),
     markdown: printParagraphs(pieces.map(({ kind, text }) => ({ kind: kind === 'table' ? 'prose' : kind, text }))),
   }
@@ -105,17 +116,21 @@ export async function showAnswer(
   asked?: Role,
 ): Promise<ShownDocument> {
   const outline = outlineOf(document)
-  const digest = isPostmortem(document) ? postmortemExcerpt(outline, at, asked) : undefined
-  if (digest) {
-    const isWhole = digest.pieces.length === outline.length && totalSize(outline) <= ROOM.page
+  const summary = isPostmortem(document) ? postmortemExcerpt(outline, at, asked) : undefined
+  if (summary) {
+    const isWhole = summary.pieces.length === outline.length && totalSize(outline) <= ROOM.page
     const readAll = !isWhole && documentButton(document, { from: 0 }, context, 'Read all')
-    return { ...(await showExcerpt(document, digest, context)), buttons: compact([readAll]) }
+    return { ...(await showExcerpt(document, summary, context)), buttons: compact([readAll]) }
   }
   const section = sectionExcerpt(outline, at)
-  const isBeyond = at >= (section.next ?? Infinity)
+  const isMatchOnLaterPage = at >= (section.next ?? Infinity)
   // A long text without headings, such as a PDF, has no section to start with.
   const isUndivided = outline.every(({ kind }) => kind !== 'heading') && totalSize(outline.slice(0, at)) > ROOM.longest
-  const shown = await showExcerpt(document, isBeyond && isUndivided ? excerptAt(outline, at) : section, context)
-  const skip = isBeyond && !isUndivided && documentButton(document, { to: at }, context, 'Skip to the match')
+  const shown = await showExcerpt(
+    document,
+    isMatchOnLaterPage && isUndivided ? excerptAt(outline, at) : section,
+    context,
+  )
+  const skip = isMatchOnLaterPage && !isUndivided && documentButton(document, { to: at }, context, 'Skip to the match')
   return skip ? { ...shown, buttons: shown.buttons.toSpliced(1, 0, skip) } : shown
 }

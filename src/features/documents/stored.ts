@@ -1,21 +1,28 @@
-// What the calls that change stored documents share: finding them from a button, saving them within the limits, and the reply.
+// Saves, publishes and removes stored documents. Publishing and removing ask first.
 
 import { createHash } from 'node:crypto'
 import { z } from 'zod'
-import { viewerOf } from '../../core/access/viewer.ts'
+import { isFromHere } from '../../core/access/rules.ts'
+import { isGuest, viewerOf } from '../../core/access/viewer.ts'
+import { askToConfirm } from '../../core/ask-first.ts'
 import type { Asker } from '../../core/asker.ts'
-import type { Call } from '../../core/call.ts'
+import { digestOf as digestOfValues } from '../../core/buttons.ts'
+import { type Call, homeCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
-import { needed } from '../../core/option.ts'
+import { needed, optional } from '../../core/option.ts'
+import { checkOwner } from '../../core/people.ts'
 import { type Button, buttons, type Maybe, type Reply, text } from '../../core/reply.ts'
+import { subcommand } from '../../core/subcommand.ts'
 import { countText, plural } from '../../lib/format/numbers.ts'
 import { quoted, Refusal } from '../../lib/refusal.ts'
 import { privateTo } from '../../store/audience.ts'
 import { digestOf, type ListedDocument, REVIEWS_FOLDER } from '../../store/document-rows.ts'
+import type { Change } from '../../store/record.ts'
 import type { DocumentRow } from '../../store/schema.ts'
+import { yesOrNo } from '../../values/choice.ts'
 import { plainText } from '../../values/literals.ts'
 import { WORKSPACE_LIMITS } from './queries.ts'
-import { withDocuments } from './readable.ts'
+import { findReadableRow, loadIsWorkspaces, withDocuments } from './readable.ts'
 
 export const MOST_AT_ONCE = 10
 export const MEGABYTE = 1024 * 1024
@@ -100,4 +107,89 @@ export const changeReply = (
   thread: { undo },
   // Its message has their titles.
   remembered: `(Documents were ${act}.)`,
+})
+
+/** A guest can't read what the workspace has published, so they can't put words into its answers either. */
+export async function refuseGuest({ asker }: Context): Promise<void> {
+  if (await isGuest(asker))
+    throw new Refusal(
+      'not-yours',
+      "Only full members can change what the whole workspace reads, and I can't confirm that you're one.",
+    )
+}
+
+export function askToPublish(what: string, call: Call, remark = ''): Refusal {
+  const readers =
+    'Everybody in this workspace, except guests, could then find and read all of it from any channel, even if this one is closed or deleted.'
+  return askToConfirm(`Should I publish ${what}? ${readers} ${remark}`.trim(), call)
+}
+
+const NO_CHANGE: Change = { id: '', edits: [], reason: '', purpose: null, isUndo: false }
+
+/** Each team gets one notice of a published postmortem, and of any change that came with it. */
+export async function tellTeams(published: Change['published'], context: Context, change = NO_CHANGE): Promise<void> {
+  await context.onSaved?.({ ...change, published })
+}
+
+export function publishButton(rows: readonly ListedDocument[], context: Context): Button | undefined {
+  const unpublished = rows.filter(({ isPublished }) => !isPublished)
+  if (unpublished.length === 0 || context.asker.isAlone) return undefined
+  return context.button('Publish', homeCall('publish', { versions: versionsOf(unpublished) }))
+}
+
+export const publishUploads = subcommand({
+  about: 'Let the whole workspace read documents',
+  hidden: 'plumbing',
+  changes: true,
+  isForMembers: () => true,
+  options: { versions: VERSIONS, publish: optional(yesOrNo, 'Whether to publish them, or to take that back') },
+  async run({ versions, publish }, context): Promise<Reply> {
+    await refuseGuest(context)
+    const rows = await loadVersions(versions, context)
+    const titles = titlesText(rows)
+    if (publish === undefined) throw askToPublish(titles, homeCall('publish', { versions, publish: 'yes' }))
+    const isPublished = publish === 'yes' ? 1 : 0
+    await saveDocuments(
+      rows.map((row) => ({ ...row, isPublished, revision: row.revision + 1 })),
+      context,
+    )
+    const isWorkspaces = await loadIsWorkspaces(context)
+    if (!isPublished) {
+      const message = rows.some((row) => isWorkspaces({ ...row, isPublished }))
+        ? `I've taken that back, but the workspace can still read ${titles} while this channel is open.`
+        : `Other channels can't read ${titles} any more.`
+      return changeReply({ act: 'unpublished', rows, message }, context)
+    }
+    for (const { id, review } of rows.filter((row) => !isWorkspaces(row)))
+      if (review) await tellTeams({ review, document: id }, context)
+    const undo = homeCall('publish', { versions, publish: 'no' })
+    return changeReply({ act: 'published', rows, message: `I published ${titles} to the workspace.`, undo }, context)
+  },
+})
+
+/** It asks first and has no Undo, so that a pasted password is gone at once. */
+export const removeDocument = subcommand({
+  about: 'Remove a stored document',
+  hidden: 'plumbing',
+  changes: true,
+  options: { id: needed(KEYS, 'The document'), digest: optional(KEYS, 'The version that was confirmed') },
+  async run({ id, digest }, context): Promise<Reply> {
+    const { asker } = context
+    const row = await findReadableRow(id, context)
+    if (!row) throw changedSince()
+    if (row.isPublished) await refuseGuest(context)
+    if (!isFromHere(viewerOf(asker), row))
+      await checkOwner(asker, row.setBy, 'stored that in another channel', '/nines documents')
+    const title = titlesText([row])
+    const version = digestOfValues([row.digest, row.isPublished])
+    if (digest !== version) {
+      const changed = digest ? 'It has changed since I last asked. ' : ''
+      const isWorkspaces = await loadIsWorkspaces(context)
+      const question = `${changed}Should I remove ${title}${isWorkspaces(row) ? ' for the whole workspace' : ''}? You can't undo that.`
+      throw askToConfirm(question, homeCall('remove-document', { id, digest: version }))
+    }
+    await withDocuments(context, (documents) => documents.remove(row.workspace, id))
+    const stays = (row.review ?? row.incident) ? ' Its review stays, with the entries that it has.' : ''
+    return changeReply({ act: 'removed', rows: [row], message: `I removed ${title}.${stays}` }, context)
+  },
 })

@@ -1,14 +1,14 @@
 // Picks one sentence of a document for a list of hits. It's never a command, because that hit may be about something else.
 
+import type { Document } from '../../core/services/documents.ts'
 import { hasAnyOf } from '../../lib/format/phrases.ts'
 import { oneLine, shortened } from '../../lib/format/text.ts'
 import { cachePerObject } from '../../lib/runtime/recent.ts'
 import { byScore } from '../../lib/search/scores.ts'
-import type { Document } from './document.ts'
 import { outlineOf, type Piece } from './outline.ts'
 import { termLine } from './passages.ts'
-import { proseSpans } from './prose.ts'
 import type { Query } from './query.ts'
+import { proseSpans } from './quote.ts'
 import { coverageOf } from './rank.ts'
 import type { DocumentHit } from './search.ts'
 
@@ -23,9 +23,10 @@ const tellsToRun = hasAnyOf('run, ran, running, execute, type, sudo')
 
 function sentencesOf({ kind, text }: Piece, item: Document): string[] {
   if (kind !== 'prose') return []
-  const words = proseSpans(text, item).map((span) =>
-    span.kind === 'code' ? CODE : span.kind === 'link' || !('text' in span) ? '' : span.text,
-  )
+  const words = proseSpans(text, item).map((span) => {
+    if (span.kind === 'code') return CODE
+    return span.kind !== 'link' && 'text' in span ? span.text : ''
+  })
   const sentences = words
     .join('')
     .replaceAll(' ()', '')

@@ -20,7 +20,6 @@ import type { DocumentRow } from '../../store/schema.ts'
 import { UnreadableDocument } from './document.ts'
 import { withFrontMatter } from './front-matter.ts'
 import { parseDocument } from './parse.ts'
-import { refuseGuest } from './publish.ts'
 import { withDocuments } from './readable.ts'
 import {
   changedSince,
@@ -31,6 +30,7 @@ import {
   MEGABYTE,
   MOST_AT_ONCE,
   newDocument,
+  refuseGuest,
   saveDocuments,
   titlesText,
   versionsOf,
@@ -50,7 +50,8 @@ async function parseUpload(file: TextFile, asker: Asker): Promise<DocumentRow> {
     throw nothingKept(`${quoted(path)} has over 1 MB of text, so split it up.`)
   // These two have columns of their own.
   const { title: _, date: __, ...fields } = parsed.frontMatter
-  const [title, text] = [withoutMentions(parsed.title), withoutMentions(withFrontMatter(fields, parsed.text))]
+  const title = withoutMentions(parsed.title)
+  const text = withoutMentions(withFrontMatter(fields, parsed.text))
   return newDocument({ path, title, text, date: parsed.date ?? null }, `${path}\n${title}`, asker)
 }
 

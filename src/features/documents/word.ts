@@ -47,7 +47,8 @@ const byAttribute = (xml: string, name: string, key: string): Map<string | undef
 
 function numberText(count: number, format = ''): string {
   const letter = String.fromCharCode(97 + ((count - 1) % 26))
-  return format === 'lowerLetter' ? letter : format === 'upperLetter' ? letter.toUpperCase() : String(count)
+  if (format === 'lowerLetter') return letter
+  return format === 'upperLetter' ? letter.toUpperCase() : String(count)
 }
 
 /** Writes each paragraph's number into its text. Mammoth starts again at 1 after anything that stands between two steps. */
@@ -58,11 +59,11 @@ function withNumbersWritten(body: string, numbering: string, styles: string): st
   const counters = new Map<string, number[]>()
   const started = new Set<string>()
   function numberRun(properties: string): string {
-    const given = properties + (stylesById.get(setting(properties, 'pStyle')) ?? '')
-    const list = lists.get(setting(given, 'numId')) ?? ''
+    const withStyle = properties + (stylesById.get(setting(properties, 'pStyle')) ?? '')
+    const list = lists.get(setting(withStyle, 'numId')) ?? ''
     const definition = definitions.get(setting(list, 'abstractNumId')) ?? ''
     const levels = elements(definition, 'lvl')
-    const depth = Number(setting(given, 'ilvl') ?? 0)
+    const depth = Number(setting(withStyle, 'ilvl') ?? 0)
     const level = levels[depth]
     if (!level || ['bullet', 'none'].includes(setting(level, 'numFmt') ?? '')) return ''
     // Lists of one definition go on counting, unless one says where it starts.
@@ -90,7 +91,8 @@ const STYLE_MAP = [
 export async function docxToHtml(file: Buffer): Promise<string> {
   const zip = await JSZip.loadAsync(file)
   const read = async (name: string): Promise<string> => (await zip.file(`word/${name}.xml`)?.async('string')) ?? ''
-  const [body, numbering] = [await read('document'), await read('numbering')]
+  const body = await read('document')
+  const numbering = await read('numbering')
   if (body && numbering) zip.file('word/document.xml', withNumbersWritten(body, numbering, await read('styles')))
   const buffer = await zip.generateAsync({ type: 'nodebuffer' })
   const convertImage = mammoth.images.imgElement(async () => ({ src: '' }))

@@ -16,13 +16,13 @@ import {
   text,
   withParts,
 } from '../../core/reply.ts'
+import type { Document } from '../../core/services/documents.ts'
 import { countText, plural } from '../../lib/format/numbers.ts'
 import { readPeriod } from '../../values/asked-period.ts'
 import { clockOf } from '../../values/asker-zone.ts'
 import type { Period } from '../../values/budget-period.ts'
 import { localOf } from '../../values/time.ts'
-import { type Document, documentToJson, NOT_REMEMBERED, sourceText } from '../documents/document.ts'
-import { isPostmortem } from '../documents/genre.ts'
+import { documentToJson, isPostmortem, NOT_REMEMBERED, sourceText } from '../documents/document.ts'
 import { documentsIn, loadCorpus, notSearchedText } from '../documents/readable.ts'
 import { answerButton } from '../documents/show.ts'
 import { exclusiveEnd } from '../slos/objective.ts'

@@ -3,7 +3,7 @@
 import { readFileSync, renameSync, rmSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test, vi } from 'vitest'
-import { checkDocuments } from '../../../src/cli/documents-doctor.ts'
+import { checkDocuments } from '../../../src/cli/doctor.ts'
 import { openFolder } from '../../../src/features/documents/folder.ts'
 import { parseDocument } from '../../../src/features/documents/parse.ts'
 import { openChat } from '../../support/channel.ts'

@@ -2,7 +2,7 @@
 
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { proseSpans } from '../../../src/features/documents/prose.ts'
+import { proseSpans } from '../../../src/features/documents/quote.ts'
 
 const PIECES = [...'*_`[]()<>&\\!#|~-+=.;', ' ', '  ', '\t', '\u00a0', 'é', 'drain', 'Restart', '1', 'amp', 'www.a.io']
 

@@ -3,7 +3,7 @@
 import { createHash } from 'node:crypto'
 import * as fc from 'fast-check'
 import { afterAll, expect, test } from 'vitest'
-import { checkDocuments } from '../../../src/cli/documents-doctor.ts'
+import { checkDocuments } from '../../../src/cli/doctor.ts'
 import { storedDocuments } from '../../../src/features/documents/queries.ts'
 import { MASK, maskSecrets } from '../../../src/lib/format/secrets.ts'
 import { openChat } from '../../support/channel.ts'

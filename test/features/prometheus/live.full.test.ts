@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { parse } from 'yaml'
-import { checkPrometheus } from '../../../src/cli/prometheus-doctor.ts'
+import { checkPrometheus } from '../../../src/cli/doctor.ts'
 import type { Bot } from '../../../src/core/bot.ts'
 import { sloCall } from '../../../src/core/call.ts'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'

@@ -22,9 +22,16 @@ import type { Change, Edit, Incident, Postmortem } from '../../../store/record.t
 import type { DocumentRow } from '../../../store/schema.ts'
 import { THREAD_RETENTION_MS } from '../../../store/threads.ts'
 import { DAY_MS } from '../../../values/time.ts'
-import { askToPublish, refuseGuest, tellTeams } from '../../documents/publish.ts'
 import { documentAudience, withDocuments } from '../../documents/readable.ts'
-import { changeReply, newDocument, saveDocuments, storedAnswer } from '../../documents/stored.ts'
+import {
+  askToPublish,
+  changeReply,
+  newDocument,
+  refuseGuest,
+  saveDocuments,
+  storedAnswer,
+  tellTeams,
+} from '../../documents/stored.ts'
 import { type Draft, saveChange } from '../../record/change.ts'
 import { editsOf, type Turn } from '../../record/confirmation.ts'
 import { figuresText, incidentName } from '../../record/describe.ts'
