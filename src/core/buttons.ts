@@ -6,12 +6,13 @@
 //   1*budget.left?target=99.9           open the call's values as a form
 //   1-<person>                          take back what this person shared
 //   1:~<hash>  1+~<hash>                a call that was too long for a token: it is kept in the store under its hash, while it is used
-//   1!slo.start-over&<digest>           any call, with a digest of what it would delete or replace
+//   1!slo.start-over&<digest>           any call, with a digest of the values that it was shown for
 //   1+budget.burn?target=99.7&^         any call whose values may be another channel's figures
 
-import { createHash, hash } from 'node:crypto'
+import { createHash } from 'node:crypto'
 import { Refusal } from '../lib/refusal.ts'
 import { asCall, type Call } from './call.ts'
+import { DIGEST_LENGTH } from './shown.ts'
 
 /** The smallest limit of any platform, in UTF-16 units. */
 export const LONGEST_TOKEN = 100
@@ -22,7 +23,6 @@ type Act = keyof typeof MARKS
 export type CallPress = {
   readonly act: Act
   readonly call: Call
-  readonly digest?: string | undefined
   readonly isBorrowed?: boolean | undefined
 }
 export type Press = CallPress | { readonly act: 'take-back'; readonly person: string }
@@ -35,16 +35,11 @@ export interface StoredPress {
   readonly digest?: string | undefined
 }
 
-const DIGEST_LENGTH = 6
 const DIGEST = new RegExp(`&([\\w-]{${DIGEST_LENGTH}})$`)
-
-/** A short hash of stored values. A button carries it, so that its press can tell whether they have changed since. */
-export const digestOf = (values: readonly unknown[]): string =>
-  hash('sha256', JSON.stringify(values), 'base64url').slice(0, DIGEST_LENGTH)
 
 const BORROWED = '&^'
 
-const suffix = ({ digest, isBorrowed }: CallPress): string =>
+const suffix = ({ call: { digest }, isBorrowed }: CallPress): string =>
   [isBorrowed && BORROWED, digest && `&${digest}`].filter(Boolean).join('')
 
 /** Whether a token's values may be another channel's figures. */
@@ -110,7 +105,7 @@ export function decodePress(token: string): Press | StoredPress {
   const act = (Object.keys(MARKS) as Act[]).find((name) => MARKS[name] === mark) ?? 'answer'
   const withDigest = digest && { digest }
   if (/^~[\w-]{22}$/.test(body)) return { act: 'kept', as: act, hash: body.slice(1), ...withDigest }
-  return { act, call: unpackCall(body), ...withDigest }
+  return { act, call: { ...unpackCall(body), ...withDigest } }
 }
 
 /** Reads a call such as "concept.show?term=cap&part=more". */

@@ -10,7 +10,13 @@ import type { KnownCalls } from './known-names.ts'
 /** A call's arguments by option name, as unparsed text. Several values of one option are separated by ";". */
 export type Raw = Readonly<Record<string, string>>
 
-export type Call = { readonly command: CommandName; readonly form: AnySubcommandName; readonly raw: Raw }
+export type Call = {
+  readonly command: CommandName
+  readonly form: AnySubcommandName
+  readonly raw: Raw
+  /** Stands for the stored values that its button or form was shown for. See shown.ts. */
+  readonly digest?: string | undefined
+}
 
 /** A call that's offered as a button, with its label. */
 export interface Choice {
@@ -76,7 +82,12 @@ export type ForeignCall = { readonly command: string; readonly form: string; rea
 export const asCall = (call: ForeignCall): Call => call as Call
 
 const callSchema: z.ZodType<Call> = z
-  .object({ command: z.string(), form: z.string(), raw: z.record(z.string(), z.string()) })
+  .object({
+    command: z.string(),
+    form: z.string(),
+    raw: z.record(z.string(), z.string()),
+    digest: z.string().optional(),
+  })
   .transform(asCall)
 
 /**

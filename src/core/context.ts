@@ -68,6 +68,8 @@ export interface Context extends Services {
   readonly files: readonly TextFile[]
   /** The message as it was typed. A guest's may name SLOs that they can't see. */
   readonly said?: string
+  /** The digest of the call that is being run, for `isAsShown`. */
+  readonly digest?: Call['digest']
   /** The call comes from a sentence or a button, and not from a typed command. */
   readonly isInWords?: boolean
   /** The words were typed after a slash command, so they're meant for Nines, and nobody else has seen them. */

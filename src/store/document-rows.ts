@@ -25,5 +25,5 @@ export type ListedDocument = Pick<DocumentRow, (typeof LISTED_COLUMNS)[number]> 
 
 export type DocumentLink = Pick<DocumentRow, 'review' | 'incidentPlace' | 'incident'>
 
-export const digestOf = ({ title, text }: Pick<DocumentRow, 'title' | 'text'>): string =>
+export const documentDigest = ({ title, text }: Pick<DocumentRow, 'title' | 'text'>): string =>
   createHash('sha256').update(`${title}\n${text}`).digest('base64url').slice(0, 16)

@@ -52,11 +52,11 @@ export function entryDigest({ text, happenedAt, done, owner, due, ticket, remove
 
 type Worded = Omit<EntryValues, 'done' | 'removed'> & { readonly isDone?: boolean; readonly isRemoved?: boolean }
 
-export const digestOf = (entry: Worded): string =>
+export const wordedDigest = (entry: Worded): string =>
   entryDigest({ ...entry, done: entry.isDone ? 1 : 0, removed: entry.isRemoved ? 1 : 0 })
 
 /** Whether an entry is as a reading has left it. */
-export const isAsRead = (entry: Worded & WithReading): boolean => readingOf(entry).digest === digestOf(entry)
+export const isAsRead = (entry: Worded & WithReading): boolean => readingOf(entry).digest === wordedDigest(entry)
 
 export const sourcesOf = (entry: WithReading): readonly EntrySource[] => readingOf(entry).from ?? []
 

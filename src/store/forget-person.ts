@@ -3,7 +3,7 @@
 import { sql } from 'kysely'
 import { mention, SOMEBODY } from '../lib/format/mentions.ts'
 import { deleteDocumentCopies } from './document-copies.ts'
-import { digestOf } from './document-rows.ts'
+import { documentDigest } from './document-rows.ts'
 import { personHash } from './people.ts'
 import { PLACE_TABLES } from './places.ts'
 import { RECORD_AUTHORS, removeFromRecord } from './record-person.ts'
@@ -143,7 +143,7 @@ async function removeFromDocuments(db: Db, workspace: string, person: string): P
     const without = { title: row.title.replaceAll(them, SOMEBODY), text: row.text.replaceAll(them, SOMEBODY) }
     await documents.update(
       { workspace, id: row.id },
-      { ...without, digest: digestOf(without), revision: row.revision + 1 },
+      { ...without, digest: documentDigest(without), revision: row.revision + 1 },
     )
   }
 }

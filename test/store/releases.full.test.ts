@@ -68,8 +68,8 @@ function withoutRunningTime(answer: Answer & { readonly costs?: unknown }): Answ
 /** These opened forms that the review's one form has replaced. */
 const OLD_FORM = /slo\.(?:add\?|lines-form\?|interview\?form)/
 
-/** The upgrade ends signs of trouble, and makes a suggestion bad news, whose card has other buttons. */
-const ENDED_BUTTON = /slo\.answer-(?:hold|suggestion)\?/
+/** The upgrade ends signs of trouble, and makes a suggestion bad news, whose card has other buttons. A Yes to publishing expires too. */
+const ENDED_BUTTON = /slo\.answer-(?:hold|suggestion)\?|slo\.publish\?.*&confirmed=/
 const WITH_SIGN_OF_TROUBLE = /^open-(?:hold|trouble): left alone/
 
 /** A thread's turns with the answers that the changelog of 4.0 gives them. */

@@ -56,7 +56,11 @@ async function makeInOrder(calls: readonly Call[], context: Context): Promise<Pr
   for (const call of calls) {
     const thread = Object.assign({}, context.thread, ...confirmations.map((each) => each.thread))
     try {
-      const reply = await findSubcommand(context.commands, call)?.call(call.raw, { ...context, thread })
+      const reply = await findSubcommand(context.commands, call)?.call(call.raw, {
+        ...context,
+        thread,
+        digest: call.digest,
+      })
       confirmations.push(reply as Reply)
     } catch (error) {
       if (!(error instanceof Refusal)) throw error

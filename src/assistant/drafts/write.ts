@@ -267,8 +267,8 @@ function offerPrivately(raw: Raw, context: Context): Reply {
 }
 
 /** A member's own text and the buttons that only show or mark the postmortem need no model. */
-function needsModel({ for: readers = POSTMORTEM, act, text: own, shown, period }: Raw): boolean {
-  if (own || shown) return false
+function needsModel({ for: readers = POSTMORTEM, act, text: own, filled, period }: Raw): boolean {
+  if (own || filled) return false
   return !act || (['afresh', 'update'].includes(act) && kindFor(readers) === 'postmortem' && !period)
 }
 

@@ -7,12 +7,12 @@ import { repeatOf } from '../../features/incidents/repeats.ts'
 import { SUSPECTS } from '../../features/record/entry-kinds.ts'
 import { startOf } from '../../features/record/size.ts'
 import {
-  digestOf,
   type EntryReading,
   type EntrySource,
   isAsRead,
   readingOf,
   sourcesOf,
+  wordedDigest,
   wordsIn,
 } from '../../store/entry-sources.ts'
 import type { Entry, Incident } from '../../store/record.ts'
@@ -39,7 +39,7 @@ function withReading(values: Values, sources: readonly MessageItem[], old: Entry
   const distinct = [...new Map(all.map((each) => [each.at, each])).values()]
   // The last one gives a decision its date, and the model names them in any order.
   const from = distinct.sort((a, b) => a.at - b.at).slice(-MOST_SOURCES)
-  return { ...values, reading: JSON.stringify({ ...old, digest: digestOf(values), from }) }
+  return { ...values, reading: JSON.stringify({ ...old, digest: wordedDigest(values), from }) }
 }
 
 /** An owner gets a reminder. So if an action rests on an app's or a pasted message, most of its words have to be a member's own. */
@@ -103,7 +103,7 @@ function closing({ action, sources }: ReadEntry, known: Entry): FoundEntry | und
 /** An action that nobody has looked at stays the reading's. */
 export function closedValues(known: Entry): Values {
   const values = { kind: known.kind, text: known.text, isDone: true }
-  const digest = isAsRead(known) ? digestOf({ ...known, ...values }) : undefined
+  const digest = isAsRead(known) ? wordedDigest({ ...known, ...values }) : undefined
   return { ...values, reading: JSON.stringify({ ...readingOf(known), digest, hasClosed: true }) }
 }
 
@@ -157,7 +157,7 @@ function changedEntry(found: ReadEntry, known: Entry, setting: Setting): FoundEn
     const added = addedEntry(withReading(values, sources, from), known)
     return [{ kind: 'line', known, values: { ...known, isRemoved: true } }, added]
   }
-  if (digestOf(revised) === old.digest) return []
+  if (wordedDigest(revised) === old.digest) return []
   const reading = revised.isDone === known.isDone ? old : { ...old, hasClosed: revised.isDone }
   return [{ kind: 'line', known, values: withReading(revised, sources, reading) }]
 }
@@ -177,7 +177,7 @@ function fieldFindings(
   )
   if (!known) return [addedEntry(values, target)]
   const reach = sources.some(setting.isFresh) ? reachOf(known, setting) : 'none'
-  if (reach === 'none' || digestOf(field) === readingOf(known).digest) return []
+  if (reach === 'none' || wordedDigest(field) === readingOf(known).digest) return []
   return [reach === 'reword' ? { kind: 'line', known, values } : addedEntry(values, target)]
 }
 

@@ -160,6 +160,7 @@ async function watchWithSlo({ name, target, window }: Raw, order: Order, scope: 
 export const watch = subcommand({
   about: "Have a language model keep the record from a channel's messages",
   changes: true,
+  checksShown: true,
   isForMembers: () => true,
   options: {
     turn: optional(oneOf('switch', ['on', 'off']), 'On by default'),
@@ -174,7 +175,6 @@ export const watch = subcommand({
     target: set.options.target,
     window: set.options.window,
     opens: optional(yesOrNo, "Whether the channel's SLOs may be opened"),
-    terms: optional(words('text', 'a digest'), 'A digest of what the offer to backfill named'),
     past: optional(yesOrNo, 'Whether only the backfill stops'),
   },
   example: EXAMPLE,
@@ -189,13 +189,13 @@ export const watch = subcommand({
     turn === 'off'
       ? { question: `Should I stop watching ${channel}?` }
       : goAhead(`That sends what people write in ${channel} to a language model, without anybody asking.`),
-  run({ turn, channel, since, opens, terms, past }, context, raw): Promise<Reply> {
+  run({ turn, channel, since, opens, past }, context, raw): Promise<Reply> {
     if (past) return stopPast(context)
     if (turn === 'off')
       return runOrder(context, async (scope) => turnOff(await findStopped(channel, scope), scope), { isEnding: true })
     // The offer's button has the id of the channel or the pattern that was named.
-    if (since && (terms || (!turn && !channel)))
-      return runOrder(context, (scope) => orderPast({ since, named: channel, terms }, scope))
+    if (since && (context.digest || (!turn && !channel)))
+      return runOrder(context, (scope) => orderPast({ since, named: channel }, scope))
     const order = { channel, since, opens: opens === 'yes' }
     return runOrder(context, (scope) => ('name' in raw ? watchWithSlo(raw, order, scope) : turnOn(order, scope)))
   },

@@ -96,6 +96,8 @@ interface Writing<C> {
   readonly wording?: Wording
   /** What the call would delete or replace. A button asks again if that has changed since it was shown. */
   overwrites?(raw: Raw, context: C): Promise<Overwrite | undefined>
+  /** It makes its own calls with `shownFor`, and checks them with `isAsShown`. */
+  readonly checksShown?: true
   /** It asks for a Yes itself before it keeps a forward's words, and that Yes runs what it has worked out. */
   readonly asksIfForwarded?: true
 }

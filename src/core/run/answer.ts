@@ -120,7 +120,7 @@ async function checkedCall(request: CallRequest, turn: Turn): Promise<Call> {
   if (!subcommand)
     throw new Refusal('unknown-command', "I can't do that yet, so I've changed nothing.", '/nines commands')
 
-  if (request.isPress) await askIfStale(request, context)
+  if (request.isPress) await askIfStale(request.call, context)
   const pinned = await pinCall(request.call, context)
   // A button or a form is in front of the members already.
   if (!request.isPress && !('fill' in input)) await askMembers(request.call, context)

@@ -38,7 +38,7 @@ export async function dispatch(
   if (subcommand.timeless) return subcommand.call(call.raw, context)
   await context.messageReader?.readBefore(call, context)
   return subcommand.asksModel && context.model
-    ? subcommand.call(call.raw, context)
+    ? subcommand.call(call.raw, { ...context, digest: call.digest })
     : runWithTimeout(subcommand, call, context, tell, patienceMs)
 }
 
@@ -121,7 +121,7 @@ function startCall(subcommand: Runnable, call: Call, context: Context): RunningC
     })
   const attempt = new Attempt(subcommand.changes === true)
   const reply = attempt
-    .run(() => subcommand.call(call.raw, { ...context, prometheus: watched }))
+    .run(() => subcommand.call(call.raw, { ...context, prometheus: watched, digest: call.digest }))
     .finally(() => {
       hasEnded = true
     })
@@ -182,7 +182,7 @@ type Settle = (ending: { isStoredUnsaid: boolean }) => void
 
 /** Notes that a change is on its way. Throws a Refusal if it's a retry of one that is still on its way, or that was stored unsaid. */
 function trackChange(call: Call, asker: Asker): Settle {
-  const key = JSON.stringify([asker.workspace, asker.place, asker.person, call])
+  const key = JSON.stringify([asker.workspace, asker.place, asker.person, call.command, call.form, call.raw])
   const earlier = unanswered.get(key)
   if (earlier === 'stored') {
     unanswered.delete(key)

@@ -43,9 +43,7 @@ export async function readRequest(input: Pressed, { context, lookups }: Turn): P
   const decoded = parsePress(input)
   if (decoded.act === 'take-back') return decoded
   const press =
-    decoded.act === 'kept'
-      ? { act: decoded.as, call: await findStoredCall(lookups, asker, decoded), digest: decoded.digest }
-      : decoded
+    decoded.act === 'kept' ? { act: decoded.as, call: await findStoredCall(lookups, asker, decoded) } : decoded
   const { call } = press
   if ('call' in input) {
     refusePlumbing(call, commands)

@@ -1,28 +1,30 @@
 // Finds out whether a press is out of date, since a button may be pressed days after it was shown.
 //
-// A button whose call no longer exists has expired. One that would delete or replace something carries a digest of that, like an
-// ETag, and asks again if the digest no longer matches: "That has changed since I showed this button. Should I remove #3?"
+// A button whose call no longer exists has expired. One that would delete or replace something carries a digest of that
+// (../shown.ts), and asks again if the digest no longer matches: "That has changed since I showed this button. Should I remove #3?"
 
 import { Refusal } from '../../lib/refusal.ts'
 import { askToConfirm } from '../ask-first.ts'
-import { type CallPress, digestOf, expiredButton } from '../buttons.ts'
+import { type CallPress, expiredButton } from '../buttons.ts'
 import { type Call, callsIn, partsOf } from '../call.ts'
 import { type Commands, findOption, findSubcommand, type Overwrite } from '../command.ts'
 import type { Context } from '../context.ts'
 import { unlessBug } from '../refusals.ts'
 import { buttonsIn, compact, mapButtons, type Reply } from '../reply.ts'
+import { isAsShown, shownFor } from '../shown.ts'
 import { shownOptions } from './forms.ts'
 import type { ButtonMaker } from './stored-calls.ts'
 
 /** Throws a Refusal unless today's commands could have made this press. */
-export function checkNotExpired({ act, call, digest }: CallPress, commands: Commands): void {
+export function checkNotExpired({ act, call }: CallPress, commands: Commands): void {
   if (!findSubcommand(commands, call)) throw expiredButton()
   if (act === 'edit' && shownOptions(call, commands).length === 0) throw expiredButton()
   // One button may make several calls, or undo several.
   const calls = call.raw.calls === undefined ? [call] : callsIn(call.raw.calls)
   if (!calls.every((part) => isDeclared(part, commands))) throw expiredButton()
   // A digest that nothing checks may stand for outdated data.
-  if (digest !== undefined && !calls.some((part) => mayOverwrite(part, commands))) throw expiredButton()
+  const isChecked = findSubcommand(commands, call)?.checksShown || calls.some((part) => mayOverwrite(part, commands))
+  if (call.digest !== undefined && !isChecked) throw expiredButton()
 }
 
 function isDeclared(call: Call, commands: Commands): boolean {
@@ -35,16 +37,16 @@ function mayOverwrite(call: Call, commands: Commands): boolean {
 }
 
 /** Throws a Refusal that asks again, unless the button was shown for just what it would overwrite now. */
-export async function askIfStale({ call, digest }: CallPress, context: Context): Promise<void> {
+export async function askIfStale(call: Call, context: Context): Promise<void> {
   const overwrite = await overwriteBy(partsOf(call), context)
-  if (!overwrite || digestOf(overwrite.values) === digest) return
+  if (!overwrite || isAsShown(overwrite.values, call)) return
   // A button has no digest if an earlier release made it, or if it had nothing to overwrite then.
-  const changed = digest === undefined ? 'may have changed' : 'has changed'
+  const changed = call.digest === undefined ? 'may have changed' : 'has changed'
   throw askToConfirm(`That ${changed} since I showed this button. ${overwrite.question}`, call)
 }
 
 /**
- * Adds the digests to a reply's buttons. If the store fails, a button gets none, and so asks again.
+ * Adds the digests to a reply's buttons. If the store fails, a button gets no new one, and so asks again.
  * @param context has the thread as the reply leaves it
  */
 export async function addDigests(reply: Reply, context: Context, maker: ButtonMaker): Promise<Reply> {
@@ -55,7 +57,7 @@ export async function addDigests(reply: Reply, context: Context, maker: ButtonMa
     const calls = partsOf(press.call).filter((call) => mayOverwrite(call, context.commands))
     if (calls.length === 0) continue
     const overwrite = await overwriteBy(calls, context).catch(unlessBug)
-    if (overwrite) newTokens.set(token, maker.token({ ...press, digest: digestOf(overwrite.values) }))
+    if (overwrite) newTokens.set(token, maker.token({ ...press, call: shownFor(overwrite.values, press.call) }))
   }
   if (newTokens.size === 0) return reply
 

@@ -105,13 +105,13 @@ function withoutTokens(block: Block, lost: ReadonlyMap<string, unknown>): Block[
 export async function findStoredCall(
   lookups: Lookups,
   { workspace, now }: Where,
-  { hash }: StoredPress,
+  { hash, digest }: StoredPress,
 ): Promise<Call> {
   const text = await lookups.read(({ calls }) => calls.find(workspace, hash, now.epochMilliseconds))
   if (text === undefined && lookups.failure)
     throw new Refusal('not-now', "I can't look up this button right now. Press it again in a minute, or ask again.")
   const press = text === undefined ? undefined : decodePress(text)
-  if (press?.act === 'call') return press.call
+  if (press?.act === 'call') return { ...press.call, ...(digest && { digest }) }
   throw expiredButton()
 }
 

@@ -6,7 +6,7 @@ import { deleteDocumentCopies } from '../../store/document-copies.ts'
 import { markDocumentCards } from '../../store/document-reviews.ts'
 import {
   type DocumentLink,
-  digestOf,
+  documentDigest,
   LISTED_COLUMNS,
   type ListedDocument,
   REVIEWS_FOLDER,
@@ -64,7 +64,7 @@ export function storedDocuments(db: Db, engine: Engine) {
         const { add, revise } = table(step, 'documents', 'id')
         for (const row of rows) {
           const write = row.revision > 1 ? revise : add
-          if (!(await write({ ...row, workspace, digest: digestOf(row) }))) throw new Conflict()
+          if (!(await write({ ...row, workspace, digest: documentDigest(row) }))) throw new Conflict()
         }
         isFull = await isOverLimits(step, workspace)
         if (isFull) throw new Conflict()

@@ -6,17 +6,17 @@ import { isFromHere } from '../../core/access/rules.ts'
 import { isGuest, viewerOf } from '../../core/access/viewer.ts'
 import { askToConfirm } from '../../core/ask-first.ts'
 import type { Asker } from '../../core/asker.ts'
-import { digestOf as digestOfValues } from '../../core/buttons.ts'
 import { type Call, homeCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import { needed, optional } from '../../core/option.ts'
 import { checkOwner } from '../../core/people.ts'
 import { type Button, buttons, type Maybe, type Reply, text } from '../../core/reply.ts'
+import { isAsShown, shownFor } from '../../core/shown.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { countText, plural } from '../../lib/format/numbers.ts'
 import { quoted, Refusal } from '../../lib/refusal.ts'
 import { privateTo } from '../../store/audience.ts'
-import { digestOf, type ListedDocument, REVIEWS_FOLDER } from '../../store/document-rows.ts'
+import { documentDigest, type ListedDocument, REVIEWS_FOLDER } from '../../store/document-rows.ts'
 import type { Change } from '../../store/record.ts'
 import type { DocumentRow } from '../../store/schema.ts'
 import { yesOrNo } from '../../values/choice.ts'
@@ -45,7 +45,7 @@ export function newDocument(content: Content, identity: string, asker: Asker): D
     .slice(0, 12)
   const unset = { link: null, review: null, incidentPlace: null, incident: null, replaced: null }
   const stored = { setBy: asker.person, at: asker.now.epochMilliseconds, revision: 1 }
-  return { ...home, ...content, ...unset, ...stored, id, digest: digestOf(content), isPublished: 0 }
+  return { ...home, ...content, ...unset, ...stored, id, digest: documentDigest(content), isPublished: 0 }
 }
 
 export const changedSince = (): Refusal =>
@@ -172,8 +172,9 @@ export const removeDocument = subcommand({
   about: 'Remove a stored document',
   hidden: 'plumbing',
   changes: true,
-  options: { id: needed(KEYS, 'The document'), digest: optional(KEYS, 'The version that was confirmed') },
-  async run({ id, digest }, context): Promise<Reply> {
+  checksShown: true,
+  options: { id: needed(KEYS, 'The document') },
+  async run({ id }, context): Promise<Reply> {
     const { asker } = context
     const row = await findReadableRow(id, context)
     if (!row) throw changedSince()
@@ -181,12 +182,12 @@ export const removeDocument = subcommand({
     if (!isFromHere(viewerOf(asker), row))
       await checkOwner(asker, row.setBy, 'stored that in another channel', '/nines documents')
     const title = titlesText([row])
-    const version = digestOfValues([row.digest, row.isPublished])
-    if (digest !== version) {
-      const changed = digest ? 'It has changed since I last asked. ' : ''
+    const version = [row.digest, row.isPublished]
+    if (!isAsShown(version, context)) {
+      const changed = context.digest ? 'It has changed since I last asked. ' : ''
       const isWorkspaces = await loadIsWorkspaces(context)
       const question = `${changed}Should I remove ${title}${isWorkspaces(row) ? ' for the whole workspace' : ''}? You can't undo that.`
-      throw askToConfirm(question, homeCall('remove-document', { id, digest: version }))
+      throw askToConfirm(question, shownFor(version, homeCall('remove-document', { id })))
     }
     await withDocuments(context, (documents) => documents.remove(row.workspace, id))
     const stays = (row.review ?? row.incident) ? ' Its review stays, with the entries that it has.' : ''

@@ -88,7 +88,7 @@ export const nines = command({
               : "Outside a thread I can't tell which change you mean. Press Undo under it.",
             '/nines help',
           )
-        return undoing.call(undo.raw, context)
+        return undoing.call(undo.raw, { ...context, digest: undo.digest })
       },
     }),
     report,

@@ -19,7 +19,7 @@ import { loadUnreadHolds, passedKey } from '../record/holds.ts'
 import { mayAnswerHold } from '../record/permissions.ts'
 import { afterAllClear, checkTimes, impactOf, inSequence } from '../record/phases.ts'
 import { badNewsFor, findIncidents, openReader, type SeenReview, sloOf, threadReview } from '../record/reader.ts'
-import { idIn, isOutdated } from '../record/refs.ts'
+import { hasShownFigures, idIn } from '../record/refs.ts'
 import { added, changed, deleted, naming, newId, newIncident, originOf } from '../record/rows.ts'
 import { hasTimes, isOpen, lacksImpact } from '../record/size.ts'
 import { failingNow } from '../slos/asked-trouble.ts'
@@ -223,12 +223,13 @@ export const settle = subcommand({
   about: 'Say that an unconfirmed outage is over',
   hidden: 'plumbing',
   changes: true,
-  options: { incident: needed(incidentNumber, 'Which outage, with the figures that the button knew of') },
-  async run({ incident: shown }, context): Promise<Reply> {
+  checksShown: true,
+  options: { incident: needed(incidentNumber, 'Which outage') },
+  async run({ incident: ref }, context): Promise<Reply> {
     const turn = await openReader(context)
-    const [incident] = await findIncidents(turn, { id: idIn(shown), isLogged: false })
+    const [incident] = await findIncidents(turn, { id: idIn(ref), isLogged: false })
     const last = incident?.phases.at(-1)
-    if (!incident || isOutdated(shown, incident) || last?.kind !== 'timed' || !isOpen(last)) {
+    if (!incident || !hasShownFigures(incident, context) || last?.kind !== 'timed' || !isOpen(last)) {
       throw new Refusal('changed-since', 'That outage has changed since. Ask again.', '/slo deploy')
     }
     // It stays a reading's, since the press says nothing of its other figures.

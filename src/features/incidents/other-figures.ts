@@ -16,7 +16,7 @@ import { differenceText, figuresText, incidentName } from '../record/describe.ts
 import { mayDropNews } from '../record/permissions.ts'
 import { figuresOnly, inSequence } from '../record/phases.ts'
 import { badNewsFor, findIncidents, openReader, type ReadContext, type Reader, seesNews } from '../record/reader.ts'
-import { dismissCall, idIn, isOutdated, updateCall } from '../record/refs.ts'
+import { dismissCall, hasShownFigures, idIn, updateCall } from '../record/refs.ts'
 import { deleted } from '../record/rows.ts'
 import { ALL_FIGURES } from '../record/saving/guard.ts'
 import { isComplete, isRunning, type Sized } from '../record/size.ts'
@@ -110,8 +110,9 @@ export const takeFigures = subcommand({
   about: 'Give an incident the figures that somebody has mentioned',
   hidden: 'plumbing',
   changes: true,
+  checksShown: true,
   options: {
-    incident: needed(incidentNumber, 'Which incident, with the figures that it had'),
+    incident: needed(incidentNumber, 'Which incident'),
     figures: needed(words('figures', "an outage's figures"), 'Its new figures'),
   },
   async run(args, context): Promise<Reply> {
@@ -119,7 +120,7 @@ export const takeFigures = subcommand({
     const [incident] = await findIncidents(turn, { id: idIn(args.incident) })
     if (!incident) throw new Refusal('changed-since', "That incident is gone, so I've changed nothing.")
     const edits = await updateEdits(incident, parseFigures(args.figures, incident), turn)
-    if (!isOutdated(args.incident, incident)) return saveAndConfirm(edits, turn)
+    if (hasShownFigures(incident, context)) return saveAndConfirm(edits, turn)
     const summary = revisionSummary(edits, turn)
     throw await askFirst({ edits, summary }, turn, `That has changed since I asked. Should I ${summary}?`)
   },

@@ -8,7 +8,7 @@ import { hasMention, mention } from '../../lib/format/mentions.ts'
 import { ownerField, ownersOf } from '../../lib/format/owners.ts'
 import { cachePerObject } from '../../lib/runtime/recent.ts'
 import { ifAnswered } from '../../lib/runtime/timeout.ts'
-import { digestOf, isAsRead, readingOf } from '../../store/entry-sources.ts'
+import { isAsRead, readingOf, wordedDigest } from '../../store/entry-sources.ts'
 import { placeStates } from '../../store/place-states.ts'
 import type { Edit, Entry } from '../../store/record.ts'
 import type { Reader } from './reader.ts'
@@ -72,7 +72,7 @@ export async function withOwnersResolved(entry: Entry, reader: Reader, patienceM
   if (owner === entry.owner) return entry
   const resolved = { ...entry, owner }
   if (!isAsRead(entry)) return resolved
-  return { ...resolved, reading: JSON.stringify({ ...readingOf(entry), digest: digestOf(resolved) }) }
+  return { ...resolved, reading: JSON.stringify({ ...readingOf(entry), digest: wordedDigest(resolved) }) }
 }
 
 /** The same edits, with people in place of the names that they give. */

@@ -1,7 +1,7 @@
 // The calls behind the record's buttons, and how one points to an incident and to the figures that it had when the button was made.
 
-import { digestOf } from '../../core/buttons.ts'
-import { type Call, type Choice, sloCall } from '../../core/call.ts'
+import { type Call, type Choice, sloCall, withArguments } from '../../core/call.ts'
+import { digestOf, isAsShown, shownFor } from '../../core/shown.ts'
 import type { BadNews, Change, Figures, Incident, Phase } from '../../store/record.ts'
 
 export const BY_ID = 'id:'
@@ -16,8 +16,18 @@ function withoutRepeats(phase: Phase): Phase {
 export const figuresDigest = ({ phases, failed }: Figures): string =>
   digestOf([phases.map(withoutRepeats), ...(failed === null ? [] : [failed])])
 
-/** The value of `incident` for a button that may make it cheaper. It remembers the figures, since it may be pressed days later. */
+/**
+ * The value of `incident` for a button that may make it cheaper. It says which figures whoever presses it has seen. Other figures don't
+ * stop that press, but saving/guard.ts then asks before it lowers them.
+ */
 export const shownRefOf = (incident: Incident): string => `${BY_ID}${incident.id}:${figuresDigest(incident)}`
+
+/** A call for just this incident, whose subcommand checks with `hasShownFigures` that it's still as it was shown. */
+export const forFigures = (incident: Incident, call: Call): Call =>
+  shownFor([figuresDigest(incident)], withArguments(call, { incident: `${BY_ID}${incident.id}` }))
+
+export const hasShownFigures = (incident: Incident, context: Pick<Call, 'digest'>): boolean =>
+  isAsShown([figuresDigest(incident)], context)
 
 export const idIn = (ref: string): string => ref.split(':')[1] ?? ''
 
@@ -29,7 +39,7 @@ export const isOutdated = (ref: string | undefined, incident: Incident): boolean
 export function updateCall(incident: Incident, { phases, failed, counts }: Figures): Call {
   // A late press mustn't bring back a plan or an exclusion that its question didn't mention.
   const figures = { phases, failed, ...(counts !== incident.counts && { counts }) }
-  return sloCall('take-figures', { incident: shownRefOf(incident), figures: JSON.stringify(figures) })
+  return forFigures(incident, sloCall('take-figures', { figures: JSON.stringify(figures) }))
 }
 
 export const dismissCall = ({ id }: BadNews): Call => sloCall('drop-news', { news: id })

@@ -196,7 +196,7 @@ function troubleCountText(troubled: number, all: number): string {
 const shareLeft = ({ budget }: Shown): number => shareOfBudget(budget, leftAfter(budget, budget.spent.seen)) ?? 0
 
 /** Picks the SLOs to list in a channel that has none of its own, and may see a whole company's. Undefined if all are listed. */
-async function digestOf(worstFirst: readonly Shown[], asked: Asked, turn: Turn): Promise<Digest | undefined> {
+async function buildDigest(worstFirst: readonly Shown[], asked: Asked, turn: Turn): Promise<Digest | undefined> {
   if (asked.teams || worstFirst.length <= FEW_SLOS || ownSlos(turn).length > 0) return undefined
   const budgets = worstFirst.map(({ budget }) => budget)
   if (!asked.figure) {
@@ -214,7 +214,7 @@ async function digestOf(worstFirst: readonly Shown[], asked: Asked, turn: Turn):
 
 async function overviewReply(all: readonly Shown[], asked: Asked, turn: Turn): Promise<Reply> {
   const worstFirst = all.toSorted((a, b) => shareLeft(a) - shareLeft(b))
-  const digest = await digestOf(worstFirst, asked, turn)
+  const digest = await buildDigest(worstFirst, asked, turn)
   const listed = worstFirst.filter(({ budget }) => digest?.remarks.has(budget) ?? true)
   const rows = listed.map((each) => {
     const remarks = sentences(rightNowText(each.budget, turn.clock), each.decided, digest?.remarks.get(each.budget))

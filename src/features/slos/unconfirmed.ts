@@ -11,7 +11,7 @@ import { clockText, timeText } from '../../values/time-text.ts'
 import { differenceText, durationText, figuresText, questionOn } from '../record/describe.ts'
 import { mayDropNews, mayWriteIncident } from '../record/permissions.ts'
 import { type ReadContext, type Reader, seesIncident, sloOf } from '../record/reader.ts'
-import { BY_ID, dismissCall, shownRefOf, updateCall } from '../record/refs.ts'
+import { BY_ID, dismissCall, forFigures, shownRefOf, updateCall } from '../record/refs.ts'
 import { hasTimes, isRunning, lacksImpact, lacksLength, startOf } from '../record/size.ts'
 import { type Budget, leftAfter, spentByOutages, spentWithUnconfirmed } from './budget.ts'
 import { mayLog } from './choose.ts'
@@ -48,7 +48,7 @@ export const dismissButton = (incident: Incident, { button }: Pick<Context, 'but
 /** For an unconfirmed outage that nobody has given an all-clear for. */
 export function backButton(incident: Incident, { context, now }: ButtonReader): Button | undefined {
   if (!awaitsLogging(incident) || !isRunning(incident, now)) return undefined
-  return context.button("It's back", sloCall('settle', { incident: shownRefOf(incident) }))
+  return context.button("It's back", forFigures(incident, sloCall('settle')))
 }
 
 const LONGEST_LABEL = 75

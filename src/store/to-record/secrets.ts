@@ -1,7 +1,7 @@
 // Masks the secrets that earlier releases stored in documents, once, so that nothing has to mask them on reading.
 
 import { maskSecrets } from '../../lib/format/secrets.ts'
-import { digestOf } from '../document-rows.ts'
+import { documentDigest } from '../document-rows.ts'
 import type { Db } from '../schema.ts'
 import { table } from '../table.ts'
 
@@ -19,7 +19,7 @@ export async function maskStoredSecrets(db: Db): Promise<void> {
     const masked = { title: maskSecrets(row.title), text: maskSecrets(row.text) }
     const replaced = row.replaced && maskReplaced(row.replaced)
     if (masked.title !== row.title || masked.text !== row.text || replaced !== row.replaced)
-      await documents.update(key, { ...masked, replaced, digest: digestOf(masked) })
+      await documents.update(key, { ...masked, replaced, digest: documentDigest(masked) })
   }
   // A model may have repeated a secret in the words that these buttons show again.
   await db.deleteFrom('calls').where('text', 'like', '%cites%').execute()

@@ -1,12 +1,12 @@
 // /slo watch since=: says what reading the past means, and begins it once a member has pressed the button.
 
-import { hash } from 'node:crypto'
 import { seesChannel } from '../../../core/access/checks.ts'
 import { OPEN, reachBeyond } from '../../../core/access/rules.ts'
 import { sloCall } from '../../../core/call.ts'
 import type { Context } from '../../../core/context.ts'
 import { plainReply } from '../../../core/replies/plain-text.ts'
 import { type Block, buttons, compact, type Reply, text } from '../../../core/reply.ts'
+import { isAsShown, shownFor } from '../../../core/shown.ts'
 import { openReader } from '../../../features/record/reader.ts'
 import { plural } from '../../../lib/format/numbers.ts'
 import { Refusal } from '../../../lib/refusal.ts'
@@ -28,8 +28,6 @@ interface PastRequest {
   readonly since: string
   /** The id of a channel, or a pattern, if it's to be only that one. */
   readonly named?: string | undefined
-  /** Those of the offer whose button was pressed. */
-  readonly terms?: string | undefined
 }
 
 const usualSince = ({ watcher }: Scope): string => `${Math.min(USUAL_DAYS, watcher.pastDays)}d`
@@ -37,9 +35,9 @@ const daysSince = (from: Ms, { now }: Scope): number => Math.max(1, Math.floor((
 const readable = (channels: readonly PastChannel[]): PastChannel[] => channels.filter(({ obstacle }) => !obstacle)
 
 /** A press only agrees to the channels and the model that its offer has named. */
-function termsOf(channels: readonly PastChannel[], { context }: Scope): string {
+function termsOf(channels: readonly PastChannel[], { context }: Scope): unknown[] {
   const sources = readable(channels).map(({ place }) => place)
-  return hash('sha256', JSON.stringify([sources.sort(), context.model?.name])).slice(0, 8)
+  return [sources.sort(), context.model?.name]
 }
 
 /** When the reading would begin. Throws a Refusal if the operator doesn't allow that. */
@@ -76,7 +74,7 @@ async function offerBlocks(
     obstaclesText(channels, scope),
   ])
   if (channels.some(({ place }) => place !== scope.place)) reachBeyond(context.asker)
-  const call = sloCall('watch', { since, channel: named, terms: termsOf(channels, scope) })
+  const call = shownFor(termsOf(channels, scope), sloCall('watch', { since, channel: named }))
   const label = `Read the last ${plural(daysSince(from, scope), 'day')}`
   return [text(lead, sentences.join(' ')), ...buttons([context.button(label, call)])]
 }
@@ -130,7 +128,7 @@ async function planReadings(channels: readonly PastChannel[], from: Ms, scope: S
 const isCovered = ({ next, last }: Planned): boolean =>
   last !== undefined && (isRunning(last) || (last.state === 'done' && last.askedFrom <= next.askedFrom))
 
-/** Without the terms of an offer, or if they've changed, it only makes the offer. */
+/** Unless an offer's button was pressed and its terms still hold, it only makes the offer. */
 export async function orderPast(request: PastRequest, scope: Scope<Context>): Promise<Reply> {
   const from = await readSince(request.since, scope)
   if (!isInChannel(scope))
@@ -147,7 +145,8 @@ export async function orderPast(request: PastRequest, scope: Scope<Context>): Pr
     const why = obstaclesText(readings, scope) ?? "I only backfill from watched channels, and I don't watch any yet."
     throw new Refusal('not-here', why, '/slo watch #incidents')
   }
-  if (request.terms !== termsOf(readings, scope)) return { blocks: await offerBlocks(request, readings, scope), answer }
+  if (!isAsShown(termsOf(readings, scope), scope.context))
+    return { blocks: await offerBlocks(request, readings, scope), answer }
   const hasBegun = await scope.pastReadings.begin(readings)
   return say(hasBegun ? "OK. I'll show my progress in this channel, and then what I've found." : RUNNING)
 }

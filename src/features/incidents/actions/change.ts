@@ -5,6 +5,7 @@ import { type Call, sloCall, withArguments } from '../../../core/call.ts'
 import type { Context } from '../../../core/context.ts'
 import { needed, optional } from '../../../core/option.ts'
 import { compact, type Reply } from '../../../core/reply.ts'
+import { isAsShown } from '../../../core/shown.ts'
 import { subcommand } from '../../../core/subcommand.ts'
 import { ownerField } from '../../../lib/format/owners.ts'
 import { maskSecrets } from '../../../lib/format/secrets.ts'
@@ -21,7 +22,7 @@ import { actionCall, entriesRef, namesNoIncident } from '../entries/describe.ts'
 import { newDestination } from '../entries/destination.ts'
 import type { EntryValues } from '../entries/drafts.ts'
 import { findEntriesNamed, NO_ENTRY } from '../entries/find.ts'
-import { actionForm, changeEntries, formDigest } from '../entries/line.ts'
+import { actionForm, actionFormValues, changeEntries } from '../entries/line.ts'
 import { replaced, STATES } from '../entries/revise.ts'
 import { checkRoom, saveEntries } from '../entries/save.ts'
 import { ACTION_OPTIONS } from '../fields.ts'
@@ -69,14 +70,9 @@ function bothOwners({ owner, second }: Record<string, string | undefined>, conte
 }
 
 /** Saves an action's form, unless the action has changed since it was opened. An empty field clears its value. */
-function saveForm(
-  actions: readonly [Entry, ...Entry[]],
-  values: EntryValues,
-  shown: string,
-  turn: Turn,
-): Promise<Reply> {
+function saveForm(actions: readonly [Entry, ...Entry[]], values: EntryValues, turn: Turn): Promise<Reply> {
   const message = "Somebody has changed that action since you opened it, so I haven't. Open it again."
-  if (shown !== formDigest(actions[0])) throw new Refusal('changed-since', message)
+  if (!isAsShown(actionFormValues(actions[0]), turn.context)) throw new Refusal('changed-since', message)
   const { owner = '', due = 'none', ticket = '' } = values
   return changeEntries(actions, { owner, due, ticket }, turn)
 }
@@ -87,6 +83,7 @@ export const changeAction = subcommand({
   about: "Finish, assign, postpone or move any of the channel's actions",
   hidden: 'plumbing',
   changes: true,
+  checksShown: true,
   options: {
     line: needed(freeText, 'Its words, its owner or its name', 'Which action do you mean?'),
     to: optional(oneOf('state', STATES), 'Its new state'),
@@ -97,10 +94,10 @@ export const changeAction = subcommand({
     name: WHICH.name,
     unsure: optional(freeText, 'The words may be about something else, so it asks first'),
     or: optional(prose, 'The new action that the same words may be'),
-    shown: optional(freeText, 'A digest of the values that its form showed'),
+    filled: optional(freeText, 'The values come from its form'),
   },
   async run(args, context, raw): Promise<Reply> {
-    const { line, to, due, ticket, later, incident, name, unsure, or, shown } = args
+    const { line, to, due, ticket, later, incident, name, unsure, or, filled } = args
     const owner = bothOwners(args, context)
     const turn = await openReader(context)
     const call = withArguments(sloCall('change-action', raw), { or: undefined, unsure: undefined })
@@ -118,7 +115,7 @@ export const changeAction = subcommand({
       throw askToConfirm(question, withArguments(call, { line: entriesRef(actions) }), others)
     }
     if (incident) return moveActions(actions, { incident, name }, call, turn)
-    if (shown) return saveForm(actions, { owner, due, ticket }, shown, turn)
+    if (filled) return saveForm(actions, { owner, due, ticket }, turn)
     if (later && EARLIER.has(words(line).at(-1) ?? '')) throw askForDay(action)
     if (later && actions.length > 1)
       throw new Refusal('which', 'I can only postpone one action at a time.', '/slo actions')

@@ -71,16 +71,16 @@ function parseImpact(given = ''): number | null {
   return Number(number) > (sign ? 0 : 1) && impact <= FULL_IMPACT ? impact : null
 }
 
-const digestOf = (...parts: readonly unknown[]): string => hash('sha256', parts.join(' '), 'base64url').slice(0, 22)
+const hashedId = (...parts: readonly unknown[]): string => hash('sha256', parts.join(' '), 'base64url').slice(0, 22)
 
 /** In whole seconds, as people give times. One in the future comes from a wrong clock or zone, so the time of arrival stands in for it. */
 const storedTime = (time: Ms, now: Ms): Ms => Math.floor(Math.min(time, now) / 1000) * 1000
 
 function rowOf(signal: Signal, { workspace, place, id: slo }: SloRow, now: Ms): AlertRow {
-  const key = digestOf(signal.key)
+  const key = hashedId(signal.key)
   const startsAt = storedTime(signal.startsAt, now)
   const endsAt = signal.endsAt === null ? null : storedTime(signal.endsAt, now)
-  const id = digestOf(slo, key, startsAt)
+  const id = hashedId(slo, key, startsAt)
   return {
     workspace,
     place,

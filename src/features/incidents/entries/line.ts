@@ -1,10 +1,10 @@
 // /slo line: rewords, moves, splits or drops an entry, or sets an action's owner, day, ticket or state, also by its form.
 
 import { mayRead } from '../../../core/access/rules.ts'
-import { digestOf } from '../../../core/buttons.ts'
 import { type Call, sloCall, withArguments } from '../../../core/call.ts'
 import { needed, optional } from '../../../core/option.ts'
 import { type Field, type Reply, text, withParts } from '../../../core/reply.ts'
+import { shownFor } from '../../../core/shown.ts'
 import { subcommand } from '../../../core/subcommand.ts'
 import { ownerField, ownersOf } from '../../../lib/format/owners.ts'
 import { maskSecrets } from '../../../lib/format/secrets.ts'
@@ -26,8 +26,8 @@ import { checkRoom, saveEntries } from './save.ts'
 import { askAboutSecondCause } from './second-cause.ts'
 import { readEntryChange, unlessOfOtherEntry } from './typed.ts'
 
-/** Stands for the values that a form showed, so that sending it never overwrites a later change. */
-export const formDigest = ({ owner, due, ticket }: Entry): string => digestOf([owner, due, ticket])
+/** The values that an action's form shows. Sending it mustn't overwrite a later change of them. */
+export const actionFormValues = ({ owner, due, ticket }: Entry): unknown[] => [owner, due, ticket]
 
 export function actionForm(action: Entry, { context }: Turn): Reply {
   const [first = '', second = ''] = ownersOf(action)
@@ -41,7 +41,7 @@ export function actionForm(action: Entry, { context }: Turn): Reply {
     `Action ${action.number}`,
     action.text,
     fields,
-    actionCall(action, { shown: formDigest(action) }),
+    shownFor(actionFormValues(action), actionCall(action, { filled: 'yes' })),
     actionCall(action),
   )
   return { private: true, blocks: [form], answer: { type: 'review-form' } }

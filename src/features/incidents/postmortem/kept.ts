@@ -5,13 +5,13 @@
 
 import { seesPublished } from '../../../core/access/checks.ts'
 import { mayRead, reachBeyond } from '../../../core/access/rules.ts'
-import { digestOf } from '../../../core/buttons.ts'
 import { compact } from '../../../core/reply.ts'
+import { digestOf } from '../../../core/shown.ts'
 import { listText, oneLine, shortened } from '../../../lib/format/text.ts'
 import { firstIdOf } from '../../../store/action-progress.ts'
 import { privateTo } from '../../../store/audience.ts'
 import { linkedDocuments, namesIncident } from '../../../store/document-reviews.ts'
-import { digestOf as digestOfDocument } from '../../../store/document-rows.ts'
+import { documentDigest } from '../../../store/document-rows.ts'
 import { fieldFacts, filledFields } from '../../../store/incident-fields.ts'
 import type { Change, Edit, Entry, Incident, Postmortem, Sources } from '../../../store/record.ts'
 import type { Db } from '../../../store/schema.ts'
@@ -90,7 +90,7 @@ export async function isPublished(
 ): Promise<boolean> {
   const { rows } = await readableRows(context)
   const own = rows.filter((row) => row.review === review || row.id === document)
-  return own.some((row) => row.digest === digestOfDocument({ title: row.title, text }))
+  return own.some((row) => row.digest === documentDigest({ title: row.title, text }))
 }
 
 const isTurnedOff = ({ isWorded }: Postmortem, { context }: Turn): boolean =>

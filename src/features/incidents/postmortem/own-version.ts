@@ -1,10 +1,10 @@
 // A member's own version of the postmortem: from the form behind **Edit**, a paste or a file.
 
-import { digestOf } from '../../../core/buttons.ts'
 import { type Raw, sloCall } from '../../../core/call.ts'
 import type { Context } from '../../../core/context.ts'
 import { loadMentionReplacer } from '../../../core/people.ts'
 import { caveat, compact, type Reply, withParts } from '../../../core/reply.ts'
+import { isAsShown, shownFor } from '../../../core/shown.ts'
 import { isWebPage } from '../../../lib/format/decode.ts'
 import { mention, mentionsIn } from '../../../lib/format/mentions.ts'
 import { countText } from '../../../lib/format/numbers.ts'
@@ -78,8 +78,7 @@ function startingPoint({ current, seen }: Kept, view: View<Turn>): Version {
 }
 
 /** Stands for what the form showed. The team's own words change by the minute while an incident runs. */
-const shownOf = ({ current, seen }: Kept, { reader }: View): string =>
-  digestOf([current?.text ?? basisOf(seen, reader)])
+const shownValues = ({ current, seen }: Kept, { reader }: View): unknown[] => [current?.text ?? basisOf(seen, reader)]
 
 export async function editForm(kept: Kept, view: View<Turn>): Promise<Reply> {
   const { context } = view.reader
@@ -91,7 +90,7 @@ export async function editForm(kept: Kept, view: View<Turn>): Promise<Reply> {
     prefilled({ name, label: at === 0 ? 'Postmortem' : `Part ${at + 1}`, long: true, optional: true }, boxes[at]),
   )
   const about = `Edit it, or paste your own. A box takes about ${countText(FULL)} characters, and I join them in order.`
-  const send = sloCall('write', { ...postmortemCall(view).raw, shown: shownOf(kept, view) })
+  const send = shownFor(shownValues(kept, view), sloCall('write', { ...postmortemCall(view).raw, filled: 'yes' }))
   return formReply(context.form('Edit the postmortem', about, fields, send, postmortemCall(view, 'edit')))
 }
 
@@ -134,7 +133,7 @@ export async function keepForm(values: Raw, kept: Kept, view: View<Turn>): Promi
   const start = startingPoint(kept, view)
   const typed = joinBoxes(compact(BOXES.map((name) => values[name])))
   if (typed === '') throw new Refusal('missing', "The form was empty, so I've changed nothing.").at('text')
-  const wasUpToDate = values.shown === shownOf(kept, view)
+  const wasUpToDate = isAsShown(shownValues(kept, view), view.reader.context)
   if (kept.current && !wasUpToDate) throw new Refusal('changed-since', OVERTAKEN).at('text')
   const words = await withMentions(typed, start.text, view.reader.context)
   if (wordsOf(words) === wordsOf(start.text)) return UNCHANGED

@@ -1,7 +1,6 @@
 // /slo publish: stores a review's postmortem as a document that the whole workspace may read, logs its exact incidents, and tells the teams.
 
 import { isWorkspaces, mayRead } from '../../../core/access/rules.ts'
-import { digestOf } from '../../../core/buttons.ts'
 import { type Call, homeCall, type Raw, sloCall, withArguments } from '../../../core/call.ts'
 import type { Effect } from '../../../core/command.ts'
 import type { Context } from '../../../core/context.ts'
@@ -10,6 +9,7 @@ import { optional } from '../../../core/option.ts'
 import { unlessBug } from '../../../core/refusals.ts'
 import { compact, type Reply } from '../../../core/reply.ts'
 import { parseRow } from '../../../core/run/lookups.ts'
+import { isAsShown, shownFor } from '../../../core/shown.ts'
 import { subcommand } from '../../../core/subcommand.ts'
 import { withoutMentions } from '../../../lib/format/mentions.ts'
 import { plural } from '../../../lib/format/numbers.ts'
@@ -216,6 +216,8 @@ interface Plan {
   readonly remarks: string
   /** Its Yes. It asks again if the text or the figures have changed since. */
   readonly call: Call
+  /** The asker has pressed the Yes to just this. */
+  readonly isConfirmed: boolean
 }
 
 async function loadPublishable(which: Which, call: Call, context: Context): Promise<[Kept, Turn]> {
@@ -244,7 +246,7 @@ async function planPublishing(which: Which, raw: Raw, context: Context): Promise
   if (isCurrent && !logging.draft) throw new Refusal('changed-since', `${capitalized(what)} is published already.`)
   // The document's own digest changes by the minute while an incident runs.
   const words = text ? [text.text] : [view.title, view.incidents, view.entries]
-  const confirmed = digestOf([...words, old?.digest, logging.logged])
+  const shown = [...words, old?.digest, logging.logged]
   // Many outages have the same title, and the latest may not be the one that is meant.
   const isGuessed = which.incident === undefined && (await threadReview(turn))?.review.id !== view.review.id
   const remarks = compact([
@@ -260,7 +262,8 @@ async function planPublishing(which: Which, raw: Raw, context: Context): Promise
     logging,
     what,
     remarks: remarks.join(' '),
-    call: withArguments(call, { ...pointerTo(view), name: undefined, confirmed }),
+    call: shownFor(shown, withArguments(call, { ...pointerTo(view), name: undefined })),
+    isConfirmed: isAsShown(shown, context),
   }
 }
 
@@ -297,11 +300,11 @@ export const publish = subcommand({
   assistant: { kind: 'ask' },
   hidden: 'askable',
   changes: true,
+  checksShown: true,
   isForMembers: () => true,
   options: WHICH,
   plumbing: {
     own: optional(freeText, "The team's own words, and not the kept text"),
-    confirmed: optional(freeText, 'A digest of what the question was about'),
   },
   example: '/slo publish checkout',
   job: 'Review',
@@ -313,8 +316,8 @@ export const publish = subcommand({
   },
   async run(which, context, raw): Promise<Reply> {
     const plan = await planPublishing(which, raw, context)
-    if (raw.confirmed === plan.call.raw.confirmed) return publishReview(plan)
-    const remarks = compact([raw.confirmed && 'That has changed since I last asked.', plan.remarks])
+    if (plan.isConfirmed) return publishReview(plan)
+    const remarks = compact([context.digest && 'That has changed since I last asked.', plan.remarks])
     throw askToPublish(plan.what, plan.call, remarks.join(' '))
   },
 })

@@ -6,11 +6,11 @@ import { seesChannel } from '../../../core/access/checks.ts'
 import { reachBeyond } from '../../../core/access/rules.ts'
 import { asWriter } from '../../../core/access/viewer.ts'
 import { askToConfirm } from '../../../core/ask-first.ts'
-import { digestOf } from '../../../core/buttons.ts'
 import { homeCall, sloCall } from '../../../core/call.ts'
 import type { Context } from '../../../core/context.ts'
 import { optional } from '../../../core/option.ts'
 import { buttons, compact, type Reply, text } from '../../../core/reply.ts'
+import { isAsShown, shownFor } from '../../../core/shown.ts'
 import { subcommand } from '../../../core/subcommand.ts'
 import { plural } from '../../../lib/format/numbers.ts'
 import { listText } from '../../../lib/format/text.ts'
@@ -26,7 +26,6 @@ import { changed } from '../../record/rows.ts'
 import { checkDecider, checkMember } from '../../slos/choose.ts'
 import { oneOf } from '../../slos/options.ts'
 import { findReview, WHICH } from '../find.ts'
-import { freeText } from '../options.ts'
 import {
   answerGuests,
   closeChannel,
@@ -70,11 +69,8 @@ function openAllQuestion(channels: readonly PlaceRow[], hasChanged: boolean): st
   ]).join(' ')
 }
 
-/**
- * /slo share all: lets an admin open the public channels that have stayed closed since the upgrade to 3.0.
- * @param confirmed a digest of the channels that the question was about
- */
-async function openAll(confirmed: string | undefined, asked: Turn): Promise<SharingReply> {
+/** /slo share all: lets an admin open the public channels that have stayed closed since the upgrade to 3.0. */
+async function openAll(asked: Turn): Promise<SharingReply> {
   const { context, workspace, queries, store, viewer } = asked
   await checkAdmin(asked)
   const upgraded = await queries.find('sharing', { workspace, state: 'upgraded' })
@@ -87,11 +83,10 @@ async function openAll(confirmed: string | undefined, asked: Turn): Promise<Shar
       "I know of no public channel that's still closed from the upgrade. One that was closed on purpose has to open itself.",
     )
   const places = new Set(channels.map(({ place }) => place))
-  const digest = digestOf([...places])
-  if (confirmed !== digest) {
+  if (!isAsShown([...places], context)) {
     reachBeyond(viewer)
-    const question = openAllQuestion(channels, confirmed !== undefined)
-    throw askToConfirm(question, sloCall('share', { what: 'all', confirmed: digest }))
+    const question = openAllQuestion(channels, context.digest !== undefined)
+    throw askToConfirm(question, shownFor([...places], sloCall('share', { what: 'all' })))
   }
   const edits = upgraded.filter(({ place }) => places.has(place)).map((row) => changed('sharing', row, { state: null }))
   // The admin decides for channels that they aren't in.
@@ -151,6 +146,7 @@ export const share = subcommand({
   assistant: { kind: 'ask', usage: 'reviews (opens this channel) or off (closes it)' },
   hidden: 'askable',
   changes: true,
+  checksShown: true,
   isForMembers: ({ what, incident }) => (what !== undefined && what !== 'off') || incident !== undefined,
   options: {
     what: optional(
@@ -161,16 +157,15 @@ export const share = subcommand({
   plumbing: {
     incident: WHICH.incident,
     postmortem: optional(yesOrNo, "That review's postmortem, and not its entries"),
-    confirmed: optional(freeText, 'A digest of the channels that the question was about'),
   },
   wording: { nouns: { what: 'setting' }, plan: ({ what = '' }) => PLANS.get(what.toLowerCase()) },
   example: EXAMPLE,
   job: 'Set up',
   unnamed: ['what'],
   answers: [sharingAnswer],
-  async run({ what, incident, postmortem, confirmed }, context): Promise<Reply> {
+  async run({ what, incident, postmortem }, context): Promise<Reply> {
     if (what === 'teams') throw await teamsAreGone(context)
-    if (what === 'all') return openAll(confirmed, await openReader(context))
+    if (what === 'all') return openAll(await openReader(context))
     if (incident !== undefined) throw await askToShare(incident, postmortem === 'yes', context)
     if (context.asker.direct || !seesChannel(context.asker))
       throw new Refusal('not-here', "Only a channel can be open. Type that in your team's channel.", EXAMPLE)

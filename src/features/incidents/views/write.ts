@@ -49,7 +49,7 @@ export const namesPostmortem = (readers: string): boolean =>
 /** Reads "/slo write postmortem afresh" and "/slo write the final postmortem", whose words arrive as a reader or a wish. */
 export function withTypedAct(raw: Raw): Raw {
   const { for: readers = '', wish = '', ...rest } = raw
-  if (raw.act || raw.text || raw.shown) return { for: 'postmortem', ...raw }
+  if (raw.act || raw.text || raw.filled) return { for: 'postmortem', ...raw }
   const typed = words(`${readers} ${wish}`)
     .filter((word) => !OF_NAME.has(word))
     .join(' ')
@@ -66,7 +66,7 @@ async function changePostmortem(act: PostmortemAct, raw: Raw, view: View<Turn>):
       view.reader.context.asker.readOnly || 'This review belongs to another channel, so change its postmortem there.'
     throw new Refusal('not-here', view.incidents[0] ? why : 'When was the outage? I need that for a postmortem.')
   }
-  if (raw.shown) return keepForm(raw, kept, view)
+  if (raw.filled) return keepForm(raw, kept, view)
   if (act === 'replace') return keepPasted(raw.text, kept, view)
   if (act === 'edit' || act === 'update') return editForm(kept, view)
   if (!kept.current) return currentReply(view)
@@ -74,7 +74,7 @@ async function changePostmortem(act: PostmortemAct, raw: Raw, view: View<Turn>):
 }
 
 async function postmortemFor(raw: Raw, view: View<Turn>): Promise<Reply> {
-  const act = raw.text || raw.shown ? 'replace' : (raw.act?.toLowerCase() as PostmortemAct | undefined)
+  const act = raw.text || raw.filled ? 'replace' : (raw.act?.toLowerCase() as PostmortemAct | undefined)
   if (act === 'own-words') return ownWordsReply(view)
   if (act) return changePostmortem(act, raw, view)
   const reply = await currentReply(view)
@@ -89,6 +89,7 @@ export const write = subcommand({
   about: 'Draft the postmortem, or a short update or status text for some reader',
   hidden: 'askable',
   readsFiles: true,
+  checksShown: true,
   options: {
     for: optional(
       plainText('reader', 80, EXAMPLE),
@@ -102,7 +103,7 @@ export const write = subcommand({
   },
   plumbing: {
     ...Object.fromEntries(BOXES.slice(1).map((name) => [name, optional(prose, 'More of that text')])),
-    shown: optional(freeText, 'The version that its form showed'),
+    filled: optional(freeText, 'The text comes from its form'),
   },
   wording: { order: 'Draft a text', nouns: { act: 'choice' } },
   example: EXAMPLE,
@@ -116,7 +117,7 @@ export const write = subcommand({
     const raw = withTypedAct(typed)
     const readers = raw.for ?? ''
     const isPostmortem = POSTMORTEM.test(readers) && !OUTSIDERS.test(readers) && period === undefined
-    if (!isPostmortem && (raw.act || raw.text || raw.shown)) throw new Refusal('bad-choice', ONLY_POSTMORTEM)
+    if (!isPostmortem && (raw.act || raw.text || raw.filled)) throw new Refusal('bad-choice', ONLY_POSTMORTEM)
     if (period !== undefined) {
       const report = await delegateTo(sloCall('report', { period, name }), context)
       return withoutDraft(report, "the team's own report")

@@ -1,7 +1,6 @@
 // Carries out a change of the daily question: checks who may make it, saves it, tells the channel how it was before, and undoes it.
 
 import { z } from 'zod'
-import { digestOf } from '../../../core/buttons.ts'
 import { type Call, parseJsonAs, printJson, quizCall, type Raw } from '../../../core/call.ts'
 import type { Overwrite, Subcommand } from '../../../core/command.ts'
 import type { Context } from '../../../core/context.ts'
@@ -9,6 +8,7 @@ import { type Args, type Options, optional } from '../../../core/option.ts'
 import { checkOwner, nameOf } from '../../../core/people.ts'
 import { bold, compact, note, person, type Reply, ranked, text, withParts } from '../../../core/reply.ts'
 import { nextDatesText } from '../../../core/schedule/recurrence.ts'
+import { isAsShown, shownFor } from '../../../core/shown.ts'
 import { goAhead, subcommand } from '../../../core/subcommand.ts'
 import { Refusal } from '../../../lib/refusal.ts'
 import { DAYS } from '../../../values/day.ts'
@@ -136,9 +136,6 @@ const settingsSchema = z.object({
 const printSettings = ({ time, zone, days, topics, level, revealTime, pause }: ScheduleSettings): string =>
   printJson({ time, zone, days: DAYS.filter((day) => days.includes(day)), topics, level, revealTime, pause })
 
-const digestOfSettings = (schedule: ScheduleSettings | undefined): string =>
-  digestOf([schedule && printSettings(schedule)])
-
 /** Makes the reply to a change public, with who made it. */
 export async function announced(reply: Reply, context: Context, undoCall?: Call, before = ''): Promise<Reply> {
   const { asker } = context
@@ -156,9 +153,10 @@ export async function announcedChange(
   saved: ScheduleSettings | undefined,
   context: Context,
 ): Promise<Reply> {
-  const since = digestOfSettings(saved)
-  if (since === digestOfSettings(old)) return reply
-  const call = quizCall('undo', { before: old && printSettings(old), since })
+  const before = old && printSettings(old)
+  const after = saved && printSettings(saved)
+  if (before === after) return reply
+  const call = shownFor([after], quizCall('undo', { before }))
   return announced(reply, context, call, old && replacedText(old, saved, context))
 }
 
@@ -171,12 +169,12 @@ export const undo = subcommand({
   about: 'Takes back a change of the daily question',
   hidden: 'plumbing',
   changes: true,
+  checksShown: true,
   options: {
     before: optional(undoValue, 'The settings to bring back, if there were any'),
-    since: optional(undoValue, 'A digest of the settings that replaced them'),
     day: optional(undoValue, 'The date that was skipped'),
   },
-  run: ({ before, since, day }, context): Promise<Reply> =>
+  run: ({ before, day }, context): Promise<Reply> =>
     withOwnSchedule(context, async (current, store) => {
       const { asker } = context
       const restore = async (wanted: ScheduleSettings): Promise<Reply> => {
@@ -191,7 +189,7 @@ export const undo = subcommand({
           "I can't undo that, because its time has passed or it isn't skipped any more.",
         )
       }
-      if (since !== digestOfSettings(current)) throw changedSinceRefusal()
+      if (!isAsShown([current && printSettings(current)], context)) throw changedSinceRefusal()
       if (before === undefined) {
         await store.schedules.remove(asker.workspace, asker.place)
         return announced(noScheduleReply('off', context, `Undone. ${NO_SCHEDULE}`), context)

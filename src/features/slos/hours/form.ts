@@ -4,6 +4,7 @@ import { sloCall } from '../../../core/call.ts'
 import { needed, optional } from '../../../core/option.ts'
 import { delegateTo } from '../../../core/replies/delegate.ts'
 import type { Field, Reply } from '../../../core/reply.ts'
+import { isAsShown, shownFor } from '../../../core/shown.ts'
 import { subcommand } from '../../../core/subcommand.ts'
 import { possessive } from '../../../lib/format/text.ts'
 import { Refusal } from '../../../lib/refusal.ts'
@@ -63,7 +64,7 @@ export const hours = subcommand({
     const about = askedText(given)
       ? `I've filled in ${askedText(given)} for ${slo.name}. Nothing changes until you save the form.`
       : `${possessive(slo.name)} budget goes by its service hours, less maintenance and holidays.`
-    const save = sloCall('save-hours', { name: slo.name, revision: `${slo.revision}` })
+    const save = shownFor([slo.revision], sloCall('save-hours', { name: slo.name }))
     return {
       blocks: [context.form('Set the hours', about, fields, save, sloCall('hours', { ...raw, name: slo.name }))],
       answer: buildSloAnswer(slo, 'asked', clock.now),
@@ -79,19 +80,19 @@ export const saveHours = subcommand({
   about: "Save the form's hours",
   hidden: 'plumbing',
   changes: true,
+  checksShown: true,
   options: {
     name: needed(sloName, 'Which SLO'),
-    revision: needed(note, 'Its revision when the form was opened'),
     hours: optional(note, 'Its service hours'),
     maintenance: optional(note, 'Its maintenance windows'),
     holidays: optional(note, 'Its holidays to come'),
     zone: optional(note, 'Their time zone'),
     from: optional(note, 'Their first day'),
   },
-  async run({ name, revision, zone, from, ...sent }, context): Promise<Reply> {
+  async run({ name, zone, from, ...sent }, context): Promise<Reply> {
     const reader = await openReader(context)
     const slo = ownSloMeant(name, reader)
-    if (`${slo.revision}` !== revision)
+    if (!isAsShown([slo.revision], context))
       throw new Refusal('changed-since', `${slo.name} has changed since you opened this form. Open it again.`)
     const current = currentOf(slo, reader.now)
     const edited = {
