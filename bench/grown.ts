@@ -3,7 +3,7 @@
 
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { LibraryEntry } from '../src/core/services/entry.ts'
+import type { LibraryEntry } from '../src/core/services/library.ts'
 import { unmarkedText } from '../src/features/concepts/content/entry.ts'
 
 export interface Grown {

@@ -6,8 +6,8 @@ import { createHash } from 'node:crypto'
 import { cpSync, existsSync, globSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { cacheName } from '../src/features/concepts/content/cache.ts'
+import { checkedOutCommit } from '../src/lib/runtime/installation.ts'
 import { CACHE, PACKAGED_CACHE, ROOT } from '../src/lib/runtime/paths.ts'
-import { checkedOutCommit } from '../src/lib/runtime/version.ts'
 import { bundle, CAN_BUNDLE } from './bundle.ts'
 
 const DIST = join(ROOT, 'dist')

@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { styleText } from 'node:util'
 import { chartPng } from '../../src/core/pictures/chart-png.ts'
+import { rowsOf, type ShownRow } from '../../src/core/replies/layout.ts'
 import { plainTime } from '../../src/core/replies/plain-text.ts'
-import { rowsOf, type ShownRow } from '../../src/core/replies/rows.ts'
 import {
   type Block,
   type Button,

@@ -11,7 +11,7 @@ import {
   probeFailureFinding,
   wrong,
 } from '../../src/core/platform/doctor-checks.ts'
-import { shellLine } from '../../src/lib/runtime/shell-line.ts'
+import { shellLine } from '../../src/lib/runtime/installation.ts'
 import type { DiscordConfig } from './config.ts'
 import { commandList, isSameList } from './manifest.ts'
 

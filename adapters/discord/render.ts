@@ -5,6 +5,7 @@
 import type { APIComponentInContainer, APIFileComponent, APIMessageTopLevelComponent } from 'discord.js'
 import type { Drawable } from '../../src/core/pictures/chart-png.ts'
 import type { IsSpent } from '../../src/core/platform/respond.ts'
+import { fitRows, hasRows, rowsOf, type ShownRow } from '../../src/core/replies/layout.ts'
 import { withLinks } from '../../src/core/replies/links.ts'
 import {
   alignedTable,
@@ -15,7 +16,6 @@ import {
   splitText,
   tableWidth,
 } from '../../src/core/replies/plain-text.ts'
-import { fitRows, hasRows, rowsOf, type ShownRow } from '../../src/core/replies/rows.ts'
 import {
   type BlockOf,
   type Button,

@@ -10,7 +10,7 @@ import type { Bot } from '../../src/core/bot.ts'
 import { buttonsOf, withoutButtons } from '../../src/core/replies/layout.ts'
 import { plainBlock, plainReply, splitText } from '../../src/core/replies/plain-text.ts'
 import type { Reply } from '../../src/core/reply.ts'
-import { versionText } from '../../src/lib/runtime/version.ts'
+import { versionText } from '../../src/lib/runtime/installation.ts'
 import { type Need, toolsOf } from './tools.ts'
 
 const INSTRUCTIONS =

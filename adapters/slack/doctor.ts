@@ -10,7 +10,7 @@ import {
   probeFailureFinding,
   wrong,
 } from '../../src/core/platform/doctor-checks.ts'
-import { shellLine } from '../../src/lib/runtime/shell-line.ts'
+import { shellLine } from '../../src/lib/runtime/installation.ts'
 import { createSeal } from '../../src/store/encryption.ts'
 import { HOW_TO_FIX, type OAuthMode, type SlackConfig } from './config.ts'
 import { FILE_SCOPES, scopesOf } from './manifest.ts'

@@ -1,7 +1,6 @@
 // Checks every rule for our own content that the loaders don't. `npm run content` and the tests both call this.
 
-import type { Fault } from '../../src/core/services/entry.ts'
-import type { Library } from '../../src/core/services/library.ts'
+import type { Fault, Library } from '../../src/core/services/library.ts'
 import type { QuizQuestion } from '../../src/core/services/quiz.ts'
 import { readContentFiles } from '../../src/features/concepts/content/files.ts'
 import { loadContent } from '../../src/features/concepts/content/load.ts'

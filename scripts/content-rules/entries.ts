@@ -2,8 +2,7 @@
 
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { Concept, Fault, LibraryEntry } from '../../src/core/services/entry.ts'
-import type { Library } from '../../src/core/services/library.ts'
+import type { Concept, Fault, Library, LibraryEntry } from '../../src/core/services/library.ts'
 import { isSystem, unmarkedText } from '../../src/features/concepts/content/entry.ts'
 import type { ContentFile } from '../../src/features/concepts/content/files.ts'
 import { ROOT } from '../../src/lib/runtime/paths.ts'

@@ -1,8 +1,7 @@
 // The rules for our own quiz questions as a whole: they cover the library, and don't give their answers away.
 
 import { encodePress } from '../../src/core/buttons.ts'
-import type { Fault } from '../../src/core/services/entry.ts'
-import type { Library } from '../../src/core/services/library.ts'
+import type { Fault, Library } from '../../src/core/services/library.ts'
 import type { QuizQuestion } from '../../src/core/services/quiz.ts'
 import { reportCall } from '../../src/features/concepts/calls.ts'
 

@@ -1,7 +1,7 @@
 // Training data for which of the library's failures a cause describes.
 
 import { join } from 'node:path'
-import type { Concept } from '../../src/core/services/entry.ts'
+import type { Concept } from '../../src/core/services/library.ts'
 import { readLibrary } from '../../src/features/concepts/read-library.ts'
 import { causeFeatures } from '../../src/features/incidents/views/failures.ts'
 import { CONTENT } from '../../src/lib/runtime/paths.ts'

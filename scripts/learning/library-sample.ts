@@ -5,7 +5,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { crc32 } from 'node:zlib'
-import type { Concept } from '../../src/core/services/entry.ts'
+import type { Concept } from '../../src/core/services/library.ts'
 import { unmarkedText } from '../../src/features/concepts/content/entry.ts'
 import { CONTENT } from '../../src/lib/runtime/paths.ts'
 import { linesOf, oneIn, TRAINING } from './lines.ts'

@@ -1,7 +1,6 @@
 // Beside guests or another company, the model only has the channel's own. What needs more goes to the member alone, without the model.
 
-import { isOfCompany } from '../core/access/checks.ts'
-import { asAnyReader, confinedFor, isConfined, type Strangers } from '../core/access/viewer.ts'
+import { asAnyReader, confinedFor, isConfined, isOfCompany, type Strangers } from '../core/access/viewer.ts'
 import type { Context } from '../core/context.ts'
 import { withFreshReach } from '../core/run/outsiders.ts'
 

@@ -3,8 +3,8 @@
 // Asking again would give other words, so a Share button carries the words themselves.
 
 import { z } from 'zod'
-import { seesPublished } from '../core/access/checks.ts'
 import { reachBeyond } from '../core/access/rules.ts'
+import { seesPublished } from '../core/access/viewer.ts'
 import { badButton } from '../core/buttons.ts'
 import { type Call, homeCall, parseJsonAs, printJson } from '../core/call.ts'
 import { needed } from '../core/option.ts'

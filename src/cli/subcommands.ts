@@ -4,8 +4,7 @@
 
 import { Unreachable } from '../core/platform/adapter.ts'
 import { ConfigError, UsageError } from '../lib/runtime/config.ts'
-import { shellLine, USAGE } from '../lib/runtime/shell-line.ts'
-import { versionText } from '../lib/runtime/version.ts'
+import { shellLine, USAGE, versionText } from '../lib/runtime/installation.ts'
 import { createSpeller } from '../lib/search/words.ts'
 import { StoreError } from '../store/errors.ts'
 import { openStoreLazily } from '../store/lazy-store.ts'

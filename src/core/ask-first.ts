@@ -13,7 +13,7 @@ import type { Context, ScreenedChange } from './context.ts'
 import type { Candidate } from './grammar/candidate.ts'
 import { writeLine } from './grammar/command-line.ts'
 import { nameOf } from './people.ts'
-import { planText } from './replies/values-text.ts'
+import { planText } from './replies/plan-text.ts'
 import type { Reply } from './reply.ts'
 import { pinRaw } from './subcommand.ts'
 

@@ -12,12 +12,11 @@ import type { Poster } from './platform/adapter.ts'
 import type { ChannelSource } from './platform/watching.ts'
 import type { Button, Field, Reply } from './reply.ts'
 import type { Folder, IndexOfRows } from './services/documents.ts'
-import type { Library } from './services/library.ts'
+import type { Library, TermCache } from './services/library.ts'
 import type { MessageReader } from './services/message-reader.ts'
 import type { Model } from './services/model.ts'
 import type { Prometheus } from './services/prometheus.ts'
 import type { Quiz } from './services/quiz.ts'
-import type { TermCache } from './services/term-cache.ts'
 import type { Thread } from './thread.ts'
 
 /** What outlives a message. The features implement these, and src/cli/ passes them in. */

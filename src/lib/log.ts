@@ -5,7 +5,7 @@
 
 import { type DestinationStream, type Logger, pino } from 'pino'
 import { maskSecrets } from './format/secrets.ts'
-import { createFirstSeen } from './runtime/seen.ts'
+import { createFirstSeen } from './runtime/throttles.ts'
 
 /** Anything that looks like a credential, wherever a library puts it into a message. */
 const SECRET = /xox[a-z]-[\w-]+|xapp-[\w-]+|[\w-]{23,28}\.[\w-]{6,7}\.[\w-]{27,}/g

@@ -153,15 +153,11 @@ function labelledName(line: string, at: number, lines: readonly string[]): strin
 function linksIn(line: string): AlertLink[] {
   let from = 0
   return [...line.matchAll(ADDRESS)].map(({ 0: found, index }) => {
-    const labelled =
-      line
-        .slice(from, index + found.length)
-        .split('?')[0]
-        ?.toLowerCase() ?? ''
+    const [labelled = ''] = line.slice(from, index + found.length).split('?')
     from = index + found.length
     return {
       address: found.replace(/[).,;*_\]]+$/, ''),
-      isRunbook: RUNBOOK_WORDS.some((word) => labelled.includes(word)),
+      isRunbook: RUNBOOK_WORDS.some((word) => labelled.toLowerCase().includes(word)),
     }
   })
 }
@@ -226,11 +222,10 @@ export function readAlert(text: string): Alert | undefined {
 }
 
 /** Whether its names and links alone still read as an alert. */
-export const isIdentified = ({ names, links }: Alert): boolean =>
-  names.length > 0 || links.some(({ isRunbook }) => isRunbook)
+const isIdentified = ({ names, links }: Alert): boolean => names.length > 0 || links.some(({ isRunbook }) => isRunbook)
 
 /** Only an alert's names and links, as a text that reads as the same alert. It has ten lines or more if it's long, like any paste. */
-export function namesAndLinks({ names, links }: Pick<Alert, 'names' | 'links'>): string {
+function namesAndLinks({ names, links }: Pick<Alert, 'names' | 'links'>): string {
   const lines = [
     ...names.map((name) => `alertname = ${name}`),
     ...links.map(({ address, isRunbook }) => (isRunbook ? `runbook ${address}` : address)),

@@ -17,7 +17,8 @@ type State = 'firing' | 'resolved' | undefined
 /** A status field decides, or else the first word for a state, since a resolved alert goes on to say what had fired. */
 export function stateOfAlert(text: string): State {
   const match = STATE.exec(STATUS_FIELD.exec(text)?.[0] ?? '') ?? STATE.exec(text)
-  return match ? (match.groups?.resolved ? 'resolved' : 'firing') : undefined
+  if (!match) return undefined
+  return match.groups?.resolved ? 'resolved' : 'firing'
 }
 
 /** "[FIRING:2, RESOLVED:1]", "Resolved - ", or the name of the label that holds the title. */

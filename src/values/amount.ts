@@ -4,12 +4,11 @@ import { countText } from '../lib/format/numbers.ts'
 import { compare, decimal, ONE, type Ratio, ratio, toNumber } from '../lib/math/rational.ts'
 import { quoted, Refusal } from '../lib/refusal.ts'
 import type { Spot, ValueKind, ValueSource } from './kind.ts'
-import { claimsOf } from './labelled-values.ts'
-import { type Label, labelMatcher, patternOf } from './nearby-words.ts'
+import { claimsOf, type Label, labelMatcher, patternOf } from './labelled-values.ts'
 import { colonReadings, partOf, quantitiesIn, quantityAmid } from './quantity.ts'
 import { compile } from './scan/patterns.ts'
-import { refuseStrayWords } from './stray-words.ts'
 import type { Quantity } from './types.ts'
+import { refuseStrayWords } from './unused.ts'
 
 export interface AmountSpec extends Label {
   /** As it is called in a refusal: "round-trip time". */
@@ -106,17 +105,13 @@ function readOne<T>(text: string, spec: AmountSpec, { take, expects, fault, unit
   const found = quantityAmid(text, idle)
   const value = found && take(found)
   if (value === undefined) {
-    if (found?.kind === 'number' && units)
-      throw refusal(
-        'no-unit',
-        `What unit is ${quoted(text)} in?`,
-        units.map((unit) => found.digits + unit),
-      )
+    const withUnits = found?.kind === 'number' && units?.map((unit) => found.digits + unit)
+    if (withUnits) throw refusal('no-unit', `What unit is ${quoted(text)} in?`, withUnits)
     const likely = found?.kind === 'colon' && units ? colonReadings(found.text) : []
     throw refusal('unreadable', `I can't read ${quoted(text)} as the ${spec.name}. I need ${expects}.`, likely)
   }
-  const wrong = fault?.(value)
-  if (wrong !== undefined) throw refusal('out-of-range', `${quoted(text)} ${wrong} I need ${expects}.`)
+  const problem = fault?.(value)
+  if (problem !== undefined) throw refusal('out-of-range', `${quoted(text)} ${problem} I need ${expects}.`)
   return value
 }
 
@@ -129,8 +124,10 @@ export const HUNDRED_YEARS = ratio(100 * 365 * 86_400)
 const DURATION: Taking<Ratio> = {
   expects: 'a duration with its unit, such as 47m, 1h30m or 200ms',
   take: (quantity) => (quantity.kind === 'duration' ? quantity.seconds : undefined),
-  fault: (value) =>
-    value.n < 0n ? 'is negative.' : compare(value, HUNDRED_YEARS) > 0 ? 'is more than a hundred years.' : undefined,
+  fault(value) {
+    if (value.n < 0n) return 'is negative.'
+    return compare(value, HUNDRED_YEARS) > 0 ? 'is more than a hundred years.' : undefined
+  },
   units: ['m', 'h', 's'],
 }
 export const duration = (spec: AmountSpec): ValueKind<Ratio> => amount(spec, DURATION)
@@ -153,8 +150,10 @@ const SHARE: Taking<Ratio> = {
 export const share = (spec: AmountSpec): ValueKind<Ratio> => amount(spec, SHARE)
 
 /** "3" or "3x" */
-const countOf = (quantity: Quantity): Ratio | undefined =>
-  quantity.kind === 'number' ? quantity.value : quantity.kind === 'times' ? quantity.count : undefined
+function countOf(quantity: Quantity): Ratio | undefined {
+  if (quantity.kind === 'number') return quantity.value
+  return quantity.kind === 'times' ? quantity.count : undefined
+}
 
 /** A whole number. */
 export function wholeNumber(spec: AmountSpec & { readonly least?: number; readonly most?: number }): ValueKind<number> {

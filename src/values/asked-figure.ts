@@ -1,3 +1,5 @@
+// Tells which figure a question about an SLO asks for: "are we on track?" asks for `track`.
+
 import { wordSet } from './scan/words-beside.ts'
 
 export type AskedFigure = (typeof FIGURES)[number][0]

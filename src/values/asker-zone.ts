@@ -4,9 +4,8 @@
 // daily post would be an hour off for months.
 
 import { quoted, Refusal } from '../lib/refusal.ts'
-import type { Spot, ValueContext, ValueKind } from './kind.ts'
+import { type Spot, spotOfMatch, type ValueContext, type ValueKind } from './kind.ts'
 import { matchesOf } from './scan/patterns.ts'
-import { spotOfMatch } from './spots.ts'
 import { zonesIn } from './stamps.ts'
 import {
   ABBREVIATION,
@@ -28,14 +27,8 @@ const SHORT_ZONE = new RegExp(
   'iu',
 )
 
-interface ShortZone {
-  /** What it is instead. */
-  readonly what: string
-  readonly likely: readonly string[]
-}
-
 /** What a text is that stands for a zone without being one; undefined for all else. */
-function shortZone(text: string): ShortZone | undefined {
+function shortZone(text: string): { what: string; likely: readonly string[] } | undefined {
   const users = zonesUsing(text)
   if (users.length > 0) return { what: 'an abbreviation', likely: users }
   const offset = readOffset(text)
@@ -68,7 +61,7 @@ const fullNames = (text: string): Spot[] =>
 const OWN_ZONE =
   /(?<=(?:\bmy|^set|^change) (?:(?:time ?)?zone|tz)(?: (to|is)(?: now)?|:) )(?!not |now )[^\s,.?!]+(?: [^\s,.?!]+){0,2}?(?=(?: time)?(?: please| now)?(?:[,.?!]|$))/iu
 
-const named: ValueKind<string> = {
+const namedZone: ValueKind<string> = {
   name: 'zone',
   expects: 'a time zone such as Europe/Berlin',
   example: '/nines zone Europe/Berlin',
@@ -98,7 +91,7 @@ const named: ValueKind<string> = {
 }
 
 export const zone: ValueKind<string> = {
-  ...named,
+  ...namedZone,
   rest: true,
   spot({ text }) {
     const full = fullNames(text)
@@ -118,7 +111,7 @@ const NAME = /(?<![\p{L}\p{N}/_=-])[A-Z]\p{L}+(?:[/_-]\p{L}+)*(?![\p{L}/=])/gu
 
 /** The same where it need not be all that is left of a line: names of cities are found too, on a line in small letters. */
 export const zoneBeside: ValueKind<string> = {
-  ...named,
+  ...namedZone,
   example: '/quiz daily 09:00 Europe/Berlin weekdays',
   likely: ['Europe/Berlin', 'Europe/London', 'America/New_York', 'UTC'],
   spot({ text, origin }) {
@@ -131,7 +124,8 @@ export const zoneBeside: ValueKind<string> = {
       ([word]) => !/^(?:christmas|easter)$/i.test(word),
     )
     for (const [at, match] of words.entries()) {
-      const [{ 0: word, index }, next] = [match, words[at + 1]]
+      const { 0: word, index } = match
+      const next = words[at + 1]
       // On a line, the "time" of "Berlin time" would be left as a topic.
       const place = origin === 'line' ? leadingPlace(` ${text.slice(index)}`) : undefined
       if (place?.isSure) return [{ from: index, to: index + place.length - 1, text: place.zone }]

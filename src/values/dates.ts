@@ -3,10 +3,9 @@
 
 import { quoted, Refusal } from '../lib/refusal.ts'
 import { daysMeant, type Tense, whichDay } from './day.ts'
-import type { Spot, ValueContext, ValueKind } from './kind.ts'
+import { type Spot, spotOfMatch, type ValueContext, type ValueKind } from './kind.ts'
 import { DAY, MONTH, WEEKDAY } from './scan/times.ts'
 import { readDays } from './schedule.ts'
-import { spotOfMatch } from './spots.ts'
 
 const DATE_EXAMPLE = '/quiz pause until next Monday'
 const ISO = /(?<!\d)\d{4}-\d{2}-\d{2}(?!\d)/

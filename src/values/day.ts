@@ -5,8 +5,8 @@
 
 import { capitalized } from '../lib/format/text.ts'
 import { quoted, Refusal } from '../lib/refusal.ts'
-import { PART_OF_DAY } from './scan/alternatives.ts'
 import { numberOf } from './scan/numbers.ts'
+import { PART_OF_DAY } from './scan/patterns.ts'
 import { MONTH, YEAR_IN_WORDS } from './scan/times.ts'
 import type { Clock } from './types.ts'
 

@@ -1,4 +1,5 @@
-// Declares a kind of value, such as a length or a time zone. An option of a subcommand has one.
+// Declares a kind of value, such as a length or a time zone. An option of a subcommand has one, and this folder has those that
+// features share. In "/budget 99.9 30d", the kind `window` spots "30d" among the words, and later reads it as a rolling window.
 
 import type { Clock, Quantity, TextRange } from './types.ts'
 
@@ -124,13 +125,13 @@ export interface ValueKind<T, C = ValueContext> {
   readonly question?: string
   /** Texts that are offered where the value is missing, the likeliest first. */
   readonly likely?: readonly string[]
-  /** It's free text. A language model has to copy it from the message, unless it's a line of a review. */
+  /** It's free text. A language model has to copy it from the message, unless it's an entry of a review. */
   readonly prose?: true
   /** It's one of the `names` of its command, and is completed from them. */
   readonly stored?: true
-  /** Completes it while somebody types it. There's no whole context by then, but at most the library. */
   /** It numbers something that belongs to one of those names, so people write "#2 on search". */
   readonly ofStored?: true
+  /** Completes it while somebody types it. There's no whole context by then, but at most the library. */
   suggest?(typed: string, context: Pick<C, 'library' & keyof C>): readonly Suggestion[]
   /** The fixed words that are allowed, where there are few. */
   readonly choices?: readonly Suggestion[]
@@ -138,3 +139,25 @@ export interface ValueKind<T, C = ValueContext> {
 
 /** A placeholder value that makes the subcommand ask for the option. "? 47m | 57m" offers those two answers. */
 export const UNSAID = '?'
+
+/** The spot of a match, if there is one. `text` is what the option gets instead of the matched words. */
+export const spotOfMatch = (match: RegExpExecArray | null | undefined, text?: string): Spot[] =>
+  match ? [{ from: match.index, to: match.index + match[0].trimEnd().length, text: text ?? match[0] }] : []
+
+/** One value that is written in several places. All of them are taken, and the first carries the text. */
+export const spotsOfOneValue = (ranges: readonly TextRange[], text: string): Spot[] =>
+  ranges.map(({ from, to }, at) => ({ from, to, text: at === 0 ? text : '' }))
+
+export const overlap = (a: TextRange, b: TextRange): boolean => a.from < b.to && b.from < a.to
+
+export const replaceRange = (text: string, { from, to }: TextRange, by: string): string =>
+  text.slice(0, from) + by + text.slice(to)
+
+/** Where a kind finds its values in a text. None if it only goes by its option's name. */
+export const spotsOfKind = <T>(kind: ValueKind<T>, passage: ValueSource): readonly Spot[] => kind.spot?.(passage) ?? []
+
+/** Where a match stands in its text. */
+export const rangeOfMatch = ({ 0: words, index }: RegExpExecArray): TextRange => ({
+  from: index,
+  to: index + words.length,
+})

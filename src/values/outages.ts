@@ -1,10 +1,10 @@
 // The option for outages: durations or clock ranges, full or partial ("30%", "1 of 3 regions"), or counted in requests.
 
 import { equal, ONE, type Ratio, sum } from '../lib/math/rational.ts'
-import { quoted, Refusal } from '../lib/refusal.ts'
+import { amendingRefusal, quoted, Refusal } from '../lib/refusal.ts'
 import { clockOf } from './asker-zone.ts'
-import { type Spot, TAKEN, type ValueKind, type ValueSource } from './kind.ts'
-import { wordsAround } from './nearby-words.ts'
+import { overlap, type Spot, spotsOfOneValue, TAKEN, type ValueKind, type ValueSource } from './kind.ts'
+import { wordsAround } from './labelled-values.ts'
 import { buildOutages } from './outage/build.ts'
 import { type EventCounts, inRequests, readCounted } from './outage/counts.ts'
 import {
@@ -21,13 +21,12 @@ import {
   withImpact,
   wordBetween,
 } from './outage/list.ts'
-import { textBetween } from './outage/placed.ts'
 import { hasOwnSpelling, outageQuantitiesIn } from './outage/quantities.ts'
 import { MOST_OUTAGES, tooMany } from './outage/report.ts'
+import { textBetween } from './outage/types.ts'
 import { gaugeAround } from './outage/unclear-number.ts'
 import { onlyQuantity, quantitiesIn } from './quantity.ts'
-import { SPENT } from './scan/alternatives.ts'
-import { overlap, spotsOfOneValue } from './spots.ts'
+import { SPENT } from './scan/patterns.ts'
 import { ANY_TIME, pinRange } from './time.ts'
 import type { Clock, Quantity } from './types.ts'
 import { valuesIn } from './values.ts'
@@ -64,8 +63,10 @@ function areUnclear({ text, origin }: ValueSource, one: ListedOutage, next: List
   return isOneList && wordBetween(text, one, next) !== undefined
 }
 
+/** Takes neighbouring outages as one value, with the impacts that stand before and behind them. */
 function spotRun(text: string, run: readonly ListedOutage[]): Spot[] {
-  const [first, last] = [run[0], run.at(-1)] as [ListedOutage, ListedOutage]
+  const first = run[0] as ListedOutage
+  const last = run.at(-1) as ListedOutage
   const times = first === last ? first : bothOf(text, first, last)
   // The word of a gauge stays with its percentage, which is then asked about.
   const shareBeside = ({ share }: ListedOutage): ListedImpact | undefined => {
@@ -73,7 +74,8 @@ function spotRun(text: string, run: readonly ListedOutage[]): Spot[] {
     const gauge = gaugeAround(text, share)
     return gauge ? { ...share, ...gauge, text: text.slice(gauge.from, gauge.to) } : share
   }
-  const [ahead, behind] = [shareBeside(first), first === last ? undefined : shareBeside(last)]
+  const ahead = shareBeside(first)
+  const behind = first === last ? undefined : shareBeside(last)
   const written = `${withImpact(ahead, text.slice(times.from, times.to))} ${behind?.text ?? ''}`
   return spotsOfOneValue([times, ahead ?? [], behind ?? []].flat(), written.trim())
 }
@@ -104,17 +106,14 @@ function spotTimes(passage: ValueSource): Spot[] {
 }
 
 /** A number that nothing else has claimed is asked for its unit. */
-const spotBare = (passage: ValueSource): Spot[] =>
-  passage.quantities
-    .filter(
-      (each) =>
-        each.kind === 'number' &&
-        (passage.origin === 'line' ||
-          // What looks like a target is one that has no place here.
-          (!/^9\d[.,]\d/.test(each.digits) &&
-            /(?:down|outage|lasted|for|after|of|by)\s*$/.test(wordsAround(passage, each).before))),
-    )
-    .slice(0, 1)
+function spotBare(passage: ValueSource): Spot[] {
+  const numbers = passage.quantities.filter((quantity) => quantity.kind === 'number')
+  if (passage.origin === 'line') return numbers.slice(0, 1)
+  const followsOutage = (number: Quantity): boolean =>
+    /(?:down|outage|lasted|for|after|of|by)\s*$/.test(wordsAround(passage, number).before)
+  // What looks like a target is one that has no place here.
+  return numbers.filter((number) => !/^9\d[.,]\d/.test(number.digits) && followsOutage(number)).slice(0, 1)
+}
 
 /** Each number is read in the context of the others, so thousands would stall the bot. */
 const MOST_NUMBERS = 8 * MOST_OUTAGES
@@ -127,14 +126,14 @@ export function parseListedOutages(text: string, clock: Clock): readonly ListedO
   if (quantities.length > MOST_NUMBERS)
     throw new Refusal('over-limit', `That's too many numbers. I can read ${MOST_OUTAGES} outages at once.`)
   const parts = text.split(';').filter((part) => part.trim() !== '')
-  const lists = parts.map((part, at) => {
-    try {
-      return listIn(part, clock)
-    } catch (error) {
-      throw error instanceof Refusal ? error.suggesting((each) => parts.with(at, each).join(';')) : error
-    }
-  })
-  const [all, timeless] = [lists.flat(), parts.find((_, at) => lists[at]?.length === 0)]
+  const lists = parts.map((part, at) =>
+    amendingRefusal(
+      () => listIn(part, clock),
+      (refusal) => refusal.suggesting((likely) => parts.with(at, likely).join(';')),
+    ),
+  )
+  const all = lists.flat()
+  const timeless = parts.find((_, at) => lists[at]?.length === 0)
   if (all.length === 0) return undefined
   if (timeless !== undefined) throw strayIn(timeless)
   refuseSum(parts, lists)
@@ -186,11 +185,8 @@ export const outages: ValueKind<Outages> = {
   },
   async pin(text, context) {
     if (!valuesIn(text).some(({ kind }) => kind === 'day' || kind === 'time' || kind === 'range')) return text
-    return (
-      parseListedOutages(text, await clockOf(context))
-        ?.map(absoluteOutageText)
-        .join(';') ?? text
-    )
+    const list = parseListedOutages(text, await clockOf(context))
+    return list?.map(absoluteOutageText).join(';') ?? text
   },
   read(given, { asker }) {
     // In a sentence "95 of 20000" may be a target and a total. As the value of this option it can't.

@@ -1,17 +1,15 @@
 // Parses values that are written in words ("hourly", "no data loss") or followed by words that belong to them ("2% a year").
 
 import type { Ratio } from '../lib/math/rational.ts'
-import type { Spot, ValueKind } from './kind.ts'
-import { UNSAID } from './kind.ts'
+import { type Spot, spotOfMatch, spotsOfKind, UNSAID, type ValueKind } from './kind.ts'
 import { unlabelledIf } from './labelled-values.ts'
 import { compile } from './scan/patterns.ts'
-import { spotOfMatch } from './spots.ts'
 
 /** The same kind, whose value may be followed by words that say nothing more: they are taken with it. */
 export const withTrailingWords = <T>(kind: ValueKind<T>, tail: RegExp): ValueKind<T> => ({
   ...kind,
   spot: (passage): readonly Spot[] =>
-    (kind.spot?.(passage) ?? []).map((spot) => {
+    spotsOfKind(kind, passage).map((spot) => {
       const more = tail.exec(passage.text.slice(spot.to))
       return more?.index === 0 ? { ...spot, to: spot.to + more[0].length } : spot
     }),
@@ -23,18 +21,17 @@ export const ofWhole = <T>(kind: ValueKind<T>): ValueKind<T> => ({
   spot(passage): readonly Spot[] {
     const found = passage.quantities.find((each) => each.kind === 'of' && each.part.n <= 2n)
     const [, whole] = (found && /\sof\s(?:(?:the|all|our|my|these)\s)*(.+)$/iu.exec(found.text)) ?? []
-    return found && whole !== undefined ? [{ ...found, text: whole }] : (kind.spot?.(passage) ?? [])
+    return found && whole !== undefined ? [{ ...found, text: whole }] : spotsOfKind(kind, passage)
   },
 })
+
+const isInDigits = ({ text }: Spot): boolean => /\d|hundred|thousand|million|billion/i.test(text)
 
 /** The same kind, for numbers that are written in digits or as large ones: "until two are the same" counts nothing. */
 export const inDigits = <T>(kind: ValueKind<T>): ValueKind<T> => ({
   ...kind,
   spot: (passage): readonly Spot[] =>
-    kind.spot?.({
-      ...passage,
-      quantities: passage.quantities.filter(({ text }) => /\d|hundred|thousand|million|billion/i.test(text)),
-    }) ?? [],
+    spotsOfKind(kind, { ...passage, quantities: passage.quantities.filter(isInDigits) }),
 })
 
 const LARGE: Readonly<Record<string, number>> = { trillion: 12, quadrillion: 15 }
@@ -48,7 +45,7 @@ export const inTrillions = <T>(kind: ValueKind<T>): ValueKind<T> => ({
   ...kind,
   spot(passage): readonly Spot[] {
     const match = LARGE_NUMBER.exec(passage.text)
-    if (!match) return kind.spot?.(passage) ?? []
+    if (!match) return spotsOfKind(kind, passage)
     const [, count = '', scale = ''] = match
     return spotOfMatch(match, `${/\d/.test(count) ? count : '1'}e${LARGE[scale.toLowerCase()]}`)
   },
@@ -64,19 +61,19 @@ export const withSynonyms = <T>(kind: ValueKind<T>, words: readonly (readonly [R
     const [first] = words
       .flatMap(([pattern, text]) => spotOfMatch(pattern.exec(passage.text), text))
       .sort((a, b) => a.from - b.from)
-    return first ? [first] : (kind.spot?.(passage) ?? [])
+    return first ? [first] : spotsOfKind(kind, passage)
   },
 })
 
 const anchorPattern = (pattern: RegExp): RegExp => compile(`^\\s*(?:${pattern.source})\\s*$`, pattern.flags)
 
-const SAID =
+const NO_LOSS =
   /(?<![\p{L}\d])(?:(?:rpo|recovery point(?: objective)?)\s*(?:=|:|of|is|must be)?\s*(?:0|zero|none)(?![\p{L}\d]|[.,]\d)|(?:no|zero|without(?: any)?) (?:(?:data ?)?loss|lost (?:data|writes|orders))|lossless|never lose (?:any )?(?:data|writes?|orders?)|0(?= data loss))/iu
 
 /** The kind, which may also say that nothing may be lost. */
 export const orNothing = (kind: ValueKind<Ratio>): ValueKind<Ratio> =>
   withSynonyms(kind, [
-    [SAID, '0s'],
+    [NO_LOSS, '0s'],
     [/^\s*(?:0|zero|none|nothing)\s*$/i, '0s'],
   ])
 
@@ -84,9 +81,9 @@ export const orNothing = (kind: ValueKind<Ratio>): ValueKind<Ratio> =>
 export const onlyIfMentioned = <T>(kind: ValueKind<T>, words: RegExp): ValueKind<T> => ({
   ...kind,
   spot(passage) {
-    if (passage.origin === 'line') return kind.spot?.(passage) ?? []
+    if (passage.origin === 'line') return spotsOfKind(kind, passage)
     if (!words.test(passage.whole)) return []
-    return (kind.spot?.(passage) ?? []).filter(({ text }) => !/^(?:an?|one)\s+\p{L}+$/iu.test(text))
+    return spotsOfKind(kind, passage).filter(({ text }) => !/^(?:an?|one)\s+\p{L}+$/iu.test(text))
   },
 })
 
@@ -94,7 +91,7 @@ export const onlyIfMentioned = <T>(kind: ValueKind<T>, words: RegExp): ValueKind
 export const askIfImplied = <T>(kind: ValueKind<T>, words: RegExp, question: string): ValueKind<T> => ({
   ...kind,
   spot(passage) {
-    const found = kind.spot?.(passage) ?? []
+    const found = spotsOfKind(kind, passage)
     const isUnsaid = found.length === 0 && passage.origin === 'sentence' && !passage.sure && words.test(passage.whole)
     return isUnsaid ? [{ from: 0, to: 0, text: UNSAID }] : found
   },

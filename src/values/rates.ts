@@ -2,12 +2,10 @@
 
 import { abs, compare, mul, ONE, type Ratio, ratio, sign, sub } from '../lib/math/rational.ts'
 import { type AmountSpec, amount, bandwidth, rate, real } from './amount.ts'
-import type { Spot, ValueKind, ValueSource } from './kind.ts'
-import { isOne } from './labelled-values.ts'
-import { wordsAround } from './nearby-words.ts'
+import { type Spot, spotOfMatch, type ValueKind, type ValueSource } from './kind.ts'
+import { isOne, wordsAround } from './labelled-values.ts'
 import { unitOf } from './scan/lengths.ts'
 import { readNumber } from './scan/numbers.ts'
-import { spotOfMatch } from './spots.ts'
 import type { Window } from './window.ts'
 
 /** How many a second; on a typed line "1000" is 1000/s. In a sentence a number needs its unit, since it may count anything. */
@@ -19,20 +17,17 @@ export function perSecond(
 ): ValueKind<Ratio> {
   return amount(spec, {
     expects: `a rate such as ${spec.sample}`,
-    take: (quantity) =>
-      quantity.kind === 'rate' ? quantity.perSecond : quantity.kind === 'number' ? quantity.value : undefined,
+    take(quantity) {
+      if (quantity.kind === 'rate') return quantity.perSecond
+      return quantity.kind === 'number' ? quantity.value : undefined
+    },
     fits(quantity, { origin, sure, quantities }) {
       if (quantity.kind === 'rate') return true
       const rates = quantities.filter(({ kind }) => kind === 'rate')
       if (origin === 'line') return rates.length === 0 && (!sure || spec.before !== undefined)
       // Beside "9000/min", a bare 500 is hardly per second.
-      return (
-        spec.besideRate === true &&
-        sure &&
-        !isOne(quantity) &&
-        rates.length === 1 &&
-        PER_SECOND.test(rates[0]?.text ?? '')
-      )
+      const isBesidePerSecond = rates.length === 1 && PER_SECOND.test(rates[0]?.text ?? '')
+      return spec.besideRate === true && sure && !isOne(quantity) && isBesidePerSecond
     },
     fault: (value) => (sign(value) < 0 ? 'is negative.' : undefined),
   })

@@ -3,9 +3,8 @@
 import { quoted, Refusal } from '../lib/refusal.ts'
 import { DAY_MINUTES, minutesOf, TIME, timeOfDayText, WITHOUT_COLON } from './clock-time.ts'
 import { DAYS, WEEKDAY } from './day.ts'
-import type { Spot, ValueKind } from './kind.ts'
+import { type Spot, spotOfMatch, type ValueKind } from './kind.ts'
 import { matchesOf } from './scan/patterns.ts'
-import { spotOfMatch } from './spots.ts'
 
 const WORKING_DAYS = '(?:week|work|working|business) ?days?'
 
@@ -127,7 +126,8 @@ function readDayChange(text: string): DayChange | undefined {
     return bare === '' ? [] : readDays(bare.replace(/\b(every|each|all|week|work|working|business) (?=days?\b)/g, '$1'))
   }
   const base = listIn(first)
-  const [dropped, added]: [Day[], Day[]] = [[], []]
+  const dropped: Day[] = []
+  const added: Day[] = []
   for (let at = 0; at < rest.length; at += 2) {
     const list = listIn(rest[at + 1] ?? '')
     if (!list?.length) return undefined

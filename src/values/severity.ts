@@ -2,6 +2,7 @@
 
 import { oneLine } from '../lib/format/text.ts'
 import { Refusal } from '../lib/refusal.ts'
+import { rangeOfMatch } from './kind.ts'
 import { matchesOf } from './scan/patterns.ts'
 import type { TextRange } from './types.ts'
 
@@ -25,10 +26,7 @@ export const isNumberedSeverity = (severity: string): boolean => /^(?:SEV|P|S)\d
 
 /** Where a text names numbered severities: "sev 3", "SEV1s". */
 export const severitiesIn = (text: string): readonly TextRange[] =>
-  matchesOf(text, /\bsev(?:erity)?[ -]?\d(?=s?\b)/gi).map(({ 0: word, index }) => ({
-    from: index,
-    to: index + word.length,
-  }))
+  matchesOf(text, /\bsev(?:erity)?[ -]?\d(?=s?\b)/gi).map(rangeOfMatch)
 
 /** The numbered severity of a text that names only one. */
 export function severityIn(text: string): string | undefined {
@@ -38,7 +36,7 @@ export function severityIn(text: string): string | undefined {
 
 /** Where a typed line names a priority. In small letters it has to end its clause, since "p2 pods" may be a note. */
 export const prioritiesIn = (text: string): readonly TextRange[] =>
-  matchesOf(text, /\b(?:P[0-5]\b|p[0-5](?=$|[,:]))/g).map(({ index }) => ({ from: index, to: index + 2 }))
+  matchesOf(text, /\b(?:P[0-5]\b|p[0-5](?=$|[,:]))/g).map(rangeOfMatch)
 
 export const SEVERITY_LABELS = ['severity', 'sev', 'priority']
 const WORDS = ['critical', 'major', 'minor', 'high', 'medium', 'low']

@@ -4,7 +4,9 @@
 import { distance } from '../lib/format/distance.ts'
 import { cachePerObject, cacheRecent } from '../lib/runtime/recent.ts'
 import type { SloRow } from '../store/schema.ts'
+import { rangeOfMatch } from './kind.ts'
 import { matchesOf } from './scan/patterns.ts'
+import type { TextRange } from './types.ts'
 
 /** Names of five letters and more may have a letter wrong, missing, added or swapped. */
 const FORGIVEN_FROM = 5
@@ -97,10 +99,10 @@ export function findName<T extends SloName>(name: string, slos: readonly T[]): T
 const WORD = /[\p{L}\p{N}]+(?:[-_./&][\p{L}\p{N}]+)*/gu
 
 /** Where a text names SLOs, in order. Of names that start at the same word, the longest counts. */
-export function mentionsIn(text: string, slos: readonly SloName[]): readonly { from: number; to: number }[] {
-  const words = matchesOf(text, WORD).map(({ index, 0: word }) => ({ from: index, to: index + word.length }))
+export function mentionsIn(text: string, slos: readonly SloName[]): readonly TextRange[] {
+  const words = matchesOf(text, WORD).map(rangeOfMatch)
   const longest = Math.max(0, ...slos.map(({ key }) => key.split(' ').length + 1))
-  const found: { from: number; to: number }[] = []
+  const found: TextRange[] = []
   for (const [at, { from }] of words.entries()) {
     if (from < (found.at(-1)?.to ?? 0)) continue
     // The bracket of "api (#billing)" is a part of that name.
@@ -165,3 +167,28 @@ export function numberedName(slo: SloRow): string {
 
 /** Stands for the name of an SLO, so that what holds for one holds for all. */
 export const NAME = 'theservice'
+
+/** A comma before a digit is a decimal point. */
+const SEPARATOR = /[\n;]|,(?!\d)/
+const AND = 'and '
+const NAME_AND_TARGET = /^\p{L}[^=]*\s\d\d(?:[.,]\d+)?%?(?:\s|$)/u
+
+/** A name may have an "and" too, as "search and browse" does. */
+function splitAtAnd(part: string): string[] {
+  const pieces = part.split(` ${AND}`)
+  return pieces.every((each) => NAME_AND_TARGET.test(each)) ? pieces : [part]
+}
+
+export const splitSlos = (text: string): string[] =>
+  text
+    .split(SEPARATOR)
+    .map((part) => part.trim())
+    .map((part) => (part.startsWith(AND) ? part.slice(AND.length) : part))
+    .flatMap(splitAtAnd)
+    .filter(Boolean)
+
+/** Whether it has two parts or more, each with a name and a target. */
+export function hasSeveralSlos(text: string): boolean {
+  const parts = splitSlos(text)
+  return parts.length > 1 && parts.every((part) => NAME_AND_TARGET.test(part))
+}

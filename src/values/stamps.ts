@@ -1,9 +1,8 @@
 // Finds the timestamps of a timeline's line, and the dates and zones that its headings state once for all lines.
 
 import { TIME } from './clock-time.ts'
-import { DAY_AFTER } from './scan/alternatives.ts'
 import { FULL_DATE } from './scan/full-scan.ts'
-import { matchesOf } from './scan/patterns.ts'
+import { DAY_AFTER, matchesOf } from './scan/patterns.ts'
 import { MONTH, WEEKDAY, YEAR_IN_WORDS } from './scan/times.ts'
 import { wordSet, wordsOf } from './scan/words-beside.ts'
 import {

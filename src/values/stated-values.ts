@@ -3,6 +3,7 @@
 // A reader can't report what it never saw, so this looks at the text again without knowing its layout. `unused.ts` then says which of
 // these a result lacks.
 
+import { overlap } from './kind.ts'
 import { type Placement, placeValues } from './outage/place.ts'
 import { AUDIENCE, type OutageRole, TROUBLE } from './outage/roles.ts'
 import { exact } from './scan/numbers.ts'
@@ -12,7 +13,7 @@ import type { SloName } from './slo-names.ts'
 import { sloNamesIn } from './slo-names-in.ts'
 import type { ScannedKind, ScannedValue, TextRange } from './types.ts'
 
-export type MentionKind = 'date' | 'period' | 'time' | 'length' | 'share' | 'count' | 'severity' | 'name'
+type MentionKind = 'date' | 'period' | 'time' | 'length' | 'share' | 'count' | 'severity' | 'name'
 
 export interface Mention extends TextRange {
   readonly kind: MentionKind
@@ -60,7 +61,7 @@ function mentionsInSentence(sentence: string, names: readonly SloName[]): Mentio
   ]
   const valued = ({ value, role, phrase }: Placement): Mention[] => {
     const kind = KINDS[value.kind]
-    const isInWord = words.some(({ from, to }) => from < value.to && value.from < to)
+    const isInWord = words.some((word) => overlap(word, value))
     return kind && !isInWord
       ? [{ ...named(kind, value), phrase: phrase.replace(/^[\s(–—-]+|[\s,.;)]+$/g, ''), role, value }]
       : []

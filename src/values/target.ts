@@ -16,14 +16,13 @@ import {
   toNumber,
 } from '../lib/math/rational.ts'
 import { quoted, Refusal } from '../lib/refusal.ts'
-import type { Spot, ValueKind, ValueSource } from './kind.ts'
-import { type Label, labelMatcher, patternOf, wordsAround } from './nearby-words.ts'
+import { overlap, type Spot, type ValueKind, type ValueSource } from './kind.ts'
+import { type Label, labelMatcher, patternOf, wordsAround } from './labelled-values.ts'
 import { sparedIn } from './outage/list.ts'
 import { onlyQuantity, quantitiesIn, quantityAmid } from './quantity.ts'
-import { SPENT } from './scan/alternatives.ts'
-import { overlap } from './spots.ts'
-import { refuseStrayWords } from './stray-words.ts'
+import { SPENT } from './scan/patterns.ts'
 import type { Quantity } from './types.ts'
+import { refuseStrayWords } from './unused.ts'
 
 const ATTAINED = 'attained|achieved|reached|measured'
 

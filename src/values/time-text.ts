@@ -1,10 +1,13 @@
 // Writes points in time, for people and for JSON.
 
-import { zoneName } from '../lib/format/zone.ts'
+import { zoneName } from '../lib/format/time-names.ts'
+import { unlessRefused } from '../lib/refusal.ts'
 import type { Ms } from '../store/schema.ts'
 import { todayOf } from './day.ts'
-import { dayText, localOf } from './time.ts'
+import { replaceRange } from './kind.ts'
+import { dateTimeText, dayText, isAbsolute, localOf, rangeText, readRange, readTime } from './time.ts'
 import type { Clock } from './types.ts'
+import { valuesIn } from './values.ts'
 
 export const isoText = (at: Ms): string => new Date(at).toISOString().replace(/\.000/, '')
 
@@ -30,3 +33,24 @@ export const shortTimeText = (at: Ms, clock: Clock): string =>
 
 const zonedClockText = (at: Ms, clock: Clock): string =>
   `${clockText(at, clock.zone)}${clock.zone === 'UTC' || clock.isOfThread ? ` ${zoneName(clock.zone)}` : ''}`
+
+/** Turns a pinned value, such as "20261122T1302Z/2820s", back into what somebody would type. */
+export function toLocalTimesText(text: string, clock: Clock): string {
+  const { zone } = clock
+  return valuesIn(text)
+    .reduceRight((rest, value) => {
+      const { kind, parts = {} } = value
+      const isDated = (parts.stamp ?? parts.fromDay ?? parts.day) !== undefined && isAbsolute(value)
+      const shown =
+        isDated &&
+        unlessRefused(() =>
+          kind === 'range'
+            ? rangeText(readRange(parts, clock), zone)
+            : `${dateTimeText(readTime(parts, clock), zone)} ${zone}`,
+        )
+      return shown ? replaceRange(rest, value, shown) : rest
+    }, text)
+    .replace(/@(?:\d{8}T\d{6}Z)$/, '')
+    .replace(/(?<=^\d{4}-\w+)@(.+?)\??$/, (whole, pinned) => (pinned === zone ? '' : whole))
+    .replace(/;(?! )/g, '; ')
+}

@@ -207,7 +207,7 @@ export const IANA_NAME = String.raw`(?:${IANA_AREAS})(?:\/(?:GMT[+-]\d\d?|[a-z_]
 export const ZONE_NAME = String.raw`(?:${UTC_OFFSET}|${IANA_NAME}|(?!(?:UTC|GMT)[−-]\d\d?(?![\d:]| ?[ap]m))${ABBREVIATION}(?:(?: standard| daylight)? time\b)?|\+[01]\d:?[034][05](?!\d)|(?<=:\d\d:\d\d(?:\.\d+)? ?)-[01]\d:?[03]0(?![\d:]))`
 
 /** A place that may be the zone of the clock time before it. */
-export interface PlaceName {
+interface PlaceName {
   /** As it's written, without "time". */
   readonly name: string
   /** In characters, with the space before it and with "time". */

@@ -16,7 +16,7 @@ export const HOUR_MS = 3_600_000
 export const DAY_MS = 24 * HOUR_MS
 const EXAMPLE = '/budget 99.9 28d 14:02-14:49 UTC'
 /** Hours that an outage may run into the next day without a date. Beyond that, its ends are more likely the wrong way round. */
-export const LONGEST_NIGHT = 18
+const LONGEST_NIGHT = 18
 /** The same for an end that is taken for the afternoon, as in "9:00-5:00". */
 const LONGEST_AFTERNOON = 9
 

@@ -2,14 +2,13 @@
 
 import { div } from '../lib/math/rational.ts'
 import { cacheRecent } from '../lib/runtime/recent.ts'
-import { withLooseZone } from './loose-zones.ts'
+import { replaceRange } from './kind.ts'
 import { isOneIn } from './quantity.ts'
-import { scanFully, scanRespelled } from './scan/full-scan.ts'
+import { scanFully, scanRespelled, withLooseZone } from './scan/full-scan.ts'
 import { matchesOf } from './scan/patterns.ts'
 import { scan } from './scan/scan.ts'
 import { sureSpellingsIn } from './scan/spellings.ts'
 import { severitiesIn } from './severity.ts'
-import { replaceRange } from './spots.ts'
 import type { ScannedValue, TextRange } from './types.ts'
 
 const quotientOf = ({ amount: part }: ScannedValue, { amount: whole }: ScannedValue): Pick<ScannedValue, 'amount'> =>

@@ -5,13 +5,12 @@ import { quoted, Refusal } from '../lib/refusal.ts'
 import { isStop } from '../lib/search/words.ts'
 import { HUNDRED_YEARS } from './amount.ts'
 import { type CalendarWindow, calendarWindowsIn, pinCalendar, readCalendar } from './calendar.ts'
-import type { Spot, ValueKind, ValueSource } from './kind.ts'
-import { type Words, wordsAround } from './nearby-words.ts'
+import { type Spot, spotOfMatch, type ValueKind, type ValueSource } from './kind.ts'
+import { type Words, wordsAround } from './labelled-values.ts'
 import { quantitiesIn, quantityAmid } from './quantity.ts'
-import { PERIODIC } from './scan/alternatives.ts'
 import { nearestUnit } from './scan/lengths.ts'
+import { PERIODIC } from './scan/patterns.ts'
 import { scan } from './scan/scan.ts'
-import { spotOfMatch } from './spots.ts'
 import { stampOf } from './time.ts'
 import type { Quantity } from './types.ts'
 
@@ -62,6 +61,7 @@ const isCalledWindow = ({ quantity, before, after }: LengthInText): boolean =>
 
 const lastsADay = (length: Quantity): boolean => seconds(length) >= DAY
 
+/** The length that is most likely a rolling window: one that is called so, or else the longest that isn't called downtime. */
 function rollingAt(passage: ValueSource): Quantity | undefined {
   const lengths = passage.quantities
     .filter(({ kind }) => kind === 'duration')
@@ -185,7 +185,8 @@ function readRolling(text: string): Window {
   const refuse = (why: string): Refusal => new Refusal('bad-window', why, EXAMPLE)
   if (found?.kind !== 'duration') {
     const slip = nearestUnit(/^[\d.,]+\s*(\p{L}+)$/u.exec(text.trim())?.[1] ?? '')
-    const units = slip ? [` ${slip}`] : found?.kind === 'number' ? ['d', 'h', 'w'] : []
+    const usualUnits = found?.kind === 'number' ? ['d', 'h', 'w'] : []
+    const units = slip ? [` ${slip}`] : usualUnits
     const likely = all[0] ? units.map((unit) => all[0]?.text + unit) : []
     if (likely.length > 0) throw new Refusal('no-unit', `What unit is ${quoted(text)} in?`, EXAMPLE, likely)
     throw refuse(`${quoted(text)} isn't a window. I need ${EXPECTS}.`)
@@ -200,13 +201,8 @@ function severalLengths(text: string, lengths: readonly Quantity[]): Refusal {
   const texts = lengths.map((each) => each.text)
   const said = quoted(texts.join(' '))
   const glued = quantitiesIn(text.replace(/[\s,]/g, '')).length === 1
-  if (!glued || text.includes(';'))
-    return new Refusal(
-      'bad-window',
-      `Which of ${said} is the window? Put "outages=" before the outage.`,
-      EXAMPLE,
-      texts,
-    )
+  const whichOne = `Which of ${said} is the window? Put "outages=" before the outage.`
+  if (!glued || text.includes(';')) return new Refusal('bad-window', whichOne, EXAMPLE, texts)
   const question = `Is ${said} one duration, or a window and an outage? Put a comma between them if it's both.`
   return new Refusal('bad-window', question, EXAMPLE)
 }

@@ -2,7 +2,7 @@
 
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { DONT_KNOW } from '../../src/core/replies/dont-know.ts'
+import { DONT_KNOW } from '../../src/core/replies/blocks.ts'
 import { choose, type SourceOffer } from '../../src/sentences/guess/sources/choose.ts'
 import { openArchive } from '../features/documents/archive.ts'
 import { openChat } from '../support/channel.ts'

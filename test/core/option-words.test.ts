@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { type Call, sloCall } from '../../src/core/call.ts'
 import { findSubcommand, type Subcommand } from '../../src/core/command.ts'
-import { planText } from '../../src/core/replies/values-text.ts'
+import { planText } from '../../src/core/replies/plan-text.ts'
 import { commands } from '../../src/features/index.ts'
 import { FIELD_NAMES } from '../../src/store/incident-fields.ts'
 

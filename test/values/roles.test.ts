@@ -1,8 +1,7 @@
 // Each rule that gives a value its role does what its two examples say.
 
 import { expect, test } from 'vitest'
-import { placeValues } from '../../src/values/outage/place.ts'
-import { ROLE_RULES } from '../../src/values/outage/role-rules.ts'
+import { placeValues, ROLE_RULES } from '../../src/values/outage/place.ts'
 
 const rulesIn = (report: string): string[] => placeValues(report).map(({ rule }) => rule)
 

@@ -5,11 +5,11 @@ import { expect, test } from 'vitest'
 import type { Context } from '../../src/core/context.ts'
 import { actionsIn } from '../../src/features/incidents/actions/parse/action.ts'
 import { mention } from '../../src/lib/format/mentions.ts'
-import { periodName } from '../../src/lib/format/period-name.ts'
-import { readPeriod } from '../../src/values/asked-period.ts'
-import { calendarName } from '../../src/values/calendar-names.ts'
+import { periodName } from '../../src/lib/format/time-names.ts'
+import { calendarName } from '../../src/values/calendar.ts'
 import { dueDayIn, dueText } from '../../src/values/due-day.ts'
-import { periodIn } from '../../src/values/period.ts'
+import { periodIn } from '../../src/values/periods/period.ts'
+import { readPeriod } from '../../src/values/periods/read.ts'
 
 const clockOn = (day: string, zone = 'UTC') => ({ now: Temporal.Instant.from(`${day}T12:00Z`), zone })
 

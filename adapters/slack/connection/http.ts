@@ -14,7 +14,7 @@ import {
   type ReceiverEvent,
 } from '@slack/bolt'
 import { createHttp, type HttpOptions } from '../../../src/core/platform/http-server.ts'
-import { createFirstSeen } from '../../../src/lib/runtime/seen.ts'
+import { createFirstSeen } from '../../../src/lib/runtime/throttles.ts'
 import { EVENTS_DROPPED } from '../errors.ts'
 import { EVENTS_PATH } from '../manifest.ts'
 import type { Install } from '../oauth/install.ts'

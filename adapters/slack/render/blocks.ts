@@ -3,6 +3,7 @@
 // Text becomes rich text, whose elements are literal: nothing in them can turn into a mention or formatting, so nothing is escaped.
 
 import type { types } from '@slack/bolt'
+import { hasRows, rowsOf, type ShownRow } from '../../../src/core/replies/layout.ts'
 import { withLinks, withoutLinks } from '../../../src/core/replies/links.ts'
 import {
   alignedTable,
@@ -14,7 +15,6 @@ import {
   splitText,
   tableWidth,
 } from '../../../src/core/replies/plain-text.ts'
-import { hasRows, rowsOf, type ShownRow } from '../../../src/core/replies/rows.ts'
 import {
   type BlockOf,
   type Button,

@@ -7,8 +7,8 @@
 import type { types, ViewOutput } from '@slack/bolt'
 import { z } from 'zod'
 import type { IsSpent } from '../../../src/core/platform/respond.ts'
+import { fitRows, hasRows, linesOf, rowsOf } from '../../../src/core/replies/layout.ts'
 import { groupedWithin, plainBlock } from '../../../src/core/replies/plain-text.ts'
-import { fitRows, hasRows, linesOf, rowsOf } from '../../../src/core/replies/rows.ts'
 import {
   type Block,
   type BlockOf,

@@ -1,6 +1,6 @@
 // The one Yes and the one Undo under the assistant's changes, and the one confirmation for several of them.
 
-import { isMember } from '../../core/access/checks.ts'
+import { isMember } from '../../core/access/viewer.ts'
 import { badButton } from '../../core/buttons.ts'
 import { type Call, callsIn, homeCall, printJson } from '../../core/call.ts'
 import { findSubcommand } from '../../core/command.ts'
@@ -11,7 +11,7 @@ import { partsOfReply, withoutButtons } from '../../core/replies/layout.ts'
 import { caveat, compact, type Reply, ranked, text, withParts } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { Refusal } from '../../lib/refusal.ts'
-import { plainText } from '../../values/literals.ts'
+import { plainText } from '../../values/simple-kinds.ts'
 
 /** One confirmation for the replies of some changes, in the order in which they were made. There has to be one at least. */
 export function joinConfirmations(confirmations: readonly Reply[], context: Context): Reply {

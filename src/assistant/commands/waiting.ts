@@ -6,7 +6,7 @@ import { type Call, homeCall, printJson, withArguments } from '../../core/call.t
 import { findSubcommand, type Subcommand } from '../../core/command.ts'
 import type { Context, ScreenedChange } from '../../core/context.ts'
 import { nameOf } from '../../core/people.ts'
-import { planText } from '../../core/replies/values-text.ts'
+import { planText } from '../../core/replies/plan-text.ts'
 import { type Block, code, compact, list, spans, type Text, text } from '../../core/reply.ts'
 import { dispatch } from '../../core/run/dispatch.ts'
 import { entryText } from '../../features/incidents/entries/describe.ts'

@@ -1,6 +1,6 @@
 // /slo catch-up: has the model read a thread and keeps what the review lacks. What it finds in a transcript waits for a press.
 
-import { isMember } from '../../core/access/checks.ts'
+import { isMember } from '../../core/access/viewer.ts'
 import { sloCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import type { Candidate } from '../../core/grammar/candidate.ts'

@@ -1,7 +1,6 @@
 // Widens what a question reads from its thread to its channel, if NINES_READ_THREADS is `channels`.
 
-import { seesChannel } from '../../core/access/checks.ts'
-import { viewerOf } from '../../core/access/viewer.ts'
+import { seesChannel, viewerOf } from '../../core/access/viewer.ts'
 import { type Asker, placeOf } from '../../core/asker.ts'
 import type { Context } from '../../core/context.ts'
 import {

@@ -1,7 +1,6 @@
 // Reads what is unread in the asker's thread, with their message if that may add to the record, and saves the findings.
 
-import { seesWorkspace } from '../../core/access/checks.ts'
-import { isGuest, strangersIn } from '../../core/access/viewer.ts'
+import { isGuest, seesWorkspace, strangersIn } from '../../core/access/viewer.ts'
 import type { Context } from '../../core/context.ts'
 import { isAtTopLevel, isBlank } from '../../core/platform/history.ts'
 import { unlessBug } from '../../core/refusals.ts'

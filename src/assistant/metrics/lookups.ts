@@ -2,7 +2,7 @@
 //
 // Asked "is it one pod?", it gets where the outage failed, and may send `sum by (pod) (rate(errors[5m]))` to get a small table.
 
-import { seesSeries } from '../../core/access/checks.ts'
+import { seesSeries } from '../../core/access/rules.ts'
 import type { Call } from '../../core/call.ts'
 import { unlessBug } from '../../core/refusals.ts'
 import { LINKABLE } from '../../core/replies/links.ts'
@@ -30,7 +30,7 @@ import type { Turn } from '../../features/record/confirmation.ts'
 import { withoutMentions } from '../../lib/format/mentions.ts'
 import { countText, numberText, percentText } from '../../lib/format/numbers.ts'
 import { listText } from '../../lib/format/text.ts'
-import { zoneLabel } from '../../lib/format/zone.ts'
+import { zoneLabel } from '../../lib/format/time-names.ts'
 import { sign } from '../../lib/math/rational.ts'
 import { Refusal, unlessRefused } from '../../lib/refusal.ts'
 import { ifAnswered, TimeoutError, within } from '../../lib/runtime/timeout.ts'

@@ -1,7 +1,7 @@
 // Keeps the messages to Nines with their public replies, so that the language model understands a later "why?". docs/privacy.md has the rules.
 
 import { hash, randomUUID } from 'node:crypto'
-import { isMember } from '../../core/access/checks.ts'
+import { isMember } from '../../core/access/viewer.ts'
 import type { Asker } from '../../core/asker.ts'
 import { type Bot, NOT_PERSONAL } from '../../core/bot.ts'
 import { findSubcommand } from '../../core/command.ts'

@@ -1,6 +1,6 @@
 // Finds the channel or the pattern that a member has given, and starts its watch.
 
-import { seesChannel } from '../../core/access/checks.ts'
+import { seesChannel } from '../../core/access/viewer.ts'
 import type { FoundChannel } from '../../core/platform/watching.ts'
 import { Refusal } from '../../lib/refusal.ts'
 import type { WatchRow } from '../../store/schema.ts'

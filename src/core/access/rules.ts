@@ -6,7 +6,7 @@
 
 import { type Audience, WORKSPACE } from '../../store/audience.ts'
 import type { SloRow } from '../../store/schema.ts'
-import type { Viewer } from './viewer.ts'
+import { hasOtherCompany, type Standing, type Viewer } from './viewer.ts'
 
 /** The values of an SLO's `shared` column. A reader's SLOs only have the last three, with 0 for private. */
 export const PRIVATE = -1
@@ -14,7 +14,7 @@ export const FOLLOWS_CHANNEL = 0
 export const SHARED = 1
 export const OPEN = 2
 
-/** A line, a note, a postmortem, an upload, a decision or label values. */
+/** An entry, a note, a postmortem, an upload, a decision or label values. */
 export interface Row {
   /** The channel or direct chat where it was written. */
   readonly place: string
@@ -56,9 +56,13 @@ export function sharingOf({ place, shared }: Slo, open: ReadonlySet<string>): 0 
   return shared === PRIVATE ? 0 : shared
 }
 
-/** Whoever sees an SLO sees its incidents' times, shares, severities and leads. It takes a stored one. */
+/** Whoever sees an SLO sees its incidents' times, impacts, severities and leads. It takes a stored one. */
 export const seesSlo = (viewer: Viewer, slo: Slo): boolean =>
   slo.place === viewer.place || (viewer.readsWorkspace && sharingOf(slo, viewer.open) > 0)
 
 /** Whether incidents on one of a reader's SLOs may be logged and corrected there. */
 export const takesIncidents = ({ place }: Audience, slo: Slo): boolean => slo.place === place || slo.shared === OPEN
+
+/** Whether an asker may have an SLO's label values. Even in its own channel, that takes a member, and no other company that reads along. */
+export const seesSeries = async (asker: Standing, viewer: Viewer, { place }: Pick<SloRow, 'place'>): Promise<boolean> =>
+  viewer.role === 'member' && mayRead(viewer, { place }) && !(await hasOtherCompany(asker))

@@ -3,6 +3,7 @@
 // If the platform doesn't say who somebody is or who reads along, they count as strangers for that answer. The reply says so, and
 // nothing is stored as a stranger's.
 
+import { cachePerObject } from '../../lib/runtime/recent.ts'
 import type { Audience } from '../../store/audience.ts'
 import { type PlaceState, placeStates } from '../../store/place-states.ts'
 import type { OpenStore } from '../../store/store.ts'
@@ -38,7 +39,7 @@ export interface Standing {
 }
 
 /** How far the work on one input has read. */
-export interface Reach {
+interface Reach {
   /** It could have read what other channels have, such as the names of their SLOs. */
   hasReadWorkspace: boolean
   /** It has read something that isn't from its own channel. */
@@ -62,7 +63,7 @@ export interface Viewer extends Audience {
 }
 
 /** What a viewer is loaded from. A context has all of it. */
-export interface Visit<A extends Standing = Standing> {
+interface Visit<A extends Standing = Standing> {
   readonly asker: A & { readonly now: Temporal.Instant; readonly direct: boolean }
   readonly store: OpenStore
   readonly channels?: ChannelSource | undefined
@@ -91,26 +92,25 @@ export const isRoleUnknown = (asker: Standing): Promise<boolean> =>
 /** An asker who has one role for a whole input, and a test of whether the platform has failed to say something about them. */
 export function checkingOnce<A extends Standing & { readonly person: string; manages?(): Promise<boolean> }>(asker: A) {
   let hasFailed = asker.readOnly === UNCHECKED
-  let own: Promise<boolean> | undefined
+  let isAskerGuest: Promise<boolean> | undefined
   function noting(answer: Promise<boolean>): Promise<boolean> {
     answer.catch(() => (hasFailed = true))
     return answer
   }
   function isRestricted(person = asker.person): Promise<boolean> {
     if (person !== asker.person) return asker.isRestricted(person)
-    own ??= noting(asker.isRestricted())
-    return own
+    isAskerGuest ??= noting(asker.isRestricted())
+    return isAskerGuest
   }
   const { manages } = asker
   const checked: A = { ...asker, isRestricted, ...(manages && { manages: () => noting(manages()) }) }
   return { checked, hasFailed: () => hasFailed }
 }
 
-/** Whether another company reads the asker's place, or else that channel. It does if the platform can't tell. */
-export const hasOtherCompany = (asker: Standing, channel?: string): Promise<boolean> =>
-  asker.hasOutsiders(channel).catch(() => true)
+/** Whether another company reads the asker's place. It does if the platform can't tell. */
+export const hasOtherCompany = (asker: Standing): Promise<boolean> => asker.hasOutsiders().catch(() => true)
 
-export async function roleOf(asker: Standing): Promise<Viewer['role']> {
+async function roleOf(asker: Standing): Promise<Viewer['role']> {
   if (asker.isOutsider) return 'outsider'
   return (await isGuest(asker)) ? 'guest' : 'member'
 }
@@ -218,3 +218,22 @@ export const asFullMember = <A extends Standing>(asker: A): A => ({
   isRestricted: async () => false,
   reach: undefined,
 })
+
+// Questions that features often have about an asker, apart from any row. Each asks the platform only what its rule needs.
+
+/** Whether they may see anything from outside their channel. People of another company may not. */
+export const seesWorkspace = ({ isOutsider }: Standing): boolean => !isOutsider
+
+/** Whether they may see what their channel's other threads have. In a private thread they may not. */
+export const seesChannel = ({ isPrivateThread }: Standing): boolean => !isPrivateThread
+
+/** Whether they're a full member, whether or not they may write there. */
+export const isOfCompany = async (asker: Standing): Promise<boolean> => (await roleOf(asker)) === 'member'
+
+/** Whether they're a full member who may write there. */
+export const isMember = async (asker: Standing): Promise<boolean> => !asker.readOnly && isOfCompany(asker)
+
+/** Whether they may read the workspace's documents. It needs no store, and an answer asks several times. */
+export const seesPublished = cachePerObject(
+  async (asker: Standing): Promise<boolean> => !asker.isConfined && (await isOfCompany(asker)),
+)

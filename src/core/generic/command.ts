@@ -118,7 +118,7 @@ interface Running {
 export interface Wording {
   /** What it does: "Log the incident". By default that's the first clause of `about`. */
   readonly order?: string
-  /** What people call its options, if that isn't in replies/option-words.ts. */
+  /** What people call its options, if that isn't in replies/plan-text.ts. */
   readonly nouns?: Readonly<Record<string, string>>
   /** How a yes reads for its options that take a yes or a no: "for running incidents". */
   readonly flags?: Readonly<Record<string, string>>

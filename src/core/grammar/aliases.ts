@@ -3,9 +3,9 @@
 import { type Guess, HELP, type Known, type Meaning, type Opening, type Slot, type Step } from '../alias.ts'
 import { type Call, HOME, homeCall } from '../call.ts'
 import { type Command, type Commands, findCommand, shownSubcommands } from '../command.ts'
+import { openingOf } from './saved-names.ts'
 import { subcommandNamed } from './subcommand-names.ts'
-import { firstWord } from './tokenize.ts'
-import { openingOf } from './verb-or-name.ts'
+import { firstWord, wordEnds } from './tokenize.ts'
 
 export interface CommandLine {
   readonly command: Command
@@ -14,16 +14,17 @@ export interface CommandLine {
   readonly hasSlash: boolean
 }
 
-/** Only an alias's last slot takes more words, so a paste is matched in linear time. */
-const LONGEST_SLOT = 6
-
 const isGroup = ({ groups = {} }: Command, word: string): boolean => Object.hasOwn(groups, word)
+
+/** The command that a word in lower case names, with or without the prefix. */
+export const commandNamed = (word: string, commands: Commands, prefix: string): Command | undefined =>
+  commands.find(({ name }) => word === name || word === prefix + name)
 
 /** Splits "/slo log", "slo log", "/nines slo log" or "/incident list" after its command. Undefined if it names none. */
 export function splitCommand(line: string, commands: Commands, prefix: string): CommandLine | undefined {
   const hasSlash = line.startsWith('/')
   const [word, rest] = firstWord(line.slice(Number(hasSlash)))
-  const command = commands.find(({ name }) => [name, prefix + name].includes(word))
+  const command = commandNamed(word, commands, prefix)
   const owner = commands.find((each) => hasSlash && isGroup(each, word))
   if (owner) return { command: owner, rest: line.slice(1), hasSlash }
   if (command?.name !== HOME) return command && { command, rest, hasSlash }
@@ -36,13 +37,13 @@ export function splitCommand(line: string, commands: Commands, prefix: string): 
  * The same words as a line of /slo, if they begin with a subcommand of it that only looks something up.
  * @param split the command that they were typed after, if any
  */
-export function lookUpLine(said: string, split: CommandLine | undefined, commands: Commands): CommandLine | undefined {
-  const [word, rest] = firstWord(said)
+export function lookUpLine(text: string, split: CommandLine | undefined, commands: Commands): CommandLine | undefined {
+  const [word, rest] = firstWord(text)
   const owner = commands.find(({ names }) => names)
   if (!owner || word === owner.usual || (split && isDeclared(split.command, word))) return undefined
-  const [, found] = shownSubcommands(owner).find(([name]) => name === word) ?? []
-  const onlyLooks = (found && !found.changes) || (split && rest === '' && owner.subcommands[word]?.isSetting)
-  return onlyLooks ? { command: owner, rest: said, hasSlash: true } : undefined
+  const onlyReads = shownSubcommands(owner).some(([name, { changes }]) => name === word && !changes)
+  const showsSetting = split && rest === '' && owner.subcommands[word]?.isSetting
+  return onlyReads || showsSetting ? { command: owner, rest: text, hasSlash: true } : undefined
 }
 
 /** Puts the right command before such a subcommand: "/incidents" and "/budget policy" are lines of /slo. Any other line stays as it is. */
@@ -63,7 +64,7 @@ export const isDeclared = (command: Command, word: string): boolean =>
 export const needsNames = ({ command, rest, hasSlash }: CommandLine): boolean =>
   command.names !== undefined && rest !== '' && (hasSlash || isDeclared(command, firstWord(rest)[0]))
 
-/** Optional words may come before it. */
+/** Whether an alias's steps can begin with this word. Optional words may come before it. */
 const mayBeginWith = ([step = [], ...later]: readonly Step[], word: string): boolean =>
   !isSlot(step) && ([step].flat().includes(word) || ([step].flat().includes('') && mayBeginWith(later, word)))
 
@@ -78,10 +79,11 @@ export function helpCall({ command, rest }: CommandLine): Call | undefined {
     return isHome ? homeCall('help') : usageCall(command.name)
   const isKnown = (word: string): boolean =>
     isDeclared(command, word) || (command.aliases ?? []).some(({ steps }) => mayBeginWith(steps, word))
-  if (first === 'help') return !isHome && !third && isKnown(second) ? usageCall(command.name, second) : undefined
+  const usageOf = (word: string): Call | undefined => (isKnown(word) ? usageCall(command.name, word) : undefined)
+  if (first === 'help') return isHome || third ? undefined : usageOf(second)
   // After a few values it's still a flag, but a longer text may be about one.
-  if (/^(?:\S+ ){2,3}--help$/.test(rest) && isKnown(first)) return usageCall(command.name, first)
-  return !third && HELP.includes(second) && isKnown(first) ? usageCall(command.name, first) : undefined
+  const endsInFlag = /^(?:\S+ ){2,3}--help$/.test(rest)
+  return endsInFlag || (!third && HELP.includes(second)) ? usageOf(first) : undefined
 }
 
 interface Matching extends Opening {
@@ -89,13 +91,7 @@ interface Matching extends Opening {
   readonly known: Known
 }
 
-/** Where a slot at the start of a text may end, the longest first. */
-function slotEnds(text: string): number[] {
-  const words = [...text.matchAll(/\S+/g).take(LONGEST_SLOT)]
-  return [...words.map(({ index, 0: word }) => index + word.length).reverse(), 0]
-}
-
-/** The texts of the slots, if the steps match the whole text. */
+/** The texts of an alias's slots, if its steps match the whole text. An empty word among a step's words makes that step optional. */
 function match([step, ...later]: readonly Step[], text: string, matching: Matching): string[] | undefined {
   if (step === undefined) return text === '' ? [] : undefined
   if (!isSlot(step)) {
@@ -106,7 +102,8 @@ function match([step, ...later]: readonly Step[], text: string, matching: Matchi
   }
   const isAtVerb = matching.hasVerb && text === matching.line
   const known = isAtVerb ? { ...matching.known, names: [] } : matching.known
-  for (const end of later.length === 0 ? [text.length] : slotEnds(text)) {
+  const longestFirst = later.length === 0 ? [text.length] : [...wordEnds(text).reverse(), 0]
+  for (const end of longestFirst) {
     const value = text.slice(0, end)
     const fits = value === '' ? step.isOptional : step.fits(value, known)
     const others = fits && match(later, text.slice(end).trimStart(), matching)

@@ -1,10 +1,14 @@
-// Parses a typed command into a call: "/concept cap", "concept cap", "/nines concept cap part=more".
+// The grammar of typed lines. It parses a line into a call by the commands' declarations, and writes a call as a line.
 //
-// It finds the command and the subcommand, whose declaration says how the other words are read. Values are recognised here, never read: that is `readArgs`.
+//   "/budget 99.9 window=30d"  is  /budget with { target: '99.9', window: '30d' }
+//
+// This file finds the command and its subcommand, and subcommand-values.ts gives the other words to the options. Values stay text
+// here: `readArgs` reads them.
 
 import { distance } from '../../lib/format/distance.ts'
 import { clean } from '../../lib/format/text.ts'
 import { quoted, Refusal } from '../../lib/refusal.ts'
+import { cacheRecent } from '../../lib/runtime/recent.ts'
 import { compile } from '../../values/scan/patterns.ts'
 import { ANY_TIME } from '../../values/time.ts'
 import type { Clock } from '../../values/types.ts'
@@ -12,6 +16,7 @@ import { asCall, type Call, HOME, homeCall } from '../call.ts'
 import {
   type Command,
   type Commands,
+  findCommand,
   findSubcommand,
   type Grammar,
   isWrite,
@@ -20,14 +25,13 @@ import {
   VALUES,
 } from '../command.ts'
 import { noSuchOption } from '../subcommand.ts'
-import { isGuess, resolveAlias, splitCommand } from './aliases.ts'
+import { commandNamed, isGuess, resolveAlias, splitCommand } from './aliases.ts'
 import type { Candidate } from './candidate.ts'
-import { headOf } from './line-head.ts'
 import type { ParsedLine } from './named-options.ts'
-import { toSavedNames } from './saved-names.ts'
+import { pickSubcommand, toSavedNames } from './saved-names.ts'
+import { missingOf } from './spotted-values.ts'
 import {
   GuessedName,
-  isSlip,
   meantSubcommand,
   namesIn,
   subcommandNamed,
@@ -35,16 +39,14 @@ import {
   withFirstNamed,
 } from './subcommand-names.ts'
 import { readValues, type Setting } from './subcommand-values.ts'
-import { missingOf } from './take-values.ts'
 import { firstWord } from './tokenize.ts'
-import { findMistypedValue, type MistypedValue, refuseMistyped, unreadWords } from './typos.ts'
-import { pickSubcommand } from './verb-or-name.ts'
+import { findMistypedValue, isSlip, type MistypedValue, refuseMistyped, unreadWords } from './typos.ts'
 
 /** The name under which a command stands in menus: `COMMAND_PREFIX` and its own. */
 export const menuName = (name: string, prefix: string): string => `${prefix}${name}`
 
 /** What the asker's channel adds to the grammar. */
-export interface Known {
+interface Known {
   /** The `names` of the line's command. */
   readonly names: readonly string[]
   readonly clock: Clock
@@ -69,45 +71,40 @@ export function readTyped(text: string, clock: Clock, grammar: Grammar): Candida
  * is one but its words do not fit.
  */
 export function readLine(text: string, commands: Commands, prefix: string, known = NOTHING_KNOWN): Line | undefined {
-  const slash = /^\s*\//.test(text)
-  const made = readCall(text, commands, prefix, known)
-  if (!made) return undefined
-  const { call, left } = made
-  const command = left === '' ? undefined : commands.find(({ name }) => name === call.command)
+  const hasSlash = /^\s*\//.test(text)
+  const parsed = readCall(text, commands, prefix, known)
+  if (!parsed) return undefined
+  const { call, left: leftover } = parsed
+  const command = leftover === '' ? undefined : findCommand(commands, call.command)
   if (!command) return { call, unread: [] }
-  const { words, isSentence } = unreadWords(command, call.form, left, Object.keys(call.raw).length)
-  const read = (line: string): Call | undefined => readCall(line, commands, prefix)?.call
-  const wrong = findMistypedValue(text, left, slash && !isSentence)
-  if (wrong) throw refuseMistyped(wrong, lineMended(text, wrong, call, commands, read))
-  if (slash && JOINS_NOTHING.test(left)) throw danglingSign(left, findSubcommand(commands, call))
-  return { call, unread: slash ? words : [] }
+  const { words, isSentence } = unreadWords(command, call.form, leftover, Object.keys(call.raw).length)
+  const typo = findMistypedValue(text, leftover, hasSlash && !isSentence)
+  const parse = (line: string): Call | undefined => readCall(line, commands, prefix)?.call
+  if (typo) throw refuseMistyped(typo, lineMended(text, typo, call, commands, parse))
+  if (!hasSlash) return { call, unread: [] }
+  const [sign] = DANGLING_SIGN.exec(leftover) ?? []
+  if (sign) throw new Refusal('left-over', `What comes after ${quoted(sign)}?`, findSubcommand(commands, call)?.example)
+  return { call, unread: words }
 }
 
 /** A sign at the end of a line, after which something is left out. */
-const JOINS_NOTHING = /(?:\|\|?|->|=>|→|>|&&?)\s*$/
+const DANGLING_SIGN = /(?:\|\|?|->|=>|→|>|&&?)\s*$/
 
-const danglingSign = (left: string, subcommand: Subcommand | undefined): Refusal =>
-  new Refusal(
-    'left-over',
-    `What comes after ${quoted(JOINS_NOTHING.exec(left)?.[0] ?? left)}?`,
-    subcommand?.example ?? '/nines help',
-  )
-
-/** The line of a text with the number that was probably meant, if that has all that it needs; else one that works. */
+/** The example for a line with a mistyped number: the same line with that number mended, if it's complete then. Otherwise the usual one. */
 export function lineMended(
   text: string,
-  { text: given, near }: MistypedValue,
+  { text: typo, near }: MistypedValue,
   call: Call,
   commands: Commands,
-  read: (text: string) => Call | undefined,
+  parse: (text: string) => Call | undefined,
 ): string {
-  const subcommand = findSubcommand(commands, call)
-  const usual = subcommand?.example ?? commands.find(({ name }) => name === call.command)?.examples[0] ?? '/nines help'
+  const usual =
+    findSubcommand(commands, call)?.example ?? findCommand(commands, call.command)?.examples[0] ?? '/nines help'
   if (near === undefined) return usual
   try {
-    const whole = read(text.replace(given, () => near))
-    const its = whole && findSubcommand(commands, whole)
-    return whole && its && missingOf(its, whole.raw).length === 0 ? writeLine(whole, commands) : usual
+    const mended = parse(text.replace(typo, () => near))
+    const subcommand = mended && findSubcommand(commands, mended)
+    return subcommand && missingOf(subcommand, mended.raw).length === 0 ? writeLine(mended, commands) : usual
   } catch {
     return usual
   }
@@ -119,26 +116,30 @@ function readCall(text: string, commands: Commands, prefix: string, known = NOTH
   const [, slash, first = '', rest = ''] = match
   const hasSlash = slash !== ''
   if (hasSlash && first.toLowerCase() === 'help') return { call: homeCall('help', { words: rest.trim() }), left: '' }
-  const command = find(commands, first, prefix)
+  const command = commandNamed(first.toLowerCase(), commands, prefix)
   if (!command && hasSlash) throw unknownCommand(first, commands, prefix)
   if (!command) return undefined
   if (command.name === HOME) return readHome(command, rest, commands, hasSlash, known)
-  if (!hasSlash) return readUnlessTalk(command, rest, commands, known)
+  return hasSlash
+    ? readChecked(command, rest, commands, known, true)
+    : readUnlessSentence(command, rest, commands, known)
+}
+
+/** Reads what follows a command's name, and lets the subcommand object to it. */
+function readChecked(command: Command, rest: string, commands: Commands, known: Known, hasSlash: boolean): ParsedLine {
   const line = readSubcommand(command, rest, commands, known)
-  findSubcommand(commands, line.call)?.checkLine?.(line.call.raw, rest, true)
+  findSubcommand(commands, line.call)?.checkLine?.(line.call.raw, rest, hasSlash)
   return line
 }
 
 /** Without the slash, a command's name may be an everyday word: "availability target 99.9, outage 13 min" only begins as a line does. */
-function readUnlessTalk(command: Command, rest: string, commands: Commands, known: Known): ParsedLine | undefined {
+function readUnlessSentence(command: Command, rest: string, commands: Commands, known: Known): ParsedLine | undefined {
   if (rest.trim() === '') return undefined
   // "SLO 99.9, down 12 minutes" would pass for a name and a period.
   if (command.names)
     return subcommandNamed(command, firstWord(rest)[0]) ? readSubcommand(command, rest, commands, known) : undefined
   try {
-    const line = readSubcommand(command, rest, commands, known)
-    findSubcommand(commands, line.call)?.checkLine?.(line.call.raw, rest, false)
-    return line
+    return readChecked(command, rest, commands, known, false)
   } catch (error) {
     if (error instanceof Refusal && ['left-over', 'unknown-form'].includes(error.code)) return undefined
     throw error
@@ -156,9 +157,6 @@ export function readExample(line: string, commands: Commands): Call | undefined 
     ? readLine(meant, commands, '', { names: EXAMPLE_NAMES, clock: ANY_TIME })?.call
     : meant
 }
-
-const find = (commands: Commands, word: string, prefix: string): Command | undefined =>
-  commands.find(({ name }) => word.toLowerCase() === menuName(name, prefix) || word.toLowerCase() === name)
 
 function unknownCommand(word: string, commands: Commands, prefix: string): Refusal {
   // Two slips would make "/log" a typo of "/slo".
@@ -182,13 +180,15 @@ function readHome(
   const form = word.toLowerCase()
   // "Help me with quorum" and "help, down 47m" are sentences, and so is whatever follows a subcommand that takes nothing.
   if (form === 'help' && /^(?:me|us)\b|^[^=:]*\b\d/i.test(after)) return undefined
-  const takesNothing = Object.keys(home.subcommands[form]?.options ?? {}).length === 0
-  if (Object.hasOwn(home.subcommands, form) && takesNothing && after.trim() !== '') return undefined
+  const subcommand = Object.hasOwn(home.subcommands, form) ? home.subcommands[form] : undefined
+  if (!subcommand) {
+    const other = form === HOME ? undefined : findCommand(commands, form)
+    return other && readSubcommand(other, after, commands, known)
+  }
+  if (Object.keys(subcommand.options).length === 0 && after.trim() !== '') return undefined
   // Whoever could type the calls of a button could have the bot post one that does other things than it says.
-  if (home.subcommands[form]?.hidden === 'plumbing' && home.subcommands[form].changes) return undefined
-  if (Object.hasOwn(home.subcommands, form)) return readValues(home, form, after, settingOf(known))
-  const other = commands.find(({ name }) => name === form && name !== home.name)
-  return other ? readSubcommand(other, after, commands, known) : undefined
+  if (subcommand.hidden === 'plumbing' && subcommand.changes) return undefined
+  return readValues(home, form, after, settingOf(known))
 }
 
 const bareLine = ({ name, usual }: Command): ParsedLine => ({
@@ -203,7 +203,7 @@ function readSubcommand(command: Command, given: string, commands: Commands, kno
     const { form, values } = pickSubcommand(clean(given).trim(), command, setting.saved)
     return readValues(command, form, values, setting)
   }
-  const rest = command.picks === undefined ? given : withoutNames(command.picks, given)
+  const rest = command.picks === undefined ? given : withoutMenuLabels(command.picks, given)
   // "/concept topics" means the list, not an entry of that name.
   if (command.asked[command.usual]?.includes(rest.trim().toLowerCase())) return bareLine(command)
   const { form, values, isNamed } = pickByValues(command, rest, commands)
@@ -244,30 +244,30 @@ function pickByValues(
 }
 
 /** "what:littles-law values:250 rps 40ms" as "littles-law 250 rps 40ms". */
-const withoutNames = (picks: string, text: string): string =>
+const withoutMenuLabels = (picks: string, text: string): string =>
   text.replace(compile(`^\\s*${picks}[=:]\\s*(\\S+)(?:\\s+${VALUES}[=:])?`), '$1 ')
 
 /** The line that makes a call: short where that reads back as the same, with named options where it does not. */
 export function writeLine(call: Call, commands: Commands): string {
-  const command = commands.find(({ name }) => name === call.command)
+  const command = findCommand(commands, call.command)
   const subcommand = findSubcommand(commands, call)
   const values = Object.keys(subcommand?.options ?? {}).flatMap((name) =>
     call.raw[name] ? [[name, call.raw[name]] as const] : [],
   )
-  const plain = values.map(([, text]) => text).join(' ')
+  const spaced = values.map(([, text]) => text).join(' ')
   const named = values
     .map(([name, text]) => `${name}=${/\s/.test(text) ? `"${text.replaceAll('"', '')}"` : text}`)
     .join(' ')
-  const apart = values.map(([, text]) => text).join(', ')
+  const withCommas = values.map(([, text]) => text).join(', ')
   // Of many subcommands the name is part of what is said, and a write without it is a guess.
   const needsName = command?.picks !== undefined || isWrite(commands, call)
   // Values need their names in an unlikely order, and where a saved name could change their meaning.
-  const isInDoubt = subcommand?.readingsOf?.(call, plain, subcommand.options)[0] !== undefined
+  const isInDoubt = subcommand?.readingsOf?.(call, spaced, subcommand.options)[0] !== undefined
   const needsLabels = (command?.names && values[0]) || isInDoubt
-  const withoutName = needsName ? [] : [plain, apart]
-  const short = needsLabels ? [] : [...withoutName, `${call.form} ${plain}`, `${call.form} ${apart}`]
+  const withoutName = needsName ? [] : [spaced, withCommas]
+  const short = needsLabels ? [] : [...withoutName, `${call.form} ${spaced}`, `${call.form} ${withCommas}`]
   const lines = [...short, `${call.form} ${named}`].map((rest) => `/${call.command} ${rest}`.trim())
-  const same = (line: string): boolean => {
+  const readsBack = (line: string): boolean => {
     try {
       const read = readCall(line, commands, '')?.call
       return (
@@ -279,7 +279,7 @@ export function writeLine(call: Call, commands: Commands): string {
       return false
     }
   }
-  return lines.find((line) => command !== undefined && same(line)) ?? (lines.at(-1) as string)
+  return lines.find((line) => command !== undefined && readsBack(line)) ?? (lines.at(-1) as string)
 }
 
 /** Values that only we write: a pinned date ("2026-11@UTC"), an exact share, or JSON. */
@@ -291,3 +291,17 @@ export function typableLine(call: Call, commands: Commands): string | undefined 
   const line = writeLine(call, commands)
   return WRITTEN_BY_US.test(line) ? undefined : line
 }
+
+const headWith = cacheRecent((prefix) =>
+  compile(String.raw`^\s*(/?)(?:${prefix})?(?:${HOME}\s+/?)?([a-z]+)\s+(?=\S)`, 'i'),
+)
+
+/** The start of a line that has words after its command. */
+export function headOf(text: string, { commands, prefix }: Grammar) {
+  const [start = '', slash = '', word = ''] = headWith(prefix).exec(text) ?? []
+  return { start, slash, first: commands.find(({ name }) => name === word.toLowerCase()) }
+}
+
+/** Whether `readTyped` looks at the clock for this text. */
+export const usesClock = (text: string, grammar: Grammar): boolean =>
+  headOf(text, grammar).first?.readTyped !== undefined

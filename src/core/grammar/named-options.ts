@@ -2,7 +2,7 @@
 // value could be another one, or two values are given for one option, it asks.
 
 import { capitalized, cut, listText } from '../../lib/format/text.ts'
-import { quoted, Refusal, unlessRefused } from '../../lib/refusal.ts'
+import { amendingRefusal, quoted, Refusal, unlessRefused } from '../../lib/refusal.ts'
 import type { LeadingValue, UnnamedWords, ValueKind } from '../../values/kind.ts'
 import { quantitiesIn } from '../../values/quantity.ts'
 import type { Clock } from '../../values/types.ts'
@@ -12,10 +12,9 @@ import type { Subcommand } from '../command.ts'
 import type { Options } from '../option.ts'
 import { offersOf } from '../refusals.ts'
 import { noSuchOption } from '../subcommand.ts'
-import { isSecondValue, isValueOf, longestValue, spotValues } from './spotted-values.ts'
-import { isSlip } from './subcommand-names.ts'
-import { takeSpots } from './take-values.ts'
+import { isSecondValue, isValueOf, longestValue, spotValues, takeSpots } from './spotted-values.ts'
 import { type Label, labelsIn, type NamedValue, tokenize } from './tokenize.ts'
+import { isSlip } from './typos.ts'
 
 type Words = Pick<UnnamedWords, 'text' | 'given' | 'isTail'>
 
@@ -69,7 +68,18 @@ class Conflict extends Refusal {
 const kindOf = (name: string, { subcommand }: Grammar): ValueKind<unknown> | undefined => subcommand.options[name]?.kind
 const isProse = (name: string, grammar: Grammar): boolean => kindOf(name, grammar)?.prose === true
 
-/** Throws a Refusal if the line can't be read, or can be read in two ways. */
+/** The Refusal that `parse` throws, if any. */
+function refusalOf(parse: () => unknown): Refusal | undefined {
+  try {
+    parse()
+    return undefined
+  } catch (error) {
+    if (error instanceof Refusal) return error
+    throw error
+  }
+}
+
+/** Parses all that follows a subcommand's name. Throws a Refusal if that can't be read, or can be read in two ways. */
 export function readNamedOptions(text: string, grammar: Grammar): ParsedLine {
   const all = labelsIn(text)
   const labels = all.filter((label) => kindOf(label.name, grammar) && grammar.isOption(label))
@@ -85,7 +95,7 @@ export function readNamedOptions(text: string, grammar: Grammar): ParsedLine {
   }
 }
 
-/** Throws a Refusal if a value could end in two places. */
+/** Cuts `api share=30% db failover` into the lead "api", and a part with the value "30%" and a tail. Asks if a value could end in two places. */
 function cutAtLabels(text: string, labels: readonly Label[], grammar: Grammar): Line {
   const { lead, values } = tokenize(text, labels)
   const unquoted = [...values.keys()].filter((at) => !values[at]?.isQuoted)
@@ -101,6 +111,7 @@ function cutAtLabels(text: string, labels: readonly Label[], grammar: Grammar): 
   return line
 }
 
+/** Reads a line whose unnamed values have an order. Asks if an option could be words of its text, as in "the kind=Deployment pods". */
 function readInOrder(text: string, labels: readonly Label[], grammar: Grammar): Call {
   const call = callOf(cutAtLabels(text, labels, grammar), grammar)
   const { lead, values } = tokenize(text, labels)
@@ -126,6 +137,7 @@ function wholePart({ label: { name }, text, isQuoted, after }: NamedValue, gramm
     : { name, value: text, tail: after }
 }
 
+/** The value of this option that a text begins with, if its kind can tell. */
 function leadingValue(name: string, text: string, grammar: Grammar): LeadingValue | undefined {
   const option = grammar.subcommand.options[name]
   if (option?.kind.stored) return grammar.leadingName(text)
@@ -159,13 +171,8 @@ function withClearEnd(line: Line, at: number, grammar: Grammar): Line {
   const kind = kindOf(name, grammar)
   // The subcommand would take the whole text without a word.
   if (kind?.anyWords && !kind.stored) return shorter
-  try {
-    callOf(shorter, grammar)
-  } catch (error) {
-    if (!(error instanceof Refusal)) throw error
-    if (error.code === 'left-over' || error instanceof Conflict) return line
-  }
-  return shorter
+  const refusal = refusalOf(() => callOf(shorter, grammar))
+  return refusal?.code === 'left-over' || refusal instanceof Conflict ? line : shorter
 }
 
 interface OtherEnd {
@@ -186,7 +193,8 @@ function endAfterFirstWord(line: Line, at: number, grammar: Grammar): OtherEnd |
   const shorter = { ...cutOff, tail: `${cutOff.tail} ${whole.tail}`.trim() }
   const read = (parts: readonly Part[]): ParsedLine | undefined =>
     unlessRefused(() => spottedCall({ ...line, parts }, grammar))
-  const [asItStands, split] = [read(line.parts), read(line.parts.with(at, shorter))]
+  const asItStands = read(line.parts)
+  const split = read(line.parts.with(at, shorter))
   if (!split || split.left.length > (asItStands?.left.length ?? 0)) return undefined
   const { call } = split
   const added = Object.keys(call.raw).filter((name) => name !== whole.name && asItStands?.call.raw[name] === undefined)
@@ -248,12 +256,10 @@ function askWhereValueEnds(line: Line, unclear: readonly OtherEnd[], grammar: Gr
   const others = Object.keys(call.raw).filter((name) => name !== whole.name && call.raw[name] !== asItStands?.raw[name])
   const other = others.find((name) => !line.parts.some((part) => part.name === name)) ?? 'value'
   const question = `Does ${quoted(shorter.tail)} belong to “${whole.name}”, or to “${other}”? Quotes around a value tell me where it ends.`
-  return new Refusal('which', question, example).offering([
-    { label: cut(`${capitalized(other)}: ${shorter.tail}`, LONGEST_LABEL), call },
-    ...(asItStands
-      ? [{ label: cut(`${capitalized(whole.name)}: ${whole.value}`, LONGEST_LABEL), call: asItStands }]
-      : []),
-  ])
+  const labelOf = (name: string, value: string): string => cut(`${capitalized(name)}: ${value}`, LONGEST_LABEL)
+  const choices = [{ label: labelOf(other, shorter.tail), call }]
+  if (asItStands) choices.push({ label: labelOf(whole.name, whole.value), call: asItStands })
+  return new Refusal('which', question, example).offering(choices)
 }
 
 const namedIn = ({ parts }: Line): Raw => defined(Object.fromEntries(parts.map(({ name, value }) => [name, value])))
@@ -273,9 +279,27 @@ function spottedCall({ lead, parts }: Line, { subcommand, bare }: Grammar): Pars
   return { call: { ...bare, raw }, left }
 }
 
-/** Throws a Refusal. A question of the subcommand's own reader keeps the named options, so that its answer completes the call. */
+/** The call for a line whose values end where they're cut. Throws a Refusal. */
 function callOf(line: Line, grammar: Grammar): Call {
   if (grammar.spotsValues) return spottedCall(line, grammar).call
+  const { values, text } = sortTails(line, grammar)
+  const given = Object.fromEntries(values)
+  const isTail = !line.lead && line.parts.some(({ tail }) => tail)
+  const complete = (call: Call): Call => mergeArguments(call, values, grammar)
+  // A question of the subcommand's own reader keeps the named options, so that its answer completes the call.
+  function keepingValues(refusal: Refusal): Refusal {
+    const { choices, understood } = offersOf(refusal)
+    const completed = choices.map(({ label, call }) => ({ label, call: complete(call) }))
+    return refusal.offering(
+      completed,
+      understood && { call: { ...understood.call, raw: { ...understood.call.raw, ...given } } },
+    )
+  }
+  return complete(amendingRefusal(() => grammar.readUnnamed({ text, given, isTail }), keepingValues))
+}
+
+/** Each tail either joins the named values, if it's only values that the line lacks, or else the text without a name. */
+function sortTails(line: Line, grammar: Grammar): { values: [name: string, value: string][]; text: string } {
   const named = namedIn(line)
   const values = line.parts.flatMap(({ name, value }): [string, string][] => (value ? [[name, value]] : []))
   const tails = line.parts.map(({ tail }) => tail).filter(Boolean)
@@ -284,37 +308,18 @@ function callOf(line: Line, grammar: Grammar): Call {
   const words = [line.lead]
   for (const tail of tails) {
     // Behind the lead's note, a value would only be more of that note.
-    const unnamedValues = grammar.takesText ? undefined : valuesOnly(tail, given, grammar)
-    if (unnamedValues && Object.keys(unnamedValues).every((name) => given[name] === undefined)) {
-      values.push(...Object.entries(unnamedValues))
-      given = { ...given, ...unnamedValues }
-    } else words.push(placeable({ text: tail, given, isTail: true }, grammar))
+    const tailValues = grammar.takesText ? undefined : valuesOnly(tail, given, grammar)
+    if (tailValues && Object.keys(tailValues).every((name) => given[name] === undefined)) {
+      values.push(...Object.entries(tailValues))
+      given = { ...given, ...tailValues }
+      continue
+    }
+    // Any other doubt may pass once the lead is read with the tail.
+    const refusal = refusalOf(() => grammar.readUnnamed({ text: tail, given, isTail: true }))
+    if (refusal?.code === 'left-over') throw refusal
+    words.push(tail)
   }
-  const complete = (call: Call): Call => mergeArguments(call, values, grammar)
-  const unnamed = { text: words.join(' ').trim(), given: Object.fromEntries(values), isTail: !line.lead && !!tails[0] }
-  let read: Call
-  try {
-    read = grammar.readUnnamed(unnamed)
-  } catch (error) {
-    if (!(error instanceof Refusal)) throw error
-    const { choices, understood } = offersOf(error)
-    const whole = understood && { call: { ...understood.call, raw: { ...understood.call.raw, ...unnamed.given } } }
-    throw error.offering(
-      choices.map(({ label, call }) => ({ label, call: complete(call) })),
-      whole,
-    )
-  }
-  return complete(read)
-}
-
-/** The text of a tail. Throws a Refusal if the subcommand has no place for it. Any other doubt may pass once the lead is read with it. */
-function placeable(tail: Words, grammar: Grammar): string {
-  try {
-    grammar.readUnnamed(tail)
-  } catch (error) {
-    if (!(error instanceof Refusal) || error.code === 'left-over') throw error
-  }
-  return tail.text
+  return { values, text: words.join(' ').trim() }
 }
 
 /** The call with these values too. Throws a Conflict that offers each if an option has two. */
@@ -336,17 +341,17 @@ function mergeArguments(call: Call, values: readonly (readonly [string, string])
 
 /** The choice to read a label as words of a text, if there is one that takes it. */
 function partOfText(label: Label, text: string, labels: readonly Label[], grammar: Grammar): Choice | undefined {
-  const call = unlessRefused(() =>
-    readInOrder(
-      text,
-      labels.filter((each) => each !== label),
-      grammar,
-    ),
-  )
+  const otherLabels = labels.filter((other) => other !== label)
+  const call = unlessRefused(() => readInOrder(text, otherLabels, grammar))
   const holder = call && holderOf(label, text, call)
-  const isText = holder !== undefined && (grammar.takesText || isProse(holder, grammar))
-  return call && isText ? { label: `Part of the ${holder === 'note' ? holder : 'text'}`, call } : undefined
+  return call && holder !== undefined && holdsText(holder, grammar) ? textChoice(holder, call) : undefined
 }
+
+const holdsText = (name: string, grammar: Grammar): boolean => grammar.takesText || isProse(name, grammar)
+const textChoice = (name: string, call: Call): Choice => ({
+  label: `Part of the ${name === 'note' ? name : 'text'}`,
+  call,
+})
 
 /** The option whose value has a label in it. */
 const holderOf = ({ from, to }: Label, text: string, { raw }: Call): string | undefined =>
@@ -357,13 +362,11 @@ function refuseStray(label: Label, text: string, call: Call, grammar: Grammar): 
   const { options, example } = grammar.subcommand
   const holder = holderOf(label, text, call)
   if (holder === undefined || label.isSpaced || !grammar.isOption(label)) return
-  const isText = grammar.takesText || isProse(holder, grammar)
+  const isText = holdsText(holder, grammar)
   const isWholeNote = !grammar.takesText && /^\S+$/.test(call.raw[holder] ?? '')
   const isMistyped = Object.keys(options).some((name) => isSlip(label.name, name))
   if (!isMistyped && (label.sign === ':' || (isText && !isWholeNote))) return
   const [written = ''] = text.slice(label.from).split(/\s/, 1)
   const mayBeText = isText && call.raw[holder]?.includes(written)
-  throw noSuchOption(label.name, options, example).offering(
-    mayBeText ? [{ label: `Part of the ${holder === 'note' ? holder : 'text'}`, call }] : [],
-  )
+  throw noSuchOption(label.name, options, example).offering(mayBeText ? [textChoice(holder, call)] : [])
 }

@@ -1,16 +1,14 @@
 // Reads what follows a subcommand's name into its call, by what the subcommand declares.
 
-import { Refusal } from '../../lib/refusal.ts'
-import type { UnnamedWords } from '../../values/kind.ts'
-import { asCall, type Call, type Raw, withArguments } from '../call.ts'
-import type { Command, Subcommand } from '../command.ts'
-import { type Commands, findSubcommand } from '../command.ts'
+import { amendingRefusal, quoted, Refusal } from '../../lib/refusal.ts'
+import type { Taken, UnnamedWords } from '../../values/kind.ts'
+import { asCall, type Call, defined, type Raw, withArguments } from '../call.ts'
+import { type Command, type Commands, findSubcommand, type Subcommand } from '../command.ts'
 import type { Options } from '../option.ts'
 import { offersOf } from '../refusals.ts'
 import { type ParsedLine, readNamedOptions } from './named-options.ts'
 import { leadingName } from './saved-names.ts'
 import { type Label, labelsIn, tokenize } from './tokenize.ts'
-import { noPlaceFor, valuesInOrder } from './unnamed-values.ts'
 
 /** What a line's values are read against. */
 export type Setting = Pick<UnnamedWords, 'saved' | 'clock'>
@@ -19,8 +17,8 @@ export type Setting = Pick<UnnamedWords, 'saved' | 'clock'>
 export function readValues(command: Command, form: string, values: string, setting: Setting): ParsedLine {
   const subcommand = command.subcommands[form] as Subcommand
   const bare = asCall({ command: command.name, form, raw: {} })
-  try {
-    return readNamedOptions(values, {
+  const parse = (): ParsedLine =>
+    readNamedOptions(values, {
       subcommand,
       bare,
       clock: setting.clock,
@@ -31,12 +29,11 @@ export function readValues(command: Command, form: string, values: string, setti
       leadingName: (text) => leadingName(text, setting.saved),
       readUnnamed: (words) => readUnnamed(bare, subcommand, { ...words, ...setting }),
     })
-  } catch (error) {
-    if (!(error instanceof Refusal)) throw error
+  return amendingRefusal(parse, (refusal) => {
     // The choices become buttons, and two people may press the same one.
-    const choices = offersOf(error).choices.map(({ label, call }) => ({ label, call: skippingRepeat(call, command) }))
-    throw error.offering(choices, error.understood)
-  }
+    const choices = offersOf(refusal).choices.map(({ label, call }) => ({ label, call: skippingRepeat(call, command) }))
+    return refusal.offering(choices, refusal.understood)
+  })
 }
 
 const skippingRepeat = (call: Call, { subcommands }: Command): Call =>
@@ -90,4 +87,26 @@ export function splitMerged(call: Call, commands: Commands): Call {
     return [[name, unnamed], ...values.map((value) => [value.label.name, value.text.replace(/[,;]$/, '')])]
   })
   return { ...call, raw: Object.fromEntries(raw) }
+}
+
+export const noPlaceFor = (text: string, example?: string): Refusal =>
+  new Refusal('left-over', `I don't know what ${quoted(text)} means here. Leave it out, or name its option.`, example)
+
+/** Reads "checkout last month" as a name and a period. Throws a Refusal if words are left over. */
+export function valuesInOrder(order: readonly string[], options: Options, words: UnnamedWords): Raw {
+  const raw: Record<string, string | undefined> = {}
+  let { text } = words
+  for (const [at, name] of order.entries()) {
+    const take = options[name]?.kind.takeUnnamed ?? takeWordOrAll
+    const [value, rest] = take({ ...words, text }, order.slice(at + 1))
+    raw[name] = value
+    text = rest
+  }
+  if (text !== '') throw noPlaceFor(text)
+  return defined(raw)
+}
+
+function takeWordOrAll({ text }: UnnamedWords, later: readonly string[]): Taken {
+  const [word = ''] = later.length > 0 ? text.split(/\s/, 1) : [text]
+  return [word, text.slice(word.length).trim()]
 }

@@ -24,35 +24,30 @@ export interface NamedValue {
   readonly after: string
 }
 
-export interface Tokens {
-  /** What stands before the first option. */
-  readonly lead: string
-  readonly values: readonly NamedValue[]
-}
-
 /** Phones write "Share=30%", but "Note:" begins a sentence more often than an option. */
 const LABEL = /(?<!\S)(?:([A-Za-z][A-Za-z0-9-]*)=|([a-z][a-z0-9-]*):(?!:|\/\/))/g
 const CODE = /`[^`]+`|\{(?:"(?:\\.|[^"\\])*"|[^"{}])*\}/g
 /** It may hold quotes of its own, in pairs. */
 const QUOTED = /(?<=^|[\s=:])"[^"]*(?:"[^"]*"[^"]*){0,9}?"(?=[,;]?(?:\s|$))/g
 
-const hidden = (text: string, pattern: RegExp): string => text.replace(pattern, (found) => '_'.repeat(found.length))
+const mask = (text: string, pattern: RegExp): string => text.replace(pattern, (found) => '_'.repeat(found.length))
 
 /** All labels outside of quotes and code, whether or not they name an option. */
 export function labelsIn(line: string): Label[] {
   if (!/[=:]/.test(line)) return []
-  return [...hidden(hidden(line, CODE), QUOTED).matchAll(LABEL)].map(({ 0: whole, index: from }) => {
-    const [to, sign] = [from + whole.length, whole.slice(-1)]
+  return [...mask(mask(line, CODE), QUOTED).matchAll(LABEL)].map(({ 0: whole, index: from }) => {
+    const to = from + whole.length
+    const sign = whole.slice(-1)
     const isSpaced = sign === ':' && (line[to] ?? ' ').trim() === ''
     return { name: whole.slice(0, -1).toLowerCase(), sign, from, to, isSpaced }
   })
 }
 
-/** @param labels those of `labelsIn` that are options */
-export function tokenize(line: string, labels: readonly Label[]): Tokens {
+/** Cuts a line at these labels. `lead` is what stands before the first. */
+export function tokenize(line: string, labels: readonly Label[]): { lead: string; values: readonly NamedValue[] } {
   const values = labels.map((label, at): NamedValue => {
     const text = line.slice(label.to, labels[at + 1]?.from).trim()
-    const [inQuotes] = hidden(text, CODE).matchAll(QUOTED)
+    const [inQuotes] = mask(text, CODE).matchAll(QUOTED)
     if (inQuotes?.index !== 0) return { label, text, isQuoted: false, after: '' }
     const { length } = inQuotes[0]
     const after = text.slice(length).replace(/^[,;]?\s*/, '')
@@ -67,3 +62,10 @@ export function firstWord(text: string): readonly [word: string, rest: string] {
   const word = end < 0 ? text : text.slice(0, end)
   return [word.toLowerCase(), text.slice(word.length).trimStart()]
 }
+
+/** A saved name has at most so many words, and so has any slot of an alias but its last. So a paste is matched in linear time. */
+const MOST_WORDS = 6
+
+/** The offsets at which a text's first few words end: [3, 11] for "api gateway". */
+export const wordEnds = (text: string): number[] =>
+  [...text.matchAll(/\S+/g).take(MOST_WORDS)].map(({ index, 0: word }) => index + word.length)

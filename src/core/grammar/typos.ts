@@ -3,6 +3,7 @@
 // Ignoring a mistyped number would change the answer, so it's refused. Names with digits ("p99", "eu-west-1") are fine. An unknown
 // word is pointed out, because it may have been meant as a value.
 
+import { distance } from '../../lib/format/distance.ts'
 import { quoted, Refusal } from '../../lib/refusal.ts'
 import { isStop, stem, words } from '../../lib/search/words.ts'
 import { isoDay } from '../../values/day.ts'
@@ -88,7 +89,10 @@ export function findMistypedValue(given: string, left: string, all: boolean): Mi
   return undefined
 }
 
-/** @param isRest whether the number before it has been read without it: "3,5" as 3 */
+/**
+ * Why a word that begins with a digit can't be ignored. Undefined if it can.
+ * @param isRest whether the number before it has been read without it: "3,5" as 3
+ */
 function faultOf(text: string, isRest: boolean, all: boolean): TypoReason | undefined {
   if (ISO_DAY.test(text)) {
     if (!isoDay(text)) return { why: "isn't a real date", expects: DAY }
@@ -148,17 +152,13 @@ interface Known {
 const knownBy = new WeakMap<Subcommand, Known>()
 
 function knownOf(subcommand: Subcommand, asked: readonly string[]): Known {
-  const before = knownBy.get(subcommand)
-  if (before) return before
   const options = Object.entries(subcommand.options)
   const texts = [...asked, subcommand.about, ...options.flatMap(([name, { about, kind }]) => [name, about, kind.name])]
   const patterns = options.flatMap(([, { kind }]) => kind.words ?? [])
-  const made: Known = {
+  return {
     stems: new Set(texts.flatMap(words).map(stem)),
     beside: patterns.length === 0 ? undefined : new RegExp(`(?<!\\p{L})(?:${patterns.join('|')})(?!\\p{L})`, 'giu'),
   }
-  knownBy.set(subcommand, made)
-  return made
 }
 
 /** Whether one of the subcommand's options knows its value by the last of these words, as a yearly rate does by "per year". */
@@ -171,30 +171,34 @@ export function saysWhatValueIs(word: string, subcommand: Subcommand): boolean {
   return USUAL.has(stem(word)) || isOptionName || isLabel(word, subcommand)
 }
 
-interface Unread {
-  /** In order and each once; none where the line is a sentence. */
-  readonly words: readonly string[]
-  /** More is said than values and what they are called. */
-  readonly isSentence: boolean
-}
-
 /**
- * The words of a line that nothing has read.
+ * The words of a line that nothing has read, in order and each once. A sentence, which says more than values and their names, has none.
  *
  * @param left what is left of the line without its values
  * @param values how many values were found in it
  */
-export function unreadWords(command: Command, name: string, left: string, values: number): Unread {
+export function unreadWords(
+  command: Command,
+  name: string,
+  left: string,
+  values: number,
+): { words: readonly string[]; isSentence: boolean } {
   const subcommand = command.subcommands[name]
   const said = left.match(WORD)
   const digits = (left.match(TOKEN) ?? [])
     .map((each) => each.replace(EDGES, ''))
     .filter((each) => STRAY.test(each) && !NAME.test(each))
   if (!subcommand || !said) return { words: digits, isSentence: false }
-  const { stems, beside } = knownOf(subcommand, command.asked[name] ?? [])
+  const { stems, beside } = knownBy.getOrInsertComputed(subcommand, () =>
+    knownOf(subcommand, command.asked[name] ?? []),
+  )
   const isKnown = (word: string): boolean => isStop(word) || USUAL.has(stem(word)) || stems.has(stem(word))
   const rest = beside ? left.replace(beside, ' ') : left
   const unread = (rest.match(WORD) ?? []).filter((word) => !words(word).every(isKnown))
   const isSentence = said.length - unread.length > WORDY * values
   return { words: isSentence ? [] : [...new Set([...unread, ...digits])], isSentence }
 }
+
+/** Whether a word is the name with a slip in it: "pratice". Short names are a slip away from words that people mean. */
+export const isSlip = (word: string, name: string): boolean =>
+  word.toLowerCase() !== name && word.length > 3 && distance(word.toLowerCase(), name, 1) <= 1

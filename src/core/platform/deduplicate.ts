@@ -2,7 +2,7 @@
 // for the answers that are in flight.
 
 import { setImmediate as nextTurn } from 'node:timers/promises'
-import { createFirstSeen } from '../../lib/runtime/seen.ts'
+import { createFirstSeen } from '../../lib/runtime/throttles.ts'
 import { within } from '../../lib/runtime/timeout.ts'
 import type { Store } from '../../store/store.ts'
 

@@ -4,7 +4,7 @@
 // takes its lease to be shorter than it is. If the store doesn't answer at all, the leader carries on: nobody else can take the lease
 // either, and it can still answer whatever needs no store.
 
-import { createTicker } from '../../lib/runtime/ticker.ts'
+import { createTicker } from '../../lib/runtime/jobs.ts'
 import { within } from '../../lib/runtime/timeout.ts'
 
 interface ElectionOptions {

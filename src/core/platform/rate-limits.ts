@@ -3,7 +3,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { plural } from '../../lib/format/numbers.ts'
 import type { Event } from '../../lib/log.ts'
-import { createBuckets, type Rate } from '../../lib/runtime/token-buckets.ts'
+import { createBuckets, type Rate } from '../../lib/runtime/throttles.ts'
 import type { Bot, Outcome } from '../bot.ts'
 import { text } from '../reply.ts'
 

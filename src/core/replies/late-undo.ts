@@ -3,7 +3,7 @@
 import type { Refusal } from '../../lib/refusal.ts'
 import type { Ms } from '../../store/schema.ts'
 import { clockOf } from '../../values/asker-zone.ts'
-import { yesOrNo } from '../../values/choice.ts'
+import { yesOrNo } from '../../values/simple-kinds.ts'
 import { DAY_MS, dayText } from '../../values/time.ts'
 import { askToConfirm } from '../ask-first.ts'
 import { type Call, withArguments } from '../call.ts'

@@ -13,16 +13,19 @@ import {
   buttons,
   buttonsIn,
   compact,
+  divider,
+  list,
   mapButtons,
   menu,
   type Part,
+  plain,
   type Rank,
   type Reply,
   type Role,
   spans,
+  type Text,
   type TextPart,
 } from '../reply.ts'
-import { hasRows } from './rows.ts'
 
 /** The choices of a question and the items of a list come on top. The menu **More** counts as one. */
 export const MOST_BUTTONS = 3
@@ -128,18 +131,18 @@ interface Claim {
 /** The most important first. If two parts have a button with the same label or call, the higher rank wins. */
 function claimsOf(parts: readonly ButtonPart[]): Claim[] {
   const keptFirst = parts.toSorted((a, b) => Number(b.isKept ?? false) - Number(a.isKept ?? false))
-  return BY_PRIORITY.flatMap((rank) => keptFirst.filter((part) => part.rank === rank))
-    .flatMap((part) => part.buttons.map((button) => ({ button, part })))
-    .filter(({ button: { label, token }, part }, at, all) =>
-      all
-        .slice(0, at)
-        .every((each) => each.button.token !== token && (each.button.label !== label || each.part === part)),
-    )
-    .map(({ button, part: { rank, isKept } }) => ({
-      button: OF_CHOICES.includes(rank) && !isUndo(button) ? { ...button, isChoice: true } : button,
-      rank,
-      isKept: isKept === true,
-    }))
+  const byPriority = BY_PRIORITY.flatMap((rank) => keptFirst.filter((part) => part.rank === rank))
+  const offers = byPriority.flatMap((part) => part.buttons.map((button) => ({ button, part })))
+  const distinct = offers.filter(({ button: { label, token }, part }, at) =>
+    offers
+      .slice(0, at)
+      .every((earlier) => earlier.button.token !== token && (earlier.button.label !== label || earlier.part === part)),
+  )
+  return distinct.map(({ button, part: { rank, isKept = false } }) => ({
+    button: OF_CHOICES.includes(rank) && !isUndo(button) ? { ...button, isChoice: true } : button,
+    rank,
+    isKept,
+  }))
 }
 
 function groupOf({ button, rank, isKept }: Claim): 'choices' | 'undo' | 'extra' | 'kept' | 'rivals' {
@@ -159,18 +162,13 @@ function mainRow(parts: readonly ButtonPart[], room: number, ownCount: number): 
   const { choices = [], undo = [], extra = [], kept = [], rivals = [] } = Object.groupBy(claims, groupOf)
   const answers = choices.filter(({ rank }) => OF_CHOICES.includes(rank))
   const taken = answers.length + undo.length + kept.length + extra.length
-  const left = ownCount + extra.length > room ? Infinity : Math.max(0, room - taken)
-  const wanted = [...undo, ...kept, ...rivals.slice(0, left), ...extra]
+  const roomForRivals = ownCount + extra.length > room ? Infinity : Math.max(0, room - taken)
+  const wanted = [...undo, ...kept, ...rivals.slice(0, roomForRivals), ...extra]
   const inMenu = wanted.length > room ? wanted.slice(room - 1) : []
   const inRow = claims.filter((each) => choices.includes(each) || (wanted.includes(each) && !inMenu.includes(each)))
   const fromTheLeft = FROM_THE_LEFT.flatMap((rank) => inRow.filter((each) => each.rank === rank))
-  return [
-    ...buttons(fromTheLeft.map(({ button }) => button)),
-    ...menu(
-      MORE,
-      inMenu.map(({ button }) => button),
-    ),
-  ]
+  const buttonOf = ({ button }: Claim): Button => button
+  return [...buttons(fromTheLeft.map(buttonOf)), ...menu(MORE, inMenu.map(buttonOf))]
 }
 
 function keepButtons(blocks: readonly Block[], isKept: (button: Button) => boolean): Block[] {
@@ -239,4 +237,53 @@ export const offeredButtons = ({ blocks, parts = [] }: Draft): Button[] => [
 export function withoutButtons(reply: Reply, isDropped: (button: Button) => boolean = () => true): Reply {
   const whole = layOut(reply)
   return { ...whole, blocks: keepButtons(whole.blocks, (button) => !isDropped(button)) }
+}
+
+/** Nobody scrolls through more. A platform may split it into several menus. */
+const MOST_IN_MENU = 100
+
+export interface ShownRow {
+  readonly text: Text
+  readonly note: Text
+  readonly buttons: readonly Button[]
+}
+
+/** Whether it's a list that `rows` made, which is drawn without bullets. */
+export const hasRows = (block: Block): boolean => block.kind === 'list' && block.notes !== undefined
+
+export function rowsOf({ items, notes, buttons = [] }: BlockOf<'list'>): ShownRow[] {
+  const byItem = Map.groupBy(buttons, ({ item }) => item)
+  return items.map((text, at) => ({ text, note: notes?.[at] ?? [], buttons: byItem.get(at) ?? [] }))
+}
+
+/** A list's items, each with its small print in the same line. */
+export const linesOf = (block: BlockOf<'list'>): Text[] =>
+  rowsOf(block).map(({ text, note }) => (note.length > 0 ? [...text, plain(' · '), ...note] : text))
+
+const wordsOf = (text: Text): string =>
+  text.map((each) => ('text' in each ? each.text : 'name' in each ? each.name : '')).join('')
+
+/** Turns rows into a list with bullets, and their buttons into a menu whose choices name their rows. */
+function foldRows(block: Block): Block[] {
+  if (block.kind !== 'list' || !hasRows(block)) return [block]
+  const choices = rowsOf(block).flatMap(({ text, buttons }) =>
+    buttons.map(({ label, token }) => ({ label: `${label}: ${wordsOf(text).replaceAll('\n', ' ')}`, token })),
+  )
+  const label = choices.length > MOST_IN_MENU ? `Pick one of the first ${MOST_IN_MENU}` : 'Pick one'
+  return [list(linesOf(block)), ...menu(label, choices.slice(0, MOST_IN_MENU))]
+}
+
+/** Buttons under the last row would look like a part of the reply's own, so a divider goes between them. */
+const withDividers = (blocks: readonly Block[]): Block[] =>
+  blocks.flatMap((block, at) => {
+    const under = block.kind === 'list' ? (rowsOf(block).at(-1)?.buttons ?? []) : []
+    return under.length > 1 && blocks[at + 1]?.kind === 'buttons' ? [block, divider] : [block]
+  })
+
+/** Draws blocks as messages. Rows are folded unless all fits into one, so a row is never parted from its buttons. */
+export function fitRows<Message>(blocks: readonly Block[], draw: (blocks: readonly Block[]) => Message[]): Message[] {
+  const messages = draw(withDividers(blocks))
+  if (messages.length <= 1 || !blocks.some(hasRows)) return messages
+  const undivided = draw(blocks)
+  return undivided.length > 1 ? draw(blocks.flatMap(foldRows)) : undivided
 }

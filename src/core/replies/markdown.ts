@@ -1,8 +1,8 @@
 // Renders a reply as Markdown, for the **Copy** button.
 
 import { type Renderer, type Reply, renderBlock, renderSpan, type SpanRenderer, type Text } from '../reply.ts'
+import { linesOf } from './layout.ts'
 import { plainTime } from './plain-text.ts'
-import { linesOf } from './rows.ts'
 
 /** What begins a heading, an item, a rule or an underline at the start of a line. */
 const OPENING = /^([ \t]*)(?=#{1,6}(?:\s|$)|[-+](?:\s|$)|-[- \t]*$|=+[ \t]*$)/gm

@@ -15,8 +15,7 @@ import {
   type SpanRenderer,
   type Text,
 } from '../reply.ts'
-import { layOut } from './layout.ts'
-import { linesOf } from './rows.ts'
+import { layOut, linesOf } from './layout.ts'
 
 const span: SpanRenderer<string> = {
   plain: ({ text }) => text,
@@ -64,13 +63,14 @@ export function plainReply(reply: Reply): string {
 /** A text file is only a list that was too long for a message. Documents and exports have people's names written out. */
 const mayHaveNames = ({ name }: BlockOf<'file'>): boolean => !name.endsWith('.txt')
 
+function withoutName(_key: string, value?: { kind?: string; hasNames?: boolean } | null): unknown {
+  if (value?.kind === 'person') return plain('somebody')
+  return value?.hasNames ? plain('') : value
+}
+
 /** A reply as a language model may get it, without the names of people. */
 export function unnamedReply(reply: Pick<Reply, 'blocks' | 'parts'>): string {
-  const unnamed: Block[] = JSON.parse(
-    JSON.stringify(layOut(reply).blocks, (_, value) =>
-      value?.kind === 'person' ? plain('somebody') : value?.hasNames ? plain('') : value,
-    ),
-  )
+  const unnamed: Block[] = JSON.parse(JSON.stringify(layOut(reply).blocks, withoutName))
   return unnamed
     .map((each) => (each.kind === 'file' && mayHaveNames(each) ? `(the file ${each.name})` : plainBlock(each)))
     .filter(Boolean)
@@ -106,17 +106,10 @@ export function alignedTable(block: TableBlock): string {
 }
 
 /** A chart's points as a table, for where no chart can be drawn. */
-export function chartTable({ title, unit, labels, series }: ChartData): {
-  caption: string
-  head: string[]
-  rows: string[][]
-} {
+export function chartTable({ title, unit, labels, series }: ChartData) {
   const head = ['', ...series.map(({ name }) => `${name} (${unit})`)]
-  return {
-    caption: title,
-    head,
-    rows: labels.map((label, at) => [label, ...series.map(({ values }) => String(values[at] ?? ''))]),
-  }
+  const rows = labels.map((label, at) => [label, ...series.map(({ values }) => String(values[at] ?? ''))])
+  return { caption: title, head, rows }
 }
 
 /** Splits text into pieces of at most `most` by `measure`, at spaces where there are any; no character is lost but those spaces. */

@@ -5,7 +5,7 @@ import { mention, mentionsIn, mentionText, personOf } from '../../lib/format/men
 import { capitalized } from '../../lib/format/text.ts'
 import type { Refusal } from '../../lib/refusal.ts'
 import { clockOf } from '../../values/asker-zone.ts'
-import { toLocalTimesText } from '../../values/unpinned.ts'
+import { toLocalTimesText } from '../../values/time-text.ts'
 import type { Asker } from '../asker.ts'
 import { badButton } from '../buttons.ts'
 import type { Call, Raw } from '../call.ts'

@@ -5,8 +5,15 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { Refusal } from '../../lib/refusal.ts'
-import { isMember, seesChannel } from '../access/checks.ts'
-import { confined, isConfined, type Strangers, strangersIn, withOwnReach } from '../access/viewer.ts'
+import {
+  confined,
+  isConfined,
+  isMember,
+  type Strangers,
+  seesChannel,
+  strangersIn,
+  withOwnReach,
+} from '../access/viewer.ts'
 import { ONLY_READS } from '../bot.ts'
 import { type Call, sloCall } from '../call.ts'
 import { findCommand, findSubcommand, isCalculation } from '../command.ts'

@@ -3,7 +3,7 @@
 // "/budget 120" gets what's wrong with it, a line that works, and the likely values as buttons.
 
 import { createHash } from 'node:crypto'
-import { periodName } from '../../lib/format/period-name.ts'
+import { periodName } from '../../lib/format/time-names.ts'
 import type { Event } from '../../lib/log.ts'
 import { ITS_LINE, Refusal, unlessRefused } from '../../lib/refusal.ts'
 import { ifAnswered, TimeoutError } from '../../lib/runtime/timeout.ts'

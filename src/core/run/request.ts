@@ -25,10 +25,9 @@ import {
   splitCommand,
 } from '../grammar/aliases.ts'
 import { type Candidate, orQuestionBack, questionCandidate, WHICH_ONE } from '../grammar/candidate.ts'
-import { readLine, readTyped } from '../grammar/command-line.ts'
-import { usesClock } from '../grammar/line-head.ts'
+import { readLine, readTyped, usesClock } from '../grammar/command-line.ts'
+import { openingOf } from '../grammar/saved-names.ts'
 import { firstWord } from '../grammar/tokenize.ts'
-import { openingOf } from '../grammar/verb-or-name.ts'
 import { type Pressed, parsePress } from '../input.ts'
 import { noSuchOption } from '../subcommand.ts'
 import { filledIn, withoutMentioned } from './forms.ts'

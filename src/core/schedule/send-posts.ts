@@ -5,8 +5,7 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import type { Ms, WeeklyRow } from '../../store/schema.ts'
-import { seesWorkspace } from '../access/checks.ts'
-import { asMemberAlone, isConfined } from '../access/viewer.ts'
+import { asMemberAlone, isConfined, seesWorkspace } from '../access/viewer.ts'
 import type { Asker } from '../asker.ts'
 import type { AnswerType } from '../known-names.ts'
 import type { Poster, PostOutcome, Role } from '../platform/adapter.ts'

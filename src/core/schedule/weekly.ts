@@ -1,7 +1,7 @@
 // The subcommand that schedules a weekly post in a channel.
 
 import { z } from 'zod'
-import { zoneLabel } from '../../lib/format/zone.ts'
+import { zoneLabel } from '../../lib/format/time-names.ts'
 import { quoted, Refusal } from '../../lib/refusal.ts'
 import { ifAnswered } from '../../lib/runtime/timeout.ts'
 import { unlessSlow } from '../../store/attempt.ts'

@@ -2,7 +2,7 @@
 
 import type { InPlace, ScheduleRow } from '../../store/schema.ts'
 import type { PostOutcome } from '../platform/adapter.ts'
-import type { Fault } from './entry.ts'
+import type { Fault } from './library.ts'
 
 export interface Quiz {
   /** Always the questions that were read last. */

@@ -1,7 +1,7 @@
 // Decides who may see label values, by which SLO of a workspace measured their series first.
 
-import { isOfCompany, seesSeries } from '../../core/access/checks.ts'
-import { asSoleReader, type Viewer } from '../../core/access/viewer.ts'
+import { seesSeries } from '../../core/access/rules.ts'
+import { asSoleReader, isOfCompany, type Viewer } from '../../core/access/viewer.ts'
 import type { Context } from '../../core/context.ts'
 import { compact } from '../../core/reply.ts'
 import type { Claim } from '../../core/services/prometheus.ts'

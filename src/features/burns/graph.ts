@@ -12,7 +12,7 @@ import { type Block, bold, buttons, compact, type Reply, type Span, spans, text 
 import type { Counts } from '../../core/services/prometheus.ts'
 import { countText, percentText, plural } from '../../lib/format/numbers.ts'
 import { oneLine, shortened } from '../../lib/format/text.ts'
-import { zoneLabel } from '../../lib/format/zone.ts'
+import { zoneLabel } from '../../lib/format/time-names.ts'
 import type { Entry } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { dateText } from '../../values/day.ts'

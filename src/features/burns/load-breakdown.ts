@@ -2,7 +2,7 @@
 //
 // What's stored has label values, and nobody's words.
 
-import { seesSeries } from '../../core/access/checks.ts'
+import { seesSeries } from '../../core/access/rules.ts'
 import { withStore } from '../../core/context.ts'
 import type { BreakdownSpan, Indicator, SloBreakdown, Step } from '../../core/services/prometheus.ts'
 import { asUpkeep } from '../../store/attempt.ts'

@@ -3,7 +3,7 @@
 import type { Context } from '../../core/context.ts'
 import type { Counts, Indicator, Slice, SliceStep, SloBreakdown, Step } from '../../core/services/prometheus.ts'
 import type { Ms, SloRow } from '../../store/schema.ts'
-import type { Period } from '../../values/budget-period.ts'
+import type { Period } from '../../values/periods/period.ts'
 import { HOUR_MS } from '../../values/time.ts'
 import type { Clock, TimeSpan } from '../../values/types.ts'
 import { type Burn, findBurns } from '../prometheus/burns.ts'

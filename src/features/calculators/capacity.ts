@@ -22,7 +22,7 @@ import {
 import { Refusal } from '../../lib/refusal.ts'
 import { share, wholeNumber } from '../../values/amount.ts'
 import type { Spot, ValueKind } from '../../values/kind.ts'
-import { labelMatcher } from '../../values/nearby-words.ts'
+import { labelMatcher } from '../../values/labelled-values.ts'
 import { withSynonyms } from '../../values/phrases.ts'
 import { perSecond } from '../../values/rates.ts'
 import { outOfRange, refusal } from '../budgets/replies/calculation.ts'

@@ -11,9 +11,8 @@ import { compare, complement, decimal, pow, type Ratio, ratio, toNumber } from '
 import { firstThat } from '../../lib/math/search.ts'
 import { Refusal } from '../../lib/refusal.ts'
 import { share, wholeNumber } from '../../values/amount.ts'
-import type { Spot, ValueKind } from '../../values/kind.ts'
+import { type Spot, spotOfMatch, type ValueKind } from '../../values/kind.ts'
 import { readNumber } from '../../values/scan/numbers.ts'
-import { spotOfMatch } from '../../values/spots.ts'
 import { calculator } from './calculator.ts'
 
 /** The widest fan-out that is answered exactly. */

@@ -19,7 +19,7 @@ import {
   ZERO,
 } from '../../lib/math/rational.ts'
 import { duration, rate, real, wholeNumber } from '../../values/amount.ts'
-import { namedChoice } from '../../values/choice.ts'
+import { namedChoice } from '../../values/simple-kinds.ts'
 import { askFor, refusal } from '../budgets/replies/calculation.ts'
 import { calculator } from './calculator.ts'
 import { roughRateText, roughText, withBounds } from './numbers.ts'

@@ -3,7 +3,7 @@
 import { type Call, conceptCall, homeCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import type { Button } from '../../core/reply.ts'
-import type { LibraryEntry } from '../../core/services/entry.ts'
+import type { LibraryEntry } from '../../core/services/library.ts'
 import { maskSecrets } from '../../lib/format/secrets.ts'
 
 export type EntryPart = 'card' | 'more' | 'sources' | 'copy'

@@ -1,7 +1,7 @@
 // Reads, checks and indexes content in a thread of its own.
 
 import { parentPort, workerData } from 'node:worker_threads'
-import type { Fault } from '../../core/services/entry.ts'
+import type { Fault } from '../../core/services/library.ts'
 import { ContentError } from './content/faults.ts'
 import type { ContentFile } from './content/files.ts'
 import { loadContent } from './content/load.ts'

@@ -1,8 +1,7 @@
 // The library: entries by id and by what people type. Built from content that has been checked, or from its snapshot.
 
 import { compact } from '../../core/reply.ts'
-import type { Concept, LibraryEntry } from '../../core/services/entry.ts'
-import type { Hit, Library, LookupResult, Search } from '../../core/services/library.ts'
+import type { Concept, Hit, Library, LibraryEntry, LookupResult, Search } from '../../core/services/library.ts'
 import { distance } from '../../lib/format/distance.ts'
 import { oneLine } from '../../lib/format/text.ts'
 import { cachePerObject, cacheRecent } from '../../lib/runtime/recent.ts'

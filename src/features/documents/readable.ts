@@ -1,8 +1,7 @@
 // Decides which documents may be read where a question is asked: the folder's, the workspace's, and those stored right there.
 
-import { seesPublished } from '../../core/access/checks.ts'
 import { isFromHere, isWorkspaces, reachBeyond } from '../../core/access/rules.ts'
-import { viewerOf } from '../../core/access/viewer.ts'
+import { seesPublished, viewerOf } from '../../core/access/viewer.ts'
 import type { Asker } from '../../core/asker.ts'
 import { type Context, withStore } from '../../core/context.ts'
 import { compact } from '../../core/reply.ts'

@@ -18,7 +18,7 @@ import {
 } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { quoted } from '../../lib/refusal.ts'
-import { passage } from '../../values/literals.ts'
+import { passage } from '../../values/simple-kinds.ts'
 import { documentToJson, SEARCH_EXAMPLE, sourceText } from './document.ts'
 import type { Role } from './excerpt.ts'
 import { outlineOf } from './outline.ts'

@@ -17,7 +17,7 @@ import { cut } from '../../lib/format/text.ts'
 import { Refusal } from '../../lib/refusal.ts'
 import type { Audience } from '../../store/audience.ts'
 import type { ListedDocument } from '../../store/document-rows.ts'
-import { count, plainText } from '../../values/literals.ts'
+import { count, plainText } from '../../values/simple-kinds.ts'
 import {
   CITATION_LIMITS,
   documentsField,

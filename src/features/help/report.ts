@@ -12,7 +12,7 @@ import { cut } from '../../lib/format/text.ts'
 import type { Db, Ms, ReportRow } from '../../store/schema.ts'
 import type { Store } from '../../store/store.ts'
 import { table } from '../../store/table.ts'
-import { plainText } from '../../values/literals.ts'
+import { plainText } from '../../values/simple-kinds.ts'
 import { reportCall } from '../concepts/calls.ts'
 
 export function storedReports(db: Db) {

@@ -1,7 +1,7 @@
 // /nines token: makes, lists and revokes the tokens with which an assistant or a pipeline reads a channel's record, or monitoring sends alerts.
 
 import { z } from 'zod'
-import { isMember, seesChannel } from '../../core/access/checks.ts'
+import { isMember, seesChannel } from '../../core/access/viewer.ts'
 import { type Asker, placeOf } from '../../core/asker.ts'
 import { type Call, homeCall } from '../../core/call.ts'
 import { type Context, withStore } from '../../core/context.ts'
@@ -15,10 +15,8 @@ import { Refusal } from '../../lib/refusal.ts'
 import { ifAnswered } from '../../lib/runtime/timeout.ts'
 import type { IgnoredFor, TokenRow } from '../../store/schema.ts'
 import { hashToken, TOKEN_LIFETIME_MS, TOKEN_PREFIX } from '../../store/tokens.ts'
-import { namedChoice } from '../../values/choice.ts'
-import type { ValueKind } from '../../values/kind.ts'
-import { plainText } from '../../values/literals.ts'
-import { spotOfMatch } from '../../values/spots.ts'
+import { spotOfMatch, type ValueKind } from '../../values/kind.ts'
+import { namedChoice, plainText } from '../../values/simple-kinds.ts'
 import { isoText } from '../../values/time-text.ts'
 
 const inPlace = (asker: Asker) => ({ workspace: asker.workspace, place: placeOf(asker) })

@@ -1,8 +1,7 @@
 // An incident as a row of a table has it (exact times and one impact, or several phases), and its conversion to and from the record's.
 
 import { isDeepStrictEqual } from 'node:util'
-import { fractionOf } from '../../lib/math/fraction.ts'
-import { compare, mul, type Ratio, ratio, sum } from '../../lib/math/rational.ts'
+import { compare, fractionOf, mul, type Ratio, ratio, sum } from '../../lib/math/rational.ts'
 import { fieldsOf, type SomeFields } from '../../store/incident-fields.ts'
 import type { Counted, Figures, Incident, Phase } from '../../store/record.ts'
 import type { Flag, Ms } from '../../store/schema.ts'

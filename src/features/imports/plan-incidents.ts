@@ -4,7 +4,7 @@ import { type Block, bold, compact, list, spans, text } from '../../core/reply.t
 import { plural } from '../../lib/format/numbers.ts'
 import { listText } from '../../lib/format/text.ts'
 import { quoted, Refusal } from '../../lib/refusal.ts'
-import { createPause, mapInSlices } from '../../lib/runtime/time-slices.ts'
+import { createPause, mapInSlices } from '../../lib/runtime/jobs.ts'
 import { fieldsOf } from '../../store/incident-fields.ts'
 import type { Edit, Incident, Origin } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'

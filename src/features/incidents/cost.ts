@@ -3,7 +3,7 @@
 import { equal, most, type Ratio, sum, ZERO } from '../../lib/math/rational.ts'
 import type { BadNews, Incident } from '../../store/record.ts'
 import type { Ms, SloRow } from '../../store/schema.ts'
-import type { Period } from '../../values/budget-period.ts'
+import type { Period } from '../../values/periods/period.ts'
 import { DAY_MS } from '../../values/time.ts'
 import type { Burn } from '../prometheus/burns.ts'
 import { countsOn } from '../record/counts-on.ts'

@@ -2,7 +2,7 @@
 
 import { type Call, sloCall } from '../../core/call.ts'
 import type { Overwrite } from '../../core/command.ts'
-import { noPlaceFor } from '../../core/grammar/unnamed-values.ts'
+import { noPlaceFor } from '../../core/grammar/subcommand-values.ts'
 import { optional } from '../../core/option.ts'
 import type { Reply } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'

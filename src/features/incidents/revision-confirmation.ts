@@ -2,7 +2,7 @@
 
 import { isWorkspaces } from '../../core/access/rules.ts'
 import { compact, type Maybe, type Reply, text } from '../../core/reply.ts'
-import { zoneLabel } from '../../lib/format/zone.ts'
+import { zoneLabel } from '../../lib/format/time-names.ts'
 import { quoted } from '../../lib/refusal.ts'
 import type { Change, Edit, Entry } from '../../store/record.ts'
 import { timeText } from '../../values/time-text.ts'

@@ -2,8 +2,8 @@
 
 import { type Call, defined, type Raw, withArguments } from '../../core/call.ts'
 import { savedName } from '../../core/grammar/saved-names.ts'
+import { noPlaceFor, valuesInOrder } from '../../core/grammar/subcommand-values.ts'
 import { type Label, labelsIn } from '../../core/grammar/tokenize.ts'
-import { noPlaceFor, valuesInOrder } from '../../core/grammar/unnamed-values.ts'
 import { offersOf } from '../../core/refusals.ts'
 import { amendingRefusal, Refusal, unlessRefused } from '../../lib/refusal.ts'
 import { isStop } from '../../lib/search/words.ts'

@@ -12,7 +12,7 @@ import type { Thread } from '../../core/thread.ts'
 import { plural } from '../../lib/format/numbers.ts'
 import { listText } from '../../lib/format/text.ts'
 import type { Store } from '../../store/store.ts'
-import { namedChoice } from '../../values/choice.ts'
+import { namedChoice } from '../../values/simple-kinds.ts'
 import { storedTerms } from '../concepts/team/queries.ts'
 
 export const privacyAnswer = z.strictObject({

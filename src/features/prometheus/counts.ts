@@ -3,8 +3,8 @@
 import { compact } from '../../core/reply.ts'
 import type { Counts, Step } from '../../core/services/prometheus.ts'
 import type { Ms } from '../../store/schema.ts'
-import type { Period } from '../../values/budget-period.ts'
 import { countedBetween } from '../../values/hours/counted.ts'
+import type { Period } from '../../values/periods/period.ts'
 import type { TimeSpan } from '../../values/types.ts'
 
 export function sumOf(steps: readonly Counts[]): Counts {

@@ -4,7 +4,7 @@
 
 import type { Catalogue, Claim, Indicator, Lookups, QueryRange, QueryResult } from '../../core/services/prometheus.ts'
 import { countText, plural } from '../../lib/format/numbers.ts'
-import { createBuckets } from '../../lib/runtime/token-buckets.ts'
+import { createBuckets } from '../../lib/runtime/throttles.ts'
 import type { Ms } from '../../store/schema.ts'
 import { DAY_MS, HOUR_MS } from '../../values/time.ts'
 import { cacheAnswers, createClient, type Labels, type Limits, NoData } from './client.ts'

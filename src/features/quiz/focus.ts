@@ -2,11 +2,11 @@
 
 import type { Services } from '../../core/context.ts'
 import type { OptionKind } from '../../core/option.ts'
-import type { Concept } from '../../core/services/entry.ts'
+import type { Concept } from '../../core/services/library.ts'
 import type { Level, QuizQuestion, Wish } from '../../core/services/quiz.ts'
 import { quoted, Refusal } from '../../lib/refusal.ts'
-import { namedChoice } from '../../values/choice.ts'
 import type { ValueKind } from '../../values/kind.ts'
+import { namedChoice } from '../../values/simple-kinds.ts'
 
 const EXAMPLE = '/quiz daily 09:00 Europe/Berlin weekdays availability, security'
 

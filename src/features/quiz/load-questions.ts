@@ -3,7 +3,7 @@
 // Every fault of every file is collected, with its line, before anything is refused.
 
 import { z } from 'zod'
-import type { Fault } from '../../core/services/entry.ts'
+import type { Fault } from '../../core/services/library.ts'
 import type { LoadedQuestions, QuizQuestion } from '../../core/services/quiz.ts'
 import { checkEquation } from '../concepts/content/equations.ts'
 import { ContentError, type ReportFault } from '../concepts/content/faults.ts'

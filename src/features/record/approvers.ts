@@ -1,6 +1,6 @@
 // Who has to agree to a change: an approver or an admin if it decides for the whole workspace, and a member if it's a guest's.
 
-import { isOfCompany } from '../../core/access/checks.ts'
+import { isOfCompany } from '../../core/access/viewer.ts'
 import { isAdmin } from '../../core/people.ts'
 import { mention, SOMEBODY } from '../../lib/format/mentions.ts'
 import { listText } from '../../lib/format/text.ts'

@@ -1,7 +1,7 @@
 // Builds an incident's phases from stated values, and keeps them in order.
 
 import { isDeepStrictEqual } from 'node:util'
-import { fractionOf } from '../../lib/math/fraction.ts'
+import { fractionOf } from '../../lib/math/rational.ts'
 import type { Figures, Impact, Phase, TimedPhase } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { todayOf } from '../../values/day.ts'

@@ -7,7 +7,7 @@ import { aboutText, countText, plural, roughly } from '../../lib/format/numbers.
 import { add, type Ratio, ratio, sum, toNumber } from '../../lib/math/rational.ts'
 import type { Incident } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
-import type { Period } from '../../values/budget-period.ts'
+import type { Period } from '../../values/periods/period.ts'
 import { detectionOf } from '../incidents/detection.ts'
 import { minutesText } from '../incidents/views/story.ts'
 import { addUp } from '../prometheus/counts.ts'

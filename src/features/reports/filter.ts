@@ -16,8 +16,8 @@ import {
   mapFields,
 } from '../../store/incident-fields.ts'
 import type { Ms } from '../../store/schema.ts'
-import { yesOrNo } from '../../values/choice.ts'
 import type { ValueKind } from '../../values/kind.ts'
+import { yesOrNo } from '../../values/simple-kinds.ts'
 import { isSamePerson, owner } from '../incidents/actions/parse/action.ts'
 import { CAUSES } from '../record/entry-kinds.ts'
 import { isOpen, isRunning } from '../record/size.ts'

@@ -1,7 +1,7 @@
 // What a person's own page shows of the record: the budgets and the latest incidents of the teams whose channels they're in. Each is read
 // in its team's channel, so it says what the person would be told there.
 
-import { seesWorkspace } from '../../core/access/checks.ts'
+import { seesWorkspace } from '../../core/access/viewer.ts'
 import type { Asker } from '../../core/asker.ts'
 import type { Bot } from '../../core/bot.ts'
 import { sloCall } from '../../core/call.ts'

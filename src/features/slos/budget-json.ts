@@ -1,16 +1,23 @@
 // Writes a budget as the JSON of an answer. Its plain fields are those of the logged incidents, and `unconfirmed` has what the other outages add.
 
 import { z } from 'zod'
-import type { Ratio } from '../../lib/math/rational.ts'
-import { div, most, mul, ONE, ratio, sign, sub, toNumber, ZERO } from '../../lib/math/rational.ts'
+import { div, most, mul, ONE, type Ratio, ratio, sign, sub, toNumber, ZERO } from '../../lib/math/rational.ts'
 import type { Incident } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
-import type { Period } from '../../values/budget-period.ts'
+import type { Period } from '../../values/periods/period.ts'
 import { isoText } from '../../values/time-text.ts'
 import { incidentFields, incidentJson } from '../record/describe.ts'
 import { isRunning, sizeOf } from '../record/size.ts'
-import type { Budget } from './budget.ts'
-import { incidentCosts, isMet, isUntracked, leftAfter, loggedIn, overWholePeriod, uptimeOf } from './budget.ts'
+import {
+  type Budget,
+  incidentCosts,
+  isMet,
+  isUntracked,
+  leftAfter,
+  loggedIn,
+  overWholePeriod,
+  uptimeOf,
+} from './budget.ts'
 import { hasEstimatedEvents } from './budget-text.ts'
 import { withData } from './load-budget.ts'
 import { countsRequests } from './measured/measure.ts'

@@ -1,13 +1,10 @@
 // Finds the SLOs that a command is about, and checks that the asker may change them.
 
-import { isMember, isOfCompany } from '../../core/access/checks.ts'
 import { takesIncidents } from '../../core/access/rules.ts'
-import { viewerOf } from '../../core/access/viewer.ts'
-import type { Asker } from '../../core/asker.ts'
-import { placeOf } from '../../core/asker.ts'
+import { isMember, isOfCompany, viewerOf } from '../../core/access/viewer.ts'
+import { type Asker, placeOf } from '../../core/asker.ts'
 import type { Context } from '../../core/context.ts'
-import type { Block, Button } from '../../core/reply.ts'
-import { buttons } from '../../core/reply.ts'
+import { type Block, type Button, buttons } from '../../core/reply.ts'
 import { listText } from '../../lib/format/text.ts'
 import { quoted, Refusal } from '../../lib/refusal.ts'
 import type { InPlace, SloRow } from '../../store/schema.ts'

@@ -4,17 +4,15 @@
 // that counts events, a second stands for the events of one second of its usual traffic.
 
 import type { Step } from '../../core/services/prometheus.ts'
-import type { Ratio } from '../../lib/math/rational.ts'
-import { add, compare, div, mul, ratio, sub, sum, ZERO } from '../../lib/math/rational.ts'
+import { add, compare, div, mul, type Ratio, ratio, sub, sum, ZERO } from '../../lib/math/rational.ts'
 import type { Figures, Fraction, Incident } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
-import type { Period } from '../../values/budget-period.ts'
 import { countedBetween, isOnDayOff } from '../../values/hours/counted.ts'
+import type { Period } from '../../values/periods/period.ts'
 import { DAY_MS } from '../../values/time.ts'
 import type { TimeSpan } from '../../values/types.ts'
 import { countsDuring } from '../prometheus/counts.ts'
-import type { Spell } from '../record/size.ts'
-import { impactRatio, lengthOf } from '../record/size.ts'
+import { impactRatio, lengthOf, type Spell } from '../record/size.ts'
 import { exclusiveEnd } from './objective.ts'
 
 /** One outage as it counts. */

@@ -1,14 +1,12 @@
 // What an SLO promised at a time: its target, window, traffic and hours. A period that is over keeps those that it had.
 
-import type { Ratio } from '../../lib/math/rational.ts'
-import { decimal, div, ratio } from '../../lib/math/rational.ts'
+import { decimal, div, type Ratio, ratio } from '../../lib/math/rational.ts'
 import { cachePerObject } from '../../lib/runtime/recent.ts'
 import type { Ms, SloRow } from '../../store/schema.ts'
-import type { Period } from '../../values/budget-period.ts'
-import { readCalendar } from '../../values/calendar.ts'
-import { calendarName } from '../../values/calendar-names.ts'
+import { calendarName, readCalendar } from '../../values/calendar.ts'
 import { todayOf } from '../../values/day.ts'
 import { countedLength } from '../../values/hours/counted.ts'
+import type { Period } from '../../values/periods/period.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { parseSchedule } from './hours/schedule.ts'
 

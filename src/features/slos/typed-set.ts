@@ -2,8 +2,8 @@
 
 import { type Call, sloCall } from '../../core/call.ts'
 import { quotedName, savedName } from '../../core/grammar/saved-names.ts'
+import { noPlaceFor } from '../../core/grammar/subcommand-values.ts'
 import { firstWord } from '../../core/grammar/tokenize.ts'
-import { noPlaceFor } from '../../core/grammar/unnamed-values.ts'
 import { quoted, Refusal, unlessRefused } from '../../lib/refusal.ts'
 import { words } from '../../lib/search/words.ts'
 import type { UnnamedWords } from '../../values/kind.ts'

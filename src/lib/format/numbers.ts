@@ -11,6 +11,7 @@ import {
   fromNumber,
   magnitude,
   mul,
+  powerOfTen,
   type Ratio,
   ratio,
   round,
@@ -26,11 +27,15 @@ const UNITS = [
   ['hour', 3600n],
   ['minute', 60n],
 ] as const
+const SMALL_UNITS = [
+  ['ms', 3],
+  ['µs', 6],
+] as const
 /** From here on seconds say nothing. */
 const LONG = ratio(30 * 86_400)
 
 /** A number with its unit, before the two are joined. A duration in words is a list of these. */
-export interface Amount {
+interface Amount {
   readonly count: string
   readonly unit: string
 }
@@ -39,9 +44,8 @@ export interface Amount {
 function fractionOfSecond(size: Ratio): Amount {
   const power = magnitude(size) ?? 0
   if (power < -12) return { count: numberText(size, 3), unit: 's' }
-  const scale = power >= -3 ? 3 : power >= -6 ? 6 : 9
-  const unit = scale === 3 ? 'ms' : scale === 6 ? 'µs' : 'ns'
-  return { count: toPrecision(mul(size, ratio(10n ** BigInt(scale))), 3), unit }
+  const [unit, scale] = SMALL_UNITS.find(([, digits]) => power >= -digits) ?? ['ns', 9]
+  return { count: toPrecision(mul(size, powerOfTen(scale)), 3), unit }
 }
 
 /** "43m12s", "8h45m36s", "25.92s", "864ms": seconds, exact to a hundredth below an hour and to a second above. */
@@ -76,14 +80,13 @@ const withUnit = (count: Ratio, unit: string): Amount => ({
   unit: `${unit}${count.n === count.d ? '' : 's'}`,
 })
 
-export const amountsText = (amounts: readonly Amount[]): string =>
+const amountsText = (amounts: readonly Amount[]): string =>
   amounts.map(({ count, unit }) => `${count} ${unit}`).join(' ')
 
 /** Joins two durations. If both are one number of the same unit, the unit appears once, as in "12 of 43 minutes". */
-export function pairText(first: readonly Amount[], joint: string, second: readonly Amount[]): string {
-  const [only, other] = [first, second].map(([part, more]) => (more ? undefined : part))
-  const sharesUnit = only && only.unit === other?.unit
-  return `${sharesUnit ? only.count : amountsText(first)} ${joint} ${amountsText(second)}`
+function pairText(first: readonly Amount[], second: readonly Amount[]): string {
+  const sharesUnit = first.length === 1 && second.length === 1 && first[0]?.unit === second[0]?.unit
+  return `${sharesUnit ? first[0]?.count : amountsText(first)} of ${amountsText(second)}`
 }
 
 /** 3 hours and 12 minutes. A unit starts at two of it, as people say "90 minutes". The `last` unit takes the decimals. */
@@ -135,11 +138,8 @@ function roundDuration(size: Ratio, steps: Steps, rounding: typeof round): Amoun
   return inUnits(toStep(size, decimal(step), rounding))
 }
 
-/** The parts of `aboutText`, for a sentence that joins two durations. */
-export const aboutAmounts = (seconds: Ratio): Amount[] => roundDuration(abs(seconds), COARSE, round)
-
 /** A duration as people say it, rounded and without its sign: "43 minutes", "3 hours 12 minutes", "26 seconds". */
-export const aboutText = (seconds: Ratio): string => amountsText(aboutAmounts(seconds))
+export const aboutText = (seconds: Ratio): string => amountsText(roundDuration(abs(seconds), COARSE, round))
 
 /** A limit, rounded so that keeping to it is safe: down, or with `ceil` up. "43 minutes 12 seconds", "8 hours 45 minutes". */
 export const limitText = (seconds: Ratio, rounding = floor): string =>
@@ -154,7 +154,8 @@ function roundedBalance(spent: Ratio, allowed: Ratio) {
     compare(mul(abs(sub(shown, exact)), ratio(parts)), abs(exact)) <= 0
   const left = sub(allowed, spent)
   for (const step of ['60', '6', '1', '0.1', '0.01'].map(decimal)) {
-    const [down, most] = [toStep(spent, step), toStep(allowed, step, floor)]
+    const down = toStep(spent, step)
+    const most = toStep(allowed, step, floor)
     const gap = sub(most, down)
     const flatters = compare(gap, left) > 0
     if (!isNear(down, spent, 100) || !isNear(most, allowed, 100) || !isNear(gap, left, flatters ? 100 : 10)) continue
@@ -193,12 +194,12 @@ export function roughly(seconds: Ratio): Ratio {
 /** Words a part of an allowance, as in "60 of 43 minutes". Both are rounded like the balance, so that they add up with it. */
 export function aboutPart(part: Ratio, allowed: Ratio): string {
   const { down, most, last, inMinutes } = roundedBalance(part, allowed)
-  if (!inMinutes) return pairText(inUnits(down, last), 'of', inUnits(most, last))
+  if (!inMinutes) return pairText(inUnits(down, last), inUnits(most, last))
   return `${countText(div(down, ratio(60)))} of ${amountsText([withUnit(div(most, ratio(60)), 'minute')])}`
 }
 
 /** A share in two digits, for a label that has no room for "just under". */
-export const bareShare = (share: Ratio): string => `${numberText(mul(share, HUNDRED), 2)}%`
+const bareShare = (share: Ratio): string => `${numberText(mul(share, HUNDRED), 2)}%`
 
 /** A share for a sentence: "33%", "2.5%", "109%". Only all of it is "100%". */
 export function aboutShare(share: Ratio): string {
@@ -226,8 +227,8 @@ const formatDecimal = (digits: string): string => digits.replace(/\d+/, thousand
 
 /** Thousands are set apart. A count that is not whole keeps up to two decimals. */
 export function countText(count: bigint | number | Ratio): string {
-  const value = typeof count === 'object' ? count : typeof count === 'bigint' ? ratio(count) : fromNumber(count)
-  return formatDecimal(toFixed(value, 2))
+  if (typeof count === 'bigint') return formatDecimal(String(count))
+  return formatDecimal(toFixed(typeof count === 'number' ? fromNumber(count) : count, 2))
 }
 
 /** "1 request", "3 requests". */

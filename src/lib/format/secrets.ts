@@ -40,23 +40,11 @@ const KEY_PREFIXES = [
 ]
 
 /** Values that stand for a secret, or say that there's none. */
-const STAND_INS = new Set([
-  ...[
-    'password',
-    'pass',
-    'passwd',
-    'pwd',
-    'secret',
-    'token',
-    'string',
-    'str',
-    'redacted',
-    'hidden',
-    'mysecretpassword',
-  ],
-  ...['true', 'false', 'yes', 'no', 'none', 'null', 'nil', 'n/a', 'required', 'optional', 'unchanged'],
-  ...['vault', '1password', 'bitwarden', 'lastpass', 'keepass'],
-])
+const STAND_INS = new Set(
+  `password pass passwd pwd secret token string str redacted hidden mysecretpassword
+  true false yes no none null nil n/a required optional unchanged
+  vault 1password bitwarden lastpass keepass`.split(/\s+/),
+)
 const STAND_IN_PARTS = [
   'your_',
   'your-',
@@ -155,7 +143,9 @@ function isSecret({ label, separator, value, isQuoted, standsAlone }: Labelled):
 }
 
 function maskLabelled(text: string): string {
-  let [masked, from, readUntil] = ['', 0, 0]
+  let masked = ''
+  let from = 0
+  let readUntil = 0
   for (const { index, groups: { label = '', qualifier = '', separator = '' } = {} } of text.matchAll(LABEL)) {
     const start = index + label.length + qualifier.length + separator.length
     const before =
@@ -175,7 +165,10 @@ function maskLabelled(text: string): string {
     const name = /authorization: $/i.test(before) ? 'bearer' : label.toLowerCase()
     const labelled = { label: name, separator: isFlag && isMixed(value) ? '=' : separator, value }
     const isMasked = isSecret({ ...labelled, isQuoted: quote !== '', standsAlone })
-    if (isMasked) [masked, from] = [masked + text.slice(from, start + quote.length) + MASK, end]
+    if (isMasked) {
+      masked += text.slice(from, start + quote.length) + MASK
+      from = end
+    }
     // A long value isn't read again for each label inside it.
     if (isMasked || value.length > 100) readUntil = end
   }

@@ -85,21 +85,15 @@ export function cut(text: string, most: number): string {
   return text.slice(0, graphemes.segment(text).containing(most)?.index ?? 0)
 }
 
-// How wide a text is where every character has its cell: a terminal, a code block.
+const WIDE =
+  /\p{Extended_Pictographic}|[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f\uff01-\uff60\uffe0-\uffe6]/u
 
-/** Columns that a text takes: wide characters take two, marks that stand on another take none. */
+/** Columns that a text takes in a terminal or a code block: wide characters take two, marks that stand on another take none. */
 export function columns(text: string): number {
   if (/^[ -~\xa0]*$/.test(text)) return text.length
   let sum = 0
   graphemes ??= new Intl.Segmenter('en', { granularity: 'grapheme' })
-  for (const { segment } of graphemes.segment(stripVTControlCharacters(text))) {
-    sum +=
-      /\p{Extended_Pictographic}|[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f\uff01-\uff60\uffe0-\uffe6]/u.test(
-        segment,
-      )
-        ? 2
-        : 1
-  }
+  for (const { segment } of graphemes.segment(stripVTControlCharacters(text))) sum += WIDE.test(segment) ? 2 : 1
   return sum
 }
 

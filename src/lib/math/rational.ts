@@ -87,7 +87,7 @@ export function round(a: Ratio): bigint {
 /** The nearest floating-point number, good to all of its digits whatever the size of n and d. */
 export function toNumber(a: Ratio): number {
   if (a.n === 0n) return 0
-  const [top, bottom] = [a.n < 0n ? -a.n : a.n, a.d]
+  const { n: top, d: bottom } = abs(a)
   const shift = bits(top) - bits(bottom) - 64
   const [over, under] = shift >= 0 ? [top, bottom << BigInt(shift)] : [top << BigInt(-shift), bottom]
   // What is cut off counts as a last bit: without it, what lies just above the middle of two doubles would be taken for the middle.
@@ -113,7 +113,7 @@ export function toFixed(a: Ratio, places: number): string {
 /** The power of ten of the first digit: 2 for 432, -3 for 0.005. Undefined for zero. */
 export function magnitude(a: Ratio): number | undefined {
   if (a.n === 0n) return undefined
-  const [top, bottom] = [a.n < 0n ? -a.n : a.n, a.d]
+  const { n: top, d: bottom } = abs(a)
   let power = top.toString().length - bottom.toString().length
   if (power >= 0 ? top < bottom * 10n ** BigInt(power) : top * 10n ** BigInt(-power) < bottom) power--
   return power
@@ -131,3 +131,11 @@ export function toPrecision(a: Ratio, digits: number): string {
 
 export const powerOfTen = (power: number): Ratio =>
   power >= 0 ? ratio(10n ** BigInt(power)) : ratio(1n, 10n ** BigInt(-power))
+
+/** Writes a share as a fraction: 0.333333333333 is '1/3'. */
+export function fractionOf(share: number): string {
+  let whole = 1
+  while (whole <= 1000 && Math.abs(share - Math.round(share * whole) / whole) > 1e-11) whole++
+  const { n, d } = whole > 1000 ? ratio(Math.round(share * 1e12), 1e12) : ratio(Math.round(share * whole), whole)
+  return `${n}/${d}`
+}

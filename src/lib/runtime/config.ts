@@ -162,29 +162,19 @@ export const coreConfig = part(
       fallback: '0',
     },
   },
-  ({
-    PORT,
-    HOST,
-    LOG_LEVEL,
-    CONTENT_DIRS,
-    NINES_CACHE_DIR,
-    COMMAND_PREFIX,
-    NINES_READ_THREADS,
-    NINES_READ_PAST_DAYS,
-    NINES_OVERRIDES,
-  }) => ({
-    port: PORT,
-    host: HOST,
-    logLevel: LOG_LEVEL,
-    contentDirs: CONTENT_DIRS,
-    caches: NINES_CACHE_DIR === undefined ? CACHES : [...CACHES, NINES_CACHE_DIR],
-    prefix: COMMAND_PREFIX,
-    readsThreads: NINES_READ_THREADS !== '0',
-    overhears: NINES_READ_THREADS !== '0' && NINES_READ_THREADS !== '1',
-    readsChannels: NINES_READ_THREADS === 'channels' || NINES_READ_THREADS === 'watch',
-    watches: NINES_READ_THREADS === 'watch',
-    allowsOverrides: NINES_OVERRIDES === '1',
-    pastDays: NINES_READ_PAST_DAYS,
+  (env) => ({
+    port: env.PORT,
+    host: env.HOST,
+    logLevel: env.LOG_LEVEL,
+    contentDirs: env.CONTENT_DIRS,
+    caches: env.NINES_CACHE_DIR === undefined ? CACHES : [...CACHES, env.NINES_CACHE_DIR],
+    prefix: env.COMMAND_PREFIX,
+    readsThreads: env.NINES_READ_THREADS !== '0',
+    overhears: env.NINES_READ_THREADS !== '0' && env.NINES_READ_THREADS !== '1',
+    readsChannels: env.NINES_READ_THREADS === 'channels' || env.NINES_READ_THREADS === 'watch',
+    watches: env.NINES_READ_THREADS === 'watch',
+    allowsOverrides: env.NINES_OVERRIDES === '1',
+    pastDays: env.NINES_READ_PAST_DAYS,
   }),
 )
 
@@ -220,11 +210,8 @@ function nearestName(name: string, known: readonly string[]): string | undefined
   const last = name.split('_').at(-1)
   const far = (other: string): number => {
     const away = distance(name, other, Math.max(name.length, other.length))
-    return away <= Math.min(SLIPS, Math.ceil(name.length / 5))
-      ? away
-      : other.split('_').at(-1) === last
-        ? 100 + away
-        : 200 + away
+    if (away <= Math.min(SLIPS, Math.ceil(name.length / 5))) return away
+    return away + (other.split('_').at(-1) === last ? 100 : 200)
   }
-  return [...known].sort((a, b) => far(a) - far(b))[0]
+  return known.toSorted((a, b) => far(a) - far(b))[0]
 }

@@ -35,10 +35,8 @@ export function readEnvFile(): {
   }
   if (text === undefined) return unreadable("it isn't text")
   const warnings: string[] = []
-  for (const [at, line] of text
-    .split('\n')
-    .map((each) => each.trim())
-    .entries()) {
+  const lines = text.split('\n').map((line) => line.trim())
+  for (const [at, line] of lines.entries()) {
     if (line === '' || line.startsWith('#')) continue
     // People paste lines from their shell, with "export" and quotes.
     const assignment = line.startsWith('export ') ? line.slice('export '.length) : line

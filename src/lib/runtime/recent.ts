@@ -21,12 +21,6 @@ export function cacheRecent<Result>(compute: (text: string) => Result, max = 4):
 
 /** Calls `make` once for each object, and keeps the result for as long as the object lives. */
 export function cachePerObject<K extends object, V>(make: (key: K) => V): (key: K) => V {
-  const made = new WeakMap<K, V>()
-  return (key) => {
-    const known = made.get(key)
-    if (known !== undefined || made.has(key)) return known as V
-    const value = make(key)
-    made.set(key, value)
-    return value
-  }
+  const results = new WeakMap<K, V>()
+  return (key) => results.getOrInsertComputed(key, make)
 }

@@ -59,8 +59,5 @@ export function unpackModels(file: Uint8Array): Weights {
 const opened = new Map<string, Weights>()
 
 /** Each file is read once. */
-export function openModels(path: string): Weights {
-  const weights = opened.get(path) ?? unpackModels(readFileSync(path))
-  opened.set(path, weights)
-  return weights
-}
+export const openModels = (path: string): Weights =>
+  opened.getOrInsertComputed(path, () => unpackModels(readFileSync(path)))

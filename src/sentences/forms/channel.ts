@@ -3,7 +3,7 @@
 import { type Call, conceptCall, homeCall, quizCall, sloCall } from '../../core/call.ts'
 import type { ReaderContext } from '../../core/context.ts'
 import type { Candidate } from '../../core/grammar/candidate.ts'
-import { takeSpots } from '../../core/grammar/take-values.ts'
+import { takeSpots } from '../../core/grammar/spotted-values.ts'
 import type { Message } from '../../core/message.ts'
 import { optional } from '../../core/option.ts'
 import { nameKey } from '../../features/concepts/content/entry.ts'

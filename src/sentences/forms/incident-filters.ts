@@ -9,14 +9,12 @@ import { isStandout, lengthBoundIn } from '../../features/reports/filter-options
 import { hasMention } from '../../lib/format/mentions.ts'
 import { quoted, Refusal } from '../../lib/refusal.ts'
 import { words } from '../../lib/search/words.ts'
-import { readPeriod } from '../../values/asked-period.ts'
-import { calendarName } from '../../values/calendar-names.ts'
-import { calendarUnit } from '../../values/calendar-unit.ts'
+import { calendarName } from '../../values/calendar.ts'
 import { todayOf } from '../../values/day.ts'
 import { isCommonWord, withoutValues } from '../../values/outage/vocabulary.ts'
-import { periodBefore } from '../../values/period-before.ts'
+import { COMPARES, splitPeriods } from '../../values/periods/in-sentence.ts'
+import { calendarUnit, periodBefore, readPeriod } from '../../values/periods/read.ts'
 import { NAME } from '../../values/slo-names.ts'
-import { COMPARES, splitPeriods } from '../../values/split-periods.ts'
 import { valuesIn } from '../../values/values.ts'
 
 /** These words point to the SLO's own window. */

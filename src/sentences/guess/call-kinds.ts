@@ -4,7 +4,7 @@ import { type Call, isDeclined } from '../../core/call.ts'
 import { findSubcommand, isCalculation } from '../../core/command.ts'
 import type { Context } from '../../core/context.ts'
 import type { Candidate } from '../../core/grammar/candidate.ts'
-import { missingOf } from '../../core/grammar/take-values.ts'
+import { missingOf } from '../../core/grammar/spotted-values.ts'
 
 /** These only show what's set, unless they're given one of these options. */
 const WRITES_WITH: Readonly<Record<string, readonly string[]>> = {

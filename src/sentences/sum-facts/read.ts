@@ -3,7 +3,7 @@
 
 import type { Facts, QuestionType } from '../../core/question.ts'
 import { omitUndefined } from '../../lib/omit-undefined.ts'
-import { windowSeconds } from '../../values/calendar-names.ts'
+import { windowSeconds } from '../../values/calendar.ts'
 import { TROUBLE } from '../../values/outage/roles.ts'
 import type { Outage } from '../../values/outage/types.ts'
 import { exact } from '../../values/scan/numbers.ts'

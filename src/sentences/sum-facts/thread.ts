@@ -2,7 +2,7 @@
 
 import { type FactName, type Facts, factsIn, type Question, type QuestionType, without } from '../../core/question.ts'
 import { omitUndefined } from '../../lib/omit-undefined.ts'
-import { windowSeconds } from '../../values/calendar-names.ts'
+import { windowSeconds } from '../../values/calendar.ts'
 import { repeatOutage, withDuration } from '../../values/outage/change.ts'
 import type { Outage } from '../../values/outage/types.ts'
 import { exact } from '../../values/scan/numbers.ts'

@@ -1,7 +1,7 @@
 // The window of a question, and how often something repeats in it.
 
 import { factsIn } from '../../core/question.ts'
-import { periodOf, windowSeconds } from '../../values/calendar-names.ts'
+import { periodOf, windowSeconds } from '../../values/calendar.ts'
 import { dayOf, MONTH_IN } from '../../values/day.ts'
 import { exact } from '../../values/scan/numbers.ts'
 import { lengthAsTyped } from '../../values/time.ts'

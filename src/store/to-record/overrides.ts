@@ -1,6 +1,6 @@
 // Converts the overrides that are in force, each with the trouble that it covers.
 
-import { fractionOf } from '../../lib/math/fraction.ts'
+import { fractionOf } from '../../lib/math/rational.ts'
 import type { Known, Override } from '../record.ts'
 import type { Ms } from '../schema.ts'
 import type { Named } from './logged.ts'

@@ -1,6 +1,6 @@
 // Turns a phase of schema 29, whether it's exact or has ranges, into one of the record.
 
-import { fractionOf } from '../../lib/math/fraction.ts'
+import { fractionOf } from '../../lib/math/rational.ts'
 import type { Phase, Range, Share } from '../ranges.ts'
 import type { Fraction } from '../record.ts'
 import type { Ms } from '../schema.ts'

@@ -1,7 +1,7 @@
 // Reads the figures of an unconfirmed outage as people told them, and makes the keys by which other rows pointed at those.
 
 import { hash } from 'node:crypto'
-import { fractionOf } from '../../lib/math/fraction.ts'
+import { fractionOf } from '../../lib/math/rational.ts'
 import type { Figures, Phase } from '../ranges.ts'
 import type { Ms } from '../schema.ts'
 import type { OldTold } from './old.ts'

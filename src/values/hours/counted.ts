@@ -1,4 +1,5 @@
-// Works out which time counts under a schedule: the hours, less maintenance and holidays. Budgets and spending both go by it.
+// Which time counts for an SLO: its service hours, less its maintenance windows and holidays. With the hours "Mon-Fri 08:00-18:00",
+// an outage on a Saturday spends nothing. This file does the counting, and spans.ts reads and writes such hours.
 //
 // An instant counts by what the zone's clocks show then. So a window loses the hour that summer time skips, and has the repeated one twice.
 
@@ -7,7 +8,23 @@ import { DAYS } from '../day.ts'
 import { DAY_MS, localOf, MINUTE_MS } from '../time.ts'
 import type { TimeSpan } from '../types.ts'
 import { readSpans } from './spans.ts'
-import type { Schedule, Week } from './week.ts'
+
+export interface Schedule {
+  /** Its times and days go by the clocks of this zone. */
+  readonly zone: string
+  /** The earliest first. The first is since 0, and each holds until the next. */
+  readonly weeks: readonly Week[]
+  /** Such as '2027-05-06', in order. */
+  readonly holidays: readonly string[]
+}
+
+/** What each week looks like from a time on. Both lists are as `spansText` writes them. */
+export interface Week {
+  readonly since: Ms
+  /** Without them, the whole week counts. */
+  readonly hours?: string | undefined
+  readonly maintenance?: string | undefined
+}
 
 /** A stretch of time, such as a period. Without a schedule, all of it counts. */
 export interface Scheduled extends TimeSpan {

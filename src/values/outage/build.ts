@@ -1,9 +1,9 @@
-// Builds outages from values whose roles are known. The learned reader gives the roles in a free question, and `role-rules.ts` everywhere else.
+// Builds outages from values whose roles are known. The learned reader gives the roles in a free question, and `place.ts` everywhere else.
 
 import { omitUndefined } from '../../lib/omit-undefined.ts'
 import { Refusal, unlessRefused } from '../../lib/refusal.ts'
 import { dayOf, readDay } from '../day.ts'
-import { PART_OF_DAY } from '../scan/alternatives.ts'
+import { PART_OF_DAY } from '../scan/patterns.ts'
 import { WEEKDAY } from '../scan/times.ts'
 import {
   isAbsolute,
@@ -19,10 +19,10 @@ import {
 import { readZone, ZONE_NAME } from '../time-zones.ts'
 import type { Clock, ScannedValue, TextRange } from '../types.ts'
 import { isUsed } from '../unused.ts'
-import { type Impact, type OutageValues, type PlacedOutage, textBetween } from './placed.ts'
+import type { Placement } from './place.ts'
 import { isRestatement } from './restatement.ts'
 import { timeOrLengthQuestion } from './time-or-length.ts'
-import type { Outage } from './types.ts'
+import { type Impact, type Outage, type OutageValues, type PlacedOutage, textBetween } from './types.ts'
 
 /** The values of one outage: a range, a length with or without a time of day, a start and an end, or only a start. */
 type ValueGroup = readonly [ScannedValue, ScannedValue?]
@@ -319,4 +319,26 @@ export function isDayOfAny({ text }: ScannedValue, placed: readonly PlacedOutage
   if (day === undefined) return placed.some(({ outage }) => outage.day === undefined)
   const days = placed.flatMap((each) => [each.outage.day, lastDayOf(each, clock)]).filter((each) => each !== undefined)
   return isUsed({ text, day }, { days })
+}
+
+interface Line<S extends Impact> {
+  readonly text: string
+  readonly roles: readonly Pick<Placement, 'role' | 'value'>[]
+  readonly shares: readonly S[]
+  readonly use: 'report' | 'list'
+}
+
+/**
+ * The one reader of an outage's times on a line. `report.ts` makes a note of the words that are left, and `list.ts` asks about them.
+ * @param written the text before any of it was blanked
+ */
+export function readTimes<S extends Impact>({ text, roles, shares, use }: Line<S>, clock: Clock, written = text) {
+  const valuesOf = (wanted: string): ScannedValue[] =>
+    roles.flatMap(({ role, value }) => (role === wanted ? value : []))
+  const isLastWeek = /(?<!\b(?:like|as|than|since|from|unlike) )\blast week\b(?!['’]s)/i.test(written)
+  // A start alone is only a running outage after "since".
+  const isRunning = /\b(?:since|ongoing|still (?:down|going))\b/i.test(text)
+  const values = { text, times: valuesOf('time'), days: valuesOf('day'), shares, isLastWeek, isRunning }
+  const built = buildOutages(use === 'list' ? { ...values, isList: true } : { ...values, isReport: true }, clock)
+  return { ...built, times: values.times, days: values.days, isRunning }
 }

@@ -13,7 +13,7 @@ export const repeatOutage = ({ seconds, percent, times = 1 }: Outage, count: num
   omitUndefined({ seconds: (seconds / times) * count, percent, times: count === 1 ? undefined : count })
 
 /** If its zone was only assumed, its new times have none either. */
-export const rewritten = (outage: Outage, isAssumed: boolean): Outage =>
+const rewritten = (outage: Outage, isAssumed: boolean): Outage =>
   isAssumed && outage.from !== undefined && !outage.running
     ? { ...outage, written: `${dateTimeText(outage.from, 'UTC')} for ${lengthAsTyped(outage.seconds)}` }
     : outage

@@ -2,13 +2,12 @@
 
 import { compare, equal, type Ratio, ratio, sub, sum } from '../../lib/math/rational.ts'
 import { quoted, Refusal } from '../../lib/refusal.ts'
-import type { Spot, ValueSource } from '../kind.ts'
-import { wordsAround } from '../nearby-words.ts'
+import { type Spot, spotsOfOneValue, type ValueSource } from '../kind.ts'
+import { wordsAround } from '../labelled-values.ts'
 import { NUMBER } from '../scan/numbers.ts'
-import { spotsOfOneValue } from '../spots.ts'
-import { refuseStrayWords } from '../stray-words.ts'
 import type { Quantity } from '../types.ts'
-import { textBetween } from './placed.ts'
+import { refuseStrayWords } from '../unused.ts'
+import { textBetween } from './types.ts'
 
 /** Requests that failed, of all in the window. */
 export interface EventCounts {

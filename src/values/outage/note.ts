@@ -1,6 +1,6 @@
 // Finds the note of a report: the words that give no value, as they were typed.
 
-import { SHORTER } from '../scan/alternatives.ts'
+import { SHORTER } from '../scan/patterns.ts'
 import type { TextRange } from '../types.ts'
 import { phrasesIn } from './clauses.ts'
 import { type Placement, placeValues } from './place.ts'

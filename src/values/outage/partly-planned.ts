@@ -10,11 +10,10 @@ import { isEnd } from './build.ts'
 import { applyChange, withDuration } from './change.ts'
 import { CAUSE } from './clauses.ts'
 import type { Placement } from './place.ts'
-import { JOINS } from './placed.ts'
 import { PLANNED, plannedIn } from './planned.ts'
 import { ADDS, AUDIENCE, type Beside, INSIDE, RESPONSE } from './roles.ts'
 import { CHANGE } from './timeline-words.ts'
-import type { Outage } from './types.ts'
+import { JOINS, type Outage } from './types.ts'
 import { hasOtherTopic } from './vocabulary.ts'
 
 /** What a value gives: the outage's planned or unplanned part, or else how long planned work ran over, or what it took in all. */
@@ -28,7 +27,7 @@ const saysAny = (text: string, list: readonly string[]): boolean => words(text).
 const hasDay = (phrase: string): boolean => valuesIn(phrase).some(namesDay)
 
 /** Whether a value's own words make it the planned or the unplanned part of an outage. */
-export function partNamed({ value, before, after, phrase }: Beside): Part | undefined {
+function partNamed({ value, before, after, phrase }: Beside): Part | undefined {
   const around = `${before}#${after}`
   const isUntil = value.kind === 'time' && isEnd(around, { from: before.length, to: before.length })
   const isInside =

@@ -3,14 +3,14 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { cacheRecent } from '../../lib/runtime/recent.ts'
+import { overlap } from '../kind.ts'
 import { quantitiesIn } from '../quantity.ts'
-import { overlap } from '../spots.ts'
 import type { Quantity, ScannedValue, TextRange } from '../types.ts'
 import { isTimed, valuesIn } from '../values.ts'
 import { placeValues } from './place.ts'
-import { textBetween } from './placed.ts'
 import { TROUBLE } from './roles.ts'
 import { WORD_BEFORE_TIME } from './time-or-length.ts'
+import { textBetween } from './types.ts'
 import { unclearTimeIn } from './unclear-word.ts'
 
 const LINKS: ReadonlySet<string> = new Set([

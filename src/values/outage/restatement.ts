@@ -1,6 +1,6 @@
 // Tells whether an outage only says another one again, so that it isn't counted twice.
 
-import { JOINS, type OutageValues, type PlacedOutage, textBetween } from './placed.ts'
+import { JOINS, type OutageValues, type PlacedOutage, textBetween } from './types.ts'
 
 /** Of "10:00-10:30 (11:00-11:30 CET)", the first one with a zone counts. */
 function isInSecondZone(range: PlacedOutage, all: readonly PlacedOutage[], { text, times }: OutageValues): boolean {

@@ -1,7 +1,7 @@
-// Tells from the words beside a value whether it's what a rule of `role-rules.ts` is for. That table has an example for each check.
+// Tells from the words beside a value whether it's what a rule of `place.ts` is for. That table has an example for each check.
 
 import { words } from '../../lib/search/words.ts'
-import { SHORTER } from '../scan/alternatives.ts'
+import { SHORTER } from '../scan/patterns.ts'
 import { hasTime, isShare } from '../values.ts'
 import { CAUSE } from './clauses.ts'
 import { FELL_BY, sideOf } from './impact.ts'

@@ -1,4 +1,4 @@
-// The roles that a value can have in the report of an outage, and the words that several readers tell them by. `role-rules.ts` gives them.
+// The roles that a value can have in the report of an outage, and the words that several readers tell them by. `place.ts` gives them.
 
 import type { ScannedValue } from '../types.ts'
 

@@ -2,7 +2,7 @@
 // "10m each x3", "1h ignoring 10m". After a colon, it's the note for sure.
 
 import { isStop, words } from '../../lib/search/words.ts'
-import { replaceRange } from '../spots.ts'
+import { replaceRange } from '../kind.ts'
 import { lengthAsTyped, withReading } from '../time.ts'
 import type { ScannedValue, TextRange } from '../types.ts'
 import { isTimed } from '../values.ts'
@@ -10,9 +10,9 @@ import { isEnd } from './build.ts'
 import { CAUSE, indexOfNoteColon } from './clauses.ts'
 import { findDivision, withDivision } from './partly-planned.ts'
 import { type Placement, placeValues } from './place.ts'
-import { JOINS } from './placed.ts'
 import { doubtText, MOST_OUTAGES } from './report.ts'
 import { METRIC, RESPONSE, TROUBLE, takesOff } from './roles.ts'
+import { JOINS } from './types.ts'
 import { asImpact, IN_NOTE, inNoteOr, type UnclearWord } from './unclear-word.ts'
 
 type NumberMeaning = UnclearWord['readings'][number]

@@ -3,10 +3,9 @@
 // One pattern finds whatever could be a time. The words beside it, or the other end of its range, decide whether it is one.
 
 import { DAY_MINUTES, MERIDIEM, mayBePm, minutesOf, timeOfDayText } from '../clock-time.ts'
-import { leadingZone } from '../loose-zones.ts'
 import { ABBREVIATION, leadingPlace, ZONE_NAME, zonesMeant } from '../time-zones.ts'
 import type { TextRange } from '../types.ts'
-import { AFTER_ZONE, LONGER_DAY, LONGEST_ZONE, OTHER_DAY, type Respelling } from './full-scan.ts'
+import { AFTER_ZONE, LONGER_DAY, LONGEST_ZONE, leadingZone, OTHER_DAY, type Respelling } from './full-scan.ts'
 import { UNIT, unitOf } from './lengths.ts'
 import { numberOf, ONE_TO_TWELVE } from './numbers.ts'
 import { matchesOf } from './patterns.ts'
@@ -262,7 +261,7 @@ function isSpoken({ from, to, edge }: Candidate, text: string): boolean {
   return edge !== undefined || BEFORE_SPOKEN.has(withoutHedges(wordsBefore(text, from))[0] ?? '')
 }
 
-export interface LooseTime extends Respelling {
+interface LooseTime extends Respelling {
   /** It's in words that can't be anything else, unlike "1405" or "9.15". */
   readonly isSpoken: boolean
 }

@@ -14,7 +14,7 @@ const FEASTS = wordSet('easter thanksgiving christmas xmas')
 const BEFORE_STATE = wordSet('all looked looking looks seemed still went')
 const WEEKDAYS = new RegExp(String.raw`\b${WEEKDAY}`, 'gi')
 
-export interface NamedDay extends TextRange {
+interface NamedDay extends TextRange {
   readonly name: string
   readonly weekday: TextRange
 }

@@ -1,7 +1,7 @@
 // Numbers as people write them in a question: "1,500", "99,9 %", "12M", "4.995.120", "three", "a dozen", "ninety-nine point nine".
 
 import { decimal, fromNumber, mul, neg, type Ratio, ratio, toNumber } from '../../lib/math/rational.ts'
-import { TWO_TO_NINE } from './alternatives.ts'
+import { TWO_TO_NINE } from './patterns.ts'
 
 const SMALL: Readonly<Record<string, number>> = {
   ...Object.fromEntries(

@@ -4,7 +4,6 @@
 
 import { decimal, div, mul, ONE, type Ratio, ratio, sum } from '../../lib/math/rational.ts'
 import type { ScannedKind } from '../types.ts'
-import { PART_OF_DAY, PERIODIC, TWO_TO_NINE } from './alternatives.ts'
 import {
   ADVERBS,
   CALENDAR_UNIT,
@@ -20,6 +19,7 @@ import {
   unitOf,
 } from './lengths.ts'
 import { MILLIONS, NUMBER, numberOf, readFraction, readNumber, readPercent, sizeOf, WORDS } from './numbers.ts'
+import { PART_OF_DAY, PERIODIC, TWO_TO_NINE } from './patterns.ts'
 import { DAY, MONTH, PINNED, RANGE, TIME, WEEKDAY, YEAR_IN_WORDS, ZONE } from './times.ts'
 
 export interface Rule {

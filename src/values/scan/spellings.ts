@@ -3,7 +3,7 @@
 // The learned weights depend on the rules, so a new spelling goes here.
 
 import { inFigures, MERIDIEM, SPOKEN_TIME, WITHOUT_COLON } from '../clock-time.ts'
-import { overlap, replaceRange } from '../spots.ts'
+import { overlap, replaceRange } from '../kind.ts'
 import type { Respelling } from './full-scan.ts'
 import { UNIT } from './lengths.ts'
 import { DAY_PART, hasSpokenWord, looseTimesIn, OPAQUE, withDaysMasked } from './loose-times.ts'

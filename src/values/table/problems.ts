@@ -1,7 +1,7 @@
 // What stops an import: a fault in the file, or a question that the asker can answer with a button.
 
 import { amendingRefusal, Refusal } from '../../lib/refusal.ts'
-import { mapInSlices } from '../../lib/runtime/time-slices.ts'
+import { mapInSlices } from '../../lib/runtime/jobs.ts'
 
 /** What an import may ask about. Each answer is an option of the button's call. */
 export const QUESTION_TOPICS = [

@@ -3,7 +3,7 @@
 // Lists, tables, chat logs and status pages differ only in where the time stands: beside its text, above it or below it.
 
 import { matchesInAnyScript } from '../../lib/format/text.ts'
-import { DAY_AFTER } from '../scan/alternatives.ts'
+import { DAY_AFTER } from '../scan/patterns.ts'
 import { dayIn, daysLaterIn, isAboutZone, type Stamp, stampsIn, yearOfTitle, zoneNamesIn } from '../stamps.ts'
 import { cuesOf, END, START } from './cues.ts'
 import {

@@ -3,7 +3,7 @@
 import { matchesInAnyScript } from '../../lib/format/text.ts'
 import { words } from '../../lib/search/words.ts'
 import { WITHOUT_COLON } from '../clock-time.ts'
-import { DAY_AFTER } from '../scan/alternatives.ts'
+import { DAY_AFTER } from '../scan/patterns.ts'
 import { dayIn, type Stamp, stampsIn } from '../stamps.ts'
 
 export interface Line {

@@ -6,7 +6,7 @@ import type { Bot } from '../../../src/core/bot.ts'
 import type { Input } from '../../../src/core/input.ts'
 import { createQueue, LIMITS, type Limits, withRateLimits } from '../../../src/core/platform/rate-limits.ts'
 import type { Event } from '../../../src/lib/log.ts'
-import { createBuckets } from '../../../src/lib/runtime/token-buckets.ts'
+import { createBuckets } from '../../../src/lib/runtime/throttles.ts'
 import { onSlack } from '../../adapters/slack/run-bot.ts'
 import { asker, openBot } from '../../support/world.ts'
 

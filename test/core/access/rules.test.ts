@@ -72,5 +72,5 @@ test("only core/access reads an asker's flags", () => {
   )
   const files = globSync('src/**/*.ts').filter((file) => reads.test(readFileSync(file, 'utf8')))
 
-  expect(files.sort()).toEqual(['src/core/access/checks.ts', 'src/core/access/viewer.ts'])
+  expect(files.sort()).toEqual(['src/core/access/viewer.ts'])
 })

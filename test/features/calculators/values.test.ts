@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import type { Subcommand } from '../../../src/core/command.ts'
 import type { Context } from '../../../src/core/context.ts'
-import { takeSpots } from '../../../src/core/grammar/take-values.ts'
+import { takeSpots } from '../../../src/core/grammar/spotted-values.ts'
 import { calc } from '../../../src/features/calculators/command.ts'
 import { checkUnusedNumbers } from '../../../src/sentences/guess/intents/subcommands.ts'
 

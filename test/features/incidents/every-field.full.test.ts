@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import { sloCall } from '../../../src/core/call.ts'
 import { findSubcommand, type Subcommand } from '../../../src/core/command.ts'
-import { planText } from '../../../src/core/replies/values-text.ts'
+import { planText } from '../../../src/core/replies/plan-text.ts'
 import { formOf } from '../../../src/core/reply.ts'
 import { basisOf } from '../../../src/features/incidents/postmortem/kept.ts'
 import { commands } from '../../../src/features/index.ts'

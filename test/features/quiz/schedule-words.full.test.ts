@@ -2,7 +2,7 @@
 
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { zoneLabel } from '../../../src/lib/format/zone.ts'
+import { zoneLabel } from '../../../src/lib/format/time-names.ts'
 import { timeOfDayText } from '../../../src/values/clock-time.ts'
 import { readPeriod } from '../../../src/values/dates.ts'
 import { DAYS } from '../../../src/values/day.ts'

@@ -1,7 +1,7 @@
 // What comes twice is handled once, for as long and for as many keys as were asked for.
 
 import { afterEach, expect, test, vi } from 'vitest'
-import { createFirstSeen } from '../../../src/lib/runtime/seen.ts'
+import { createFirstSeen } from '../../../src/lib/runtime/throttles.ts'
 
 afterEach(() => vi.useRealTimers())
 

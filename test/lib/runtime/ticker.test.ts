@@ -1,7 +1,7 @@
 // The ticker: again and again, never twice at once, until it is stopped.
 
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { createTicker, type Ticker } from '../../../src/lib/runtime/ticker.ts'
+import { createTicker, type Ticker } from '../../../src/lib/runtime/jobs.ts'
 
 const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms))
 let ticker: Ticker

@@ -1,7 +1,7 @@
 // A long loop lets other work run, and gives what `map` gives.
 
 import { expect, onTestFinished, test, vi } from 'vitest'
-import { mapInSlices } from '../../../src/lib/runtime/time-slices.ts'
+import { mapInSlices } from '../../../src/lib/runtime/jobs.ts'
 
 test('other work runs after each slice, and not after each item', async () => {
   let [now, turns] = [1, 0]

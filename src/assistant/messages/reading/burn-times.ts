@@ -1,6 +1,6 @@
 // Tells a reading when the team's measured SLOs were failing, so that it doesn't keep a step as the fix while requests still failed.
 
-import { seesWorkspace } from '../../../core/access/checks.ts'
+import { seesWorkspace } from '../../../core/access/viewer.ts'
 import { unlessBug } from '../../../core/refusals.ts'
 import { compact } from '../../../core/reply.ts'
 import type { Step } from '../../../core/services/prometheus.ts'

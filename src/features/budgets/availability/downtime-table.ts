@@ -33,8 +33,8 @@ import {
   round,
   toNumber,
 } from '../../../lib/math/rational.ts'
-import { choice } from '../../../values/choice.ts'
 import { byName } from '../../../values/phrases.ts'
+import { choice } from '../../../values/simple-kinds.ts'
 import { type Target, target, targetKind } from '../../../values/target.ts'
 import { mayBeOutage, type Window, window } from '../../../values/window.ts'
 import { ninesOf } from '../math/availability.ts'

@@ -2,13 +2,12 @@
 
 import { compare, complement, mul, ONE, type Ratio, ratio } from '../../../lib/math/rational.ts'
 import { quoted, Refusal } from '../../../lib/refusal.ts'
-import type { Spot, ValueKind, ValueSource } from '../../../values/kind.ts'
-import { wordsAround } from '../../../values/nearby-words.ts'
+import { type Spot, spotOfMatch, type ValueKind, type ValueSource } from '../../../values/kind.ts'
+import { wordsAround } from '../../../values/labelled-values.ts'
 import { onlyQuantity, quantitiesIn, shareOf } from '../../../values/quantity.ts'
-import { SPENT } from '../../../values/scan/alternatives.ts'
-import { spotOfMatch } from '../../../values/spots.ts'
-import { refuseStrayWords } from '../../../values/stray-words.ts'
+import { SPENT } from '../../../values/scan/patterns.ts'
 import type { Quantity } from '../../../values/types.ts'
+import { refuseStrayWords } from '../../../values/unused.ts'
 import { type Window, windowOfRate } from '../../../values/window.ts'
 
 export type Prior =

@@ -5,7 +5,7 @@ import type { Context } from '../../../core/context.ts'
 import { plainTime } from '../../../core/replies/plain-text.ts'
 import { type Button, bold, type Span, spans, type Text } from '../../../core/reply.ts'
 import { aboutShare, countText, spanText, targetText } from '../../../lib/format/numbers.ts'
-import { zoneName } from '../../../lib/format/zone.ts'
+import { zoneName } from '../../../lib/format/time-names.ts'
 import { compare, equal, ONE, type Ratio, ratio, round } from '../../../lib/math/rational.ts'
 import type { Window } from '../../../values/window.ts'
 

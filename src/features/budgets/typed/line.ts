@@ -3,10 +3,10 @@
 
 import type { Call } from '../../../core/call.ts'
 import type { Command, Commands, Grammar } from '../../../core/command.ts'
-import { headOf } from '../../../core/grammar/line-head.ts'
+import { headOf } from '../../../core/grammar/command-line.ts'
 import { subcommandNamed } from '../../../core/grammar/subcommand-names.ts'
 import type { Thread } from '../../../core/thread.ts'
-import { spanIn } from '../../../values/span-in-sentence.ts'
+import { spanIn } from '../../../values/periods/in-sentence.ts'
 import { findMentions } from '../../../values/stated-values.ts'
 import { OUTAGE_RULES, RATE_RULES, spellOut } from './shorthand.ts'
 

@@ -6,7 +6,7 @@ import { availabilityCall, type Call, withArguments } from '../../../core/call.t
 import { type Commands, findSubcommand, type Grammar, type Subcommand } from '../../../core/command.ts'
 import type { Candidate } from '../../../core/grammar/candidate.ts'
 import { type Line, readLine } from '../../../core/grammar/command-line.ts'
-import { missingOf } from '../../../core/grammar/take-values.ts'
+import { missingOf } from '../../../core/grammar/spotted-values.ts'
 import { toNumber } from '../../../lib/math/rational.ts'
 import { ITS_LINE, quoted, Refusal } from '../../../lib/refusal.ts'
 import { isStop, words } from '../../../lib/search/words.ts'

@@ -3,7 +3,7 @@
 import type { Call } from '../../../core/call.ts'
 import { type Commands, findSubcommand } from '../../../core/command.ts'
 import { type Line, writeLine } from '../../../core/grammar/command-line.ts'
-import { withoutQuantities } from '../../../core/grammar/take-values.ts'
+import { withoutQuantities } from '../../../core/grammar/spotted-values.ts'
 import { saysWhatValueIs } from '../../../core/grammar/typos.ts'
 import { ITS_LINE, Refusal } from '../../../lib/refusal.ts'
 import { isStop, terms, words } from '../../../lib/search/words.ts'

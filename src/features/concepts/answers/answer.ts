@@ -5,8 +5,7 @@
 
 import type { Context } from '../../../core/context.ts'
 import { compact } from '../../../core/reply.ts'
-import type { LibraryEntry, Topic } from '../../../core/services/entry.ts'
-import type { Library } from '../../../core/services/library.ts'
+import type { Library, LibraryEntry, Topic } from '../../../core/services/library.ts'
 import { words } from '../../../lib/search/words.ts'
 import { wordCount } from '../content/entry.ts'
 import { type RankedPassage, rankPassages } from '../ranking/rank-passages.ts'

@@ -1,7 +1,6 @@
 // Gathers the entries that a query may be about, each with the evidence for it: its name, the thread, and the two indexes.
 
-import type { LibraryEntry } from '../../../core/services/entry.ts'
-import type { Library } from '../../../core/services/library.ts'
+import type { Library, LibraryEntry } from '../../../core/services/library.ts'
 import type { Thread } from '../../../core/thread.ts'
 import { cachePerObject } from '../../../lib/runtime/recent.ts'
 import { stem, words } from '../../../lib/search/words.ts'

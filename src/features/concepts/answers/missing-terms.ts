@@ -1,8 +1,7 @@
 // Keeps an entry from passing for the definition of a term that has none: "Kinesis partition" isn't a network partition.
 
 import { bold, spans } from '../../../core/reply.ts'
-import type { Concept, LibraryEntry } from '../../../core/services/entry.ts'
-import type { Library, LookupResult } from '../../../core/services/library.ts'
+import type { Concept, Library, LibraryEntry, LookupResult } from '../../../core/services/library.ts'
 import { distance } from '../../../lib/format/distance.ts'
 import { oneLine } from '../../../lib/format/text.ts'
 import { isStop, words } from '../../../lib/search/words.ts'

@@ -1,8 +1,7 @@
 // Says how two entries differ and which of them to choose, and gives the passages of one entry or a pair.
 
 import { plain, type Text } from '../../../core/reply.ts'
-import type { LibraryEntry, WrittenAnswer } from '../../../core/services/entry.ts'
-import type { Library } from '../../../core/services/library.ts'
+import type { Library, LibraryEntry, WrittenAnswer } from '../../../core/services/library.ts'
 import type { Pair } from '../content/entry.ts'
 import { firstOf, joinTexts, nameOf, type Passage, passageKey, passagesOf, useWhen } from './passages.ts'
 import { parseQuestion } from './question.ts'

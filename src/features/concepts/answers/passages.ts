@@ -1,7 +1,7 @@
 // Cuts an entry into passages: a few sentences that make sense alone, each with the words that introduce it.
 
 import { bold, link, plain, type Span, spans, type Text } from '../../../core/reply.ts'
-import type { Concept, LibraryEntry, Point, Topic } from '../../../core/services/entry.ts'
+import type { Concept, LibraryEntry, Point, Topic } from '../../../core/services/library.ts'
 import { hash } from '../../../lib/math/random.ts'
 import { cachePerObject } from '../../../lib/runtime/recent.ts'
 import { type Pair, unmarkedText, wordCount } from '../content/entry.ts'

@@ -1,8 +1,7 @@
 // Chooses what to say to a query about a term: its answer, a definition, or that the library has none.
 
 import { bold, compact, spans, type Text } from '../../../core/reply.ts'
-import type { LibraryEntry, Topic } from '../../../core/services/entry.ts'
-import type { Library, LookupResult } from '../../../core/services/library.ts'
+import type { Library, LibraryEntry, LookupResult, Topic } from '../../../core/services/library.ts'
 import { words } from '../../../lib/search/words.ts'
 import { MOST_COMPARED, unmarkedText, wordCount } from '../content/entry.ts'
 import { isByName } from '../lookup/lookup.ts'

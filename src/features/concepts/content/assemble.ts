@@ -2,7 +2,7 @@
 
 import type { z } from 'zod'
 import type { Text } from '../../../core/reply.ts'
-import type { Comparison, Concept, System, Topic, WrittenAnswer } from '../../../core/services/entry.ts'
+import type { Comparison, Concept, System, Topic, WrittenAnswer } from '../../../core/services/library.ts'
 import { type Elsewhere, splitQuestion, unmarkedText } from './entry.ts'
 import type { comparisonFront, conceptFront, elsewhereFront, systemFront, topicFront } from './front-matter.ts'
 import type { Sections } from './sections.ts'

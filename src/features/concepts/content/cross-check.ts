@@ -1,6 +1,6 @@
 // Checks ids, names, links and relations across all content files.
 
-import type { Comparison, Concept, Topic } from '../../../core/services/entry.ts'
+import type { Comparison, Concept, Topic } from '../../../core/services/library.ts'
 import { type Elsewhere, nameKey } from './entry.ts'
 import type { ReportFault } from './faults.ts'
 import type { Sections } from './sections.ts'

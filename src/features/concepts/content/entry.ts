@@ -10,7 +10,7 @@ import type {
   System,
   Topic,
   WrittenAnswer,
-} from '../../../core/services/entry.ts'
+} from '../../../core/services/library.ts'
 
 /** Two entries to compare. */
 export type Pair = readonly [LibraryEntry, LibraryEntry]

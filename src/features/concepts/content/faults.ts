@@ -1,6 +1,6 @@
 // What is wrong with content files, and where. Faults are collected, so that one run names them all.
 
-import type { Fault } from '../../../core/services/entry.ts'
+import type { Fault } from '../../../core/services/library.ts'
 
 export type ReportFault = (line: number, problem: string) => void
 

@@ -1,6 +1,6 @@
 // Merges a team's entries with ours. The team's name wins a clash, so an upgrade can't take a word away or stop the bot from starting.
 
-import type { Concept, LibraryEntry, Topic } from '../../../core/services/entry.ts'
+import type { Concept, LibraryEntry, Topic } from '../../../core/services/library.ts'
 import { allIdsOf, type Content, type Entries, nameKey } from './entry.ts'
 import type { TeamDraft } from './team.ts'
 

@@ -5,14 +5,13 @@
 
 import type { z } from 'zod'
 import type { Text } from '../../../core/reply.ts'
-import type { Comparison, Concept, Fault, System, Topic } from '../../../core/services/entry.ts'
+import type { Comparison, Concept, Fault, System, Topic } from '../../../core/services/library.ts'
 import { toComparison, toConcept, toElsewhere, toSystem, toTopic } from './assemble.ts'
 import { crossCheck, type EntryDraft } from './cross-check.ts'
 import { allIdsOf, type Content, type Elsewhere, type Entries, nameKey, wordCount } from './entry.ts'
 import { checkEquation } from './equations.ts'
 import { ContentError, type ReportFault } from './faults.ts'
 import type { ContentFile } from './files.ts'
-import type { SectionRule } from './front-matter.ts'
 import {
   CARD_MOST,
   CARD_SECTIONS,
@@ -26,6 +25,7 @@ import {
   MORE_SECTIONS,
   MORE_WORDS,
   PHRASES,
+  type SectionRule,
   SHORT_SECTIONS,
   SYSTEM_SECTIONS,
   shortFront,
@@ -35,8 +35,7 @@ import {
 } from './front-matter.ts'
 import { joinTeams } from './join.ts'
 import { type MarkdownFile, parsePage, shownLength } from './parse-markdown.ts'
-import type { Sections } from './sections.ts'
-import { readFence, readPhrases, readSections } from './sections.ts'
+import { readFence, readPhrases, readSections, type Sections } from './sections.ts'
 import { readTeamFile } from './team.ts'
 
 type Reader<E> = (

@@ -2,7 +2,7 @@
 
 import type { Code, Paragraph, RootContent, Table as TableNode } from 'mdast'
 import type { Text } from '../../../core/reply.ts'
-import type { Table } from '../../../core/services/entry.ts'
+import type { Table } from '../../../core/services/library.ts'
 import { columns } from '../../../lib/format/text.ts'
 import { splitQuestion, unmarkedText, wordCount } from './entry.ts'
 import type { ReportFault } from './faults.ts'

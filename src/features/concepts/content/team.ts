@@ -3,7 +3,7 @@
 import type { RootContent } from 'mdast'
 import { z } from 'zod'
 import { plain, type Text } from '../../../core/reply.ts'
-import type { Table } from '../../../core/services/entry.ts'
+import type { Table } from '../../../core/services/library.ts'
 import { toComparison, toConcept, toElsewhere, toTopic } from './assemble.ts'
 import type { EntryDraft } from './cross-check.ts'
 import { splitQuestion, unmarkedText } from './entry.ts'

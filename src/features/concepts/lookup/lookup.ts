@@ -2,8 +2,7 @@
 //
 // This folder knows the entries' names. "circuit braker" gives the entry Circuit breaker, and "cap vs pacelc" a pair.
 
-import type { LibraryEntry } from '../../../core/services/entry.ts'
-import type { Hit, Hits, LookupResult, Search } from '../../../core/services/library.ts'
+import type { Hit, Hits, LibraryEntry, LookupResult, Search } from '../../../core/services/library.ts'
 import { oneLine } from '../../../lib/format/text.ts'
 import { cachePerObject } from '../../../lib/runtime/recent.ts'
 import { isStop, terms, words } from '../../../lib/search/words.ts'

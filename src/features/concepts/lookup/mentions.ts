@@ -1,7 +1,6 @@
 // Finds the entries that a message mentions, and the one whose meaning it asks for, as in "wait, what's a burn rate again?".
 
-import type { Concept } from '../../../core/services/entry.ts'
-import type { Hits, Mention, NameInText, Search } from '../../../core/services/library.ts'
+import type { Concept, Hits, Mention, NameInText, Search } from '../../../core/services/library.ts'
 import { stem, words } from '../../../lib/search/words.ts'
 import type { Names } from './names.ts'
 

@@ -1,7 +1,6 @@
 // Indexes the titles, aliases and ids of entries, to match a name exactly, inside a text, or despite a typo.
 
-import type { Concept, LibraryEntry } from '../../../core/services/entry.ts'
-import type { Mention } from '../../../core/services/library.ts'
+import type { Concept, LibraryEntry, Mention } from '../../../core/services/library.ts'
 import { distance } from '../../../lib/format/distance.ts'
 import { cachePerObject, cacheRecent } from '../../../lib/runtime/recent.ts'
 import { createSpeller, type Speller, stem, words } from '../../../lib/search/words.ts'

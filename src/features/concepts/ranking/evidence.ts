@@ -1,7 +1,6 @@
 // The evidence that a query is about an entry at all, and then that one of its passages answers it.
 
-import type { LibraryEntry } from '../../../core/services/entry.ts'
-import type { Library } from '../../../core/services/library.ts'
+import type { Library, LibraryEntry } from '../../../core/services/library.ts'
 import { cachePerObject } from '../../../lib/runtime/recent.ts'
 import { words } from '../../../lib/search/words.ts'
 import type { Passage, Section } from '../answers/passages.ts'

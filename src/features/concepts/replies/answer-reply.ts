@@ -1,10 +1,9 @@
 // Words the reply to a question about a term: the sentences that answer it under the entry's name, and what the library doesn't say.
 
 import type { Context } from '../../../core/context.ts'
-import { dontKnow } from '../../../core/replies/dont-know.ts'
+import { dontKnow } from '../../../core/replies/blocks.ts'
 import { type Block, bold, buttons, compact, note, spans, type Text, text, withParts } from '../../../core/reply.ts'
-import type { Concept, System, Topic } from '../../../core/services/entry.ts'
-import type { Library, LookupResult } from '../../../core/services/library.ts'
+import type { Concept, Library, LookupResult, System, Topic } from '../../../core/services/library.ts'
 import { capitalized, listText } from '../../../lib/format/text.ts'
 import { words } from '../../../lib/search/words.ts'
 import type { ConceptReply } from '../answer-types.ts'

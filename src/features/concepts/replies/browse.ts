@@ -14,8 +14,7 @@ import {
   type Text,
   text,
 } from '../../../core/reply.ts'
-import type { Concept, Topic } from '../../../core/services/entry.ts'
-import type { Library } from '../../../core/services/library.ts'
+import type { Concept, Library, Topic } from '../../../core/services/library.ts'
 import { plural } from '../../../lib/format/numbers.ts'
 import { cachePerObject } from '../../../lib/runtime/recent.ts'
 import type { ConceptReply } from '../answer-types.ts'

@@ -15,8 +15,7 @@ import {
   type Text,
   text,
 } from '../../../core/reply.ts'
-import type { Concept, LibraryEntry, Point, System } from '../../../core/services/entry.ts'
-import type { Library } from '../../../core/services/library.ts'
+import type { Concept, Library, LibraryEntry, Point, System } from '../../../core/services/library.ts'
 import { listText } from '../../../lib/format/text.ts'
 import { cachePerObject } from '../../../lib/runtime/recent.ts'
 import { differenceOf, meaningsOf } from '../answers/pairs.ts'

@@ -1,8 +1,14 @@
 // Indexes the written questions and the signs of all entries, and knows how rare a word is and which words name a product.
 
 import MiniSearch from 'minisearch'
-import type { Concept, LibraryEntry, System, Topic, WrittenAnswer } from '../../../core/services/entry.ts'
-import type { AnswerIndex } from '../../../core/services/library.ts'
+import type {
+  AnswerIndex,
+  Concept,
+  LibraryEntry,
+  System,
+  Topic,
+  WrittenAnswer,
+} from '../../../core/services/library.ts'
 import { cacheRecent } from '../../../lib/runtime/recent.ts'
 import { byScore, countTerms } from '../../../lib/search/scores.ts'
 import { createTermSearch } from '../../../lib/search/term-search.ts'

@@ -6,8 +6,7 @@
 
 import { deflateSync, inflateSync } from 'node:zlib'
 import MiniSearch, { type AsPlainObject, type Options } from 'minisearch'
-import type { Comparison, LibraryEntry } from '../../../core/services/entry.ts'
-import type { Hits, Search } from '../../../core/services/library.ts'
+import type { Comparison, Hits, LibraryEntry, Search } from '../../../core/services/library.ts'
 import { cacheRecent } from '../../../lib/runtime/recent.ts'
 import { totalWeight } from '../../../lib/search/scores.ts'
 import { createTermSearch, type Found } from '../../../lib/search/term-search.ts'

@@ -3,8 +3,7 @@
 // For example, "can Kafka lose an acknowledged write?" gets the point on writes of the entry on Kafka.
 // Only passages on that system compete, so weighing the shared words is enough, and nothing is learned.
 
-import type { LibraryEntry, Point, System } from '../../../core/services/entry.ts'
-import type { Library } from '../../../core/services/library.ts'
+import type { Library, LibraryEntry, Point, System } from '../../../core/services/library.ts'
 import { cachePerObject } from '../../../lib/runtime/recent.ts'
 import { byScore, totalWeight } from '../../../lib/search/scores.ts'
 import type { AspectName } from '../answers/aspects.ts'

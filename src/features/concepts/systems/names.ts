@@ -1,7 +1,6 @@
 // Finds the real systems, such as Kafka, that a text names or that a question in a thread is about.
 
-import type { System } from '../../../core/services/entry.ts'
-import type { Library } from '../../../core/services/library.ts'
+import type { Library, System } from '../../../core/services/library.ts'
 import { cacheRecent } from '../../../lib/runtime/recent.ts'
 import { wordSet } from '../../../values/scan/words-beside.ts'
 import type { Inquiry, ShownEntries } from '../answers/candidates.ts'

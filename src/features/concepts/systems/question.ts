@@ -1,7 +1,6 @@
 // Reads what a message asks of which real systems: what they are, the thread's last question again, or something in its own words.
 
-import type { System } from '../../../core/services/entry.ts'
-import type { Library } from '../../../core/services/library.ts'
+import type { Library, System } from '../../../core/services/library.ts'
 import { cachePerObject } from '../../../lib/runtime/recent.ts'
 import { words } from '../../../lib/search/words.ts'
 import { wordSet } from '../../../values/scan/words-beside.ts'

@@ -2,8 +2,7 @@
 
 import { type Call, conceptCall } from '../../../core/call.ts'
 import { plain } from '../../../core/reply.ts'
-import type { Concept } from '../../../core/services/entry.ts'
-import type { Library } from '../../../core/services/library.ts'
+import type { Concept, Library } from '../../../core/services/library.ts'
 import { oneLine } from '../../../lib/format/text.ts'
 import { Refusal } from '../../../lib/refusal.ts'
 import { isStop, terms, words } from '../../../lib/search/words.ts'

@@ -1,7 +1,7 @@
 // Stores the terms that workspaces have defined for themselves, and caches them.
 
 import { LRUCache } from 'lru-cache'
-import type { TermCache } from '../../../core/services/term-cache.ts'
+import type { TermCache } from '../../../core/services/library.ts'
 import { within } from '../../../lib/runtime/timeout.ts'
 import { prepared } from '../../../store/prepared.ts'
 import type { Db, TermRow } from '../../../store/schema.ts'

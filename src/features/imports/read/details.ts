@@ -13,7 +13,7 @@ import {
 } from '../../../store/incident-fields.ts'
 import type { Counted } from '../../../store/record.ts'
 import type { Ms } from '../../../store/schema.ts'
-import { readPhases } from '../../../values/outage/phases.ts'
+import { readPhases } from '../../../values/outage/options.ts'
 import { readSeverity } from '../../../values/severity.ts'
 import { readLengths } from '../../../values/table/cells.ts'
 import { type Column, type ColumnRole, withRole } from '../../../values/table/columns.ts'

@@ -1,6 +1,6 @@
 // Reads the impact of a row, from its column or its note. "Impact" may also hold a severity, and "Users affected" a count.
 
-import { fractionOf } from '../../../lib/math/fraction.ts'
+import { fractionOf } from '../../../lib/math/rational.ts'
 import { quoted } from '../../../lib/refusal.ts'
 import { stampsIn } from '../../../values/stamps.ts'
 import { findMentions, isOfTrouble, isStatedImpact, type Mention, percentHit } from '../../../values/stated-values.ts'

@@ -1,7 +1,7 @@
 // Turns a JSON list of incidents into a table, so that its keys are read like the columns of a CSV file.
 
 import { mapFields } from '../../../store/incident-fields.ts'
-import { printPhases } from '../../../values/outage/phases.ts'
+import { printPhases } from '../../../values/outage/options.ts'
 import { type Column, hasTimes, recogniseColumn } from '../../../values/table/columns.ts'
 import { badFile, MOST_ROWS, tooManyRows } from '../../../values/table/problems.ts'
 import { type Table, trimCell } from '../../../values/table/table.ts'

@@ -3,8 +3,8 @@
 // This folder follows up on actions, the entries with an owner and a due day. "/slo actions overdue for Mia" gets its actions from
 // load.ts and its rows from render.ts. A row's Done calls change.ts, tracker.ts links to tickets, and reminders/ pings the owners.
 
-import { seesPublished } from '../../../core/access/checks.ts'
 import { mayRead } from '../../../core/access/rules.ts'
+import { seesPublished } from '../../../core/access/viewer.ts'
 import { type Call, type Raw, sloCall } from '../../../core/call.ts'
 import { takeWord } from '../../../core/grammar/saved-names.ts'
 import { firstWord } from '../../../core/grammar/tokenize.ts'
@@ -18,10 +18,9 @@ import { quoted, Refusal } from '../../../lib/refusal.ts'
 import { keywords } from '../../../lib/search/keywords.ts'
 import type { Entry } from '../../../store/record.ts'
 import type { SloRow } from '../../../store/schema.ts'
-import { yesOrNo } from '../../../values/choice.ts'
 import { due, dueDay } from '../../../values/due-day.ts'
 import type { UnnamedWords } from '../../../values/kind.ts'
-import { count } from '../../../values/literals.ts'
+import { count, yesOrNo } from '../../../values/simple-kinds.ts'
 import { findName } from '../../../values/slo-names.ts'
 import type { Turn } from '../../record/confirmation.ts'
 import { kindOfLabel } from '../../record/entry-kinds.ts'

@@ -1,7 +1,7 @@
 // Loads the actions that a list or a name may mean: some SLOs', a channel's, an owner's, or the asker's own from anywhere.
 
-import { seesWorkspace } from '../../../core/access/checks.ts'
 import { mayRead } from '../../../core/access/rules.ts'
+import { seesWorkspace } from '../../../core/access/viewer.ts'
 import type { Asker } from '../../../core/asker.ts'
 import { loadMentionReplacer, namesOf } from '../../../core/people.ts'
 import { mention, mentionsIn, personOf } from '../../../lib/format/mentions.ts'

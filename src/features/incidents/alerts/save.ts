@@ -1,6 +1,6 @@
 // Brings an SLO's record in step with its stored alerts. Running it again does no harm, so a sender's retry finishes what a crash has left.
 
-import { createPause } from '../../../lib/runtime/time-slices.ts'
+import { createPause } from '../../../lib/runtime/jobs.ts'
 import { FIELD_NAMES } from '../../../store/incident-fields.ts'
 import type { BadNews, Incident } from '../../../store/record.ts'
 import type { Ms, SloRow } from '../../../store/schema.ts'

@@ -4,8 +4,7 @@
 
 import { hash } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
-import { seesWorkspace } from '../../../core/access/checks.ts'
-import { asMemberAlone, isConfined, viewerOf } from '../../../core/access/viewer.ts'
+import { asMemberAlone, isConfined, seesWorkspace, viewerOf } from '../../../core/access/viewer.ts'
 import type { Asker } from '../../../core/asker.ts'
 import type { Bot, Outcome } from '../../../core/bot.ts'
 import type { Call } from '../../../core/call.ts'

@@ -6,7 +6,7 @@ import { bold, buttons, list, type Reply, spans, text } from '../../../core/repl
 import { subcommand } from '../../../core/subcommand.ts'
 import { plural } from '../../../lib/format/numbers.ts'
 import type { Entry } from '../../../store/record.ts'
-import { count } from '../../../values/literals.ts'
+import { count } from '../../../values/simple-kinds.ts'
 import { entryTitle } from '../../record/entry-kinds.ts'
 import { findEntries, findIncidents, openReader, type Reader } from '../../record/reader.ts'
 import { unchangedAnswer } from './confirmation.ts'

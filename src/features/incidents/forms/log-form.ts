@@ -19,7 +19,7 @@ import {
   titleOfAlert,
 } from '../../../values/alert.ts'
 import { readAlert } from '../../../values/alert-names.ts'
-import { yesOrNo } from '../../../values/choice.ts'
+import { yesOrNo } from '../../../values/simple-kinds.ts'
 import { findName } from '../../../values/slo-names.ts'
 import { sloNamesIn } from '../../../values/slo-names-in.ts'
 import { DAY_MS } from '../../../values/time.ts'

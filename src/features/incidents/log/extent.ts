@@ -1,6 +1,7 @@
 // Tells from the words of a report which service failed, and whether all of it did. Errors and timeouts don't say how many were hit.
 
 import { isStop, words } from '../../../lib/search/words.ts'
+import { replaceRange } from '../../../values/kind.ts'
 import { phrasesIn } from '../../../values/outage/clauses.ts'
 import { vagueImpacts } from '../../../values/outage/doubts.ts'
 import { EVERYBODY } from '../../../values/outage/impact.ts'
@@ -17,7 +18,6 @@ import { matchesOf } from '../../../values/scan/patterns.ts'
 import { wordSet } from '../../../values/scan/words-beside.ts'
 import { nameKey } from '../../../values/slo-names.ts'
 import { sloNamesIn } from '../../../values/slo-names-in.ts'
-import { replaceRange } from '../../../values/spots.ts'
 import { cuesOf, START } from '../../../values/timeline/cues.ts'
 import { hasTime } from '../../../values/values.ts'
 

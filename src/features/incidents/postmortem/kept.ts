@@ -3,8 +3,8 @@
 //
 //   const { current } = await loadKept(view) // the latest one that the asker may read
 
-import { seesPublished } from '../../../core/access/checks.ts'
 import { mayRead, reachBeyond } from '../../../core/access/rules.ts'
+import { seesPublished } from '../../../core/access/viewer.ts'
 import { compact } from '../../../core/reply.ts'
 import { digestOf } from '../../../core/shown.ts'
 import { listText, oneLine, shortened } from '../../../lib/format/text.ts'

@@ -2,9 +2,8 @@
 //
 // "/slo share reviews" opens the whole channel (channel.ts), and the button Share with the workspace opens one review (review.ts).
 
-import { seesChannel } from '../../../core/access/checks.ts'
 import { reachBeyond } from '../../../core/access/rules.ts'
-import { asWriter } from '../../../core/access/viewer.ts'
+import { asWriter, seesChannel } from '../../../core/access/viewer.ts'
 import { askToConfirm } from '../../../core/ask-first.ts'
 import { homeCall, sloCall } from '../../../core/call.ts'
 import type { Context } from '../../../core/context.ts'
@@ -18,7 +17,7 @@ import { Refusal } from '../../../lib/refusal.ts'
 import { ifAnswered } from '../../../lib/runtime/timeout.ts'
 import type { Db, PlaceRow } from '../../../store/schema.ts'
 import { table } from '../../../store/table.ts'
-import { yesOrNo } from '../../../values/choice.ts'
+import { yesOrNo } from '../../../values/simple-kinds.ts'
 import { saveChange } from '../../record/change.ts'
 import type { Turn } from '../../record/confirmation.ts'
 import { openReader, threadReview } from '../../record/reader.ts'

@@ -18,7 +18,7 @@ import {
 import type { SloBreakdown } from '../../../core/services/prometheus.ts'
 import { countText } from '../../../lib/format/numbers.ts'
 import { oneLine } from '../../../lib/format/text.ts'
-import { zoneLabel } from '../../../lib/format/zone.ts'
+import { zoneLabel } from '../../../lib/format/time-names.ts'
 import { type Ratio, toNumber } from '../../../lib/math/rational.ts'
 import type { EntryKind } from '../../../store/entry-groups.ts'
 import { fieldFacts } from '../../../store/incident-fields.ts'

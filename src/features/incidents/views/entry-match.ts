@@ -1,7 +1,7 @@
 // Matches a query against an incident's entries, also under the library's other names for the same thing.
 
 import type { Context } from '../../../core/context.ts'
-import type { Concept } from '../../../core/services/entry.ts'
+import type { Concept } from '../../../core/services/library.ts'
 import { keywords, tracesOf } from '../../../lib/search/keywords.ts'
 import type { SloRow } from '../../../store/schema.ts'
 import { ASKING } from '../../documents/query.ts'

@@ -2,7 +2,7 @@
 
 import { crc32 } from 'node:zlib'
 import type { Context } from '../../../core/context.ts'
-import type { Concept } from '../../../core/services/entry.ts'
+import type { Concept } from '../../../core/services/library.ts'
 import { addScores, chancesOf, type LinearModel } from '../../../lib/math/regression.ts'
 import { weightsPath } from '../../../lib/runtime/paths.ts'
 import { openModels } from '../../../lib/runtime/weights.ts'

@@ -1,6 +1,6 @@
 // /slo graph and /slo breakdown: how much failed around an outage or in a period, and where, by what Prometheus shows.
 
-import { seesSeries } from '../../../core/access/checks.ts'
+import { seesSeries } from '../../../core/access/rules.ts'
 import { type Call, type Raw, sloCall } from '../../../core/call.ts'
 import type { Context } from '../../../core/context.ts'
 import { optional } from '../../../core/option.ts'

@@ -21,7 +21,7 @@ import {
 } from '../../../core/reply.ts'
 import { subcommand } from '../../../core/subcommand.ts'
 import { capitalized } from '../../../lib/format/text.ts'
-import { zoneLabel } from '../../../lib/format/zone.ts'
+import { zoneLabel } from '../../../lib/format/time-names.ts'
 import type { Entry } from '../../../store/record.ts'
 import type { Turn } from '../../record/confirmation.ts'
 import { CAUSES, entryTitle, LESSONS, NOTES, REMEDIES, SUSPECTS } from '../../record/entry-kinds.ts'

@@ -3,7 +3,7 @@
 import { compact } from '../../../core/reply.ts'
 import { aboutText, countText, plural } from '../../../lib/format/numbers.ts'
 import { capitalized, listText, oneLine, shortened, withStop } from '../../../lib/format/text.ts'
-import { zoneLabel } from '../../../lib/format/zone.ts'
+import { zoneLabel } from '../../../lib/format/time-names.ts'
 import { ratio } from '../../../lib/math/rational.ts'
 import type { Entry, Incident, TimedPhase } from '../../../store/record.ts'
 import type { Ms } from '../../../store/schema.ts'

@@ -22,7 +22,7 @@ import {
 } from '../../../core/reply.ts'
 import { subcommand } from '../../../core/subcommand.ts'
 import { plural } from '../../../lib/format/numbers.ts'
-import { namedChoice } from '../../../values/choice.ts'
+import { namedChoice } from '../../../values/simple-kinds.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { MIN_PLAYERS } from '../questions.ts'
 import type { PersonalResults, RankedScore, TopicScore } from '../scores.ts'

@@ -12,7 +12,7 @@ import { isAsShown, shownFor } from '../../../core/shown.ts'
 import { goAhead, subcommand } from '../../../core/subcommand.ts'
 import { Refusal } from '../../../lib/refusal.ts'
 import { DAYS } from '../../../values/day.ts'
-import { plainText } from '../../../values/literals.ts'
+import { plainText } from '../../../values/simple-kinds.ts'
 import { zoneNamed } from '../../../values/time-zones.ts'
 import { postingProblem, type QuizStore, withQuiz } from '../store.ts'
 import {

@@ -18,7 +18,7 @@ import {
 } from '../../../core/reply.ts'
 import type { Occurrence } from '../../../core/schedule/recurrence.ts'
 import { capitalized } from '../../../lib/format/text.ts'
-import { zoneLabel } from '../../../lib/format/zone.ts'
+import { zoneLabel } from '../../../lib/format/time-names.ts'
 import { DAYS } from '../../../values/day.ts'
 import { writeDays } from '../../../values/schedule.ts'
 import type { DailySchedule, ScheduleSettings } from './schedule.ts'

@@ -7,8 +7,8 @@ import { listText } from '../../../lib/format/text.ts'
 import { words } from '../../../lib/search/words.ts'
 import type { SloRow } from '../../../store/schema.ts'
 import { type AskedFigure, askedFigure } from '../../../values/asked-figure.ts'
+import { type NamedPeriod, splitPeriods } from '../../../values/periods/in-sentence.ts'
 import { findName, NAME } from '../../../values/slo-names.ts'
-import { type NamedPeriod, splitPeriods } from '../../../values/split-periods.ts'
 import { availabilityOfPart, calculationOn, type SavedSlos } from './from-record.ts'
 
 export interface FigureQuestion {

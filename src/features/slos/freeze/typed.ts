@@ -1,14 +1,13 @@
 // Reads a line such as "/slo freeze checkout from Friday until Monday 09:00 the launch", and the times in it. Those all lie ahead.
 
 import { SHOW } from '../../../core/alias.ts'
-import type { Call } from '../../../core/call.ts'
-import { sloCall } from '../../../core/call.ts'
+import { type Call, sloCall } from '../../../core/call.ts'
 import { savedName } from '../../../core/grammar/saved-names.ts'
 import { quoted, Refusal } from '../../../lib/refusal.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { mayBePm, minutesOf } from '../../../values/clock-time.ts'
-import { weekdayNamed } from '../../../values/counted-day.ts'
 import { daysMeant, todayOf, whichDay } from '../../../values/day.ts'
+import { weekdayNamed } from '../../../values/due-day.ts'
 import type { UnnamedWords } from '../../../values/kind.ts'
 import { wordSet, wordsOf } from '../../../values/scan/words-beside.ts'
 import { amOrPm, DAY_MS, dateOf, hoursImplied, readTimeOption } from '../../../values/time.ts'

@@ -6,7 +6,7 @@
 import { Refusal } from '../../../lib/refusal.ts'
 import { cacheRecent } from '../../../lib/runtime/recent.ts'
 import type { Ms } from '../../../store/schema.ts'
-import type { Schedule, Week } from '../../../values/hours/week.ts'
+import type { Schedule, Week } from '../../../values/hours/counted.ts'
 import { localOf } from '../../../values/time.ts'
 
 /** The same text gives the same object, whose counted time is then only worked out once. */

@@ -1,7 +1,7 @@
 // /slo discover, /slo connect and /slo disconnect, which say what measures an SLO: typed selectors, or an SLO of Sloth or Pyrra.
 
 import { z } from 'zod'
-import { isOfCompany, seesWorkspace } from '../../../core/access/checks.ts'
+import { isOfCompany, seesWorkspace } from '../../../core/access/viewer.ts'
 import { sloCall } from '../../../core/call.ts'
 import type { Overwrite } from '../../../core/command.ts'
 import type { Context } from '../../../core/context.ts'

@@ -2,7 +2,7 @@
 
 import type { Figures, Incident, Phase } from '../../../store/record.ts'
 import type { SloRow } from '../../../store/schema.ts'
-import type { Period } from '../../../values/budget-period.ts'
+import type { Period } from '../../../values/periods/period.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { type Reader, sloOf } from '../../record/reader.ts'
 import { extentOf } from '../../record/size.ts'

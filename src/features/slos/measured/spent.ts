@@ -6,7 +6,7 @@
 import { add, most, mul, type Ratio, ratio, sum, ZERO } from '../../../lib/math/rational.ts'
 import type { BadNews, Figures, Incident, Phase } from '../../../store/record.ts'
 import type { Ms } from '../../../store/schema.ts'
-import type { Period } from '../../../values/budget-period.ts'
+import type { Period } from '../../../values/periods/period.ts'
 import type { TimeSpan } from '../../../values/types.ts'
 import { addUp, inCountedTime, overlapOf, sumOf } from '../../prometheus/counts.ts'
 import { isExact, isOpen, lengthOf, openSpellOf, type Spell, sizeOf, spellOf } from '../../record/size.ts'

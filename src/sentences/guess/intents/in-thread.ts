@@ -6,7 +6,7 @@ import { type Facts, factsIn, type Question, without } from '../../../core/quest
 import { omitUndefined } from '../../../lib/omit-undefined.ts'
 import { readReport } from '../../../values/outage/report.ts'
 import { ADDS } from '../../../values/outage/roles.ts'
-import { periodIn } from '../../../values/period.ts'
+import { periodIn } from '../../../values/periods/period.ts'
 import { scan } from '../../../values/scan/scan.ts'
 import type { Clock } from '../../../values/types.ts'
 import { OF_BUDGET } from '../../analyse.ts'

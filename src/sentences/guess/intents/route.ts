@@ -3,7 +3,7 @@
 
 import { asCall, type Call } from '../../../core/call.ts'
 import { type Commands, findSubcommand } from '../../../core/command.ts'
-import { missingOf, takeSpots, withoutQuantities } from '../../../core/grammar/take-values.ts'
+import { missingOf, takeSpots, withoutQuantities } from '../../../core/grammar/spotted-values.ts'
 import { addScores, type LinearModel, toLogs, weigh } from '../../../lib/math/regression.ts'
 import { weightsPath } from '../../../lib/runtime/paths.ts'
 import { openModels } from '../../../lib/runtime/weights.ts'

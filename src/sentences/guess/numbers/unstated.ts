@@ -1,7 +1,7 @@
 // What a question says in words that no number stands for, though the answer depends on it: how long, how many users, how often.
 
 import type { Facts, Question } from '../../../core/question.ts'
-import { windowSeconds } from '../../../values/calendar-names.ts'
+import { windowSeconds } from '../../../values/calendar.ts'
 import { INSIDE } from '../../../values/outage/roles.ts'
 import { scan } from '../../../values/scan/scan.ts'
 import { saysNothingSpent } from '../../sum-facts/parts.ts'

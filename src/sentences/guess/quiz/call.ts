@@ -2,7 +2,7 @@
 
 import { asCall, type Call, homeCall, type Raw } from '../../../core/call.ts'
 import type { Services } from '../../../core/context.ts'
-import { takeSpots } from '../../../core/grammar/take-values.ts'
+import { takeSpots } from '../../../core/grammar/spotted-values.ts'
 import { optional } from '../../../core/option.ts'
 import { pause } from '../../../features/quiz/daily/pause.ts'
 import { topicNamed } from '../../../features/quiz/focus.ts'

@@ -2,7 +2,7 @@
 
 import { sloCall } from '../../../core/call.ts'
 import type { Message } from '../../../core/message.ts'
-import { periodIn } from '../../../values/period.ts'
+import { periodIn } from '../../../values/periods/period.ts'
 import { findName } from '../../../values/slo-names.ts'
 import { blankOut, valuesIn } from '../../../values/values.ts'
 import type { Intent } from '../intent.ts'

@@ -2,10 +2,16 @@
 
 import { type Arguments, availabilityCall, type Call, calcCall } from '../../../core/call.ts'
 import type { Facts } from '../../../core/question.ts'
-import { windowSeconds } from '../../../values/calendar-names.ts'
+import { windowSeconds } from '../../../values/calendar.ts'
 import { lengthAsTyped } from '../../../values/time.ts'
-import type { CallTemplate } from '../../sum-facts/option-texts.ts'
-import { count, goal, percent, remainingBudgetCall, weightedSeconds } from '../../sum-facts/option-texts.ts'
+import {
+  type CallTemplate,
+  count,
+  goal,
+  percent,
+  remainingBudgetCall,
+  weightedSeconds,
+} from '../../sum-facts/option-texts.ts'
 import { systemText } from '../../sum-facts/system.ts'
 
 const repair = (raw: Arguments<'availability', 'repair'>): Call => availabilityCall('repair', raw)

@@ -2,10 +2,10 @@
 
 import { type Arguments, availabilityCall, budgetCall, type Call } from '../../../core/call.ts'
 import type { FactName, Facts } from '../../../core/question.ts'
-import { windowSeconds } from '../../../values/calendar-names.ts'
+import { windowSeconds } from '../../../values/calendar.ts'
 import { outagesText, printPercent } from '../../../values/outage/print.ts'
-import type { CallTemplate } from '../../sum-facts/option-texts.ts'
 import {
+  type CallTemplate,
   count,
   goal,
   length,

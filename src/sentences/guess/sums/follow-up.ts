@@ -1,7 +1,7 @@
 // Joins what a message says to the question before it, and finds the call that answers both together.
 
 import { type Facts, factsIn, type Question, type QuestionType, without } from '../../../core/question.ts'
-import { isInWindow } from '../../../values/calendar-names.ts'
+import { isInWindow } from '../../../values/calendar.ts'
 import { dayOf } from '../../../values/day.ts'
 import { repeatOutage } from '../../../values/outage/change.ts'
 import { ADDS } from '../../../values/outage/roles.ts'

@@ -2,11 +2,11 @@
 
 import { type Facts, without } from '../../../core/question.ts'
 import { omitUndefined } from '../../../lib/omit-undefined.ts'
+import { overlap } from '../../../values/kind.ts'
 import { buildOutages } from '../../../values/outage/build.ts'
 import { placeValues } from '../../../values/outage/place.ts'
 import { takesOff } from '../../../values/outage/roles.ts'
 import type { Outage } from '../../../values/outage/types.ts'
-import { overlap } from '../../../values/spots.ts'
 import { DAY_MS, lengthAsTyped } from '../../../values/time.ts'
 import type { ScannedValue } from '../../../values/types.ts'
 import { isCount, isPercent, type LabelledMessage, percentOf } from '../../sum-facts/parts.ts'

@@ -1,11 +1,10 @@
 // Says a reading back as a person would: "47 minutes down, 99.9% over 30 days". For buttons that ask which reading was meant.
 
 import { isDeepStrictEqual } from 'node:util'
-import type { Group } from '../../../core/question.ts'
-import { type Facts, factsIn, type Question, type QuestionType, without } from '../../../core/question.ts'
+import { type Facts, factsIn, type Group, type Question, type QuestionType, without } from '../../../core/question.ts'
 import { spanText } from '../../../lib/format/numbers.ts'
-import { periodName } from '../../../lib/format/period-name.ts'
 import { capitalized } from '../../../lib/format/text.ts'
+import { periodName } from '../../../lib/format/time-names.ts'
 import { fromNumber } from '../../../lib/math/rational.ts'
 import type { Outage } from '../../../values/outage/types.ts'
 import { scan } from '../../../values/scan/scan.ts'

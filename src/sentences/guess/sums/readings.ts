@@ -3,7 +3,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Call } from '../../../core/call.ts'
 import { type FactName, type Facts, factsIn, type Question, type QuestionType, WANTED } from '../../../core/question.ts'
-import { windowSeconds } from '../../../values/calendar-names.ts'
+import { windowSeconds } from '../../../values/calendar.ts'
 import type { Clock } from '../../../values/types.ts'
 import { MORE } from '../../sum-facts/parts.ts'
 import { readFacts } from '../../sum-facts/read.ts'

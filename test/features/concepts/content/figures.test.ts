@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { plainReply } from '../../../../src/core/replies/plain-text.ts'
-import type { Concept } from '../../../../src/core/services/entry.ts'
+import type { Concept } from '../../../../src/core/services/library.ts'
 import { passagesOf } from '../../../../src/features/concepts/answers/passages.ts'
 import { describeFault } from '../../../../src/features/concepts/content/faults.ts'
 import { loadContent } from '../../../../src/features/concepts/content/load.ts'

@@ -6,7 +6,7 @@ import { copiedQueryFaults, entryFaults, phraseFaults } from '../../../../script
 import { quizFaults, ranksBySize } from '../../../../scripts/content-rules/quiz.ts'
 import { QUERIES } from '../../../../scripts/queries.ts'
 import { spans } from '../../../../src/core/reply.ts'
-import type { Concept } from '../../../../src/core/services/entry.ts'
+import type { Concept } from '../../../../src/core/services/library.ts'
 import type { QuizQuestion } from '../../../../src/core/services/quiz.ts'
 import { describeFault } from '../../../../src/features/concepts/content/faults.ts'
 import { openQuizFiles } from '../../../../src/features/quiz/read-questions.ts'

@@ -1,7 +1,7 @@
 // A zone is printed as people write it, and that reads back as the same time.
 
 import { expect, test } from 'vitest'
-import { zoneLabel } from '../../../../src/lib/format/zone.ts'
+import { zoneLabel } from '../../../../src/lib/format/time-names.ts'
 import { readOffset, zoneNamed } from '../../../../src/values/time-zones.ts'
 import { FRIDAY } from '../../../support/channel.ts'
 

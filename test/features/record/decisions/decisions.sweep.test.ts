@@ -3,7 +3,7 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Call } from '../../../../src/core/call.ts'
-import { planText } from '../../../../src/core/replies/values-text.ts'
+import { planText } from '../../../../src/core/replies/plan-text.ts'
 import { commands } from '../../../../src/features/index.ts'
 import { runsOf } from '../../../support/sweeps.ts'
 import {

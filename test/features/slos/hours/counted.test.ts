@@ -4,9 +4,8 @@ import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { readHolidays } from '../../../../src/features/slos/hours/holidays.ts'
 import { DAYS } from '../../../../src/values/day.ts'
-import { countedBetween, countedSpans, whenCounted } from '../../../../src/values/hours/counted.ts'
+import { countedBetween, countedSpans, type Schedule, whenCounted } from '../../../../src/values/hours/counted.ts'
 import { readSpans, spansText, type WeeklySpan } from '../../../../src/values/hours/spans.ts'
-import type { Schedule } from '../../../../src/values/hours/week.ts'
 
 const MINUTE = 60_000
 const DAY = 1440 * MINUTE

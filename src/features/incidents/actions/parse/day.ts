@@ -1,9 +1,8 @@
 // Finds an action's due day, and tells it from a day that the task is about: "move the backup to Friday" has none.
 
 import { capitalized } from '../../../../lib/format/text.ts'
-import { isWorkingWord } from '../../../../values/counted-day.ts'
 import { monthOf, todayOf } from '../../../../values/day.ts'
-import { ALSO_NAMES, dueDayIn, lastDayIn } from '../../../../values/due-day.ts'
+import { ALSO_NAMES, dueDayIn, isWorkingWord, lastDayIn } from '../../../../values/due-day.ts'
 import { wordSet, wordsOf } from '../../../../values/scan/words-beside.ts'
 import type { Clock } from '../../../../values/types.ts'
 import { type IsWord, LONGEST_ITEM, ownersLast, peopleIn, subjectOf, subjectsOf } from './owner.ts'

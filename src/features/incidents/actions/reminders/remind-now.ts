@@ -1,7 +1,7 @@
 // /slo remind sends the reminders of a list's overdue actions now, and says which didn't go out and why.
 
 import { z } from 'zod'
-import { isMember } from '../../../../core/access/checks.ts'
+import { isMember } from '../../../../core/access/viewer.ts'
 import { type Call, type Raw, sloCall } from '../../../../core/call.ts'
 import type { Args } from '../../../../core/option.ts'
 import { bold, buttons, list, type Reply, spans, type Text, text } from '../../../../core/reply.ts'

@@ -1,15 +1,14 @@
 // A period that words in front of it narrow or move: "before April", "after 18 September", "the first week of March".
 
-import { quoted, Refusal } from '../lib/refusal.ts'
-import { words } from '../lib/search/words.ts'
-import type { Ms } from '../store/schema.ts'
-import type { Period } from './budget-period.ts'
-import { dateText } from './day.ts'
-import { periodIn } from './period.ts'
-import { wordSet } from './scan/words-beside.ts'
-import { localOf } from './time.ts'
-import type { TextRange } from './types.ts'
-import { valuesIn } from './values.ts'
+import { quoted, Refusal } from '../../lib/refusal.ts'
+import { words } from '../../lib/search/words.ts'
+import type { Ms } from '../../store/schema.ts'
+import { dateText } from '../day.ts'
+import { wordSet } from '../scan/words-beside.ts'
+import { localOf } from '../time.ts'
+import type { TextRange } from '../types.ts'
+import { valuesIn } from '../values.ts'
+import { type Period, periodIn } from './period.ts'
 
 const COUNTS = 'one two three four five six seven eight nine ten'.split(' ')
 const ORDINALS = ['first', 'second', 'third', 'fourth']

@@ -1,4 +1,4 @@
-// Formats a time zone's name.
+// Names time zones and calendar periods as people do: "Berlin time", "November 2026".
 
 /** The zones that people don't call by the city in their IANA name. */
 const ZONE_NAMES: Readonly<Record<string, string>> = {
@@ -22,3 +22,11 @@ export function zoneLabel(zone: string): string {
 /** "Berlin time", "UTC". Zones such as Etc/GMT+5 name no city. */
 export const zoneName = (zone: string): string =>
   /^(?!Etc).+\//.test(zone) ? `${zone.replace(/.*\//, '').replaceAll('_', ' ')} time` : zone
+
+/** "2026-11@UTC" is "November 2026", "2026-Q3" is "Q3 2026". Undefined for any other text. */
+export function periodName(text: string): string | undefined {
+  const [, year, part] = /^(\d{4})-(0[1-9]|1[0-2]|[QH]\d|W\d\d)(?:@\S+)?$/.exec(text) ?? []
+  if (part === undefined) return undefined
+  if (/^\D/.test(part)) return `${part.replace(/W0?(\d+)/, 'week $1 of')} ${year}`
+  return new Date(`${year}-${part}`).toLocaleString('en', { month: 'long', year: 'numeric', timeZone: 'UTC' })
+}

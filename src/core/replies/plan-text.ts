@@ -1,8 +1,35 @@
-// What a question calls each option of a call, since people don't know the options' own names.
+// Words a call for the question before it's made. People don't know the options' own names, so each has an everyday one.
 
+import { listText } from '../../lib/format/text.ts'
 import { quoted } from '../../lib/refusal.ts'
 import { FIELD_NAMES } from '../../store/incident-fields.ts'
+import type { Call } from '../call.ts'
 import type { Subcommand } from '../command.ts'
+import { compact } from '../reply.ts'
+
+/** A description's first clause as an order: "Stops the daily question here, and keeps the scores" gives "Stop the daily question here". */
+const asOrder = (about: string): string => (about.split(/[.,:]/)[0] ?? '').replace(/^(\w+)s\b/, '$1')
+
+/** What follows "Should I", such as "log the incident with the time “47m”, as planned work". It has every value, because a yes approves them all. */
+export function planText({ raw }: Call, subcommand: Subcommand): string {
+  const { about, changes, plumbing, wording } = subcommand
+  const declared = wording?.plan?.(raw)
+  if (declared) return declared
+  const bare = (wording?.order ?? (changes ? asOrder(about) : 'work that out')).replace(/[A-Z]/, (first) =>
+    first.toLowerCase(),
+  )
+  // "Change the incident" becomes "change #3".
+  const [numbered, number] =
+    Object.entries(raw).find(([option, value]) => bare.endsWith(`the ${option}`) && value.startsWith('#')) ?? []
+  const order = number ? bare.replace(`the ${numbered}`, () => number) : bare
+  const given = Object.entries(raw).filter(([option, value]) => value && !plumbing?.[option] && option !== numbered)
+  const flags = compact(given.map(([option, value]) => flagText(option, value, subcommand)))
+  const values = given.flatMap(([option, value]) => {
+    const noun = !flagText(option, value, subcommand) && optionNoun(option, subcommand)
+    return noun ? `the ${noun} ${quoted(value, value.length)}` : []
+  })
+  return [values[0] ? `${order} with ${listText(values)}` : order, ...flags].join(', ')
+}
 
 /** People would call these the same. */
 const EVERYDAY =
@@ -77,13 +104,13 @@ const lookUp = (table: typeof NOUNS, option: string): string | undefined =>
   Object.hasOwn(table, option) ? table[option] : undefined
 
 /** Undefined for an option that only a button sets, such as a revision. A calculator's options go by their kinds of value. */
-export function optionNoun(option: string, { options, wording }: Subcommand): string | undefined {
+function optionNoun(option: string, { options, wording }: Subcommand): string | undefined {
   const kind = options[option]?.kind.name
   return lookUp({ ...NOUNS, ...wording?.nouns }, option) ?? (kind && !VAGUE_KINDS.includes(kind) ? kind : undefined)
 }
 
 /** Such as "as planned work". Undefined unless the option takes a yes or a no. */
-export function flagText(option: string, value: string, { wording }: Subcommand): string | undefined {
+function flagText(option: string, value: string, { wording }: Subcommand): string | undefined {
   const phrase = lookUp({ ...FLAGS, ...wording?.flags }, option)
   if (!phrase || value === 'yes') return phrase
   return value === 'no' ? `not ${phrase}` : `${phrase} (${quoted(value)})`

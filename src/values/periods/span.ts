@@ -1,11 +1,11 @@
 // A period that is made of others: "2026-11-01 to 2026-12-10", "1-10 Dec", "October and November", "Q3 through Q4".
 
-import { listText } from '../lib/format/text.ts'
-import { quoted, Refusal } from '../lib/refusal.ts'
-import type { Ms } from '../store/schema.ts'
-import { monthOf, namesYear } from './day.ts'
-import { YEAR_IN_WORDS } from './scan/times.ts'
-import { localOf } from './time.ts'
+import { listText } from '../../lib/format/text.ts'
+import { quoted, Refusal } from '../../lib/refusal.ts'
+import { monthOf, namesYear } from '../day.ts'
+import { YEAR_IN_WORDS } from '../scan/times.ts'
+import { localOf } from '../time.ts'
+import type { Period } from './period.ts'
 
 export const UNTIL = ['to', 'until', 'till', 'through', 'thru', '-', '–']
 export const AND = ['and', '&', '+', ',', ', and']
@@ -72,22 +72,13 @@ export function splitSpan(text: string): Span | undefined {
   }
 }
 
-interface Part {
-  readonly from: Ms
-  readonly to: Ms
-  readonly kind: 'rolling' | 'calendar'
-  /** "in November 2026", "on 3 Dec" */
-  readonly text: string
-  readonly name?: string
-}
-
 const MOST_PARTS = 12
 /** Without any year, "November to February" runs past New Year, but "November to October" has its ends mixed up. */
 const MOST_MONTHS_PAST_NEW_YEAR = 3
 
 /** A period, and the `words` that it was read from. */
-type ReadPart = Part & { readonly words: string }
-type PartReader = (text: string) => Promise<Part>
+type ReadPart = Period & { readonly words: string }
+type PartReader = (text: string) => Promise<Period>
 
 const badPeriod = (message: string, likely: readonly string[] = []): Refusal =>
   new Refusal('bad-window', message, '/slo', likely, 'period')
@@ -135,8 +126,8 @@ async function readParts(
 }
 
 /** "November" of "in November". If one has a year then all get theirs, or that one would be read as the others' too. */
-function namesOf(parts: readonly Part[], zone: string): string[] {
-  const nameOf = ({ text }: Part): string => text.slice(text.indexOf(' ') + 1)
+function namesOf(parts: readonly Period[], zone: string): string[] {
+  const nameOf = ({ text }: Period): string => text.slice(text.indexOf(' ') + 1)
   const anyHasYear = parts.map(nameOf).some(namesYear)
   return parts.map((part) => {
     const name = nameOf(part)
@@ -146,14 +137,14 @@ function namesOf(parts: readonly Part[], zone: string): string[] {
 }
 
 /** "October and November 2025" names its year once. */
-function listName(names: readonly string[], last: Part): string {
+function listName(names: readonly string[], last: Period): string {
   const year = / \d{4}$/.exec(last.text)?.[0]
   if (!year || !names.every((name) => name.endsWith(year))) return listText(names)
   return `${listText(names.map((name) => name.replace(year, '')))}${year}`
 }
 
 /** Throws a Refusal unless the parts follow each other. @param readPart reads one of them */
-export async function readSpan(span: Span, zone: string, readPart: PartReader): Promise<Part> {
+export async function readSpan(span: Span, zone: string, readPart: PartReader): Promise<Period> {
   const parts = await readParts(span, zone, readPart)
   const first = parts[0] as ReadPart
   const last = parts.at(-1) as ReadPart

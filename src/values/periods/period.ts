@@ -1,10 +1,27 @@
-// The period that a question means: "this month", "October", "yesterday", "the last 30 days", "since Monday".
+// The periods that budgets, lists and reports are about: "this month", "October", "the last 30 days", "since Monday".
+//
+// This file has their type, and spots them among other words. in-sentence.ts takes them out of a question, and read.ts turns one
+// into instants: "last month" becomes { from, to, kind: 'calendar', text: 'in October 2026' }.
 
-import { Refusal } from '../lib/refusal.ts'
-import { WHOLE_UNITS } from './calendar-names.ts'
-import { scan } from './scan/scan.ts'
-import type { ScannedValue, TextRange } from './types.ts'
-import { isTimed, valuesIn } from './values.ts'
+import { Refusal } from '../../lib/refusal.ts'
+import type { Ms } from '../../store/schema.ts'
+import { WHOLE_UNITS } from '../calendar.ts'
+import type { Schedule } from '../hours/counted.ts'
+import { scan } from '../scan/scan.ts'
+import type { ScannedValue, TextRange } from '../types.ts'
+import { isTimed, valuesIn } from '../values.ts'
+
+export interface Period {
+  readonly from: Ms
+  readonly to: Ms
+  readonly kind: 'rolling' | 'calendar'
+  /** "over 30 days", "in November 2026" */
+  readonly text: string
+  /** "November 2026", if it's one or more named periods of the calendar. */
+  readonly name?: string
+  /** Which of its time counts, if not all does. `withSchedule` adds it for an SLO. */
+  readonly schedule?: Schedule | undefined
+}
 
 /** A month has 30 days, but twelve are a year. */
 export const daysInMonths = (months: number): number => (months % 12 === 0 ? (months / 12) * 365 : months * 30)
@@ -67,4 +84,29 @@ function windowPeriod({ text, value: seconds }: ScannedValue): string | undefine
   if (/^(?:the )?month(?:ly)?$/i.test(text)) return undefined
   // In hours, twelve months would be 360 days.
   return seconds % (360 * 86_400) === 0 ? text : `${seconds / 3600}h`
+}
+
+export const PERIOD_WORD = /^(?:in|over|for|during|the|last|past|since|all|may|march|month|quarter)(?:\s|$)/i
+
+/** Whether a text begins as a period does. Its option says what's wrong with the rest. */
+export const isPeriodLike = (text: string): boolean =>
+  PERIOD_WORD.test(text) || isAllTime(text) || startsWithValue(text)
+
+export function startsWithValue(text: string): boolean {
+  const lead = text.slice(0, valuesIn(text)[0]?.from)
+  return (
+    /^(?:(?:not |un)?planned\b|(?:scheduled )?maintenance(?: window)?$|counts$)/i.test(text) ||
+    (lead !== text &&
+      /^(?:[\s,~@-]|(?:on|at|from|for|since|lasted|took|share|impact|duration|length|about|around|was|down|hit|the|until|to|end(?:ed)?|start(?:ed)?)\b)*$/i.test(
+        lead,
+      ))
+  )
+}
+
+/** Whether the text is only a period. A length under a day isn't taken for one, as in "timeout after 30s". */
+export function isPeriod(text: string): boolean {
+  const [only, other] = valuesIn(text)
+  if (!only) return isAllTime(text)
+  const isAlone = !other && only.to === text.length && (only.from === 0 || PERIOD_WORD.test(text))
+  return isAlone && (only.kind === 'length' ? only.value >= 86_400 : only.kind === 'period' || only.kind === 'day')
 }

@@ -1,4 +1,4 @@
-// Token buckets, for rate limits.
+// Limits how often something happens for a key: at a rate with token buckets, or only once in a while.
 
 export interface Rate {
   readonly burst: number
@@ -43,5 +43,28 @@ export function createBuckets({ burst, perMinute }: Rate, now: () => number): Bu
       if (fullAt.size > MOST_BUCKETS) fullAt.delete(fullAt.keys().next().value ?? key)
       return 0
     },
+  }
+}
+
+/**
+ * A function that is true for a key that it hasn't seen within `ttl` milliseconds. Beyond `most` keys, the oldest may go early.
+ *
+ * A busy bot adds a key for every request, so this has to be small. It keeps two maps, and drops the older one when the newer one is full
+ * or expired. An LRU cache takes three times as much memory.
+ */
+export function createFirstSeen(most: number, ttl: number): (key: string | number) => boolean {
+  let newer = new Map<string | number, number>()
+  let older = newer
+  let swappedAt = performance.now()
+  return (key) => {
+    const now = Math.floor(performance.now())
+    if (now - (newer.get(key) ?? older.get(key) ?? Number.NEGATIVE_INFINITY) <= ttl) return false
+    if (newer.size >= most || now - swappedAt > ttl) {
+      older = newer
+      newer = new Map()
+      swappedAt = now
+    }
+    newer.set(key, now)
+    return true
   }
 }

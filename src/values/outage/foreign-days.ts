@@ -1,9 +1,9 @@
 // Recognises the names of days and months in other languages, from the runtime's locale data. They're only asked about and never read,
 // because many are also ordinary words.
 
-import { isStop } from '../lib/search/words.ts'
-import { DAYS, MONTHS } from './day.ts'
-import { isCommonWord } from './outage/vocabulary.ts'
+import { isStop } from '../../lib/search/words.ts'
+import { DAYS, MONTHS } from '../day.ts'
+import { isCommonWord } from './vocabulary.ts'
 
 const LANGUAGES = ['de', 'es', 'fr', 'it', 'nl', 'pl', 'pt', 'ru', 'sv', 'tr', 'uk']
 /** A year that begins on a Monday. */

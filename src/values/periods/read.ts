@@ -1,16 +1,18 @@
-// Reads the period that a question about the record names.
+// Reads the period that a question about the record names, and finds the period before it for a comparison.
 
-import { aboutText } from '../lib/format/numbers.ts'
-import { ratio, toNumber } from '../lib/math/rational.ts'
-import type { Period } from './budget-period.ts'
-import { calendarName, WHOLE_UNITS } from './calendar-names.ts'
-import { pastDayText, readDay, todayOf } from './day.ts'
-import type { ValueContext } from './kind.ts'
-import { BEFORE_LAST, daysInMonths, isAllTime, refusalOfNext } from './period.ts'
-import { readQualifiedPeriod } from './period-part.ts'
+import { aboutText } from '../../lib/format/numbers.ts'
+import { ratio, toNumber } from '../../lib/math/rational.ts'
+import { Refusal } from '../../lib/refusal.ts'
+import type { Ms } from '../../store/schema.ts'
+import { calendarName, readCalendar, WHOLE_UNITS } from '../calendar.ts'
+import { dateText, pastDayText, readDay, todayOf } from '../day.ts'
+import type { ValueContext } from '../kind.ts'
+import { localOf } from '../time.ts'
+import { valuesIn } from '../values.ts'
+import { window as windowKind } from '../window.ts'
+import { readQualifiedPeriod } from './part.ts'
+import { BEFORE_LAST, daysInMonths, isAllTime, type Period, refusalOfNext } from './period.ts'
 import { readSpan, splitSpan } from './span.ts'
-import { valuesIn } from './values.ts'
-import { window as windowKind } from './window.ts'
 
 /** Throws a Refusal for what isn't a period. Days and calendar periods are those of `zone`. */
 export async function readPeriod(text: string, context: ValueContext, zone: string): Promise<Period> {
@@ -71,3 +73,46 @@ async function readWindow(text: string, context: ValueContext, zone: string): Pr
   const from = to - Math.round(toNumber(seconds) * 1000)
   return { from, to, kind: 'rolling', text: `in the last ${aboutText(seconds)}` }
 }
+
+const UNITS = ['week', 'month', 'quarter', 'half', 'year'] as const
+
+/** The week, month, quarter, half or year that holds an instant, or the one so many before it. */
+export function calendarAround(at: Ms, unit: string, zone: string, back: number) {
+  return readCalendar(`${calendarName(unit, localOf(at, zone).toPlainDate(), back)}@${zone}`)
+}
+
+/** Returns the unit if the period is a whole week, month, quarter, half or year in this zone, and otherwise undefined. */
+export const calendarUnit = ({ from, to }: Period, zone: string): (typeof UNITS)[number] | undefined =>
+  UNITS.find((unit) => {
+    const whole = calendarAround(from, unit, zone, 0)
+    return whole?.from === from && whole.to === to
+  })
+
+/**
+ * Returns the period to compare with, such as the previous month or day, or an equally long stretch before a rolling
+ * period. Throws a Refusal for "all".
+ */
+export function periodBefore(period: Period, zone: string): Period {
+  if (period.from === 0)
+    throw new Refusal(
+      'bad-window',
+      'Which period should I compare with the one before?',
+      '/slo incidents this month compare=yes',
+      ['this month', 'this quarter', '30d'],
+      'period',
+    )
+  const unit = calendarUnit(period, zone)
+  const whole = unit && calendarAround(period.from, unit, zone, 1)
+  if (whole) return { from: whole.from, to: whole.to, kind: 'calendar', text: `in ${whole.name}`, name: whole.name }
+  if (period.kind === 'rolling') {
+    const from = 2 * period.from - period.to
+    const text = `from ${dateText(from, zone)} to ${dateText(period.from, zone)}`
+    // It's marked as a calendar period so that it leaves out its last instant, which belongs to the later period.
+    return { from, to: period.from, kind: 'calendar', text }
+  }
+  const dayBefore = (at: Ms): Ms => localOf(at, zone).subtract({ days: 1 }).epochMilliseconds
+  return { from: dayBefore(period.from), to: dayBefore(period.to), kind: 'calendar', text: 'a day earlier' }
+}
+
+/** Names a period and adds "so far" if it hasn't ended, as in "in December 2026 so far". */
+export const soFarText = ({ text, to }: Period, now: Ms): string => (to > now ? `${text} so far` : text)

@@ -1,9 +1,9 @@
-// The version that runs, with its commit where that's known.
+// Describes this installation: its version, and how its subcommands are typed in a shell.
 
 import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { ROOT } from './paths.ts'
+import { INSTALLED, ROOT } from './paths.ts'
 
 /** scripts/package.ts puts it in here. It's empty if the package wasn't made from a commit. */
 declare const PACKAGE_COMMIT: string
@@ -23,3 +23,12 @@ export function versionText(): string {
   const commit = typeof PACKAGE_COMMIT === 'undefined' ? checkedOutCommit() : PACKAGE_COMMIT
   return commit === '' ? version : `${version} (${commit})`
 }
+
+/** How a subcommand is typed: `nines doctor` if the package is installed, and `npm start -- doctor` in a checkout. Without one, what starts the bot. */
+export function shellLine(subcommand = ''): string {
+  if (INSTALLED) return `nines ${subcommand}`.trim()
+  return subcommand === '' ? 'npm start' : `npm start -- ${subcommand}`
+}
+
+/** The head of the help. */
+export const USAGE = INSTALLED ? 'Usage: nines [subcommand]' : 'Usage: npm start [-- <subcommand>]'

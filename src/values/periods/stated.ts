@@ -1,12 +1,13 @@
 // Finds the periods in a sentence that are neither a plain length nor a whole calendar unit, and works out how long they are: "today",
 // "the weekend", "since Monday", "the rest of the year", "per sprint".
 
-import { words } from '../lib/search/words.ts'
-import { absoluteWindowName, calendarName, daysOf, periodOf, WHOLE_UNITS } from './calendar-names.ts'
-import { dayOf, todayOf } from './day.ts'
-import { matchesOf } from './scan/patterns.ts'
-import { scan } from './scan/scan.ts'
-import type { Clock, ScannedValue, TextRange } from './types.ts'
+import { words } from '../../lib/search/words.ts'
+import { absoluteWindowName, calendarName, daysOf, periodOf, WHOLE_UNITS } from '../calendar.ts'
+import { dayOf, todayOf } from '../day.ts'
+import { rangeOfMatch } from '../kind.ts'
+import { matchesOf } from '../scan/patterns.ts'
+import { scan } from '../scan/scan.ts'
+import type { Clock, ScannedValue, TextRange } from '../types.ts'
 
 export interface StatedPeriod extends TextRange {
   readonly kind: 'whole' | 'elapsed' | 'remaining'
@@ -47,22 +48,17 @@ function periodAt(value: ScannedValue, text: string, clock: Clock): StatedPeriod
   const from = value.from - leadIn.length
   const isElapsed = since ?? parts.todate ?? parts.td ?? text.startsWith(' so far', to)
   const days = daysIn(value, clock, leadIn !== '' && !since)
-  const [start = Number.NaN, end = Number.NaN] = [days?.first, days?.next].map(
-    (day) => day?.toZonedDateTime(clock.zone).epochMilliseconds,
-  )
+  const startOf = (day?: Temporal.PlainDate): number => day?.toZonedDateTime(clock.zone).epochMilliseconds ?? Number.NaN
+  const start = startOf(days?.first)
+  const end = startOf(days?.next)
   const now = clock.now.epochMilliseconds
   const lasting = (ms: number): number | undefined => (ms >= 60_000 ? 60 * Math.floor(ms / 60_000) : undefined)
   if (isElapsed) return { from, to, kind: 'elapsed', seconds: lasting(now - start) }
   // "Until Friday" may or may not include that day.
   if (leadIn) return { from, to, kind: 'remaining', seconds: leadIn.includes(' of ') ? lasting(end - now) : undefined }
   if (kind === 'length') return undefined
-  return {
-    from,
-    to,
-    kind: 'whole',
-    seconds: text.slice(0, from).endsWith('long ') ? undefined : lasting(end - start),
-    ends: end,
-  }
+  const seconds = text.slice(0, from).endsWith('long ') ? undefined : lasting(end - start)
+  return { from, to, kind: 'whole', seconds, ends: end }
 }
 
 export function statedPeriods(text: string, clock: Clock): StatedPeriod[] {
@@ -72,13 +68,6 @@ export function statedPeriods(text: string, clock: Clock): StatedPeriod[] {
   )
   const others = matchesOf(text, OF_UNKNOWN_LENGTH)
     .filter(({ index }) => !known.some(({ from, to }) => from <= index && index < to))
-    .map(
-      ({ 0: word, index }): StatedPeriod => ({
-        from: index,
-        to: index + word.length,
-        kind: 'whole',
-        seconds: undefined,
-      }),
-    )
+    .map((match): StatedPeriod => ({ ...rangeOfMatch(match), kind: 'whole', seconds: undefined }))
   return [...known, ...others]
 }
