@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { keywords, tracesOf } from '../../src/lib/search/keywords.ts'
+import { keywords, tracesOf } from '../../src/lib/search/terms.ts'
 
 test('each text has a trace of all its keywords', () => {
   const manual = readFileSync(new URL('../../docs/reference/counting.md', import.meta.url), 'utf8')

@@ -3,7 +3,7 @@
 // An honest rewording keeps most of their words, and an invention brings its own. One wrong word among right ones gets through.
 
 import { distance } from '../../lib/format/distance.ts'
-import { keywords } from '../../lib/search/keywords.ts'
+import { keywords } from '../../lib/search/terms.ts'
 import { words } from '../../lib/search/words.ts'
 import type { Entry } from '../../store/record.ts'
 import { clausesIn, phrasesIn } from '../../values/outage/clauses.ts'

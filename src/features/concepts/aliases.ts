@@ -37,7 +37,7 @@ function splitDefinition(text: string): { readonly name: string; readonly meanin
   return name && meaning && isTermName(name) ? { name, meaning } : undefined
 }
 
-/** The definitions of a list that has one on each line. */
+/** The definitions of a list that has one on each line, with or without bullets: "- PDP = product detail page". */
 const listedDefinitions = (text: string) =>
   text.split('\n').flatMap((line) => splitDefinition(line.trim().replace(/^(?:[-*•]|\d+[.)]) /, '')) ?? [])
 

@@ -26,14 +26,14 @@ export const passagesCall = ([first, second]: readonly string[], question?: stri
 
 export const topicsCall = (page = 1): Call => conceptCall('show', page === 1 ? {} : { page: String(page) })
 
-/** Says what is wrong with an entry or a question: `about` is what it is called by. */
+/** The call that reports a mistake in an entry or a quiz question. `about` is its name. */
 export const reportCall = (about: string): Call => homeCall('report', { about })
 
 /** Asks what a team's own term means. */
 export const defineCall = (name: string): Call => conceptCall('term-edit', { name })
 
 /** A button for each entry, labelled with its title. */
-export function opens(entries: readonly LibraryEntry[], context: Context): (Button | undefined)[] {
+export function openButtons(entries: readonly LibraryEntry[], context: Context): (Button | undefined)[] {
   return entries.map((entry) => context.button(entry.title, showCall(entry, 'card')))
 }
 

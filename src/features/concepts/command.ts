@@ -110,12 +110,8 @@ export const concept = command({
       run({ term: first, other, aspect, query }, context) {
         if (!first && !other && !query && !context.thread.term)
           throw new Refusal('missing', 'Which term?', '/concept quorum').at('term')
-        return answerQuestion(
-          [first, other].filter((name) => name !== undefined),
-          aspect,
-          query,
-          context,
-        )
+        const names = [first, other].filter((name) => name !== undefined)
+        return answerQuestion(names, aspect, query, context)
       },
     }),
     'topic-entries': subcommand({
@@ -181,7 +177,7 @@ export const concept = command({
   answer,
 })
 
-/** Answers a question whose term or aspect is given apart from its words, as a button or a model gives them. */
+/** Answers a question that comes in parts, as from a button or a model: the names ['quorum'] with the aspect `downside`, or a query. */
 function answerQuestion(
   names: readonly string[],
   aspect: AspectName | undefined,
@@ -189,20 +185,23 @@ function answerQuestion(
   context: Context,
 ) {
   const { library } = context
-  const typed = names.join(' vs ')
-  const whole = query ? `${typed} ${query}` : typed
-  const isPlain = (aspect === undefined || aspect === 'definition') && !(typed && query)
-  if (isPlain && (typed || query)) return ask(query ?? typed, context)
-  if (library.look(typed).type === 'several') return ask(typed, context)
-  if (query && library.systemsIn(whole)[0]) return ask(whole.trim(), context)
+  const termText = names.join(' vs ')
+  const fullText = query ? `${termText} ${query}` : termText
+  // In these cases the text is answered as if somebody had typed it.
+  const hasOnlyTermOrQuery = Boolean(termText) !== Boolean(query)
+  const wantsDefinition = aspect === undefined || aspect === 'definition'
+  if (hasOnlyTermOrQuery && wantsDefinition) return ask(query ?? termText, context)
+  if (library.look(termText).type === 'several') return ask(termText, context)
+  if (query && library.systemsIn(fullText).length > 0) return ask(fullText.trim(), context)
   const terms = names.flatMap((name) => namedEntry(name, library) ?? [])
-  if (terms.length < names.length || library.teamTerm(typed)) return ask(whole, context)
+  const hasUnknownName = terms.length < names.length
+  if (hasUnknownName || library.teamTerm(termText)) return ask(fullText, context)
 
   const question = { ...parseQuestion(query ?? ''), ...(aspect && { aspect }) }
   const lastShown = shownIn(context)
-  const inquiry = { question, lastShown, ...(typed && { terms }) }
+  const inquiry = { question, lastShown, ...(termText && { terms }) }
   const wording = chooseWording(inquiry, library.look(query ?? ''), library)
-  return wording ? answerReply(wording, context, { lastShown }) : ask(query ?? typed, context)
+  return wording ? answerReply(wording, context, { lastShown }) : ask(query ?? termText, context)
 }
 
 /** The entry with this name, also if it's mistyped. */

@@ -22,20 +22,23 @@ export interface Snapshot {
   readonly saved: SavedSearch
 }
 
-/** Short entries have no lines to learn from, so they stay out of the learned search. */
+/** The concepts without the short ones, which have too little text for the search to learn from. */
 const fullEntries = ({ concepts }: Snapshot['content']): Concept[] => concepts.filter(({ isShort }) => !isShort)
 
-/** A field elsewhere is left out if a team's entry has one of its names, because the team works in that field. */
+/**
+ * Builds the search index of some content. It also has other fields, such as cooking, to recognise questions that aren't ours. Such a
+ * field is left out if a team's entry has one of its names, because the team works in that field.
+ */
 export function makeSnapshot({ elsewhere, ...content }: Content): Snapshot {
   const full = fullEntries(content)
   const names = createNames(full, content.topics)
-  const strange = elsewhere
+  const otherFields = elsewhere
     .filter(({ aliases }) => !aliases.some((name) => names.exact(name)?.entry.isTeams))
     .map((field) => ({ ...field, aliases: field.aliases.filter((name) => !names.exact(name)) }))
-  return { content, saved: buildSearch([...full, ...content.topics, ...content.comparisons, ...strange]) }
+  return { content, saved: buildSearch([...full, ...content.topics, ...content.comparisons, ...otherFields]) }
 }
 
-/** A short stem says too little: that of "Ines" is "in". */
+/** The stem of a word, or the word itself if the stem is too short to tell words apart: that of "Ines" is "in". */
 const vocabularyKey = (word: string): string => (stem(word).length > 3 ? stem(word) : word)
 
 /** The words that the entries write in lower case, which leaves out people's names. */
@@ -57,7 +60,10 @@ function lazy<Value>(create: () => Value): () => Value {
   }
 }
 
-/** `snapshot.saved` is read once, by the first search. */
+/**
+ * Opens the library of a snapshot. Each index is only loaded or built when it's first needed, so `snapshot.saved` is read by the first
+ * search.
+ */
 export function openLibrary(snapshot: Snapshot): Library {
   const { content } = snapshot
   const names = createNames(content.concepts, content.topics)
@@ -161,14 +167,14 @@ function createLibrary(
   return library
 }
 
-/** An entry's own id wins over one that another stands for. */
+/** Indexes entries by their ids, and by the ids of those that they replace. An entry's own id wins. */
 const byId = <E extends LibraryEntry>(entries: readonly E[]): ReadonlyMap<string, E> =>
   new Map([
     ...entries.flatMap((entry) => (entry.standsFor ?? []).map((id) => [id, entry] as const)),
     ...entries.map((entry) => [entry.id, entry] as const),
   ])
 
-/** Every keystroke in a menu looks through those of all entries. */
+/** An entry's names in lower case. They're cached, since every keystroke in a menu looks through those of all entries. */
 const lowerCaseNames = cachePerObject(({ title, id, aliases }: LibraryEntry) =>
   [title, id, ...aliases].map((name) => name.toLowerCase()),
 )

@@ -29,7 +29,7 @@ const CODE = [
   'src/lib/search',
 ]
 
-/** Holds the bare content until it has been indexed. */
+/** Opens the library's cache. It holds the parsed content at first, and the snapshot once that has been indexed. */
 const cacheOf = (directories: readonly string[], caches: readonly string[]) =>
   openCache<Content | Snapshot>({
     kind: 'library',
@@ -39,7 +39,7 @@ const cacheOf = (directories: readonly string[], caches: readonly string[]) =>
     caches,
   })
 
-/** Throws a ContentError that names every fault. */
+/** Opens the library, and only parses and indexes what the cache doesn't have. Throws a ContentError that names every fault. */
 export async function readLibrary(
   directories: readonly string[],
   caches = CACHES,
@@ -78,6 +78,7 @@ export async function readLibraryAside(directories: readonly string[], caches = 
   return openLibrary(found().find((kept) => 'saved' in kept) ?? save(await buildAside(files())))
 }
 
+/** Parses and indexes the files in a worker thread, and stops that thread afterwards. */
 async function buildAside(files: readonly ContentFile[]): Promise<Snapshot> {
   // Compiled sources end in .js.
   const worker = new Worker(new URL(`./library-worker${extname(import.meta.url)}`, import.meta.url), {

@@ -12,7 +12,7 @@ import { dontKnow } from '../../core/replies/blocks.ts'
 import { type Button, bold, buttons, code, compact, type Reply, type Span, text } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { passage, plainText } from '../../values/simple-kinds.ts'
-import { opens } from '../concepts/calls.ts'
+import { openButtons } from '../concepts/calls.ts'
 import { HELP_BUTTONS } from './buttons.ts'
 import type { HelpEntry } from './entries.ts'
 import type { HelpHit } from './search.ts'
@@ -90,7 +90,7 @@ function guessButtons(
   context: Context,
   room = MOST_BUTTONS,
 ): (Button | undefined)[] {
-  const ofTerm = opens(compact([context.library.entry(term ?? '')]), context)
+  const ofTerm = openButtons(compact([context.library.entry(term ?? '')]), context)
   return [...entryButtons(entries, context).slice(0, room - ofTerm.length), ...ofTerm]
 }
 

@@ -16,7 +16,7 @@ import { plural } from '../../lib/format/numbers.ts'
 import { Refusal } from '../../lib/refusal.ts'
 import { zone } from '../../values/asker-zone.ts'
 import { passage } from '../../values/simple-kinds.ts'
-import { opens } from '../concepts/calls.ts'
+import { openButtons } from '../concepts/calls.ts'
 import { entryLine } from '../concepts/content/entry.ts'
 import { entrySubcommands, helpAnswer, searchHelp } from './answers.ts'
 import { HELP_BUTTONS, helpButtons } from './buttons.ts'
@@ -275,7 +275,7 @@ function terms(ids: readonly string[], context: Context): HelpReply {
     text(`I found ${plural(entries.length, 'term')} in that message:`),
     list(shown.map(entryLine)),
     otherTitles.length > 0 && text('Also: ', otherTitles.join(', '), '.'),
-    ...buttons(opens(entries.slice(0, 20), context)),
+    ...buttons(openButtons(entries.slice(0, 20), context)),
   ])
   return { blocks, ...reply }
 }

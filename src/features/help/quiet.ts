@@ -8,7 +8,7 @@ import { dontKnowText } from '../../core/replies/blocks.ts'
 import { type Button, code, compact, note, type Reply, ranked, text, withParts } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { passage } from '../../values/simple-kinds.ts'
-import { defineCall, opens } from '../concepts/calls.ts'
+import { defineCall, openButtons } from '../concepts/calls.ts'
 import { HELP_BUTTONS } from './buttons.ts'
 
 export const quietAnswer = z.strictObject({ type: z.literal('quiet') })
@@ -58,7 +58,7 @@ export const quietSubcommands = {
     run({ name, terms = '' }, context) {
       const named = terms.split(' ').flatMap((id) => context.library.entry(id) ?? [])
       const define = name === undefined ? undefined : context.button('Define it', defineCall(name))
-      return deadEnd(dontKnowText(named), context, [...opens(named, context), define])
+      return deadEnd(dontKnowText(named), context, [...openButtons(named, context), define])
     },
   }),
 } as const

@@ -4,7 +4,7 @@
 // a company has many outages of each. So both have to agree, unless the failure is narrow and nearly certain, and the words in which
 // the causes differ mustn't point to another failure.
 
-import { keywords } from '../../lib/search/keywords.ts'
+import { keywords } from '../../lib/search/terms.ts'
 import { isTelling } from './views/entry-match.ts'
 import { failureChances, leadOver } from './views/failures.ts'
 

@@ -8,7 +8,7 @@ import { caveat, compact, type Part, ranked, withParts } from '../../core/reply.
 import type { Answered } from '../../core/run/turn.ts'
 import { mention } from '../../lib/format/mentions.ts'
 import { quoted } from '../../lib/refusal.ts'
-import { tracesOf } from '../../lib/search/keywords.ts'
+import { tracesOf } from '../../lib/search/terms.ts'
 import type { AuditEntry, Change, Entry, Incident } from '../../store/record.ts'
 import { editsOf, type Turn } from '../record/confirmation.ts'
 import { isOutage } from '../record/counts-on.ts'

@@ -1,7 +1,7 @@
 // Parses the options of a list of incidents: the figure that leads it, and the gaps, severities, lengths and words that it's filtered by.
 
 import { quoted, Refusal } from '../../lib/refusal.ts'
-import { keywords } from '../../lib/search/keywords.ts'
+import { keywords } from '../../lib/search/terms.ts'
 import type { EntryKind } from '../../store/entry-groups.ts'
 import type { Ms } from '../../store/schema.ts'
 import type { ValueKind } from '../../values/kind.ts'

@@ -6,7 +6,7 @@ import { hasMention } from '../../lib/format/mentions.ts'
 import { plural } from '../../lib/format/numbers.ts'
 import { listText, withArticle } from '../../lib/format/text.ts'
 import { quoted } from '../../lib/refusal.ts'
-import { keywords } from '../../lib/search/keywords.ts'
+import { keywords } from '../../lib/search/terms.ts'
 import {
   FIELD_NAMES,
   type FieldKind,

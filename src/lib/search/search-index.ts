@@ -14,6 +14,7 @@ const BYTES = { character: 2, term: 720, posting: 45, item: 1200 }
 /** An item is indexed in one go, so these bound how long it blocks the event loop. BM25 gives next to nothing for more repeats. */
 const MOST = { terms: 100_000, repeats: 30 }
 
+/** Shortens a very long list of terms: it keeps 30 repeats of each, and 100,000 different ones. */
 function withinLimits(terms: readonly string[]): readonly string[] {
   if (terms.length <= MOST.terms) return terms
   const counts = new Map<string, number>()

@@ -4,8 +4,8 @@
 // that have them, and scores.ts weighs them. For example, `terms('Why are the retries failing?')` is ['retri', 'fail'].
 
 import { stemmer } from 'stemmer'
-import { distance } from '../../lib/format/distance.ts'
-import { cacheRecent } from '../../lib/runtime/recent.ts'
+import { distance } from '../format/distance.ts'
+import { cacheRecent } from '../runtime/recent.ts'
 
 /** Left out of the index: words that nearly every question holds. What a sentence is compared by (subcommand-names.ts) keeps most of them. */
 const STOP = new Set(
@@ -57,7 +57,7 @@ export interface Token {
   readonly stop: boolean
 }
 
-/** All words in order. */
+/** All words of a text in order: each stop word as it is and marked, and any other as its stem. */
 export const tokens = (text: string): readonly Token[] =>
   words(text).map((word) => (STOP.has(word) ? { stem: word, stop: true } : { stem: stem(word), stop: false }))
 
@@ -73,7 +73,11 @@ export const isStop = (word: string): boolean => STOP.has(word)
 // Which known word a mistyped one stands for. A length bucket and a bit mask of the letters keep it to microseconds a word.
 
 /** How many slips are forgiven in a word of this length. */
-export const slips = (length: number): number => (length < 3 ? 0 : length < 6 ? 1 : length < 12 ? 2 : 3)
+export function slips(length: number): number {
+  if (length < 3) return 0
+  if (length < 6) return 1
+  return length < 12 ? 2 : 3
+}
 
 interface Near {
   readonly word: string
@@ -85,50 +89,49 @@ export interface Speller {
   near(word: string, count: number): readonly Near[]
 }
 
+/** Makes a spell checker for these words. It only compares a word with those of about the same length and letters. */
 export function createSpeller(known: Iterable<string>): Speller {
   const buckets = new Map<number, { word: string; mask: number }[]>()
   const all = new Set(known)
-  for (const word of all) {
-    const bucket = buckets.get(word.length)
-    const entry = { word, mask: letters(word) }
-    if (bucket) bucket.push(entry)
-    else buckets.set(word.length, [entry])
-  }
+  for (const word of all) buckets.getOrInsertComputed(word.length, () => []).push({ word, mask: letterMask(word) })
   return {
     near(word, count) {
       if (all.has(word)) return [{ word, distance: 0 }]
       const most = slips(word.length)
-      const mask = letters(word)
-      const out: Near[] = []
+      const mask = letterMask(word)
+      const corrections: Near[] = []
       for (let length = word.length - most; length <= word.length + most; length++) {
         for (const entry of buckets.get(length) ?? []) {
           // Each slip changes at most two letters of the set.
-          if (ones(entry.mask ^ mask) > 2 * most) continue
+          if (countBits(entry.mask ^ mask) > 2 * most) continue
           const away = distance(word, entry.word, most)
-          if (away <= most) out.push({ word: entry.word, distance: away })
+          if (away <= most) corrections.push({ word: entry.word, distance: away })
         }
       }
-      const shared = (other: string): number => (other[0] === word[0] ? 0 : 1)
-      return out
-        .sort(
-          (a, b) =>
-            a.distance - b.distance ||
-            shared(a.word) - shared(b.word) ||
-            a.word.length - b.word.length ||
-            (a.word < b.word ? -1 : 1),
-        )
-        .slice(0, count)
+      return corrections.sort(closestTo(word)).slice(0, count)
     },
   }
 }
 
-const letters = (word: string): number => {
+/** Orders corrections of a word: the fewest slips first, then those with its first letter, then the shortest, and last by the alphabet. */
+function closestTo(typed: string): (a: Near, b: Near) => number {
+  const startsOtherwise = ({ word }: Near): number => Number(word[0] !== typed[0])
+  return (a, b) =>
+    a.distance - b.distance ||
+    startsOtherwise(a) - startsOtherwise(b) ||
+    a.word.length - b.word.length ||
+    (a.word < b.word ? -1 : 1)
+}
+
+/** A bit mask of the letters in a word. Words whose masks differ much can't be typos of each other. */
+const letterMask = (word: string): number => {
   let mask = 0
   for (let i = 0; i < word.length; i++) mask |= 1 << (word.charCodeAt(i) % 31)
   return mask
 }
 
-function ones(bits: number): number {
+/** How many bits of a number are set. */
+function countBits(bits: number): number {
   let left = bits
   let count = 0
   while (left !== 0) {

@@ -1,7 +1,7 @@
 // Gives each value in the report of an outage its role, by the words beside it. Nothing here is learned, so a write is never a model's
 // guess, and a typed line keeps its meaning from one release to the next. A value that no rule places is a doubt, and is asked about.
 
-import { keywords } from '../../lib/search/keywords.ts'
+import { keywords } from '../../lib/search/terms.ts'
 import { words } from '../../lib/search/words.ts'
 import { DAY_MINUTES, minutesOf } from '../clock-time.ts'
 import type { ScannedKind, ScannedValue, TextRange } from '../types.ts'

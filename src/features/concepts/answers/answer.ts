@@ -60,12 +60,16 @@ const isCalculation = ({ evidence, passage }: RankedPassage): boolean =>
   Boolean(evidence.figures) &&
   passage.entries.some((entry) => entry.type === 'concept' && CALCULATED.includes(entry.topic))
 
+/** The score that a passage needs to be shown, which depends on how its entry was found. */
 function leastScoreFor({ by, evidence }: RankedPassage): number {
   if (evidence.symptom) return LEAST.symptom
   return evidence.short ? LEAST.short : LEAST[by]
 }
 
-/** Whether a passage scores enough to be shown. A query that only has a name and an aspect needs less. */
+/**
+ * Whether a passage scores enough to be shown. A bare query, which has only a name and an aspect ("quorum example"), needs less: it's
+ * enough that the passage is of the kind that was asked for.
+ */
 function isSure(ranked: RankedPassage): boolean {
   const { score, isBare } = ranked
   // The evidence is worked out when it's first read, so a low score is turned away before that.
@@ -74,25 +78,28 @@ function isSure(ranked: RankedPassage): boolean {
   return score >= leastScoreFor(ranked)
 }
 
-/** The definition and "how it works" stand in for nearly any aspect, so they don't show that a question was understood. */
+/** Whether a passage fits this question in particular. A definition fits nearly any, and so does "how it works" unless that was asked. */
 export const isSpecific = ({ passage: { section } }: RankedPassage, { aspect }: TermQuestion): boolean =>
   section !== 'definition' && (section !== 'how' || aspect === 'how')
 
-/** Whoever asks how to do something knows what it is, so the answer to "What is a guard?" gives way to any other, however many words it shares. */
+/**
+ * For a question such as "how do I add a guard?", drops answers to "What is a guard?" unless nothing else is left. The asker knows
+ * that.
+ */
 function withoutKnownDefinitions(
   sure: readonly RankedPassage[],
   { aspect, text }: TermQuestion,
 ): readonly RankedPassage[] {
-  const list = words(text)
-  const asksForSteps =
-    aspect === 'how' &&
-    list.slice(list.indexOf('how'), list.indexOf('how') + 3).some((word) => ['i', 'we', 'to'].includes(word))
-  const defines = ({ passage: { question = '' } }: RankedPassage): boolean =>
-    asksForSteps && question.startsWith('What is a')
-  return sure.every(defines) ? sure : sure.filter((option) => !defines(option))
+  if (aspect !== 'how') return sure
+  const textWords = words(text)
+  const howAt = textWords.indexOf('how')
+  const asksForSteps = textWords.slice(howAt, howAt + 3).some((word) => ['i', 'we', 'to'].includes(word))
+  if (!asksForSteps) return sure
+  const others = sure.filter(({ passage: { question = '' } }) => !question.startsWith('What is a'))
+  return others.length > 0 ? others : sure
 }
 
-/** With the words that the library doesn't know put right, if they're one slip away from a word that it does. */
+/** Corrects each long word of a question that the library doesn't know, if it's one typo away from a word that it does. */
 export function correctSpelling({ question }: Inquiry, { search, answers }: Library): TermQuestion {
   const isKnown = (word: string): boolean => stemsOf(word).every(answers().knows) || search.knows(word)
   const correct = (word: string): string => (isKnown(word) ? word : (answers().respell(word) ?? word))
@@ -100,27 +107,31 @@ export function correctSpelling({ question }: Inquiry, { search, answers }: Libr
   return text === question.text ? question : { ...parseQuestion(text), aspect: question.aspect }
 }
 
-/** Whether only other fields have this word. */
+/** Whether a word belongs only to fields that the library doesn't cover, as "kitchen" does. */
 export const isForeignWord = (word: string, { search, answers }: Library): boolean =>
   !stemsOf(word).some(answers().knows) && search.hits(word).elsewhere > SURELY_FOREIGN
 
-/** "My kitchen circuit breaker" isn't ours, whatever else the query shares with a passage. */
-const isEveryday = (text: string, library: Library): boolean =>
+/**
+ * Whether a text uses an entry's name in its everyday sense, shown by "my" before a word of another field: "my kitchen circuit
+ * breaker".
+ */
+const isEverydaySense = (text: string, library: Library): boolean =>
   library.namesIn(text).length > 0 &&
   words(text).some((word, at, all) => all[at - 1] === 'my' && isForeignWord(word, library))
 
 /** Whether the thread hasn't been told a passage yet. Only a follow-up, or a request for more, minds a repeat. */
-function isNew({ passage, by }: RankedPassage, { question, lastShown }: Inquiry): boolean {
+function isNewToThread({ passage, by }: RankedPassage, { question, lastShown }: Inquiry): boolean {
   const shown = lastShown?.shown ?? []
   const wantsMore = question.aspect === 'more'
   if (by !== 'thread' && !wantsMore) return true
   // A diagnosis has named some steps in passing, and whoever asks for the steps still wants those.
   if (!wantsMore && STEPS.includes(passage.section)) return !shown.includes(passageKey(passage))
   const sentences = sentenceKeys(passage.text)
-  return sentences.filter((key) => shown.includes(key)).length * 3 < sentences.length
+  const repeated = sentences.filter((key) => shown.includes(key))
+  return repeated.length < sentences.length / 3
 }
 
-/** In a symptom, a product is only the setting. */
+/** Whether a question is about a product that no entry speaks of. A symptom never is, since there the product is only the setting. */
 const isOnUnknownProduct = ({ isSymptom, text }: TermQuestion, library: Library): boolean =>
   !isSymptom && library.answers().unknownNamesIn(text).length > 0
 
@@ -153,14 +164,15 @@ const NO_PASSAGE = { best: undefined, second: undefined, missing: undefined }
 /** Ranks all passages, and keeps the best that is sure enough and new to the thread. Without one, it only has the nearest entries. */
 export function findAnswer(typed: Inquiry, library: Library): TermAnswer {
   const question = correctSpelling(typed, library)
-  if (isEveryday(question.text, library)) return { ...NO_PASSAGE, nearest: [] }
+  if (isEverydaySense(question.text, library)) return { ...NO_PASSAGE, nearest: [] }
   const inquiry = { ...typed, question }
   const all = rankPassages(inquiry, library)
-  const ranked = all.filter((option) => isNew(option, inquiry))
+  const ranked = all.filter((option) => isNewToThread(option, inquiry))
   const nearest = suggestEntries(question.text, all, library)
   const [best, ...others] = surePassages(ranked, inquiry, library)
 
-  const subjects = inquiry.terms || !question.asks ? [] : widerSubject(question.text, best, library)
+  const isOpenQuestion = question.asks && !inquiry.terms
+  const subjects = isOpenQuestion ? widerSubject(question.text, best, library) : []
   const topic = subjects.length === 1 && subjects[0]?.type === 'topic' ? subjects[0] : undefined
   if (topic && !isOnUnknownProduct(question, library)) return { ...NO_PASSAGE, nearest, topic }
   const comparison = findComparison(ranked, subjects)
@@ -173,7 +185,7 @@ export function findAnswer(typed: Inquiry, library: Library): TermAnswer {
   return { ...answer, missing: missingProduct(question, compact([best.passage, second]), library) }
 }
 
-/** Whether a passage is the written answer to this question, in nearly the same words. */
+/** Whether a passage is the written answer to this question: it's certain, and its question shares most words with the query, both ways. */
 const isWrittenFor = ({ score, evidence }: RankedPassage): boolean =>
   score >= LEAST.certain && Number(evidence.echo) >= SAME_QUESTION && Number(evidence.inQuestion) > 0.5
 
@@ -212,20 +224,21 @@ function widerSubject(text: string, best: RankedPassage | undefined, library: Li
   const { echo, inQuestion, generalAnswer } = best.evidence
   const isSameQuestion = generalAnswer || Math.min(Number(echo), Number(inQuestion)) >= SAME_QUESTION
   const isAboutThem = best.passage.entries.every((entry) => entries.includes(entry))
-  return isSameQuestion || isAboutThem || best.isBare || best.by === 'thread' ? [] : entries
+  const keepsPassage = isSameQuestion || isAboutThem || best.isBare || best.by === 'thread'
+  return keepsPassage ? [] : entries
 }
 
 /**
  * The entries to offer for a message that gets no passage, best first. None for a text from another field.
- * @param term how likely the message is after a term. If it hardly is, it has to compare things or tell a known symptom.
+ * @param termLikelihood how likely the message is after a term. If it hardly is, it has to compare things or tell a known symptom.
  */
-export function likelyEntries(text: string, term: number, library: Library): LibraryEntry[] {
+export function likelyEntries(text: string, termLikelihood: number, library: Library): LibraryEntry[] {
   const question = parseQuestion(text)
   const { best, nearest } = findAnswer({ question }, library)
   const isSymptom = best?.evidence.symptom && best.score >= LEAST.certain
-  const isAfterTerm = term > LEAST_TERM || isSymptom || question.aspect === 'difference'
+  const isAfterTerm = termLikelihood > LEAST_TERM || isSymptom || question.aspect === 'difference'
   if (!isAfterTerm || library.search.hits(text).elsewhere >= FOREIGN) return []
-  return distinct([...(best?.passage.entries ?? []), ...nearest]).slice(0, MOST_OFFERED)
+  return withDistinctTitles([...(best?.passage.entries ?? []), ...nearest]).slice(0, MOST_OFFERED)
 }
 
 /** Whether a text names an entry that goes by a number, such as an HTTP status. That number is nothing to calculate with. */
@@ -294,7 +307,7 @@ function suggestEntries(text: string, ranked: readonly RankedPassage[], library:
   const named = library
     .namesIn(text)
     .flatMap(({ entry, isEveryday }) => (isEveryday || all.includes(entry) ? [] : entry))
-  return distinct([...all.slice(0, 1), ...named, ...all.slice(1)])
+  return withDistinctTitles([...all.slice(0, 1), ...named, ...all.slice(1)])
 }
 
 const entriesOf = (ranked: readonly RankedPassage[]): LibraryEntry[] => [
@@ -308,6 +321,6 @@ function inTurns(first: readonly LibraryEntry[], second: readonly LibraryEntry[]
   return compact(turns.flat())
 }
 
-/** A topic and a concept may have the same title, and two such buttons would look alike. */
-export const distinct = (entries: readonly LibraryEntry[]): LibraryEntry[] =>
+/** Keeps the first entry of each title. A topic and a concept may share one, and their buttons would look alike. */
+export const withDistinctTitles = (entries: readonly LibraryEntry[]): LibraryEntry[] =>
   entries.filter(({ title }, at) => entries.findIndex((entry) => entry.title === title) === at)

@@ -174,6 +174,7 @@ const AKIN: readonly (readonly (AspectName | undefined)[])[] = [
   ['how', 'choice', 'formula', 'prevent', 'fix'],
 ]
 
+/** The aspects whose answers also speak to this one: `fix` gives `prevent`, `do-now` and more. */
 export const aspectsAkinTo = (aspect: AspectName | undefined): ReadonlySet<AspectName | undefined> =>
   new Set(AKIN.filter((group) => group.includes(aspect)).flat())
 
@@ -187,7 +188,7 @@ const patternOf = (cue: string): RegExp =>
       .replaceAll(' * ', ' (?:\\S+ ){0,8}'),
   )
 
-/** A line without this word, or its plural, can't have the cue. */
+/** The longest fixed word of a cue, under which it's indexed: "prevent" for "how * can * prevent". A line without it can't match. */
 const longestWord = (cue: string): string =>
   (cue.replace(/\bwe\b/g, '').match(/\w+/g) ?? []).reduce(
     (longest, word) => (word.length > longest.length ? word : longest),
@@ -199,7 +200,7 @@ const CUES = Object.entries(ASPECTS)
   .map((row, place) => ({ ...row, place, pattern: patternOf(row.cue) }))
 const CUES_BY_WORD = Map.groupBy(CUES, ({ cue }) => longestWord(cue))
 
-/** The aspect that lower-case words without punctuation ask for, and the phrases that say so. */
+/** Finds the aspect that a line of lower-case words asks for, and the cues that say so: "any downside" gives `downside`. */
 export function cueIn(line: string): { readonly aspect: AspectName | undefined; readonly cue: string } {
   const forms = new Set(line.split(' ').flatMap((word) => (word.endsWith('s') ? [word, word.slice(0, -1)] : word)))
   const matches = [...forms]

@@ -1,5 +1,6 @@
 // Gathers the entries that a query may be about, each with the evidence for it: its name, the thread, and the two indexes.
 
+import { compact } from '../../../core/reply.ts'
 import type { Library, LibraryEntry } from '../../../core/services/library.ts'
 import type { Thread } from '../../../core/thread.ts'
 import { cachePerObject } from '../../../lib/runtime/recent.ts'
@@ -45,7 +46,7 @@ const MOST_IN_FOLLOW_UP = 4
 
 const namesOf = cachePerObject(({ title, aliases }: LibraryEntry) => [title, ...aliases].map(stemsOf))
 
-/** The stems of the titles, and of the aliases that stand in `stems` as a whole. */
+/** The stems of the entries' titles, and of each alias whose stems are all among the query's `stems`. */
 export function nameStems(entries: readonly LibraryEntry[], stems: readonly string[]): string[] {
   const isWhole = (alias: readonly string[]): boolean => alias.every((stem) => stems.includes(stem))
   return entries.flatMap((entry) => {
@@ -54,7 +55,7 @@ export function nameStems(entries: readonly LibraryEntry[], stems: readonly stri
   })
 }
 
-/** The entries that a query names, and those that it may name by an ordinary word. */
+/** The entries that a query names: under `name` for sure, and under `word` by a name that is an ordinary word too, such as "queue". */
 function namedIn(
   { text, subject, stems }: TermQuestion,
   library: Library,
@@ -66,18 +67,16 @@ function namedIn(
     (lookup.matched !== 'search' || library.isNearName(text) || library.teamTerm(lookup.entry.id))
   if (isWholeName) return { name: [lookup.entry], word: [] }
   // In "how do I monitor it?" the name is only the cue.
-  const all = library.namesIn(text).filter(({ name }) => stemsOf(name).some((stem) => subject.includes(stem)))
-  const names = nameStems(
-    all.map(({ entry }) => entry),
-    stems,
-  )
-  const saysNoMore = subject.every((stem) => names.includes(stem))
-  const name = all.filter(({ isEveryday }) => saysNoMore || !isEveryday).map(({ entry }) => entry)
-  const word = all.map(({ entry }) => entry).filter((entry) => !name.includes(entry))
+  const mentions = library.namesIn(text).filter(({ name }) => stemsOf(name).some((stem) => subject.includes(stem)))
+  const mentioned = mentions.map(({ entry }) => entry)
+  const stemsOfNames = nameStems(mentioned, stems)
+  const hasOnlyNames = subject.every((stem) => stemsOfNames.includes(stem))
+  const name = mentions.filter(({ isEveryday }) => hasOnlyNames || !isEveryday).map(({ entry }) => entry)
+  const word = mentioned.filter((entry) => !name.includes(entry))
   return { name: [...new Set(name)], word }
 }
 
-/** "And a sloppy one?" after Quorum leaves out the end of the name. */
+/** The entries whose name is a word of the query plus the last word of this title: "and a sloppy one?" after Quorum gives Sloppy quorum. */
 function entriesByCompletedName({ text }: TermQuestion, { title }: LibraryEntry, library: Library): LibraryEntry[] {
   const end = words(title).at(-1)
   const names = words(text).flatMap((word) => library.namesIn(`${word} ${end}`))
@@ -94,7 +93,10 @@ interface Leads {
   readonly thread: readonly LibraryEntry[]
 }
 
-/** A symptom is no follow-up on the thread's entries, and nor is a long query that names another entry. */
+/**
+ * Collects the entries that a query names, and the thread's if it may be a follow-up. A symptom is none, nor is a long query on
+ * another entry.
+ */
 function findLeads({ question, terms = [], lastShown }: Inquiry, library: Library): Leads {
   const shown = lastShown?.entries ?? []
   const { name, word } = terms.length > 0 ? { name: terms, word: [] } : namedIn(question, library)
@@ -129,26 +131,27 @@ function proposePairs(
 
   // "How is that different from RPO?" takes one side from the thread, and "what's the difference?" both.
   const earlier = aspect === 'difference' && named.length === 0 ? library.entry(lastShown?.before ?? '') : undefined
-  const sides = [...new Set([...(lastShown?.entries ?? []), ...named, ...(earlier ? [earlier] : [])])]
+  const sides = [...new Set(compact([...(lastShown?.entries ?? []), ...named, earlier]))]
   if (terms.length === 0 && sides.length === 2 && (named.length === 0 || compares))
     pairs.push({ entries: sides, by: 'thread' })
   return pairs
 }
 
-/** A topic and a concept of the same name are one subject to whoever asks. */
+/** The topics that have the same title as one of these concepts. To whoever asks, the two are one subject. */
 const namesakesOf = (entries: readonly LibraryEntry[], { topics }: Library): LibraryEntry[] =>
   topics.filter((topic) => entries.some((entry) => entry !== topic && entry.title === topic.title))
 
-/** A topic's questions span its terms, so they may answer for each of them. */
+/** The topics that these concepts belong to. A topic's written questions may answer for any of its terms. */
 const topicsOf = (entries: readonly LibraryEntry[], library: Library): LibraryEntry[] =>
   entries.flatMap((entry) => (entry.type === 'concept' && library.topic(entry.topic)) || [])
 
-/** Running text only names concepts, so a topic's name counts like an everyday word. */
+/** The topics whose title or alias stands in the query. `library.namesIn` doesn't find them, since it only has concepts. */
 function topicsNamed({ text }: TermQuestion, { topics }: Library): LibraryEntry[] {
   const line = spaced(text)
   return topics.filter((topic) => spacedNamesOf(topic).some((name) => line.includes(name)))
 }
 
+/** A text's stems with a space around each, so that `includes` only matches whole words. */
 const spaced = (text: string): string => ` ${words(text).map(stem).join(' ')} `
 const spacedNamesOf = cachePerObject(({ title, aliases }: LibraryEntry) => [title, ...aliases].map(spaced))
 
@@ -190,11 +193,7 @@ const entriesOfHit = (key: string, library: Library): LibraryEntry[] =>
 export function candidatesFor(inquiry: Inquiry, library: Library): EntryCandidate[] {
   const { text, subject } = inquiry.question
   const found = subject.length > 0 ? library.search.hits(text).entries : []
-  const hits = found.map(({ key, share }) => ({
-    entries: entriesOfHit(key, library),
-    by: 'search' as const,
-    share,
-  }))
+  const hits = found.map(({ key, share }) => ({ entries: entriesOfHit(key, library), by: 'search' as const, share }))
   const matches: ReadonlyMap<LibraryEntry, number> = library.answers().entriesFor(subject.length > 0 ? text : '')
   const searched = [...hits.slice(0, MOST_HITS), ...oneByOne([...matches.keys()], 'search')]
   const leads = findLeads(inquiry, library)

@@ -38,14 +38,20 @@ function findAskedTerm(text: string): AskedTerm | undefined {
   return isOnlyTerm ? { term: bare, isFramed: false } : undefined
 }
 
-/** "RTO/RPO" is two names, and "quorum example" is a question on one. */
+/**
+ * Whether what looks like an unknown term is really about known entries: "RTO/RPO" is two names, and "quorum example" is a question on
+ * one.
+ */
 function isAboutNames({ term, isFramed }: AskedTerm, text: string, lookup: LookupResult, library: Library): boolean {
   const named = library.namesIn(term)
   if (lookup.type === 'pair') return named.length === 2
   return named.length > 0 && !isFramed && parseQuestion(text).aspect !== undefined
 }
 
-/** The term that a text asks for, unless it's the name of an entry or a plain typo of one. */
+/**
+ * The term that a message asks for, if it has no entry: "PKCE" in "what is PKCE?". Undefined for an entry's name, or a plain typo of
+ * one.
+ */
 export function otherTerm(message: string, lookup: LookupResult, library: Library): string | undefined {
   if (lookup.type === 'entry' && (lookup.neighbour || lookup.matched !== 'search')) return lookup.neighbour
   const text = oneLine(message).replace(/^.{0,30}?(?=\bwhat(?:'?s| is| are)\b)/i, '')
@@ -56,7 +62,7 @@ export function otherTerm(message: string, lookup: LookupResult, library: Librar
   return lookup.type === 'entry' && isSameName(termWords, lookup.entry, library) ? undefined : asked.term
 }
 
-/** Neighbouring terms are listed in lower case. This is how the asker or the entry writes one: "PKCE". */
+/** Restores the capitals of a lower-case term from how the asker or these entries write it: "pkce" becomes "PKCE". */
 export function originalSpelling(term: string, asked: string, entries: readonly LibraryEntry[]): string {
   const written = entries.flatMap((entry) => (entry.type === 'concept' ? entry.questions : []))
   const pattern = compile(String.raw`(?<![\p{L}\d])${RegExp.escape(term)}(?![\p{L}\d])`, 'giu')
@@ -67,11 +73,11 @@ export function originalSpelling(term: string, asked: string, entries: readonly 
   return spellings.find((spelling) => /.\p{Lu}/u.test(spelling)) ?? term
 }
 
-/** A typo has a word that the library doesn't know, and at most one slip in each word. */
+/** Whether these words are one of an entry's names, allowing one typo for each word that the library doesn't know. */
 function isSameName(list: readonly string[], { title, aliases }: LibraryEntry, { search }: Library): boolean {
   const typed = list.join('')
-  const slips =
-    typed.length < SHORTEST_MISTYPED ? 0 : list.filter((word) => !isStop(word) && !search.knows(word)).length
+  const isUnknown = (word: string): boolean => !isStop(word) && !search.knows(word)
+  const slips = typed.length < SHORTEST_MISTYPED ? 0 : list.filter(isUnknown).length
   return [title, ...aliases].some((name) => distance(typed, words(name).join(''), slips) <= slips)
 }
 
@@ -122,8 +128,8 @@ function ignoredWords(
 }
 
 /**
- * The entries that a question's one word may stand for, if that word is less than the entry's title: those with a name that ends in it.
- * First come those that go by that word alone, and then those that speak of an ignored word.
+ * If a question has only the last word of an entry's title ("partition" of Network partition), lists all entries with a name that ends
+ * in it. First come those that go by that word alone, and then those that speak of an ignored word.
  */
 function possibleMeanings(
   { stems }: TermQuestion,
@@ -132,9 +138,9 @@ function possibleMeanings(
   library: Library,
 ): Concept[] {
   const title = stemsOf(entry.title)
-  const used = title.filter((stem) => stems.includes(stem))
-  if (title.length < 2 || used.length !== 1 || used[0] !== title.at(-1)) return []
-  const [word = ''] = used
+  const word = title.at(-1) ?? ''
+  const hasOnlyLastWord = title.length > 1 && title.every((stem) => stems.includes(stem) === (stem === word))
+  if (!hasOnlyLastWord) return []
   // Stemming every name takes a tenth of a second, so most are ruled out by their letters first.
   const endsInWord = (name: string): boolean =>
     name.toLowerCase().includes(word.slice(0, -1)) && stemsOf(name).at(-1) === word
@@ -152,8 +158,8 @@ function possibleMeanings(
 }
 
 /**
- * What to say instead, if these passages of a named entry leave a word of the question out: the same with a note, or a choice if
- * the rest could mean several entries.
+ * Owns up if the passages of a named entry leave words of the question out. They get the note "I ignored Kinesis", or give way to a
+ * choice if the name could mean several entries. Undefined if nothing was ignored.
  */
 export function admitIgnored(passages: readonly Passage[], question: TermQuestion, library: Library) {
   const [first] = passages

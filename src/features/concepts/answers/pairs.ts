@@ -1,6 +1,6 @@
 // Says how two entries differ and which of them to choose, and gives the passages of one entry or a pair.
 
-import { plain, type Text } from '../../../core/reply.ts'
+import { compact, plain, type Text } from '../../../core/reply.ts'
 import type { Library, LibraryEntry, WrittenAnswer } from '../../../core/services/library.ts'
 import type { Pair } from '../content/entry.ts'
 import { firstOf, joinTexts, nameOf, type Passage, passageKey, passagesOf, useWhen } from './passages.ts'
@@ -18,7 +18,7 @@ export const meaningsOf = (entries: readonly LibraryEntry[]): Text =>
     '\n',
   )
 
-/** From their comparison, or else from a written question of either. Both definitions, if nobody has written down the difference. */
+/** Says how two entries differ: from their written comparison, or else a written question that names both, or else by both definitions. */
 export function differenceOf(pair: Pair, library: Library): Text {
   const comparesBoth = ({ question }: WrittenAnswer): boolean => {
     const named = library.namesIn(question).map(({ id }) => id)
@@ -34,6 +34,7 @@ export function differenceOf(pair: Pair, library: Library): Text {
   )
 }
 
+/** The two passages that compare a pair: how they differ, and when to choose which. */
 function passagesOfPair(entries: Pair, library: Library): Passage[] {
   const written = library.comparison(entries[0].id, entries[1].id)
   const uses = entries.flatMap((entry) =>
@@ -54,13 +55,13 @@ export function passagesAbout([a, b]: readonly LibraryEntry[], library: Library)
   return a ? passagesOf(a) : []
 }
 
-/** Finds a passage again by its `passageKey`. */
+/** Finds a passage again by its `passageKey`, such as "quorum/how/0" or "rto/rpo/difference/0". */
 export function passageByKey(key: string, library: Library): Passage | undefined {
   const ids = key.split('/').slice(0, -2)
   const entries = ids.flatMap((id) => library.entry(id) ?? [])
   // A topic may have a concept's id.
-  const topic = ids.length === 1 ? (library.topic(ids.join()) ?? []) : []
-  return [entries, [topic].flat()]
+  const topic = ids.length === 1 ? library.topic(ids.join()) : undefined
+  return [entries, compact([topic])]
     .flatMap((subject) => passagesAbout(subject, library))
     .find((passage) => passageKey(passage) === key)
 }

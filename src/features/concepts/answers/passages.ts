@@ -46,9 +46,13 @@ function conditions(lead: string, items: readonly Text[], between: string): Text
   return items.length === 0 ? [] : spans(`${lead} ${clauses.join(`, ${between} if `)}.`)
 }
 
-/** Some reasons for it must all hold and others are alternatives, and "and if" fits both. One reason against it is enough. */
+/**
+ * An entry's reasons for it as one sentence: "It helps if A, and if B." Some must all hold and others are alternatives, and "and if"
+ * fits both.
+ */
 export const useWhen = ({ kind, useWhen: items }: Concept): Text =>
   conditions(kind === 'failure' ? 'Suspect it if' : 'It helps if', items, 'and')
+/** The first reasons against it as one sentence: "It's a poor fit if A, or if B." One of them is enough. */
 const avoidWhen = ({ kind, avoidWhen: items }: Concept, most: number): Text =>
   conditions(kind === 'failure' ? 'Look elsewhere if' : "It's a poor fit if", items.slice(0, most), 'or')
 
@@ -65,6 +69,7 @@ function howItWorks({ how }: Concept): Piece[] {
 export const citation = ({ who, year, title, url }: Concept['sources'][number]): Text =>
   spans(`${who} (${year}), `, link(title, url))
 
+/** The passage that cites an entry's first three sources, the primary ones first. */
 function sources({ sources: all }: LibraryEntry): Piece[] {
   const main = all.toSorted((a, b) => Number(b.primary) - Number(a.primary)).slice(0, MOST_SOURCES)
   const lead = all.length > MOST_SOURCES ? 'main sources' : 'sources'
@@ -73,6 +78,7 @@ function sources({ sources: all }: LibraryEntry): Piece[] {
 
 const examples = (entry: LibraryEntry): Piece[] => entry.examples.map((example) => ['for example', asSentence(example)])
 
+/** Makes the passage on one point of a system's behaviour, such as reads: what happens by default, and the setting that changes it. */
 const point =
   (name: Point, lead: string) =>
   ({ behaviour }: Concept): Piece[] =>
@@ -133,7 +139,10 @@ export const passagesOf = cachePerObject((entry: LibraryEntry): readonly Passage
 export const nameOf = (entry: LibraryEntry): Text =>
   spans(bold(entry.title), entry.type === 'concept' && entry.expansion ? ` (${entry.expansion}): ` : ': ')
 
-/** A written answer goes by its question, so its key survives when others are added before it. */
+/**
+ * A passage's key, such as "quorum/how/0". A written answer's ends in a hash of its question, so it survives when others are added
+ * before it.
+ */
 export const passageKey = ({ entries, section, place, question }: Passage): string =>
   [...entries.map(({ id }) => id), section, question ? (hash(question) >>> 0).toString(36) : place].join('/')
 
@@ -146,14 +155,15 @@ export const sectionOf = (entry: LibraryEntry, name: Section): Passage[] =>
 export const joinTexts = (texts: readonly Text[], between = ' '): Text =>
   texts.filter((text) => text.length > 0).flatMap((text, at) => (at === 0 ? text : [plain(between), ...text]))
 
+/** Splits a text into sentences. Only plain text is split, so code and links stay whole. */
 function sentencesOf(text: Text): Text[] {
   const sentences: Span[][] = [[]]
   for (const span of text) {
     const parts = span.kind === 'plain' ? span.text.split(/(?<=[.?!]) (?=\p{Lu}|$)/u).map(plain) : [span]
-    parts.forEach((part, at) => {
+    for (const [at, part] of parts.entries()) {
       if (at > 0) sentences.push([])
       if (unmarkedText([part]) !== '') sentences.at(-1)?.push(part)
-    })
+    }
   }
   return sentences.filter((sentence) => sentence.length > 0)
 }
@@ -167,7 +177,7 @@ function asSentence([first, ...rest]: Text): Text {
   return /[.?!]"?$/.test(unmarkedText(text)) ? text : [...text, plain('.')]
 }
 
-/** A trade-off is written as "gain / cost". */
+/** Rewrites a trade-off from "gain / cost" to "gain, but cost". */
 export function withBut(tradeoff: Text): Text {
   const at = tradeoff.findIndex((span) => span.kind === 'plain' && span.text.includes(' / '))
   const span = tradeoff[at]

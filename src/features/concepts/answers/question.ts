@@ -113,7 +113,7 @@ const PHRASES: readonly (readonly [RegExp, string])[] = [
   [/\bfail(?:ed|s|ing)? over\b/gi, 'failover'],
 ]
 
-/** People type "zookeeper" for ZooKeeper, so it has to stay one word. */
+/** Puts names such as "ZooKeeper" in lower case, so that they stay one word and match the "zookeeper" that people type. */
 const withWholeNames = (text: string): string => text.replace(/\b(?:[A-Z][a-z]+){2}\b/g, (name) => name.toLowerCase())
 
 /** The different stems of a text's meaningful words, each as its usual synonym: "the primary crashes" has those of "leader" and "fail". */
@@ -148,13 +148,14 @@ function opensAsQuestion([first = '', second = 'to']: readonly string[]): boolea
   return ASKING.has(first)
 }
 
-/** "We have a queue so do we need retries" asks without a question mark. */
+/** Whether a sentence turns into a question halfway, without a question mark: "we have a queue so do we need retries". */
 const turnsToAsking = (list: readonly string[]): boolean =>
   list.some((opener, at) => {
     const [verb = '', subject = '', next] = list.slice(at + 1, at + 4)
     return OPENERS.has(opener) && AUXILIARIES.has(verb) && ['we', 'i'].includes(subject) && next !== undefined
   })
 
+/** Finds whether a sentence opens as a question, whether it asks at all, and for which aspect: "any downside?" asks for `downside`. */
 function parseSentence(sentence: string) {
   const list = withoutOpeners(words(withWholeNames(sentence).replace(/\b(what|how)'?s\b/gi, '$1 is')))
   const opens = opensAsQuestion(list)
@@ -168,12 +169,16 @@ function parseSentence(sentence: string) {
   }
 }
 
+/** Whether a query leans on what was said before: it has no subject ("why?"), or a short one and a pronoun ("is it slow?"). */
 function refersBack(text: string, subject: readonly string[]): boolean {
   if (subject.length === 0) return true
   return subject.length <= MOST_IN_FOLLOW_UP && words(text).some((word) => PRONOUNS.has(word))
 }
 
-/** Of several sentences, the last one that asks for an aspect counts. */
+/**
+ * Parses a query: "what's the downside of retries?" has the aspect `downside` and the subject "retri". The last aspect asked for
+ * counts.
+ */
 export const parseQuestion = cacheRecent((typed): TermQuestion => {
   const text = typed.replaceAll('’', "'")
   const sentences = text.split(/(?<=[.?!]) /).map(parseSentence)
@@ -184,12 +189,13 @@ export const parseQuestion = cacheRecent((typed): TermQuestion => {
   const stems = stemsOf(text)
   const ofCue = stemsOf(cue)
   const subject = stems.filter((term) => !ofCue.includes(term))
-  const isTold = sentences[0]?.opens === false
+  const opensAsStatement = sentences[0]?.opens === false
+  const onlyAsksAboutTrouble = !aspect || OF_TROUBLE.includes(aspect)
   return {
     text,
     aspect,
     asks: sentences.some(({ asks }) => asks),
-    isSymptom: subject.length >= LEAST_IN_SYMPTOM && isTold && (!aspect || OF_TROUBLE.includes(aspect)),
+    isSymptom: subject.length >= LEAST_IN_SYMPTOM && opensAsStatement && onlyAsksAboutTrouble,
     refersBack: refersBack(text, subject),
     subject,
     stems,

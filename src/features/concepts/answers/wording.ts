@@ -57,7 +57,10 @@ function nothingMore(current: LibraryEntry, { lastShown, library }: Findings): W
   return { passages: [{ entries: [current], section: 'why', place: 0, lead: '', text }] }
 }
 
-/** "Is it the same as a thundering herd?" after "what is a cache stampede?" */
+/**
+ * Whether a follow-up compares the thread's entry with another of its own names: "is it the same as a thundering herd?" after Cache
+ * stampede.
+ */
 function comparesWithItself(current: LibraryEntry, { question, library }: Findings): boolean {
   if (question.aspect !== 'difference' || !question.refersBack) return false
   const named = namedIn(question.text, library)
@@ -76,7 +79,7 @@ const followUp: Case = (findings) => {
   return { ...rest, note: joinTexts([guess, note]) }
 }
 
-/** Undefined unless the query asks for a term that has no entry. */
+/** The term that a query asks for, if it has no entry and the best passage doesn't answer the query anyway. */
 function missingTerm({ question, lookup, answer, library }: Findings): string | undefined {
   const { text, aspect } = question
   const { best } = answer
@@ -121,13 +124,14 @@ const termWithoutEntry: Case = (findings) => {
   return { passages: [], nearest: [...new Set([...related, ...named, ...answer.nearest])] }
 }
 
-/** "What is PKCE?" is as good as an entry on PKCE. */
+/** Whether a passage's written question asks what this term is, or how it differs from another, as "What is PKCE?" does. */
 function saysWhatItIs({ question = '' }: Passage, term: string): boolean {
   const { aspect, stems } = parseQuestion(question)
   if (aspect !== 'definition' && aspect !== 'difference') return false
   return stemsOf(term).every((stem) => stems.includes(stem))
 }
 
+/** The one-sentence definitions of up to four entries. */
 const gistsOf = (entries: readonly LibraryEntry[]): Passage[] =>
   entries.slice(0, MOST_COMPARED).flatMap((entry) => sectionOf(entry, 'gist'))
 
@@ -150,7 +154,8 @@ const comparison: Case = ({ question, lookup, answer: { best }, library }) => {
   if (isWritten && question.aspect !== 'difference') return undefined
   const isDifference =
     best?.passage.section === 'difference' && lookup.pair.every((entry) => best.passage.entries.includes(entry))
-  return library.isName(question.text) || isOnlyNames(question, lookup.pair) || isDifference ? 'page' : undefined
+  const onlyCompares = library.isName(question.text) || isOnlyNames(question, lookup.pair) || isDifference
+  return onlyCompares ? 'page' : undefined
 }
 
 /** A query that only asks what its terms mean gets their definitions, whichever passage scores best. */
@@ -166,15 +171,22 @@ const definitions: Case = ({ question, lookup, answer: { best }, library }) => {
   const onlyAsksWhat = question.aspect === 'definition' && isOnlyNames(question, named)
   const hasWrittenAnswer = Number(best?.evidence.echo ?? 0) >= SAME_QUESTION
   if (named[0] && onlyAsksWhat && !hasWrittenAnswer) return { passages: sectionOf(named[0], 'definition') }
-  // So is the rest of "what's a tombstone in a database?".
-  const [, name] = /^\W*what(?:'?s| is| are) (?!the |our |my )(.+?) in \w/i.exec(question.text) ?? []
-  const [asked] = name && library.isName(name) ? namedIn(name, library) : []
+  const asked = entryBeforeSetting(question.text, library)
   return asked && best?.passage.entries[0] !== asked ? { passages: sectionOf(asked, 'definition') } : undefined
+}
+
+/** The entry that a question asks for before it names a setting: Tombstone in "what's a tombstone in a database?". */
+function entryBeforeSetting(text: string, library: Library): LibraryEntry | undefined {
+  const [, name] = /^\W*what(?:'?s| is| are) (?!the |our |my )(.+?) in \w/i.exec(text) ?? []
+  return name && library.isName(name) ? namedIn(name, library)[0] : undefined
 }
 
 const CASES: readonly Case[] = [followUp, termWithoutEntry, namedTopic, halfComparison, comparison, definitions]
 
-/** Undefined if the page of what was found answers better. */
+/**
+ * Chooses what to say to a query: the first of the special `CASES` that fits, or else the best passage. Undefined if the page of the
+ * lookup answers better, as it does for a list of terms or a topic's name.
+ */
 export function chooseWording(inquiry: Inquiry, lookup: LookupResult, library: Library): Wording | undefined {
   const { question, terms } = inquiry
   if (lookup.type === 'several' && !terms) return undefined
@@ -188,10 +200,11 @@ export function chooseWording(inquiry: Inquiry, lookup: LookupResult, library: L
   if (wording === 'page') return undefined
   const chosen = wording ?? wordAnswer(findings.answer, library)
   const isHedged = chosen.note?.length || chosen.isGuess
-  return (!isHedged && admitIgnored(chosen.passages, question, library)) || chosen
+  if (isHedged) return chosen
+  return admitIgnored(chosen.passages, question, library) ?? chosen
 }
 
-/** "When should we use X?", "how does X work?" and "X in plain English" are found by name too. */
+/** Whether a query wants more than a definition, though the lookup takes it for a name: "how does X work?", "when should we use X?". */
 export const asksMoreThanName = ({ aspect }: TermQuestion): boolean =>
   aspect === 'when' || aspect === 'how' || aspect === 'simpler'
 
@@ -207,7 +220,7 @@ function writtenOnAlias(entry: LibraryEntry, stems: readonly string[]): Passage[
   )
 }
 
-/** The definition, or what is written on the alias that was asked for. */
+/** Words the answer to an entry's name: its definition, or a written answer on the alias that was used, such as "blameless postmortem". */
 function wordName(entry: LibraryEntry, { stems, aspect }: TermQuestion): Wording {
   const definition = sectionOf(entry, 'definition')
   const written = writtenOnAlias(entry, stems)
@@ -274,17 +287,27 @@ export const isDiagnosis = (message: string, { entries }: Passage, library: Libr
   parseQuestion(message).isSymptom &&
   !library.namesIn(message).some(({ entry }) => entry === entries[0])
 
-/** The passages that could be shown together, the best choice first. */
+/**
+ * Ways to show the best passage for a symptom together with the entry's definition (its gist), a second passage or its cure. The best
+ * is first.
+ */
 function diagnosisOptions(first: Passage, second: Passage | undefined): Passage[][] {
   const [entry] = first.entries
   const gist = sectionOf(entry, 'gist')
   const isGeneral = ['definition', 'cure', 'doNow', 'prevent'].includes(first.section)
-  if (!isGeneral) return compact([!first.question && [...gist, first], second && [first, second]])
-  const cure = sectionOf(entry, 'cure')
-  return compact([second?.question && [...gist, second], cure.length > 0 && [...gist, ...cure]])
+  const options: Passage[][] = []
+  if (isGeneral) {
+    const cure = sectionOf(entry, 'cure')
+    if (second?.question) options.push([...gist, second])
+    if (cure.length > 0) options.push([...gist, ...cure])
+  } else {
+    if (!first.question) options.push([...gist, first])
+    if (second) options.push([first, second])
+  }
+  return options
 }
 
-/** Whoever tells a symptom wants both the cause and the fix, if they're short enough together. */
+/** The passages for a symptom: both the cause and the fix if they're short enough together, or else only the best passage. */
 function causeAndCure(first: Passage, second: Passage | undefined): Passage[] {
   const fits = (passages: readonly Passage[]): boolean =>
     wordCount(passages.flatMap(({ text }) => text)) <= MOST_IN_DIAGNOSIS

@@ -36,7 +36,8 @@ export function openCache<T>(options: CacheKey) {
   // In a package neither the code nor our own content can change, so neither is read.
   const isPackaged = PACKAGED !== undefined && directories.every((directory) => directory === CONTENT)
   const files = isPackaged ? undefined : options.files()
-  const name = cacheName(kind, files ? fingerprint(files, PACKAGED === undefined ? code : []) : PACKAGED)
+  const changeableCode = PACKAGED === undefined ? code : []
+  const name = cacheName(kind, files ? fingerprint(files, changeableCode) : PACKAGED)
   return {
     files: () => files ?? options.files(),
     /** What each cache folder holds, read one at a time. */
@@ -62,6 +63,7 @@ export async function cached<T>({ make, isValid = () => true, ...key }: CacheOpt
 
 export const cacheName = (kind: string, hash = ''): string => `${kind}-${hash.slice(0, 32)}`
 
+/** A hash of all that a cached value depends on: the packages' versions, the code in these folders, and the content files. */
 function fingerprint(files: readonly ContentFile[], code: readonly string[]): string {
   const hash = createHash('sha1').update(PACKAGED ?? readFileSync(join(ROOT, 'package.json')))
   for (const folder of code.map((path) => resolve(ROOT, path)))
@@ -73,6 +75,7 @@ function fingerprint(files: readonly ContentFile[], code: readonly string[]): st
   return hash.digest('hex')
 }
 
+/** The value in a cache file as a list of one, or an empty list if it can't be read. */
 function read<T>(file: string): T[] {
   try {
     // `v8.deserialize` would make typed arrays views of the file, which keeps all of it in memory.
@@ -84,6 +87,7 @@ function read<T>(file: string): T[] {
   }
 }
 
+/** Writes a cache file in one step, and deletes the oldest ones of its kind. */
 function write(cache: string, kind: string, name: string, value: unknown): void {
   try {
     mkdirSync(cache, { recursive: true })

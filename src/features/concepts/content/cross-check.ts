@@ -17,6 +17,7 @@ export interface EntryDraft<E> {
 
 type Drafts<T> = readonly EntryDraft<T>[]
 
+/** Each entry's claim to its id, for `checkUnique`. */
 const idClaims = (drafts: Drafts<{ readonly id: string }>): NameClaim[] =>
   drafts.map((draft) => [draft.entry.id, draft, undefined])
 
@@ -45,6 +46,7 @@ interface Ids {
 
 const isEntry = (id: string, ids: Ids): boolean => ids.concepts.has(id) || ids.topics.has(id)
 
+/** Reports each topic, everyday name, broader entry or related entry of a concept that doesn't exist or doesn't fit. */
 function checkConcept({ entry, lineOf, report }: EntryDraft<Concept>, ids: Ids): void {
   if (!ids.topics.has(entry.topic)) report(lineOf(['topic']), `there is no topic "${entry.topic}"`)
   const ownNames = new Set([entry.title, entry.id, ...entry.aliases].map(nameKey))

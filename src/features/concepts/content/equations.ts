@@ -23,7 +23,7 @@ const FUNCTIONS: Record<string, (...args: number[]) => number> = {
 
 const TOKEN = /((?:\d{1,3}(?:,\d{3})+|\d+)(?:\.\d+)?|\.\d+)(\s*%)?|[a-z][a-z0-9]*|\S/g
 
-/** Numbers, names and signs. */
+/** Splits an expression into numbers, names and signs: "1,000 * 5%" gives [1000, '*', 0.05]. */
 const tokens = (text: string): (number | string)[] =>
   Array.from(text.matchAll(TOKEN), ([token, digits, percent]) =>
     digits === undefined ? token : Number(digits.replaceAll(',', '')) / (percent ? 100 : 1),
@@ -104,9 +104,9 @@ export function checkEquation(text: string): Checked | undefined {
     return { problem: `\`${text}\` is not arithmetic: ${(error as Error).message}` }
   }
   for (const result of results) {
-    const close = agrees(value, result)
-    if (close === undefined) return { problem: `\`${text}\`: "${result}" is neither a number nor arithmetic` }
-    if (!close)
+    const isRight = agrees(value, result)
+    if (isRight === undefined) return { problem: `\`${text}\`: "${result}" is neither a number nor arithmetic` }
+    if (!isRight)
       return { isWrong: true, problem: `\`${text}\` does not come out: ${left} is ${Number(value.toPrecision(10))}` }
   }
   return {}

@@ -68,12 +68,16 @@ export const teamFileSizes = (directories: readonly string[]): { path: string; s
     .flatMap((folder) => [...filesIn(folder)])
     .map((path) => ({ path: displayPath(path), size: sizeToRead(path) }))
 
-/** `Concepts` is `concepts`, and both may be there. */
+/** The subfolders with this name in any case. Both `Concepts` and `concepts` may be there. */
 const foldersNamed = (parent: string, name: string): string[] =>
   (listFolder(parent) ?? [])
     .map((entry) => join(parent, entry.name))
     .filter((path) => basename(path).toLowerCase() === name && isFolder(path))
 
+/**
+ * Reads all files below one folder of a content directory, such as `asked/concepts`. A folder over the limits gives one problem
+ * instead.
+ */
 function readFolder(directory: string, folder: string, kind: FileType): ContentFile[] {
   const isTeams = directory !== CONTENT
   const folders = folder
@@ -92,6 +96,7 @@ function readFolder(directory: string, folder: string, kind: FileType): ContentF
 const bytesToRead = (paths: readonly string[], { ending }: FileType): number =>
   paths.reduce((sum, path) => sum + (ending.test(path) ? sizeToRead(path) : 0), 0)
 
+/** A file's size in bytes, or 0 if it's missing or too large to be read at all. */
 function sizeToRead(path: string): number {
   const size = existsSync(path) ? statSync(path).size : 0
   return size > FILE_MB * MB ? 0 : size
@@ -101,6 +106,10 @@ function sizeToRead(path: string): number {
 const NO_CONTENT = /^[.~#]|~$|\.(?:bak|orig|rej|tmp|swp|swo|part)$|^(?:thumbs\.db|desktop\.ini|__macosx|node_modules)$/i
 const FOR_PEOPLE = /^(?:readme|contributing|changelog|code_of_conduct)(?:\.|$)/i
 
+/**
+ * The paths of all files below a folder, without editors' leftovers and READMEs. A folder that can't be listed is yielded itself, to
+ * be reported.
+ */
 function* filesIn(folder: string, seen = new Set<string>()): Generator<string> {
   const entries = listFolder(folder)
   if (!entries) return yield folder
@@ -120,6 +129,7 @@ function* filesIn(folder: string, seen = new Set<string>()): Generator<string> {
 /** Follows links, because mounted files in a container often are links. False for a broken link or a path we may not look at. */
 const isFolder = (path: string): boolean => existsSync(path) && statSync(path).isDirectory()
 
+/** A path as a fault names it: relative to the working directory if it's inside that. */
 function displayPath(path: string): string {
   const here = process.cwd() + sep
   // `relative` is slow, and mostly there's only this to cut off.
@@ -136,6 +146,7 @@ const skippedFile = (folder: string, path: string, problem: string): ContentFile
   problem,
 })
 
+/** Reads one content file. If it can't be used, it has an empty source and a `problem` that says why. */
 function readFile(path: string, { ending, means }: FileType, isTeams: boolean): Omit<ContentFile, 'folder'> {
   const name = basename(path)
   const bare = name.replace(ending, '')
@@ -168,7 +179,7 @@ const slug = (name: string): string =>
     .replace(/[^\p{L}\p{N}]+/gu, '-')
     .replace(/^-|-$/g, '')
 
-/** A folder that holds nothing of ours, and terms that somebody put beside the folders, where nothing is looked for. */
+/** The problems with a team's directory as a whole: it can't be read, has none of the known folders, or has content outside them. */
 function strayFiles(directory: string): ContentFile[] {
   const names = listFolder(directory)?.map(({ name }) => name)
   if (!names) return [skippedFile('', directory, "can't be read. Does the folder exist?")]

@@ -12,6 +12,7 @@ export const day = z.union([z.string(), z.date()], 'must be a date like 2026-11-
     return z.NEVER
   }
 })
+/** The schema of a list of `least` to `most` short phrases. */
 function phrases(least: number, most: number) {
   const phrase = z.coerce.string().trim().min(1).max(140)
   return z.array(phrase).min(least, `has at least ${least}`).max(most, `has at most ${most}`)
@@ -136,6 +137,7 @@ export interface SectionRule {
 }
 
 const paragraph = (name: string, most: number): SectionRule => ({ name, rule: { shape: 'paragraph', most } })
+/** The rule for a section with `least` to `items` list items, each of at most `most` characters. */
 const list = (name: string, least: number, items: number, most: number, form?: ItemLayout): SectionRule => ({
   name,
   rule: { shape: 'list', least, items, most, ...(form && { form }) },

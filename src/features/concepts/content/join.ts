@@ -9,7 +9,10 @@ type TeamDrafts = { readonly [K in Exclude<keyof Entries, 'systems'>]: readonly 
 /** Holds the terms that name no topic. */
 const OWN_TOPIC = 'team'
 
-/** `ours` has been checked. What a team's entry claims and isn't there is reported and left out. */
+/**
+ * Merges a team's entries with ours, which have been checked. A reference of theirs to an entry that doesn't exist is reported and
+ * dropped.
+ */
 export function joinTeams(ours: Entries, theirs: TeamDrafts): Omit<Content, 'faults'> {
   const taken: string[] = []
   const concepts = settleClashes(ours.concepts, withoutRepeats(theirs.concepts), taken)
@@ -30,9 +33,10 @@ export function joinTeams(ours: Entries, theirs: TeamDrafts): Omit<Content, 'fau
   const settledConcepts = concepts.theirs.map((draft): Concept => {
     const { broader, topic, ...entry } = draft.entry
     const [knownBroader] = keepKnown(draft, 'broader', broader === undefined ? [] : [broader])
+    const [knownTopic] = keepKnown(draft, 'topic', topic === '' ? [] : [topic], topicIds)
     return {
       ...entry,
-      topic: (topic !== '' && keepKnown(draft, 'topic', [topic], topicIds)[0]) || OWN_TOPIC,
+      topic: knownTopic ?? OWN_TOPIC,
       related: keepKnown(draft, 'related', entry.related).filter((id) => id !== entry.id),
       ...(knownBroader !== undefined && { broader: knownBroader }),
     }
@@ -59,22 +63,27 @@ export function joinTeams(ours: Entries, theirs: TeamDrafts): Omit<Content, 'fau
   }
 }
 
-/** Of a team's entries the first to claim an id or a title has it; an alias goes to the first too, and the entry stays. */
+/**
+ * Reports and drops each of a team's entries whose id or title an earlier one has. If only an alias is taken, the entry just loses
+ * that alias.
+ */
 function withoutRepeats<E extends LibraryEntry>(drafts: readonly TeamDraft<E>[]): readonly TeamDraft<E>[] {
   const owners = new Map<string, TeamDraft<E>>()
-  const kept = drafts.filter((draft) => {
+  const kept: TeamDraft<E>[] = []
+  for (const draft of drafts) {
     const { id, title } = draft.entry
-    const other = owners.get(nameKey(id)) ?? owners.get(nameKey(title))
-    if (other) draft.report(1, `"${title}" is explained in ${other.path} already`)
-    else for (const name of [id, title]) owners.set(nameKey(name), draft)
-    return !other
-  })
+    const owner = owners.get(nameKey(id)) ?? owners.get(nameKey(title))
+    if (owner) draft.report(1, `"${title}" is explained in ${owner.path} already`)
+    else {
+      owners.set(nameKey(id), draft).set(nameKey(title), draft)
+      kept.push(draft)
+    }
+  }
   return kept.map((draft) => {
     const aliases = draft.entry.aliases.filter((alias, at) => {
-      const other = owners.get(nameKey(alias)) ?? draft
-      if (other !== draft) draft.report(draft.lineOf(['aliases', at]), `"${alias}" is a name in ${other.path} already`)
-      else owners.set(nameKey(alias), draft)
-      return other === draft
+      const owner = owners.getOrInsert(nameKey(alias), draft)
+      if (owner !== draft) draft.report(draft.lineOf(['aliases', at]), `"${alias}" is a name in ${owner.path} already`)
+      return owner === draft
     })
     return { ...draft, entry: { ...draft.entry, aliases } }
   })
@@ -126,6 +135,7 @@ function inPlaceOf<E extends LibraryEntry>(entry: E, replaced: readonly E[]): E 
   }
 }
 
+/** The topic "Your own terms", for a team's concepts that name no topic. */
 const ownTopic = (concepts: readonly Concept[]): Topic => {
   const terms = concepts.filter(({ topic }) => topic === OWN_TOPIC).map(({ id }) => id)
   return {

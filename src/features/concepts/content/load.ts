@@ -77,6 +77,7 @@ function addTeamFiles(ours: Entries, files: readonly ContentFile[]): Content {
   return { ...withPhrases(joined, readable, reportFor), faults, taken }
 }
 
+/** Makes, for each file, the function that adds a fault in that file to this list. */
 const reporter =
   (faults: Fault[]) =>
   ({ path }: ContentFile): ReportFault =>
@@ -88,7 +89,10 @@ const isPhraseFile = ({ folder }: ContentFile): boolean => folder.startsWith('as
 /** The entry that a file of phrases is for: `concepts/slo` for `asked/concepts/slo.txt`. */
 const entryPathOf = ({ folder, id }: ContentFile): string => `${folder.slice('asked/'.length)}/${id}`
 
-/** What a team's people say of an entry, one of ours or of theirs: `asked/concepts/slo.txt`. */
+/**
+ * Adds the phrases from a team's files such as `asked/concepts/slo.txt` to the entries that they're named after, and reports files
+ * that match none.
+ */
 function withPhrases(
   entries: Entries,
   files: readonly ContentFile[],
@@ -105,9 +109,8 @@ function withPhrases(
     const extra = paths.flatMap((path) => (added.get(path)?.source ?? '').split('\n'))
     for (const path of paths) added.delete(path)
     const phrases = extra.map((line) => line.trim()).filter((line) => line !== '' && line.length <= LONGEST_PHRASE)
-    return extra.length === 0
-      ? entry
-      : { ...entry, asked: [...new Set([...entry.asked, ...phrases])].slice(0, MOST_ASKED) }
+    if (extra.length === 0) return entry
+    return { ...entry, asked: [...new Set([...entry.asked, ...phrases])].slice(0, MOST_ASKED) }
   }
   const extended = {
     ...entries,
@@ -120,7 +123,7 @@ function withPhrases(
   return extended
 }
 
-/** An entry learns no more from more. */
+/** The search learns nothing further from more phrases than this for one entry. */
 const MOST_ASKED = 500
 
 /** Reads our own files by the strict rules. Throws a ContentError with all of their faults. */
@@ -193,6 +196,7 @@ function loadOurs(files: readonly ContentFile[]): Entries {
   }
 }
 
+/** Checks a page's front matter against a schema, and reports each problem at its line. Undefined if there is any. */
 function readFront<S extends z.ZodType>(schema: S, page: MarkdownFile, report: ReportFault): z.output<S> | undefined {
   if (page.front.data === undefined) return undefined
   const result = schema.safeParse(page.front.data ?? {})
@@ -205,6 +209,7 @@ function readFront<S extends z.ZodType>(schema: S, page: MarkdownFile, report: R
   return undefined
 }
 
+/** Whether a page is a short entry, which names its `nearest` full one. */
 const isShortPage = ({ front }: MarkdownFile): boolean => Object.hasOwn(front.data ?? {}, 'nearest')
 
 /** The reader of a kind of file that needs no checks beyond its front matter and its sections. */
@@ -255,6 +260,7 @@ function checkNumber(line: number, number: Text, report: ReportFault): void {
     report(line, '"Number" holds at least one piece of code like `0.001 * 43200 = 43.2 min`')
 }
 
+/** Reports a concept whose card has too many characters, or whose other sections have too many words. */
 function checkSizes(title: string, items: (name: string) => readonly Text[], report: ReportFault): void {
   const cardTexts = CARD_SECTIONS.flatMap(({ name }) => items(name))
   const card = title.length + shownLength(cardTexts.flat())

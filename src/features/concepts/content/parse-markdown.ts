@@ -35,8 +35,8 @@ export const lineOf = (node: Nodes): number => node.position?.start.line ?? 1
 /** Empty lines above the front matter, which some editors leave, are moved behind it, so that all others keep their numbers. */
 const EMPTY_ABOVE = /^((?:[^\S\n]*\n)+)(---[^\S\n]*\n[\s\S]*?\n---[^\S\n]*\n)/
 
-/** Splits a file into front matter and `## ` sections. `style` hears of what breaks the format and can be read all the same. */
-export function parsePage(source: string, report: ReportFault, style = report): MarkdownFile {
+/** Splits a file into front matter and `## ` sections. Slips that leave it readable go to `reportStyle`, which a team's reader ignores. */
+export function parsePage(source: string, report: ReportFault, reportStyle = report): MarkdownFile {
   const above = (EMPTY_ABOVE.exec(source)?.[1] ?? '').split('\n').length - 1
   const tree = fromMarkdown(source.replace(EMPTY_ABOVE, '$2$1'), {
     // Looking for tables reads every line twice, and most files have none.
@@ -45,15 +45,15 @@ export function parsePage(source: string, report: ReportFault, style = report): 
   })
   const [first, ...rest] = tree.children
   const hasFront = first?.type === 'yaml'
-  if (!hasFront) style(1, 'no front matter: a file begins with ---, its keys, and ---')
+  if (!hasFront) reportStyle(1, 'no front matter: a file begins with ---, its keys, and ---')
   // It begins on the line after the dashes.
-  const tell: ReportFault = (line, problem) => report(line, `front matter: ${problem}`)
-  const front = parseYaml(hasFront ? first.value : '', tell, 1 + above)
+  const reportInFront: ReportFault = (line, problem) => report(line, `front matter: ${problem}`)
+  const front = parseYaml(hasFront ? first.value : '', reportInFront, 1 + above)
   const lead: RootContent[] = []
   const sections: { name: string; depth: number; line: number; nodes: RootContent[] }[] = []
   for (const node of hasFront ? rest : tree.children) {
     if (node.type === 'heading') {
-      if (node.depth !== 2) style(lineOf(node), 'a section is headed with two number signs: ## Name')
+      if (node.depth !== 2) reportStyle(lineOf(node), 'a section is headed with two number signs: ## Name')
       const name = node.children.map(textOf).join('')
       sections.push({ name, depth: node.depth, line: lineOf(node), nodes: [] })
       continue
@@ -62,7 +62,7 @@ export function parsePage(source: string, report: ReportFault, style = report): 
     if (current) current.nodes.push(node)
     else {
       lead.push(node)
-      style(lineOf(node), 'text before the first section: begin with ## and its name')
+      reportStyle(lineOf(node), 'text before the first section: begin with ## and its name')
     }
   }
   return { hasFront, front, lead, sections }
@@ -75,54 +75,60 @@ export function textOf(node: Nodes): string {
   return ''
 }
 
-/** Running text as spans. Links to entries become their text, in bold; `onEntry` hears of each. `style` as for `parsePage`. */
+/** Turns Markdown text into spans. A link to an entry becomes bold text and is passed to `onEntry`. Harmless slips go to `reportStyle`. */
 export function toSpans(
   nodes: readonly PhrasingContent[],
   report: ReportFault,
   onEntry: (id: string, line: number) => void,
-  style = report,
+  reportStyle = report,
 ): Text {
-  const out: Span[] = []
+  const parts: Span[] = []
   for (const node of nodes) {
     const line = lineOf(node)
     switch (node.type) {
       case 'text':
-        out.push(plain(node.value.replace(/\s*\n\s*/g, ' ')))
+        parts.push(plain(node.value.replace(/\s*\n\s*/g, ' ')))
         break
       case 'strong':
-        if (node.children.some((child) => child.type !== 'text')) style(line, 'bold text holds plain text only')
-        out.push(bold(node.children.map(textOf).join('')))
+        if (node.children.some((child) => child.type !== 'text')) reportStyle(line, 'bold text holds plain text only')
+        parts.push(bold(node.children.map(textOf).join('')))
         break
       case 'inlineCode':
-        out.push(code(node.value))
+        parts.push(code(node.value))
         break
       case 'link': {
         const shown = node.children.map(textOf).join('')
-        if (/^https?:\/\//.test(node.url)) out.push(link(shown, node.url))
+        if (/^https?:\/\//.test(node.url)) parts.push(link(shown, node.url))
         else {
           if (!/^[a-z0-9-]+$/.test(node.url))
             report(line, `a link goes to an entry by its id, or to the web: not to "${node.url}"`)
           else onEntry(node.url, line)
-          out.push(bold(shown))
+          parts.push(bold(shown))
         }
         break
       }
       default:
-        out.push(...unsupportedText(node, report, style))
+        parts.push(...unsupportedText(node, report, reportStyle))
     }
   }
-  return mergePlain(out)
+  return mergePlain(parts)
 }
 
 /** Reports what a chat can't show, such as an image or emphasis, and returns whatever text it has. */
-function unsupportedText(node: PhrasingContent, report: ReportFault, style: ReportFault): Text {
+function unsupportedText(node: PhrasingContent, report: ReportFault, reportStyle: ReportFault): Text {
   const words = readableText(node)
   // Dropping a formatting tag loses nothing, because the text between the tags stays.
-  const tell = words === '' && node.type !== 'html' ? report : style
-  tell(lineOf(node), `${NAMES[node.type] ?? node.type} isn't supported. Use plain text, **bold**, \`code\` or links`)
+  const isLost = words === '' && node.type !== 'html'
+  const problem = `${NAMES[node.type] ?? node.type} isn't supported. Use plain text, **bold**, \`code\` or links`
+  if (isLost) report(lineOf(node), problem)
+  else reportStyle(lineOf(node), problem)
   return words === '' ? [] : [plain(words)]
 }
 
+/**
+ * The text to keep of a node that a chat can't show: a space for a line break, the words inside emphasis, and nothing for a formatting
+ * tag.
+ */
 function readableText(node: PhrasingContent): string {
   if (node.type === 'break' || /^<br\b/i.test(textOf(node))) return ' '
   const isText = 'children' in node || (node.type === 'html' && !FORMATTING.test(node.value))
@@ -143,13 +149,13 @@ const NAMES: Record<string, string> = {
 
 /** Joins neighbouring spans of plain text. */
 function mergePlain(spans: readonly Span[]): Span[] {
-  const out: Span[] = []
+  const parts: Span[] = []
   for (const span of spans) {
-    const last = out.at(-1)
-    if (last?.kind === 'plain' && span.kind === 'plain') out[out.length - 1] = plain(last.text + span.text)
-    else out.push(span)
+    const last = parts.at(-1)
+    if (last?.kind === 'plain' && span.kind === 'plain') parts[parts.length - 1] = plain(last.text + span.text)
+    else parts.push(span)
   }
-  return out
+  return parts
 }
 
 /** Length as shown, without markup. */

@@ -75,11 +75,11 @@ export function readSections(
   return sectionsOf(read)
 }
 
-/** Adds the entries that it links to `links`. `style` as for `parsePage`. */
-export function readText({ children }: Paragraph, links: Link[], report: ReportFault, style = report): Text {
+/** Turns a paragraph into spans, and adds its links to entries to `links`. A link that opens the paragraph is marked as `lead`. */
+export function readText({ children }: Paragraph, links: Link[], report: ReportFault, reportStyle = report): Text {
   const before = links.length
   const isLead = (): boolean => links.length === before && children[0]?.type === 'link'
-  return toSpans(children, report, (id, line) => links.push({ id, line, lead: isLead() }), style)
+  return toSpans(children, report, (id, line) => links.push({ id, line, lead: isLead() }), reportStyle)
 }
 
 /** A section that is being read. */
@@ -91,7 +91,10 @@ interface OpenSection extends Section {
 const reportUnexpected = ({ name, report }: OpenSection, node: RootContent, expected: string): void =>
   report(lineOf(node), `section "${name}" holds ${expected}`)
 
-/** The section's one node, if it's of this type. */
+/**
+ * Returns a section's node of this type, such as its list. Anything else in the section is reported: 'section "Why" holds one
+ * paragraph'.
+ */
 function onlyNode<T extends RootContent['type']>(section: OpenSection, type: T, what: string, detail = '') {
   const [node, extra] = section.nodes
   if (node?.type === type && !(node.type === 'list' && node.ordered)) {
@@ -102,6 +105,7 @@ function onlyNode<T extends RootContent['type']>(section: OpenSection, type: T, 
   return undefined
 }
 
+/** Reads a paragraph as a section's only item, and reports it if it has more than `most` characters. */
 function paragraph(node: Paragraph | undefined, most: number, { name, links, report }: OpenSection): Text[] {
   if (!node) return []
   const text = readText(node, links, report)
@@ -109,6 +113,7 @@ function paragraph(node: Paragraph | undefined, most: number, { name, links, rep
   return [text]
 }
 
+/** Reads the items of a section's list with their lines, and reports any that isn't a single paragraph. */
 function listItems(section: OpenSection): { readonly text: Text; readonly line: number }[] {
   const { name, links, report } = section
   const list = onlyNode(section, 'list', 'list', ' of items that begin with a hyphen')
@@ -202,7 +207,7 @@ const SHAPES: {
 export const readFence = (node: RootContent, report: ReportFault): string[] =>
   node.type === 'code' ? readPhrases(node.value, (line, problem) => report(lineOf(node) + line, problem)) : []
 
-/** A phrase a line, empty lines apart. None may stand twice, nor in `before`. */
+/** Reads a phrase from each line that isn't empty. It reports any that is too long, stands twice, or is among those from `before`. */
 export function readPhrases(text: string, report: ReportFault, before: readonly string[] = []): string[] {
   const known = new Set(before.map((phrase) => phrase.toLowerCase()))
   return text.split('\n').flatMap((line, index) => {
@@ -256,6 +261,7 @@ const BANNED_WORDS = BANNED.map((phrase) => ({
   pattern: new RegExp(`(?<![\\p{L}\\p{N}])${RegExp.escape(phrase)}(?![\\p{L}\\p{N}])`, 'iu'),
 }))
 
+/** Reports misconceptions such as "pick two", which only a trap may name. */
 function reportBannedPhrases(text: Text, section: string, line: number, report: ReportFault): void {
   if (section === 'Trap') return
   // A question may quote the misconception that its answer corrects.

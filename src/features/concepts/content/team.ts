@@ -19,7 +19,7 @@ import {
   source,
   TOPIC_SECTIONS,
 } from './front-matter.ts'
-import { lineOf, type MarkdownFile, parsePage, textOf } from './parse-markdown.ts'
+import { lineOf, type MarkdownFile, parsePage, type Section, textOf } from './parse-markdown.ts'
 import {
   type Link,
   QUESTION_LAYOUT,
@@ -102,13 +102,7 @@ const reader =
     const entry = toEntry(id, front, section, report)
     const asked = section('Asked as').items.map(unmarkedText)
     if (!entry) return undefined
-    return {
-      entry: { ...entry, asked, isTeams: true },
-      links,
-      lineOf: page.front.lineOf,
-      report,
-      path,
-    }
+    return { entry: { ...entry, asked, isTeams: true }, links, lineOf: page.front.lineOf, report, path }
   }
 
 export const readTeamFile = {
@@ -170,11 +164,9 @@ function readSections(page: MarkdownFile, rules: readonly SectionRule[], report:
   const [first, ...rest] = page.sections
   const isTitled = first?.depth === 1
   const lead = [...page.lead, ...(isTitled ? first.nodes : [])]
-  const sections = [
-    ...(isTitled ? rest : page.sections),
-    // Without front matter it may be any page, and its first words no definition.
-    ...(lead[0] && opening && page.hasFront ? [{ name: opening.name, line: lineOf(lead[0]), nodes: lead }] : []),
-  ]
+  const sections: Omit<Section, 'depth'>[] = isTitled ? rest : [...page.sections]
+  // Without front matter it may be any page, and its first words no definition.
+  if (lead[0] && opening && page.hasFront) sections.push({ name: opening.name, line: lineOf(lead[0]), nodes: lead })
   for (const { name, line, nodes } of sections) {
     const rule = rules.find((known) => known.name.toLowerCase() === name.replace(/\s*:\s*$/, '').toLowerCase())
     if (!rule || read.has(rule.name)) {

@@ -10,7 +10,7 @@ export interface Yaml {
   lineOf(path: readonly PropertyKey[]): number
 }
 
-/** The line is told beside it, and who writes a title knows no compact mappings. */
+/** Rewords a YAML parser's error for people: it drops the line, which is reported apart, and explains "Nested mappings". */
 function inWords(message: string): string {
   const [first = ''] = message.split(/ at line \d+|\n/, 1)
   return first.startsWith('Nested mappings') ? 'text with a colon in it needs quotes around it' : first
@@ -28,7 +28,7 @@ export const SAY_MISSING = {
   error: ({ input }: { readonly input?: unknown }) => (input == null ? 'is missing' : undefined),
 }
 
-/** @param above how many lines of the file stand before this */
+/** Parses YAML, and reports each error and anchor with its line. `above` is the number of the file's lines before this source. */
 export function parseYaml(source: string, report: ReportFault, above = 0): Yaml {
   const counter = new LineCounter()
   const document = parseDocument(source, { lineCounter: counter, stringKeys: true })

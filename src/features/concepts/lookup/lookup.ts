@@ -23,7 +23,7 @@ const BETWEEN =
   /\s+(?:vs\.?|versus|v\.|or|and|compared (?:to|with)|against|than|differs? from|different from)\s+|\s*[/&]\s*/i
 const COMPARES =
   /\b(?:vs\.?|versus|diff(?:s|er|ers|erence|erences|erent)?|compare[ds]?|comparison|distinguish|instead of|which is better|opposed to)\b/i
-/** "X or Y?" compares, "X or Y" in a story does not. */
+/** Whether a text asks for a comparison: "X vs Y" and "X or Y?" do, and "X or Y" in a story doesn't. */
 const compares = (text: string): boolean => COMPARES.test(text) || (text.endsWith('?') && /\bor\b/i.test(text))
 const FRAME =
   /^(?:(?:so|ok|and|please|pls|hey|hi)[\s,]+)*(?:what(?:'s| is| are| does| do)|whats|who is|define|describe|explain|tell me (?:more )?about|meaning of|definition of|how does|how do|show me|look ?up|more about|is there an entry (?:on|for))\s+(?:an?\s+|the\s+)?|\s+(?:mean|means|work|(?:stand |used )?for|definition|meaning)\s*[?.!]*$|[?.!]+$/gi
@@ -36,19 +36,19 @@ export const stripQuestionWords = (text: string): string =>
     .replace(/^["'“”`*_]+|["'“”`*_?.!]+$/g, '')
     .trim()
 
-/** The text without the words that only ask. */
+/** Reduces a text to the term that it asks for: "wait, what's a quorum again?" becomes "quorum". */
 function withoutAsking(text: string, names: Names): string {
-  const bare = stripQuestionWords(text)
-  return names.exact(bare) ? bare : (askedName(text, names) ?? bare)
+  const term = stripQuestionWords(text)
+  return names.exact(term) ? term : (askedName(text, names) ?? term)
 }
 
 /** Whether a text only names terms that the library knows, as "quorum", "what is a quorum?" and "cap vs pacelc" do. */
 export function isName(text: string, names: Names): boolean {
   if (names.exact(text)) return true
-  const bare = withoutAsking(oneLine(text), names)
-  if (names.exact(bare) ?? names.neighbour(bare)) return true
-  if (lookUpSeveral(text, bare, names)?.ignored === '') return true
-  const pair = bare.split(/\s(?:vs\.?|versus|or)\s/i)
+  const term = withoutAsking(oneLine(text), names)
+  if (names.exact(term) ?? names.neighbour(term)) return true
+  if (lookUpSeveral(text, term, names)?.ignored === '') return true
+  const pair = term.split(/\s(?:vs\.?|versus|or)\s/i)
   // One side may have a word after its name: "SLA credit or error budget".
   const isSide = (side: string): boolean => {
     const withoutLastWord = side.replace(/ \S+$/, '')
@@ -76,34 +76,34 @@ export function lookUp(asked: string, tools: Tools): LookupResult {
   const text = oneLine(asked)
   // Most lookups are a name and nothing else, so that is tried before any question words are taken off.
   const asTyped = names.exact(text)
-  const bare = asTyped ? text : withoutAsking(text, names)
-  const exact = asTyped ?? names.exact(bare) ?? names.shortened(bare)
+  const term = asTyped ? text : withoutAsking(text, names)
+  const exact = asTyped ?? names.exact(term) ?? names.shortened(term)
   if (exact) return { type: 'entry', ...exact, others: relatedEntries(exact.entry, tools) }
   return (
-    byNeighbour(bare, tools) ??
-    lookUpSeveral(text, bare, names) ??
-    lookUpComparison(text, bare, tools) ??
-    byMistypedName(bare, tools) ??
-    byMistypedNeighbour(bare, tools) ??
-    searchEntries(text, bare, tools)
+    byNeighbour(term, tools) ??
+    lookUpSeveral(text, term, names) ??
+    lookUpComparison(text, term, tools) ??
+    byMistypedName(term, tools) ??
+    byMistypedNeighbour(term, tools) ??
+    searchEntries(text, term, tools)
   )
 }
 
 /** Looks up a neighbouring term: one that has no entry of its own, but that an entry lists as close to it. */
-function byNeighbour(bare: string, tools: Tools, mistyped = false): LookupResult | undefined {
-  const found = tools.names.neighbour(bare, mistyped)
+function byNeighbour(termText: string, tools: Tools, mistyped = false): LookupResult | undefined {
+  const found = tools.names.neighbour(termText, mistyped)
   if (!found) return undefined
   const { entry, term } = found
   return { type: 'entry', entry, matched: 'search', others: relatedEntries(entry, tools), neighbour: term }
 }
 
-/** What else the asker of a name may want: what the entry itself points at. */
+/** The first five entries that a concept lists as related, or that a topic lists as its terms. */
 const relatedEntries = (entry: LibraryEntry, { entry: byId }: Tools): LibraryEntry[] =>
   (entry.type === 'concept' ? entry.related : entry.terms).slice(0, 5).flatMap((id) => byId(id) ?? [])
 
-/** A comparison without the words around its terms. */
-const comparedText = (bare: string): string =>
-  bare
+/** Strips the words around a comparison: "the difference between RTO and RPO" becomes "RTO and RPO". */
+const comparedText = (term: string): string =>
+  term
     .replace(/^(?:the\s+)?(?:diffs?|differences?|comparison)\s+(?:between|of)\s+/i, '')
     .replace(/^compare\s+/i, '')
     .replace(
@@ -114,9 +114,13 @@ const comparedText = (bare: string): string =>
 /** More words than this beside a list of names make it a question about something else. */
 const MOST_BESIDE_LIST = 3
 
+/** Whether a word could be part of a term, unlike "the", "please" or "versus". */
 const isSubject = (word: string): boolean => !isStop(word) && !isFraming(word) && !compares(word) && word !== 'apart'
 
-/** The words of each item of a list. A comparison may list its terms with nothing but spaces between them. */
+/**
+ * Splits a list into the words of each item: "raft, paxos or two phase commit" has three. A comparison may have only spaces between
+ * its terms.
+ */
 function listItems(list: string, isCompared: boolean): string[][] {
   const items = list.split(',').flatMap((item) => ` ${item}`.split(BETWEEN))
   if (items.length > 1) return items.map((item) => words(stripQuestionWords(item.trim()))).filter(([word]) => word)
@@ -135,16 +139,17 @@ function hasAfterthought(list: string): boolean {
  */
 function lookUpSeveral(
   text: string,
-  bare: string,
+  term: string,
   names: Names,
 ): Extract<LookupResult, { type: 'several' }> | undefined {
   const isCompared = compares(text) || words(text).includes('apart')
-  const list = comparedText(bare)
+  const list = comparedText(term)
   const [first = [], ...middle] = listItems(list, isCompared)
   const last = middle.pop() ?? []
   if (middle.length === 0) return undefined
 
   const entryNamed = (item: readonly string[]): LibraryEntry | undefined => names.exact(item.join(' '))?.entry
+  // The name is the longest end of the first item, and the longest start of the last one.
   const firstStart = isCompared ? first.findIndex((_, at) => entryNamed(first.slice(at))) : 0
   const lastEnd = isCompared ? last.findLastIndex((_, at) => entryNamed(last.slice(0, at + 1))) + 1 : last.length
   const items = [first.slice(firstStart), ...middle, last.slice(0, lastEnd)]
@@ -154,12 +159,13 @@ function lookUpSeveral(
   const ignored = [...first.slice(0, firstStart), ...unknownWords, ...last.slice(lastEnd)].filter(isSubject)
   const listed = hasAfterthought(list) ? [first, ...middle] : [first, ...middle, last]
   const unknownTerms = listed.filter((item) => item.length === 1 && item[0] === ignored[0])
-  if (entries.length < 2 || entries.length + unknownTerms.length < 3) return undefined
-  if (ignored.length > (isCompared ? MOST_BESIDE_LIST : 0)) return undefined
+  const hasThreeTerms = entries.length >= 2 && entries.length + unknownTerms.length >= 3
+  const mostIgnored = isCompared ? MOST_BESIDE_LIST : 0
+  if (!hasThreeTerms || ignored.length > mostIgnored) return undefined
   return { type: 'several', entries, ignored: ignored.join(' ') }
 }
 
-/** Each part is an entry's name. They may all be names of the same one. */
+/** The result for a comparison whose sides are all names: several entries, a pair, or one entry if they're names of the same one. */
 function comparisonOfNames(named: readonly NameMatch[]): LookupResult | undefined {
   const entries = [...new Set(named.map(({ entry }) => entry))]
   const [first, second] = entries
@@ -194,7 +200,7 @@ function splitSides(compared: string, names: Names): Side[] {
 /** With more words, a side that the library doesn't know is no term. */
 const MOST_IN_HALF = 8
 
-/** Two sides, of which either may be mistyped, and one may be unknown. */
+/** Looks up two sides, either of which may be mistyped. It gives a pair, or `half` if the library only knows one of them. */
 function compareSides(left: Side, right: Side, compared: string, tools: Tools): LookupResult | undefined {
   const ofLeft = left.exact?.entry ?? nearestEntry(left.text, tools)
   const ofRight = right.exact?.entry ?? nearestEntry(right.text, tools)
@@ -206,8 +212,8 @@ function compareSides(left: Side, right: Side, compared: string, tools: Tools): 
 }
 
 /** A question about two or more entries, or about one and something the library does not hold. */
-function lookUpComparison(text: string, bare: string, tools: Tools): LookupResult | undefined {
-  const compared = comparedText(bare)
+function lookUpComparison(text: string, term: string, tools: Tools): LookupResult | undefined {
+  const compared = comparedText(term)
   const sides = splitSides(compared, tools.names)
   const named = sides.flatMap(({ exact }) => exact ?? [])
   if (sides.length > 0 && named.length === sides.length) return comparisonOfNames(named)
@@ -218,7 +224,10 @@ function lookUpComparison(text: string, bare: string, tools: Tools): LookupResul
 
 const MOST_IN_COMPARISON = 14
 
-/** A short entry's ordinary word, such as "index" or "replica", names nothing in a long story or in another field. */
+/**
+ * Whether one of these entries may only be mentioned by chance: it's a short one named by an ordinary word, such as "index", and the
+ * text is a long story or of another field.
+ */
 const isChanceName = (entries: readonly LibraryEntry[], text: string, { search }: Tools): boolean =>
   entries.some((entry) => entry.type === 'concept' && entry.isShort && entry.everyday.length > 0) &&
   (words(text).length > MOST_IN_COMPARISON || search.hits(text).elsewhere > SURELY_FOREIGN)
@@ -232,6 +241,10 @@ const FOREIGN_ODDS_COVERED = 5.3
 /** One of our names among words that no entry has is likely meant in its everyday sense: a circuit breaker in the garage. */
 const FOREIGN_ODDS_STRANGE = 12
 
+/**
+ * Whether a search shows that the query is of a field that the library doesn't cover. The more of it the best hit covers, the higher
+ * the odds of other fields have to be. Unknown words beside a name lower that bar.
+ */
 function isForeign({ elsewhere, strange, entries: [best] }: Hits): boolean {
   // The shares add up to one only as far as they are rounded.
   const logOdds = Math.log(elsewhere / Math.max(1 - elsewhere, Number.EPSILON))
@@ -246,20 +259,21 @@ const TOO_CLOSE = 0.65
 const MOST_IN_NAME = 4
 
 /** The entries whose name a text may mistype. It needs a word that carries meaning, and a single word that the library has is no slip. */
-function nearNames(bare: string, { names, search }: Pick<Tools, 'names' | 'search'>): ReturnType<Names['near']> {
-  const { length } = words(bare)
-  if (length > MOST_IN_NAME || terms(bare).length === 0) return []
+function nearNames(term: string, { names, search }: Pick<Tools, 'names' | 'search'>): ReturnType<Names['near']> {
+  const { length } = words(term)
+  if (length > MOST_IN_NAME || terms(term).length === 0) return []
   // "Data race" is a term of its own, not a typo of "data rate".
-  const isMeantAsTyped = names.neighbour(bare) || (length === 1 && search.knows(bare))
-  return isMeantAsTyped ? [] : names.near(bare)
+  const isMeantAsTyped = names.neighbour(term) || (length === 1 && search.knows(term))
+  return isMeantAsTyped ? [] : names.near(term)
 }
 
+/** The entry whose name a text mistypes. Three letters or fewer are too short to tell. */
 const nearestEntry = (text: string, tools: Tools): LibraryEntry | undefined =>
   words(text).join('').length > 3 ? nearNames(text, tools)[0]?.entry : undefined
 
 /** The entry whose name a text mistypes, or a choice if several are as near. */
-function byMistypedName(bare: string, tools: Tools): LookupResult | undefined {
-  const near = nearNames(bare, tools)
+function byMistypedName(term: string, tools: Tools): LookupResult | undefined {
+  const near = nearNames(term, tools)
   const [nearest] = near
   if (!nearest) return undefined
   const closest = near.filter(({ distance }) => distance === nearest.distance)
@@ -269,13 +283,13 @@ function byMistypedName(bare: string, tools: Tools): LookupResult | undefined {
   return { type: 'entry', entry: nearest.entry, matched: 'search', others: others.slice(0, 5) }
 }
 
-/** The same for a neighbouring term, but only if the text has a word that the library doesn't know. */
-function byMistypedNeighbour(bare: string, tools: Tools): LookupResult | undefined {
-  const hasTypo = words(bare).some((word) => !isStop(word) && !tools.search.knows(word))
-  return hasTypo ? byNeighbour(bare, tools, true) : undefined
+/** Looks up a neighbouring term despite a typo, but only if the text has a word that the library doesn't know. */
+function byMistypedNeighbour(term: string, tools: Tools): LookupResult | undefined {
+  const hasTypo = words(term).some((word) => !isStop(word) && !tools.search.knows(word))
+  return hasTypo ? byNeighbour(term, tools, true) : undefined
 }
 
-/** A concept and a topic may share an id, and the better of them then stands for both. */
+/** The first six different entries behind the hits. A concept and a topic may share an id, and the better of them then stands for both. */
 const bestEntries = (hits: readonly Hit[], { byKey }: Tools): LibraryEntry[] =>
   broaderFirst(hits, byKey)
     .slice(0, 12)
@@ -292,15 +306,15 @@ function bySearchWord(text: string, entries: readonly LibraryEntry[]): LookupRes
   return { type: 'entry', entry, matched: 'search', others: entries.filter((other) => other !== entry) }
 }
 
-/** One word that is no name stands in many entries, and so do figures alone. */
-const saysTooLittle = (bare: string, best: Hit): boolean =>
-  (terms(bare).length < 2 && !best.named) || !/\p{L}/u.test(bare)
+/** Whether a query is too vague to search for: it's a single word that names no entry, or has only figures. */
+const saysTooLittle = (term: string, best: Hit): boolean =>
+  (terms(term).length < 2 && !best.named) || !/\p{L}/u.test(term)
 
 /** A hit that speaks of this much of the query is the answer, however close the next one is. */
 const SURE_COVERAGE = 0.6
 
 /** Searches the library for a text that is no name. The best hit is the answer, unless the text is of another field or others are as close. */
-function searchEntries(text: string, bare: string, tools: Tools): LookupResult {
+function searchEntries(text: string, term: string, tools: Tools): LookupResult {
   const found = tools.search.hits(text)
   const { entries: hits } = found
   const entries = bestEntries(hits, tools)
@@ -308,7 +322,7 @@ function searchEntries(text: string, bare: string, tools: Tools): LookupResult {
   if (listed) return listed
   const [best] = hits
   const [entry, ...others] = entries
-  if (!best || !entry || saysTooLittle(bare, best) || isForeign(found))
+  if (!best || !entry || saysTooLittle(term, best) || isForeign(found))
     return { type: 'unknown', asked: text, suggestions: suggestEntries(found, entries, tools) }
   const pair = pairOfHit(best, tools)
   if (pair) return { type: 'pair', pair }
@@ -322,6 +336,7 @@ function searchEntries(text: string, bare: string, tools: Tools): LookupResult {
 const SURELY_FOREIGN = 0.9
 const LEAST_SAID = 0.5
 
+/** Up to five entries to offer for a query without an answer. If it's surely of another field, only those that cover half of its words. */
 function suggestEntries(
   { entries: hits, elsewhere }: Hits,
   entries: readonly LibraryEntry[],
@@ -331,7 +346,7 @@ function suggestEntries(
   return entries.filter((entry) => elsewhere < SURELY_FOREIGN || near.has(entry)).slice(0, 5)
 }
 
-/** The two that a hit compares. */
+/** The two entries of a hit on a comparison, whose key is like "comparison:rto rpo". Undefined for any other hit. */
 export function pairOfHit({ key }: Hit, { entry }: Tools): Pair | undefined {
   const [type, ids = ''] = key.split(':')
   const [a, b] = type === 'comparison' ? ids.split(' ').flatMap((id) => entry(id) ?? []) : []
@@ -342,14 +357,14 @@ export function pairOfHit({ key }: Hit, { entry }: Tools): Pair | undefined {
 const IN_DOUBT = 0.2
 
 /**
- * In doubt the broader entry: a story that fits "jitter" and nearly as well "backoff" is answered with the one that holds the
- * other, which stands next. Who names the narrower one lifts it far enough above.
+ * Moves the best hit's broader entry to the front if it's nearly as likely: a story that fits both Jitter and Backoff gets Backoff,
+ * which includes the other. A query that names the narrower entry scores it far enough ahead to stay first.
  */
 function broaderFirst(hits: readonly Hit[], byKey: Tools['byKey']): readonly Hit[] {
   const [best] = hits
   const [entry] = best ? byKey(best) : []
-  const broader = entry?.type === 'concept' ? entry.broader : undefined
-  const wide = hits.find(({ key }) => key === `concept:${broader}`)
-  if (!best || !wide || wide.share < best.share * IN_DOUBT) return hits
-  return [wide, ...hits.filter((hit) => hit !== wide)]
+  const broaderId = entry?.type === 'concept' ? entry.broader : undefined
+  const broader = hits.find(({ key }) => key === `concept:${broaderId}`)
+  if (!best || !broader || broader.share < best.share * IN_DOUBT) return hits
+  return [broader, ...hits.filter((hit) => hit !== broader)]
 }

@@ -11,6 +11,7 @@ const FOREIGN = 0.15
 const LEAST_COMPANY = 6
 const LEAST_SHARE = 0.05
 
+/** The concepts that a list of words names, each with its place, and whether that name is an ordinary word too, such as "queue". */
 export const namesIn = (list: readonly string[], concepts: ReadonlyMap<string, Concept>, names: Names): NameInText[] =>
   names.mentions(list).flatMap((mention) => {
     const entry = concepts.get(mention.id)
@@ -52,6 +53,7 @@ export function mentionedIds(text: string, names: readonly NameInText[], search:
   return [...distinct.values()].filter(counts).map(({ id }) => id)
 }
 
+/** The words that are part of none of these mentions. */
 const without = (list: readonly string[], mentions: readonly Mention[]): readonly string[] =>
   list.filter((_, at) => !mentions.some(({ from, to }) => from <= at && at < to))
 
@@ -82,7 +84,7 @@ const MOST_IN_NAME = 5
 
 const hasAny = (query: readonly string[], set: ReadonlySet<string>): boolean => query.some((word) => set.has(word))
 
-/** A remark before the question, such as "I work in billing", doesn't count. */
+/** The words of a text from its first clause that asks or names an entry. That leaves out an opening remark such as "I work in billing". */
 function wordsOfQuestion(text: string, names: Names): string[] {
   const clauses = text
     .replaceAll('’', "'")
@@ -92,6 +94,10 @@ function wordsOfQuestion(text: string, names: Names): string[] {
   return clauses.slice(Math.max(first, 0)).flat()
 }
 
+/**
+ * Whether words ask what something means: "what's a quorum" and "and quorum?" do, while "I know …" and "what's availability then?"
+ * don't.
+ */
 function asksForMeaning(query: readonly string[], text: string): boolean {
   if (query[0] === 'i' && query[1] === 'know') return false
   const goesOnCalculating = hasAny(query, CALCULATED) && hasAny(query, GOING_ON) && !hasAny(query, OF_MEANING)
@@ -99,14 +105,14 @@ function asksForMeaning(query: readonly string[], text: string): boolean {
   return !goesOnCalculating && (asksForNext || hasAny(query, ASKING))
 }
 
-/** "What's that in nines?" and "what burn rate is that?" ask about something that was said before. "What's this quorum?" doesn't. */
+/** Whether the words around a name ask about something said before: "what burn rate is that?" does, and "what's this quorum?" doesn't. */
 function pointsBack(beforeName: readonly string[], afterName: readonly string[]): boolean {
   if (!beforeName.some((word) => word.startsWith('what'))) return false
   const hasThat = [...beforeName, ...afterName].includes('that')
   return hasThat || [...beforeName.slice(0, -1), ...afterName].includes('this')
 }
 
-/** The name of an entry or a neighbouring term, if the text only asks what it means. The longest name wins. */
+/** The name that a text only asks the meaning of: "burn rate" in "wait, what's a burn rate again?". The longest known name wins. */
 export function askedName(text: string, names: Names): string | undefined {
   if (text.length > LONGEST || /\b\d+\b/.test(text)) return undefined
   const query = wordsOfQuestion(text, names)

@@ -31,7 +31,7 @@ interface TrieNode {
   ids?: Map<string, string>
 }
 
-/** "Vector clocks", "vector-clock" and "vectorclock" are one term. */
+/** A key without spaces, hyphens or a plural "s", so that "Vector clocks", "vector-clock" and "vectorclock" are one term. */
 const spellingKey = (text: string): string =>
   words(text)
     .join('')
@@ -57,7 +57,7 @@ interface Name {
   readonly match: NameMatch
 }
 
-/** A team's before ours, concepts before topics and titles before aliases: the first to claim a name keeps it. */
+/** Lists all names in the order in which they claim a spelling: a team's before ours, concepts before topics, and titles before aliases. */
 function namesByPriority(concepts: readonly Concept[], topics: readonly LibraryEntry[]): Name[] {
   const name = (text: string, match: NameMatch): Name => ({ text, list: words(text), match })
   const groups = [true, false].flatMap((isTeams) =>
@@ -69,6 +69,7 @@ function namesByPriority(concepts: readonly Concept[], topics: readonly LibraryE
   ])
 }
 
+/** Adds a name's words to the tree of stems, and notes the entry's id at the last one, unless another entry has that spelling already. */
 function addToTrie(root: TrieNode, list: readonly string[], id: string): void {
   let node = root
   for (const word of list) node = node.next.getOrInsertComputed(stem(word), () => ({ next: new Map() }))
@@ -136,6 +137,7 @@ function mentionAt(
   return longest
 }
 
+/** Finds the names in a list of words from left to right, each as long as possible and without overlaps. */
 function findMentions(list: readonly string[], stems: readonly string[], root: TrieNode): Mention[] {
   const mentions: Mention[] = []
   let from = 0
@@ -147,6 +149,7 @@ function findMentions(list: readonly string[], stems: readonly string[], root: T
   return mentions
 }
 
+/** The only full entry whose title starts with this adjective: "monotonic" gives Monotonic reads. */
 function byAdjective(text: string, concepts: readonly Concept[]): NameMatch | undefined {
   if (!/^\w+(?:al|ic|able|ful)$/i.test(text)) return undefined
   const [entry, rival] = concepts.filter(
@@ -155,7 +158,7 @@ function byAdjective(text: string, concepts: readonly Concept[]): NameMatch | un
   return entry && !rival ? { entry, matched: 'alias' } : undefined
 }
 
-/** Its indexes are made at the first mistyped name. */
+/** Makes the function that finds the entries whose name is a few typos away from a text. Its indexes are built at its first call. */
 function createTypoFinder(names: readonly Name[], concepts: readonly Concept[]): Names['near'] {
   let speller: Speller | undefined
   let searchWords: ReadonlySet<string> | undefined
@@ -190,7 +193,8 @@ export function createNames(concepts: readonly Concept[], topics: readonly Libra
     const line = list.join(' ')
     // A name as it's spelt wins over one with the same stem: "partition" isn't "partitioning".
     const spelt = exact.get(line) ?? exact.get(line.replace(/(?<=.{5})s$/, ''))
-    return spelt ?? (lookAlikes.has(line) ? undefined : looseIndexesOf(names).stemmed.get(stemKey(list)))
+    if (spelt || lookAlikes.has(line)) return spelt
+    return looseIndexesOf(names).stemmed.get(stemKey(list))
   }
 
   return {

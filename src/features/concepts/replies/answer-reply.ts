@@ -7,7 +7,7 @@ import type { Concept, Library, LookupResult, System, Topic } from '../../../cor
 import { capitalized, listText } from '../../../lib/format/text.ts'
 import { words } from '../../../lib/search/words.ts'
 import type { ConceptReply } from '../answer-types.ts'
-import { correctSpelling, distinct, findAnswer, MOST_OFFERED } from '../answers/answer.ts'
+import { correctSpelling, findAnswer, MOST_OFFERED, withDistinctTitles } from '../answers/answer.ts'
 import type { Inquiry, ShownEntries } from '../answers/candidates.ts'
 import { meaningsOf } from '../answers/pairs.ts'
 import {
@@ -21,7 +21,7 @@ import {
 } from '../answers/passages.ts'
 import { parseQuestion } from '../answers/question.ts'
 import type { Wording } from '../answers/wording.ts'
-import { askModelButton, defineCall, opens, pairCall, showCall, topicsCall } from '../calls.ts'
+import { askModelButton, defineCall, openButtons, pairCall, showCall, topicsCall } from '../calls.ts'
 import { isSystem } from '../content/entry.ts'
 import { findSystemAnswer, systemPassages } from '../systems/answer.ts'
 import { neighboursIn, plainWords } from '../systems/names.ts'
@@ -43,7 +43,7 @@ export function noAnswer(
   const offered = nearest.slice(0, MOST_OFFERED - compact([askModel, define]).length)
   const topics = offered.length > 0 ? undefined : context.button('All topics', topicsCall())
   return {
-    ...withParts(dontKnow([...opens(offered, context), askModel, define], [topics]), note(...reason)),
+    ...withParts(dontKnow([...openButtons(offered, context), askModel, define], [topics]), note(...reason)),
     answer: { type: 'unknown', suggestions: offered.map(({ id }) => id) },
   }
 }
@@ -55,6 +55,7 @@ interface Query {
   readonly lastShown: ShownEntries | undefined
 }
 
+/** Renders an answer as one block: its note, a line for each passage, and for a guess "My best guess is …" and the runner-up. */
 function answerText(wording: Wording, first: Passage, asked: string): Block {
   const { note = [], passages, isDirect, isGuess, rival } = wording
   const [opening = [], ...lines] = passages.map((passage, at) => {
@@ -81,11 +82,12 @@ function threadAfter(
 
 /** A button for each entry that is shown or near, or else the only entry's own buttons. */
 function conceptButtons(concept: Concept, { passages, nearest = [] }: Wording, context: Context): Block[] {
-  const entries = distinct([...passages.map((passage) => passage.entries[0]), ...nearest])
+  const entries = withDistinctTitles([...passages.map((passage) => passage.entries[0]), ...nearest])
   if (entries.length <= 1) return answerButtons(concept, context)
-  return buttons(opens(entries.slice(0, MOST_OFFERED), context))
+  return buttons(openButtons(entries.slice(0, MOST_OFFERED), context))
 }
 
+/** The JSON of an answer from one concept. If the lookup found that same concept, it also says how it matched and what else was near. */
 function conceptJson(concept: Concept, { missing }: Wording, searched: Query['lookup']): ConceptReply['answer'] {
   const lookup = searched?.type === 'entry' && searched.entry === concept ? searched : undefined
   return {
@@ -113,7 +115,7 @@ export function answerReply(
   if (compared) {
     const row = buttons([
       context.button('Side by side', pairCall(entry, compared)),
-      ...opens([entry, compared], context),
+      ...openButtons([entry, compared], context),
     ])
     return { blocks: [body, ...row], thread, answer: { type: 'comparison', ids: [entry.id, compared.id] } }
   }
@@ -126,12 +128,13 @@ export function answerReply(
   }
 }
 
-/** The whole page would fill a thread, so it waits behind the first button. */
+/** A button for a topic's page, which would fill a thread if it were shown at once, and buttons for its first terms. */
 function topicButtons(topic: Topic, context: Context): Block[] {
   const terms = topic.terms.slice(0, MOST_OFFERED - 1).flatMap((id) => context.library.concept(id) ?? [])
-  return buttons([context.button('The whole topic', showCall(topic, 'card')), ...opens(terms, context)])
+  return buttons([context.button('The whole topic', showCall(topic, 'card')), ...openButtons(terms, context)])
 }
 
+/** Introduces a topic in two lines: what it covers, and where to start. */
 function topicReply(topic: Topic, context: Context): ConceptReply {
   const start = topic.start.length > 0 ? spans('Where to start: ', ...topic.start) : []
   return {
@@ -151,12 +154,9 @@ function firstLine(
   const [entry] = entries
   if (section === 'definition' || section === 'gist') return [...nameOf(entry), ...sentences]
   if (question === undefined) return spans(bold(entry.title), lead === '' ? ': ' : `, ${lead}: `, ...sentences)
-  const isSame = words(question).join() === words(asked).join()
-  return spans(
-    bold(entry.title),
-    isDirect || isSame ? ': ' : `, on "${question}": `,
-    ...(isSame ? sentences : withoutVerdict(sentences)),
-  )
+  const isAskedVerbatim = words(question).join() === words(asked).join()
+  if (isAskedVerbatim) return spans(bold(entry.title), ': ', ...sentences)
+  return spans(bold(entry.title), isDirect ? ': ' : `, on "${question}": `, ...withoutVerdict(sentences))
 }
 
 /** A further passage of the same entry: "What to check: …". */
@@ -212,6 +212,7 @@ function withQuestionRemembered(reply: ConceptReply, asked: SystemQuestion, libr
   return { ...reply, thread: { ...reply.thread, term } }
 }
 
+/** Whether the passages that answer a question speak of each of these systems, as "Kafka vs Redis" needs. */
 function hasAnswerOnAll(inquiry: Inquiry, systems: readonly System[], library: Library): boolean {
   const passages = compact([...findSystemAnswer(inquiry, library), findAnswer(inquiry, library).best?.passage])
   const covered = passages.flatMap(({ entries, question = '' }) => [...entries, ...library.systemsIn(question)])

@@ -18,9 +18,9 @@ import type { Concept, Library, Topic } from '../../../core/services/library.ts'
 import { plural } from '../../../lib/format/numbers.ts'
 import { cachePerObject } from '../../../lib/runtime/recent.ts'
 import type { ConceptReply } from '../answer-types.ts'
-import { opens, reportCall, showCall, termOf, topicsCall } from '../calls.ts'
+import { openButtons, reportCall, showCall, termOf, topicsCall } from '../calls.ts'
 import { unmarkedText } from '../content/entry.ts'
-import { sentence } from './cards.ts'
+import { textIfAny } from './cards.ts'
 
 const TOPICS_A_PAGE = 20
 /** As many as the smallest menu of any platform holds. */
@@ -28,10 +28,11 @@ const ENTRIES_A_PAGE = 25
 /** A team's own topic may have any number of pages. Its buttons lead to so many near the current one. */
 const MOST_PAGE_BUTTONS = 8
 
+/** The few concepts that a topic names as its most important ones. */
 const headlineTerms = ({ terms, headline }: Topic, library: Library): Concept[] =>
   terms.slice(0, headline).flatMap((id) => library.concept(id) ?? [])
 
-/** A headline term may be borrowed from another topic. */
+/** All concepts of a topic, its headline terms first. Those may be borrowed from another topic. */
 function entriesOf(topic: Topic, library: Library): Concept[] {
   const members = library.concepts.filter((entry) => entry.topic === topic.id)
   return [...new Set([...headlineTerms(topic, library), ...members])]
@@ -47,38 +48,37 @@ const proseOf = cachePerObject((concepts: readonly Concept[]) =>
   ),
 )
 
+/** The cached result of `entriesByFame` for each topic. */
 const rankings = cachePerObject((_: readonly Concept[]) => new Map<Topic, readonly Concept[]>())
 
-/** A topic's entries, the best-known first: its headline terms, and then by how many entries link to or speak of each, and how many names it has. */
-function entriesByFame(topic: Topic, library: Library): readonly Concept[] {
-  const { concepts } = library
-  const known = rankings(concepts).get(topic)
-  if (known) return known
-  const headline = headlineTerms(topic, library)
-  const fame = ({ title, related }: Concept): number => {
-    const name = ` ${title.toLowerCase()}`
-    return related.length + proseOf(concepts).filter((prose) => prose.includes(name)).length
-  }
-  const others = entriesOf(topic, library)
-    .slice(headline.length)
-    .map((entry) => ({ entry, score: fame(entry) }))
-    .sort((a, b) => b.score - a.score || b.entry.aliases.length - a.entry.aliases.length)
-  const ranked = [...headline, ...others.map(({ entry }) => entry)]
-  rankings(concepts).set(topic, ranked)
-  return ranked
+/** How well known an entry is: how many entries link to it or speak of it. */
+function fameOf({ title, related }: Concept, { concepts }: Library): number {
+  const name = ` ${title.toLowerCase()}`
+  return related.length + proseOf(concepts).filter((prose) => prose.includes(name)).length
 }
+
+/** A topic's entries: its headline terms first, and then the best-known. Of two that are as well known, that with more names is first. */
+const entriesByFame = (topic: Topic, library: Library): readonly Concept[] =>
+  rankings(library.concepts).getOrInsertComputed(topic, () => {
+    const headline = headlineTerms(topic, library)
+    const others = entriesOf(topic, library)
+      .slice(headline.length)
+      .map((entry) => ({ entry, fame: fameOf(entry, library) }))
+      .sort((a, b) => b.fame - a.fame || b.entry.aliases.length - a.entry.aliases.length)
+    return [...headline, ...others.map(({ entry }) => entry)]
+  })
 
 const entriesCall = (topic: Topic, page: number): Call =>
   conceptCall('topic-entries', { topic: topic.id, page: String(page) })
 
-/** "26 to 50" */
+/** The numbers of the entries on a page, out of `count`: "26 to 50" for page 2. */
 function rangeText(page: number, count: number): string {
   const first = (page - 1) * ENTRIES_A_PAGE + 1
   const last = Math.min(page * ENTRIES_A_PAGE, count)
   return first === last ? `${first}` : `${first} to ${last}`
 }
 
-/** A button for each page but the current one, which is 0 if none is shown. */
+/** Buttons such as "Entries 26 to 50" for up to eight pages around the current one. `current` is 0 if no page is shown yet. */
 function pageButtons(topic: Topic, count: number, current: number, context: Context): (Button | undefined)[] {
   const pages = Array.from({ length: Math.ceil(count / ENTRIES_A_PAGE) }, (_, at) => at + 1)
   const from = Math.max(0, Math.min(current - MOST_PAGE_BUTTONS / 2, pages.length - MOST_PAGE_BUTTONS))
@@ -88,7 +88,7 @@ function pageButtons(topic: Topic, count: number, current: number, context: Cont
     .map((page) => context.button(`Entries ${rangeText(page, count)}`, entriesCall(topic, page)))
 }
 
-/** Pages count from 1; past the last one is the last. */
+/** Lists one page of a topic's entries, with a menu to open one. Pages count from 1, and one past the end shows the last. */
 export function entriesPage(topic: Topic, page: number, context: Context): ConceptReply {
   const all = entriesByFame(topic, context.library)
   const at = Math.max(1, Math.min(page, Math.ceil(all.length / ENTRIES_A_PAGE)))
@@ -117,8 +117,8 @@ export function topicPage(topic: Topic, context: Context): Block[] {
   const count = entriesOf(topic, library).length
   return [
     text(bold(topic.title), topic.line && `: ${topic.line}`),
-    ...sentence(topic.covers),
-    ...sentence(topic.why),
+    ...textIfAny(topic.covers),
+    ...textIfAny(topic.why),
     ...(topic.figure === undefined ? [] : [{ kind: 'formula', text: topic.figure } as const]),
     ...(topic.table
       ? [{ kind: 'table', caption: `How the terms of ${topic.title} fit together`, ...topic.table } as const]
@@ -127,7 +127,7 @@ export function topicPage(topic: Topic, context: Context): Block[] {
     ...(topic.start.length > 0 ? [text(bold('Where to start'), ' ', ...topic.start)] : []),
     ...(topic.mistakes.length > 0 ? [text(bold('Mistakes teams make')), list(topic.mistakes)] : []),
     text(`This topic has ${plural(count, 'entry', 'entries')}.`),
-    ...buttons(opens(headline, context)),
+    ...buttons(openButtons(headline, context)),
     ...buttons([
       ...(count > headline.length ? pageButtons(topic, count, 0, context) : []),
       context.button('All topics', topicsCall()),
@@ -136,7 +136,7 @@ export function topicPage(topic: Topic, context: Context): Block[] {
   ]
 }
 
-/** Pages count from 1; past the last one is the last. */
+/** Lists one page of the topics, with a button for each. Pages count from 1, and one past the end shows the last. */
 export function topicsPage(page: number, context: Context): ConceptReply {
   const { topics, concepts } = context.library
   const pages = Math.max(1, Math.ceil(topics.length / TOPICS_A_PAGE))

@@ -20,7 +20,7 @@ import { listText } from '../../../lib/format/text.ts'
 import { cachePerObject } from '../../../lib/runtime/recent.ts'
 import { differenceOf, meaningsOf } from '../answers/pairs.ts'
 import { citation, joinTexts, nameOf, withBut } from '../answers/passages.ts'
-import { type EntryPart, opens, pairCall, reportCall, showCall, termOf } from '../calls.ts'
+import { type EntryPart, openButtons, pairCall, reportCall, showCall, termOf } from '../calls.ts'
 import { isSystem, MOST_COMPARED, nameKey, type Pair, unmarkedText } from '../content/entry.ts'
 
 /** Related entries offered on the More page: as many as stay readable in one row. */
@@ -32,7 +32,7 @@ const titledDefinition = (entry: Concept): Block => text(...nameOf(entry), ...en
 
 /** The entry's calculator, or else its nearest entry. */
 const nextButton = (entry: Concept, context: Context): Button | undefined =>
-  calculatorButtons(entry, context)[0] ?? opens(relatedConcepts(entry, context).slice(0, 1), context)[0]
+  calculatorButtons(entry, context)[0] ?? openButtons(relatedConcepts(entry, context).slice(0, 1), context)[0]
 
 function topicButton(entry: Concept, context: Context): Button | undefined {
   const topic = context.library.topic(entry.topic)
@@ -58,11 +58,11 @@ function cardPage(entry: Concept, context: Context): Block[] {
   return [...cardText(context.library)(entry), ...buttons([...pages, next])]
 }
 
-/** Cards are what people ask for most, and all but their buttons is the same for everybody. */
+/** The blocks of a card above its buttons. They're cached, since people ask for cards most, and they're the same for everybody. */
 const cardText = cachePerObject((library: Library) =>
   cachePerObject((entry: Concept): Block[] => [
     heading(entry.expansion ? `${entry.title} (${entry.expansion})` : entry.title),
-    ...sentence(entry.definition),
+    ...textIfAny(entry.definition),
     ...figure(entry),
     ...labelledFacts(entry),
     ...acronymNotes(entry, library),
@@ -83,8 +83,8 @@ function acronymNotes(entry: Concept, library: Library): Block[] {
   return lines.length > 0 ? smallText(lines.join(' ')) : []
 }
 
-/** A team's entry may have no more than a definition. */
-export const sentence = (of: Text): Block[] => (of.length > 0 ? [text(...of)] : [])
+/** A text as a block, or no block if it's empty, as most sections of a team's entry are. */
+export const textIfAny = (of: Text): Block[] => (of.length > 0 ? [text(...of)] : [])
 
 const figure = (entry: Concept): Block[] => (entry.figure ? [{ kind: 'figure', ...entry.figure }] : [])
 
@@ -97,7 +97,10 @@ const POINTS: readonly (readonly [Point, label: string])[] = [
 /** A trap states what is true, so its label mustn't call it a mistake. */
 const TRAP = 'Watch out'
 
-/** A block for each, because the platforms only leave room between blocks. */
+/**
+ * The labelled facts of a card, such as "Why it matters", or a system's behaviour. Each is a block, since platforms only leave room
+ * between blocks.
+ */
 function labelledFacts({ why, number, trap, behaviour }: Concept): Block[] {
   const facts = behaviour
     ? POINTS.map(([name, label]) => ({
@@ -119,13 +122,13 @@ export function versionNote(entries: readonly LibraryEntry[]): Text {
 }
 
 function morePage(entry: Concept, context: Context): Block[] {
-  const nearby = new Set([...relatedConcepts(entry, context), ...neighbours(entry, context)])
+  const nearby = new Set([...relatedConcepts(entry, context), ...confusedEntries(entry, context)])
   return [
     titledDefinition(entry),
     ...detailSections(entry),
     ...otherPageButtons(entry, 'more', context),
     ...buttons(calculatorButtons(entry, context)),
-    ...buttons(opens([...nearby], context)),
+    ...buttons(openButtons([...nearby], context)),
   ]
 }
 
@@ -172,7 +175,7 @@ function sourcesPage(entry: Concept, context: Context): Block[] {
 const sourceList = ({ sources }: Concept): Block =>
   list(sources.map((source) => spans(...citation(source), `: ${source.supports}`)))
 
-/** A page on these entries as it stands, or for the part `copy` as Markdown, with the sources of its concepts. */
+/** Returns a page unchanged, unless the part `copy` is wanted. Then it's Markdown to paste, followed by the entries' sources. */
 export function orMarkdown(page: Block[], entries: readonly LibraryEntry[], part: EntryPart): Block[] {
   if (part !== 'copy') return page
   const cited = entries.flatMap((entry) => {
@@ -187,7 +190,7 @@ function copyPage(entry: Concept, context: Context): Block[] {
   const whole = [
     titledDefinition(entry),
     ...labelledFacts(entry),
-    ...sentence(versionNote([entry])),
+    ...textIfAny(versionNote([entry])),
     ...detailSections(entry),
     ...cited,
   ]
@@ -222,7 +225,7 @@ function otherPageButtons(entry: Concept, shown: EntryPart, context: Context): B
 const relatedConcepts = (entry: Concept, { library }: Context): Concept[] =>
   entry.related.flatMap((id) => library.concept(id) ?? []).slice(0, RELATED_SHOWN)
 
-const neighbours = (entry: Concept, { library }: Context): LibraryEntry[] =>
+const confusedEntries = (entry: Concept, { library }: Context): LibraryEntry[] =>
   entry.confusedIds.flatMap((id) => library.entry(id) ?? [])
 
 /** The written comparison if there is one, or else a table of what the two entries say themselves. */
@@ -236,9 +239,8 @@ function comparison(pair: Pair, context: Context): Block[] {
       text(bold('Which one')),
       list(written.choose),
     ]
-  return isSystem(a) && isSystem(b)
-    ? [text(...meaningsOf(pair)), ...systemsTable([a, b])]
-    : derivedComparison(pair, context)
+  if (isSystem(a) && isSystem(b)) return [text(...meaningsOf(pair)), ...systemsTable([a, b])]
+  return derivedComparison(pair, context)
 }
 
 export function comparisonPage(pair: Pair, context: Context): Block[] {
@@ -246,7 +248,7 @@ export function comparisonPage(pair: Pair, context: Context): Block[] {
   return [
     ...comparison(pair, context),
     ...buttons([
-      ...opens(pair, context),
+      ...openButtons(pair, context),
       context.button('Copy', pairCall(a, b, 'copy')),
       context.button('Report', reportCall(`${termOf(a)} vs ${termOf(b)}`)),
     ]),
@@ -264,10 +266,11 @@ export function severalPage(entries: readonly LibraryEntry[], ignored: string, c
       ...meaningsOf(shown),
     ),
     ...(shown.every(isSystem) ? systemsTable(shown) : []),
-    ...buttons(opens(shown, context)),
+    ...buttons(openButtons(shown, context)),
   ]
 }
 
+/** A table with a column for each system, and rows on partitions, writes and reads: what happens by default, and what changes that. */
 function systemsTable(systems: readonly System[]): Block[] {
   const titles = systems.map(({ title }) => title)
   const rows = POINTS.flatMap(([name, label]) => [
@@ -296,6 +299,7 @@ function derivedComparison(pair: Pair, { library }: Context): Block[] {
   ]
 }
 
+/** The rows that compare two concepts by their own sections, without rows that are empty for both. Short entries have none. */
 function sectionRows(a: Concept, b: Concept): Text[][] {
   if (a.isShort || b.isShort) return []
   const rows = [

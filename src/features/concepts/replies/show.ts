@@ -18,7 +18,7 @@ import { differenceOf, meaningsOf } from '../answers/pairs.ts'
 import { sentenceKeys } from '../answers/passages.ts'
 import { parseQuestion } from '../answers/question.ts'
 import { asksMoreThanName, chooseWording } from '../answers/wording.ts'
-import { type EntryPart, opens, pairCall, showCall } from '../calls.ts'
+import { type EntryPart, openButtons, pairCall, showCall } from '../calls.ts'
 import { entryLine, MOST_COMPARED } from '../content/entry.ts'
 import { isByName } from '../lookup/lookup.ts'
 import { teamEntry } from '../team/definitions.ts'
@@ -30,7 +30,10 @@ import { CONCEPT_PAGES, comparisonPage, orMarkdown, severalPage } from './cards.
 /** A page of the entry, or 'answer' if the text is known to be a question. */
 type Wanted = EntryPart | 'answer'
 
-/** A team's glossary comes before a guess of the library, and a question that names a real system looks in that one's entry first. */
+/**
+ * Replies to a text that has been looked up. A name gets its page. A question goes to the glossaries in the team's documents first,
+ * then to the entry of a system that it names, such as Kafka, and last to the rest of the library.
+ */
 export async function show(
   typed: string,
   lookup: LookupResult,
@@ -87,13 +90,13 @@ function answerInstead(
   const { library } = context
   const question = parseQuestion(typed)
   const isName = isByName(lookup) || library.isName(typed) || library.isNearName(typed)
-  const isAsked = wanted === 'answer' || !isName || asksMoreThanName(question)
+  const isQuestion = wanted === 'answer' || !isName || asksMoreThanName(question)
   const isNeighbour = lookup.type === 'entry' && lookup.neighbour !== undefined
-  if (!isAsked && !isNeighbour) return undefined
+  if (!isQuestion && !isNeighbour) return undefined
   const lastShown = wanted === 'answer' ? shownIn(context) : undefined
   const wording = chooseWording({ question, lastShown }, lookup, library)
   // If no passage speaks of a neighbouring term, the related card says more than a refusal.
-  if (!wording || (!isAsked && wording.passages.length === 0)) return undefined
+  if (!wording || (!isQuestion && wording.passages.length === 0)) return undefined
   return answerReply(wording, context, { asked: typed, lookup, lastShown })
 }
 
@@ -137,7 +140,7 @@ function withNoEntryWarning(page: ConceptReply, typed: string, lookup: LookupRes
   return { ...page, blocks: prefixFirstBlock(page.blocks, 'I have no entry for ', name, `. ${related}`) }
 }
 
-/** Adds to the first block, since a thread shows only that one. */
+/** Puts some words before the text of a page's first block, since a thread shows only that block. */
 const prefixFirstBlock = (blocks: readonly Block[], ...lead: readonly (string | Span)[]): Block[] =>
   withRunInHeading(blocks).map((block, at) =>
     at === 0 && block.kind === 'text' ? text(...lead, ...block.text) : block,
@@ -191,7 +194,7 @@ function entryReply({ entry, matched, others }: Lookup<'entry'>, part: EntryPart
 function halfReply({ known, matched, unknown }: Lookup<'half'>, context: Context): ConceptReply {
   const excuse = spans("I don't know ", bold(unknown), ", so I can't compare the two. Here's the one I know:\n")
   return {
-    blocks: [text(...excuse, ...meaningsOf([known])), ...buttons(opens([known], context))],
+    blocks: [text(...excuse, ...meaningsOf([known])), ...buttons(openButtons([known], context))],
     answer:
       known.type === 'concept'
         ? { type: 'concept', id: known.id, topic: known.topic, matched, others: [], missing: unknown }
@@ -200,6 +203,6 @@ function halfReply({ known, matched, unknown }: Lookup<'half'>, context: Context
 }
 
 const choiceReply = (entries: readonly LibraryEntry[], context: Context): ConceptReply => ({
-  blocks: [text('Which one do you mean?'), list(entries.map(entryLine)), ...buttons(opens(entries, context))],
+  blocks: [text('Which one do you mean?'), list(entries.map(entryLine)), ...buttons(openButtons(entries, context))],
   answer: { type: 'choice', ids: idsOf(entries) },
 })

@@ -31,6 +31,10 @@ function nearestOf(entry: LibraryEntry): string {
   return entry.related[0] ?? ''
 }
 
+/**
+ * Builds what finding an answer needs besides the search: an index of the written questions, the vocabulary, and which entries belong
+ * together.
+ */
 export function createAnswerIndex(
   concepts: readonly Concept[],
   topics: readonly Topic[],
@@ -68,6 +72,10 @@ function signsOf(entry: Concept): IndexedAnswer {
   }
 }
 
+/**
+ * Indexes written answers. The returned function gives the entries whose answers match a text, each with its score as a share of the
+ * best.
+ */
 function createEntryFinder(answers: readonly IndexedAnswer[]): AnswerIndex['entriesFor'] {
   const index = new MiniSearch({
     fields: ['title', 'question', 'answer'],
@@ -88,6 +96,10 @@ function createEntryFinder(answers: readonly IndexedAnswer[]): AnswerIndex['entr
   }
 }
 
+/**
+ * The returned function gives the relatives of some entries, in the library's order: a short one's nearest full entry, and a full
+ * one's short ones.
+ */
 function createFamilies(concepts: readonly Concept[]): AnswerIndex['familyOf'] {
   const positions = new Map(concepts.map(({ id }, position) => [id, position]))
   const shortOnes = Map.groupBy(concepts.filter(isShort), nearestOf)

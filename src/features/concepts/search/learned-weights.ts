@@ -61,27 +61,27 @@ const isPair = (feature: number): boolean => (feature & 1) === 1
  * The hashes are signed, because V8 handles those without allocating.
  */
 function features(line: readonly Token[]): readonly number[] {
-  const out = new Set<number>()
+  const result = new Set<number>()
   let previous: number | undefined
   let meaningful: number | undefined
   for (const { stem, stop } of line) {
     const word = stem.length <= 2 && SHORT_NUMBER.test(stem) ? '#' : stem
     const hashed = hash(word, stop ? STOP_WORD : undefined)
-    out.add(hashed & ~1)
-    if (previous !== undefined) out.add(pair(previous, hashed))
+    result.add(hashed & ~1)
+    if (previous !== undefined) result.add(pair(previous, hashed))
     previous = hashed
     if (stop) continue
-    if (meaningful !== undefined) out.add(pair(meaningful, hashed))
+    if (meaningful !== undefined) result.add(pair(meaningful, hashed))
     meaningful = hashed
   }
-  return [...out]
+  return [...result]
 }
 
 /** Learns from the lines of all entries; `count` is how many entries there are. A first start waits for this, hence the plain loops. */
 export function learn(lessons: readonly Lesson[], count: number, tokenize = tokens): SearchWeights {
   const featuresByLine = lessons.map(({ line }) => features(tokenize(line)))
   const { find, ...table } = tabulate(lessons, featuresByLine)
-  const lines = featuresByLine.map((list) => row(list, table.rarity, find))
+  const lines = featuresByLine.map((list) => toVector(list, table.rarity, find))
   const weights = new Float64Array(table.keys.length)
   const correct = createCorrector(table.starts, table.keys, weights, count)
   const balance = classBalanceWeights(lessons, count)
@@ -99,7 +99,10 @@ export function learn(lessons: readonly Lesson[], count: number, tokenize = toke
   return { ...table, weights: new Float32Array(weights) }
 }
 
-/** Numbers the features, and lists the entries that say each. */
+/**
+ * Builds the table that training fills: each feature (a word or a pair of words) gets a number, a rarity, and the list of entries
+ * whose lines have it. Pairs that occur once and features of too many entries are left out.
+ */
 function tabulate(lessons: readonly Lesson[], featuresByLine: readonly (readonly number[])[]) {
   const all = new Int32Array(featuresByLine.reduce((sum, { length }) => sum + length, 0))
   let filled = 0
@@ -191,7 +194,8 @@ interface FeatureVector {
   readonly values: readonly number[]
 }
 
-function row(
+/** Turns a line's features into a vector of length 1, in which rarer ones count more. Features that training hasn't seen are left out. */
+function toVector(
   list: readonly number[],
   rarity: Float32Array,
   find: (feature: number) => number | undefined,
@@ -211,31 +215,31 @@ function row(
 }
 
 /** Finds a feature's number by binary search. Filling a map with a hundred thousand would take longer than an answer does. */
-function finder(sorted: Int32Array): (feature: number) => number | undefined {
+function createFeatureFinder(sorted: Int32Array): (feature: number) => number | undefined {
   return (feature) => {
     const at = firstThat(0, sorted.length - 1, (nth) => (sorted[nth] ?? 0) >= feature)
     return at !== null && sorted[at] === feature ? at : undefined
   }
 }
 
-/** @param count how many entries there are */
+/** Opens learned weights, to score a line of text against each of `count` entries. */
 export function openLearned(learned: SearchWeights, count: number) {
   const { starts, keys, weights } = learned
-  const find = finder(learned.features)
+  const find = createFeatureFinder(learned.features)
   return {
     /** The logarithm, up to a constant, of how much more likely a line is said of each entry, by its number. */
     of(line: readonly Token[]): Float64Array {
-      const out = new Float64Array(count)
-      const { numbers, values } = row(features(line), learned.rarity, find)
+      const result = new Float64Array(count)
+      const { numbers, values } = toVector(features(line), learned.rarity, find)
       numbers.forEach((number, each) => {
         const value = values[each] ?? 0
         const to = starts[number + 1] ?? 0
         for (let at = starts[number] ?? 0; at < to; at++) {
           const key = keys[at] ?? 0
-          out[key] = (out[key] ?? 0) + (weights[at] ?? 0) * value
+          result[key] = (result[key] ?? 0) + (weights[at] ?? 0) * value
         }
       })
-      return out
+      return result
     },
   }
 }

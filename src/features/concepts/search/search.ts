@@ -196,6 +196,7 @@ export function openSearch(
   }
 }
 
+/** Unpacks a saved search into its MiniSearch index, its learned weights, and what it knows of each term. */
 function openSaved({ keys, index, learned }: SavedSearch) {
   // MiniSearch only iterates over the terms. Parsing them one at a time saves tens of megabytes.
   const lines = inflateSync(index)
@@ -261,7 +262,10 @@ function describeEntry(entry: SearchItem): Described {
   }
 }
 
-/** What an entry tells, by how much each part says of it. `lessons` are the sentences of the body to learn from. */
+/**
+ * Sorts an entry's text into the index's fields: `looks` has its symptoms, `core` its definition, and `body` the rest. `lessons` are
+ * the sentences that the weights are learned from in place of the body.
+ */
 function libraryEntryFields(
   entry: SearchItem,
 ): Partial<Record<'looks' | 'core' | 'body' | 'lessons', readonly string[]>> {
@@ -269,10 +273,7 @@ function libraryEntryFields(
   if (entry.type === 'comparison')
     return { core: [unmarkedText(entry.difference)], body: entry.choose.map(unmarkedText) }
   if (entry.type === 'topic')
-    return {
-      core: [entry.line, unmarkedText(entry.covers)],
-      body: [entry.start, ...entry.mistakes].map(unmarkedText),
-    }
+    return { core: [entry.line, unmarkedText(entry.covers)], body: [entry.start, ...entry.mistakes].map(unmarkedText) }
   const { number, trap, how, tradeoffs, useWhen, examples, questions } = entry
   return {
     looks: entry.looksLike.map(unmarkedText),
@@ -286,7 +287,10 @@ function libraryEntryFields(
   }
 }
 
-/** A team's entry has so few lines that they'd be learned by heart. Their pieces teach it other wordings too. */
+/**
+ * Cuts an entry's phrases into pairs of words, if it has under ten: "slow cart page" gives "slow cart" and "cart page". So few whole
+ * phrases would be learned by heart, and their pieces teach other wordings too.
+ */
 function fragmentsOf(asked: readonly string[]): string[] {
   if (asked.length >= 10) return []
   return asked.flatMap((line) => {

@@ -71,6 +71,7 @@ interface Candidate {
 
 const termsOfText = cachePerObject((passage: Passage) => new Set(termsOf(unmarkedText(passage.text), [])))
 
+/** A system's passages on partitions, writes and reads (its points), each with the terms that ask for it and those that it speaks of. */
 const pointsOf = (system: System): Candidate[] =>
   passagesOf(system).flatMap((passage) => {
     if (!(passage.section in VOCABULARY)) return []
@@ -95,6 +96,7 @@ function writtenOf(entry: LibraryEntry, library: Library): (Candidate & { readon
   })
 }
 
+/** For each system, the passages that may answer a question on it: its points, and the written answers that name it in any entry. */
 const candidatesOf = cachePerObject((library: Library) => {
   const written = [...library.systems, ...library.concepts, ...library.topics].flatMap((entry) =>
     writtenOf(entry, library),
@@ -116,6 +118,7 @@ interface Query {
   shareOf(terms: readonly string[]): number
 }
 
+/** Prepares a question's terms for matching, with functions that weigh some of them by their rarity. */
 function toQuery(terms: readonly string[], aspect: AspectName | undefined, library: Library): Query {
   const { weigh: weighOne, isTopical } = library.answers()
   const weigh = (some: readonly string[]): number => totalWeight(some, weighOne)
@@ -142,7 +145,10 @@ interface Match extends Overlap {
   readonly score: number
 }
 
-/** How well a point fits, as the share of a written question that would score the same. 0 if it doesn't. */
+/**
+ * Scores how well a system's passage on partitions, writes or reads fits a query. It fits if the query has one of its cues, or enough
+ * of the terms in its text. That counts like a written question of which 70% was asked, and otherwise it's 0.
+ */
 function fitOfPoint({ passage }: Candidate, { asked, answered }: Overlap, { terms, aspect }: Query): number {
   if (asked.length > 0) return POINT_SHARE
   if (OF_TASKS.includes(aspect)) return 0
@@ -158,12 +164,14 @@ function fitOfWritten({ passage, cues }: Candidate, { asked }: Overlap, { terms,
   const isOwn = isSystem(passage.entries[0])
   if (isAskedWhole) return isOwn || shareOf(asked) >= LEAST_ASKED ? WHOLE_QUESTION : 0
   // A question that has all of the query's terms goes before a point.
-  if (asked.length === terms.length) return share >= LEAST_ASKED ? Math.max(share, POINT_SHARE + 0.01) : 0
+  const hasAllTerms = asked.length === terms.length
+  if (hasAllTerms) return share >= LEAST_ASKED ? Math.max(share, POINT_SHARE + 0.01) : 0
   // The search of the whole library is the better judge of a loose fit in another entry.
   const isClose = isOwn ? share >= LEAST_ASKED : Math.min(share, shareOf(asked)) >= LEAST_ELSEWHERE
   return isClose ? share : 0
 }
 
+/** Scores a passage by the query's terms that it shares, where its cues count in full and its text half. Undefined if it doesn't fit. */
 function matchCandidate(candidate: Candidate, query: Query): Match | undefined {
   const { passage, cues, body } = candidate
   const asked = query.terms.filter((term) => cues.includes(term))
@@ -181,13 +189,10 @@ const isFromOwnEntry = ({ passage }: Match): boolean => isSystem(passage.entries
 
 const bestFirst = (matches: readonly Match[]): Match[] => matches.toSorted(byScore)
 
+/** The number of words in the matches' passages and their questions. */
 function lengthOf(matches: readonly Match[]): number {
-  let length = 0
-  for (const { passage } of matches) {
-    const inQuestion = passage.question?.split(' ').length ?? 0
-    length += inQuestion + wordCount(passage.text)
-  }
-  return length
+  const lengths = matches.map(({ passage }) => wordCount(passage.text) + (passage.question?.split(' ').length ?? 0))
+  return lengths.reduce((sum, length) => sum + length, 0)
 }
 
 /** The best match, and another if that was asked for too, and speaks of a part of the question that the first doesn't. */
@@ -202,13 +207,17 @@ function chooseForOne(matches: readonly Match[]): Match[] {
   return [best, ...rest.filter(adds).slice(0, 1)]
 }
 
+/** Shortens a point to what the system does by default, without the setting that changes it. */
 function withoutSetting({ passage, ...rest }: Match): Match {
   const [entry] = passage.entries
   const text = isSystem(entry) ? entry.behaviour[passage.section as Point].byDefault : passage.text
   return { ...rest, passage: { ...passage, text } }
 }
 
-/** A written answer on all of the systems, or else the same point of each. */
+/**
+ * Chooses from each system's matches the best that all of them share: one written answer, or the same point of each, shortened if need
+ * be.
+ */
 function chooseForSeveral(bySystem: readonly (readonly Match[])[]): Match[] {
   const keyOf = ({ passage }: Match): string => passage.question ?? passage.section
   const all = bySystem.flat()
@@ -221,12 +230,12 @@ function chooseForSeveral(bySystem: readonly (readonly Match[])[]): Match[] {
   return lengthOf(points) <= MOST_WORDS ? points : points.map(withoutSetting)
 }
 
-/** The words of `synchronous_commit` are in many passages that aren't about that setting. */
+/** Whether a passage names one of the settings that were asked about, if any. The mere words of `synchronous_commit` are in many others. */
 const speaksOfSettings = ({ question, text }: Passage, settings: readonly string[]): boolean =>
   settings.length === 0 ||
   settingsIn(question ?? unmarkedText(text)).some((name) => settings.some((asked) => name.includes(asked)))
 
-/** Empty unless the library has an answer on those very systems. */
+/** The passages that answer a question on these very systems. Empty unless they speak of enough of its terms. */
 export function systemPassages(
   { systems, terms, settings = [], isRepeat }: SystemQuestion,
   aspect: AspectName | undefined,
@@ -250,7 +259,7 @@ export function systemPassages(
   return shareOf(chosen) >= least ? chosen.map(({ passage }) => passage) : []
 }
 
-/** The same for a message. */
+/** The passages that answer a message about a real system. Empty if it's about none, or the library has no answer. */
 export function findSystemAnswer(inquiry: Inquiry, library: Library): Passage[] {
   const asked = readSystemQuestion(inquiry, library)
   return asked ? systemPassages(asked, inquiry.question.aspect, library) : []

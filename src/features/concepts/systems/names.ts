@@ -8,7 +8,7 @@ import type { Passage } from '../answers/passages.ts'
 import { isSystem, nameKey, unmarkedText } from '../content/entry.ts'
 import type { Names } from '../lookup/names.ts'
 
-/** Unlike the search's words, these keep "ZooKeeper" in one piece. */
+/** A text's words in lower case. Unlike the search's words, these keep "ZooKeeper" in one piece. */
 export const plainWords = (text: string): string[] => text.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? []
 
 export const namesOfSystem = ({ id, title, aliases }: System): string[] => [title, id, ...aliases]
@@ -101,7 +101,7 @@ export function isOnOtherSystem(
 
 const NO_NAMES = wordSet('a an the my our your it this that i we you')
 
-/** "Is SQL Server CP or AP?" is "Is etcd CP or AP?" with another subject, which the library doesn't know. */
+/** Whether a text asks a passage's question of a system that we don't know: "Is SQL Server CP or AP?" for "Is etcd CP or AP?". */
 export function isAskedOfUnknown({ question = '' }: Passage, text: string, library: Library): boolean {
   const [verb, name = '', ...ending] = plainWords(question)
   const [askedVerb, subject = '', ...askedEnding] = plainWords(text)

@@ -48,7 +48,7 @@ const OF_REPEAT = wordSet(
 const MOST_SYSTEMS = 3
 const MOST_TERMS = 24
 
-/** With a short form among its `words`, such as "dynamo". */
+/** The words of a system's names, and any short form of its id among its search words, such as "dynamo". */
 const nameWordsOf = cachePerObject((system: System) =>
   [...namesOfSystem(system), ...system.words.filter((word) => system.id.startsWith(word))].flatMap(plainWords),
 )
@@ -68,19 +68,23 @@ export function termsOf(text: string, systems: readonly System[]): string[] {
 export const settingsIn = (text: string): string[] => text.toLowerCase().match(/\b[a-z]{2,}(?:[._][a-z]{2,})+/g) ?? []
 
 /** Whether the words beside a system's name ask the last question again: "what about" and "how about" do, and "what is" doesn't. */
-const isRepeat = (otherWords: readonly string[]): boolean =>
-  otherWords.length > 0 &&
-  otherWords.every((word) => OF_REPEAT.has(word)) &&
-  otherWords.includes('what') === (otherWords.includes('about') && !otherWords.includes('how'))
+function isRepeat(otherWords: readonly string[]): boolean {
+  if (otherWords.length === 0 || !otherWords.every((word) => OF_REPEAT.has(word))) return false
+  const needsWhat = otherWords.includes('about') && !otherWords.includes('how')
+  return otherWords.includes('what') === needsWhat
+}
 
-/** After a term such as "isolation levels", "what about MySQL?" asks about that term. */
+/**
+ * The terms that "what about MySQL?" asks again: those of the thread's last question on a system, or else the title of the entry shown
+ * last. Undefined if that entry was a system, since then only the definition is wanted.
+ */
 function lastTerms(lastShown: ShownEntries, library: Library): SystemQuestion['terms'] {
   if (lastShown.asked) return lastShown.asked.terms
   if (systemsShown(lastShown, library).length > 0) return undefined
   return termsOf(lastShown.entries[0]?.title ?? '', [])
 }
 
-/** "Is the postgres replica stale?" and "is redis losing writes?" ask about the team's own cluster. */
+/** Whether a text asks how the team's own cluster is doing: "is the postgres replica stale?", "is redis losing writes?". */
 function asksForStatus(text: string, library: Library): boolean {
   const [verb, second = '', third = '', fourth = ''] = plainWords(text)
   if (verb !== 'is' && verb !== 'are') return false
@@ -90,7 +94,7 @@ function asksForStatus(text: string, library: Library): boolean {
 
 const MODALS = wordSet('does can could will would should')
 
-/** People describe their set-up first and leave out the question mark: "in WAL mode does a reader block". */
+/** Whether a text has a question after a description, without a question mark: "in WAL mode does a reader block". */
 export function asksInPassing(text: string): boolean {
   const typed = plainWords(text)
   const isDenied = (at: number): boolean => ['t', 'not'].includes(typed[at + 1] ?? '')
@@ -117,8 +121,8 @@ export function systemsCompared(
 ): readonly System[] {
   if (aspect !== 'difference') return []
   const named = library.systemsIn(text)
-  const before =
-    lastShown && named.length === 1 && plainWords(text).includes('it') ? systemsShown(lastShown, library) : []
+  const comparesWithIt = named.length === 1 && plainWords(text).includes('it')
+  const before = lastShown && comparesWithIt ? systemsShown(lastShown, library) : []
   const systems = [...new Set([...before, ...named])]
   return systems.length > 1 && systems.length <= MOST_SYSTEMS ? systems : []
 }
@@ -129,7 +133,10 @@ function asksWhatItIs(otherWords: readonly string[]): boolean {
   return otherWords.length === 0 || (otherWords.some((word) => ASKING.has(word)) && !isHowAreYou)
 }
 
-/** Undefined if it's about no system, or is as vague as "is Kafka down?". */
+/**
+ * Reads which systems a message asks about, and what of them: "can Kafka lose a write?" has the terms "lose" and "write". Undefined if
+ * it's about no system, or is as vague as "is Kafka down?".
+ */
 export function readSystemQuestion(inquiry: Inquiry, library: Library): SystemQuestion | undefined {
   const { question, lastShown } = inquiry
   const introduced = systemToIntroduce(question.text, library)
@@ -145,7 +152,6 @@ export function readSystemQuestion(inquiry: Inquiry, library: Library): SystemQu
   if (otherWords.every((word) => isFraming(word) || OF_DEFINITION.has(word)))
     return isNamed && asksWhatItIs(otherWords) ? { systems, terms: undefined } : undefined
   const terms = termsOf(question.text, systems)
-  return terms.length > 0 && terms.length <= MOST_TERMS
-    ? { systems, terms, settings: settingsIn(question.text) }
-    : undefined
+  if (terms.length === 0 || terms.length > MOST_TERMS) return undefined
+  return { systems, terms, settings: settingsIn(question.text) }
 }

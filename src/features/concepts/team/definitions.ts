@@ -45,16 +45,17 @@ export function parseDefinition(message: string, library: Library): Definition |
   const verb = typedVerb.toLowerCase()
   const saved = library.teamTerm(name)
   const meaning = saved && verb.startsWith('also') ? `${saved.text}, or ${typedMeaning}` : typedMeaning
-  const isOurs = library.isName(name) && !saved
-  if (REQUEST.test(line)) return { name, meaning, isSure: !isOurs, isRequested: true }
+  const isInLibrary = library.isName(name) && !saved
+  if (REQUEST.test(line)) return { name, meaning, isSure: !isInLibrary, isRequested: true }
   const isMarked = inQuotes !== undefined || WRITTEN_AS_NAME.test(name) || !verb.endsWith('means')
-  if (isMarked) return markedDefinition(name, meaning, isOurs)
-  return isOurs ? undefined : plainDefinition(name, meaning, library)
+  if (isMarked) return markedDefinition(name, meaning, isInLibrary)
+  return isInLibrary ? undefined : plainDefinition(name, meaning, library)
 }
 
 /** "R&D" is one word. */
 const wordsOfName = (name: string): string[] => words(name.replaceAll('&', ''))
 
+/** Whether a team's term could be called this. Unless it's quoted, it mustn't begin or end with a stop word such as "that". */
 function mayBeName(name: string, isQuoted: boolean): boolean {
   const list = wordsOfName(name)
   const endsInStopWord = [list[0], list.at(-1)].some((word) => isStop(word ?? ''))
@@ -62,16 +63,20 @@ function mayBeName(name: string, isQuoted: boolean): boolean {
   return isTermName(name) && (isQuoted || !endsInStopWord) && !FIGURE.test(name.replace(/ \d$/, ''))
 }
 
+/** Whether what follows "means" is a clause or a figure ("we're over budget", "43 minutes"), and so no description of a thing. */
 const isStatement = (meaning: string): boolean => CLAUSE.test(meaning) || FIGURE.test(meaning)
 
-/** For a name that is marked as one: by quotes, by its capitals, or by a verb such as "stands for". `isOurs` means that the library has it. */
-function markedDefinition(name: string, meaning: string, isOurs: boolean): Definition | undefined {
+/**
+ * Judges a definition whose name stands out by quotes, capitals or a verb such as "stands for". "FOO means our shop" is sure, "FOO
+ * means we wait" is unsure, and "FOO means what" is none. It's never sure if the library has that name already.
+ */
+function markedDefinition(name: string, meaning: string, isInLibrary: boolean): Definition | undefined {
   if (isStatement(meaning))
-    return isOurs || /^(?:what|how|which)\b/i.test(meaning) ? undefined : { name, meaning, isSure: false }
+    return isInLibrary || /^(?:what|how|which)\b/i.test(meaning) ? undefined : { name, meaning, isSure: false }
   // "CLBO means the pod crashed" explains an event.
   const isEvent = /(?:ed|broke|down|out)\W*$|\b(?:every|some)(?:one|body|thing)\b/i.test(meaning)
   const namesThing = /^our /i.test(meaning) || (wordsOfName(name).length === 1 && !isEvent)
-  return { name, meaning, isSure: !isOurs && name.length > 1 && namesThing }
+  return { name, meaning, isSure: !isInLibrary && name.length > 1 && namesThing }
 }
 
 /** For ordinary words, as in "zork means our shop". It's only sure if the library doesn't know one of them. */
@@ -83,18 +88,25 @@ function plainDefinition(name: string, meaning: string, { search }: Library): De
 
 /** Throws a Refusal that offers each if a text only has definitions, as in "FOO means our shop, and BAR means our till". */
 export function refuseSeveralDefinitions(message: string, library: Library): void {
-  // A clause that is no definition by itself belongs to the meaning before it.
-  const sentences: string[] = []
-  for (const part of message.split(/(?<=[,;.] |\n)/))
-    for (const [nth, clause] of ` ${part}`.split(' and ').entries()) {
-      const isNew = sentences.length === 0 || parseDefinition(clause, library)
-      sentences.push(isNew ? clause : `${sentences.pop()}${nth > 0 ? ' and ' : ''}${clause}`)
-    }
-  const all = sentences.map((sentence) => parseDefinition(sentence.trim().replace(/[,;.]$/, ''), library))
+  const all = splitAtDefinitions(message, library).map((sentence) =>
+    parseDefinition(sentence.trim().replace(/[,;.]$/, ''), library),
+  )
   if (all.length < 2 || !all.every((definition) => definition !== undefined)) return
   const { question, choices } = oneAtATime(all)
   const offers = Object.entries(choices).map(([label, call]) => ({ label, call }))
   throw new Refusal('guess', question).offering(offers)
+}
+
+/** Cuts a message before each clause that is a definition by itself. Any other clause belongs to the meaning before it. */
+function splitAtDefinitions(message: string, library: Library): string[] {
+  const sentences: string[] = []
+  for (const part of message.split(/(?<=[,;.] |\n)/))
+    for (const [nth, clause] of ` ${part}`.split(' and ').entries()) {
+      const joiner = nth > 0 ? ' and ' : ''
+      if (sentences.length === 0 || parseDefinition(clause, library)) sentences.push(clause)
+      else sentences.push(`${sentences.pop()}${joiner}${clause}`)
+    }
+  return sentences
 }
 
 const MOST_OFFERED = 4
@@ -113,18 +125,13 @@ export function oneAtATime(all: readonly Pick<Definition, 'name' | 'meaning'>[])
 export const OUR_TERMS =
   /^(?:(?:what are|list|show|show me) )?(?:our|our own|our team's|team) (?:terms|words|glossary)\W*$/i
 
-/** Every definition has one of these, and the name of an entry rarely does. */
-const MAY_DEFINE = /means|stands|\bis\b/i
-
 /** Turns `/concept our terms` and `/concept FOO means our order service` into their own calls, since they look nothing up. */
 export function withTeamTerms(call: Call, library: Library): Call {
   const typed = call.command === 'concept' && call.form === 'show' ? call.raw.term : undefined
   if (!typed) return call
-  if (MAY_DEFINE.test(typed)) {
-    refuseSeveralDefinitions(typed, library)
-    const definition = parseDefinition(typed, library)
-    if (definition) return conceptCall('term-offer', { name: definition.name, meaning: definition.meaning })
-  }
+  refuseSeveralDefinitions(typed, library)
+  const definition = parseDefinition(typed, library)
+  if (definition) return conceptCall('term-offer', { name: definition.name, meaning: definition.meaning })
   return OUR_TERMS.test(typed) ? conceptCall('term-list', {}) : call
 }
 
@@ -137,18 +144,18 @@ export const isTermName = (name: string): boolean =>
 /** No name holds a colon, so this id can't be another entry's. */
 export const teamId = ({ key }: Pick<TermRow, 'key'>): string => `defined:${key.replaceAll(' ', '-')}`
 
+/** Turns a term that was saved in chat into a library entry that has only a title and a definition. */
 export function teamEntry(row: TermRow): Concept {
   const lists = { aliases: [], words: [], neighbours: [], everyday: [], related: [], sources: [] }
   const front = { title: row.title, topic: 'team', kind: 'term', reviewed_on: '', volatile: false, ...lists }
-  const section = (name: string) => ({
-    line: 1,
-    items: name === 'Definition' ? [[plain(row.text)]] : [],
-    links: [],
-  })
+  const section = (name: string) => ({ line: 1, items: name === 'Definition' ? [[plain(row.text)]] : [], links: [] })
   return { ...toConcept(teamId(row), front, section), asked: [] }
 }
 
-/** The library's names come first, so that nobody can hide an entry or redirect its buttons from chat. */
+/**
+ * Combines the library's names with a team's. The library's come first, so that nobody can hide an entry or redirect its buttons from
+ * chat.
+ */
 export const joinNames = (library: Names, team: Names): Names => ({
   exact: (text) => library.exact(text) ?? team.exact(text),
   shortened: library.shortened,
@@ -157,7 +164,7 @@ export const joinNames = (library: Names, team: Names): Names => ({
   near: (text) => [...library.near(text), ...team.near(text)].sort((a, b) => a.distance - b.distance),
 })
 
-/** The terms that hold every word of a question. One word is enough only if it is the name. */
+/** The team's terms whose name and meaning have every word of a query: "order service" finds FOO. A single word has to be the name. */
 export function matchingTeamTerms(text: string, rows: readonly TermRow[]): readonly TermRow[] {
   const asked = terms(text)
   // "Is FOO down?" doesn't ask what FOO is.

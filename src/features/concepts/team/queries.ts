@@ -25,7 +25,7 @@ const TIMEOUT_MS = 300
 
 const WORKSPACES = 2000
 
-/** Any message may name a term, and a lookup shouldn't cost a query each time. */
+/** Caches each workspace's terms for five seconds, since any message may name one. If the store is slow or down, the last ones are used. */
 export function createTermCache(read: (workspace: string) => Promise<readonly TermRow[]>): TermCache {
   const last = new LRUCache<string, readonly TermRow[]>({ max: WORKSPACES })
   // By default the cache would start a timer every millisecond to remember the time.

@@ -57,9 +57,10 @@ const meaningOption = needed<string>(
   'What it means',
 )
 
-/** Saves a term whose readers somebody has agreed to. */
+/** The call that saves a term without asking again, for a button whose question has said who can read the term. */
 const agreedCall = (name: string, meaning: string): Call => conceptCall('term-save', { name, meaning, agreed: 'yes' })
 
+/** The sentence that says who will be able to look a new term up. */
 const audience = ({ asker }: Context): string =>
   asker.isAlone
     ? "Only you can look it up. To share it, tell me on your team's server."
@@ -74,7 +75,10 @@ async function openTerm(name: string, context: Context) {
   return { terms, before, isFull }
 }
 
-/** Reads from the store, since the cache may be behind another replica. */
+/**
+ * Loads the saved term of this name, if any, and whether there's no room for a new one. It skips the cache, which may be behind
+ * another replica.
+ */
 async function loadTerm(name: string, { asker, store }: Context) {
   const terms = (await store()).use(storedTerms)
   const all = await terms.ofWorkspace(asker.workspace)
@@ -146,10 +150,7 @@ export const termSubcommands = {
     async overwrites({ name, meaning }, context): Promise<Overwrite | undefined> {
       const { before } = await openTerm(name, context)
       if (!before || before.text === oneLine(meaning)) return undefined
-      return {
-        values: [before.text],
-        question: `Should I replace ${quoted(before.text)} with ${quoted(meaning)}?`,
-      }
+      return { values: [before.text], question: `Should I replace ${quoted(before.text)} with ${quoted(meaning)}?` }
     },
     async run({ name, meaning, agreed }, context): Promise<TermReply> {
       const { workspace, person: setBy, now } = context.asker
@@ -195,10 +196,7 @@ export const termSubcommands = {
       // Not `openTerm`, because the button may be shown to somebody else than the author who presses it.
       const { before } = await loadTerm(name, context)
       if (!before) return undefined
-      return {
-        values: [before.text],
-        question: `Should I remove ${before.title}, ${quoted(before.text)}?`,
-      }
+      return { values: [before.text], question: `Should I remove ${before.title}, ${quoted(before.text)}?` }
     },
     async run({ name }, context): Promise<TermReply> {
       const { terms, before } = await openTerm(name, context)
@@ -222,6 +220,7 @@ function termButtons(name: string, context: Context): Block[] {
   return buttons([change, remove])
 }
 
+/** Shows a team's term with who defined it and when, and buttons to change or remove it. */
 export async function termCard({ title, text: meaning, setBy, at }: TermRow, context: Context): Promise<Block[]> {
   const author = setBy === '' ? undefined : (await namesOf(context.asker, [setBy])).get(setBy)
   const by = author === undefined ? 'somebody on your team' : person(author)

@@ -1,7 +1,7 @@
 // Finds the moment of an outage that a phrase names, such as "detected", "14:10" or "the rollback".
 
 import { quoted } from '../../../lib/refusal.ts'
-import { keywords } from '../../../lib/search/keywords.ts'
+import { keywords } from '../../../lib/search/terms.ts'
 import type { Incident } from '../../../store/record.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { clockText } from '../../../values/time-text.ts'

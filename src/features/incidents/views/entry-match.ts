@@ -2,7 +2,7 @@
 
 import type { Context } from '../../../core/context.ts'
 import type { Concept } from '../../../core/services/library.ts'
-import { keywords, tracesOf } from '../../../lib/search/keywords.ts'
+import { keywords, tracesOf } from '../../../lib/search/terms.ts'
 import type { SloRow } from '../../../store/schema.ts'
 import { ASKING } from '../../documents/query.ts'
 import { conceptFor } from './failures.ts'

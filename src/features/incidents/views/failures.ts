@@ -6,7 +6,7 @@ import type { Concept } from '../../../core/services/library.ts'
 import { addScores, chancesOf, type LinearModel } from '../../../lib/math/regression.ts'
 import { weightsPath } from '../../../lib/runtime/paths.ts'
 import { openModels } from '../../../lib/runtime/weights.ts'
-import { keywords } from '../../../lib/search/keywords.ts'
+import { keywords } from '../../../lib/search/terms.ts'
 
 export const CAUSE_WEIGHTS = weightsPath('causes')
 /** Only this many characters of a cause are read, since it has named its failure by then. */

@@ -2,7 +2,7 @@
 
 import { BULLET } from '../../../features/incidents/entries/parse/labels.ts'
 import { hasAnyOf } from '../../../lib/format/phrases.ts'
-import { keywords } from '../../../lib/search/keywords.ts'
+import { keywords } from '../../../lib/search/terms.ts'
 import { words } from '../../../lib/search/words.ts'
 import { hasOtherTopic, withoutValues } from '../../../values/outage/vocabulary.ts'
 import { wordSet } from '../../../values/scan/words-beside.ts'

@@ -6,7 +6,7 @@ import { beginsWithVerb, subjectOf } from '../../../features/incidents/actions/p
 import { entriesToKeep } from '../../../features/incidents/entries/parse/labels.ts'
 import { isRunning } from '../../../features/record/size.ts'
 import { hasAnyOf } from '../../../lib/format/phrases.ts'
-import { keywords } from '../../../lib/search/keywords.ts'
+import { keywords } from '../../../lib/search/terms.ts'
 import { words } from '../../../lib/search/words.ts'
 import { withoutValues } from '../../../values/outage/vocabulary.ts'
 import { wordSet } from '../../../values/scan/words-beside.ts'

@@ -20,7 +20,7 @@ import { isGuests, openReader, threadReview } from '../../../features/record/rea
 import { shownRefOf } from '../../../features/record/refs.ts'
 import { hasAnyOf } from '../../../lib/format/phrases.ts'
 import { unlessRefused } from '../../../lib/refusal.ts'
-import { keywords } from '../../../lib/search/keywords.ts'
+import { keywords } from '../../../lib/search/terms.ts'
 import { words } from '../../../lib/search/words.ts'
 import type { Incident } from '../../../store/record.ts'
 import type { Ms, SloRow } from '../../../store/schema.ts'

@@ -3,7 +3,7 @@
 import type { Arguments } from '../../../core/call.ts'
 import { beginsWithVerb } from '../../../features/incidents/actions/parse/owner.ts'
 import { utcText } from '../../../features/incidents/options.ts'
-import { keywords } from '../../../lib/search/keywords.ts'
+import { keywords } from '../../../lib/search/terms.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { isShare, isTimed, namesDay, targetsIn, valuesIn, withoutDenied } from '../../../values/values.ts'
 import { isHedged } from '../../interview/hedges.ts'

@@ -6,7 +6,7 @@ import { isLowerBound, mayBeOfEach, rangeStartOf } from '../../../features/incid
 import { startOf } from '../../../features/record/size.ts'
 import { hasAnyOf } from '../../../lib/format/phrases.ts'
 import { unlessRefused } from '../../../lib/refusal.ts'
-import { keywords } from '../../../lib/search/keywords.ts'
+import { keywords } from '../../../lib/search/terms.ts'
 import { words } from '../../../lib/search/words.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { mayBePm, minutesOf, startBefore } from '../../../values/clock-time.ts'

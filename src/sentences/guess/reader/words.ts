@@ -7,7 +7,7 @@ import { beginsWithVerb } from '../../../features/incidents/actions/parse/owner.
 import { entriesToKeep } from '../../../features/incidents/entries/parse/labels.ts'
 import { hasAnyOf } from '../../../lib/format/phrases.ts'
 import type { Refusal } from '../../../lib/refusal.ts'
-import { keywords } from '../../../lib/search/keywords.ts'
+import { keywords } from '../../../lib/search/terms.ts'
 import { words } from '../../../lib/search/words.ts'
 import type { EntryKind } from '../../../store/entry-groups.ts'
 import { wordSet } from '../../../values/scan/words-beside.ts'

@@ -7,7 +7,7 @@ import { incidentsNamed, latestToHappen, refOf } from '../../../features/inciden
 import { findSimilar } from '../../../features/incidents/views/search.ts'
 import { incidentName, serviceOf } from '../../../features/record/describe.ts'
 import { openReader } from '../../../features/record/reader.ts'
-import { keywords } from '../../../lib/search/keywords.ts'
+import { keywords } from '../../../lib/search/terms.ts'
 import { words } from '../../../lib/search/words.ts'
 import { findName } from '../../../values/slo-names.ts'
 import { listPointerIn } from '../../forms/find-action.ts'

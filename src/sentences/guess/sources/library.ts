@@ -6,7 +6,7 @@ import type { Message } from '../../../core/message.ts'
 import { spans } from '../../../core/reply.ts'
 import { findAnswer, likelyEntries, shownIn } from '../../../features/concepts/answers/answer.ts'
 import { parseQuestion } from '../../../features/concepts/answers/question.ts'
-import { answerCall, opens } from '../../../features/concepts/calls.ts'
+import { answerCall, openButtons } from '../../../features/concepts/calls.ts'
 import { findSystemAnswer } from '../../../features/concepts/systems/answer.ts'
 import { isReview } from '../../thread.ts'
 import { speechIn } from '../models/speech.ts'
@@ -45,7 +45,7 @@ export function lookUpOffer(call: Call, message: Message, context: Context): Sou
   if (!best && !topic && !call.raw.aspect) {
     // Its other guesses only share a word, which is too little beside another source's answer.
     const named = nearest.filter(({ id }) => library.mentioned(unquotedText).includes(id))
-    return { source: 'library', fit: 'weak', call, buttons: (each) => opens(named, each) }
+    return { source: 'library', fit: 'weak', call, buttons: (each) => openButtons(named, each) }
   }
   // After a term, the "you" of "how do you test them?" isn't Nines.
   const isFollowUp = namesBot(message) && question.refersBack && best?.by === 'thread' && best.score >= STRONG_PASSAGE
@@ -77,7 +77,7 @@ export function entriesOffer(message: Message, context: Context, mayLead: boolea
     source: 'library',
     fit: mayLead && asks && best && best.score >= STRONG_PASSAGE ? 'fair' : 'weak',
     call: answerCall({ query: unquotedText }),
-    buttons: (each) => opens(entries, each),
+    buttons: (each) => openButtons(entries, each),
     hint: spans(`If you're after an explanation, “${entries[0]?.title}” may help.`),
   }
 }

@@ -3,7 +3,7 @@
 import { distance } from '../../../../lib/format/distance.ts'
 import { hasMention } from '../../../../lib/format/mentions.ts'
 import { matchesInAnyScript, oneLine } from '../../../../lib/format/text.ts'
-import { keywords } from '../../../../lib/search/keywords.ts'
+import { keywords } from '../../../../lib/search/terms.ts'
 import { words } from '../../../../lib/search/words.ts'
 import type { EntryKind } from '../../../../store/entry-groups.ts'
 import { isDayAndNoName } from '../../../../values/due-day.ts'

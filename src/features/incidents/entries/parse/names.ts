@@ -1,7 +1,7 @@
 // Parses what people call an entry or an action: "action 2", "1 and 3", "the last lesson", "the one about fencing" or "Mia's".
 
 import { mentionsIn, withoutMentions } from '../../../../lib/format/mentions.ts'
-import { keywords } from '../../../../lib/search/keywords.ts'
+import { keywords } from '../../../../lib/search/terms.ts'
 import { words } from '../../../../lib/search/words.ts'
 import type { EntryKind } from '../../../../store/entry-groups.ts'
 import { wordSet } from '../../../../values/scan/words-beside.ts'
