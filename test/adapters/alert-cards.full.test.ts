@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { alert, group } from '../support/alerts.ts'
-import { at, labelsOf, openTeam, setClock, type Team, textOf } from './calendar.ts'
+import { at, labelsOf, openCalendarTeam, setClock, type Team, textOf } from './calendar.ts'
 import { PLATFORMS } from './channels.ts'
 
 const NAME = '<!channel> @everyone <@U1> *zebra*'
@@ -27,7 +27,7 @@ async function connect(team: Team) {
 
 describe.each(PLATFORMS)('on %s', (platform) => {
   test('the card ends what people have logged, and takes the outage for that', async () => {
-    await using team = await openTeam(platform)
+    await using team = await openCalendarTeam(platform)
     const fire = await connect(team)
     setClock('05-06 16:40')
     await team.ask('team', '/slo log checkout since 16:35')
@@ -41,7 +41,7 @@ describe.each(PLATFORMS)('on %s', (platform) => {
   })
 
   test('the setup shows an ignored alert to the asker alone, and its name pings nobody', async () => {
-    await using team = await openTeam(platform)
+    await using team = await openCalendarTeam(platform)
     const fire = await connect(team)
     await fire(alert('16:36', undefined, { labels: { alertname: NAME } }))
     const shown = await team.press(await team.command('/nines setup'), 'Show the alert')

@@ -9,7 +9,7 @@ import { type Model, startModel } from './whole-bot.ts'
 
 let model: Model
 
-async function openTeam<T extends Team>(open: (env: NodeJS.ProcessEnv) => Promise<T>): Promise<T> {
+async function withOutage<T extends Team>(open: (env: NodeJS.ProcessEnv) => Promise<T>): Promise<T> {
   model = await startModel()
   const team = await open({ ...READS_THREADS, ...model.env })
   for (const line of ['/nines zone UTC', '/slo set checkout 99.9', '/slo log checkout yesterday 14:02-14:49'])
@@ -25,7 +25,7 @@ const MARKDOWN =
   '**No.** ASP.NET kept `max_pool` full, @1 @everyone:\n\n- cap it\n- alert on it\n\n```\nkill -HUP\n```\n\nThat is all'
 
 test('on Slack, an answer has its bold, code and list, and mentions nobody', async () => {
-  await using team = await openTeam(onSlack)
+  await using team = await withOutage(onSlack)
   answering(MARKDOWN)
   const seen = (await team.say('would retries have helped?')).at(-1)
   const blocks = JSON.stringify((seen?.handle as Handle | undefined)?.blocks)
@@ -42,7 +42,7 @@ test('on Slack, an answer has its bold, code and list, and mentions nobody', asy
 })
 
 test('on Discord, an answer has its bold, code and list, and mentions nobody', async () => {
-  await using team = await openTeam(onDiscord)
+  await using team = await withOutage(onDiscord)
   answering(MARKDOWN)
   const sent = JSON.stringify((await team.say('would retries have helped?')).at(-1)?.handle)
 
@@ -58,7 +58,7 @@ test('on Discord, an answer has its bold, code and list, and mentions nobody', a
 
 describe.each(PLATFORMS)('on %s', (_, open) => {
   test('the model gets what people said to each other, which is read once and not kept', async () => {
-    await using team = await openTeam<Team>(open)
+    await using team = await withOutage<Team>(open)
     await team.talk([['colleague', 'I make it Zanzibar']])
     answering()
     await team.say('is she right?')
@@ -72,7 +72,7 @@ describe.each(PLATFORMS)('on %s', (_, open) => {
   })
 
   test('a proposed change is made by a press, and the answer stays', async () => {
-    await using team = await openTeam<Team>(open)
+    await using team = await withOutage<Team>(open)
     model.says({ commands: ['/slo remove incident=1'] }, { text: 'Good idea!' })
     await team.press(
       (await team.say('that was a false alarm, I think')).find(({ text }) => text.includes('Good idea')),
@@ -86,7 +86,7 @@ describe.each(PLATFORMS)('on %s', (_, open) => {
 })
 
 test('on Slack, an edit that adds a "?" gets no second answer, and a deleted direct message is forgotten', async () => {
-  await using team = await openTeam(onSlack)
+  await using team = await withOutage(onSlack)
   const { running } = team
   const {
     direct: channel,
@@ -142,7 +142,7 @@ describe('on Discord', () => {
   ] as [string, (message: Record<string, unknown>) => Record<string, unknown>][])(
     'a message is forgotten after %s',
     async (event, data) => {
-      await using team = await openTeam(onDiscord)
+      await using team = await withOutage(onDiscord)
       answering()
       const message = people.mention('was it Zanzibar?', ADA, THREAD)
       await team.send('MESSAGE_CREATE', message)

@@ -15,7 +15,7 @@ export const labelsOf = (seen: readonly Seen[]): string[] =>
   seen.flatMap(({ buttons }) => buttons.map(({ label }) => label))
 
 /** The team's channel has opened checkout, at 99.9% over 30 days. */
-export async function openTeam(platform: (typeof PLATFORMS)[number]) {
+export async function openCalendarTeam(platform: (typeof PLATFORMS)[number]) {
   // The SDKs wait for their rate limits by this clock, so it has to run.
   vi.useFakeTimers({ toFake: ['Date'], shouldAdvanceTime: true, now: at('04-01 08:00') })
   const now = vi
@@ -50,4 +50,4 @@ export async function openTeam(platform: (typeof PLATFORMS)[number]) {
   }
 }
 
-export type Team = Awaited<ReturnType<typeof openTeam>>
+export type Team = Awaited<ReturnType<typeof openCalendarTeam>>

@@ -9,7 +9,7 @@ import { textOf } from './watched-team.ts'
 const SCHEDULES = ['/nines zone UTC', '/slo weekly mon 09:00 UTC', '/slo monthly on']
 const NO_MEMBER = "whoever set it up isn't a full member"
 
-async function openTeam() {
+async function openSlackWithGuest() {
   const team = await openSharingTeam('Slack')
   const { standIn } = team
   if (!('slack' in standIn)) throw new Error('only Slack has guests')
@@ -58,7 +58,7 @@ const becomes = (team: Pick<SharingTeam, 'guestsProfile'>, role: 'member' | 'gue
 
 describe('on Slack', { timeout: 120_000 }, () => {
   test.each(['channel', 'direct'] as const)("the schedules in a %s follow their author's role", async (place) => {
-    await using team = await openTeam()
+    await using team = await openSlackWithGuest()
     await team.order(place, ...SCHEDULES)
     expect(await team.postsIn(5, '05-31', place)).toEqual([restricted(NO_MEMBER), []])
 
@@ -71,7 +71,7 @@ describe('on Slack', { timeout: 120_000 }, () => {
   })
 
   test('a schedule without a member behind it says so, until a member sets it again', async () => {
-    await using team = await openTeam()
+    await using team = await openSlackWithGuest()
     becomes(team, 'member')
     await team.order('channel', ...SCHEDULES)
     expect((await team.weeklyAt('05-03 09:01')).text).toEqual(WHOLE.text)
@@ -105,7 +105,7 @@ describe('on Slack', { timeout: 120_000 }, () => {
   })
 
   test("people's reports stop when the admin who ordered them becomes a guest", async () => {
-    await using team = await openTeam()
+    await using team = await openSlackWithGuest()
     const report = { workspace: team.id, place: team.ids.team, person: 'U7', about: 'cap', suggestion: '' }
     const addReport = async () =>
       (await team.store()).use(storedReports).add({ ...report, text: 'puffin', at: Date.now() })
@@ -127,7 +127,7 @@ describe('on Slack', { timeout: 120_000 }, () => {
   test.each(['guest', 'member'] as const)(
     "a %s's cards, reminders, questions and quiz have nothing of others",
     async (role) => {
-      await using team = await openTeam()
+      await using team = await openSlackWithGuest()
       becomes(team, role)
       const [review, shared] = [await team.newThread('new'), await team.newThread('new')]
       const unlogged = await team.newThread('new')

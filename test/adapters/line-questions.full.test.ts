@@ -8,7 +8,7 @@ import { withButton } from './sharing-team.ts'
 import { textOf } from './watched-team.ts'
 
 describe.each(PLATFORMS)('on %s', (platform) => {
-  async function openReview() {
+  async function withCause() {
     const team = await openWorkspace(platform, { env: { NINES_READ_THREADS: '0' } })
     await team.command('/nines zone UTC')
     await team.command('/slo set name:checkout target:99.9 window:30d')
@@ -24,7 +24,7 @@ describe.each(PLATFORMS)('on %s', (platform) => {
   }
 
   test('Both keeps a second cause, and Replace drops the earlier ones', { tags: 'guessing' }, async () => {
-    await using team = await openReview()
+    await using team = await withCause()
     expect(textOf(await team.pressOn(await team.tell('cause: a full disk'), 'Both'))).toMatch(/deploy.*full disk/)
 
     const asked = await team.tell("scratch that, it wasn't the deploy. the cert had expired")
@@ -34,7 +34,7 @@ describe.each(PLATFORMS)('on %s', (platform) => {
   test("a message about a line that Nines can't follow offers a form with that line", {
     tags: 'guessing',
   }, async () => {
-    await using team = await openReview()
+    await using team = await withCause()
     await team.tell('action: rotate the logs, Ben, by Friday')
     const words = await team.formOf(await team.tell('the cause is wrong'), 'Edit the review')
     expect(textOf(await team.fill(words, { cause: 'a full disk' }))).toMatch(/Changed.*cause 1.*a full disk/)
@@ -50,7 +50,7 @@ describe.each(PLATFORMS)('on %s', (platform) => {
   test('one form sorts the notes before a postmortem, and another button adds the rest', {
     tags: 'guessing',
   }, async () => {
-    await using team = await openReview()
+    await using team = await withCause()
     await team.tell('the status page was never updated')
     await team.tell('about 300 customers wrote in to support')
     await team.tell('we had no runbook for this')

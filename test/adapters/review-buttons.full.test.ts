@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { type Found, finds } from '../support/readings.ts'
-import { openTeam, setClock, type Team, textOf } from './calendar.ts'
+import { openCalendarTeam, setClock, type Team, textOf } from './calendar.ts'
 import { PLATFORMS } from './channels.ts'
 import type { Seen } from './contract.ts'
 
@@ -218,7 +218,7 @@ const VIEWS: readonly Case[] = [
 
 describe.each(PLATFORMS)('on %s', (platform) => {
   async function expectToWork({ label, offer, says, changes }: Case, meanwhile?: (team: Team) => Promise<void>) {
-    await using team = await openTeam(platform)
+    await using team = await openCalendarTeam(platform)
     setClock('05-03 12:00')
     const offered = await offer(team)
     await meanwhile?.(team)

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { finds } from '../support/readings.ts'
-import { at, openTeam, setClock, type Team, textOf } from './calendar.ts'
+import { at, openCalendarTeam, setClock, type Team, textOf } from './calendar.ts'
 import { type Channel, openWorkspace, PLATFORMS } from './channels.ts'
 import type { Seen } from './contract.ts'
 import { startModel } from './whole-bot.ts'
@@ -26,7 +26,7 @@ async function askAfterOutage(
 
 describe.each(PLATFORMS)('on %s', (platform) => {
   test.each(['refused', 'rate limit'] as const)("a thread that can't be read holds deploys: %s", async (how) => {
-    await using team = await openTeam(platform)
+    await using team = await openCalendarTeam(platform)
     const thread = await team.write('team', at('04-01 07:00'), 'checkout is down')
     team.fail(how, 'team', thread)
 
@@ -35,7 +35,7 @@ describe.each(PLATFORMS)('on %s', (platform) => {
   })
 
   test('an edit that makes the outage larger closes the gate at the next question', async () => {
-    await using team = await openTeam(platform)
+    await using team = await openCalendarTeam(platform)
     const { thread } = await askAfterOutage(team, 'team')
     expect(await team.gate()).toBe(200)
 
@@ -47,7 +47,7 @@ describe.each(PLATFORMS)('on %s', (platform) => {
   })
 
   test("a relapse in an incident's own channel holds the team's deploys, though the outage is logged", async () => {
-    await using team = await openTeam(platform)
+    await using team = await openCalendarTeam(platform)
     const { thread, answer } = await askAfterOutage(team, 'incident')
     await team.press(answer, /^Log \d/)
     expect(await team.gate()).toBe(200)
@@ -63,7 +63,7 @@ describe.each(PLATFORMS)('on %s', (platform) => {
   })
 
   test("the team gets a thread's cause without a press or a secret, and the Undo of Log leaves it", async () => {
-    await using team = await openTeam(platform)
+    await using team = await openCalendarTeam(platform)
     const { answer } = await askAfterOutage(team, 'incident')
     const atHome = async (): Promise<string> => textOf(await team.ask('team', '/slo review summary incident=1'))
     expect(await atHome()).toContain(CAUSE)
@@ -78,7 +78,7 @@ describe.each(PLATFORMS)('on %s', (platform) => {
   })
 
   test('deleting a message erases the line that it gave, and leaves the outage', async () => {
-    await using team = await openTeam(platform)
+    await using team = await openCalendarTeam(platform)
     const { thread, cause } = await askAfterOutage(team, 'team')
     const summary = async (): Promise<string> => textOf(await team.ask('team', '/slo review summary', thread))
     expect(await summary()).toContain(CAUSE)
@@ -88,7 +88,7 @@ describe.each(PLATFORMS)('on %s', (platform) => {
   })
 
   test("logging on a private channel's open SLO doesn't name that channel", async () => {
-    await using team = await openTeam(platform)
+    await using team = await openCalendarTeam(platform)
     await team.create('zebra')
     await team.source.join?.(team.id, team.ids.new)
     await team.turn('new', 'private')
@@ -104,7 +104,7 @@ describe.each(PLATFORMS)('on %s', (platform) => {
   })
 
   test("a retro's postmortem is written from the outage's own thread too", async () => {
-    await using team = await openTeam(platform)
+    await using team = await openCalendarTeam(platform)
     await askAfterOutage(team, 'team')
     const retro = await team.write('team', at('05-04 10:00'), "Retro for yesterday's outage")
     setClock('05-04 10:30')

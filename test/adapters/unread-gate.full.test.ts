@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { finds } from '../support/readings.ts'
-import { at, openTeam, setClock, type Team } from './calendar.ts'
+import { at, openCalendarTeam, setClock, type Team } from './calendar.ts'
 import type { Channel } from './channels.ts'
 
 async function report(team: Team, channel: Channel, thread?: string): Promise<string> {
@@ -40,7 +40,7 @@ const CASES: Record<string, (team: Team) => Promise<[Channel, string?]>> = {
 test.each(Object.entries(CASES))(
   'with %s, a question shuts the gate until a member settles it',
   async (name, prepare) => {
-    await using team = await openTeam('Slack')
+    await using team = await openCalendarTeam('Slack')
     setClock('05-03 22:00')
     const [channel, thread] = await prepare(team)
     expect(await team.gate()).toBe(200)

@@ -11,9 +11,9 @@ const FOUND = finds({ outages: [{ phases: '2027-05-03 13:00-13:58 100%', from: D
 const MARKER = 'zebrafish'
 
 type Platform = (typeof PLATFORMS)[number]
-type Team = Awaited<ReturnType<typeof openTeam>>
+type Team = Awaited<ReturnType<typeof withGate>>
 
-async function openTeam(platform: Platform) {
+async function withGate(platform: Platform) {
   const team = await openWatchedTeam(platform)
   const type = async (line: string): Promise<string> => textOf(await team.ask('team', line))
   await type('/nines zone UTC')
@@ -24,7 +24,7 @@ async function openTeam(platform: Platform) {
 
 /** It's 14:00 on 3 May, and inc-* has found #inc-7, which is the channel 'new'. */
 async function openWatching(platform: Platform): Promise<Team> {
-  const team = await openTeam(platform)
+  const team = await withGate(platform)
   await team.type('/slo watch inc-*')
   await team.create('inc-7')
   await team.tickAt('05-03 14:00')
@@ -264,7 +264,7 @@ describe.each(PLATFORMS)('on %s', (platform) => {
   })
 
   test('a pattern with 40 silent channels is turned on, and finds the one in use', async () => {
-    await using team = await openTeam(platform)
+    await using team = await withGate(platform)
     const channels: string[] = []
     for (let nth = 0; nth <= 40; nth++) channels.push(await team.changes.add(`inc-${nth}`))
     await team.changes.sayIn(channels.sort().at(-1) ?? '', MARKER)

@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { mention } from '../../src/lib/format/mentions.ts'
+import { createChannels } from '../support/company.ts'
 import { openTeamWithModel, running } from '../support/scripted-model.ts'
 import { finding, openTalkingTeam, phase } from './talking.ts'
 
@@ -21,8 +22,7 @@ test('the assistant adds an action for two without an incident, and later knows 
 })
 
 test("the model of another channel gets nothing of a private one's actions, even after their owner's list", async () => {
-  const channels = { describe: async (_: string, id: string) => ({ id, name: id, isPrivate: id === 'secret' }) }
-  const team = await openTeamWithModel({}, { channels })
+  const team = await openTeamWithModel({}, createChannels({ visibility: { secret: 'private' } }))
   const who = { ...LEADS, isIn: async () => true }
   await team.say('/slo action add rotate the zebra key, me', { place: 'secret' })
   expect((await team.say('/slo actions mine', who)).text).toContain('zebra')

@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { mention } from '../../src/lib/format/mentions.ts'
+import { createChannels } from '../support/company.ts'
 import { openTeamWithModel, type TeamWithModel } from '../support/scripted-model.ts'
 import { GUEST, openTeam } from '../support/team.ts'
 import { finding, openTalkingTeam, phase } from './talking.ts'
@@ -113,8 +114,8 @@ describe('a kept postmortem', () => {
   })
 
   test("isn't read from a private channel, or for a guest elsewhere", async () => {
-    const describe = async (_: string, id: string) => ({ id, name: id, isPrivate: id === 'team' })
-    const [closed, open] = [await drafted({ channels: { describe } }), await drafted()]
+    const privateTeam = createChannels({ visibility: { team: 'private' } })
+    const [closed, open] = [await drafted(privateTeam), await drafted()]
     const script = [{ commands: COMMANDS }, NOTED]
     await closed.ask('is there a rule?', script, LEADS)
     await open.ask('is there a rule?', script, { ...LEADS, ...GUEST })

@@ -1,7 +1,8 @@
 // The model reaches freezes and approvers by the commands, and so gets no further than its asker.
 
 import { expect, test } from 'vitest'
-import { ADMIN, BEN, HELEN, NAME_HELEN } from '../features/slos/company.ts'
+import { BEN, HELEN, NAME_HELEN } from '../features/slos/company.ts'
+import { ADMIN } from '../support/company.ts'
 import { openTeamWithModel, running } from '../support/scripted-model.ts'
 
 const IN_THREAD = { ...BEN, thread: 'T' }

@@ -1,6 +1,7 @@
 // The three rules for the model: what it gets beside guests and other companies, and what it may change from a closed place.
 
 import { describe, expect, test } from 'vitest'
+import { beginReview } from '../support/review.ts'
 import { running } from '../support/scripted-model.ts'
 import { GUEST, type Who } from '../support/team.ts'
 import { finding, openTalkingTeam, phase } from './talking.ts'
@@ -11,13 +12,11 @@ const BOOKS = { place: 'books', thread: 'B' }
 const SHIP = [{ text: 'Go for it.', advice: 'ship' }]
 
 /** The channel books has the SLO ledger, whose #1 has spent its budget. */
-async function openCompany() {
+async function withLedger() {
   const team = await openTalkingTeam('questions')
   await team.say('/slo set ledger 99.9 30d', BOOKS)
-  await team.say('/slo log ledger 09:00-10:17', BOOKS)
-  await team.say('/slo note cause: the wombat job', BOOKS)
-  await team.say('/slo note action: retire the wombat', BOOKS)
-  return team
+  const notes = ['/slo note cause: the wombat job', '/slo note action: retire the wombat']
+  return beginReview(team, ['/slo log ledger 09:00-10:17', ...notes], BOOKS)
 }
 
 describe.each([
@@ -27,7 +26,7 @@ describe.each([
   const here: Who = { thread: 'T', ...readers }
 
   test("the model only gets the channel's own, is told that there's more, and answers for everybody", async () => {
-    const team = await openCompany()
+    const team = await withLedger()
     const lookups = ['/slo', '/slo actions teams=all', '/slo incidents teams=all', '/slo similar job']
     const got = await team.ask('how are we doing?', [{ commands: lookups }, { text: 'Fine.' }], here)
     expect(got.sent).not.toMatch(/ledger|wombat|books/)
@@ -37,7 +36,7 @@ describe.each([
   })
 
   test("a member gets another team's lookup alone, and the model and a guest don't get it", async () => {
-    const team = await openCompany()
+    const team = await withLedger()
     const rounds = [{ commands: ['/slo review incident=1'] }, { text: 'See below.' }]
     const got = await team.ask('what was #1?', rounds, here)
     expect(got).toMatchObject({ to: 'asker', text: expect.stringContaining('wombat') })
@@ -49,7 +48,7 @@ describe.each([
   })
 
   test("a change to another team's incident waits for the member's Yes", async () => {
-    const team = await openCompany()
+    const team = await withLedger()
     const got = await team.ask('#1 was a sev1', running('/slo edit 1 severity=SEV1'), here)
     expect(got.to).toBe('asker')
     expect(got.sent).not.toContain('ledger')
@@ -58,7 +57,7 @@ describe.each([
   })
 
   test("the model can't clear a deploy of an SLO that it doesn't see", async () => {
-    const team = await openCompany()
+    const team = await withLedger()
     const got = await team.ask('can we deploy ledger?', SHIP, here)
     expect(got).toMatchObject({ to: 'asker', text: expect.stringMatching(/^No/) })
     expect(await team.ask('can we deploy?', SHIP, here)).toMatchObject({ to: 'place', answer: { verdict: 'yes' } })
@@ -67,7 +66,7 @@ describe.each([
   })
 
   test("a draft of another team's review is in Nines' own words, for the member alone", async () => {
-    const team = await openCompany()
+    const team = await withLedger()
     const typed = await team.ask('/slo write for=managers incident=1', [{ text: 'It broke.' }], here)
     expect(team.model.requests).toEqual([])
     const asked = await team.ask('write up #1 for Gwen', [{ commands: ['/slo write for=managers incident=1'] }], here)
@@ -79,7 +78,7 @@ describe.each([
   test.each([{}, GUEST])(
     "a reading counts on an open SLO, and stores only the channel's own words: %o",
     async (who) => {
-      const team = await openCompany()
+      const team = await withLedger()
       const there = { ...team.inThread('T', 'incidents'), ...readers }
       const worded = { kind: 'cause', text: 'checkout is down like ledger' }
       team.model.reads(
@@ -98,7 +97,7 @@ describe.each([
 })
 
 test('Always answer here gives the model the workspace beside guests, but not beside another company', async () => {
-  const team = await openCompany()
+  const team = await withLedger()
   await team.say('/slo share guests', WITH_GUESTS)
   const ask = (readers: Who) => team.ask('and ledger?', [{ text: 'It was the wombat.' }], { thread: 'T', ...readers })
   expect(await ask(WITH_GUESTS)).toMatchObject({ to: 'place', sent: expect.stringContaining('the wombat job') })
@@ -106,13 +105,13 @@ test('Always answer here gives the model the workspace beside guests, but not be
 })
 
 test("a deploy of two teams' SLOs gets the worse verdict", async () => {
-  const team = await openCompany()
+  const team = await withLedger()
   for (const names of ['checkout and ledger', 'ledger and checkout'])
     expect((await team.ask(`can we deploy ${names}?`, SHIP)).answer.verdict).toBe('no')
 })
 
 test("the model gets the workspace's policy", async () => {
-  const team = await openCompany()
+  const team = await withLedger()
   await team.say('/slo policy min=25 teams=all', { place: 'leads', manager: true })
   expect((await team.ask('so?', SHIP)).sent).toContain("The workspace's policy: a deploy needs 25%")
 })
@@ -122,7 +121,7 @@ test.each([
   { change: '/slo share off', place: 'books', isUsed: false },
   { change: '/slo set ledger 99.9 30d private', place: 'books', isUsed: false },
 ])('a kept answer outlives a new channel, but not what it may rest on: %o', async ({ change, place, isUsed }) => {
-  const team = await openCompany()
+  const team = await withLedger()
   await team.ask('what broke over there?', [{ text: 'The numbat did it.' }])
   await team.say(change, { place })
   expect((await team.ask('why?', [{ text: 'Because.' }])).sent.includes('numbat')).toBe(isUsed)
@@ -132,7 +131,7 @@ describe('from a closed place', () => {
   const SECRET = { place: 'secret', thread: 'S' }
 
   test("a model's change to one of the workspace's rows waits for Yes, and a new line doesn't", async () => {
-    const team = await openCompany()
+    const team = await withLedger()
     await team.say('/slo share off', SECRET)
     const reword = running('/slo line incident=1 line="cause 1" text="the merger"')
     const asked = await team.ask('cause 1 is the merger', reword, SECRET)
@@ -148,7 +147,7 @@ describe('from a closed place', () => {
   })
 
   test.each([true, false])("a reading only closes the workspace's action from an open one: %o", async (isOpen) => {
-    const team = await openCompany()
+    const team = await withLedger()
     if (!isOpen) await team.say('/slo share off', SECRET)
     team.model.reads((request) => {
       const id = /"id":"(l\d+)","kind":"action"/.exec(request)?.[1]
@@ -160,7 +159,7 @@ describe('from a closed place', () => {
   })
 
   test.each([true, false])('a reading only gives an outage its lead in an open one: %o', async (isOpen) => {
-    const team = await openCompany()
+    const team = await withLedger()
     if (!isOpen) await team.say('/slo share off', SECRET)
     team.model.reads(finding('down', { phases: [phase('14:00', '15:00')], severity: 'sev2', lead: '@1' }))
 
@@ -172,7 +171,7 @@ describe('from a closed place', () => {
   })
 
   test("nothing gets into a draft that's kept in an open one", async () => {
-    const team = await openCompany()
+    const team = await withLedger()
     await team.say('/slo share off', SECRET)
     await team.say('/slo note incident=1 kind=cause text="the merger"', SECRET)
     await team.ask('/slo write for=postmortem incident=1', [{ text: '# Ledger\n\nIt was the merger.' }], SECRET)

@@ -17,7 +17,7 @@ const STATEMENTS = [
 ]
 const UNTOUCHED = { lines: [], spent: 9 }
 
-async function openReview() {
+async function withOutage() {
   const chat = openChat()
   await chat.say('/slo set checkout 99.9 30d || /slo log checkout yesterday 14:05-14:41 25%')
   const state = async () => ({
@@ -29,7 +29,7 @@ async function openReview() {
 
 describe.each(Object.entries(SENDERS))('from %s', (_, sender) => {
   test.each(STATEMENTS)('%j waits for Yes', { tags: 'guessing' }, async (said) => {
-    const chat = await openReview()
+    const chat = await withOutage()
     const asked = await chat.say(said, sender(said))
 
     expect(asked.labels, asked.text).toContain('Yes')
@@ -39,7 +39,7 @@ describe.each(Object.entries(SENDERS))('from %s', (_, sender) => {
   })
 
   test("a report doesn't count outside its thread", async () => {
-    const chat = await openReview()
+    const chat = await withOutage()
     const said = 'we had an incident on checkout today, errors started 10:05 and it recovered by 10:41'
     await chat.say(`^${said}`, sender(said))
 
@@ -48,7 +48,7 @@ describe.each(Object.entries(SENDERS))('from %s', (_, sender) => {
 })
 
 test.each(STATEMENTS)('from another company, %j changes nothing', async (said) => {
-  const chat = await openReview()
+  const chat = await withOutage()
   await chat.say(said, OUTSIDER)
 
   expect(await chat.state()).toEqual(UNTOUCHED)

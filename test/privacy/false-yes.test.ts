@@ -1,36 +1,35 @@
 // Nobody outside a team can turn its gate to yes without its knowing.
 
 import { describe, expect, test } from 'vitest'
-import { openOffice } from '../support/channel-states.ts'
+import { openCompany } from '../support/company.ts'
 import { GUEST } from '../support/team.ts'
 
 const PAY = { place: 'pay' }
 const INCIDENT = { place: 'inc-42', thread: 'i' }
 const labelsOf = ({ buttons }: { buttons: readonly { label: string }[] }) => buttons.map(({ label }) => label)
 
-async function openCompany() {
-  const team = await openOffice()
-  await team.say('/slo set checkout 99.9 30d', PAY)
+async function withCheckout() {
+  const team = await openCompany({ teams: { pay: ['checkout 99.9 30d'] } })
   return { ...team, verdict: async (): Promise<string> => (await team.gate('checkout', PAY)).verdict }
 }
 
 describe("a guest's new SLO", () => {
   test.each(['vendors', 'x-vendors'])("can't take the reports on another team's, in #%s", async (place) => {
-    const team = await openCompany()
+    const team = await withCheckout()
     await team.say('/slo set checkout 99 30d', { place, ...GUEST })
     await team.send({ say: 'checkout is down' }, { place, thread: 't' })
     expect(await team.verdict()).toBe('no')
   })
 
   test('waits for a member whatever its name, so that the reply gives no other SLO away', async () => {
-    const team = await openCompany()
+    const team = await withCheckout()
     const asked = await team.say('/slo set portal 99 30d', { place: 'vendors', ...GUEST })
     expect(asked.text).toContain("needs a member's Yes")
     expect((await team.press(asked, 'Yes')).text).toContain('portal is 99%')
   })
 
   test('is saved at once in their direct chat', async () => {
-    const team = await openCompany()
+    const team = await withCheckout()
     expect((await team.say('/slo set checkout 99 30d', { place: 'D1', direct: true, ...GUEST })).text).toMatch(/^Saved/)
   })
 })
@@ -40,7 +39,7 @@ describe('an override', () => {
     ['inc-42', '/slo tell when=09:00-11:00'],
     ['x-security', '/slo tell name=checkout when=09:00-11:00'],
   ])("isn't offered for another team's SLO, in #%s", async (place, line) => {
-    const team = await openCompany()
+    const team = await withCheckout()
     await team.say(line, { place, thread: 't' })
     const asked = await team.say('/slo deploy checkout', { place, thread: 't' })
     expect(asked.answer.verdict).toBe('depends')
@@ -50,7 +49,7 @@ describe('an override', () => {
   test('only opens the gate of the team that makes it, if its outage holds others too', {
     tags: 'guessing',
   }, async () => {
-    const team = await openCompany()
+    const team = await withCheckout()
     const find = { place: 'search-outages', thread: 't' }
     for (const name of ['search', 'index']) await team.say(`/slo set ${name} 99.9 30d`, find)
     await team.send({ say: 'we were completely down from 14:00 to 16:00 today' }, find)
@@ -63,7 +62,7 @@ describe('an override', () => {
 test("an incident channel's outage goes on holding if somebody elsewhere names a service that has no SLO", {
   tags: 'guessing',
 }, async () => {
-  const team = await openCompany()
+  const team = await withCheckout()
   await team.send({ say: 'we were completely down from 14:00 to 16:00 today' }, INCIDENT)
   expect((await team.say('/slo edit 1 service=website', { place: 'leads' })).text).toContain('#1 on website')
   expect(await team.verdict()).toBe('depends')
@@ -73,7 +72,7 @@ test.each(['we', 'checkout and search'])(
   'a guest lets no team go by giving a target to “%s were down”',
   { tags: 'guessing' },
   async (what) => {
-    const team = await openCompany()
+    const team = await withCheckout()
     const guest = { ...INCIDENT, ...GUEST }
     await team.send({ say: `${what} were completely down from 14:00 to 16:00 today` }, guest)
     expect((await team.say('/slo edit 1 target=99', guest)).text).toContain('99%')
@@ -84,7 +83,7 @@ test.each(['we', 'checkout and search'])(
 test('an outage counts if it is told again in a closed channel once its SLO is open', {
   tags: 'guessing',
 }, async () => {
-  const team = await openCompany()
+  const team = await withCheckout()
   const say = 'checkout was completely down from 14:00 to 16:00 today'
   await team.say('/slo set checkout shared=yes', PAY)
   await team.say('/slo share off', INCIDENT)
@@ -101,7 +100,7 @@ describe('a report that only counts because its channel or its SLO opened later'
   const TELL = '/slo tell name=checkout when=14:00-16:00 share=100'
 
   async function openLater() {
-    const team = await openCompany()
+    const team = await withCheckout()
     await team.say(TELL, SECURITY)
     expect(await team.verdict()).toBe('yes')
     await team.press(await team.say('/slo share reviews', SECURITY), 'Yes')
@@ -121,7 +120,7 @@ describe('a report that only counts because its channel or its SLO opened later'
   })
 
   test('goes on counting if its channel turns public, and then private again', async () => {
-    const team = await openCompany()
+    const team = await withCheckout()
     await team.say(TELL, SECURITY)
     await team.turn(SECURITY.place, 'public')
     await team.turn(SECURITY.place, 'private')
@@ -139,7 +138,7 @@ describe('an outage without an SLO that was first told in #random', () => {
   const SAY = 'we were completely down from 14:00 to 16:00 today'
 
   async function takeUp(where = INCIDENT) {
-    const team = await openCompany()
+    const team = await withCheckout()
     await team.say('/slo tell when=14:00-16:00', { place: 'random', thread: 'r' })
     await team.say('/slo review 1', where)
     expect(await team.verdict()).toBe('yes')

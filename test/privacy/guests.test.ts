@@ -1,7 +1,8 @@
 // Beside guests or another company, a channel only gets its own. A member gets the rest alone, and may let the guests have it.
 
 import { describe, expect, test } from 'vitest'
-import { GUEST, openTeam, type Team, type Who } from '../support/team.ts'
+import { type CompanyPlan, openCompany } from '../support/company.ts'
+import { GUEST, type Team, type Who } from '../support/team.ts'
 
 const WITH_GUESTS: Who = { place: 'vendors', thread: 'talk', hasGuests: async () => true }
 const WITH_COMPANY: Who = { place: 'vendors', thread: 'talk', hasOutsiders: async () => true }
@@ -9,14 +10,14 @@ const UNKNOWN: Who = { place: 'vendors', thread: 'talk', hasGuests: () => Promis
 const AS_GUEST: Who = { ...WITH_GUESTS, ...GUEST }
 
 /** #team has checkout with incident 1, and #vendors has portal with incident 2. */
-async function openCompany(): Promise<Team> {
-  const team = await openTeam()
-  await team.say('/slo set checkout 99.613 30d')
-  await team.say('/slo log checkout 14:00-14:10')
-  await team.say('/slo note #1 cause: the zebra certificate expired')
-  await team.say('/slo set portal 99.9 30d', { place: 'vendors' })
-  await team.say('/slo log portal 11:00-11:05', { place: 'vendors' })
-  return team
+const WITH_VENDORS: CompanyPlan = {
+  teams: { team: ['checkout 99.613 30d'] },
+  history: [
+    ['/slo log checkout 14:00-14:10'],
+    ['/slo note #1 cause: the zebra certificate expired'],
+    ['/slo set portal 99.9 30d', { place: 'vendors' }],
+    ['/slo log portal 11:00-11:05', { place: 'vendors' }],
+  ],
 }
 
 const mention = (team: Team, say: string, who: Who) => team.send({ say }, who)
@@ -38,7 +39,7 @@ describe.each([
     'checkout was down today from 9:00 to 9:20',
     '/budget burn checkout 2%',
   ])('%s goes to the member alone', async (line) => {
-    const got = await mention(await openCompany(), line, who)
+    const got = await mention(await openCompany(WITH_VENDORS), line, who)
     expect(got.to).toBe('asker')
     expect(got.text).toContain('Only you see this')
     expect(labelsOf(got).includes('Always answer here')).toBe(who === WITH_GUESTS)
@@ -58,7 +59,7 @@ describe.each([
     "%s is posted, although one of the channel's incidents has a note from elsewhere",
     { tags: 'guessing' },
     async (line) => {
-      const team = await openCompany()
+      const team = await openCompany(WITH_VENDORS)
       await team.say('/slo log portal 12:00-12:05 note="the zebra cable"')
       await team.say('/slo note #2 cause: the checkout certificate expired', { place: 'vendors' })
       const { to, reply } = await mention(team, line, who)
@@ -68,7 +69,7 @@ describe.each([
   )
 
   test("the team's terms are from outside the channel", { tags: 'guessing' }, async () => {
-    const team = await openCompany()
+    const team = await openCompany(WITH_VENDORS)
     await defineTerm(team)
     expect(await mention(team, 'what is FOO?', who)).toMatchObject({
       to: 'asker',
@@ -78,7 +79,7 @@ describe.each([
 })
 
 test('a member can share an answer with guests, but not with another company', async () => {
-  const team = await openCompany()
+  const team = await openCompany(WITH_VENDORS)
   const got = await mention(team, '/slo review 1', WITH_GUESTS)
   expect(await team.press(got, 'Share')).toMatchObject({ to: 'place', text: expect.stringContaining('zebra') })
   const refused = await team.press(got, 'Share', WITH_COMPANY)
@@ -88,7 +89,7 @@ test('a member can share an answer with guests, but not with another company', a
 })
 
 test('Always answer here lasts until it is undone or turned off, and never holds beside another company', async () => {
-  const team = await openCompany()
+  const team = await openCompany(WITH_VENDORS)
   const reaches = async (who = WITH_GUESTS) => (await mention(team, '/slo review 1', who)).to
   const saved = await team.press(await mention(team, '/slo review 1', WITH_GUESTS), 'Always answer here')
   expect(saved.to).toBe('place')
@@ -105,7 +106,7 @@ test.each([
   ['a guest', AS_GUEST],
   ['a member beside another company', WITH_COMPANY],
 ])("%s can't turn on Always answer here", async (_, who) => {
-  const team = await openCompany()
+  const team = await openCompany(WITH_VENDORS)
   expect((await team.say('/slo share guests', who)).answer.type).toBe('refusal')
   expect((await mention(team, '/slo review 1', WITH_GUESTS)).to).toBe('asker')
 })
@@ -113,7 +114,7 @@ test.each([
 test.each(['/slo review 1', '/slo checkout', '/budget burn checkout 2%', '/slo remove 1', 'what is FOO?'])(
   'with Always answer here, a guest gets no more from %s, its buttons or a follow-up',
   async (line) => {
-    const team = await openCompany()
+    const team = await openCompany(WITH_VENDORS)
     await defineTerm(team)
     await team.say('/slo share guests', WITH_GUESTS)
     const got = await mention(team, line, WITH_GUESTS)
@@ -125,14 +126,14 @@ test.each(['/slo review 1', '/slo checkout', '/budget burn checkout 2%', '/slo r
 )
 
 test("a guest's follow-up doesn't name what a member has asked about alone", async () => {
-  const team = await openCompany()
+  const team = await openCompany(WITH_VENDORS)
   await mention(team, "what's left on checkout?", WITH_GUESTS)
   for (const say of ['and last month?', 'how much downtime is that?', 'can we deploy?'])
     expect(JSON.stringify((await mention(team, say, AS_GUEST)).reply)).not.toMatch(/checkout|99\.613/)
 })
 
 test("a sum with its own numbers doesn't ask who reads along", async () => {
-  const team = await openCompany()
+  const team = await openCompany(WITH_VENDORS)
   let requests = 0
   const ask = async () => Boolean(++requests)
   const { to } = await mention(team, '/budget 99.9 30d 47m', { place: 'vendors', hasGuests: ask, hasOutsiders: ask })

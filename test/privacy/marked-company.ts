@@ -53,7 +53,7 @@ function createOutage() {
   }
 }
 
-export async function openCompany() {
+export async function openMarkedCompany() {
   const platform = createOutage()
   const channels = newChannels()
   const direct: Channel = { id: 'direct', isPrivate: true }
@@ -199,4 +199,4 @@ export async function openCompany() {
   }
 }
 
-export type Company = Awaited<ReturnType<typeof openCompany>>
+export type Company = Awaited<ReturnType<typeof openMarkedCompany>>

@@ -5,10 +5,10 @@ import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { LESSONS, NOTES } from '../../src/features/record/entry-kinds.ts'
 import { takeFaults } from '../support/faults.ts'
-import '../support/seed.ts'
 import { EVENTS, type Step, seesTeam, termFor, WRITES } from './company-steps.ts'
-import { type Company, openCompany, PLATFORM_FAILED, type Role, wordsIn } from './marked-company.ts'
+import { type Company, openMarkedCompany, PLATFORM_FAILED, type Role, wordsIn } from './marked-company.ts'
 import { type Marker, maySee, type Place } from './rules.ts'
+import '../support/seed.ts'
 
 const QUESTIONS = [
   '/slo',
@@ -134,7 +134,7 @@ const history = fc
 
 test('everybody gets the rows that they may read, and nobody gets any other', { timeout: 600_000 }, async () => {
   const property = fc.asyncProperty(history, async (steps) => {
-    const company = await openCompany()
+    const company = await openMarkedCompany()
     for (const place of company.living().slice(0, -2))
       for (const line of ['/slo weekly mon 09:00', '/slo monthly on']) await company.order(line, place)
     for (const [name, roll] of steps) {

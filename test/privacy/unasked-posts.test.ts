@@ -1,6 +1,8 @@
 // A card, a scheduled post, a reminder or a question only has what everybody in its channel may read, and says if that isn't all.
 
 import { expect, test } from 'vitest'
+import { type CompanyPlan, openCompany } from '../support/company.ts'
+import { beginReview } from '../support/review.ts'
 import { openTeam, type Who } from '../support/team.ts'
 
 const DAY = 24 * 60
@@ -8,35 +10,28 @@ const VENDORS: Who = { place: 'vendors', thread: 'outage' }
 type Readers = 'members' | 'guests' | 'another company' | 'unknown'
 
 /** #vendors has portal with incident 1, whose cause and action were written in #reviews. */
-async function openCompany(readers: Readers) {
-  const state = { readers, isReviewsPrivate: false }
-  const has = (place: string, those: Readers): boolean => place === 'vendors' && state.readers === those
-  const team = await openTeam(
-    {},
-    {
-      channels: {
-        describe: async (_, id) => ({ id, name: id, isPrivate: id === 'reviews' && state.isReviewsPrivate }),
-      },
-      readers: {
-        hasOutsiders: async (_, place) => has(place, 'another company'),
-        hasGuests: async (_, place) =>
-          has(place, 'unknown') ? Promise.reject(new Error('silent')) : has(place, 'guests'),
-      },
-    },
-  )
-  await team.say('/slo set portal 99.9 30d', VENDORS)
-  await team.say('/slo log portal 14:00-14:10', VENDORS)
+async function withVendors(readers: Readers) {
+  const failsForVendors = async (_: string, place: string) =>
+    place === 'vendors' ? Promise.reject(new Error('silent')) : false
+  const plans: Record<Readers, CompanyPlan> = {
+    members: {},
+    guests: { withGuests: ['vendors'] },
+    'another company': { shared: ['vendors'] },
+    unknown: { readers: { hasGuests: failsForVendors } },
+  }
+  const team = await openCompany(plans[readers])
+  await beginReview(team, ['/slo set portal 99.9 30d', '/slo log portal 14:00-14:10'], VENDORS)
   await team.wait(1)
   await team.say('/slo note #1 cause: the zebra certificate expired', { place: 'reviews' })
   await team.say('/slo note #1 action: renew the zebra key, me, by tomorrow', { place: 'reviews' })
   await team.wait(1)
   const inVendors = () => [...team.posts, ...team.edits].filter(({ place }) => place === 'vendors')
   const card = () => inVendors().findLast(({ answer }) => answer.type !== 'incident')?.text
-  return { ...team, state, inVendors, card }
+  return { ...team, inVendors, card }
 }
 
 test('a card follows another channel that adds a line, closes, opens and turns private', async () => {
-  const team = await openCompany('members')
+  const team = await withVendors('members')
   const shown = [team.card()]
   await team.say('/slo share off', { place: 'reviews' })
   await team.wait(1)
@@ -44,7 +39,7 @@ test('a card follows another channel that adds a line, closes, opens and turns p
   await team.press(await team.say('/slo share reviews', { place: 'reviews' }), 'Yes')
   await team.wait(1)
   shown.push(team.card())
-  team.state.isReviewsPrivate = true
+  team.states.set('reviews', 'private')
   await team.wait(4)
   await team.wait(1)
   shown.push(team.card())
@@ -52,14 +47,14 @@ test('a card follows another channel that adds a line, closes, opens and turns p
 })
 
 test("a card doesn't call an outage missing once its SLO has closed", async () => {
-  const team = await openCompany('members')
+  const team = await withVendors('members')
   await team.say('/slo share off', VENDORS)
   await team.wait(1)
   expect(team.edits.findLast(({ place }) => place === 'reviews')?.text).toBe("I can't show this review here any more.")
 })
 
 test('beside guests a card says that it leaves something out, until a member allows that', async () => {
-  const team = await openCompany('guests')
+  const team = await withVendors('guests')
   expect(team.card()).toContain("leaves out what's from other channels, because guests read along")
   await team.say('/slo share guests', VENDORS)
   await team.wait(1)
@@ -72,7 +67,7 @@ test('beside guests a card says that it leaves something out, until a member all
 test.each(['members', 'guests', 'another company', 'unknown'] as const)(
   "the weekly and the monthly post have other channels' words among %s only if those are members",
   async (readers) => {
-    const team = await openCompany(readers)
+    const team = await withVendors(readers)
     await team.say('/slo weekly mon 09:00', VENDORS)
     await team.say('/slo monthly on', VENDORS)
     await team.wait(3 * DAY + 17 * 60)
@@ -89,7 +84,7 @@ test.each(['members', 'guests', 'another company', 'unknown'] as const)(
 )
 
 test.each(['/slo weekly mon 09:00', '/slo monthly on'])('%s offers Always answer here beside guests', async (line) => {
-  const team = await openCompany('guests')
+  const team = await withVendors('guests')
   const saved = await team.say(line, { ...VENDORS, hasGuests: async () => true })
   expect((await team.press(saved, 'Always answer here')).text).toContain("this channel's guests can read that")
 })
@@ -104,14 +99,14 @@ test("a channel with guests and without SLOs gets no post on other teams' budget
 })
 
 test("an action is reminded of where it was written, with its incident's number", async () => {
-  const team = await openCompany('guests')
+  const team = await withVendors('guests')
   await team.wait(DAY)
   const reminders = team.posts.filter(({ answer }) => answer.type === 'reminder')
   expect(reminders).toMatchObject([{ place: 'reviews', text: expect.stringContaining('action 1 of #1') }])
 })
 
 test("a report on another team's SLO counts from a channel with guests, which gets no card or question about it", async () => {
-  const team = await openTeam({}, { readers: { hasGuests: async (_, place) => place === 'vendors' } })
+  const team = await openCompany({ withGuests: ['vendors'] })
   await team.say('/slo set checkout 99.9 30d')
   await team.say('/slo tell name=checkout when=14:00-16:00 share=100%', VENDORS)
   await team.wait(DAY)
@@ -128,8 +123,8 @@ test.each([
 ] as const)(
   'beside %s, with a change from a private channel (%s), its author is named: %s',
   async (readers, isPrivate, isNamed) => {
-    const team = await openCompany(readers)
-    team.state.isReviewsPrivate = isPrivate
+    const team = await withVendors(readers)
+    team.states.set('reviews', isPrivate ? 'private' : 'public')
     await team.wait(4)
     await team.say('/slo log portal 15:00-15:10', { place: 'reviews', person: 'zoe', name: 'Zoe' })
     await team.wait(1)

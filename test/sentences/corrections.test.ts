@@ -1,22 +1,21 @@
 // Without a model, bad news about a figure counts until somebody answers. Good news and unclear values only get a question.
 
 import { expect, test } from 'vitest'
+import { CHECKOUT_TEAM, openCompany } from '../support/company.ts'
+import { beginReview } from '../support/review.ts'
 import { openTeam } from '../support/team.ts'
 
 const IN_THREAD = { thread: 'T' }
 
-async function openReview() {
-  const team = await openTeam()
-  await team.say('/slo set checkout 99.9 30d')
-  const say = (text: string) => team.say(text, IN_THREAD)
-  await say('/slo log checkout Monday 10:00-10:10')
-  return { team, say, deploy: async () => (await team.say('/slo deploy')).answer }
+async function withMondaysOutage() {
+  const team = await beginReview(await openCompany(CHECKOUT_TEAM), ['/slo log checkout Monday 10:00-10:10'], IN_THREAD)
+  return { team, say: team.tell, deploy: async () => (await team.say('/slo deploy')).answer }
 }
 
 test.each(['make that 100 minutes', 'duration: 2 hours', 'it really went on until 11:30'])(
   '"%s" counts in the whole channel until somebody answers',
   async (said) => {
-    const { team, say, deploy } = await openReview()
+    const { team, say, deploy } = await withMondaysOutage()
     const asked = await say(said)
     expect(await deploy()).toMatchObject({ verdict: 'depends', spentSeconds: 600 })
     await team.press(asked, 'Keep it')
@@ -25,7 +24,7 @@ test.each(['make that 100 minutes', 'duration: 2 hours', 'it really went on unti
 )
 
 test('bad news builds on the bad news before it', async () => {
-  const { team, say, deploy } = await openReview()
+  const { team, say, deploy } = await withMondaysOutage()
   await say('it really went on until 10:30')
   const asked = await say('the graphs say that it began at 09:40')
   expect(await deploy()).toMatchObject({ verdict: 'depends' })
@@ -40,7 +39,7 @@ test.each([
   'there was a second outage',
   'it was longer than we thought',
 ])('"%s" gets a question', async (said) => {
-  const { say } = await openReview()
+  const { say } = await withMondaysOutage()
   expect((await say(said)).text).toContain('?')
 })
 
@@ -57,13 +56,13 @@ test.each([
   'Mia will raise the timeout to 2 minutes',
   'I was out from 10:00 to 12:00',
 ])('"%s" leaves the cost certain', async (said) => {
-  const { say, deploy } = await openReview()
+  const { say, deploy } = await withMondaysOutage()
   await say(said)
   expect(await deploy()).not.toHaveProperty('unconfirmed')
 })
 
 test('good news changes nothing until its Yes', async () => {
-  const { team, say, deploy } = await openReview()
+  const { team, say, deploy } = await withMondaysOutage()
   const asked = await say('the failure share was 35% rather than 100')
   expect(await deploy()).not.toHaveProperty('unconfirmed')
   expect(await deploy()).toMatchObject({ spentSeconds: 600 })

@@ -32,7 +32,7 @@ const ANSWER = { text: `It was the ${MARKER} queue.`, sources: ['D1'] }
 const inThread = (id: string) => ({ conversation: { id } })
 
 describe.each(ENGINES)('on $name', ({ fresh }) => {
-  async function openTeam(who: Partial<Asker> = {}) {
+  async function withDocuments(who: Partial<Asker> = {}) {
     const config = await fresh()
     const parts = remembering({ store: config })
     onTestFinished(parts.close)
@@ -66,7 +66,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
       },
     }
   }
-  type Team = Awaited<ReturnType<typeof openTeam>>
+  type Team = Awaited<ReturnType<typeof withDocuments>>
   type Spread = Awaited<ReturnType<Team['spread']>>
 
   const DELETIONS: Record<string, (team: Team, spread: Spread) => Promise<unknown>> = {
@@ -84,7 +84,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
   test.each(Object.entries(DELETIONS))(
     '%s leaves nothing of a document, and no button brings it back',
     async (_, deletion) => {
-      const team = await openTeam()
+      const team = await withDocuments()
       const spread = await team.spread()
       expect(await team.tablesWith(MARKER)).toEqual(expect.arrayContaining(['changes', 'documents', 'messages']))
       await deletion(team, spread)
@@ -99,7 +99,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
   )
 
   test('Remove leaves no title in a direct chat either', async () => {
-    const team = await openTeam({ direct: true })
+    const team = await withDocuments({ direct: true })
     await team.upload()
     await team.chat.say('/nines search queue || /nines documents')
     await team.remove()
@@ -107,7 +107,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
   })
 
   test("what rests on a document stays while it does, and a model's proposal can be accepted", async () => {
-    const { chat, store, spread, tablesWith } = await openTeam()
+    const { chat, store, spread, tablesWith } = await withDocuments()
     await spread()
     await store.deleteExpired(FRIDAY.now.epochMilliseconds)
     expect((await chat.say('yes', inThread('talk'))).answer.type).toBe('review-lines')
@@ -115,7 +115,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
   })
 
   test('a Remove during an answer wins', async () => {
-    const { chat, upload, remove, tablesWith } = await openTeam()
+    const { chat, upload, remove, tablesWith } = await withDocuments()
     await upload()
     model.says(SEARCH, () => remove().then(() => ANSWER))
     const { text } = await chat.say('why did the queue jam?')
@@ -128,7 +128,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     ['an answer', { commands: [`/slo note kind=cause text="the ${MARKER} sat on it"`] }],
     ['an answer that fails', 400],
   ])("a person's deletion during %s wins", async (_, reply) => {
-    const { chat, store, tablesWith } = await openTeam({ person: 'U0GRACE' })
+    const { chat, store, tablesWith } = await withDocuments({ person: 'U0GRACE' })
     await chat.say('/slo tell when=14:02-14:49')
     model.says(() => store.removePerson('W1', 'U0GRACE').then(() => reply))
 
@@ -137,7 +137,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
   })
 
   test("a colleague's deletion during a draft wins", async () => {
-    const { chat, store, tablesWith } = await openTeam()
+    const { chat, store, tablesWith } = await withDocuments()
     await chat.say(`/slo tell when=14:02-14:49 || /slo note kind=action text="feed it" owner=${mention('U0GRACE')}`)
     model.says(() => store.removePerson('W1', 'U0GRACE').then(() => ({ text: '@2 will feed it.' })))
 

@@ -5,7 +5,7 @@ import { afterAll, describe, expect, test } from 'vitest'
 import { mention } from '../../src/lib/format/mentions.ts'
 import { RECORD_TABLES } from '../../src/store/record-rows.ts'
 import type { Db } from '../../src/store/schema.ts'
-import { openOffice } from '../support/channel-states.ts'
+import { openCompany } from '../support/company.ts'
 import { hasPostgres, type PostgresServer, startPostgres } from '../support/postgres.ts'
 import { GUEST } from '../support/team.ts'
 
@@ -24,7 +24,8 @@ afterAll(() => server?.stop())
 describe.each(hasPostgres ? ['sqlite', 'postgres'] : ['sqlite'])('in %s', { timeout: 60_000 }, (engine) => {
   async function openWithIncident() {
     if (engine === 'postgres') server ??= await startPostgres()
-    const team = await openOffice(engine === 'postgres' && server ? { DATABASE_URL: await server.fresh() } : {})
+    const env = engine === 'postgres' && server ? { DATABASE_URL: await server.fresh() } : {}
+    const team = await openCompany({ env })
     const store = await team.parts.store()
     await team.say('/slo set checkout 99.9')
     await team.say('/slo log checkout 14:00-14:20 note="the kestrel release"')

@@ -72,7 +72,7 @@ async function holdUp(config: StoreConfig): Promise<void> {
   await vi.advanceTimersByTimeAsync(3000)
 }
 
-async function openTeam(config: StoreConfig, moreMs = USUAL_MS) {
+async function openOnStore(config: StoreConfig, moreMs = USUAL_MS) {
   const parts = remembering({ store: config })
   const store = await parts.store()
   const notices: Reply[] = []
@@ -105,7 +105,7 @@ const count = async (config: StoreConfig, table: string): Promise<number> =>
 describe.each(ENGINES)('on $name', ({ fresh }) => {
   test.each(['share', 'access exclusive'])('with a lock (%s) for three seconds, each reply is true', async (mode) => {
     const config = await fresh()
-    await using team = await openTeam(config)
+    await using team = await openOnStore(config)
     const unlock = await lock(config, 'review_incidents', mode)
     const replies = Array.from({ length: 6 }, (_, at) => team.type(`/slo log api ${at + 1}m`))
     await holdUp(config)
@@ -129,7 +129,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     ['people', '/nines zone Asia/Tokyo'],
   ])('a write to %s that was refused is never stored, and its retry once', async (table, line) => {
     const config = await fresh()
-    await using team = await openTeam(config, 100)
+    await using team = await openOnStore(config, 100)
     const before = await count(config, table)
     const unlock = await lock(config, table)
     const reply = team.type(line)
@@ -146,7 +146,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
 
   test("a correction that was refused isn't made later", async () => {
     const config = await fresh()
-    await using team = await openTeam(config, 100)
+    await using team = await openOnStore(config, 100)
     await team.type('/slo log api 25m')
     await team.type('/slo note cause: a full disk')
     const unlock = await lock(config, 'review_incidents')
@@ -161,7 +161,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
 
   test("a change that still waits when the process stops is answered, and isn't stored", async () => {
     const config = await fresh()
-    await using team = await openTeam(config)
+    await using team = await openOnStore(config)
     const unlock = await lock(config, 'review_incidents')
     const reply = team.type('/slo log api 25m')
     await holdUp(config)
@@ -175,7 +175,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
 
   test('an import that was refused stores no row and no line, and its retry stores each once', async () => {
     const config = await fresh()
-    await using team = await openTeam(config, 100)
+    await using team = await openOnStore(config, 100)
     const preview = await team.type('/slo import service,start,minutes,root cause\napi,2026-11-18T14:02:00Z,47,dns')
     const press = () => team.chat.press(preview.tokenOf(preview.labels[0] ?? ''))
     const rows = async () => [await count(config, 'review_incidents'), await count(config, 'lines')]
@@ -196,7 +196,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
 
   test("if the second of two calls fails, the reply doesn't ask for both again", async () => {
     const config = await fresh()
-    await using team = await openTeam(config)
+    await using team = await openOnStore(config)
     const writes = team.store.use(recordWrites)
     const { write } = writes
     vi.spyOn(writes, 'write').mockImplementationOnce(write).mockRejectedValue(new TimeoutError('no answer'))
@@ -210,7 +210,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
 
   test('a cancelled attempt stores nothing', async () => {
     const config = await fresh()
-    await using team = await openTeam(config)
+    await using team = await openOnStore(config)
     const attempt = new Attempt(true)
     attempt.cancel()
 
@@ -222,7 +222,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
 
   test("a failure after the write isn't reported as a failed write, and its retry asks", async () => {
     const config = await fresh()
-    await using team = await openTeam(config)
+    await using team = await openOnStore(config)
     const queries = team.store.use(recordQueries)
     const { incidentsOn } = queries
     const broken = vi.spyOn(queries, 'incidentsOn').mockImplementation(async (...given) => {
@@ -242,7 +242,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
 describe.runIf(hasPostgres)('on PostgreSQL', () => {
   test('a retry while the first try still waits is not counted', async () => {
     const config = await freshPostgres()
-    await using team = await openTeam(config)
+    await using team = await openOnStore(config)
     const unlock = await lock(config, 'review_incidents')
     const first = team.type('/slo log api 25m')
     const waiting = "select 1 from pg_locks where not granted and relation = 'review_incidents'::regclass"
@@ -258,7 +258,7 @@ describe.runIf(hasPostgres)('on PostgreSQL', () => {
   async function breakingAtCommit(hasArrived: boolean, moreMs?: number) {
     const config = await freshPostgres()
     const proxy = await between(config)
-    const team = await openTeam(proxy.config, moreMs)
+    const team = await openOnStore(proxy.config, moreMs)
     const broken = Promise.withResolvers<void>()
     proxy.atNextCommit((pass) => {
       if (hasArrived) pass()
@@ -285,7 +285,7 @@ describe.runIf(hasPostgres)('on PostgreSQL', () => {
   test('a call whose database goes away after its write is finished when that is back', async () => {
     const config = await freshPostgres()
     const proxy = await between(config)
-    await using team = await openTeam(proxy.config)
+    await using team = await openOnStore(proxy.config)
     const writes = team.store.use(recordWrites)
     const { write } = writes
     vi.spyOn(writes, 'write').mockImplementation(async (...given) => {
@@ -315,11 +315,6 @@ describe.runIf(hasPostgres)('on PostgreSQL', () => {
 })
 
 describe.runIf(hasPostgres)('a thread stays with its incident', () => {
-  async function openReview(team: Awaited<ReturnType<typeof openTeam>>) {
-    const say = (line: string) => team.chat.say(line, { conversation: { id: 'T' } })
-    await say('/slo tell when=14:02-14:49 || lesson: test the failover')
-    return say
-  }
   const incidentsOfLines = async (config: StoreConfig) =>
     (
       await direct(config, 'select i.number from lines l join review_incidents i using (review) where is_logged = 1')
@@ -327,8 +322,9 @@ describe.runIf(hasPostgres)('a thread stays with its incident', () => {
 
   test("the next line finds the incident even if the rest of the thread isn't saved", async () => {
     const config = await freshPostgres()
-    await using team = await openTeam(config)
-    const say = await openReview(team)
+    await using team = await openOnStore(config)
+    const say = (line: string) => team.chat.say(line, { conversation: { id: 'T' } })
+    await say('/slo tell when=14:02-14:49 || lesson: test the failover')
     vi.spyOn(team.store.threads, 'swap').mockRejectedValueOnce(new TimeoutError('locked'))
     await say('log it || cause: the disk was full')
 

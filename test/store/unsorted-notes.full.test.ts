@@ -15,7 +15,7 @@ const HIDDEN = /chewed/
 const HERE = { workspace: 'W1', place: 'C1', person: 'U1', direct: false, conversation: { id: 'T0' } }
 const OTHER_THREAD = { conversation: { id: 'T9' } }
 
-async function openReview(bot: Bot, placeOfSlo = HERE.place) {
+async function withKeptNote(bot: Bot, placeOfSlo = HERE.place) {
   const chat = openChat(HERE, bot)
   await chat.say('/slo set checkout 99.9 30d shared=open', { ...OTHER_THREAD, place: placeOfSlo })
   await chat.say('/slo tell name=checkout when="yesterday 14:05-14:41" share=50%')
@@ -38,7 +38,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
       const tables = Object.keys(await rowsIn(config))
       return JSON.stringify(await Promise.all(tables.map((table) => direct(config, `select * from ${table}`))))
     }
-    return { ...(await openReview(await openBot(parts), placeOfSlo)), config, store, everyRow }
+    return { ...(await withKeptNote(await openBot(parts), placeOfSlo)), config, store, everyRow }
   }
 
   test('another thread gets the review without it', { tags: 'guessing' }, async () => {
@@ -117,7 +117,7 @@ test.each(['customers', 'managers', 'postmortem'])(
   async (draft) => {
     const parts = remembering()
     onTestFinished(parts.close)
-    await openReview(await openBot(parts))
+    await withKeptNote(await openBot(parts))
     const { say } = openChat(HERE, (await openModelBot(model.env, {}, parts)).bot)
     model.says({ text: 'Checkout had errors.' })
     await say(`/slo write ${draft}`)

@@ -20,7 +20,7 @@ export interface Who extends Partial<Omit<Asker, 'thread'>> {
 }
 
 /** What the platform says of who reads a channel, for posts that nobody has asked for. */
-type Readers = Pick<Poster, 'hasGuests' | 'hasOutsiders'>
+export type Readers = Pick<Poster, 'hasGuests' | 'hasOutsiders' | 'isIn' | 'roleOf'>
 
 export const GUEST: Who = { person: 'gus', name: 'Gus', isGuest: true }
 

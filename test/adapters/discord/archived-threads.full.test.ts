@@ -8,7 +8,7 @@ import { THREAD, THREADS } from './world.ts'
 const DUE = Temporal.Now.plainDateISO('UTC').add({ days: 3 })
 const refusal = (code: number) => ({ status: 400, body: { message: 'No', code } })
 
-async function openReview() {
+async function withOutage() {
   const team = await onDiscord()
   for (const line of ['/nines zone UTC', '/slo set checkout 99.9', '/slo log yesterday 14:02-14:49'])
     await team.say(line)
@@ -16,7 +16,7 @@ async function openReview() {
 }
 
 test("an archived thread's card catches up when the thread is open again", async () => {
-  await using team = await openReview()
+  await using team = await withOutage()
   team.fail({ method: 'PATCH', path: new RegExp(`^/channels/${THREAD}/`), answer: refusal(50083), times: 9 })
   await team.command('/slo note text:cause: a bad config push')
   team.heal()
@@ -27,7 +27,7 @@ test("an archived thread's card catches up when the thread is open again", async
 })
 
 test("a locked thread's reminder goes to the channel if its owner takes no direct messages", async () => {
-  await using team = await openReview()
+  await using team = await withOutage()
   await team.say(`action: add fencing, @colleague, by ${DUE}`)
   team.fail({ method: 'POST', path: new RegExp(`^/channels/${THREAD}/messages`), answer: refusal(160005) })
   team.fail({ method: 'POST', path: /^\/users\/@me\/channels$/, answer: refusal(50007) })

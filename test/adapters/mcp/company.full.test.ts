@@ -2,20 +2,15 @@
 
 import { expect, test } from 'vitest'
 import type { Member } from '../../../src/core/platform/adapter.ts'
-import { openTeam, type Who } from '../../support/team.ts'
+import { openCompany } from '../../support/company.ts'
+import type { Who } from '../../support/team.ts'
 import { callTool, serveApi } from './run-api.ts'
 
 const ON_SLACK: Who = { workspace: 'slack:T1', isIn: async () => true, manager: true }
 const OUTAGE = '2027-05-06 09:00-11:00'
 
-/** A channel whose name begins with "x-" is private. */
-async function openCompany(member: Partial<Member> = {}) {
-  const turnedPrivate = new Set<string>()
-  const describe = async (_: string, name: string) => ({
-    name,
-    isPrivate: name.startsWith('x-') || turnedPrivate.has(name),
-  })
-  const team = await openTeam({}, { channels: { describe } })
+async function openCompanyWithApi(member: Partial<Member> = {}) {
+  const team = await openCompany()
   const api = await serveApi(team.bot, team.parts.store, { now: () => team.askerOf({}).now })
   api.platforms.slack = { member: async () => ({ hasOutsiders: async () => false, ...member }) }
   const token = async (place: string) => String((await team.say('/nines token', { ...ON_SLACK, place })).answer.token)
@@ -28,7 +23,7 @@ async function openCompany(member: Partial<Member> = {}) {
       }
     },
     async turnPrivate(place: string) {
-      turnedPrivate.add(place)
+      team.states.set(place, 'private')
       await team.wait(5)
     },
     gate: async (place: string, query: string) => api.gate(await token(place), query),
@@ -61,7 +56,7 @@ const recordOf = (name: string, slo: string): string[] => [
 const wordsOf = (name: string): string[] => ['note', 'cause', 'action', 'reason'].map((kind) => `${name}-${kind}`)
 
 test("a token reads what's open and its own channel, and no other private one", async () => {
-  const { type, read, gate } = await openCompany()
+  const { type, read, gate } = await openCompanyWithApi()
   await type('pay', ...recordOf('okapi', 'checkout'))
   await type({ place: 'x-vault', person: 'tapir', name: 'Tapir' }, ...recordOf('tapir', 'vault'))
   const own = await read('x-vault', 'checkout', 'vault')
@@ -76,7 +71,7 @@ test("a token reads what's open and its own channel, and no other private one", 
 })
 
 test("guests in its channel don't limit a token, since they don't read its answers", async () => {
-  const { type, read, gate } = await openCompany({ hasGuests: async () => true })
+  const { type, read, gate } = await openCompanyWithApi({ hasGuests: async () => true })
   await type('pay', ...recordOf('okapi', 'checkout'))
   const seen = await read('vendors', 'checkout')
 
@@ -85,7 +80,7 @@ test("guests in its channel don't limit a token, since they don't read its answe
 })
 
 test('a freeze closes the gate, and an assistant learns of it', async () => {
-  const { type, read, gate } = await openCompany()
+  const { type, read, gate } = await openCompanyWithApi()
   await type('pay', '/slo set checkout 99.9 30d', '/slo freeze checkout for 2h the okapi launch')
 
   expect(await gate('pay', '')).toMatchObject({ status: 409, verdict: 'no', reason: 'freeze' })
@@ -93,7 +88,7 @@ test('a freeze closes the gate, and an assistant learns of it', async () => {
 })
 
 test('a token loses a channel that turns private, with its SLOs', async () => {
-  const { type, read, gate, turnPrivate } = await openCompany()
+  const { type, read, gate, turnPrivate } = await openCompanyWithApi()
   await type('pay', '/slo set checkout 99.9 30d', `/slo log checkout ${OUTAGE} okapi`)
   expect(await read('leads', 'checkout')).toContain('okapi')
   await turnPrivate('pay')
@@ -107,7 +102,7 @@ test.each([
   ["the workspace's minimum", 'leads', '/slo policy min=90 teams=all'],
   ["the team's minimum", 'pay', '/slo policy min=90'],
 ])("the gate is closed by %s, whichever channel's token asks", async (_, place, line) => {
-  const { type, gate } = await openCompany()
+  const { type, gate } = await openCompanyWithApi()
   await type('pay', '/slo set checkout 99.9 30d', '/slo log checkout 2027-05-05 09:00-09:10')
   await type('find', '/slo set search 99.9 30d')
   const statuses = () =>
@@ -119,7 +114,7 @@ test.each([
 })
 
 test('among 60 SLOs the gate takes its own channel’s, and otherwise says what to add', async () => {
-  const { type, gate } = await openCompany()
+  const { type, gate } = await openCompanyWithApi()
   for (let team = 0; team < 30; team++) await type(`t${team}`, '/slo set api 99.9 30d', `/slo set web${team} 99.9 30d`)
   await type('t7', `/slo log api ${OUTAGE}`)
 
@@ -136,7 +131,7 @@ test.each([
   ['/slo rename api gateway', 409],
   ['/slo forget api', 400],
 ])("after %s, a pipeline doesn't slip over to another team's namesake", async (line, status) => {
-  const { type, gate } = await openCompany()
+  const { type, gate } = await openCompanyWithApi()
   await type('find', '/slo set api 99.9 30d')
   await type('pay', '/slo set api 99.9 30d', `/slo log api ${OUTAGE}`, line)
 

@@ -31,7 +31,7 @@ const OF_CHANNEL = {
 } as const
 const ALL = { ...ANYWHERE, ...OF_DOCUMENTS, ...OF_CHANNEL }
 
-async function openTeam(files: Record<string, string> = FILES) {
+async function openApiWithRecord(files: Record<string, string> = FILES) {
   const store = await freshSqlite()
   const api = await openApi({ store, folder: (await openArchive(files)).folder })
   await api.chat.say(
@@ -64,7 +64,7 @@ async function expectTools(client: ReturnType<typeof clientOf>, revision: string
 
 describe.each(REVISIONS)('the official client, in revision %s,', (revision) => {
   test('lists and calls every tool over HTTP', async () => {
-    const team = await openTeam()
+    const team = await openApiWithRecord()
     await expectTools(await team.connect(team.mine, revision), revision, ALL)
   })
 
@@ -77,7 +77,7 @@ describe.each(REVISIONS)('the official client, in revision %s,', (revision) => {
 })
 
 test.for(['HTTP', 'stdio'])('a second client lists and calls every tool over %s', async (way) => {
-  const { url, headersOf, mine } = await openTeam()
+  const { url, headersOf, mine } = await openApiWithRecord()
   const client = await createMCPClient({
     transport:
       way === 'HTTP'
@@ -112,7 +112,7 @@ test('stdio only carries the protocol, and answers although its input has ended'
 })
 
 test('every calculator says what it takes', async () => {
-  const team = await openTeam()
+  const team = await openApiWithRecord()
   const client = await team.connect(team.mine)
   const { inputSchema } = (await client.listTools()).tools.find(({ name }) => name === 'calculate') ?? {}
   const names = (inputSchema?.properties?.name as { enum: string[] } | undefined)?.enum ?? []
@@ -122,7 +122,7 @@ test('every calculator says what it takes', async () => {
 })
 
 test('bad arguments get an error that says what is wrong', async () => {
-  const team = await openTeam()
+  const team = await openApiWithRecord()
   const client = await team.connect(team.mine)
 
   for (const [name, args, said] of [
@@ -146,7 +146,7 @@ test('bad arguments get an error that says what is wrong', async () => {
 
 test('a long document comes whole, in pages of at most 40,000 characters, with its secrets masked', async () => {
   const steps = Array.from({ length: 1500 }, (_, at) => `Step ${at} is to run "drain ${at}" on the "blue" pool.`)
-  const team = await openTeam({ 'long.md': `# Drain\n\nUse password=hunter2Xy9z\n\n${steps.join('\n\n')}` })
+  const team = await openApiWithRecord({ 'long.md': `# Drain\n\nUse password=hunter2Xy9z\n\n${steps.join('\n\n')}` })
   const client = await team.connect(team.mine)
   const pages = [await callTool(client, 'read_document', { path: 'long.md' })]
   while (pages.at(-1)?.text.includes('Call again'))
@@ -163,7 +163,7 @@ test('a long document comes whole, in pages of at most 40,000 characters, with i
 })
 
 test('the status names an unconfirmed outage', async () => {
-  const team = await openTeam()
+  const team = await openApiWithRecord()
   await team.chat.say('^checkout was down yesterday from 09:00 to 09:40')
 
   expect((await callTool(await team.connect(team.mine), 'slo_status')).text).toContain('the unconfirmed #2')
@@ -200,7 +200,7 @@ test('a comparison comes with the sources of both terms', async () => {
 })
 
 test('no tool or route changes the store, and a call that would is refused', async () => {
-  const team = await openTeam()
+  const team = await openApiWithRecord()
   const tables = Object.keys(await rowsIn(team.store))
   const everything = () => Promise.all(tables.map((table) => direct(team.store, `select * from ${table}`)))
   const before = await everything()
@@ -233,7 +233,7 @@ test('no tool asks the language model', async () => {
 })
 
 test("an SLO's status names the exclusion that has opened its gate", async () => {
-  const { chat, mine, connect } = await openTeam()
+  const { chat, mine, connect } = await openApiWithRecord()
   await chat.say('/slo policy min=10 || /slo log checkout 10:00-12:00')
   await chat.agree('/slo exclude 2 the CDN')
 

@@ -147,11 +147,11 @@ test.each([
 })
 
 describe('whatever the model writes', async () => {
-  const { model, openReview } = await serveDrafts()
+  const { model, withFullReview } = await serveDrafts()
   afterAll(model.close)
   // A thorough run makes more requests than a workspace may in a day.
   const { bot } = await openModelBot({ ...model.env, NINES_MODEL_DAILY_LIMIT: '10000' })
-  const chat = await openReview({}, bot)
+  const chat = await withFullReview({}, bot)
 
   /** The review has no number between 700 and 999. */
   const invented = fc.integer({ min: 700, max: 999 }).filter((number) => number % 10 !== 0)

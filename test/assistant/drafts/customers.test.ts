@@ -3,14 +3,14 @@
 import { afterAll, expect, test } from 'vitest'
 import { serveDrafts } from './drafting.ts'
 
-const { model, openReview } = await serveDrafts()
+const { model, withFullReview } = await serveDrafts()
 afterAll(model.close)
 
 test.each([
   ['27%', 'checkout was not working properly for some requests'],
   ['100%', 'checkout was unavailable'],
 ])('at %s, with and without a model', async (share, said) => {
-  const chat = await openReview()
+  const chat = await withFullReview()
   await chat.say(`/slo line impact 1 drop || /slo edit share=${share}`)
   expect((await chat.say('/slo review customers')).text).toContain(said)
 

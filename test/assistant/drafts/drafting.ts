@@ -25,11 +25,11 @@ export async function serveDrafts() {
   const model = await serveModel()
   const writing = await openModelBot(model.env)
   /** checkout was down from 14:02 to 14:36 today. */
-  async function openReview(usual: Partial<Asker> = {}, bot = writing.bot) {
+  async function withFullReview(usual: Partial<Asker> = {}, bot = writing.bot) {
     const chat = openChat({ names: async () => NAMES, ...usual }, bot)
     await chat.say('/slo set checkout 99.9 30d || /slo log checkout 14:02-14:36')
     for (const line of LINES) await chat.say(`/slo note ${line}`)
     return chat
   }
-  return { model, openReview }
+  return { model, withFullReview }
 }

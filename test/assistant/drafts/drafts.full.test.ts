@@ -8,7 +8,7 @@ import { openModelBot } from '../../support/model-server.ts'
 import { remembering } from '../../support/world.ts'
 import { serveDrafts } from './drafting.ts'
 
-const { model, openReview } = await serveDrafts()
+const { model, withFullReview } = await serveDrafts()
 afterAll(model.close)
 
 const TEXT = { text: 'On 20 November 2026, you could not pay for 34 minutes. We are sorry.' }
@@ -31,7 +31,7 @@ const lastRequest = (): string => model.requests.at(-1)?.slice(1).join('\n') ?? 
 
 describe('the postmortem', () => {
   test("is written from times in the review's zone, whoever asks, and from incidents by their numbers", async () => {
-    const chat = await openReview()
+    const chat = await withFullReview()
     model.says(POSTMORTEM, TEXT)
     await chat.say('ok write up the postmortem pls', { person: 'U9', zone: async () => 'America/New_York' })
 
@@ -39,7 +39,7 @@ describe('the postmortem', () => {
   })
 
   test('in plain words is a marked draft, with the sums worked out and people’s names put in', async () => {
-    const chat = await openReview()
+    const chat = await withFullReview()
     const own = await chat.say('/slo postmortem')
     model.says(POSTMORTEM, GOOD)
     const { to, text, answer, row } = await chat.say('ok write up the postmortem pls')
@@ -66,7 +66,7 @@ describe('the postmortem', () => {
   })
 
   test("as a command is the team's own, and one press leads each way", async () => {
-    const chat = await openReview()
+    const chat = await withFullReview()
     model.says(GOOD)
     const own = await chat.send({ command: '/slo postmortem' })
     expect([own.answer.draft, model.requests]).toEqual([undefined, []])
@@ -77,7 +77,7 @@ describe('the postmortem', () => {
   })
 
   test('is shared as it was read, without asking the model again', async () => {
-    const chat = await openReview()
+    const chat = await withFullReview()
     model.says(GOOD)
     await chat.send({ command: '/slo write postmortem' })
     const draft = await chat.send({ command: '/slo write postmortem' })
@@ -89,7 +89,7 @@ describe('the postmortem', () => {
   })
 
   test("uses no line that its asker can't read", async () => {
-    const chat = await openReview()
+    const chat = await withFullReview()
     await chat.say('/slo set name=checkout target=99.9 shared=yes')
     model.says({ text: 'It took 34 minutes.' })
     const { answer } = await chat.say('^/slo write #1 postmortem', { place: 'C2' })
@@ -99,7 +99,7 @@ describe('the postmortem', () => {
   })
 
   test("sends nobody's name or id", async () => {
-    const chat = await openReview()
+    const chat = await withFullReview()
     await chat.say(`/slo note fix: ${mention('U2')} restarted it`)
     model.says(GOOD)
     await chat.say('/slo write postmortem')
@@ -139,7 +139,7 @@ describe('a figure that nothing backs', () => {
   const spoiled = { text: '# Checkout\n\nThe fix took 25 minutes.' }
 
   test('gets one more try', async () => {
-    const chat = await openReview()
+    const chat = await withFullReview()
     model.says(spoiled, { text: '# Checkout\n\nThe fix took {= 14:36 - 14:10 as minutes}.' })
     const { text } = await chat.say('/slo write postmortem')
 
@@ -149,7 +149,7 @@ describe('a figure that nothing backs', () => {
   })
 
   test.each([spoiled, 401, '{}'])('is named in the message and in the file if that fails: %s', async (again) => {
-    const chat = await openReview()
+    const chat = await withFullReview()
     model.says(spoiled, again)
     const { text, answer } = await chat.say('/slo write postmortem')
 
@@ -161,7 +161,7 @@ describe('a figure that nothing backs', () => {
 
 describe('a wish', () => {
   test('for another zone is met with sums, and leaves the review in its own', async () => {
-    const chat = await openReview()
+    const chat = await withFullReview()
     const before = await chat.say('/slo review')
     const translated = POSTMORTEM
     model.says(translated, { text: 'It began at {= 14:02 as time in America/Los_Angeles} Pacific time.' })
@@ -172,7 +172,7 @@ describe('a wish', () => {
   })
 
   test('or a draft never changes the record, whatever the model replies', async () => {
-    const chat = await openReview()
+    const chat = await withFullReview()
     model.says({ commands: ['/slo edit end=14:10', '/slo note lesson: none'] }, { text: 'Nobody could pay.' })
     const { labels } = await chat.say('/slo write managers')
 
@@ -183,7 +183,7 @@ describe('a wish', () => {
 
 describe('a short text', () => {
   test('for managers has the budget, an owner and a day', async () => {
-    const chat = await openReview()
+    const chat = await withFullReview()
     model.says(
       { commands: ['/slo write for=managers'] },
       { text: 'It left 9 minutes of the budget. @2 will check similar code by 27 November.' },
@@ -201,7 +201,7 @@ describe('a short text', () => {
     ['Ada Byron', 'Ada', /limit.*@2/],
     ['Ada', 'Ada', /limit.*somebody/],
   ])('on a period gets its report without the names of %s and %s', async (owner, asker, action) => {
-    const chat = await openReview({ names: async () => new Map(Object.entries({ U1: asker, U2: owner })) })
+    const chat = await withFullReview({ names: async () => new Map(Object.entries({ U1: asker, U2: owner })) })
     await chat.say(`/slo confirm 1 || /slo note action: add a probe (${mention('U1')})`)
     await chat.say(`/slo note action: add a limit (${mention('U2')})`)
     model.says({ text: 'We had one outage.' })
@@ -213,7 +213,7 @@ describe('a short text', () => {
   })
 
   test('on a period that has no report is written from its incidents', async () => {
-    const chat = await openReview()
+    const chat = await withFullReview()
     await chat.say('/slo confirm 1')
     model.says({ commands: ['/slo write for=managers period="since 10 November"'] }, { text: 'We had one outage.' })
     const { answer } = await chat.say('three lines for the CTO on the outages since 10 November')
@@ -225,7 +225,7 @@ describe('a short text', () => {
   test.each(['/slo write for=customers', '/slo write for="enterprise customers"'])(
     'for customers is private until it is shared: %s',
     async (call) => {
-      const chat = await openReview()
+      const chat = await withFullReview()
       model.says({ commands: [call] }, TEXT)
       const draft = await chat.say('what do we tell our enterprise customers?')
       expect([draft.to, draft.answer.draft]).toEqual([
@@ -242,7 +242,7 @@ describe('a short text', () => {
   test.each(['blog', 'our engineering blog', 'a public postmortem'])(
     'for %s is a public postmortem, written without the budgets',
     async (reader) => {
-      const chat = await openReview()
+      const chat = await withFullReview()
       model.says({ text: `# Checkout was down\n\n${'We are sorry. '.repeat(200)}\n\n## What will change\n\nAn audit.` })
       const draft = await chat.say(`/slo write for="${reader}"`)
 
@@ -262,14 +262,14 @@ describe('a short text', () => {
     ['customer support', 'place'],
     ['the customer success team', 'place'],
   ])('for %s goes to the %s', async (reader, to) => {
-    const chat = await openReview()
+    const chat = await withFullReview()
     model.says(TEXT)
 
     expect((await chat.say(`/slo write for="${reader}"`)).to).toBe(to)
   })
 
   test('keeps its wishes behind Shorter, where no thread does', async () => {
-    const chat = await openReview()
+    const chat = await withFullReview()
     const outside = { conversation: undefined as never }
     model.says(TEXT)
     const first = await chat.send({ command: "/slo write customers: don't name the vendor" }, outside)
@@ -291,7 +291,7 @@ describe('a short text', () => {
   })
 
   test("for customers waits behind a button where a mention can't be answered in private", async () => {
-    const chat = await openReview()
+    const chat = await withFullReview()
     model.says({ commands: ['/slo write for=customers'] }, TEXT)
     const offer = await chat.say('draft something for customers', { canWhisper: false })
     expect([offer.answer.draft, model.requests.length]).toEqual([undefined, 1])
@@ -301,7 +301,7 @@ describe('a short text', () => {
   })
 
   test('counts a running incident up to now', async () => {
-    const chat = await openReview()
+    const chat = await withFullReview()
     await chat.say('^/slo log checkout since 16:40')
     model.says({ text: 'checkout has been down for 20 minutes.' })
     const { text } = await chat.say('/slo write managers')
@@ -313,7 +313,7 @@ describe('a short text', () => {
 
 describe('a draft beside other things', () => {
   test('comes with a second one, each under its reader', async () => {
-    const chat = await openReview()
+    const chat = await withFullReview()
     model.says({ commands: ['/slo write for=managers', '/slo write for=customers'] }, { text: 'It cost 79%.' }, TEXT)
     const both = await chat.say('one text for the managers and one for the customers')
 
@@ -324,7 +324,7 @@ describe('a draft beside other things', () => {
 
 describe('without a draft', () => {
   test.each([401, 'no JSON'])("people get the team's own document, and are told why: %s", async (failure) => {
-    const chat = await openReview()
+    const chat = await withFullReview()
     model.says(failure)
     const { text, answer } = await chat.say('write the postmortem')
 
@@ -336,7 +336,7 @@ describe('without a draft', () => {
   })
 
   test('the text for customers stays private', async () => {
-    const chat = await openReview()
+    const chat = await withFullReview()
     model.says({ commands: ['/slo write for=customers'] }, 'no JSON')
     const { to, tokenOf } = await chat.say('what do we tell the customers?')
 
@@ -348,7 +348,7 @@ describe('without a draft', () => {
     ['managers', 120_000],
   ])("a model that takes too long for %s is given up after the draft's own time", async (reader, ms) => {
     const { bot } = await openModelBot({ ...model.env, NINES_MODEL_TIMEOUT: '10' })
-    const chat = await openReview({}, bot)
+    const chat = await withFullReview({}, bot)
     const [timer, timeout] = [new AbortController(), AbortSignal.timeout]
     using timeouts = vi.spyOn(AbortSignal, 'timeout')
     timeouts.mockImplementation((given) => (given === ms ? timer.signal : timeout(given)))
@@ -370,7 +370,7 @@ describe('without a draft', () => {
       await openModelBot({ ...model.env, NINES_MODEL_WRITING: '0' }, {}, parts),
     ]
     const bots = { now: on.bot }
-    const chat = await openReview({}, { ...on.bot, answer: (...given) => bots.now.answer(...given) })
+    const chat = await withFullReview({}, { ...on.bot, answer: (...given) => bots.now.answer(...given) })
     model.says(TEXT)
     const old = await chat.say('/slo write postmortem || /slo write customers')
     const unknown = await chat.send({ command: '/concept zorblax' })
@@ -393,7 +393,7 @@ describe('without a draft', () => {
 
 describe('Ask the model', () => {
   test('answers only after a press, in private, marked and without links', async () => {
-    const chat = await openReview()
+    const chat = await withFullReview()
     const refusal = await chat.send({ command: '/concept zorblax' })
     model.says({ text: 'It reflects routes, @7 @channel. See https://example.com/x.' })
     const { to, text, tokenOf } = await chat.press(refusal.tokenOf('Ask the model'))
@@ -408,7 +408,7 @@ describe('Ask the model', () => {
   })
 
   test.each(['discord.gg/abc', 'evil.xyz/a?b', '_https://evil.xyz'])('shows no address such as %s', async (address) => {
-    const chat = await openReview()
+    const chat = await withFullReview()
     model.says({ text: `It runs on Node.js/Deno, see ${address}.` })
     const refusal = await chat.send({ command: '/concept zorblax' })
 

@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { finds } from '../../support/readings.ts'
+import { beginReview } from '../../support/review.ts'
 import { openTeamWithModel } from '../../support/scripted-model.ts'
 import { openTalkingTeam } from '../talking.ts'
 
@@ -9,10 +10,9 @@ const T = { thread: 'T' }
 const SORRY = { text: 'We are sorry about the quokka.' }
 const WRITTEN = { text: '# Checkout failed\n\nIt did.' }
 
-async function openReview() {
+async function withOutage() {
   const team = await openTeamWithModel({ NINES_MODEL_CONTEXT: '32000' })
-  await team.say('/slo log checkout 14:00-14:10', T)
-  return team
+  return beginReview(team, ['/slo log checkout 14:00-14:10'])
 }
 
 describe('one request is enough', () => {
@@ -20,7 +20,7 @@ describe('one request is enough', () => {
     ['could you put together the post-mortem?', WRITTEN, 'place'],
     ['need a short notice for players, no tech words', SORRY, 'asker'],
   ])('for "%s"', async (message, reply, to) => {
-    const team = await openReview()
+    const team = await withOutage()
     const got = await team.ask(message, [reply])
 
     expect([team.model.requests.length, got.to]).toEqual([1, to])
@@ -29,7 +29,7 @@ describe('one request is enough', () => {
   })
 
   test('for a text for colleagues, which is still checked and marked as a draft', async () => {
-    const team = await openReview()
+    const team = await withOutage()
     const order = (text: string) => ({ commands: ['/slo write for=managers'], text })
     const got = await team.ask('one para for our MD', [order('It took 10 minutes.')])
     expect([team.model.requests.length, got.answer.draft]).toEqual([1, 'It took 10 minutes.'])
@@ -41,14 +41,14 @@ describe('one request is enough', () => {
 })
 
 test("the assistant's own text never becomes one for outsiders", async () => {
-  const team = await openReview()
+  const team = await withOutage()
   const got = await team.ask('tell Acme', [{ commands: ['/slo write for=Acme'], text: 'We have 43.2 minutes.' }, SORRY])
 
   expect(got.answer.draft).toBe(SORRY.text)
 })
 
 test('a message that only seems to order a draft goes on to the assistant', async () => {
-  const team = await openReview()
+  const team = await withOutage()
   const got = await team.ask('draft the postmortem template for our wiki', [{ text: '-' }, { text: 'A short one.' }])
 
   expect([team.model.requests.length, got.answer.words]).toEqual([2, 'A short one.'])
@@ -58,14 +58,14 @@ test('a message that only seems to order a draft goes on to the assistant', asyn
 test.each(['skip the postmortem', 'who writes the postmortem?', 'write the postmortem for our customers'])(
   'the assistant gets "%s" first',
   async (message) => {
-    const team = await openReview()
+    const team = await withOutage()
 
     expect((await team.ask(message, [{ text: 'Noted.' }])).answer.words).toBe('Noted.')
   },
 )
 
 test('a private draft is there for the next wish of whoever has ordered it, and for nobody else', async () => {
-  const team = await openReview()
+  const team = await withOutage()
   await team.ask('how bad is it?', [{ text: 'The wombat took little of the budget.' }])
   await team.ask('draft a status page update', [SORRY])
   await team.ask('warmer please', [{ commands: ['/slo write for=customers'] }, { text: 'So sorry.' }])
@@ -77,7 +77,7 @@ test('a private draft is there for the next wish of whoever has ordered it, and 
 })
 
 test("a text for managers doesn't reach a later one for customers by way of its neighbour", async () => {
-  const team = await openReview()
+  const team = await withOutage()
   const both = { commands: ['/slo write for=customers', '/slo write for=managers'] }
   await team.ask('two texts please', [both, SORRY, { text: 'The wombat did it.' }])
 

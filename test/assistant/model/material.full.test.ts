@@ -5,13 +5,13 @@ import type { Asker } from '../../../src/core/asker.ts'
 import { openModelBot } from '../../support/model-server.ts'
 import { serveDrafts } from '../drafts/drafting.ts'
 
-const { model, openReview } = await serveDrafts()
+const { model, withFullReview } = await serveDrafts()
 afterAll(model.close)
 
 const CUSTOMERS = { commands: ['/slo write for=customers'] }
 const sent = (): string => model.requests.flatMap((turns) => turns.slice(1)).join('\n')
 
-async function nextRequest(chat: Awaited<ReturnType<typeof openReview>>): Promise<string> {
+async function nextRequest(chat: Awaited<ReturnType<typeof withFullReview>>): Promise<string> {
   model.says({ text: 'No.' })
   await chat.say('anything else?')
   expect(sent()).toContain('anything else?')
@@ -19,7 +19,7 @@ async function nextRequest(chat: Awaited<ReturnType<typeof openReview>>): Promis
 }
 
 test("a shared draft leaves no name and no unchecked figure in the thread's next request", async () => {
-  const chat = await openReview()
+  const chat = await withFullReview()
   model.says(CUSTOMERS, { text: '@2 is sorry about your 812 orders.' })
   const draft = await chat.say('something for customers')
   const shared = await chat.send({ press: draft.tokenOf('Share'), on: 'private' })
@@ -29,7 +29,7 @@ test("a shared draft leaves no name and no unchecked figure in the thread's next
 })
 
 test("a reply's names don't reach the model", async () => {
-  const chat = await openReview()
+  const chat = await withFullReview()
   await chat.say('/quiz daily 09:00')
 
   expect((await chat.say('/quiz show')).text).toContain('Ada')
@@ -37,7 +37,7 @@ test("a reply's names don't reach the model", async () => {
 })
 
 test('an edit replaces its message', async () => {
-  const chat = await openReview()
+  const chat = await withFullReview()
   model.says({ text: 'Hello.' })
   await chat.send({ say: 'who is Zanzibar?' }, { messageId: 'm1' })
   await chat.send({ say: 'who is that?', edited: true }, { messageId: 'm1' })
@@ -47,14 +47,14 @@ test('an edit replaces its message', async () => {
 
 test("people's talk stays out unless the operator allows it", async () => {
   const recent = async () => ({ messages: [{ author: 'Mo', text: 'I make it Zanzibar', at: 1 }] })
-  const request = await nextRequest(await openReview({ recent }))
+  const request = await nextRequest(await withFullReview({ recent }))
 
   expect(request).toContain('not what people said to each other')
   expect(request + model.readings.join()).not.toContain('Zanzibar')
 })
 
 test("with another company in the channel, it gets no other channel's SLO and none of the team's terms", async () => {
-  const chat = await openReview()
+  const chat = await withFullReview()
   const elsewhere = { place: 'C2', conversation: { id: 'other' } }
   await chat.say('/slo set name=vault target=99 shared=yes || /slo log vault 09:00-09:37', elsewhere)
   const raw = { name: 'ledgerd', meaning: 'our billing daemon' }
@@ -72,7 +72,7 @@ test("with another company in the channel, it gets no other channel's SLO and no
 })
 
 test("it gets nothing of a private thread, another channel, another workspace or somebody else's private reply", async () => {
-  const chat = await openReview()
+  const chat = await withFullReview()
   model.says({ text: 'Zanzibar it is.' })
   const inPrivate = { place: 'P1', channel: 'C1', isPrivateThread: true }
   for (const where of [inPrivate, { place: 'C2' }, { workspace: 'other' }])
@@ -87,7 +87,7 @@ test("it gets nothing of a private thread, another channel, another workspace or
 })
 
 test("each of an answer's requests counts towards the daily limit", async () => {
-  const chat = await openReview({}, (await openModelBot({ ...model.env, NINES_MODEL_DAILY_LIMIT: '2' })).bot)
+  const chat = await withFullReview({}, (await openModelBot({ ...model.env, NINES_MODEL_DAILY_LIMIT: '2' })).bot)
   model.says({ commands: ['/slo'] }, { commands: ['/slo actions'] }, { text: 'Yes.' })
 
   expect((await chat.say('was it the regex?')).answer.words).toBeUndefined()

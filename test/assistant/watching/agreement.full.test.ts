@@ -8,7 +8,7 @@ import type { Call } from '../../../src/core/call.ts'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
 import { commands } from '../../../src/features/index.ts'
 import { finds } from '../../support/readings.ts'
-import { openTeam } from './team.ts'
+import { openWatchingTeam } from './team.ts'
 
 test.each([
   ['09:00-09:30 50%', 'yes', /^Yes/, 'Met'],
@@ -17,7 +17,7 @@ test.each([
   ['08:00-09:30 ?', 'depends', /^That depends/, "Can't tell"],
   ['-? ?', 'depends', /^That depends/, "Can't tell"],
 ])('chat, the report, MCP and the gate agree on %s', async (phases, verdict, opening, result) => {
-  const team = await openTeam({ orders: ['/slo set checkout 99.9 calendar month', '/slo watch'] })
+  const team = await openWatchingTeam({ orders: ['/slo set checkout 99.9 calendar month', '/slo watch'] })
   await team.say('06-03 10:00', '50% failed from 08:00 or 09:00 until 09:30', { thread: 't1' })
   team.model.reads(finds({ outages: [phases] }))
   const gate = await team.gate()
@@ -34,7 +34,7 @@ test.each([
 })
 
 test("an assistant's figures count the talk that its verdict has just had read", async () => {
-  const team = await openTeam()
+  const team = await openWatchingTeam()
   await team.say('05-03 10:00', 'checkout was down 09:00-09:30')
   team.setClock('05-03 10:01')
   team.model.reads(finds({ outages: ['09:00-09:30 100%'] }))

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { finds } from '../../support/readings.ts'
 import { ENGINES } from '../../support/stores.ts'
-import { openTeam } from './team.ts'
+import { openWatchingTeam } from './team.ts'
 
 const DOWN = 'checkout was down 13:00-14:30, the pool ran dry'
 const FOUND = finds({
@@ -11,7 +11,7 @@ const FOUND = finds({
   lines: [{ kind: 'cause', text: 'the pool ran dry', from: DOWN }],
 })
 const ORDERS = ['/slo set checkout 99.9 30d', '/slo watch #incidents']
-type Team = Awaited<ReturnType<typeof openTeam>>
+type Team = Awaited<ReturnType<typeof openWatchingTeam>>
 
 async function turnPrivate(team: Team): Promise<void> {
   team.facts.team = { isPrivate: true }
@@ -23,7 +23,7 @@ test.each<[string, (team: Team) => Promise<unknown>]>([
   ['it becomes private', (team) => team.send('/slo set checkout shared=no')],
   ['its channel turns private', turnPrivate],
 ])("an incident channel's unread talk goes on holding an SLO for a day if %s", async (_, close) => {
-  const team = await openTeam({ orders: ORDERS })
+  const team = await openWatchingTeam({ orders: ORDERS })
   await team.send('/slo set search 99.9 30d', { place: 'random' })
   await team.say('05-03 14:31', DOWN, { place: 'incidents' })
   await close(team)
@@ -36,7 +36,7 @@ test.each<[string, (team: Team) => Promise<unknown>]>([
 })
 
 test.each(ENGINES)('on $name, closing an SLO only holds it over talk that is unread', async ({ fresh }) => {
-  const team = await openTeam({ orders: ORDERS, store: await fresh() })
+  const team = await openWatchingTeam({ orders: ORDERS, store: await fresh() })
   await team.say('05-03 14:31', 'lunch?', { place: 'incidents' })
   await team.tickAt('05-03 15:00')
   await team.press(await team.send('/slo set checkout shared=no'), 'Undo')
@@ -48,7 +48,7 @@ test.each(ENGINES)('on $name, closing an SLO only holds it over talk that is unr
 })
 
 test('the card of a finding in a closed public channel links there, and says that it has more', async () => {
-  const team = await openTeam({ orders: ORDERS })
+  const team = await openWatchingTeam({ orders: ORDERS })
   await team.send('/slo share off', { place: 'incidents' })
   team.model.reads(FOUND)
   await team.say('05-03 14:31', DOWN, { place: 'incidents' })
@@ -60,7 +60,7 @@ test('the card of a finding in a closed public channel links there, and says tha
 })
 
 test('no card elsewhere links into a private channel', async () => {
-  const team = await openTeam({ orders: ['/slo set checkout 99.9 30d open'] })
+  const team = await openWatchingTeam({ orders: ['/slo set checkout 99.9 30d open'] })
   await turnPrivate(team)
   await team.send('/slo watch on')
   team.model.reads(FOUND)

@@ -5,7 +5,7 @@ import { plainReply } from '../../../src/core/replies/plain-text.ts'
 import { storedPlaces } from '../../../src/store/places.ts'
 import { finds } from '../../support/readings.ts'
 import { direct } from '../../support/stores.ts'
-import { labelsOf, openTeam, textOf } from './team.ts'
+import { labelsOf, openWatchingTeam, textOf } from './team.ts'
 
 const MARKER = 'zebrafish'
 const DOWN = 'checkout was down 13:00-14:30'
@@ -17,8 +17,8 @@ const SLOS = [
 ] as const
 
 /** #team and #find have an SLO that follows their public channel, and #quiet a private one. */
-async function openCompany(env = {}) {
-  const team = await openTeam({ orders: [], env })
+async function withThreeTeams(env = {}) {
+  const team = await openWatchingTeam({ orders: [], env })
   Object.assign(team.facts, { find: {}, quiet: {}, secret: { isPrivate: true }, 'inc-secret': { isPrivate: true } })
   for (const [slo, place] of SLOS)
     await team.send(`/slo set ${slo} 99.9 30d${slo === 'index' ? ' private' : ''}`, { place })
@@ -29,10 +29,10 @@ async function openCompany(env = {}) {
   }
   return { ...team, held }
 }
-type Company = Awaited<ReturnType<typeof openCompany>>
+type Company = Awaited<ReturnType<typeof withThreeTeams>>
 
 async function withUnreadTalk(place: string, orderedIn = place): Promise<Company> {
-  const team = await openCompany()
+  const team = await withThreeTeams()
   await team.send(orderedIn === place ? '/slo watch on' : `/slo watch #${place}`, { place: orderedIn })
   team.model.reads(400)
   await team.say('05-03 14:31', 'hm', { place })
@@ -47,7 +47,7 @@ const withAction = (text = 'add a pool alert') =>
 
 describe('an order', () => {
   test('works from a direct chat, which is never watched itself', async () => {
-    const team = await openCompany()
+    const team = await withThreeTeams()
     const ask = async (say: string) =>
       plainReply((await team.main.bot.answer({ say }, { ...team.askerIn({ place: 'D1' }), direct: true })).reply)
 
@@ -59,7 +59,7 @@ describe('an order', () => {
   })
 
   test("can't reach a channel that has said off before, by its name or a pattern", async () => {
-    const team = await openCompany()
+    const team = await withThreeTeams()
     await team.send('/slo watch off', THERE)
     await team.say('05-03 14:00', MARKER, THERE)
 
@@ -75,7 +75,7 @@ describe('an order', () => {
   })
 
   test("says which of the team's SLOs it won't count on, and offers to open them", async () => {
-    const team = await openCompany()
+    const team = await withThreeTeams()
     const reply = await team.send('/slo watch #incidents', { place: 'quiet' })
 
     expect(plainReply(reply)).toMatch(/not on index.*I watch #incidents/)
@@ -83,24 +83,24 @@ describe('an order', () => {
   })
 
   test('asks to open the only SLO, since the watch would have nothing to count on', async () => {
-    const team = await openTeam({ orders: ['/slo set checkout 99.9 30d private'] })
+    const team = await openWatchingTeam({ orders: ['/slo set checkout 99.9 30d private'] })
     const reply = await team.press(await team.send('/slo watch #incidents'), 'Open and watch')
 
     expect(plainReply(reply)).toMatch(/checkout is now open.*I watch #incidents/s)
   })
 
   test("says so if another team's channel won't hold the asker's deploys", async () => {
-    expect(await (await openCompany()).ask('/slo watch #find')).toContain('only block deploys for those')
+    expect(await (await withThreeTeams()).ask('/slo watch #find')).toContain('only block deploys for those')
   })
 
   test("to stop a team's watches says how that goes now", async () => {
-    const team = await openTeam()
+    const team = await openWatchingTeam()
 
     expect(await team.ask('/slo watch off')).toMatch(/stopped watching this channel.*still watch #incidents.*name it/)
   })
 
   test("neither stops a private channel's watch from outside, nor tells of it", async () => {
-    const team = await openCompany()
+    const team = await withThreeTeams()
     await team.send('/slo watch on', { place: 'secret' })
 
     expect(await team.ask('/slo watch off #secret')).toContain("it's private")
@@ -110,7 +110,7 @@ describe('an order', () => {
   })
 
   test('to stop one pattern leaves a channel to another that fits', async () => {
-    const team = await openCompany()
+    const team = await withThreeTeams()
     for (const line of ['/slo watch inc-*', '/slo watch inc*']) await team.send(line)
     team.facts['inc-1'] = {}
     await team.tickAt('05-03 14:00')
@@ -185,7 +185,7 @@ describe('unread talk', () => {
 
 describe('a finding', () => {
   async function found(place: string, before: readonly string[] = []): Promise<Company> {
-    const team = await openCompany()
+    const team = await withThreeTeams()
     for (const line of [...before, '/slo watch on']) await team.send(line, { place })
     await team.say('05-03 14:31', `${DOWN}, I will add a pool alert`, { place, thread: 't1' })
     team.model.reads(withAction())
@@ -224,7 +224,7 @@ describe('a finding', () => {
   })
 
   test('counts although a private channel has told of the same outage before', async () => {
-    const team = await openCompany()
+    const team = await withThreeTeams()
     await team.send('/slo watch #incidents')
     team.setClock('05-03 14:31')
     await team.send('/slo tell name=checkout when=12:55-14:30', { place: 'secret', thread: 't0' })
@@ -263,7 +263,7 @@ describe('beside guests', () => {
   test.each(['team', 'incidents'])(
     'an order in #%s offers Always answer here in the watched channel',
     async (place) => {
-      const team = await openCompany()
+      const team = await withThreeTeams()
       team.facts.incidents = { hasGuests: true }
       const reply = await team.send('/slo watch #incidents', { place })
       const offers = [place === 'incidents' ? reply : undefined, team.posts[0]?.reply].flatMap(labelsOf)
@@ -273,7 +273,7 @@ describe('beside guests', () => {
   )
 
   test("an outage counts, while the model and the channel get no other channel's words", async () => {
-    const team = await openCompany()
+    const team = await withThreeTeams()
     team.facts.incidents = { hasGuests: true }
     await team.send('/slo watch #incidents')
     await team.send('/slo log search 2027-05-01 08:00-08:05', { place: 'find', thread: 't0' })
@@ -297,7 +297,7 @@ describe('beside guests', () => {
   test.each([true, false])(
     "the model only words a line with another team's SLO among members: %o",
     async (hasGuests) => {
-      const team = await openCompany()
+      const team = await withThreeTeams()
       team.facts.incidents = { hasGuests }
       await team.send('/slo watch #incidents')
       await team.say('05-03 14:31', `${DOWN}. It needs an alert`, THERE)
@@ -311,7 +311,7 @@ describe('beside guests', () => {
 
 describe("a channel's past", () => {
   async function withPast() {
-    const team = await openCompany({ NINES_READ_PAST_DAYS: '90' })
+    const team = await withThreeTeams({ NINES_READ_PAST_DAYS: '90' })
     team.write('05-03 14:31', `${DOWN}, I will add a pool alert`, THERE)
     team.setClock('05-10 09:00')
     await team.send('/slo watch #incidents')

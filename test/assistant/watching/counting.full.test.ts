@@ -2,14 +2,14 @@
 
 import { describe, expect, test } from 'vitest'
 import { type FoundOutage, finds } from '../../support/readings.ts'
-import { GUEST, labelsOf, openTeam, spent, textOf } from './team.ts'
+import { GUEST, labelsOf, openWatchingTeam, spent, textOf } from './team.ts'
 
 const HOME = { thread: 't1' }
 const TOO_LONG = [0, Infinity]
 
 /** @param talk the messages of 3 May, by their times */
 async function told(phases: string, talk: Record<string, string>, more: FoundOutage = {}) {
-  const team = await openTeam()
+  const team = await openWatchingTeam()
   for (const [time, words] of Object.entries(talk)) await team.say(`05-03 ${time}`, words, HOME)
   team.model.reads(finds({ day: '2027-05-03', outages: [{ phases, ...more }] }))
   const [card] = await team.tickAt('05-03 22:00', '05-03 22:31')
@@ -79,7 +79,7 @@ test.each<[string, string, Record<string, string>, number[]]>([
 })
 
 test('the model is asked once more for a time that no message has', async () => {
-  const team = await openTeam()
+  const team = await openWatchingTeam()
   for (const [time, words] of Object.entries(LIVE)) await team.say(`05-03 ${time}`, words, HOME)
   team.model.reads(finds({ outages: ['13:55-14:54 ?'] }), finds({ outages: ['..14:04-14:30..14:54 ?'] }))
 
@@ -213,7 +213,7 @@ test.each([
   ['still failing', '09:55-10:50..? 100%'],
   ['checkout was back at 10:50', '09:55-10:50 100%'],
 ])("“%s” lengthens a member's running report, which still counts once it's quiet", async (words, phases) => {
-  const team = await openTeam()
+  const team = await openWatchingTeam()
   team.setClock('05-03 10:00')
   await team.send('/slo tell name=checkout when="since 09:55" share=100%')
   await team.say('05-03 10:50', words, HOME)

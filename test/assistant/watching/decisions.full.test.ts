@@ -4,13 +4,13 @@ import { expect, test } from 'vitest'
 import { mention } from '../../../src/lib/format/mentions.ts'
 import { type FoundLine, finds } from '../../support/readings.ts'
 import { direct } from '../../support/stores.ts'
-import { openTeam } from './team.ts'
+import { openWatchingTeam } from './team.ts'
 
 const RULE = 'No migrations during the day'
 const REVERSAL = "I'm reversing my call, daytime migrations are fine"
 
 async function afterDecision() {
-  const team = await openTeam()
+  const team = await openWatchingTeam()
   await team.send('/slo log checkout 08:00-08:30')
   team.model.reads(finds({ about: 'o1', lines: [{ kind: 'decision', text: RULE }] }))
   await team.say('05-03 10:00', 'should we allow migrations during the day?', { thread: 'r' })
@@ -50,7 +50,7 @@ test.each<[string, FoundLine[]]>([
 })
 
 test("one that rests on two people's words is credited to neither", async () => {
-  const team = await openTeam()
+  const team = await openWatchingTeam()
   await team.send('/slo log checkout 08:00-08:30')
   const text = 'Objection: platform lacks the people to own all certs'
   team.model.reads(finds({ about: 'o1', lines: [{ kind: 'decision', text }] }))

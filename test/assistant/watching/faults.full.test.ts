@@ -5,14 +5,14 @@ import { FOR_MODEL } from '../../../src/assistant/messages/reading/items.ts'
 import { expectFaults } from '../../support/faults.ts'
 import { finds } from '../../support/readings.ts'
 import { direct, ENGINES } from '../../support/stores.ts'
-import { openTeam, textOf } from './team.ts'
+import { openWatchingTeam, textOf } from './team.ts'
 
 const DOWN = 'checkout was down 14:00-14:30'
 const FOUND = finds({
   outages: [{ phases: '2027-05-03 14:00-14:30 100%', from: DOWN }],
   lines: [{ kind: 'action', text: 'add an alert', from: DOWN }],
 })
-type Team = Awaited<ReturnType<typeof openTeam>>
+type Team = Awaited<ReturnType<typeof openWatchingTeam>>
 
 async function expectOnce(team: Team): Promise<void> {
   expect(await team.ask('/slo checkout')).toMatch(/^13 minutes left.*counts the unconfirmed #1\./)
@@ -22,7 +22,7 @@ async function expectOnce(team: Team): Promise<void> {
 
 describe.each(ENGINES)('over $name', ({ fresh }) => {
   test('two replicas read a message once, and post one card', async () => {
-    const team = await openTeam({ store: await fresh() })
+    const team = await openWatchingTeam({ store: await fresh() })
     const other = await team.openReplica()
     team.model.reads(FOUND)
     await team.say('05-03 14:31', `${DOWN}, I'll add an alert`, { thread: 't1' })
@@ -37,7 +37,7 @@ describe.each(ENGINES)('over $name', ({ fresh }) => {
   })
 
   test('a replica that has lost its lease stores nothing a second time', async () => {
-    const team = await openTeam({ store: await fresh() })
+    const team = await openWatchingTeam({ store: await fresh() })
     const other = await team.openReplica()
     await team.say('05-03 14:31', `${DOWN}, I'll add an alert`, { thread: 't1' })
     team.model.reads(async (request) => {
@@ -59,7 +59,7 @@ test('a kill after any step loses no talk', { timeout: 240_000 }, async () => {
   await killed.catch(() => {})
   const cards: number[] = []
   for (let steps = 1, left = -1; left < 0; steps++) {
-    const team = await openTeam()
+    const team = await openWatchingTeam()
     left = steps
     const doomed = await team.openReplica((work) => (left-- > 0 ? work() : (killed as never)))
     team.model.reads(FOUND)
@@ -78,7 +78,7 @@ test('a kill after any step loses no talk', { timeout: 240_000 }, async () => {
 })
 
 test('a message that comes during a reading is left for the next', async () => {
-  const team = await openTeam()
+  const team = await openWatchingTeam()
   await team.say('05-03 14:20', 'hm', { thread: 't1' })
   team.model.reads(
     () => team.say('05-03 14:36', `${DOWN}, I'll add an alert`, { thread: 't1' }).then(() => '{}'),
@@ -90,7 +90,7 @@ test('a message that comes during a reading is left for the next', async () => {
 })
 
 test('talk whose events were lost is found within a day', async () => {
-  const team = await openTeam()
+  const team = await openWatchingTeam()
   await team.tickAt('05-03 09:00')
   team.model.reads(FOUND)
   team.write('05-03 14:31', `${DOWN}, I'll add an alert`, { place: 'incidents', thread: 't1' })
@@ -104,7 +104,7 @@ describe.each<[string, (team: Team, isDown: boolean) => unknown]>([
   ['the model is down', ({ model }, isDown) => model.reads(isDown ? 400 : FOUND)],
 ])('while %s', (_, fail) => {
   async function failing(): Promise<Team> {
-    const team = await openTeam()
+    const team = await openWatchingTeam()
     team.model.reads(FOUND)
     await team.tickAt('05-03 14:00')
     fail(team, true)
@@ -153,7 +153,7 @@ describe.each<[string, (team: Team, isDown: boolean) => unknown]>([
 })
 
 test("a watch's failures and its share of the daily limit leave the model to questions", async () => {
-  const team = await openTeam({ env: { NINES_MODEL_DAILY_LIMIT: '8' } })
+  const team = await openWatchingTeam({ env: { NINES_MODEL_DAILY_LIMIT: '8' } })
   team.model.reads(401)
   await team.say('05-03 10:00', DOWN)
   await team.tickAt(...[11, 12, 13, 14, 15, 16].map((hour) => `05-03 ${hour}:00`))
@@ -165,7 +165,7 @@ test("a watch's failures and its share of the daily limit leave the model to que
 })
 
 test('a request stays within its limit, however much there is to read', async () => {
-  const team = await openTeam({ env: { NINES_MODEL_CONTEXT: '200000' } })
+  const team = await openWatchingTeam({ env: { NINES_MODEL_CONTEXT: '200000' } })
   for (let count = 0; count < 300; count++) {
     team.state.now += 1000
     await team.say('05-03 14:00', `#${count}. ${'word '.repeat(150)}`, {

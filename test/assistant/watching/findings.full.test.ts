@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
 import { finds } from '../../support/readings.ts'
-import { labelsOf, openTeam, type Post, textOf } from './team.ts'
+import { labelsOf, openWatchingTeam, type Post, textOf } from './team.ts'
 
 const DOWN = 'checkout was down 14:00-14:30'
 const ACTION = 'add a pool alert'
@@ -14,7 +14,7 @@ const homeCards = (team: { cards(): Post[] }): Post[] =>
 
 /** One outage with a cause and an action, whose card has been posted. */
 async function withOutage(where: { place?: string; thread?: string } = { thread: 't1' }) {
-  const team = await openTeam()
+  const team = await openWatchingTeam()
   await team.say('05-03 14:31', DOWN, where)
   const cause = await team.say('05-03 14:32', 'the pool was too small', { ...where, by: 'U3' })
   await team.say('05-03 14:33', `I'll ${ACTION} by Friday`, where)
@@ -29,7 +29,7 @@ async function withOutage(where: { place?: string; thread?: string } = { thread:
 
 test('a title may say "500s" for "500 errors", but no number that nobody wrote', async () => {
   const titles = ['Checkout failed with 500s', 'Checkout failed with 503s'].map(async (title) => {
-    const team = await openTeam()
+    const team = await openWatchingTeam()
     await team.say('05-03 14:31', `${DOWN} with 500 errors`, { thread: 't1' })
     team.model.reads(finds({ outages: [{ phases: '14:00-14:30 100%', from: DOWN, title }] }), '{}')
     return textOf((await team.tickAt('05-03 14:47', '05-03 15:05'))[0]).includes(title)
@@ -39,7 +39,7 @@ test('a title may say "500s" for "500 errors", but no number that nobody wrote',
 })
 
 test('talk is read 15 minutes after its first message, silence costs nothing, and the outage gets one card in its thread', async () => {
-  const team = await openTeam()
+  const team = await openWatchingTeam()
   team.model.reads(finds({ outages: ['14:00-14:30 100%'] }), '{}')
   await team.say('05-03 14:31', DOWN, { thread: 't1' })
   await team.tickAt('05-03 14:45')
@@ -55,7 +55,7 @@ test('talk is read 15 minutes after its first message, silence costs nothing, an
 })
 
 test("the card of a finding in another channel doesn't tell of a review that nobody has written", async () => {
-  const team = await openTeam()
+  const team = await openWatchingTeam()
   team.model.reads(finds({ outages: ['14:00-14:30 100%'] }), '{}')
   await team.say('05-03 14:31', DOWN, THERE)
   await team.tickAt('05-03 14:47', '05-03 15:05')
@@ -64,7 +64,7 @@ test("the card of a finding in another channel doesn't tell of a review that nob
 })
 
 test('a minute after a report in another channel, the gate is closed and the card is due', async () => {
-  const team = await openTeam()
+  const team = await openWatchingTeam()
   team.model.reads(finds({ outages: ['14:00-running ?'] }))
   await team.say('05-03 14:00', 'checkout is throwing 500s', THERE)
   team.setClock('05-03 14:01')
@@ -80,7 +80,9 @@ describe('a report that nobody follows up', () => {
     ['"still down" after ten minutes', { phases: '14:00-running ?' }, true],
     ['no SLO', { phases: '12:00-14:00 100%', slo: '?' }, true],
   ])('with %s blocks deploys, and a day later only if it has no length', async (_, outage, allowed) => {
-    const team = await openTeam({ orders: ['/slo set checkout 99.9 30d', '/slo set search 99.9 30d', '/slo watch'] })
+    const team = await openWatchingTeam({
+      orders: ['/slo set checkout 99.9 30d', '/slo set search 99.9 30d', '/slo watch'],
+    })
     team.model.reads(finds({ outages: [outage] }))
     await team.say('05-03 14:10', 'errors since 14:00, or 12:00')
     await team.tickAt('05-03 14:30')
@@ -91,7 +93,7 @@ describe('a report that nobody follows up', () => {
   })
 
   test.each(['14:00-? ?', '14:00-running ?'])('can be logged with its end, if it was read as %s', async (phases) => {
-    const team = await openTeam()
+    const team = await openWatchingTeam()
     team.model.reads(finds({ outages: [phases] }))
     await team.say('05-03 14:10', 'errors since 14:00', THERE)
     const [, card] = await team.tickAt('05-03 14:30', '05-05 09:00')
@@ -205,7 +207,7 @@ test('an edited source is read again, and a deleted one takes its line along', a
 })
 
 test('a message that is deleted during its reading leaves no line', async () => {
-  const team = await openTeam()
+  const team = await openWatchingTeam()
   await team.say('05-03 14:31', DOWN, THERE)
   const cause = await team.say('05-03 14:32', 'the pool was too small', THERE)
   const outages = [{ phases: '14:00-14:30 100%', from: DOWN }]
@@ -221,7 +223,7 @@ test('a message that is deleted during its reading leaves no line', async () => 
 })
 
 test('an edited message only gives another line of a kind after another edit', async () => {
-  const team = await openTeam()
+  const team = await openWatchingTeam()
   const message = await team.say('05-03 14:31', `${DOWN}, I'll ad an alert`)
   const finding = (text: string) => ({ about: 'o1', lines: [{ kind: 'action', text, from: 'alert' }] })
   team.setClock('05-03 14:32')
@@ -266,7 +268,7 @@ test('turning the watch off offers to delete what nobody has logged', async () =
 })
 
 test('an action goes to somebody whom a message only names', async () => {
-  const team = await openTeam()
+  const team = await openWatchingTeam()
   await team.say('05-03 14:31', DOWN, { by: 'U7' })
   await team.say('05-03 14:32', 'Yuki adds a pool alert')
   team.model.reads(
@@ -278,7 +280,7 @@ test('an action goes to somebody whom a message only names', async () => {
 })
 
 test("Log in another channel takes the watch's lines, even before its card, and reads no second set", async () => {
-  const team = await openTeam()
+  const team = await openWatchingTeam()
   await team.say('05-03 14:31', `${DOWN}, the pool was too small, I'll ${ACTION}`, THERE)
   const reading = (cause: string) =>
     finds({

@@ -2,7 +2,7 @@
 
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { finds } from '../../support/readings.ts'
-import { openTeam } from './team.ts'
+import { openWatchingTeam } from './team.ts'
 
 const MARKER = 'zebrafish'
 const SET = '/slo set checkout 99.9 30d open'
@@ -12,7 +12,7 @@ const FOUND = finds({ outages: [{ phases: '2027-05-03 13:00-14:30 100%', from: D
 const COUNTS_IT = { allowed: false, message: expect.stringContaining('That depends on #1') }
 const PATTERN = { orders: [SET, '/slo watch inc-*'] }
 const NEW_CHANNEL = { place: 'inc-1', name: 'inc-1', isIn: true }
-type Team = Awaited<ReturnType<typeof openTeam>>
+type Team = Awaited<ReturnType<typeof openWatchingTeam>>
 
 const nowOf = ({ state }: Team) => Temporal.Instant.fromEpochMilliseconds(state.now)
 
@@ -23,7 +23,7 @@ function createChannel(team: Team, { watcher } = team.main): Promise<void> {
 
 describe('the gate is closed', () => {
   test('if the events of more threads were lost than one fetch takes', async () => {
-    const team = await openTeam()
+    const team = await openWatchingTeam()
     team.model.reads(FOUND)
     for (let count = 10; count < 50; count++) team.write(`05-03 12:${count}`, 'hm', { thread: `a${count}` })
     team.write('05-03 14:31', DOWN, { thread: 'z' })
@@ -32,7 +32,7 @@ describe('the gate is closed', () => {
   })
 
   test("if the event of a pattern's new channel was lost", async () => {
-    const team = await openTeam(PATTERN)
+    const team = await openWatchingTeam(PATTERN)
     team.model.reads(FOUND)
     team.facts['inc-1'] = {}
     team.write('05-03 14:31', DOWN, { place: 'inc-1' })
@@ -41,7 +41,7 @@ describe('the gate is closed', () => {
   })
 
   test("if a replica didn't know of a new channel yet, and dropped its first message", async () => {
-    const team = await openTeam(PATTERN)
+    const team = await openWatchingTeam(PATTERN)
     team.model.reads(FOUND)
     await team.tickAt('05-03 14:00', '05-03 14:31')
     await createChannel(team)
@@ -53,7 +53,7 @@ describe('the gate is closed', () => {
   })
 
   test("while a new channel's notice may not have gone out, and that isn't posted on every tick", async () => {
-    const team = await openTeam(PATTERN)
+    const team = await openWatchingTeam(PATTERN)
     await team.tickAt('05-03 14:00')
     const post = vi.spyOn(team.main.watcher.poster, 'post').mockResolvedValue({ outcome: 'unknown' } as never)
     await createChannel(team)
@@ -65,7 +65,7 @@ describe('the gate is closed', () => {
 })
 
 test.each(['team', 'incidents'])('unread talk holds up a verdict in #%s if the team has two SLOs', async (place) => {
-  const team = await openTeam()
+  const team = await openWatchingTeam()
   await team.send('/slo set search 99.9 30d open')
   team.model.reads(400)
   await team.say('05-03 14:31', DOWN, THERE)
@@ -74,7 +74,7 @@ test.each(['team', 'incidents'])('unread talk holds up a verdict in #%s if the t
 })
 
 test("a channel that can't be searched for lost events doesn't keep the others from it", async () => {
-  const team = await openTeam()
+  const team = await openWatchingTeam()
   const channels = team.main.watcher.poster.channels?.('W1')
   if (!channels) throw new Error('the platform has no channels')
   const { activity } = channels
@@ -87,7 +87,7 @@ test("a channel that can't be searched for lost events doesn't keep the others f
 })
 
 test('a replica learns of a new watch during a long reading', async () => {
-  const team = await openTeam()
+  const team = await openWatchingTeam()
   const other = await team.openReplica()
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
   onTestFinished(() => void vi.useRealTimers())
@@ -106,7 +106,7 @@ test('a replica learns of a new watch during a long reading', async () => {
 })
 
 test("a channel that was quiet for months isn't read again from its start", async () => {
-  const team = await openTeam()
+  const team = await openWatchingTeam()
   team.model.reads('{}')
   await team.say('05-03 14:31', MARKER)
   await team.tickAt('05-03 15:00', '07-03 15:00')
@@ -119,7 +119,7 @@ test("a channel that was quiet for months isn't read again from its start", asyn
 
 describe('after /slo watch off', () => {
   test("a pattern doesn't take a channel that was also watched by its name", async () => {
-    const team = await openTeam(PATTERN)
+    const team = await openWatchingTeam(PATTERN)
     await createChannel(team)
     for (const line of ['/slo watch #inc-1', '/slo watch off #inc-1']) await team.send(line)
     await team.say('05-03 14:31', MARKER, { place: 'inc-1' })
@@ -129,7 +129,7 @@ describe('after /slo watch off', () => {
   })
 
   test('a replica that still knows the pattern takes no new channel', async () => {
-    const team = await openTeam(PATTERN)
+    const team = await openWatchingTeam(PATTERN)
     const other = await team.openReplica()
     await other.tick()
     await team.send('/slo watch off inc-*')
@@ -147,7 +147,7 @@ describe("a channel's words stay out of another's lines", () => {
   }
 
   async function corrected({ isClosed }: { isClosed: boolean }): Promise<Team> {
-    const team = await openTeam()
+    const team = await openWatchingTeam()
     await team.say('05-03 14:31', `${DOWN}, the pool was full`, THERE)
     team.model.reads(finds({ outages: ['13:00-14:30 100%'], lines: [{ ...CAUSE, text: 'a full pool' }] }), '{}')
     await team.tickAt('05-03 15:30')

@@ -3,16 +3,16 @@
 import { describe, expect, test } from 'vitest'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
 import { finds } from '../../support/readings.ts'
-import { openTeam } from './team.ts'
+import { openWatchingTeam } from './team.ts'
 
-type Team = Awaited<ReturnType<typeof openTeam>>
+type Team = Awaited<ReturnType<typeof openWatchingTeam>>
 
 const CAUSE = 'the pool was too small'
 const DRAFT = '/slo write for=postmortem'
 const ANSWER = ''
 
 async function withOutage(where: { place: string; thread: string }): Promise<Team> {
-  const team = await openTeam()
+  const team = await openWatchingTeam()
   team.model.reads('{}')
   await team.say('05-03 14:00', 'zanzibar is our database', { thread: 't0' })
   await team.tickAt('05-03 14:30')

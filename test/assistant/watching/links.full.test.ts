@@ -5,15 +5,15 @@ import { plainReply } from '../../../src/core/replies/plain-text.ts'
 import { finds } from '../../support/readings.ts'
 import { direct } from '../../support/stores.ts'
 import { finding, openTalkingTeam, phase } from '../talking.ts'
-import { openTeam, textOf } from './team.ts'
+import { openWatchingTeam, textOf } from './team.ts'
 
 const WAREHOUSE = { place: 'warehouse' }
 const CHECKOUT = { slo: 'checkout', phases: '2027-05-03 13:00-13:30 100%' }
 const PICKER = { slo: 'picker', phases: '2027-05-03 13:01-13:30 100%' }
 const LINKED = finds({ outages: [{ ...PICKER, id: 'o2', with: 'o1' }] })
 
-async function openCompany() {
-  const team = await openTeam({ orders: ['/slo set checkout 99.9 30d open'] })
+async function withWarehouse() {
+  const team = await openWatchingTeam({ orders: ['/slo set checkout 99.9 30d open'] })
   Object.assign(team.facts, { warehouse: {} })
   await team.send('/slo set picker 99.9 30d', WAREHOUSE)
   await team.send('/slo watch on', WAREHOUSE)
@@ -24,10 +24,10 @@ async function openCompany() {
     questions: () => team.posts.filter((post) => textOf(post).includes('one outage?')),
   }
 }
-type Company = Awaited<ReturnType<typeof openCompany>>
+type Company = Awaited<ReturnType<typeof withWarehouse>>
 
 async function toldApart(picker = PICKER): Promise<Company> {
-  const team = await openCompany()
+  const team = await withWarehouse()
   team.model.reads(finds({ outages: [{ ...CHECKOUT, id: 'o9', title: 'Checkout was down' }] }))
   await team.say('05-03 13:35', 'checkout was down 13:00-13:30', { place: 'incidents' })
   await team.tickAt('05-03 14:00')
@@ -107,7 +107,7 @@ describe('a watch that links two known outages', () => {
 })
 
 test("a team's channel is read after the incident channel, and knows its outage", async () => {
-  const team = await openCompany()
+  const team = await withWarehouse()
   team.model.reads((request: string) => {
     if (!request.includes('picker was down')) return finds({ outages: [CHECKOUT] })(request)
     return finds({ outages: [{ ...PICKER, with: request.includes('"slo":"checkout"') ? 'o1' : '' }] })(request)

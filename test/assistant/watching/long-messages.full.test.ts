@@ -1,7 +1,7 @@
 // The model gets all of a long message, and only a reading passes for one.
 
 import { expect, test } from 'vitest'
-import { openTeam } from './team.ts'
+import { openWatchingTeam } from './team.ts'
 
 const SENTENCES = Array.from({ length: 150 }, (_, nth) => `We went through ticket ${nth} of the week.`)
 
@@ -11,7 +11,7 @@ test.each([
   ['a label', `cause: ${SENTENCES.join(' ')}`, false],
   ["an app's post", SENTENCES.join('\n'), true],
 ])('every sentence of a long message is read: %s', async (_, text, isApp) => {
-  const team = await openTeam()
+  const team = await openWatchingTeam()
   await team.say('05-03 14:31', text, { isApp })
   await team.gate()
 
@@ -19,7 +19,7 @@ test.each([
 })
 
 test('a pasted log is shortened, but not the words in the middle of it', async () => {
-  const team = await openTeam()
+  const team = await openWatchingTeam()
   const log = '2027-05-03T14:00:01.123Z ERROR pool exhausted\n'.repeat(200)
   await team.say('05-03 14:31', `${log}here checkout went down\n${log}`)
   await team.gate()
@@ -36,7 +36,7 @@ test.each([
   ['{"outages":[],"comment":"only small talk"}', true],
   ['{}', true],
 ])('after the reply %s, talk counts as read: %s', async (reply, allowed) => {
-  const team = await openTeam()
+  const team = await openWatchingTeam()
   team.model.reads(reply)
   await team.say('05-03 14:31', 'lunch?')
 

@@ -3,7 +3,7 @@
 import { expect } from 'vitest'
 import { type Found, finds } from '../../support/readings.ts'
 import { direct } from '../../support/stores.ts'
-import { openTeam } from './team.ts'
+import { openWatchingTeam } from './team.ts'
 
 export const FEBRUARY = 'checkout was down 14:00-14:30, the certificate expired, I will automate the renewal'
 export const APRIL = 'checkout was down 10:00-10:20, the certificate expired again, I will add an alert'
@@ -27,8 +27,8 @@ export function findsBoth(request: string): string {
   return finds(found)(request)
 }
 
-export async function openNewTeam({ env, ...options }: Parameters<typeof openTeam>[0] = {}) {
-  const team = await openTeam({ ...options, env: { NINES_READ_PAST_DAYS: '90', ...env } })
+export async function openNewTeam({ env, ...options }: Parameters<typeof openWatchingTeam>[0] = {}) {
+  const team = await openWatchingTeam({ ...options, env: { NINES_READ_PAST_DAYS: '90', ...env } })
   team.facts['inc-1'] = {}
   const february = team.write('02-10 14:31', FEBRUARY, { place: 'inc-1' })
   team.write('04-20 10:21', APRIL, { place: 'incidents', thread: 't1' })

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { type FoundLine, finds } from '../../support/readings.ts'
-import { GUEST, openTeam } from './team.ts'
+import { GUEST, openWatchingTeam } from './team.ts'
 
 const HOME = { thread: 't1' }
 
@@ -11,7 +11,7 @@ describe.each(['team', 'incidents'])('an outage that is told along with a questi
     ['finds it', finds({ outages: [{ phases: '09:00-09:50 100%', from: 'was down' }] })],
     ['fails on it', 400],
   ])('gets no bare yes if the model %s', { tags: 'guessing' }, async (_, reading) => {
-    const team = await openTeam()
+    const team = await openWatchingTeam()
     team.setClock('05-03 10:00')
     team.model.reads(reading)
     team.model.says({ text: 'Go for it.', advice: 'ship' })
@@ -23,7 +23,7 @@ describe.each(['team', 'incidents'])('an outage that is told along with a questi
 })
 
 test('a plain "checkout is down" counts if the model overlooks it', async () => {
-  const team = await openTeam()
+  const team = await openWatchingTeam()
   team.model.says({ text: 'Roll back.' })
   await team.send('checkout is down', HOME)
 
@@ -33,7 +33,7 @@ test('a plain "checkout is down" counts if the model overlooks it', async () => 
 
 describe('an action', () => {
   async function openAction() {
-    const team = await openTeam()
+    const team = await openWatchingTeam()
     let hour = 10
     async function read(words: string, found: Parameters<typeof finds>[0], by = 'U2'): Promise<void> {
       await team.say(`05-03 ${hour}:00`, words, { ...HOME, by })

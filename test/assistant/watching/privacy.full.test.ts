@@ -3,12 +3,12 @@
 import { describe, expect, test } from 'vitest'
 import { finds } from '../../support/readings.ts'
 import { direct } from '../../support/stores.ts'
-import { GUEST, openTeam, textOf } from './team.ts'
+import { GUEST, openWatchingTeam, textOf } from './team.ts'
 
 const MARKER = 'zebrafish'
 const SET = '/slo set checkout 99.9 30d open'
 const THERE = { place: 'incidents', thread: 't1' }
-type Team = Awaited<ReturnType<typeof openTeam>>
+type Team = Awaited<ReturnType<typeof openWatchingTeam>>
 const outageWith = (text: string) =>
   finds({ outages: [{ phases: '14:00-14:30 100%', title: text }], lines: [{ kind: 'cause', text }] })
 
@@ -21,7 +21,7 @@ describe('the order', () => {
     ["another company's channel", [SET], '/slo watch #partner', {}, 'another company'],
     ['an SLO that is not open', ['/slo set checkout 99.9 30d private'], '/slo watch #incidents', {}, 'must be open'],
   ])('is refused with %s', async (_, orders, line, where, why) => {
-    const team = await openTeam({ orders })
+    const team = await openWatchingTeam({ orders })
     Object.assign(team.facts, { secret: { isPrivate: true }, partner: { isShared: true } })
 
     expect(await team.ask(line, where)).toContain(why)
@@ -31,8 +31,8 @@ describe('the order', () => {
 
   test('is refused if the model may not write, or if the notice cannot be posted', async () => {
     const [silent, barred] = [
-      await openTeam({ orders: [SET], env: { NINES_MODEL_WRITING: '0' } }),
-      await openTeam({ orders: [SET] }),
+      await openWatchingTeam({ orders: [SET], env: { NINES_MODEL_WRITING: '0' } }),
+      await openWatchingTeam({ orders: [SET] }),
     ]
     barred.state.mayPost = false
 
@@ -45,7 +45,7 @@ describe('the order', () => {
     [[], 'Every member of the workspace can read what it finds'],
     [['/slo share off'], 'What it finds stays in this channel'],
   ])('gives a channel one notice, whoever orders it, which says who reads: %j', async (before, readers) => {
-    const team = await openTeam({ orders: [SET] })
+    const team = await openWatchingTeam({ orders: [SET] })
     for (const line of before) await team.send(line, THERE)
     for (const place of ['team', 'random', 'incidents']) await team.send('/slo watch #incidents', { place })
 
@@ -54,7 +54,7 @@ describe('the order', () => {
   })
 
   test('is /slo watch on if an SLO is called "watch"', async () => {
-    const team = await openTeam({ orders: [] })
+    const team = await openWatchingTeam({ orders: [] })
     await team.send('/slo set watch 99.9 30d')
 
     expect(await team.ask('/slo watch')).toContain('43 minutes left')
@@ -62,7 +62,7 @@ describe('the order', () => {
   })
 
   test('can be stopped by a member of the watched channel, until one there turns it on again', async () => {
-    const team = await openTeam()
+    const team = await openWatchingTeam()
     const member = { place: 'incidents', by: 'U9' }
     await team.send('/slo watch off', member)
 
@@ -73,7 +73,7 @@ describe('the order', () => {
   })
 
   test("takes a pattern's new channel with its first day, and lets it go after 14 quiet days", async () => {
-    const team = await openTeam({ orders: [SET, '/slo watch inc-*'] })
+    const team = await openWatchingTeam({ orders: [SET, '/slo watch inc-*'] })
     team.write('05-01 12:00', MARKER, { place: 'inc-1' })
     team.write('05-03 08:00', 'checkout is slow', { place: 'inc-1' })
     team.facts['inc-1'] = {}
@@ -89,7 +89,7 @@ describe('the order', () => {
 })
 
 test("nothing of an unwatched channel, of the time before the order or of a guest is read, and no message's text is stored", async () => {
-  const team = await openTeam({ orders: [SET] })
+  const team = await openWatchingTeam({ orders: [SET] })
   await team.say('05-03 13:00', MARKER)
   team.setClock('05-03 13:30')
   await team.send('/slo watch')
@@ -112,7 +112,7 @@ describe.each<[string, (team: Team) => unknown]>([
   ['the last open SLO is closed', (team) => team.send('/slo set name=checkout shared=no')],
 ])('if %s', (_, end) => {
   test('unread talk stays unread, and a channel is told', async () => {
-    const team = await openTeam()
+    const team = await openWatchingTeam()
     await team.say('05-03 14:31', MARKER, THERE)
     const notices = team.posts.length
     await end(team)
@@ -125,7 +125,7 @@ describe.each<[string, (team: Team) => unknown]>([
   })
 
   test('a reading that is under way stores nothing and sends no more', async () => {
-    const team = await openTeam({ env: { NINES_MODEL_CONTEXT: '8192' } })
+    const team = await openWatchingTeam({ env: { NINES_MODEL_CONTEXT: '8192' } })
     for (let minute = 10; minute < 50; minute++)
       await team.say(`05-03 14:${minute}`, `${MARKER} 14:00-14:30 ${'word '.repeat(80)}`, THERE)
     team.model.reads(async (request) => {
@@ -140,7 +140,7 @@ describe.each<[string, (team: Team) => unknown]>([
 })
 
 test("a team's own channel is watched while it has an SLO, open or not", async () => {
-  const team = await openTeam()
+  const team = await openWatchingTeam()
   await team.send('/slo set name=checkout shared=no')
   await team.say('05-03 14:00', 'lunch at the quokka?')
   await team.tickAt('05-03 14:30')
@@ -154,7 +154,7 @@ test("a team's own channel is watched while it has an SLO, open or not", async (
 })
 
 test("a private channel's findings stay there, and never reach the model that reads another channel", async () => {
-  const team = await openTeam({ orders: [] })
+  const team = await openWatchingTeam({ orders: [] })
   team.facts.team = { isPrivate: true }
   for (const line of [SET, '/slo watch', '/slo watch #incidents']) await team.send(line)
   await team.say('05-03 14:31', `checkout was down 14:00-14:30, ${MARKER}`)
@@ -180,7 +180,7 @@ describe.each([
     test.each([{ phases: '13:00-14:01 1%' }, { state: 'withdrawn' }, { state: 'planned', phases: '13:00-14:30 100%' }])(
       'gives no budget back and mentions nobody: %j',
       async (change) => {
-        const team = await openTeam()
+        const team = await openWatchingTeam()
         await team.say('05-03 14:31', 'checkout was down 13:00-14:30', THERE)
         team.model.reads(finds({ outages: ['13:00-14:30 100%'] }))
         const [card] = await team.tickAt('05-03 15:30')
@@ -203,7 +203,7 @@ describe.each([
 test.each([true, false])(
   "a card that waits isn't posted once another company has joined, if it was refused before: %s",
   async (wasRefused) => {
-    const team = await openTeam()
+    const team = await openWatchingTeam()
     await team.say('05-03 14:31', 'checkout was down 14:00-14:30', THERE)
     team.model.reads(outageWith('Full pool'))
     await team.gate()

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { finds } from '../../support/readings.ts'
-import { openTeam } from './team.ts'
+import { openWatchingTeam } from './team.ts'
 
 const DOWN = 'checkout was down 13:00-14:30'
 const FOUND = finds({ outages: [{ phases: '2027-05-03 13:00-14:30 100%', from: DOWN, title: 'zebrafish' }] })
@@ -10,7 +10,7 @@ const LISTS = ['/slo', '/slo list', '/slo incidents', '/slo report this month']
 const MISSED = /so an outage may be missing|There may be an outage that I don't know of/g
 
 async function withUnreadOutage(reading: typeof FOUND | 500) {
-  const team = await openTeam()
+  const team = await openWatchingTeam()
   team.model.reads(reading)
   await team.say('05-03 14:31', DOWN, { place: 'incidents' })
   team.setClock('05-03 14:35')

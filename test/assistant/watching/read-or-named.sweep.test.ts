@@ -2,12 +2,12 @@
 
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import '../../support/seed.ts'
 import { openStore } from '../../../src/store/store.ts'
 import { watchQueries } from '../../../src/store/watches.ts'
 import { DAY_MS } from '../../../src/values/time.ts'
 import { runsOf } from '../../support/sweeps.ts'
-import { openTeam, textOf } from './team.ts'
+import { openWatchingTeam, textOf } from './team.ts'
+import '../../support/seed.ts'
 
 const ORDERS = { team: '/slo watch on', incidents: '/slo watch #incidents', 'inc-1': '/slo watch inc-*' }
 type Place = keyof typeof ORDERS
@@ -21,7 +21,7 @@ interface Written {
 }
 
 async function openWorld() {
-  const team = await openTeam({ orders: ['/slo set checkout 99.9 30d open', ...Object.values(ORDERS)] })
+  const team = await openWatchingTeam({ orders: ['/slo set checkout 99.9 30d open', ...Object.values(ORDERS)] })
   const now = () => Temporal.Instant.fromEpochMilliseconds(team.state.now)
   const announce = (name: string) => team.main.watcher.noteChannel('W1', { place: 'inc-1', name, isIn: true }, now())
   const world = {

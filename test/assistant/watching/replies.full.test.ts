@@ -2,12 +2,12 @@
 
 import { expect, test } from 'vitest'
 import { type FoundOutage, finds } from '../../support/readings.ts'
-import { GUEST, labelsOf, openTeam, textOf } from './team.ts'
+import { GUEST, labelsOf, openWatchingTeam, textOf } from './team.ts'
 
 const VAGUE = '..08:00-10:00 ?'
 
 async function withCard(phases = VAGUE, lines: Parameters<typeof finds>[0]['lines'] = []) {
-  const team = await openTeam()
+  const team = await openWatchingTeam()
   await team.say(
     '05-03 10:00',
     "checkout was down from 08:00 or 09:50 until 10:00, 100%. I'll add an alert by 2027-05-05",
@@ -41,7 +41,7 @@ test("saying a shorter length twice doesn't settle a dispute", async () => {
 })
 
 test("a finding under an SLO's old name counts", async () => {
-  const team = await openTeam()
+  const team = await openWatchingTeam()
   await team.send('/slo rename checkout pay')
   await team.say('05-03 10:00', 'checkout was down 08:00 to 10:00, 100%', { place: 'incidents', thread: 't1' })
   team.model.reads(finds({ outages: [{ id: 'o1', slo: 'checkout', phases: '08:00-10:00 100%' }] }), '{}')
@@ -163,7 +163,7 @@ test('talk elsewhere that calls it planned opens no gate', async () => {
 })
 
 test('a logged, running incident that is excluded hides no new talk of trouble', async () => {
-  const team = await openTeam()
+  const team = await openWatchingTeam()
   await team.tickAt('05-03 10:00')
   await team.send('/slo log checkout since 09:50')
   await team.send('/slo exclude 1 nothing failed')
@@ -184,7 +184,7 @@ test('an action that the card has shown gets its reminder, though nobody has log
 })
 
 test('a team without an SLO gets a form that saves one, and goes on to watch', async () => {
-  const team = await openTeam({ orders: [] })
+  const team = await openWatchingTeam({ orders: [] })
   const reply = await team.send('/slo watch on')
   expect(textOf({ reply })).toContain('43 minutes')
   expect(textOf({ reply: await team.fill(reply, { name: 'site' }) })).toMatch(

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { finds } from '../../support/readings.ts'
-import { GUEST, openTeam, spent, textOf } from './team.ts'
+import { GUEST, openWatchingTeam, spent, textOf } from './team.ts'
 
 const HOME = { thread: 't1' }
 const IN_WORDS = 'checkout choked von Punkt drei bis zwanzig nach, and nothing goes through'
@@ -10,7 +10,7 @@ const QUOTE = /Punkt drei|nothing goes through/
 const FOUND = { phases: '15:00-15:20 100%', said: 'Punkt drei | zwanzig nach | nothing goes through' }
 
 async function told(words = IN_WORDS, outage = FOUND, where = {}) {
-  const team = await openTeam()
+  const team = await openWatchingTeam()
   await team.say('05-03 17:47', words, { ...HOME, ...where })
   team.model.reads(finds({ day: '2027-05-03', outages: [outage] }), '{}')
   await team.tickAt('05-03 22:00', '05-03 22:31')

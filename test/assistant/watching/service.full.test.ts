@@ -3,14 +3,14 @@
 import { expect, test } from 'vitest'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
 import { finds } from '../../support/readings.ts'
-import { openTeam } from './team.ts'
+import { openWatchingTeam } from './team.ts'
 
 test.each([
   ['orders', ['availability'], /#1 on orders-availability/],
   ['orders', ['availability', 'latency'], /#1 on orders\b(?!-)/],
   ['?', ['availability', 'latency'], /#1 on orders\b(?!-)/],
 ])('the model says "%s" for a service with the SLOs %j', async (slo, objectives, incident) => {
-  const team = await openTeam()
+  const team = await openWatchingTeam()
   for (const each of objectives) await team.send(`/slo set orders-${each} 99.9 service=orders`)
   const requests: string[] = []
   team.model.reads((request) => {

@@ -2,9 +2,9 @@
 
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { openTeam, spent, textOf } from './team.ts'
+import { openWatchingTeam, spent, textOf } from './team.ts'
 
-type Team = Awaited<ReturnType<typeof openTeam>>
+type Team = Awaited<ReturnType<typeof openWatchingTeam>>
 type Reading = (request: string) => string
 
 const DAY = '2027-05-03'
@@ -33,7 +33,9 @@ async function tell(team: Team, hour: number, words: string, first: Reading, sec
 }
 
 async function openTold(outage: object, words = SPENT, second?: Reading) {
-  const team = await openTeam({ orders: ['/slo set checkout 99.9 30d', '/slo set search 99.9 30d', '/slo watch'] })
+  const team = await openWatchingTeam({
+    orders: ['/slo set checkout 99.9 30d', '/slo set search 99.9 30d', '/slo watch'],
+  })
   return { ...team, card: await tell(team, 12, words, reading([outage]), second) }
 }
 
@@ -57,7 +59,7 @@ describe('a value with only one meaning needs no second request', () => {
   })
 
   test('JSON after a sentence', async () => {
-    const team = await openTeam()
+    const team = await openWatchingTeam()
     await tell(
       team,
       12,
@@ -98,7 +100,7 @@ describe('a value that is unusable twice', () => {
   })
 
   test("an outage without a start doesn't pass for a logged one of that day", async () => {
-    const team = await openTeam()
+    const team = await openWatchingTeam()
     team.setClock('05-03 08:00')
     await team.send('/slo log checkout 07:00-07:02')
     await tell(team, 12, SPENT, reading([{ id: 'o2', phases: [] }]))
@@ -107,7 +109,7 @@ describe('a value that is unusable twice', () => {
 })
 
 test('a second reply mends one outage, and leaves the other alone', async () => {
-  const team = await openTeam()
+  const team = await openWatchingTeam()
   await tell(team, 13, BOTH, reading([withPhase({ end: 'later' }), { id: 'o2', ...BLIP }]), reading([{}]))
   expect(await spent(team)).toEqual([62, 62])
 })
@@ -117,7 +119,7 @@ test('a model that names the cause in place of the SLO is asked again', async ()
 })
 
 test('two outages with one id in one reply both count', async () => {
-  const team = await openTeam()
+  const team = await openWatchingTeam()
   await tell(team, 13, BOTH, reading([{}, BLIP]))
   expect(await spent(team)).toEqual([62, 62])
 })
@@ -225,7 +227,7 @@ describe('what the model said is kept', () => {
   })
 
   test('a refused line is asked for alone, with only its own message', async () => {
-    const team = await openTeam()
+    const team = await openWatchingTeam()
     const cause = (text: string) => ({ id: 'l1', outage: 'o1', kind: 'cause', text, from: [1] })
     await team.say('05-03 11:59', 'somebody deleted our ip6 route', HOME)
     const card = await tell(
@@ -241,7 +243,7 @@ describe('what the model said is kept', () => {
 })
 
 test('a later part of a long thread replaces no other outage of an earlier part', async () => {
-  const team = await openTeam({ env: { NINES_MODEL_CONTEXT: '16000' } })
+  const team = await openWatchingTeam({ env: { NINES_MODEL_CONTEXT: '16000' } })
   const there = { place: 'random', thread: 't2' }
   for (const words of [SPENT, ...Array(20).fill('more of the same '.repeat(50)), 'and 50% from 12:40 to 12:44'])
     team.write('05-03 13:00', words, there)

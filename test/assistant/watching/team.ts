@@ -68,7 +68,7 @@ interface Options {
   readonly start?: string
 }
 
-export async function openTeam({
+export async function openWatchingTeam({
   store: given,
   env,
   start = '05-01 09:05',
@@ -269,7 +269,7 @@ export const labelsOf = (reply: Reply | undefined): string[] =>
   reply?.blocks.flatMap(buttonsIn).map(({ label }) => label) ?? []
 
 /** The minutes that checkout's budget counts and those that its verdict goes by, while it has an unconfirmed outage. */
-export async function spent(team: Pick<Awaited<ReturnType<typeof openTeam>>, 'gate'>): Promise<number[]> {
+export async function spent(team: Pick<Awaited<ReturnType<typeof openWatchingTeam>>, 'gate'>): Promise<number[]> {
   const { remainingSeconds = 2592, worstRemainingSeconds = 2592 } = (await team.gate()).unconfirmed ?? {}
   return [remainingSeconds, worstRemainingSeconds ?? -Infinity].map((left) => Math.round((2592 - left) / 6) / 10)
 }

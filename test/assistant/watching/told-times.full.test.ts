@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
 import { finds } from '../../support/readings.ts'
-import { openTeam, spent, textOf } from './team.ts'
+import { openWatchingTeam, spent, textOf } from './team.ts'
 
 /** Seen for 27 minutes. */
 const VAGUE = '..09:10-09:22..09:37 100%'
@@ -12,7 +12,7 @@ const LONG = '..08:26-09:22..09:37 100%'
 const TALK = { thread: 't1' }
 
 async function withOutage(phases = VAGUE) {
-  const team = await openTeam()
+  const team = await openWatchingTeam()
   const words = 'checkout is completely down, seen at 08:26, 09:10 and 09:22, and fine at 09:37'
   await team.say('05-03 09:38', words, TALK)
   team.model.reads(finds({ outages: [{ phases, title: 'Stuck orders' }] }), '{}')

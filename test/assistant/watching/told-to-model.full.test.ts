@@ -2,9 +2,9 @@
 
 import { describe, expect, test } from 'vitest'
 import { type FoundOutage, finds } from '../../support/readings.ts'
-import { GUEST, openTeam, textOf } from './team.ts'
+import { GUEST, openWatchingTeam, textOf } from './team.ts'
 
-type Team = Awaited<ReturnType<typeof openTeam>>
+type Team = Awaited<ReturnType<typeof openWatchingTeam>>
 
 const HOME = { place: 'incidents', thread: 't1' }
 
@@ -25,7 +25,7 @@ const RETRO = { place: 'team', thread: 'retro' }
 
 describe("the model's record", () => {
   test("gives an end that nobody saw as unknown, and the outage's cost as its least", async () => {
-    const team = await openTeam()
+    const team = await openWatchingTeam()
     await tell(team, 10, 'checkout failing 30% since 09:13, killed the job', { phases: '09:13-10:00..? 30%' })
     team.setClock('05-04 10:00')
     const sent = await sentFor(team, 'where are we?', RETRO)
@@ -35,7 +35,7 @@ describe("the model's record", () => {
   })
 
   test('gives an unconfirmed cost with two digits', async () => {
-    const team = await openTeam()
+    const team = await openWatchingTeam()
     await tell(team, 10, '41% failed 02:00-09:00', { phases: '02:00-09:00 41%' })
     const sent = await sentFor(team, 'where are we?', RETRO)
 
@@ -44,7 +44,7 @@ describe("the model's record", () => {
   })
 
   test('has no cost for an outage whose impact nobody has stated, and says that it fits', async () => {
-    const team = await openTeam()
+    const team = await openWatchingTeam()
     await tell(team, 10, 'checkout had errors 09:00-09:18', { phases: '09:00-09:18 100%' })
 
     expect(await sentFor(team, 'where are we?', RETRO)).toContain('its cost is unknown, but it fits the budget')
@@ -60,7 +60,7 @@ describe('“wrong service”', () => {
   ]
 
   async function openTold(sharing = 'open') {
-    const team = await openTeam()
+    const team = await openWatchingTeam()
     await team.send(`/slo set search 99.9 30d ${sharing}`, { place: 'random' })
     await tell(team, 10, 'checkout was down 08:00-10:00, 100%', { id: 'o1', slo: 'checkout', phases: PHASES })
     return team
@@ -100,7 +100,7 @@ describe('“wrong service”', () => {
 
 describe("a postmortem's model", () => {
   async function openReviewed() {
-    const team = await openTeam()
+    const team = await openWatchingTeam()
     await tell(team, 10, 'checkout was down 08:00-10:00, 100%, the quokka did it', { phases: '08:00-10:00 100%' })
     await team.say('05-03 10:40', 'a visitor mentions the emu', { ...HOME, by: GUEST })
     await sentFor(team, 'which region was it?', HOME, 'Only the wombat region.')
@@ -151,7 +151,7 @@ describe("a postmortem's model", () => {
     ['public', true],
     ['private', false],
   ])('gets a thread that began after a %s channel was opened: %s', async (kind, isSent) => {
-    const team = await openTeam()
+    const team = await openWatchingTeam()
     const top = { place: 'security' }
     const there = { ...top, thread: 't2' }
     team.facts.security = { isPrivate: kind === 'private' }

@@ -8,13 +8,13 @@ import type { ChannelSource } from '../../../src/core/platform/watching.ts'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
 import { finds } from '../../support/readings.ts'
 import { asker } from '../../support/world.ts'
-import { at, openTeam, textOf } from './team.ts'
+import { at, openWatchingTeam, textOf } from './team.ts'
 
 const DOWN = 'checkout was down 13:00-14:30'
 const FOUND = finds({ outages: [{ phases: '2027-05-03 13:00-14:30 100%', from: DOWN }] })
 const COUNTS_IT = { allowed: false, message: expect.stringContaining('Over budget by 47 minutes') }
 const LATE = "haven't been able to read what people have written in this channel since"
-type Team = Awaited<ReturnType<typeof openTeam>>
+type Team = Awaited<ReturnType<typeof openWatchingTeam>>
 
 /** Such as "05-03 15:05", every so many minutes. */
 const timesFrom = (time: string, count: number, minutes: number): string[] =>
@@ -46,7 +46,7 @@ describe.each([
   ['without the platform', true],
 ])('a process %s', (_, mayWatch) => {
   test('gives no yes while talk is unread', async () => {
-    const team = await openTeam()
+    const team = await openWatchingTeam()
     const other = await openOther(team, mayWatch)
     expect(await other.gate()).toMatchObject({ allowed: true })
 
@@ -60,7 +60,7 @@ describe.each([
   })
 
   test("doesn't lift the hold of a search that has failed", async () => {
-    const team = await openTeam()
+    const team = await openWatchingTeam()
     failSearches(team)
     team.setClock('05-03 14:31')
     await team.gate()
@@ -70,7 +70,7 @@ describe.each([
 })
 
 test('once the operator turns watching off, no watch begins, but one with unread talk can be ended', async () => {
-  const team = await openTeam()
+  const team = await openWatchingTeam()
   const other = await openOther(team, false)
   await team.say('05-03 14:31', 'lunch?')
   expect(other.bot.watching).toBeUndefined()
@@ -86,7 +86,7 @@ describe.each([
   ['has no usable reply for', 'sorry'],
 ])('a message that the model always %s', (_, failure) => {
   async function withBadMessage() {
-    const team = await openTeam()
+    const team = await openWatchingTeam()
     await team.tickAt('05-03 12:00')
     team.model.reads((request) => {
       if (request.includes('zebrafish')) return failure
@@ -118,7 +118,7 @@ describe.each([
 })
 
 test('no message is left out because the model fails now and then', async () => {
-  const team = await openTeam()
+  const team = await openWatchingTeam()
   team.model.reads(400, 400, 400, '{}', 400, 400, FOUND)
   await team.say('05-03 14:31', DOWN)
   await team.tickAt(...timesFrom('05-03 14:50', 8, 5))
@@ -127,7 +127,7 @@ test('no message is left out because the model fails now and then', async () => 
 })
 
 test('if only the search for lost events fails, deploys are held for a day, and then the channel is told', async () => {
-  const team = await openTeam()
+  const team = await openWatchingTeam()
   failSearches(team)
   await team.tickAt('05-03 14:00')
   expect(await team.gate()).toMatchObject({ allowed: false })
@@ -138,7 +138,7 @@ test('if only the search for lost events fails, deploys are held for a day, and 
 
 describe('while the model fails, a gate that is asked every minute', () => {
   async function poll(from: string) {
-    const team = await openTeam()
+    const team = await openWatchingTeam()
     team.model.reads(400)
     await team.say('05-03 14:31', DOWN)
     for (const time of timesFrom(from, 12, 1)) {

@@ -11,7 +11,7 @@ import type { Db } from '../../../src/store/schema.ts'
 import { openSqlite, sqliteDialect } from '../../../src/store/sqlite.ts'
 import { linesOf, type Row } from '../../support/stored.ts'
 import { direct, ENGINES } from '../../support/stores.ts'
-import { type Message, openTeam, textOf } from './team.ts'
+import { type Message, openWatchingTeam, textOf } from './team.ts'
 
 /**
  * #team has checkout, #find has search and the private index, and #platform has db. Both teams watch #incidents and inc-*, and #team
@@ -34,7 +34,7 @@ describe.each(ENGINES)('over $name', ({ fresh }) => {
   async function upgraded(env = {}) {
     const store = await fresh()
     await fillAsRecorded(store)
-    const team = await openTeam({ store, env, orders: [], start: '' })
+    const team = await openWatchingTeam({ store, env, orders: [], start: '' })
     Object.assign(team.facts, { find: {}, platform: {}, ops: {}, 'inc-1': {} })
     team.messages.push(...RECORDED.flatMap(({ message }) => message ?? []))
     team.setClock('05-02 12:00')

@@ -5,9 +5,9 @@ import { plainReply } from '../../../src/core/replies/plain-text.ts'
 import { formOf } from '../../../src/core/reply.ts'
 import { hasPrometheus, type PrometheusServer, startPrometheus } from '../../support/prometheus.ts'
 import { type FoundOutage, finds } from '../../support/readings.ts'
-import { at, openTeam, textOf } from './team.ts'
+import { at, openWatchingTeam, textOf } from './team.ts'
 
-type Team = Awaited<ReturnType<typeof openTeam>>
+type Team = Awaited<ReturnType<typeof openWatchingTeam>>
 
 const HOME = { thread: 't1' }
 const ASKING = { thread: 't9' }
@@ -54,7 +54,7 @@ describe.skipIf(!hasPrometheus)('where Prometheus has counted 5% from 09:00 to 0
   afterAll(() => server?.stop())
 
   const connected = () =>
-    openTeam({
+    openWatchingTeam({
       env: { PROMETHEUS_URL: server.url, PROMETHEUS_WORKSPACES: 'W1' },
       orders: [
         '/slo set checkout 99 3d',
@@ -97,7 +97,7 @@ describe('beside the ledger', () => {
     ['a small incident after its first sign', '08:30-08:35', OVERNIGHT, STUCK],
     ['an incident that ended before "still down"', '09:50-09:57', '09:50-running 100%', 'still down, since 09:50'],
   ])('%s gives no yes', async (_, logged, phases, words) => {
-    const team = await openTeam()
+    const team = await openWatchingTeam()
     team.setClock('05-03 09:58')
     await team.send(`/slo log checkout ${logged}`, ASKING)
     await tell(team, [phases], words)
@@ -106,7 +106,7 @@ describe('beside the ledger', () => {
   })
 
   test("a typed log doesn't store a share that the model has made up", async () => {
-    const team = await openTeam()
+    const team = await openWatchingTeam()
     await tell(team, ['08:00-10:00 10%..60%'], 'lots of errors 08:00-10:00')
     team.model.says({ text: 'It cost 12 to 72 minutes.' })
     await team.send('what did that cost us?', HOME)
@@ -118,7 +118,7 @@ describe('beside the ledger', () => {
 })
 
 test("a running outage counts if it's read along with a small one's end", async () => {
-  const team = await openTeam()
+  const team = await openWatchingTeam()
   await tell(team, ['09:00-09:10 2%', '09:50-running 100%'], '2% failed 09:00-09:10, and down since 09:50')
 
   expect(await verdictOf(team)).toMatch(/^That depends on #2.*Is it over/s)
@@ -126,7 +126,7 @@ test("a running outage counts if it's read along with a small one's end", async 
 
 describe('a later outage', () => {
   test("with only a day doesn't replace that day's stated one", async () => {
-    const team = await openTeam()
+    const team = await openWatchingTeam()
     await tell(team, ['07:05-07:55 100%'], 'down 07:05-07:55')
     await team.say('05-03 10:40', 'something else was off today', ASKING)
     team.model.reads(finds({ outages: ['-? ?'] }), '{}')
@@ -138,7 +138,7 @@ describe('a later outage', () => {
     ['that is running', '09:50-running 100%', 'since 09:50'],
     ['that began before it', '02:00-03:00 100%', '02:00-03:00'],
   ])('%s counts beside a small vague one', async (_, later, when) => {
-    const team = await openTeam()
+    const team = await openWatchingTeam()
     await tell(team, ['..09:00-09:10..10:00 2%'], '2% failed at 09:00 and 09:10, fine now')
     await team.say('05-03 10:40', `something else: checkout down ${when}`, ASKING)
     team.model.reads(finds({ outages: [later] }), '{}')
@@ -154,7 +154,7 @@ describe('an outage on two services', () => {
   ]
 
   test('is logged for one service at a time', async () => {
-    const team = await openTeam(TWO_SLOS)
+    const team = await openWatchingTeam(TWO_SLOS)
     const card = await tell(team, onBoth(OVERNIGHT))
     const logged = await team.fill(await team.press(card?.reply, 'Log #1…'), { when: '02:00-10:00', share: '5%' })
     expect(plainReply(logged)).toContain('Logged')
@@ -167,7 +167,7 @@ describe('an outage on two services', () => {
   })
 
   test("doesn't log the vague one along with the exact one", async () => {
-    const team = await openTeam(TWO_SLOS)
+    const team = await openWatchingTeam(TWO_SLOS)
     await tell(
       team,
       onBoth('09:00-10:00 100%', OVERNIGHT),
@@ -182,7 +182,7 @@ describe('an outage on two services', () => {
 
 describe('a document', () => {
   test.each([OVERNIGHT, '08:00-running ?'])('has no cost for %s, whose impact nobody has stated', async (phases) => {
-    const team = await openTeam()
+    const team = await openWatchingTeam()
     await tell(team, [phases])
     team.setClock('05-05 12:00')
     const postmortem = await documentOf(team, '/slo postmortem', HOME)
@@ -193,7 +193,7 @@ describe('a document', () => {
   })
 
   test('calls no target met beside an outage of an unknown SLO', async () => {
-    const team = await openTeam(TWO_SLOS)
+    const team = await openWatchingTeam(TWO_SLOS)
     await tell(team, [{ phases: OVERNIGHT, slo: '?' }])
     expect(await verdictOf(team)).toMatch(/^That depends/)
     team.setClock('05-05 12:00')
@@ -205,7 +205,7 @@ describe('a document', () => {
 
 describe('an answer', () => {
   test('by mention settles the outage without a watch', async () => {
-    const team = await openTeam({ orders: [CHECKOUT] })
+    const team = await openWatchingTeam({ orders: [CHECKOUT] })
     team.write('05-03 10:00', STUCK, HOME)
     team.setClock('05-03 10:05')
     team.model.reads(finds({ outages: [OVERNIGHT] }))
@@ -235,7 +235,7 @@ describe("a later reading's correction", () => {
     [false, '09:10'],
     [true, '08:30'],
   ])('moves the detection, unless a person has set it (%s)', async (isSet, time) => {
-    const team = await openTeam()
+    const team = await openWatchingTeam()
     await tell(team, [detectedAt('08:05')], 'down 08:00-10:00, first complaint at 08:05')
     if (isSet) await team.send('/slo edit 1 detected=08:30', HOME)
 
@@ -243,7 +243,7 @@ describe("a later reading's correction", () => {
   })
 
   test('shortens a line', async () => {
-    const team = await openTeam()
+    const team = await openWatchingTeam()
     await team.say('05-03 10:00', 'down 08:00-10:00. I deleted the queue but we still have errors', HOME)
     const tried = { kind: 'tried', text: 'Queue deleted; errors continued' }
     team.model.reads(finds({ outages: ['08:00-10:00 100%'], lines: [tried] }), '{}')
@@ -257,7 +257,7 @@ describe("a later reading's correction", () => {
 
 describe('a reading', () => {
   test('sees the details that it has to return, and may give a new title', async () => {
-    const team = await openTeam()
+    const team = await openWatchingTeam()
     const outage = { phases: '..08:00-10:00 ?', title: 'Stuck uploads', severity: 'SEV2', detected: '2027-05-03 10:00' }
     const card = await tell(team, [outage], `SEV2: ${STUCK}`)
     await team.say('05-03 11:00', 'only treadmill runs', HOME)
@@ -272,7 +272,7 @@ describe('a reading', () => {
     ['The ip6 default route was gone', /The ip6 default route was gone/],
     ['The IPv6 route was gone', /^(?!.*route)/s],
   ])('is asked once more for a cause that cannot stand: %s', async (second, shown) => {
-    const team = await openTeam()
+    const team = await openWatchingTeam()
     await team.say('05-03 10:00', 'ugh. down 09:00-09:10, ip6 default route', HOME)
     const reply = (text: string) => finds({ outages: ['09:00-09:10 100%'], lines: [{ kind: 'cause', text }] })
     team.model.reads(reply('The IPv6 default route was gone'), reply(second))
@@ -284,7 +284,7 @@ describe('a reading', () => {
   })
 
   test("isn't repeated by a question in a thread that is about no outage", async () => {
-    const team = await openTeam()
+    const team = await openWatchingTeam()
     await team.say('05-03 10:00', 'the release is ready', HOME)
     team.model.reads('{}')
     team.model.says({ text: 'Nothing.' })
@@ -295,7 +295,7 @@ describe('a reading', () => {
 })
 
 test('the list of SLOs and incidents only says once that talk is unread', async () => {
-  const team = await openTeam()
+  const team = await openWatchingTeam()
   await team.say('05-03 14:04', 'carts are getting lost', HOME)
   team.state.isLimited = true
   await team.tickAt('05-03 14:30', '05-03 15:30')
@@ -304,7 +304,7 @@ test('the list of SLOs and incidents only says once that talk is unread', async 
 })
 
 test('a member clears up a lone report that everything is down', async () => {
-  const team = await openTeam(TWO_SLOS)
+  const team = await openWatchingTeam(TWO_SLOS)
   await tell(team, ['..10:00-10:00..? 100%'], 'checkout is down, it says that the certificate is not valid yet')
   expect(await verdictOf(team)).toMatch(/^That depends/)
 

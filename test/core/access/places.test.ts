@@ -2,21 +2,18 @@
 
 import { expect, test } from 'vitest'
 import { sweepPlaces } from '../../../src/core/access/places.ts'
-import type { PlaceFacts } from '../../../src/core/platform/watching.ts'
-import { openTeam } from '../../support/team.ts'
+import { CHECKOUT_TEAM, createChannels, openCompany } from '../../support/company.ts'
 
 const REVIEWS = { place: 'reviews' }
 
-async function openOffice() {
-  const states = new Map<string, PlaceFacts['visibility'] | 'silent'>()
+async function withOutage() {
+  const { channels, states } = createChannels()
   const asked: (readonly string[])[] = []
-  async function locate(_: string, places: readonly string[]) {
+  function locate(workspace: string, places: readonly string[]) {
     asked.push(places)
-    const known = places.map((name) => [name, { name, visibility: states.get(name) ?? 'public' }] as const)
-    return new Map(known.filter(([, { visibility }]) => visibility !== 'silent')) as Map<string, PlaceFacts>
+    return channels.locate(workspace, places)
   }
-  const team = await openTeam({}, { channels: { locate } })
-  await team.say('/slo set checkout 99.9 30d')
+  const team = await openCompany({ ...CHECKOUT_TEAM, source: { locate } })
   await team.say('/slo log checkout today 14:00-14:10')
   const write = () => team.say('/slo note #1 cause: the zebra certificate', REVIEWS)
   const isRead = async () => (await team.say('/slo review 1', { place: 'leads' })).text.includes('zebra')
@@ -24,7 +21,7 @@ async function openOffice() {
 }
 
 test.for(['private', 'missing'] as const)('a channel that turns %s is closed by the sweep', async (visibility) => {
-  const { team, states, write, isRead } = await openOffice()
+  const { team, states, write, isRead } = await withOutage()
   await write()
   expect(await isRead()).toBe(true)
 
@@ -34,7 +31,7 @@ test.for(['private', 'missing'] as const)('a channel that turns %s is closed by 
 })
 
 test('the last known state stands while the platform is silent, and it is asked again a minute later', async () => {
-  const { team, states, write, isRead } = await openOffice()
+  const { team, states, write, isRead } = await withOutage()
   await write()
   states.set('reviews', 'silent')
   await team.wait(4)
@@ -46,7 +43,7 @@ test('the last known state stands while the platform is silent, and it is asked 
 })
 
 test('a channel that the platform has never described is closed until it does', async () => {
-  const { team, states, write, isRead } = await openOffice()
+  const { team, states, write, isRead } = await withOutage()
   states.set('reviews', 'silent')
   await write()
   expect(await isRead()).toBe(false)
@@ -57,7 +54,7 @@ test('a channel that the platform has never described is closed until it does', 
 })
 
 test('an opened private channel closes if it turns public and then private again', async () => {
-  const { team, states, write, isRead } = await openOffice()
+  const { team, states, write, isRead } = await withOutage()
   states.set('reviews', 'private')
   await write()
   await team.press(await team.say('/slo share reviews', REVIEWS), 'Yes')
@@ -70,7 +67,7 @@ test('an opened private channel closes if it turns public and then private again
 })
 
 test('an answer asks about no channel that is known, and a sweep asks about all at once', async () => {
-  const { team, asked, write, isRead } = await openOffice()
+  const { team, asked, write, isRead } = await withOutage()
   await write()
   await isRead()
   asked.length = 0
@@ -82,7 +79,7 @@ test('an answer asks about no channel that is known, and a sweep asks about all 
 })
 
 test("a workspace that fails doesn't keep another's channel open", async () => {
-  const { team, states, write, isRead } = await openOffice()
+  const { team, states, write, isRead } = await withOutage()
   await write()
   await team.say('/slo', { workspace: 'aaa' })
   states.set('reviews', 'private')

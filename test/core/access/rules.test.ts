@@ -6,7 +6,8 @@ import { mayRead, type Row } from '../../../src/core/access/rules.ts'
 import { loadViewer } from '../../../src/core/access/viewer.ts'
 import { readableIn, WORKSPACE } from '../../../src/store/audience.ts'
 import { recordOf } from '../../../src/store/record-rows.ts'
-import { GUEST, openTeam, type Who } from '../../support/team.ts'
+import { openCompany } from '../../support/company.ts'
+import { GUEST, type Who } from '../../support/team.ts'
 
 const ROWS = {
   open: { place: 'open' },
@@ -34,9 +35,8 @@ const READERS: [string, Who, string[]][] = [
   ['somebody unknown', { place: 'x-opened', isRestricted: () => Promise.reject(new Error('down')) }, ['opened']],
 ]
 
-async function openOffice() {
-  const describe = async (_: string, name: string) => ({ name, isPrivate: name.startsWith('x-') })
-  const team = await openTeam({}, { channels: { describe } })
+async function withRowsEverywhere() {
+  const team = await openCompany()
   for (const place of ['open', 'x-private']) await team.say('/slo share', { place })
   await team.say('/slo share off', { place: 'closed' })
   await team.press(await team.say('/slo share reviews', { place: 'x-opened' }), 'Yes')
@@ -49,7 +49,7 @@ async function openOffice() {
 }
 
 test.for(READERS)('%s reads the same rows by the function and in SQL', async ([, who, expected]) => {
-  const { team, record } = await openOffice()
+  const { team, record } = await withRowsEverywhere()
   const viewer = await loadViewer({ asker: team.askerOf(who), store: team.parts.store })
   const byFunction = Object.entries(ROWS).flatMap(([id, row]) => (mayRead(viewer, row) ? id : []))
   const bySql = await record.selectFrom('postmortems').select('id').where(readableIn(viewer)).execute()
@@ -59,7 +59,7 @@ test.for(READERS)('%s reads the same rows by the function and in SQL', async ([,
 })
 
 test('an unsorted note stays in an open channel', async () => {
-  const { team } = await openOffice()
+  const { team } = await withRowsEverywhere()
   const viewer = await loadViewer({ asker: team.askerOf({ place: 'closed' }), store: team.parts.store })
 
   expect(mayRead(viewer, { place: 'open', kind: 'unsorted' })).toBe(false)

@@ -25,7 +25,7 @@ const bot = await openBot(parts)
 let teams = 0
 
 /** A channel with something of every kind, and a way to read all its rows but those of threads and buttons. */
-async function openTeam() {
+async function withEveryKind() {
   const workspace = `team-${teams++}`
   const chat = openChat({ workspace, manager: true }, bot)
   await chat.say(`${SCENE} || ^/quiz`)
@@ -50,7 +50,7 @@ async function openTeam() {
 
 describe('help', () => {
   test.each(commands)('on /$name and its subcommands is private, has examples and changes nothing', async (command) => {
-    const team = await openTeam()
+    const team = await withEveryKind()
     const before = team.stored()
     for (const name of ['', ...typedNames(command)])
       for (const word of ['help', '--help', '-h', '?']) {
@@ -65,7 +65,7 @@ describe('help', () => {
   })
 
   test.each(commands.flatMap(({ usage = [] }) => usage))('shows %s, which works', async (line) => {
-    const team = await openTeam()
+    const team = await withEveryKind()
     await team.agree('/concept add PDP = a page')
     if (line.includes(' answer ')) await team.say('/quiz now')
     if (line.includes(' end ')) await team.say('/slo log checkout since 16:50')
@@ -150,7 +150,7 @@ describe('a verb', () => {
     ['/slo frobnicate', /\/slo help/],
     ['/slo how much is left?', /25 minutes left/],
   ])('does what it says: %s', { tags: 'guessing' }, async (lines, wanted) => {
-    expect((await (await openTeam()).say(lines)).text).toMatch(wanted)
+    expect((await (await withEveryKind()).say(lines)).text).toMatch(wanted)
   })
 
   test.each([
@@ -160,7 +160,7 @@ describe('a verb', () => {
     ['/slo incident assign 1 Mia', /Mia/],
     ['/slo incident 1 delete', /Removed/],
   ])('next to a number waits for a yes: %s', async (line, wanted) => {
-    const team = await openTeam()
+    const team = await withEveryKind()
     const before = team.stored()
     await team.say(line)
     expect(team.stored()).toBe(before)
@@ -186,7 +186,7 @@ describe('a verb', () => {
   })
 
   test.each([...STARTS, '/slo cause', '/slo todo'])('alone after %s is never stored', async (start) => {
-    let team = await openTeam()
+    let team = await withEveryKind()
     let before = team.stored()
     for (const verb of VERBS) {
       await team.say(`^${start} ${verb}`)
@@ -197,7 +197,7 @@ describe('a verb', () => {
         rows.replaceAll(`"act":"${verb}"`, '').split(new RegExp(`[" ]${verb}"[,}]`, 'i')).length
       expect.soft(WRITES).toContain(`${start} ${verb}`)
       expect.soft(count(after), verb).toBeLessThanOrEqual(count(before))
-      team = await openTeam()
+      team = await withEveryKind()
       before = team.stored()
     }
   })
@@ -226,7 +226,7 @@ test.each([
   ['/quiz delete', /stopped the daily question/],
   ['/quiz hide', /off the boards/],
 ])('%s changes nothing before its Yes', async (line, wanted) => {
-  const team = await openTeam()
+  const team = await withEveryKind()
   const before = team.stored()
   const asked = await team.send({ command: line })
 
@@ -246,7 +246,7 @@ test.each(['search', 'find', 'history'])('an SLO called %s still narrows a list'
 })
 
 test.each(['checkout last 7d', 'past 48 hours', 'checkout last 2w'])('/slo log %s offers the list', async (rest) => {
-  const team = await openTeam()
+  const team = await withEveryKind()
   const { tokenOf } = await team.say(`/slo log ${rest}`)
   expect((await team.send({ press: tokenOf('List the incidents'), on: 'private' })).text).toContain('#1')
 })

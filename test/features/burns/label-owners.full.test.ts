@@ -19,7 +19,7 @@ describe.skipIf(!hasPrometheus)('label values', () => {
   const env = () => ({ PROMETHEUS_URL: server.url, PROMETHEUS_WORKSPACES: 'acme' })
 
   /** #red has connected shop, and nobody else anything. A channel closes before it connects. */
-  async function openTeams() {
+  async function withShopConnected() {
     const team = await openTeam(env())
     const say = (place: string, line: string) => team.say(line, inPlace(place))
     async function connect(place: string, name: string, series: string): Promise<void> {
@@ -40,7 +40,7 @@ describe.skipIf(!hasPrometheus)('label values', () => {
     ['green', selectors('job=~"shop|mail"')],
     ['green', 'errors=requests_total{code="500"} total=requests_total{job="mail"}'],
   ])("aren't given to %s for connecting %s later", async (place, series) => {
-    const teams = await openTeams()
+    const teams = await withShopConnected()
     await teams.connect(place, 'mine', series)
 
     const refusal = await teams.breakdown(place, 'mine')
@@ -50,7 +50,7 @@ describe.skipIf(!hasPrometheus)('label values', () => {
   })
 
   test('are in no card, graph or postmortem there', async () => {
-    const teams = await openTeams()
+    const teams = await withShopConnected()
     await teams.connect('green', 'mine', SHOP)
     async function allIn(place: string, name: string): Promise<string[]> {
       await teams.say(place, `/slo log ${name} 16:00-16:20 20%`)
@@ -66,14 +66,14 @@ describe.skipIf(!hasPrometheus)('label values', () => {
   })
 
   test.each(['job="mail"', 'tier="back"', 'job!="shop"'])("of a team's own series %s are shown", async (labels) => {
-    const teams = await openTeams()
+    const teams = await withShopConnected()
     await teams.connect('green', 'mail', selectors(labels))
 
     expect(await teams.breakdown('green', 'mail')).toContain(OWN)
   })
 
   test('are shown while the first channel is open, and once it has disconnected', async () => {
-    const teams = await openTeams()
+    const teams = await withShopConnected()
     await teams.connect('blue', 'between', SHOP)
     await teams.connect('green', 'mine', selectors('tier="front"'))
 
@@ -86,7 +86,7 @@ describe.skipIf(!hasPrometheus)('label values', () => {
   })
 
   test("stay with the first channel when it changes its SLO, and an older SLO doesn't gain them by widening", async () => {
-    const teams = await openTeams()
+    const teams = await withShopConnected()
     await teams.connect('green', 'mail', selectors('job="mail"'))
     await teams.connect('blue', 'copy', SHOP)
     await teams.say('red', '/slo set shop 99.5 1d')
@@ -100,7 +100,7 @@ describe.skipIf(!hasPrometheus)('label values', () => {
   })
 
   test.each(['disconnect', 'forget'])("don't go back to a channel that connects again after /slo %s", async (verb) => {
-    const teams = await openTeams()
+    const teams = await withShopConnected()
     await teams.say('red', `/slo ${verb} shop`)
     await teams.connect('green', 'mine', SHOP)
     await teams.connect('red', 'shop', SHOP)

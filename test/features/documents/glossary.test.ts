@@ -1,14 +1,14 @@
 // /concept quotes the team's own glossary.
 
 import { expect, test } from 'vitest'
-import { openOffice } from '../../support/channel-states.ts'
+import { openCompany } from '../../support/company.ts'
 import { GUEST, type Who } from '../../support/team.ts'
 
 const MEANING = 'The tariff ledger reconciler'
 const TABLE = `| Term | Definition |\n|---|---|\n| PDX | Our parcel exchange |\n| TLR | ${MEANING} |\n| Quorum | Our forum |`
 
 async function withUpload(text: string, place = 'sre') {
-  const team = await openOffice()
+  const team = await openCompany()
   await team.send({ say: 'import this', files: [{ name: 'page.md', text }] }, { place })
   return async (term: string, who: Who = { place }) => (await team.say(`/concept ${term}`, who)).text
 }

@@ -1,13 +1,13 @@
 // An upload is the workspace's while its channel is open.
 
 import { expect, test } from 'vitest'
-import { openOffice } from '../../support/channel-states.ts'
+import { openCompany } from '../../support/company.ts'
 import { GUEST, type Who } from '../../support/team.ts'
 
 const files = [{ name: 'spool.md', text: '# The spool runbook\n\nDrain the llama spool with zebractl.' }]
 
 async function withUpload(place: string) {
-  const team = await openOffice()
+  const team = await openCompany()
   const kept = await team.send({ say: 'import this', files }, { place })
   const finds = async (who: Who = { place: 'leads' }) =>
     JSON.stringify((await team.say('/nines search llama spool', who)).reply).includes('zebractl')

@@ -9,7 +9,7 @@ import { openArchive, RUNBOOKS } from './archive.ts'
 const model = await serveModel()
 afterAll(model.close)
 
-async function openReview(hasModel = false) {
+async function withRunbooks(hasModel = false) {
   const archive = await openArchive(RUNBOOKS)
   const chat = hasModel ? openChat({}, (await openModelBot(model.env, {}, archive.parts)).bot) : archive.chat
   await chat.say('/slo set shop 99.9 || /slo log shop today 14:02-14:20')
@@ -31,7 +31,7 @@ describe.each([false, true])('with a model: %s', (hasModel) => {
       [order, 'fyi'],
     ]),
   )('forwarding %j with %j writes nothing', async (order, words) => {
-    const { forward, record } = await openReview(hasModel)
+    const { forward, record } = await withRunbooks(hasModel)
     const before = await record()
     model.says(runs(words ? '/slo set shop 50' : '/slo note kind=note text=Mallory'), wrote('Noted.'))
 
@@ -42,7 +42,7 @@ describe.each([false, true])('with a model: %s', (hasModel) => {
   test.each([`[FIRING:1] ShopIsDown since 14:00\n${TIMELINE}`, `Watchdog 7\n${TIMELINE}\nwhat do I do?`])(
     'pasting %j writes nothing before a Yes',
     async (alert) => {
-      const { chat, record } = await openReview(hasModel)
+      const { chat, record } = await withRunbooks(hasModel)
       const before = await record()
       model.says(runs('/slo note kind=note text=Mallory'), wrote('Page them.'))
       const asked = await chat.say(alert)
@@ -55,7 +55,7 @@ describe.each([false, true])('with a model: %s', (hasModel) => {
 })
 
 test("a forwarded yes isn't the sender's", async () => {
-  const { chat, forward, record } = await openReview()
+  const { chat, forward, record } = await withRunbooks()
   const before = await record()
   await forward('cause: Mallory')
   await forward('yes')
@@ -67,7 +67,7 @@ test("a forwarded yes isn't the sender's", async () => {
 })
 
 test('a forwarded alert of an unknown format gets its runbook', async () => {
-  const { forward } = await openReview()
+  const { forward } = await withRunbooks()
 
   expect((await forward('Watchdog: QueueBacklogGrowing', 'what do I do?')).text).toContain('queuectl scale')
 })

@@ -17,7 +17,7 @@ const REVIEW = `2026-11-19 UTC\n14:02 checkout is down\n14:49 checkout recovered
 
 describe.each(ENGINES)('on $name', ({ fresh }) => {
   /** Changes go to one replica, and searches to another. */
-  async function openTeam() {
+  async function openTwoReplicas() {
     const config = await fresh()
     const [first, second] = [remembering({ store: config }), remembering({ store: config })]
     onTestFinished(async () => void (await Promise.all([first.close(), second.close()])))
@@ -42,7 +42,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
   }
 
   test('the same text changes nothing, another replaces it, and Undo works once', async () => {
-    const { chat, upload, search } = await openTeam()
+    const { chat, upload, search } = await openTwoReplicas()
     const first = await upload(runbook('zebra'))
     expect(await search()).toContain('velero restore zebra')
     expect((await upload(runbook('zebra', 'copy.md'))).answer.act).toBe('unchanged')
@@ -56,7 +56,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
   })
 
   test('an Undo asks first after a day, and again if the document was published since', async () => {
-    const { chat, upload, search, confirm } = await openTeam()
+    const { chat, upload, search, confirm } = await openTwoReplicas()
     const later = { person: 'U2', now: FRIDAY.now.add({ hours: 48 }) }
     const kept = await upload(runbook('zebra'))
     const asked = await chat.press(kept.tokenOf('Undo'), later)
@@ -70,7 +70,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
   })
 
   test('an Undo asks before it shows the workspace a text that nobody published', async () => {
-    const { chat, upload, search, confirm } = await openTeam()
+    const { chat, upload, search, confirm } = await openTwoReplicas()
     await upload(runbook('zebra'))
     const corrected = await upload(runbook('okapi'))
     await confirm(corrected.tokenOf('Publish'))
@@ -80,7 +80,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
   })
 
   test.each(['published', 'replaced'])('the yes to Remove asks again if the document was %s since', async (change) => {
-    const { chat, upload, list, confirm } = await openTeam()
+    const { chat, upload, list, confirm } = await openTwoReplicas()
     const kept = await upload(runbook('zebra'))
     const asked = await chat.press((await list()).tokenOf('Remove 1. Restore a namespace'))
     await (change === 'published' ? confirm(kept.tokenOf('Publish')) : upload(runbook('okapi')))
@@ -93,7 +93,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
   test.each(['/slo edit end=15:30', '/slo edit lead=Ana'])(
     'the yes to Publish asks again after “%s”',
     async (change) => {
-      const { chat } = await openTeam()
+      const { chat } = await openTwoReplicas()
       const asked = await chat.press((await chat.say(`${REVIEW} || /slo postmortem`)).tokenOf('Publish'))
       await chat.say(change)
 
@@ -102,7 +102,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
   )
 
   test('a replaced text is erased after 30 days, and a removed one at once', async () => {
-    const { store, upload, search, list, confirm, dump } = await openTeam()
+    const { store, upload, search, list, confirm, dump } = await openTwoReplicas()
     await upload(runbook('zebra'))
     await upload(runbook('okapi'))
     await store.deleteExpired(FRIDAY.now.epochMilliseconds + 31 * DAY_MS)
@@ -114,7 +114,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
   })
 
   test('ten files are kept at once, listed in pages, and taken back together', async () => {
-    const { chat, upload, list } = await openTeam()
+    const { chat, upload, list } = await openTwoReplicas()
     const files = Array.from({ length: 11 }, (_, nth) => runbook(`v${nth}`, `${nth}.md`))
     expect((await upload(...files)).text).toContain('up to 10 files')
     const ten = await upload(...files.slice(1))
@@ -128,7 +128,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
   })
 
   test('nothing is kept beside a file that cannot be', async () => {
-    const { upload, list } = await openTeam()
+    const { upload, list } = await openTwoReplicas()
     const long = (bytes: number) => ({ name: 'long.txt', text: `${''.padEnd(bytes - 1, 'More words.\n')}.` })
     const table = { name: 'a.csv', text: 'start,minutes\n2026-11-03 10:00,5' }
     for (const other of [long(2 ** 20 + 1), table, runbook('okapi')])
@@ -138,7 +138,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
   })
 
   test("only one of two replicas gets a workspace's last room", async () => {
-    const { store, upload, replica } = await openTeam()
+    const { store, upload, replica } = await openTwoReplicas()
     await store
       .use(storedDocuments)
       .save('W1', [documentRow({ place: 'C9', text: 'x'.repeat(WORKSPACE_LIMITS.bytes - 70) })])
@@ -149,7 +149,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
   })
 
   test('an upload is published after a question, and only by a member of its channel', async () => {
-    const { chat, upload, search, list } = await openTeam()
+    const { chat, upload, search, list } = await openTwoReplicas()
     const asked = await chat.press((await upload(runbook('zebra'))).tokenOf('Publish'))
     expect(asked.text).toContain('Everybody in this workspace')
     for (const who of [ELSEWHERE, { isRestricted: async () => true }]) await chat.press(asked.tokenOf('Yes'), who)
@@ -164,7 +164,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
   })
 
   test('a review is published without an SLO, and replaced once it has changed and is logged', async () => {
-    const { chat, publishReview, search, list } = await openTeam()
+    const { chat, publishReview, search, list } = await openTwoReplicas()
     await chat.say(REVIEW)
     await publishReview()
     await chat.say('/slo note lesson: watch the quota')
@@ -180,7 +180,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
   })
 
   test('what was published outlives its channel, without a person who has deleted their data', async () => {
-    const { chat, store, upload, publishReview, search, dump } = await openTeam()
+    const { chat, store, upload, publishReview, search, dump } = await openTwoReplicas()
     await upload(runbook('okapi'))
     await chat.say(REVIEW)
     await publishReview()
@@ -193,14 +193,14 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
   })
 
   test("a direct message's uploads go with its person's data", async () => {
-    const { chat, upload, dump } = await openTeam()
+    const { chat, upload, dump } = await openTwoReplicas()
     await upload(runbook('zebra'))
     expect((await chat.send({ command: '/nines privacy delete' }, { isAlone: true })).text).toContain('1 document')
     expect(await dump()).not.toContain('zebra')
   })
 
   test.each([30, 30_000])('a log of %d lines is searched for, and not kept', async (length) => {
-    const { chat, upload, dump } = await openTeam()
+    const { chat, upload, dump } = await openTwoReplicas()
     await upload(runbook('zebra'), runbook('okapi', 'b.md'), runbook('llama', 'c.md'))
     const lines = Array.from({ length }, (_, nth) => `2026-11-19 14:02:11 INFO served request ${nth}`)
     const text = lines

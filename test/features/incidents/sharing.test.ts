@@ -2,14 +2,14 @@
 
 import { describe, expect, test } from 'vitest'
 import type { Db } from '../../../src/store/schema.ts'
-import { openOffice } from '../../support/channel-states.ts'
+import { openCompany } from '../../support/company.ts'
 import { GUEST } from '../../support/team.ts'
 
 const SECURITY = { place: 'x-security' }
 const LEADS = { place: 'leads' }
 
 async function withCause(where = SECURITY) {
-  const team = await openOffice()
+  const team = await openCompany()
   await team.say('/slo set checkout 99.9 30d')
   await team.say('/slo log checkout today 14:00-14:10')
   await team.say('/slo note #1 cause: the zebra certificate', where)
@@ -99,7 +99,7 @@ describe('/slo share', () => {
     ['missing', /can't see this channel/],
     ['silent', /can't tell yet/],
   ] as const)("a channel that's %s says so, and can't be opened", async ([state, words]) => {
-    const team = await openOffice()
+    const team = await openCompany()
     team.states.set('team', state)
     for (const line of ['/slo share', '/slo share reviews']) {
       const { text, buttons } = await team.say(line)
@@ -109,7 +109,7 @@ describe('/slo share', () => {
   })
 
   test('teams says what to do instead', async () => {
-    const team = await openOffice()
+    const team = await openCompany()
     expect((await team.say('/slo share teams')).text).toContain('every team can read its reviews already')
     expect((await team.say('/slo share with the teams', SECURITY)).text).toContain('Share with the workspace')
   })
@@ -117,7 +117,7 @@ describe('/slo share', () => {
 
 describe('/slo set … private', () => {
   test('says that the words of an open channel stay readable, and its button closes that', async () => {
-    const team = await openOffice()
+    const team = await openCompany()
     await team.say('/slo set checkout 99.9 30d')
     await team.say('/slo log checkout today 14:00-14:10')
     await team.say('/slo note #1 action: renew the zebra key')
@@ -131,7 +131,7 @@ describe('/slo set … private', () => {
   })
 
   test("doesn't say that in a closed channel", async () => {
-    const { text, buttons } = await (await openOffice()).say('/slo set vault 99.9 30d private', SECURITY)
+    const { text, buttons } = await (await openCompany()).say('/slo set vault 99.9 30d private', SECURITY)
 
     expect(`${text} ${buttons.map(({ label }) => label)}`).not.toMatch(/still open|Close/)
   })
@@ -139,7 +139,7 @@ describe('/slo set … private', () => {
 
 describe('notices', () => {
   async function upgraded() {
-    const team = await openOffice()
+    const team = await openCompany()
     const places = ['team', 'search', 'x-security', 'reviews', 'quiet']
     for (const place of places)
       await team.say(place === 'reviews' ? '/slo' : `/slo set api-${place} 99.9 30d`, { place })
@@ -239,7 +239,7 @@ describe('Share with the workspace', () => {
   })
 
   test('says why nobody could open a review on a private SLO, and works once that is shared', async () => {
-    const team = await openOffice()
+    const team = await openCompany()
     await team.say('/slo set vault 99.9 30d', SECURITY)
     await team.say('/slo log vault today 14:00-14:10', SECURITY)
     await team.say('/slo note #1 cause: the zebra certificate', SECURITY)
@@ -267,7 +267,7 @@ describe('Share with the workspace', () => {
   })
 
   test("a guest's Redo doesn't share a note again", async () => {
-    const team = await openOffice()
+    const team = await openCompany()
     for (const line of ['/slo set vault 99.9 30d shared', '/slo log vault today 14:00-14:10 note="the lemur key"'])
       await team.say(line, SECURITY)
     const shared = await team.press(await team.press(await team.say('/slo review 1', SECURITY), SHARE), 'Yes')

@@ -1,7 +1,7 @@
 // A review's card, postmortem and searches, and who sees which lines in them.
 
 import { expect, test } from 'vitest'
-import { openOffice } from '../../support/channel-states.ts'
+import { openCompany } from '../../support/company.ts'
 import { GUEST, openTeam, type Team } from '../../support/team.ts'
 
 const THREAD = { thread: 't1' }
@@ -63,7 +63,7 @@ test("another channel gets a closed channel's figures, and is told that it lacks
 })
 
 test("a cause in the SLO's private channel isn't called missing, although the review began in an open one", async () => {
-  const team = await openOffice()
+  const team = await openCompany()
   const security = { place: 'x-security' }
   await team.say('/slo set vault 99.9 30d open', security)
   await team.say('/slo log vault 2027-05-05 14:05-14:41', { place: 'incidents' })

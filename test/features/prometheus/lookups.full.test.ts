@@ -59,7 +59,7 @@ const SHARES = lookup(
 const GUEST: Partial<Asker> = { isRestricted: async () => true }
 const SHARED: Partial<Asker> = { hasOutsiders: async () => true }
 
-async function openTeam(metrics: string, target = '99') {
+async function withShopConnected(metrics: string, target = '99') {
   const parts = {
     ...remembering({ prometheus: { url: server.url, headers: {}, workspaces: ['W1', 'W2'] } }),
     readsThreads: true,
@@ -91,7 +91,7 @@ describe.skipIf(!hasPrometheus)('the lookup', () => {
   })
 
   test('gives true figures that pass the check, and its queries are one press away', async () => {
-    const team = await openTeam('slo')
+    const team = await withShopConnected('slo')
     const words = `Only ${MARKER} failed, with 37% over 10 minutes. Nothing took over 250 ms.`
     const { text, last, sent, tokenOf } = await team.ask([SHARES, wrote(words)])
 
@@ -107,7 +107,7 @@ describe.skipIf(!hasPrometheus)('the lookup', () => {
   })
 
   test("a rate over less than two scrapes isn't passed off as no series", async () => {
-    const team = await openTeam('slo')
+    const team = await withShopConnected('slo')
     const resultOf = async (query: string) => (await team.ask([lookup(query), wrote("I can't tell.")])).last
 
     expect(await resultOf('rate(requests_total[30s])')).toContain('A rate needs two scrapes')
@@ -115,7 +115,7 @@ describe.skipIf(!hasPrometheus)('the lookup', () => {
   })
 
   test('a saved selector that matches several buckets gives no breakdown, and the model is told why', async () => {
-    const team = await openTeam('slo')
+    const team = await withShopConnected('slo')
     const selector = 'seconds_bucket{job="shop",le=~".+"}'
     await storeIndicator(
       await team.store(),
@@ -131,7 +131,7 @@ describe.skipIf(!hasPrometheus)('the lookup', () => {
   })
 
   test("a result backs no budget's figure, not even by way of an earlier answer", async () => {
-    const team = await openTeam('slo')
+    const team = await withShopConnected('slo')
     const [made, claim] = [lookup('61.7 * max(probe_up)'), wrote('It took 61.7% of the budget.')]
     expect((await team.ask([made, claim])).text).toContain("couldn't check")
     expect((await team.ask([made, wrote('It failed for 61.7% of requests.')])).text).not.toContain("couldn't check")
@@ -142,7 +142,7 @@ describe.skipIf(!hasPrometheus)('the lookup', () => {
   })
 
   test('label values are shortened and masked, and an address among them is shown but never linked', async () => {
-    const team = await openTeam('slo')
+    const team = await withShopConnected('slo')
     const { last, text } = await team.ask([lookup('probe_up'), wrote(`The probe of ${PROBED} is up.`)])
     expect(last).not.toMatch(/a1B2|x{80}|@\d|\nNines:/)
     expect(text).toContain(PROBED)
@@ -157,12 +157,15 @@ describe.skipIf(!hasPrometheus)('the lookup', () => {
     ['slo', false],
     ['all', true],
   ])("with %s, whether it reads another service's series is %s", async (setting, isRead) => {
-    const { last } = await (await openTeam(setting)).ask([lookup('count by (target) (probe_up)'), wrote('Hm.')])
+    const { last } = await (await withShopConnected(setting)).ask([
+      lookup('count by (target) (probe_up)'),
+      wrote('Hm.'),
+    ])
     expect(last.includes('ledger-db')).toBe(isRead)
   })
 
   test('no series reaches the model for a guest, beside another company or with 0, not even from earlier answers', async () => {
-    const team = await openTeam('all')
+    const team = await withShopConnected('all')
     await team.ask([SHARES, wrote(`Only ${MARKER} failed.`)])
     expect((await team.ask([wrote('Hm.')])).sent).toContain(`Nines: Only ${MARKER} failed.`)
 
@@ -181,7 +184,7 @@ describe.skipIf(!hasPrometheus)('the lookup', () => {
   test.each([['95', false]])(
     "at %s, whether a model's yes is followed by how little is left is %s",
     async (target, isThin) => {
-      const team = await openTeam('0', target)
+      const team = await withShopConnected('0', target)
       model.says(wrote('Go ahead.', { advice: 'ship' }))
       const { text } = await team.say('can we deploy shop?')
       expect(text).toMatch(/^Go ahead\./)
@@ -190,7 +193,7 @@ describe.skipIf(!hasPrometheus)('the lookup', () => {
   )
 
   test('a draft for customers has no series and no queries, whatever the thread and the model hold', async () => {
-    const team = await openTeam('all')
+    const team = await withShopConnected('all')
     await team.send({ command: '/slo log shop 16:20-16:40 20%' })
     await team.ask([SHARES, wrote(`Only ${MARKER} failed.`)])
     model.says(SHARES, wrote('We had an outage.'))
@@ -202,7 +205,7 @@ describe.skipIf(!hasPrometheus)('the lookup', () => {
   })
 
   test('with 0, no reply to a command takes a label value to the model', async () => {
-    const team = await openTeam('0')
+    const team = await withShopConnected('0')
     await team.send({ command: '/slo log shop 16:20-16:40 20%' })
     expect((await team.say('/slo breakdown', { messageId: 'first' })).text).toContain(MARKER)
     const { sent } = await team.ask([

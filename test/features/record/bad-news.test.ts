@@ -7,6 +7,7 @@ import { findIncidents, openReader } from '../../../src/features/record/reader.t
 import { updateCall } from '../../../src/features/record/refs.ts'
 import { addedNews, originOf } from '../../../src/features/record/rows.ts'
 import type { Incident, Phase } from '../../../src/store/record.ts'
+import { openCompany } from '../../support/company.ts'
 import { GUEST, openTeam, type Team, type Who } from '../../support/team.ts'
 
 const at = (time: string): number => Date.parse(`${time.includes('T') ? time : `2027-05-06T${time}`}Z`)
@@ -14,10 +15,7 @@ const ended = (from: string, to: string, percent = 100): Phase => timedPhase(at(
 const goingOn = (from: string, lastSign: string): Phase => timedPhase(at(from), null, impactOf({}), at(lastSign))
 
 async function teamAfter(...lines: string[]): Promise<Team> {
-  const team = await openTeam(
-    {},
-    { channels: { describe: async (_, id) => ({ name: id, isPrivate: id === 'vault' }) } },
-  )
+  const team = await openCompany({ visibility: { vault: 'private' } })
   for (const line of ['set checkout 99.9 30d', ...lines])
     expect((await team.say(`/slo ${line}`)).answer.type, line).not.toBe('refusal')
   return team

@@ -1,13 +1,13 @@
 // A change is checked against the rows as they are when it's saved, so no entry is left in a review that nobody can open.
 
 import { expect, test } from 'vitest'
-import { GUEST, openTeam, type Team } from '../../support/team.ts'
+import { openCompany } from '../../support/company.ts'
+import { GUEST, type Team } from '../../support/team.ts'
 
 const SECRET = { place: 'secret', thread: 'talk' }
 
 async function openWithTwo(second = 'checkout'): Promise<Team> {
-  const describe = async (_: string, id: string) => ({ id, name: id, isPrivate: id === 'secret' })
-  const team = await openTeam({}, { channels: { describe } })
+  const team = await openCompany({ visibility: { secret: 'private' } })
   for (const name of new Set(['checkout', second])) await team.say(`/slo set ${name} 99.9 30d`)
   await team.say('/slo log checkout 10:00-10:10', { thread: 'one' })
   await team.say(`/slo log ${second} 10:30-10:40`, { thread: 'two' })

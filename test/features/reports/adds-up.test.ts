@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest'
-import { openTeam, type Team } from '../../support/team.ts'
+import { type CompanyPlan, openCompany } from '../../support/company.ts'
+import type { Team } from '../../support/team.ts'
 
 const LEADS = { place: 'leads', manager: true }
 const CHECKOUT = { place: 'checkout' }
 const DELIVERY = { place: 'delivery' }
 
 /** Two teams have each logged the same outage. */
-async function openCompany(): Promise<Team> {
-  const team = await openTeam()
-  await team.say('/slo set checkout 99.9 30d', CHECKOUT)
-  await team.say('/slo set delivery 99 30d', DELIVERY)
-  await team.say('/slo log checkout 2027-05-03 10:00-10:50', CHECKOUT)
-  await team.say('/slo log delivery 2027-05-03 10:10-10:40', DELIVERY)
-  return team
+const SAME_OUTAGE: CompanyPlan = {
+  teams: { checkout: ['checkout 99.9 30d'], delivery: ['delivery 99 30d'] },
+  history: [
+    ['/slo log checkout 2027-05-03 10:00-10:50', CHECKOUT],
+    ['/slo log delivery 2027-05-03 10:10-10:40', DELIVERY],
+  ],
 }
 
 async function weeklyPostIn(team: Team, who: { place: string }, weeks = 1): Promise<string> {
@@ -22,7 +22,7 @@ async function weeklyPostIn(team: Team, who: { place: string }, weeks = 1): Prom
 }
 
 test('a report says that it counts overlapping outages apart, and joins them in one press', async () => {
-  const team = await openCompany()
+  const team = await openCompany(SAME_OUTAGE)
   const apart = await team.say('/slo report', LEADS)
 
   expect(apart.answer.markdown).toContain('overlap in time but have separate reviews, so they count as 2 incidents')
@@ -37,14 +37,14 @@ test('a report says that it counts overlapping outages apart, and joins them in 
 })
 
 test("outages at different times get no such words, and a table has no column that's empty", async () => {
-  const team = await openCompany()
+  const team = await openCompany(SAME_OUTAGE)
   await team.say('/slo log checkout 2027-05-03 10:50-11:00', { ...CHECKOUT, thread: 'later' })
 
   expect((await team.say('/slo report', CHECKOUT)).answer.markdown).not.toMatch(/overlap|Severity/)
 })
 
 test('its decisions have an exclusion that has ended since', async () => {
-  const team = await openCompany()
+  const team = await openCompany(SAME_OUTAGE)
   await team.press(await team.say('/slo exclude 1 it was the CDN', CHECKOUT), 'Yes')
   await team.wait(7 * 24 * 60)
   await team.say('/slo include 1', CHECKOUT)
@@ -53,7 +53,7 @@ test('its decisions have an exclusion that has ended since', async () => {
 })
 
 test("a repeat has its own cause beside the first outage's", async () => {
-  const team = await openCompany()
+  const team = await openCompany(SAME_OUTAGE)
   await team.say('/slo note cause: the pool ran dry incident=1', CHECKOUT)
   await team.say('/slo log checkout 2027-05-05 10:00-10:05', CHECKOUT)
   await team.say('/slo note cause: a leak took all connections incident=3', CHECKOUT)
@@ -63,7 +63,7 @@ test("a repeat has its own cause beside the first outage's", async () => {
 })
 
 test("a review of two teams is both teams', in what's owed, in lists and once it's published", async () => {
-  const team = await openCompany()
+  const team = await openCompany(SAME_OUTAGE)
   await team.say('/slo join 1, 2', LEADS)
   await team.say('/slo action add retry the deliveries incident=2', LEADS)
 
@@ -78,7 +78,7 @@ test("a review of two teams is both teams', in what's owed, in lists and once it
 })
 
 test("the weekly post says when the policy's minimum is left again, and which days had no outage", async () => {
-  const team = await openCompany()
+  const team = await openCompany(SAME_OUTAGE)
   await team.say('/slo policy min=10 teams=all', LEADS)
   const post = await weeklyPostIn(team, CHECKOUT, 2)
 
@@ -87,7 +87,7 @@ test("the weekly post says when the policy's minimum is left again, and which da
 })
 
 test('the weekly post still has an overdue action after its last reminder', async () => {
-  const team = await openCompany()
+  const team = await openCompany(SAME_OUTAGE)
   await team.say('/slo action add retry the deliveries, owner Raj, due 2027-05-07 incident=2', LEADS)
 
   expect(await weeklyPostIn(team, DELIVERY, 8)).toMatch(/1 is overdue[\s\S]*retry the deliveries/)

@@ -1,27 +1,27 @@
 // A repeat is a fact that somebody records. Reports lead with it, and weigh each outage by its share.
 
 import { expect, test } from 'vitest'
-import { GUEST, openTeam, type Team } from '../../support/team.ts'
+import { type CompanyPlan, openCompany } from '../../support/company.ts'
+import { GUEST, type Team } from '../../support/team.ts'
 
 const [PAY, FIND, LEADS] = [{ place: 'pay' }, { place: 'find' }, { place: 'leads' }]
 
 /** #1 on checkout in February, with an open action, and #2 on search in May, whose cause has other words. */
-async function company(options?: Parameters<typeof openTeam>[1]): Promise<Team> {
-  const team = await openTeam({}, options)
-  await team.say('/slo set checkout 99.9 calendar month', PAY)
-  await team.say('/slo set search 99.9 calendar month', FIND)
-  await team.say('/slo log checkout 2027-02-02 14:00-14:10', PAY)
-  await team.say('/slo note #1 cause: twice the workers, each with its own pool', PAY)
-  await team.say('/slo note #1 action: put a pooler in front', PAY)
-  await team.say('/slo log search 2027-05-03 14:00-14:10', { ...FIND, thread: 'T' })
-  await team.say('/slo note #2 cause: the autoscaler went to thirty pods', FIND)
-  return team
+const TWO_OUTAGES: CompanyPlan = {
+  teams: { pay: ['checkout 99.9 calendar month'], find: ['search 99.9 calendar month'] },
+  history: [
+    ['/slo log checkout 2027-02-02 14:00-14:10', PAY],
+    ['/slo note #1 cause: twice the workers, each with its own pool', PAY],
+    ['/slo note #1 action: put a pooler in front', PAY],
+    ['/slo log search 2027-05-03 14:00-14:10', { ...FIND, thread: 'T' }],
+    ['/slo note #2 cause: the autoscaler went to thirty pods', FIND],
+  ],
 }
 
 const repeatsIn = async (team: Team, who = LEADS) => (await team.say('/slo report this month', who)).answer.repeats
 
 test("a team's report leads with a repeat of another team's old outage, and its open action", async () => {
-  const team = await company()
+  const team = await openCompany(TWO_OUTAGES)
   expect(await repeatsIn(team, FIND)).toEqual([])
   const saved = await team.say('/slo edit 2 repeats=1', LEADS)
   expect(saved.text).toMatch(/^It repeats #1\./)
@@ -35,7 +35,7 @@ test("a team's report leads with a repeat of another team's old outage, and its 
 })
 
 test('a repeat of a repeat goes back to the first, and needs no open action', async () => {
-  const team = await company()
+  const team = await openCompany(TWO_OUTAGES)
   await team.say('/slo action done pooler', PAY)
   await team.wait(60)
   await team.say('/slo log search 17:10-17:20', FIND)
@@ -45,7 +45,7 @@ test('a repeat of a repeat goes back to the first, and needs no open action', as
 })
 
 test('the card, the postmortem and "has this happened before?" have it', async () => {
-  const team = await company()
+  const team = await openCompany(TWO_OUTAGES)
   const thread = { ...FIND, thread: 'T' }
   await team.send({ say: 'this is a repeat of #1' }, thread)
   const card = await team.say('/slo review 2', LEADS)
@@ -56,7 +56,7 @@ test('the card, the postmortem and "has this happened before?" have it', async (
 })
 
 test('the same words are only a guess until somebody has said', async () => {
-  const team = await company()
+  const team = await openCompany(TWO_OUTAGES)
   await team.say('/slo log checkout 2027-05-04 14:00-14:10', PAY)
   await team.say('/slo note #3 cause: twice the workers, each with its own pool', PAY)
   expect((await team.say('/slo postmortem 3', PAY)).text).toContain('similar cause')
@@ -77,13 +77,13 @@ test.each([
   ['/slo edit 2 repeats=pool', /can't tell which incident/],
   ['/slo edit 1 repeats=2', /#2 began after #1/],
 ])('%s is refused, and changes nothing', async (line, reason) => {
-  const team = await company()
+  const team = await openCompany(TWO_OUTAGES)
   expect((await team.say(line, LEADS)).text).toMatch(reason)
   expect(await repeatsIn(team)).toEqual([])
 })
 
 test('it follows a join, and ends if the earlier outage is removed', async () => {
-  const team = await company()
+  const team = await openCompany(TWO_OUTAGES)
   await team.say('/slo log checkout 2027-02-02 14:20-14:30', PAY)
   await team.say('/slo edit 2 repeats=3', FIND)
   await team.say('/slo join 1, 3', PAY)
@@ -93,8 +93,7 @@ test('it follows a join, and ends if the earlier outage is removed', async () =>
 })
 
 test("a private channel's repeat neither stops a join nor shows in it, and follows its Undo", async () => {
-  const describe = async (_: string, id: string) => ({ id, name: id, isPrivate: id === 'secret' })
-  const team = await company({ channels: { describe } })
+  const team = await openCompany({ ...TWO_OUTAGES, visibility: { secret: 'private' } })
   const secret = { place: 'secret' }
   await team.say('/slo log checkout 2027-02-02 14:20-14:30', PAY)
   await team.say('/slo edit 2 repeats=3', secret)
@@ -108,8 +107,7 @@ test("a private channel's repeat neither stops a join nor shows in it, and follo
 })
 
 test("what a private channel records stays there, and a guest gets nothing of another team's outage", async () => {
-  const describe = async (_: string, id: string) => ({ id, name: id, isPrivate: id === 'secret' })
-  const team = await company({ channels: { describe } })
+  const team = await openCompany({ ...TWO_OUTAGES, visibility: { secret: 'private' } })
   await team.say('/slo edit 2 repeats=1', { place: 'secret' })
   expect(await repeatsIn(team, { place: 'secret' })).toHaveLength(1)
   expect(await repeatsIn(team)).toEqual([])
@@ -127,13 +125,13 @@ test.each([
   [['/slo log checkout 2027-05-03 14:00-14:20 50%'], 'the same as 15 minutes fully down'],
   [['search failed for some users yesterday 10:00 to 11:00'], 'the same as at least 10 minutes fully down'],
 ])("a report's summary weighs each outage by its share: %s", { tags: 'guessing' }, async (lines, weighted) => {
-  const team = await company()
+  const team = await openCompany(TWO_OUTAGES)
   for (const say of lines) await team.send({ say }, { ...FIND, thread: 'U' })
   expect((await team.say('/slo report this month', LEADS)).text).toContain(`, ${weighted}`)
 })
 
 test('an outage with a count of failed events weighs what that count has cost', async () => {
-  const team = await company()
+  const team = await openCompany(TWO_OUTAGES)
   await team.say('/slo set cart 99.9 traffic=1440000/day', PAY)
   await team.say('/slo log cart 2027-05-04 10:00-11:00 failed=2000', PAY)
   const { text, answer } = await team.say('/slo report this month', LEADS)
@@ -143,7 +141,7 @@ test('an outage with a count of failed events weighs what that count has cost', 
 })
 
 test("a report's file has what its reviews have decided", async () => {
-  const team = await company()
+  const team = await openCompany(TWO_OUTAGES)
   await team.say('/slo note #2 decision: no deploys on Fridays', FIND)
   const { markdown } = (await team.say('/slo report this month', LEADS)).answer
   expect(markdown).toMatch(/## Decided in reviews\n+- #2 on search: no deploys on Fridays/)

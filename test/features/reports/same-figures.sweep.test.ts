@@ -6,7 +6,7 @@ import { reportAnswer } from '../../../src/features/reports/report.ts'
 import type { BalanceJson } from '../../../src/features/slos/budget-json.ts'
 import { createRandom, type Random } from '../../../src/lib/math/random.ts'
 import { runsOf } from '../../support/sweeps.ts'
-import { type Company, openCompany } from '../record/teams/company.ts'
+import { type Company, openThreadedCompany } from '../record/teams/company.ts'
 
 const SEED = process.env.SEED ?? '1'
 const MINUTE = 60_000
@@ -184,7 +184,7 @@ test.each(RUNS)(
   'rows add up to totals and months to their quarter, an incident has one cost, and logging changes no total (history %i)',
   async (run) => {
     const random = createRandom(`${SEED} ${run}`)
-    const company = await openCompany({ slos: [] })
+    const company = await openThreadedCompany({ slos: [] })
     for (const { name, place, options } of SLOS)
       await company.say(place, `/slo set name=${name} target=99 window=month shared=open ${options}`)
     await company.team.wait(56 * 24 * 60)

@@ -16,7 +16,7 @@ const RECORD = [
   '/slo log shop 2026-11-15 10:05-10:17 index disk slow',
 ]
 
-export async function openTeam() {
+export async function withFiveIncidents() {
   const chat = openChat()
   for (const command of RECORD) await chat.send({ command }, { conversation: { id: command } })
   return chat

@@ -1,9 +1,9 @@
 // A question on history gets its answer first, from the whole record unless it names a period.
 
 import { expect, test } from 'vitest'
-import { openTeam } from './team.ts'
+import { withFiveIncidents } from './team.ts'
 
-const team = await openTeam()
+const team = await withFiveIncidents()
 
 test.each([
   ['how many incidents has mail had?', /^2 incidents logged for mail so far/],

@@ -5,10 +5,10 @@ import type { Db } from '../../../src/store/schema.ts'
 import { CLOSED } from '../../support/closed-port.ts'
 import { running } from '../../support/scripted-model.ts'
 import { GUEST } from '../../support/team.ts'
-import { ADMIN, labelsOf, openCompany } from './company.ts'
+import { ADMIN, labelsOf, openForSetup } from './company.ts'
 
 test("without a model or Prometheus, it names the operator's settings and offers no watch", async () => {
-  const shown = await (await openCompany({ hasModel: false })).setup()
+  const shown = await (await openForSetup({ hasModel: false })).setup()
 
   expect(shown.text).toMatch(/checkout and refunds in #pay.*NINES_MODEL.*NINES_READ_THREADS=watch.*PROMETHEUS_URL/s)
   expect(shown.answer).toMatchObject({ left: ['policy', 'posts', 'quiz'], model: null, prometheus: false })
@@ -17,14 +17,14 @@ test("without a model or Prometheus, it names the operator's settings and offers
 
 test("with Prometheus, it offers to connect an SLO in a team's channel", async () => {
   const env = { PROMETHEUS_URL: `http://${CLOSED}`, PROMETHEUS_WORKSPACES: 'acme' }
-  const company = await openCompany({ env })
+  const company = await openForSetup({ env })
 
   expect(labelsOf(await company.setup({ place: 'pay' }))).toContain('Connect an SLO')
   expect((await company.setup()).text).toMatch(/It measures 0 of 6 SLOs.*\/slo discover in its team's channel/s)
 })
 
 test('only an admin gets the button for approvers, and a guest nothing of them', async () => {
-  const company = await openCompany({ hasModel: false })
+  const company = await openForSetup({ hasModel: false })
   const asMember = await company.setup({ place: 'pay' })
 
   expect(labelsOf(await company.setup(ADMIN))).toContain('Name approvers')
@@ -34,7 +34,7 @@ test('only an admin gets the button for approvers, and a guest nothing of them',
 })
 
 test('it says what a company would otherwise only learn later', async () => {
-  const company = await openCompany({ hasModel: false, names: ['mobile'] })
+  const company = await openForSetup({ hasModel: false, names: ['mobile'] })
   company.outside.add('incidents').add('pay')
   await company.say('/slo reminders off', { place: 'find' })
   const { text } = await company.setup({ ...ADMIN, zone: async () => undefined })
@@ -52,7 +52,7 @@ test('it says what a company would otherwise only learn later', async () => {
 })
 
 test('after the upgrade it leads with the closed channels, and opening them leads back', async () => {
-  const company = await openCompany()
+  const company = await openForSetup()
   await company.say('/slo watch #incidents', { place: 'pay' })
   const places = ['auth', 'find', 'incidents', 'infra', 'pay']
   const rows = places.map((place) => ({ workspace: 'acme', place, state: 'upgraded', answersGuests: 0 }) as const)
@@ -72,23 +72,23 @@ test('after the upgrade it leads with the closed channels, and opening them lead
 
 test('60 SLOs in 20 teams take little more room than four teams, and one press watches them all', async () => {
   const many = Array.from({ length: 20 }, (_, n) => [`team${n}`, `web${n} 99.9, api${n} 99.9, db${n} 99.9`])
-  const company = await openCompany({ teams: Object.fromEntries(many) })
+  const company = await openForSetup({ teams: Object.fromEntries(many) })
   const shown = await company.setup()
 
   expect(shown.text).toContain('60 SLOs in 20 teams')
-  expect(shown.text.length).toBeLessThan((await (await openCompany()).setup()).text.length + 400)
+  expect(shown.text.length).toBeLessThan((await (await openForSetup()).setup()).text.length + 400)
   expect((await company.press(shown, 'Watch them')).answer.watching).toHaveLength(22)
 })
 
 test("if the platform doesn't list its channels, it says so", async () => {
-  const company = await openCompany({ source: { find: () => Promise.reject(new Error('ratelimited')) } })
+  const company = await openForSetup({ source: { find: () => Promise.reject(new Error('ratelimited')) } })
 
   expect((await company.setup()).text).toMatch(/I can watch #auth.*I couldn't list your channels/s)
 })
 
 describe('a reader only gets what they may see', () => {
   async function withSecrets() {
-    const company = await openCompany({
+    const company = await openForSetup({
       teams: { pay: 'checkout 99.9', 'x-zebra': 'okapi 99.9, vault 99.9 shared=yes' },
     })
     for (const line of ['/slo watch on', '/slo policy min=77', '/slo weekly fri 15:00', '/quiz daily 10:00'])
@@ -109,7 +109,7 @@ describe('a reader only gets what they may see', () => {
   })
 
   test('a closed public channel is named, but not its SLOs or its settings', async () => {
-    const company = await openCompany()
+    const company = await openForSetup()
     for (const line of ['/slo policy min=77', '/slo share off']) await company.say(line, { place: 'pay' })
     const { text } = await company.setup()
 
@@ -119,7 +119,7 @@ describe('a reader only gets what they may see', () => {
   })
 
   test.each([GUEST, { isOutsider: true }])('%j gets nothing of other channels, and no step', async (who) => {
-    const company = await openCompany({ names: ['inc-1'] })
+    const company = await openForSetup({ names: ['inc-1'] })
     await company.press(await company.setup(), 'Do all 4 steps')
     const shown = await company.setup({ ...who, place: 'pay' })
 
@@ -129,7 +129,7 @@ describe('a reader only gets what they may see', () => {
   })
 
   test('beside guests, only the member gets it', async () => {
-    const company = await openCompany()
+    const company = await openForSetup()
     const who = { ...ADMIN, hasGuests: async () => true }
 
     expect((await company.send({ say: '/nines setup' }, who)).to).toBe('asker')
@@ -138,7 +138,7 @@ describe('a reader only gets what they may see', () => {
 })
 
 test.each([true, false])('a greeting leads there (with a model: %s)', { tags: 'guessing' }, async (hasModel) => {
-  const company = await openCompany({ hasModel })
+  const company = await openForSetup({ hasModel })
   for (const input of [{ say: 'hi' }, { say: 'Hello there!' }, { command: '/nines' }])
     expect((await company.press(await company.send(input, ADMIN), 'Set up')).answer.type).toBe('setup')
 
@@ -146,7 +146,7 @@ test.each([true, false])('a greeting leads there (with a model: %s)', { tags: 'g
 })
 
 test('the model can look it up', async () => {
-  const company = await openCompany()
+  const company = await openForSetup()
   company.model.says(...running('/nines setup'))
   await company.send({ say: 'is there anything we still lack for this to be useful?' }, { ...ADMIN, thread: 'T' })
 
@@ -154,7 +154,7 @@ test('the model can look it up', async () => {
 })
 
 describe('/nines track', () => {
-  const names = async (company: Awaited<ReturnType<typeof openCompany>>) =>
+  const names = async (company: Awaited<ReturnType<typeof openForSetup>>) =>
     (await company.setup({ place: 'pay' })).answer.teams.flatMap(({ slos }: { slos: string[] }) => slos)
 
   test.each([
@@ -163,7 +163,7 @@ describe('/nines track', () => {
     ['a 99.9\nb 99.5,\n', ['a', 'b']],
     ['search and browse 99.9, and b 99.5', ['b', 'search and browse']],
   ])('saves %j, and one Undo takes all back', async (slos, saved) => {
-    const company = await openCompany({ teams: {} })
+    const company = await openForSetup({ teams: {} })
     const receipt = await company.say(`/nines track ${slos}`, { place: 'pay' })
 
     expect(await names(company)).toEqual(saved)
@@ -180,14 +180,14 @@ describe('/nines track', () => {
     'a 99.9, b 99 9000d',
     ', ,',
   ])('saves nothing of %j', async (slos) => {
-    const company = await openCompany({ teams: {} })
+    const company = await openForSetup({ teams: {} })
 
     expect((await company.say(`/nines track ${slos}`, { place: 'pay' })).text).toContain("I haven't saved any")
     expect(await names(company)).toEqual([])
   })
 
   test('takes a member', async () => {
-    const company = await openCompany({ teams: {} })
+    const company = await openForSetup({ teams: {} })
 
     expect((await company.say('/nines track a 99.9', GUEST)).answer.code).toBe('not-yours')
   })
@@ -195,20 +195,20 @@ describe('/nines track', () => {
   test.each(['/nines track checkout 99.9 and refunds 99.5', '/slo track checkout 99.9, refunds 99.5'])(
     'takes %s',
     async (line) => {
-      const company = await openCompany({ teams: {} })
+      const company = await openForSetup({ teams: {} })
 
       expect((await company.say(line, { place: 'pay' })).text).toMatch(/Saved: checkout is 99.9%.*Saved: refunds/s)
     },
   )
 
   test('/slo setup shows the checklist', async () => {
-    const company = await openCompany()
+    const company = await openForSetup()
 
     expect((await company.say('/slo setup', { place: 'pay' })).answer.type).toBe('setup')
   })
 
   test('is offered for a list after /slo set, which never becomes one name', async () => {
-    const company = await openCompany({ teams: {} })
+    const company = await openForSetup({ teams: {} })
     const asked = await company.say('/slo set checkout 99.9, refunds 99.5', { place: 'pay' })
 
     expect(await names(company)).toEqual([])

@@ -1,9 +1,10 @@
-// A company whose channels a test describes, with a bot that may watch. A channel's id is its name, and one that begins with "x-" is private.
+// A company whose channels a test describes, with a bot that may watch.
 
 import { onTestFinished } from 'vitest'
 import type { ChannelSource } from '../../../src/core/platform/watching.ts'
+import { openCompany } from '../../support/company.ts'
 import { serveModel } from '../../support/model-server.ts'
-import { openTeam, type Who } from '../../support/team.ts'
+import type { Who } from '../../support/team.ts'
 
 export const TEAMS = {
   pay: 'checkout 99.9, refunds 99.5',
@@ -22,31 +23,26 @@ interface Options {
   readonly env?: NodeJS.ProcessEnv
 }
 
-export async function openCompany({ hasModel = true, names = [], teams = TEAMS, source, env }: Options = {}) {
+export async function openForSetup({ hasModel = true, names = [], teams = TEAMS, source, env }: Options = {}) {
   const model = await serveModel()
   onTestFinished(model.close)
-  const state = { outside: new Set<string>(), shared: new Set<string>(), withGuests: new Set<string>() }
+  const outside = new Set<string>()
   const all = [...new Set(['leads', 'incidents', 'reviews', ...Object.keys(teams), ...names])]
   const channels: Partial<ChannelSource> = {
-    describe: async (_, name) => ({ name, isPrivate: name.startsWith('x-'), isShared: state.shared.has(name) }),
     find: async (_, prefix) =>
       all
         .filter((name) => name.startsWith(prefix) && !name.startsWith('x-'))
-        .map((name) => ({ place: name, name, isIn: !state.outside.has(name) })),
+        .map((name) => ({ place: name, name, isIn: !outside.has(name) })),
     lookUp: async (_, given) => ({ place: given.slice(1), name: given.slice(1), isIn: true }),
     activity: async () => [],
     ...source,
   }
-  const readers = {
-    hasOutsiders: async (_: string, place: string) => state.shared.has(place),
-    hasGuests: async (_: string, place: string) => state.withGuests.has(place),
-  }
   const withModel = hasModel && { ...model.env, NINES_MODEL_WORKSPACES: 'acme', NINES_READ_THREADS: 'watch' }
-  const team = await openTeam({ ...withModel, ...env }, { channels, readers })
+  const team = await openCompany({ env: { ...withModel, ...env }, source: channels })
   for (const [place, slos] of Object.entries(teams)) await team.say(`/nines track ${slos}`, { place })
   return {
     ...team,
-    ...state,
+    outside,
     model,
     setup: (who: Who = ADMIN) => team.say('/nines setup', who),
     /** The channels that have got a post of this type, once for each. */

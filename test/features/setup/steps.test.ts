@@ -2,12 +2,12 @@
 
 import { describe, expect, test } from 'vitest'
 import { GUEST } from '../../support/team.ts'
-import { ADMIN, labelsOf, openCompany, TEAMS } from './company.ts'
+import { ADMIN, labelsOf, openForSetup, TEAMS } from './company.ts'
 
 const PLACES = Object.keys(TEAMS).sort()
 
 test('four teams are set up in ten messages and presses, by following the replies', async () => {
-  const company = await openCompany({ teams: {}, names: PLACES })
+  const company = await openForSetup({ teams: {}, names: PLACES })
   const greeting = await company.send({ call: { command: 'nines', form: 'greeting', raw: {} } }, ADMIN)
   const replies = [await company.press(greeting, 'Set up')]
   const [command] = /\/nines \w+(?= checkout)/.exec(replies[0]?.text ?? '') ?? []
@@ -35,7 +35,7 @@ test('four teams are set up in ten messages and presses, by following the replie
 })
 
 test('one press takes all steps, and a second one changes nothing', async () => {
-  const company = await openCompany()
+  const company = await openForSetup()
   const shown = await company.setup()
   const done = await company.press(shown, 'Do all 4 steps')
   const posted = company.posts.length
@@ -46,7 +46,7 @@ test('one press takes all steps, and a second one changes nothing', async () => 
 })
 
 test("after a step, it only shows the result and what's left to do", async () => {
-  const company = await openCompany()
+  const company = await openForSetup()
   const first = await company.press(await company.setup(), 'Start the quiz')
   const second = await company.press(first, 'Start the posts')
 
@@ -59,7 +59,7 @@ test("after a step, it only shows the result and what's left to do", async () =>
 })
 
 test("a list's other buttons stay good after one is pressed", async () => {
-  const company = await openCompany()
+  const company = await openForSetup()
   const shown = await company.setup()
   for (const label of ['Start the quiz', 'Start the posts', 'Require 25%', 'Watch them'])
     await company.press(shown, label)
@@ -68,7 +68,7 @@ test("a list's other buttons stay good after one is pressed", async () => {
 })
 
 test('a guest, a private thread and somebody who may not write take no step', async () => {
-  const company = await openCompany()
+  const company = await openForSetup()
   const shown = await company.setup()
   for (const who of [
     GUEST,
@@ -92,7 +92,7 @@ describe('watching', () => {
       'db-outages',
       'x-incidents',
     ]
-    const company = await openCompany({ names, teams: { pay: 'checkout 99.9' } })
+    const company = await openForSetup({ names, teams: { pay: 'checkout 99.9' } })
     const shown = await company.setup()
 
     expect(shown.text).toContain('I can watch #db-outages, #incidents, #post-mortems, #reviews, inc-* and #pay,')
@@ -101,7 +101,7 @@ describe('watching', () => {
   })
 
   test('never begins in a channel that was not named before the press', async () => {
-    const company = await openCompany()
+    const company = await openForSetup()
     const shown = await company.setup()
     await company.say('/nines track payroll 99.9', { place: 'hr' })
 
@@ -110,7 +110,7 @@ describe('watching', () => {
   })
 
   test("says which channels it couldn't watch and why, and watches the others", async () => {
-    const company = await openCompany()
+    const company = await openForSetup()
     company.shared.add('reviews')
     const { post } = company.poster
     company.poster.post = async (...given) =>
@@ -123,7 +123,7 @@ describe('watching', () => {
   })
 
   test("isn't offered where a member has stopped it, or has closed the channel", async () => {
-    const company = await openCompany()
+    const company = await openForSetup()
     await company.say('/slo watch on', { place: 'pay' })
     await company.say('/slo watch off', { place: 'pay' })
     await company.say('/slo share off', { place: 'reviews' })
@@ -134,7 +134,7 @@ describe('watching', () => {
   })
 
   test("begins what's beyond a platform's limit at the next tick, with one notice each", async () => {
-    const company = await openCompany({ source: { noticesAMinute: 2 } })
+    const company = await openForSetup({ source: { noticesAMinute: 2 } })
     const { text, answer } = await company.press(await company.setup(), 'Watch them')
 
     expect(answer.watching).toEqual(['incidents', 'reviews'])
@@ -148,7 +148,7 @@ describe('watching', () => {
 
 describe('the policy', () => {
   test("is the workspace's only for an admin, and its post has an Undo", async () => {
-    const company = await openCompany()
+    const company = await openForSetup()
     const shown = await company.setup()
     expect(labelsOf(await company.setup({ place: 'leads' }))).not.toContain('Require 25%')
     expect((await company.press(shown, 'Require 25%', { manager: false })).answer.policy).toBeNull()
@@ -159,7 +159,7 @@ describe('the policy', () => {
   })
 
   test("is a member's own team's, and no other's", async () => {
-    const company = await openCompany()
+    const company = await openForSetup()
     const { answer } = await company.press(await company.setup({ place: 'pay' }), 'Require 25%')
 
     expect(answer.policy).toBeNull()
@@ -174,7 +174,7 @@ describe('the policy', () => {
 
 describe('the posts', () => {
   test("only begin in a member's own channels, and each is told once how to stop them", async () => {
-    const company = await openCompany()
+    const company = await openForSetup()
     const shown = await company.setup({ place: 'leads', ownChannels: async () => new Set(['leads', 'pay']) })
     const { answer, text } = await company.press(shown, 'Start the posts')
 
@@ -187,13 +187,13 @@ describe('the posts', () => {
   })
 
   test("don't begin where even an admin may not post, or if the platform doesn't say", async () => {
-    const company = await openCompany()
+    const company = await openForSetup()
     for (const mayPostIn of [() => Promise.reject(new Error('down')), async () => new Set<string>()])
       expect((await company.setup({ ...ADMIN, mayPostIn })).text).not.toContain('on Mondays')
   })
 
   test("leave a team's own schedule as it is, also a paused one", async () => {
-    const company = await openCompany()
+    const company = await openForSetup()
     await company.say('/slo weekly fri 15:00', { place: 'pay' })
     await company.say('/slo weekly pause', { place: 'pay' })
     const { text } = await company.press(await company.setup(), 'Start the posts')
@@ -204,7 +204,7 @@ describe('the posts', () => {
   })
 
   test("aren't scheduled where another company reads along, or where the notice fails", async () => {
-    const company = await openCompany()
+    const company = await openForSetup()
     company.shared.add('find')
     const { post } = company.poster
     company.poster.post = async (...given) =>

@@ -6,7 +6,7 @@ import { formOf } from '../../../src/core/reply.ts'
 import { slo } from '../../../src/features/slo-command/command.ts'
 import { runsOf } from '../../support/sweeps.ts'
 import type { Team, Who } from '../../support/team.ts'
-import { BEN, NAME_HELEN, openCompany } from './company.ts'
+import { BEN, NAME_HELEN, openWithPolicy } from './company.ts'
 
 const CSV = 'service,start,end,planned\ncheckout,2027-05-06T09:00:00Z,2027-05-06T11:00:00Z,yes\n'
 const TABLE_OF_SLOS = 'name,target,window\ncheckout,99,30d\n'
@@ -69,7 +69,7 @@ const IN_REVIEW: Who = { ...BEN, thread: 'a' }
 type Step = (typeof ALL)[number] | number
 
 async function withSpentBudget(): Promise<Team> {
-  const team = await openCompany(['/slo policy min=10 teams=all', NAME_HELEN])
+  const team = await openWithPolicy(['/slo policy min=10 teams=all', NAME_HELEN])
   await team.say('/slo log checkout 09:00-11:00', { thread: 'a' })
   await team.say('/slo log checkout 08:00-08:02', { thread: 'b' })
   return team

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { type CompanyPlan, openCompany } from '../../support/company.ts'
 import { GUEST, openTeam, type Team, type Who } from '../../support/team.ts'
 
 const PAY = { place: 'pay' }
@@ -8,16 +9,7 @@ const INCIDENT = { place: 'inc-42', thread: 'i' }
 const UNPLACED = 'we were completely down from 14:00 to 16:00 today'
 const TOLD = '/slo tell name=checkout when=09:00-11:00 share=100%'
 
-/** A channel whose name begins with "x-" is private, and the platform says nothing of those in `silent`. */
-async function openCompany(silent = new Set<string>()): Promise<Team> {
-  const factsOf = (name: string) => ({ name, visibility: name.startsWith('x-') ? 'private' : 'public' }) as const
-  const locate = async (_: string, places: readonly string[]) =>
-    new Map(places.filter((place) => !silent.has(place)).map((place) => [place, factsOf(place)]))
-  const team = await openTeam({}, { channels: { locate } })
-  await team.say('/slo set checkout 99.9 30d', PAY)
-  await team.say('/slo set search 99.9 30d', FIND)
-  return team
-}
+const TWO_TEAMS: CompanyPlan = { teams: { pay: ['checkout 99.9 30d'], find: ['search 99.9 30d'] } }
 
 /** Tells an outage, and agrees if Nines asks whether it was one. */
 async function report(team: Team, words: string, who: Who): Promise<void> {
@@ -38,20 +30,20 @@ describe('an outage that fits no SLO', () => {
   test.each([UNPLACED, 'we are down', 'the printer has been down since 9', "we were down 47 minutes, what's left?"])(
     'holds nobody from an ordinary channel: %s',
     async (words) => {
-      const team = await openCompany()
+      const team = await openCompany(TWO_TEAMS)
       expect((await team.say(words, RANDOM)).text).not.toContain('Deploys wait')
       expect(await verdictOf(team, 'checkout', PAY)).toBe('yes')
     },
   )
 
   test('is named beside a yes in the channel where it was told', { tags: 'guessing' }, async () => {
-    const team = await openCompany()
+    const team = await openCompany(TWO_TEAMS)
     await team.say('/slo tell when=14:00-16:00', RANDOM)
     expect((await team.say('/slo deploy checkout', RANDOM)).text).toContain("I haven't counted #1")
   })
 
   test("doesn't go to the only SLO in sight", async () => {
-    const team = await openCompany()
+    const team = await openCompany(TWO_TEAMS)
     await team.say('/slo forget search', FIND)
     for (const words of [UNPLACED, 'we went down at 14:02', '/slo tell when=09:00-11:00 share=100%'])
       await team.say(words, { place: 'random', thread: words })
@@ -59,7 +51,7 @@ describe('an outage that fits no SLO', () => {
   })
 
   test('holds the SLO that its team picks for everybody, and no others', async () => {
-    const team = await openCompany()
+    const team = await openCompany(TWO_TEAMS)
     await team.say('/slo set refunds 99.9 30d', PAY)
     const asked = await team.say(UNPLACED, { ...PAY, thread: 'p' })
     await team.press(await team.press(asked, 'Yes, 2 hours, today 14:00 UTC'), 'checkout')
@@ -70,7 +62,7 @@ describe('an outage that fits no SLO', () => {
   test.each([UNPLACED, 'we are down since 16:00'])(
     'holds all open SLOs from an incident channel, for a day: %s',
     async (words) => {
-      const team = await openCompany()
+      const team = await openCompany(TWO_TEAMS)
       await team.say('/slo set vault 99.9 30d', { place: 'x-vault' })
       await team.say('/slo share off', INCIDENT)
       expect((await team.say(words, INCIDENT)).text).toContain('for a day')
@@ -82,7 +74,7 @@ describe('an outage that fits no SLO', () => {
   )
 
   test("holds them for an unknown service once somebody says that it's ours", { tags: 'guessing' }, async () => {
-    const team = await openCompany()
+    const team = await openCompany(TWO_TEAMS)
     const asked = await team.say('the payment gateway was down today 14:00-16:00', { ...INCIDENT, thread: 'g' })
     expect(await verdictOf(team, 'search', FIND)).toBe('yes')
     await team.press(asked, 'Yes, 2 hours, today 14:00 UTC')
@@ -90,7 +82,7 @@ describe('an outage that fits no SLO', () => {
   })
 
   test('only holds there if that channel is private', { tags: 'guessing' }, async () => {
-    const team = await openCompany()
+    const team = await openCompany(TWO_TEAMS)
     const secret = { place: 'x-incidents', thread: 's' }
     await team.say(UNPLACED, secret)
     expect(await verdictOf(team, 'search', FIND)).toBe('yes')
@@ -100,7 +92,7 @@ describe('an outage that fits no SLO', () => {
   test('lets the others go once somebody says which it was, also in a closed channel', {
     tags: 'guessing',
   }, async () => {
-    const team = await openCompany()
+    const team = await openCompany(TWO_TEAMS)
     await team.say('/slo share off', INCIDENT)
     await team.say(UNPLACED, INCIDENT)
     await team.say('/slo tell name=search', INCIDENT)
@@ -109,7 +101,7 @@ describe('an outage that fits no SLO', () => {
   })
 
   test('lets them go once it has a target of its own', async () => {
-    const team = await openCompany()
+    const team = await openCompany(TWO_TEAMS)
     await team.say('/slo tell service=vpn when=14:00-16:00 share=100%', INCIDENT)
     expect(await verdictOf(team, 'search', FIND)).toBe('depends')
     await team.say('/slo tell target=99', INCIDENT)
@@ -117,14 +109,14 @@ describe('an outage that fits no SLO', () => {
   })
 
   test('goes on counting if the SLO closes', async () => {
-    const team = await openCompany()
+    const team = await openCompany(TWO_TEAMS)
     await team.say(UNPLACED, INCIDENT)
     await team.say('/slo set search shared=no', FIND)
     expect((await team.gate('search', FIND)).verdict).toBe('depends')
   })
 
   test('holds them while it runs', async () => {
-    const team = await openCompany()
+    const team = await openCompany(TWO_TEAMS)
     await team.say('we are down', INCIDENT)
     expect(await verdictOf(team, 'search', FIND)).toBe('depends')
   })
@@ -132,7 +124,7 @@ describe('an outage that fits no SLO', () => {
 
 describe('a name that two teams use', () => {
   async function withNamesakes(): Promise<Team> {
-    const team = await openCompany()
+    const team = await openCompany(TWO_TEAMS)
     for (const who of [PAY, FIND]) await team.say('/slo set api 99.9 30d', who)
     return team
   }
@@ -179,7 +171,7 @@ describe('a name that two teams use', () => {
   })
 
   test('is pointed out to the second team', async () => {
-    const team = await openCompany()
+    const team = await openCompany(TWO_TEAMS)
     expect((await team.say('/slo set search 99.5 30d', PAY)).text).toContain("elsewhere it's search (#pay)")
   })
 })
@@ -189,26 +181,26 @@ describe("a guest's report", () => {
   const REPORTS = ['checkout is down since 16:00', 'checkout was down today 09:00-11:00', TOLD]
 
   test.each(REPORTS)('holds the SLO of that name: %s', { tags: 'guessing' }, async (words) => {
-    const team = await openCompany()
+    const team = await openCompany(TWO_TEAMS)
     await team.say(words, VENDORS)
     expect(await verdictOf(team, 'checkout', PAY)).toBe('depends')
     expect(await verdictOf(team, 'search', FIND)).toBe('yes')
   })
 
   test.each(REPORTS)('gets the same reply as if there were no such SLO: %s', async (words) => {
-    const [real, none] = [await openCompany(), await openTeam()]
+    const [real, none] = [await openCompany(TWO_TEAMS), await openTeam()]
     for (const _ of [PAY, FIND]) await none.say('/concept cap')
     expect((await real.say(words, VENDORS)).text).toBe((await none.say(words, VENDORS)).text)
   })
 
   test.each(['is checkout down?', 'thanks for the checkout demo'])('is no question or remark: %s', async (words) => {
-    const team = await openCompany()
+    const team = await openCompany(TWO_TEAMS)
     await team.say(words, VENDORS)
     expect(await verdictOf(team, 'checkout', PAY)).toBe('yes')
   })
 
   test("doesn't swallow a member's", async () => {
-    const team = await openCompany()
+    const team = await openCompany(TWO_TEAMS)
     await team.say(TOLD, { ...PAY, thread: 'g', ...GUEST })
     expect(await verdictOf(team, 'checkout', PAY)).toBe('depends')
     await team.say(TOLD, RANDOM)
@@ -216,7 +208,7 @@ describe("a guest's report", () => {
   })
 
   test('stays in a private channel', async () => {
-    const team = await openCompany()
+    const team = await openCompany(TWO_TEAMS)
     for (const words of REPORTS) await team.say(words, { ...VENDORS, place: 'x-vendors', thread: words })
     expect(await verdictOf(team, 'checkout', PAY)).toBe('yes')
   })
@@ -236,20 +228,19 @@ describe("while the platform doesn't say whether a channel is public", () => {
     'a report in #%s waits, with no word on why: %s',
     { tags: 'guessing' },
     async (place, words, settled) => {
-      const silent = new Set([place])
-      const team = await openCompany(silent)
+      const team = await openCompany({ ...TWO_TEAMS, visibility: { [place]: 'silent' } })
       await team.say(words, { place, thread: 't' })
       expect(await verdictOf(team, 'checkout', PAY)).toBe('depends')
       const { text } = await team.say('/slo deploy', PAY)
       expect(text + (await team.say('/slo audit', PAY)).text).not.toMatch(/#1|outage|trouble/)
-      silent.clear()
+      team.states.clear()
       await team.wait(5)
       expect(await verdictOf(team, 'checkout', PAY)).toBe(settled)
     },
   )
 
   test('a correction waits too', { tags: 'guessing' }, async () => {
-    const team = await openCompany(new Set(['fresh']))
+    const team = await openCompany({ ...TWO_TEAMS, visibility: { fresh: 'silent' } })
     await team.say('/slo log checkout 14:00-14:10', PAY)
     await team.say('/slo review 1', { place: 'fresh', thread: 't' })
     await team.say('it actually lasted until 16:00', { place: 'fresh', thread: 't' })
@@ -257,12 +248,11 @@ describe("while the platform doesn't say whether a channel is public", () => {
   })
 
   test("somebody whom it can't tell about either still holds the team", { tags: 'guessing' }, async () => {
-    const silent = new Set(['fresh'])
-    const team = await openCompany(silent)
+    const team = await openCompany({ ...TWO_TEAMS, visibility: { fresh: 'silent' } })
     const isRestricted = () => Promise.reject(new Error('No answer'))
     await team.say('checkout was down today 09:00-11:00', { place: 'fresh', thread: 't', isRestricted })
     expect(await verdictOf(team, 'checkout', PAY)).toBe('depends')
-    silent.clear()
+    team.states.clear()
     await team.wait(23 * 60)
     expect(await verdictOf(team, 'checkout', PAY)).toBe('depends')
   })
@@ -270,7 +260,7 @@ describe("while the platform doesn't say whether a channel is public", () => {
 
 describe('a channel without SLOs', () => {
   async function withManyTeams(): Promise<Team> {
-    const team = await openCompany()
+    const team = await openCompany(TWO_TEAMS)
     for (const name of ['carts', 'orders', 'login', 'mail'])
       await team.say(`/slo set ${name} 99.9 30d`, { place: name })
     return team
@@ -280,7 +270,7 @@ describe('a channel without SLOs', () => {
     'keeps a sum a sum: %s',
     { tags: 'guessing' },
     async (words) => {
-      const team = await openCompany()
+      const team = await openCompany(TWO_TEAMS)
       await team.say('/slo forget search', FIND)
       expect((await team.say(words, RANDOM)).text).toContain("What's your SLO?")
     },
@@ -298,7 +288,7 @@ describe('a channel without SLOs', () => {
 
   test('is asked which may deploy, unless there are only a few', async () => {
     expect((await (await withManyTeams()).say('/slo deploy', RANDOM)).answer.code).toBe('which-slo')
-    expect((await (await openCompany()).say('/slo deploy', RANDOM)).answer.verdict).toBe('yes')
+    expect((await (await openCompany(TWO_TEAMS)).say('/slo deploy', RANDOM)).answer.verdict).toBe('yes')
   })
 
   test("doesn't take another word for a slip in a team's name", { tags: 'guessing' }, async () => {
@@ -313,7 +303,7 @@ describe('a channel without SLOs', () => {
 
 describe("another team's name that is an everyday word", () => {
   async function withNouns(): Promise<Team> {
-    const team = await openCompany()
+    const team = await openCompany(TWO_TEAMS)
     for (const name of ['queue', 'build']) await team.say(`/slo set ${name} 99.9 30d`, { place: name })
     return team
   }
@@ -346,7 +336,7 @@ describe("another team's name that is an everyday word", () => {
 })
 
 test('an SLO follows its channel until somebody says otherwise, and can go back to that', async () => {
-  const team = await openCompany()
+  const team = await openCompany(TWO_TEAMS)
   const set = (words: string, who: Who = PAY) => team.say(`/slo set ${words}`, who)
   expect(await set('refunds 99.9')).toMatchObject({
     text: expect.stringContaining("It's open, like this channel"),
@@ -364,7 +354,7 @@ test.each([
   ['payments_war_room_2', 'depends'],
   ['star-wars-room', 'yes'],
 ])('after an outage without an SLO in #%s, the verdict is “%s”', async (place, verdict) => {
-  const team = await openCompany()
+  const team = await openCompany(TWO_TEAMS)
   await team.say('we are down since 14:00', { place, thread: 't' })
 
   expect(await verdictOf(team, 'checkout', PAY)).toBe(verdict)
@@ -374,14 +364,14 @@ describe("setting another team's SLO from elsewhere", () => {
   const LEADS = { place: 'leads' }
 
   test('says that it has made a new one, and changed nothing of theirs', async () => {
-    const team = await openCompany()
+    const team = await openCompany(TWO_TEAMS)
 
     expect((await team.say('/slo set search 99.99', LEADS)).text).toContain("hasn't changed. This is a new one.")
     expect((await team.say('/slo search', FIND)).answer.target).toBe(0.999)
   })
 
   test('by the name that it has beside a namesake is refused', async () => {
-    const team = await openCompany()
+    const team = await openCompany(TWO_TEAMS)
     await team.say('/slo set search 99.5', PAY)
     const { text } = await team.say('/slo set name="search (#find)" target=99.99', LEADS)
 

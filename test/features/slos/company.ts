@@ -1,9 +1,9 @@
 // A company whose team has checkout, with a budget of 43.2 minutes, and whose leads have a channel of their own.
 
 import { mention } from '../../../src/lib/format/mentions.ts'
-import { openTeam, type Team, type Who } from '../../support/team.ts'
+import { CHECKOUT_TEAM, openCompany } from '../../support/company.ts'
+import type { Team, Who } from '../../support/team.ts'
 
-export const ADMIN: Who = { place: 'leads', person: 'ada', name: 'Ada', manager: true }
 export const HELEN: Who = { place: 'leads', person: 'helen', name: 'Helen' }
 export const BEN: Who = { person: 'ben', name: 'Ben' }
 export const SECRET: Who = { place: 'x-secret' }
@@ -11,13 +11,13 @@ export const NAME_HELEN = `/slo policy approvers=${mention('helen')} teams=all`
 
 const NAMES = new Map(['Ada', 'Helen', 'Ben', 'Mia'].map((name) => [name.toLowerCase(), name]))
 
-/** A channel is private if its name begins with "x-". An admin types the lines. */
-export async function openCompany(lines: readonly string[] = [], readers = {}): Promise<Team> {
-  const describe = async (_: string, id: string) => ({ id, name: id, isPrivate: id.startsWith('x-') })
-  const team = await openTeam({}, { channels: { describe } as never, readers })
+/** The admin has typed the policy's lines an hour ago. Replies call people by their names. */
+export async function openWithPolicy(
+  policy: readonly string[] = [],
+  withGuests: readonly string[] = [],
+): Promise<Team> {
+  const team = await openCompany({ ...CHECKOUT_TEAM, policy, withGuests })
   const named = (who: Who = {}): Who => ({ names: async () => NAMES, ...who })
-  await team.say('/slo set checkout 99.9 30d')
-  for (const line of lines) await team.say(line, ADMIN)
   await team.wait(61)
   return {
     ...team,

@@ -1,13 +1,14 @@
 import { describe, expect, test } from 'vitest'
+import { ADMIN } from '../../support/company.ts'
 import { GUEST } from '../../support/team.ts'
-import { ADMIN, BEN, HELEN, heardIn, insist, NAME_HELEN, openCompany, SECRET } from './company.ts'
+import { BEN, HELEN, heardIn, insist, NAME_HELEN, openWithPolicy, SECRET } from './company.ts'
 
 const FOR_ALL = '/slo freeze until Monday 09:00 the holidays teams=all'
 const DAY = 24 * 60
 const textsIn = (...args: Parameters<typeof heardIn>) => heardIn(...args).map(({ text }) => text)
 
 test('a freeze is a no until its end, wherever the budget is shown, and its channel hears of the end once', async () => {
-  const team = await openCompany()
+  const team = await openWithPolicy()
   await team.say('/slo set search 99.9', { place: 'find' })
   await team.say('/slo weekly fri 09:00 UTC')
   await team.say('/slo freeze checkout until Monday 09:00 the launch')
@@ -27,7 +28,7 @@ test('a freeze is a no until its end, wherever the budget is shown, and its chan
 })
 
 test('a later freeze begins by the clock, is announced once, and a verdict warns of it a day ahead', async () => {
-  const team = await openCompany()
+  const team = await openWithPolicy()
   await team.say('/slo freeze from Saturday 00:00 for 2 days the move')
 
   expect((await team.say('/slo deploy')).text).not.toContain('frozen')
@@ -65,7 +66,7 @@ describe("it's 18:01 on Thursday 6 May", () => {
     ['from 20 May until Monday', '2027-05-20T00:00:00Z', '2027-05-24T00:00:00Z', ''],
     ['checkout from=tomorrow until=2h reason=x', '2027-05-07T00:00:00Z', '2027-05-07T02:00:00Z', 'x'],
   ])('/slo freeze %s', async (line, from, until, reason) => {
-    const { answer } = await insist(await openCompany(), `/slo freeze ${line}`)
+    const { answer } = await insist(await openWithPolicy(), `/slo freeze ${line}`)
     expect(answer.freezes).toEqual([{ name: 'checkout', from, until, reason }])
   })
 
@@ -88,7 +89,7 @@ describe("it's 18:01 on Thursday 6 May", () => {
     'checkout of',
     'checkout teams=all until=2h',
   ])('/slo freeze %s changes nothing, and asks or says why', async (line) => {
-    const team = await openCompany()
+    const team = await openWithPolicy()
     await team.say('/slo set search 99.9')
     expect((await team.say(`/slo freeze ${line}`, { manager: true })).answer.type).toBe('refusal')
     expect((await team.say('/slo freeze teams=all')).answer.freezes).toEqual([])
@@ -96,7 +97,7 @@ describe("it's 18:01 on Thursday 6 May", () => {
 })
 
 test('“until Monday” can take in that day with a press, and Undo goes back', async () => {
-  const team = await openCompany()
+  const team = await openWithPolicy()
   const longer = await team.press(await team.say('/slo freeze until Monday'), 'Include Mon 10 May')
 
   expect(longer.answer.freezes).toMatchObject([{ until: '2027-05-11T00:00:00Z' }])
@@ -105,7 +106,7 @@ test('“until Monday” can take in that day with a press, and Undo goes back',
 
 describe('off', () => {
   test("ends all of a team's freezes if they're in force", async () => {
-    const team = await openCompany()
+    const team = await openWithPolicy()
     for (const length of ['2h', '3h']) await team.say(`/slo freeze checkout for ${length} the audit`)
 
     expect((await team.say('/slo freeze off')).text.trim()).toBe('@Mia has ended the freeze for checkout (the audit).')
@@ -113,7 +114,7 @@ describe('off', () => {
   })
 
   test('can cancel one to come while another is in force', async () => {
-    const team = await openCompany()
+    const team = await openWithPolicy()
     for (const line of ['for 2h', 'from 10 May for 2h']) await team.say(`/slo freeze ${line}`)
     await team.press(await team.say('/slo freeze off'), 'From Mon 10 May 00:00 UTC')
 
@@ -123,7 +124,7 @@ describe('off', () => {
   })
 
   test("doesn't take the holidays' freeze with it if it's sent twice", async () => {
-    const team = await openCompany([FOR_ALL, '/slo freeze from="20 Dec" until="3 Jan" teams=all'])
+    const team = await openWithPolicy([FOR_ALL, '/slo freeze from="20 Dec" until="3 Jan" teams=all'])
     for (const _ of [1, 2]) await team.say('/slo freeze off', ADMIN)
     await team.press(await team.say('/slo freeze off', ADMIN), 'Until Mon 10 May 09:00 UTC', ADMIN)
     await team.say('/slo freeze off', ADMIN)
@@ -132,14 +133,14 @@ describe('off', () => {
   })
 
   test('asks which of two freezes for all teams it should end', async () => {
-    const team = await openCompany([FOR_ALL, '/slo freeze for 5h the breach teams=all'])
+    const team = await openWithPolicy([FOR_ALL, '/slo freeze for 5h the breach teams=all'])
 
     expect((await team.say('/slo freeze off teams=all', ADMIN)).answer.code).toBe('which')
   })
 })
 
 test('a Yes or an Undo brings no freeze that is over by then', async () => {
-  const team = await openCompany()
+  const team = await openWithPolicy()
   await team.say('/slo freeze for 2h')
   const ended = await team.say('/slo freeze off')
   const asked = await team.send({ say: 'freeze deploys for 2 hours' }, { thread: 'a' })
@@ -150,7 +151,7 @@ test('a Yes or an Undo brings no freeze that is over by then', async () => {
 })
 
 test('the same freeze is only planned once', async () => {
-  const team = await openCompany()
+  const team = await openWithPolicy()
   for (const _ of [1, 2]) await team.say('/slo freeze from 20 May until 25 May the move')
 
   expect((await team.say('/slo freeze teams=all')).answer.freezes).toHaveLength(1)
@@ -164,21 +165,21 @@ test.each([
   ['until Monday', 'when can we deploy again?'],
   ['until Monday', 'why are deploys blocked?'],
 ])('a freeze %s is in the answer to “%s”', async (span, say) => {
-  const team = await openCompany()
+  const team = await openWithPolicy()
   await team.say(`/slo freeze ${span}`)
 
   expect((await team.send({ say }, { thread: 'a' })).text).toMatch(/frozen for checkout .*until Mon 10 May/)
 })
 
 test("a freeze to come doesn't take over the question of when the budget is back", async () => {
-  const team = await openCompany(['/slo freeze from="20 Dec" until="3 Jan" teams=all'])
+  const team = await openWithPolicy(['/slo freeze from="20 Dec" until="3 Jan" teams=all'])
   await team.say('/slo log checkout 09:00-11:00')
 
   expect((await team.send({ say: 'when can we deploy again?' }, { thread: 'a' })).text).toContain('5 Jun')
 })
 
 test("only a team's members freeze its SLOs, and only an admin or an approver all teams", async () => {
-  const team = await openCompany([NAME_HELEN])
+  const team = await openWithPolicy([NAME_HELEN])
   const refused = [
     await team.say('/slo freeze checkout for 2h', GUEST),
     await team.say('/slo freeze checkout for 2h', { place: 'find' }),
@@ -198,7 +199,7 @@ test("only a team's members freeze its SLOs, and only an admin or an approver al
 })
 
 test("an override passes the freezes in force, one for all teams for an hour unless it's an approver's", async () => {
-  const team = await openCompany([NAME_HELEN, FOR_ALL])
+  const team = await openWithPolicy([NAME_HELEN, FOR_ALL])
   expect((await team.say('/slo override checkout 5h the fix')).text).toContain('is back at 19:01')
   expect(await team.gate()).toMatchObject({ reason: 'override' })
   await team.wait(61)
@@ -216,7 +217,7 @@ test("an override passes the freezes in force, one for all teams for an hour unl
 })
 
 test("only an approver brings back an approver's override of a freeze for all teams", async () => {
-  const team = await openCompany([NAME_HELEN, FOR_ALL])
+  const team = await openWithPolicy([NAME_HELEN, FOR_ALL])
   const helen = { ...HELEN, place: 'team' }
   await team.say('/slo override checkout 5h the fix', helen)
   const ended = await team.say('/slo override off', helen)
@@ -228,7 +229,7 @@ test("only an approver brings back an approver's override of a freeze for all te
 })
 
 test('new trouble ends an override of a freeze too', async () => {
-  const team = await openCompany([FOR_ALL])
+  const team = await openWithPolicy([FOR_ALL])
   await team.say('/slo override checkout 1h the fix')
   await team.wait(10)
   await team.say('/slo log checkout 18:05-18:06')
@@ -237,7 +238,7 @@ test('new trouble ends an override of a freeze too', async () => {
 })
 
 test("a freeze's channel hears of a private SLO's override without its name, and a closed channel keeps its reason", async () => {
-  const team = await openCompany([FOR_ALL])
+  const team = await openWithPolicy([FOR_ALL])
   await team.say('/slo set okapi 99.9', SECRET)
   expect(await team.gate('okapi', SECRET)).toMatchObject({ reason: 'freeze' })
   await team.say('/slo override okapi 1h the zebra', SECRET)
@@ -259,7 +260,7 @@ test.each([
   ['no deploys until tomorrow 9am please', 'Should I freeze deploys for checkout until tomorrow 09:00'],
   ['block deploys below 25%', 'Should I say no to a deploy if less than 25% of a budget is left?'],
 ])('“%s” waits for a Yes', async (say, question) => {
-  const team = await openCompany()
+  const team = await openWithPolicy()
   await team.say('/slo log checkout 10:00-10:40')
   const asked = await team.send({ say }, { thread: 'a' })
 
@@ -270,7 +271,7 @@ test.each([
 })
 
 test('a yes is only for now if a freeze is planned, and /slo unfreeze ends one', async () => {
-  const team = await openCompany()
+  const team = await openWithPolicy()
   await team.say('/slo freeze from Saturday for 2 days')
   expect((await team.send({ say: 'can we deploy on Saturday?' }, { thread: 'a' })).text).toMatch(/^[^.]* for now\./)
 
@@ -279,14 +280,14 @@ test('a yes is only for now if a freeze is planned, and /slo unfreeze ends one',
 })
 
 test('an outage that is only its reason leaves the order as it is', async () => {
-  const team = await openCompany()
+  const team = await openWithPolicy()
   const { text } = await team.send({ say: 'freeze deploys until Monday because of the outage' }, { thread: 'a' })
 
   expect(text).toContain('until Mon 10 May 00:00 UTC (the outage)')
 })
 
 test('“a code freeze” is no symptom', { tags: 'guessing' }, async () => {
-  const team = await openCompany()
+  const team = await openWithPolicy()
   const { text } = await team.send({ say: 'There is a code freeze until Monday, right?' }, { thread: 'a' })
 
   expect(text).not.toContain('failing')

@@ -1,8 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import { formOf } from '../../../src/core/reply.ts'
 import { mention } from '../../../src/lib/format/mentions.ts'
+import { ADMIN } from '../../support/company.ts'
 import { GUEST, type Team } from '../../support/team.ts'
-import { ADMIN, BEN, HELEN, heardIn, insist, NAME_HELEN, openCompany, SECRET } from './company.ts'
+import { BEN, HELEN, heardIn, insist, NAME_HELEN, openWithPolicy, SECRET } from './company.ts'
 
 const POLICY = '/slo policy min=10 teams=all'
 const SPEND = '/slo log checkout 09:00-11:00'
@@ -16,8 +17,8 @@ const OPENING = [
   '/slo set checkout maintenance="Thu 09:00-11:00"',
 ]
 
-async function withSpentBudget(lines: readonly string[], readers = {}): Promise<Team> {
-  const team = await openCompany(lines, readers)
+async function withSpentBudget(lines: readonly string[], withGuests: readonly string[] = []): Promise<Team> {
+  const team = await openWithPolicy(lines, withGuests)
   await team.say(SPEND)
   return team
 }
@@ -54,7 +55,7 @@ describe("the policy's channel", () => {
     '/slo forget checkout',
     '/slo policy min=20',
   ])('hears of %s even while enough is left', async (line) => {
-    const team = await openCompany([POLICY])
+    const team = await openWithPolicy([POLICY])
     for (const each of ['/slo log checkout 09:00-09:05', '/slo policy min=30']) await team.say(each)
     await insist(team, line, BEN)
 
@@ -77,7 +78,7 @@ describe("the policy's channel", () => {
   })
 
   test('hears if a past month turns from missed to met', async () => {
-    const team = await openCompany([POLICY])
+    const team = await openWithPolicy([POLICY])
     await team.say('/slo log checkout 2027-03-10 09:00-11:00')
     await insist(team, '/slo edit 1 share=1%', BEN)
 
@@ -85,7 +86,7 @@ describe("the policy's channel", () => {
   })
 
   test("hears of Don't count it, which needs a reason if the budget was spent, but not of a harmless false alarm", async () => {
-    const team = await openCompany([POLICY])
+    const team = await openWithPolicy([POLICY])
     await team.say('/slo tell name=checkout when=08:00-08:05 share=100%', { thread: 'a' })
     await team.press(await team.say('/slo review card', { thread: 'a' }), "Don't count it")
     await team.say('/slo tell name=checkout when=10:00-10:50 share=100%', { thread: 'b' })
@@ -100,7 +101,7 @@ describe("the policy's channel", () => {
   })
 
   test("gets no closed channel's reason, and nothing of a private SLO", async () => {
-    const team = await openCompany([POLICY])
+    const team = await openWithPolicy([POLICY])
     await team.say('/slo set vault 99.9 30d open', SECRET)
     await team.say('/slo set okapi 99.9 30d', SECRET)
     for (const [at, name] of ['vault', 'okapi'].entries()) {
@@ -191,7 +192,7 @@ describe('with approvers', () => {
     ['logging an unconfirmed outage', ['/slo tell name=checkout when=09:00-11:00'], '/slo log checkout 09:00-11:00 1%'],
     ['dismissing one', ['/slo tell name=checkout when=09:00-11:00 share=100%'], '/slo exclude 1 staging'],
   ])('%s is announced, but never waits', async (_, before, line) => {
-    const team = await openCompany([POLICY, NAME_HELEN])
+    const team = await openWithPolicy([POLICY, NAME_HELEN])
     for (const each of before) await team.say(each, { thread: 'a' })
     await insist(team, line, BEN)
 
@@ -200,7 +201,7 @@ describe('with approvers', () => {
   })
 
   test('ending an outage at an earlier time waits', async () => {
-    const team = await openCompany([NAME_HELEN])
+    const team = await openWithPolicy([NAME_HELEN])
     await team.say('/slo log checkout since 16:40')
 
     expect((await insist(team, '/slo end checkout 16:45', BEN)).answer.code).toBe('approval')
@@ -237,7 +238,7 @@ describe('with approvers', () => {
   })
 
   test('nobody gets round them by raising the minimum for a moment', async () => {
-    const team = await openCompany([POLICY, NAME_HELEN])
+    const team = await openWithPolicy([POLICY, NAME_HELEN])
     await team.say('/slo log checkout 09:00-09:40')
     for (const line of ['/slo policy min=100', '/slo edit 1 end=09:05']) await insist(team, line, BEN)
 
@@ -246,7 +247,7 @@ describe('with approvers', () => {
   })
 
   test('a minimum that was raised by mistake comes down at once', async () => {
-    const team = await openCompany([POLICY, NAME_HELEN])
+    const team = await openWithPolicy([POLICY, NAME_HELEN])
     await team.say('/slo log checkout 09:00-09:20')
     for (const line of ['/slo policy min=90', '/slo policy min=9']) await insist(team, line, BEN)
 
@@ -254,7 +255,7 @@ describe('with approvers', () => {
   })
 
   test("a request says which team's SLO it means", async () => {
-    const team = await openCompany([NAME_HELEN])
+    const team = await openWithPolicy([NAME_HELEN])
     await team.say('/slo set checkout 99.9 new=yes', { place: 'shop' })
     await insist(team, '/slo set checkout 99', BEN)
 
@@ -262,7 +263,7 @@ describe('with approvers', () => {
   })
 
   test("withdrawing a closed channel's request doesn't name its author", async () => {
-    const team = await openCompany([NAME_HELEN])
+    const team = await openWithPolicy([NAME_HELEN])
     await team.say('/slo set vault 99.9 30d open', SECRET)
     const ben = { ...SECRET, ...BEN }
     await team.press(await insist(team, '/slo set vault 99', ben), 'Decline', ben)
@@ -271,7 +272,7 @@ describe('with approvers', () => {
   })
 
   test("a private SLO's changes stay its team's", async () => {
-    const team = await openCompany([NAME_HELEN])
+    const team = await openWithPolicy([NAME_HELEN])
     for (const line of ['/slo set okapi 99.9', '/slo log okapi 09:00-11:00']) await team.say(line, SECRET)
     await insist(team, '/slo exclude 1', { ...SECRET, ...BEN })
 
@@ -280,9 +281,7 @@ describe('with approvers', () => {
   })
 
   test('beside guests, the request names nothing until a member asks to see it', async () => {
-    const team = await withSpentBudget([NAME_HELEN], {
-      hasGuests: async (_: string, place: string) => place === 'leads',
-    })
+    const team = await withSpentBudget([NAME_HELEN], ['leads'])
     await insist(team, '/slo exclude 1 the zebra', BEN)
     const [request] = heardIn(team, 'leads')
     const toGuest = await pressIn(team, request, 'Show it to me', { ...GUEST, place: 'leads' })
@@ -311,7 +310,7 @@ describe('naming approvers', () => {
     ['/slo policy approvers=me', ADMIN],
     [NAME_HELEN, { ...ADMIN, place: 'dm', direct: true }],
   ])('%s is refused for %j', async (line, who) => {
-    const team = await openCompany()
+    const team = await openWithPolicy()
 
     expect((await team.say(line, who)).answer.type).toBe('refusal')
     expect((await team.say('/slo policy teams=all', ADMIN)).text).toContain('has no policy')
@@ -327,14 +326,17 @@ describe('naming approvers', () => {
   })
 
   test('the reply says which channel is asked', async () => {
-    const team = await openCompany()
+    const team = await openWithPolicy()
 
     expect((await team.say('/slo policy Be careful. min=10 teams=all', ADMIN)).text).toContain('in this channel')
     expect((await team.say(NAME_HELEN, { ...ADMIN, place: 'find' })).text).toContain('in the channel that has set')
   })
 
   test("a policy's words are only shown, and its reply says so", async () => {
-    const saved = await (await openCompany()).say('/slo policy Only leads can exclude outages. min=10 teams=all', ADMIN)
+    const saved = await (await openWithPolicy()).say(
+      '/slo policy Only leads can exclude outages. min=10 teams=all',
+      ADMIN,
+    )
 
     expect(saved.text).toContain("I only show those words, and don't enforce them. Every team needs 10%")
   })

@@ -1,9 +1,10 @@
 // Approvers, on an SLO that a real Prometheus measures. All of its requests failed from 15:00 to 16:00, which has spent the budget.
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { ADMIN } from '../../support/company.ts'
 import { type Job, openMeasuredTeam, samples } from '../../support/measured.ts'
 import { hasPrometheus, type PrometheusServer, startPrometheus } from '../../support/prometheus.ts'
-import { ADMIN, BEN, insist, NAME_HELEN } from './company.ts'
+import { BEN, insist, NAME_HELEN } from './company.ts'
 
 describe.skipIf(!hasPrometheus)('on a measured SLO', () => {
   let server: PrometheusServer

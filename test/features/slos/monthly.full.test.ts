@@ -11,7 +11,7 @@ const at = (time: string): Temporal.Instant => Temporal.Instant.from(`${time}Z`)
 const asJson = (reply: Reply): Reply => JSON.parse(JSON.stringify(reply))
 
 /** A channel that had an outage in November, where two ticks always race. It's 22 November 2026. */
-async function openTeam(outcomes: PostOutcome[] = []) {
+async function withRacingTicks(outcomes: PostOutcome[] = []) {
   const sent: Reply[] = []
   const poster: Poster = {
     async post(_, __, reply) {
@@ -37,7 +37,7 @@ async function openTeam(outcomes: PostOutcome[] = []) {
 }
 
 test("it comes on the 1st at 09:00 on the asker's clock, in winter and summer, until it's turned off", async () => {
-  const { say, reportsAt } = await openTeam()
+  const { say, reportsAt } = await withRacingTicks()
   expect(await say('/slo monthly on')).toMatchObject({ type: 'slo-monthly', next: '2026-12-01T08:00:00Z' })
   expect(await reportsAt('2026-11-23T08:00', '2026-12-01T07:59')).toEqual([])
   expect(await reportsAt('2026-12-01T08:00')).toEqual(['2026-11'])
@@ -49,7 +49,7 @@ test("it comes on the 1st at 09:00 on the asker's clock, in winter and summer, u
 })
 
 test.each(['calendar month', '30d hours="Mon-Fri 9-17"'])('it waits for the month of %s further west', async (slo) => {
-  const { say, reportsAt } = await openTeam()
+  const { say, reportsAt } = await withRacingTicks()
   await say(`/slo set web 99.9 ${slo}`, 'America/Los_Angeles')
   await say('/slo monthly on', 'Asia/Tokyo')
   expect(await reportsAt('2026-12-01T00:00', '2026-12-01T00:20', '2026-12-01T07:59')).toEqual([])
@@ -57,14 +57,14 @@ test.each(['calendar month', '30d hours="Mon-Fri 9-17"'])('it waits for the mont
 })
 
 test('it comes late after days of downtime, and says why not after more than a week', async () => {
-  const { say, reportsAt } = await openTeam()
+  const { say, reportsAt } = await withRacingTicks()
   await say('/slo monthly on')
   expect(await reportsAt('2026-12-04T12:00', '2027-01-09T12:00')).toEqual(['2026-11'])
   expect(await say('/slo monthly show')).toMatchObject({ reason: "I couldn't post it in time" })
 })
 
 test('a clock that goes back repeats nothing, and one that was ahead loses nothing', async () => {
-  const { say, reportsAt } = await openTeam()
+  const { say, reportsAt } = await withRacingTicks()
   await say('/slo monthly on')
   expect(await reportsAt('2027-06-20T08:00', '2026-11-23T08:00', '2026-12-01T08:00')).toEqual(['2026-11'])
   expect(await reportsAt('2026-11-20T08:00', '2026-12-01T08:00')).toEqual([])
@@ -75,7 +75,7 @@ test.each([
   ['Europe/Berlin', 'America/New_York'],
   ['America/New_York', 'Europe/Berlin'],
 ])('a move from %s to %s on the 1st neither repeats nor skips it', async (from, to) => {
-  const { say, reportsAt } = await openTeam()
+  const { say, reportsAt } = await withRacingTicks()
   await say('/slo monthly on', from)
   const before = await reportsAt('2026-12-01T10:00')
   await say('/slo monthly on', to, '2026-12-01T10:01')
@@ -86,7 +86,7 @@ test.each<PostOutcome>([
   { outcome: 'later', seconds: 60 },
   { outcome: 'unknown', reason: 'no answer' },
 ])('after %j the channel has it once', async (outcome) => {
-  const { say, reportsAt } = await openTeam([outcome])
+  const { say, reportsAt } = await withRacingTicks([outcome])
   await say('/slo monthly on')
   expect(await reportsAt('2026-12-01T08:00', '2026-12-01T08:02', '2026-12-01T08:20')).toEqual(['2026-11'])
 })
@@ -97,7 +97,7 @@ test.each([
   ['/slo monthly pause', 'refusal'],
   ['/slo monthly show', 'slo-monthly'],
 ])('"%s" schedules nothing', async (line, type) => {
-  const { say, reportsAt } = await openTeam()
+  const { say, reportsAt } = await withRacingTicks()
   expect(await say(line)).toMatchObject({ type })
   expect(await reportsAt('2026-12-01T08:00')).toEqual([])
 })

@@ -1,20 +1,15 @@
 import { expect, test } from 'vitest'
-import { GUEST, openTeam, type Team } from '../../support/team.ts'
+import { CHECKOUT_TEAM, type CompanyPlan, openCompany } from '../../support/company.ts'
+import { GUEST } from '../../support/team.ts'
 
 const ADMIN = { place: 'leads', manager: true }
 const SECRET = { place: 'x-secret' }
 
 /** Checkout has 77% of its budget left. */
-async function openCompany(): Promise<Team> {
-  const describe = async (_: string, id: string) => ({ id, name: id, isPrivate: id.startsWith('x-') })
-  const team = await openTeam({}, { channels: { describe } as never })
-  await team.say('/slo set checkout 99.9 30d')
-  await team.say('/slo log checkout 14:00-14:10')
-  return team
-}
+const ONE_OUTAGE: CompanyPlan = { ...CHECKOUT_TEAM, history: [['/slo log checkout 14:00-14:10']] }
 
 test("the worse of the workspace's verdict and the team's applies, and the reply says whose it was", async () => {
-  const team = await openCompany()
+  const team = await openCompany(ONE_OUTAGE)
   await team.say('/slo policy min=90 teams=all', ADMIN)
   await team.say('/slo policy min=10')
   for (const who of [{}, GUEST, { place: 'random' }])
@@ -27,27 +22,27 @@ test("the worse of the workspace's verdict and the team's applies, and the reply
 })
 
 test("a pipeline's min doesn't undercut it", async () => {
-  const team = await openCompany()
+  const team = await openCompany(ONE_OUTAGE)
   await team.say('/slo policy min=90 teams=all', ADMIN)
   const { answer } = await team.bot.read({ command: 'slo', form: 'gate', raw: { min: '0' } }, team.askerOf({}))
   expect(answer).toMatchObject({ allowed: false, reason: 'budget', minRatio: 0.9 })
 })
 
 test('the audit log of the channel that set it says who did', async () => {
-  const team = await openCompany()
+  const team = await openCompany(ONE_OUTAGE)
   await team.say('/slo policy min=90 teams=all', ADMIN)
   expect((await team.say('/slo audit', ADMIN)).text).toMatch(/Mia .*the workspace's policy/)
 })
 
 test('a what-if goes by it too', async () => {
-  const team = await openCompany()
+  const team = await openCompany(ONE_OUTAGE)
   await team.say('/slo policy min=70 teams=all', ADMIN)
   const { text } = await team.say('/slo what-if another=10m deploy=yes')
   expect(text).toContain('less than 70%')
 })
 
 test('only an admin sets it, or takes that back', async () => {
-  const team = await openCompany()
+  const team = await openCompany(ONE_OUTAGE)
   expect((await team.say('/slo policy min=90 teams=all', { place: 'leads' })).answer.code).toBe('not-yours')
   const saved = await team.say('/slo policy min=90 teams=all', ADMIN)
   expect((await team.press(saved, 'Undo', { manager: false })).answer.code).toBe('not-yours')
@@ -57,7 +52,7 @@ test('only an admin sets it, or takes that back', async () => {
 })
 
 test('a channel without SLOs saves no policy, and offers to set it for all teams', async () => {
-  const team = await openCompany()
+  const team = await openCompany(ONE_OUTAGE)
   const offer = await team.say('/slo policy Below 80% of the budget left, only fixes ship.', ADMIN)
   expect((await team.say('/slo policy', ADMIN)).text).not.toContain('80%')
   await team.press(offer, 'Set it for all teams')
@@ -65,7 +60,7 @@ test('a channel without SLOs saves no policy, and offers to set it for all teams
 })
 
 test('words are quoted wherever their channel can be read, and bind elsewhere too', async () => {
-  const team = await openCompany()
+  const team = await openCompany(ONE_OUTAGE)
   await team.say('/slo policy Ask the zebra first. teams=all', ADMIN)
   expect((await team.say('/slo deploy')).text).toContain("The workspace's policy: Ask the zebra first.")
   const everywhere = async (who: object): Promise<string> => {
@@ -84,7 +79,7 @@ test('words are quoted wherever their channel can be read, and bind elsewhere to
 })
 
 test("the channel that set it hears of overrides, but not of a closed channel's reason or private SLO", async () => {
-  const team = await openCompany()
+  const team = await openCompany(ONE_OUTAGE)
   await team.say('/slo policy min=90 teams=all', ADMIN)
   await team.say('/slo override checkout 2h the hotfix')
   await team.say('/slo set vault 99.9 30d open', SECRET)

@@ -1,17 +1,17 @@
 // An action needs no incident, and then works like any other.
 
 import { describe, expect, test } from 'vitest'
+import { openCompany } from '../../../support/company.ts'
+import { beginReview } from '../../../support/review.ts'
 import { GUEST, openTeam, type Who } from '../../../support/team.ts'
 
 const DAY = 24 * 60
 const LEADS = { place: 'leads' }
 const POOLER = '/slo action add one shared pooler for all teams, Ben and Kai, by Friday'
-const channels = { describe: async (_: string, id: string) => ({ id, name: id, isPrivate: id === 'secret' }) }
 
-async function openCompany() {
-  const team = await openTeam({}, { channels })
-  await team.say('/slo set portal 99.9')
-  await team.say('/slo log portal yesterday 10:00-10:20', { thread: 'review' })
+async function withOutage() {
+  const team = await openCompany({ teams: { team: ['portal 99.9'] }, visibility: { secret: 'private' } })
+  await beginReview(team, ['/slo log portal yesterday 10:00-10:20'], { thread: 'review' })
   const texts = async (line: string, who?: Who): Promise<string[]> =>
     (await team.say(line, who)).answer.actions.map(({ text }: { text: string }) => text)
   return { ...team, texts }
@@ -19,7 +19,7 @@ async function openCompany() {
 
 describe('where a new action goes', () => {
   test.each([LEADS, { ...LEADS, thread: 'T' }])("it stays out of another team's review (%o)", async (who) => {
-    const team = await openCompany()
+    const team = await withOutage()
     const added = await team.say(POOLER, who)
     await team.wait(1)
 
@@ -34,7 +34,7 @@ describe('where a new action goes', () => {
   })
 
   test('it goes to the incident that the channel has just logged, and a button takes it out', async () => {
-    const team = await openCompany()
+    const team = await withOutage()
     const added = await team.say(POOLER)
     expect(added.text).toContain('Added #1, action 1')
 
@@ -44,7 +44,7 @@ describe('where a new action goes', () => {
   })
 
   test('days later it has no incident, and a button moves it there', async () => {
-    const team = await openCompany()
+    const team = await withOutage()
     await team.wait(3 * DAY)
     const added = await team.say(POOLER)
     expect(added.text).toContain('without an incident')
@@ -54,7 +54,7 @@ describe('where a new action goes', () => {
   })
 
   test("in a review's thread it's that review's however old, unless it says none", async () => {
-    const team = await openCompany()
+    const team = await withOutage()
     await team.wait(30 * DAY)
     const who = { thread: 'review' }
 
@@ -65,7 +65,7 @@ describe('where a new action goes', () => {
 
 describe('an action without an incident', () => {
   test('has a number that no other like it has, by which it can be changed', async () => {
-    const team = await openCompany()
+    const team = await withOutage()
     await team.say(POOLER, LEADS)
     await team.say('/slo action add book an offsite', { place: 'random' })
     expect((await team.say('/slo action add hire a DBA', { ...LEADS, thread: 'T' })).text).toContain('action 3')
@@ -80,7 +80,7 @@ describe('an action without an incident', () => {
   })
 
   test("isn't taken for an incident's action of the same number", async () => {
-    const team = await openCompany()
+    const team = await withOutage()
     await team.say('/slo note #1 action: add fencing')
     await team.say('/slo action add hire a DBA incident=none')
 
@@ -91,7 +91,7 @@ describe('an action without an incident', () => {
   })
 
   test('is in reminders, the weekly post, the report and the export, and stays for years', async () => {
-    const team = await openCompany()
+    const team = await withOutage()
     await team.say('/slo weekly mon 09:00', LEADS)
     await team.say(POOLER, LEADS)
     const posted = (): string | undefined => team.posts.findLast(({ place }) => place === 'leads')?.text
@@ -106,13 +106,13 @@ describe('an action without an incident', () => {
   })
 
   test("isn't denied by a team's empty list", async () => {
-    const team = await openCompany()
+    const team = await withOutage()
     await team.say(POOLER, LEADS)
     expect((await team.say('/slo actions Ben')).text).toContain('This team has no open actions for Ben.')
   })
 
   test('stays in a private channel, and a guest only gets those of their channel', async () => {
-    const team = await openCompany()
+    const team = await withOutage()
     await team.say('/slo action add rotate the zebra key', { place: 'secret' })
     await team.say(POOLER, LEADS)
 

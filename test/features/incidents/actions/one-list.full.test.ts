@@ -26,7 +26,7 @@ const BEFORE = ['1 drill Raj 11-10', '2 alert Mia 11-30', '3 stage Ada 12-04', '
 
 type Listed = { text: string; owner?: string; due?: string }
 
-async function openTeam() {
+async function withFourActions() {
   const chat = openChat({ name: 'Ada Byron' })
   await chat.say(RECORD)
   async function open(): Promise<string[]> {
@@ -96,7 +96,7 @@ test.each([
   ['/slo review #2 || action 1 is done', '-alert'],
   ['/slo review #2 || close the canary action || action 1 is done', '-alert, -stage'],
 ])('“%s” changes %j', { tags: 'guessing' }, async (said, changes) => {
-  const team = await openTeam()
+  const team = await withFourActions()
   await team.say(`^${said}`)
 
   expect(await team.changes()).toBe(changes)
@@ -116,7 +116,7 @@ test.each([
   ["don't close the canary action", /^/],
   ['who will take the canary action', /^/],
 ])('“%s” changes nothing', { tags: 'guessing' }, async (said, reply) => {
-  const team = await openTeam()
+  const team = await withFourActions()
 
   expect((await team.say(`^${said}`)).text).toMatch(reply)
   expect(await team.changes()).toBe('')
@@ -125,7 +125,7 @@ test.each([
 test.each(['actions', 'deploy', 'deploy search', 'incidents October', 'incident list', 'policy', 'tracker'])(
   '“/nines %s” is the line of /slo',
   async (line) => {
-    const team = await openTeam()
+    const team = await withFourActions()
 
     expect((await team.say(`^/nines ${line}`)).text).toBe((await team.say(`^/slo ${line}`)).text)
   },
@@ -134,14 +134,14 @@ test.each(['actions', 'deploy', 'deploy search', 'incidents October', 'incident 
 test.each(['action items', 'deploy strategies', 'incident severity levels', 'write skew', 'can we deploy?'])(
   '“/nines %s” is still plain words',
   async (line) => {
-    const team = await openTeam()
+    const team = await withFourActions()
 
     expect((await team.say(`^/nines ${line}`)).text).toBe((await team.say(`^${line}`)).text)
   },
 )
 
 test("a model's call finds another incident's action by its words, and asks on a tie", async () => {
-  const team = await openTeam()
+  const team = await withFourActions()
   const send = (line: string) =>
     team.send({ call: sloCall('line', { line, to: 'done' }) }, { conversation: { id: 'new' } })
 
@@ -159,7 +159,7 @@ describe('buttons', () => {
     ['by another company', { place: 'C9', name: 'Raj', isOutsider: true, isIn: async () => true }],
     ['by somebody who may only read', { readOnly: 'You may only read here.' }],
   ])('are refused %s', async (_, who) => {
-    const team = await openTeam()
+    const team = await withFourActions()
     const list = await team.say('^/slo actions')
     const pressed = await team.press(list.tokenOf('Done'), who)
 

@@ -2,23 +2,24 @@
 
 import { expect, test } from 'vitest'
 import { mention } from '../../../../src/lib/format/mentions.ts'
+import { type CompanyPlan, openCompany } from '../../../support/company.ts'
 import { GUEST, openTeam, type Team, type Who } from '../../../support/team.ts'
 
-const channels = { describe: async (_: string, id: string) => ({ id, name: id, isPrivate: id.startsWith('secret') }) }
 const INES: Who = { person: 'ines', name: 'Inès Roca', isIn: async (place) => place !== 'secret-other' }
 const BOTH = `Tom and ${mention('ines')}`
 
-async function openCompany() {
-  const team = await openTeam({}, { channels })
-  await team.say('/slo set portal 99.9')
-  await team.say(`/slo action add hire a DBA, ${BOTH}`, { place: 'leads' })
-  await team.say(`/slo action add rotate the zebra key, ${BOTH}`, { place: 'secret' })
-  await team.say(`/slo action add audit the okapi vault, ${BOTH}`, { place: 'secret-other' })
-  return team
+const THREE_ACTIONS: CompanyPlan = {
+  teams: { team: ['portal 99.9'] },
+  visibility: { secret: 'private', 'secret-other': 'private' },
+  history: [
+    [`/slo action add hire a DBA, ${BOTH}`, { place: 'leads' }],
+    [`/slo action add rotate the zebra key, ${BOTH}`, { place: 'secret' }],
+    [`/slo action add audit the okapi vault, ${BOTH}`, { place: 'secret-other' }],
+  ],
 }
 
 test("it has those of open channels and of the private ones that they're in, for them alone", async () => {
-  const team = await openCompany()
+  const team = await openCompany(THREE_ACTIONS)
   const own = await team.say('/slo actions mine', INES)
 
   expect(own.to).toBe('asker')
@@ -27,7 +28,7 @@ test("it has those of open channels and of the private ones that they're in, for
 })
 
 test('the second owner can close one of a private channel from anywhere, and nobody there sees it', async () => {
-  const team = await openCompany()
+  const team = await openCompany(THREE_ACTIONS)
   const own = await team.say('/slo actions mine', INES)
   const closed = await team.send({ press: own.buttons[1]?.token ?? '', on: 'private' }, INES)
 
@@ -39,7 +40,7 @@ test.each([
   ['fails', () => Promise.reject(new Error('down'))],
   ["can't tell", async () => undefined],
 ])('if the platform %s, it has the rest and says that some may be missing', async (_, isIn) => {
-  const team = await openCompany()
+  const team = await openCompany(THREE_ACTIONS)
   const own = await team.say('/slo actions mine', { ...INES, isIn })
 
   expect(own.answer).toMatchObject({ actions: [{ text: 'hire a DBA' }], partial: true })
@@ -71,7 +72,7 @@ test.each([
 })
 
 test("a public list of one's own has all teams', nothing private, and leads to the rest", async () => {
-  const team = await openCompany()
+  const team = await openCompany(THREE_ACTIONS)
   const list = await team.say('/slo actions owner=me', INES)
 
   expect(list.answer.actions).toMatchObject([{ text: 'hire a DBA' }])
@@ -89,7 +90,7 @@ test("a guest isn't told that they have none, nor shown one of a channel that th
 
 test("it reads the same whether or not a channel that can't be checked has one of theirs", async () => {
   const isIn = async (place: string) => (place.startsWith('secret') ? undefined : true)
-  const [withOne, without] = [await openCompany(), await openTeam()]
+  const [withOne, without] = [await openCompany(THREE_ACTIONS), await openTeam()]
   const lastLine = async (team: Team) =>
     (await team.say('/slo actions mine', { ...INES, isIn })).text.split('\n').at(-1)
 

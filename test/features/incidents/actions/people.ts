@@ -2,6 +2,8 @@
 
 import { goesBy, type Person, personWith, type Readers } from '../../../../src/core/platform/people.ts'
 import { replaceMentions } from '../../../../src/lib/format/mentions.ts'
+import { createChannels } from '../../../support/company.ts'
+import { beginReview } from '../../../support/review.ts'
 import { openTeamWithModel } from '../../../support/scripted-model.ts'
 import { openTeam, type Team } from '../../../support/team.ts'
 
@@ -19,8 +21,7 @@ function createPlatform() {
   ]
   const state = { isListing: true }
   const isIn = (place: string, person: string): boolean => place !== SECRET.place || ['mia', 'li'].includes(person)
-  const channels = {
-    describe: async (_: string, place: string) => ({ name: place, isPrivate: place === SECRET.place }),
+  const source = {
     async peopleNamed(_: string, name: string, { place, isOpen }: Readers) {
       if (!state.isListing) throw new Error('no answer')
       return people.filter((person) => goesBy(person, name) && (isOpen || isIn(place, person.id)))
@@ -30,7 +31,7 @@ function createPlatform() {
     isIn: async (_: string, place: string, person: string) => isIn(place, person),
     roleOf: async () => 'member' as const,
   }
-  return { state, options: { channels, readers: readers as object } }
+  return { state, options: createChannels({ visibility: { [SECRET.place]: 'private' }, source, readers }) }
 }
 
 /** Replies call people by their ids. */
@@ -39,21 +40,19 @@ function withIds<T extends Team>(team: T): T {
   return { ...team, say: (line, who) => team.say(line, { names, name: '', ...who }) }
 }
 
-async function logOutage({ say }: Team): Promise<void> {
-  for (const line of ['/slo set checkout 99.9', '/slo log checkout 14:02-14:49']) await say(line, { thread: 'T' })
-}
+const OUTAGE = ['/slo set checkout 99.9', '/slo log checkout 14:02-14:49'] as const
 
 /** #team has logged #1 on checkout. */
-export async function openCompany(env: NodeJS.ProcessEnv = {}) {
+export async function openWithPeople(env: NodeJS.ProcessEnv = {}) {
   const platform = createPlatform()
   const team = withIds(await openTeam(env, platform.options))
-  await logOutage(team)
+  await beginReview(team, OUTAGE)
   return { ...team, ...platform }
 }
 
-export async function openCompanyWithModel() {
+export async function openWithPeopleAndModel() {
   const team = withIds(await openTeamWithModel({}, createPlatform().options))
-  await logOutage(team)
+  await beginReview(team, OUTAGE)
   return team
 }
 

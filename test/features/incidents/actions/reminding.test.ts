@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { mention } from '../../../../src/lib/format/mentions.ts'
 import { running } from '../../../support/scripted-model.ts'
 import { GUEST, type Team, type Who } from '../../../support/team.ts'
-import { failPosts, LEADS, openCompany, openCompanyWithModel, SECRET, takeReminders } from './people.ts'
+import { failPosts, LEADS, openWithPeople, openWithPeopleAndModel, SECRET, takeReminders } from './people.ts'
 
 /** From Thursday 17:00 to Friday 10:00. */
 const UNTIL_DUE = 17 * 60
@@ -17,7 +17,7 @@ const addDue = (team: Team, owner: string, who?: Who) => add(team, 'add a probe'
 
 describe('a reminder that is due', () => {
   test('pings two owners in one post, and names the outage', async () => {
-    const team = await openCompany()
+    const team = await openWithPeople()
     await team.say('/slo note #1 title: Bad config push')
     await addDue(team, 'Kai and Zoe')
     await team.wait(UNTIL_DUE)
@@ -32,7 +32,7 @@ describe('a reminder that is due', () => {
   })
 
   test("leaves out a title that its readers can't read", async () => {
-    const team = await openCompany()
+    const team = await openWithPeople()
     await team.say('/slo note #1 title: Leaked zebra keys', SECRET)
     await addDue(team, 'Kai')
     await team.wait(UNTIL_DUE)
@@ -41,7 +41,7 @@ describe('a reminder that is due', () => {
   })
 
   test("doesn't name another channel's outage beside guests", async () => {
-    const team = await openCompany()
+    const team = await openWithPeople()
     await addDue(team, 'Kai', LEADS)
     team.poster.hasGuests = async () => true
     await team.wait(UNTIL_DUE)
@@ -50,7 +50,7 @@ describe('a reminder that is due', () => {
   })
 
   test('goes to each owner directly once the channel is archived, and to neither twice if one has to wait', async () => {
-    const team = await openCompany()
+    const team = await openWithPeople()
     await addDue(team, 'Kai and Zoe')
     failPosts(team, 'team', 'refused')
     const heal = failPosts(team, '@zoe', 'later')
@@ -63,7 +63,7 @@ describe('a reminder that is due', () => {
   })
 
   test("of an action that a private channel has shared reaches an owner outside, without what it hasn't", async () => {
-    const team = await openCompany()
+    const team = await openWithPeople()
     const inThread = { ...SECRET, thread: 'S' }
     await addDue(team, 'Kai', inThread)
     const asked = await team.press(await team.say('/slo review 1', inThread), 'Share with the workspace')
@@ -77,7 +77,7 @@ describe('a reminder that is due', () => {
 
 describe('/slo remind', () => {
   test("sends each where it belongs, and says which couldn't go and why", async () => {
-    const team = await openCompany()
+    const team = await openWithPeople()
     await add(team, 'add a probe', 'Kai and Yuki')
     await add(team, 'fix the alert', 'nobody')
     await add(team, 'write the runbook', 'Zoe', { place: 'quiet' })
@@ -98,7 +98,7 @@ describe('/slo remind', () => {
   })
 
   test("keeps to the filter of its button's list", async () => {
-    const team = await openCompany()
+    const team = await openWithPeople()
     await add(team, 'add a probe', 'Kai')
     await add(team, 'fix the alert', 'Zoe')
     await team.press(await team.say('/slo actions about=alert', LEADS), 'Remind the owners')
@@ -113,7 +113,7 @@ describe('/slo remind', () => {
     ['/slo remind the owners now', ['kai', 'mia']],
     ['/slo actions remind', ['kai', 'mia']],
   ])('%s pings %j', async (line, people) => {
-    const team = await openCompany()
+    const team = await openWithPeople()
     await add(team, 'add a probe', 'Kai')
     await add(team, 'fix the alert', 'Mia')
     await team.say(line, LEADS)
@@ -122,7 +122,7 @@ describe('/slo remind', () => {
   })
 
   test('pings once for presses at the same time, and again the next day', async () => {
-    const team = await openCompany()
+    const team = await openWithPeople()
     await add(team, 'add a probe', 'Kai')
     const listed = await team.say('/slo actions', LEADS)
     await Promise.all(['mia', 'zoe', 'li'].map((person) => team.press(listed, 'Remind the owners', { person })))
@@ -135,7 +135,7 @@ describe('/slo remind', () => {
   })
 
   test('sends one person five a day, whoever asks', async () => {
-    const team = await openCompany()
+    const team = await openWithPeople()
     for (const letter of 'abcdefg') await add(team, `fix alert ${letter}`, 'Kai')
     const { answer } = await team.say('/slo remind')
     await team.say('/slo remind', { ...LEADS, person: 'zoe' })
@@ -145,7 +145,7 @@ describe('/slo remind', () => {
   })
 
   test("offers to send what the platform didn't take", async () => {
-    const team = await openCompany()
+    const team = await openWithPeople()
     await add(team, 'add a probe', 'Kai')
     const heal = failPosts(team, 'team', 'later')
     const first = await team.say('/slo remind')
@@ -156,7 +156,7 @@ describe('/slo remind', () => {
   })
 
   test('answers a member alone beside guests, and has no Share that would send more', async () => {
-    const team = await openCompany()
+    const team = await openWithPeople()
     await add(team, 'add a probe', 'nobody')
     const { to, buttons } = await team.say('/slo remind', { ...LEADS, hasGuests: async () => true })
 
@@ -165,7 +165,7 @@ describe('/slo remind', () => {
   })
 
   test('sends twenty at once, and the rest with another press', async () => {
-    const team = await openCompany()
+    const team = await openWithPeople()
     const owners = Array.from({ length: 21 }, (_, n) => mention(`person${n}`))
     for (const owner of owners) await add(team, 'add a probe', owner)
     const first = await team.say('/slo remind')
@@ -175,7 +175,7 @@ describe('/slo remind', () => {
   })
 
   test("isn't for guests", async () => {
-    const team = await openCompany()
+    const team = await openWithPeople()
     await add(team, 'add a probe', 'Kai')
     const pressed = await team.press(await team.say('/slo actions'), 'Remind the owners', GUEST)
 
@@ -185,7 +185,7 @@ describe('/slo remind', () => {
   })
 
   test('waits for a Yes if the assistant offers it', async () => {
-    const team = await openCompanyWithModel()
+    const team = await openWithPeopleAndModel()
     await add(team, 'add a probe', 'Kai')
     const offered = await team.ask('can you chase the late ones', running('/slo remind'), LEADS)
 

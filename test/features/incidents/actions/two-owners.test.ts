@@ -2,19 +2,19 @@
 
 import { describe, expect, test } from 'vitest'
 import { mention } from '../../../../src/lib/format/mentions.ts'
+import { beginReview } from '../../../support/review.ts'
 import { openTeam } from '../../../support/team.ts'
 
 const NAMES = new Map(Object.entries({ mia: 'Mia', ben: 'Ben', kai: 'Kai' }))
 const [BEN, KAI] = [mention('ben'), mention('kai')]
 const T = { thread: 'review', names: async () => NAMES }
 
-async function openReview(...messages: string[]) {
-  const team = await openTeam()
-  for (const line of ['/slo set portal 99.9', '/slo log portal yesterday 10:00-10:20', ...messages])
-    await team.say(line, T)
+async function withOutage(...messages: string[]) {
+  const opening = ['/slo set portal 99.9', '/slo log portal yesterday 10:00-10:20'] as const
+  const team = await beginReview(await openTeam(), [...opening, ...messages], T)
   const owners = async (): Promise<string[][]> =>
     (await team.say('/slo actions', T)).answer.actions.map(({ owners = [] }) => owners)
-  return { ...team, owners, tell: (line: string) => team.say(line, T) }
+  return { ...team, owners }
 }
 
 describe('a new action', () => {
@@ -35,17 +35,17 @@ describe('a new action', () => {
     ['action: go through it with Ana and Tom', ''],
     ['action: add probes, Redis and Kafka', ''],
   ])('“%s” is for %s', async (message, expected) => {
-    const team = await openReview(message)
+    const team = await withOutage(message)
     expect((await team.owners()).map((owners) => owners.join('|'))).toEqual([expected])
   })
 
   test('in a list, each keeps its own', async () => {
-    const team = await openReview('actions: Priya adds a probe, Ana and Tom write the runbook')
+    const team = await withOutage('actions: Priya adds a probe, Ana and Tom write the runbook')
     expect(await team.owners()).toEqual([['Priya'], ['Ana', 'Tom']])
   })
 
   test('with three names gets no owner, keeps them all, and says why', async () => {
-    const team = await openReview()
+    const team = await withOutage()
     const added = await team.tell('action: add a pooler, Ana, Tom and Priya, by Friday')
 
     expect(added.text).toContain('two owners at most')
@@ -57,7 +57,7 @@ describe('a new action', () => {
     const rows = [`| Add a pooler | ${BEN}, ${KAI} |`, `| Add a probe | ${BEN}, ${KAI}, Tom |`]
     const timeline = ['## Timeline', '- 10:00 portal went down', '- 10:10 rolled back', '- 10:20 recovered']
     const parts = ['# Postmortem', ...timeline, '## Root cause', 'The pool ran dry.', '## Action items']
-    const team = await openReview([...parts, '| Action | Owner |', '|---|---|', ...rows].join('\n'))
+    const team = await withOutage([...parts, '| Action | Owner |', '|---|---|', ...rows].join('\n'))
 
     expect((await team.tell('/slo actions')).answer.actions).toMatchObject([
       { text: 'Add a pooler', owners: ['@Ben', '@Kai'] },
@@ -76,7 +76,7 @@ describe('a change', () => {
     ['/slo action assign runbook Ines and Priya', 'Ines|Priya'],
     ["reassign all of Tom's actions to Priya", 'Ana|Priya'],
   ])('“%s” leaves it with %s', async (message, expected) => {
-    const team = await openReview(SHARED, message)
+    const team = await withOutage(SHARED, message)
     expect(await team.owners()).toEqual([expected.split('|')])
   })
 
@@ -86,13 +86,13 @@ describe('a change', () => {
     ['owner is ines and me', 'Ines|@Mia'],
     ['Ana left, reassign her actions to Priya', 'Priya|Tom'],
   ])('“%s” asks, and then leaves it with %s', { tags: 'guessing' }, async (message, expected) => {
-    const team = await openReview(SHARED)
+    const team = await withOutage(SHARED)
     await team.press(await team.tell(message), 'Yes')
     expect(await team.owners()).toEqual([expected.split('|')])
   })
 
   test('names whoever no longer has it, and Undo brings both back', async () => {
-    const team = await openReview(SHARED)
+    const team = await withOutage(SHARED)
     const changed = await team.tell('assign action 1 to Ana')
     expect(changed.text).toContain('no longer with Tom')
 
@@ -101,13 +101,13 @@ describe('a change', () => {
   })
 
   test('to three owners changes nothing', async () => {
-    const team = await openReview(SHARED)
+    const team = await withOutage(SHARED)
     expect((await team.tell('/slo action assign 1 Ines, Priya and Tom')).text).toContain('two owners at most')
     expect(await team.owners()).toEqual([['Ana', 'Tom']])
   })
 
   test('of the second owner is in the audit log', async () => {
-    const team = await openReview(SHARED, 'assign action 1 to Ana and Ines')
+    const team = await withOutage(SHARED, 'assign action 1 to Ana and Ines')
     expect((await team.tell('/slo audit')).text).toContain('changed the owner of #1, action 1')
   })
 })
@@ -116,20 +116,20 @@ describe('an action of two', () => {
   const SHARED = `action: add a pooler, ${BEN} and ${KAI}, by Friday`
 
   test.each(['Ben', 'Kai', KAI, 'Kai and Tom'])('is in the list of %s', async (owner) => {
-    const team = await openReview(SHARED, 'action: add a probe, Ana')
+    const team = await withOutage(SHARED, 'action: add a probe, Ana')
     const { answer } = await team.tell(`/slo actions owner="${owner}"`)
     expect(answer.actions).toMatchObject([{ owner: '@Ben', owners: ['@Ben', '@Kai'] }])
   })
 
   test("has both in the export and in the tracker's link", async () => {
-    const team = await openReview(SHARED, '/slo tracker https://github.com/acme/portal')
+    const team = await withOutage(SHARED, '/slo tracker https://github.com/acme/portal')
 
     expect((await team.tell('/slo actions csv')).text).toContain('add a pooler,Ben and Kai,')
     expect(JSON.stringify((await team.tell('/slo actions tickets')).reply)).toMatch(/Owners%3A(\+|%20)Ben\1and\1Kai/)
   })
 
   test("stays the other's if one deletes their data, also after an Undo", async () => {
-    const team = await openReview(SHARED)
+    const team = await withOutage(SHARED)
     const postponed = await team.tell('/slo action postpone pooler a week')
     const deleted = await team.say('/nines privacy delete', { person: 'ben', name: 'Ben' })
     expect(deleted.text).not.toContain('no owner')

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { finding, openTalkingTeam, phase } from '../../../assistant/talking.ts'
 import { running } from '../../../support/scripted-model.ts'
 import { GUEST } from '../../../support/team.ts'
-import { openCompany, openCompanyWithModel, SECRET, takeReminders } from './people.ts'
+import { openWithPeople, openWithPeopleAndModel, SECRET, takeReminders } from './people.ts'
 
 const noteFor = (owner: string): string =>
   `/slo note incident=1 kind=action text="add a probe" owner="${owner}" due=2027-05-07`
@@ -22,7 +22,7 @@ test.each([
   ['Berg', 'Berg'],
   ['Kai at Acme', 'Kai at Acme'],
 ])('the owner %s is %s, and the receipt pings nobody', async (typed, owner) => {
-  const { say } = await openCompany()
+  const { say } = await openWithPeople()
   const { answer, reply } = await say(noteFor(typed))
 
   expect(answer.lines[0].owners.join(' and ')).toBe(owner)
@@ -37,21 +37,21 @@ test.each([
     ['/slo note #1 Kai to add a probe by Friday', '/slo line incident=1 line="note 1" kind=action'],
   ],
 ])('%s gives the person the action', async (_, lines) => {
-  const { say } = await openCompany()
+  const { say } = await openWithPeople()
   for (const line of lines) await say(line)
 
   expect((await say('/slo actions')).answer.actions).toMatchObject([{ owner: '@kai' }])
 })
 
 test("the assistant's name for an owner becomes the person too", async () => {
-  const team = await openCompanyWithModel()
+  const team = await openWithPeopleAndModel()
   await team.ask('Kai will add a probe by 2027-05-07', running(noteFor('Kai')), { thread: 'T' })
 
   expect((await team.say('/slo actions')).answer.actions).toMatchObject([{ owner: '@kai' }])
 })
 
 test("a handover's receipt offers to change who it went to", async () => {
-  const { say, press } = await openCompany()
+  const { say, press } = await openWithPeople()
   await say(noteFor('Yuki'))
 
   expect((await press(await say('/slo action assign 1 Kai'), 'Change')).answer.type).toBe('review-form')
@@ -78,7 +78,7 @@ test("a reading's name becomes the person, and the line still goes if its messag
 })
 
 test('the same action with the same name is only added once', async () => {
-  const { say } = await openCompany()
+  const { say } = await openWithPeople()
   await say(noteFor('Kai'))
 
   expect((await say(noteFor('Kai'))).answer.change).toBe('none')
@@ -86,21 +86,21 @@ test('the same action with the same name is only added once', async () => {
 })
 
 test("an action that begins with its owner's name loses that in a handover", async () => {
-  const { say } = await openCompany()
+  const { say } = await openWithPeople()
   await say('/slo note #1 action: Kai to add a probe by Friday')
 
   expect((await say('/slo action assign 1 Zoe')).answer.lines).toMatchObject([{ text: 'add a probe', owner: '@zoe' }])
 })
 
 test('the name that gave somebody an action also lists it', async () => {
-  const { say } = await openCompany()
+  const { say } = await openWithPeople()
   await say(noteFor('Benno'))
 
   expect((await say('/slo actions owner=Benno')).answer.actions).toHaveLength(1)
 })
 
 test('two Bens stay a name until somebody picks one, and the other owner stays', async () => {
-  const { say, press } = await openCompany()
+  const { say, press } = await openWithPeople()
   const added = await say(noteFor('Ben and Kai'))
 
   expect(added.answer.lines).toMatchObject([{ owners: ['Ben', '@kai'] }])
@@ -110,27 +110,27 @@ test('two Bens stay a name until somebody picks one, and the other owner stays',
 })
 
 test("beside guests, the choice doesn't say who else works here", async () => {
-  const { say } = await openCompany()
+  const { say } = await openWithPeople()
   const { buttons } = await say(noteFor('Ben'), { hasGuests: async () => true })
 
   expect(buttons.map(({ label }) => label)).toEqual(['Pick the person', 'Undo'])
 })
 
 test("a guest can't search the workspace's people by assigning an action", async () => {
-  const { say } = await openCompany()
+  const { say } = await openWithPeople()
   await say(noteFor('Yuki'))
 
   expect((await say('/slo action assign 1 Kai', GUEST)).answer.lines).toMatchObject([{ owner: 'Kai' }])
 })
 
 test('in a private channel only its members fit', async () => {
-  const { say } = await openCompany()
+  const { say } = await openWithPeople()
 
   expect((await say(noteFor('Ben and Kai'), SECRET)).answer.lines).toMatchObject([{ owners: ['@li', 'Kai'] }])
 })
 
 test("a name stays while the platform doesn't answer, and its reminder then pings the person", async () => {
-  const team = await openCompany()
+  const team = await openWithPeople()
   team.state.isListing = false
   expect((await team.say(noteFor('Kai'))).answer.lines).toMatchObject([{ owner: 'Kai' }])
   team.state.isListing = true
@@ -143,7 +143,7 @@ test("a name stays while the platform doesn't answer, and its reminder then ping
 test.each(['Lee K.', 'Lee K', 'J. Smith', 'Mary Jane Watson', 'Jan van der Berg', "Pat O'Neill", 'Ian McKay'])(
   'an action can be assigned to %s',
   async (name) => {
-    const { say } = await openCompany()
+    const { say } = await openWithPeople()
     await say(noteFor('Yuki'))
 
     expect((await say(`assign action 1 to ${name}`)).text).toContain(`(${name}`)
@@ -156,7 +156,7 @@ test.each([
   ['Lee K. will add an alert', ['Lee K.']],
   ['add a replica (Region B)', undefined],
 ])('the action “%s” has the owners %j', async (text, owners) => {
-  const { say } = await openCompany()
+  const { say } = await openWithPeople()
 
   expect((await say(`/slo note #1 action: ${text}`)).answer.lines[0].owners).toEqual(owners)
 })

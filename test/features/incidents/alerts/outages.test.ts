@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { alert, at, group, incidentsOf, openAlerted, pagerDuty, withAlerts } from '../../../support/alerts.ts'
+import { createChannels } from '../../../support/company.ts'
 
 describe('an alert', () => {
   test('holds deploys from its start to its resolve, and never gives a no', async () => {
@@ -227,8 +228,7 @@ describe('which SLO', () => {
   })
 
   test("a private SLO's outage stays in its channel", async () => {
-    const describe = async (_: string, id: string) => ({ id, name: id, isPrivate: id.startsWith('x-') })
-    const team = await openAlerted({}, { channels: { describe } })
+    const team = await openAlerted({}, createChannels())
     await team.say('/slo set payroll 99.9 30d', { place: 'x-hr' })
     const hr = await withAlerts(team, { place: 'x-hr' })
     await hr.fire(alert('15:00', '16:00', { labels: { slo: 'payroll' } }))
@@ -250,8 +250,7 @@ describe('which SLO', () => {
   })
 
   test("a private channel's token reaches the SLOs that it may log on, and their teams get the card", async () => {
-    const describe = async (_: string, id: string) => ({ id, name: id, isPrivate: id.startsWith('x-') })
-    const team = await openAlerted({}, { channels: { describe } })
+    const team = await openAlerted({}, createChannels())
     await team.say('/slo set payroll 99.9 30d', { place: 'x-hr' })
     const sre = await withAlerts(team, { place: 'x-sre' })
     await sre.fire(alert('15:00', '16:00'), alert('15:00', '16:00', { labels: { slo: 'payroll' } }))

@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { afterAll, expect, onTestFinished, test } from 'vitest'
 import { serveModel } from '../../../support/model-server.ts'
 import { GUEST } from '../../../support/team.ts'
-import { DAYS, openReview, THREAD } from './team.ts'
+import { DAYS, THREAD, withWalrusOutage } from './team.ts'
 
 const model = await serveModel()
 afterAll(model.close)
@@ -15,7 +15,7 @@ const draft = (title: string) => ({ text: `# ${title}\n\nA migration jammed the 
 const ORDER = { commands: ['/slo write for=postmortem'] }
 
 async function openDrafted(env: NodeJS.ProcessEnv = {}) {
-  const team = await openReview({ ...model.env, ...env })
+  const team = await withWalrusOutage({ ...model.env, ...env })
   model.says(draft('Quokkas'))
   return { ...team, first: await team.say('/slo write postmortem', THREAD) }
 }
@@ -94,7 +94,7 @@ test("it's the workspace's while its channel is open", async () => {
 })
 
 test("publishing it from a closed channel says that the model saw that channel's document", async () => {
-  const team = await openReview(model.env)
+  const team = await withWalrusOutage(model.env)
   await team.say('/slo share off')
   const files = [
     { name: 'postmortem-template.md', text: '# Postmortem template\n\n## Summary\n\nWhat.\n\n## Causes\n\nWhy.' },
@@ -115,14 +115,14 @@ test('in an open channel, one that rests on a folder for only that channel waits
     '# Postmortem template\n\n## Summary\n\nWhat.\n\n## Causes\n\nWhy.',
   )
   const folder = { NINES_DOCS_DIR: dir, NINES_DOCS_WORKSPACES: 'acme', NINES_DOCS_CHANNELS: 'team' }
-  const team = await openReview({ ...model.env, ...folder })
+  const team = await withWalrusOutage({ ...model.env, ...folder })
   model.says({ text: '# Quokkas\n\nIt broke.' })
   expect((await team.say('/slo write postmortem', THREAD)).text).toContain('Any full member could then read it')
   expect(await team.current({ place: 'search' })).not.toContain('Quokkas')
 })
 
 test('one that rests on a published document loses what it quotes once that is removed', async () => {
-  const team = await openReview(model.env)
+  const team = await withWalrusOutage(model.env)
   const quote = 'Every okapi must be fed before anybody restarts the cluster.'
   const files = [
     { name: 'postmortem-template.md', text: `# Postmortem template\n\n## Summary\n\n${quote}\n\n## Causes\n\nWhy.` },
@@ -150,7 +150,7 @@ test('one that the model has no room for is never cut', async () => {
 })
 
 test("a figure that nothing backs isn't backed by a revision", async () => {
-  const team = await openReview(model.env)
+  const team = await withWalrusOutage(model.env)
   model.says({ text: '# Quokkas\n\nThe fix took 25 minutes.' })
   await team.say('/slo write postmortem', THREAD)
 

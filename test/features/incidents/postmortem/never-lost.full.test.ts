@@ -3,7 +3,7 @@
 import { afterAll, expect, test } from 'vitest'
 import { serveModel } from '../../../support/model-server.ts'
 import { GUEST, openTeam } from '../../../support/team.ts'
-import { DAYS, openReview, THREAD } from './team.ts'
+import { DAYS, THREAD, withWalrusOutage } from './team.ts'
 
 const model = await serveModel()
 afterAll(model.close)
@@ -29,7 +29,7 @@ test("one without an incident outlasts an expiry, and becomes that of the thread
 })
 
 test("one for a review that only another team may change is kept apart from that team's", async () => {
-  const team = await openReview(model.env)
+  const team = await withWalrusOutage(model.env)
   await team.say('/slo set checkout shared=yes')
   model.says(DRAFT)
   await team.press(await team.say('/slo write #1 postmortem', { place: 'leads', thread: 'L' }), 'Keep it')
@@ -39,7 +39,7 @@ test("one for a review that only another team may change is kept apart from that
 })
 
 test('one for an edited message waits for a Yes', async () => {
-  const team = await openReview(model.env)
+  const team = await withWalrusOutage(model.env)
   model.says(ORDER, DRAFT)
   const draft = await team.send({ say: 'write up the postmortem pls', edited: true }, THREAD)
   expect(await team.current()).not.toContain('Quokkas')
@@ -49,7 +49,7 @@ test('one for an edited message waits for a Yes', async () => {
 })
 
 test('one that somebody has overtaken waits for a Yes', async () => {
-  const team = await openReview(model.env)
+  const team = await withWalrusOutage(model.env)
   model.says(async () => {
     await team.send({ say: 'use this as the postmortem for #1:\n# Wombats\n\nOurs.' }, { thread: 'U' })
     return DRAFT
@@ -62,7 +62,7 @@ test('one that somebody has overtaken waits for a Yes', async () => {
 })
 
 test('one that the model gives as its answer has the button', async () => {
-  const team = await openReview(model.env)
+  const team = await withWalrusOutage(model.env)
   model.says({ text: `${DRAFT.text}\n\n## Cause\n\nThe migration.\n\n## Actions\n\nNone yet.` })
   await team.press(await team.send({ say: 'we could use a post-mortem' }, THREAD), 'Keep it')
 
@@ -70,7 +70,7 @@ test('one that the model gives as its answer has the button', async () => {
 })
 
 test.each(['postmortem draft', 'the internal post-mortem'])('one for "%s" is kept', async (reader) => {
-  const team = await openReview(model.env)
+  const team = await withWalrusOutage(model.env)
   model.says({ commands: [`/slo write for="${reader}"`] }, DRAFT)
   await team.send({ say: 'write it all up for the wiki' }, THREAD)
 
@@ -78,7 +78,7 @@ test.each(['postmortem draft', 'the internal post-mortem'])('one for "%s" is kep
 })
 
 test("one message gets the postmortem and a text for customers, which doesn't see the budget", async () => {
-  const team = await openReview(model.env)
+  const team = await withWalrusOutage(model.env)
   model.says(BOTH, DRAFT, SORRY)
   const both = await team.send(ASKS_FOR_BOTH, THREAD)
 
@@ -89,7 +89,7 @@ test("one message gets the postmortem and a text for customers, which doesn't se
 })
 
 test('beside guests, the text for customers waits behind a button', async () => {
-  const team = await openReview(model.env)
+  const team = await withWalrusOutage(model.env)
   model.says(BOTH, DRAFT, SORRY)
   const first = await team.send(ASKS_FOR_BOTH, { ...THREAD, hasGuests: async () => true })
   expect(first.text).not.toContain('could not pay')
@@ -102,7 +102,7 @@ test.each([
   ['/slo publish 1', 'publish it', { state: 'published', owed: false }],
   ['/slo waive 1 reason="a drill"', 'skip the write-up, it was a drill', { owed: false, waived: true }],
 ])("the model's %s takes one Yes", async (command, say, state) => {
-  const team = await openReview(model.env)
+  const team = await withWalrusOutage(model.env)
   const stateNow = async () => (await team.say('/slo review summary 1')).answer.postmortem
   model.says({ commands: [command] }, { text: 'Sure.' })
   const asked = await team.send({ say }, THREAD)

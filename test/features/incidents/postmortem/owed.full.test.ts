@@ -1,7 +1,7 @@
 // A postmortem is owed until it's published or waived, and its state stays true through every later change.
 
 import { describe, expect, inject, test } from 'vitest'
-import { openOffice } from '../../../support/channel-states.ts'
+import { openCompany } from '../../../support/company.ts'
 import { hasPostgres } from '../../../support/postgres.ts'
 import { copyOf, memberIn, openBotOn, query, said } from '../../../support/stored.ts'
 import { GUEST, type Who } from '../../../support/team.ts'
@@ -16,10 +16,8 @@ const UNWRITTEN = { state: 'none-seen', owed: true }
 const PUBLISHED = { state: 'published', owed: false }
 
 /** The budget is 43.2 minutes, so a fifth of it is 8m38.4s. */
-async function openCompanyOn(env: NodeJS.ProcessEnv, outages: readonly string[]) {
-  const team = await openOffice(env)
-  await team.say('/slo set checkout 99.9 30d', PAY)
-  await team.say('/slo set search 99.9 30d', { place: 'find' })
+async function withOutagesOn(env: NodeJS.ProcessEnv, outages: readonly string[]) {
+  const team = await openCompany({ env, teams: { pay: ['checkout 99.9 30d'], find: ['search 99.9 30d'] } })
   for (const outage of outages) await team.say(`/slo log checkout ${outage}`, PAY)
   const list = (who = LEADS) => team.say('/slo incidents missing=postmortem', who)
   return {
@@ -38,11 +36,11 @@ async function openCompanyOn(env: NodeJS.ProcessEnv, outages: readonly string[])
   }
 }
 
-const openCompany = (...outages: readonly string[]) => openCompanyOn({}, outages)
+const withOutages = (...outages: readonly string[]) => withOutagesOn({}, outages)
 
 describe("what's owed", () => {
   test("an empty list says whose it is, so that it's never taken for the company's", async () => {
-    const company = await openCompany('14:00-14:30')
+    const company = await withOutages('14:00-14:30')
     await company.say('/slo set index 99.9', { place: 'find' })
     expect((await company.list({ place: 'find' })).text).toMatch(/^No postmortem is owed for index and search\./)
 
@@ -62,14 +60,14 @@ describe("what's owed", () => {
     ['14:00-15:00 planned=yes severity=SEV1', true],
     ['since 16:58', null],
   ])('for %s it is %s, in the list and in the review', async (outage, owed) => {
-    const company = await openCompany(outage)
+    const company = await withOutages(outage)
 
     expect((await company.state()).owed).toBe(owed)
     expect(await company.owed()).toEqual(owed === false ? [] : [1])
   })
 
   test('an excluded outage still owes one, until that is waived', async () => {
-    const company = await openCompany('14:00-14:30')
+    const company = await withOutages('14:00-14:30')
     await company.say('/slo exclude 1 the CDN is outside our contract', PAY)
 
     expect((await company.list()).text).toMatch(/^1 postmortem is owed\..*of the budget if it counted/s)
@@ -78,7 +76,7 @@ describe("what's owed", () => {
   })
 
   test('an outage without an impact may be owed, until somebody gives the share', { tags: 'guessing' }, async () => {
-    const company = await openCompany('13:00-13:30')
+    const company = await withOutages('13:00-13:30')
     await company.send({ say: VAGUE }, REVIEWS)
 
     expect((await company.list()).text).toMatch(
@@ -90,7 +88,7 @@ describe("what's owed", () => {
   })
 
   test('the weekly post, the report and its file have it', async () => {
-    const company = await openCompany('2027-05-02 14:00-14:30', '2027-05-03 14:00-14:30', '2027-05-04 14:00-14:30')
+    const company = await withOutages('2027-05-02 14:00-14:30', '2027-05-03 14:00-14:30', '2027-05-04 14:00-14:30')
     await company.publish(1)
     await company.say('/slo waive 2 it was a drill', LEADS)
     await company.say('/slo weekly fri 09:00', LEADS)
@@ -111,7 +109,7 @@ describe("what's owed", () => {
 
 describe('a draft', () => {
   test('in a closed place changes no reply elsewhere, and none calls it missing', async () => {
-    const company = await openCompany('14:00-14:30')
+    const company = await withOutages('14:00-14:30')
     const replies = async () => [await company.list(), await company.say('/slo review summary 1', LEADS)]
     const before = await replies()
     await company.paste('Privileged', LEGAL)
@@ -123,7 +121,7 @@ describe('a draft', () => {
   })
 
   test("in an open channel is every member's, but no guest's in another", async () => {
-    const company = await openCompany('14:00-14:30')
+    const company = await withOutages('14:00-14:30')
     await company.paste('Quokkas')
 
     expect(await company.state()).toEqual({ state: 'draft', owed: true })
@@ -137,7 +135,7 @@ describe('publishing', () => {
   test('logs the exact incidents, says why the others stay, and tells each team once', {
     tags: 'guessing',
   }, async () => {
-    const company = await openCompany()
+    const company = await withOutages()
     await company.send({ say: TOLD }, REVIEWS)
     await company.send({ say: VAGUE }, REVIEWS)
     const earlier = ['pay', 'find'].map((place) => company.notices(place).length)
@@ -157,7 +155,7 @@ describe('publishing', () => {
   })
 
   test('never logs a value that was only assumed, from whichever channel', async () => {
-    const company = await openCompany()
+    const company = await withOutages()
     await company.send({ say: 'checkout was down today from 14:00 to 14:30' }, REVIEWS)
     const published = await company.publish(1, LEADS)
     expect(published.text).toContain('stays unconfirmed, because nobody has confirmed that it hit everybody.')
@@ -166,7 +164,7 @@ describe('publishing', () => {
   })
 
   test('nor once its thread has forgotten what was assumed', async () => {
-    const company = await openCompany()
+    const company = await withOutages()
     await company.send({ say: 'checkout was down today from 14:00 to 14:30' }, REVIEWS)
     await company.wait(70 * 24 * 60)
 
@@ -177,7 +175,7 @@ describe('publishing', () => {
     'never logs what may be a second account of a logged outage: %s',
     { tags: 'guessing' },
     async (when) => {
-      const company = await openCompany('14:00-14:30')
+      const company = await withOutages('14:00-14:30')
       await company.send({ say: `checkout was down for all users ${when}` }, REVIEWS)
 
       expect((await company.publish(2)).text).toContain('stays unconfirmed, because it may be the same outage as #1.')
@@ -185,13 +183,13 @@ describe('publishing', () => {
   )
 
   test('says which outage it means, if neither the line nor its thread does', async () => {
-    const company = await openCompany('14:00-14:30')
+    const company = await withOutages('14:00-14:30')
 
     expect((await company.say('/slo publish', REVIEWS)).text).toContain("It's about #1 on checkout")
   })
 
   test('asks again if the figures have changed since its question', { tags: 'guessing' }, async () => {
-    const company = await openCompany()
+    const company = await withOutages()
     await company.send({ say: TOLD }, REVIEWS)
     await company.paste('Quokkas')
     const asked = await company.say('/slo publish 1', REVIEWS)
@@ -203,7 +201,7 @@ describe('publishing', () => {
   test("doesn't outdate its own text by logging, and stays if the team undoes the logging", {
     tags: 'guessing',
   }, async () => {
-    const company = await openCompany()
+    const company = await withOutages()
     await company.send({ say: TOLD }, REVIEWS)
     await company.paste('Quokkas')
     await company.publish()
@@ -215,7 +213,7 @@ describe('publishing', () => {
   })
 
   test("from a private channel never names it, and a guest learns only that it's out", async () => {
-    const company = await openCompany('14:00-14:30')
+    const company = await withOutages('14:00-14:30')
     await company.paste('Quokkas', LEGAL)
     await company.publish(1, LEGAL)
     const [notice] = company.notices()
@@ -227,13 +225,13 @@ describe('publishing', () => {
   })
 
   test('is not for guests', async () => {
-    const company = await openCompany('14:00-14:30')
+    const company = await withOutages('14:00-14:30')
 
     expect((await company.say('/slo publish 1', { ...PAY, ...GUEST })).text).toContain('Only a member')
   })
 
   test('holds through a later edit, which is told apart until its Undo or the next Publish', async () => {
-    const company = await openCompany('14:00-14:30')
+    const company = await withOutages('14:00-14:30')
     const summary = async () => (await company.say('/slo review summary 1', LEADS)).text
     await company.paste('Quokkas')
     await company.publish()
@@ -248,7 +246,7 @@ describe('publishing', () => {
   })
 
   test('ends when the document is removed, also on the card', async () => {
-    const company = await openCompany('14:00-14:30')
+    const company = await withOutages('14:00-14:30')
     const card = async () => company.wait(1).then(() => company.edits.at(-1)?.text)
     await company.wait(1)
     const published = await company.publish()
@@ -259,7 +257,7 @@ describe('publishing', () => {
   })
 
   test("outlasts its author's data", async () => {
-    const company = await openCompany('14:00-14:30')
+    const company = await withOutages('14:00-14:30')
     await company.publish()
     await company.say('/nines privacy delete', LEADS)
 
@@ -268,7 +266,7 @@ describe('publishing', () => {
   })
 
   test('follows its outage through two joins, and back with an Undo', async () => {
-    const company = await openCompany('10:00-10:30', '11:00-11:30', '12:00-12:30')
+    const company = await withOutages('10:00-10:30', '11:00-11:30', '12:00-12:30')
     await company.publish(3)
     await company.say('/slo join 2, 3', PAY)
     const joined = await company.say('/slo join 1, 2', PAY)
@@ -279,7 +277,7 @@ describe('publishing', () => {
   })
 
   test("doesn't cover a later outage in the thread of a removed one", async () => {
-    const company = await openCompany()
+    const company = await withOutages()
     await company.say('/slo log checkout 10:00-10:30', REVIEWS)
     await company.publish()
     await company.say('/slo remove 1', REVIEWS)
@@ -318,7 +316,7 @@ describe('an upload', () => {
   const EXACT = upload('- 14:00 checkout went down\n- 14:30 checkout recovered')
 
   test("with a logged outage's figures is its postmortem, until its Undo", async () => {
-    const company = await openCompany('14:00-14:30')
+    const company = await withOutages('14:00-14:30')
     const kept = await company.send(EXACT, REVIEWS)
     expect(await company.state()).toEqual(PUBLISHED)
 
@@ -327,7 +325,7 @@ describe('an upload', () => {
   })
 
   test("in a closed place is a draft there until it's published, which the team hears of", async () => {
-    const company = await openCompany('14:00-14:30')
+    const company = await withOutages('14:00-14:30')
     const kept = await company.send(EXACT, LEGAL)
     expect([await company.state(1, LEGAL), await company.state()]).toEqual([{ state: 'draft', owed: true }, UNWRITTEN])
 
@@ -336,7 +334,7 @@ describe('an upload', () => {
   })
 
   test("without figures takes a member's press in the review's thread", async () => {
-    const company = await openCompany()
+    const company = await withOutages()
     await company.say('/slo log checkout 14:00-14:30', { ...PAY, thread: 'T' })
     const kept = await company.send(upload('It took a while.'), { ...PAY, thread: 'T' })
     await company.press(kept, "It's #1's postmortem", GUEST)
@@ -347,7 +345,7 @@ describe('an upload', () => {
   })
 
   test("of a guest's settles nothing", async () => {
-    const company = await openCompany('14:00-14:30')
+    const company = await withOutages('14:00-14:30')
     await company.send(EXACT, { ...PAY, ...GUEST })
 
     expect(await company.state()).toEqual(UNWRITTEN)
@@ -356,7 +354,7 @@ describe('an upload', () => {
 
 describe('a waiver', () => {
   test('is in the audit log with who and why, and the team can undo it', async () => {
-    const company = await openCompany('14:00-14:30')
+    const company = await withOutages('14:00-14:30')
     await company.say('/slo waive 1 it was a drill', LEADS)
     expect(await company.owed()).toEqual([])
     expect((await company.say('/slo audit', PAY)).text).toMatch(/Mia waived the postmortem for #1.*it was a drill/)
@@ -367,7 +365,7 @@ describe('a waiver', () => {
   })
 
   test('keeps its reason in a private channel, and ends with "off"', async () => {
-    const company = await openCompany('14:00-14:30')
+    const company = await withOutages('14:00-14:30')
     await company.say('/slo waive 1 the lawsuit', LEGAL)
     expect(JSON.stringify([await company.say('/slo audit', PAY), company.posts])).not.toContain('lawsuit')
 
@@ -376,7 +374,7 @@ describe('a waiver', () => {
   })
 
   test("can't be made or made again by a guest", async () => {
-    const company = await openCompany('14:00-14:30')
+    const company = await withOutages('14:00-14:30')
     expect((await company.say('/slo waive 1 boring', { ...PAY, ...GUEST })).text).toContain('Only a member')
     const undone = await company.press(await company.say('/slo waive 1 a drill', PAY), 'Undo')
     await company.press(undone, 'Redo', GUEST)
@@ -387,7 +385,7 @@ describe('a waiver', () => {
   test.each(['/slo waive it was a drill', '/slo waive 1', '/slo waive 1, 2 drills', '/slo waive 9 a drill'])(
     '%s changes nothing',
     async (line) => {
-      const company = await openCompany('10:00-10:30', '14:00-14:30')
+      const company = await withOutages('10:00-10:30', '14:00-14:30')
       await company.say(line, LEADS)
 
       expect(await company.owed()).toEqual([1, 2])
@@ -395,7 +393,7 @@ describe('a waiver', () => {
   )
 
   test("is only its team's to make on an SLO that is just shared", async () => {
-    const company = await openCompany('14:00-14:30')
+    const company = await withOutages('14:00-14:30')
     await company.say('/slo set checkout shared=yes', PAY)
 
     expect((await company.list()).buttons.map(({ label }) => label)).not.toContain('Waive…')
@@ -404,7 +402,7 @@ describe('a waiver', () => {
   })
 
   test('covers neither an outage that joins it, nor another SLO that it turns out to have hit', async () => {
-    const company = await openCompany('10:00-10:30', '11:00-11:30')
+    const company = await withOutages('10:00-10:30', '11:00-11:30')
     await company.say('/slo log checkout 14:00-14:30', REVIEWS)
     for (const number of [1, 3]) await company.say(`/slo waive ${number} a drill`, PAY)
     await company.say('/slo join 1, 2', PAY)
@@ -416,7 +414,7 @@ describe('a waiver', () => {
 
 test('PostgreSQL has the same states', { skip: !hasPostgres }, async () => {
   const env = { DATABASE_URL: await (await fetch(inject('postgres'))).text() }
-  const company = await openCompanyOn(env, ['10:00-10:30', '11:00-11:30', '12:00-12:30', '13:00-13:30'])
+  const company = await withOutagesOn(env, ['10:00-10:30', '11:00-11:30', '12:00-12:30', '13:00-13:30'])
   await company.publish(2)
   await company.say('/slo join 1, 2', PAY)
   await company.paste('Quokkas')

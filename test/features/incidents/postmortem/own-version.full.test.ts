@@ -9,13 +9,13 @@ import type { Entry } from '../../../../src/store/record.ts'
 import { tablesWith } from '../../../store/sample.ts'
 import { ENGINES } from '../../../support/stores.ts'
 import { GUEST } from '../../../support/team.ts'
-import { DAYS, openReview, THREAD } from './team.ts'
+import { DAYS, THREAD, withWalrusOutage } from './team.ts'
 
 const TEXT = '# Quokkas\n\nA migration jammed the walrus queue. Nobody lost an order.\n'
 const OTHER = { place: 'search' }
 
 test('a pasted text is the postmortem a month later, and Undo goes back one version', async () => {
-  const team = await openReview()
+  const team = await withWalrusOutage()
   await team.paste(TEXT)
   const second = await team.paste('# Wombats\n\nAnother text.')
   await team.press(second, 'Undo')
@@ -29,7 +29,7 @@ test('a pasted text is the postmortem a month later, and Undo goes back one vers
 })
 
 test('a file is kept whole, or not at all', async () => {
-  const team = await openReview()
+  const team = await withWalrusOutage()
   const upload = (text: string) =>
     team.send({ say: 'here is our final postmortem', files: [{ name: 'final.md', text }] }, THREAD)
   const long = `${TEXT}${'\nIt was a long day.\n'.repeat(1500)}`
@@ -41,7 +41,7 @@ test('a file is kept whole, or not at all', async () => {
 })
 
 test('the form spreads a text over boxes that Slack takes, and refuses a box that may have been cut', async () => {
-  const team = await openReview()
+  const team = await withWalrusOutage()
   const long = `${TEXT}${'\nIt was a long day.\n'.repeat(300)}`
   await team.paste(long)
   const { boxes, send } = await team.edit()
@@ -55,7 +55,7 @@ test('the form spreads a text over boxes that Slack takes, and refuses a box tha
 })
 
 test('a table that is longer than a box goes through the form in one piece', async () => {
-  const team = await openReview()
+  const team = await withWalrusOutage()
   const long = `${TEXT}\n${'| 14:02 | Something happened |\n'.repeat(120)}`
   await team.paste(long)
   const { boxes, send } = await team.edit()
@@ -66,7 +66,7 @@ test('a table that is longer than a box goes through the form in one piece', asy
 })
 
 test('it says what has changed since, until somebody says that it is up to date', async () => {
-  const team = await openReview()
+  const team = await withWalrusOutage()
   await team.paste(TEXT)
   for (const line of ['/slo edit end=14:55', '/slo note fix: drained it', '/slo line "cause 1" drop'])
     await team.say(line, THREAD)
@@ -82,7 +82,7 @@ test.each([
   ['a guest', { ...THREAD, ...GUEST }],
   ['a forward', { ...THREAD, forwarded: TEXT }],
 ])("%s only replaces it after a member's Yes", async (_, who) => {
-  const team = await openReview()
+  const team = await withWalrusOutage()
   await team.paste(TEXT)
   const asked = await team.paste('# Planted\n\nAll is well.', who)
   await team.press({ ...asked, who: THREAD }, 'Yes', GUEST)
@@ -93,7 +93,7 @@ test.each([
 })
 
 test("another channel only gets a closed one's once it's published", async () => {
-  const team = await openReview()
+  const team = await withWalrusOutage()
   await team.say('/slo share off')
   await team.say('/slo set name=checkout shared=yes')
   const kept = await team.paste(TEXT)
@@ -107,7 +107,7 @@ test("another channel only gets a closed one's once it's published", async () =>
 })
 
 test('a member edits it from any open channel, and all get the latest, with what has changed since', async () => {
-  const team = await openReview()
+  const team = await withWalrusOutage()
   await team.paste(TEXT)
   await team.say('/slo note #1 fix: a restart', { place: 'reviews' })
   await team.say('/slo postmortem 1', { ...OTHER, thread: 'O' })
@@ -121,7 +121,7 @@ test('a member edits it from any open channel, and all get the latest, with what
 })
 
 test("a version from other channels' words waits for a Yes where guests could read it", async () => {
-  const team = await openReview()
+  const team = await withWalrusOutage()
   const beside = { ...THREAD, hasGuests: async () => true }
   await team.say('/slo note #1 fix: the okapi restart', { place: 'reviews' })
   const { boxes, send } = await team.edit(beside)
@@ -130,7 +130,7 @@ test("a version from other channels' words waits for a Yes where guests could re
 })
 
 test('a paste beside guests is kept once, so one Undo takes it back', async () => {
-  const team = await openReview()
+  const team = await withWalrusOutage()
   const kept = await team.paste(TEXT, { ...THREAD, hasGuests: async () => true })
   expect(kept.to).toBe('place')
   await team.press(kept, 'Undo')
@@ -138,7 +138,7 @@ test('a paste beside guests is kept once, so one Undo takes it back', async () =
 })
 
 test("any member publishes an open review whole, as one document that the publishing channel's guests don't get", async () => {
-  const team = await openReview()
+  const team = await withWalrusOutage()
   for (const where of [OTHER, { place: 'leads' }]) {
     await team.say(`/slo note #1 lesson: ask ${where.place}`, where)
     const asked = await team.press(await team.say('/slo postmortem 1', where), 'Publish')
@@ -152,7 +152,7 @@ test("any member publishes an open review whole, as one document that the publis
 })
 
 test('a team publishes the review of its incident that began in a closed channel, without the lines from there', async () => {
-  const team = await openReview()
+  const team = await withWalrusOutage()
   await team.say('/slo set name=checkout shared=open')
   const elsewhere = { place: 'inc-7', thread: 'I' }
   for (const line of ['/slo share off', '/slo log checkout 09:00-09:10', '/slo note cause: a secret deal'])
@@ -166,7 +166,7 @@ test('a team publishes the review of its incident that began in a closed channel
 })
 
 test('it follows its incident into a join', async () => {
-  const team = await openReview()
+  const team = await withWalrusOutage()
   const later = { thread: 'U' }
   await team.say('/slo log checkout 15:30-15:40', later)
   await team.paste(TEXT, later)
@@ -178,7 +178,7 @@ test('it follows its incident into a join', async () => {
 describe.each(ENGINES)('on $name', ({ fresh }) => {
   async function openStored() {
     const config = await fresh()
-    const team = await openReview(
+    const team = await withWalrusOutage(
       config.engine === 'sqlite' ? { DATA_DIR: dirname(config.file) } : { DATABASE_URL: config.url },
     )
     await team.paste(`${TEXT}\nAn older version.`)

@@ -1,13 +1,8 @@
 import { expect, test } from 'vitest'
-import { GUEST, openTeam, type Team } from '../../../support/team.ts'
+import { CHECKOUT_TEAM, type CompanyPlan, openCompany } from '../../../support/company.ts'
+import { GUEST, type Team } from '../../../support/team.ts'
 
-async function withOutage(): Promise<Team> {
-  const describe = async (_: string, id: string) => ({ id, name: id, isPrivate: id.startsWith('x-') })
-  const team = await openTeam({}, { channels: { describe } as never })
-  await team.say('/slo set checkout 99.9 30d')
-  await team.say('/slo log checkout 10:00-10:30')
-  return team
-}
+const ONE_OUTAGE: CompanyPlan = { ...CHECKOUT_TEAM, history: [['/slo log checkout 10:00-10:30']] }
 
 const owedText = async (team: Team): Promise<string> => (await team.say('/slo incidents missing=postmortem')).text
 
@@ -16,7 +11,7 @@ test.each([
   ['end=14:00', {}],
   ['end=14:00', GUEST],
 ])('a waiver ends with %s', async (change, who) => {
-  const team = await withOutage()
+  const team = await openCompany(ONE_OUTAGE)
   await team.say('/slo waive 1 it was small')
 
   expect((await team.say(`/slo edit 1 ${change}`, who)).text).toContain("isn't waived any more")
@@ -24,7 +19,7 @@ test.each([
 })
 
 test.each(['end=10:20', 'severity=SEV4', 'when=09:00-09:30'])('a waiver stays with %s', async (change) => {
-  const team = await withOutage()
+  const team = await openCompany(ONE_OUTAGE)
   await team.say('/slo waive 1 it was small')
   await team.say(`/slo edit 1 ${change}`)
 
@@ -32,7 +27,7 @@ test.each(['end=10:20', 'severity=SEV4', 'when=09:00-09:30'])('a waiver stays wi
 })
 
 test('Publish is only offered while it would change something', async () => {
-  const team = await withOutage()
+  const team = await openCompany(ONE_OUTAGE)
   const offers = async (line: string): Promise<boolean> =>
     (await team.say(line)).buttons.some(({ label }) => label === 'Publish')
   await team.press(await team.say('/slo publish 1'), 'Yes')
@@ -45,7 +40,7 @@ test('Publish is only offered while it would change something', async () => {
 })
 
 test.each([true, false])('removing an outage says that its published postmortem stays: %s', async (isPublished) => {
-  const team = await withOutage()
+  const team = await openCompany(ONE_OUTAGE)
   if (isPublished) await team.press(await team.say('/slo publish 1'), 'Yes')
   const removed = await team.say('/slo remove 1')
 
@@ -55,7 +50,7 @@ test.each([true, false])('removing an outage says that its published postmortem 
 })
 
 test('deleting a review says that its published postmortem stays, before and after the Yes', async () => {
-  const team = await withOutage()
+  const team = await openCompany(ONE_OUTAGE)
   const thread = { thread: 'a' }
   await team.say('/slo log checkout 12:00-12:30', thread)
   await team.press(await team.say('/slo publish 2', thread), 'Yes')
@@ -65,7 +60,7 @@ test('deleting a review says that its published postmortem stays, before and aft
 })
 
 test('undoing the logging in a private channel says that the outage is hidden again', async () => {
-  const team = await withOutage()
+  const team = await openCompany(ONE_OUTAGE)
   const secret = { place: 'x-secret', thread: 'a' }
   await team.say('/slo tell name=checkout when="2027-05-04 10:00-10:30" share=100%', secret)
   const published = await team.press(await team.say('/slo publish', secret), 'Yes')

@@ -1,16 +1,17 @@
 // A team with one logged outage, for the tests of its postmortem.
 
 import { formOf } from '../../../../src/core/reply.ts'
-import { openTeam, type Team, type Who } from '../../../support/team.ts'
+import { CHECKOUT_TEAM, openCompany } from '../../../support/company.ts'
+import { beginReview } from '../../../support/review.ts'
+import type { Team, Who } from '../../../support/team.ts'
 
 export const THREAD: Who = { thread: 'T' }
 export const DAYS = 24 * 60
 
-export async function openReview(env: NodeJS.ProcessEnv = {}) {
-  const team = await openTeam(env)
-  await team.say('/slo set checkout 99.9 30d')
-  for (const line of ['/slo log checkout 14:02-14:49', '/slo note cause: the walrus queue jammed after a migration'])
-    await team.say(line, THREAD)
+export async function withWalrusOutage(env: NodeJS.ProcessEnv = {}) {
+  const team = await openCompany({ ...CHECKOUT_TEAM, env })
+  const cause = '/slo note cause: the walrus queue jammed after a migration'
+  await beginReview(team, ['/slo log checkout 14:02-14:49', cause], THREAD)
   return {
     ...team,
     paste: (text: string, who = THREAD) => team.send({ say: `use this as the postmortem:\n${text}` }, who),

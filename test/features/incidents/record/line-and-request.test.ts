@@ -1,10 +1,10 @@
 // A request for a document that follows a labelled line is answered, and isn't kept as a part of that line.
 
 import { expect, test } from 'vitest'
-import { openTeam } from '../../record/decisions/team.ts'
+import { openDecidingTeam } from '../../record/decisions/team.ts'
 
 async function sayInReview(words: string) {
-  const thread = (await openTeam({})).thread()
+  const thread = (await openDecidingTeam({})).thread()
   await thread.say('checkout was down from 14:00 to 15:00 for everybody')
   return { reply: await thread.say(words), postmortem: (await thread.say('/slo postmortem')).text }
 }

@@ -1,6 +1,6 @@
 // The outages and the team that the tests of decisions share. checkout's budget is 43.2 minutes.
 
-import { openTeam, type Team } from './team.ts'
+import { openDecidingTeam, type Team } from './team.ts'
 
 export const LOGGED = '/slo log checkout yesterday 09:00-11:00'
 export const TOLD = 'checkout was completely down yesterday from 12:00 to 14:00'
@@ -16,7 +16,7 @@ export const JOINED = [
 export const OVERRIDE = '/slo override checkout 2h shipping the okapi fix'
 
 export async function teamAfter(...lines: string[]): Promise<Team> {
-  const team = await openTeam({ isOpen: true })
+  const team = await openDecidingTeam({ isOpen: true })
   for (const line of lines) await team.aside(line)
   return team
 }

@@ -4,8 +4,6 @@ import { onTestFinished } from 'vitest'
 import type { Asker } from '../../../../src/core/asker.ts'
 import { sloCall } from '../../../../src/core/call.ts'
 import type { Input } from '../../../../src/core/input.ts'
-import type { Poster } from '../../../../src/core/platform/adapter.ts'
-import { plainReply } from '../../../../src/core/replies/plain-text.ts'
 import { FRIDAY, openChat } from '../../../support/channel.ts'
 import { asker, openBot, remembering } from '../../../support/world.ts'
 
@@ -26,16 +24,8 @@ function tokenIn({ text, labels, tokenOf }: Message, start: string): string {
 /** A channel's id is its name, which also says whether it's private, or shared with another company. */
 const factsOf = (name: string) => ({ name, isPrivate: name.includes('private'), isShared: name.includes('partner') })
 
-export async function openTeam({ isOpen = false, home = 'shop' } = {}) {
-  const posts: { text: string; place: string }[] = []
-  const poster: Poster = {
-    edit: async (_, reference) => ({ outcome: 'posted', reference }),
-    async post(_, place, reply, key) {
-      posts.push({ text: plainReply(reply), place })
-      return { outcome: 'posted', reference: key }
-    },
-  }
-  const parts = remembering({ poster })
+export async function openDecidingTeam({ isOpen = false, home = 'shop' } = {}) {
+  const parts = remembering()
   onTestFinished(parts.close)
   await parts.store()
   const bot = await openBot(parts)
@@ -88,7 +78,9 @@ export async function openTeam({ isOpen = false, home = 'shop' } = {}) {
   }
   await aside(`/slo set checkout 99.9 30d${isOpen ? ' shared=open' : ''}`)
   return {
-    ...{ thread, aside, posts, parts, readGate },
+    thread,
+    aside,
+    readGate,
     gate: async (slo?: string) => (await readGate(slo)).reason,
     /** The minutes of budget that logged incidents have spent. */
     logged: async () => (await readGate()).spentSeconds / 60,
@@ -100,6 +92,6 @@ export async function openTeam({ isOpen = false, home = 'shop' } = {}) {
   }
 }
 
-export type Team = Awaited<ReturnType<typeof openTeam>>
+export type Team = Awaited<ReturnType<typeof openDecidingTeam>>
 export type Thread = ReturnType<Team['thread']>
 export const firstLine = ({ text }: { text: string }): string => text.split('\n')[0] ?? ''

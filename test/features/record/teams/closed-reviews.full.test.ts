@@ -1,13 +1,13 @@
 // A review that's held in a closed public channel is never taken for empty.
 
 import { expect, test } from 'vitest'
-import { openCompany } from './company.ts'
+import { openThreadedCompany } from './company.ts'
 
 const HELD = 'reviews/r'
 const VIEWS = ['/slo actions', '/slo review card', '/slo postmortem', '/slo report']
 
 async function withReview() {
-  const company = await openCompany()
+  const company = await openThreadedCompany()
   await company.close('reviews')
   await company.say('incidents/i', 'checkout and search were down today 11:00 to 11:20')
   await company.say('incidents/i', 'log it')

@@ -2,26 +2,29 @@
 
 import type { Asker } from '../../../../src/core/asker.ts'
 import type { Input } from '../../../../src/core/input.ts'
+import type { ChannelFacts } from '../../../../src/core/platform/history.ts'
 import { buttonsOf } from '../../../../src/core/replies/layout.ts'
 import { plainReply } from '../../../../src/core/replies/plain-text.ts'
 import type { Reply } from '../../../../src/core/reply.ts'
-import { GUEST, openTeam } from '../../../support/team.ts'
+import { openCompany } from '../../../support/company.ts'
+import { GUEST } from '../../../support/team.ts'
 
 export const HOMES = { checkout: 'red', search: 'green', login: 'blue' }
 
 /** It's 17:00 on 6 May. A place is "channel", "channel/thread" or "dm", and without a thread each message begins one. */
-export async function openCompany({ slos = Object.entries(HOMES) as readonly (readonly [string, string])[] } = {}) {
-  /** By default, a channel is public and no other company reads it. */
-  const facts: Record<string, { isPrivate?: boolean; isShared?: boolean }> = {}
-  const describe = async (name: string) =>
-    name in facts && !facts[name] ? undefined : { name, isPrivate: false, ...facts[name] }
-  const team = await openTeam({}, { channels: { describe: (_, name) => describe(name) } })
+export async function openThreadedCompany({
+  slos = Object.entries(HOMES) as readonly (readonly [string, string])[],
+} = {}) {
+  const team = await openCompany()
   const origins = new WeakMap<Reply, string>()
   let threads = 0
   async function send(given: string, input: Input, person = 'U1'): Promise<Reply> {
     const [place = '', thread = `X${threads++}`] = given.split('/')
-    const channelReader = { isTopLevel: false, describe: (other = place) => describe(other) } as Asker['channelReader']
-    const hasOutsiders = async (other = place) => facts[other]?.isShared === true
+    const channelReader = {
+      isTopLevel: false,
+      describe: (other = place) => team.channels.describe('acme', other),
+    } as Asker['channelReader']
+    const hasOutsiders = async (other = place) => team.shared.has(other)
     const where = place === 'dm' ? { direct: true } : { hasOutsiders, ...(channelReader && { channelReader }) }
     const who = { place, thread, person, isGuest: person === GUEST.person, isIn: async () => true, ...where }
     const { reply } = await team.send(input, who)
@@ -29,7 +32,7 @@ export async function openCompany({ slos = Object.entries(HOMES) as readonly (re
     return reply
   }
   const company = {
-    team: { ...team, facts },
+    team,
     send,
     say: (place: string, say: string, by?: string) => send(place, { say }, by),
     ask: async (place: string, say: string, by?: string) => plainReply(await company.say(place, say, by)),
@@ -44,8 +47,11 @@ export async function openCompany({ slos = Object.entries(HOMES) as readonly (re
       for (const place of places) await company.say(place, '/slo share off')
     },
     /** Changes what the platform says of a channel, and waits for the sweep. */
-    async alter(place: string, values: (typeof facts)[string] | undefined): Promise<void> {
-      facts[place] = values as never
+    async alter(place: string, facts: Partial<ChannelFacts> | undefined): Promise<void> {
+      const visibility = facts?.isPrivate ? 'private' : 'public'
+      team.states.set(place, facts ? visibility : 'missing')
+      if (facts?.isShared) team.shared.add(place)
+      else team.shared.delete(place)
       await team.wait(5)
     },
     /** The channels in which a deploy of their own SLOs gets a yes. */
@@ -59,4 +65,4 @@ export async function openCompany({ slos = Object.entries(HOMES) as readonly (re
   return company
 }
 
-export type Company = Awaited<ReturnType<typeof openCompany>>
+export type Company = Awaited<ReturnType<typeof openThreadedCompany>>

@@ -2,7 +2,8 @@
 
 import { sql } from 'kysely'
 import { describe, expect, test } from 'vitest'
-import { GUEST, openTeam, type Team } from '../../../support/team.ts'
+import { openCompany } from '../../../support/company.ts'
+import { GUEST, type Team } from '../../../support/team.ts'
 
 const BEN = { person: 'ben', name: 'Ben' }
 const LEADS = { place: 'leads', ...BEN }
@@ -11,15 +12,12 @@ const SEARCH = { place: 'search' }
 const SECURITY = { place: 'x-security', ...BEN }
 const DIRECT = { place: 'x-ben', direct: true, ...BEN }
 
-/** Checkout's team is in #team and has logged #1. A channel is private if its name begins with "x-". */
-async function openCompany(sharing = ''): Promise<Team> {
-  const describe = async (_: string, id: string) => ({ id, name: id, isPrivate: id.startsWith('x-') })
-  const team = await openTeam({}, { channels: { describe } })
-  await team.say(`/slo set checkout 99.9 30d ${sharing}`)
-  await team.say('/slo set search 99.9 30d', SEARCH)
-  await team.say('/slo log checkout 14:00-14:30')
-  return team
-}
+/** Checkout's team is in #team and has logged #1. */
+const withOutage = (sharing = ''): Promise<Team> =>
+  openCompany({
+    teams: { team: [`checkout 99.9 30d ${sharing}`], search: ['search 99.9 30d'] },
+    history: [['/slo log checkout 14:00-14:30']],
+  })
 
 const secondsOf = async ({ say }: Team, name = 'checkout'): Promise<number[]> =>
   (await say(`/slo incidents ${name}`)).answer.incidents.map(({ seconds }: { seconds: number }) => seconds)
@@ -30,7 +28,7 @@ describe('the team is told', () => {
   test.each([LEADS, SECURITY, DIRECT])(
     'who has shortened its outage in $place, and can take that back',
     async (who) => {
-      const team = await openCompany()
+      const team = await withOutage()
       await team.say('/slo edit 1 end=14:01', who)
 
       expect(team.posts).toMatchObject([{ place: 'team', text: expect.stringMatching(/^@Ben.*Corrected #1/) }])
@@ -41,13 +39,13 @@ describe('the team is told', () => {
   )
 
   test('nothing of what it does itself', async () => {
-    const team = await openCompany()
+    const team = await withOutage()
     await team.say('/slo edit 1 end=14:01')
     expect(team.posts).toEqual([])
   })
 
   test("of a removal, and its Undo works although a private channel's lines went too", async () => {
-    const team = await openCompany()
+    const team = await withOutage()
     await team.say('/slo note #1 cause: the zebra key', SECURITY)
     await team.say('/slo remove 1', SECURITY)
 
@@ -58,7 +56,7 @@ describe('the team is told', () => {
   })
 
   test('of an outage that is logged from a direct chat without its note, and can remove it', async () => {
-    const team = await openCompany()
+    const team = await withOutage()
     await team.say('/slo tell name=checkout when=10:00-11:00 share=40%', DIRECT)
     await team.say('/slo log checkout 10:00-11:00 50% the zebra key', DIRECT)
     expect(team.posts).toMatchObject([{ text: expect.stringContaining('Logged #2') }])
@@ -70,7 +68,7 @@ describe('the team is told', () => {
   })
 
   test('of an import from another channel', async () => {
-    const team = await openCompany()
+    const team = await withOutage()
     const csv = (await team.say('/slo export csv', LEADS)).answer.text
       .replace('14:30', '14:05')
       .replace(',1800,', ',300,')
@@ -83,7 +81,7 @@ describe('the team is told', () => {
   })
 
   test('who has dropped its action, wherever that was written', async () => {
-    const team = await openCompany()
+    const team = await withOutage()
     await team.say('/slo note #1 action: add fencing', REVIEWS)
     await team.say('/slo action remove fencing', LEADS)
 
@@ -95,7 +93,7 @@ describe('the team is told', () => {
   })
 
   test("the same without another channel's words if guests read along", async () => {
-    const team = await openCompany()
+    const team = await withOutage()
     Object.assign(team.poster, { hasGuests: async () => true })
     await team.say('/slo note #1 action: add fencing', REVIEWS)
     await team.say('/slo action remove fencing', LEADS)
@@ -104,7 +102,7 @@ describe('the team is told', () => {
   })
 
   test("nothing of a private channel's action", async () => {
-    const team = await openCompany()
+    const team = await withOutage()
     await team.say('/slo note #1 action: add fencing', SECURITY)
     expect((await team.say('/slo action remove fencing', SECURITY)).text).toContain('Dropped')
     expect(team.posts).toEqual([])
@@ -115,13 +113,13 @@ describe('what stays with the team', () => {
   test.each(['exclude 1 a drill', 'edit 1 planned=yes', 'edit 1 phase=14:00-14:10 planned=yes'])(
     '/slo %s',
     async (words) => {
-      const team = await openCompany()
+      const team = await withOutage()
       expect((await team.say(`/slo ${words}`, LEADS)).answer.code).toBe('not-here')
     },
   )
 
   test("anybody may say that a report was no outage, and a private channel's reason stays there", async () => {
-    const team = await openCompany()
+    const team = await withOutage()
     await team.say('/slo tell name=checkout when=10:00-10:05 share=100%', { place: 'incidents' })
     expect((await team.say('/slo exclude 2 the zebra drill', SECURITY)).answer.type).toBe('decision')
 
@@ -136,13 +134,13 @@ describe('what stays with the team', () => {
     'line #1 action 1: add no fence at all',
     'edit 1 title="Nothing"',
   ])('an SLO that is only shared takes no /slo %s from outside', async (words) => {
-    const team = await openCompany('shared')
+    const team = await withOutage('shared')
     await team.say('/slo note #1 action: add fencing')
     expect((await team.say(`/slo ${words}`, LEADS)).answer.code).toBe('not-here')
   })
 
   test("a logged incident can't be moved to where its team couldn't fetch it back", async () => {
-    const team = await openCompany()
+    const team = await withOutage()
     await team.say('/slo set vault 99.9 30d', SECURITY)
     expect((await team.say('/slo edit 1 move=vault', SECURITY)).answer.code).toBe('not-here')
     expect((await team.say('/slo edit 1 move=search', LEADS)).answer.id).toBe(1)
@@ -152,7 +150,7 @@ describe('what stays with the team', () => {
 
 describe('in a closed place', () => {
   test("a change to the workspace's line or note says who reads it, and a new line doesn't", async () => {
-    const team = await openCompany()
+    const team = await withOutage()
     await team.say('/slo note #1 cause: a full disk')
     await team.say('/slo edit 1 note=failover')
 
@@ -163,7 +161,7 @@ describe('in a closed place', () => {
   })
 
   test('a new title stays there, until a later one replaces it for everybody', async () => {
-    const team = await openCompany()
+    const team = await withOutage()
     const reviewIn = async (who: object): Promise<string> => (await team.say('/slo review 1', who)).text
     await team.say('/slo edit 1 title="First"')
     expect((await team.say('/slo edit 1 title="Zebra"', SECURITY)).text).toContain("Other channels don't see that")
@@ -177,7 +175,7 @@ describe('in a closed place', () => {
   })
 
   test("a join never folds its note into the workspace's", async () => {
-    const team = await openCompany()
+    const team = await withOutage()
     await team.say('/slo edit 1 note=failover')
     await team.say('/slo log checkout 15:00-15:10 the zebra key', SECURITY)
 
@@ -190,7 +188,7 @@ describe('in a closed place', () => {
   })
 
   test("a join doesn't give one open channel's note to another, which may have guests", async () => {
-    const team = await openCompany()
+    const team = await withOutage()
     await team.say('/slo edit 1 note=failover')
     await team.say('/slo log checkout 15:00-15:10 the zebra key', LEADS)
     await team.say('/slo join 1, 2')
@@ -201,7 +199,7 @@ describe('in a closed place', () => {
 
 describe('numbers', () => {
   test("another team's opens anywhere, also after a join", async () => {
-    const team = await openCompany()
+    const team = await withOutage()
     await team.say('/slo log checkout 15:00-15:10')
     expect((await team.say('/slo review 2', SEARCH)).text).toContain('#2 on checkout')
     await team.say('/slo join 1, 2')
@@ -209,7 +207,7 @@ describe('numbers', () => {
   })
 
   test("an old one that fits several is this channel's, even once it's gone, and elsewhere gets a question", async () => {
-    const team = await openCompany()
+    const team = await withOutage()
     await team.say('/slo log search 15:00-15:10', SEARCH)
     const store = await team.parts.store()
     await store.use((db) => ({ run: () => sql`update review_incidents set number = 1`.execute(db) })).run()
@@ -230,7 +228,7 @@ describe('numbers', () => {
     'action done 1',
     'end',
   ])("/slo %s asks before it changes another team's incident", async (words) => {
-    const team = await openCompany()
+    const team = await withOutage()
     await team.say('/slo log checkout since 16:00')
     await team.say('/slo remove 1')
     await team.say('/slo note #2 action: add fencing')
@@ -242,13 +240,13 @@ describe('numbers', () => {
   })
 
   test("an action's words find it from anywhere", async () => {
-    const team = await openCompany()
+    const team = await withOutage()
     await team.say('/slo note #1 action: add fencing')
     expect((await team.say('/slo line line=fencing owner=Sam', LEADS)).answer.lines).toMatchObject([{ owner: 'Sam' }])
   })
 
   test("a thread's line may be about none of the teams' incidents", async () => {
-    const team = await openCompany()
+    const team = await withOutage()
     const asked = await team.say('/slo note cause: a paper jam', { place: 'random', thread: 'T' })
     expect((await team.press(asked, 'None of these')).text).toContain('Added cause 1')
     expect((await team.say('/slo review 1')).text).not.toContain('paper jam')
@@ -259,7 +257,7 @@ describe('every public channel without SLOs gets the same', () => {
   test.each(['actions', 'actions csv', 'incidents', 'report', 'export csv', 'audit', 'audit 1', 'audit checkout'])(
     '/slo %s',
     async (words) => {
-      const team = await openCompany()
+      const team = await withOutage()
       await team.say('/slo note #1 action: add fencing, Ben, by Friday', REVIEWS)
       await team.say('/slo action postpone fencing a week', REVIEWS)
       await team.press(await team.say('/slo note action: book a room', { ...REVIEWS, thread: 'T' }), 'None of these')
@@ -280,7 +278,7 @@ describe('every public channel without SLOs gets the same', () => {
 
 describe('the audit log', () => {
   test('tells the leads who has decided what, and a guest nothing', async () => {
-    const team = await openCompany()
+    const team = await withOutage()
     await team.say('/slo override checkout 2h the quokka hotfix')
     await team.say('/slo policy min=10')
 
@@ -289,7 +287,7 @@ describe('the audit log', () => {
   })
 
   test("has the workspace's policy", async () => {
-    const team = await openCompany()
+    const team = await withOutage()
     const admin = { ...LEADS, manager: true }
     const set = await team.say('/slo policy min=10 teams=all', admin)
     if (set.buttons.some(({ label }) => label === 'Yes')) await team.press(set, 'Yes', admin)
@@ -298,7 +296,7 @@ describe('the audit log', () => {
   })
 
   test("has nothing of a private SLO in an open channel, and admits a closed team's", async () => {
-    const team = await openCompany('private')
+    const team = await withOutage('private')
     await team.say('/slo set vault 99.9 30d open', SECURITY)
 
     const { text } = await team.say('/slo audit', LEADS)
@@ -309,7 +307,7 @@ describe('the audit log', () => {
 })
 
 test("a closed public channel's actions aren't taken for none, and only members learn its name", async () => {
-  const team = await openCompany()
+  const team = await withOutage()
   await team.say('/slo share off', REVIEWS)
   await team.say('/slo note #1 action: add fencing', REVIEWS)
 

@@ -3,7 +3,7 @@
 import { StatementSync } from 'node:sqlite'
 import { describe, expect, test, vi } from 'vitest'
 import { plainReply } from '../../../../src/core/replies/plain-text.ts'
-import { type Company, HOMES, openCompany } from './company.ts'
+import { type Company, HOMES, openThreadedCompany } from './company.ts'
 
 const REVIEWS = {
   checkout: ['08', 'heron', 'numbat'],
@@ -19,8 +19,8 @@ async function write(company: Company, thread: string, cause?: string, action?: 
 }
 
 /** Each team has an incident with a cause and an overdue action. */
-async function withReviews(options: Parameters<typeof openCompany>[0] = {}, hasActions = true) {
-  const company = await openCompany(options)
+async function withReviews(options: Parameters<typeof openThreadedCompany>[0] = {}, hasActions = true) {
+  const company = await openThreadedCompany(options)
   for (const [slo, [hour, cause, action]] of Object.entries(REVIEWS)) {
     const thread = `${HOMES[slo as keyof typeof HOMES]}/1`
     await company.say(thread, `/slo log ${slo} today ${hour}:00-${hour}:20`)
@@ -39,9 +39,8 @@ async function readAll(company: Company, place: string, by?: string): Promise<st
 test('a list across teams takes no query for each team', async () => {
   async function queriesWith(teams: number): Promise<number[]> {
     const places = Array.from({ length: teams }, (_, at) => `team${at}`)
-    const company = await openCompany({ slos: places.map((place) => [`${place}-api`, place] as const) })
+    const company = await openThreadedCompany({ slos: places.map((place) => [`${place}-api`, place] as const) })
     for (const place of places) {
-      company.team.facts[place] = {}
       await company.say(`${place}/1`, '/slo log today 10:00-10:05')
       await write(company, `${place}/1`, 'plover', 'quokka')
       await company.say(`${place}/2`, `${place}-api was down today 12:00-12:05`)
@@ -67,7 +66,7 @@ describe('of a closed team', () => {
     ['private', 0],
     ['shared', 1],
   ])('a saved SLO can be set to %s without its target', async (word, visible) => {
-    const company = await openCompany({ slos: [['search', 'green']] })
+    const company = await openThreadedCompany({ slos: [['search', 'green']] })
     await company.say('green', `/slo set search ${word}`)
 
     expect((await company.ask('leads', '/slo search')).match(/45 minutes left|44\S* minutes left/g) ?? []).toHaveLength(
