@@ -37,7 +37,10 @@ const STOP_MARKING = '\u001b[?2004l'
 const KEYS = 'Type a number to press a button, or /new for a new conversation. Tab completes, and exit or Ctrl-D quits.'
 const LEAVING = ['exit', 'quit', '/exit', '/quit']
 
-/** @param isResumed the thread has numbers or a review from an earlier run */
+/**
+ * The words that the prompt opens with.
+ * @param isResumed the thread has numbers or a review from an earlier run
+ */
 export const usualGreeting = (bot: Bot, isResumed = false): readonly Block[] =>
   compact([
     textBlock(
@@ -150,7 +153,7 @@ function createChat(bot: Bot, reader: ReturnType<typeof createLineReader>, outpu
   }
   const say = (blocks: readonly Block[]): void => show({ blocks, answer: { type: 'help' } })
 
-  /** Returns whether there were any. */
+  /** Shows what the bot has posted by itself since the last call. Returns whether there was anything. */
   function showPosts(): boolean {
     // A card would take the numbers of a question's buttons while somebody is answering it. It's shown on request.
     const posts = outbox.take().posts.filter(({ key }) => !key.startsWith(CARD_KEY))
@@ -163,6 +166,7 @@ function createChat(bot: Bot, reader: ReturnType<typeof createLineReader>, outpu
   const answer = async (input: Input): Promise<void> => showAnswer((await send(input)).reply, 'press' in input)
   const showCard = (): Promise<void> => answer({ say: 'show the review' })
 
+  /** Shows a reply, and then whatever follows from it: its form, a review's card, and new posts. */
   async function showAnswer(reply: Reply, isAfterPress: boolean): Promise<void> {
     const form = formOf(reply)
     // A chat can only open a form after a press. Here, a reply that is nothing but a form opens at once.
@@ -187,6 +191,7 @@ function createChat(bot: Bot, reader: ReturnType<typeof createLineReader>, outpu
     return undefined
   }
 
+  /** Asks for each field of a form in turn, and sends the form unless all of them are empty. */
   async function fillIn(form: BlockOf<'form'>): Promise<void> {
     const values: Record<string, string> = {}
     for (const field of form.fields) {
@@ -212,6 +217,7 @@ function createChat(bot: Bot, reader: ReturnType<typeof createLineReader>, outpu
     if (typed?.trim()) await submit(form, { ...values, [field.name]: typedValue(field, typed) })
   }
 
+  /** Presses the button with that number if the line is one, such as "2". Sends any other line as a message. */
   function answerLine(line: string): Promise<void> {
     const button = /^\d{1,2}$/.test(line) ? shownButtons[Number(line) - 1] : undefined
     return answer(button ? { press: button.token, on: 'private' } : typedInput(line))
@@ -236,6 +242,7 @@ function promptFor(field: Field): string {
   return field.placeholder ? `${label} (such as ${field.placeholder}): ` : `${label}: `
 }
 
+/** What a prompt shows of a field's current value: a short text itself, or the numbers of the chosen options, as in "1 3". */
 function describeValue({ value = '', options = [] }: Field): string {
   if (options.length === 0) return isLong(value) || hasMention(value) ? 'Enter keeps it' : value
   return options.flatMap((option, at) => (value.split(';').includes(option.value) ? at + 1 : [])).join(' ')
@@ -255,10 +262,11 @@ type Completion = [string[], string]
 
 /** Completes the name of a command, or what follows it. A line without a command is completed as a term. */
 function complete(bot: Bot, line: string): Completion {
-  const [, slash = '', first = '', rest] = /^(\/?)(\S*)(?:\s+([\s\S]*))?$/.exec(line) ?? []
-  const command = bot.commands.find(({ name }) => bot.typed(`/${name}`) === `/${first}`)
-  if (command && rest !== undefined) return completeWithin(bot, command, rest)
-  const names = bot.commands.map(({ name }) => bot.typed(`/${name}`)).filter((name) => name.startsWith(`/${first}`))
+  const [, slash = '', firstWord = '', afterCommand] = /^(\/?)(\S*)(?:\s+([\s\S]*))?$/.exec(line) ?? []
+  const nameOf = ({ name }: Command): string => bot.typed(`/${name}`)
+  const command = bot.commands.find((each) => nameOf(each) === `/${firstWord}`)
+  if (command && afterCommand !== undefined) return completeWithin(bot, command, afterCommand)
+  const names = bot.commands.map(nameOf).filter((name) => name.startsWith(`/${firstWord}`))
   if (slash !== '' || names.length > 0) return [names.map((name) => `${name} `), line]
   const concept = findCommand(bot.commands, 'concept')
   return concept ? completeWithin(bot, concept, line) : [[], line]

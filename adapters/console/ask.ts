@@ -22,7 +22,10 @@ export interface Question {
   readonly store: string | undefined
 }
 
-/** Every word but these flags belongs to the question, even one that starts with a dash. Throws a UsageError. */
+/**
+ * Parses the command line's words, such as `catch up --file chat.txt --press Yes`. Every word but these flags belongs to the question, even
+ * one that starts with a dash. Throws a UsageError.
+ */
 export function readQuestion(words: readonly string[]): Question {
   const remaining = [...words]
   /** Removes each use of a flag from the words, and returns its values. */
@@ -41,6 +44,7 @@ export function readQuestion(words: readonly string[]): Question {
   return { ...flags, line: remaining.join(' ').trim() }
 }
 
+/** Reads a file as text, or says why it can't be read. The path "-" is standard input. */
 async function openFile(path: string): Promise<SentFile> {
   const name = basename(path)
   const problem = whyUnreadable(name, 0)
@@ -53,7 +57,10 @@ async function openFile(path: string): Promise<SentFile> {
   }
 }
 
-/** Resolves to the exit code: 0, 1 if the bot failed, 2 if the line was refused, a file wasn't read or an answer offers only other buttons. */
+/**
+ * Asks the bot one question, prints the answer, and presses the wanted buttons. Resolves to the exit code: 0, 1 if the bot failed, 2 if the
+ * line was refused, a file wasn't read or an answer offers only other buttons.
+ */
 export async function answerOnce(
   bot: Bot,
   { line, files, presses, folder }: Question,
@@ -66,18 +73,18 @@ export async function answerOnce(
   const opened = await Promise.all(files.map(openFile))
 
   /** Prints a reply, and presses its buttons for as long as it has a wanted one. Resolves to the last reply and its buttons. */
-  async function follow(reply: Reply): Promise<{ reply: Reply; buttons: readonly Button[] }> {
+  async function printAndPress(reply: Reply): Promise<{ reply: Reply; buttons: readonly Button[] }> {
     const shown = folder === undefined ? reply : await saveFiles(reply, folder)
     const { text, buttons } = render(shown, terminalOf(out))
     out.write(`${text}\n`)
     const button = buttons.find(({ label }) => unpressed.delete(label.toLowerCase()))
     if (!button) return { reply, buttons }
     out.write(`\n> ${button.label}\n\n`)
-    return follow((await bot.answer({ press: button.token, on: 'private' }, asker)).reply)
+    return printAndPress((await bot.answer({ press: button.token, on: 'private' }, asker)).reply)
   }
 
   const first = await bot.answer({ say: line, ...(files.length > 0 && { files: opened }) }, asker)
-  const { reply, buttons } = await follow(first.reply)
+  const { reply, buttons } = await printAndPress(first.reply)
   const offered = buttons.find((button) => !isUndo(button))
   if (hasSteps && offered) out.write(`\nTo press a button, run this again with its name: --press "${offered.label}"\n`)
   if (reply.answer.type === 'bug') return 1

@@ -62,26 +62,24 @@ const keyOf = ({ workspace, place }: InPlace, thread?: string): string => JSON.s
 
 const sizeOf = ({ text }: Pick<ThreadMessage, 'text'>): number => text.length + LIMITS.perMessage
 
+/** Notes that a channel's history is incomplete up to the last of these messages, which are no longer kept. */
 function noteDropped(channel: Channel, messages: readonly ThreadMessage[]): void {
   for (const { at } of messages) channel.hiddenUntil = Math.max(channel.hiddenUntil ?? 0, at + 1)
 }
 
-/** The first message, and as many of the latest as a question gets. */
+/** What a question gets to read of a conversation: its first message, and as many of the latest as fit the limits. */
 function recentOf(conversation: KeptConversation | undefined): Recent {
   if (!conversation) return { messages: [] }
   const { messages: all, missing, askedAt } = conversation
   const messages = [...all.slice(0, 1), ...all.slice(Math.max(1, all.length - MOST_MESSAGES + 1))]
   let size = messages.reduce((sum, each) => sum + sizeOf(each), 0)
   while (size > LIMITS.question) size -= sizeOf(messages.splice(1, 1)[0] as ThreadMessage)
-  return {
-    messages,
-    askedAt,
-    ...((missing || messages.length < all.length) && { missing: 'part' }),
-  }
+  return { messages, askedAt, ...((missing || messages.length < all.length) && { missing: 'part' }) }
 }
 
 export type Overheard = ReturnType<typeof createOverheard>
 
+/** Creates the console's memory of threads and channels, which answers what Slack or Discord would be asked. */
 export function createOverheard() {
   const threads = new LRUCache<string, KeptConversation>({
     maxSize: LIMITS.all,
@@ -98,8 +96,8 @@ export function createOverheard() {
 
   return {
     places,
-    channels: createSource(memory),
-    add: (asker: Asker, message: ThreadMessage): void => keep(memory, asker, message),
+    channels: createChannelSource(memory),
+    add: (asker: Asker, message: ThreadMessage): void => keepMessage(memory, asker, message),
 
     /** The asker's channel, if it's public, and is new or has been renamed since the last call. */
     announce({ workspace, place }: Asker): FoundChannel | undefined {
@@ -139,7 +137,7 @@ export function createOverheard() {
 }
 
 /** Adds a message to the asker's thread or top level, and drops the oldest ones beyond the limit. */
-function keep({ threads, channels }: Memory, asker: Asker, message: ThreadMessage): void {
+function keepMessage({ threads, channels }: Memory, asker: Asker, message: ThreadMessage): void {
   const key = keyOf(asker, asker.thread)
   const channel = keyOf(asker)
   const before: KeptConversation = threads.get(key) ?? { channel, messages: [], size: 0 }
@@ -156,17 +154,12 @@ function keep({ threads, channels }: Memory, asker: Asker, message: ThreadMessag
   if (asker.thread !== undefined) channels.memo(channel).threads.add(asker.thread)
 }
 
+/** The asker's functions for reading their thread and its channel. A thread that isn't known yet is begun here. */
 function threadReaders(memory: Memory, asker: Asker, own: OwnMessage[], readsChannels: boolean): Partial<Asker> {
   const { threads } = memory
   const key = keyOf(asker, asker.thread)
   const isNew = !threads.has(key)
-  if (isNew)
-    threads.set(key, {
-      channel: keyOf(asker),
-      messages: [],
-      size: 0,
-      askedAt: asker.now.epochMilliseconds,
-    })
+  if (isNew) threads.set(key, { channel: keyOf(asker), messages: [], size: 0, askedAt: asker.now.epochMilliseconds })
   const thread = { ...recentOf(threads.get(key)), ...(own.length > 0 && { own }) }
   const readers = {
     recent: async () => thread,
@@ -182,7 +175,10 @@ function threadReaders(memory: Memory, asker: Asker, own: OwnMessage[], readsCha
   }
 }
 
-/** Questions about the top level's messages go on from each other for a day, so that its review can be kept. */
+/**
+ * The asker's functions for reading a channel, if they're in none of its threads. Questions about the top level's messages go on from each
+ * other for a day, so that its review can be kept.
+ */
 function topLevelReaders(memory: Memory, asker: Asker, readsChannels: boolean): Partial<Asker> {
   const channel = memory.channels.memo(keyOf(asker))
   const channelReader = createChannelReader(memory, asker, true)
@@ -192,6 +188,7 @@ function topLevelReaders(memory: Memory, asker: Asker, readsChannels: boolean): 
   return { channelReader, conversation: { id: `top level/${channel.askedAt}` } }
 }
 
+/** Creates the reader of the asker's channel, over the messages that were overheard there. */
 function createChannelReader({ threads, channels, places }: Memory, asker: Asker, isTopLevel: boolean): ChannelReader {
   const { threads: ids } = channels.memo(keyOf(asker))
   const recentIn = (id?: string): Recent => recentOf(threads.get(keyOf(asker, id)))
@@ -221,7 +218,7 @@ function createChannelReader({ threads, channels, places }: Memory, asker: Asker
 }
 
 /** What `/slo watch` reads channels through. */
-function createSource({ threads, channels, places }: Memory): ChannelSource {
+function createChannelSource({ threads, channels, places }: Memory): ChannelSource {
   const messagesIn = (where: InPlace, thread: string): readonly ThreadMessage[] =>
     threads.get(keyOf(where, thread || undefined))?.messages.toSorted((a, b) => a.at - b.at) ?? []
 

@@ -29,7 +29,10 @@ export async function answerJsonLines(bot: Bot, input: Readable, output: Writabl
   }
 }
 
-/** @param ms says how long the line has taken so far */
+/**
+ * Handles one parsed line (an error, a tick of the clock, an overheard message or a question), and returns the object to print.
+ * @param ms says how long the line has taken so far
+ */
 async function answerLine(bot: Bot, line: JsonLine, schedule: Schedule, ms: () => number): Promise<object> {
   if ('error' in line) return line
   if ('tick' in line) return runTick(line.tick, schedule, ms)
@@ -52,11 +55,7 @@ async function answerLine(bot: Bot, line: JsonLine, schedule: Schedule, ms: () =
   const took = ms()
   if (to === 'place' && asker.thread !== undefined && !asker.direct) {
     const answers = 'say' in line.input ? 'message' : 'control'
-    const own = {
-      text: unnamedReply(reply),
-      at: asker.now.epochMilliseconds,
-      answers,
-    } as const
+    const own = { text: unnamedReply(reply), at: asker.now.epochMilliseconds, answers } as const
     overheard.addOwn(asker, asker.thread, randomUUID(), own)
   }
   await updateCards?.()
@@ -71,6 +70,7 @@ async function answerLine(bot: Bot, line: JsonLine, schedule: Schedule, ms: () =
   }
 }
 
+/** Sets the clock, posts what is due by then, and returns those posts and edits for printing. */
 async function runTick(now: Temporal.Instant, { outbox, tick }: Schedule, ms: () => number): Promise<object> {
   outbox.setTime(now)
   try {
@@ -84,6 +84,7 @@ async function runTick(now: Temporal.Instant, { outbox, tick }: Schedule, ms: ()
 
 type SpokenLine = Extract<JsonLine, { asker: unknown }>
 
+/** Remembers the name of whoever sent a line, and whether they're a guest. */
 function noteSpeaker(line: SpokenLine, { met, overheard: { places } }: Outbox): void {
   const { asker } = line
   const isApp = 'overheard' in line && line.overheard.isApp
@@ -94,14 +95,14 @@ function noteSpeaker(line: SpokenLine, { met, overheard: { places } }: Outbox): 
   places.setGuest(asker, line.isGuest === true)
 }
 
-/** Sends the events that a platform would send for this line. */
+/** Sends the bot the events that a platform would send for this line: a channel has changed, is new, or has a new message. */
 async function sendEvents(bot: Bot, line: SpokenLine, overheard: Overheard): Promise<void> {
   const { asker, ofPlace } = line
   const { workspace, place, thread = '', now } = asker
   const { places } = overheard
   // Lines are direct by default, but people overhear each other in a channel.
-  const usually = 'overheard' in line ? (places.of(asker).isDirect ?? false) : undefined
-  const facts = places.note(asker, { ...ofPlace, isDirect: ofPlace?.isDirect ?? usually })
+  const isDirectByDefault = 'overheard' in line ? (places.of(asker).isDirect ?? false) : undefined
+  const facts = places.note(asker, { ...ofPlace, isDirect: ofPlace?.isDirect ?? isDirectByDefault })
   if (facts) await bot.notePlace?.({ workspace, place }, facts, now)
   const channel = overheard.announce(asker)
   if (channel) await bot.watching?.noteChannel(workspace, channel, now)

@@ -30,7 +30,7 @@ export function createPlaces() {
   const speakers = new Map<string, Speaker>()
   const of = ({ workspace, place }: InPlace): SaidOfPlace => known.get(keyOf(workspace, place)) ?? {}
 
-  /** Undefined until a line has said whether it's a channel. */
+  /** Says whether a place is public or private, and what it's called. Undefined until a line has said whether it's a channel. */
   function locate(where: InPlace): PlaceFacts | undefined {
     const { name = where.place, isDirect, isPrivate } = of(where)
     if (isDirect === undefined) return undefined
@@ -41,7 +41,7 @@ export function createPlaces() {
   return {
     of,
     locate,
-    /** Returns the place's facts if this has changed them. */
+    /** Stores what a line says of its place. Returns the place's new facts if they have changed, and otherwise undefined. */
     note(where: InPlace, update: SaidOfPlace): PlaceFacts | undefined {
       const old = of(where)
       const before = locate(where)
@@ -52,10 +52,12 @@ export function createPlaces() {
       const after = locate(where)
       return after?.visibility === before?.visibility && after?.name === before?.name ? undefined : after
     },
-    /** It holds for what they've said or ordered earlier too, as a change of role does on Slack. */
+    /** Marks the asker as a guest or a member. That also holds for their earlier messages, as a change of role does on Slack. */
     setGuest({ workspace, place, person }: Asker, isGuest: boolean): void {
-      guests[isGuest ? 'add' : 'delete'](keyOf(workspace, person))
-      if (isGuest) withGuests.add(keyOf(workspace, place))
+      if (isGuest) {
+        guests.add(keyOf(workspace, person))
+        withGuests.add(keyOf(workspace, place))
+      } else guests.delete(keyOf(workspace, person))
     },
     isGuest: (workspace: string, person: string): boolean => guests.has(keyOf(workspace, person)),
     /** Notes that somebody has spoken in their place, and under which name. */
@@ -64,7 +66,7 @@ export function createPlaces() {
       const places = (speakers.get(key)?.places ?? new Set<string>()).add(place)
       speakers.set(key, { ...personWith(person, [name]), workspace, places })
     },
-    /** Whoever has spoken in a place is one of its readers. */
+    /** Finds the readers of a place who go by a name. Whoever has spoken in a place is one of its readers. */
     peopleNamed(workspace: string, name: string, { place, isOpen }: Readers): Person[] {
       const canRead = ({ id, places }: Speaker): boolean =>
         places.has(place) || (isOpen && !guests.has(keyOf(workspace, id)))

@@ -82,7 +82,7 @@ export const operator = (now: Temporal.Instant): Asker => ({
 
 const OWN_MENTION = '@nines '
 
-/** The console is one endless thread, so it has a command of its own to begin another. Like a platform, it drops a mention of Nines. */
+/** Turns a typed line into the bot's input, without a leading "@nines". The console is one endless thread, so "/new" begins another. */
 export function typedInput(text: string): Input {
   const say = text.toLowerCase().startsWith(OWN_MENTION) ? text.slice(OWN_MENTION.length) : text
   return say.trim().toLowerCase() === '/new' ? { call: sloCall('move-on') } : { say }
@@ -109,12 +109,7 @@ const directPlaces = new Set<string>()
 /** Reads a line such as `{"say": "/concept cap", "person": "mia"}`. Text that is not a JSON object is read as what the operator says. */
 export function readJsonLine(line: string, now: Temporal.Instant, commands: Commands): JsonLine {
   const text = line.trim()
-  if (!text.startsWith('{'))
-    return {
-      input: typedInput(text),
-      asker: operator(now),
-      echo: { say: text },
-    }
+  if (!text.startsWith('{')) return { input: typedInput(text), asker: operator(now), echo: { say: text } }
   let data: unknown
   try {
     data = JSON.parse(text)
@@ -128,18 +123,14 @@ export function readJsonLine(line: string, now: Temporal.Instant, commands: Comm
   const at = keys.now ?? now
   if (keys.tick) return { tick: at }
   const request = readRequest(keys, createAsker(keys, at), commands)
-  const ofPlace = {
-    name: keys.placeName,
-    isDirect: markedDirect(keys),
-    isPrivate: keys.private,
-  }
+  const ofPlace = { name: keys.placeName, isDirect: markedDirect(keys), isPrivate: keys.private }
   return 'asker' in request ? { ...request, ofPlace, ...(keys.guest && { isGuest: true }) } : request
 }
 
 const describeIssue = ({ path, message }: z.core.$ZodIssue): string =>
   path.length > 0 ? `"${path.join('.')}" ${message}` : message
 
-/** Undefined if the line doesn't say. Only a channel can be private or public. */
+/** Whether a line says that its place is a direct chat, or undefined if it doesn't say. Any `private` key implies a channel. */
 const markedDirect = (line: Line): boolean | undefined =>
   line.direct ?? (line.private === undefined ? undefined : false)
 
@@ -175,45 +166,24 @@ function createAsker(line: Line, now: Temporal.Instant): Asker {
   }
 }
 
+/** Turns the one key that says what a line asks (`say`, `call`, `press` and so on) into the bot's input, and echoes that key. */
 function readRequest(line: Line, asker: Asker, commands: Commands): JsonLine {
   const { say, call, args, press, explain, fill, overhear, files } = line
   const sent = files && { files: files.map((file) => decodeFile(file.name, Buffer.from(file.text))) }
   if (overhear !== undefined) {
     const by = line.app ? { author: line.name ?? 'An app', isApp: true } : { author: mention(asker.person) }
-    const overheard = {
-      ...by,
-      text: parseMentions(overhear),
-      at: asker.now.epochMilliseconds,
-    }
+    const overheard = { ...by, text: parseMentions(overhear), at: asker.now.epochMilliseconds }
     return { overheard, asker, echo: { overhear } }
   }
-  if (say !== undefined)
-    return {
-      input: { ...typedInput(parseMentions(say)), ...sent },
-      asker,
-      echo: { say },
-    }
+  if (say !== undefined) return { input: { ...typedInput(parseMentions(say)), ...sent }, asker, echo: { say } }
   if (call !== undefined) {
     const [command = '', form = findCommand(commands, command)?.usual ?? ''] = call.split(' ')
     const subcommand = findSubcommand(commands, { command, form })
     if (!subcommand || !isAskable(subcommand))
       return failure('unknown-call', `There's no call "${call}". docs/reference/calls.md lists them all`)
-    return {
-      input: { call: { command, form, raw: parseAllMentions(args) }, ...sent },
-      asker,
-      echo: { call, args },
-    }
+    return { input: { call: { command, form, raw: parseAllMentions(args) }, ...sent }, asker, echo: { call, args } }
   }
-  if (press !== undefined)
-    return {
-      input: { press, on: 'public' },
-      asker,
-      echo: { press },
-    }
+  if (press !== undefined) return { input: { press, on: 'public' }, asker, echo: { press } }
   if (explain !== undefined) return { input: { explain }, asker, echo: { explain } }
-  return {
-    input: { fill: fill?.token ?? '', values: parseAllMentions(fill?.values) },
-    asker,
-    echo: { fill },
-  }
+  return { input: { fill: fill?.token ?? '', values: parseAllMentions(fill?.values) }, asker, echo: { fill } }
 }

@@ -59,6 +59,7 @@ export function render(
   const boxed = (text: string): string => mapLines(text, (line) => `  ${style('cyan', line)}`)
   // Code, CSV and YAML aren't wrapped, because they're there to be copied.
   const fitted = (text: string): string => (terminal.isScreen ? wrap(text, width - 2) : text)
+  /** Gives a button the next number, and returns its label, as in "[2] Undo". */
   function numbered(button: Button): string {
     buttons.push(button)
     return `${style('dim', `[${buttons.length}]`)} ${button.isMain ? style('bold', button.label) : button.label}`
@@ -73,7 +74,7 @@ export function render(
     const line = wrapWithButtons([inline(text)], buttons, room)
     return indent(note.length > 0 ? `${line}\n${style('dim', wrap(inline(note), room))}` : line, mark)
   }
-  const menuItem = (button: Button): string => hanging(`${numbered(button)}  ${button.about ?? ''}`, 5, width)
+  const menuItem = (button: Button): string => wrapHanging(`${numbered(button)}  ${button.about ?? ''}`, 5, width)
 
   const renderer: Renderer<string> = {
     heading: ({ text }) => style(['bold', 'underline'], wrap(text, width)),
@@ -84,7 +85,7 @@ export function render(
         .map((row, at) => listItem(row, list.ordered ? `${at + 1}. ` : '• '))
         .join('\n'),
     facts: ({ facts }) =>
-      facts.map(({ label, value }) => hanging(`${style('bold', label)}  ${inline(value)}`, 2, width)).join('\n'),
+      facts.map(({ label, value }) => wrapHanging(`${style('bold', label)}  ${inline(value)}`, 2, width)).join('\n'),
     table({ head, rows }) {
       const cells = rows.map((row) => row.map(inline))
       return drawTable(head, cells, width, (text) => style('bold', text))
@@ -108,6 +109,7 @@ const mapLines = (text: string, change: (line: string, at: number) => string): s
 
 const wrap = (text: string, width: number): string => mapLines(text, (line) => wrapLine(line, width))
 
+/** Breaks one line between words, so that each part fits the width. */
 function wrapLine(text: string, width: number): string {
   if (columns(text) <= width) return text
   const lines: string[] = []
@@ -130,7 +132,7 @@ const indent = (text: string, mark: string, padding = ' '.repeat(mark.length)): 
   mapLines(text, (line, at) => (at === 0 ? mark : padding) + line)
 
 /** Wraps a text, and indents all lines but its first. */
-const hanging = (text: string, depth: number, width: number): string =>
+const wrapHanging = (text: string, depth: number, width: number): string =>
   indent(wrap(text, width - depth), '', ' '.repeat(depth))
 
 /** Wraps the cells of a table, so that it stays within the width. */
@@ -144,18 +146,14 @@ function drawTable(
   const natural = head.map((_, at) => Math.max(...all.map((row) => columns(row[at] ?? ''))))
   const room = width - 3 * (head.length - 1)
   const sizes = fitColumns(natural, room)
-  const draw = (cells: readonly string[], mark: (text: string) => string): string => {
+  function drawRow(cells: readonly string[], style = (text: string) => text): string {
     const wrapped = cells.map((cell, at) => wrap(cell || '–', sizes[at] ?? 10).split('\n'))
     const height = Math.max(...wrapped.map((lines) => lines.length))
-    return Array.from({ length: height }, (_, line) =>
-      wrapped
-        .map((lines, at) => padded(mark(lines[line] ?? ''), sizes[at] ?? 0))
-        .join(' │ ')
-        .trimEnd(),
-    ).join('\n')
+    const cellsOnLine = (line: number) => wrapped.map((lines, at) => padded(style(lines[line] ?? ''), sizes[at] ?? 0))
+    return Array.from({ length: height }, (_, line) => cellsOnLine(line).join(' │ ').trimEnd()).join('\n')
   }
   const rule = sizes.map((size) => '─'.repeat(size)).join('─┼─')
-  return [draw(head, strong), rule, ...rows.map((row) => draw(row, (text) => text))].join('\n')
+  return [drawRow(head, strong), rule, ...rows.map((row) => drawRow(row))].join('\n')
 }
 
 const sum = (sizes: readonly number[]): number => sizes.reduce((total, size) => total + size, 0)
@@ -172,7 +170,7 @@ function fitColumns(natural: readonly number[], room: number): number[] {
 
 const EIGHTHS = ['', '▏', '▎', '▍', '▌', '▋', '▊', '▉']
 
-/** A bar for each label and series. Line charts become bars too: characters can't show a line. */
+/** Draws a chart as a bar for each label and series, as in "May ███▌ 12 min". Line charts become bars too: characters can't show a line. */
 function drawChart({ labels, series, unit }: ChartData, width: number): string {
   const labelWidth = Math.min(20, Math.max(...labels.map(columns), 1))
   const highest = Math.max(...series.flatMap(({ values }) => values), 0)

@@ -31,6 +31,7 @@ export interface Outbox {
   onPost(listener: () => void): void
 }
 
+/** Creates the console's poster, which collects posts and edits in memory until `take` fetches them. */
 export function createOutbox(): Outbox {
   const posts: Post[] = []
   const edits: Edit[] = []
@@ -57,14 +58,7 @@ export function createOutbox(): Outbox {
         const ref = `${place}/${key}`
         const threadId = within?.thread
         const thread = threadId && { thread: threadId }
-        posts.push({
-          workspace,
-          place,
-          ...thread,
-          key,
-          ref,
-          reply: await withNames(reply, names),
-        })
+        posts.push({ workspace, place, ...thread, key, ref, reply: await withNames(reply, names) })
         // A post at the top level begins a thread, whose id is its reference.
         const own = { text: unnamedReply(reply), at: nowMs, isAbove: !thread }
         overheard.addOwn({ workspace, place }, threadId || ref, ref, own)

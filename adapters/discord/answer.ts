@@ -31,7 +31,7 @@ import { MESSAGE_MENU } from '../../src/core/platform/message-menu.ts'
 import { type MessageHandler, notice } from '../../src/core/platform/respond.ts'
 import type { Conversations } from './conversations.ts'
 import { failureOf, isRefused } from './errors.ts'
-import { askerOfForm, fieldText, reopenForm, withWayBack } from './forms.ts'
+import { askerOfForm, fieldText, reopenForm, withButtonBack } from './forms.ts'
 import { authorOf, downloadFile, hasPicture, readOwnMessage, readParent, readThreadMessage } from './history.ts'
 import { addLookups, permissionToPost } from './people.ts'
 import {
@@ -49,7 +49,8 @@ import { respond } from './respond.ts'
 import { nonceOf, send, sendReply } from './send.ts'
 
 const now = (): Temporal.Instant => Temporal.Now.instant()
-const threadOf = (channel: Channel | null) =>
+/** The parent channel of a thread, and whether it's private. Empty for any other channel. */
+const threadFieldsOf = (channel: Channel | null) =>
   channel?.isThread()
     ? { parentId: channel.parentId ?? undefined, isPrivateThread: channel.type === ChannelType.PrivateThread }
     : {}
@@ -70,6 +71,7 @@ export function answerInteraction(interaction: Interaction, answering: Answering
   return interaction.isModalSubmit() ? answerForm(interaction, answering) : Promise.resolve()
 }
 
+/** Suggests values for the option that somebody is typing, with the stored ones first. */
 async function autocomplete(interaction: AutocompleteInteraction, { asker, bot, prefix }: Answering): Promise<void> {
   const options = interaction.options.data as readonly CommandOption[]
   const focused = readFocused(options)
@@ -88,6 +90,7 @@ async function answerCommand(interaction: ChatInputCommandInteraction, answering
   await respond(interaction, sender, input, bot.answer(input, sender))
 }
 
+/** Answers an item of a message's menu, such as "Log as incident". */
 async function answerMessageMenu(
   interaction: MessageContextMenuCommandInteraction,
   answering: Answering,
@@ -107,6 +110,7 @@ async function answerMessageMenu(
   await respond(interaction, sender, input, bot.answer(input, sender))
 }
 
+/** Answers a button, or a choice in a menu. "Back to the form" is answered from memory, without the bot. */
 async function answerPress(
   interaction: ButtonInteraction | StringSelectMenuInteraction,
   answering: Answering,
@@ -115,8 +119,8 @@ async function answerPress(
   const on = interaction.message.flags.has(MessageFlags.Ephemeral) ? 'private' : 'public'
   const press = interaction.isButton() ? interaction.customId : (interaction.values[0] ?? '')
   const reopened = reopenForm(asker, press)
-  const sender =
-    (reopened && askerOfForm(asker, press)) ?? (await conversations.ofPress(asker, interaction.message, press))
+  const formsAsker = reopened && askerOfForm(asker, press)
+  const sender = formsAsker ?? (await conversations.ofPress(asker, interaction.message, press))
   const input = { press, on } as const
   // Unlike a command, a press that is deferred shows nothing.
   const showWorking = () => showTyping(interaction.channel)
@@ -131,6 +135,7 @@ async function withFiles(input: Input, attachments: readonly Attachment[], clien
   return { ...input, files: await Promise.all(attachments.map((file) => downloadFile(file, client))) }
 }
 
+/** Answers a form that was sent, with its uploads. If the bot refuses it, the reply gets a button back to the form. */
 async function answerForm(interaction: ModalSubmitInteraction, answering: Answering): Promise<void> {
   const fields = [...interaction.fields.fields.values()]
   const values = Object.fromEntries(
@@ -140,7 +145,7 @@ async function answerForm(interaction: ModalSubmitInteraction, answering: Answer
   const input = { fill: interaction.customId, values }
   const sender = await senderOfForm(interaction, answering)
   const answered = withFiles(input, uploads, interaction.client).then(async (whole) =>
-    withWayBack(sender, interaction.id, input, await answering.bot.answer(whole, sender)),
+    withButtonBack(sender, interaction.id, input, await answering.bot.answer(whole, sender)),
   )
   await respond(interaction, sender, input, answered)
 }
@@ -157,6 +162,7 @@ async function senderOfForm(
   return message ? conversations.ofPress(asker, message, customId) : conversations.ofCommand(asker)
 }
 
+/** Says who has used a command, a button or a form, where that was, and what they may do there. */
 export function askerOf(interaction: Interaction): Asker {
   const { user, guildId, channelId, channel, memberPermissions } = interaction
   // If only the asker has installed the app, and not the server, the answer belongs to them and not to the server.
@@ -169,7 +175,7 @@ export function askerOf(interaction: Interaction): Asker {
     channelId,
     direct,
     manager,
-    ...threadOf(channel),
+    ...threadFieldsOf(channel),
   }
   /** Discord lets people press buttons in channels where they may not write. */
   const mayWrite = memberPermissions?.has(permissionToPost(channel?.isThread() ?? false).flag) ?? true
@@ -180,10 +186,14 @@ export function askerOf(interaction: Interaction): Asker {
   return addLookups(asker, interaction.client, inServer ? interaction.guild : null, interaction.appPermissions)
 }
 
-/** Discord also reports a message as updated when it's pinned or gets a link preview, however long after its last edit. */
+/**
+ * Whether a message was edited within the last hour. Discord also reports a message as updated when it's pinned or gets a link preview,
+ * however long after its last edit.
+ */
 export const isFreshEdit = ({ partial, editedTimestamp }: Message): boolean =>
   !partial && now().epochMilliseconds - (editedTimestamp ?? 0) < CLAIMED_MS
 
+/** Answers a mention, a reply or a direct message. Of other messages, it links the bot's own and forgets edited ones. */
 export async function answerMessage(
   message: Message,
   bot: Bot,
@@ -203,16 +213,16 @@ export async function answerMessage(
   if (isForOthers && message.editedTimestamp === null) return
   const manager = message.member?.permissions.has(PermissionFlagsBits.ManageGuild) ?? false
   const direct = guildId === null
-  const sender = readAsker({ user: author, guildId, channelId, ...threadOf(channel), direct, manager }, now())
+  const sender = readAsker({ user: author, guildId, channelId, ...threadFieldsOf(channel), direct, manager }, now())
   // The edit may have taken the mention out.
   if (isForOthers) return bot.forgetMessages?.(sender, [message.id])
   // The bot hears its own messages too, also the responses to buttons, whose ids it isn't told otherwise.
   if (!input) return conversations.posted(sender, message)
-  const asker = withMessage(sender, message, repliedTo)
+  const asker = withMessageContext(sender, message, repliedTo)
   const attachments = [message, ...message.messageSnapshots.values()].flatMap((each) => [...each.attachments.values()])
   const editedAfter = message.editedTimestamp ? message.editedTimestamp - message.createdTimestamp : undefined
   async function answer(text: Input): Promise<Outcome> {
-    if (input === 'unreadable') return unreadable(isReplyToBot)
+    if (input === 'unreadable') return explainUnreadable(isReplyToBot)
     const whole = await withFiles(text, attachments, client)
     const botMessage = isReplyToBot ? repliedTo : undefined
     return bot.answer(whole, await conversations.ofMessage(asker, message.id, botMessage))
@@ -224,7 +234,7 @@ export async function answerMessage(
       toPlace: (reply) => sendReply(reply, (messages) => replyTo(message, messages)),
       toAsker: (reply) =>
         sendReply(reply, (messages) =>
-          send(messages, (options, part) => author.send({ ...options, ...sentOnce(message, 'asker', part) })),
+          send(messages, (options, part) => author.send({ ...options, ...onceOnlyOptions(message, 'asker', part) })),
         ),
       failureOf,
     },
@@ -232,7 +242,7 @@ export async function answerMessage(
 }
 
 /** Adds what a message brings along: what it forwards or replies to, its picture and its link. */
-function withMessage(sender: Asker, message: Message, repliedTo: Message | undefined): Asker {
+function withMessageContext(sender: Asker, message: Message, repliedTo: Message | undefined): Asker {
   const { guild, channel, client } = message
   const isReply = message.type === MessageType.Reply
   const isReplyToBot = repliedTo?.author.id === client.user.id
@@ -256,8 +266,11 @@ function withMessage(sender: Asker, message: Message, repliedTo: Message | undef
   return addLookups(asker, client, guild, permissions)
 }
 
-/** Discord may keep the text of such a message from a bot that hasn't asked for the text of all messages. */
-const unreadable = (isReply: boolean): Outcome => ({
+/**
+ * Says that the bot can't read a message. Discord may keep the text of a reply, or of a mention of its role, from a bot that hasn't asked
+ * for all texts.
+ */
+const explainUnreadable = (isReply: boolean): Outcome => ({
   to: 'place',
   act: 'post',
   reply: notice(
@@ -267,9 +280,10 @@ const unreadable = (isReply: boolean): Outcome => ({
   ),
 })
 
+/** Sends the first of the messages as a reply to `message`, and the others as plain messages after it. */
 const replyTo = (message: Message, messages: readonly DiscordMessage[]): Promise<readonly (Message | undefined)[]> =>
   send(messages, async (content, part) => {
-    const options = { ...content, ...sentOnce(message, 'place', part) }
+    const options = { ...content, ...onceOnlyOptions(message, 'place', part) }
     if (part > 0) return sendTo(message, options)
     return message.reply(options).catch((error: unknown) => {
       // A reply needs one permission more than a plain message.
@@ -281,8 +295,11 @@ const replyTo = (message: Message, messages: readonly DiscordMessage[]): Promise
 const sendTo = async ({ channel }: Message, options: MessageCreateOptions): Promise<Message | undefined> =>
   channel.isSendable() ? channel.send(options) : undefined
 
-/** The nonce comes from the message that is answered, so an answer that the SDK sends again doesn't appear twice. */
-const sentOnce = ({ id, editedTimestamp }: Message, where: 'place' | 'asker', part: number) =>
+/**
+ * The options for sending one part of an answer. The nonce comes from the message that is answered, so an answer that the SDK sends again
+ * doesn't appear twice.
+ */
+const onceOnlyOptions = ({ id, editedTimestamp }: Message, where: 'place' | 'asker', part: number) =>
   ({
     flags: MessageFlags.IsComponentsV2,
     allowedMentions: { parse: [], repliedUser: false },
@@ -293,9 +310,12 @@ const sentOnce = ({ id, editedTimestamp }: Message, where: 'place' | 'asker', pa
 /** Discord shows it for ten seconds at a time. */
 const TYPING_EVERY_MS = 8000
 
+/** Shows "Nines is typing…" until the returned function is called. */
 function showTyping(channel: Message['channel'] | null): () => void {
-  const type = (): void => void (channel?.isSendable() && channel.sendTyping().catch(() => {}))
-  const timer = setInterval(type, TYPING_EVERY_MS)
-  type()
+  function sendTyping(): void {
+    if (channel?.isSendable()) channel.sendTyping().catch(() => {})
+  }
+  const timer = setInterval(sendTyping, TYPING_EVERY_MS)
+  sendTyping()
   return () => clearInterval(timer)
 }

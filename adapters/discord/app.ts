@@ -48,7 +48,10 @@ export function createDiscordAdapter(options: DiscordOptions): DiscordAdapter {
   const inFlight = createInFlight()
   const listeners = createListeners(client, inFlight.run, log)
 
-  /** A replica that stands by has no gateway to keep its servers up to date. */
+  /**
+   * Fetches a workspace's server, or gives null for a person's own workspace. It skips the cache on a replica that stands by, which has no
+   * gateway to keep that up to date.
+   */
   async function guildOf(workspace: string): Promise<Guild | null> {
     client.rest.setToken(config.token)
     if (isPersonal(workspace)) return null
@@ -60,12 +63,7 @@ export function createDiscordAdapter(options: DiscordOptions): DiscordAdapter {
   const handleMessage = createMessageHandler(claims)
   const onMessage = (message: Message): Promise<void> => answerMessage(message, bot, handleMessage, conversations)
   on(Events.InteractionCreate, 'an interaction', (interaction) =>
-    answerInteraction(interaction, {
-      asker: askerOf(interaction),
-      bot,
-      prefix,
-      conversations,
-    }),
+    answerInteraction(interaction, { asker: askerOf(interaction), bot, prefix, conversations }),
   )
   on(Events.MessageCreate, 'a message', onMessage)
   on(Events.MessageUpdate, 'a message', async (_, message) => (isFreshEdit(message) ? onMessage(message) : undefined))

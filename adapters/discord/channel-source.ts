@@ -46,42 +46,44 @@ function fetchOnce<T>(guild: Guild, key: string, request: () => Promise<T>): Pro
 const fetchMe = (guild: Guild): Promise<GuildMember> =>
   fetchOnce(guild, 'me', () => guild.members.fetchMe({ force: true }))
 
-/** Undefined if it's gone, or of another server. */
-async function fetchIn(guild: Guild, id: string): Promise<Channel | undefined> {
+/** Fetches a channel or a thread of this server. Undefined if it's gone, or of another server. */
+async function fetchInGuild(guild: Guild, id: string): Promise<Channel | undefined> {
   if (!/^\d{17,20}$/.test(id)) return undefined
   const fetching = fetchOnce(guild, id, () => guild.client.channels.fetch(id, { force: true }))
   const channel = await fetching.catch(ignoring(RESTJSONErrorCodes.UnknownChannel))
   return channel && 'guildId' in channel && channel.guildId === guild.id ? channel : undefined
 }
 
-/** Also undefined if the bot can't see it. */
-async function fetchChannel(guild: Guild, id: string): Promise<Watchable | undefined> {
-  const channel = await fetchIn(guild, id).catch(ignoring(RESTJSONErrorCodes.MissingAccess))
+/** Fetches a text, announcement or forum channel. Undefined for any other, and if the bot can't see it. */
+async function fetchWatchable(guild: Guild, id: string): Promise<Watchable | undefined> {
+  const channel = await fetchInGuild(guild, id).catch(ignoring(RESTJSONErrorCodes.MissingAccess))
   return isWatchable(channel) ? channel : undefined
 }
 
-/** Without Read Message History, Discord would answer as if the channel were empty. */
+/** Fetches a channel if the bot may read its history. Without Read Message History, Discord would answer as if the channel were empty. */
 async function fetchReadable(guild: Guild, id: string): Promise<Watchable | undefined> {
-  const [channel, me] = await Promise.all([fetchChannel(guild, id), fetchMe(guild)])
+  const [channel, me] = await Promise.all([fetchWatchable(guild, id), fetchMe(guild)])
   return channel && isReadableBy(me, channel) ? channel : undefined
 }
 
-/** Discord leaves out the channels that the bot can't view. */
-const fetchAll = (guild: Guild) => fetchOnce(guild, 'all', () => guild.channels.fetch())
+/** Fetches a server's channels. Discord leaves out those that the bot can't view. */
+const fetchAllChannels = (guild: Guild) => fetchOnce(guild, 'all', () => guild.channels.fetch())
 
 /**
- * One channel comes from the gateway's copy if it can, since an answer waits for it. Several are asked for, because a late response may
- * have overwritten what an event has put into that copy, and nothing else would repair it.
+ * Says of each channel whether it's public, private or missing. One channel comes from the gateway's copy if it can, since an answer waits
+ * for it. Several are asked for, because a late response may have overwritten what an event has put into that copy, and nothing else would
+ * repair it.
  */
-async function locateIn(guild: Guild | undefined, places: readonly string[]): Promise<Map<string, PlaceFacts>> {
+async function fetchVisibility(guild: Guild | undefined, places: readonly string[]): Promise<Map<string, PlaceFacts>> {
   const [first = '', ...others] = places
-  const isAtHand = others.length === 0 && isCurrent(guild) && guild?.channels.cache.has(first)
-  const channels = guild && (isAtHand ? guild.channels.cache : await fetchAll(guild))
+  const isCached = others.length === 0 && isCurrent(guild) && guild?.channels.cache.has(first)
+  const channels = guild && (isCached ? guild.channels.cache : await fetchAllChannels(guild))
   return new Map(places.map((place) => [place, factsOf(channels?.get(place))]))
 }
 
-async function findIn(guild: Guild, prefix: string): Promise<FoundChannel[]> {
-  const [channels, me] = await Promise.all([fetchAll(guild), fetchMe(guild)])
+/** Finds the public channels whose names begin with a prefix, such as "inc-". */
+async function findPublic(guild: Guild, prefix: string): Promise<FoundChannel[]> {
+  const [channels, me] = await Promise.all([fetchAllChannels(guild), fetchMe(guild)])
   return [...channels.values()]
     .filter(isWatchable)
     .filter((channel) => isPublic(channel) && channel.name.toLowerCase().startsWith(prefix.toLowerCase()))
@@ -93,16 +95,18 @@ async function describeChannel(guild: Guild, place: string): Promise<WatchedChan
   return channel && { name: channel.name, isPrivate: !isPublic(channel) }
 }
 
+/** Finds the channel that somebody has typed as a mention, an id or a name. */
 async function lookUp(guild: Guild, typed: string): Promise<FoundChannel | undefined> {
   async function byId(id: string) {
-    const channel = await fetchChannel(guild, id)
+    const channel = await fetchWatchable(guild, id)
     return channel && asFound(channel, await fetchMe(guild))
   }
-  return lookUpChannel(typed, byId, (prefix) => findIn(guild, prefix))
+  return lookUpChannel(typed, byId, (prefix) => findPublic(guild, prefix))
 }
 
+/** Describes all public channels that the bot can read, by their ids. */
 async function describePublic(guild: Guild): Promise<Map<string, WatchedChannel>> {
-  const readable = (await findIn(guild, '')).filter(({ isIn }) => isIn)
+  const readable = (await findPublic(guild, '')).filter(({ isIn }) => isIn)
   return new Map(readable.map(({ place, name }) => [place, { name, isPrivate: false }]))
 }
 
@@ -120,22 +124,22 @@ async function threadsSince({ threads }: Watchable, from: number): Promise<AnyTh
   return all.filter(({ type }) => type !== ChannelType.PrivateThread)
 }
 
-const unreadable = (): never => {
+const throwUnreadable = (): never => {
   throw new Error("I'm not allowed to read that channel or thread")
 }
 
 /** Reads a thread, or the channel's top level if `threadId` is empty. */
 async function readMessages(guild: Guild, place: string, threadId: string, from: number): Promise<History> {
-  const channel = (await fetchReadable(guild, place)) ?? unreadable()
+  const channel = (await fetchReadable(guild, place)) ?? throwUnreadable()
   if (!threadId) return channel.isThreadOnly() ? { messages: [] } : readSince(channel, from)
-  const thread = await fetchIn(guild, threadId)
+  const thread = await fetchInGuild(guild, threadId)
   if (!thread) return { messages: [] }
-  return isOpenThreadIn(place, thread) ? readSince(thread, from) : unreadable()
+  return isOpenThreadIn(place, thread) ? readSince(thread, from) : throwUnreadable()
 }
 
 /** Lists the top level and the threads that have had a message since then. */
 async function listActivity(guild: Guild, place: string, from: number) {
-  const channel = (await fetchReadable(guild, place)) ?? unreadable()
+  const channel = (await fetchReadable(guild, place)) ?? throwUnreadable()
   const topLevel = channel.isThreadOnly() ? [] : [channel]
   return [...topLevel, ...(await threadsSince(channel, from))].flatMap(({ id, lastMessageId }) => {
     const lastAt = lastMessageId ? SnowflakeUtil.timestampFrom(lastMessageId) : -1
@@ -167,12 +171,12 @@ export function createChannelSource(
     isGuest: async () => false,
     conversationOf: (_, thread) => thread,
     peopleNamed: inGuild(peopleNamed, () => []),
-    locate: inGuild(locateIn, (places) => locateIn(undefined, places)),
-    find: inGuild(findIn, () => []),
+    locate: inGuild(fetchVisibility, (places) => fetchVisibility(undefined, places)),
+    find: inGuild(findPublic, () => []),
     describe: inGuild(describeChannel, () => undefined),
     describeAll: inGuild(describePublic, () => new Map()),
     lookUp: inGuild(lookUp, () => undefined),
-    read: inGuild(readMessages, unreadable),
-    activity: inGuild(listActivity, unreadable),
+    read: inGuild(readMessages, throwUnreadable),
+    activity: inGuild(listActivity, throwUnreadable),
   }
 }

@@ -15,7 +15,8 @@ const RECENT_MS = 10 * 60 * 1000
 const answeredMessageId = ({ interactionMetadata: by, reference }: Message): string | undefined =>
   (by?.triggeringInteractionMetadata ?? by)?.interactedMessageId ?? reference?.messageId
 
-const isInChannel = ({ direct, channel }: Asker): boolean => !direct && channel === undefined
+/** Whether the asker is in a channel itself, and so neither in a thread nor in direct messages. */
+const isAtTopLevel = ({ direct, channel }: Asker): boolean => !direct && channel === undefined
 
 export type Conversations = ReturnType<typeof createConversations>
 
@@ -28,6 +29,7 @@ export function createConversations(links: ThreadLinks) {
   const recent = new LRUCache<string, string>({ max: 5000, ttl: RECENT_MS })
   const keyOf = ({ workspace, place, person }: Asker): string => `${workspace}/${place}/${person}`
 
+  /** Gives the asker the conversation of their direct messages or their thread. */
   async function ofThreadOrDirect(asker: Asker): Promise<Asker> {
     const { direct, place } = asker
     return inConversation(asker, direct ? place : await links.resolve(asker, place))
@@ -36,14 +38,18 @@ export function createConversations(links: ThreadLinks) {
   /** The conversation of one of the bot's messages: by its own link, or else by the message that it answers. */
   async function conversationOf(asker: Asker, answer: Message): Promise<string | undefined> {
     const linked = await links.resolve(asker, answer.id)
+    if (linked !== answer.id) return linked
     const question = answeredMessageId(answer)
-    return linked !== answer.id ? linked : question && links.resolve(asker, question)
+    return question && links.resolve(asker, question)
   }
 
   return {
-    /** @param answer the bot's message that this one replies to */
+    /**
+     * Gives the asker a new conversation for their message. In a channel, it follows the answer that they reply to, or their last question.
+     * @param answer the bot's message that this one replies to
+     */
     async ofMessage(asker: Asker, id: string, answer: Message | undefined): Promise<Asker> {
-      if (!isInChannel(asker)) return ofThreadOrDirect(asker)
+      if (!isAtTopLevel(asker)) return ofThreadOrDirect(asker)
       const last = recent.get(keyOf(asker))
       const before = answer ? await conversationOf(asker, answer) : last && (await links.resolve(asker, last))
       recent.set(keyOf(asker), id)
@@ -51,24 +57,30 @@ export function createConversations(links: ThreadLinks) {
       return { ...asker, conversation: { id, before } }
     },
 
-    /** @param token of the button that was pressed on the message, or of the form that was opened from it */
+    /**
+     * Gives the asker the conversation of the message whose button they pressed. Sharing or answering begins one if there's none.
+     * @param token of the button that was pressed on the message, or of the form that was opened from it
+     */
     async ofPress(asker: Asker, message: Message, token: string): Promise<Asker> {
-      if (!isInChannel(asker)) return ofThreadOrDirect(asker)
-      const goesOn = isShare(token) || isAnswer(token)
-      const id = (await conversationOf(asker, message)) ?? (goesOn ? message.id : undefined)
-      if (goesOn) recent.set(keyOf(asker), id)
+      if (!isAtTopLevel(asker)) return ofThreadOrDirect(asker)
+      const continuesConversation = isShare(token) || isAnswer(token)
+      const id = (await conversationOf(asker, message)) ?? (continuesConversation ? message.id : undefined)
+      if (continuesConversation) recent.set(keyOf(asker), id)
       return inConversation(asker, id)
     },
 
-    /** @param target the message whose menu was used, if any */
+    /**
+     * Gives the asker of a command their conversation. In a channel, only an item of a message's menu has one.
+     * @param target the message whose menu was used, if any
+     */
     async ofCommand(asker: Asker, target?: string): Promise<Asker> {
-      if (!isInChannel(asker)) return ofThreadOrDirect(asker)
+      if (!isAtTopLevel(asker)) return ofThreadOrDirect(asker)
       return inConversation(asker, target && (await links.resolve(asker, target)))
     },
 
     /** Links one of the bot's messages to the asker's conversation, or to that of the message it answers. */
     async posted(asker: Asker, answer: Message): Promise<void> {
-      if (!isInChannel(asker)) return
+      if (!isAtTopLevel(asker)) return
       const question = answeredMessageId(answer)
       const id = asker.conversation?.id ?? (question && (await links.resolve(asker, question)))
       if (id !== undefined) await links.link(asker, answer.id, id)

@@ -25,11 +25,7 @@ const MESSAGE_CONTENT = (1 << 18) | (1 << 19)
 
 /** The fields that are read of Discord's answers. They are checked because a proxy may answer with anything. */
 const User = z.object({ id: z.string(), username: z.string() })
-const Application = z.object({
-  id: z.string(),
-  name: z.string(),
-  flags: z.number().default(0),
-})
+const Application = z.object({ id: z.string(), name: z.string(), flags: z.number().default(0) })
 const Gateway = z.object({
   url: z.string(),
   session_start_limit: z.object({
@@ -70,7 +66,7 @@ export async function checkDiscord(
   return { findings, date }
 }
 
-/** The finding from an answer, or that there is none from Discord. */
+/** Judges a response with `finding` if it's a success of the expected shape. Otherwise reports why Discord gave none. */
 function findingFrom<T>(
   about: string,
   response: ProbeResponse,
@@ -82,6 +78,7 @@ function findingFrom<T>(
   return response.status === 200 && parsed.success ? finding(parsed.data) : refusalFinding(about, response, apiUrl)
 }
 
+/** Explains a failed request by its status: a bad token, a wrong application id, or no answer from Discord. */
 function refusalFinding(about: string, response: ProbeResponse, apiUrl: string): Finding {
   const { status } = response
   if (status === 401)
@@ -113,6 +110,7 @@ const intentFinding = ({ flags }: z.infer<typeof Application>): Finding =>
     ? fine(INTENTS, 'Message Content is on, for reading threads')
     : wrong(INTENTS, "threads can't be read", 'Turn on "Message Content Intent" on the "Bot" page of the application')
 
+/** Reports whether the bot has any of today's connections to the gateway left. */
 function gatewayFinding({ session_start_limit: starts }: z.infer<typeof Gateway>): Finding {
   const { remaining, total, reset_after: resetMs } = starts
   if (remaining > 0) return fine('Discord gateway', `is available (${remaining} of ${total} starts left)`)

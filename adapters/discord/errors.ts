@@ -25,12 +25,7 @@ export function failureOf(error: unknown): Failure {
       ...(error.code === RESTJSONErrorCodes.UnknownMessage && { gone: true }),
       ...(FORM_ERRORS.has(error.code) && { form: true }),
     }
-  if (error instanceof DrawingError)
-    return {
-      outcome: 'refused',
-      reason: reasonOf(error),
-      form: true,
-    }
+  if (error instanceof DrawingError) return { outcome: 'refused', reason: reasonOf(error), form: true }
   if (isConnectionError(error)) return TRY_LATER
   return { outcome: 'unknown', reason: reasonOf(error) }
 }

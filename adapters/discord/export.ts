@@ -18,13 +18,14 @@ const ABOUT_CHANNEL = ['Guild: ', 'Channel: ', 'Topic: ', 'After: ', 'Before: ']
 const isRule = (line: string): boolean => line.startsWith('='.repeat(20))
 const isAddress = (line = ''): boolean => /^https?:\S+$/.test(line)
 
+/** Parses the first line of a message, such as "[21/12/2026 14:02] mia (pinned)". Undefined for any other line. */
 function headOf(line: string): { time: string; author: string } | undefined {
   const { time = '', name } = HEAD.exec(line)?.groups ?? {}
   if (!name || !dayIn(time) || !isOnlyTime(time)) return undefined
   return { time, author: name.replace(' (pinned)', '').replace(/#\d{4}$/, '') }
 }
 
-/** An embed begins with its author and its address, if it has them, but an alert is known by its title. */
+/** Moves an embed's author and address, if it begins with them, to its end, because an alert is known by its title. */
 function titleFirst(lines: readonly string[]): readonly string[] {
   const title = lines.slice(0, 2).findIndex(isAddress) + 1
   return [...lines.slice(title), ...lines.slice(0, title)]
@@ -41,13 +42,14 @@ function splitSections(lines: readonly string[]): { kind: string; lines: string[
   return sections
 }
 
-/** Below a person's link, an embed is its preview. */
+/** Whether an embed is only the preview of a link in the message's text, and so doesn't mark its author as an app. */
 function isLinkPreview(embedded: string, content: string): boolean {
   if (!content.split(/\s/).some(isAddress)) return false
   const repeatsLink = embedded.split('\n').some((line) => isAddress(line) && content.includes(line))
   return repeatsLink || !stateOfAlert(content.split('\n', 1)[0] ?? '')
 }
 
+/** Reads the lines below a message's first: its text, what it forwards, and whether an app wrote it. */
 function bodyOf(lines: readonly string[]): Pick<TranscriptMessage, 'text' | 'forwarded' | 'bot'> {
   const sections = splitSections(lines)
   function textOf(...kinds: string[]): string {
@@ -62,7 +64,7 @@ function bodyOf(lines: readonly string[]): Pick<TranscriptMessage, 'text' | 'for
   return { text: bot ? textOf('Content', 'Embed', 'Components') : content, bot }
 }
 
-/** Undefined for any other text. */
+/** Parses a text export of DiscordChatExporter into messages. Undefined for any other text. */
 export function readDiscordExport(text: string): TranscriptMessage[] | undefined {
   if (!/^\s*\[/m.test(text.slice(0, 3000))) return undefined
   const lines = clean(text)
@@ -70,21 +72,22 @@ export function readDiscordExport(text: string): TranscriptMessage[] | undefined
     .map((line) => line.trim())
   const heads = lines.flatMap((line, at) => {
     const head = headOf(line)
+    const previous = lines[at - 1] ?? ''
     // Elsewhere it's a line of a log that somebody pasted.
-    return head && (at < 2 || lines[at - 1] === '' || isRule(lines[at - 1] ?? '')) ? { ...head, at } : []
+    const beginsParagraph = at < 2 || previous === '' || isRule(previous)
+    return head && beginsParagraph ? { ...head, at } : []
   })
   const above = lines.slice(0, heads[0]?.at).filter((line) => !ABOUT_CHANNEL.some((label) => line.startsWith(label)))
   // Another kind of transcript may quote such a line.
   if (heads.length === 0 || above.some((line) => /\d:\d\d/.test(line) && !zoneNamesIn(line)[0])) return undefined
   const [zone = ''] = above.flatMap(zoneNamesIn)
   const end = lines.findLastIndex((line, at) => isRule(line) && lines[at + 1]?.startsWith('Exported '))
-  const messages = heads.map(({ time, author, at }, nth) => ({
-    author,
-    time: `${time} ${zone}`.trim(),
-    ...bodyOf(lines.slice(at + 1, heads[nth + 1]?.at ?? (end > at ? end : undefined))),
-  }))
-  const apps = new Set(messages.flatMap(({ author, bot }) => (bot ? author : [])))
-  return messages.some(({ text }) => text)
-    ? messages.map((each) => ({ ...each, bot: apps.has(each.author) }))
-    : undefined
+  const messages = heads.map(({ time, author, at }, nth) => {
+    const footerAt = end > at ? end : undefined
+    const body = lines.slice(at + 1, heads[nth + 1]?.at ?? footerAt)
+    return { author, time: `${time} ${zone}`.trim(), ...bodyOf(body) }
+  })
+  if (!messages.some(({ text }) => text)) return undefined
+  const apps = new Set(messages.filter(({ bot }) => bot).map(({ author }) => author))
+  return messages.map((message) => ({ ...message, bot: apps.has(message.author) }))
 }

@@ -33,15 +33,12 @@ const CHECKBOXES = 22
 const UPLOAD = {
   type: LABEL,
   label: 'Or upload a file',
-  component: {
-    type: FILE_UPLOAD,
-    custom_id: 'upload',
-    required: false,
-    max_values: 10,
-  },
+  component: { type: FILE_UPLOAD, custom_id: 'upload', required: false, max_values: 10 },
 } as const
 
-/** Discord has no picker for dates, so those are typed. */
+/**
+ * Renders a form's field as a picker of people, checkboxes, a menu or a text input. Discord has no picker for dates, so those are typed.
+ */
 function inputOf(field: Field): APIComponentInLabel {
   const { name, picks, value = '', placeholder, long, optional } = field
   const input = { custom_id: name, required: !optional }
@@ -58,20 +55,8 @@ function inputOf(field: Field): APIComponentInLabel {
     const preset = id && { default_values: [{ id, type: 'user' as SelectMenuDefaultValueType.User }] }
     return { type: USER_SELECT, ...input, ...count, ...preset }
   }
-  if (picks === 'ticks' && options.length <= LIMITS.checkboxes)
-    return {
-      type: CHECKBOXES,
-      ...input,
-      ...count,
-      options,
-    }
-  if (picks === 'ticks' || picks === 'choice')
-    return {
-      type: SELECT,
-      ...hinted,
-      ...count,
-      options,
-    }
+  if (picks === 'ticks' && options.length <= LIMITS.checkboxes) return { type: CHECKBOXES, ...input, ...count, options }
+  if (picks === 'ticks' || picks === 'choice') return { type: SELECT, ...hinted, ...count, options }
   return { type: TEXT_INPUT, ...hinted, style: long ? 2 : 1, ...(value && { value }) }
 }
 
@@ -111,16 +96,8 @@ export const fieldText = ({ type, value, values }: FilledField): string =>
 
 const BACK = 'back-to-form:'
 /** The forms that were shown, without their values. Writing a postmortem may take hours. */
-const shownForms = new LRUCache<string, BlockOf<'form'>>({
-  max: 500,
-  ttl: DAY_MS,
-  ttlAutopurge: true,
-})
-const refusedForms = new LRUCache<string, BlockOf<'form'>>({
-  max: 500,
-  ttl: 15 * 60 * 1000,
-  ttlAutopurge: true,
-})
+const shownForms = new LRUCache<string, BlockOf<'form'>>({ max: 500, ttl: DAY_MS, ttlAutopurge: true })
+const refusedForms = new LRUCache<string, BlockOf<'form'>>({ max: 500, ttl: 15 * 60 * 1000, ttlAutopurge: true })
 /** Discord doesn't say which message's menu a form was opened from. */
 const conversations = new LRUCache<string, NonNullable<Asker['conversation']>>({ max: 500 })
 /** Nor does it say which button. */
@@ -131,12 +108,13 @@ function filledIn(form: BlockOf<'form'>, values: Readonly<Record<string, string>
   return { ...form, fields: form.fields.map((field) => ({ ...field, value: values[field.name] ?? '' })) }
 }
 
-/** Call it for each form that is shown: Discord sends back the values without their labels. */
+/** Remembers a form that is shown, and its conversation, because Discord sends back only the values. */
 export function rememberForm(asker: Asker, form: BlockOf<'form'>): void {
   shownForms.set(keyOf(asker, form.submit), filledIn(form, {}))
   conversations.set(keyOf(asker, form.submit), asker.conversation)
 }
 
+/** Remembers which button has opened a form, so that it can be removed once the form is sent. */
 export function rememberOpener(asker: Asker, form: BlockOf<'form'>, token: string): void {
   openers.set(keyOf(asker, form.submit), token)
 }
@@ -151,7 +129,7 @@ export function askerOfForm(asker: Asker, token: string): Asker | undefined {
 }
 
 /** The outcome of a form, with a button back to it if it was refused. `id` is that of the interaction. */
-export function withWayBack(
+export function withButtonBack(
   asker: Asker,
   id: string,
   input: Extract<Input, { fill: string }>,
@@ -172,7 +150,7 @@ export function withWayBack(
   return { ...outcome, reply: { ...outcome.reply, blocks } }
 }
 
-/** The outcome of pressing that button; undefined for any other button. */
+/** Answers "Back to the form" with the refused form as it was filled in. Undefined for any other button. */
 export function reopenForm(asker: Asker, token: string): Outcome | undefined {
   if (!token.startsWith(BACK)) return undefined
   const form = refusedForms.get(keyOf(asker, token))

@@ -28,7 +28,7 @@ import { type DiscordConfig, TOKEN_REJECTED } from './config.ts'
 
 const longestWait = new AsyncLocalStorage<number>()
 
-/** The requests of this work fail at a longer rate limit. The SDK waits it out otherwise, and has no such option for one request. */
+/** Runs work whose requests fail if a rate limit is longer than `ms`. The SDK would wait it out, and has no such option for one request. */
 export const waitingAtMost = <T>(ms: number, work: () => T): T => longestWait.run(ms, work)
 export const withoutWaiting = <T>(work: () => T): T => waitingAtMost(-Infinity, work)
 
@@ -36,6 +36,7 @@ export const withoutWaiting = <T>(work: () => T): T => waitingAtMost(-Infinity, 
 export const isCurrent = (guild: Guild | undefined): boolean =>
   guild?.available === true && guild.client.isReady() && guild.shard?.status === Status.Ready
 
+/** Creates the discord.js client with small caches, and logs the gateway's failures. */
 export function createClient(
   { apiUrl }: DiscordConfig,
   makeRequest: RESTOptions['makeRequest'],
@@ -82,7 +83,10 @@ export function createClient(
   return client
 }
 
-/** The SDK (discord.js 14.28.1) doesn't await the reading of a packet, so one that it can't read would end the process. */
+/**
+ * Logs and skips a gateway event that the SDK fails on. The SDK (discord.js 14.28.1) doesn't await the reading of a packet, so one that it
+ * can't read would end the process.
+ */
 function skipUnreadablePackets(client: Client, log: LogProblem): void {
   const manager = client.ws as unknown as { handlePacket: (...args: unknown[]) => unknown }
   const handlePacket = manager.handlePacket.bind(manager)
@@ -145,6 +149,7 @@ export async function connect(client: Client, { token, apiUrl }: DiscordConfig, 
   }
 }
 
+/** Logs in to the gateway, and resolves once the client is ready. */
 async function login(client: Client, token: string): Promise<void> {
   const gateway = (await client.rest.setToken(token).get(Routes.gatewayBot())) as { readonly url?: unknown } | null
   const url = String(gateway?.url)
@@ -155,7 +160,7 @@ async function login(client: Client, token: string): Promise<void> {
   await ready
 }
 
-/** Never quotes what a proxy or another server may have answered in Discord's place. */
+/** Says in a few words why connecting failed. Never quotes what a proxy or another server may have answered in Discord's place. */
 function reasonOf(error: unknown): string {
   if (error instanceof TypeError || error instanceof SyntaxError) return "the answer doesn't look like Discord's"
   const { message, code } = error as NodeJS.ErrnoException

@@ -69,6 +69,7 @@ export const hasPicture = (message: Message): boolean =>
       attachments.some(isPicture) || embeds.some((embed) => embed.image !== null && !isPreview(embed)),
   )
 
+/** Converts a Discord message to the bot's own form: its author, text, forwarded text, times and link. */
 export function readThreadMessage(message: Message): ThreadMessage {
   const { content, embeds, components, author } = message
   const forwarded = message.messageSnapshots
@@ -90,6 +91,7 @@ export function readThreadMessage(message: Message): ThreadMessage {
 const isToBot = ({ mentions, client, guild }: Message): boolean =>
   mentions.users.has(client.user.id) || mentions.roles.has(guild?.roles.botRoleFor(client.user)?.id ?? '')
 
+/** Whether people or apps wrote a message to each other, so that it's neither Discord's, nor the bot's, nor addressed to it. */
 export function isWrittenMessage(message: Message): boolean {
   const { system, type, author, client } = message
   return !system && type !== MessageType.ThreadStarterMessage && author.id !== client.user.id && !isToBot(message)
@@ -99,32 +101,29 @@ const isOwn = ({ system, type, author, client }: Message): boolean =>
   author.id === client.user.id && !system && type !== MessageType.ThreadStarterMessage
 
 /**
+ * Converts one of the bot's own messages, and works out whether it answers a message, or a command or button.
  * @param isAbove it began the thread, or the asker replies to it
  * @param mentionedAt when the bot was mentioned there, since only the first part of a long answer is sent as a reply
  */
 export function readOwnMessage(message: Message, isAbove: boolean, mentionedAt: readonly number[] = []): OwnMessage {
   const { text, at } = readThreadMessage(message)
   const isReply = message.type === MessageType.Reply || followsMention(at, mentionedAt)
-  return {
-    text,
-    at,
-    answers: whatItAnswers(message.webhookId !== null, isReply),
-    isAbove,
-  }
+  return { text, at, answers: whatItAnswers(message.webhookId !== null, isReply), isAbove }
 }
 
+/** Picks the bot's own messages out of a thread's, and converts them. */
 function ownMessages(all: readonly Message[], thread: string): OwnMessage[] {
   const mentionedAt = all.filter((each) => !isOwn(each) && isToBot(each)).map((each) => each.createdTimestamp)
   return all.filter(isOwn).map((each) => readOwnMessage(each, each.id === thread, mentionedAt))
 }
 
-/** Without the Message Content switch, Discord sends messages like this. It doesn't hide stickers. */
+/** Whether a message has no content at all, which is how Discord sends it without the Message Content switch. It doesn't hide stickers. */
 const isEmptied = ({ content, embeds, components, attachments, stickers, messageSnapshots, poll }: Message): boolean =>
   !content &&
   !poll &&
   embeds.length + components.length + attachments.size + stickers.size + messageSnapshots.size === 0
 
-const readAll = (messages: readonly Message[]): ThreadMessage[] =>
+const readNonBlank = (messages: readonly Message[]): ThreadMessage[] =>
   messages.map(readThreadMessage).filter((message) => !isBlank(message))
 
 const oldestFirst = (messages: Iterable<Message>): Message[] =>
@@ -155,28 +154,30 @@ export async function readThread(client: Client, place: string, since?: number):
     const written = [first ?? [], page].flat().filter(isWrittenMessage)
     count += page.length
     hasEmptied ||= written.some(isEmptied)
-    return { messages: readAll(written), ...progress }
+    return { messages: readNonBlank(written), ...progress }
   }).catch((error: unknown) => {
     throw cannotRead(isRefusal(error) ? NO_PERMISSION : NO_ANSWER)
   })
-  if (count === 0 && !since && (thread.messageCount ?? 0) > 0) throw cannotRead(NO_PERMISSION)
+  const isWithheld = count === 0 && !since && (thread.messageCount ?? 0) > 0
+  if (isWithheld) throw cannotRead(NO_PERMISSION)
   if (hasEmptied && history.messages.length === 0) throw cannotRead(NO_INTENT)
   return history
 }
 
 /**
- * A thread's first message has the thread's id. It stands in the channel, except in a forum, and may have been deleted. Without `force`,
- * the SDK returns the gateway's copy while that's the channel's latest message, and that has no text.
+ * Fetches the message that began a thread, or gives null if Discord refuses. A thread's first message has the thread's id. It stands in the
+ * channel, except in a forum, and may have been deleted. Without `force`, the SDK returns the gateway's copy while that's the channel's
+ * latest message, and that has no text.
  */
 export const firstMessageIn = (thread: AnyThreadChannel): Promise<Message | null> =>
   thread
     .fetchStarterMessage({ force: true, cache: false })
     .catch((error: unknown) => (isRefusal(error) ? null : Promise.reject(error)))
 
-/** An id begins with its time, so this one lies just before all messages of that millisecond. */
+/** Makes an id that lies just before all messages of this millisecond. That works because Discord's ids begin with their time. */
 export const idBefore = (at: number): string => String((BigInt(Math.floor(at) - SnowflakeUtil.epochNumber) << 22n) - 1n)
 
-/** Each page has the oldest first, and the latest page comes first. */
+/** Yields a channel's messages page by page, going back from `until` or from now. Within a page, the oldest comes first. */
 async function* pagesBack({ messages }: GuildTextBasedChannel, until?: number): AsyncGenerator<Message[]> {
   let before = until === undefined ? undefined : idBefore(until + 1)
   for (;;) {
@@ -193,18 +194,20 @@ async function* pagesBack({ messages }: GuildTextBasedChannel, until?: number): 
  */
 export function isHidden(all: readonly Message[], hasMessages: boolean): boolean {
   const written = all.filter(isWrittenMessage)
-  return readAll(written).length === 0 && (written.some(isEmptied) || (all.length === 0 && hasMessages))
+  if (readNonBlank(written).length > 0) return false
+  const lacksPermission = all.length === 0 && hasMessages
+  return lacksPermission || written.some(isEmptied)
 }
 
-/** A thread may have been started on a question to the bot, or on the answer. */
-const isAsked = (first: Message): boolean =>
+/** Whether a thread's first message is a question to the bot, or the bot's answer to one. */
+const isQuestionOrAnswer = (first: Message): boolean =>
   isToBot(first) || (first.author.id === first.client.user.id && first.type === MessageType.Reply)
 
 /**
  * Reads a thread backwards from its latest message, and yields all that it has after each page, so that the caller can stop when time
  * is up. As a part of its channel, a thread needs no first message.
  */
-async function* readEnd(client: Client, place: string, isOfChannel = false): AsyncGenerator<Recent> {
+async function* readThreadEnd(client: Client, place: string, isOfChannel = false): AsyncGenerator<Recent> {
   const thread = await client.channels.fetch(place)
   if (!thread?.isThread()) return
   if (isOfChannel && thread.type === ChannelType.PrivateThread) return yield { messages: [] }
@@ -213,27 +216,31 @@ async function* readEnd(client: Client, place: string, isOfChannel = false): Asy
   for await (const page of pagesBack(thread)) {
     all = [...page, ...all]
     if (isHidden(all, Boolean(thread.messageCount))) return yield { messages: [], missing: 'refused' }
-    const messages = readAll(all.filter(({ id }) => id !== thread.id).filter(isWrittenMessage))
+    const messages = readNonBlank(all.filter(({ id }) => id !== thread.id).filter(isWrittenMessage))
     // The first message may be slow.
     if (all.length === page.length) yield { messages, missing: 'part' }
     const first = await starter
     const own = ownMessages([first ?? [], all].flat(), thread.id)
     yield {
-      messages: [...readAll(first && isWrittenMessage(first) ? [first] : []), ...messages],
+      messages: [...readNonBlank(first && isWrittenMessage(first) ? [first] : []), ...messages],
       ...(own[0] && { own }),
       ...((page.length === PAGE || first === undefined) && { missing: 'part' }),
-      ...(first && isAsked(first) && { askedAt: first.createdTimestamp }),
+      ...(first && isQuestionOrAnswer(first) && { askedAt: first.createdTimestamp }),
     }
     if (all.length >= (isOfChannel ? MOST_MESSAGES : MOST_RECENT)) return
   }
 }
 
+/** Reads the latest messages of a thread for a short time, without waiting out any rate limit. */
 export const readRecent = (client: Client, place: string): Promise<Recent> =>
-  withoutWaiting(() => readInTime(readEnd(client, place), isRefusal))
+  withoutWaiting(() => readInTime(readThreadEnd(client, place), isRefusal))
 
 class HiddenError extends Error {}
 
-/** The SDK knows the active threads, and learns of an archived one from the message that began it, or from Discord's notice of it. */
+/**
+ * Lists a channel's public threads, each with the time of its last known message. The SDK knows the active threads, and learns of an
+ * archived one from the message that began it, or from Discord's notice of it.
+ */
 function threadsIn(channel: TextChannel | NewsChannel, page: readonly Message[]): ChannelPage['threads'] {
   const noticed = page.flatMap(({ type, reference, createdTimestamp: lastAt }) =>
     type === MessageType.ThreadCreated && reference ? { id: reference.channelId, lastAt } : [],
@@ -244,6 +251,7 @@ function threadsIn(channel: TextChannel | NewsChannel, page: readonly Message[])
   return [...noticed, ...known]
 }
 
+/** Yields a channel's top level page by page, going back in time. Throws a HiddenError if Discord keeps it from the bot. */
 async function* pagesOf(channel: TextChannel | NewsChannel, part: ChannelPart): AsyncGenerator<ChannelPage> {
   const { from = 0, to } = part === 'whole' ? {} : part
   const me = channel.guild.members.me
@@ -252,18 +260,18 @@ async function* pagesOf(channel: TextChannel | NewsChannel, part: ChannelPart): 
   for await (const page of pagesBack(channel, to)) {
     const within = page.filter(({ createdTimestamp }) => createdTimestamp >= from)
     if (!hasText && isHidden(within, false)) throw new HiddenError()
-    const messages = readAll(within.filter(isWrittenMessage))
+    const messages = readNonBlank(within.filter(isWrittenMessage))
     hasText ||= messages.length > 0
     yield { messages, count: within.length, threads: threadsIn(channel, page), hasMore: within.length === PAGE }
     if (within.length < PAGE) return
   }
 }
 
-/** Undefined in a forum, whose posts stand by themselves, and in a voice channel. */
+/** Creates the reader of the asker's channel. Undefined in a forum, whose posts stand by themselves, and in a voice channel. */
 export function channelReaderFor(asker: Asker, guild: Guild): ChannelReader | undefined {
   const channel = guild.channels.cache.get(placeOf(asker))
   if (channel?.type !== ChannelType.GuildText && channel?.type !== ChannelType.GuildAnnouncement) return undefined
-  const readThread = (id: string) => readEnd(guild.client, id, true)
+  const readThread = (id: string) => readThreadEnd(guild.client, id, true)
   return {
     isTopLevel: asker.channel === undefined,
     async describe(place = channel.id) {

@@ -18,6 +18,7 @@ interface SharedOptions extends DiscordOptions {
 const LEASE_MS = 15_000
 const NAME = 'gateway'
 
+/** Creates an adapter that always sends posts, but only connects to the gateway while this replica holds the lease. */
 export function createSharedDiscordAdapter({ everyMs = LEASE_MS / 3, ...options }: SharedOptions): Adapter {
   const { config, claims, log, store } = options
   const holder = randomUUID()

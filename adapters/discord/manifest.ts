@@ -53,6 +53,9 @@ interface Entry {
   readonly choices?: readonly { readonly name: string; readonly value: string }[]
 }
 
+/**
+ * Builds all that Discord's menus show: the slash commands, extra ones for subcommands that don't fit, and the items of a message's menu.
+ */
 export function commandList(commands: Commands, prefix: string): RESTPutAPIApplicationCommandsJSONBody {
   const chatCommand = (name: string, description: string, options: readonly Entry[]) => ({
     type: CHAT,
@@ -73,7 +76,7 @@ export function commandList(commands: Commands, prefix: string): RESTPutAPIAppli
   ] as RESTPutAPIApplicationCommandsJSONBody
 }
 
-/** Discord counts names, descriptions and choices. */
+/** Counts an entry's characters as Discord does: its name, description and choices, and those of all entries inside it. */
 function charactersOf({ name, description, options = [], choices = [] }: Entry): number {
   const ofChoices = choices.reduce((sum, choice) => sum + choice.name.length + choice.value.length, 0)
   return options.reduce((sum, option) => sum + charactersOf(option), name.length + description.length + ofChoices)
@@ -94,12 +97,14 @@ function shortenedToFit(entries: readonly Entry[], room: number): readonly Entry
   return shortened
 }
 
+/** The entries below a slash command: its subcommands, or else its options. `/nines` also has all other commands. */
 function entriesOf(command: Command, commands: Commands): Entry[] {
   if (command.name !== HOME) return hasSubcommands(command) ? subcommandEntries(command) : optionsOf(command)
   const others = commands.filter((each) => each !== command)
   return [...subcommandEntries(command), ...others.map(nestedCommandEntry)]
 }
 
+/** The options of a command without a menu of subcommands. One that `picks`, such as /calc, takes the subcommand's name as an option. */
 const optionsOf = (command: Command): Entry[] =>
   command.picks === undefined
     ? subcommandOptions(command.subcommands[command.usual] as Subcommand)
@@ -116,30 +121,38 @@ const subcommandEntry = ([name, subcommand]: readonly [string, Subcommand]): Ent
 })
 const subcommandEntries = (command: Command): Entry[] => menusOf(command)[0].subcommands.map(subcommandEntry)
 
-/** A command inside the home command. */
+/** The entry for a command inside `/nines`, as in `/nines slo show`. */
 const nestedCommandEntry = (command: Command): Entry =>
   hasSubcommands(command)
-    ? { type: GROUP, name: command.name, description: command.about, options: subcommandEntries(command).map(terse) }
-    : terse({
+    ? {
+        type: GROUP,
+        name: command.name,
+        description: command.about,
+        options: subcommandEntries(command).map(withoutOptionHints),
+      }
+    : withoutOptionHints({
         type: SUBCOMMAND,
         name: command.name,
         description: command.about,
         options: optionsOf(command),
       })
 
-/** The home command repeats all others within one limit of characters, so there the options of a subcommand go by their names alone. */
-const terse = (entry: Entry): Entry => ({
+/** Replaces the descriptions of an entry's options by "…", because `/nines` repeats all other commands within one limit of characters. */
+const withoutOptionHints = (entry: Entry): Entry => ({
   ...entry,
   options: (entry.options ?? []).map((option) => ({ ...option, description: '…' })),
 })
 
-/** Discord wants the required ones first. */
+/** A subcommand's options as entries, with the required ones first, as Discord wants them. */
 const subcommandOptions = (subcommand: Subcommand): Entry[] =>
   Object.entries(subcommand.options)
     .map(([name, option]) => toOption(name, option))
     .sort((a, b) => Number(!a.required) - Number(!b.required))
 
-/** People don't type into an optional option, and Discord drops what stands behind the command (discord-api-docs#2626). */
+/**
+ * Turns an option into a text entry, with fixed choices or with autocompletion. People don't type into an optional option, and Discord
+ * drops what stands behind the command (discord-api-docs#2626).
+ */
 function toOption(name: string, { kind, about, needed, none }: Option<unknown>): Entry {
   const choices = kind.choices
     ?.slice(0, LIMITS.choices)
@@ -173,6 +186,7 @@ export async function uploadCommands(config: DiscordConfig, commands: Commands, 
   }
 }
 
+/** Turns a failed upload of the commands into an error that tells the operator what to fix. */
 function explainUploadError(error: NodeJS.ErrnoException, { applicationId, apiUrl }: DiscordConfig): Error {
   const { message, code } = error
   if (!(error instanceof DiscordAPIError)) return new Unreachable('Discord', apiUrl, message || String(code))
@@ -228,7 +242,7 @@ type Listed = { readonly type?: number | undefined; readonly name: string }
 export function isSameList(uploaded: readonly Listed[], wanted: readonly Listed[]): boolean {
   const keyOf = ({ type, name }: Listed): string => `${type ?? CHAT}:${name}`
   const normalized = (list: readonly Listed[]): unknown[] =>
-    list.toSorted((a, b) => keyOf(a).localeCompare(keyOf(b))).map(ownFields)
+    list.toSorted((a, b) => keyOf(a).localeCompare(keyOf(b))).map(comparableFields)
   return uploaded.length === wanted.length && isDeepStrictEqual(normalized(uploaded), normalized(wanted))
 }
 
@@ -245,15 +259,17 @@ const OWN_FIELDS = [
   'contexts',
 ] as const
 
-/** The fields that we set, without those that have Discord's default. */
-function ownFields(value: unknown): unknown {
-  if (Array.isArray(value))
-    return value.every((each) => typeof each === 'number') ? [...value].sort() : value.map(ownFields)
+/** Reduces a command, at every depth, to the fields that we set. Empty ones go, since they're Discord's defaults. */
+function comparableFields(value: unknown): unknown {
+  if (Array.isArray(value)) {
+    const isSetOfNumbers = value.every((item) => typeof item === 'number')
+    return isSetOfNumbers ? value.toSorted() : value.map(comparableFields)
+  }
   if (typeof value !== 'object' || value === null) return value
   const fields = OWN_FIELDS.flatMap((key) => {
     const field = (value as Record<string, unknown>)[key]
     const isDefault = !field || (Array.isArray(field) && field.length === 0)
-    return isDefault ? [] : [[key, ownFields(field)]]
+    return isDefault ? [] : [[key, comparableFields(field)]]
   })
   return Object.fromEntries(fields)
 }

@@ -36,6 +36,7 @@ const ZERO_WIDTH_SPACE = '\u200b'
 /** Puts a zero-width space between neighbouring backticks. Nothing else keeps them from closing the code that they are in. */
 const separateBackticks = (text: string): string => text.replace(/`(?=`)/g, `\`${ZERO_WIDTH_SPACE}`)
 
+/** Marks a text as code within a line. One with a backtick in it gets two backticks on each side. */
 export const inlineCode = (text: string): string => {
   const safe = separateBackticks(text).replace(/\n/g, ' ')
   return safe.includes('`') ? `\`\` ${safe} \`\`` : `\`${safe || ' '}\``

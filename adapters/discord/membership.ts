@@ -49,18 +49,19 @@ export function keepStoreInStep(
   track: Track,
 ): () => void {
   let recheck: NodeJS.Timeout | undefined
-  async function check(): Promise<void> {
+  /** Checks which stored threads are private, and tries again in a minute if that fails. */
+  async function checkOrRetry(): Promise<void> {
     try {
       await checkThreads(client.rest, await store())
     } catch (error) {
       log('warn', 'checking which threads are private failed, will retry', error)
       clearTimeout(recheck)
-      recheck = setTimeout(() => track(check), RECHECK_MS).unref()
+      recheck = setTimeout(() => track(checkOrRetry), RECHECK_MS).unref()
     }
   }
 
   for (const event of [Events.GuildCreate, Events.ShardReady] as const)
-    on(event, 'keeping the data of a server', async () => keepServers(client, await store()).finally(check))
+    on(event, 'keeping the data of a server', async () => keepServers(client, await store()).finally(checkOrRetry))
   // The SDK only reports changes of the threads that it has cached, and it forgets archived ones.
   onRaw(GatewayDispatchEvents.ThreadUpdate, 'waking a thread', (thread: APIThreadChannel) => wakeThread(thread, bot))
   // Nor does it report the deletion of a message that it hasn't cached.
@@ -86,7 +87,10 @@ async function keepServers({ guilds }: Client, store: Store): Promise<void> {
     if (guilds.cache.has(serverIdOf(workspace))) await store.appAdded(workspace)
 }
 
-/** The event doesn't name the author of deleted messages. Direct messages are that person's workspace, so it's looked up. */
+/**
+ * Tells the bot to forget deleted messages. The event doesn't name the author of deleted messages. Direct messages are that person's
+ * workspace, so it's looked up.
+ */
 async function forgetMessages(
   guildId: string | null,
   channelId: string,
@@ -102,7 +106,10 @@ async function forgetMessages(
   await bot.forgetMessages?.(where, ids, where.now, writtenAt)
 }
 
-/** Discord refuses edits in an archived thread, so its card catches up when the thread is open again. */
+/**
+ * Tells the bot that a thread is no longer archived. Discord refuses edits in an archived thread, so its card catches up when the thread is
+ * open again.
+ */
 async function wakeThread(thread: APIThreadChannel, bot: Bot): Promise<void> {
   const { id, guild_id, parent_id, thread_metadata } = thread
   if (thread_metadata?.archived !== false) return
@@ -124,6 +131,7 @@ async function checkThreads(rest: REST, { uncheckedThreads }: Store): Promise<vo
   }
 }
 
+/** Asks Discord whether a stored thread is private. One that's gone counts as private, unless its first message is still in the channel. */
 async function isPrivate(rest: REST, { place, thread }: UncheckedThread): Promise<boolean> {
   const channel = await rest.get(Routes.channel(thread)).catch(ignoring(RESTJSONErrorCodes.UnknownChannel))
   if (channel !== undefined) return (channel as { type: ChannelType }).type === ChannelType.PrivateThread

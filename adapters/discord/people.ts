@@ -65,7 +65,7 @@ const SEND_IN_THREADS = { flag: PermissionFlagsBits.SendMessagesInThreads, name:
 
 export const permissionToPost = (inThread: boolean) => (inThread ? SEND_IN_THREADS : SEND)
 
-/** Commands reach the bot from a private thread that it can't see. False if Discord doesn't say. */
+/** Whether the bot is no member of a private thread, whose commands reach it anyway. False if Discord doesn't say. */
 async function isLeftOut(client: Client, thread: string, permissions: Permissions): Promise<boolean> {
   if (permissions?.has(PermissionFlagsBits.ManageThreads)) return false
   const refused = client.rest.get(Routes.threadMembers(thread, client.user?.id)).then(
@@ -93,16 +93,14 @@ export async function namesIn(
     const member = await guild?.members.fetch(id).catch(() => undefined)
     return (member ?? (await client.users.fetch(id))).displayName
   }
-  const names = await Promise.all(ids.map((id) => nameOf(id).catch(() => undefined)))
-  const byId = new Map<string, string>()
-  for (const [at, id] of ids.entries()) {
-    const name = names[at]
-    if (name !== undefined) byId.set(id, name)
-  }
-  return byId
+  const names = await Promise.all(ids.map(async (id) => [id, await nameOf(id).catch(() => undefined)]))
+  return new Map(names.filter((pair): pair is [string, string] => pair[1] !== undefined))
 }
 
-/** It asks Discord each time, because the bot isn't told when somebody leaves or loses a role. */
+/**
+ * Whether somebody can read a channel or thread, or undefined outside a server. It asks Discord each time, because the bot isn't told when
+ * somebody leaves or loses a role.
+ */
 export async function canRead(
   client: Client,
   guild: Guild | null,
@@ -128,13 +126,14 @@ export async function canRead(
   }
 }
 
+/** Picks the channels in which somebody may post. */
 async function mayPostIn(guild: Guild, user: string, places: readonly string[]): Promise<Set<string>> {
   const [channels, member] = await Promise.all([guild.channels.fetch(), guild.members.fetch({ user, force: true })])
   const needed = [VIEW.flag, SEND.flag]
   return new Set(places.filter((place) => channels.get(place)?.permissionsFor(member).has(needed)))
 }
 
-/** Outside a server, a person has a workspace of their own. */
+/** Asks Discord whether somebody manages a server, is a member, or has left. Outside a server, a person manages their own workspace. */
 export async function fetchRole(guild: Guild | null, user: string): Promise<Role> {
   if (!guild) return 'manager'
   try {
@@ -152,7 +151,8 @@ const MOST_FOUND = 1000
 const MOST_CHECKED = 10
 const CACHED_MS = 60_000
 
-async function search(guild: Guild, query: string): Promise<readonly Person[]> {
+/** Finds the people whose names begin with `query`. Rejects if there are too many for Discord to list. */
+async function searchMembers(guild: Guild, query: string): Promise<readonly Person[]> {
   const results = await guild.members.search({ query, limit: MOST_FOUND, cache: false })
   if (results.size >= MOST_FOUND) throw new Error("Discord didn't list everybody whose name begins so")
   const people = [...results.values()].filter(({ user }) => !user.bot)
@@ -164,11 +164,14 @@ const searchesIn = cachePerObject(
     new LRUCache<string, readonly Person[]>({
       max: 50,
       ttl: CACHED_MS,
-      fetchMethod: (query) => search(guild, query),
+      fetchMethod: (query) => searchMembers(guild, query),
     }),
 )
 
-/** Discord compares the start of a name as it's spelled, so "Zoe" wouldn't find Zoë. A search for its first letter does. */
+/**
+ * A name's first letter, with and without its accent: "Émile" gives "é" and "e". Discord compares the start of a name as it's spelled, so
+ * "Zoe" wouldn't find Zoë. A search for its first letter does.
+ */
 function initialsOf(name: string): string[] {
   const spellings = [name.normalize('NFC'), name.normalize('NFD')]
   return [...new Set(spellings.map(([initial = '']) => initial.toLowerCase()))]

@@ -40,6 +40,7 @@ interface From {
   readonly manager: boolean
 }
 
+/** Builds an asker from Discord's ids. Outside a server that has the app, a person has a workspace of their own and manages it. */
 export function readAsker(from: From, now: Temporal.Instant): Asker {
   const { user, guildId, channelId, parentId, isPrivateThread, direct, manager } = from
   return {
@@ -72,16 +73,12 @@ export function readCall(name: string, options: readonly CommandOption[], comman
   if (!first?.options || first.value !== undefined) {
     const raw = readRaw(options)
     // A pasted command brings the label of a completion instead of its value (discord-api-docs#7916): "littles-law: How many ...".
-    const [form = ''] = (raw[declared?.picks ?? ''] ?? declared?.usual ?? '').split(':')
+    const picked = raw[declared?.picks ?? ''] ?? declared?.usual ?? ''
+    const [form = ''] = picked.split(':')
     return asCall({ command, form, raw })
   }
   const isSubcommand = command !== HOME || Object.hasOwn(declared?.subcommands ?? {}, first.name)
-  if (isSubcommand)
-    return asCall({
-      command,
-      form: first.name,
-      raw: readRaw(first.options),
-    })
+  if (isSubcommand) return asCall({ command, form: first.name, raw: readRaw(first.options) })
   return readCall(first.name, first.options, commands, '')
 }
 
@@ -99,6 +96,7 @@ export function readCommand(
   return { command: `/${call.command} ${picks in call.raw ? call.form : ''} ${call.raw[VALUES] ?? ''}`.trim() }
 }
 
+/** The values of a command's options as texts, by name, with Discord's mentions and timestamps decoded. */
 const readRaw = (options: readonly CommandOption[]): Raw =>
   Object.fromEntries(options.map(({ name, value }) => [name, withTimes(withMentions(String(value ?? '')))]))
 
@@ -143,15 +141,17 @@ export function readMessage(
   { user, role, isReplyToBot = false }: Addressed,
 ): { say: string } | 'unreadable' | undefined {
   if (message.author.bot || message.author.system || message.webhookId !== null || message.system) return undefined
-  const ofBot = new RegExp(`<@!?${user}>${role === undefined ? '' : `|<@&${role}>`}`, 'g')
+  const isInServer = message.guildId !== null
+  const roleMention = role === undefined ? '' : `|<@&${role}>`
+  const botMention = new RegExp(`<@!?${user}>${roleMention}`, 'g')
   const isForRole = role !== undefined && message.mentions.roles.has(role)
   // Discord leaves the text out of a reply that doesn't mention the bot: it is meant for the people there. It also does that
   // with every reply to the answer to a command.
   const isPinged = isForRole || (isReplyToBot && message.mentions.users?.has(user))
-  if (message.content === '' && !message.attachments?.size && message.guildId !== null)
-    return isPinged ? 'unreadable' : undefined
-  if (message.guildId !== null && !isReplyToBot && !ofBot.test(message.content)) return undefined
-  const text = message.content.replace(ofBot, ' ')
+  const isEmpty = message.content === '' && !message.attachments?.size
+  if (isInServer && isEmpty) return isPinged ? 'unreadable' : undefined
+  if (isInServer && !isReplyToBot && !botMention.test(message.content)) return undefined
+  const text = message.content.replace(botMention, ' ')
   const forwarded = [...(message.messageSnapshots?.values() ?? [])].map((each) => textOf(each, true))
   const say = [stripAddressing(decode(withMentions(text))), ...forwarded].join('\n').trim()
   return { say }
@@ -179,7 +179,7 @@ interface TargetFields {
 export const isPreview = ({ data }: Pick<TargetFields['embeds'][number], 'data'>): boolean =>
   (data?.type ?? 'rich') !== 'rich'
 
-/** All text of a message, without link previews. */
+/** All text of a message, without link previews, mentions or the addresses of links. */
 export const readTarget = (message: TargetFields): string => textOf(message, false)
 
 /**
@@ -188,13 +188,13 @@ export const readTarget = (message: TargetFields): string => textOf(message, fal
  */
 function textsOfEmbed(embed: TargetFields['embeds'][number], withAddresses: boolean): Maybe<string>[] {
   const { title, description, fields, url, author, footer, timestamp } = embed
-  const leads = !title || stateOfAlert(author?.name ?? '') !== undefined
+  const authorLeads = !title || stateOfAlert(author?.name ?? '') !== undefined
   const texts = [
-    leads && author?.name,
+    authorLeads && author?.name,
     title ?? undefined,
     description ?? undefined,
     ...fields.flatMap(({ name, value }) => [name, value]),
-    !leads && author?.name,
+    !authorLeads && author?.name,
     footer?.text,
   ]
   // Nothing says what the timestamp is the time of. Beside another time, it would be taken for the outage's other end.

@@ -82,8 +82,11 @@ const span: SpanRenderer<string> = {
 const inline = (text: Text): string => text.map((each) => renderSpan(span, each)).join('')
 /** Leaves room for the marks around a text. */
 const MAX_TEXT = LIMITS.characters - 100
-/** Text in pieces that each fit into a message. The first begins with `before`, even if there is no text. */
-function pieces(unlinked: Text, before = ''): string[] {
+/**
+ * Renders a text as Markdown, in pieces that each fit into a message. The first begins with `before`, such as "- ", even if there is no
+ * text.
+ */
+function toMarkdownPieces(unlinked: Text, before = ''): string[] {
   const text = withLinks(unlinked)
   const whole = before + inline(text)
   if (whole.length <= MAX_TEXT) return [whole]
@@ -91,7 +94,7 @@ function pieces(unlinked: Text, before = ''): string[] {
   return split.map((piece, at) => (at === 0 ? before : '') + inline(piece))
 }
 
-/** Small print ends with its line. */
+/** Replaces a text's line breaks by spaces, because Discord's small print ends with its line. */
 const inOneLine = (text: Text): Text =>
   text.map((each) => ('text' in each ? { ...each, text: each.text.replaceAll('\n', ' ') } : each))
 
@@ -102,11 +105,12 @@ interface Part {
   readonly file?: BlockOf<'file'>
 }
 
-const displays = (texts: readonly string[]): Part[] =>
+/** Makes a text component of each text that isn't blank. */
+const textDisplays = (texts: readonly string[]): Part[] =>
   texts.filter((content) => content.trim() !== '').map((content) => ({ component: { type: TEXT, content } }))
 
 const codeBlocks = (text: string): Part[] =>
-  displays(splitText(text, MAX_TEXT, (piece) => codeBlock(piece).length).map(codeBlock))
+  textDisplays(splitText(text, MAX_TEXT, (piece) => codeBlock(piece).length).map(codeBlock))
 
 const buttonOf = ({ label, token, isMain }: Button) =>
   ({
@@ -116,70 +120,76 @@ const buttonOf = ({ label, token, isMain }: Button) =>
     custom_id: token,
   }) as const
 
-const rowOf = (buttons: readonly Button[]): Part => ({
+const buttonRow = (buttons: readonly Button[]): Part => ({
   component: { type: ROW, components: buttons.map(buttonOf) },
 })
 
-const smallPrint = (text: Text): string[] => pieces(inOneLine(text), '-# ')
+const smallPrint = (text: Text): string[] => toMarkdownPieces(inOneLine(text), '-# ')
 
-/** Only a section can have a button beside it. */
+/** Renders a list's row with its note. A single button stands beside it, which takes a section, and several stand below. */
 function rowParts({ text, note, buttons }: ShownRow): Part[] {
-  const parts = linesToDisplays([...pieces(text), ...(note.length > 0 ? smallPrint(note) : [])])
+  const parts = linesToDisplays([...toMarkdownPieces(text), ...(note.length > 0 ? smallPrint(note) : [])])
   const [only] = buttons
   const last = parts.at(-1)?.component
   if (only && buttons.length === 1 && last?.type === TEXT)
     return parts.with(-1, { component: { type: SECTION, components: [last], accessory: buttonOf(only) } })
-  return [...parts, ...groupBySize(buttons, LIMITS.buttonsInRow).map(rowOf)]
+  return [...parts, ...groupBySize(buttons, LIMITS.buttonsInRow).map(buttonRow)]
 }
 
+/** Renders buttons as a menu, in which choosing an option does what pressing its button would. */
 function menuOf(label: string, buttons: readonly Button[], id: string): Part {
   const options = buttons.map((button) => optionOf({ ...button, value: button.token }))
   // The id only has to differ from others in the message: what is chosen tells all.
-  const select = {
-    type: SELECT,
-    custom_id: id,
-    placeholder: label,
-    options,
-    min_values: 1,
-    max_values: 1,
-  } as const
+  const select = { type: SELECT, custom_id: id, placeholder: label, options, min_values: 1, max_values: 1 } as const
   return { component: { type: ROW, components: [select] } }
 }
 
+/** Renders a picture as a component that refers to its upload by name. */
 function gallery(name: string, chart: Drawable, alt: string): Part {
   const items = [{ media: { url: `attachment://${name}` }, description: cut(alt, LIMITS.mediaDescription) }]
   return { component: { type: GALLERY, items }, chart: { name, chart } }
 }
 
-/** @param counts give each picture, and each menu, of a reply its own number */
+/**
+ * Creates the functions that render each kind of block, for one reply.
+ * @param counts give each picture, and each menu, of a reply its own number
+ */
 const createRenderer = (counts: { charts: number; menus: number }): Renderer<readonly Part[]> => ({
-  heading: ({ text }) => displays(pieces([plain(text)], '### ')),
-  text: ({ text, small }) => displays(small ? smallPrint(text) : pieces(text)),
+  heading: ({ text }) => textDisplays(toMarkdownPieces([plain(text)], '### ')),
+  text: ({ text, small }) => textDisplays(small ? smallPrint(text) : toMarkdownPieces(text)),
   divider: () => [{ component: { type: SEPARATOR } }],
   list: (block) =>
     hasRows(block)
       ? rowsOf(block).flatMap(rowParts)
-      : linesToDisplays(block.items.flatMap((item, at) => pieces(item, block.ordered ? `${at + 1}. ` : '- '))),
+      : linesToDisplays(
+          block.items.flatMap((item, at) => toMarkdownPieces(item, block.ordered ? `${at + 1}. ` : '- ')),
+        ),
   facts: ({ facts }) =>
-    linesToDisplays(facts.flatMap(({ label, value }) => pieces([bold(`${label}:`), plain(' '), ...value]))),
+    linesToDisplays(facts.flatMap(({ label, value }) => toMarkdownPieces([bold(`${label}:`), plain(' '), ...value]))),
   table: (block) => (tableWidth(block) <= LIMITS.codeColumns ? codeBlocks(alignedTable(block)) : rowsAsList(block)),
   formula: ({ text }) => codeBlocks(text),
-  figure: ({ text, alt }) => [...codeBlocks(text), ...displays(pieces([plain(alt)]))],
+  figure: ({ text, alt }) => [...codeBlocks(text), ...textDisplays(toMarkdownPieces([plain(alt)]))],
   code: ({ text }) => codeBlocks(text),
   file(file) {
     // Discord changes other characters in the name of an upload, and then the component wouldn't find it.
     const name = file.name.replace(/[^\w.-]+/g, '-')
     return [{ component: { type: FILE, file: { url: `attachment://${name}` } }, file: { ...file, name } }]
   },
-  chart: ({ chart, alt }) => [...displays(pieces([plain(alt)])), gallery(`chart-${++counts.charts}.png`, chart, alt)],
+  chart: ({ chart, alt }) => [
+    ...textDisplays(toMarkdownPieces([plain(alt)])),
+    gallery(`chart-${++counts.charts}.png`, chart, alt),
+  ],
   picture: ({ overview, alt }) => [gallery(`chart-${++counts.charts}.png`, overview, alt)],
   buttons: ({ buttons, menu }) =>
     menu === undefined
-      ? groupBySize(buttons, LIMITS.buttonsInRow).map(rowOf)
+      ? groupBySize(buttons, LIMITS.buttonsInRow).map(buttonRow)
       : groupBySize(buttons, LIMITS.options).map((options, at) =>
           menuOf(at === 0 ? menu : `${menu} (more)`, options, `menu-${++counts.menus}`),
         ),
-  form: ({ title, about, open }) => [...displays(pieces([plain(about)])), rowOf([{ label: title, token: open }])],
+  form: ({ title, about, open }) => [
+    ...textDisplays(toMarkdownPieces([plain(about)])),
+    buttonRow([{ label: title, token: open }]),
+  ],
 })
 
 export const optionOf = ({ label, value, about }: NonNullable<Field['options']>[number]) => ({
@@ -190,7 +200,7 @@ export const optionOf = ({ label, value, about }: NonNullable<Field['options']>[
 
 /** Joins lines into as few text displays as possible. */
 const linesToDisplays = (lines: readonly string[]): Part[] =>
-  displays(groupBySize(lines, MAX_TEXT + 1, (line) => line.length + 1).map((group) => group.join('\n')))
+  textDisplays(groupBySize(lines, MAX_TEXT + 1, (line) => line.length + 1).map((group) => group.join('\n')))
 
 /** Cells that are longer than this on average run into each other on one line. */
 const MOST_IN_SHARED_LINE = 30
@@ -213,8 +223,8 @@ function rowsAsList({ head: [corner, ...names], rows }: BlockOf<'table'>): Part[
       const label = first.some(({ kind }) => kind === 'code') ? first : [bold(cellText(first))]
       const lead = spans(corner ? `${corner}: ` : '', ...label)
       return hasSentences
-        ? [...pieces(lead, '- '), ...named.flatMap((cell) => pieces(cell, '  - '))]
-        : pieces([...lead, ...named.flat()], '- ')
+        ? [...toMarkdownPieces(lead, '- '), ...named.flatMap((cell) => toMarkdownPieces(cell, '  - '))]
+        : toMarkdownPieces([...lead, ...named.flat()], '- ')
     }),
   )
 }
@@ -224,13 +234,14 @@ function charactersOf({ component }: Part): number {
   return component.type === TEXT ? component.content.length : 0
 }
 
-/** Nested components count too. */
-function countOf({ component }: Part): number {
+/** How many components a part counts as towards Discord's limit, with its nested ones. */
+function componentCount({ component }: Part): number {
   if (component.type === ROW) return 1 + component.components.length
   if (component.type === SECTION) return 2 + component.components.length
   return component.type === TEXT || component.type === SEPARATOR ? 1 : 2
 }
 
+/** Marks a message so that `lookOf` can recognise it: a card gets a container with a stripe, and a question gets a special id. */
 function withLook(components: APIMessageTopLevelComponent[], look: Look | undefined): APIMessageTopLevelComponent[] {
   if (look === 'card')
     return [{ type: CONTAINER, accent_color: ACCENT, components: components as APIComponentInContainer[] }]
@@ -244,7 +255,10 @@ export function lookOf([first]: readonly APIMessageTopLevelComponent[]): Look | 
   return first?.id === QUESTION_ID ? 'question' : undefined
 }
 
-/** An upload comes back as an address. An edit has to refer to it by its name again, and list its id, or it's deleted. */
+/**
+ * What an edit has to send in order to keep a message's file. An upload comes back as an address. An edit has to refer to it by its name
+ * again, and list its id, or it's deleted.
+ */
 function keptFile({ file: { url, attachment_id: id } }: APIFileComponent) {
   const filename = URL.parse(url)?.pathname.split('/').at(-1)
   if (!id || !filename) return undefined
@@ -259,7 +273,10 @@ interface EditedMessage {
   readonly attachments: { readonly id: string; readonly filename: string }[]
 }
 
-/** A section whose button is spent becomes its text, and a row goes with its last button. */
+/**
+ * Removes the buttons that are used up from one component. A section whose button is spent becomes its text, and a row goes with its last
+ * button.
+ */
 function withoutSpent(component: APIMessageTopLevelComponent, isSpent: IsSpent): APIMessageTopLevelComponent[] {
   if (component.type === SECTION) {
     const { accessory } = component
@@ -292,13 +309,14 @@ export function withoutSpentButtons(
 export const render = ({ blocks, look }: Shown): readonly DiscordMessage[] =>
   fitRows(blocks, (fitted) => toMessages(fitted, look))
 
+/** Renders the blocks, and groups their components into as many messages as Discord's limits need. */
 function toMessages(blocks: Shown['blocks'], look: Look | undefined): DiscordMessage[] {
   const renderer = createRenderer({ charts: 0, menus: 0 })
   const parts = blocks.flatMap((block) => renderBlock(renderer, block))
   const pings = blocks.flatMap(peoplePingedBy)
   // A card's container is a component too.
   const mostComponents = LIMITS.components - (look === 'card' ? 1 : 0)
-  return groupedWithin(parts, [LIMITS.characters, charactersOf], [mostComponents, countOf]).map((group) => {
+  return groupedWithin(parts, [LIMITS.characters, charactersOf], [mostComponents, componentCount]).map((group) => {
     const components = group.map(({ component }) => component)
     const files = group.flatMap(({ file }) => file ?? [])
     return {
@@ -310,6 +328,7 @@ function toMessages(blocks: Shown['blocks'], look: Look | undefined): DiscordMes
   })
 }
 
+/** The ids of the people whom a text or a list notifies. */
 function peoplePingedBy(block: Shown['blocks'][number]): string[] {
   if (block.kind !== 'text' && block.kind !== 'list') return []
   const text = block.kind === 'text' ? block.text : block.items.flat()

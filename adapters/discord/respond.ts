@@ -33,7 +33,10 @@ const FIRST_ANSWER_SECONDS = 2
 const FOR_ALL = MessageFlags.IsComponentsV2
 const FOR_ASKER = MessageFlags.IsComponentsV2 | MessageFlags.Ephemeral
 
-/** In direct messages nobody else is there, and an ephemeral answer would be gone after a restart of the client. */
+/**
+ * The flags of a message that only the asker sees. In direct messages nobody else is there, and an ephemeral answer would be gone after a
+ * restart of the client.
+ */
 const privateFlags = ({ direct }: Asker) => (direct ? FOR_ALL : FOR_ASKER)
 const mayWrite = ({ readOnly }: Asker): boolean => readOnly === undefined
 
@@ -92,18 +95,16 @@ async function respondToControl(
   input: Extract<Input, { press: string } | { fill: string }>,
   outcome: Timed,
 ): Promise<Message | undefined> {
-  const on = isOnMessage(interaction) ? interaction : undefined
-  const isPrivate = on?.message.flags.has(MessageFlags.Ephemeral)
-  const token = 'press' in input ? input.press : on && openerOf(asker, input.fill)
+  const onMessage = isOnMessage(interaction) ? interaction : undefined
+  const isPrivate = onMessage?.message.flags.has(MessageFlags.Ephemeral)
+  const token = 'press' in input ? input.press : onMessage && openerOf(asker, input.fill)
   const form = formOf(outcome.reply)
   if (form && token && spendsItsButton(form)) rememberOpener(asker, form, token)
-  const { sent, isSpent } = planDelivery(outcome, {
-    on: isPrivate ? 'private' : on && lookOf(componentsOf(on)),
-    token,
-  })
+  const look = isPrivate ? 'private' : onMessage && lookOf(componentsOf(onMessage))
+  const { sent, isSpent } = planDelivery(outcome, { on: look, token })
   if (!isSpent) return sendOutcome(interaction, asker, { ...outcome, ...sent })
   await defer(interaction, asker)
-  if (on) await removeButtons(on, isSpent)
+  if (onMessage) await removeButtons(onMessage, isSpent)
   return sendOutcome(interaction, asker, { ...sent, isLate: true })
 }
 
@@ -135,7 +136,9 @@ async function sendOutcome(
   return undefined
 }
 
-/** The first message is the interaction's response, and any others follow it. */
+/**
+ * Sends a reply's messages, for everybody or only for the asker. The first message is the interaction's response, and any others follow it.
+ */
 async function sendMessages(
   interaction: RepliableInteraction,
   asker: Asker,
@@ -149,6 +152,7 @@ async function sendMessages(
       ? interaction.update({ ...message, flags: FOR_ALL })
       : (interaction as Exclude<RepliableInteraction, ModalSubmitInteraction>).reply({ ...message, flags })
 
+  /** Sends the first message after the interaction has been deferred: in place of the placeholder, or as a follow-up. */
   async function sendLate(message: BaseMessageOptions): Promise<unknown> {
     if (isOnMessage(interaction) && act !== 'replace') return interaction.followUp({ ...message, flags })
     await interaction.editReply({ ...message, flags: FOR_ALL })
@@ -166,6 +170,7 @@ async function sendMessages(
   if (messages.length > 1) await send(messages.slice(1), (message) => interaction.followUp({ ...message, flags }))
 }
 
+/** Posts a private answer for everybody, and removes the private copy. Resolves to the first message that was posted. */
 async function shareAnswer(
   interaction: Extract<Interaction, MessageComponentInteraction>,
   asker: Asker,

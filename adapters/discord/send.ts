@@ -44,6 +44,7 @@ interface Upload {
   readonly data: Buffer
 }
 
+/** Draws a message's charts, and returns them with its files as bytes to upload. */
 const uploadsOf = ({ charts, files = [] }: DiscordMessage): Promise<Upload[]> =>
   Promise.all([
     ...charts.map(async ({ name, chart }) => ({ name, data: await chartPng(chart) })),
@@ -60,11 +61,7 @@ function toMessageOptions(message: DiscordMessage): BaseMessageOptions | Promise
   }))
 }
 
-export const { send, retried } = createSender({
-  withFallbacks,
-  toPayload: toMessageOptions,
-  failureOf,
-})
+export const { send, retried } = createSender({ withFallbacks, toPayload: toMessageOptions, failureOf })
 
 /** Sends the messages of a reply. If Discord refuses a file, it sends them again with code in its place. */
 export async function sendReply<Sent>(
@@ -81,8 +78,8 @@ export async function sendReply<Sent>(
 }
 
 /**
- * For a few minutes Discord answers a second message with the same nonce by giving back the first one. It's a hash because keys are
- * longer than a nonce may be, and differ at their ends.
+ * Makes the nonce for one part of a post. For a few minutes Discord answers a second message with the same nonce by giving back the first
+ * one. It's a hash because keys are longer than a nonce may be, and differ at their ends.
  */
 export const nonceOf = (key: string, part: number): string =>
   createHash('sha256').update(`${key}\n${part}`).digest('base64url').slice(0, LIMITS.nonce)
@@ -106,15 +103,15 @@ export function createPosts(
   })
 
   /**
-   * Whether somebody set this schedule as a guest, in a server without the bot. Now that it is a member, the schedule belongs to that person
-   * alone, and nobody in the server could see or stop it.
+   * Whether somebody set this schedule for a server's channel before the bot joined that server. It then belongs to that person alone, and
+   * nobody in the server could see or stop it.
    */
-  const isOfGuest = async (place: string, workspace = ''): Promise<boolean> =>
+  const predatesBot = async (place: string, workspace = ''): Promise<boolean> =>
     isPersonal(workspace) &&
     !place.startsWith('@') &&
     'guild_id' in ((await rest.get(Routes.channel(place))) as { readonly guild_id?: string })
 
-  /** A place such as "@123" is the direct chat with that person. */
+  /** The id of the channel to post in. For a place such as "@123", it opens the direct chat with that person. */
   async function channelOf(place: string): Promise<string> {
     if (!place.startsWith('@')) return place
     const opened = await rest.post(Routes.userChannels(), { body: { recipient_id: place.slice(1) } })
@@ -123,14 +120,14 @@ export function createPosts(
 
   const sender = createSender({ withFallbacks, toPayload: toRequest, failureOf })
 
-  /** Without waiting: the caller knows what is too late. */
-  const create = (target: Target, message: DiscordMessage, nonce: string): Promise<readonly string[]> =>
-    sender.send([message], (request) => createIn(target, request, nonce), 0)
+  /** Posts a message, or a plainer form of it. It doesn't wait to retry, since the caller knows what is too late. */
+  const postWithFallbacks = (target: Target, message: DiscordMessage, nonce: string): Promise<readonly string[]> =>
+    sender.send([message], (request) => postOrBeginThread(target, request, nonce), 0)
 
-  /** Discord refuses a plain message in a forum, so then it begins a post there. */
-  async function createIn(target: Target, request: MessageRequest, nonce: string): Promise<string> {
+  /** Posts a message, and resolves to its id. Discord refuses a plain message in a forum, so there it begins a post. */
+  async function postOrBeginThread(target: Target, request: MessageRequest, nonce: string): Promise<string> {
     try {
-      return await createOne(target, request, nonce)
+      return await postOnce(target, request, nonce)
     } catch (error) {
       if (!isRefused(error, RESTJSONErrorCodes.CannotSendMessagesInNonTextChannel)) throw error
       const post = await beginPost(rest, target.channel, target.title, request)
@@ -140,7 +137,8 @@ export function createPosts(
     }
   }
 
-  async function createOne({ channel }: Target, { body, files }: MessageRequest, nonce: string): Promise<string> {
+  /** Posts a message with a nonce, so that a second request can't double it. Resolves to the message's id. */
+  async function postOnce({ channel }: Target, { body, files }: MessageRequest, nonce: string): Promise<string> {
     const options = { body: { ...body, nonce, enforce_nonce: true }, files }
     const request = async () => ((await rest.post(Routes.channelMessages(channel), options)) as { id: string }).id
     try {
@@ -163,12 +161,8 @@ export function createPosts(
       rest.setToken(token)
       let channel: string
       try {
-        if (await isOfGuest(place, workspace))
-          return {
-            outcome: 'refused',
-            reason: 'it was set before the bot joined this server',
-            place: true,
-          }
+        if (await predatesBot(place, workspace))
+          return { outcome: 'refused', reason: 'it was set before the bot joined this server', place: true }
         channel = await channelOf(place)
       } catch (error) {
         const failure = failureOf(error)
@@ -177,7 +171,7 @@ export function createPosts(
       const target = { channel, title: postTitle(reply) }
       return tryPost(target, async (ids) => {
         for (const [part, message] of render(reply).entries())
-          ids.push(...(await create(target, message, nonceOf(`${place}/${key}`, part))))
+          ids.push(...(await postWithFallbacks(target, message, nonceOf(`${place}/${key}`, part))))
       })
     },
 
@@ -192,7 +186,7 @@ export function createPosts(
           if (id) {
             await sender.send([message], (request) => rest.patch(Routes.channelMessage(channel, id), request), 0)
             ids.push(id)
-          } else ids.push(...(await create(target, message, nonceOf(reference, part))))
+          } else ids.push(...(await postWithFallbacks(target, message, nonceOf(reference, part))))
         }
         for (const id of oldIds.slice(messages.length)) await rest.delete(Routes.channelMessage(channel, id))
       })
@@ -208,7 +202,9 @@ interface Target {
 
 type MessageRequest = { readonly body: object; readonly files: Upload[] }
 
-/** `attachments` lists the pictures to keep: an edit removes all others. */
+/**
+ * Builds the body and the uploads of a request that posts or edits a message. An edit removes any picture that `attachments` doesn't list.
+ */
 async function toRequest(message: DiscordMessage): Promise<MessageRequest> {
   const { components, pings } = message
   const files = await uploadsOf(message)
@@ -217,7 +213,10 @@ async function toRequest(message: DiscordMessage): Promise<MessageRequest> {
   return { body: { components, flags: MessageFlags.IsComponentsV2, allowed_mentions, attachments }, files }
 }
 
-/** `run` adds the id of each message that stands. If a later message of several fails, the outcome is unknown. */
+/**
+ * Runs the sending of a reply, and says how it went. `run` adds the id of each message that is posted. If a later one fails, the outcome is
+ * unknown.
+ */
 async function tryPost(target: Target, run: (ids: string[]) => Promise<void>): Promise<PostOutcome> {
   const ids: string[] = []
   try {
@@ -229,7 +228,7 @@ async function tryPost(target: Target, run: (ids: string[]) => Promise<void>): P
   }
 }
 
-/** A forum's list of posts may show nothing but their titles. */
+/** The title for a post in a forum, whose list may show nothing but titles. */
 const postTitle = ({ answer }: Reply): string =>
   answer.type === 'watch-notice' ? 'Notice: what Nines reads here' : 'A message from Nines'
 
@@ -239,7 +238,10 @@ const OVER = /^\W*(?:resolved|solved|closed|done)\b/i
 const ALARMING =
   /\b(?:(?:sev(?:erity)?|[ps])\W?\d|critical|major|high|urgent|outage|incident|open|active|ongoing|investigating)/i
 
-/** People and tools act on a tag, so a notice mustn't look like an incident. If there are only severities, it takes the lowest. */
+/**
+ * Picks a forum's least alarming tag, such as "Info" or "Resolved". People and tools act on a tag, so a notice mustn't look like an
+ * incident. If there are only severities, it takes the lowest.
+ */
 function calmestTag(all: readonly APIGuildForumTag[]): APIGuildForumTag | undefined {
   const tags = all.filter(({ moderated }) => !moderated)
   const levelOf = ({ name }: APIGuildForumTag): number => Number(/\d/.exec(name)?.[0] ?? 0)

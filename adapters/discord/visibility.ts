@@ -19,7 +19,7 @@ import { workspaceOf } from './receive.ts'
 
 const TO_READ = [PermissionFlagsBits.ViewChannel, PermissionFlagsBits.ReadMessageHistory]
 
-/** The gateway sends a channel that the bot can't view with a made-up name and overwrite. */
+/** Whether the bot can't view a channel. The gateway sends such a one with a made-up name and overwrite. */
 const isHidden = ({ flags }: GuildBasedChannel): boolean => flags.has(ChannelFlags.ChannelObfuscated)
 
 /** A channel is public if @everyone may read it, and no role or member is denied that. A denial for the bot hides it from no person. */
@@ -53,23 +53,30 @@ export const asFound = (channel: Watchable, me: GuildMember): FoundChannel => ({
   isIn: isReadableBy(me, channel),
 })
 
-/** A thread isn't a place of its own, and nobody writes in a category. */
+/** Whether it's a server's channel that people write in, and so neither a direct chat, a thread nor a category. */
 const isPlace = (channel: Channel): channel is GuildBasedChannel =>
   !channel.isDMBased() && !channel.isThread() && channel.type !== ChannelType.GuildCategory
 
+/** A channel's name, and whether it's public or private. It's missing if it's gone, hidden from the bot, or no channel to write in. */
 export function factsOf(channel: Channel | null | undefined): PlaceFacts {
   if (!channel || !isPlace(channel) || isHidden(channel)) return { visibility: 'missing', name: '' }
   return { visibility: isPublic(channel) ? 'public' : 'private', name: channel.name }
 }
 
-/** A category's permissions are copied to the channels that are synced with it, and each of those gets an event of its own. */
+/**
+ * Tells the bot who can read a channel now. A category's permissions are copied to the channels that are synced with it, and each of those
+ * gets an event of its own.
+ */
 export async function notePlace(bot: Bot, channel: Channel): Promise<void> {
   if (!isPlace(channel)) return
   const where = { workspace: workspaceOf(channel.guildId), place: channel.id }
   await bot.notePlace?.(where, factsOf(channel), Temporal.Now.instant())
 }
 
-/** No channel gets an event when the permissions of @everyone change. Those of other roles can only add readers. */
+/**
+ * Tells the bot of all channels again if @everyone's permissions have changed. No channel gets an event when the permissions of @everyone
+ * change. Those of other roles can only add readers.
+ */
 export async function noteRole(bot: Bot, before: Role, { id, guild, permissions }: Role): Promise<void> {
   if (id !== guild.roles.everyone.id || permissions.equals(before.permissions)) return
   for (const channel of guild.channels.cache.values()) await notePlace(bot, channel)

@@ -42,13 +42,14 @@ import {
 import { workspaceOf } from './receive.ts'
 import { asFound, isPublic, isWatchable } from './visibility.ts'
 
+/** Listens for new, edited and deleted messages and for new channels, and tells `/slo watch` of them. */
 export function reportActivity({ on, onRaw, onDeletion }: Listeners, client: Client, watching: Watching): void {
   on(Events.MessageCreate, 'noting talk', (message) => noteMessage(watching, message, 'new'))
   on(Events.MessageUpdate, 'noting talk', (_, message) => noteMessage(watching, message, 'edited'))
   // The event doesn't say whose message it was, so the bot's own are noted too.
   onDeletion('noting talk', async (deletion) => {
     const channel = await findChannel(watching, client, deletion.guild_id ?? '', deletion.channel_id)
-    for (const id of deletedIds(deletion)) await note(watching, locate(channel), id, 'deleted')
+    for (const id of deletedIds(deletion)) await noteIfWatched(watching, whereIs(channel), id, 'deleted')
   })
   onRaw(GatewayDispatchEvents.ThreadDelete, 'noting talk', noteDeletedThread.bind(undefined, watching))
   on(Events.ChannelCreate, 'noting a channel', (channel) => noteChannel(watching, channel))
@@ -57,28 +58,39 @@ export function reportActivity({ on, onRaw, onDeletion }: Listeners, client: Cli
 
 type Where = Pick<MessageActivity, 'workspace' | 'place' | 'thread' | 'isWholeThread'>
 
-/** Undefined in direct messages and private threads. */
-function locate(channel: Channel | null | undefined): Where | undefined {
+/** The workspace, channel and thread that a Discord channel stands for. Undefined for direct messages and private threads. */
+function whereIs(channel: Channel | null | undefined): Where | undefined {
   if (!channel || channel.isDMBased() || channel.type === ChannelType.PrivateThread) return undefined
   const workspace = workspaceOf(channel.guildId)
   if (!channel.isThread()) return { workspace, place: channel.id, thread: '' }
   return channel.parentId ? { workspace, place: channel.parentId, thread: channel.id } : undefined
 }
 
-async function note(watching: Watching, where: Where | undefined, id: string, change: MessageActivity['change']) {
+/** Tells `/slo watch` that the message with this id is new, edited or deleted, if its channel is watched. */
+async function noteIfWatched(
+  watching: Watching,
+  where: Where | undefined,
+  id: string,
+  change: MessageActivity['change'],
+) {
   if (where && isWanted(watching, where.workspace, where.place, change === 'new'))
     await watching.noteActivity({ ...where, at: SnowflakeUtil.timestampFrom(id), change }, Temporal.Now.instant())
 }
 
+/** Tells `/slo watch` of a message that people wrote to each other, or of a recent edit of one. */
 async function noteMessage(watching: Watching, message: Message, change: 'new' | 'edited'): Promise<void> {
   const { channel, id, author, editedTimestamp } = message
   // A pin or a link preview is an update too, but leaves the time of the last edit as it is.
-  if (change === 'edited' && Temporal.Now.instant().epochMilliseconds - (editedTimestamp ?? 0) >= CLAIMED_MS) return
+  const sinceEditMs = Temporal.Now.instant().epochMilliseconds - (editedTimestamp ?? 0)
+  if (change === 'edited' && sinceEditMs >= CLAIMED_MS) return
   // An update may lack the author, whatever the types say.
-  if (!author || isWatchedMessage(message)) await note(watching, locate(channel), id, change)
+  if (!author || isWatchedMessage(message)) await noteIfWatched(watching, whereIs(channel), id, change)
 }
 
-/** The SDK forgets archived threads, and only Discord knows which channel one belongs to. It's only asked if the server has a watch. */
+/**
+ * Finds the channel or thread of a deleted message. The SDK forgets archived threads, and only Discord knows which channel one belongs to.
+ * It's only asked if the server has a watch.
+ */
 async function findChannel(watching: Watching, { channels, guilds }: Client, guildId: string, channelId: string) {
   const cached = channels.cache.get(channelId)
   if (cached) return cached
@@ -98,7 +110,7 @@ async function noteDeletedThread(watching: Watching, event: GatewayThreadDeleteD
     thread: id,
     isWholeThread: true,
   }
-  await note(watching, where, id, 'deleted')
+  await noteIfWatched(watching, where, id, 'deleted')
 }
 
 function describeIfPublic(channel: Channel | undefined): FoundChannel | undefined {
@@ -120,20 +132,19 @@ const isRenaming = ({ type }: Message): boolean => type === MessageType.ChannelN
 
 const isWatchedMessage = (message: Message): boolean => isWrittenMessage(message) || isRenaming(message)
 
-/** Discord turns a paste of over 2,000 characters into message.txt. */
+/**
+ * What a file adds to a watched message: a text to download, a note that it's unread, or nothing for a picture. Discord turns a paste of
+ * over 2,000 characters into message.txt.
+ */
 function toAttached(file: Attachment, client: Client): Attached | [] {
   const { name: title, size, contentType } = file
   if (isPicture(file)) return []
   const mayBeText = contentType?.startsWith('text/') ?? true
   if (!mayBeText || !isProseFile(title)) return { kind: 'file', title, text: '' }
-  return {
-    kind: 'Snippet',
-    title,
-    text: '',
-    whole: { size, download: () => downloadFile(file, client) },
-  }
+  return { kind: 'Snippet', title, text: '', whole: { size, download: () => downloadFile(file, client) } }
 }
 
+/** Converts a watched message, and adds the text of its files. The renaming of a thread becomes a sentence. */
 async function readWithFiles(message: Message): Promise<ThreadMessage> {
   const decoded = readThreadMessage(message)
   if (isRenaming(message)) return { ...decoded, text: `Renamed this thread to "${decoded.text}"` }

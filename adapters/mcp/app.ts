@@ -32,11 +32,7 @@ export function createServers(bot: Bot, has: readonly Need[]): (asker: () => Ask
   const info = { name: 'nines', version: versionText() }
   const tools = Object.entries(toolsOf(bot.commands))
     .filter(([, { needs }]) => !needs || has.includes(needs))
-    .map(([name, tool]) => ({
-      name,
-      ...tool,
-      inputSchema: inputSchemaOf({ ...tool.input, page: PAGE }),
-    }))
+    .map(([name, tool]) => ({ name, ...tool, inputSchema: inputSchemaOf({ ...tool.input, page: PAGE }) }))
   return (asker) => {
     const server = new McpServer(info, { instructions: INSTRUCTIONS, capabilities: { tools: { listChanged: false } } })
     for (const { name, about, inputSchema, calls } of tools)
@@ -54,23 +50,23 @@ export function createServers(bot: Bot, has: readonly Need[]): (asker: () => Ask
   }
 }
 
-/** A plain schema to list, whose arguments are read as they were meant. */
+/** Builds a tool's strict schema, which first repairs the arguments that clients send in the wrong type. */
 function inputSchemaOf(shape: z.ZodRawShape) {
   const schema = z.strictObject(shape)
-  return z.preprocess((input) => asMeant(input, schema), schema)
+  return z.preprocess((input) => repairArgument(input, schema), schema)
 }
 
 /**
  * Repairs an argument: `{"page": "2", "slo": null}` becomes `{"page": 2}`. Clients send null for what they leave out, and a number, a
  * boolean or a whole object as a string. Models send 99.9 for a text. What fits neither way stays, so that the schema's error names it.
  */
-function asMeant(input: unknown, declared: z.core.$ZodType | undefined): unknown {
+function repairArgument(input: unknown, declared: z.core.$ZodType | undefined): unknown {
   const schema = declared instanceof z.ZodOptional ? declared.unwrap() : declared
   if (schema instanceof z.ZodString) return typeof input === 'number' ? String(input) : input
   const value = typeof input === 'string' ? parseOrKeep(input.trim() || 'null') : input
   if (!(schema instanceof z.ZodObject) || !(value instanceof Object) || Array.isArray(value)) return value
   const schemaOf = (name: string) => schema.shape[name] ?? schema.def.catchall
-  const fields = Object.entries(value).map(([name, field]) => [name, asMeant(field, schemaOf(name))])
+  const fields = Object.entries(value).map(([name, field]) => [name, repairArgument(field, schemaOf(name))])
   return Object.fromEntries(fields.filter(([, field]) => field !== null))
 }
 
@@ -86,7 +82,10 @@ const sizeOf = (text: string): number => JSON.stringify(text).length
 const asText = (text: string) => ({ type: 'text', text }) as const
 const textResult = (text: string, isError = false): CallToolResult => ({ content: [asText(text)], isError })
 
-/** A refusal's own text says what to type in a chat. An assistant needs its question, and the choices that its buttons have. */
+/**
+ * Words a refusal for an assistant. A refusal's own text says what to type in a chat. An assistant needs its question, and the choices that
+ * its buttons have.
+ */
 function refusalText(reply: Reply): string {
   const { message = plainReply(reply), code } = reply.answer
   const labels = buttonsOf(reply).map(({ label }) => label)
@@ -101,17 +100,13 @@ function render(reply: Reply, verdict: Reply | undefined, page: number): CallToo
   const { answer } = reply
   const isError = ERRORS.includes(answer.type)
   const words = verdict ? withoutButtons(verdict).blocks.map(plainBlock) : []
-  const added = words.length > 0 ? [`Can you deploy? ${words.join('\n\n')}`] : []
-  const text = isError ? refusalText(reply) : [plainReply(reply), ...added].join('\n\n')
+  const verdictParagraphs = words.length > 0 ? [`Can you deploy? ${words.join('\n\n')}`] : []
+  const text = isError ? refusalText(reply) : [plainReply(reply), ...verdictParagraphs].join('\n\n')
   const json = JSON.stringify(answer)
   const pages = splitText(`${text}\n\n${json}`, PAGE_CHARACTERS, sizeOf)
   const shown = pages[page - 1]
   if (pages.length === 1 && (page === 1 || isError))
-    return {
-      content: [asText(text), asText(json)],
-      structuredContent: { ...answer, reply: text },
-      isError,
-    }
+    return { content: [asText(text), asText(json)], structuredContent: { ...answer, reply: text }, isError }
   if (shown === undefined) return textResult(`There's no page ${page}. The last one is ${pages.length}.`, true)
   const next = page < pages.length ? ` Call again with page ${page + 1} for more.` : ''
   const part = `${shown}\n\n(Page ${page} of ${pages.length}.${next})`

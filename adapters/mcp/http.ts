@@ -73,6 +73,7 @@ function createAccess({ store, platforms, now }: AccessOptions) {
   const byAddress = createBuckets(RATES.unknown, clock)
   const known = new LRUCache<string, { readonly at: number; readonly member: Partial<Member> }>({ max: 10_000 })
 
+  /** Asks the token's platform whether its owner is still a member of its channel. Undefined if they aren't. */
   async function findMember({ workspace, place, person }: TokenRow): Promise<Partial<Member> | undefined> {
     // The console's workspaces have no prefix, and nobody leaves them.
     if (!workspace.includes(':')) return {}
@@ -81,6 +82,7 @@ function createAccess({ store, platforms, now }: AccessOptions) {
     return platform.member(workspace, place, person)
   }
 
+  /** Finds the stored token of a request, within the rate limits. A refusal names `command` as the way to get one. */
   async function findToken({ headers, socket }: IncomingMessage, command: string): Promise<TokenRow> {
     const [scheme, token] = headers.authorization?.split(' ').filter(Boolean) ?? []
     if (scheme?.toLowerCase() !== 'bearer' || !token)
@@ -94,6 +96,7 @@ function createAccess({ store, platforms, now }: AccessOptions) {
     throw unauthorized('That token is wrong, or has ended.', command)
   }
 
+  /** The asker that a request's token stands for. If its owner has left the channel, the token is deleted and refused. */
   async function readerOf(request: IncomingMessage): Promise<Asker> {
     const row = await findToken(request, FOR_READING)
     if (row.scope) throw new HttpError(403, `That token only sends alerts. Type ${FOR_READING} for one that reads.`)
@@ -109,19 +112,10 @@ function createAccess({ store, platforms, now }: AccessOptions) {
       )
     }
     if (!isFresh) known.set(hash, { at: clock(), member })
-    return {
-      ...INSIDER,
-      ...member,
-      workspace,
-      place,
-      person,
-      name: '',
-      direct: false,
-      manager: false,
-      now: now(),
-    }
+    return { ...INSIDER, ...member, workspace, place, person, name: '', direct: false, manager: false, now: now() }
   }
 
+  /** The token of a request that sends alerts. A token for reading is refused. */
   async function senderOf(request: IncomingMessage): Promise<TokenRow> {
     const row = await findToken(request, FOR_ALERTS)
     if (!row.scope) throw new HttpError(403, `That token only reads. Type ${FOR_ALERTS} for one that sends alerts.`)
@@ -135,7 +129,7 @@ function createAccess({ store, platforms, now }: AccessOptions) {
   }
 }
 
-/** Undefined unless the body is JSON. */
+/** Parses a request's body, and gives undefined if it isn't JSON. Throws a 413 if it's longer than `mostBytes`. */
 async function readJson(request: IncomingMessage, mostBytes: number): Promise<unknown> {
   const tooLarge = new HttpError(413, `A request can have ${mostBytes} bytes at most.`, { connection: 'close' })
   if (Number(request.headers['content-length']) > mostBytes) throw tooLarge
@@ -153,7 +147,10 @@ async function readJson(request: IncomingMessage, mostBytes: number): Promise<un
   }
 }
 
-/** A misspelt name or an unset variable mustn't fall back on a default, which may open the gate. */
+/**
+ * Reads a URL's parameters, and throws a 400 with `help` if one is unknown, empty or repeated. A misspelt name or an unset variable mustn't
+ * fall back on a default, which may open the gate.
+ */
 function readQuery({ searchParams }: URL, names: readonly string[], help: string): Record<string, string | undefined> {
   for (const [name, value] of searchParams)
     if (!names.includes(name) || value.trim() === '' || searchParams.getAll(name).length > 1)
@@ -161,7 +158,7 @@ function readQuery({ searchParams }: URL, names: readonly string[], help: string
   return Object.fromEntries(searchParams)
 }
 
-/** The terminal is a direct chat, which no other thread hears of. So its gate has to stand in that chat. */
+/** Puts a token of the terminal into the terminal's own conversation. That's a direct chat, whose outages no other thread hears of. */
 const gateAsker = (asker: Asker): Asker =>
   asker.workspace === TERMINAL.workspace && asker.place === TERMINAL.place
     ? { ...asker, ...TERMINAL, zone: async () => Temporal.Now.timeZoneId(), conversation: { id: PROMPT_THREAD } }
@@ -173,7 +170,8 @@ export function createApi({ bot, log, host, port, hasPrometheus, ...access }: Ap
   const inFlight = createInFlight()
   let running = 0
 
-  async function mcp(request: IncomingMessage, url: URL): Promise<Response> {
+  /** Answers one JSON-RPC message of an assistant, as the owner of its token. */
+  async function answerMcp(request: IncomingMessage, url: URL): Promise<Response> {
     const asker = await readerOf(request)
     const parsedBody = await readJson(request, LIMITS.bodyBytes)
     // A batch would get hundreds of calls past the rate limit, and neither revision has batches.
@@ -185,7 +183,7 @@ export function createApi({ bot, log, host, port, hasPrometheus, ...access }: Ap
     return handler.fetch(new Request(url, { method: 'POST', headers }), { parsedBody })
   }
 
-  /** An outage that somebody has reported may be missing, so no verdict can be trusted. */
+  /** Throws a 503 if the database can't save. An outage that somebody has reported may then be missing, so no verdict can be trusted. */
   async function refuseUnlessSaving(): Promise<void> {
     const store = await access.store()
     try {
@@ -196,7 +194,8 @@ export function createApi({ bot, log, host, port, hasPrometheus, ...access }: Ap
     }
   }
 
-  async function gate(request: IncomingMessage, url: URL): Promise<Response> {
+  /** Answers a pipeline's "can we deploy?" with 200 for yes and 409 for no. */
+  async function answerGate(request: IncomingMessage, url: URL): Promise<Response> {
     const asker = await readerOf(request)
     const help = 'I take slo, min, wait and override, each once and with a value, as in ?slo=checkout&min=25.'
     const { slo, min, wait, override } = readQuery(url, ['slo', 'min', 'wait', 'override'], help)
@@ -210,8 +209,11 @@ export function createApi({ bot, log, host, port, hasPrometheus, ...access }: Ap
     throw new HttpError(UNAVAILABLE.includes(answer.code ?? '') ? 503 : 400, answer.message ?? '')
   }
 
-  /** The answer is the same whether or not an alert counted, since this token mustn't learn which SLOs there are. */
-  async function alerts(request: IncomingMessage, url: URL): Promise<Response> {
+  /**
+   * Stores the alerts that monitoring sends. The answer is the same whether or not an alert counted, since this token mustn't learn which
+   * SLOs there are.
+   */
+  async function answerAlerts(request: IncomingMessage, url: URL): Promise<Response> {
     const token = await senderOf(request)
     const { slo } = readQuery(url, ['slo'], 'I only take slo, once and with a value, as in ?slo=checkout.')
     const body = await readJson(request, LIMITS.alertBytes)
@@ -221,11 +223,12 @@ export function createApi({ bot, log, host, port, hasPrometheus, ...access }: Ap
   }
 
   const routes = new Map([
-    ['/mcp', { method: 'POST', answer: mcp }],
-    ['/v1/deploy', { method: 'GET', answer: gate }],
-    ['/v1/alerts', { method: 'POST', answer: alerts }],
+    ['/mcp', { method: 'POST', answer: answerMcp }],
+    ['/v1/deploy', { method: 'GET', answer: answerGate }],
+    ['/v1/alerts', { method: 'POST', answer: answerAlerts }],
   ])
 
+  /** Hands a request to the function for its path. Refuses web pages of other origins, unknown paths and wrong methods. */
   async function route(request: IncomingMessage): Promise<Response> {
     const { origin } = request.headers
     if (origin !== undefined && !localhostAllowedOrigins().includes(URL.parse(origin)?.hostname ?? ''))
@@ -237,19 +240,21 @@ export function createApi({ bot, log, host, port, hasPrometheus, ...access }: Ap
     return target.answer(request, url)
   }
 
-  function refusal(error: unknown): Response {
+  /** Turns an error into a response. Any but an HttpError is logged, and becomes a 503. */
+  function errorResponse(error: unknown): Response {
     if (error instanceof HttpError) return Response.json({ message: error.message }, error)
     log('warn', 'a request to the API failed', error)
-    return refusal(new HttpError(503, "My database or your chat didn't answer. Try again in a minute."))
+    return errorResponse(new HttpError(503, "My database or your chat didn't answer. Try again in a minute."))
   }
 
+  /** Answers a request unless too many are running, and writes the response. Never rejects. */
   async function respond(request: IncomingMessage, response: ServerResponse): Promise<void> {
     running++
     try {
       const answer =
         running > LIMITS.atOnce
-          ? refusal(new HttpError(429, 'Too many requests at once.', { 'retry-after': '1' }))
-          : await route(request).catch(refusal)
+          ? errorResponse(new HttpError(429, 'Too many requests at once.', { 'retry-after': '1' }))
+          : await route(request).catch(errorResponse)
       // The SDK answers before its tool has run, so a request only ends with its body.
       const body = await answer.text()
       response

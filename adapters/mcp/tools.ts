@@ -36,7 +36,8 @@ const calculations = (commands: Commands) =>
       .map((each) => [each.command === 'calc' ? each.form : `${each.command} ${each.form}`, each]),
   )
 
-function calculate(commands: Commands): Tool {
+/** Builds the one tool for all calculators. Without a name it lists them, and without values it lists what one takes. */
+function calculatorTool(commands: Commands): Tool {
   const all = calculations(commands)
   return tool({
     // Some clients cut a description at about 2,000 characters, so the list of calculators is a result.
@@ -75,7 +76,7 @@ export const toolsOf = (commands: Commands): Readonly<Record<string, Tool>> => (
     },
     calls: ({ target, window, outages }) => [budgetCall('left', { target, window, outages })],
   }),
-  calculate: calculate(commands),
+  calculate: calculatorTool(commands),
   search_documents: tool({
     about: 'Searches the runbooks, postmortems and logged incidents. Without a query, it lists the documents.',
     needs: 'documents',

@@ -104,12 +104,18 @@ export function addControlListeners(app: App, { answer, publishHome, locate, res
     return plan
   }
 
-  /** The home tab stays open behind a modal, and would go on showing an action as it was. */
+  /**
+   * Publishes the home tab again after a change that was made from it. The home tab stays open behind a modal, and would go on showing an
+   * action as it was.
+   */
   async function refreshHome(client: Client, { conversation, ...onHome }: Sender, { writes }: Outcome) {
     if (writes && conversation?.id === DIRECT) await publishHome(client, onHome)
   }
 
-  /** A card in the channel may be the first message of its review's thread. Then a press on it belongs to that conversation. */
+  /**
+   * Gives the sender the conversation of the card that they pressed. A card in the channel may be the first message of its review's thread.
+   * Then a press on it belongs to that conversation.
+   */
   async function inThreadOfCard(sender: Sender, card: Source | undefined): Promise<Sender> {
     if (!card || sender.conversation) return sender
     const isLinked = (await links.resolve(sender, card.ts)) !== card.ts
@@ -161,26 +167,16 @@ export function addControlListeners(app: App, { answer, publishHome, locate, res
     const conversation = isShare(press.input.press) && !asker.conversation ? { id: randomUUID() } : undefined
     const onShared = conversation && ((message: string) => links.link(asker, message, conversation.id))
     const outcome = await answer(client, press.input, conversation ? { ...asker, conversation } : asker)
-    const origin = {
-      client,
-      respond,
-      asker,
-      url: press.url,
-      thread: press.thread,
-      onShared,
-    }
+    const origin = { client, respond, asker, url: press.url, thread: press.thread, onShared }
     const isOnMessage = press.on === 'message'
-    await (isOnMessage ? answerOnMessage(origin, press, outcome) : answerInModal(origin, press, outcome))
+    if (isOnMessage) await answerOnMessage(origin, press, outcome)
+    else await answerInModal(origin, press, outcome)
     await outcome.updateCards?.()
     if (!isOnMessage) await refreshHome(client, asker, outcome)
   })
 
   app.view(FORM_VIEW, async ({ body, ack, client, context }) => {
-    const form = {
-      ...readSubmission(body, Temporal.Now.instant()),
-      client,
-      view: body.view,
-    }
+    const form = { ...readSubmission(body, Temporal.Now.instant()), client, view: body.view }
     const locating = locate({ client, body, context }, form.asker)
     async function answerAndUpload() {
       const answered = await answer(client, form.input, await locating, form.files)
@@ -200,4 +196,5 @@ export function addControlListeners(app: App, { answer, publishHome, locate, res
   })
 }
 
+/** Whether the reply takes the place of a message that everybody sees. */
 const replacesPublicly = ({ sent }: DeliveryPlan): boolean => sent.to === 'place' && sent.act === 'replace'

@@ -124,6 +124,7 @@ export function addMessageListeners(app: App, services: Services): void {
     return author !== undefined && isPerson(lookUp, author).catch(() => false)
   }
 
+  /** Answers a mention or a direct message, or has the bot forget a deleted message. */
   async function onMessage({ event, body, context, client }: Delivery & { readonly event: unknown }): Promise<void> {
     const deletion = readDeletion(event, body)
     if (deletion) {

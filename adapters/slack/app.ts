@@ -62,7 +62,10 @@ async function repeat(everyMs: number, signal: AbortSignal, work: () => Promise<
   }
 }
 
-/** Slack sends no event when an app with a single token is installed again, so a token that works is the proof. */
+/**
+ * Keeps the data of a workspace that was marked as removed, if the app is back. Slack sends no event when an app with a single token is
+ * installed again, so a token that works is the proof.
+ */
 async function keepIfInstalled(client: Client, store: Store): Promise<void> {
   const removed = await store.removedWorkspaces()
   if (!removed.some(isSlackWorkspace)) return
@@ -144,6 +147,7 @@ export function createSlackAdapter(options: SlackOptions): SlackAdapter {
     ? createWithClient(installations, clientOptions)
     : (_, work) => work(app.client)
 
+  /** The client with a workspace's own token, or with the app's only one. */
   async function clientOf(workspace: string): Promise<Client> {
     const token = await installations?.token(workspace)
     return token === undefined ? app.client : new webApi.WebClient(token, clientOptions)

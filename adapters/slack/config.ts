@@ -114,6 +114,7 @@ type Values = Readonly<Record<Secret, string | undefined>> & {
 }
 type Report = (problem: string) => void
 
+/** Builds the settings for installing by OAuth. Reports each variable that is missing or doesn't belong. */
 function forManyWorkspaces(values: Values, clientId: string, report: Report): SlackConfig | undefined {
   if (values.SLACK_BOT_TOKEN !== undefined)
     report(
@@ -129,7 +130,7 @@ function forManyWorkspaces(values: Values, clientId: string, report: Report): Sl
   return { apiUrl, mode: { kind: 'oauth', signingSecret, clientId, clientSecret, stateSecret, keys } }
 }
 
-/** Undefined if Slack is off, or a variable is missing. */
+/** Builds the settings for a single bot token, over Socket Mode or HTTP. Undefined if Slack is off, or a variable is missing. */
 function forOneWorkspace(values: Values, report: Report): SlackConfig | undefined {
   const { SLACK_BOT_TOKEN: botToken, SLACK_APP_TOKEN: appToken, SLACK_API_URL: apiUrl } = values
   const signingSecret = values.SLACK_SIGNING_SECRET

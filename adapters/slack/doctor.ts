@@ -48,11 +48,7 @@ export async function checkSlack(
 ): Promise<CheckResult> {
   const { apiUrl, botToken, mode } = config
   if (mode.kind === 'oauth') {
-    const form = {
-      client_id: mode.clientId,
-      client_secret: mode.clientSecret,
-      code: 'doctor',
-    }
+    const form = { client_id: mode.clientId, client_secret: mode.clientSecret, code: 'doctor' }
     const response = await call(apiUrl, 'oauth.v2.access', undefined, form)
     return {
       findings: [clientFinding(response, apiUrl), SIGNING_SECRET, await keyFinding(mode, countByKey)],
@@ -60,12 +56,12 @@ export async function checkSlack(
     }
   }
   const response = await call(apiUrl, 'auth.test', botToken)
-  const last =
+  const connectionFinding =
     mode.kind === 'socket'
       ? appFinding(await call(apiUrl, 'apps.connections.open', mode.appToken), apiUrl)
       : SIGNING_SECRET
   return {
-    findings: [...botFindings(response, apiUrl, scopesOf(readsThreads, watches)), last],
+    findings: [...botFindings(response, apiUrl, scopesOf(readsThreads, watches)), connectionFinding],
     date: response.headers.get('date'),
   }
 }
@@ -76,6 +72,7 @@ const WRONG_VARIABLE: Readonly<Record<string, string>> = {
   bad_client_secret: 'SLACK_CLIENT_SECRET',
 }
 
+/** Judges the client id and secret by the error that Slack gives for a made-up OAuth code. */
 function clientFinding(response: ProbeResponse, apiUrl: string): Finding {
   const { error } = response.body
   // With an invalid code the call can't have worked.
@@ -88,6 +85,7 @@ function clientFinding(response: ProbeResponse, apiUrl: string): Finding {
   return fine('Slack', `${apiUrl} answers, but doesn't say whether SLACK_CLIENT_ID and its secret are right (${error})`)
 }
 
+/** Reports whether the configured keys can decrypt all stored tokens. */
 async function keyFinding({ keys }: OAuthMode, countByKey: CountByKey): Promise<Finding> {
   const about = 'NINES_SECRET_KEY'
   const { keyIds } = createSeal(keys)
@@ -111,6 +109,7 @@ const SIGNING_SECRET = fine(
   'is set, but only a request from Slack can prove it ("Verify" on the "Event Subscriptions" page)',
 )
 
+/** Judges the bot token and its scopes by the response of auth.test. */
 function botFindings(response: ProbeResponse, apiUrl: string, scopes: readonly string[]): Finding[] {
   const about = 'SLACK_BOT_TOKEN'
   if (!isFromSlack(response)) return [probeFailureFinding(SLACK, about, apiUrl, response)]
@@ -133,6 +132,7 @@ function scopesFinding(header: string | null, needed: readonly string[]): Findin
   return wrong(about, `the token lacks ${missing.join(', ')}`, fix)
 }
 
+/** Judges the app-level token by the response of apps.connections.open. */
 function appFinding(response: ProbeResponse, apiUrl: string): Finding {
   const about = 'SLACK_APP_TOKEN'
   const { ok, url } = response.body

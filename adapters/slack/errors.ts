@@ -36,10 +36,11 @@ const TEMPORARY = new Set(['service_unavailable', 'ratelimited', 'rate_limited',
 const TEMPORARY_SECONDS = 2
 
 /** Whether Slack has answered that it did not do what was asked. */
-export const isRefused = (error: unknown): boolean =>
-  !TEMPORARY.has(reasonOf(error)) &&
-  ((error instanceof webApi.WebAPIPlatformError && !POSSIBLY_DONE.has(error.data.error)) ||
-    (error instanceof ResponseError && error.status < 500))
+export function isRefused(error: unknown): boolean {
+  if (TEMPORARY.has(reasonOf(error))) return false
+  if (error instanceof webApi.WebAPIPlatformError) return !POSSIBLY_DONE.has(error.data.error)
+  return error instanceof ResponseError && error.status < 500
+}
 
 /** Errors that any message to this channel would get. */
 export const CHANNEL_ERRORS = new Set([

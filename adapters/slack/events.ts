@@ -43,6 +43,7 @@ const ifWatched = (posted: Message | undefined, context: Context): Message | und
 
 const ownWords = (posted: Message): string => decodeByAuthor(posted, posted.bot_id !== undefined).text
 
+/** Describes a change of a message for `/slo watch`: its thread (empty at the top level), its time, and what happened. */
 const activityOf = ({ ts, thread_ts = ts }: Message, change: MessageActivity['change']) => ({
   thread: thread_ts === ts ? '' : thread_ts,
   at: msOf(ts),
@@ -72,7 +73,10 @@ export function followChannels(app: App, services: Services): void {
   followNewChannels(app, watching, services)
 }
 
-/** Whoever joins a channel may be a guest or from another company, which the event doesn't say. */
+/**
+ * Drops what's cached about a channel's readers when somebody joins, since the event doesn't say whether they're a guest or from another
+ * company.
+ */
 function followJoins(app: App, { guests, infos }: Services): void {
   app.use(async (args) => {
     if ('event' in args && args.event.type === 'member_joined_channel') {
@@ -124,6 +128,7 @@ function followVisibility(app: App, { bot: { notePlace }, storedUnder, infos }: 
  * dropped here, because Bolt looks up the workspace's token before it runs any middleware.
  */
 function dropUnwatchedMessages(app: App, watching: Watching | undefined): void {
+  /** Whether Bolt has to see an event. Of a channel's messages, it only needs watched ones, deletions, and changes of visibility. */
   function isNeeded(body: ReceiverEvent['body']): boolean {
     const place = placeOfMessage(body)
     if (!place || CONVERSIONS.includes(body.event.subtype) || readDeletion(body.event, body)) return true
@@ -212,10 +217,10 @@ export function followRemovals(
     )
     return
   }
-  /** Slack was already told that the event has arrived, so it won't send it again. */
-  const surely = (remove: () => Promise<void>): Promise<void> => withRetries(remove, 400)
+  /** Retries a removal until the store takes it. Slack was already told that the event has arrived, so it won't send it again. */
+  const retryRemoval = (remove: () => Promise<void>): Promise<void> => withRetries(remove, 400)
   const uninstalled = (body: { team_id?: string; enterprise_id?: string }, { isEnterpriseInstall }: Context) =>
-    surely(() =>
+    retryRemoval(() =>
       installations.deleteInstallation({ teamId: body.team_id, enterpriseId: body.enterprise_id, isEnterpriseInstall }),
     )
   app.event('app_uninstalled', once, ({ body, context }) => uninstalled(body, context))
@@ -223,7 +228,7 @@ export function followRemovals(
     // The app asks for no user tokens, so those are not its own.
     if ((event.tokens.bot ?? []).length > 0) await uninstalled(body, context)
   })
-  app.event('team_access_revoked', once, ({ event }) => surely(() => installations.deleteTeams(event.team_ids)))
+  app.event('team_access_revoked', once, ({ event }) => retryRemoval(() => installations.deleteTeams(event.team_ids)))
   app.event('team_access_granted', once, ({ event, context }) =>
     installations.addTeams(event.team_ids, workspaceOf(context.enterpriseId ?? '')),
   )

@@ -28,6 +28,7 @@ async function withAddress(client: Client, file: SlackFile) {
   return info?.file
 }
 
+/** Downloads a shared file with the bot's token, as text. Never rejects: a file that can't be read comes with the reason. */
 export async function downloadFile(client: Client, shared: SlackFile): Promise<SentFile> {
   const file = await withAddress(client, shared)
   const name = file?.name ?? shared.name ?? 'your file'
@@ -36,15 +37,7 @@ export async function downloadFile(client: Client, shared: SlackFile): Promise<S
   const isPage = /html|slack-docs/.test(`${file.mimetype} ${name.split('.').at(-1)}`)
   const origins = [...ORIGINS, new URL(client.slackApiUrl).origin]
   const headers = { authorization: `Bearer ${client.token}` }
-  return download(
-    {
-      name,
-      size: file.size ?? 0,
-      isPage,
-      url,
-    },
-    { origins, headers, denied: NO_SCOPE },
-  )
+  return download({ name, size: file.size ?? 0, isPage, url }, { origins, headers, denied: NO_SCOPE })
 }
 
 const UPLOAD_TIMEOUT_MS = 30_000
@@ -60,6 +53,7 @@ interface Upload {
   readonly title: string
 }
 
+/** Uploads a file or a picture. Nobody sees it until `completeUploads` is called with the id that this returns. */
 async function upload(
   client: Client,
   block: BlockOf<'file' | 'picture'>,
@@ -68,11 +62,7 @@ async function upload(
   const body = block.kind === 'file' ? Buffer.from(block.text) : Buffer.from(await chartPng(block.overview))
   // Slack's reference calls it `alt_txt`, and its SDK `alt_text`.
   const alt = block.kind === 'picture' && cut(block.alt, LIMITS.fileAlt)
-  const described = {
-    filename: block.name,
-    length: body.length,
-    ...(alt && { alt_txt: alt, alt_text: alt }),
-  }
+  const described = { filename: block.name, length: body.length, ...(alt && { alt_txt: alt, alt_text: alt }) }
   const { upload_url = '', file_id = '' } = await retried(() => client.files.getUploadURLExternal(described), patience)
   await retried(() => sendBytes(upload_url, body), patience)
   return { id: file_id, title: block.name }
@@ -89,7 +79,7 @@ async function completeUploads(client: Client, uploads: Upload[], where: Destina
   if (first) await retried(() => client.files.completeUploadExternal({ files: [first, ...others], ...where }), patience)
 }
 
-/** Never rejects, since a picture only repeats the figures beside it. */
+/** Uploads a reply's pictures and shows them. Never rejects, since a picture only repeats the figures beside it. */
 async function sharePictures(client: Client, { blocks }: Reply, where: Destination, patience: number) {
   const pictures = blocks.filter((block) => block.kind === 'picture')
   const uploads = await Promise.all(pictures.map((picture) => upload(client, picture, patience).catch(() => undefined)))
@@ -121,7 +111,7 @@ export async function postWithPictures(
   return posted
 }
 
-/** Resolves to whether Slack took all of them. */
+/** Uploads a reply's files and shows them. Resolves to whether Slack took all of them. */
 async function shareFiles(client: Client, { blocks }: Reply, where: Destination): Promise<boolean> {
   try {
     const uploads = blocks.filter((block) => block.kind === 'file').map((file) => upload(client, file))
@@ -160,6 +150,7 @@ export async function uploadFiles(client: Client, asker: Sender, { to, reply }: 
   const isUploaded = hasUploads(reply) && (await shareFiles(client, reply, where))
   if (!isUploaded) return { reply, sendPictures: async () => {} }
   const isOnlyPictures = reply.blocks.every(({ kind }) => kind === 'picture')
+  /** What stands in the reply's text for a block, once files and pictures are sent apart from it. */
   function inPlaceOf(block: Block): Block[] {
     if (block.kind !== 'file' && block.kind !== 'picture') return [block]
     // In a channel or a thread, the file stands right above the reply, and the picture below it. A picture by itself keeps its words.

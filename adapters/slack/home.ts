@@ -37,12 +37,13 @@ function channelName({ place, name }: TeamBudgets['channels'][number]): string {
   return name ? `#${name}` : 'One of your channels'
 }
 
-/** The list of topics would be longer than the rest of the tab. */
+/** Keeps the first block, and turns all buttons into one menu, since the list of topics would be longer than the rest of the tab. */
 const topicsMenu = (blocks: readonly Block[]): Block[] => [
   ...blocks.slice(0, 1),
   ...menu('Open a topic', blocks.flatMap(buttonsIn)),
 ]
 
+/** The home tab's section on budgets: each channel's name with its budgets, or why there are none. */
 function budgetBlocks(budgets: TeamBudgets | undefined): Block[] {
   if (!budgets) return [text(NOT_NOW)]
   const { channels, isPartial } = budgets
@@ -54,6 +55,7 @@ function budgetBlocks(budgets: TeamBudgets | undefined): Block[] {
   ]
 }
 
+/** The home tab's list of recent reviews, each with a link to its card. */
 async function reviewsBlock(client: Client, reviews: readonly RecentReview[] | undefined): Promise<Block> {
   if (!reviews) return text(NOT_NOW)
   if (reviews.length === 0) return text('There are none in your channels yet.')
@@ -68,7 +70,7 @@ async function reviewsBlock(client: Client, reviews: readonly RecentReview[] | u
 
 const homeSection = (title: string, blocks: readonly Block[]): Block[] => [heading(title), ...blocks, divider]
 
-/** Publishes somebody's home tab. See `PublishHome`. */
+/** Builds and publishes somebody's home tab. Resolves to false, and leaves the tab as it is, if a rate limit turns the person away. */
 export async function buildAndPublishHome(
   bot: Bot,
   answer: AnswerInput,
@@ -109,6 +111,7 @@ export async function buildAndPublishHome(
 
 /** Shows the home tab, and greets once: a person who opens the app for the first time, a channel when the bot joins it. */
 export function addGreetings(app: App, { answer, claims, publishHome }: Services): void {
+  /** Posts the greeting, unless any replica has already done so for this key. */
   async function greetOnce(client: Client, asker: Sender, key: string): Promise<void> {
     if (!(await claims.claim(`slack/${key}`, Temporal.Now.instant()))) return
     const { reply } = await answer(client, GREET, asker)
@@ -127,12 +130,7 @@ export function addGreetings(app: App, { answer, claims, publishHome }: Services
   })
 }
 
-const opened = z.object({
-  user: z.string(),
-  channel: z.string(),
-  tab: z.string(),
-  view: z.unknown().optional(),
-})
+const opened = z.object({ user: z.string(), channel: z.string(), tab: z.string(), view: z.unknown().optional() })
 
 /**
  * Somebody has opened the app: its home tab, or the direct messages with it. Slack opens the home tab first, and sends along the view that
@@ -140,11 +138,7 @@ const opened = z.object({
  */
 export function readOpened(event: unknown, body: unknown, now: Temporal.Instant) {
   const { user, channel, tab, view } = opened.parse(event)
-  return {
-    tab,
-    isFirst: !view,
-    asker: senderOf(eventTeam.parse(body), user, channel, now, { direct: true }),
-  }
+  return { tab, isFirst: !view, asker: senderOf(eventTeam.parse(body), user, channel, now, { direct: true }) }
 }
 
 const joined = z.object({ user: z.string(), channel: z.string() })

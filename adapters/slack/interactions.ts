@@ -76,6 +76,7 @@ export function openedIn<View extends { private_metadata?: string }>(
   return { ...view, private_metadata: `${line}\n${view.private_metadata ?? ''}` }
 }
 
+/** The card or question that a button stands on, from its look and timestamp. Undefined for any other message. */
 const sourceOf = (look: string | undefined, ts: string | undefined): Source | undefined =>
   (look === 'card' || look === 'question') && ts ? { look, ts } : undefined
 
@@ -83,13 +84,7 @@ const sourceOf = (look: string | undefined, ts: string | undefined): Source | un
 const metadata = z.string().transform((text) => {
   const [line = '', place, team, conversation, look, ts] =
     /^#(\w+)(?:@(\w+))?(?:\/(\S+))?(?: (\w+) (\S+))?\n?/.exec(text) ?? []
-  return {
-    place,
-    team,
-    conversation,
-    source: sourceOf(look, ts),
-    tokens: text.slice(line.length),
-  }
+  return { place, team, conversation, source: sourceOf(look, ts), tokens: text.slice(line.length) }
 })
 
 const anyView = z.object({ app_installed_team_id: z.string().nullish(), private_metadata: metadata.optional() })

@@ -46,8 +46,8 @@ const WATCH_EVENTS = ['message.channels', 'message.groups', 'channel_created', '
 const REMOVAL_EVENTS = ['tokens_revoked', 'team_access_revoked', 'team_access_granted']
 
 /**
- * With a `publicUrl` it is for HTTP. `manyWorkspaces` lets any workspace or organisation install the app, and turns on token
- * rotation, which a single copied bot token can't have: it would expire after twelve hours.
+ * Builds the app's manifest. With a `publicUrl` it is for HTTP. `manyWorkspaces` lets any workspace or organisation install the app, and
+ * turns on token rotation, which a single copied bot token can't have: it would expire after twelve hours.
  */
 export function manifest(
   commands: Commands,
@@ -69,11 +69,7 @@ export function manifest(
       background_color: '#1f2937',
     },
     features: {
-      app_home: {
-        home_tab_enabled: true,
-        messages_tab_enabled: true,
-        messages_tab_read_only_enabled: false,
-      },
+      app_home: { home_tab_enabled: true, messages_tab_enabled: true, messages_tab_read_only_enabled: false },
       bot_user: { display_name: 'nines', always_online: true },
       slash_commands: commands.map((command) => ({
         command: `/${menuName(command.name, prefix)}`,
@@ -106,7 +102,7 @@ export function manifest(
   }
 }
 
-/** The first example, a few of the other subcommands, and the way to the rest. Slack shows only one short line. */
+/** The one short line that Slack shows beside a command: its first example, three other subcommands and "help", joined by " | ". */
 function usageHint(command: Commands[number]): string {
   const examples = command.examples.map((line) => line.replace(/^\S+\s*/, ''))
   const example = examples.find((line) => line !== '' && line !== 'help') ?? ''

@@ -15,19 +15,21 @@ export const decodeFormatted = (text: string, isWhole = false): string =>
 
 const LABELLED_LINK = /<(https?:[^|<>]*)\|([^<>]*)>/g
 
-/** Slack makes a link of "example.com" by itself, and that address adds nothing. */
+/** Rewrites a link as "label (address)". It stays as it is if the label is the address, as when Slack links "example.com" by itself. */
 const withAddress = (link: string, url: string, label: string): string =>
   url === label || url.endsWith(`//${label}`) ? link : `${label} (${url})`
+
+/** Rewrites links and mentions so that decoding keeps them: "<https://a.io/x|runbook>" becomes "runbook (https://a.io/x)". */
+const keepAddressesAndMentions = (text: string): string =>
+  text
+    .replace(LABELLED_LINK, withAddress)
+    .replace(/<@(\w+)(?:\|[^<>]*)?>|<(#\w+)\|?>/g, (_, person, channel) => mention(person ?? channel))
+    .replace(/<!subteam\^(\w+)\|?>/g, (_, group) => mention(`&${group}`))
 
 /** The text as people wrote it: links as their words, then the three entities. If it `isWhole`, it keeps mentions and the addresses of links. */
 export function decode(text: string, isWhole = false): string {
   if (!/[<&]/.test(text)) return text.trim()
-  const kept = isWhole
-    ? text
-        .replace(LABELLED_LINK, withAddress)
-        .replace(/<@(\w+)(?:\|[^<>]*)?>|<(#\w+)\|?>/g, (_, person, channel) => mention(person ?? channel))
-        .replace(/<!subteam\^(\w+)\|?>/g, (_, group) => mention(`&${group}`))
-    : text
+  const kept = isWhole ? keepAddressesAndMentions(text) : text
   return (
     kept
       // The words of a time are only a fallback, in the sender's zone.
@@ -55,7 +57,7 @@ export function messageUrl(domain: string | undefined, channel: string, ts: stri
 type Fields = Readonly<Record<string, unknown>>
 const listOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : [])
 const typeOf = (part: unknown): unknown => (part as Fields | null)?.type
-const lines = (texts: readonly string[]): string => texts.filter((text) => text.trim() !== '').join('\n')
+const joinNonBlank = (texts: readonly string[]): string => texts.filter((text) => text.trim() !== '').join('\n')
 
 /** What people can read in a block or an attachment, from top to bottom. Its other texts are ids and colours. */
 const READABLE_FIELDS = [
@@ -80,13 +82,13 @@ const LINKING_FIELDS = ['title_link', 'accessory', 'actions', 'footer']
 /** What Slack fills in if an attachment has no fallback. */
 const NO_FALLBACK = '[no preview available]'
 
-/** Some alerts only have words in the attachment's text for notifications. */
+/** An attachment's text for notifications, if it has no other words, as with some alerts. */
 function onlyFallback(part: Fields): unknown {
   if (!part.fallback || part.fallback === NO_FALLBACK || isForward(part)) return undefined
   return READABLE_FIELDS.some((field) => shownText(part[field])) ? undefined : part.fallback
 }
 
-/** A forwarded message has its blocks apart. Its rich text only repeats its `text`. */
+/** The blocks of a forwarded message, which Slack keeps apart. Its rich text is left out if it only repeats its `text`. */
 const forwardedBlocks = ({ message_blocks, text }: Fields): readonly unknown[] =>
   listOf(message_blocks)
     .flatMap((each) => listOf(((each as Fields | null)?.message as Fields | undefined)?.blocks))
@@ -101,7 +103,7 @@ function shownText(value: unknown, keeps: Keeps = 'words'): string {
     const text = keeps === 'addresses' ? value.replace(LABELLED_LINK, withAddress) : value
     return decodeFormatted(text, keeps === 'mentions')
   }
-  if (Array.isArray(value)) return lines(value.map((part) => shownText(part, keeps)))
+  if (Array.isArray(value)) return joinNonBlank(value.map((part) => shownText(part, keeps)))
   if (typeof value !== 'object' || value === null) return ''
   const part = value as Fields
   if ((part.style as Fields | undefined)?.strike) return ''
@@ -156,7 +158,7 @@ function blockText(part: Fields, keeps: Keeps): string {
       return elements.map((element) => shownText(element, keeps)).join('')
     case 'table':
     case 'data_table':
-      return lines(listOf(part.rows).map((row) => listOf(row).map(cellText).join('\t')))
+      return joinNonBlank(listOf(part.rows).map((row) => listOf(row).map(cellText).join('\t')))
     default: {
       // The footer of a forward only says where it's from.
       const fields = [...READABLE_FIELDS, ...(keepsAddresses && !isForward(part) ? LINKING_FIELDS : [])]
@@ -207,7 +209,7 @@ export function decodeMessage({ text, blocks, attachments, bot_id }: MessageFiel
     (!bot_id || lettersOf(decodedText).includes(lettersOf(shownText(block))))
   const own = listOf(blocks).filter((block) => !isRepeated(block))
   const attached = attachmentsIn(attachments).filter((each) => !isPreview(each))
-  return lines([
+  return joinNonBlank([
     shownText(own).includes(decodedText) ? '' : decodeFormatted(text, isWhole),
     shownText([own, attached], isWhole ? 'mentions' : 'words'),
   ])

@@ -98,6 +98,7 @@ const forwardedFiles = z.array(z.object({ files })).catch([])
 export interface WithFiles {
   readonly files?: readonly SlackFile[]
 }
+/** Collects the files of a message's parts or a form's inputs. Without any, the result has no `files`. */
 export function filesOf(parts: readonly { readonly files?: z.infer<typeof files> }[]): WithFiles {
   const all = parts.flatMap((part) => part.files ?? [])
   return all.length > 0 ? { files: all } : {}
@@ -164,7 +165,10 @@ const deletion = z.union([
     .transform((event) => ({ ...event, deleted_ts: event.message.ts })),
 ])
 
-/** Slack only tells us of a deletion in a channel if the app has the events for `watch`. */
+/**
+ * Reads which message was deleted, or gives undefined for any other event. Slack only tells us of a deletion in a channel if the app has
+ * the events for `watch`.
+ */
 export function readDeletion(
   event: unknown,
   body: unknown,
@@ -172,18 +176,10 @@ export function readDeletion(
   const { data } = deletion.safeParse(event)
   const team = data && eventTeam.safeParse(body).data
   if (!data || team === undefined) return undefined
-  return {
-    workspace: workspaceOf(team),
-    place: data.channel,
-    ts: data.deleted_ts,
-  }
+  return { workspace: workspaceOf(team), place: data.channel, ts: data.deleted_ts }
 }
 
-const author = z.object({
-  user: z.string(),
-  bot_id: z.string(),
-  subtype: z.string().exactOptional(),
-})
+const author = z.object({ user: z.string(), bot_id: z.string(), subtype: z.string().exactOptional() })
 
 /** The author of a message that came through an app. That may still be a person. */
 export const readAppAuthor = (event: unknown): z.infer<typeof author> | undefined =>

@@ -28,17 +28,16 @@ export const toArguments = ({ text, blocks }: SlackMessage): MessageArguments =>
   blocks: blocks as types.KnownBlock[],
 })
 /** Without `parse`, Slack links the addresses in a message that has no blocks, also those that stood as code. */
-const NO_UNFURL = {
-  unfurl_links: false,
-  unfurl_media: false,
-  parse: 'none',
-} as const
+const NO_UNFURL = { unfurl_links: false, unfurl_media: false, parse: 'none' } as const
 const inThread = (thread: string | undefined): { thread_ts?: string } =>
   thread === undefined ? {} : { thread_ts: thread }
 
 export const { send, retried } = createSender({ withFallbacks, toPayload: toArguments, failureOf })
 
-/** Slack doesn't promise to name the thread when a button of an ephemeral message is pressed, so the button's id does. */
+/**
+ * Renders a reply that only the asker sees. Slack doesn't promise to name the thread when a button of an ephemeral message is pressed, so
+ * the button's id does.
+ */
 const renderEphemeral = (reply: Reply, asker: Sender) => render(reply, { thread: threadOf(asker) })
 
 /** Makes a handler for `catch` that runs the fallback if Slack has refused the request, and rethrows any other error. */
@@ -57,11 +56,7 @@ export async function sendPrivately(
   reply: Reply,
   otherwise: () => Promise<unknown> = () => postReply(client, asker.person, reply),
 ): Promise<void> {
-  const address = {
-    channel: asker.place,
-    user: asker.person,
-    ...inThread(thread),
-  }
+  const address = { channel: asker.place, user: asker.person, ...inThread(thread) }
   const postOne = (message: MessageArguments) => client.chat.postEphemeral({ ...address, ...message })
   await send(renderEphemeral(reply, asker), postOne).catch(ifRefused(otherwise))
 }
@@ -104,7 +99,10 @@ export const createRespond =
     throw new ResponseError(response.status, reason, retryAfterIn(response))
   }
 
-/** It isn't documented how a response URL refuses a table or a chart, so any error may mean that, except a rate limit or a used URL. */
+/**
+ * Whether a response URL may have refused a table or a chart. How it does that isn't documented, so any error counts except a rate limit or
+ * a used URL.
+ */
 const mayBlameBlocks = (error: unknown): boolean =>
   error instanceof ResponseError && error.retryAfter === undefined && !error.code.endsWith('_url')
 
@@ -137,6 +135,7 @@ export interface Origin {
   readonly onShared?: ((message: string) => Promise<void>) | undefined
 }
 
+/** Sends messages by the response URL, for everybody in the asker's thread or channel. */
 function respondPublicly({ respond, url, asker }: Origin, messages: readonly SlackMessage[]): Promise<unknown> {
   const options = {
     response_type: 'in_channel',
@@ -146,13 +145,17 @@ function respondPublicly({ respond, url, asker }: Origin, messages: readonly Sla
   return respondWith(respond, url, messages, options)
 }
 
-/** A response URL reaches a thread only in public (slackapi/bolt-js#963), but it works in channels that the bot isn't in. */
+/**
+ * Sends a reply that only the asker sees. A response URL reaches a thread only in public (slackapi/bolt-js#963), but it works in channels
+ * that the bot isn't in.
+ */
 function respondPrivately({ client, respond, url, asker, thread }: Origin, reply: Reply): Promise<unknown> {
   const byUrl = () =>
     respondWith(respond, url, renderEphemeral(reply, asker), { response_type: 'ephemeral', replace_original: false })
   return thread === undefined ? byUrl() : sendPrivately(client, asker, thread, reply, byUrl)
 }
 
+/** Puts a reply in place of the message whose button was pressed. A long public one goes on in new messages. */
 function replaceOriginal(origin: Origin, { to, reply }: Outcome): Promise<unknown> {
   const { client, respond, url, asker } = origin
   const replace = (messages: readonly SlackMessage[]) => respondWith(respond, url, messages, { replace_original: true })
@@ -201,11 +204,7 @@ export async function respondAs(origin: Origin, outcome: Outcome): Promise<unkno
 
 /** Takes the spent buttons off the pressed message. If Slack refuses that, they stay. */
 export async function removeButtons({ respond, url }: Origin, message: SlackMessage, isSpent: IsSpent): Promise<void> {
-  const changed = {
-    ...toArguments(withoutSpentButtons(message, isSpent)),
-    ...NO_UNFURL,
-    replace_original: true,
-  }
+  const changed = { ...toArguments(withoutSpentButtons(message, isSpent)), ...NO_UNFURL, replace_original: true }
   await retried(() => respond(url, changed)).catch(() => {})
 }
 
@@ -229,7 +228,7 @@ const NOTICE_AFTER_MS = 2000
 
 type OnError = (error: unknown) => void
 
-/** Slack is replacing the method behind the status line. Answers work without it, so a refusal is only logged once. */
+/** Makes a function that logs once that Slack has refused the status line. Slack is replacing its method, and answers work without it. */
 export function createStatusWarning(log: LogProblem): OnError {
   let isLogged = false
   return (error) => {
@@ -252,22 +251,22 @@ export function showWaiting(
   const thread = threadOf(sender)
   // Slack only shows an ephemeral message in a thread that has replies, and a mention in the channel has none yet.
   const noticeThread = thread === messageTs ? undefined : thread
-  const tell = () =>
+  const sendNotice = () =>
     sendPrivately(client, sender, noticeThread, notice('Working on it…'), async () => {}).catch(() => {})
-  const noticeTimer = setTimeout(tell, NOTICE_AFTER_MS)
+  const noticeTimer = setTimeout(sendNotice, NOTICE_AFTER_MS)
   if (thread === undefined) return () => clearTimeout(noticeTimer)
-  const set = (status: string): Promise<unknown> =>
+  const setStatus = (status: string): Promise<unknown> =>
     client.assistant.threads
       .setStatus({ channel_id: sender.place, thread_ts: thread, status })
       .then(() => clearTimeout(noticeTimer), onError)
-  let shown = set('is thinking...')
+  let shown = setStatus('is thinking...')
   const statusTimer = setInterval(() => {
-    shown = set('is thinking...')
+    shown = setStatus('is thinking...')
   }, STATUS_EVERY_MS)
   // A reply clears it too, but small talk gets none.
   return () => {
     clearTimeout(noticeTimer)
     clearInterval(statusTimer)
-    void shown.then(() => set(''))
+    void shown.then(() => setStatus(''))
   }
 }

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs'
 import { setTimeout as pause } from 'node:timers/promises'
 import { beforeEach, describe, expect, test, vi } from 'vitest'
-import { rememberForm, reopenForm, withWayBack } from '../../adapters/discord/forms.ts'
+import { rememberForm, reopenForm, withButtonBack } from '../../adapters/discord/forms.ts'
 import type { Bot } from '../../src/core/bot.ts'
 import { MESSAGE_MENU } from '../../src/core/platform/message-menu.ts'
 import { notice } from '../../src/core/platform/respond.ts'
@@ -40,7 +40,7 @@ test('what was typed into a refused form on Discord is kept for 15 minutes', asy
   rememberForm(WHO, form)
   const wrong = { field: 'when', message: 'When?' }
   const refused = { to: 'asker', act: 'post', reply: notice(''), wrong } as const
-  const { reply } = withWayBack(WHO, '1', { fill: 'a', values: { when: 'zebra' } }, refused)
+  const { reply } = withButtonBack(WHO, '1', { fill: 'a', values: { when: 'zebra' } }, refused)
   const token = reply.blocks.find((block) => block.kind === 'buttons')?.buttons[0]?.token ?? ''
   const real = performance.now.bind(performance)
   async function reopenedAfter(minutes: number): Promise<string> {

@@ -20,7 +20,10 @@ import { EVENTS_PATH } from '../manifest.ts'
 import type { Install } from '../oauth/install.ts'
 import { CLOSE_TIMEOUT_MS, type Connection, isObject, isReadable, type Wiring } from './connection.ts'
 
-/** The port also serves `pages` for the operator, and with `install` the installation in further workspaces. */
+/**
+ * Creates the connection that takes Slack's requests on a port. The port also serves `pages` for the operator, and with `install` the
+ * installation in further workspaces.
+ */
 export function connectByHttp(
   signingSecret: string,
   { logger, log }: Wiring,
@@ -31,12 +34,13 @@ export function connectByHttp(
   const receiver = new HTTPReceiver({ signingSecret, endpoints: [], logger, ...install?.options })
   let answering = false
   let app: App | undefined
-  receiver.init = (signature) => {
-    app = signature
+  receiver.init = (boltApp) => {
+    app = boltApp
   }
   const handleRequest = createRequestHandler({ signingSecret, logger, log })
   const server = createHttp(address, (request, response) => {
-    if (request.method !== 'POST' || request.url?.split('?', 1)[0] !== EVENTS_PATH)
+    const isFromSlack = request.method === 'POST' && request.url?.split('?', 1)[0] === EVENTS_PATH
+    if (!isFromSlack)
       // The receiver throws for a path that it doesn't serve.
       Promise.try(() => receiver.requestListener(request, response)).catch((error) =>
         http.defaultDispatchErrorHandler({ error, logger, request, response }),
@@ -72,10 +76,9 @@ const UNANSWERED_MS = 2500
 const MAX_SKEW_MS = 5 * 60 * 1000
 
 /**
- * Undefined if Slack has signed the request lately (https://docs.slack.dev/authentication/verifying-requests-from-slack).
- *
- * Bolt's check takes any time in the future and any text after a second "=", so a recorded request could pass as a new one. It also
- * computes three HMACs where one will do.
+ * Says what's wrong with a request's signature, or gives undefined if Slack has signed it lately
+ * (https://docs.slack.dev/authentication/verifying-requests-from-slack). Bolt's check takes any time in the future and any text after a
+ * second "=", so a recorded request could pass as a new one. It also computes three HMACs where one will do.
  */
 function faultOfSignature({ headers, rawBody }: BufferedIncomingMessage, secret: string): string | undefined {
   const time = String(headers['x-slack-request-timestamp'])
@@ -118,13 +121,14 @@ type RequestHandler = (
   process: (event: ReceiverEvent) => Promise<void>,
 ) => Promise<void>
 
+/** Creates the function that verifies a request, answers Slack's own checks, and hands any other payload to Bolt. */
 export function createRequestHandler(
   options: Omit<Wiring, 'clientOptions'> & { signingSecret: string },
 ): RequestHandler {
   const { signingSecret, logger, log } = options
   const isFirstSeen = createSeenSignatures()
 
-  /** The body of a signed request. */
+  /** Reads and parses a request's body. Throws a RequestRefused if it's too large, isn't signed by Slack, or isn't JSON. */
   async function readBody(request: IncomingMessage): Promise<unknown> {
     const buffered = await http.bufferIncomingMessage(request, MAX_BODY_BYTES).catch((error: unknown) => {
       throw http.isRawBodyError(error) && error.statusCode === 413
@@ -143,7 +147,7 @@ export function createRequestHandler(
     }
   }
 
-  /** Call it once the signature has been checked. */
+  /** Throws a RequestRefused if this signature has been seen before. Call it once the signature has been checked. */
   function refuseReplay(request: IncomingMessage, { type }: ReceiverEvent['body']): void {
     if (isFirstSeen(String(request.headers['x-slack-signature']))) return
     // Slack repeats an event that it thinks was lost until it gets a 200. It repeats nothing else.

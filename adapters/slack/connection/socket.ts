@@ -26,6 +26,7 @@ type Socket = NonNullable<SocketClient['websocket']>
 
 const refresh = z.object({ type: z.literal('disconnect'), reason: z.enum(['warning', 'refresh_requested']) })
 
+/** Whether a socket's message is Slack's notice that it will soon close that socket. */
 function isRefresh(data: unknown): boolean {
   if (typeof data !== 'string' || !data.includes('"disconnect"')) return false
   try {
@@ -48,6 +49,7 @@ function takeOverRefreshes(client: SocketClient, onRefresh: (socket: Socket) => 
 /** The SDK doesn't await the listeners of these events, so a payload that they can't read would end the process. */
 const UNAWAITED_EVENTS = ['ws_message', 'slack_event']
 
+/** Wraps the SDK's own listeners, so that their errors are logged and don't end the process. */
 function catchListenerErrors(client: SocketClient, log: LogProblem): void {
   for (const name of UNAWAITED_EVENTS) {
     const listeners = client.listeners(name)
@@ -59,8 +61,8 @@ function catchListenerErrors(client: SocketClient, log: LogProblem): void {
   }
 }
 
-/** The work goes on if no socket is left for its acknowledgement. A command's answer then goes to its response URL. */
-function withFallback({ ack, body }: ReceiverEvent, respond: Respond): ReceiverEvent['ack'] {
+/** Wraps an event's `ack`, so that the work goes on if no socket is left for it. A command's answer then goes to its response URL. */
+function ackWithFallback({ ack, body }: ReceiverEvent, respond: Respond): ReceiverEvent['ack'] {
   return (answer) =>
     ack(answer).catch(async () => {
       if (answer && body.command) await retried(() => respond(body.response_url, answer))
@@ -75,7 +77,7 @@ function passOnReadable(receiver: SocketModeReceiver, respond: Respond, log: Log
       if (event.body?.type === 'app_rate_limited') {
         log('error', EVENTS_DROPPED)
         await event.ack()
-      } else if (isReadable(event.body)) await app.processEvent({ ...event, ack: withFallback(event, respond) })
+      } else if (isReadable(event.body)) await app.processEvent({ ...event, ack: ackWithFallback(event, respond) })
       else log('warn', "an envelope was refused because this app doesn't handle its payload")
     }
     init(Object.create(app, { processEvent: { value: processEvent } }) as App)
@@ -114,6 +116,7 @@ export function connectBySocket(
     replaceSocket()
   })
 
+  /** Opens a new socket when the current one has closed or is about to. One that lasted resets the pauses between tries. */
   function replaceSocket(): void {
     // A try that fails ends here too, without a socket that could have been stable.
     if (connectedAt !== undefined && performance.now() - connectedAt > STABLE_MS) failures = 0
@@ -121,7 +124,7 @@ export function connectBySocket(
     if (isRunning) reconnect()
   }
 
-  /** Resolves once Slack has said hello. */
+  /** Opens a socket, and resolves once Slack has said hello. If that fails or takes too long, it closes the socket and rejects. */
   async function connect(): Promise<void> {
     const previous = client.websocket
     const settled = new AbortController()
@@ -141,6 +144,7 @@ export function connectBySocket(
     }
   }
 
+  /** Starts reconnecting, unless that's under way. It starts over if the new socket has already closed or is about to. */
   function reconnect(): void {
     reconnecting ??= retryUntilConnected().finally(() => {
       reconnecting = undefined
@@ -149,7 +153,10 @@ export function connectBySocket(
     })
   }
 
-  /** The first try is made at once, the later ones after ever longer pauses, and never before Slack wants them. */
+  /**
+   * Tries to connect until that works, or the bot stops. The first try is made at once, the later ones after ever longer pauses, and never
+   * before Slack wants them.
+   */
   async function retryUntilConnected(): Promise<void> {
     let askedToWait = 0
     while (isRunning) {

@@ -65,16 +65,12 @@ export function createChannelSource(
   /** Asks who the bot is in a workspace, which Bolt would say with an event. */
   async function fetchContext(client: Client, workspace: string): Promise<Context> {
     const { user_id = '', bot_id = '', enterprise_id = '' } = await client.auth.test()
-    const context = {
-      botUserId: user_id,
-      botId: bot_id,
-      enterpriseId: enterprise_id,
-      isEnterpriseInstall: false,
-    }
+    const context = { botUserId: user_id, botId: bot_id, enterpriseId: enterprise_id, isEnterpriseInstall: false }
     contexts.set(workspace, context)
     return context
   }
 
+  /** Puts together what reading a workspace's messages takes: its client, the bot's ids, lookups of authors, and the rate limit. */
   async function readerOf(workspace: string, canWait = false): Promise<Reader> {
     const client = await clientOf(workspace)
     const context = contexts.get(workspace) ?? (await fetchContext(client, workspace))
@@ -88,6 +84,7 @@ export function createChannelSource(
     }
   }
 
+  /** Creates the cache of each workspace's public channels. The longer a list is, the longer it's kept. */
   function createPublicLists(withArchived: boolean) {
     async function fetchPage(workspace: string, cursor: string) {
       const client = await clientOf(workspace)
@@ -102,7 +99,10 @@ export function createChannelSource(
   }
   const lists = { inUse: createPublicLists(false), all: createPublicLists(true) }
 
-  /** A long list goes on loading, so the same call works a little later. */
+  /**
+   * Finds the public channels whose names begin with a prefix. Rejects if their list takes too long, but that goes on loading for the next
+   * call.
+   */
   async function find(workspace: string, prefix: string, withArchived = false): Promise<FoundChannel[]> {
     const { ifNeeded } = LIST_WAITS_MS
     const { items, isFresh } = await lists[withArchived ? 'all' : 'inUse'].get(workspace, ifNeeded, ifNeeded)

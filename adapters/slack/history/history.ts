@@ -57,6 +57,7 @@ export interface PostedMessage {
   readonly reply_users?: readonly string[]
 }
 
+/** Converts Slack's timestamp to epoch milliseconds: "1700000000.000100" gives 1700000000000. */
 export const msOf = (ts: string): number => Math.floor(Number(ts) * 1000)
 
 export const tsOf = (ms: number): string => (ms / 1000).toFixed(6)
@@ -72,13 +73,10 @@ export interface Reader extends Pick<AllMiddlewareArgs, 'client' | 'context'> {
 export function readPage(page: webApi.ConversationsRepliesResponse | webApi.ConversationsHistoryResponse) {
   const cursor = page.response_metadata?.next_cursor || undefined
   const messages = (page.messages ?? []) as readonly PostedMessage[]
-  return {
-    messages,
-    cursor,
-    hasMore: cursor !== undefined || page.has_more === true,
-  }
+  return { messages, cursor, hasMore: cursor !== undefined || page.has_more === true }
 }
 
+/** Fetches one page of a thread, and counts that towards the rate limit. */
 export async function fetchReplies({ client, limit }: Reader, request: webApi.ConversationsRepliesArguments) {
   limit.count()
   return readPage(await client.conversations.replies(request))
@@ -213,11 +211,14 @@ export async function readThread(reader: Reader, sender: Sender, after = 0): Pro
  */
 function startOfLastPage(page: readonly PostedMessage[], first: PostedMessage | undefined, now: number): number {
   const from = msOf(page[0]?.ts ?? '0')
-  const msEach = (lastAtOf(page) - from) / page.length
+  const msPerMessage = (lastAtOf(page) - from) / page.length
   // A little less than a page, so that it still fits if the pace has picked up.
   const count = page.length * 0.8
-  const byEnd = (first?.latest_reply ? msOf(first.latest_reply) : now) - count * msEach
-  return first?.reply_count ? Math.min(byEnd, from + (first.reply_count - count) * msEach) : byEnd
+  const lastReplyAt = first?.latest_reply ? msOf(first.latest_reply) : now
+  const guessFromEnd = lastReplyAt - count * msPerMessage
+  if (!first?.reply_count) return guessFromEnd
+  const guessFromStart = from + (first.reply_count - count) * msPerMessage
+  return Math.min(guessFromEnd, guessFromStart)
 }
 
 /** Where to read on after a full page of replies: right behind it, or further on. The middle of a thread is only skipped once. */
@@ -231,7 +232,12 @@ function nextStart(page: readonly PostedMessage[], first: PostedMessage | undefi
  * Reads the end of a thread, and yields all that it has after each request. Slack only pages forwards, so this reads from the start and
  * skips the middle of a long thread. An app that gets one request a minute then has all of a short thread, however old that is.
  */
-async function* readEnd(reader: Reader, sender: Sender, thread: string, most = MOST_RECENT): AsyncGenerator<Recent> {
+async function* readThreadEnd(
+  reader: Reader,
+  sender: Sender,
+  thread: string,
+  most = MOST_RECENT,
+): AsyncGenerator<Recent> {
   const { place: channel, now } = sender
   const decode = createDecoder(reader, channel, thread)
   const isReply = ({ ts }: PostedMessage): boolean => ts !== thread
@@ -260,7 +266,7 @@ async function* readEnd(reader: Reader, sender: Sender, thread: string, most = M
 }
 
 export const readRecent = (reader: Reader, sender: Sender, thread: string): Promise<Recent> =>
-  readInTime(readEnd(reader, sender, thread), isRefused)
+  readInTime(readThreadEnd(reader, sender, thread), isRefused)
 
 /** The threads in which people have replied. Every answer to a mention in the channel begins a thread, and most of those have nothing else. */
 export function threadsIn(messages: readonly PostedMessage[], { context }: Reader): ChannelPage['threads'] {
@@ -275,12 +281,7 @@ async function* pagesOf(reader: Reader, { place: channel }: Sender, part: Channe
   const stretch = part !== 'whole' && { oldest: tsOf(part.from), latest: tsOf(part.to) }
   let cursor: string | undefined
   do {
-    const request = {
-      channel,
-      limit: LARGEST_PAGE - 1,
-      ...stretch,
-      ...(cursor && { cursor }),
-    }
+    const request = { channel, limit: LARGEST_PAGE - 1, ...stretch, ...(cursor && { cursor }) }
     const page = readPage(await reader.client.conversations.history(request))
     const { messages, hasMore } = page
     yield {
@@ -302,7 +303,7 @@ async function* readWithinLimit(
 ): AsyncGenerator<Recent> {
   await counted
   if (!reader.limit.hasRoom()) return yield { messages: [], missing: 'part' }
-  for await (const soFar of readEnd(reader, sender, thread, MOST_MESSAGES)) {
+  for await (const soFar of readThreadEnd(reader, sender, thread, MOST_MESSAGES)) {
     yield soFar
     if (!reader.limit.hasRoom()) return
   }

@@ -28,7 +28,10 @@ type Counter = 'threads' | Method
 /** It's for one input or one reading, since it keeps what the other replicas had read at the last `refresh`. */
 export type ReadLimit = ReturnType<ReturnType<typeof createReadLimits>>
 
-/** @param now a monotonic clock in milliseconds */
+/**
+ * Returns a function that gives a workspace's counter of reads in the last minute, over all replicas.
+ * @param now a monotonic clock in milliseconds
+ */
 export function createReadLimits(
   store: (() => Promise<Pick<Store, 'claims'>>) | undefined,
   now = (): number => performance.now(),
@@ -37,24 +40,27 @@ export function createReadLimits(
   const withFewReads = new LRUCache<string, true>({ max: 5000 })
   const replica = randomUUID()
   const wallClock = (): number => Temporal.Now.instant().epochMilliseconds
-  const withClaims = async <T>(query: (claims: Store['claims']) => Promise<T>): Promise<T | undefined> =>
-    store &&
-    within(
-      PATIENCE_MS,
-      store().then(({ claims }) => query(claims)),
-    ).catch(() => undefined)
+  /** Runs a query on the store's claims. Undefined if there's no store, or it fails or is slow. */
+  async function withClaims<T>(query: (claims: Store['claims']) => Promise<T>): Promise<T | undefined> {
+    if (!store) return undefined
+    const querying = store().then(({ claims }) => query(claims))
+    return within(PATIENCE_MS, querying).catch(() => undefined)
+  }
 
   return (workspace: string) => {
     let others: readonly string[] = []
-    const own = (counter: Counter): number[] =>
+    /** The times of this replica's reads in the last minute. */
+    const ownReadTimes = (counter: Counter): number[] =>
       (times.get(`${workspace} ${counter}`) ?? []).filter((at) => now() - at < MINUTE_MS)
-    const total = (counter: Counter): number =>
-      own(counter).length + others.filter((key) => key.startsWith(`${MARK}${counter}/`)).length
+    /** How many reads all replicas have made in the last minute. */
+    const totalReads = (counter: Counter): number =>
+      ownReadTimes(counter).length + others.filter((key) => key.startsWith(`${MARK}${counter}/`)).length
     /** Whether one more of a channel's threads may be read now. */
-    const hasRoom = (): boolean => total('threads') < MOST_FOR_CHANNELS
+    const hasRoom = (): boolean => totalReads('threads') < MOST_FOR_CHANNELS
 
+    /** Counts a read here, and leaves a mark in the store for the other replicas. */
     function count(counter: Counter): Promise<unknown> {
-      times.set(`${workspace} ${counter}`, [...own(counter), now()].slice(-MOST_FOR_CHANNELS))
+      times.set(`${workspace} ${counter}`, [...ownReadTimes(counter), now()].slice(-MOST_FOR_CHANNELS))
       const mark = `${MARK}${counter}/${replica}/${randomUUID()}`
       return withClaims(({ claim }) => claim(workspace, mark, wallClock()))
     }
@@ -69,7 +75,7 @@ export function createReadLimits(
       refresh,
       count: () => void count('threads'),
       hasRoom,
-      /** Learns from a page that was asked to be large, since Slack doesn't say which limit an app has. */
+      /** Notes whether the app only gets small pages, going by one that was asked to be large. Slack doesn't say which limit an app has. */
       notePage(size: number, hasMore: boolean): void {
         if (size > SMALL_PAGE + 1) withFewReads.delete(workspace)
         else if (size >= SMALL_PAGE && hasMore) withFewReads.set(workspace, true)
@@ -79,7 +85,7 @@ export function createReadLimits(
       async takeUnasked(method: Method, canWait = false): Promise<void> {
         await refresh()
         const most = canWait ? MOST_FOR_PAST : MOST_FOR_WATCHING
-        if (total(method) >= most || (method === 'replies' && !hasRoom()))
+        if (totalReads(method) >= most || (method === 'replies' && !hasRoom()))
           throw new Error("watching has used its share of Slack's rate limit for this minute")
         await count(method)
       },

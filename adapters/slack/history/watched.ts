@@ -74,22 +74,13 @@ function toAttached(file: SharedFile, { client }: Reader): Attached | [] {
   const mimetype = file.mimetype ?? ''
   if (mode === 'tombstone' || mimetype.startsWith('image/')) return []
   if (mode === 'email')
-    return {
-      kind: 'Email',
-      title: file.subject ?? title,
-      text: file.plain_text ?? file.preview_plain_text ?? '',
-    }
+    return { kind: 'Email', title: file.subject ?? title, text: file.plain_text ?? file.preview_plain_text ?? '' }
   if (mimetype === 'application/vnd.slack-docs') return { kind: 'canvas', title, text: '' }
   const isText = mode === 'snippet' || mimetype.startsWith('text/')
   if (!isText || !isProseFile(file.name ?? '')) return { kind: 'file', title, text: '' }
   const preview = file.preview ?? ''
   const whole = { size: file.size ?? 0, download: () => downloadFile(client, file) }
-  return {
-    kind: 'Snippet',
-    title,
-    text: preview,
-    ...(Buffer.byteLength(preview) < whole.size && { whole }),
-  }
+  return { kind: 'Snippet', title, text: preview, ...(Buffer.byteLength(preview) < whole.size && { whole }) }
 }
 
 /** Makes a function that decodes the watched ones among some messages, with the text of their files. An outsider's files stay unread. */
@@ -106,7 +97,9 @@ function createDecoder(reader: Reader, channel: string, thread?: string) {
   }
 }
 
-/** Slack leaves out the message at `oldest`. */
+/**
+ * The value of `oldest` that gets the messages from this time on. It's a millisecond earlier, since Slack leaves out the one at `oldest`.
+ */
 const oldestFor = (from: number): string => tsOf(Math.max(0, from - 1))
 
 interface TopLevelPage {
@@ -125,12 +118,7 @@ async function* pagesBack(
   from: number,
   to = Temporal.Now.instant().epochMilliseconds + DAY_MS,
 ): AsyncGenerator<TopLevelPage> {
-  const request = {
-    channel,
-    limit: PAGE,
-    oldest: oldestFor(from),
-    latest: tsOf(to + 1),
-  }
+  const request = { channel, limit: PAGE, oldest: oldestFor(from), latest: tsOf(to + 1) }
   let cursor: string | undefined
   do {
     await limit.takeUnasked('history')
@@ -140,17 +128,14 @@ async function* pagesBack(
     limit.notePage(all.length, cursor !== undefined)
     const messages = all.filter(({ ts }) => msOf(ts) >= from).sort((a, b) => Number(b.ts) - Number(a.ts))
     const last = cursor ? messages.at(-1) : undefined
-    yield {
-      messages,
-      reached: last && msOf(last.ts),
-      isLimited: 'is_limited' in page && page.is_limited === true,
-    }
+    yield { messages, reached: last && msOf(last.ts), isLimited: 'is_limited' in page && page.is_limited === true }
   } while (cursor)
 }
 
 /**
- * See `ChannelSource.read`. Slack only pages backwards, so the first read of a long backlog has to pass all of it. It leaves a bookmark
- * at each page, even if a rate limit ends it. Later reads begin two bookmarks ahead, or one if they only get one page.
+ * Reads the oldest messages of a channel's top level from a time on. Slack only pages backwards, so the first read of a long backlog has to
+ * pass all of it. It leaves a bookmark at each page, even if a rate limit ends it. Later reads begin two bookmarks ahead, or one if they
+ * only get one page.
  */
 export async function readTopLevel(
   reader: Reader,
@@ -164,52 +149,39 @@ export async function readTopLevel(
   let count = 0
   let hiddenUntil: number | undefined
   for await (const { messages, reached, isLimited } of pagesBack(reader, channel, from, to)) {
-    const isPageFurther = (count % PAGE) + messages.length >= PAGE || reader.limit.hasFewReads()
-    if (reached && isPageFurther) bookmarks.add(reached)
+    const hasPassedFullPage = (count % PAGE) + messages.length >= PAGE || reader.limit.hasFewReads()
+    if (reached && hasPassedFullPage) bookmarks.add(reached)
     if (isLimited) hiddenUntil = Temporal.Now.instant().epochMilliseconds - FREE_PLAN_DAYS * DAY_MS
     count += messages.length
     oldest = [...messages.toReversed(), ...oldest].slice(0, MOST_MESSAGES)
   }
   const cutAt = count > oldest.length ? lastAtOf(oldest) : to
   const threads = threadsIn(oldest, reader).map(({ id, lastAt }) => ({ thread: id, lastAt }))
-  return {
-    messages: await createDecoder(reader, channel)(oldest),
-    cutAt,
-    threads,
-    hiddenUntil,
-  }
+  return { messages: await createDecoder(reader, channel)(oldest), cutAt, threads, hiddenUntil }
 }
 
-/** See `ChannelSource.read`. */
+/** Reads a watched thread from a time on. A deleted thread has no messages. */
 export async function readReplies(reader: Reader, channel: string, thread: string, from: number): Promise<History> {
   const decode = createDecoder(reader, channel, thread)
   const history = readPages(async (cursor) => {
     await reader.limit.takeUnasked('replies')
-    const request = {
-      channel,
-      ts: thread,
-      limit: LARGEST_PAGE,
-      oldest: oldestFor(from),
-      ...(cursor && { cursor }),
-    }
+    const request = { channel, ts: thread, limit: LARGEST_PAGE, oldest: oldestFor(from), ...(cursor && { cursor }) }
     const page = await fetchReplies(reader, request)
     // Slack repeats the first message on every page.
     const all = page.messages.filter(({ ts }) => !cursor || ts !== thread)
     reader.limit.notePage(all.length, page.cursor !== undefined)
     const messages = await decode(all.filter(({ ts }) => msOf(ts) >= from))
-    return {
-      messages,
-      count: all.length,
-      lastAt: Math.max(from, lastAtOf(all)),
-      next: page.cursor,
-    }
+    return { messages, count: all.length, lastAt: Math.max(from, lastAtOf(all)), next: page.cursor }
   })
   return history.then(withinLimit, (error: unknown) =>
     reasonOf(error) === 'thread_not_found' ? { messages: [] } : Promise.reject(error),
   )
 }
 
-/** See `ChannelSource.activity`. With one page a minute, it goes on where the rate limit ended its last try. */
+/**
+ * Lists the top level and the threads that have had a message since `from`. With one page a minute, it goes on where the rate limit ended
+ * its last try.
+ */
 export async function readActivity(
   reader: Reader,
   channel: string,

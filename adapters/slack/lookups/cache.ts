@@ -42,6 +42,7 @@ export function createLastKnown<T>(keptMs: number) {
   /** Notes that a request has ended. Returns false if a later one has overtaken it, or it was forgotten. */
   const finish = (key: string, request: Request<T>): boolean => running.get(key) === request && running.delete(key)
 
+  /** Starts a call, and stores its answer when it arrives, unless a later call for the same key has begun. */
   function start(key: string, ask: () => Promise<T>): Request<T> {
     const request = { began: performance.now(), answer: ask() }
     running.set(key, request)
@@ -59,6 +60,7 @@ export function createLastKnown<T>(keptMs: number) {
     return request
   }
 
+  /** The stored answer for a key, if it's younger than `freshMs`. It makes no call. */
   function peek(key: string, freshMs = keptMs): Known<T> | undefined {
     const last = known.get(key)
     return last && performance.now() - last.at < freshMs ? last : undefined
@@ -69,6 +71,7 @@ export function createLastKnown<T>(keptMs: number) {
     /** Asks in any case, and rejects if that fails. Others may use its answer. */
     refresh: (key: string, ask: () => Promise<T>): Promise<T> => start(key, ask).answer,
 
+    /** Gives a fresh stored answer, or else asks. If that call fails or is slow, an older answer stands in. */
     async get(key: string, ask: () => Promise<T>, { freshMs, waitsMs }: Wishes): Promise<T> {
       const fresh = peek(key, freshMs)
       if (fresh) return fresh.value
@@ -81,7 +84,7 @@ export function createLastKnown<T>(keptMs: number) {
       }
     },
 
-    /** Also ignores the answers to calls that are under way. */
+    /** Drops the answers with these keys, and ignores those of calls that are under way. */
     forget(isOutdated: (key: string) => boolean): void {
       for (const key of [...known.keys(), ...running.keys()].filter(isOutdated)) {
         known.delete(key)
@@ -134,7 +137,7 @@ export function createListings<T extends { readonly id?: string }>(
   })
 
   /** Fetches a page, and waits out rate limits. */
-  async function patiently(workspace: string, cursor: string): Promise<Page<T>> {
+  async function fetchPagePatiently(workspace: string, cursor: string): Promise<Page<T>> {
     for (let pauses = 0; ; pauses++) {
       signal.throwIfAborted()
       try {
@@ -147,12 +150,13 @@ export function createListings<T extends { readonly id?: string }>(
     }
   }
 
+  /** Loads all pages of a workspace's list into `progress`. After a failure, the next call goes on at the same page. Never rejects. */
   async function load(workspace: string, progress: Progress<T>): Promise<void> {
     if (!progress.next?.cursor) progress.next = { items: new Map(), began: performance.now(), cursor: '' }
     const { next } = progress
     try {
       do {
-        const { items, cursor } = await patiently(workspace, next.cursor)
+        const { items, cursor } = await fetchPagePatiently(workspace, next.cursor)
         for (const item of items) next.items.set(item.id ?? '', item)
         next.cursor = cursor
       } while (next.cursor)
@@ -167,7 +171,7 @@ export function createListings<T extends { readonly id?: string }>(
 
   return {
     /**
-     * Never rejects. While a new list loads or Slack fails, the last one stands for a day.
+     * Gives a workspace's list, and loads it again if it's due. Never rejects. While a new list loads or Slack fails, the last one stands for a day.
      * @param waitsMs how long after its start to wait for a list if there's no earlier one, and `patienceMs` if there is
      */
     async get(workspace: string, waitsMs: number, patienceMs = PATIENCE_MS): Promise<Listing<T>> {
@@ -183,11 +187,7 @@ export function createListings<T extends { readonly id?: string }>(
       if (progress.loading) await waitFor(progress.loading, lastWhole() ? patienceMs : waitsMs).catch(() => {})
       const items = lastWhole()
       const isFresh = !isDue || progress.whole !== before
-      return {
-        items: items ?? progress.next?.items ?? new Map(),
-        isWhole: items !== undefined,
-        isFresh,
-      }
+      return { items: items ?? progress.next?.items ?? new Map(), isWhole: items !== undefined, isFresh }
     },
 
     /** What a list of the last day has. Neither asks Slack nor waits. */

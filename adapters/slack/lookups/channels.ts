@@ -37,19 +37,21 @@ export const isShared = (channel: SlackChannel): boolean =>
 
 export type Infos = ReturnType<typeof createInfos>
 
-/** What conversations.info says. All steps of a reply share one call. */
+/** Creates the cache of channels' descriptions from conversations.info, so that all steps of a reply share one call. */
 export function createInfos() {
   const known = createLastKnown<SlackChannel>(READERS_KEPT_MS)
   const lastCalls = new LRUCache<string, readonly number[]>({ max: 500 })
   const ownLists = new LRUCache<string, Promise<Page<SlackChannel> | undefined>>({ max: 20, ttl: OWN_FRESH_MS })
 
-  async function ask(client: Client, workspace: string, id: string): Promise<SlackChannel> {
+  /** Calls conversations.info, and notes the time of the call for `isBusy`. */
+  async function fetchInfo(client: Client, workspace: string, id: string): Promise<SlackChannel> {
     lastCalls.set(workspace, [performance.now(), ...(lastCalls.get(workspace) ?? [])].slice(0, BUSY_AFTER))
     const { channel } = await client.conversations.info({ channel: id })
     if (!channel) throw new Error("Slack didn't describe the channel")
     return channel
   }
 
+  /** Whether the last minute has had so many calls of conversations.info that the rest is left to questions. */
   const isBusy = (workspace: string): boolean =>
     performance.now() - (lastCalls.get(workspace)?.[BUSY_AFTER - 1] ?? -Infinity) < 60_000
 
@@ -65,27 +67,32 @@ export function createInfos() {
 
   /** An answer that is at most `freshMs` old, or the last one if Slack fails. It also rejects if the bot can't see the channel. */
   const recent = (client: Client, workspace: string, id: string, freshMs = 0): Promise<SlackChannel> =>
-    known.get(`${workspace}/${id}`, () => ask(client, workspace, id), { freshMs, waitsMs: INFO_WAITS_MS })
+    known.get(`${workspace}/${id}`, () => fetchInfo(client, workspace, id), { freshMs, waitsMs: INFO_WAITS_MS })
 
-  /** Never from memory, and rejects if Slack fails. */
+  /** Describes a channel as it is now, and caches that. Rejects if Slack fails. */
   const refresh = (client: Client, workspace: string, id: string): Promise<SlackChannel> =>
-    known.refresh(`${workspace}/${id}`, () => ask(client, workspace, id))
+    known.refresh(`${workspace}/${id}`, () => fetchInfo(client, workspace, id))
 
   return {
     recent,
     refresh,
 
-    /** Like `recent`, before a post that nobody has asked for. One outage redraws the cards of many channels. */
+    /**
+     * Describes a channel before a post that nobody has asked for. One outage redraws the cards of many channels, so after many calls the
+     * list of the bot's own channels answers, if it shows that the channel isn't shared.
+     */
     async forPost(client: Client, workspace: string, id: string): Promise<SlackChannel> {
       const key = `${workspace}/${id}`
       const listed = isBusy(workspace) ? await findInOwn(client, workspace, id) : undefined
-      // An earlier no mustn't stand if the call fails.
-      if (listed && isShared(listed)) known.forget((each) => each === key)
-      else if (listed?.is_pending_ext_shared === false && !isShared(known.peek(key)?.value ?? listed)) return listed
-      return recent(client, workspace, id)
+      if (!listed) return recent(client, workspace, id)
+      // An earlier "not shared" mustn't stand if the call fails.
+      if (isShared(listed)) known.forget((each) => each === key)
+      const wasShared = isShared(known.peek(key)?.value ?? listed)
+      const isSurelyUnshared = !isShared(listed) && listed.is_pending_ext_shared === false && !wasShared
+      return isSurelyUnshared ? listed : recent(client, workspace, id)
     },
 
-    /** Never from memory. Undefined unless it's a channel that the bot can see. */
+    /** Describes a channel as it is now. Undefined unless it's a channel that the bot can see. */
     async current(client: Client, workspace: string, id: string): Promise<SlackChannel | undefined> {
       if (!isChannelId(id)) return undefined
       try {
@@ -113,6 +120,7 @@ interface Wanted {
   readonly user?: string
 }
 
+/** Fetches one page of a list of channels, with the cursor of the next. */
 export async function pageOfChannels(
   client: Client,
   workspace: string,
@@ -122,12 +130,7 @@ export async function pageOfChannels(
 ): Promise<Page<SlackChannel>> {
   const types = withPrivate ? 'public_channel,private_channel' : 'public_channel'
   // An organisation's token needs the team to list anything, and other tokens ignore it.
-  const request = {
-    types,
-    exclude_archived: !withArchived,
-    limit: PAGE,
-    team_id: teamOf(workspace),
-  }
+  const request = { types, exclude_archived: !withArchived, limit: PAGE, team_id: teamOf(workspace) }
   const page = await client.apiCall(method, { ...request, ...(user && { user }), ...(cursor && { cursor }) })
   const { channels } = page as { readonly channels?: readonly SlackChannel[] }
   if (!channels) throw new Error("Slack didn't list the channels")
@@ -148,20 +151,21 @@ export async function* listChannels(
   } while (cursor)
 }
 
-/** In Enterprise Grid the bot may see a channel that is only public in sister workspaces. */
+/** Whether a channel is one of this workspace's. In Enterprise Grid the bot may see a channel that is only public in sister workspaces. */
 function belongsTo(channel: SlackChannel, workspace: string): boolean {
   const { context_team_id, shared_team_ids = [], internal_team_ids = [] } = channel
   const teams = [context_team_id, ...shared_team_ids, ...internal_team_ids].filter(Boolean)
   return channel.is_global_shared === true || teams.length === 0 || teams.includes(teamOf(workspace))
 }
 
+/** A channel's name, and whether it's public in this workspace. Without a channel, it's missing. */
 function factsOf(channel: SlackChannel | undefined, workspace: string): PlaceFacts {
   if (!channel) return MISSING
   const isPublic = channel.is_private === false && belongsTo(channel, workspace)
   return { visibility: isPublic ? 'public' : 'private', name: channel.name ?? '' }
 }
 
-/** If only some can be asked about, each gets its turn sooner or later. */
+/** Puts channels in a random order, so that each gets its turn sooner or later if only some can be asked about. */
 const shuffled = (places: readonly string[]): string[] =>
   places
     .map((place) => ({ place, turn: Math.random() }))
@@ -169,8 +173,9 @@ const shuffled = (places: readonly string[]): string[] =>
     .map(({ place }) => place)
 
 /**
- * See `ChannelSource.locate`. The bot's own channels come first, because that list is short and has the private ones. The list of all
- * public channels may have more pages than a minute allows.
+ * Says of each channel whether it's public, private or missing, and leaves out those that Slack didn't answer about. It looks in the bot's
+ * own channels first, because that list is short and has the private ones. Then comes the list of all public channels, which may have more
+ * pages than a minute allows. At last it asks about a few one by one.
  */
 export async function locateChannels(
   { client, infos }: { readonly client: Client; readonly infos: Infos },
@@ -181,6 +186,7 @@ export async function locateChannels(
   const located = new Map(places.filter((place) => !isChannelId(place)).map((place) => [place, MISSING]))
   const unsettled = new Set(places.filter(isChannelId))
 
+  /** Records what a channel has turned out to be, unless that's known already. */
   function settle(place: string, channel: SlackChannel | undefined): void {
     if (unsettled.delete(place)) located.set(place, factsOf(channel, workspace))
   }

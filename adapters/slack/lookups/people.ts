@@ -24,7 +24,7 @@ const MOST_ASKED = { atOnce: 30, inAMinute: 60 }
 
 export type Guests = ReturnType<typeof createGuests>
 
-/** The few fields that are kept. A profile is a few kilobytes, and a workspace may have 100,000. */
+/** Reduces a user to the few fields that are cached. A profile is a few kilobytes, and a workspace may have 100,000. */
 function essentialsOf(user: SlackUser): SlackUser {
   const { profile, enterprise_user: grid } = user
   return {
@@ -52,13 +52,13 @@ function readsAsGuest(user: SlackUser | undefined, workspace: string): boolean {
   return !user?.is_bot && !isDeactivated && isGuestUser(user, workspace)
 }
 
-/** A bot and a deactivated person have no names. */
+/** A user's id with all the names that they go by. A bot and a deactivated person get none. */
 function asPerson({ id = '', deleted, is_bot, real_name, profile, name }: SlackUser): Person {
   const isActivePerson = !deleted && !is_bot && !isSystemUser(id)
   return personWith(id, isActivePerson ? [real_name, profile?.real_name, profile?.display_name, name] : [])
 }
 
-/** Rejects unless Slack lists them all. */
+/** Lists the ids of a channel's members. Rejects unless Slack lists them all. */
 export async function listMembers(client: Client, channel: string): Promise<string[]> {
   const all: string[] = []
   for await (const page of client.paginate('conversations.members', { channel, limit: PAGE })) {
@@ -76,6 +76,7 @@ async function pageOfPeople(client: Client, workspace: string, cursor: string): 
   return { items, cursor: page.response_metadata?.next_cursor ?? '' }
 }
 
+/** Fetches a user's profile. Undefined if Slack doesn't know or show them. */
 async function askForUser(client: Client, person: string): Promise<SlackUser | undefined> {
   try {
     const { user } = await client.users.info({ user: person })
@@ -87,15 +88,18 @@ async function askForUser(client: Client, person: string): Promise<SlackUser | u
   }
 }
 
-/** What's open to the workspace may have outlived its channel, which then has no members. */
-const unlessGone =
+/** For `.catch`: takes a deleted open channel to have no members, since what was written there may outlive it. Rethrows other errors. */
+const noMembersIfGone =
   (isOpen: boolean) =>
   (error: unknown): readonly string[] => {
     if (isOpen && reasonOf(error) === 'channel_not_found') return []
     throw error
   }
 
-/** @param signal ends a listing that is under way */
+/**
+ * Creates the cached lookups of people: their profiles, whether a channel has guests, and who goes by a name.
+ * @param signal ends a listing that is under way
+ */
 export function createGuests(clientOf: ClientOf, signal: AbortSignal) {
   // A person's id is unique within their workspace only, so the keys have both.
   const users = createLastKnown<SlackUser | undefined>(DAY_MS)
@@ -111,14 +115,18 @@ export function createGuests(clientOf: ClientOf, signal: AbortSignal) {
     memoMethod: () => ({ left: MOST_ASKED.inAMinute }),
   })
 
-  /** What Slack has said of them last, in their profile or in the list. */
+  /** The newer of a person's cached profile and their entry in the workspace's list. */
   function lastKnown(workspace: string, person: string): Known<SlackUser | undefined> | undefined {
     const asked = users.peek(`${workspace}/${person}`)
     const listed = people.find(workspace, person)
-    return asked && listed && listed.at > asked.at ? listed : (asked ?? listed)
+    if (!asked || !listed) return asked ?? listed
+    return listed.at > asked.at ? listed : asked
   }
 
-  /** Undefined if Slack doesn't know them. It rejects if Slack fails and has never said, since a member mustn't be taken for a stranger. */
+  /**
+   * Gives a person's profile, or undefined if Slack doesn't know them. If the latest news is that they're a guest, that wins. It rejects if
+   * Slack fails and has never said, since a member mustn't be taken for a stranger.
+   */
   async function fetchUser(
     client: Client,
     workspace: string,
@@ -132,6 +140,7 @@ export function createGuests(clientOf: ClientOf, signal: AbortSignal) {
     return last && isGuestUser(last, workspace) ? last : user
   }
 
+  /** The ids of a channel's members, from a cache that lasts the longer the more pages they take. */
   function membersOf(client: Client, workspace: string, channel: string): Promise<readonly string[]> {
     const key = `${workspace}/${channel}`
     const freshMs = MEMBERS_FRESH_MS * Math.ceil((members.peek(key)?.value.length || 1) / PAGE)
@@ -163,6 +172,7 @@ export function createGuests(clientOf: ClientOf, signal: AbortSignal) {
     /** Begins to load the workspace's people, unless their list is fresh. */
     preload: (workspace: string) => void people.get(workspace, 0, 0),
 
+    /** Drops the cached members of a channel, and the profile of whoever has joined it. */
     noteJoin(channel: string, person: string): void {
       members.forget((key) => key.endsWith(`/${channel}`))
       // A guest's profile stays, since the list may still have them as a member.
@@ -189,12 +199,12 @@ export function createGuests(clientOf: ClientOf, signal: AbortSignal) {
       return false
     },
 
-    /** See `ChannelSource.peopleNamed`. */
+    /** Finds the readers of a channel who go by a name. Rejects unless Slack has said who all of them are. */
     async named(client: Client, workspace: string, name: string, { place, isOpen }: Readers): Promise<Person[]> {
       const [list, present] = await Promise.all([
         people.get(workspace, LIST_WAITS_MS),
         // The app's scopes don't show who is in a direct chat.
-        isChannelId(place) ? membersOf(client, workspace, place).catch(unlessGone(isOpen)) : [],
+        isChannelId(place) ? membersOf(client, workspace, place).catch(noMembersIfGone(isOpen)) : [],
       ])
       const unlisted = present.filter((person) => !list.items.has(person))
       if (!list.isWhole || !(await askAbout(client, workspace, unlisted, list)))
@@ -223,13 +233,17 @@ interface Company {
   readonly enterpriseId: string | undefined
 }
 
-/** Somebody whom Slack doesn't know counts as a guest, and so do the people of a sister workspace in Enterprise Grid. */
+/**
+ * Whether somebody is less than a full member of the workspace. Somebody whom Slack doesn't know counts as a guest, and so do the people of
+ * a sister workspace in Enterprise Grid.
+ */
 export function isGuestUser(user: SlackUser | undefined, workspace: string): boolean {
   if (!user || user.is_restricted || user.is_ultra_restricted || user.is_stranger) return true
   if (!user.enterprise_user) return false
   // `team_id` only names one of their workspaces.
   const { teams } = user.enterprise_user
-  return !(teams?.length ? teams : [user.team_id]).includes(teamOf(workspace))
+  const theirTeams = teams?.length ? teams : [user.team_id]
+  return !theirTeams.includes(teamOf(workspace))
 }
 
 /**

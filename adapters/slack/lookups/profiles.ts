@@ -26,11 +26,15 @@ type Lookups = Required<
 
 export type LookUp = (client: Client, sender: Pick<Sender, 'workspace' | 'person' | 'place' | 'direct'>) => Lookups
 
-/** Time zones and names are cached; who is an admin is asked each time, since it may change any day. */
+/**
+ * Returns a function that gives a sender's lookups, such as their time zone and their channels. Time zones and names are cached; who is an
+ * admin is asked each time, since it may change any day.
+ */
 export function createProfiles(guests: Guests, infos: Infos): LookUp {
   return (client, { workspace, person: sender, place, direct }) => {
     const fetchUser = (person: string, freshMs?: number) => guests.fetchUser(client, workspace, person, freshMs)
     const describe: Describe = (channel) => infos.refresh(client, workspace, channel)
+    /** The name of a person ("U123") or a public channel ("#C123"). Undefined for a user group or a private channel. */
     async function nameOf(id: string): Promise<string | undefined> {
       // A user group's name would take another scope.
       if (id.startsWith('&')) return undefined
@@ -58,7 +62,7 @@ export function createProfiles(guests: Guests, infos: Infos): LookUp {
         return new Map(names.filter((pair): pair is [string, string] => pair[1] !== undefined))
       },
       isIn: (channel, person = sender) => isMember(client, channel, person),
-      ownChannels: () => (ownChannels ??= listOwn(client, workspace, sender)),
+      ownChannels: () => (ownChannels ??= listChannelsOf(client, workspace, sender)),
       async canOpen(channel, person = sender) {
         const isIn = await isMember(client, channel, person)
         return isIn === false ? isOpenTo(client, workspace, person, describe(channel)) : isIn
@@ -96,6 +100,7 @@ export function createUnaskedLookups(clientOf: ClientOf, guests: Guests, infos: 
       }
     },
 
+    /** Checks, without any cache, that somebody is a full member who is in a channel, and gives their lookups. Undefined if they aren't. */
     async member(workspace, place, person) {
       const client = await clientOf(workspace)
       // A no ends the person's tokens for good, and `isIn` also gives one if the bot can't see the channel.
@@ -112,7 +117,7 @@ export function createUnaskedLookups(clientOf: ClientOf, guests: Guests, infos: 
   } satisfies Partial<Adapter>
 }
 
-/** Undefined if Slack no longer knows them. */
+/** Fetches a user's profile without any cache. Undefined if Slack no longer knows them. */
 async function findUser(client: Client, person: string): Promise<webApi.UsersInfoResponse['user']> {
   try {
     return (await client.users.info({ user: person })).user
@@ -122,6 +127,7 @@ async function findUser(client: Client, person: string): Promise<webApi.UsersInf
   }
 }
 
+/** Asks Slack whether somebody is an admin, a full member, or neither: a guest, deactivated, or from another company. */
 async function fetchRole(client: Client, workspace: string, person: string): Promise<Role> {
   const [user, { enterprise_id }] = await Promise.all([findUser(client, person), client.auth.test()])
   if (!user || user.deleted || isGuestUser(user, workspace)) return 'other'
@@ -131,7 +137,7 @@ async function fetchRole(client: Client, workspace: string, person: string): Pro
 }
 
 /** The channels that a person is in, as far as the bot can see them. */
-async function listOwn(client: Client, workspace: string, user: string): Promise<ReadonlySet<string>> {
+async function listChannelsOf(client: Client, workspace: string, user: string): Promise<ReadonlySet<string>> {
   const channels = listChannels(client, workspace, 'users.conversations', {
     user,
     withPrivate: true,
@@ -154,7 +160,7 @@ async function isBotMissing(channel: string, describe: Describe): Promise<boolea
   }
 }
 
-/** Undefined for direct messages and group messages, whose members the app's scopes don't show. */
+/** Whether somebody is in a channel. Undefined for direct messages and group messages, whose members the app's scopes don't show. */
 async function isMember(client: Client, channel: string, person: string): Promise<boolean | undefined> {
   if (!/^[CG]/.test(channel)) return undefined
   try {
@@ -167,7 +173,10 @@ async function isMember(client: Client, channel: string, person: string): Promis
   }
 }
 
-/** A workspace's public channels are open to its full members, but not to guests or the people of a sister workspace. */
+/**
+ * Whether somebody could open a channel that they aren't in. A workspace's public channels are open to its full members, but not to guests
+ * or the people of a sister workspace.
+ */
 async function isOpenTo(
   client: Client,
   workspace: string,
@@ -185,5 +194,6 @@ async function isOpenTo(
   }
 }
 
+/** Asks Slack for a message's link. Undefined if that fails or is slow. */
 export const linkTo = async (client: Client, channel: string, ts: string): Promise<string | undefined> =>
   (await inTime(client.chat.getPermalink({ channel, message_ts: ts })))?.permalink

@@ -45,7 +45,10 @@ interface Body {
 const INFO_FRESH_MS = 5000
 const CACHE = { max: 5000, ttl: 10 * 60 * 1000 }
 
-/** @param hasOneToken the app has a single installation, so all that is stored belongs to it */
+/**
+ * Creates `locate`, which completes the sender of a payload, and the lookups that it shares with the listeners of events.
+ * @param hasOneToken the app has a single installation, so all that is stored belongs to it
+ */
 export function createSenders(
   store: (() => Promise<Store>) | undefined,
   hasOneToken: boolean,
@@ -58,6 +61,7 @@ export function createSenders(
   const homes = new LRUCache<string, string>(CACHE)
   const withBot = new LRUCache<string, boolean>({ max: CACHE.max })
 
+  /** Whether the app may serve several workspaces of one organisation, which can have channels in common. */
   const hasSiblings = ({ enterpriseId, isEnterpriseInstall }: Context): boolean =>
     Boolean(enterpriseId) && (hasOneToken || isEnterpriseInstall)
 
@@ -74,7 +78,10 @@ export function createSenders(
     return home
   }
 
-  /** Commands and buttons also come from direct messages between two people, and look the same there. Undefined if Slack fails. */
+  /**
+   * Whether a direct chat is one with the bot. Commands and buttons also come from direct messages between two people, and look the same
+   * there. Undefined if Slack fails.
+   */
   async function isWithBot({ client, body }: Delivery, workspace: string, place: string): Promise<boolean | undefined> {
     const key = `${workspace}/${place}`
     // Only the bot's own have events. That saves a call of which some apps get one a minute.
@@ -83,7 +90,7 @@ export function createSenders(
     return withBot.get(key)
   }
 
-  /** The home tab and its modals have the person's id as their place. */
+  /** Whether a place is the sender's own chat with the bot, or their home tab, whose place is their id. Throws if Slack doesn't say. */
   async function isDirect(delivery: Delivery, { workspace, person }: Sender, place: string): Promise<boolean> {
     if (!place.startsWith('D')) return place === person
     const isOurs = await isWithBot(delivery, workspace, place)
@@ -91,7 +98,10 @@ export function createSenders(
     return isOurs
   }
 
-  /** Slack doesn't tell us when a channel turns private or invites another company, so each input asks again. */
+  /**
+   * Makes a function that describes a channel as it is since this input arrived. Slack doesn't tell us when a channel turns private or
+   * invites another company, so each input asks again.
+   */
   function createInfoOf({ client, body }: Delivery, sender: Sender): InfoOf {
     const arrivedAt = performance.now()
     if ((body as Body).is_ext_shared_channel) infos.forget(sender.place)
@@ -99,7 +109,10 @@ export function createSenders(
       infos.recent(client, sender.workspace, place, Math.min(performance.now() - arrivedAt, INFO_FRESH_MS))
   }
 
-  /** If Slack fails, the last answer stands however old it is, so that an incident's channel stays one conversation. */
+  /**
+   * Makes a function that gives a channel's name, and whether it's private or shared. If Slack fails, the last answer stands however old it
+   * is, so that an incident's channel stays one conversation.
+   */
   function createDescribe(infoOf: InfoOf, sender: Sender): ChannelReader['describe'] {
     return async (place = sender.place, mayBeStale = false) => {
       const key = `${sender.workspace}/${place}`
@@ -151,7 +164,10 @@ function restrictionsOf(isOutside: boolean | undefined, withBotAlone: boolean | 
   return withBotAlone === undefined ? { readOnly: UNCHECKED } : {}
 }
 
-/** Undefined if Slack fails. It asks for messages from 1970, so it reads none. conversations.info would need another scope. */
+/**
+ * Whether the bot has access to a chat's messages. Undefined if Slack fails. It asks for messages from 1970, so it reads none.
+ * conversations.info would need another scope.
+ */
 async function canReadHistory(client: Client, channel: string): Promise<boolean | undefined> {
   try {
     await client.conversations.history({ channel, latest: '1', limit: 1 })
@@ -171,7 +187,7 @@ export function authorLookups({ client, context }: Omit<Delivery, 'body'>, works
   return { fetchUser, isOutside: (author) => isOfOtherCompany(author, company, fetchUser) }
 }
 
-/** False in anybody's direct messages, and for a view that names no channel. */
+/** Whether a place is a channel, and so neither anybody's direct messages nor a view that names no channel. */
 export const isInChannel = ({ place, person }: Pick<Sender, 'place' | 'person'>): boolean =>
   !place.startsWith('D') && place !== person
 
@@ -203,8 +219,8 @@ function threadReaders(
 }
 
 /**
- * Only events say whether their channel is shared, and they don't tell of an invitation. So Slack is asked, and an event's no only
- * stands if a burst has used up the rate limit.
+ * Whether another company can read the sender's channel. Only events say whether their channel is shared, and they don't tell of an
+ * invitation. So Slack is asked, and an event's no only stands if a burst has used up the rate limit.
  */
 async function mayBeShared(
   { is_ext_shared_channel: isSharedByEvent }: Body,
@@ -230,9 +246,9 @@ async function isOutsider(
   // A message with a file may name no workspace.
   if (senderTeam === undefined && is_ext_shared_channel)
     return !(await fetchUser(person)) || isOutside({ person, team: undefined })
-  // If an organisation installed the app, an interaction names no workspace but the sender's own.
-  if (senderTeam === undefined || place === person || (workspaceOf(senderTeam) === workspace && team !== null))
-    return false
+  if (senderTeam === undefined || place === person) return false
+  // If an organisation installed the app, an interaction has no `team`, and names no workspace but the sender's own.
+  if (workspaceOf(senderTeam) === workspace && team !== null) return false
   const isChannelShared = is_ext_shared_channel ?? (await infoOf(place).then(isShared, () => true))
   if (isChannelShared === false) return false
   // Outside Enterprise Grid, any other workspace is another company.

@@ -27,6 +27,7 @@ import {
 
 export type Install = ReturnType<typeof createInstall>
 
+/** Sets up installing by OAuth: the options for Bolt's receiver, the store of tokens, and their refreshing. */
 export function createInstall(
   mode: OAuthMode,
   wiring: Wiring,
@@ -36,11 +37,7 @@ export function createInstall(
   if (!store) throw new TypeError('many workspaces need a store for their tokens')
   const { clientId, clientSecret, stateSecret, keys } = mode
   const { clientOptions, log } = wiring
-  const storage = {
-    store,
-    seal: createSeal(keys),
-    now: () => Temporal.Now.instant().epochMilliseconds,
-  }
+  const storage = { store, seal: createSeal(keys), now: () => Temporal.Now.instant().epochMilliseconds }
   const rotation = createRotation(storage, mode, wiring)
   const installations = createInstallations({ ...storage, rotation })
 
@@ -70,8 +67,8 @@ export function createInstall(
 }
 
 /**
- * `code` is the SDK's error code. The page links to a new start because an installation that was begun in Slack's administration
- * pages comes without a state, which is refused.
+ * Tells the browser that an installation failed. `code` is the SDK's error code. The page links to a new start because an installation that
+ * was begun in Slack's administration pages comes without a state, which is refused.
  */
 function writeFailurePage(response: ServerResponse, code: string): void {
   response.writeHead(400, { 'content-type': 'text/html; charset=utf-8' })
@@ -114,7 +111,8 @@ export function createInstallations({ store, seal, rotation, now }: TokenStorage
     data: JSON.parse(seal.open(sealed, workspace)) as InstallationData,
   })
 
-  async function read(workspace: string): Promise<StoredInstallation> {
+  /** Loads and decrypts a workspace's installation, or that of its organisation. Throws NotInstalled if there's none. */
+  async function loadInstallation(workspace: string): Promise<StoredInstallation> {
     const { installations } = await store()
     let row = await installations.find(workspace)
     if (row && row.owner !== null) row = await installations.find(row.owner)
@@ -125,13 +123,13 @@ export function createInstallations({ store, seal, rotation, now }: TokenStorage
   const isUsable = ({ data: { bot } }: StoredInstallation): boolean =>
     bot.expiresAt === undefined || bot.expiresAt * 1000 - EXPIRY_MARGIN_MS > now()
 
-  /** The installation with a token that works. */
+  /** Gives a workspace's installation with a token that works. While the store fails, a cached one stands in. */
   async function find(workspace: string): Promise<StoredInstallation> {
     const cached = cache.get(workspace)
     if (cached && now() - cached.at < CACHED_MS && isUsable(cached.installation)) return cached.installation
     try {
-      const stored = await within(STORE_TIMEOUT_MS, read(workspace))
-      const installation = await rotation.refresh(stored, () => read(workspace))
+      const stored = await within(STORE_TIMEOUT_MS, loadInstallation(workspace))
+      const installation = await rotation.refresh(stored, () => loadInstallation(workspace))
       cache.set(workspace, { installation, at: now() })
       return installation
     } catch (error) {
@@ -141,6 +139,7 @@ export function createInstallations({ store, seal, rotation, now }: TokenStorage
     }
   }
 
+  /** The workspace that Bolt asks about: the organisation if that has installed the app, and otherwise the team. */
   function queriedWorkspace({ teamId, enterpriseId, isEnterpriseInstall }: Query): string {
     const id = isEnterpriseInstall ? enterpriseId : teamId
     if (!id) throw new Error('a request names neither a workspace nor an organisation')
@@ -223,6 +222,7 @@ export function createInstallations({ store, seal, rotation, now }: TokenStorage
   }
 }
 
+/** Reduces Bolt's installation to what is stored: its ids and the bot's tokens. */
 function toData({ bot, team, enterprise, isEnterpriseInstall = false }: Installation): InstallationData {
   if (!bot) throw new Error('the installation has no bot token: the app asks for no bot scopes')
   const { id, userId, scopes, token, refreshToken, expiresAt } = bot
@@ -234,6 +234,7 @@ function toData({ bot, team, enterprise, isEnterpriseInstall = false }: Installa
   }
 }
 
+/** Turns what is stored back into Bolt's installation, without the refresh token, so that Bolt never refreshes by itself. */
 function fromData({ team, enterprise, org, bot }: InstallationData): Installation<'v2', boolean> {
   const { id, userId, scopes, token } = bot
   return {
@@ -257,7 +258,7 @@ const RETRY_SECONDS = 60
 /** Errors of a token that another replica may have refreshed a moment ago. */
 const OUTDATED_TOKEN = new Set(['token_revoked', 'token_expired', 'invalid_auth'])
 
-/** Looks the token up for each post, so that it is the newest. */
+/** Makes a function that posts with a workspace's newest token. If Slack refuses that as outdated, it tries once more with a newer one. */
 export const createWithClient =
   (installations: Installations, options: webApi.WebClientOptions): WithClient =>
   async (workspace = '', work) => {

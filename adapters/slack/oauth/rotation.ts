@@ -83,11 +83,13 @@ export function createRotation(
   const client = new webApi.WebClient(undefined, clientOptions)
   /** By workspace. */
   const refreshes = new Map<string, Promise<StoredInstallation>>()
+  /** The milliseconds until a token expires. Infinite for one that isn't rotated. */
   const timeLeft = ({ data: { bot } }: StoredInstallation): number =>
     bot.refreshToken === undefined || bot.expiresAt === undefined
       ? Number.POSITIVE_INFINITY
       : bot.expiresAt * 1000 - now()
 
+  /** Trades the refresh token for new tokens, and stores those. */
   async function requestToken({ workspace, sealed, data }: StoredInstallation): Promise<StoredInstallation> {
     const answer = await client.oauth.v2.access({
       client_id: clientId,
@@ -98,12 +100,7 @@ export function createRotation(
     const { access_token: token, refresh_token: refreshToken, expires_in: seconds } = answer
     if (token === undefined || refreshToken === undefined || seconds === undefined)
       throw new Error('the token refresh returned no token')
-    const bot: BotToken = {
-      ...data.bot,
-      token,
-      refreshToken,
-      expiresAt: Math.floor(now() / 1000) + seconds,
-    }
+    const bot: BotToken = { ...data.bot, token, refreshToken, expiresAt: Math.floor(now() / 1000) + seconds }
     const renewed = { ...data, bot }
     const resealed = seal.seal(JSON.stringify(renewed), workspace)
     // The old refresh token is used up. If the new one were lost, the app would have to be installed again.
@@ -112,6 +109,7 @@ export function createRotation(
     return { workspace, sealed: resealed, data: renewed }
   }
 
+  /** Refreshes a token while holding a lease. If another replica holds that, it goes on with the old token or waits for the new one. */
   async function refreshUnderLease(installation: StoredInstallation, reread: Reread): Promise<StoredInstallation> {
     const { workspace } = installation
     const { leases } = await store()

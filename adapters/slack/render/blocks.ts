@@ -78,7 +78,7 @@ const textSize = (text: Text): number => text.reduce((sum, span) => sum + spanSi
 /** Splits a text into pieces that each fit into a section. */
 const pieces = (text: Text): Text[] => splitSpans(withLinks(text), LIMITS.sectionText, spanSize)
 
-/** An empty section would make Slack refuse the message, so it gets a dash. */
+/** Renders a text as a section of rich text. An empty one would make Slack refuse the message, so it gets a dash. */
 function section(text: Text): types.RichTextSection {
   const shown = text.filter((span) => !('text' in span) || span.text !== '')
   const elements = shown.map((span) => renderSpan(richRenderer, span))
@@ -92,10 +92,13 @@ const preformatted = (text: string): types.RichTextBlock[] =>
     rich({ type: 'rich_text_preformatted', elements: [{ type: 'text', text: piece || ' ' }] }),
   )
 
-/** Slack's markup can't escape these, so a label that has one is only safe in rich text. */
+/** Whether a link's label has a character that Slack's markup can't escape, so that it's only safe in rich text. */
 const wouldBeFormatted = (each: Span): boolean => each.kind === 'link' && /[*_~`\n]/.test(each.text)
 
-/** A context block takes no rich text. So its words are plain text, which is literal too, and only a link is markup. */
+/**
+ * Renders a text as small print, or as a paragraph if it doesn't fit. A context block takes no rich text. So its words are plain text,
+ * which is literal too, and only a link is markup.
+ */
 function smallPrint(text: Text): SlackBlock[] {
   const elements: (types.PlainTextElement | types.MrkdwnElement)[] = []
   const spans = withLinks(text)
@@ -141,7 +144,7 @@ function sectionText(text: Text): types.SectionBlock['text'] {
   return { type: 'plain_text', text: shown, emoji: false }
 }
 
-/** Only a section can have a button beside it. */
+/** Renders a list's row with its note. A single button stands beside it, which takes a section, and several stand below. */
 function rowBlocks({ text, note, buttons }: ShownRow): SlackBlock[] {
   const [only] = buttons
   const beside = buttons.length === 1 && sectionText(text)
@@ -149,7 +152,10 @@ function rowBlocks({ text, note, buttons }: ShownRow): SlackBlock[] {
   return [...paragraphs(text), ...smallPrint(note), ...actions(buttons)]
 }
 
-/** A list that is too long for one block goes on in the next, and so does its numbering. An empty item stays in the list. */
+/**
+ * Renders a list with bullets or numbers. A list that is too long for one block goes on in the next, and so does its numbering. An empty
+ * item stays in the list.
+ */
 function listBlocks({ items, ordered }: BlockOf<'list'>): SlackBlock[] {
   const parts = items.flatMap((item, index) => {
     const split = pieces(item)
@@ -165,7 +171,10 @@ function listBlocks({ items, ordered }: BlockOf<'list'>): SlackBlock[] {
   )
 }
 
-/** @param draws whether it may use Slack's own tables and charts */
+/**
+ * Creates the functions that render each kind of block.
+ * @param draws whether it may use Slack's own tables and charts
+ */
 function createBlockRenderer(draws: boolean): Renderer<readonly SlackBlock[]> {
   const renderer: Renderer<readonly SlackBlock[]> = {
     heading: ({ text }) =>
@@ -196,7 +205,7 @@ function createBlockRenderer(draws: boolean): Renderer<readonly SlackBlock[]> {
     // A graph's words may hold label values.
     picture: ({ alt }) => paragraphs(withoutLinks([plain(alt)])),
     chart(block) {
-      const chart = { ...block.chart, labels: distinct(block.chart.labels) }
+      const chart = { ...block.chart, labels: numberRepeats(block.chart.labels) }
       const summary = paragraphs([plain(block.alt)])
       if (draws && fitsChart(chart)) return [...summary, nativeChart(chart)]
       const { caption, head, rows } = chartTable(chart)
@@ -252,8 +261,8 @@ function nativeTable({ head, rows }: BlockOf<'table'>): SlackBlock {
   } as types.TableBlock
 }
 
-/** Slack wants exactly one point for each label, so a repeated label gets a number. */
-const distinct = (labels: readonly string[]): string[] =>
+/** Numbers repeated labels, as in "May" and "May (2)", since Slack wants exactly one point for each label. */
+const numberRepeats = (labels: readonly string[]): string[] =>
   labels.map((label, at) => {
     const before = labels.slice(0, at).filter((each) => each === label).length
     return before === 0 ? label : `${label} (${before + 1})`
@@ -287,20 +296,20 @@ export const escapeMarkup = (text: string): string =>
 /** What Slack could take for formatting, an emoji or a quote. An underscore inside a word is safe. */
 const MARKS = /[*~`]|(?<![a-z\d])_|_(?![a-z\d])|:[\w+'-]+:|^\s*>/im
 
-/** Marks only work right beside the words. */
-const marked = (mark: string, text: string): string =>
-  escapeMarkup(text).replace(/\S(?:.*\S)?/g, (plainLabel) => `${mark}${plainLabel}${mark}`)
+/** Puts a mark around each line's words, as in " *down* ", since marks only work right beside them. */
+const wrapInMarks = (mark: string, text: string): string =>
+  escapeMarkup(text).replace(/\S(?:.*\S)?/g, (words) => `${mark}${words}${mark}`)
 
 const linkMarkup = ({ text, url }: Extract<Span, { kind: 'link' }>): string =>
   `<${escapeMarkup(url).replaceAll('|', '%7C')}|${escapeMarkup(text)}>`
 
 const markupRenderer: SpanRenderer<string> = {
   plain: ({ text }) => escapeMarkup(text),
-  bold: ({ text }) => marked('*', text),
-  code: ({ text }) => marked('`', text),
+  bold: ({ text }) => wrapInMarks('*', text),
+  code: ({ text }) => wrapInMarks('`', text),
   link: linkMarkup,
   time: ({ at }) => `<!date^${Math.floor(at / 1000)}^${DATE_FORMAT}|${plainTime(at)}>`,
-  person: ({ name, pings }) => (pings ? `<@${pings}>` : marked('*', name)),
+  person: ({ name, pings }) => (pings ? `<@${pings}>` : wrapInMarks('*', name)),
 }
 
 /** A span's words. Undefined for a time, which Slack words by itself. */

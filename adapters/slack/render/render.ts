@@ -207,12 +207,7 @@ function elementOf({ picks, options: choices = [], value = '', long, placeholder
     case 'date':
       return { type: 'datepicker', ...(value && { initial_date: value }) }
     case 'choice':
-      return {
-        type: 'static_select',
-        options,
-        ...hint,
-        ...(chosen[0] && { initial_option: chosen[0] }),
-      }
+      return { type: 'static_select', options, ...hint, ...(chosen[0] && { initial_option: chosen[0] }) }
     case 'ticks':
       return {
         type: options.length > LIMITS.checkboxes ? 'multi_static_select' : 'checkboxes',
@@ -220,16 +215,11 @@ function elementOf({ picks, options: choices = [], value = '', long, placeholder
         ...(chosen[0] && { initial_options: chosen }),
       }
     default:
-      return {
-        type: 'plain_text_input',
-        multiline: long === true,
-        ...hint,
-        ...(value && { initial_value: value }),
-      }
+      return { type: 'plain_text_input', multiline: long === true, ...hint, ...(value && { initial_value: value }) }
   }
 }
 
-/** Its metadata has the token of the call that it fills in. */
+/** Renders a form as a modal. Its metadata has the token of the call that it fills in. */
 export function renderForm(form: BlockOf<'form'>, withUpload = false): types.ModalView {
   return {
     ...FRAME,
@@ -264,7 +254,7 @@ export const inputState = z.object({
 
 const PROBLEM = 'nines:problem'
 
-/** The element with what was entered as its first value. An upload can't be put back. */
+/** Fills a form's input with what was entered there before. An upload can't be put back. */
 function withEntered(element: types.InputBlockElement, state: unknown): types.InputBlockElement {
   const entered = inputState.parse(state ?? {})
   const values = [entered.selected_option, ...(entered.selected_options ?? [])].map((each) => each?.value)

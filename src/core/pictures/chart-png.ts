@@ -19,6 +19,7 @@ export class DrawingError extends Error {}
 
 let worker: Worker | undefined
 
+/** Starts the thread that draws pictures. It neither keeps the process alive nor ends it by failing. */
 function startWorker(): Worker {
   // Gives the new thread a `gc` function.
   setFlagsFromString('--expose-gc')
@@ -39,7 +40,7 @@ function svgOf(chart: Drawable): string {
   return 'spells' in chart ? graphSvg(chart) : chartSvg(chart)
 }
 
-/** The first call starts the thread, and so does the next one after it has failed. */
+/** Draws a picture as a PNG, in the drawing thread. The first call starts the thread, and so does the next one after it has failed. */
 export function chartPng(chart: Drawable): Promise<Buffer> {
   const svg = svgOf(chart)
   const { port1, port2: port } = new MessageChannel()

@@ -25,7 +25,7 @@ const colourOf = (series: number) => COLOURS[series % COLOURS.length]
 const dashesOf = (series: number) => DASHES[series % DASHES.length]
 const shorten = (text: string, most: number): string =>
   [...text].length > most ? `${[...text].slice(0, most - 1).join('')}…` : text
-const amount = (value: number): string =>
+const formatValue = (value: number): string =>
   Number.isInteger(value) ? String(value) : String(Number(value.toPrecision(3)))
 
 type Scale = (value: number) => number
@@ -37,6 +37,7 @@ interface Plot {
   readonly slot: number
 }
 
+/** Draws a chart with its title, grid, labels and legend, and its series as bars or lines. */
 export function chartSvg(chart: ChartData): string {
   const { series, shape, stepped } = chart
   const labels = stepped ? [] : chart.labels
@@ -54,7 +55,7 @@ export function chartSvg(chart: ChartData): string {
   }
   const drawn = series.map(({ values }, index) => {
     if (stepped) return steppedLine(stepped, plot.y)
-    return shape === 'bar' ? bars(values, index, series.length, plot) : line(values, index, plot)
+    return shape === 'bar' ? drawBars(values, index, series.length, plot) : drawLine(values, index, plot)
   })
   const parts = [
     `<rect width="${WIDTH}" height="${HEIGHT}" fill="#111827"/>`,
@@ -68,13 +69,14 @@ export function chartSvg(chart: ChartData): string {
   return `<svg xmlns="http://www.w3.org/2000/svg" width="${WIDTH}" height="${HEIGHT}" viewBox="0 0 ${WIDTH} ${HEIGHT}"><style>text{font-family:Inter;font-size:23px;fill:#e5e7eb}.title{font-size:28px;font-weight:600}.unit{fill:#9ca3af}</style>${parts.join('')}</svg>`
 }
 
+/** Draws the horizontal line for one value of the y axis, with its number. */
 function gridLine(tick: number, y: number): string {
   const colour = tick === 0 ? '#9ca3af' : '#374151'
   const rule = `<line x1="${MARGIN.left}" x2="${WIDTH - MARGIN.right}" y1="${y}" y2="${y}" stroke-width="2" stroke="${colour}"/>`
-  return rule + label(MARGIN.left - 12, y + 8, amount(tick), 'text-anchor="end"')
+  return rule + label(MARGIN.left - 12, y + 8, formatValue(tick), 'text-anchor="end"')
 }
 
-/** Labels that would overlap are thinned out to every second, third and so on. */
+/** Draws the labels of the x axis. Labels that would overlap are thinned out to every second, third and so on. */
 function axisLabels(texts: readonly string[], base: number, { x, slot }: Plot): string[] {
   const longest = Math.min(LONGEST_LABEL, Math.max(...texts.map((text) => [...text].length)))
   const every = Math.ceil(((longest + 1.5) * CHARACTER) / slot)
@@ -84,9 +86,9 @@ function axisLabels(texts: readonly string[], base: number, { x, slot }: Plot): 
 }
 
 /** The bars of one series, which share each slot with those of the others. */
-function bars(values: readonly number[], index: number, seriesCount: number, { x, y, slot }: Plot): string {
+function drawBars(values: readonly number[], index: number, seriesCount: number, { x, y, slot }: Plot): string {
   const width = (slot * 0.7) / seriesCount
-  const hasRoom = values.every((value) => amount(value).length * CHARACTER <= width)
+  const hasRoom = values.every((value) => formatValue(value).length * CHARACTER <= width)
   const drawn = values.map((value, at) => {
     const left = x(at) - slot * 0.35
     const top = Math.min(y(value), y(0))
@@ -95,13 +97,14 @@ function bars(values: readonly number[], index: number, seriesCount: number, { x
     if (!hasRoom) return bar
     const middle = left + (index + 0.5) * width
     // The value stands inside a tall bar, and above a short one.
-    if (height > 36) return bar + label(middle, top + 26, amount(value), 'style="fill:#111827" text-anchor="middle"')
-    return bar + label(middle, top - 8, amount(value), 'text-anchor="middle"')
+    if (height > 36)
+      return bar + label(middle, top + 26, formatValue(value), 'style="fill:#111827" text-anchor="middle"')
+    return bar + label(middle, top - 8, formatValue(value), 'text-anchor="middle"')
   })
   return drawn.join('')
 }
 
-function line(values: readonly number[], index: number, { x, y }: Plot): string {
+function drawLine(values: readonly number[], index: number, { x, y }: Plot): string {
   const points = values.map((value, at) => `${x(at)},${y(value)}`).join(' ')
   return `<polyline points="${points}" fill="none" stroke="${colourOf(index)}" stroke-width="4" stroke-dasharray="${dashesOf(index)}"/>`
 }
@@ -111,7 +114,7 @@ type Stepped = NonNullable<ChartData['stepped']>
 /** The x of a time, which runs from 0 to 1. */
 const xOfTime: Scale = (at) => MARGIN.left + at * PLOT_WIDTH
 
-/** A budget that falls with each outage. It's red below zero. */
+/** Draws a budget as a line that steps down with each outage, above its dates. It's red below zero. */
 function steppedLine(stepped: Stepped, y: Scale): string {
   const { axis, start, steps } = stepped
   const falls = steps.map(({ at, value }) => `H${xOfTime(at)}V${y(value)}`).join('')
@@ -131,6 +134,7 @@ function steppedLine(stepped: Stepped, y: Scale): string {
   ].join('')
 }
 
+/** Aligns a date on the time axis, which runs from 0 to 1, so that the first and the last stay inside the picture. */
 function anchorAt(time: number): string {
   if (time === 0) return 'start'
   return time === 1 ? 'end' : 'middle'
@@ -162,7 +166,7 @@ function stepMarks({ start, steps }: Stepped, y: Scale): string[] {
     })
 }
 
-/** Names beside each other, each as wide as it is long. */
+/** Draws the series' names beside each other, each after a sample of its line. */
 function legend(names: readonly string[]): string[] {
   const room = Math.floor(PLOT_WIDTH / names.length / CHARACTER) - 4
   let at = MARGIN.left

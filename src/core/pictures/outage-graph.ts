@@ -62,12 +62,14 @@ const rowBase = (nth: number): number => AXIS + 10 + ROW * (nth + 1)
 
 type Scale = (share: number) => number
 
-const upright = (left: number, style: string): string =>
+const verticalLine = (left: number, style: string): string =>
   `<line x1="${left}" x2="${left}" y1="${PLOT.top}" y2="${PLOT.bottom}" stroke-width="2" ${style}/>`
 
+/** Shades a stretch of time over the plot's whole height. */
 const band = ({ from, to }: GraphStretch, style: string): string =>
   `<rect x="${x(from)}" y="${PLOT.top}" width="${Math.max(2, x(to) - x(from))}" height="${PLOT.bottom - PLOT.top}" ${style}/>`
 
+/** Shades a stretch without data, and labels it "no data": level if there's room, turned if it's narrow, or not at all. */
 function gapSvg(gap: GraphStretch): string {
   const left = x(gap.from)
   const right = x(gap.to)
@@ -78,7 +80,7 @@ function gapSvg(gap: GraphStretch): string {
   return band(gap, `fill="${COLOURS.muted}" opacity="0.35"`) + words
 }
 
-/** One path for each run of steps, so that no line crosses a gap. */
+/** Turns steps into SVG paths, with one for each unbroken run, so that no line crosses a gap. */
 function runsOf(steps: GraphLine, y: Scale): string[] {
   const runs: string[] = []
   for (const [nth, { from, to, share }] of steps.entries()) {
@@ -91,7 +93,8 @@ function runsOf(steps: GraphLine, y: Scale): string[] {
 const FAILING = `fill="none" stroke="${COLOURS.bad}" stroke-width="4" stroke-linejoin="round"`
 const REST = `fill="none" stroke="${COLOURS.rest}" stroke-width="4" stroke-dasharray="9 6"`
 
-function shareSvg(steps: GraphLine, y: Scale): string {
+/** Draws the impact over time as a line, with the area below it shaded. */
+function impactSvg(steps: GraphLine, y: Scale): string {
   const runs = runsOf(steps, y)
   const areas = runs.map((run) => `${run}V${PLOT.bottom}H${Number.parseFloat(run.slice(1))}Z`)
   return `<path d="${areas.join('')}" fill="${COLOURS.bad}" opacity="0.3"/><path d="${runs.join('')}" ${FAILING}/>`
@@ -106,29 +109,37 @@ function sliceSvg({ name, rest }: NonNullable<OutageGraph['slice']>, y: Scale): 
   return `<path d="${runsOf(rest, y).join('')}" ${REST}/>${keys}`
 }
 
-const halfOf = ({ text }: GraphMark): number => textWidth(text, FONT) / 2 + 6
-const inside = (mark: GraphMark, middle: number): number => clamp(middle, halfOf(mark), WIDTH - halfOf(mark))
+const halfWidthOf = ({ text }: GraphMark): number => textWidth(text, FONT) / 2 + 6
+/** Moves the middle of a label just so far that all of it is inside the picture. */
+const keepInside = (mark: GraphMark, middle: number): number =>
+  clamp(middle, halfWidthOf(mark), WIDTH - halfWidthOf(mark))
 const timeSvg = ({ text }: GraphMark, middle: number, style: string): string =>
   label(middle, AXIS, text, `text-anchor="middle" class="${style}"`)
 
 const tickSvg = (tick: GraphMark): string =>
-  upright(x(tick.at), `stroke="${COLOURS.grid}"`) + timeSvg(tick, inside(tick, x(tick.at)), 'muted')
+  verticalLine(x(tick.at), `stroke="${COLOURS.grid}"`) + timeSvg(tick, keepInside(tick, x(tick.at)), 'muted')
 
-/** The start and the end of a short outage move apart. The picture's own first and last time only show if there's room. */
+/**
+ * Draws the time axis, with a line and a label at the outage's start and end. The start and the end of a short outage move apart. The
+ * picture's own first and last time only show if there's room.
+ */
 function axisSvg({ edges: [start, end], limits }: OutageGraph): string {
   if (!start || !end) return limits.map(tickSvg).join('')
-  const apart = halfOf(start) + halfOf(end)
-  const last = inside(end, Math.max(x(end.at), (x(start.at) + x(end.at) + apart) / 2))
-  const first = inside(start, Math.min(x(start.at), last - apart))
+  const apart = halfWidthOf(start) + halfWidthOf(end)
+  const lastX = keepInside(end, Math.max(x(end.at), (x(start.at) + x(end.at) + apart) / 2))
+  const firstX = keepInside(start, Math.min(x(start.at), lastX - apart))
   const others = limits.map((limit) => {
-    const middle = inside(limit, x(limit.at))
-    const hasRoom = middle + halfOf(limit) < first - halfOf(start) || middle - halfOf(limit) > last + halfOf(end)
+    const middle = keepInside(limit, x(limit.at))
+    const hasRoom =
+      middle + halfWidthOf(limit) < firstX - halfWidthOf(start) ||
+      middle - halfWidthOf(limit) > lastX + halfWidthOf(end)
     return hasRoom ? timeSvg(limit, middle, 'muted') : ''
   })
-  const lines = [start, end].map(({ at }) => upright(x(at), `stroke="${COLOURS.text}"`))
-  return [...lines, timeSvg(start, first, 'strong'), timeSvg(end, last, 'strong'), ...others].join('')
+  const lines = [start, end].map(({ at }) => verticalLine(x(at), `stroke="${COLOURS.text}"`))
+  return [...lines, timeSvg(start, firstX, 'strong'), timeSvg(end, lastX, 'strong'), ...others].join('')
 }
 
+/** Draws a dot at the highest impact, with its label above it, or below if there's no room. */
 function peakSvg({ at, share, text }: NonNullable<OutageGraph['peak']>, y: Scale): string {
   const half = textWidth(text, FONT) / 2
   const middle = clamp(x(at), PLOT.left + half, PLOT.right - half)
@@ -138,10 +149,11 @@ function peakSvg({ at, share, text }: NonNullable<OutageGraph['peak']>, y: Scale
   return `<circle cx="${x(at)}" cy="${y(share)}" r="6" fill="${COLOURS.text}"/>${label(middle, base, text, `text-anchor="middle" class="strong" ${halo}`)}`
 }
 
+/** Draws a circle with a mark's number in it, counting from 1. */
 const badge = (left: number, centre: number, nth: number): string =>
   `<circle cx="${left}" cy="${centre}" r="${RADIUS}" fill="${COLOURS.mark}"/>${label(left, centre + 7, `${nth + 1}`, 'text-anchor="middle" class="badge"')}`
 
-/** Cuts at the end, since a sentence begins with what matters. */
+/** Shortens a text to a width in pixels. It cuts at the end, since a sentence begins with what matters. */
 function cutToWidth(text: string, width: number): string {
   if (textWidth(text, FONT) <= width) return text
   const characters = [...text].slice(0, 200)
@@ -149,20 +161,30 @@ function cutToWidth(text: string, width: number): string {
   return `${characters.join('').trimEnd()}…`
 }
 
-/** Badges that would overlap move apart, and each one's line bends to its true time. */
+/**
+ * Draws a numbered badge above the plot for each mark, and its text in a row below. Badges that would overlap move apart, and each one's
+ * line bends to its true time.
+ */
 function marksSvg(marks: readonly GraphMark[], firstRow: number): string {
   const pitch = 2 * RADIUS + 4
   const centre = PLOT.top - 2 * RADIUS
-  let last = 0
+  let lastX = 0
   const drawn = marks.map(({ at, text }, nth) => {
-    last = Math.min(Math.max(x(at), last + pitch), PLOT.right - (marks.length - 1 - nth) * pitch)
-    const line = `<path d="M${last} ${centre + RADIUS}L${x(at)} ${PLOT.top}V${PLOT.bottom}" fill="none" stroke="${COLOURS.mark}" stroke-width="2" stroke-dasharray="4 5"/>`
+    lastX = Math.min(Math.max(x(at), lastX + pitch), PLOT.right - (marks.length - 1 - nth) * pitch)
+    const line = `<path d="M${lastX} ${centre + RADIUS}L${x(at)} ${PLOT.top}V${PLOT.bottom}" fill="none" stroke="${COLOURS.mark}" stroke-width="2" stroke-dasharray="4 5"/>`
     const row = rowBase(firstRow + nth)
-    return line + badge(last, centre, nth) + badge(34, row - 7, nth) + label(58, row, cutToWidth(text, WIDTH - 58))
+    return line + badge(lastX, centre, nth) + badge(34, row - 7, nth) + label(58, row, cutToWidth(text, WIDTH - 58))
   })
   return drawn.join('')
 }
 
+/** Draws the horizontal line for one percentage, with its number. */
+function gridLine(percent: number, y: number): string {
+  const line = `<line x1="${PLOT.left}" x2="${PLOT.right}" y1="${y}" y2="${y}" stroke-width="2" stroke="${COLOURS.grid}"/>`
+  return line + label(PLOT.left - 10, y + 7, `${percent}%`, 'text-anchor="end" class="muted"')
+}
+
+/** Draws the whole graph: its title, grid and axis, the impact over time, its peak, and the numbered marks. */
 export function graphSvg(graph: OutageGraph): string {
   const { title, unit, steps, gaps, spells, peak, marks, slice } = graph
   const highest = Math.max(LOWEST_TOP_PERCENT, ...[...steps, ...(slice?.rest ?? [])].map(({ share }) => 100 * share))
@@ -177,14 +199,11 @@ export function graphSvg(graph: OutageGraph): string {
     label(20, 40, fittedText(title, 28, WIDTH - 40), 'class="title"'),
     label(20, 74, unit, 'class="muted"'),
     ...spells.map((spell) => band(spell, `fill="${COLOURS.bad}" opacity="0.1"`)),
-    ...ticks.map(
-      (tick) =>
-        `<line x1="${PLOT.left}" x2="${PLOT.right}" y1="${y(tick / 100)}" y2="${y(tick / 100)}" stroke-width="2" stroke="${COLOURS.grid}"/>${label(PLOT.left - 10, y(tick / 100) + 7, `${tick}%`, 'text-anchor="end" class="muted"')}`,
-    ),
+    ...ticks.map((tick) => gridLine(tick, y(tick / 100))),
     ...gaps.map(gapSvg),
     axisSvg(graph),
     marksSvg(marks, keyRows),
-    shareSvg(steps, y),
+    impactSvg(steps, y),
     slice ? sliceSvg(slice, y) : '',
     peak ? peakSvg(peak, y) : '',
   ]

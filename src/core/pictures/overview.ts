@@ -76,11 +76,12 @@ const box = (x: number, y: number, width: number, height: number, fill: string):
 const stroke = (path: string, colour = BRIGHT, width = 3): string =>
   `<path d="${path}" fill="none" stroke="${colour}" stroke-width="${width}" stroke-linecap="round" stroke-linejoin="round"/>`
 
-const moved = (x: number, y: number, parts: readonly string[]): string =>
+const groupAt = (x: number, y: number, parts: readonly string[]): string =>
   `<g transform="translate(${x} ${y})">${parts.join('')}</g>`
 
 const strong = (size: number, colour = BRIGHT): string => `font-size:${size}px;font-weight:600;fill:${colour}`
 
+/** Makes the scale that turns a part of the budget into pixels, so that the longest bar fits, up to three budgets. */
 function scaleFor(bars: readonly number[]): Scale {
   const end = Math.min(LONGEST_SCALE, Math.max(SHORTEST_SCALE, ...bars))
   return (share) => BAR_WIDTH * Math.min(1, share / end)
@@ -90,6 +91,7 @@ const MIDDLE = BAR_HEIGHT / 2
 const budgetMark = (x: number): string => box(x - 1.5, -6, 3, BAR_HEIGHT + 12, BRIGHT)
 const stripes = (x: number, width: number): string => box(x, 0, width, BAR_HEIGHT, 'url(#stripes)')
 
+/** Draws one SLO's bar: its budget, what's used of it, stripes beyond the budget, and an arrow if it runs off the scale. */
 function barParts(used: number, colour: string, x: Scale): string[] {
   const parts = [box(0, 0, x(1), BAR_HEIGHT, TRACK)]
   if (used > 0) parts.push(box(0, 0, Math.max(3, x(used)), BAR_HEIGHT, colour))
@@ -98,17 +100,18 @@ function barParts(used: number, colour: string, x: Scale): string[] {
   return [...parts, budgetMark(x(1))]
 }
 
+/** Draws one SLO's row: its name and figures, its bar, and its result with a sign. */
 function rowParts({ name, result, tone, figures, used }: OverviewRow, x: Scale): string[] {
   const look = TONES[tone]
   const shownName = fittedText(name, NAME_SIZE, RIGHT - LEFT - textWidth(figures, TEXT_SIZE) - 14)
   return [
     `<text x="${LEFT}" y="22"><tspan style="${strong(NAME_SIZE)}">${literal(shownName)}</tspan><tspan dx="14">${literal(figures)}</tspan></text>`,
-    moved(LEFT, 36, used === undefined ? [stroke(`M0 ${MIDDLE}H${x(1)}`, TRACK, 2)] : barParts(used, look.bar, x)),
-    moved(RESULT_LEFT, 39, [stroke(look.sign, look.text), label(26, 16, result, strong(22, look.text))]),
+    groupAt(LEFT, 36, used === undefined ? [stroke(`M0 ${MIDDLE}H${x(1)}`, TRACK, 2)] : barParts(used, look.bar, x)),
+    groupAt(RESULT_LEFT, 39, [stroke(look.sign, look.text), label(26, 16, result, strong(22, look.text))]),
   ]
 }
 
-/** Only explains the marks that the picture has. */
+/** Draws the legend, with only those marks that the bars have. */
 function legendParts(bars: readonly number[]): string[] {
   const swatch = box(0, 0, 28, BAR_HEIGHT, '#9ca3af')
   const entries = [
@@ -119,13 +122,13 @@ function legendParts(bars: readonly number[]): string[] {
   const parts: string[] = []
   let left = 0
   for (const { text, mark } of entries.filter(({ isShown }) => isShown)) {
-    parts.push(moved(left, 0, [mark, label(38, 18, text)]))
+    parts.push(groupAt(left, 0, [mark, label(38, 18, text)]))
     left += 60 + textWidth(text, TEXT_SIZE)
   }
   return parts
 }
 
-/** A day with an outage is tall, a quiet one low, and one without a record only a line. */
+/** Draws one day of the strip. A day with an outage is tall, a quiet one low, and one without a record only a line. */
 function dayParts({ state, dayOfMonth }: OverviewDay, slot: number, isNumbered: boolean): string[] {
   // Narrow days overlap, or the seams between them would show.
   const width = isNumbered ? slot - 2 : slot + 0.5
@@ -139,21 +142,24 @@ function dayParts({ state, dayOfMonth }: OverviewDay, slot: number, isNumbered: 
 /** Names each day of a week, each seventh of a month, and the months of anything longer. */
 function axisText({ label: date, dayOfMonth }: OverviewDay, at: number, count: number): string {
   if (count > MOST_NUMBERED_DAYS) return dayOfMonth === 1 ? date.replace('1 ', '') : ''
-  return count < 10 || (at % 7 === 0 && count - at > 2) ? date : ''
+  const beginsWeekWithRoom = at % 7 === 0 && count - at > 2
+  return count < 10 || beginsWeekWithRoom ? date : ''
 }
 
+/** Draws the strip of days, with its title, dates and legend. */
 function stripParts({ days, daysTitle }: Overview): string[] {
   const slot = (RIGHT - LEFT) / days.length
   const cells = days.map((day, at) => {
     const text = axisText(day, at, days.length)
     const axis = text ? [box(0, 44, 1.5, 8, MUTED), label(0, 72, text)] : []
-    return moved(at * slot, 50, [...dayParts(day, slot, days.length <= MOST_NUMBERED_DAYS), ...axis])
+    return groupAt(at * slot, 50, [...dayParts(day, slot, days.length <= MOST_NUMBERED_DAYS), ...axis])
   })
   const hasUnknown = days.some(({ state }) => state === 'unknown')
   const legend = hasUnknown ? [box(544, 29, 28, 2, QUIET), label(582, 36, 'no record')] : []
   return [box(0, 0, RIGHT - LEFT, 1, TRACK), label(0, 36, daysTitle, strong(NAME_SIZE)), ...legend, ...cells]
 }
 
+/** Draws the whole overview: its title and legend, a row for each SLO, and the strip of days. */
 export function overviewSvg(overview: Overview): string {
   const { title, rows, rowsNote } = overview
   const bars = rows.flatMap(({ used }) => used ?? [])
@@ -165,10 +171,10 @@ export function overviewSvg(overview: Overview): string {
     `<pattern id="stripes" width="9" height="9" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">${box(0, 0, 3, 9, BACKGROUND)}</pattern>`,
     box(0, 0, WIDTH, height, BACKGROUND),
     label(LEFT, 44, fittedText(title, 26, RIGHT - LEFT), strong(26)),
-    moved(LEFT, 64, legendParts(bars)),
-    ...rows.map((row, at) => moved(0, ROWS_TOP + at * ROW_HEIGHT, rowParts(row, x))),
+    groupAt(LEFT, 64, legendParts(bars)),
+    ...rows.map((row, at) => groupAt(0, ROWS_TOP + at * ROW_HEIGHT, rowParts(row, x))),
     label(LEFT, rowsBottom + 20, rowsNote),
-    moved(LEFT, stripTop, stripParts(overview)),
+    groupAt(LEFT, stripTop, stripParts(overview)),
   ]
   return `<svg xmlns="http://www.w3.org/2000/svg" width="${WIDTH}" height="${height}" font-family="Inter" font-size="${TEXT_SIZE}" fill="${MUTED}">${parts.join('')}</svg>`
 }

@@ -1,5 +1,6 @@
 // What all pictures share: escaping and fitting people's text, and round numbers for an axis.
 
+/** Escapes a text for SVG: "a<b" becomes "a&#60;b". */
 export const literal = (text: string): string => text.replace(/[&<>"]/g, (one) => `&#${one.charCodeAt(0)};`)
 
 /** A text whose baseline begins at x and y, unless the attributes anchor it otherwise. */
@@ -10,6 +11,7 @@ export const label = (x: number, y: number, text: string, attributes = ''): stri
 export const canDraw = (text: string): boolean =>
   /^[ -~\p{Script=Latin}\p{Script=Greek}\p{Script=Cyrillic}]*$/u.test(text)
 
+/** About how wide a character is, as a part of the font's size. */
 function characterWidth(character: string): number {
   if ('MWmwЖШЩЮжшщю@%…'.includes(character)) return 1
   if (" ijlI.,:'".includes(character)) return 0.28
@@ -17,11 +19,11 @@ function characterWidth(character: string): number {
   return character === character.toLowerCase() ? 0.61 : 0.73
 }
 
-/** A generous guess in pixels, since the font is only loaded where the picture is drawn. */
+/** Guesses generously how many pixels wide a text is, since the font is only loaded where the picture is drawn. */
 export const textWidth = (text: string, fontSize: number): number =>
   fontSize * [...text].reduce((sum, character) => sum + characterWidth(character), 0)
 
-/** Cuts out the middle, because long names often differ only at their ends. */
+/** Shortens a text to a width, as in "checko…-eu-1". It cuts out the middle, because long names often differ only at their ends. */
 export function fittedText(text: string, fontSize: number, width: number): string {
   const characters = [...text]
   let fitted = text

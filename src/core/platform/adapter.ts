@@ -93,7 +93,7 @@ export interface Poster {
   channels?(workspace: string): ChannelSource | undefined
 }
 
-/** Like `Asker.hasOutsiders`, for posts that nobody asked for. */
+/** Whether people of another company may read a post there. It's also true if the platform doesn't answer. */
 export const mayHaveOutsiders = async (poster: Poster, { workspace, place }: InPlace): Promise<boolean> =>
   poster.hasOutsiders !== undefined && (await poster.hasOutsiders(workspace, place)) !== false
 
@@ -135,8 +135,8 @@ export type Route = Omit<Adapter, 'start' | 'stop' | 'connected' | 'member'>
 const ABSENT: PostOutcome = { outcome: 'later', seconds: 600 }
 
 /**
- * `routes` is keyed by the prefix of a workspace's id, up to its colon. A post for an unknown prefix is retried later,
- * because its adapter may be turned on again.
+ * Creates the poster that hands each call to the adapter of its workspace. `routes` is keyed by the prefix of a workspace's id, up to its
+ * colon. A post for an unknown prefix is retried later, because its adapter may be turned on again.
  * @param log gets each post that may be lost. Most are never sent again, since a platform may not drop a second copy.
  */
 export function createPoster(routes: Readonly<Record<string, Route>>, log?: LogProblem): Poster {

@@ -29,6 +29,7 @@ export function whyUnreadable(name: string, size: number): string | undefined {
   return size > MOST_BYTES ? TOO_LARGE : undefined
 }
 
+/** Decodes a file's bytes as text, or says why that's no use: it's too large, not text, or empty. */
 export function decodeFile(name: string, bytes: Uint8Array): SentFile {
   if (bytes.length > MOST_BYTES) return { name, problem: TOO_LARGE }
   const text = decodeText(bytes)
@@ -87,11 +88,17 @@ export async function download(
   const signal = AbortSignal.timeout(TIMEOUT_MS)
   try {
     for (let redirects = 0; isAllowed(address); redirects++) {
-      const { ok, status, body, headers: sent } = await fetch(address, { headers, redirect: 'manual', signal })
-      if (ok && body && !sent.get('content-type')?.startsWith('text/html')) return await readStream(name, body)
+      const {
+        ok,
+        status,
+        body,
+        headers: responseHeaders,
+      } = await fetch(address, { headers, redirect: 'manual', signal })
+      if (ok && body && !responseHeaders.get('content-type')?.startsWith('text/html'))
+        return await readStream(name, body)
       if (ok && body && isWebPage(name)) return await readStream(name, body, size)
       await body?.cancel()
-      const location = sent.get('location')
+      const location = responseHeaders.get('location')
       // A token without access may get the sign-in page, with status 200.
       if (!location && ok && isPage) return { name, problem: WEB_PAGE }
       if (!location) return { name, problem: status < 404 ? denied : FAILED }
@@ -120,10 +127,12 @@ export interface Attached {
   readonly whole?: { readonly size: number; download(): Promise<SentFile | undefined> }
 }
 
-/** Code, keys and exports are text files too, but they aren't talk. */
+/** Whether a file's name suggests prose: .txt, .md, .log or no ending. Code, keys and exports are text too, but aren't messages. */
 export const isProseFile = (name: string): boolean => /\.(?:txt|md|log)$/i.test(name) || !/\.[a-z]\w*$/i.test(name)
 
-/** Undefined if it's too long or can't be opened. */
+/**
+ * Gives all of a file's text, or undefined if it's over `room` or can't be opened. Throws if a recent message's download is worth a retry.
+ */
 async function wholeText({ text, whole }: Attached, room: number, ageMs: number): Promise<string | undefined> {
   if (!whole) return text.length <= room ? text : undefined
   const file = whole.size <= room ? await whole.download() : undefined
@@ -156,9 +165,5 @@ export async function withAttached(
     const block = `${file.kind}: ${file.title}\n${text}`.replaceAll('```', '').trim()
     texts.push(`\`\`\`\n${withoutMentions(block)}\n\`\`\``)
   }
-  return {
-    ...message,
-    text: texts.filter(Boolean).join('\n'),
-    ...(unseen && { unseen }),
-  }
+  return { ...message, text: texts.filter(Boolean).join('\n'), ...(unseen && { unseen }) }
 }

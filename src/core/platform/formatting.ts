@@ -15,20 +15,18 @@ const NUMBER_EMOJI = /(?<![\w:]):(\d+):(?!\d)/g
  * Drops struck-out text and the marks of bold and italics. Code stays as it is.
  * @param struck matches struck-out text with its marks
  */
-export const stripFormatting = (text: string, struck: RegExp): string =>
-  text
-    .split(CODE)
-    .map((piece, at) =>
-      at % 2 === 1
-        ? piece
-        : piece
-            .replace(struck, '')
-            .replace(EMPHASIS, '$2')
-            // The second pass removes italics inside bold.
-            .replace(EMPHASIS, '$2')
-            .replace(NUMBER_EMOJI, (_, name) => (name === '100' ? '💯' : '🔢')),
-    )
-    .join('')
+export function stripFormatting(text: string, struck: RegExp): string {
+  const strip = (prose: string): string =>
+    prose
+      .replace(struck, '')
+      .replace(EMPHASIS, '$2')
+      // The second pass removes italics inside bold.
+      .replace(EMPHASIS, '$2')
+      .replace(NUMBER_EMOJI, (_, name) => (name === '100' ? '💯' : '🔢'))
+  // Prose and code take turns.
+  const pieces = text.split(CODE)
+  return pieces.map((piece, at) => (at % 2 === 0 ? strip(piece) : piece)).join('')
+}
 
 /** Returns a message to the bot without the colon or comma after its name, and without backticks around all of it. */
 export const stripAddressing = (text: string): string =>

@@ -49,10 +49,14 @@ export interface OwnMessage {
 /** No reply takes longer, not even a postmortem. */
 export const LONGEST_WAIT_MS = 5 * 60_000
 
-/** A platform doesn't always say what a message answers, so one that comes soon after a mention of the bot is taken for its reply. */
+/**
+ * Whether the bot was mentioned shortly before this time. A platform doesn't always say what a message answers, so one that comes soon
+ * after a mention of the bot is taken for its reply.
+ */
 export const followsMention = (at: number, mentionedAt: readonly number[]): boolean =>
   mentionedAt.some((each) => each <= at && at - each < LONGEST_WAIT_MS)
 
+/** Says what one of the bot's messages answers: a command or button (a control), somebody's message, or nothing. */
 export function whatItAnswers(isOfControl: boolean, isReply: boolean): OwnMessage['answers'] {
   if (isOfControl) return 'control'
   return isReply ? 'message' : undefined
@@ -79,6 +83,7 @@ export interface ChannelFacts {
 
 const INCIDENT_PREFIXES = ['inc', 'incident', 'outage', 'sev']
 
+/** Splits a name into its words in lower case: "Inc-42_Checkout" gives "inc", "42" and "checkout". */
 export const nameParts = (name: string): string[] =>
   name
     .toLowerCase()
@@ -88,7 +93,10 @@ export const nameParts = (name: string): string[] =>
 /** A channel's name with each number apart from the letters before it, since some tools write `inc0012345`. */
 const channelParts = (name: string): string[] => nameParts(name.replace(/(?<=\p{L})(?=\d)/gu, ' '))
 
-/** As incident tools name them: `inc-2026-12-21-checkout`, `incident-123` and `inc0012345`, but not `incident-response` or `sev-1-alerts`. */
+/**
+ * Whether a channel is named as incident tools do it: `inc-2026-12-21-checkout`, `incident-123` and `inc0012345`, but not
+ * `incident-response` or `sev-1-alerts`.
+ */
 export function isIncidentChannel(name: string): boolean {
   const [prefix = '', ...afterPrefix] = channelParts(name)
   if (!INCIDENT_PREFIXES.includes(prefix)) return false
@@ -171,7 +179,10 @@ export const PARENT_MS = 3000
 export const isBlank = ({ text, forwarded, hasPicture, unseen }: ThreadMessage): boolean =>
   !(text || forwarded || hasPicture || unseen)
 
-/** A thread's first message stands at the top level too, and so may a reply. */
+/**
+ * Joins lists of messages in the order of time, each message once. A thread's first message stands at the top level too, and so may a
+ * reply.
+ */
 export function mergeMessages(...parts: readonly (readonly ThreadMessage[])[]): ThreadMessage[] {
   const keyOf = ({ at, author, text }: ThreadMessage) => `${at} ${author} ${text}`
   const byWords = new Map(parts.flat().map((message) => [keyOf(message), message]))
@@ -217,8 +228,8 @@ export interface ChannelPage {
   readonly hasMore: boolean
 }
 
-/** What a reading ends with. If it fails, what it has so far counts as a part. */
-async function lastOf(reading: AsyncIterable<Recent>): Promise<Recent> {
+/** Runs a reading to its end, and gives its last result. If it fails, what it has so far counts as a part. */
+async function readToEnd(reading: AsyncIterable<Recent>): Promise<Recent> {
   let latest: Recent = { messages: [], missing: 'part' }
   try {
     for await (latest of reading);
@@ -255,7 +266,7 @@ export async function* readChannel(
   }
   isPart ||= threads.size > MOST_THREADS
   const latest = [...threads].sort((a, b) => b[1] - a[1]).slice(0, MOST_THREADS)
-  const readings = readThread ? latest.map(([id]) => lastOf(readThread(id))) : []
+  const readings = readThread ? latest.map(([id]) => readToEnd(readThread(id))) : []
   for (const reading of readings) {
     const thread = await reading
     messages = mergeMessages(thread.messages, messages)

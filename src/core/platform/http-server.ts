@@ -27,7 +27,10 @@ async function writePage(page: Page, request: IncomingMessage, response: ServerR
   response.end(request.method === 'HEAD' ? undefined : body)
 }
 
-/** Pages take only GET and HEAD, and `others` gets all other paths. A request that is slow to arrive is cut off. */
+/**
+ * Creates an HTTP server that can be started and stopped. Pages take only GET and HEAD, and `others` gets all other paths. A request that
+ * is slow to arrive is cut off.
+ */
 export function createHttp(
   { pages = [], host, port, setting = 'PORT' }: HttpOptions,
   others: RequestListener = (_, response) => response.writeHead(404).end(),

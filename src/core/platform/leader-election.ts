@@ -25,6 +25,7 @@ interface ElectionOptions {
 
 type Holder = 'ours' | 'others' | 'unknown'
 
+/** Keeps trying to take or renew a lease, and calls `gained` and `lost` as this replica gets it and loses it. */
 export function createLeaderElection(parts: ElectionOptions) {
   const { forMs, everyMs, onError } = parts
   let holder: Holder = 'unknown'
@@ -45,6 +46,7 @@ export function createLeaderElection(parts: ElectionOptions) {
     }
   }
 
+  /** Becomes the leader and starts the job. If that fails, it gives the lease back, and throws only on the first try. */
   async function lead(isFirstTry: boolean): Promise<void> {
     holder = 'ours'
     try {

@@ -18,6 +18,7 @@ const collator = new Intl.Collator('en', { sensitivity: 'base' })
 
 export const isSameName = (one: string, other: string): boolean => collator.compare(one, other) === 0
 
+/** Builds a person from their names, with tidy spaces, and without empty or repeated ones. */
 export function personWith(id: string, names: readonly (string | null | undefined)[]): Person {
   return { id, names: [...new Set(names.flatMap((name) => name?.trim().replace(/\s+/g, ' ') || []))] }
 }

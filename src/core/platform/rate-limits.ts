@@ -69,7 +69,8 @@ export function createQueue({ atOnce, waiting, waitMs }: Limits['work']) {
 
   const turnToWaitFor = createTurns()
 
-  async function counted<T>(work: () => Promise<T>): Promise<T> {
+  /** Runs work in a slot that is already taken, and then hands that slot to the next in the queue, or frees it. */
+  async function runInSlot<T>(work: () => Promise<T>): Promise<T> {
     const turn = turnToWaitFor()
     try {
       if (turn) await turn
@@ -83,7 +84,7 @@ export function createQueue({ atOnce, waiting, waitMs }: Limits['work']) {
   }
 
   /** Resolves to true once there's room, or to false if that takes too long. */
-  const room = (): Promise<boolean> =>
+  const waitForSlot = (): Promise<boolean> =>
     new Promise((resolve) => {
       const leave = (hasRoom: boolean): void => {
         clearTimeout(timer)
@@ -102,11 +103,11 @@ export function createQueue({ atOnce, waiting, waitMs }: Limits['work']) {
     run<T>(work: () => Promise<T>, isLight: () => boolean): Promise<T | undefined> {
       if (running < atOnce) {
         running++
-        return counted(work)
+        return runInSlot(work)
       }
       if (isLight()) return work()
       if (queue.size >= waiting) return Promise.resolve(undefined)
-      return room().then((hasRoom) => (hasRoom ? counted(work) : undefined))
+      return waitForSlot().then((hasRoom) => (hasRoom ? runInSlot(work) : undefined))
     },
   }
 }
@@ -130,19 +131,11 @@ export function withRateLimits<B extends Bot>(
   const gate = createQueue(limits.work)
   let uploaded = 0
 
+  /** Logs that a limit was hit, and builds the private refusal that says so. */
   function turnedAway(limit: NonNullable<Event['limit']>, code: string, message: string): Outcome {
     onEvent({ outcome: 'refusal', code, limit, ms: 0 })
-    const answer = {
-      type: 'refusal',
-      code,
-      message,
-      example: bot.typed('/nines help'),
-    } as const
-    return {
-      to: 'asker',
-      act: 'post',
-      reply: { private: true, blocks: [text(message)], answer },
-    }
+    const answer = { type: 'refusal', code, message, example: bot.typed('/nines help') } as const
+    return { to: 'asker', act: 'post', reply: { private: true, blocks: [text(message)], answer } }
   }
 
   return {

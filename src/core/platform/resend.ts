@@ -24,12 +24,12 @@ interface Platform<Message, Payload> {
 /** Returns a function that says how many seconds to wait after each failure of one request, or undefined to give up. */
 function createBackoff(patience: number): (failure: Failure, tookMs: number) => number | undefined {
   let waited = 0
-  let unknown = 0
+  let unknownFailures = 0
   return (failure, tookMs) => {
-    const isSlowRetry = failure.outcome === 'unknown' && unknown > 0 && tookMs > SLOW_MS
+    const isSlowRetry = failure.outcome === 'unknown' && unknownFailures > 0 && tookMs > SLOW_MS
     if (failure.outcome === 'refused' || isSlowRetry) return undefined
     const seconds =
-      failure.outcome === 'later' ? Math.max(LEAST_PAUSE_SECONDS, failure.seconds) : BACKOFF_SECONDS[unknown++]
+      failure.outcome === 'later' ? Math.max(LEAST_PAUSE_SECONDS, failure.seconds) : BACKOFF_SECONDS[unknownFailures++]
     if (seconds === undefined || waited + seconds > patience) return undefined
     waited += seconds
     return seconds
@@ -85,7 +85,7 @@ export function createSender<Message, Payload>({ withFallbacks, toPayload, failu
 export const TRY_LATER: Failure = { outcome: 'later', seconds: 10 }
 const CONNECTION_ERRORS = new Set(['ECONNREFUSED', 'ENOTFOUND', 'EAI_AGAIN', 'EHOSTUNREACH', 'UND_ERR_CONNECT_TIMEOUT'])
 
-/** Whether there was no connection, so that the platform never saw the request. */
+/** Whether no connection could be made, so that the platform never saw the request. */
 export function isConnectionError(error: unknown): boolean {
   const { code } = ((error as Error | undefined)?.cause ?? error ?? {}) as NodeJS.ErrnoException
   return CONNECTION_ERRORS.has(String(code))

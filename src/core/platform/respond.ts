@@ -171,7 +171,7 @@ export interface DeliveryPlan {
   readonly isSpent?: IsSpent
 }
 
-/** A reply as everybody in a chat sees it, with who pressed. */
+/** An outcome's reply as it's shown in a chat. If a press has changed something for everybody, it adds a note such as "Changed by Mia." */
 export const forChat = ({ reply, to, by }: Outcome): Reply =>
   to === 'place' && by ? layOut(withParts(reply, note('Changed by ', person(by), '.'))) : reply
 
@@ -192,6 +192,7 @@ export function planDelivery(outcome: Outcome, { on, token }: PressSource): Deli
   if (on === 'question' && !hasFile(sent.reply)) return { sent: { ...sent, act: 'replace' } }
   if (token === undefined) return { sent }
   if (on === 'question') return { sent, isSpent: () => true }
-  if (on !== undefined || !writes) return { sent }
+  const isOrdinaryAnswer = on === undefined
+  if (!isOrdinaryAnswer || !writes) return { sent }
   return { sent, isSpent: (button) => isUndo === true || button === token }
 }

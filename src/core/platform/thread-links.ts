@@ -20,6 +20,9 @@ const TIMEOUT_MS = 400
 /** How long the lack of a link is cached. A link never changes, but another replica may add one. */
 const UNLINKED_MS = 2000
 
+/**
+ * Keeps the links from messages to conversations in the store, behind a cache. If the store is slow or missing, the cache alone answers.
+ */
 export function createThreadLinks(store: (() => Promise<Store>) | undefined): ThreadLinks {
   const cache = new LRUCache<string, string>({ max: 5000, ttl: 3_600_000, allowStale: true, noDeleteOnStaleGet: true })
   const withStore = store && createStoreBreaker(store, () => {})

@@ -128,7 +128,7 @@ export interface Watching {
   noteChannel(workspace: string, channel: FoundChannel, now: Temporal.Instant): Promise<void>
 }
 
-/** Whether an adapter has to pass on an event about a message. */
+/** Whether an adapter has to pass on an event: a new message in a watched channel, or an edit or deletion in one that was ever watched. */
 export const isWanted = (watching: Watching, workspace: string, place: string, isNew: boolean): boolean =>
   isNew ? watching.isWatched(workspace, place) : watching.wasWatched(workspace, place)
 
