@@ -20,7 +20,7 @@ const DATE =
   /\d{4}-?\d{2}-?\d{2}|today|yesterday|(?<!\p{L})(?:mon|tue|wed|thu|fri|sat|sun|jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)/iu
 
 /** Reads outages that have a length, and refuses a count of requests. */
-function lengths(expects: string, example: string): ValueKind<readonly ParsedOutage[]> {
+function timedOutagesKind(expects: string, example: string): ValueKind<readonly ParsedOutage[]> {
   return {
     ...outages,
     expects,
@@ -38,7 +38,7 @@ const isTime = ({ kind }: Quantity): boolean => kind === 'duration' || kind === 
 /** These only join lengths, or belong to the bill or the window that follows. */
 const NEUTRAL_WORDS = 'for on in at we had another bill over window'
 
-/** A contract has lengths of its own, as in "max 10h" and "30m grace". So a length is bare, or its words say that something was down. */
+/** Whether a length in an SLA's text is downtime: it's bare, or its words say so ("down 50m"). "Max 10h" and "30m grace" aren't. */
 function isDowntime(passage: ValueSource, length: Quantity): boolean {
   const { before, after } = wordsAround(passage, length)
   const firstWord = (text: string): string | undefined => strayWord(withoutValues(text), [], NEUTRAL_WORDS)
@@ -48,7 +48,7 @@ function isDowntime(passage: ValueSource, length: Quantity): boolean {
 }
 
 export const downtimes: ValueKind<readonly ParsedOutage[]> = {
-  ...lengths('how long it was down, such as 50m or 9:37-13:54', '/calc sla-credit 99.9:10 99:25 down 50m'),
+  ...timedOutagesKind('how long it was down, such as 50m or 9:37-13:54', '/calc sla-credit 99.9:10 99:25 down 50m'),
   name: 'downtime',
   likely: ['50m', '4h', '8h', '2d'],
   spot(passage): readonly Spot[] {
@@ -57,9 +57,11 @@ export const downtimes: ValueKind<readonly ParsedOutage[]> = {
     const quantities = passage.quantities
       .filter(isTime)
       .filter((each) => takesAll || each.kind === 'clock' || isDowntime(passage, each))
-    const isPlain = passage.origin === 'sentence' && quantities.every(({ kind }) => kind === 'duration')
-    return isPlain || !quantities[0] ? quantities : (outages.spot?.({ ...passage, quantities }) ?? [])
+    const hasOnlyLengths = quantities.every(({ kind }) => kind === 'duration')
+    if (quantities.length === 0 || (takesAll && hasOnlyLengths)) return quantities
+    return outages.spot?.({ ...passage, quantities }) ?? []
   },
+  // A clock range without a day may be on any day of the month, so it's kept as its length: "9:00-10:00" becomes "3600s".
   async pin(text, context) {
     const clock = await clockOf(context)
     const undated = outageQuantitiesIn(text).filter((each) => each.kind === 'clock' && !DATE.test(each.text))
@@ -79,13 +81,17 @@ const AFTER =
 const LEFT_OUT =
   /(?<!\p{L})(?:planned|scheduled|announced|exclud\p{L}*|without|not count\p{L}*|n['’]t count|not count)/iu
 
+/** Whether the words around a length or a clock range call it planned work: "excluding 4h", "2h of maintenance". */
 const isPlanned = (passage: ValueSource, quantity: Quantity): boolean => {
   const { before, after } = wordsAround(passage, quantity)
   return isTime(quantity) && (BEFORE.test(before) || AFTER.test(after))
 }
 
 const plannedWork: ValueKind<readonly ParsedOutage[]> = {
-  ...lengths('planned work that does not count, such as 45m or 02:00-04:00', '/budget 99.9 30d 25m excluding 4h'),
+  ...timedOutagesKind(
+    'planned work that does not count, such as 45m or 02:00-04:00',
+    '/budget 99.9 30d 25m excluding 4h',
+  ),
   name: 'planned work',
   early: true,
   words: 'planned|scheduled|announced|maintenance|excluding|excluded|exclude|without|counted|counting|except',

@@ -10,8 +10,8 @@ import { Refusal } from '../../lib/refusal.ts'
 export const LENGTHS = ['5m', '30m', '1h']
 
 /**
- * Asks for a value that a typed command may leave out, but that a question in words needs.
- * @param inThread an answer can follow, so example tiers needn't stand in for those of the contract
+ * The question for a value that a typed command may leave out, but a question in words needs: the outage, the SLO or an SLA's tiers.
+ * Tiers are only asked for `inThread`, where an answer can follow. Elsewhere example tiers stand in.
  */
 export function askAwaited({ awaits, facts }: Question, call: Call, inThread: boolean): Refusal | undefined {
   const { command, form, raw } = call
@@ -36,7 +36,7 @@ export function askAwaited({ awaits, facts }: Question, call: Call, inThread: bo
   )
 }
 
-/** A button gives one value, and the thread's question may lack another. */
+/** Adds a question back to a button's request, if the thread's question still lacks a value after the one that the button gave. */
 export function withAwaitedAsked(request: CallRequest, { question }: Thread): CallRequest {
   const ask = question && !request.call.raw.outages && askAwaited(question, request.call, true)
   return ask ? { ...request, ask } : request

@@ -38,6 +38,7 @@ const MOST_ROWS = 8
 const MOST_BARS = 16
 /** The cap if none is given, which is past any wait that anybody means. */
 const NO_CAP = HUNDRED_YEARS
+const ASK_CAP = "Without a cap, the last wait is over a hundred years. What's the longest wait?"
 const CAP =
   'cap(?:ped)?(?: at| of)?|max(?:imum)?(?: delay| wait| interval)?|up to|limit|at most|(?:no|never(?: wait\\w*)?) (?:more|longer) than|until|to|ceiling'
 
@@ -50,6 +51,7 @@ function asCapAndBase(raw: Raw): Choice | undefined {
 
 const capOrBase = swappedIf('cap', 'base', ({ base, cap }) => sizeOf(base) > sizeOf(cap))
 
+/** The readings to choose from if the values are unclear: "10s 100ms" as a cap and a base, or a base that's above its cap. */
 function readingsOf(call: Call, values: string, options: Options): Choice[] {
   const otherReading = asCapAndBase(call.raw)
   // Hardly anybody writes 10.1 seconds as "10s 100ms".
@@ -167,12 +169,7 @@ export const backoff = calculator({
     const count = retries ?? (attempts === undefined ? 5 : attempts - 1)
     const waits = backoffWaits(base, factor, cap ?? NO_CAP, count)
     const last = waits.at(-1) ?? base
-    if (!cap && equal(last, NO_CAP))
-      throw askFor('cap', "Without a cap, the last wait is over a hundred years. What's the longest wait?", [
-        '30s',
-        '1m',
-        '1h',
-      ])
+    if (!cap && equal(last, NO_CAP)) throw askFor('cap', ASK_CAP, ['30s', '1m', '1h'])
     const total = sum(waits)
     const otherReading = asCapAndBase(raw)
     const capText = cap ? `capped at ${spanText(cap)}` : 'with no cap'

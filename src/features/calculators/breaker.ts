@@ -150,12 +150,7 @@ function neverOpens({ rate, threshold, failing, span, minimum }: Setup) {
   const reply = (reason: string, formula: string) => ({
     blocks: [text(bold('The breaker never opens'), reason)],
     formula,
-    figures: {
-      opens: false,
-      calls: null,
-      seconds: null,
-      failures: null,
-    },
+    figures: { opens: false, calls: null, seconds: null, failures: null },
   })
   if (compare(failing, threshold) < 0)
     return reply(
@@ -196,11 +191,6 @@ function opensAfter({ rate, threshold, failing, size, span, minimum }: Setup) {
     formula: span
       ? `${durationText(span)} × ${renewedText} = ${durationText(seconds)}`
       : `⌈${countText(size)} × ${renewedText}⌉ = ${plural(ceil(calls), 'call')}, at ${perSecondText(rate)} ${durationText(seconds)}`,
-    figures: {
-      opens: true,
-      calls: ceil(calls),
-      seconds,
-      failures,
-    },
+    figures: { opens: true, calls: ceil(calls), seconds, failures },
   }
 }

@@ -242,6 +242,7 @@ function headroomOf(free: Ratio | undefined, used: Ratio | undefined): Ratio {
   return complement(used)
 }
 
+/** Compares a load with what all replicas can take: "you're 200/s short" or "you have 20% headroom". */
 const roomText = (load: Ratio, available: Ratio): string =>
   compare(load, available) > 0
     ? `you're ${perSecondText(sub(load, available))} short`

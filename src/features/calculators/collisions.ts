@@ -34,11 +34,7 @@ export const collisions = calculator({
   options: {
     rate: needed(
       withBounds(
-        rate({
-          name: 'rate of writes on the record',
-          sample: '20 writes/s',
-          likely: ['1/s', '20/s', '10/min'],
-        }),
+        rate({ name: 'rate of writes on the record', sample: '20 writes/s', likely: ['1/s', '20/s', '10/min'] }),
         { least: '0', most: '1e9', says: 'The rate must be from 0 to a billion writes a second.' },
       ),
       'Other writes to the same record: 20 writes/s, 10/min',
@@ -143,7 +139,7 @@ export function collision(n: number, m: number): number {
   return -Math.expm1(log)
 }
 
-/** How many values reach the chance p of a collision: the n with n(n-1) / 2m = -ln(1 - p). Good where n is far below m. */
+/** How many ids, drawn from `m` possible ones, reach the chance `p` of a collision: about 23 birthdays for 50%. For far fewer than m. */
 export const idsFor = (p: number, m: number): number => (1 + Math.sqrt(1 - 8 * m * Math.log1p(-p))) / 2
 
 const EXAMPLE = '/calc ids 1 billion uuid'
@@ -172,7 +168,7 @@ export const ID_FORMATS: readonly Format[] = [
   },
 ]
 
-/** "1000 nanoids per second" is a rate and names the format too: the name takes no place of its own there. */
+/** Lets a value be spotted inside a rate, as "nanoids" in "1000 nanoids per second". Its spot is empty, so the rate keeps its text. */
 const insideRates = <T>(kind: ValueKind<T>): ValueKind<T> => ({
   ...kind,
   spot: (passage) =>
@@ -247,13 +243,8 @@ export const ids = calculator({
       throw refusal('too-many', `${format.name} has ${format.bits} random bits. Leave one of the two out.`)
     const n = countIds(count, perSecond, time)
     const bits = statedBits ?? format?.bits
-    if (bits === undefined)
-      throw askFor('format', 'What kind of id is it, or how many random bits does it have?', [
-        'uuid',
-        'uuidv7',
-        'ulid',
-        'nanoid',
-      ])
+    const askForFormat = 'What kind of id is it, or how many random bits does it have?'
+    if (bits === undefined) throw askFor('format', askForFormat, ['uuid', 'uuidv7', 'ulid', 'nanoid'])
     if (n && !isWithin(n, '0', '1e60')) throw outOfRange('The number of identifiers must be from 0 to 10^60.')
     const space = 2 ** bits
     const wholeCount = n && Math.floor(toNumber(n))
@@ -295,14 +286,8 @@ export const ids = calculator({
 /** The count, or the rate times the time. Refuses a mix of both ways, and a rate or a time by itself. */
 function countIds(count: Ratio | undefined, perSecond: Ratio | undefined, time: Ratio | undefined): Ratio | undefined {
   if (count && perSecond) throw refusal('too-many', 'Give me either a count, or a rate and a time.')
-  if (perSecond && !time)
-    throw new Refusal(
-      'missing',
-      'For how long do you create ids at that rate?',
-      AT_A_RATE,
-      ['1 year', '10 years'],
-      'time',
-    )
+  const askForTime = 'For how long do you create ids at that rate?'
+  if (perSecond && !time) throw new Refusal('missing', askForTime, AT_A_RATE, ['1 year', '10 years'], 'time')
   if (time && !perSecond)
     throw new Refusal('missing', 'How many ids do you create a second?', AT_A_RATE, ['100/s', '1000/s'], 'rate')
   return perSecond && time ? mul(perSecond, time) : count

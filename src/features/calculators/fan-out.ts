@@ -22,7 +22,7 @@ const CHARTED_CALLS = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000, WID
 /** The share of requests that meet at least one slow call: 1 - (1 - p)^n. Dean and Barroso, "The Tail at Scale", 2013. */
 export const anySlow = (slow: Ratio, calls: number): Ratio => complement(pow(complement(slow), calls))
 
-/** The share of slow calls that makes `overall` of the requests slow: 1 - (1 - overall)^(1/n). */
+/** The share of single calls that may be slow, if only `overall` of the requests may be: about 0.02% for 1% and 50 calls. */
 export const leafFor = (overall: Ratio, calls: number): number => -Math.expm1(Math.log1p(-toNumber(overall)) / calls)
 
 /** The fewest calls that make more than `overall` of the requests slow. Null if WIDEST calls don't. */
@@ -47,12 +47,8 @@ const slowShare: ValueKind<Ratio> = {
   expects: 'a share such as 1%, 1 of 100 or p99',
   read(text, context) {
     const value = shareOfPercentile(text) ?? bareShare.read(text, context)
-    if (value.d > FINEST)
-      throw new Refusal(
-        'out-of-range',
-        'The share of slow calls has more than 6 decimals. I need a share such as 0.1%.',
-        '/nines help',
-      )
+    const tooFine = 'The share of slow calls has more than 6 decimals. I need a share such as 0.1%.'
+    if (value.d > FINEST) throw new Refusal('out-of-range', tooFine, '/nines help')
     return value
   },
   spot(passage): readonly Spot[] {

@@ -77,6 +77,7 @@ function samples(name: string, bare?: Ratio): ValueKind<Samples> {
   }
 }
 
+/** Parses pasted values such as "12ms 15ms 1.2s". `name` is what a refusal calls them, and `bare` is the unit of a number without one. */
 function readSamples(text: string, name: string, bare: Ratio | undefined): Samples {
   const refuse = (code: string, why: string): never => {
     throw new Refusal(code, `${why} I need ${EXPECTS}.`, '/nines help')
@@ -125,7 +126,7 @@ interface Percentile {
   readonly needs: bigint
 }
 
-/** The value of rank ceil(p * n), for 0 < p < 1. Hyndman and Fan 1996, definition 1. */
+/** The percentile of sorted samples by nearest rank: p90 of ten samples is the ninth (Hyndman and Fan 1996, definition 1). */
 export function percentileOf(sorted: readonly Ratio[], share: Ratio): Percentile {
   const rank = Number(ceil(mul(share, ratio(sorted.length))))
   const needs = ceil(div(ONE, complement(share)))
@@ -247,9 +248,8 @@ const threshold: ValueKind<Ratio> = {
     if (passage.sure) return []
     // In a sentence it stands apart from the samples.
     const run = passage.origin === 'sentence' ? SAMPLE_LIST.exec(passage.text) : null
-    const first = times.find(
-      ({ kind, from }) => kind === 'duration' && !(run && from >= run.index && from < run.index + run[0].length),
-    )
+    const isSample = (from: number): boolean => run !== null && from >= run.index && from < run.index + run[0].length
+    const first = times.find(({ kind, from }) => kind === 'duration' && !isSample(from))
     return first ? [first] : []
   },
 }

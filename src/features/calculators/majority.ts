@@ -38,14 +38,14 @@ const EVENLY =
   /(?<!\p{L})(?:evenly|equally|in half|in halves|half and half|fifty[- ]fifty|50[/ ]50|down the middle)(?!\p{L})(?:\s+(?:in|into|across|over|between|among)\s+(?<count>\d{1,2}|two|three|four|five))?/iu
 const MOST_EVEN = 20
 
-/** Undefined if there are too few nodes for so many groups. */
+/** Splits nodes into groups that are as equal as can be: 7 into 3 gives [3, 2, 2]. Undefined for too few nodes, or not 2 to 20 groups. */
 export function splitEvenly(total: number, count: number): readonly number[] | undefined {
   if (!(count >= 2 && count <= MOST_EVEN && total >= count)) return undefined
   return Array.from({ length: count }, (_, at) => Math.floor((total + count - 1 - at) / count))
 }
 
 const isNode = (quantity: Quantity): boolean => quantity.kind === 'number' && quantity.value.d === 1n
-/** "3-2", "3/2", "3,2" and "3:2" are two groups, not a sum or a share. */
+/** Blanks the mark in "3-2", "3/2", "3,2" and "3:2", which are two groups and not a sum or a share. */
 const separateGroups = (text: string): string =>
   text.replace(/(?<=\d)(?:\s*[-–/|+]\s*|:|,(?!\d{3}))(?=\d)/g, (mark) => ' '.repeat(mark.length))
 /** "One side" and "3 zones" count no nodes. */
@@ -56,6 +56,7 @@ const PART =
 
 const sizeOf = (quantity: Quantity): number => (quantity.kind === 'number' ? toNumber(quantity.value) : 0)
 const sumOf = (sizes: readonly number[]): number => sizes.reduce((sum, size) => sum + size, 0)
+/** Whether the first number is the sum of two or more others, as in [5, 3, 2]. */
 const addsUp = ([total, ...groups]: readonly number[]): boolean => groups.length > 1 && sumOf(groups) === total
 
 /** The first number is the total if the others add up to it, or if a word or a colon after it says so. */
@@ -97,7 +98,7 @@ function numbersOfSplit(counts: readonly Quantity[], text: string): readonly Qua
   return addsUp(inSentence.map(sizeOf)) ? inSentence : numbers
 }
 
-/** Takes the numbers as a split, unless they seem to be something else or to leave a group out. */
+/** Spots numbers as a split, written "5 into 3 2" or "3 2". Spots nothing if they seem to be something else, or to leave a group out. */
 function spotGroups(numbers: readonly Quantity[], text: string, origin: ValueSource['origin']): Spot[] {
   const [first, ...others] = numbers
   if (!first || others.length === 0) return []
@@ -114,7 +115,7 @@ function spotGroups(numbers: readonly Quantity[], text: string, origin: ValueSou
   return namesCluster ? [] : spotsOfOneValue(numbers, `${first.text} ${groupsText}`)
 }
 
-/** "5 into 3 2" and "3 vs 2" are both a total of 5 in groups of 3 and 2. */
+/** Parses a split: "5 into 3 2" and "3 vs 2" are both a total of 5 in groups of 3 and 2. Refuses one that doesn't add up. */
 function readSplit(written: string): Split {
   const refusal = (why: string) => new Refusal('bad-split', `I can't use ${quoted(written)}, because ${why}`, EXAMPLE)
   const text = separateGroups(written)
@@ -247,14 +248,7 @@ export const majority = calculator({
         'an old leader on the losing side may still answer until its lease ends',
       ],
       sources: ['gilbert-lynch'],
-      answer: {
-        total,
-        majority,
-        tolerates,
-        winner: winner < 0 ? null : winner,
-        groups: sides,
-        missing,
-      },
+      answer: { total, majority, tolerates, winner: winner < 0 ? null : winner, groups: sides, missing },
     }
   },
 })

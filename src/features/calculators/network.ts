@@ -35,7 +35,7 @@ const SCALES = [
   ['k', 1000n],
 ] as const
 
-/** Undefined below a thousand. */
+/** Formats a value with the largest prefix that fits: 12,500,000 and "B" give "12.5 MB". Undefined below a thousand. */
 function scaledText(value: Ratio, unit: string): string | undefined {
   const [prefix, size] = SCALES.find(([, size]) => compare(value, ratio(size)) >= 0) ?? []
   return size === undefined ? undefined : `${numberText(div(value, ratio(size)))} ${prefix}${unit}`
@@ -68,13 +68,7 @@ export const transfer = calculator({
       "What's the bandwidth?",
     ),
     window: optional(
-      bytes({
-        name: 'window',
-        sample: '65535 bytes',
-        before: WINDOW,
-        labelledOnly: true,
-        after: 'window|buffer',
-      }),
+      bytes({ name: 'window', sample: '65535 bytes', before: WINDOW, labelledOnly: true, after: 'window|buffer' }),
       'Bytes that may be in flight, if limited: window 64 KiB',
     ),
     size: optional(bytes({ name: 'size', sample: '50 GB' }), 'How much you send: 50 GB'),
@@ -190,7 +184,7 @@ const FIBRE = ratio(200_000)
 /** The shortest round trip in seconds, 1 ms for every 100 km. Cables don't run straight and routers take time, so real ones are longer. */
 export const roundTrip = (km: Ratio): Ratio => div(mul(ratio(2), km), FIBRE)
 
-/** The wait until `acks` copies have a write, the leader's own included. The leader asks the others all at once. */
+/** The wait until `acks` copies have a write, from the round trips to the others. The leader counts as one, and asks them all at once. */
 export const waitFor = (acks: number, others: readonly Ratio[]): Ratio => others.toSorted(compare)[acks - 2] ?? ZERO
 
 const MOST_COPIES = 15

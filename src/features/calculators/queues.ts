@@ -15,7 +15,7 @@ import { checkAboveZero, checkMagnitude, perSecondText } from './numbers.ts'
 // Little's law, L = λW: concurrency, arrival rate and time in the system, any one from the other two. It holds for any stable system
 // in the long run, whatever the distributions, so it checks a capacity claim in one line.
 
-/** Works out the one of the three that's missing. */
+/** Works out the missing one of requests in flight, rate and time, by inside = rate × time. Asks back unless just two are given. */
 function solveLittlesLaw({ inside, rate, time }: Readonly<Record<'inside' | 'rate' | 'time', Ratio | undefined>>) {
   if (inside && rate && time)
     throw refusal('too-many', 'I only need two of rate, latency and number in flight. Leave one out.')
@@ -218,7 +218,7 @@ export const drain = calculator({
   },
 })
 
-/** Null if the backlog never clears. */
+/** The seconds until a backlog is gone that grows by `growth` a second, which is negative if it shrinks. Null if it never clears. */
 function timeToDrain(backlog: Ratio, growth: Ratio): Ratio | null {
   if (sign(growth) < 0) return div(backlog, abs(growth))
   return sign(growth) === 0 && sign(backlog) === 0 ? ZERO : null

@@ -19,6 +19,7 @@ import { withDigitPatterns } from './numbers.ts'
 /** "how many nodes to survive 2 failures": as many as have a majority without these, 2f + 1. */
 const SURVIVING =
   /how many (?:[\p{L}-]+ )?(?:nodes|members|voters|brokers|replicas|copies|managers|masters|peers) (?:[\p{L}-]+ ){0,5}?(?:survive|tolerate|lose|withstand|outlive)s? (?:the (?:loss|failure) of )?(?<count>\d{1,3}|one|two|three|four|five)(?: [\p{L}-]+){0,3}\W*$/iu
+/** Lets the number of copies be spotted in "how many nodes to survive 2 failures", as 2 × 2 + 1 = 5. */
 const withSizeFromFailures = (kind: ValueKind<number>): ValueKind<number> => ({
   ...kind,
   spot(passage): readonly Spot[] {
@@ -66,6 +67,7 @@ interface Sizes {
   readonly w: number
 }
 
+/** Whether a read (`r`) and a write (`w`) each need a plain majority of the `n` copies. */
 const areMajorities = ({ n, r, w }: Sizes): boolean => r === majorityOf(n) && w === r
 
 const copiesText = (n: number): string => plural(n, 'copy', 'copies')
@@ -87,6 +89,7 @@ function nodesDownText(sizes: Sizes, down: number): Text {
   return spans(bold(verdict), `${state} A read needs ${r}, and a write ${w}.`)
 }
 
+/** Says whether reads of `r` copies always see a write to `w` of the `n` copies. */
 function overlapText({ n, r, w }: Sizes): Text {
   const overlaps = r + w > n
   return spans(
@@ -98,6 +101,7 @@ function overlapText({ n, r, w }: Sizes): Text {
 const writeFailuresText = ({ n, w }: Sizes): Text =>
   spans(bold(`You can lose ${n - w} and still write`), `, because a write needs ${w} of ${copiesText(n)}.`)
 
+/** Says how many of `n` copies can fail, if a read needs `r` and a write `w`. */
 function failuresText(sizes: Sizes): Text {
   const { n, r, w } = sizes
   if (!areMajorities(sizes))

@@ -174,12 +174,13 @@ function partsText({ interval, taking, lag }: BackupTimes): string {
   return counted.length === 0 ? '.' : `, with ${listText(counted)}.`
 }
 
+/** Says by how much backups meet or miss an RPO. `spare` is negative for a miss, and `longest` is the longest interval that meets it. */
 const verdictText = (objective: string, spare: Ratio, longest: Ratio | undefined): string =>
   sign(spare) >= 0
     ? `\nThat meets your ${objective} with ${spanText(spare)} to spare.`
     : `\nThat misses your ${objective} by ${spanText(neg(spare))}. ${adviceText(longest)} to meet it.`
 
-/** Adds the delays to the interval. Without an interval, it takes them off the RPO. */
+/** Writes the working: "worst = interval + lag = 6h + 5m = 6h5m". Without an interval, it takes the delays off the RPO instead. */
 function lossFormula(
   { interval, taking, lag }: BackupTimes,
   rpo: Ratio | undefined,
@@ -348,14 +349,7 @@ export const rto = calculator({
         "you've rehearsed the plan, because otherwise it takes longer",
       ],
       sources: ['nist34'],
-      answer: {
-        totalSeconds: total,
-        rtoSeconds: objective,
-        met,
-        spareSeconds: spare,
-        largest,
-        missing,
-      },
+      answer: { totalSeconds: total, rtoSeconds: objective, met, spareSeconds: spare, largest, missing },
     }
   },
 })

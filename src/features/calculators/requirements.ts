@@ -92,6 +92,7 @@ function* budgetConflicts(wanted: Requirements, name: 'rto' | 'mttr'): Generator
   }
 }
 
+/** Checks that the MTBF and the MTTR reach the availability, and that the MTTR fits in the RTO. */
 function* repairConflicts({ availability, rto, mttr, mttf }: Requirements): Generator<Conflict> {
   if (!mttr) return
   const reached = mttf && sign(add(mttr, mttf)) > 0 && div(mttf, add(mttf, mttr))
@@ -103,6 +104,7 @@ function* repairConflicts({ availability, rto, mttr, mttf }: Requirements): Gene
     yield contradiction('repair-over-rto', ['mttr', 'rto'], 'An average repair takes longer than your RTO.')
 }
 
+/** If the RPO makes each write wait for a distant region, checks that wait against the p99, the throughput and the availability. */
 function* distanceConflicts({ availability, rpo, p99, regionsKm, throughput }: Requirements): Generator<Conflict> {
   if (!rpo || !regionsKm) return
   const rtt = roundTrip(regionsKm)
@@ -123,6 +125,7 @@ function* distanceConflicts({ availability, rpo, p99, regionsKm, throughput }: R
   }
 }
 
+/** Checks that there are enough copies for an RPO of 0: one can't keep it, and two have no spare. */
 function* copyConflicts({ availability, rpo, replicas }: Requirements): Generator<Conflict> {
   if (replicas === undefined || !rpo || sign(rpo) > 0) return
   if (replicas === 1)
@@ -138,6 +141,7 @@ const labelledTime = (name: string, sample: string, before: string, after?: stri
 
 /** A pasted list of thousands must not be searched pair by pair. */
 const MOST_VALUES = 40
+/** Makes a kind only look at the first 40 quantities of a text, and of those at the ones that `fits` accepts. */
 const withQuantityFilter = <T>(
   kind: ValueKind<T>,
   fits: (quantity: Quantity, text: string) => boolean = () => true,
@@ -149,7 +153,7 @@ const withQuantityFilter = <T>(
       quantities: passage.quantities.slice(0, MOST_VALUES).filter((quantity) => fits(quantity, passage.text)),
     }) ?? [],
 })
-/** A bare "30m" is an RTO or an MTTR sooner than a window. */
+/** Whether a quantity may be the SLO's window. A length under a day needs a word such as "over", or it's likelier an RTO or an MTTR. */
 const mayBeWindow = (quantity: Quantity, text: string): boolean =>
   /(?:\b(?:over|per|window(?: of)?)|% in) $/i.test(text.slice(0, quantity.from)) ||
   /^ window/i.test(text.slice(quantity.to)) ||

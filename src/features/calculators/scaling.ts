@@ -221,7 +221,7 @@ function coefficientOf(quantity: Quantity): Ratio | undefined {
   return quantity.kind === 'percent' ? quantity.share : undefined
 }
 
-/** In a sentence a coefficient needs its name, because any number could be one. */
+/** A kind for alpha, beta or gamma, which can't be negative. In a sentence it needs its name, because any number could be one. */
 const coefficient = (spec: AmountSpec): ValueKind<Ratio> =>
   amount(
     { ...spec, usual: () => false },
@@ -239,7 +239,7 @@ interface Usl {
   readonly gamma: number
 }
 
-/** With beta = 0 this is Amdahl's law with a serial share of alpha. Gunther, "Guerrilla Capacity Planning", 2007. */
+/** The throughput of `n` nodes, where alpha is their contention and beta their cost of agreeing (Gunther 2007). Beta 0 is Amdahl's law. */
 export const throughput = ({ alpha, beta, gamma }: Usl, n: number): number =>
   (gamma * n) / (1 + alpha * (n - 1) + beta * n * (n - 1))
 
@@ -361,14 +361,7 @@ export const usl = calculator({
         'you stay near the cluster sizes you measured',
       ],
       sources: ['gunther'],
-      answer: {
-        ...law,
-        peakNodes: peak?.nodes,
-        peakThroughput: peak?.throughput,
-        ceiling,
-        nodes,
-        throughput: reached,
-      },
+      answer: { ...law, peakNodes: peak?.nodes, peakThroughput: peak?.throughput, ceiling, nodes, throughput: reached },
     }
   },
 })

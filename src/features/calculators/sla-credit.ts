@@ -56,7 +56,7 @@ function withCountedTime(month: Window, seconds = month.seconds): Window {
   return { ...month, seconds }
 }
 
-/** In "3h down in 210 hours", those may be the month's service hours, or only the days on which it happened. */
+/** Asks whether the 210 hours of "3h down in 210 hours" are all that the SLA counts, or only a part of the month. */
 function whichTimeCounts({ seconds, text: counted }: Window, raw: Raw): Refusal {
   const length = spanText(seconds)
   const question = `That's less than a month. Does the SLA only count ${length}, or the whole month?`
@@ -177,6 +177,7 @@ interface Claim {
   readonly leftOut: string
 }
 
+/** "The credit is 10% of the bill (400 of 4,000)", or "No credit". */
 function headline({ bill }: Claim, credit: Ratio): Span {
   if (credit.n === 0n) return bold('No credit')
   const inMoney = bill ? ` (${countText(mul(bill, credit))} of ${countText(bill)})` : ''

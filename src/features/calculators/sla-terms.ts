@@ -19,13 +19,13 @@ import type { Tier } from '../budgets/math/error-budget.ts'
 
 const DAY = 86_400
 
-/** Whether a length is so many days. A clock change makes it an hour shorter or longer. */
+/** Whether a length is from `least` to `most` days, give or take the hour of a clock change. */
 const lastsDays = (seconds: Ratio, least: number, most: number): boolean =>
   compare(seconds, ratio(least * DAY - 3600)) >= 0 && compare(seconds, ratio(most * DAY + 3600)) <= 0
 const isMonth = (seconds: Ratio): boolean => lastsDays(seconds, 28, 31)
 const isQuarter = (seconds: Ratio): boolean => lastsDays(seconds, 90, 92)
 
-/** A plain length that is too short for a month. It may be the month's service hours, which the calculator asks. */
+/** Whether a window is a plain length that's too short for a month, such as "210h". It may be the month's service hours. */
 export const isPartOfMonth = ({ kind, seconds, text }: Window): boolean =>
   kind === 'rolling' && lastsDays(seconds, 0, 28) && !isMonth(seconds) && quantitiesIn(text).length > 0
 
@@ -120,7 +120,7 @@ const spotSpokenTiers = (quantities: readonly Quantity[]): Spot[] =>
     quantity.kind === 'tier' ? { ...quantity, text: `${inPercent(quantity.below)}:${inPercent(quantity.credit)}` } : [],
   )
 
-/** "10% below 99.9 and 25% below 99" -> "99.9:10 99:25" */
+/** Rewrites tiers in words as figures: "10% below 99.9 and 25% below 99" becomes "99.9:10 99:25". */
 const inFigures = (text: string): string =>
   spotSpokenTiers(quantitiesIn(text))
     .reduceRight((out, tier) => replaceRange(out, tier, tier.text), text)

@@ -31,7 +31,7 @@ interface Review {
   readonly ambiguous: readonly { readonly from: string; readonly event: string; readonly to: readonly string[] }[]
 }
 
-/** Reviews a list of moves. An empty list has no states, and nothing wrong with it. */
+/** Checks a state machine's moves for unreachable states, dead ends, endless loops, missing timeouts and repeated or ambiguous moves. */
 export function review(moves: readonly Transition[], { initial = moves[0]?.from, finals }: Declared = {}): Review {
   const starts = initial === undefined ? [] : [initial]
   const states = [...new Set([...starts, ...moves.flatMap(({ from, to }) => [from, to]), ...(finals ?? [])])]
@@ -61,7 +61,7 @@ export function review(moves: readonly Transition[], { initial = moves[0]?.from,
 
 type End = 'from' | 'to'
 
-/** The starts, and all that can be reached from them by following moves from their `tail` to their `head`. */
+/** All states that can be reached from the starts. It follows moves forwards ('from', 'to') or backwards ('to', 'from'). */
 function closure(starts: Iterable<string>, moves: readonly Transition[], tail: End, head: End): ReadonlySet<string> {
   const reached = new Set(starts)
   for (const state of reached) for (const move of moves) if (move[tail] === state) reached.add(move[head])
@@ -76,7 +76,7 @@ const groupMoves = (moves: readonly Transition[], fields: readonly (keyof Transi
 /** Up to here each move has its own statement; past it a table of moves is shorter. */
 const MOST_STATEMENTS = 5
 
-/** Databases don't agree on backslashes and control characters, and the parser lets none of them into a state's name. */
+/** Quotes a state's name for SQL. Databases don't agree on backslashes and control characters, so the parser lets none into a name. */
 const literal = (state: string): string => `'${state.replaceAll("'", "''")}'`
 
 /**
@@ -184,12 +184,7 @@ export const states = calculator({
         'if an UPDATE changes no row, you read the state again before you retry',
       ],
       sources: ['harel'],
-      answer: {
-        ...lists,
-        initial: checked.initial ?? '',
-        moves: moves.length,
-        duplicates: checked.duplicates.length,
-      },
+      answer: { ...lists, initial: checked.initial ?? '', moves: moves.length, duplicates: checked.duplicates.length },
     }
   },
 })
@@ -225,6 +220,7 @@ function drawMachine(moves: readonly Transition[], { states, initial, terminals 
   return [...lines.slice(0, MOST_LINES), ...(hidden > 0 ? [`… ${hidden} more`] : [])].join('\n')
 }
 
+/** The lines that draw the move at index `at`, of the `count` moves that leave a state. */
 function branchOf(at: number, count: number): string {
   if (count === 1) return '──'
   if (at === 0) return '─┬'

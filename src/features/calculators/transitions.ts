@@ -81,7 +81,7 @@ const linesOf = (pasted: string): string[] =>
     .map((line) => line.trim())
     .filter((line) => line !== '' && !DECORATION.test(line))
 
-/** Throws a Refusal for a line that isn't a move, and for more moves than a reply can hold. */
+/** Parses chains of moves ("pending > paid") and declarations ("final: paid"). Refuses any other line, and more than 40 moves. */
 function readMachine(pasted: string): Machine {
   const moves: Transition[] = []
   let initial: string | undefined
@@ -106,7 +106,10 @@ function readMachine(pasted: string): Machine {
   return { moves, initial, finals: finals && [...new Set(finals)] }
 }
 
-/** The moves of one chain. Of a list at either end each state moves; a list in the middle ends one chain and begins the next. */
+/**
+ * Parses a chain into its moves: "a > b, c" is a > b and a > c. A list in the middle starts a new chain: "a > b, c > d" is a > b and c >
+ * d.
+ */
 function readChain(line: string): Transition[] {
   const arrows = matchesOf(line, ARROW)
   if (arrows.length === 0) throw unreadable(line, 'it has no arrow.')

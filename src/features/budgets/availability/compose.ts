@@ -28,7 +28,7 @@ import {
 } from '../math/system.ts'
 import { childrenOf, leavesOf } from '../math/system-edits.ts'
 import { calculation, type ResultOf, refusal } from '../replies/calculation.ts'
-import { downtimeSchema, downtimes, keeping, ninesOrNull, ninesText, YEAR } from './downtime-table.ts'
+import { downtimeSchema, downtimes, ninesOrNull, ninesText, threadWithResult, YEAR } from './downtime-table.ts'
 import { drawExpression, system, writeExpression } from './system.ts'
 
 /** Rows of the table of parts. */
@@ -82,6 +82,7 @@ export const compose = calculation({
   run: ({ system: whole, shared }, context, raw) => composeSystem(whole, shared, context, raw),
 })
 
+/** Answers how available a system is, and which part to improve first. `shared` is the share of failures that hit all copies at once. */
 export function composeSystem(
   whole: SystemPart,
   shared: Ratio | undefined,
@@ -100,8 +101,9 @@ export function composeSystem(
   const ranked = contributions(whole)
     .map((part, at, all) => ({ ...part, label: nameOf(part, at, all) }))
     .sort((a, b) => compare(b.perfect, a.perfect))
-  const worst = ranked.length > 1 ? ranked[0] : undefined
-  const together = shared && commonCause(whole, shared)
+  const weakest = ranked.length > 1 ? ranked[0] : undefined
+  const downIfShared = shared && commonCause(whole, shared)
+  const likelyDown = downIfShared ?? down
   const exact = exactText(availability)
   const last = context.thread.result
   const parts = count > PARTS_SHOWN ? `these ${count} parts` : systemText(whole)
@@ -109,15 +111,15 @@ export function composeSystem(
   return {
     blocks: [
       text(
-        bold(`${availabilityText(complement(together ?? down))} available`),
+        bold(`${availabilityText(complement(likelyDown))} available`),
         whole.kind === 'part' ? ' at best.\n' : ` with ${parts}.\n`,
-        `That's about ${aboutText(mul(together ?? down, YEAR))} down a year, if `,
+        `That's about ${aboutText(mul(likelyDown, YEAR))} down a year, if `,
         shared
           ? `${shareText(shared)} of failures have a shared cause (${availabilityText(availability)} if none do).`
           : independence,
-        worst?.name && ` The weakest part is ${worst.name}.`,
+        weakest?.name && ` The weakest part is ${weakest.name}.`,
       ),
-      worst && gainsTable(ranked, down),
+      weakest && gainsTable(ranked, down),
       { kind: 'formula', text: drawExpression(whole) },
     ],
     formula: [
@@ -131,15 +133,15 @@ export function composeSystem(
     assumes: [
       'parts fail independently, which is rare if they share zones, deploys or configuration',
       'failover is instant and always works',
-      together && 'a shared cause takes down all copies of a group at once (beta-factor model)',
+      shared && 'a shared cause takes down all copies of a group at once (beta-factor model)',
     ],
     sources: ['aws-beyond', 'calculus'],
     buttons: [
       shared
         ? context.button('If they fail independently', availabilityCall('compose', { system: expression }))
-        : hasCopies(whole) && ifShared(context, raw.system ?? expression),
+        : hasRedundancy(whole) && sharedCauseButton(context, raw.system ?? expression),
     ],
-    thread: keeping(complement(together ?? down), 'estimate', {
+    thread: threadWithResult(complement(likelyDown), 'estimate', {
       system: expression,
       before: last?.system === expression ? last.before : last?.system,
       shared: shared && targetText(shared),
@@ -154,8 +156,8 @@ export function composeSystem(
       lowerBound: lower,
       upperBound: upper,
       // Scripts may match this label, so it keeps its released spelling, "99.9 %".
-      ...(worst && { weakest: worst.name ?? worst.label.replace('%', ' %') }),
-      ...(together && { sharedAvailability: complement(together) }),
+      ...(weakest && { weakest: weakest.name ?? weakest.label.replace('%', ' %') }),
+      ...(downIfShared && { sharedAvailability: complement(downIfShared) }),
     },
   }
 }
@@ -171,10 +173,11 @@ function gainsTable(ranked: readonly (Contribution & { label: string })[], down:
   return table({ caption: 'Downtime saved a year by improving each part', head, rows })
 }
 
-export const ifShared = (context: Context, system: string): Button | undefined =>
+/** A button that works out the same system with 10% of its failures hitting all copies at once. */
+export const sharedCauseButton = (context: Context, system: string): Button | undefined =>
   context.button('If 10% of failures hit all copies', availabilityCall('compose', { system, shared: '10%' }))
 
-/** The system in words, so that people see which parts were taken as redundant. */
+/** Puts a system into words, so that people see which parts were taken as redundant: "db at 99.9% and replica at 99% in parallel". */
 function systemText(part: SystemPart, nested = false): string {
   if (part.kind === 'part') return `${part.name ? `${part.name} at ` : ''}${targetText(part.availability)}`
   if (part.kind === 'repeat' && part.times === 1) return systemText(part.part, nested)
@@ -185,8 +188,9 @@ function systemText(part: SystemPart, nested = false): string {
   return nested ? `(${whole})` : whole
 }
 
-const hasCopies = (part: SystemPart): boolean =>
-  part.kind === 'choose' || (part.kind === 'repeat' && part.need < part.times) || childrenOf(part).some(hasCopies)
+/** Whether a system has redundancy anywhere: alternatives, or more copies of a part than it needs. */
+const hasRedundancy = (part: SystemPart): boolean =>
+  part.kind === 'choose' || (part.kind === 'repeat' && part.need < part.times) || childrenOf(part).some(hasRedundancy)
 
 function arrangementText(need: number, count: number): string {
   if (need === count) return ' in series'

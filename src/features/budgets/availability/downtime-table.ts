@@ -59,7 +59,7 @@ export const downtimeSchema = z.strictObject(Object.fromEntries(PERIODS.map(({ n
 export const downtimes = (availability: Ratio): Record<string, Ratio> =>
   Object.fromEntries(PERIODS.map(({ name, seconds }) => [name, budgetOf(availability, seconds)]))
 
-/** A row for each period, with a cell for each target. */
+/** The rows of a table of allowed downtime, one for each period and with a cell for each target: ["month (30 days)", "43m12s"]. */
 const downtimeRows = (targets: readonly Ratio[]): string[][] =>
   PERIODS.map(({ name, seconds, days }) => [
     days ? `${name} (${days} days)` : name,
@@ -109,13 +109,13 @@ export const allowance = calculation({
   answers: [allowanceAnswer],
   run({ target: slo, window, show }, context, raw): ResultOf<typeof allowanceAnswer> {
     const { ratio: goal, fractional } = slo
-    const missing = complement(goal)
+    const unavailability = complement(goal)
     const seconds = window?.seconds ?? MONTH
     const allowed = budgetOf(goal, seconds)
     const shown = fractional ? `about ${availabilityText(goal)}` : targetText(goal)
     const asked = window && { window: window.text }
     const percent = percentOf(slo)
-    const others = compact([
+    const nearbyTargets = compact([
       fractional?.usual,
       USUAL_TARGETS.findLast((each) => Number(each) < Number(percent)),
       USUAL_TARGETS.find((each) => Number(each) > Number(percent)),
@@ -128,7 +128,7 @@ export const allowance = calculation({
       ],
       formula: [
         `(1 − ${slo.text}) × ${spanText(seconds)} = ${durationText(allowed)}`,
-        `${shown} is ${fractional ? `${fractional.nines} nines` : ninesText(missing)}`,
+        `${shown} is ${fractional ? `${fractional.nines} nines` : ninesText(unavailability)}`,
       ],
       assumes: [
         'downtime affects everyone',
@@ -140,17 +140,17 @@ export const allowance = calculation({
         window &&
           mayBeOutage(window) &&
           context.button(`It was down ${spanText(seconds)}`, budget({ outages: `${toNumber(seconds)}s` })),
-        ...[...new Set(others)].map((target) =>
+        ...[...new Set(nearbyTargets)].map((target) =>
           context.button(`${target}%`, availabilityCall('table', { target, ...asked })),
         ),
         context.button('Error budget', budget(asked)),
       ],
-      thread: keeping(goal, 'target'),
+      thread: threadWithResult(goal, 'target'),
       answer: {
         type: 'availability' as const,
         target: goal,
         targetText: slo.text,
-        unavailability: missing,
+        unavailability: unavailability,
         nines: fractional?.nines ?? ninesOrNull(goal),
         downtimeSeconds: downtimes(goal),
         budgetSeconds: allowed,
@@ -182,11 +182,15 @@ export const percentOf = ({ ratio: goal }: Target): string => targetText(goal).r
 const KEPT_DIGITS = ratio(10n ** 16n)
 
 /** An availability for a later call. It's rounded down, so that it misses every target that the exact one misses. */
-export const percentToKeep = (availability: Ratio): string =>
+const percentToKeep = (availability: Ratio): string =>
   targetText(ratio(floor(mul(availability, KEPT_DIGITS)), KEPT_DIGITS.n)).replace('%', '')
 
-/** What a thread keeps of a sum that came to this availability, if it has one. */
-export const keeping = (availability: Ratio | null, of: LastResult['of'], extra: Partial<LastResult> = {}): Thread => ({
+/** What a thread remembers of a result, so that "and in a year?" can follow. `of` says if it's a target, an estimate or a measurement. */
+export const threadWithResult = (
+  availability: Ratio | null,
+  of: LastResult['of'],
+  extra: Partial<LastResult> = {},
+): Thread => ({
   result: availability ? { availability: percentToKeep(availability), of, ...extra } : undefined,
 })
 
@@ -265,11 +269,12 @@ const answer = z.strictObject({
 
 const VIEWS = { downtime: 'Its downtime', nines: 'How many nines it is', budget: 'The error budget that it would be' }
 
-/** To the nearest second, since a kept availability is cut off after some digits. */
+/** Formats a downtime. From a minute on it's rounded to the second, since a remembered availability is cut off after some digits. */
 const downText = (seconds: Ratio): string =>
   compare(seconds, ratio(60)) < 0 ? limitText(seconds, round) : limitText(ratio(round(seconds)), round)
 
-function againstTarget(availability: Ratio, goal: Ratio, window: Window): Text {
+/** Says whether an availability meets a target: "99.84% misses 99.9%", then its downtime and the share of the budget that this is. */
+function againstTargetText(availability: Ratio, goal: Ratio, window: Window): Text {
   const down = budgetOf(availability, window.seconds)
   const allowed = budgetOf(goal, window.seconds)
   return spans(
@@ -283,7 +288,8 @@ function againstTarget(availability: Ratio, goal: Ratio, window: Window): Text {
   )
 }
 
-function inView(availability: Ratio, view: keyof typeof VIEWS, window: Window): Text {
+/** Words an availability as its downtime, as nines, or as an error budget, whichever `view` asks for. */
+function viewText(availability: Ratio, view: keyof typeof VIEWS, window: Window): Text {
   const shown = availabilityText(availability)
   const down = budgetOf(availability, window.seconds)
   const period = ` in ${windowName(window)}.`
@@ -313,7 +319,9 @@ export const convert = calculation({
     const kept = percentToKeep(availability)
     const { result } = context.thread
     return {
-      blocks: [text(...(goal ? againstTarget(availability, goal.ratio, window) : inView(availability, show, window)))],
+      blocks: [
+        text(...(goal ? againstTargetText(availability, goal.ratio, window) : viewText(availability, show, window))),
+      ],
       ...downtimeWorking('convert', [availability], window, context, raw),
       thread: {
         // The next message goes on with the sum that had this result.

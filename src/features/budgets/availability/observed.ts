@@ -36,9 +36,9 @@ import {
   zoneNotes,
 } from '../replies/outage-total.ts'
 import { DAY_SECONDS, overText, windowClause } from '../replies/window.ts'
-import { keeping, ninesOrNull, ninesText } from './downtime-table.ts'
+import { ninesOrNull, ninesText, threadWithResult } from './downtime-table.ts'
 
-/** "That meets 99.5% but misses 99.9%." */
+/** Names the usual targets on both sides of an availability: 99.7% gives "That meets 99.5% but misses 99.9%." */
 function targetsMetText(availability: Ratio): string {
   const isMet = (percent: string): boolean => compare(availability, decimal(`${percent}e-2`)) >= 0
   const meets = USUAL_TARGETS.findLast(isMet)
@@ -56,7 +56,7 @@ function downtimeOf(reported: Outages | undefined, up: Ratio | undefined, { seco
   return { basis: 'time', list: [{ seconds: sub(seconds, up), impact: ONE }] }
 }
 
-/** A window of one day beside outages on another day means that day. */
+/** Moves a window of "1d" to end with the last outage, if all lie within 24 hours. So "3 Nov 14:00-15:00 in 1d" is about that day. */
 function onItsDay(window: Window, list: readonly ParsedOutage[]): Window {
   const first = Math.min(...list.map(({ from = 0 }) => from))
   const last = Math.max(...list.map(({ to = 0 }) => to))
@@ -108,6 +108,7 @@ export const observed = calculation({
 
 type Observed = ResultOf<(typeof answers)[number]>
 
+/** Answers with the success rate, from the number of failed requests and the total. */
 function fromRequests(bad: Ratio, total: Ratio, hasPlannedWork: boolean): Observed {
   const sli = total.n === 0n ? null : complement(div(bad, total))
   return {
@@ -124,7 +125,7 @@ function fromRequests(bad: Ratio, total: Ratio, hasPlannedWork: boolean): Observ
     ],
     assumes: ['every request counts the same'],
     sources: ['workbook-slo'],
-    thread: keeping(sli, 'measurement'),
+    thread: threadWithResult(sli, 'measurement'),
     answer: { type: 'success', bad, total, ratio: sli, availability: sli, nines: sli && ninesOrNull(sli) },
   }
 }
@@ -136,30 +137,31 @@ interface Downtime {
   readonly up: Ratio | undefined
 }
 
+/** Answers with the availability that outages leave in a window, without planned work. Refuses outages that don't fit in it. */
 async function fromOutages({ list, planned, window, up }: Downtime, context: Context, raw: Raw): Promise<Observed> {
-  const clocked = list.some(hasClockTime)
-  // As /budget does: what a rolling window was when this was asked, whenever its button is pressed.
+  const hasClockTimes = list.some(hasClockTime)
+  // A rolling window is pinned to where it ends now, so that a later press of a button counts the same outages.
   const pinnedRaw =
-    clocked && window.kind === 'rolling'
+    hasClockTimes && window.kind === 'rolling'
       ? { ...raw, window: endingAt(window.text, endOf(window, context.asker.now)) }
       : raw
   const again = availabilityCall('observed', pinnedRaw)
-  const zone = clocked ? await context.zones.get() : undefined
+  const zone = hasClockTimes ? await context.zones.get() : undefined
   const unplanned = withoutPlanned(list, planned)
-  const counting = totalDowntime(unplanned, window, context.asker.now)
-  const outside = allOutside(unplanned, window, counting, zone)
+  const total = totalDowntime(unplanned, window, context.asker.now)
+  const outside = allOutside(unplanned, window, total, zone)
   const [first] = unplanned
   // "100% available" would be true of the window, and wrong for whoever asks.
   if (outside && first)
     throw refusal('outside-window', `${outside} Which window do you mean?`, 'window', [monthOf(first, zone ?? 'UTC')])
-  const { down, notes } = counting
+  const { down, notes } = total
   if (compare(down, window.seconds) > 0)
     throw refusal('too-long', `${aboutText(down)} of downtime doesn't fit in ${spanText(window.seconds)}.`)
   const missing = div(down, window.seconds)
   const availability = complement(missing)
   const downText = down.d === 1n ? spanText(down) : aboutText(down)
   const comma = raw.window === undefined ? ',' : ''
-  const remarks = targetsMetText(availability) + countedText(list, counting, zone) + plannedText(planned)
+  const remarks = targetsMetText(availability) + countedText(list, total, zone) + plannedText(planned)
   return {
     blocks: [
       text(
@@ -176,7 +178,7 @@ async function fromOutages({ list, planned, window, up }: Downtime, context: Con
       countPlanned(context, again),
       !up && context.button('Budget left at 99.9%', budgetCall('left', { ...pinnedRaw, target: '99.9' })),
     ],
-    thread: keeping(availability, 'measurement'),
+    thread: threadWithResult(availability, 'measurement'),
     answer: {
       type: 'downtime',
       windowSeconds: window.seconds,

@@ -22,8 +22,8 @@ import { allowedPerLink, extraNine, replicasFor, toReplicas } from '../math/avai
 import { budgetOf } from '../math/error-budget.ts'
 import { askFor, calculation, outOfRange, refusal } from '../replies/calculation.ts'
 import { swappedIf } from '../typed/offers.ts'
-import { composeSystem, composition, ifShared } from './compose.ts'
-import { keeping, percentOf, YEAR } from './downtime-table.ts'
+import { composeSystem, composition, sharedCauseButton } from './compose.ts'
+import { percentOf, threadWithResult, YEAR } from './downtime-table.ts'
 
 const COPIES = 'replicas?|copies|nodes?|instances?|servers?|machines?|vms?|boxes|pods?|regions?|zones?|of|x|×'
 
@@ -117,8 +117,8 @@ export const redundancy = calculation({
         'no failure hits all copies at once (if one in ten does, most of the gain is lost)',
       ],
       sources: ['aws-beyond', 'calculus'],
-      buttons: [group && ifShared(context, copies(group.count))],
-      thread: keeping(availability, 'estimate'),
+      buttons: [group && sharedCauseButton(context, copies(group.count))],
+      thread: threadWithResult(availability, 'estimate'),
       answer: {
         type: 'redundancy' as const,
         target: target.ratio,
@@ -138,6 +138,7 @@ type Wording = { readonly copyText: string; readonly wanted: string; readonly gi
 
 const copiesText = (count: number): string => plural(count, 'copy', 'copies')
 
+/** Says whether `count` copies reach the target, and how many would do: "Not enough for 99.99%: … You need 3." */
 function isEnoughText(count: number, enough: boolean, fewest: number | undefined, wording: Wording): Block {
   return text(
     bold(`${enough ? 'Enough' : 'Not enough'} for ${wording.wanted}`),
@@ -163,7 +164,7 @@ const ofWhole: typeof anyTarget = {
     anyTarget.spot?.({
       ...passage,
       quantities: passage.quantities.filter(
-        (perDependency) => !/^\s*%?,?\s*(?:each|apiece)(?!\p{L})/iu.test(passage.text.slice(perDependency.to)),
+        ({ to }) => !/^\s*%?,?\s*(?:each|apiece)(?!\p{L})/iu.test(passage.text.slice(to)),
       ),
     }) ?? [],
 }
@@ -180,7 +181,7 @@ const dependenciesAnswer = z.strictObject({
   availabilityAtTarget: z.number(),
 })
 
-/** To three digits. Rounding up would name an availability that just misses the target. */
+/** Cuts an unavailability to three digits: 0.00012389 gives 0.000123. Rounding up would name an availability that misses the target. */
 function roundedDown(unavailability: number): Ratio {
   const [digits = '', exponent] = unavailability.toExponential(12).split('e')
   return decimal(`${digits.slice(0, 4)}e${Number(exponent)}`)

@@ -20,9 +20,9 @@ import type { ValueKind } from '../../../values/kind.ts'
 import { targetKind } from '../../../values/target.ts'
 import { availabilityOf, mtbfFor, mttrFor } from '../math/availability.ts'
 import { askFor, calculation, outOfRange, type ResultOf } from '../replies/calculation.ts'
-import { keeping, ninesOrNull, ninesText } from './downtime-table.ts'
+import { ninesOrNull, ninesText, threadWithResult } from './downtime-table.ts'
 
-/** The same kind, which takes the length of a calendar period too. */
+/** Lets a kind of duration also read a calendar period as its length: "November" is 30 days. */
 const orCalendar = (kind: ValueKind<Ratio>): ValueKind<Ratio> => ({
   ...kind,
   pin: pinCalendar,
@@ -123,13 +123,14 @@ const SOURCES = ['calculus', 'aws-beyond'] as const
 const commonResult = (mtbf: Ratio, mttr: Ratio, availability: Ratio): Omit<Repair, 'blocks' | 'formula'> => ({
   assumes: ASSUMES,
   sources: SOURCES,
-  thread: keeping(availability, 'estimate'),
+  thread: threadWithResult(availability, 'estimate'),
   answer: { type: 'repair', mtbfSeconds: mtbf, mttrSeconds: mttr, availability, nines: ninesOrNull(availability) },
 })
 
 const verdict = (availability: Ratio, target: Ratio | undefined): string | undefined =>
   target && ` That ${compare(availability, target) >= 0 ? 'meets' : 'misses'} ${targetText(target)}.`
 
+/** Answers with the availability that an MTBF and an MTTR give, and whether it meets the target if there is one. */
 function fromMeans(mtbf: Ratio, mttr: Ratio, target: Ratio | undefined): Repair {
   if (mtbf.n === 0n && mttr.n === 0n) throw outOfRange("MTBF and MTTR can't both be zero.")
   const { availability, strict } = availabilityOf({ mtbf, mttr })
@@ -155,6 +156,7 @@ function fromMeans(mtbf: Ratio, mttr: Ratio, target: Ratio | undefined): Repair 
 const unreachable = (slo: string, time: string): Refusal =>
   outOfRange(`No MTBF reaches ${slo} with repairs of ${time}.`)
 
+/** Answers with the longest MTTR that still reaches a target at this MTBF. */
 function longestRepair(target: Ratio, mtbf: Ratio): Repair {
   const slo = targetText(target)
   const up = spanText(mtbf)
@@ -168,6 +170,7 @@ function longestRepair(target: Ratio, mtbf: Ratio): Repair {
   }
 }
 
+/** Answers with the shortest MTBF that still reaches a target at this MTTR. */
 function shortestUptime(target: Ratio, mttr: Ratio): Repair {
   const slo = targetText(target)
   const down = spanText(mttr)
@@ -197,7 +200,7 @@ function meanRepair(down: Ratio, failures: number): ResultOf<typeof mttrAnswer> 
   }
 }
 
-/** 24 hours with 2 hours down in 2 failures is an MTBF of 11 hours (Atlassian, "MTBF, MTTR, MTTA, and MTTF"). */
+/** Answers with MTBF and MTTR from a period's failures: 2 failures and 2 hours down in 24 hours give 11 hours and 1 hour (Atlassian). */
 function fromPeriod(period: Ratio, down: Ratio, failures: number, target: Ratio | undefined): Repair {
   if (compare(down, period) > 0 || period.n === 0n) {
     const message = `${spanText(down)} of downtime doesn't fit in ${spanText(period)}.`

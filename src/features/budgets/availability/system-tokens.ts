@@ -69,9 +69,9 @@ const NOISE = new Set(
   ),
 )
 
-/** Whether a lower-case word can be a part of a name. Words for counts and signs can't. */
+/** Whether a lower-case word can be in the name of a part: "db" can, but not "two", "behind", "parallel" or a filler word. */
 export function isNameWord(word: string): boolean {
-  const [{ groups } = { groups: undefined }] = matchesOf(word, TOKEN)
+  const groups = matchesOf(word, TOKEN)[0]?.groups
   const isSign = ONE_IS_ENOUGH.test(word) || ALL_ARE_NEEDED.test(word)
   return groups?.word === word && !NOISE.has(word) && !isStop(word) && !isSign && !readNumber(word)
 }
@@ -110,14 +110,11 @@ const BETWEEN_PARTS = /,|(?<=[5-9]\d[\d.]{0,9}%?) (?=\d)/
 const SPARE =
   /(?<=[\d%]),? (?:with )?(?:an? )?(?=(?:fallback|failover|standby|(?<=primary .{1,20})(?:backup|secondary))\b[^,;>|]{0,6}\d|[\d.]+%? (?:fallback|failover|standby)$)/gi
 
-/** Formulas in our own signs: "parallel(99, 99)" is "(99 || 99)", and "99.9^5" is five in series. */
+/** Rewrites formulas in our notation: "parallel(99, 99)" becomes "(99 || 99)", and "99.9^5" becomes "99.9 x5 need 5". */
 function withSigns(typed: string): string {
   let text = typed.replace(GROUP, 'parallel($1)').replace(SPARE, ' || ')
   // Innermost first. Square brackets hide what is done from the next round.
-  for (let round = 0; round < MOST_CALLS && CALL.test(text); round++)
-    text = text.replace(CALL, (_, name: string, parts: string) =>
-      /\d/.test(parts) ? `[${parts.split(BETWEEN_PARTS).join(/parallel|any/i.test(name) ? ' || ' : ' > ')}]` : name,
-    )
+  for (let round = 0; round < MOST_CALLS && CALL.test(text); round++) text = text.replace(CALL, callAsGroup)
   return text
     .replaceAll('[', '(')
     .replaceAll(']', ')')
@@ -125,7 +122,23 @@ function withSigns(typed: string): string {
 }
 const MOST_CALLS = 32
 
-/** The tokens of a text. Throws a Refusal for what is none. */
+/** Rewrites one match of `CALL`: "parallel(99, 98)" becomes "[99 || 98]". Without a number in its brackets, only the name stays. */
+function callAsGroup(_match: string, name: string, parts: string): string {
+  if (!/\d/.test(parts)) return name
+  const sign = /parallel|any/i.test(name) ? ' || ' : ' > '
+  return `[${parts.split(BETWEEN_PARTS).join(sign)}]`
+}
+
+/** Blanks out what names no part: remarks in brackets, phrases such as "in parallel", and the count in "two databases 99.5 and 99.9". */
+const withoutRemarks = (text: string): string =>
+  text
+    .replace(/\([^()\d]*\)/g, ' ')
+    .replace(EVERY_ENOUGH, ' ')
+    .replace(EVERY_NEEDED, ' ')
+    .replace(/ {2,}/g, ' ')
+    .replace(NAMED_ONE_BY_ONE, (all, count, named) => (named.match(NUMBERS)?.length === countOf(count) ? named : all))
+
+/** Splits a system's text into tokens: "lb 99.9 > 99 x2" is word, target, series, target, times. Refuses a character that fits none. */
 export function tokens(typed: string): SystemTokens {
   const text = withSigns(typed).replace(ONE_DOWN_COUNTS, ' all needed ')
   // After a name it's a dash: "db -99.9".
@@ -133,13 +146,7 @@ export function tokens(typed: string): SystemTokens {
   if (negative) throw refuse(`An availability can't be negative, and ${quoted(negative)} is.`)
   const saysOne = ONE_IS_ENOUGH.test(text)
   const saysAll = ALL_ARE_NEEDED.test(text)
-  // What stands in brackets without a number is a remark.
-  const bare = text
-    .replace(/\([^()\d]*\)/g, ' ')
-    .replace(EVERY_ENOUGH, ' ')
-    .replace(EVERY_NEEDED, ' ')
-    .replace(/ {2,}/g, ' ')
-    .replace(NAMED_ONE_BY_ONE, (all, count, named) => (named.match(NUMBERS)?.length === countOf(count) ? named : all))
+  const bare = withoutRemarks(text)
   const list: SystemToken[] = []
   let at = 0
   for (const match of matchesOf(bare, TOKEN)) {
@@ -163,9 +170,13 @@ function tokenOf(groups: Readonly<Record<string, string | undefined>>): SystemTo
   if (times) return [{ kind: 'times', count: countOf(times) }]
   if (count) return [{ kind: 'ahead', count: countOf(count), distinct: compile(`^(?:${DISTINCT})$`, 'i').test(noun) }]
   if (target) return [{ kind: 'target', text: target.trim() }]
-  return word && (!NOISE.has(word.toLowerCase()) || /^[A-Z]$/.test(word)) ? [{ kind: 'word', text: word }] : []
+  if (!word) return []
+  // A capital letter is a name, even "A".
+  const isName = !NOISE.has(word.toLowerCase()) || /^[A-Z]$/.test(word)
+  return isName ? [{ kind: 'word', text: word }] : []
 }
 
+/** Reads a count of copies, such as "3" or "three". Refuses one that isn't from 1 to 1,000. */
 function countOf(text = ''): number {
   const value = Number(readNumber(text)?.n ?? text)
   if (!(value >= 1 && value <= MOST_PARTS))

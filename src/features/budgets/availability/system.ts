@@ -17,7 +17,7 @@ import type { SystemPart } from '../math/system.ts'
 import { childrenOf } from '../math/system-edits.ts'
 import { EXPRESSION, MOST_PARTS, refuse, type SystemToken, tokens } from './system-tokens.ts'
 
-/** The system in the short notation, which reads back as the same. */
+/** Prints a system so that `readExpression` reads it back: "lb 99.99 > (db 99.95 || 99.9)". A group `inside` another gets brackets. */
 export function writeExpression(part: SystemPart, inside = false): string {
   switch (part.kind) {
     case 'part':
@@ -41,29 +41,26 @@ export function writeExpression(part: SystemPart, inside = false): string {
 }
 const brackets = (text: string, needed: boolean): string => (needed ? `(${text})` : text)
 
-/** The system as a tree of characters. */
+/** Draws a system as a tree, with a line for each group ("all of", "any one of") and its parts indented below. */
 export function drawExpression(part: SystemPart): string {
-  const label = (node: SystemPart): string => {
-    switch (node.kind) {
-      case 'part':
-        return [node.name, targetText(node.availability)].filter(Boolean).join(' ')
-      case 'series':
-        return 'all of'
-      case 'choose':
-        return node.need === 1 ? 'any one of' : `${node.need} of these ${node.of.length}`
-      case 'repeat':
-        return node.need === 1 ? `any one of ${node.times} ×` : `${node.need} of ${node.times} ×`
-    }
-  }
   // `head` stands before its own line, and `indent` before those below it.
   const draw = (node: SystemPart, head: string, indent: string): string[] => {
-    if (node.kind === 'repeat' && node.part.kind === 'part') return [`${head}${label(node)} ${label(node.part)}`]
+    if (node.kind === 'repeat' && node.part.kind === 'part')
+      return [`${head}${nodeLabel(node)} ${nodeLabel(node.part)}`]
     const below = childrenOf(node).flatMap((child, at, all) =>
       at === all.length - 1 ? draw(child, `${indent}└─ `, `${indent}   `) : draw(child, `${indent}├─ `, `${indent}│  `),
     )
-    return [head + label(node), ...below]
+    return [head + nodeLabel(node), ...below]
   }
   return draw(part, '', '').join('\n')
+}
+
+/** A node's line in a drawn system: "db 99.9%", "all of" or "2 of 3 ×". */
+function nodeLabel(node: SystemPart): string {
+  if (node.kind === 'part') return [node.name, targetText(node.availability)].filter(Boolean).join(' ')
+  if (node.kind === 'series') return 'all of'
+  if (node.kind === 'choose') return node.need === 1 ? 'any one of' : `${node.need} of these ${node.of.length}`
+  return node.need === 1 ? `any one of ${node.times} ×` : `${node.need} of ${node.times} ×`
 }
 
 const DEEPEST = 32
@@ -71,7 +68,7 @@ const LONGEST_NAME = 30
 /** Words and commas may stand at the end of a sentence; a sign joins something. */
 const ENDS_OPEN = /(?:>|→|\||∥)\s*$/
 
-/** A refusal loses its suggested answers, because pressing one would replace the whole system and not just this part. */
+/** Reads one part's availability. A refusal loses its suggested answers, because pressing one would replace the whole system. */
 const availabilityOf = (text: string): Ratio =>
   amendingRefusal(
     () => readTarget(text, 'availability').ratio,
@@ -120,7 +117,7 @@ function choose(need: number, of: readonly SystemPart[]): SystemPart {
   return { kind: 'choose', need, of }
 }
 
-/** The system that a text describes. Throws a Refusal that says where it stops making sense. */
+/** Parses a system such as "lb 99.99 > (app 99.9 x3 need 2)", by the grammar at the top of this file. Refuses what doesn't fit it. */
 export function readExpression(text: string): SystemPart {
   const { list, needsAll, needsOne } = tokens(text)
   const namesFirst = list.find(({ kind }) => kind === 'word' || kind === 'target')?.kind === 'word'
@@ -128,7 +125,8 @@ export function readExpression(text: string): SystemPart {
   let at = 0
   let depth = 0
   const peek = (): SystemToken | undefined => list[at]
-  const saysNoMore = (): boolean => list.slice(at).every(({ kind }) => kind === 'word' || kind === 'series')
+  const hasOnlyWordsLeft = (): boolean => list.slice(at).every(({ kind }) => kind === 'word' || kind === 'series')
+  /** Takes the next token if it's of this kind. */
   const accept = <K extends SystemToken['kind']>(kind: K): TokenOf<K> | undefined => {
     const token = list[at]
     if (token?.kind !== kind) return undefined
@@ -141,11 +139,12 @@ export function readExpression(text: string): SystemPart {
     return out
   }
 
+  /** Parses groups up to the end or a closing bracket. They're all needed, unless the text says that one is enough. */
   function series(): SystemPart {
     const parts: SystemPart[] = []
     for (;;) {
       while (accept('series'));
-      const isOnlyWords = parts.length > 0 && saysNoMore()
+      const isOnlyWords = parts.length > 0 && hasOnlyWordsLeft()
       if (at === list.length || peek()?.kind === 'close' || isOnlyWords) break
       parts.push(group())
     }
@@ -155,12 +154,14 @@ export function readExpression(text: string): SystemPart {
     return depth === 0 && needsOne && !hasCopies ? choose(1, parts) : { kind: 'series', parts }
   }
 
+  /** Parses one item, or alternatives: "db 99.95 || replica 99.9". */
   function group(): SystemPart {
     const parts = [item()]
     while (accept('parallel')) parts.push(item())
     return parts.length === 1 ? (parts[0] as SystemPart) : { kind: 'choose', need: 1, of: parts }
   }
 
+  /** Parses a part or a bracket with the counts around it: "2 of 3 nodes 99.5", "app 99.9 x3 need 2". */
   function item(): SystemPart {
     const ahead = words()
     // In "a database with 99.9", the word between the name and its number joins nothing.
@@ -177,7 +178,7 @@ export function readExpression(text: string): SystemPart {
     return withCounts(part, { of, before, after, need: laterNeed() }, needsEveryCopy)
   }
 
-  /** Takes a "need 2" that only words and commas part from here. Without one, it takes nothing. */
+  /** Takes a "need 2" that follows, even after words and commas. If there's none, it takes nothing. */
   function laterNeed(): TokenOf<'need'> | undefined {
     const start = at
     do words()
@@ -218,17 +219,17 @@ export function readExpression(text: string): SystemPart {
 
   if (ENDS_OPEN.test(text)) throw refuse(`${quoted(text)} ends where a part should be.`)
   const whole = series()
-  if (!saysNoMore()) throw refuse(`${quoted(text)} has a closing bracket too many.`)
-  const count = size(whole)
+  if (!hasOnlyWordsLeft()) throw refuse(`${quoted(text)} has a closing bracket too many.`)
+  const count = partCount(whole)
   if (count > MOST_PARTS) throw refuse(`That's ${countText(count)} parts, and I can handle ${countText(MOST_PARTS)}.`)
   return whole
 }
 
 /** How many parts a system has, with every repetition written out. */
-function size(part: SystemPart): number {
+function partCount(part: SystemPart): number {
   if (part.kind === 'part') return 1
-  if (part.kind === 'repeat') return part.times * size(part.part)
-  return childrenOf(part).reduce((sum, child) => sum + size(child), 0)
+  if (part.kind === 'repeat') return part.times * partCount(part.part)
+  return childrenOf(part).reduce((sum, child) => sum + partCount(child), 0)
 }
 
 /** A quick test before parsing: every system has a part that is at least 50% available. */
@@ -252,7 +253,7 @@ export const system: ValueKind<SystemPart> = {
     try {
       const part = readExpression(text)
       // A system needs at least two parts, or several copies of one.
-      return size(part) > 1 ? spotsOfOneValue(passage.quantities, writeExpression(part)) : []
+      return partCount(part) > 1 ? spotsOfOneValue(passage.quantities, writeExpression(part)) : []
     } catch {
       // A line with the signs of a system is meant as one, so it's taken, and reading it will say what's wrong.
       return passage.origin === 'line' && SIGNS.test(text) ? spotsOfOneValue(passage.quantities, text) : []

@@ -57,7 +57,7 @@ const PHILOSOPHY: Readonly<Record<Scaling, string>> = {
 
 const CELLS = ['alert', 'windows', 'burn rate'] as const
 
-/** The cells that name an alert, under `CELLS`. */
+/** The table cells that name an alert: ["page", "1h and 5m", "≥ 14.4"]. */
 const cellsOf = ({ severity, long, short, burn }: Policy): string[] => [
   severity,
   `${durationText(long)} and ${durationText(short)}`,
@@ -106,26 +106,21 @@ export const alerts = calculation({
   run({ target, window, scaling: scaledBy }, context, raw): ResultOf<typeof policyAnswer> {
     const request = { target, window, context, raw }
     const rows = alertPolicy({ target: target.ratio, window: window.seconds, scaling: scaledBy })
-    const [fast] = rows
-    if (!fast) throw noBudget()
+    const [fastest] = rows
+    if (!fastest) throw noBudget()
     const allowed = complement(target.ratio)
-    const named = (fits: (row: Policy) => boolean): string[] =>
+    const alertNames = (fits: (row: Policy) => boolean): string[] =>
       rows.filter(fits).map((alert) => `${numberText(alert.burn)} over ${spanText(alert.long)}`)
-    const pages = listText(
-      named(({ severity }) => severity === 'page'),
-      'or',
-    )
-    const tickets = listText(
-      named(({ severity }) => severity === 'ticket'),
-      'or',
-    )
-    const never = listText(named(({ feasible }) => !feasible))
+    const ofSeverity = (severity: Policy['severity']): string[] => alertNames((alert) => alert.severity === severity)
+    const pages = listText(ofSeverity('page'), 'or')
+    const tickets = listText(ofSeverity('ticket'), 'or')
+    const never = listText(alertNames(({ feasible }) => !feasible))
     return {
       blocks: [
         text(
           bold(`Page at burn rate ${pages}`),
           ` (${sloOf(request)}).\nOpen a ticket at ${tickets}.`,
-          fast.detection && ` A full outage pages after ${aboutText(fast.detection)}.`,
+          fastest.detection && ` A full outage pages after ${aboutText(fastest.detection)}.`,
           never &&
             ` But ${never} can never fire, because even a full outage only burns at ${numberText(div(ONE, allowed))}.`,
           rows.some(({ belowOne }) => belowOne) &&
@@ -250,19 +245,21 @@ export const paged = calculation({
     const bySpeed = rows
       .flatMap(({ needs, ...alert }) => (needs ? { ...alert, needs } : []))
       .sort((a, b) => compare(a.needs, b.needs))
-    const page = bySpeed.find(({ row }) => row.severity === 'page')
-    const first = page?.fires ? page : undefined
+    const fastestPage = bySpeed.find(({ row }) => row.severity === 'page')
+    const firingPage = fastestPage?.fires ? fastestPage : undefined
     const ticket = bySpeed.find(({ fires }) => fires)
     const outage = equal(errors, ONE) ? 'A full outage' : `${shareText(errors)} errors`
     const spent = shareSpent(rate, lasts, window.seconds)
-    const silent = ticket ? `No page, but a ticket after about ${aboutText(ticket.needs)}` : "No, that doesn't page"
+    const withoutPage = ticket
+      ? `No page, but a ticket after about ${aboutText(ticket.needs)}`
+      : "No, that doesn't page"
     return {
       blocks: [
         text(
-          bold(first ? `Yes, that pages after about ${aboutText(first.needs)}` : silent),
+          bold(firingPage ? `Yes, that pages after about ${aboutText(firingPage.needs)}` : withoutPage),
           ` with the standard burn-rate alerts (${sloOf(request)}).\n`,
           `${outage} for ${spanText(lasts)} is burn rate ${numberText(rate)} and uses ${aboutShare(spent)} of the budget.`,
-          page && !first && ` It would page after ${limitText(page.needs, ceil)}.`,
+          fastestPage && !firingPage && ` It would page after ${limitText(fastestPage.needs, ceil)}.`,
         ),
         table({
           caption: 'What each alert does',
@@ -276,8 +273,8 @@ export const paged = calculation({
       ],
       formula: [
         'time to fire = (1 − target) × burn rate × alert window / error rate',
-        first &&
-          `${shareText(complement(target.ratio))} × ${numberText(first.row.burn)} × ${spanText(first.row.long)} / ${shareText(errors)} = ${durationText(first.needs)}`,
+        firingPage &&
+          `${shareText(complement(target.ratio))} × ${numberText(firingPage.row.burn)} × ${spanText(firingPage.row.long)} / ${shareText(errors)} = ${durationText(firingPage.needs)}`,
       ],
       assumes: [
         'the error rate is steady, and there were no errors before',
@@ -298,8 +295,8 @@ export const paged = calculation({
         errorRatio: errors,
         lastsSeconds: lasts,
         burnRate: rate,
-        pages: first !== undefined,
-        firesAfterSeconds: first?.needs,
+        pages: firingPage !== undefined,
+        firesAfterSeconds: firingPage?.needs,
         rows: rows.map(({ row, fires, firesAfter, resetsAfter, never }) => ({
           ...answerOfRow(row),
           fires,

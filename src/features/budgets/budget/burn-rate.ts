@@ -63,7 +63,7 @@ const ERRORS = share({
 })
 
 const SPEAKS = /error(?! budget)|fail|5xx|burn/i
-/** What looks like a target is no error rate unless it is called one: "99.9% 99.9%". */
+/** Whether a quantity is from 90% to just under 100%. That's only an error rate if the text speaks of errors. */
 const isTargetLike = (quantity: Quantity): boolean =>
   quantity.kind === 'percent' && compare(quantity.share, ratio(9, 10)) >= 0 && compare(quantity.share, ONE) < 0
 
@@ -110,7 +110,7 @@ export const burn = calculation({
     const burning = { target, window, context, raw, errors, rate }
     if (passed && left)
       throw new Refusal('mixed', 'The errors so far already say how much is used. Leave one of the two out.', SO_FAR)
-    return passed ? soFar(burning, passed(window.seconds)) : fromNow(burning, left)
+    return passed ? forecastWindow(burning, passed(window.seconds)) : forecastFromNow(burning, left)
   },
 })
 
@@ -120,7 +120,8 @@ interface Burning extends BudgetRequest {
   readonly rate: Ratio
 }
 
-const lastsAt = ({ rate, window }: Burning, remaining: Ratio): Ratio | null =>
+/** The seconds until the `remaining` share of the budget is gone at this burn rate. Null if nothing burns. */
+const secondsLeft = ({ rate, window }: Burning, remaining: Ratio): Ratio | null =>
   rate.n === 0n ? null : exhaustion({ window: window.seconds, burn: rate, remaining })
 
 const answerOf = (burning: Burning, remaining: Ratio): ResultOf<typeof answer>['answer'] => ({
@@ -129,7 +130,7 @@ const answerOf = (burning: Burning, remaining: Ratio): ResultOf<typeof answer>['
   errorRatio: burning.errors,
   burnRate: burning.rate,
   remainingRatio: remaining,
-  exhaustsInSeconds: lastsAt(burning, remaining),
+  exhaustsInSeconds: secondsLeft(burning, remaining),
 })
 
 const wouldPage = (request: BudgetRequest): Button | undefined =>
@@ -147,10 +148,10 @@ function remainingText(left: Prior | undefined, remaining: Ratio): string {
 }
 
 /** Says how long the budget lasts if the errors go on from now. */
-function fromNow(burning: Burning, left: Prior | undefined): ResultOf<typeof answer> {
+function forecastFromNow(burning: Burning, left: Prior | undefined): ResultOf<typeof answer> {
   const { target, window, context, raw, errors, rate } = burning
   const remaining = remainingShare(burning, left)
-  const lasts = lastsAt(burning, remaining)
+  const lasts = secondsLeft(burning, remaining)
   const runsOut = lasts !== null && lasts.n > 0n
   const withoutCountdown = lasts ? "you're burning budget you no longer have" : 'the budget never runs out'
   const outages = `${toNumber(mul(errors, ratio(100)))}% for ${toNumber(window.seconds)}s`
@@ -198,8 +199,8 @@ function roundedDown(share: Ratio): Ratio {
   return ratio(floor(mul(share, ratio(scale))), scale)
 }
 
-/** Says where the window ends up if the errors of its first `passed` seconds go on. */
-function soFar(burning: Burning, passed: Ratio): ResultOf<typeof answer> {
+/** Answers whether the SLO will be met, if the first `passed` seconds of the window had these errors and they go on. */
+function forecastWindow(burning: Burning, passed: Ratio): ResultOf<typeof answer> {
   const { target, window, raw, errors, rate } = burning
   const length = spanText(window.seconds)
   if (compare(passed, window.seconds) >= 0) {
@@ -208,7 +209,7 @@ function soFar(burning: Burning, passed: Ratio): ResultOf<typeof answer> {
   }
   const used = shareSpent(rate, passed, window.seconds)
   const remaining = complement(used)
-  const lasts = lastsAt(burning, remaining)
+  const lasts = secondsLeft(burning, remaining)
   const makesIt = compare(rate, ONE) <= 0
   const isGone = sign(remaining) < 0
   const forecast = `${makesIt ? "You'll" : "You won't"} make it at this rate`

@@ -45,10 +45,10 @@ interface ChartInput {
 /** Charts the budget over time if all outages have clock times, and otherwise after each outage, unless there are too many. */
 export function budgetChart(input: ChartInput): Block | undefined {
   const { counted, pieces, whole: budget, before } = input
-  const timed = pieces.length > 0 && pieces.length === counted.length
-  if (!timed && counted.length > BARS) return undefined
-  const { spent, ...axes } = timed ? overTime(input) : oneByOne(input)
-  const minutes = compare(budget, ratio(600)) >= 0
+  const areAllTimed = pieces.length > 0 && pieces.length === counted.length
+  if (!areAllTimed && counted.length > BARS) return undefined
+  const { spent, ...axes } = areAllTimed ? spentOverTime(input) : spentByOutage(input)
+  const isInMinutes = compare(budget, ratio(600)) >= 0
   const start = mul(complement(before), budget)
   const left = spent.map((each) => sub(start, each))
   const end = left.at(-1) ?? start
@@ -56,9 +56,12 @@ export function budgetChart(input: ChartInput): Block | undefined {
   const outcome = end.n < 0n ? `which is ${share} over` : `so ${share} is left`
   return chart({
     ...axes,
-    unit: minutes ? 'minutes left' : 'seconds left',
+    unit: isInMinutes ? 'minutes left' : 'seconds left',
     series: [
-      { name: 'budget left', values: left.map((each) => Number((toNumber(each) / (minutes ? 60 : 1)).toPrecision(4))) },
+      {
+        name: 'budget left',
+        values: left.map((each) => Number((toNumber(each) / (isInMinutes ? 60 : 1)).toPrecision(4))),
+      },
     ],
     alt: `The budget goes from ${durationText(start)} to ${durationText(end)}, ${outcome}.`,
   })
@@ -67,7 +70,8 @@ export function budgetChart(input: ChartInput): Block | undefined {
 /** The points of a chart, each with the seconds that were spent by then. */
 type Points = Pick<ChartData, 'title' | 'shape' | 'labels'> & { readonly spent: readonly Ratio[] }
 
-function overTime({ window, pieces, now }: ChartInput): Points {
+/** The budget that was spent by each of 15 evenly spaced times in the window, labelled with their days or their times of day. */
+function spentOverTime({ window, pieces, now }: ChartInput): Points {
   const length = toNumber(window.seconds) * 1000
   const from = window.kind === 'calendar' ? window.from : endOf(window, now) - length
   const zone = window.kind === 'calendar' ? window.zone : 'UTC'
@@ -88,14 +92,15 @@ function overTime({ window, pieces, now }: ChartInput): Points {
   return { title: 'Error budget left over the window', shape: 'line', labels: points.map(label), spent }
 }
 
-function oneByOne({ counted }: ChartInput): Points {
+/** The budget that was spent before the first outage and after each one, as a running total. */
+function spentByOutage({ counted }: ChartInput): Points {
   const spent = [ZERO]
   for (const { seconds, impact } of counted) spent.push(add(spent.at(-1) ?? ZERO, mul(seconds, impact)))
   const labels = ['before', ...counted.map((outage) => `after ${outageText(outage)}`)]
   return { title: 'Error budget left after each outage', shape: 'bar', labels, spent }
 }
 
-/** The budget that is left over time at this rate, beside a rate of 1. */
+/** Charts how the `remaining` share of the budget falls at this burn rate, beside a rate of 1. `window` and `lasts` are seconds. */
 export function burnChart(rate: Ratio, remaining: Ratio, window: Ratio, lasts: Ratio): Block {
   const span = Math.min(toNumber(window), toNumber(lasts) * 1.5)
   const at = Array.from({ length: BURN_POINTS }, (_, step) => (span * step) / (BURN_POINTS - 1))

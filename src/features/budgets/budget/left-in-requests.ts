@@ -54,7 +54,7 @@ export interface BudgetExtras {
   readonly show?: 'recovery' | undefined
 }
 
-/** "1M a year" without a window is meant for that year; "2M a day" hardly for a day. */
+/** The window that traffic implies if none is named: "1M a year" means 365 days. Under a week ("2M a day"), it implies none. */
 export const windowOfTraffic = ({ unit }: Traffic): Window | undefined =>
   compare(unit, ratio(7 * DAY_SECONDS)) >= 0
     ? { kind: 'rolling', seconds: unit, text: `${toNumber(unit) / DAY_SECONDS}d` }
@@ -101,7 +101,7 @@ export function countsOf(
   return { noun, remarks: ` I counted ${source}.${planned}`, bad, total: ratio(total) }
 }
 
-/** What so many seconds of downtime come to in requests, if traffic is even. */
+/** Says how many requests failed in `down` seconds, if traffic is even: " At 2M a day, that's about 65,278 failed requests." */
 export const failedRequestsText = (traffic: Traffic, window: Window, down: Ratio): string =>
   ` At ${trafficText(traffic)}, that's about ${plural(round(mul(down, div(requestsIn(traffic, window), window.seconds))), 'failed request')}.`
 
@@ -117,6 +117,7 @@ function totalInWindow(window: Window, { traffic, slice }: BudgetExtras) {
   return { total: floor(div(window.seconds, slice)), noun: 'slice', source: `slices of ${spanText(slice)}` } as const
 }
 
+/** Answers what's left of a budget in requests or slices, as for "/budget 99.9 8300 of 12M". `used` is what was spent earlier. */
 export function leftInRequests(request: BudgetRequest, counts: Counts, used: Prior | undefined): Left {
   const { target, raw } = request
   const { noun, remarks } = counts

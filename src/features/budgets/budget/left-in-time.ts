@@ -74,6 +74,7 @@ interface Tally {
   readonly balance: TimeBudget
 }
 
+/** Answers what's left of a budget after outages, as for "/budget 99.9 30d 47m". `used` is what was spent earlier. */
 export async function leftInTime(
   request: BudgetRequest,
   list: readonly ParsedOutage[],
@@ -116,7 +117,7 @@ export async function leftInTime(
 
 const isUntouched = ({ spent, budget }: TimeBudget): boolean => spent.n === 0n && budget.n > 0n
 
-/** The answer in words. If the asker wanted something other than the balance, that comes first. */
+/** Words the balance: the full budget if none is spent, or else what's left. An answer to `each=` or `show=recovery` comes first. */
 function balanceBlocks(request: BudgetRequest, tally: Tally, extras: BudgetExtras): Block[] {
   const { target, window } = request
   const { list, used, total, outside, balance } = tally
@@ -216,12 +217,14 @@ const priorText = (used: Prior, budget: Ratio): string =>
     ? `${shareText(used.used)} used earlier`
     : `${aboutText(sub(budget, used.left))} used earlier (you had ${spanText(used.left)} left)`
 
+/** The share of the budget that was used earlier, from "60% used" or "10m left". */
 function priorShare(used: Prior, budget: Ratio): Ratio {
   if (used.basis === 'share') return used.used
   if (budget.n === 0n) throw noBudget()
   return complement(div(used.left, budget))
 }
 
+/** "You can afford 3 more outages of 5 minutes", from the seconds of budget that remain and the seconds of each outage. */
 function affordableOutagesText(remaining: Ratio, each: Ratio, isFirst: boolean): string {
   const count = floor(div(remaining, each))
   return count > 0n
@@ -238,7 +241,7 @@ function readingText(outages = ''): string {
   return isOneLengthInTwoWords ? ` I counted one outage of ${spanText(fromNumber(first.value))}.` : ''
 }
 
-/** When the first few outages leave a rolling window, or a calendar window starts anew. */
+/** Says when budget comes back: when a calendar window resets, or when each of the first three outages leaves a rolling one. */
 function recoveryText(window: Window, pieces: readonly Piece[]): Span[] {
   if (window.kind === 'calendar') return [plain('The budget resets on '), { kind: 'time', at: window.to }, plain('.')]
   const back = comesBack(pieces, window.seconds).slice(0, 3)

@@ -39,7 +39,7 @@ export const sameBudget = ({ context, raw }: BudgetRequest, label: string, call:
 export const alertsToSet = (request: BudgetRequest): Button | undefined =>
   sameBudget(request, 'Alerts to set', budgetCall('alerts'))
 
-/** The same call over other windows. */
+/** Buttons that repeat a call of /budget over 28 days, 30 days or this month. */
 export const otherWindows = (
   { context, raw, window }: Omit<BudgetRequest, 'target'>,
   form: SubcommandName<'budget'>,

@@ -91,6 +91,7 @@ const answerOf = (burn: Ratio, window: Window, remaining: Ratio, lasts?: Ratio):
   spentRatio: lasts && shareSpent(burn, lasts, window.seconds),
 })
 
+/** Answers how long the budget lasts at a burn rate. If the request says how long it burns, it first says how much that uses. */
 function atRate(burn: Ratio, { window, raw, lasts, used }: RateRequest): RateResult {
   const remaining = complement(used ?? ZERO)
   const until = untilGone(burn, window, remaining)
@@ -105,7 +106,7 @@ function atRate(burn: Ratio, { window, raw, lasts, used }: RateRequest): RateRes
         ? text(
             bold(`You use ${aboutShare(spent)} of the budget`),
             ` in ${spanText(lasts)} ${at}.\n${outlook} at that rate.`,
-            rest && (rest.n > 0n ? ` You'd end up with ${aboutShare(rest)}.` : " You'd have nothing left."),
+            rest && endingText(rest),
           )
         : text(bold(outlook), ` ${at}.`),
     ],
@@ -118,7 +119,7 @@ function atRate(burn: Ratio, { window, raw, lasts, used }: RateRequest): RateRes
   }
 }
 
-/** When the budget runs out, if the rest of it goes as fast as the part that was used in this time. */
+/** Says when the budget runs out if it keeps going as fast as so far, where the share `used` went in `time` seconds. */
 function atPaceSoFar(used: Ratio, time: Ratio, burn: Ratio, { window, raw }: RateRequest): Block {
   const pace = `: you used ${shareText(used)} in ${spanText(time)}, which is burn rate ${numberText(burn)} (${overText(window, raw)}).`
   if (compare(used, ONE) >= 0) return text(bold('The budget is already gone'), pace)
@@ -128,6 +129,9 @@ function atPaceSoFar(used: Ratio, time: Ratio, burn: Ratio, { window, raw }: Rat
   return text(bold(`At this pace the budget runs out in about ${until}`), pace, heading)
 }
 
+const endingText = (remaining: Ratio): string =>
+  remaining.n > 0n ? ` You'd end up with ${aboutShare(remaining)}.` : " You'd have nothing left."
+
 const SPENDING = '/budget rate 2% of a 30d budget in 1h'
 /** From here on a burn rate is one of an alert, which nobody keeps up for a whole window. */
 const KEPT_UP = ratio(3)
@@ -135,8 +139,9 @@ const KEPT_UP = ratio(3)
 /** Finds the time in which a burn rate spends a part of the budget, or the burn rate that does so in a time: 2% in an hour is 14.4. */
 function toSpend(spends: Ratio | undefined, burn: Ratio | undefined, request: RateRequest): RateResult {
   const { window, raw, lasts, used } = request
-  // With only a time, it's the whole budget that goes in it.
-  const spent = spends ?? used ?? (lasts && raw.window !== undefined ? ONE : undefined)
+  // With only a time and a window, it's the whole budget that goes in that time.
+  const spendsAll = lasts && raw.window !== undefined
+  const spent = spends ?? used ?? (spendsAll ? ONE : undefined)
   if (!spent) throw new Refusal('missing', "What's the burn rate?", SPENDING, ['14.4x'], 'rate')
   if (burn && lasts)
     throw new Refusal('mixed', 'I only need two of burn rate, time and share of the budget. Leave one out.', SPENDING)
@@ -154,6 +159,7 @@ function toSpend(spends: Ratio | undefined, burn: Ratio | undefined, request: Ra
 /** A share of the budget that goes in some seconds, and the share that's left. */
 type Spending = Readonly<Record<'spent' | 'time' | 'remaining', Ratio>>
 
+/** Answers how long a share of the budget lasts at a burn rate: over 30 days, 2% lasts an hour at 14.4. */
 function timeToSpend({ spent, time, remaining }: Spending, burn: Ratio, request: RateRequest): RateResult {
   const { window } = request
   const part = shareText(spent)
@@ -165,7 +171,7 @@ function timeToSpend({ spent, time, remaining }: Spending, burn: Ratio, request:
   }
 }
 
-/** @param isSoFar the share is what has been used so far, and not one that the asker plans to spend */
+/** Answers which burn rate spends a share of the budget in a time. With `isSoFar`, that share is used already and not just planned. */
 function rateToSpend({ spent, time, remaining }: Spending, isSoFar: boolean, request: RateRequest): RateResult {
   const { window, used } = request
   const length = spanText(window.seconds)

@@ -36,16 +36,16 @@ export const prior: ValueKind<Prior> = {
   example: '/budget 99.9 30d 12m 60% used',
   early: true,
   likely: ['50% used', '50% left'],
+  // Finds "60% of the budget is gone" or "already used 60%", and rewrites it as "60% used". A length only counts if it's "left".
   spot(passage): Spot[] {
     for (const quantity of passage.quantities) {
       const { before, after } = wordsAround(passage, quantity)
       const [words, word = ''] = PRIOR_AFTER.exec(after) ?? []
       const isShare = shareOf(quantity) !== undefined
       const isLeft = LEFT.split('|').includes(word)
-      if (words !== undefined && (isShare || (quantity.kind === 'duration' && isLeft)))
-        return [
-          { from: quantity.from, to: quantity.to + words.length, text: `${quantity.text} ${isLeft ? 'left' : 'used'}` },
-        ]
+      const isAmount = isShare || (quantity.kind === 'duration' && isLeft)
+      const text = `${quantity.text} ${isLeft ? 'left' : 'used'}`
+      if (words !== undefined && isAmount) return [{ from: quantity.from, to: quantity.to + words.length, text }]
       if (isShare && USED_BEFORE.test(before) && /budget|already/.test(passage.text))
         return [{ ...quantity, text: `${quantity.text} used` }]
     }
@@ -71,7 +71,10 @@ export const prior: ValueKind<Prior> = {
 /** For an option that is called "left", where a bare "40%" is what remains. */
 export const budgetLeft: ValueKind<Prior> = {
   ...prior,
-  read: (text, context) => prior.read(quantitiesIn(text)[0]?.text === text.trim() ? `${text} left` : text, context),
+  read(text, context) {
+    const isBare = quantitiesIn(text)[0]?.text === text.trim()
+    return prior.read(isBare ? `${text} left` : text, context)
+  },
 }
 
 const PART_EXPECTS = 'a part of the budget, such as 2%'

@@ -88,9 +88,9 @@ export function alertPolicy({ target, window, scaling }: Slo): readonly Policy[]
   })
 }
 
-/** Seconds of errors until a window reaches the threshold: `(1 - S) * burn * w / e`. SRE Workbook, ch. 5. */
+/** The seconds until the mean error rate in an alert's window reaches its threshold, with steady errors (SRE Workbook, ch. 5). */
 const firesAfter = (threshold: Ratio, errors: Ratio, window: Ratio): Ratio => div(mul(threshold, window), errors)
-/** Seconds after the fix until the window is down to the threshold: `w - (1 - S) * burn * w / e`. */
+/** The seconds after the fix until the mean error rate in an alert's window has fallen to its threshold. */
 const clearsAfter = (threshold: Ratio, errors: Ratio, window: Ratio): Ratio =>
   sub(window, firesAfter(threshold, errors, window))
 
@@ -137,33 +137,35 @@ interface Stretch {
   readonly errorRatio: Ratio
 }
 
-/** The seconds of errors in the window that ends at a time. */
-const errorsIn = (all: readonly Stretch[], window: Ratio, at: Ratio): Ratio =>
-  sum(
-    all.map(({ from, lasts, errorRatio }) =>
-      mul(errorRatio, most(ZERO, sub(least(at, add(from, lasts)), most(from, sub(at, window))))),
-    ),
-  )
+/** The seconds of errors in the `window` seconds before `end`, weighted by their ratio: 10 minutes at 50% are 300. */
+function errorsIn(stretches: readonly Stretch[], window: Ratio, end: Ratio): Ratio {
+  const overlap = ({ from, lasts }: Stretch): Ratio => sub(least(end, add(from, lasts)), most(from, sub(end, window)))
+  return sum(stretches.map((stretch) => mul(stretch.errorRatio, most(ZERO, overlap(stretch)))))
+}
 
-/** When the first page comes for errors that change over time, out of a clean past. Undefined if none does. */
+/** The time in seconds of the first page from the standard alerts, for errors that change over time. Undefined if none comes. */
 export function pagesAfter(slo: Slo, errors: readonly Stretch[]) {
   const edges = errors.flatMap(({ from, lasts }) => [from, add(from, lasts)])
   const pages = alertPolicy(slo).filter(({ severity }) => severity === 'page')
   const times = pages.flatMap(({ long, short, burn }) => {
-    const excess = (window: Ratio, at: Ratio): Ratio =>
-      sub(errorsIn(errors, window, at), mul(window, mul(burn, complement(slo.target))))
+    const threshold = mul(burn, complement(slo.target))
+    const excess = (window: Ratio, at: Ratio): Ratio => sub(errorsIn(errors, window, at), mul(window, threshold))
     // Between two bends both windows fill or drain evenly, so it first fires where one of them reaches the threshold.
     const bends = edges.flatMap((at) => [at, add(at, short), add(at, long)]).sort(compare)
-    const crossings = [long, short].flatMap((window) =>
-      bends.slice(1).flatMap((to, nth) => {
-        const from = bends[nth] as Ratio
-        const before = excess(window, from)
-        const after = excess(window, to)
-        const crosses = sign(before) < 0 && sign(after) >= 0
-        return crosses ? add(from, mul(sub(to, from), div(before, sub(before, after)))) : []
-      }),
-    )
+    const crossings = [long, short].flatMap((window) => risesToZero((at) => excess(window, at), bends))
     return crossings.filter((at) => sign(excess(long, at)) >= 0 && sign(excess(short, at)) >= 0)
   })
   return times.sort(compare).at(0)
+}
+
+/** The times at which a curve rises from below 0 to 0. It runs in a straight line between the sorted times in `bends`. */
+function risesToZero(curve: (at: Ratio) => Ratio, bends: readonly Ratio[]): Ratio[] {
+  return bends.slice(1).flatMap((to, nth) => {
+    const from = bends[nth] as Ratio
+    const before = curve(from)
+    const after = curve(to)
+    if (sign(before) >= 0 || sign(after) < 0) return []
+    const shareOfWay = div(before, sub(before, after))
+    return add(from, mul(sub(to, from), shareOfWay))
+  })
 }

@@ -19,10 +19,7 @@ import {
 import { firstThat } from '../../../lib/math/search.ts'
 import { shortfallOfCopies } from './quorum.ts'
 
-/**
- * `-log10(1 - A)`: 3 for 0.001, 3.3 for 0.0005, Infinity for 0, however small the unavailability. Whole numbers of nines come
- * out whole.
- */
+/** How many nines an unavailability comes to: exactly 3 for 0.001, 3.3 for 0.0005, and Infinity for 0. Tiny ones keep their digits. */
 export function ninesOf(unavailability: Ratio): number {
   const power = magnitude(unavailability)
   if (power === undefined) return Number.POSITIVE_INFINITY
@@ -41,10 +38,7 @@ interface Replicas {
   readonly unavailability: Ratio
 }
 
-/**
- * The fewest copies of a part (its availability) of which `need`, 1 unless given, are up often enough: for one of n, the least
- * n with `q^n <= 1 - S`. Null where 1,000 are too few. 99.95% parts make 99.99% with two.
- */
+/** The fewest copies of a part that reach the target, if `need` of them must be up. Two at 99.95% reach 99.99%. Null if 1,000 don't. */
 export function replicasFor(wanted: { target: Ratio; part: Ratio; need?: number }): Replicas | null {
   const need = wanted.need ?? 1
   const allowed = complement(wanted.target)
@@ -75,7 +69,8 @@ interface ExtraNine {
 }
 
 /**
- * Treynor, Dahlin, Rau, Beyer, "The Calculus of Service Availability" (2017): 99.99% allows 53 minutes a year, five
+ * Works out what's left of a budget if each dependency has one more nine than the target.
+ * From Treynor, Dahlin, Rau, Beyer, "The Calculus of Service Availability" (2017): 99.99% allows 53 minutes a year, five
  * dependencies at 99.999% take 26 of them. A dependency counts once, however often and however deep it is used. Their
  * failures are added up as if they never coincided, which is the worst case.
  */
@@ -105,18 +100,18 @@ interface Repaired {
   readonly strict: Ratio | null
 }
 
-/** Both in the same unit. 1,000 h and 1 h make 99.9001%, read strictly 99.9%. Throws a RangeError when both are 0. */
+/** The availability from an MTBF and an MTTR in the same unit: 1,000 h and 1 h give 99.9001%. Throws a RangeError if both are 0. */
 export function availabilityOf(given: { readonly mtbf: Ratio; readonly mttr: Ratio }): Repaired {
   const { mtbf, mttr } = given
   const strict = sign(mtbf) === 0 || compare(mttr, mtbf) > 0 ? null : div(sub(mtbf, mttr), mtbf)
   return { availability: div(mtbf, add(mtbf, mttr)), strict }
 }
 
-/** The longest mean repair that keeps the target: `MTBF * (1 - S) / S`. Null for a target of 0, which any repair keeps. */
+/** The longest MTTR that keeps the target: `MTBF * (1 - target) / target`. Null for a target of 0, which any repair keeps. */
 export const mttrFor = (given: { readonly mtbf: Ratio; readonly target: Ratio }): Ratio | null =>
   sign(given.target) === 0 ? null : div(mul(given.mtbf, complement(given.target)), given.target)
 
-/** The shortest mean uptime that keeps the target: `MTTR * S / (1 - S)`. Null for a target of 1, which none keeps. */
+/** The shortest MTBF that keeps the target: `MTTR * target / (1 - target)`. Null for a target of 1, which none keeps. */
 export function mtbfFor(given: { readonly mttr: Ratio; readonly target: Ratio }): Ratio | null {
   const allowed = complement(given.target)
   return sign(allowed) === 0 ? null : div(mul(given.mttr, given.target), allowed)

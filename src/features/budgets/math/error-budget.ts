@@ -1,6 +1,6 @@
 // Error budgets in time and in events: 99.9% over 30 days allows 43m12s. Like all of math/, it's pure and uses exact ratios.
 // An overspent budget stays negative, because people ask how far over they are.
-// Shares run from 0 to 1, times are exact seconds, and windows are longer than zero.
+// In formulas, S is the target and W the window. Shares run from 0 to 1, times are exact seconds, and windows are longer than zero.
 
 import {
   add,
@@ -43,13 +43,12 @@ export interface TimeBudget {
   readonly met: boolean
 }
 
-/** `(1 - S) * W`, in the unit of the window. SRE Workbook, ch. 2. */
+/** The error budget, in the unit of the window: 99.9% of 30 days allows 43m12s (SRE Workbook, ch. 2). */
 export const budgetOf = (target: Ratio, window: Ratio): Ratio => mul(complement(target), window)
 
 /**
- * Budget `(1 - S) * W`; spent `sum(seconds * impact)`, after the weights of "The Calculus of Service Availability" (an outage
- * of one shard in five is a fifth of an outage). `prior` is the share of the budget that was gone before: it counts as spent.
- * Exactly on budget is met. Throws a RangeError for an empty window.
+ * What outages leave of a budget in seconds. Each counts by its impact, so one that hit a fifth of the users is a fifth of an outage
+ * ("The Calculus of Service Availability"). `prior` is the share that was spent before. Exactly on budget is met. An empty window throws.
  */
 export function timeBudget(given: {
   readonly target: Ratio
@@ -112,7 +111,7 @@ export function eventBudget(given: { target: Ratio; total: bigint; bad: bigint; 
 
 const share = (part: Ratio, whole: Ratio): Ratio | null => (sign(whole) === 0 ? null : div(part, whole))
 
-/** The share of the budget of n events that one failure takes: `1 / ((1 - S) * n)`. Null without a budget. */
+/** The share of the budget that one failure among `n` events takes: half, at 99.9% of 2,000. Null without a budget. */
 export const costOfOneFailure = (given: { readonly target: Ratio; readonly n: bigint }): Ratio | null =>
   share(ONE, budgetOf(given.target, ratio(given.n)))
 
@@ -132,7 +131,7 @@ export function requestsToShow(target: Ratio, confidence = 0.95): number {
 
 // Burn rate: how many times faster than evenly the budget goes. At 1 it lasts exactly the window. SRE Workbook, ch. 5.
 
-/** `errors / (1 - S)`. Null for a target of 1, which leaves nothing to burn. */
+/** How many times the allowed error rate this one is: 1.4% errors at 99.9% are 14. Null for a target of 1, which allows none. */
 export function burnRate(errorRatio: Ratio, target: Ratio): Ratio | null {
   const allowed = complement(target)
   return sign(allowed) === 0 ? null : div(errorRatio, allowed)
@@ -141,15 +140,15 @@ export function burnRate(errorRatio: Ratio, target: Ratio): Ratio | null {
 /** The burn rate of a full outage, `1 / (1 - S)`: no alert above it can ever fire. Null for a target of 1. */
 export const maximumBurn = (target: Ratio): Ratio | null => burnRate(ONE, target)
 
-/** The share of the window's budget that goes at this burn rate: `burn * over / W`. */
+/** The share of a window's budget that a burn rate uses in `over` seconds: 14.4 for an hour uses 2% of 30 days' budget. */
 export const shareSpent = (burn: Ratio, over: Ratio, window: Ratio): Ratio => div(mul(burn, over), window)
 
-/** The burn rate that takes this share of the budget in that time: `share * W / over`. Throws a RangeError for no time. */
+/** The burn rate that uses a share of the budget in `over` seconds: 2% of 30 days' budget in an hour is 14.4. Throws for no time. */
 export const burnForShare = (share: Ratio, over: Ratio, window: Ratio): Ratio => div(mul(share, window), over)
 
 /**
- * Seconds until the budget is gone at this burn rate: `R * W / burn`, with R the share of it that is left (1 unless given).
- * 0 where it is gone already, whatever the burn rate; null where it never goes, at a burn rate of 0 or less.
+ * The seconds until the `remaining` share of a budget, by default all, is gone at a burn rate. 0 if it's gone already, null if nothing
+ * burns.
  */
 export function exhaustion(given: { window: Ratio; burn: Ratio; remaining?: Ratio }): Ratio | null {
   const remaining = given.remaining ?? ONE
@@ -174,7 +173,7 @@ export function credit(given: { readonly tiers: readonly Tier[]; readonly availa
   return missed.sort((a, b) => compare(a.below, b.below))[0]?.credit ?? ZERO
 }
 
-/** A credit for each full step of downtime, at most the whole bill. `begun` also counts the step that is not full. */
+/** The credit for downtime that's paid in steps, up to a cap: at 5% per 30m, 70m earn 10% for `full` steps and 15% for `begun` ones. */
 export function steppedCredit(given: { credit: Ratio; step: Ratio; down: Ratio; cap?: Ratio }) {
   const steps = div(given.down, given.step)
   const worth = (count: bigint): Ratio => least(mul(given.credit, ratio(count)), least(given.cap ?? ONE, ONE))

@@ -61,17 +61,14 @@ export function mergeOutages(list: readonly TimedOutage[], window?: TimeRange): 
 
 const piece = (outage: TimedOutage): Piece => ({ ...outage, seconds: ratio(outage.to - outage.from, 1000n) })
 
-/** What of the outage lies in the window; it ends before it begins where nothing does. */
+/** The part of an outage that lies in the window. If none does, the result ends before it begins. */
 function clip(outage: TimedOutage, window: TimeRange): TimedOutage {
   const from = outage.from > window.from ? outage.from : window.from
   const to = outage.to < window.to ? outage.to : window.to
   return { ...outage, from, to }
 }
 
-/**
- * When each piece starts to leave a rolling window of that length, and when it is gone: `from + W` and `to + W`, in
- * milliseconds, rounded up. Between the two the budget it took comes back evenly.
- */
+/** When each outage starts and finishes leaving a rolling window of so many seconds, and the seconds of budget that this gives back. */
 export function comesBack(
   pieces: readonly Piece[],
   window: Ratio,
@@ -99,7 +96,7 @@ export interface Summary {
   readonly sum: Ratio
 }
 
-/** In the unit of the list. Null for an empty one. */
+/** The mean, median, p90, extremes and sum of some values. Null if there are none. */
 export function summary(list: readonly Ratio[]): Summary | null {
   const n = list.length
   if (n === 0) return null

@@ -13,7 +13,7 @@ export function childrenOf(part: SystemPart): readonly SystemPart[] {
 /** The part and all that is inside it, in the order in which it's written. */
 export const nodesOf = (part: SystemPart): SystemPart[] => [part, ...childrenOf(part).flatMap(nodesOf)]
 
-/** Copies count once. */
+/** The single parts of a system, without its groups. Copies count once. */
 export const leavesOf = (whole: SystemPart): Leaf[] => nodesOf(whole).filter((node) => node.kind === 'part')
 
 export const parentOf = (whole: SystemPart, part: SystemPart): SystemPart | undefined =>
@@ -23,6 +23,7 @@ export const parentOf = (whole: SystemPart, part: SystemPart): SystemPart | unde
 export const hasSpare = (group: SystemPart | undefined): boolean =>
   group?.kind === 'repeat' ? group.need < group.times : group?.kind === 'choose' && group.need < group.of.length
 
+/** The group that repeats this part, such as the "x3" of "app 99.9 x3". Undefined if it isn't repeated. */
 export function copiesOf(whole: SystemPart, part: SystemPart): Copies | undefined {
   const parent = parentOf(whole, part)
   return parent?.kind === 'repeat' ? parent : undefined
@@ -60,7 +61,10 @@ export const withoutPart = (whole: SystemPart, part: SystemPart): SystemPart | u
 export const withNeededPart = (whole: SystemPart, group: SystemPart, added: SystemPart): SystemPart =>
   withReplaced(whole, group, series([group, added]) ?? added)
 
-/** With so many copies of a part. Unless `need` says otherwise, a chain of copies stays one, and of new copies one is enough. */
+/**
+ * The system with `times` copies of a part. Without `need`, one of new copies is enough, copies with a spare need as many as before, and
+ * copies that were all needed still are.
+ */
 export function withCopies(whole: SystemPart, part: SystemPart, times: number, need?: number): SystemPart {
   const copies = copiesOf(whole, part)
   if (!copies || copies.times === 1) return withReplaced(whole, copies ?? part, repeat(part, times, need ?? 1))
@@ -68,10 +72,12 @@ export function withCopies(whole: SystemPart, part: SystemPart, times: number, n
   return withReplaced(whole, copies, repeat(part, times, need ?? usual))
 }
 
-/** The smallest number of copies of which there can't be two separate groups. */
+/** More than half: 3 of 5, and 3 of 4. */
 export const majorityOf = (copies: number): number => Math.floor(copies / 2) + 1
 
-/** `edited` with a majority needed again, if a group that needed one has another size now and kept its old count. */
+/**
+ * Repairs an edit that resized a quorum but kept its `need`: "x3 need 2" edited to "x5 need 2" becomes "x5 need 3". Otherwise undefined.
+ */
 export function withMajorityKept(whole: SystemPart, edited: SystemPart): SystemPart | undefined {
   for (const { part, times, need } of nodesOf(whole).filter((node) => node.kind === 'repeat')) {
     const now = copiesOf(edited, part)
@@ -82,19 +88,22 @@ export function withMajorityKept(whole: SystemPart, edited: SystemPart): SystemP
   return undefined
 }
 
-/** With `other` in the place of one of a part's copies. */
+/** The system with one of a part's copies replaced by `other`: "99 x3" becomes "99 x2 || other". */
 export function withOneCopyAs(whole: SystemPart, copies: Copies, other: SystemPart): SystemPart {
   const { part, times, need } = copies
   if (times === 1) return withReplaced(whole, copies, other)
-  const rest =
-    need === 1 || need === times
-      ? [repeat(part, times - 1, need)]
-      : Array.from({ length: times - 1 }, () => structuredClone(part))
+  const staysOneGroup = need === 1 || need === times
+  const rest = staysOneGroup
+    ? [repeat(part, times - 1, need)]
+    : Array.from({ length: times - 1 }, () => structuredClone(part))
   const all = [...rest, other]
   return withReplaced(whole, copies, (need === times ? series(all) : choose(all, need)) ?? other)
 }
 
-/** With something that stands in for a part: one more copy of it, or `standby`. In a chain of copies, each gets one. */
+/**
+ * The system with a stand-in for a part, either `standby` or one more copy: "db" becomes "db || standby" or "db x2". It joins a group
+ * that is redundant already. Of copies that are all needed, each gets its own.
+ */
 export function withStandby(whole: SystemPart, part: SystemPart, standby?: Leaf): SystemPart {
   const parent = parentOf(whole, part)
   if (parent?.kind === 'choose')

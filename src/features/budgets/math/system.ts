@@ -78,10 +78,7 @@ export function unavailability(part: SystemPart): Ratio {
 export function commonCause(part: SystemPart, shared: Ratio): Ratio {
   const down = fold<Ratio>(part, {
     leaf: ({ availability }) => complement(availability),
-    group: (need, downs) =>
-      limitPrecision(
-        need > 0 && need < downs.length ? groupUnavailability(need, downs, shared) : shortfall(need, downs),
-      ),
+    group: (need, downs) => limitPrecision(groupUnavailability(need, downs, shared)),
     repeat(need, count, down) {
       if (need <= 0 || need >= count) return limitPrecision(shortfallOfCopies(need, count, down))
       return limitPrecision(cappedSum(mul(shared, down), shortfallOfCopies(need, count, mul(complement(shared), down))))
@@ -90,8 +87,9 @@ export function commonCause(part: SystemPart, shared: Ratio): Ratio {
   return ratio(down.n, down.d)
 }
 
-/** The unavailability of a redundant group of unequal parts, some of whose failures have a common cause. */
+/** The unavailability of a group of unequal parts, if the share `shared` of failures hits them all. That only matters with redundancy. */
 function groupUnavailability(need: number, downs: readonly Ratio[], shared: Ratio): Ratio {
+  if (need <= 0 || need >= downs.length) return shortfall(need, downs)
   const common = mul(shared, downs.reduce(least, ONE))
   const independent = downs.map((down) => sub(down, common))
   return cappedSum(common, shortfall(need, independent))
@@ -125,7 +123,10 @@ export function bounds(part: SystemPart): Bounds {
       const downs = children.map(({ lower }) => complement(lower))
       const ups = children.map(({ upper }) => upper)
       // Fewer than `need` are up when at least n - need + 1 are down: the same bound, on the other side.
-      return { lower: complement(atLeast(children.length - need + 1, downs)), upper: atLeast(need, ups) }
+      return {
+        lower: complement(boundForAtLeast(children.length - need + 1, downs)),
+        upper: boundForAtLeast(need, ups),
+      }
     },
     repeat(need, times, { lower, upper }) {
       if (need <= 0) return { lower: ONE, upper: ONE }
@@ -141,10 +142,10 @@ export function bounds(part: SystemPart): Bounds {
 }
 
 /**
- * The most that "at least k of these events" can come to: `min over j < k of (sum of all but the j largest) / (k - j)`,
- * at most 1. If k happen then, without the j likeliest, k - j of the others do.
+ * An upper bound for the chance that at least `k` of some events happen, however they depend on each other. If k happen, then k - j
+ * happen even without the j likeliest. So each j gives the bound (sum of the other chances) / (k - j), and this takes the lowest.
  */
-function atLeast(k: number, chances: readonly Ratio[]): Ratio {
+function boundForAtLeast(k: number, chances: readonly Ratio[]): Ratio {
   if (k <= 0) return ONE
   if (k > chances.length) return ZERO
   const rising = chances.toSorted(compare)
@@ -176,7 +177,10 @@ type Node = { readonly down: Ratio } & (
   | { readonly kind: 'repeat'; readonly need: number; readonly count: number; readonly child: Node }
 )
 
-/** How the whole follows a node: its fall times `slope` is that of the anchor, from which `gain` leads on to the whole. */
+/**
+ * How improving a node improves the whole system. If its unavailability falls by x, that of the nearest repeated part above it (or of
+ * the whole system) falls by `slope` times x. `gain` turns that fall into the fall of the whole system.
+ */
 interface Above {
   readonly slope: Ratio
   readonly gain: (fall: Ratio) => Ratio
@@ -190,12 +194,13 @@ interface Above {
  */
 export function contributions(part: SystemPart): readonly Contribution[] {
   const list: Contribution[] = []
-  walk(evaluateTree(part), [], { slope: ONE, gain: (fall) => fall }, list)
+  collectContributions(evaluateTree(part), [], { slope: ONE, gain: (fall) => fall }, list)
   return list
 }
 
 const downsOf = (nodes: readonly Node[]): Ratio[] => nodes.map(({ down }) => down)
 
+/** Copies a system's tree, with the unavailability of each node added. */
 const evaluateTree = (part: SystemPart): Node =>
   fold<Node>(part, {
     leaf: (leaf) => ({ kind: 'leaf', leaf, down: complement(leaf.availability) }),
@@ -210,7 +215,7 @@ const evaluateTree = (part: SystemPart): Node =>
   })
 
 /** Walks down from a node, and adds to `list` what improving each leaf would gain the whole system. */
-function walk(node: Node, path: readonly number[], above: Above, list: Contribution[]): void {
+function collectContributions(node: Node, path: readonly number[], above: Above, list: Contribution[]): void {
   if (node.kind === 'leaf') {
     const fall = times(above.slope, node.down)
     const perfect = above.gain(fall)
@@ -225,13 +230,14 @@ function walk(node: Node, path: readonly number[], above: Above, list: Contribut
   } else if (node.kind === 'group') {
     const slopes = importance(node.need, downsOf(node.children))
     for (const [index, child] of node.children.entries()) {
-      walk(child, [...path, index], { ...above, slope: times(above.slope, slopes[index] ?? ZERO) }, list)
+      const slope = times(above.slope, slopes[index] ?? ZERO)
+      collectContributions(child, [...path, index], { ...above, slope }, list)
     }
   } else {
     const gain = (fall: Ratio): Ratio => {
       const improved = shortfallOfCopies(node.need, node.count, minus(node.child.down, fall))
       return above.gain(times(above.slope, minus(node.down, improved)))
     }
-    walk(node.child, [...path, 0], { slope: ONE, gain }, list)
+    collectContributions(node.child, [...path, 0], { slope: ONE, gain }, list)
   }
 }

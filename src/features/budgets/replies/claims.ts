@@ -43,7 +43,7 @@ function verdictOf({ field, value, rounding }: ClaimedFigure, actual: number): V
 const isUsualTarget = (value: number): boolean =>
   USUAL_TARGETS.some((percent) => Math.abs(Number(percent) / 100 - value) < 1e-9)
 
-/** "That meets 99.9%:" */
+/** Says whether the answer reaches a figure that was named as a goal: "That meets 99.9%:". */
 function checkGoal(claim: ClaimedFigure, actual: number) {
   const { text, value } = claim
   const meetsGoal = actual >= value - 1e-12
@@ -51,7 +51,10 @@ function checkGoal(claim: ClaimedFigure, actual: number) {
   return { claim, meetsGoal, sentence: `That ${meetsGoal ? 'meets' : 'misses'} ${text}${lacksPercentSign ? '%' : ''}:` }
 }
 
-/** The claim that the answer settles, with a sentence on it. Of several, only one that is right can be told from a number said in passing. */
+/**
+ * Finds the first claimed figure that the answer settles, and words the verdict: "Yes, 43m is right." Among several claims, a wrong one
+ * is skipped, since it may be a number that was only said in passing.
+ */
 export function checkClaims(
   claims: readonly ClaimedFigure[],
   answer: Answer,
@@ -116,6 +119,7 @@ export function checkable<F extends Subcommand>(
   }
 }
 
+/** A quantity's value as a ratio: the seconds of "43m", the share of "99.9%". Undefined for kinds that can't be checked. */
 function exactOf(quantity: Quantity): Ratio | undefined {
   if (quantity.kind === 'duration') return quantity.seconds
   if (quantity.kind === 'percent') return quantity.share

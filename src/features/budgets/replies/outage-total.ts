@@ -26,7 +26,7 @@ export interface OutageTotal {
   readonly notes: readonly string[]
 }
 
-/** The end of a rolling window: what it says, or now, to the second. Epoch milliseconds. */
+/** When a window ends, in epoch milliseconds. A rolling window without an end of its own ends now, rounded down to the second. */
 export const endOf = (window: Window, now: Temporal.Instant): number =>
   window.kind === 'calendar' ? window.to : (window.ends ?? Math.floor(now.epochMilliseconds / 1000) * 1000)
 
@@ -39,7 +39,10 @@ const onClock = (list: readonly ParsedOutage[]): (TimeRange & { readonly impact:
     from === undefined || to === undefined ? [] : [{ from: BigInt(from), to: BigInt(to), impact }],
   )
 
-/** Adds up the outages that lie in a window, each weighted by its impact. A rolling window ends with `now`, unless it says when. */
+/**
+ * Adds up the outages that lie in a window, each weighted by its impact. Clock times have become instants by now, and are merged and
+ * clipped. An outage that is only a length counts in full, unless its day is outside the window.
+ */
 export function totalDowntime(list: readonly ParsedOutage[], window: Window, now: Temporal.Instant): OutageTotal {
   const clocked = onClock(list)
   const to = endOf(window, now)
@@ -50,16 +53,16 @@ export function totalDowntime(list: readonly ParsedOutage[], window: Window, now
   const merged = mergeOutages(clocked, clips ? range : undefined)
   const zone = window.kind === 'calendar' ? window.zone : 'UTC'
   const dayAt = (at: number): string => localOf(at, zone).toPlainDate().toString()
-  const undated = list.filter(({ from }) => from === undefined)
+  const withoutTimes = list.filter(({ from }) => from === undefined)
   // A rolling window doesn't know the zone of the day, so it keeps one that seems to be tomorrow.
-  const loose = undated.filter(
-    ({ day }) => !day || (day >= dayAt(span.from) && (window.kind === 'rolling' || day <= dayAt(span.to - 1))),
-  )
-  const clipped = merged.clipped || loose.length < undated.length
-  const isMixed = loose.length > 0 && loose.length < list.length
+  const isInWindow = (day: string): boolean =>
+    day >= dayAt(span.from) && (window.kind === 'rolling' || day <= dayAt(span.to - 1))
+  const untimed = withoutTimes.filter(({ day }) => !day || isInWindow(day))
+  const clipped = merged.clipped || untimed.length < withoutTimes.length
+  const isMixed = untimed.length > 0 && untimed.length < list.length
   return {
-    down: add(merged.weightedSeconds, sum(loose.map(({ seconds, impact }) => mul(seconds, impact)))),
-    counted: [...merged.pieces, ...loose.map(({ seconds, impact }) => ({ seconds, impact }))],
+    down: add(merged.weightedSeconds, sum(untimed.map(({ seconds, impact }) => mul(seconds, impact)))),
+    counted: [...merged.pieces, ...untimed.map(({ seconds, impact }) => ({ seconds, impact }))],
     pieces: merged.pieces,
     overlapped: merged.overlapped,
     clipped,
@@ -72,11 +75,11 @@ export function totalDowntime(list: readonly ParsedOutage[], window: Window, now
   }
 }
 
-/** The calendar month in which an outage on a clock began, as a window is written. */
+/** The calendar month in which an outage began, written as a window: "2026-11@Europe/Berlin". */
 export const monthOf = ({ from = 0 }: ParsedOutage, zone: string): string =>
   `${localOf(from, zone).toPlainDate().toPlainYearMonth().toString()}@${zone}`
 
-/** A sentence for when every outage lies outside the window. Otherwise undefined. */
+/** Says "3 May 2025 isn't in the last 30 days." if all outages have clock times and none lies in the window. Otherwise undefined. */
 export function allOutside(
   list: readonly ParsedOutage[],
   window: Window,
@@ -94,7 +97,7 @@ export function allOutside(
 /** So many different outages are named one by one. */
 const MOST_NAMED = 6
 
-/** "20 Nov 14:02–14:49" */
+/** Formats a range of epoch milliseconds in a zone: "20 Nov 14:02–14:49", or "20 Nov 23:30 to 21 Nov 00:15". */
 function clockText(from: number, to: number, zone: string): string {
   const begins = localOf(from, zone)
   const ends = localOf(to, zone)
@@ -109,7 +112,7 @@ function clockText(from: number, to: number, zone: string): string {
  * " I counted 47 minutes at 30% impact and 2 × 12 minutes.", so that people can catch a misreading. Empty for a single full outage without
  * clock times, because the total says it all.
  *
- * @param more what was counted beside the outages
+ * @param alsoCounted what was counted beside the outages
  */
 export function countedText(
   list: readonly ParsedOutage[],
@@ -155,11 +158,11 @@ export function withoutPlanned(
   list: readonly ParsedOutage[],
   planned: readonly ParsedOutage[] = [],
 ): readonly ParsedOutage[] {
-  return planned.reduce((outagesLeft, work) => outagesLeft.flatMap((each) => cut(each, work)), list)
+  return planned.reduce((outagesLeft, work) => outagesLeft.flatMap((each) => partsOutsideWork(each, work)), list)
 }
 
 /** The parts of an outage that lie before and after a stretch of planned work. */
-function cut(outage: ParsedOutage, work: ParsedOutage): readonly ParsedOutage[] {
+function partsOutsideWork(outage: ParsedOutage, work: ParsedOutage): readonly ParsedOutage[] {
   const { from, to, impact } = outage
   if (from === undefined || to === undefined || work.from === undefined || work.to === undefined) return [outage]
   if (work.to <= from || work.from >= to) return [outage]
@@ -172,8 +175,8 @@ function cut(outage: ParsedOutage, work: ParsedOutage): readonly ParsedOutage[] 
 /** How long the planned work was; what overlaps on a clock counts once. */
 function plannedLength(planned: readonly ParsedOutage[]): Ratio {
   const clocked = onClock(planned).map((each) => ({ ...each, impact: ONE }))
-  const loose = planned.flatMap(({ from, seconds }) => (from === undefined ? [seconds] : []))
-  return sum([mergeOutages(clocked).weightedSeconds, ...loose])
+  const untimed = planned.flatMap(({ from, seconds }) => (from === undefined ? [seconds] : []))
+  return sum([mergeOutages(clocked).weightedSeconds, ...untimed])
 }
 
 /** Planned time can't be subtracted from a count of requests. */
@@ -196,7 +199,7 @@ export function shorterWindowWarning(
   return isMissed ? " You've missed the SLO if it takes that time out of the window too." : ''
 }
 
-/** The same call with planned work counted like any other outage. */
+/** A button that repeats a call with its planned work counted as an outage. Undefined if it has none. */
 export const countPlanned = (context: Context, { command, form, raw }: Call): Button | undefined => {
   const { excluded, ...rest } = raw
   const outages = [rest.outages, excluded].filter((each) => each !== undefined && each !== '').join(';')

@@ -59,7 +59,7 @@ export function windowButtons(
   ]
 }
 
-/** "42% of", or "36 times" from ten budgets on, since nobody can picture 3,600%. */
+/** Words a share for "You've used … the budget": "42% of", or "36 times" from ten budgets on, since nobody can picture 3,600%. */
 export const budgetFactor = (share: Ratio): string =>
   compare(share, ratio(10)) < 0 ? `${aboutShare(share)} of` : `${countText(round(share))} times`
 

@@ -27,7 +27,7 @@ export interface SpelledLine extends CalculationLine {
 /** Anything longer is a pasted list. */
 const LONGEST = 600
 
-/** Undefined unless the text is a calculation with values that people have written. */
+/** Splits a typed line such as "/budget 99.9 47m" into its command and its values. Undefined for other commands and for a menu's line. */
 export function calculationIn(text: string, grammar: Grammar): CalculationLine | undefined {
   const { start, slash, first: command } = headOf(text, grammar)
   if (!command?.calculates || text.length > LONGEST) return undefined
@@ -38,7 +38,7 @@ export function calculationIn(text: string, grammar: Grammar): CalculationLine |
   return { command, values: spellOut(values.trim(), RATE_RULES), hasSlash: slash !== '' }
 }
 
-/** The line as the options read it. That may be a line of another command. */
+/** Spells out a line's shorthand, and finds the subcommand that it names. The command may change: "/calc uptime 99.9" is /availability. */
 export function spelledOut(line: CalculationLine, commands: Commands): SpelledLine {
   const { command, rest } = rewriteOpening(line.command, spellOut(line.values), commands)
   const isCalculator = command.picks !== undefined
@@ -107,7 +107,10 @@ export const LEAVES_OUT = /\b(?:exclud\w+|except|ignor\w+|leav\w+ out|without|ap
 
 const EVERYDAY_NAME = /^(?:budget|availability)\b/i
 
-/** "Budget for Q3 and Q4" and "availability without 14 Oct" only start like a command, whose options have no place for these days. */
+/**
+ * Whether a line only starts like a command, and is about days that no option takes: "budget for Q3 and Q4", "availability without 14
+ * Oct".
+ */
 function isAboutDays(line: string): boolean {
   if (!EVERYDAY_NAME.test(line) || line.length > LONGEST) return false
   const kinds = findMentions(line).map(({ kind }) => kind)
@@ -115,7 +118,7 @@ function isAboutDays(line: string): boolean {
   return !hasOutage && (kinds.includes('date') || spanIn(line) !== undefined || LEAVES_OUT.test(line))
 }
 
-/** "Availability of checkout this month?" asks about the record, and "budget left" in a thread follows up on its numbers. */
+/** Whether a line asks about the record ("availability of checkout?"), or follows up on the thread's numbers ("budget left"). */
 function isSentence(line: string, { form, raw }: Call, { question }: Thread): boolean {
   if (!EVERYDAY_NAME.test(line)) return false
   const namesSubject = /^\w+ (?:left )?(?:of|for|on) \D+$/i.test(line)
@@ -123,6 +126,7 @@ function isSentence(line: string, { form, raw }: Call, { question }: Thread): bo
   return namesSubject || followsUp
 }
 
+/** Whether a line that starts with "budget" or "availability" is a sentence, and not that command. */
 export const isPlainWords = (line: string, call: Call | undefined, thread: Thread): boolean =>
   isAboutDays(line) || (call !== undefined && isSentence(line, call, thread))
 

@@ -15,7 +15,9 @@ import type { Clock } from '../../../values/types.ts'
 import { targetsIn, valuesIn } from '../../../values/values.ts'
 import { isSloWindow } from './outage-words.ts'
 
-/** Throws a Refusal that asks what to count, if the call counts an outage that overlaps a maintenance window of the text. */
+/**
+ * Throws a Refusal that asks what to count, if an outage of the call overlaps planned work: "down 14:00-15:00, maintenance 14:30-15:30".
+ */
 export function askAboutMaintenance(call: Call, text: string, clock: Clock): undefined {
   if (!['left', 'observed'].includes(call.form) || !PLANNED.test(text)) return undefined
   // With the window's times, the calculator leaves the overlap out and says so.
@@ -70,7 +72,9 @@ export function withPlannedPartOff(
 
 export const EXAMPLE = '/budget 99.9 30d 14:00-15:00 excluded=14:30-15:30'
 
-/** The clock ranges of a text. Those that their phrase calls planned work are windows. */
+/**
+ * Sorts a text's clock ranges into maintenance `windows`, which their phrase calls planned, and the others, which are `told` as outages.
+ */
 export function rangesIn(text: string, clock: Clock): { windows: readonly Outage[]; told: readonly Outage[] } {
   const values = valuesIn(text).filter(({ kind }) => kind === 'range' || kind === 'day')
   const ranges = values.filter(({ kind }) => kind === 'range')
@@ -91,7 +95,7 @@ export const hasSameTimes = (a: Outage, b: Outage): boolean => a.from === b.from
 const ADDS = ['also', 'another', 'again', 'plus', 'second', 'too']
 const GOES_ON = ['and', 'then']
 
-/** The thread's outages once the message has added to them or replaced them. */
+/** The thread's outages after a message. Its outages replace the earlier ones, unless it adds to them ("another 5m") or repeats one. */
 export function outagesAfter(text: string, reported: readonly Outage[], earlier: readonly Outage[]): readonly Outage[] {
   const messageWords = words(text)
   const adds = GOES_ON.includes(messageWords[0] ?? '') || messageWords.some((word) => ADDS.includes(word))

@@ -34,7 +34,7 @@ export const sizeOf = (text = ''): number => scan(text)[0]?.value ?? Number.NaN
 
 const NAMES_TARGET = /sl[ao]|target|goal|objective|promis|against|\b(?:of|need|want)\b/i
 
-/** The call with the values of two options exchanged, and the call as it is. */
+/** Two choices to press: the call with the values of two options swapped, and the call as it is. Each label lists those values. */
 function bothWays(call: Call, one: string, other: string): Choice[] {
   const exchanged = { [one]: other, [other]: one }
   const swapped = Object.fromEntries(Object.entries(call.raw).map(([name, text]) => [exchanged[name] ?? name, text]))
@@ -45,16 +45,17 @@ function bothWays(call: Call, one: string, other: string): Choice[] {
 }
 
 /**
- * A subcommand's `readingsOf`, for two options that people mix up.
- * @param filled the option that takes a value by its place
- * @param meant the option that the value is likelier for, if the call `isOdd`
+ * Makes a subcommand's `readingsOf` for two options that people mix up, such as a backoff's cap and base. If the values look odd, and
+ * `filled` only got its value by its position, it offers to swap that with `meant`.
  */
 export const swappedIf =
   (filled: string, meant: string, isOdd: (raw: Raw) => boolean) =>
   (call: Call, values: string, options: Options): Choice[] =>
     isOdd(call.raw) && takeSpots(options, values, 'line').guessed.includes(filled) ? bothWays(call, filled, meant) : []
 
-/** The target comes first, unless a word says that it's the second. */
+/**
+ * Offers both readings of "/budget 99.85 99.9", where the first number was taken as the one reached and no word says which is the target.
+ */
 export function targetOrAttained(call: Call, values: string): Choice[] {
   const { target = '', attained = '' } = call.raw
   const first = Number.parseFloat(values)
@@ -66,13 +67,14 @@ export function targetOrAttained(call: Call, values: string): Choice[] {
 export const restsOnWindow = ({ command, form, raw }: Call): boolean =>
   command !== 'slo' && ['table', 'left', 'observed'].includes(form) && !raw.outages?.includes(' of ')
 
+/** Asks which window a call is meant over. The call is kept without its window, so that the answer completes it. */
 export function askForWindow({ call, next }: Candidate, message: string, likely: readonly string[]): Refusal {
   const { window, ...raw } = call.raw
   const understood = { call: { ...call, raw }, ...(next?.question && { question: next.question }) }
   return new Refusal('missing', message, ITS_LINE, likely, 'window').offering([], understood)
 }
 
-/** Whether the line has a period that no option reads. */
+/** Whether the line states a period that would change the result, but that the call hasn't taken as its window. */
 export function dropsPeriod(call: Call, { hasSlash, values }: CalculationLine, clock: Clock): boolean {
   if (!restsOnWindow(call) || call.raw.window) return false
   const { outages, target } = call.raw

@@ -22,7 +22,7 @@ import { blankOut, isShare, isTimed, valuesIn } from '../../../values/values.ts'
 const OTHER_QUESTION =
   /\b(?:(?<!status |login |home |web )page[ds]?|paging|alert\w*|burn(?:ing)? rate|what burn|will it last|(?:\d ?%|half|third|quarter|fifth) (?:used|spent|gone|left|of (?:\w+ ){0,2}budget)|(?:of|min|minutes) budget left|how (?:fast|quickly)|run out|how often|how many (?:\S+ ){0,3}(?:incidents|outages|times)|(?:longer|shorter) than|credits?|refund|mt(?:tr|bf|td|ta))\b/i
 
-/** "Paged after 4 minutes" tells of the response, and doesn't ask about paging. */
+/** Whether a text asks for more than the budget left, such as a burn rate or paging. An aside such as "paged after 4 minutes" doesn't. */
 export function asksForMore(text: string, { roles }: Pick<OutageReport, 'roles'>): boolean {
   const asides = roles.flatMap(({ role, value }) => (role === 'aside' ? value.from : []))
   const asidePhrases = phrasesIn(text).filter(
@@ -55,13 +55,15 @@ function unplacedValues(text: string, { outages, doubts, roles }: OutageReport):
   return roles.flatMap(({ value }) => (isUnplaced(value) ? value.text : []))
 }
 
-/** "/budget 99.9 30d down for an hour and a quarter": a target, a window, and the outage in words. */
+/**
+ * Reads a target, a window and an outage in words: "99.9 30d down for an hour and a quarter". Returns its call or a question back, or
+ * undefined to leave the line to the options.
+ */
 export function budgetOfLine(values: string, clock: Clock): Candidate | undefined {
   const [, target, window, rest = ''] = /^(?:left )?(9\d(?:\.\d+)?%?) (\d+[dw]),? (.+)$/.exec(values) ?? []
-  const isWords =
-    /\p{L}{3}|,|\d\.\d\d to/u.test(rest) &&
-    !/[=;]|[a-z]:\S|\b(?:burn\w*|left|used|spent|window|exclud\w+|without)\b/i.test(rest)
-  if (target === undefined || !isWords || unclearTimeIn(rest)) return undefined
+  const hasWords = /\p{L}{3}|,|\d\.\d\d to/u.test(rest)
+  const hasOptions = /[=;]|[a-z]:\S|\b(?:burn\w*|left|used|spent|window|exclud\w+|without)\b/i.test(rest)
+  if (target === undefined || !hasWords || hasOptions || unclearTimeIn(rest)) return undefined
   const report = readReport(rest, clock)
   if (asksForMore(rest, report)) return undefined
   const unplaced = unplacedValues(rest, report)
@@ -69,10 +71,9 @@ export function budgetOfLine(values: string, clock: Clock): Candidate | undefine
   if (unplaced[0]) return questionCandidate(unplacedIn(unplaced, report.outages, budgetCall('left', raw)))
   if (periodIn(rest)) return undefined
   // A slip in a number, or a word that is only left over, is for the options to point out.
-  const isClean =
-    !findMistypedValue(rest, blankOut(rest, valuesIn(rest)), false) &&
-    (report.note === '' || report.aside.length > 0 || TROUBLE.test(rest) || CAUSE.test(report.note))
-  return isClean && !unclearNumberIn(rest) ? budgetOf(report, target, window) : undefined
+  if (findMistypedValue(rest, blankOut(rest, valuesIn(rest)), false)) return undefined
+  const explainsWords = report.note === '' || report.aside.length > 0 || TROUBLE.test(rest) || CAUSE.test(report.note)
+  return explainsWords && !unclearNumberIn(rest) ? budgetOf(report, target, window) : undefined
 }
 
 /** The call of /budget for a report's outages. Undefined if it has none, or leaves any doubt about them. */

@@ -33,7 +33,7 @@ const UNITS = wordSet(
   'monday tuesday wednesday thursday friday saturday sunday mon tue wed thu fri sat sun',
 )
 
-/** Words, numbers and marks. */
+/** Splits a text into lower-case words, numbers and punctuation marks, each with its position. */
 const tokensIn = (text: string): Qualifier[] =>
   [...text.matchAll(/[\p{L}\p{N}.%]*[\p{L}\p{N}%]|[^\s=:]/gu)].map(({ 0: token, index }) => ({
     text: token.toLowerCase(),
@@ -43,7 +43,7 @@ const tokensIn = (text: string): Qualifier[] =>
 
 const isUnit = (word: string): boolean => UNITS.has(word) || (word.endsWith('s') && UNITS.has(word.slice(0, -1)))
 
-/** Each cue with the unit of time that follows it. */
+/** Finds each of the words in `cues` that a unit of time follows: with "after" among them, "after the first day". */
 function cuedUnitsIn(text: string, cues: ReadonlySet<string>): Qualifier[] {
   const tokens = tokensIn(text)
   return tokens.flatMap(({ text: word, from }, at) => {
@@ -52,16 +52,16 @@ function cuedUnitsIn(text: string, cues: ReadonlySet<string>): Qualifier[] {
   })
 }
 
-/** "Per day", "every Monday" */
+/** Finds phrases such as "per day" and "every Monday". */
 export const ratesIn = (text: string): Qualifier[] => cuedUnitsIn(text, REPEATS)
 
-/** The same, and "daily". */
+/** Finds phrases that say that something repeats: "per day", "every Monday", "daily". */
 export const repetitionsIn = (text: string): Qualifier[] => [
   ...ratesIn(text),
   ...tokensIn(text).filter((token) => RHYTHMS.has(token.text)),
 ]
 
-/** "After the first day", "except weekends" */
+/** Finds phrases that limit when something counts: "after the first day", "except weekends". */
 const limitsIn = (text: string): Qualifier[] => cuedUnitsIn(text, LIMITS.union(EXCEPTS))
 
 /** A length that is said not to be downtime. */
@@ -102,7 +102,7 @@ interface Reader {
 const makesSameCall = (values: string, call: Call, read: Reader['read']): boolean =>
   isDeepStrictEqual(unlessRefused(() => read(values))?.call, call)
 
-/** "43m per month" says nothing new if the window is 30 days. */
+/** Whether a phrase such as "per month" only repeats the call's window, here 30 days. */
 function isWindow({ text }: Qualifier, { raw: { window } }: Call): boolean {
   const unit = words(text).at(-1) ?? ''
   return window !== undefined && scan(window)[0]?.value === secondsOf(unit)
@@ -118,7 +118,7 @@ function droppedIn(values: string, call: Call, { read, commands }: Reader): Qual
   return [...limitsIn(values), ...repetitions].find((each) => makesSameCall(without(each), call, read))
 }
 
-/** The question back, if the call has no place for such words. */
+/** Asks back if the call took "718h up" for downtime, or ignored words that change the figure, such as "except weekends". */
 export function askAboutQualifiers(values: string, call: Call, reader: Reader): Refusal | undefined {
   const downtime = (call.raw.outages ?? call.raw.downtime)?.split(';') ?? []
   const notDown = notDownIn(values).find(({ length }) => downtime.includes(length))

@@ -77,12 +77,12 @@ function readValues(typed: CalculationLine, clock: Clock, commands: Commands): R
   return { call: checked, unread, doubt }
 }
 
-/** A maintenance window that is only told of isn't excluded unasked. */
+/** Asks about an outage that overlaps a maintenance window. The window only counts as excluded if the line says "exclude". */
 function askAboutReportedMaintenance(call: Call, values: string, clock: Clock): void {
   askAboutMaintenance(values.includes('exclud') ? call : withArguments(call, { excluded: '' }), values, clock)
 }
 
-/** Options that are all given by name say exactly what is meant. */
+/** Whether every option of the call was typed with its name, as in "target=99.9 window=30d", so that their order can't matter. */
 const namesEveryValue = ({ raw }: Call, values: string): boolean =>
   Object.keys(raw).every((name) => values.includes(`${name}=`) || values.includes(`${name}:`))
 
@@ -100,7 +100,7 @@ function withOrderChecked(call: Call, { values, named, hasSlash }: SpelledLine, 
 
 const WHO_OR_WHY = /^(?:who|whose|why)\b/i
 
-/** The target of "who owns the 99.9 SLO" would fit a subcommand. */
+/** Refuses "/budget who owns the 99.9 SLO", whose target alone would make a valid call. */
 function refuseWhoOrWhy({ values, hasSlash }: SpelledLine): void {
   if (!hasSlash || !WHO_OR_WHY.test(values)) return
   const hasOnlyTarget = quantitiesIn(values).length === 1 && /9\d/.test(values)
@@ -132,7 +132,7 @@ const COUNTED_IN = /^[\d.,]+%? (\d+h) (\d+\/\d{3,})$/
 const FAILED = /fail|err|bad|5xx|down|lost|drop|time[ds]? ?out/i
 const SUCCEEDED = /\d[km]? (?:requests |were |are )*(?:good|ok|succeeded|successful|passed)\b(?!\?)/i
 
-/** In "95 6h 40/900", the requests are counted in that window, and are no share of an outage. */
+/** Reads "95 6h 40/900" as 40 of 900 requests in a window of 6 hours, and not as an outage of 6 hours. Other calls stay as they are. */
 function withCountedWindow(call: Call, values: string): Call {
   const [, window, outages] = COUNTED_IN.exec(values) ?? []
   return window && outages && call.form === 'left' ? withArguments(call, { window, outages }) : call
@@ -164,7 +164,7 @@ function withCounts(call: Call, values: string): Call {
   ])
 }
 
-/** NaN unless the text is one length and nothing else. */
+/** The seconds of a text such as "718h". NaN unless it's one length and nothing else. */
 function secondsOfLength(text = ''): number {
   const [first] = scan(text)
   return first?.kind === 'length' && first.text === text ? first.value : Number.NaN
@@ -177,7 +177,7 @@ function asTimeUp({ command, form, raw: { outages, ...others } }: Call): Call | 
   return fillsMost ? availabilityCall('observed', { ...others, up: outages }) : undefined
 }
 
-/** An unknown word, as in "healthy 718h in 30d", may well say that it was up. */
+/** Asks "Was it up or down for 718h?" if the line has a word that wasn't understood, as in "healthy 718h in 30d". */
 function askIfUp({ call, unread = [] }: Candidate, timeUp: Call): Refusal | undefined {
   if (unread.length === 0) return undefined
   const choices = [

@@ -16,7 +16,7 @@ import type { SpelledLine } from './line.ts'
 import { askToIgnore, offerLine, UNSURE } from './offers.ts'
 import { asksForMore } from './outage-words.ts'
 
-/** The question back, or undefined if the order of the values can be trusted. */
+/** Asks back if a line's words may give its values another meaning than the call does. Undefined if the call can be trusted. */
 export function askAboutWords(parsed: Line, line: SpelledLine, commands: Commands): Refusal | undefined {
   const { call } = parsed
   const isUnsure = fitsByChance(parsed, line) || asksSomethingElse(parsed) || hasUnlikelyValue(call, line)
@@ -44,11 +44,11 @@ function askAboutLooseWords({ call, unread }: Line, line: SpelledLine, commands:
   return new Refusal('which', question, example).offering([{ label: writeLine(call, commands), call }], { call })
 }
 
-/** Each part of a system may have a name: "api 99 and db 99.9". */
+/** Whether the extra words are few enough to be the names of a system's parts, one each: "api 99 and db 99.9". */
 const isListOfParts = (loose: readonly string[], parts: number): boolean =>
   loose.filter((word) => word !== 'and').length <= parts
 
-/** One unknown word may be a name or a slip, and the reply says that it was ignored. */
+/** Whether a line has so few extra words (`loose`) that it's still a list of values. One of them may be `unknown`: a name or a typo. */
 function isListOfValues(loose: readonly string[], unknown: readonly string[], values: number): boolean {
   if (unknown.length > 1 || unknown.some(isBareNumber)) return false
   // Small words can't say much about two values: "how much is left of 99.9 after 47m".
@@ -58,7 +58,7 @@ function isListOfValues(loose: readonly string[], unknown: readonly string[], va
 
 const isBareNumber = (text: string): boolean => /^\d+$/.test(text)
 
-/** The plain words that are no part of a value. "eu-west" and "p99" aren't plain, and in a formula any word is a part's name. */
+/** The line's plain words that the call hasn't used. "eu-west" and "p99" aren't plain, and in a system's formula every word is a name. */
 function wordsBeside({ form, raw }: Call, { values, named }: SpelledLine): string[] {
   const plain = (text: string): string[] => text.toLowerCase().match(PLAIN_WORD) ?? []
   const { system, ...others } = raw
@@ -92,18 +92,21 @@ function hasUnlikelyValue({ form, raw }: Call, { values, named }: SpelledLine): 
   return isOddOutage && !lineWords.every(isStop)
 }
 
-/** "/calc gossip 7": the numbers fit some calculator, but the words aren't its own. One number fits nearly any. */
+/**
+ * Whether a line that names no calculator only fits one by its numbers, as "/calc gossip 7" does. With one value, a single unread word
+ * shows that. With several, over half of the words have to be unread.
+ */
 function fitsByChance({ call, unread }: Line, { values, named, isCalculator }: SpelledLine): boolean {
   if (!isCalculator || named !== undefined) return false
   const hasSeveral = Math.max(quantitiesIn(values).length, Object.keys(call.raw).length) > 1
   return unread.length > (hasSeveral ? terms(withoutQuantities(values)).length / 2 : 0)
 }
 
-/** Only outages have times of day, so their subcommand also gets lines that ask whether one would page. */
+/** Whether a line only went to a budget because of its times of day, while its unread words ask something else, such as "would it page". */
 const asksSomethingElse = ({ call, unread }: Line): boolean =>
   hasOwnSpelling(call.raw.outages ?? '') && asksForMore(unread.join(' '), { roles: [] })
 
-/** If only an unknown word stands between two lengths, they may be a sum: "1h minus 10m". */
+/** Asks about an unread word that stands alone between two lengths, since it may be arithmetic: "1h minus 10m". */
 function askAboutWordBetween({ call, unread }: Line, values: string): Refusal | undefined {
   const lengths = quantitiesIn(values).filter(({ kind }) => kind === 'duration')
   const gaps = lengths.slice(1).map(({ from }, at) => values.slice(lengths[at]?.to, from).trim())

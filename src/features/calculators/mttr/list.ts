@@ -31,7 +31,7 @@ type Incidents =
 /** Pinned behind the times, as it is behind a calendar window. */
 const ASKERS_ZONE = / @(\w+\/[\w+/-]+)$/
 
-/** It has nothing but lengths and clock ranges, and so no milestones. */
+/** Whether a text has nothing but lengths and clock ranges, as in "12m, 14:02-14:49", and so no milestones or table. */
 function isOnlyOutages(text: string): boolean {
   const outages = outageQuantitiesIn(text).filter(({ kind }) => kind === 'clock' || kind === 'duration')
   const days = valuesIn(text).filter(({ kind }) => kind === 'day')
@@ -66,7 +66,7 @@ const metricIn = (text: string): Metric | undefined => NAMED.find(([, pattern]) 
 const BETWEEN = /^[\s,;/|]*(?:and|&)?[\s,;/|]*$/i
 const UNIT = /^[\d.,]+\s*(\p{L}+)$/u
 
-/** The lengths of a text; a bare number has the unit of the one that it is listed with: "12, 30 and 120 min". */
+/** Finds the lengths of a text. It goes backwards, since a bare number takes the unit of the length after it: "12, 30 and 120 min". */
 function lengthsIn(text: string, quantities = quantitiesIn(text)): readonly Spot[] {
   const lengths: Spot[] = []
   let next: Quantity | undefined
@@ -80,7 +80,7 @@ function lengthsIn(text: string, quantities = quantitiesIn(text)): readonly Spot
   return lengths
 }
 
-/** In a list that only spaces separate, "42m 3h 7m 9m" may be three lengths or four. It's left out, and so asked about. */
+/** Whether a length of two words touches other lengths, as "3h 7m" in "42m 3h 7m 9m". It may be one incident or two. */
 const isUnclear = (length: Spot, text: string): boolean =>
   /\p{L} \d/u.test(length.text) &&
   (/\d\p{L}+ $/u.test(text.slice(Math.max(0, length.from - 16), length.from)) || /^ \d/.test(text.slice(length.to)))
@@ -122,7 +122,7 @@ function unitQuestion(pasted: string, numbers: readonly Spot[]): Refusal {
   return new Refusal('no-unit', `What unit is ${quoted(pasted)} in?`, EXAMPLE, likely)
 }
 
-/** Where each outage of a list stands. Throws a Refusal for any other figure. */
+/** Finds the lengths and clock ranges of a pasted list, one for each outage. Refuses any other figure, and asks about unclear ones. */
 function itemsIn(pasted: string): Spot[] {
   const text = pasted.replace(/`|\b\d+ (?:incidents?|outages?|alerts?|pages|tickets?)\b/gi, (count) =>
     ' '.repeat(count.length),
@@ -147,6 +147,7 @@ function itemsIn(pasted: string): Spot[] {
   return joinUnlisted(items, text)
 }
 
+/** Whether the text between two lengths makes them two incidents, as a comma or "and" does, but "minus" doesn't. */
 const separatesItems = (gap: string): boolean =>
   BETWEEN.test(gap) || ((/[,\n|]/.test(gap) || JOINS.test(gap)) && !words(gap).some(takesOff))
 
@@ -162,7 +163,7 @@ function joinUnlisted(items: readonly Spot[], text: string): Spot[] {
   return joined
 }
 
-/** What is asked about one item is offered with all the others. */
+/** Reads one item of a pasted list as outages. If it asks back, each suggested answer is the whole list with that item replaced. */
 function readItem(item: Spot, text: string, clock: Clock): readonly ListedOutage[] {
   try {
     const outages = listIn(item.text, clock)

@@ -182,6 +182,7 @@ const lengthsChart = (lengths: readonly Ratio[], { mean, median }: Summary): Blo
     alt: `The mean is ${durationText(mean)} and the median ${durationText(median)}.`,
   })
 
+/** The mean, median and other figures of plain lengths, as a list of one metric. */
 function measureLengths(lengths: readonly Ratio[], name = 'Mean length'): Measured[] {
   const figures = summary(lengths)
   return figures ? [{ name, ...figures }] : []
@@ -196,7 +197,7 @@ const measureTimes = (timelines: readonly MilestoneTimes[]): Measured[] =>
     return figures ? [{ name: metric.name, clock: otherClock ? 'mixed' : clock, ...figures }] : []
   })
 
-/** How long one incident took by a metric, to the millisecond. */
+/** The seconds between a metric's two milestones in one incident, and their names ("started to detected"). Undefined if it lacks one. */
 function spanOf({ from, to }: MetricDefinition, times: MilestoneTimes): { clock: string; seconds: Ratio } | undefined {
   const isKnown = (milestone: Milestone): boolean => times[milestone] !== undefined
   const start = from.find(isKnown)

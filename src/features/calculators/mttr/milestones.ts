@@ -46,8 +46,10 @@ const HEADING = new RegExp(`^["\\s]*(?:(?:time|date|incident|was)[ _]?)?(?:${WOR
 export type Stamp = Readonly<Record<string, string | undefined>>
 export type IncidentLine = Partial<Record<Milestone, Stamp>>
 
+/** The milestone whose named group took part in a match: "acknowledged" for "acked 14:05". */
 export const labelledMilestone = (groups: Stamp = {}): Milestone | undefined =>
   MILESTONES.find((milestone) => groups[milestone] !== undefined)
+/** Finds the times in a text, each with its date and zone if it has them. */
 export const stampsIn = (text: string): Stamp[] => matchesOf(text, STAMPS).map(({ groups = {} }) => groups)
 export const hasClockTimes = (text: string): boolean => stampsIn(text).length + matchesOf(text, LABELLED).length > 0
 
@@ -90,7 +92,7 @@ function tableIn(text: string): Table | undefined {
   return wholeTable([names, ...cells].map((row) => row.join('\t')).join('\n'))
 }
 
-/** A column that no milestone names, such as "From", is the start or the end if an import takes it for that. */
+/** Pairs a table's columns with their milestones. One like "From" is the start or the end if an import would take it for that. */
 function milestoneColumns(columns: readonly Column[]): (readonly [Milestone, Column])[] {
   const byRole = new Map<Column | undefined, Milestone>([
     [withRole(columns, 'start')[0], 'started'],
@@ -105,7 +107,7 @@ function milestoneColumns(columns: readonly Column[]): (readonly [Milestone, Col
     })
 }
 
-/** Whether the day comes first. Undefined if no cell shows it. */
+/** Whether the dates in these cells put the day before the month, as 25/03/2026 does. Undefined if no cell shows it. */
 function dateOrder(cells: readonly string[]): boolean | undefined {
   try {
     return isDayFirst(cells)
@@ -115,7 +117,7 @@ function dateOrder(cells: readonly string[]): boolean | undefined {
   }
 }
 
-/** What an import wouldn't take, such as "yesterday" or an unclear date, is read or asked about as it is after a label. */
+/** Reads a cell's date, time and zone as an import does. What that can't read, such as "yesterday 14:02", is read like a labelled time. */
 function stampOf(cell: string, dayFirst: boolean | undefined): Stamp {
   const imported = dayFirst === undefined ? undefined : unlessRefused(() => readTimestamp(cell, dayFirst))
   if (!imported) return stampsIn(cell)[0] ?? {}
@@ -144,16 +146,24 @@ export function tableRows(text: string): IncidentRow[] | undefined {
   // A line with one cell is a heading or a remark.
   const rows = table.rows.filter(({ cells }) => cells.length > 1 || hasClockTimes(cells.join()))
   return rows.map(({ cells }) => {
-    const row: IncidentLine = {}
-    for (const [milestone, { index, name }] of columns) {
-      const cellStamp = stampOf(cells[index] ?? '', dayFirst)
-      // The day and the time may each have a column.
-      const known = omitUndefined({ ...row[milestone] })
-      row[milestone] =
-        known.clock && cellStamp.clock ? known : { zone: findZoneName(name), ...omitUndefined(cellStamp), ...known }
-    }
-    const timed = Object.fromEntries(Object.entries(row).filter(([, { clock }]) => clock))
-    const hasEnd = timed.mitigated ?? timed.resolved
-    return { row: timed, line: cells.join(', '), seconds: hasEnd ? undefined : lengthIn(cells, table) }
+    const row = stampsOfRow(cells, columns, dayFirst)
+    const hasEnd = row.mitigated ?? row.resolved
+    return { row, line: cells.join(', '), seconds: hasEnd ? undefined : lengthIn(cells, table) }
   })
+}
+
+/** The time of each milestone in one row of a table. Its day and its time may each have a column, and of two times the first counts. */
+function stampsOfRow(
+  cells: readonly string[],
+  columns: readonly (readonly [Milestone, Column])[],
+  dayFirst: boolean | undefined,
+): IncidentLine {
+  const row: IncidentLine = {}
+  for (const [milestone, { index, name }] of columns) {
+    const cellStamp = stampOf(cells[index] ?? '', dayFirst)
+    const known = omitUndefined({ ...row[milestone] })
+    row[milestone] =
+      known.clock && cellStamp.clock ? known : { zone: findZoneName(name), ...omitUndefined(cellStamp), ...known }
+  }
+  return Object.fromEntries(Object.entries(row).filter(([, { clock }]) => clock))
 }

@@ -30,13 +30,16 @@ import {
   tableRows,
 } from './milestones.ts'
 
-/** Labelled times have no notes, so a place behind one is its zone. Throws a Refusal for an abbreviation that nobody knows. */
+/** Replaces a place after a labelled time by its zone: "detected 14:02 Berlin" gets "Europe/Berlin". Refuses an unknown abbreviation. */
 const withZones = (line: string): string =>
   matchesOf(line, LABELLED).reduceRight((text, { index, 0: whole, groups }) => {
     const end = index + whole.length
-    const place = groups?.zone ? undefined : leadingPlace(text.slice(end))
-    if (!place && !groups?.zone) readZone(/^ ([A-Z]{1,3}T)\b/.exec(text.slice(end))?.[1])
-    return place ? `${text.slice(0, end)} ${place.zone}${text.slice(end + place.length)}` : text
+    if (groups?.zone) return text
+    const place = leadingPlace(text.slice(end))
+    if (place) return `${text.slice(0, end)} ${place.zone}${text.slice(end + place.length)}`
+    // This is only called for its refusal.
+    readZone(/^ ([A-Z]{1,3}T)\b/.exec(text.slice(end))?.[1])
+    return text
   }, line)
 
 /** Where pasted times stand in a text: from the first line of them, or its heading, to the end of the last. */
@@ -84,13 +87,13 @@ function endingAfter(times: MilestoneTimes, seconds: number): MilestoneTimes {
   return { ...(times.detected === undefined && { started }), ...times, resolved: started + seconds }
 }
 
-/** Whether its labels say more than where each outage starts and ends. */
+/** Whether a text labels a time as detected, acknowledged or mitigated, and not only as a start or an end. */
 export const hasMilestones = (text: string): boolean =>
   matchesOf(text, LABELLED).some(({ groups = {} }) => !groups.started && !groups.resolved)
 
 /** One row for each incident in lines such as "detected 14:02 resolved 14:49". */
 function labelledRows(text: string, example: string): IncidentRow[] {
-  const lines = text.split('\n').map(withZones).flatMap(eachIncident).filter(hasClockTimes)
+  const lines = text.split('\n').map(withZones).flatMap(splitIntoIncidents).filter(hasClockTimes)
   return lines.map((line) => {
     const row = labelledIn(line)
     // A table may have other columns, but a figure among labelled times would be lost.
@@ -101,8 +104,8 @@ function labelledRows(text: string, example: string): IncidentRow[] {
   })
 }
 
-/** Several incidents on one line: the next begins where the first label comes again, after at least one other. */
-function eachIncident(line: string): string[] {
+/** Splits a line wherever its first label comes again after another: "started 1:00 resolved 2:00 started 5:00 …" is two incidents. */
+function splitIntoIncidents(line: string): string[] {
   const labels = matchesOf(line, LABELLED)
   const milestones = labels.map(({ groups }) => labelledMilestone(groups))
   const starts = labels.flatMap(({ index }, at) =>
@@ -111,6 +114,7 @@ function eachIncident(line: string): string[] {
   return [0, ...starts].map((from, at) => line.slice(from, starts[at]))
 }
 
+/** The time of each milestone that a line labels, as in "detected 14:02 resolved 14:49". Of two with one label, the first counts. */
 function labelledIn(line: string): IncidentLine {
   const row: IncidentLine = {}
   for (const { groups = {} } of matchesOf(line, LABELLED)) {
@@ -120,7 +124,7 @@ function labelledIn(line: string): IncidentLine {
   return row
 }
 
-/** A question about a day, a zone or a time that happened twice offers each answer as the whole list. */
+/** Rewrites a question about one day, zone or time so that each suggested answer is the whole pasted text, with that part replaced. */
 function withWholeList(question: Refusal, row: IncidentLine, text: string): Refusal {
   const stamps = Object.values(row)
   const part = partAskedAbout(
@@ -133,8 +137,8 @@ function withWholeList(question: Refusal, row: IncidentLine, text: string): Refu
   )
 }
 
-/** Times without a date may be of any day. That's today, unless they say that it was summer: "07:10 PDT". */
-function anyDay(stamps: readonly Stamp[], clock: Clock): Temporal.PlainDate {
+/** A day for times that have no date: today, or half a year ago if they name a summer zone ("07:10 PDT") and it's winter there now. */
+function dayForUndatedTimes(stamps: readonly Stamp[], clock: Clock): Temporal.PlainDate {
   const today = todayOf(clock)
   const offsetOn = (day: Temporal.PlainDate, zone: string): number => day.toZonedDateTime(zone).offsetNanoseconds
   const other = today.subtract({ months: 6 })
@@ -157,7 +161,7 @@ function resolveMilestones(row: IncidentLine, line: string, asker: Clock, exampl
   const firstDay = stamps.map(dayOn).find(Boolean)
   // Without a day or a zone, no clock change can lie between the times.
   const clock = (firstDay ?? zone) === undefined ? { ...asker, zone: 'UTC' } : asker
-  const day = firstDay ?? anyDay(stamps, clock).toString()
+  const day = firstDay ?? dayForUndatedTimes(stamps, clock).toString()
   const times = MILESTONES.flatMap((milestone) => row[milestone]?.clock ?? [])
   // The first am or pm says in which half of the day it began, as in "2:00-2:30pm".
   const start = startBefore(
