@@ -13,7 +13,7 @@ import { limitHeapGrowth } from '../src/cli/serve.ts'
 import type { Poster } from '../src/core/platform/adapter.ts'
 import { createSharedClaims } from '../src/core/platform/deduplicate.ts'
 import { buttonsOf } from '../src/core/replies/layout.ts'
-import { storedPastReadings } from '../src/store/past-readings.ts'
+import { storedPastReadings } from '../src/store/queries/past-readings.ts'
 
 const TICK_MS = 2000
 const LONGEST_MS = 86_400_000

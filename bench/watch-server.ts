@@ -8,7 +8,7 @@ import { StatementSync } from 'node:sqlite'
 import { createSlackAdapter } from '../adapters/slack/app.ts'
 import { readEnvironment } from '../src/cli/config.ts'
 import { createSharedClaims } from '../src/core/platform/deduplicate.ts'
-import { watchQueries } from '../src/store/watches.ts'
+import { watchQueries } from '../src/store/queries/watches.ts'
 import { guarded, openWhole } from './bot.ts'
 import { SECRET } from './signed.ts'
 

@@ -12,9 +12,9 @@ import { createHttp, HEALTHZ, type HttpOptions } from '../../src/core/platform/h
 import type { LogProblem } from '../../src/lib/log.ts'
 import { createBuckets } from '../../src/lib/runtime/throttles.ts'
 import { within } from '../../src/lib/runtime/timeout.ts'
+import { hashToken } from '../../src/store/queries/credentials.ts'
 import type { TokenRow } from '../../src/store/schema.ts'
 import type { Store } from '../../src/store/store.ts'
-import { hashToken } from '../../src/store/tokens.ts'
 import { createServers } from './app.ts'
 
 export const LIMITS = { bodyBytes: 64 * 1024, alertBytes: 1024 * 1024, atOnce: 20 }

@@ -12,7 +12,7 @@ import { reportingRateLimits } from '../../src/core/platform/resend.ts'
 import type { AdapterOptions } from '../../src/core/platform/respond.ts'
 import { createThreadLinks } from '../../src/core/platform/thread-links.ts'
 import { ConfigError } from '../../src/lib/runtime/config.ts'
-import { placeStates } from '../../src/store/place-states.ts'
+import { placeStates } from '../../src/store/queries/place-states.ts'
 import type { Store } from '../../src/store/store.ts'
 import { type AnswerInput, addMessageListeners, answerCommand, type PublishHome } from './answer.ts'
 import { addControlListeners } from './answer-controls.ts'
@@ -32,8 +32,7 @@ import { createSenders } from './lookups/senders.ts'
 import { scopesOf } from './manifest.ts'
 import { createInstall, createWithClient, type WithClient } from './oauth/install.ts'
 import { isSlackWorkspace, isTeamId, threadOf, workspaceOf } from './receive.ts'
-import type { Client } from './send.ts'
-import { createRespond, post, updateIn } from './send.ts'
+import { type Client, createRespond, post, updateIn } from './send.ts'
 
 /** The port and its pages are only served if Slack's requests come by HTTP. */
 interface SlackOptions extends AdapterOptions, HttpOptions {

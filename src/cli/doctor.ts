@@ -22,7 +22,7 @@ import { shellLine } from '../lib/runtime/installation.ts'
 import { OLDEST_NODE } from '../lib/runtime/node-version.ts'
 import { CACHES, CONTENT } from '../lib/runtime/paths.ts'
 import { usesProxy } from '../lib/runtime/proxy.ts'
-import { checkStore, countByKey, freeBytes } from '../store/inspect.ts'
+import { checkStore, countByKey, freeBytes } from '../store/engines/inspect.ts'
 import { type Config, misspeltVariables, readEnvironment } from './config.ts'
 import { libraryOf } from './content.ts'
 

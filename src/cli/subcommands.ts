@@ -158,7 +158,7 @@ const subcommands: Readonly<Record<string, CliSubcommand>> = {
     async run([file, ...extra]) {
       if (file === undefined || file.startsWith('-') || extra.length > 0)
         throw new UsageError(`backup needs the file to write: ${shellLine('backup nines-backup.db')}`)
-      const { backupStore } = await import('../store/backup.ts')
+      const { backupStore } = await import('../store/engines/backup.ts')
       await backupStore(readEnvironment().store, file)
       process.stdout.write(`Copied to ${file}.\n`)
       return 0

@@ -35,7 +35,7 @@ const TAG_BYTES = 16
 
 /** Reads `new,old`: keys of 32 bytes, in hex or base64 (either alphabet). Undefined if any of them is invalid. */
 export function readKeys(text: string): readonly Buffer[] | undefined {
-  const keys = text.split(',').map((each) => parseKey(each.trim()))
+  const keys = text.split(',').map((key) => parseKey(key.trim()))
   return keys.every((key) => key !== undefined) ? keys : undefined
 }
 
@@ -56,7 +56,7 @@ export function createSeal(keys: readonly Buffer[]): Seal {
   const [first] = keys
   if (first === undefined) throw new RangeError('a seal needs a key')
   const keyId = idOf(first)
-  const bound = (id: string, place: string): Buffer => Buffer.from(JSON.stringify(['nines', 1, id, place]))
+  const additionalData = (id: string, place: string): Buffer => Buffer.from(JSON.stringify(['nines', 1, id, place]))
 
   return {
     keyId,
@@ -64,7 +64,9 @@ export function createSeal(keys: readonly Buffer[]): Seal {
 
     seal(text, place) {
       const nonce = randomBytes(NONCE_BYTES)
-      const cipher = createCipheriv(CIPHER, first, nonce, { authTagLength: TAG_BYTES }).setAAD(bound(keyId, place))
+      const cipher = createCipheriv(CIPHER, first, nonce, { authTagLength: TAG_BYTES }).setAAD(
+        additionalData(keyId, place),
+      )
       const body = Buffer.concat([cipher.update(text, 'utf8'), cipher.final()])
       return { keyId, sealed: Buffer.concat([nonce, cipher.getAuthTag(), body]).toString('base64url') }
     },
@@ -73,14 +75,12 @@ export function createSeal(keys: readonly Buffer[]): Seal {
       const key = known.get(id)
       if (!key) throw new SealError(`${place} was encrypted with key ${id}, which is not at hand`)
       const bytes = Buffer.from(sealed, 'base64url')
-      const [nonce, tag, body] = [
-        bytes.subarray(0, NONCE_BYTES),
-        bytes.subarray(NONCE_BYTES, NONCE_BYTES + TAG_BYTES),
-        bytes.subarray(NONCE_BYTES + TAG_BYTES),
-      ]
+      const nonce = bytes.subarray(0, NONCE_BYTES)
+      const tag = bytes.subarray(NONCE_BYTES, NONCE_BYTES + TAG_BYTES)
+      const body = bytes.subarray(NONCE_BYTES + TAG_BYTES)
       try {
         const decipher = createDecipheriv(CIPHER, key, nonce, { authTagLength: TAG_BYTES })
-        decipher.setAAD(bound(id, place)).setAuthTag(tag)
+        decipher.setAAD(additionalData(id, place)).setAuthTag(tag)
         return Buffer.concat([decipher.update(body), decipher.final()]).toString('utf8')
       } catch {
         throw new SealError(

@@ -24,19 +24,20 @@ export const isStoreDown = (error: unknown): boolean => error instanceof StoreEr
 /** The primary result code of https://sqlite.org/rescode.html, or 0 for another error. The higher bits tell more. */
 export const sqliteCode = (error: unknown): number => ((error as { errcode?: number } | undefined)?.errcode ?? 0) & 0xff
 
-const causeOf = (error: unknown): Partial<NodeJS.ErrnoException> => (error as Error | undefined)?.cause ?? {}
+const causeOf = (error: unknown): Partial<NodeJS.ErrnoException & { errcode: number }> =>
+  (error as Error | undefined)?.cause ?? {}
 
 /** Network errors and a full disk, then SQLSTATE for a lost connection, no resources, and a server that is starting or stopping. */
 const TEMPORARY_CODES = /^E(?:CONN|HOST|NET|AI_AGAIN|NOTFOUND|TIMEDOUT|PIPE|NOSPC|DQUOT)|^(?:08|53|57)/
-/** BUSY, IOERR and FULL. */
-const SQLITE_TEMPORARY = new Set([5, 10, 13])
+/** SQLite's primary result codes. */
+export const SQLITE = { busy: 5, readOnly: 8, ioError: 10, corrupt: 11, full: 13, cantOpen: 14, notADatabase: 26 }
 
 /** Whether a store that couldn't be opened may come back by itself. A wrong password or a newer schema won't. */
 export function isTemporary(error: unknown): boolean {
   if (!isStoreDown(error)) return false
   const { code, syscall, message = '' } = causeOf(error)
   const sqlite = sqliteCode(causeOf(error))
-  if (sqlite) return SQLITE_TEMPORARY.has(sqlite)
+  if (sqlite) return [SQLITE.busy, SQLITE.ioError, SQLITE.full].includes(sqlite)
   // The timeouts of `pg` have no code.
   return code === undefined ? /timeout|terminated/i.test(message) : syscall === 'connect' || TEMPORARY_CODES.test(code)
 }
@@ -44,19 +45,21 @@ export function isTemporary(error: unknown): boolean {
 /** IOERR_WRITE, which is what a quota or a limit on a file's size gives. */
 const SQLITE_WRITE_FAILED = 778
 const POSTGRES_READ_ONLY = '25006'
+const POSTGRES_DISK_FULL = '53100'
 
-/** The reason if waiting won't help: a full disk (SQLite's FULL), no right to write (READONLY, CANTOPEN), or another refusal of a write. */
+/** The reason if waiting won't help: a full disk, no right to write, or another refusal of a write. */
 export function lastingProblem(error: unknown): 'full' | 'read-only' | 'refused' | undefined {
-  const [{ code = '' }, sqlite] = [causeOf(error), sqliteCode(causeOf(error))]
-  if (sqlite === 13 || ['ENOSPC', 'EDQUOT', '53100'].includes(code)) return 'full'
-  const { errcode } = causeOf(error) as { errcode?: number }
+  const { code = '', errcode } = causeOf(error)
+  const sqlite = sqliteCode(causeOf(error))
+  if (sqlite === SQLITE.full || ['ENOSPC', 'EDQUOT', POSTGRES_DISK_FULL].includes(code)) return 'full'
   if (errcode === SQLITE_WRITE_FAILED || code === POSTGRES_READ_ONLY) return 'refused'
-  return [8, 14].includes(sqlite) || ['EACCES', 'EROFS', 'EPERM'].includes(code) ? 'read-only' : undefined
+  const isReadOnly = [SQLITE.readOnly, SQLITE.cantOpen].includes(sqlite) || ['EACCES', 'EROFS', 'EPERM'].includes(code)
+  return isReadOnly ? 'read-only' : undefined
 }
 
-/** What to do about a damaged SQLite file (CORRUPT or NOTADB). Undefined for other errors. */
+/** What to do about a damaged SQLite file. Undefined for other errors. */
 export const damageAdvice = (error: unknown): string | undefined =>
-  [11, 26].includes(sqliteCode(error))
+  [SQLITE.corrupt, SQLITE.notADatabase].includes(sqliteCode(error))
     ? 'Restore a backup, or move the file away to start with an empty database'
     : undefined
 
@@ -79,7 +82,7 @@ function isProgramError(error: unknown): boolean {
   return typeof code === 'string' && SQLSTATE_BUGS.test(code)
 }
 
-type Methods = Readonly<Record<string, (...given: never[]) => Promise<unknown>>>
+type Methods = Readonly<Record<string, (...args: never[]) => Promise<unknown>>>
 
 let failures = 0
 
@@ -108,7 +111,7 @@ async function withStoreRetries(use: () => Promise<unknown>): Promise<unknown> {
 export function withStoreErrors<M extends object>(methods: M): M {
   const wrapped = Object.entries(methods as Methods).map(([name, method]) => [
     name,
-    (...given: never[]) => withStoreRetries(() => method.apply(methods, given)),
+    (...args: never[]) => withStoreRetries(() => method.apply(methods, args)),
   ])
   return Object.fromEntries(wrapped) as M
 }

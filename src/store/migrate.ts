@@ -11,8 +11,10 @@ import {
 } from 'kysely'
 import { asUpkeep } from './attempt.ts'
 import { StoreError } from './errors.ts'
-import { STEPS } from './migrations.ts'
-import { CLOCK, type Db, type Engine, type Tables, type Types } from './schema.ts'
+import { STEPS } from './migrations/migrations.ts'
+import { typesOf } from './migrations/types.ts'
+import type { Engine } from './schema.ts'
+import type { Db, Tables } from './table.ts'
 
 /** Any number that nobody else in the database locks. */
 const LOCK = 999_999_001
@@ -26,7 +28,7 @@ async function tableVersions(): Promise<Map<string, number>> {
       createDriver: () => new DummyDriver(),
       createQueryCompiler: () => new PostgresQueryCompiler(),
       createAdapter: () => new PostgresAdapter(),
-      createIntrospector: (each) => new PostgresIntrospector(each),
+      createIntrospector: (kysely) => new PostgresIntrospector(kysely),
     },
     plugins: [new CamelCasePlugin()],
     log({ query }) {
@@ -36,7 +38,7 @@ async function tableVersions(): Promise<Map<string, number>> {
   })
   for (const up of STEPS) {
     version++
-    await up(db, types('postgres'))
+    await up(db, typesOf('postgres'))
   }
   return versions
 }
@@ -79,19 +81,8 @@ async function runSteps(db: Db, engine: Engine, place: string, steps: typeof STE
     if (version === steps.length) return
     if (engine === 'postgres' && (await sql.raw(await HALF_RESTORED.query()).execute(step)).rows.length > 0)
       throw new StoreError(`${place} ${HALF_RESTORED.says}. ${HALF_RESTORED.fix}`)
-    for (const up of steps.slice(version)) await up(step, types(engine))
+    for (const up of steps.slice(version)) await up(step, typesOf(engine))
     await step.deleteFrom('ninesSchema').execute()
     await step.insertInto('ninesSchema').values({ version: steps.length }).execute()
   })
-}
-
-function types(engine: Engine): Types {
-  return {
-    ms: engine === 'sqlite' ? sql`integer` : sql`bigint`,
-    now: CLOCK[engine],
-    async end(table, inKey) {
-      const ended = engine === 'postgres' ? table : table.modifyEnd(inKey ? sql`strict, without rowid` : sql`strict`)
-      await ended.execute()
-    },
-  }
 }

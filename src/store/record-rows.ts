@@ -2,8 +2,7 @@
 
 import { type Kysely, type RawBuilder, sql } from 'kysely'
 import type { AuditEntry, BadNews, Entry, Freeze, Hold, Incident, Override, Postmortem, Review } from './record.ts'
-import type { Db } from './schema.ts'
-import { inBatches, updateRows } from './update-rows.ts'
+import { type Db, updateRows } from './table.ts'
 
 /** Flags are 1 and 0, and lists and objects are JSON. */
 type Encoded<Row> = {
@@ -68,11 +67,14 @@ export async function rewriteAuditEntries(
   await updateRows(db, { table: 'changes', key: ['workspace', 'change', 'nth'], columns: ['before', 'after'] }, rows)
 }
 
+/** What is left of an entry whose words are erased. */
+export const ERASED_ENTRY = { text: '', owner: null, ticket: null, author: null, link: null, reading: null } as const
+
 /** The log keeps no words of these entries, and so their changes can't be undone. */
-export async function eraseLoggedEntries(db: Db, workspace: string, ids: readonly string[]): Promise<void> {
-  if (ids.length === 0) return
+export async function eraseLoggedEntries(db: Db, workspace: string, lines: readonly { id: string }[]): Promise<void> {
+  if (lines.length === 0) return
   const record = recordOf(db)
-  const erased = new Set(ids)
+  const erased = new Set(lines.map(({ id }) => id))
   const entries = await record
     .selectFrom('changes')
     .selectAll()
@@ -91,11 +93,7 @@ export async function deleteEntries(
 ): Promise<Pick<RecordTables['lines'], 'id' | 'review' | 'isRemoved'>[]> {
   const deletion = recordOf(db).deleteFrom('lines').where('workspace', '=', workspace).where(condition)
   const lines = await deletion.returning(['id', 'review', 'isRemoved']).execute()
-  await eraseLoggedEntries(
-    db,
-    workspace,
-    lines.map(({ id }) => id),
-  )
+  await eraseLoggedEntries(db, workspace, lines)
   return lines
 }
 
@@ -151,14 +149,3 @@ export const IS_APART = sql<boolean>`not ${hasIncident()}`
 export const IS_EMPTY_REVIEW = sql<boolean>`(
   not exists (select 1 from review_incidents i where i.workspace = reviews.workspace and i.review = reviews.id)
   and not exists (select 1 from lines l where l.workspace = reviews.workspace and l.review = reviews.id))`
-
-/** The next tick edits these reviews' cards. */
-export async function markReviewCards(db: Db, workspace: string, reviews: readonly string[]): Promise<void> {
-  for (const ids of inBatches([...new Set(reviews)]))
-    await db
-      .updateTable('reviewCards')
-      .set({ dueAt: 0, revision: sql`revision + 1` })
-      .where('workspace', '=', workspace)
-      .where('id', 'in', ids)
-      .execute()
-}

@@ -1,8 +1,26 @@
-// The record of incidents as types. src/features/record/ reads and writes it, and migrate-record.ts has its tables.
+// The record of incidents as types. src/features/record/ reads and writes it.
 
-import type { EntryKind } from './entry-groups.ts'
 import type { FieldValues } from './incident-fields.ts'
 import type { InPlace, Ms, PolicyRow, SharingRow, SloRow, TrackerRow } from './schema.ts'
+
+/** A kind's group decides where its entries are shown, edited and searched. The compiler asks for a new kind's labels and names. */
+export const ENTRY_GROUPS = {
+  /** Each of these has code of its own. Only its own thread may read an unsorted entry, whose kind nobody has picked. */
+  special: ['timeline', 'impact', 'action', 'unsorted'],
+  /** The most telling first. */
+  causes: ['cause', 'trigger', 'factor'],
+  /** What somebody took for the cause. It never counts as one. */
+  suspects: ['guess', 'ruled-out'],
+  /** What people did about the outage. What was tried didn't help, so it's never the fix. */
+  remedies: ['tried', 'fix'],
+  lessons: ['well', 'badly', 'lucky', 'lesson'],
+  /** Who said one matters, and a later decision may reverse an earlier one. */
+  notes: ['decision', 'note'],
+  /** A review has one of each. They're rows too, so that each is changed, undone and logged like an entry. */
+  fields: ['title', 'zone', 'detected', 'repeats', 'facts'],
+} as const
+
+export type EntryKind = (typeof ENTRY_GROUPS)[keyof typeof ENTRY_GROUPS][number]
 
 /** A part of all users or requests, as a fraction such as '3/10'. */
 export type Fraction = string
@@ -159,7 +177,7 @@ export interface Entry extends InPlace {
   readonly link: string | null
   /** A language model chose its words. */
   readonly isWorded: boolean
-  /** JSON of the messages that a reading took it from. entry-sources.ts reads it. */
+  /** JSON of the messages that a reading took it from. entries.ts reads it. */
   readonly reading: string | null
   readonly setBy: string
   readonly addedAt: Ms

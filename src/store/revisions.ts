@@ -1,31 +1,14 @@
-// The history of a row, which Undo goes back in.
+// The history of an SLO, which Undo goes back in.
 
-import type { Ms, RevisedRow, SloRow } from './schema.ts'
+import type { Ms, SloRow } from './schema.ts'
 
 export const FIRST_REVISION = { removed: 0, revision: 1, history: '[]' } as const
 
-/** How many earlier states of something are kept. */
-const KEPT = 50
-
-/** The history of a row, with what it is now added. */
-const appendToHistory = (history: string, state: object): string =>
-  JSON.stringify([...(JSON.parse(history) as object[]), state].slice(-KEPT))
-
-/** A row's next revision and history. The fields are those that Undo brings back, and `until` is the revision that replaced them. `marks` are kept beside them. */
-export function nextRevisionColumns<T extends RevisedRow>(
-  row: T,
-  fields: readonly (keyof T)[],
-  marks: object = {},
-): Pick<T, 'revision' | 'history'> {
-  const state = Object.fromEntries(fields.map((field) => [field, row[field] ?? null]))
-  return {
-    revision: row.revision + 1,
-    history: appendToHistory(row.history, { ...state, ...marks, until: row.revision + 1 }),
-  }
-}
+/** How many earlier states of an SLO are kept. */
+const KEPT_STATES = 50
 
 /** The columns of an SLO that Undo brings back. */
-export const SLO_COLUMNS = [
+const SLO_COLUMNS = [
   'name',
   'target',
   'window',
@@ -39,11 +22,19 @@ export const SLO_COLUMNS = [
   'schedule',
 ] as const
 
+/** An SLO's next revision, and its history with the present state added. A state's `until` is the revision that replaced it. */
+export function nextRevisionColumns(slo: SloRow): Pick<SloRow, 'revision' | 'history'> {
+  const revision = slo.revision + 1
+  const state = Object.fromEntries(SLO_COLUMNS.map((column) => [column, slo[column] ?? null]))
+  const states = [...JSON.parse(slo.history), { ...state, until: revision }]
+  return { revision, history: JSON.stringify(states.slice(-KEPT_STATES)) }
+}
+
 /** An SLO as it stands at this time. A scheduled target whose day has come counts as a change that was made then. */
 export function withDueTarget(slo: SloRow, now: Ms): SloRow {
   if (!slo.scheduled) return slo
   const due: Pick<SloRow, 'target' | 'since'> = JSON.parse(slo.scheduled)
   if (due.since > now) return slo
-  const until = { ...slo, scheduled: null }
-  return { ...until, ...due, history: nextRevisionColumns(until, SLO_COLUMNS).history }
+  const unscheduled = { ...slo, scheduled: null }
+  return { ...unscheduled, ...due, history: nextRevisionColumns(unscheduled).history }
 }

@@ -1,7 +1,7 @@
-// The database schema as types. It is the same in SQLite and PostgreSQL: times are milliseconds since the epoch, ids are text, booleans
-// are 1 and 0. Every row belongs to a workspace, which comes first in its primary key.
-
-import { type CreateTableBuilder, type Kysely, type RawBuilder, sql } from 'kysely'
+// The rows of the database as types. table.ts lists the tables, and record.ts has the rows of the record.
+//
+// They're the same in SQLite and PostgreSQL: times are milliseconds since the epoch, ids are text, and booleans are 1 and 0. Every row
+// belongs to a workspace, which comes first in its primary key.
 
 export type Engine = 'sqlite' | 'postgres'
 
@@ -9,7 +9,9 @@ export type Engine = 'sqlite' | 'postgres'
 export type Ms = number
 export type Flag = 0 | 1
 
-interface InWorkspace {
+export const DAY_MS = 86_400_000
+
+export interface InWorkspace {
   readonly workspace: string
 }
 
@@ -26,19 +28,19 @@ export interface RevisedRow {
   readonly history: string
 }
 
-interface PersonRow extends InWorkspace {
+export interface PersonRow extends InWorkspace {
   readonly person: string
   readonly zone: string | null
   /** 1 for a person who has left the scoreboards. */
   readonly hidden: Flag
 }
 
-interface ClaimRow extends InWorkspace {
+export interface ClaimRow extends InWorkspace {
   readonly key: string
   readonly at: Ms
 }
 
-interface CallRow extends InWorkspace {
+export interface CallRow extends InWorkspace {
   readonly hash: string
   readonly text: string
   /** When it was last saved or looked up, to the day. */
@@ -46,7 +48,7 @@ interface CallRow extends InWorkspace {
 }
 
 /** What a thread remembers between messages. */
-interface ThreadRow extends InPlace {
+export interface ThreadRow extends InPlace {
   readonly thread: string
   /**
    * JSON of the whole `Thread` of core/thread.ts, despite the column's name. Besides numbers, names and people's ids, it can hold
@@ -73,86 +75,6 @@ export interface KeptMessage extends InPlace {
   /** Its author may write here, and it holds no paste or quote. Only such a message can steer a change without a press. */
   readonly isTrusted: Flag
   readonly at: Ms
-}
-
-/** The daily question of a place; a place has at most one. */
-export interface ScheduleRow extends InPlace {
-  /** The person who set it; empty once that person had their data deleted. */
-  readonly setBy: string
-  /** Local time in `zone`, 'HH:MM'. */
-  readonly time: string
-  readonly zone: string
-  /** Such as 'mon,tue,wed'. */
-  readonly days: string
-  /** Topic ids separated by commas; empty means all. */
-  readonly topics: string
-  readonly level: 'easier' | 'mixed' | 'harder'
-  /** The local time at which a question closes on its own day. Without one, it's open until the next. */
-  readonly revealTime?: string | null | undefined
-  /** Why it is or will be paused; null if there's no pause. */
-  readonly pausedReason: string | null
-  /** When a planned pause begins; null if it began at once. */
-  readonly pausedFrom: Ms | null
-  readonly pausedUntil: Ms | null
-  /** How many posts in a row have failed. */
-  readonly failures: number
-  /** When the next post is due; null means never, until somebody changes the schedule. Nothing else makes a schedule due. */
-  readonly nextAt: Ms | null
-  readonly createdAt: Ms
-  readonly updatedAt: Ms
-}
-
-/**
- * due: waits for a retry at `retryAt`. claimed: a replica is sending it; `sendingAt` says whether the request may have left.
- * posted, revealed: the message is there. skipped: it was never posted. unknown: it may have been. `reason` says why it was not posted
- * or not revealed.
- */
-export type PostState = 'due' | 'claimed' | 'posted' | 'skipped' | 'unknown' | 'revealed'
-
-export interface Post extends InPlace {
-  /** 22 letters, digits, "-" and "_" made of workspace, place and key: short enough for a button or a nonce. */
-  readonly id: string
-  /** The local date 'YYYY-MM-DD' of a daily post, or any name of a reveal or of a post that was asked for. Unique in a place. */
-  readonly key: string
-  readonly state: PostState
-  readonly reason: string | null
-  readonly question: string | null
-  readonly seed: string | null
-  /** When it should be posted. */
-  readonly dueAt: Ms
-  /** The replica that is sending or editing it. */
-  readonly claimedBy: string | null
-  readonly claimedAt: Ms | null
-  /** Set just before the request to the platform: a claim without it can be taken over without posting twice. */
-  readonly sendingAt: Ms | null
-  readonly retryAt: Ms | null
-  readonly postedAt: Ms | null
-  /** The adapter's reference to the message. */
-  readonly ref: string | null
-  readonly revealAt: Ms | null
-  readonly revealedAt: Ms | null
-  /** How many answers the message shows. */
-  readonly shown: number
-  /** From when the message may be edited; null if it shows all answers. */
-  readonly editAt: Ms | null
-}
-
-/** The first answer of a person to a post. Ids only: names are the platform's to show. */
-export interface AnswerRow extends InPlace {
-  readonly post: string
-  readonly person: string
-  readonly option: number
-  readonly correct: Flag
-  readonly at: Ms
-}
-
-export interface CardRow extends InWorkspace {
-  readonly kind: 'place' | 'person'
-  readonly owner: string
-  readonly key: string
-  readonly due: Ms
-  /** JSON of the card. */
-  readonly state: string
 }
 
 export interface ReportRow extends InPlace {
@@ -335,7 +257,7 @@ export interface Installation extends InWorkspace {
   readonly updatedAt: Ms
 }
 
-interface LeaseRow extends InWorkspace {
+export interface LeaseRow extends InWorkspace {
   readonly name: string
   readonly holder: string
   /** By the clock of the database. */
@@ -343,7 +265,7 @@ interface LeaseRow extends InWorkspace {
 }
 
 /** A workspace that has removed the app, and whose data is kept for some days in case it adds it again. */
-interface RemovalRow extends InWorkspace {
+export interface RemovalRow extends InWorkspace {
   /** The workspace whose installation it used, if any. */
   readonly owner: string | null
   readonly at: Ms
@@ -389,33 +311,6 @@ export interface DocumentRow extends InPlace {
   readonly replaced: string | null
 }
 
-/** The watch of a channel. Its `place` may also be a pattern for such channels, such as "inc-*". */
-export interface WatchRow extends InPlace {
-  readonly name: string
-  /** The pattern that has found it. */
-  readonly pattern: string | null
-  /**
-   * - `found`: it fitted when its pattern was ordered, and is taken if it turns out to be in use
-   * - `new`: its notice hasn't been posted yet
-   * - `idle`: it has ended or was silent, and a pattern takes it if the bot is added there
-   * - `off`: a pattern mustn't take it
-   * - `barred`: a member there has said off, so it can only be turned on from inside
-   */
-  readonly state: 'found' | 'new' | 'on' | 'idle' | 'off' | 'barred'
-  /** It's a pattern or a public incident channel, whose unread messages hold all open SLOs. That outlasts the channel's own row. */
-  readonly isForAll: Flag
-  readonly setBy: string
-  /** The channel that hears of it if the watch fails or ends. It's empty if the order came from a direct chat. */
-  readonly orderedIn: string
-  /** When a member ordered it, or its pattern. */
-  readonly orderedAt: Ms
-  readonly zone: string
-  /** Nothing older is read at its top level. */
-  readonly since: Ms
-  /** When it was last searched for messages whose events were lost. */
-  readonly sweptAt: Ms
-}
-
 /** What the platform last said of a channel. Direct chats and private threads have no row. */
 export interface PlaceRow extends InPlace {
   readonly name: string
@@ -441,83 +336,6 @@ export interface SharingRow extends InPlace {
   readonly answersGuests: Flag
 }
 
-/** A time in which the watch of a channel or a pattern was stopped. What people wrote in it is never read. */
-export interface WatchStopRow extends InPlace {
-  readonly startsAt: Ms
-  /** Null until it's watched again. */
-  readonly endsAt: Ms | null
-}
-
-/** Why a watch ends without anybody turning it off. */
-export type EndReason = 'gone' | 'archived' | 'shared' | 'private' | 'renamed' | 'no-slo' | 'quiet'
-
-/** Watched messages that will never be read, from the first to the last. */
-export interface MissedMessagesRow extends InPlace, Pick<WatchRow, 'isForAll'> {
-  readonly startsAt: Ms
-  readonly endsAt: Ms
-  readonly reason: EndReason | 'skipped' | 'stopped'
-}
-
-export type PastObstacle = EndReason | 'stopped' | 'untold' | 'platform'
-
-/** The last reading of a channel's past. Those of one order have the same `orderedIn` and `orderedAt`, and share a message. */
-export interface PastReadingRow extends InPlace {
-  readonly name: string
-  /** `removed` if a member has had its findings deleted. */
-  readonly state: 'running' | 'done' | 'stopped' | 'removed'
-  /** Why it was given up, unless a member has stopped the whole order. */
-  readonly obstacle: PastObstacle | null
-  /** Its notice has been posted. */
-  readonly isTold: Flag
-  readonly setBy: string
-  readonly orderedIn: string
-  readonly orderedAt: Ms
-  readonly zone: string
-  /** The ids of the SLOs whose outages it looks for, between spaces. */
-  readonly slos: string
-  readonly askedFrom: Ms
-  /** Later than `askedFrom` if there were too many messages. */
-  readonly startsAt: Ms
-  /** The platform no longer showed all messages from before then. 0 if it did. */
-  readonly hiddenUntil: Ms
-  /** What was written from then on is left to its watch. */
-  readonly until: Ms
-  /** The time of the last message that it has read. */
-  readonly readUntil: Ms
-  /** The earliest start of the channel's finished readings. */
-  readonly recordFrom: Ms | null
-  readonly messages: number
-  /** How many messages the model kept failing on. */
-  readonly skipped: number
-  /** It has left out a time in which watching was stopped. */
-  readonly hasStops: Flag
-  /** The platform's reference of its order's message. */
-  readonly ref: string | null
-  /** It's running, or that message is out of date. */
-  readonly isDue: Flag
-}
-
-/** How far a thread of a watched channel is read. Its times are those of messages, unless they say when something was noted. */
-export interface CursorRow extends InPlace {
-  /** Empty for the top level. */
-  readonly thread: string
-  readonly readUntil: Ms
-  /** When the first unread message was noted. Null if all is read. */
-  readonly unreadSince: Ms | null
-  /** When the last message or edit was noted. Version 1.10 didn't store that. */
-  readonly notedAt: Ms | null
-  /** When the first message was noted that came after the last fetch began. */
-  readonly unfetchedSince: Ms | null
-  readonly unreadFrom: Ms | null
-  /** The oldest message that has been edited since the last reading. */
-  readonly editedFrom: Ms | null
-  readonly lastAt: Ms
-  /** JSON of the outage that the thread has last told of. */
-  readonly about: string | null
-  /** Counts the events, so that a reading can tell whether it has missed one. */
-  readonly revision: number
-}
-
 export interface BreakdownRow extends InPlace {
   /** The SLO's id, and its selectors at the time. */
   readonly slo: string
@@ -529,67 +347,4 @@ export interface BreakdownRow extends InPlace {
   readonly result: string
   /** When it was read from Prometheus. */
   readonly at: Ms
-}
-
-export interface Tables {
-  readonly ninesSchema: { readonly version: number }
-  readonly people: PersonRow
-  readonly claims: ClaimRow
-  readonly calls: CallRow
-  readonly threads: ThreadRow
-  readonly messages: KeptMessage
-  readonly schedules: ScheduleRow
-  readonly posts: Post
-  readonly answers: AnswerRow
-  readonly cards: CardRow
-  readonly reports: ReportRow
-  readonly slos: SloRow
-  readonly reviewCards: ReviewCard
-  readonly uncheckedThreads: UncheckedThread
-  /** The channels and private threads that have turned off the reminders of their actions. */
-  readonly muted: InPlace
-  readonly policies: PolicyRow
-  readonly weeklyPosts: WeeklyRow
-  readonly terms: TermRow
-  readonly installations: Installation
-  readonly leases: LeaseRow
-  readonly removals: RemovalRow
-  /** The workspace that a channel of several workspaces is stored under. */
-  readonly homes: InPlace
-  readonly uploads: UploadRow
-  readonly documents: DocumentRow
-  readonly tokens: TokenRow
-  readonly alerts: AlertRow
-  readonly trackers: TrackerRow
-  readonly watches: WatchRow
-  readonly places: PlaceRow
-  readonly sharing: SharingRow
-  readonly watchCursors: CursorRow
-  readonly watchStops: WatchStopRow
-  readonly missedTalk: MissedMessagesRow
-  readonly pastReadings: PastReadingRow
-  readonly breakdowns: BreakdownRow
-  /** Who has deleted their data in a workspace that watches, so that no reading brings their id back. */
-  readonly forgottenPeople: InWorkspace & { readonly hash: string; readonly at: Ms }
-}
-
-export type Db = Kysely<Tables>
-
-/** SQL for the clock of the database, in milliseconds since the epoch: one clock for all replicas. */
-export const CLOCK: Readonly<Record<Engine, RawBuilder<Ms>>> = {
-  sqlite: sql<Ms>`cast(unixepoch('subsec') * 1000 as integer)`,
-  postgres: sql<Ms>`cast(extract(epoch from clock_timestamp()) * 1000 as bigint)`,
-}
-
-/** Whether a row's workspace still has the app. Nothing is posted to the others. */
-export const HAS_THE_APP = sql<boolean>`workspace not in (select workspace from removals)`
-
-/** What a step of the migrations needs to know of its engine. */
-export interface Types {
-  /** Eight bytes: SQLite's strict tables know them as integer. */
-  readonly ms: RawBuilder<unknown>
-  /** Now, by the clock of the database. */
-  readonly now: RawBuilder<Ms>
-  /** Ends a table. SQLite holds columns to their type, and the row inside the primary key where that is asked for. */
-  end<T extends string, C extends string>(table: CreateTableBuilder<T, C>, inKey?: 'in-key'): Promise<void>
 }

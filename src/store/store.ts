@@ -1,47 +1,34 @@
-// The store: everything that outlives a restart, in SQLite or PostgreSQL.
+// The store: everything that outlives a restart, in SQLite or PostgreSQL. If the database fails, callers see a StoreUnavailable.
 //
-// It has the schema and what all features share. A feature keeps its own queries, and runs them through `use`. If the database fails,
-// callers see a StoreUnavailable.
+//   const store = await openStore({ engine: 'sqlite', file: 'data/nines.db' })
+//   await store.zones.set('W1', 'U1', 'Europe/Berlin')
+//   await store.use(watchQueries).all('W1')
+//
+// queries/ has what several features share, and a feature runs its own through `use` too. engines/ connects to the databases,
+// deletion/ deletes and expires data, and migrations/ has the frozen steps that have led to today's schema.
 
+import { randomBytes, randomUUID } from 'node:crypto'
 import { existsSync } from 'node:fs'
-import { type Dialect, Kysely, sql } from 'kysely'
+import { type Dialect, Kysely } from 'kysely'
 import { within } from '../lib/runtime/timeout.ts'
-import { ColumnNames } from './column-names.ts'
 import { describeStore, KEEP_REMOVED_DAYS, type StoreConfig } from './config.ts'
-import { storedDeletion } from './deletion.ts'
-import { deleteDocumentCopies } from './document-copies.ts'
-import { messageOf, openingError, StoreError, withStoreErrors } from './errors.ts'
-import {
-  ALERT_RETENTION_MS,
-  CALL_RETENTION_MS,
-  CLAIM_RETENTION_MS,
-  createExpiry,
-  DAY_MS,
-  deleteOldest,
-  type ExpiringTable,
-  type ExpiryStep,
-  onceADay,
-  storedCalls,
-  storedClaims,
-  UPLOAD_RETENTION_MS,
-} from './expiring.ts'
-import { storedInstallations } from './installations.ts'
-import { storedLeases } from './leases.ts'
+import { storedPlaces } from './deletion/channel.ts'
+import { storedDeletion } from './deletion/deletion.ts'
+import { storedExpiry } from './deletion/expiry.ts'
+import { ColumnNames } from './engines/column-names.ts'
+import { countStoreFailures, messageOf, openingError, StoreError, withStoreErrors } from './errors.ts'
 import { migrate } from './migrate.ts'
-import { storedPeople, storedZones } from './people.ts'
-import { storedPlaces } from './places.ts'
-import { eraseOldWords, expireRecord } from './record-expiry.ts'
-import { eraseReplacedDocuments, REMOVED_TEXT_RETENTION_MS } from './removed-text.ts'
-import type { Db, Engine, Ms, Tables } from './schema.ts'
-import { storedThreads, THREAD_RETENTION_MS } from './threads.ts'
-import { storedTokens, TOKEN_LIFETIME_MS } from './tokens.ts'
-import { storedUncheckedThreads } from './unchecked-threads.ts'
-import { storedWeeklyPosts } from './weekly-posts.ts'
-import { createWriteCheck } from './write-check.ts'
+import { storedInstallations, storedTokens } from './queries/credentials.ts'
+import { storedPeople, storedZones } from './queries/people.ts'
+import { storedCalls, storedClaims, storedLeases } from './queries/short-lived.ts'
+import { storedThreads, storedUncheckedThreads } from './queries/threads.ts'
+import { storedWeeklyPosts } from './queries/weekly-posts.ts'
+import { DAY_MS, type Engine } from './schema.ts'
+import { type Db, type Tables, table } from './table.ts'
 
 export type Ready = { readonly ready: true } | { readonly ready: false; readonly reason: string }
 
-export type Queries<Q> = (db: Db, engine: Engine) => Q
+type Queries<Q> = (db: Db, engine: Engine) => Q
 
 export type Store = Readonly<Awaited<ReturnType<typeof openStore>>>
 
@@ -51,8 +38,7 @@ export type Store = Readonly<Awaited<ReturnType<typeof openStore>>>
  */
 export async function openStore(config: StoreConfig, onConnectionLost: (error: Error) => void = () => {}) {
   const { engine } = config
-  const dialect = await dialectOf(config, onConnectionLost)
-  const db = kyselyOver(dialect)
+  const db = kyselyOver(await dialectOf(config, onConnectionLost))
   const place = describeStore(config)
   try {
     if (!waitsForAChange(config)) await migrate(db, engine, place)
@@ -62,42 +48,10 @@ export async function openStore(config: StoreConfig, onConnectionLost: (error: E
     throw openingError(place, error)
   }
   const opened = new Map<Queries<object>, object>()
-  function use<Q extends object>(queries: Queries<Q>): Q {
-    if (!opened.has(queries)) opened.set(queries, withStoreErrors(queries(db, engine)))
-    return opened.get(queries) as Q
-  }
+  const use = <Q extends object>(queries: Queries<Q>): Q =>
+    opened.getOrInsertComputed(queries, () => withStoreErrors(queries(db, engine))) as Q
   const keepRemovedMs = (config.keepRemovedDays ?? KEEP_REMOVED_DAYS) * DAY_MS
-  const deletion = withStoreErrors({
-    ...storedDeletion(db, engine, keepRemovedMs),
-    deleteOldest: (name: ExpiringTable, before: Ms, limit: number) => deleteOldest(db, name, before, limit),
-    deleteCopies: () => deleteDocumentCopies(db),
-    // PostgreSQL keeps its statistics by itself. Without any, SQLite reads all of a workspace's rows for one team's.
-    async analyse(): Promise<void> {
-      if (engine === 'sqlite') await sql`pragma optimize = 0x10012`.execute(db)
-    },
-    eraseReplaced: (before: Ms) => eraseReplacedDocuments(db, before),
-  })
-  const { checkWrites } = withStoreErrors(createWriteCheck(db))
-  const ofRecord = withStoreErrors({
-    expire: (now: Ms, limit: number) => expireRecord(db, now, limit),
-    eraseWords: (before: Ms, limit: number) => eraseOldWords(db, engine, before, limit),
-  })
-  const oldest = (name: ExpiringTable) => (before: Ms, limit: number) => deletion.deleteOldest(name, before, limit)
-  const expirySteps: readonly ExpiryStep[] = [
-    [CALL_RETENTION_MS, oldest('calls')],
-    [CLAIM_RETENTION_MS, oldest('claims')],
-    [THREAD_RETENTION_MS, oldest('threads')],
-    [THREAD_RETENTION_MS, oldest('messages')],
-    [UPLOAD_RETENTION_MS, oldest('uploads')],
-    [TOKEN_LIFETIME_MS, oldest('tokens')],
-    [ALERT_RETENTION_MS, oldest('alerts')],
-    [keepRemovedMs, deletion.deleteRemovedBefore],
-    [0, onceADay(deletion.deleteCopies)],
-    [0, onceADay(deletion.analyse)],
-    [REMOVED_TEXT_RETENTION_MS, deletion.eraseReplaced],
-    [0, ofRecord.expire],
-    [REMOVED_TEXT_RETENTION_MS, ofRecord.eraseWords],
-  ]
+  const { checkWrites } = use(createWriteCheck)
   return {
     /** A feature's own queries, on this database. Their failures become those of the store. */
     use,
@@ -112,9 +66,8 @@ export async function openStore(config: StoreConfig, onConnectionLost: (error: E
     installations: use(storedInstallations),
     leases: use(storedLeases),
     places: use(storedPlaces),
-    ...deletion,
-    /** Deletes what has expired, a batch at a time. Call it often: it only looks every ten minutes. */
-    deleteExpired: createExpiry(expirySteps),
+    ...withStoreErrors(storedDeletion(db, engine, keepRemovedMs)),
+    ...withStoreErrors(storedExpiry(db, engine, keepRemovedMs)),
     checkWrites,
     /** Whether the database can save something within `deadlineMs`. Never throws. */
     async ready(deadlineMs = 1000): Promise<Ready> {
@@ -137,8 +90,9 @@ export async function openStore(config: StoreConfig, onConnectionLost: (error: E
 
 /** Each engine's library is loaded only where it is used. */
 async function dialectOf(config: StoreConfig, onConnectionLost: (error: Error) => void): Promise<Dialect> {
-  if (config.engine === 'postgres') return (await import('./postgres.ts')).postgresDialect(config.url, onConnectionLost)
-  const { openSqlite, sqliteDialect } = await import('./sqlite.ts')
+  if (config.engine === 'postgres')
+    return (await import('./engines/postgres.ts')).postgresDialect(config.url, onConnectionLost)
+  const { openSqlite, sqliteDialect } = await import('./engines/sqlite.ts')
   if (!waitsForAChange(config)) return sqliteDialect(openSqlite(config.file))
   const openMigrated = async (file: string) => {
     const database = openSqlite(file)
@@ -150,8 +104,38 @@ async function dialectOf(config: StoreConfig, onConnectionLost: (error: Error) =
 
 const kyselyOver = (dialect: Dialect): Db => new Kysely<Tables>({ dialect, plugins: [new ColumnNames()] })
 
+/** Whether the file is only created by the first change. Until then, an empty database in memory answers. */
 const waitsForAChange = (config: StoreConfig): boolean =>
   config.engine === 'sqlite' && config.whenWritten === true && !existsSync(config.file)
 
 /** Opens the store when it's first needed. If it `isEmpty`, opening it just to read isn't worth the time. */
 export type OpenStore<S = Store> = { (): Promise<S>; isEmpty?(): boolean }
+
+/** A small row may still fit into a page of a full database. This is more than saving an outage takes. */
+const ROOM_BYTES = 128 * 1024
+
+/** Tries a write that leaves nothing behind, because a database that is full or read-only still answers every read. */
+function createWriteCheck(db: Db) {
+  /** How many failures there had been when a write last worked. */
+  let failuresBefore: number | undefined
+  const failuresAtStart = countStoreFailures()
+  return {
+    /**
+     * Rejects if the database can't save. Health checks come often, so they only ask for room at the start and after a failure.
+     * `isThorough` always does, since the failure may have been another replica's. With `isOnlyAfterFailure`, it mostly writes nothing.
+     */
+    async checkWrites({ isThorough = false, isOnlyAfterFailure = false } = {}): Promise<void> {
+      const failures = countStoreFailures()
+      if (isOnlyAfterFailure && failures === (failuresBefore ?? failuresAtStart)) return
+      const needsRoom = isThorough || failures !== failuresBefore
+      // Random, because PostgreSQL compresses long texts.
+      const text = needsRoom ? randomBytes(ROOM_BYTES / 2).toString('hex') : ''
+      const key = { workspace: 'write-check', hash: randomUUID() }
+      await db.transaction().execute(async (step) => {
+        await table(step, 'calls').add({ ...key, text, at: 0 })
+        await table(step, 'calls').remove(key)
+      })
+      failuresBefore = failures
+    },
+  }
+}

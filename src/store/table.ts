@@ -1,8 +1,99 @@
-// The plain queries on one table. Each takes a row or a filter with a workspace, so none of them can reach another workspace.
+// The database's tables, and the helpers that all queries are written with.
 
-import type { Kysely, RawBuilder, SelectQueryBuilder, UpdateQueryBuilder, UpdateResult } from 'kysely'
-import { expressionBuilder, sql } from 'kysely'
-import type { Db, Tables } from './schema.ts'
+import {
+  type CompiledQuery,
+  expressionBuilder,
+  type Kysely,
+  type RawBuilder,
+  type SelectQueryBuilder,
+  sql,
+  type UpdateQueryBuilder,
+  type UpdateResult,
+} from 'kysely'
+import type {
+  AlertRow,
+  BreakdownRow,
+  CallRow,
+  ClaimRow,
+  DocumentRow,
+  Engine,
+  InPlace,
+  Installation,
+  InWorkspace,
+  KeptMessage,
+  LeaseRow,
+  Ms,
+  PersonRow,
+  PlaceRow,
+  PolicyRow,
+  RemovalRow,
+  ReportRow,
+  ReviewCard,
+  SharingRow,
+  SloRow,
+  TermRow,
+  ThreadRow,
+  TokenRow,
+  TrackerRow,
+  UncheckedThread,
+  UploadRow,
+  WeeklyRow,
+} from './schema.ts'
+import type { AnswerRow, CardRow, Post, ScheduleRow } from './schema-quiz.ts'
+import type { CursorRow, MissedMessagesRow, PastReadingRow, WatchRow, WatchStopRow } from './schema-watches.ts'
+
+export interface Tables {
+  readonly ninesSchema: { readonly version: number }
+  readonly people: PersonRow
+  readonly claims: ClaimRow
+  readonly calls: CallRow
+  readonly threads: ThreadRow
+  readonly messages: KeptMessage
+  readonly schedules: ScheduleRow
+  readonly posts: Post
+  readonly answers: AnswerRow
+  readonly cards: CardRow
+  readonly reports: ReportRow
+  readonly slos: SloRow
+  readonly reviewCards: ReviewCard
+  readonly uncheckedThreads: UncheckedThread
+  /** The channels and private threads that have turned off the reminders of their actions. */
+  readonly muted: InPlace
+  readonly policies: PolicyRow
+  readonly weeklyPosts: WeeklyRow
+  readonly terms: TermRow
+  readonly installations: Installation
+  readonly leases: LeaseRow
+  readonly removals: RemovalRow
+  /** The workspace that a channel of several workspaces is stored under. */
+  readonly homes: InPlace
+  readonly uploads: UploadRow
+  readonly documents: DocumentRow
+  readonly tokens: TokenRow
+  readonly alerts: AlertRow
+  readonly trackers: TrackerRow
+  readonly watches: WatchRow
+  readonly places: PlaceRow
+  readonly sharing: SharingRow
+  readonly watchCursors: CursorRow
+  readonly watchStops: WatchStopRow
+  readonly missedTalk: MissedMessagesRow
+  readonly pastReadings: PastReadingRow
+  readonly breakdowns: BreakdownRow
+  /** Who has deleted their data in a workspace that watches, so that no reading brings their id back. */
+  readonly forgottenPeople: InWorkspace & { readonly hash: string; readonly at: Ms }
+}
+
+export type Db = Kysely<Tables>
+
+/** SQL for the clock of the database, in milliseconds since the epoch: one clock for all replicas. */
+export const CLOCK: Readonly<Record<Engine, RawBuilder<Ms>>> = {
+  sqlite: sql<Ms>`cast(unixepoch('subsec') * 1000 as integer)`,
+  postgres: sql<Ms>`cast(extract(epoch from clock_timestamp()) * 1000 as bigint)`,
+}
+
+/** Whether a row's workspace still has the app. Nothing is posted to the others. */
+export const HAS_THE_APP = sql<boolean>`workspace not in (select workspace from removals)`
 
 type TableName = Exclude<keyof Tables, 'ninesSchema'>
 
@@ -21,10 +112,14 @@ const eb = expressionBuilder<AnyTables, string>()
 const filterCondition = (filter: object) =>
   eb.and(Object.entries(filter).map(([column, value]) => eb(column, value === null ? 'is' : '=', value)))
 
-/** @param rest the columns of its primary key behind the workspace. Only `put` and `revise` need them. */
-export function table<T extends TableName>(typed: Db, name: T, ...rest: readonly (keyof Tables[T] & string)[]) {
+/**
+ * The plain queries on one table, such as `table(db, 'people').find({ workspace, person })`. Each takes a row or a filter with a
+ * workspace, so none of them can reach another workspace.
+ * @param keyColumns the columns of its primary key behind the workspace. Only `put` and `revise` need them.
+ */
+export function table<T extends TableName>(typed: Db, name: T, ...keyColumns: readonly (keyof Tables[T] & string)[]) {
   const db = typed as unknown as Kysely<AnyTables>
-  const key = ['workspace', ...rest]
+  const key = ['workspace', ...keyColumns]
   const select = (filter: Filter<T>): SelectQueryBuilder<Tables, T, Tables[T]> =>
     db.selectFrom<string>(name).selectAll().where(filterCondition(filter)) as never
   const updating = (filter: Filter<T>): UpdateQueryBuilder<Tables, T, T, UpdateResult> =>
@@ -51,17 +146,18 @@ export function table<T extends TableName>(typed: Db, name: T, ...rest: readonly
     /** Inserts those whose key is free. Resolves to how many that were, so of two who try the same row, one gets 0. */
     async add(...rows: readonly Tables[T][]): Promise<number> {
       const insert = db.insertInto<string>(name).values(rows as never)
-      return Number((await insert.onConflict((it) => it.doNothing()).executeTakeFirst()).numInsertedOrUpdatedRows)
+      return Number(
+        (await insert.onConflict((conflict) => conflict.doNothing()).executeTakeFirst()).numInsertedOrUpdatedRows,
+      )
     },
     /** Inserts the row. If its key is taken, sets `changed` there, unless that row fails the `condition`. True if it wrote either. */
-    put: async (...given: Parameters<typeof putting>): Promise<boolean> =>
-      (await putting(...given).executeTakeFirst()).numInsertedOrUpdatedRows === 1n,
+    put: async (...args: Parameters<typeof putting>): Promise<boolean> =>
+      (await putting(...args).executeTakeFirst()).numInsertedOrUpdatedRows === 1n,
     /** Replaces the revision before. False if somebody else was faster. */
     async revise(row: Tables[T] & { readonly revision: number }, changed: Partial<Tables[T]> = row): Promise<boolean> {
       const keyValues = Object.fromEntries(Object.entries(row).filter(([column]) => key.includes(column)))
-      return (
-        (await update({ ...keyValues, workspace: row.workspace, revision: row.revision - 1 } as never, changed)) > 0
-      )
+      const previous = { ...keyValues, workspace: row.workspace, revision: row.revision - 1 }
+      return (await update(previous as never, changed)) > 0
     },
   }
 }
@@ -70,11 +166,82 @@ export function table<T extends TableName>(typed: Db, name: T, ...rest: readonly
 export class Conflict extends Error {}
 
 /** Runs a transaction. False, and nothing is written, if it throws a Conflict. */
-export const allOrNothing = (db: Db, write: (step: Db) => Promise<void>): Promise<boolean> =>
-  db
-    .transaction()
-    .execute(write)
-    .then(
-      () => true,
-      (error: unknown) => (error instanceof Conflict ? false : Promise.reject(error)),
-    )
+export async function allOrNothing(db: Db, write: (step: Db) => Promise<void>): Promise<boolean> {
+  try {
+    await db.transaction().execute(write)
+    return true
+  } catch (error) {
+    if (error instanceof Conflict) return false
+    throw error
+  }
+}
+
+/** A query for a longer list is rare, and isn't kept. */
+const MOST_VALUES = 20
+
+class Placeholder {
+  readonly at: number
+
+  constructor(at: number) {
+    this.at = at
+  }
+}
+
+/**
+ * Compiles a frequent query once, and returns a function that runs it with its values. Kysely takes longer to build a small query than
+ * the database takes to run it.
+ * @param build is called once for each number of values. It gets placeholders, so it may only pass them on.
+ */
+export function prepared<P extends readonly (string | number)[], Row>(
+  db: Db,
+  build: (...values: P) => { compile(db: Db): CompiledQuery<Row> },
+): (...values: P) => Promise<Row[]> {
+  const byCount: CompiledQuery<Row>[] = []
+  return async (...values) => {
+    const query = byCount[values.length] ?? build(...(values.map((_, at) => new Placeholder(at)) as never)).compile(db)
+    if (values.length <= MOST_VALUES) byCount[values.length] = query
+    const parameters = query.parameters.map((value) => (value instanceof Placeholder ? values[value.at] : value))
+    return (await db.executeQuery<Row>({ ...query, parameters })).rows
+  }
+}
+
+const ROWS_AT_ONCE = 500
+
+/** A statement can only have so many values. */
+export function* inBatches<T>(all: readonly T[]): Generator<T[]> {
+  for (let from = 0; from < all.length; from += ROWS_AT_ONCE) yield all.slice(from, from + ROWS_AT_ONCE)
+}
+
+interface Update {
+  readonly table: string
+  /** The columns that tell the rows apart. */
+  readonly key: readonly string[]
+  /** The columns to set. */
+  readonly columns: readonly string[]
+}
+
+/** PostgreSQL takes a parameter in `values` for text, so a number has to be a literal. */
+const typedValue = (value: unknown): RawBuilder<unknown> =>
+  typeof value === 'number' ? sql.lit(value) : sql.val(value)
+
+/** Gives many rows their own new values in a few statements. One for each row takes half a minute for 30,000 rows on PostgreSQL. */
+export async function updateRows(
+  db: Db,
+  { table, key, columns }: Update,
+  rows: readonly Readonly<Record<string, unknown>>[],
+): Promise<void> {
+  const names = [...key, ...columns]
+  const newValue = (name: string): RawBuilder<unknown> => sql.raw(`given.column${names.indexOf(name) + 1}`)
+  const assignments = columns.map((name) => sql`${sql.ref(name)} = ${newValue(name)}`)
+  const conditions = key.map((name) => sql`${sql.ref(name)} = ${newValue(name)}`)
+  for (const batch of inBatches(rows)) {
+    const values = batch.map((row) => sql`(${sql.join(names.map((name) => typedValue(row[name])))})`)
+    await sql`update ${sql.table(table)} set ${sql.join(assignments)}
+      from (values ${sql.join(values)}) as given where ${sql.join(conditions, sql` and `)}`.execute(db)
+  }
+}
+
+/** SQLite overwrites deleted rows in its file, but its write-ahead log has copies of them until it's emptied. */
+export async function emptyLog(db: Db, engine: Engine): Promise<void> {
+  if (engine === 'sqlite') await sql`pragma wal_checkpoint(truncate)`.execute(db)
+}

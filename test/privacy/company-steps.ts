@@ -2,7 +2,7 @@
 
 import { expect } from 'vitest'
 import { ENTRY_KINDS } from '../../src/features/record/entry-kinds.ts'
-import { storedPlaces } from '../../src/store/places.ts'
+import { storedPlaces } from '../../src/store/deletion/channel.ts'
 import type { Company } from './marked-company.ts'
 import { type Channel, isOpen, isSamePlace, type Marker, maySee, type Place } from './rules.ts'
 

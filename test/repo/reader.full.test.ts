@@ -106,7 +106,7 @@ test("an option's labels aren't counted, unless they're regular expressions", ()
 
 test('the English patterns of the whole source stay under their cap', () => {
   // The shapes of secrets read no sentence, and nor do the patterns that find an SLO's field in stored JSON, or take a stored key apart.
-  const notEnglish = ['/secrets.ts', '/store/slo-names.ts', '/store/migrate-slo-ids.ts', '/store/migrate-watches.ts']
+  const notEnglish = ['/secrets.ts', '/store/slo-names.ts', '/migrations/26-slo-ids.ts', '/migrations/33-watches.ts']
   const files = globSync(join(import.meta.dirname, '../../{src,adapters}/**/*.ts')).filter(
     (file) => !notEnglish.some((each) => file.endsWith(each)),
   )

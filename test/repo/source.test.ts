@@ -22,7 +22,7 @@ test('only the wiring and the adapters name a platform', () => {
   // One migration is about one platform's rows. "Ephemeral" is also Anthropic's word for its prompt cache.
   expect(search(/slack|discord|\bembeds?\b|mrkdwn|ephemeral/gi, 'src/**/*.ts', WIRING)).toEqual([
     'src/assistant/client.ts: ephemeral',
-    'src/store/migrations.ts: discord',
+    'src/store/migrations/07-23-early-steps.ts: discord',
   ])
 })
 

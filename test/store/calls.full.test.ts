@@ -2,7 +2,7 @@
 
 import { beforeEach, describe, expect, test } from 'vitest'
 import type { StoreConfig } from '../../src/store/config.ts'
-import { CALL_RETENTION_MS } from '../../src/store/expiring.ts'
+import { CALL_RETENTION_MS } from '../../src/store/queries/short-lived.ts'
 import { openStore, type Store } from '../../src/store/store.ts'
 import { DAY_MS, direct, ENGINES } from '../support/stores.ts'
 

@@ -3,7 +3,7 @@
 import * as fc from 'fast-check'
 import { buttonsIn } from '../../src/core/reply.ts'
 import type { StoreConfig } from '../../src/store/config.ts'
-import type * as Old from '../../src/store/ranges.ts'
+import type * as Old from '../../src/store/migrations/ranges.ts'
 import type { Phase, TimedPhase } from '../../src/store/record.ts'
 import { ASKED_AT, marked, openOffice, type Survey, surveyOf, THREADS } from './doubts-survey.ts'
 import { askerAt, PLACES, type Seat, SLOS, type SloName, TEAMS } from './office.ts'

@@ -1,8 +1,8 @@
 // An outage that 1.x only knew in part is converted with ranges as wide as what people had said.
 
 import { expect, test } from 'vitest'
-import type { OldFacts } from '../../src/store/to-record/old.ts'
-import { toldByFacts } from '../../src/store/to-record/open-facts.ts'
+import type { OldFacts } from '../../src/store/migrations/30-record/old.ts'
+import { toldByFacts } from '../../src/store/migrations/30-record/open-facts.ts'
 
 const at = (time: string): number => Date.parse(`2026-11-${time}Z`)
 const phaseOf = (facts: Partial<OldFacts>) =>

@@ -2,10 +2,9 @@
 
 import { Kysely, sql } from 'kysely'
 import { expect, test, vi } from 'vitest'
-import { ColumnNames } from '../../src/store/column-names.ts'
-import { prepared } from '../../src/store/prepared.ts'
-import type { Tables } from '../../src/store/schema.ts'
-import { openSqlite, sqliteDialect } from '../../src/store/sqlite.ts'
+import { ColumnNames } from '../../src/store/engines/column-names.ts'
+import { openSqlite, sqliteDialect } from '../../src/store/engines/sqlite.ts'
+import { prepared, type Tables } from '../../src/store/table.ts'
 
 test('it is built once for each number of values, and each call gets its own', async () => {
   await using db = new Kysely<Tables>({ dialect: sqliteDialect(openSqlite(':memory:')) })

@@ -3,8 +3,8 @@
 import { isDeepStrictEqual } from 'node:util'
 import { sql } from 'kysely'
 import { type Stored, untyped } from '../../src/features/record/queries.ts'
-import type { Db } from '../../src/store/schema.ts'
 import type { Store } from '../../src/store/store.ts'
+import type { Db } from '../../src/store/table.ts'
 
 type Snapshot = ReadonlyMap<string, readonly Stored[]>
 

@@ -2,8 +2,8 @@
 
 import { matching, untyped } from '../../features/record/queries.ts'
 import type { Incident } from '../../store/record.ts'
-import type { Db, InPlace } from '../../store/schema.ts'
-import { table } from '../../store/table.ts'
+import type { InPlace } from '../../store/schema.ts'
+import { type Db, table } from '../../store/table.ts'
 
 export function materialQueries(db: Db) {
   return {

@@ -14,7 +14,7 @@ import {
   sourcesOf,
   wordedDigest,
   wordsIn,
-} from '../../store/entry-sources.ts'
+} from '../../store/entries.ts'
 import type { Entry, Incident } from '../../store/record.ts'
 import { MINUTE_MS } from '../../values/time.ts'
 import { pointsBack } from '../check/said.ts'

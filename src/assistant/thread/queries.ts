@@ -1,9 +1,9 @@
 // The messages that people sent to Nines in a thread, each with its public reply. They're only kept for a language model.
 
 import { sql } from 'kysely'
-import type { Db, KeptMessage, Ms } from '../../store/schema.ts'
-import { table } from '../../store/table.ts'
-import { THREAD_RETENTION_MS } from '../../store/threads.ts'
+import { THREAD_RETENTION_MS } from '../../store/queries/threads.ts'
+import type { KeptMessage, Ms } from '../../store/schema.ts'
+import { type Db, table } from '../../store/table.ts'
 
 /** A message is only read in the room where it was written, so whoever sees an answer could read all that it rests on. */
 export type MessagesKey = Pick<KeptMessage, 'workspace' | 'place' | 'room' | 'thread'>

@@ -10,7 +10,7 @@ import { markedAsSeries } from '../../features/prometheus/series.ts'
 import type { Reader } from '../../features/record/reader.ts'
 import { maskSecrets } from '../../lib/format/secrets.ts'
 import { WORKSPACE } from '../../store/audience.ts'
-import { RESTS_ON } from '../../store/document-copies.ts'
+import { RESTS_ON } from '../../store/deletion/copies.ts'
 import type { CheckedText } from '../check/check.ts'
 
 /** Marks words that a model wrote after it had seen text that anybody may have planted, which they may repeat. */

@@ -3,7 +3,7 @@
 import { seesChannel } from '../../core/access/viewer.ts'
 import type { FoundChannel } from '../../core/platform/watching.ts'
 import { Refusal } from '../../lib/refusal.ts'
-import type { WatchRow } from '../../store/schema.ts'
+import type { WatchRow } from '../../store/schema-watches.ts'
 import { clockOf } from '../../values/asker-zone.ts'
 import { beginPattern, beginWatch } from './begin-watch.ts'
 import { startCheck } from './end-watch.ts'

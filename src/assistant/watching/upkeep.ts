@@ -1,7 +1,8 @@
 // Makes up for lost events: finds the messages and the channels that no event told of, and ends the watches whose time is over.
 
 import type { ThreadActivity } from '../../core/platform/watching.ts'
-import type { Ms, WatchRow } from '../../store/schema.ts'
+import type { Ms } from '../../store/schema.ts'
+import type { WatchRow } from '../../store/schema-watches.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { RECORD_DAYS } from '../messages/reading/items.ts'
 import { adoptNewChannels, beginWatch } from './begin-watch.ts'

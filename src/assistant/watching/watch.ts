@@ -1,10 +1,11 @@
 // The kinds of watches, their limits, the reasons why messages stay unread, and the list of watches in memory.
 
 import type { Reader } from '../../features/record/reader.ts'
-import { isIncidentChannel } from '../../store/incident-channel.ts'
-import type { InPlace, MissedMessagesRow, Ms, PastObstacle, WatchRow } from '../../store/schema.ts'
+import { isIncidentChannel } from '../../store/queries/place-states.ts'
+import { ACTIVE_STATES, watchQueries } from '../../store/queries/watches.ts'
+import type { InPlace, Ms } from '../../store/schema.ts'
+import type { MissedMessagesRow, PastObstacle, WatchRow } from '../../store/schema-watches.ts'
 import type { OpenStore } from '../../store/store.ts'
-import { ACTIVE_STATES, watchQueries } from '../../store/watches.ts'
 
 export const READ_AFTER_MS = 15 * 60_000
 export const QUIET_DAYS = 14

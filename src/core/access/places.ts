@@ -2,7 +2,7 @@
 
 import { cachePerObject } from '../../lib/runtime/recent.ts'
 import { ifAnswered } from '../../lib/runtime/timeout.ts'
-import { type PlaceState, placeStates } from '../../store/place-states.ts'
+import { type PlaceState, placeStates } from '../../store/queries/place-states.ts'
 import type { InPlace, Ms, PlaceRow } from '../../store/schema.ts'
 import type { Store } from '../../store/store.ts'
 import type { ChannelSource } from '../platform/watching.ts'

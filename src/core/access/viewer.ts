@@ -5,7 +5,7 @@
 
 import { cachePerObject } from '../../lib/runtime/recent.ts'
 import type { Audience } from '../../store/audience.ts'
-import { type PlaceState, placeStates } from '../../store/place-states.ts'
+import { type PlaceState, placeStates } from '../../store/queries/place-states.ts'
 import type { OpenStore } from '../../store/store.ts'
 import type { ChannelSource } from '../platform/watching.ts'
 import { UNCHECKED, unchecked } from '../refusals.ts'

@@ -2,8 +2,8 @@
 
 import { LRUCache } from 'lru-cache'
 import { createStoreBreaker } from '../../store/lazy-store.ts'
+import type { ThreadKey } from '../../store/queries/threads.ts'
 import type { Store } from '../../store/store.ts'
-import type { ThreadKey } from '../../store/threads.ts'
 import type { Asker } from '../asker.ts'
 import { threadKey } from '../run/lookups.ts'
 

@@ -3,8 +3,8 @@
 
 import { z } from 'zod'
 import { STORE_TIMEOUT_MS, type StoreBreaker } from '../../store/lazy-store.ts'
+import type { ThreadKey } from '../../store/queries/threads.ts'
 import type { Store } from '../../store/store.ts'
-import type { ThreadKey } from '../../store/threads.ts'
 import type { Asker } from '../asker.ts'
 import { parseJsonAs } from '../call.ts'
 import type { Zones } from '../context.ts'

@@ -6,7 +6,8 @@
 // 30 December 2011, has no post.
 
 import { listText } from '../../lib/format/text.ts'
-import type { Ms, ScheduleRow, WeeklyRow } from '../../store/schema.ts'
+import type { Ms, WeeklyRow } from '../../store/schema.ts'
+import type { ScheduleRow } from '../../store/schema-quiz.ts'
 import { type Day, dayOf, readDays } from '../../values/schedule.ts'
 import { DAY_MS, HOUR_MS } from '../../values/time.ts'
 

@@ -2,7 +2,7 @@
 
 import type { SearchIndex } from '../../lib/search/search-index.ts'
 import type { Audience } from '../../store/audience.ts'
-import type { ListedDocument } from '../../store/document-rows.ts'
+import type { ListedDocument } from '../../store/queries/documents.ts'
 import type { Store } from '../../store/store.ts'
 
 export interface Citation {

@@ -1,6 +1,7 @@
 // The quiz as commands use it: its questions and its scheduler. src/features/quiz/ implements it.
 
-import type { InPlace, ScheduleRow } from '../../store/schema.ts'
+import type { InPlace } from '../../store/schema.ts'
+import type { ScheduleRow } from '../../store/schema-quiz.ts'
 import type { PostOutcome } from '../platform/adapter.ts'
 import type { Fault } from './library.ts'
 

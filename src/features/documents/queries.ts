@@ -2,18 +2,17 @@
 
 import { type RawBuilder, sql } from 'kysely'
 import { type Audience, readableIn, WORKSPACE } from '../../store/audience.ts'
-import { deleteDocumentCopies } from '../../store/document-copies.ts'
-import { markDocumentCards } from '../../store/document-reviews.ts'
+import { deleteDocumentCopies } from '../../store/deletion/copies.ts'
 import {
   type DocumentLink,
   documentDigest,
   LISTED_COLUMNS,
   type ListedDocument,
+  markDocumentCards,
   REVIEWS_FOLDER,
-} from '../../store/document-rows.ts'
-import { emptyLog } from '../../store/removed-text.ts'
-import type { Db, DocumentRow, Engine } from '../../store/schema.ts'
-import { allOrNothing, Conflict, table } from '../../store/table.ts'
+} from '../../store/queries/documents.ts'
+import type { DocumentRow, Engine } from '../../store/schema.ts'
+import { allOrNothing, Conflict, type Db, emptyLog, table } from '../../store/table.ts'
 
 /** The bytes include the replaced texts that wait for an Undo. */
 export const WORKSPACE_LIMITS = { documents: 2000, bytes: 20 * 1024 * 1024 }

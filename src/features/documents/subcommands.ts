@@ -16,7 +16,7 @@ import { plural } from '../../lib/format/numbers.ts'
 import { cut } from '../../lib/format/text.ts'
 import { Refusal } from '../../lib/refusal.ts'
 import type { Audience } from '../../store/audience.ts'
-import type { ListedDocument } from '../../store/document-rows.ts'
+import type { ListedDocument } from '../../store/queries/documents.ts'
 import { count, plainText } from '../../values/simple-kinds.ts'
 import {
   CITATION_LIMITS,

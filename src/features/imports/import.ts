@@ -16,7 +16,7 @@ import { noSuchOption, subcommand } from '../../core/subcommand.ts'
 import { plural } from '../../lib/format/numbers.ts'
 import { listText } from '../../lib/format/text.ts'
 import { quoted, Refusal, unlessRefused } from '../../lib/refusal.ts'
-import { storedUploads } from '../../store/uploads.ts'
+import { storedUploads } from '../../store/queries/short-lived.ts'
 import {
   type Answers,
   badFile,

@@ -6,7 +6,7 @@
 import { compact } from '../../core/reply.ts'
 import type { Bank, Level, QuestionRequest, QuizQuestion, Wish } from '../../core/services/quiz.ts'
 import { createRandom, hash } from '../../lib/math/random.ts'
-import type { Post } from '../../store/schema.ts'
+import type { Post } from '../../store/schema-quiz.ts'
 import { topicsOf } from './daily/schedule.ts'
 import { DIFFICULTIES } from './focus.ts'
 import { isDaily } from './posting/due.ts'

@@ -23,7 +23,7 @@ import {
 import { postButton } from '../../core/schedule/jobs.ts'
 import type { QuizQuestion } from '../../core/services/quiz.ts'
 import { plural } from '../../lib/format/numbers.ts'
-import type { Post } from '../../store/schema.ts'
+import type { Post } from '../../store/schema-quiz.ts'
 import { reportCall } from '../concepts/calls.ts'
 import { mondayOf } from './posting/due.ts'
 import type { Group, PastQuestion, Recap, Week } from './posting/recap.ts'

@@ -3,7 +3,7 @@
 import type { Services } from '../../core/context.ts'
 import type { Bank, LoadedQuestions, QuizOption, QuizQuestion } from '../../core/services/quiz.ts'
 import { createRandom } from '../../lib/math/random.ts'
-import type { Post } from '../../store/schema.ts'
+import type { Post } from '../../store/schema-quiz.ts'
 
 /** With fewer players, a result would tell who answered what, and a scoreboard would only name a winner and a loser. */
 export const MIN_PLAYERS = 3

@@ -2,9 +2,9 @@
 
 import { OPEN } from '../../core/access/rules.ts'
 import type { Viewer } from '../../core/access/viewer.ts'
+import { UNNAMED } from '../../store/queries/counting.ts'
 import type { Hold, Incident, Origin } from '../../store/record.ts'
 import type { Ms, SloRow } from '../../store/schema.ts'
-import { UNNAMED } from '../../store/settle-reports.ts'
 import { isCalled, isOfService } from '../../values/slo-names.ts'
 import { DAY_MS } from '../../values/time.ts'
 

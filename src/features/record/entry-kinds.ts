@@ -1,6 +1,6 @@
 // The kinds of entries that a review keeps: the labels that teams use for them, and what replies and the postmortem call them.
 
-import { ENTRY_GROUPS, type EntryKind } from '../../store/entry-groups.ts'
+import { ENTRY_GROUPS, type EntryKind } from '../../store/record.ts'
 
 interface Naming {
   /** A pattern for what people type before the colon. If two kinds match, the first in `KINDS` wins. */

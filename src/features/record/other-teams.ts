@@ -1,9 +1,9 @@
 // Works out which other teams' SLOs a report bears on. That's fixed when it's saved, so it goes on counting if an SLO or a channel closes.
 
-import { isIncidentChannel } from '../../store/incident-channel.ts'
+import { UNNAMED } from '../../store/queries/counting.ts'
+import { isIncidentChannel } from '../../store/queries/place-states.ts'
 import type { Hold, Incident } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
-import { UNNAMED } from '../../store/settle-reports.ts'
 import { oneTeamsSlos, slosCalled, withSharedNames } from '../../values/slo-names.ts'
 import { sloNamesIn } from '../../values/slo-names-in.ts'
 import { type Reader, sloOf } from './reader.ts'

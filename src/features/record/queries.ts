@@ -2,10 +2,10 @@
 
 import { type Kysely, type RawBuilder, sql } from 'kysely'
 import { type Audience, openPlacesOf, readableIn } from '../../store/audience.ts'
-import { prepared } from '../../store/prepared.ts'
 import type { AuditEntry, Entry, Incident, RowKind, Rows } from '../../store/record.ts'
 import { contains, IS_APART } from '../../store/record-rows.ts'
-import type { Db, InPlace, Ms } from '../../store/schema.ts'
+import type { InPlace, Ms } from '../../store/schema.ts'
+import { type Db, prepared } from '../../store/table.ts'
 
 export type Stored = Record<string, unknown>
 

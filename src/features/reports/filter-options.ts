@@ -2,7 +2,7 @@
 
 import { quoted, Refusal } from '../../lib/refusal.ts'
 import { keywords } from '../../lib/search/terms.ts'
-import type { EntryKind } from '../../store/entry-groups.ts'
+import type { EntryKind } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import type { ValueKind } from '../../values/kind.ts'
 import { leadingOwnWord } from '../../values/leading.ts'

@@ -1,10 +1,11 @@
 // Gathers all that a report on a month, a quarter or a year has, in a fixed number of queries.
 
 import { OPEN } from '../../core/access/rules.ts'
-import { storedPastReadings } from '../../store/past-readings.ts'
+import { storedPastReadings } from '../../store/queries/past-readings.ts'
+import { watchQueries } from '../../store/queries/watches.ts'
 import type { AuditEntry, BadNews, Edit } from '../../store/record.ts'
-import type { Ms, PastReadingRow, SloRow } from '../../store/schema.ts'
-import { watchQueries } from '../../store/watches.ts'
+import type { Ms, SloRow } from '../../store/schema.ts'
+import type { PastReadingRow } from '../../store/schema-watches.ts'
 import { calendarName } from '../../values/calendar.ts'
 import type { Period } from '../../values/periods/period.ts'
 import { calendarAround, periodBefore } from '../../values/periods/read.ts'

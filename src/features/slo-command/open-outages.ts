@@ -4,9 +4,9 @@ import type { Poster } from '../../core/platform/adapter.ts'
 import type { ChannelSource } from '../../core/platform/watching.ts'
 import { ifAnswered, within } from '../../lib/runtime/timeout.ts'
 import { STORE_TIMEOUT_MS } from '../../store/lazy-store.ts'
+import { unopenedOutages } from '../../store/migrations/30-record/leftovers.ts'
 import type { InPlace } from '../../store/schema.ts'
 import type { OpenStore, Store } from '../../store/store.ts'
-import { unopenedOutages } from '../../store/to-record/leftovers.ts'
 import { HOUR_MS } from '../../values/time.ts'
 
 async function openIfPublic(channel: InPlace, channels: ChannelSource, store: Store): Promise<void> {

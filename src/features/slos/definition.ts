@@ -9,7 +9,7 @@ import { withoutMentions } from '../../lib/format/mentions.ts'
 import { mul, ratio, toNumber, toPrecision } from '../../lib/math/rational.ts'
 import { quoted, Refusal, unlessRefused } from '../../lib/refusal.ts'
 import { words } from '../../lib/search/words.ts'
-import { FIRST_REVISION, nextRevisionColumns, SLO_COLUMNS } from '../../store/revisions.ts'
+import { FIRST_REVISION, nextRevisionColumns } from '../../store/revisions.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { daysInMonths } from '../../values/periods/period.ts'
 import { scan } from '../../values/scan/scan.ts'
@@ -162,7 +162,7 @@ export function nextRevision(
     zone: change.zone ?? (before && keepsZone(before) ? before.zone : zone),
     setBy: person,
     since: now.epochMilliseconds,
-    ...(stored && nextRevisionColumns(stored, SLO_COLUMNS)),
+    ...(stored && nextRevisionColumns(stored)),
   }
 }
 

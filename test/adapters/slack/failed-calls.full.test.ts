@@ -1,7 +1,7 @@
 // If a call to Slack fails, the last known state stands. Without one, Nines takes the safe side, says why, and stores nothing of it.
 
 import { expect, test } from 'vitest'
-import { placeStates } from '../../../src/store/place-states.ts'
+import { placeStates } from '../../../src/store/queries/place-states.ts'
 import { skipAhead } from '../../support/skip-ahead.ts'
 import { pressLabel, type Shown, type Spot } from '../office.ts'
 import { officeOnSlack } from './office.ts'

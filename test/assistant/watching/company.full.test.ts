@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
-import { storedPlaces } from '../../../src/store/places.ts'
+import { storedPlaces } from '../../../src/store/deletion/channel.ts'
 import { finds } from '../../support/readings.ts'
 import { direct } from '../../support/stores.ts'
 import { labelsOf, openWatchingTeam, textOf } from './team.ts'

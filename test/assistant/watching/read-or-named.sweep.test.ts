@@ -2,8 +2,8 @@
 
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { watchQueries } from '../../../src/store/queries/watches.ts'
 import { openStore } from '../../../src/store/store.ts'
-import { watchQueries } from '../../../src/store/watches.ts'
 import { DAY_MS } from '../../../src/values/time.ts'
 import { runsOf } from '../../support/sweeps.ts'
 import { openWatchingTeam, textOf } from './team.ts'

@@ -4,7 +4,7 @@ import { beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import type { Asker } from '../../../src/core/asker.ts'
 import { formOf } from '../../../src/core/reply.ts'
 import { storedTerms } from '../../../src/features/concepts/team/queries.ts'
-import { placeStates } from '../../../src/store/place-states.ts'
+import { placeStates } from '../../../src/store/queries/place-states.ts'
 import { asker, openBot } from '../../support/world.ts'
 import { labelsOf, openQuizWorld, type QuizWorld } from '../quiz/world.ts'
 

@@ -1,7 +1,7 @@
 // Opening and closing a channel, its notices, and sharing one review from a closed place.
 
 import { describe, expect, test } from 'vitest'
-import type { Db } from '../../../src/store/schema.ts'
+import type { Db } from '../../../src/store/table.ts'
 import { openCompany } from '../../support/company.ts'
 import { GUEST } from '../../support/team.ts'
 

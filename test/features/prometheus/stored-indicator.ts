@@ -1,8 +1,8 @@
 // Stores an indicator past the checks of /slo connect, as an earlier release or an earlier Prometheus has accepted it.
 
 import type { Asker } from '../../../src/core/asker.ts'
-import type { Db } from '../../../src/store/schema.ts'
 import type { Store } from '../../../src/store/store.ts'
+import type { Db } from '../../../src/store/table.ts'
 
 const queries = (db: Db) => ({
   put: ({ workspace, place }: Pick<Asker, 'workspace' | 'place'>, indicator: string) =>

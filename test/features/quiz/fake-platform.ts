@@ -6,7 +6,7 @@ import type { Reply } from '../../../src/core/reply.ts'
 import type { Scheduler } from '../../../src/core/services/quiz.ts'
 import { createScheduler } from '../../../src/features/quiz/posting/scheduler.ts'
 import type { QuizStore } from '../../../src/features/quiz/store.ts'
-import type { ScheduleRow } from '../../../src/store/schema.ts'
+import type { ScheduleRow } from '../../../src/store/schema-quiz.ts'
 import { schedule } from '../../support/stores.ts'
 import { bankOf } from './small.ts'
 

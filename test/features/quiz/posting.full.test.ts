@@ -5,7 +5,7 @@ import type { BlockOf } from '../../../src/core/reply.ts'
 import type { Scheduler } from '../../../src/core/services/quiz.ts'
 import { shuffleOptions } from '../../../src/features/quiz/questions.ts'
 import { type QuizStore, withQuizQueries } from '../../../src/features/quiz/store.ts'
-import type { Post } from '../../../src/store/schema.ts'
+import type { Post } from '../../../src/store/schema-quiz.ts'
 import { openStore } from '../../../src/store/store.ts'
 import { ENGINES } from '../../support/stores.ts'
 import {

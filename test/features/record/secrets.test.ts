@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { MASK } from '../../../src/lib/format/secrets.ts'
 import { RECORD_TABLES, type RecordTables, recordOf } from '../../../src/store/record-rows.ts'
-import type { Db } from '../../../src/store/schema.ts'
+import type { Db } from '../../../src/store/table.ts'
 import { openTeam } from '../../support/team.ts'
 
 /** Made up. */

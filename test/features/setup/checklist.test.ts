@@ -1,7 +1,7 @@
 // /nines setup says what's there and what's missing, as far as its reader may see.
 
 import { describe, expect, test } from 'vitest'
-import type { Db } from '../../../src/store/schema.ts'
+import type { Db } from '../../../src/store/table.ts'
 import { CLOSED } from '../../support/closed-port.ts'
 import { running } from '../../support/scripted-model.ts'
 import { GUEST } from '../../support/team.ts'

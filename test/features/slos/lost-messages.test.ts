@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { sql } from 'kysely'
 import { expect, onTestFinished, test } from 'vitest'
-import type { Db } from '../../../src/store/schema.ts'
+import type { Db } from '../../../src/store/table.ts'
 import { openTeam, type Team, type Who } from '../../support/team.ts'
 
 const pragmas = (db: Db) => ({ readOnly: (isOn: boolean) => sql.raw(`pragma query_only = ${isOn}`).execute(db) })

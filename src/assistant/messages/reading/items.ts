@@ -2,9 +2,8 @@
 
 import type { ThreadMessage } from '../../../core/platform/history.ts'
 import { lacksLength, spellOf } from '../../../features/record/size.ts'
-import type { EntryKind } from '../../../store/entry-groups.ts'
 import type { SomeFields } from '../../../store/incident-fields.ts'
-import type { Entry, Figures, Phase, TimedPhase } from '../../../store/record.ts'
+import type { Entry, EntryKind, Figures, Phase, TimedPhase } from '../../../store/record.ts'
 import type { Flag, Ms } from '../../../store/schema.ts'
 import { dateOf, MINUTE_MS } from '../../../values/time.ts'
 

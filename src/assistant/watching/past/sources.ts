@@ -1,7 +1,7 @@
 // Decides whose past may be read: it lists the channels, tells each, and checks them again before every request.
 
 import { listText } from '../../../lib/format/text.ts'
-import type { PastObstacle, PastReadingRow, WatchRow } from '../../../store/schema.ts'
+import type { PastObstacle, PastReadingRow, WatchRow } from '../../../store/schema-watches.ts'
 import { dateText } from '../../../values/day.ts'
 import { askedText, audienceText, fittingChannels, rowFor } from '../begin-watch.ts'
 import { startCheck } from '../end-watch.ts'

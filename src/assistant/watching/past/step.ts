@@ -1,7 +1,7 @@
 // One step of reading a channel's past: tell it, survey it, and read the next part. Each stage goes on where the last step left it.
 
 import type { Model } from '../../../core/services/model.ts'
-import { isRunning, wholeFrom } from '../../../store/past-readings.ts'
+import { isRunning, wholeFrom } from '../../../store/queries/past-readings.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { roomForItems } from '../../messages/reading/request.ts'
 import { Overtaken } from '../failures.ts'

@@ -4,7 +4,8 @@
 
 import type { ThreadMessage } from '../../../core/platform/history.ts'
 import type { ChannelHistory } from '../../../core/platform/watching.ts'
-import type { Ms, PastReadingRow } from '../../../store/schema.ts'
+import type { Ms } from '../../../store/schema.ts'
+import type { PastReadingRow } from '../../../store/schema-watches.ts'
 import { type Findings, type MessageItem, MOST_EARLIER } from '../../messages/reading/items.ts'
 import { sizeForModel } from '../../messages/reading/request.ts'
 import { deletedKey, loadLeftOut } from '../failures.ts'

@@ -3,9 +3,8 @@
 import { LRUCache } from 'lru-cache'
 import type { TermCache } from '../../../core/services/library.ts'
 import { within } from '../../../lib/runtime/timeout.ts'
-import { prepared } from '../../../store/prepared.ts'
-import type { Db, TermRow } from '../../../store/schema.ts'
-import { table } from '../../../store/table.ts'
+import type { TermRow } from '../../../store/schema.ts'
+import { type Db, prepared, table } from '../../../store/table.ts'
 
 export function storedTerms(db: Db) {
   const terms = table(db, 'terms', 'key')

@@ -20,7 +20,7 @@ import {
 } from '../../../core/reply.ts'
 import { cut, listText } from '../../../lib/format/text.ts'
 import { Refusal } from '../../../lib/refusal.ts'
-import type { ListedDocument } from '../../../store/document-rows.ts'
+import type { ListedDocument } from '../../../store/queries/documents.ts'
 import type { Figures, Incident } from '../../../store/record.ts'
 import type { DocumentRow } from '../../../store/schema.ts'
 import { readImpact } from '../../../values/outage/options.ts'

@@ -2,10 +2,10 @@
 
 import { compact } from '../../../core/reply.ts'
 import { countText } from '../../../lib/format/numbers.ts'
-import { firstIdOf, type Progress } from '../../../store/action-progress.ts'
+import { firstIdOf, type Progress } from '../../../store/entries.ts'
+import { CONVERTED } from '../../../store/migrations/30-record/logged.ts'
 import type { AuditEntry, Entry } from '../../../store/record.ts'
 import type { Ms } from '../../../store/schema.ts'
-import { CONVERTED } from '../../../store/to-record/logged.ts'
 import { dateText } from '../../../values/day.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import type { Reader } from '../../record/reader.ts'

@@ -2,10 +2,10 @@
 
 import { setImmediate as letOthersRun } from 'node:timers/promises'
 import { type RawBuilder, sql } from 'kysely'
+import { markReviewCards } from '../../../store/queries/card-queue.ts'
 import type { Incident } from '../../../store/record.ts'
-import { markReviewCards } from '../../../store/record-rows.ts'
-import { type AlertRow, type Db, HAS_THE_APP, type Ms } from '../../../store/schema.ts'
-import { table } from '../../../store/table.ts'
+import type { AlertRow, Ms } from '../../../store/schema.ts'
+import { type Db, HAS_THE_APP, table } from '../../../store/table.ts'
 import { decode, matching, TABLES, untyped } from '../../record/queries.ts'
 
 const WRITTEN_AT_ONCE = 200

@@ -13,7 +13,7 @@ import {
   smallText,
   text,
 } from '../../../core/reply.ts'
-import { placeStates } from '../../../store/place-states.ts'
+import { placeStates } from '../../../store/queries/place-states.ts'
 import type { Incident } from '../../../store/record.ts'
 import { timeText } from '../../../values/time-text.ts'
 import { figuresText, incidentName } from '../../record/describe.ts'

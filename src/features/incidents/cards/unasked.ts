@@ -2,7 +2,7 @@
 
 import { nobodyIn } from '../../../core/asker.ts'
 import { saveThread } from '../../../core/run/lookups.ts'
-import { cardQueue } from '../../../store/card-queue.ts'
+import { cardQueue } from '../../../store/queries/card-queue.ts'
 import type { InPlace } from '../../../store/schema.ts'
 import type { Store } from '../../../store/store.ts'
 

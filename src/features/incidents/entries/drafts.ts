@@ -2,8 +2,7 @@
 
 import { compact } from '../../../core/reply.ts'
 import { amendingRefusal, Refusal } from '../../../lib/refusal.ts'
-import type { EntryKind } from '../../../store/entry-groups.ts'
-import type { Entry } from '../../../store/record.ts'
+import type { Entry, EntryKind } from '../../../store/record.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { dueDay } from '../../../values/due-day.ts'
 import { type Stamp, stampsIn } from '../../../values/stamps.ts'

@@ -1,7 +1,6 @@
 // Works out the edits that reword, split, move or drop an entry, or that set an action's fields.
 
-import { nextIdOf } from '../../../store/action-progress.ts'
-import { readingOf } from '../../../store/entry-sources.ts'
+import { nextIdOf, readingOf } from '../../../store/entries.ts'
 import type { Edit, Entry } from '../../../store/record.ts'
 import { roleOf } from '../../../values/timeline/roles.ts'
 import type { Turn } from '../../record/confirmation.ts'

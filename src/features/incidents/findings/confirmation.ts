@@ -4,7 +4,7 @@ import { buttonsOf, partsOfReply, withoutButtons } from '../../../core/replies/l
 import { type Button, bookkeeping, compact, type Maybe, type Reply, ranked, withParts } from '../../../core/reply.ts'
 import { plural } from '../../../lib/format/numbers.ts'
 import { cut } from '../../../lib/format/text.ts'
-import { sourcesOf } from '../../../store/entry-sources.ts'
+import { sourcesOf } from '../../../store/entries.ts'
 import type { Change, Edit, Incident } from '../../../store/record.ts'
 import { rivalsFor } from '../../../values/slo-names.ts'
 import { isWorse } from '../../record/bad-news.ts'

@@ -2,7 +2,8 @@
 
 import { type RawBuilder, sql } from 'kysely'
 import type { Incident } from '../../../store/record.ts'
-import { type Db, HAS_THE_APP, type Ms } from '../../../store/schema.ts'
+import type { Ms } from '../../../store/schema.ts'
+import { type Db, HAS_THE_APP } from '../../../store/table.ts'
 import { decode, matching, TABLES, untyped } from '../../record/queries.ts'
 
 /** The value of `remindAt` once we've asked whether an incident is over. */

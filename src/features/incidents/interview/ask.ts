@@ -7,7 +7,7 @@ import { type Button, compact, question, type Reply, ranked, text, withParts } f
 import { subcommand } from '../../../core/subcommand.ts'
 import type { Interview } from '../../../core/thread.ts'
 import { oneLine, shortened } from '../../../lib/format/text.ts'
-import type { EntryKind } from '../../../store/entry-groups.ts'
+import type { EntryKind } from '../../../store/record.ts'
 import { yesOrNo } from '../../../values/simple-kinds.ts'
 import { shortTimeText } from '../../../values/time-text.ts'
 import type { Turn } from '../../record/confirmation.ts'

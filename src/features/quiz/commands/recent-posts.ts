@@ -4,7 +4,7 @@ import { quizCall } from '../../../core/call.ts'
 import type { Context } from '../../../core/context.ts'
 import type { Practice } from '../../../core/thread.ts'
 import { Refusal } from '../../../lib/refusal.ts'
-import type { Post } from '../../../store/schema.ts'
+import type { Post } from '../../../store/schema-quiz.ts'
 import { type QuizStore, withQuiz } from '../store.ts'
 import { ownPractice } from './practice.ts'
 

@@ -4,7 +4,8 @@
 // `nextAt` of the stored schedule, which makes it due, is worked out here. It never falls on a date that has had its post.
 
 import { nextOccurrence, type Occurrence, type Recurrence, recurrenceOf } from '../../../core/schedule/recurrence.ts'
-import type { InPlace, Ms, ScheduleRow } from '../../../store/schema.ts'
+import type { InPlace, Ms } from '../../../store/schema.ts'
+import type { ScheduleRow } from '../../../store/schema-quiz.ts'
 import { isDaily, revealTime } from '../posting/due.ts'
 import type { QuizStore } from '../store.ts'
 

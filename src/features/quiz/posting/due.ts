@@ -4,7 +4,8 @@
 // block all others for ever.
 
 import { instantOn, nextAfter, type Recurrence, recurrenceOf } from '../../../core/schedule/recurrence.ts'
-import type { Ms, Post, ScheduleRow } from '../../../store/schema.ts'
+import type { Ms } from '../../../store/schema.ts'
+import type { Post, ScheduleRow } from '../../../store/schema-quiz.ts'
 import { DAY_MS, HOUR_MS } from '../../../values/time.ts'
 import type { SchedulePlan } from '../queries/schedules.ts'
 

@@ -4,7 +4,7 @@
 
 import type { Bank, QuizQuestion } from '../../../core/services/quiz.ts'
 import { ifAnswered } from '../../../lib/runtime/timeout.ts'
-import type { Post } from '../../../store/schema.ts'
+import type { Post } from '../../../store/schema-quiz.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import type { PostAnswer } from '../queries/answers.ts'
 import { MIN_PLAYERS } from '../questions.ts'

@@ -6,7 +6,8 @@
 
 import { attemptEach } from '../../../core/schedule/jobs.ts'
 import type { Scheduler } from '../../../core/services/quiz.ts'
-import type { Ms, Post, ScheduleRow } from '../../../store/schema.ts'
+import type { Ms } from '../../../store/schema.ts'
+import type { Post, ScheduleRow } from '../../../store/schema-quiz.ts'
 import { topicsOf } from '../daily/schedule.ts'
 import type { PostingServices } from '../store.ts'
 import { isDaily, isPaused, planDue } from './due.ts'

@@ -1,8 +1,9 @@
 // Answers to quiz posts, and the spaced-repetition cards that follow from them. A person's first answer counts, however many times they press, on whichever replica.
 
 import { sql } from 'kysely'
-import type { AnswerRow, CardRow, Db, InPlace, Ms, Post } from '../../../store/schema.ts'
-import { table } from '../../../store/table.ts'
+import type { InPlace, Ms } from '../../../store/schema.ts'
+import type { AnswerRow, CardRow, Post } from '../../../store/schema-quiz.ts'
+import { type Db, table } from '../../../store/table.ts'
 
 type StoredAnswer = Pick<AnswerRow, 'option' | 'at'> & { readonly correct: boolean }
 

@@ -3,8 +3,9 @@
 
 import { createHash } from 'node:crypto'
 import { sql } from 'kysely'
-import type { Db, Ms, Post, PostState } from '../../../store/schema.ts'
-import { table } from '../../../store/table.ts'
+import type { Ms } from '../../../store/schema.ts'
+import type { Post, PostState } from '../../../store/schema-quiz.ts'
+import { type Db, table } from '../../../store/table.ts'
 
 export interface NewPost extends Pick<Post, 'workspace' | 'place' | 'key' | 'dueAt' | 'claimedBy' | 'claimedAt'> {
   readonly state: 'claimed' | 'skipped'

@@ -2,8 +2,9 @@
 // either a schedule that is still due, or a claimed post.
 
 import { sql } from 'kysely'
-import { type Db, type Engine, HAS_THE_APP, type Ms, type Post, type ScheduleRow } from '../../../store/schema.ts'
-import { table } from '../../../store/table.ts'
+import type { Engine, Ms } from '../../../store/schema.ts'
+import type { Post, ScheduleRow } from '../../../store/schema-quiz.ts'
+import { type Db, HAS_THE_APP, table } from '../../../store/table.ts'
 import { insertPosts, type NewPost, postId } from './posts.ts'
 
 /** What to do with a schedule that is due. */

@@ -4,8 +4,8 @@
 // for #2 doesn't know of a join that was saved just before it.
 
 import type { Edit, Entry, Incident, Postmortem } from '../../../store/record.ts'
-import type { Db, Ms } from '../../../store/schema.ts'
-import { Conflict } from '../../../store/table.ts'
+import type { Ms } from '../../../store/schema.ts'
+import { Conflict, type Db } from '../../../store/table.ts'
 import { findRows, findSuccessor } from '../queries.ts'
 import { rowsAfter } from '../rows.ts'
 

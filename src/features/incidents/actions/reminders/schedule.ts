@@ -2,7 +2,8 @@
 
 import { type RawBuilder, sql } from 'kysely'
 import type { Entry } from '../../../../store/record.ts'
-import type { Db, Ms } from '../../../../store/schema.ts'
+import type { Ms } from '../../../../store/schema.ts'
+import type { Db } from '../../../../store/table.ts'
 import { decode, matching, untyped } from '../../../record/queries.ts'
 import { markCards } from '../../../record/saving/writes.ts'
 

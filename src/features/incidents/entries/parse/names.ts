@@ -3,7 +3,7 @@
 import { mentionsIn, withoutMentions } from '../../../../lib/format/mentions.ts'
 import { keywords } from '../../../../lib/search/terms.ts'
 import { words } from '../../../../lib/search/words.ts'
-import type { EntryKind } from '../../../../store/entry-groups.ts'
+import type { EntryKind } from '../../../../store/record.ts'
 import { wordSet } from '../../../../values/scan/words-beside.ts'
 import { ENTRY_KINDS, kindOfLabel, LABEL } from '../../../record/entry-kinds.ts'
 

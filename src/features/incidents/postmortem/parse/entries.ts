@@ -1,7 +1,7 @@
 // Turns the sections of a postmortem into a review's entries. A template's prompts are left out, and a doubted cause is a guess.
 
 import { matchesInAnyScript } from '../../../../lib/format/text.ts'
-import type { EntryKind } from '../../../../store/entry-groups.ts'
+import type { EntryKind } from '../../../../store/record.ts'
 import { dayIn, zoneIn } from '../../../../values/stamps.ts'
 import { readLayout } from '../../../../values/timeline/layout.ts'
 import { CAUSES, ENTRY_KINDS, kindOfLabel, LESSONS, SUGGESTS } from '../../../record/entry-kinds.ts'

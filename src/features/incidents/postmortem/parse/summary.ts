@@ -1,6 +1,6 @@
 // Reads what a postmortem says of its outage besides its timeline: its summary and impact, its fields, and the day below each heading.
 
-import type { EntryKind } from '../../../../store/entry-groups.ts'
+import type { EntryKind } from '../../../../store/record.ts'
 import { daysMeant } from '../../../../values/day.ts'
 import { readReport } from '../../../../values/outage/report.ts'
 import type { OutageChange } from '../../../../values/outage/types.ts'
