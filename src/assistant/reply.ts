@@ -1,5 +1,6 @@
 // Puts the assistant's reply together: Nines' verdict, the model's words or a draft, the commands' own replies, a confirmation and a question.
 
+import { buttonsToAnswer } from '../core/ask-first.ts'
 import { conceptCall } from '../core/call.ts'
 import type { Context } from '../core/context.ts'
 import { partsOfReply, withoutButtons } from '../core/replies/layout.ts'
@@ -48,12 +49,9 @@ export async function wordsReply(written: Written, work: Work): Promise<Reply> {
   )
 }
 
-function questionReply({ blocks, yes, no }: Question, context: Context): Reply {
-  const answer = { type: 'refusal', code: 'confirm', message: blocks.map(plainBlock).join('\n') } as const
-  return withParts<Reply>(
-    { blocks, answer },
-    ranked('answer', context.answerButton('Yes', yes), no && context.answerButton('No', no)),
-  )
+function questionReply({ blocks, asking }: Question, context: Context): Reply {
+  const answer = { type: 'refusal', code: asking.code, message: asking.message } as const
+  return withParts<Reply>({ blocks, answer }, ranked('answer', ...buttonsToAnswer(asking, context.answerButton)))
 }
 
 /** The model may say "done" whatever it was told. */
@@ -108,7 +106,7 @@ export function joinReply(
   return withParts<Reply>(
     {
       ...audienceOf(all, verdict, work),
-      ...(question?.isForMembers && { public: true }),
+      ...(question?.asking.isForEverybody && { public: true }),
       blocks: [],
       answer: Object.assign({}, first.answer, verdict.answer && { verdict: verdict.answer }),
       thread: Object.assign({}, ...all.map(({ thread }) => thread)),

@@ -1,6 +1,7 @@
 // The one Yes and the one Undo under the assistant's changes, and the one confirmation for several of them.
 
 import { isMember } from '../../core/access/viewer.ts'
+import { onlyMembersAgree } from '../../core/ask-first.ts'
 import { badButton } from '../../core/buttons.ts'
 import { type Call, callsIn, homeCall, printJson } from '../../core/call.ts'
 import { findSubcommand } from '../../core/command.ts'
@@ -103,8 +104,7 @@ export const several = subcommand({
     cites: optional(plainText('list', Number.POSITIVE_INFINITY, ''), 'The documents that they rest on'),
   },
   async run({ calls }, context): Promise<Reply> {
-    if (!(await isMember(context.asker)))
-      throw new Refusal('not-yours', 'Only a member of this workspace can agree to that.')
+    if (!(await isMember(context.asker))) throw onlyMembersAgree()
     return { public: true, ...(await makeAllOrNone(calls, context)) }
   },
 })

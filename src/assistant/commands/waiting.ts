@@ -1,11 +1,10 @@
 // Turns the assistant's writes that have to wait into one question, whose Yes makes exactly what it lists.
 
-import { isGuest } from '../../core/access/viewer.ts'
-import { previewChange } from '../../core/ask-first.ts'
+import { askToConfirm, guestRequest, previewChange } from '../../core/ask-first.ts'
 import { type Call, homeCall, printJson, withArguments } from '../../core/call.ts'
 import { findSubcommand, type Subcommand } from '../../core/command.ts'
 import type { Context, ScreenedChange } from '../../core/context.ts'
-import { nameOf } from '../../core/people.ts'
+import { plainBlock } from '../../core/replies/plain-text.ts'
 import { planText } from '../../core/replies/plan-text.ts'
 import { type Block, code, compact, list, spans, type Text, text } from '../../core/reply.ts'
 import { dispatch } from '../../core/run/dispatch.ts'
@@ -152,11 +151,8 @@ export function mayFollow(write: Write, error: unknown, earlier: Waiting): boole
 
 export interface Question {
   readonly blocks: readonly Block[]
-  readonly yes: Call
-  /** An exclusion gives budget back, so its question has a button against it too. */
-  readonly no: Call | undefined
-  /** It's a guest's request, which the members have to see. */
-  readonly isForMembers: boolean
+  /** The same in plain words, with its answers. If it's a guest's request, it's for everybody. */
+  readonly asking: Refusal
 }
 
 /** The words of a change give an outage's figures in their own spelling. */
@@ -173,15 +169,16 @@ function itemOf({ line, call, words, change, isWhole }: Planned): Text {
     : spans(words, ' (', code(line), ')')
 }
 
-/** @param guest the name of the asker, if they need a member's Yes */
-function questionBlocks(waiting: Waiting, keepsDraft: boolean, guest: string | undefined, exposure: string): Block[] {
+/** Words the question, and lists the changes below it if there are several. */
+async function wordQuestion(waiting: Waiting, keepsDraft: boolean, exposure: string, { asker }: Context) {
   const [only, second] = waiting as [Planned, ...Planned[]]
   const isSingle = !second && !keepsDraft
   const what = isSingle ? itemOf(only) : spans(keepsDraft ? 'keep it, and make these changes' : 'make these changes')
   const items = isSingle ? [] : [list(waiting.map((each) => itemOf({ ...each, words: capitalized(each.words) })))]
   const ofMember = isSingle && only.question ? spans(only.question) : spans('Should I ', ...what, '?')
-  const question = guest ? spans(`${guest} asks me to `, ...what, ". That needs a member's Yes.") : ofMember
-  return [text(...question, exposure && ` ${exposure}`), ...items]
+  const request = await guestRequest(asker, 'list', () => what)
+  const blocks = [text(...(request ?? ofMember), exposure && ` ${exposure}`), ...items]
+  return { blocks, isForMembers: request !== undefined }
 }
 
 /**
@@ -200,11 +197,13 @@ export async function askAbout(
   const calls: Call[] = compact([ofDraft])
   for (const { call, change } of waiting) calls.push(change ? await keepForYes(change, reader) : call)
   const edits = waiting.flatMap(({ change }) => change?.edits ?? [])
-  const guest = (await isGuest(context.asker)) ? await nameOf(context.asker) : undefined
-  const blocks = questionBlocks(waiting, ofDraft !== undefined, guest, exposureText(edits, reader))
+  const exposure = exposureText(edits, reader)
+  const { blocks, isForMembers } = await wordQuestion(waiting, ofDraft !== undefined, exposure, context)
+  // An exclusion gives budget back, so its question has a button against it too.
   const givesBudgetBack = waiting.some(
     ({ call, change }) => call.form === 'exclude' || change?.edits.some(isReplanning),
   )
   const yes = homeCall('several', { calls: printJson(calls), cites: versions.join(' ') })
-  return { blocks, yes, no: givesBudgetBack ? NO.call : undefined, isForMembers: guest !== undefined }
+  const asking = askToConfirm(blocks.map(plainBlock).join('\n'), yes, givesBudgetBack ? [NO] : [])
+  return { blocks, asking: isForMembers ? asking.forEverybody() : asking }
 }

@@ -1,6 +1,7 @@
 // What a watch posts after a reading: the cards of outages, answers to the replies below those, and questions about what needs a Yes.
 
 import { mayRead } from '../../core/access/rules.ts'
+import { askToConfirm, buttonsToAnswer } from '../../core/ask-first.ts'
 import { type Choice, type Raw, sloCall } from '../../core/call.ts'
 import { layOut } from '../../core/replies/layout.ts'
 import { type Button, buttons, type Maybe, type Reply, text } from '../../core/reply.ts'
@@ -17,7 +18,7 @@ import { figuresDigest, NO, shownRefOf } from '../../features/record/refs.ts'
 import { isOpen } from '../../features/record/size.ts'
 import { periodAt, withSchedule } from '../../features/slos/objective.ts'
 import { backButton, dismissButton, isLoggable, logButton } from '../../features/slos/unconfirmed.ts'
-import { quoted } from '../../lib/refusal.ts'
+import { quoted, type Refusal } from '../../lib/refusal.ts'
 import type { BadNews, Change, Entry, Incident } from '../../store/record.ts'
 import { dateText } from '../../values/day.ts'
 import { isInMaintenance } from '../../values/hours/counted.ts'
@@ -116,15 +117,16 @@ async function decisionAnswer(
   reader: AskingReader,
 ): Promise<Reply | undefined> {
   const { button } = reader.context
+  const ask = (asking: Refusal): Reply => answer(asking.message, ...buttonsToAnswer(asking, button))
   const which = { incident: shownRefOf(incident) }
   const name = described(incident, reader)
   if (says === 'include' && incident.counts !== 'yes')
-    return answer(`Should I count ${name} again?`, button('Yes', sloCall('include', which)))
+    return ask(askToConfirm(`Should I count ${name} again?`, sloCall('include', which)))
   if (DISMISSING.includes(says) && incident.counts === 'yes') {
     const effect = await exclusionEffect([incident], reader)
     const call = sloCall('exclude', { ...which, reason: REASONS[says], explained: 'yes' })
     const words = `Should I stop counting ${name}?${effect && ` That ${effect}.`}`
-    return answer(words, button('Yes', call), effect !== '' && button(NO.label, NO.call))
+    return ask(askToConfirm(words, call, effect ? [NO] : []))
   }
   const slo = sloOf(incident, reader)
   if (says !== 'override' || !slo) return undefined

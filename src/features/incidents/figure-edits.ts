@@ -10,7 +10,7 @@ import type { BadNews, Change, Edit, Incident, Named } from '../../store/record.
 import type { Ms, SloRow } from '../../store/schema.ts'
 import { DAY_MS, HOUR_MS } from '../../values/time.ts'
 import { correctedNews, inStepWith, isNoCheaper, isWorse } from '../record/bad-news.ts'
-import { askFirst, askMeanwhile, type Draft, saveChange } from '../record/change.ts'
+import { askFirst, askToSettle, type Draft, saveAsBadNews, saveChange } from '../record/change.ts'
 import { editsOf } from '../record/confirmation.ts'
 import { countsAfter } from '../record/coverage.ts'
 import { figuresText, lengthText, revisionText } from '../record/describe.ts'
@@ -140,7 +140,8 @@ const changesLoggedFigures = ({ before, after }: Edit<'incident'>): boolean =>
 /** For words such as "it's back", where "it" may be something else. Throws a Refusal that asks before logged figures change. */
 export async function askIfLogged(edits: readonly Edit[], reader: Reader): Promise<void> {
   if (editsOf('incident', { edits }).some(changesLoggedFigures)) {
-    throw await askMeanwhile({ edits, summary: revisionSummary(edits, reader) }, reader, UNSURE)
+    const dispute = await saveAsBadNews({ edits, summary: revisionSummary(edits, reader) }, reader)
+    throw await askToSettle(dispute, reader, UNSURE)
   }
 }
 
@@ -165,7 +166,9 @@ export async function saveRevision(proposed: readonly Edit[], reader: Reader): P
   const lead = "That's over ten times as long."
   // A longer outage may be no typo, but one that gains a whole day nearly always has a wrong date.
   const mayBeTrue = drastic.every(({ after }) => lengthOf(sizeOf(after as Incident, reader.now)) < DAY_MS)
-  throw await (mayBeTrue ? askMeanwhile(draft, reader, lead) : askFirst(draft, reader, `${lead} ${question}`))
+  if (!mayBeTrue) throw await askFirst(draft, reader, `${lead} ${question}`)
+  const dispute = await saveAsBadNews(draft, reader)
+  throw await askToSettle(dispute, reader, lead)
 }
 
 /** Such as "turns “missed” into “met” for checkout in May 2027". Empty if no missed target turns on these outages. */

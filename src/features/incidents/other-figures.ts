@@ -1,10 +1,11 @@
 // Asks whether an incident should get other figures that somebody has mentioned, and takes the answer.
 
 import { z } from 'zod'
+import { askToConfirm, questionParts } from '../../core/ask-first.ts'
 import { expiredButton } from '../../core/buttons.ts'
 import type { Context } from '../../core/context.ts'
 import { needed } from '../../core/option.ts'
-import { question, type Reply, ranked, withParts } from '../../core/reply.ts'
+import { compact, question, type Reply, ranked, withParts } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { Refusal } from '../../lib/refusal.ts'
 import type { BadNews, Edit, Figures, Incident } from '../../store/record.ts'
@@ -47,7 +48,7 @@ export function askToUpdate(
   reader: Reader<ReadContext & Pick<Context, 'button'>>,
 ): Reply {
   const { context, clock, now } = reader
-  const keep = 'incident' in figures && context.button('Keep it', dismissCall(figures))
+  const keep = 'incident' in figures ? { label: 'Keep it', call: dismissCall(figures) } : undefined
   const reply = {
     blocks: [],
     answer: NOTHING_SAVED,
@@ -56,10 +57,14 @@ export function askToUpdate(
   if (incident.isLogged && !isComplete(standingFor(incident, figures, now), now)) {
     const words = `What are the right figures for ${incidentName(incident, reader)}? I have ${figuresText(incident, clock)}.`
     const update = context.button('Update…', changeCall(incident))
-    return withParts<Reply>(reply, question(words), ranked('answer', update, keep))
+    return withParts<Reply>(
+      reply,
+      question(words),
+      ranked('answer', update, keep && context.button(keep.label, keep.call)),
+    )
   }
-  const yes = context.button('Yes', updateCall(incident, figures))
-  return withParts<Reply>(reply, question(questionText(incident, figures, reader)), ranked('answer', yes, keep))
+  const asking = askToConfirm(questionText(incident, figures, reader), updateCall(incident, figures), compact([keep]))
+  return withParts<Reply>(reply, ...questionParts(asking, context))
 }
 
 const impact = z

@@ -43,7 +43,10 @@ const JUST_CHANGED = "Somebody has just changed that, so I haven't. Check it, an
  */
 export async function saveChange(draft: Draft, reader: Reader): Promise<Change> {
   const { completed, sideEffects } = await completeDraft(draft, reader)
-  if (sideEffects) throw await askMeanwhile(draft, reader)
+  if (sideEffects) {
+    const dispute = await saveAsBadNews(draft, reader)
+    throw await askToSettle(dispute, reader)
+  }
   if (!draft.isShared && exposureText(completed.edits, reader)) throw await askAboutWords(completed, reader)
   return commit(await screened(completed, reader), completed, reader, JUST_CHANGED)
 }
@@ -59,10 +62,22 @@ export async function askFirst(
   return waitForYes(completed, reader, warning + question)
 }
 
-/** Like `askFirst`, but until somebody answers, a verdict counts whatever trouble the change would add. */
-export async function askMeanwhile(draft: Draft, reader: Reader, lead = ''): Promise<Refusal> {
+/** A completed change that has to wait for a Yes, and the bad news that counts for it meanwhile. */
+interface Dispute {
+  readonly draft: Draft
+  readonly sideEffects: string
+  readonly news: readonly BadNews[]
+}
+
+/** Saves whatever trouble a change would add as bad news, so that a verdict counts it until somebody answers `askToSettle`. */
+export async function saveAsBadNews(draft: Draft, reader: Reader): Promise<Dispute> {
   const { completed, sideEffects } = await completeDraft(draft, reader)
-  const newsDrops = await dropping(await keepAsBadNews(completed, reader), reader)
+  return { draft: completed, sideEffects, news: await saveWorseFigures(completed, reader) }
+}
+
+/** Like `askFirst`, but its Yes also drops the bad news that has counted meanwhile. */
+export async function askToSettle({ draft, sideEffects, news }: Dispute, reader: Reader, lead = ''): Promise<Refusal> {
+  const newsDrops = await dropping(news, reader)
   const meanwhile = newsDrops.length > 0 && 'Until somebody answers, I go by the costlier of the two.'
   const summarySaysAll = draft.summary.includes(sideEffects)
   const sentences = draft.question
@@ -70,7 +85,7 @@ export async function askMeanwhile(draft: Draft, reader: Reader, lead = ''): Pro
     : [lead, !summarySaysAll && `That would ${sideEffects}.`, meanwhile, `Should I ${draft.summary}?`]
   // The assistant lists several changes by their summaries.
   const summary = summarySaysAll ? draft.summary : `${draft.summary}, which would ${sideEffects}`
-  const waiting = { ...completed, summary, edits: [...completed.edits, ...newsDrops] }
+  const waiting = { ...draft, summary, edits: [...draft.edits, ...newsDrops] }
   const question = await waitForYes(waiting, reader, compact(sentences).join(' '))
   return withChoices(question, draft.otherwise ?? waysToDecline(rowsBefore('news', newsDrops)))
 }
@@ -147,7 +162,7 @@ function dropping(badNews: readonly BadNews[], reader: Reader): Promise<readonly
 }
 
 /** Saves a draft's figures as bad news wherever they tell of more trouble. Resolves to the news that its Yes has to drop again. */
-async function keepAsBadNews({ edits, summary }: Draft, reader: Reader): Promise<BadNews[]> {
+async function saveWorseFigures({ edits, summary }: Draft, reader: Reader): Promise<BadNews[]> {
   if (reader.context.screen || (await isGuest(reader.context.asker))) return []
   await checkAllowedHere(edits, reader)
   const known: BadNews[] = []

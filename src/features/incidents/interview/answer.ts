@@ -3,9 +3,10 @@
 import { isDeepStrictEqual } from 'node:util'
 import { z } from 'zod'
 import { isGuest } from '../../../core/access/viewer.ts'
+import { askToConfirm, questionParts } from '../../../core/ask-first.ts'
 import { type Call, parseJsonAs, sloCall } from '../../../core/call.ts'
 import { type Args, optional } from '../../../core/option.ts'
-import { caveat, compact, type Maybe, question, type Reply, ranked, text, withParts } from '../../../core/reply.ts'
+import { caveat, compact, type Maybe, type Reply, text, withParts } from '../../../core/reply.ts'
 import { subcommand } from '../../../core/subcommand.ts'
 import type { Assumed, Interview } from '../../../core/thread.ts'
 import { maskSecrets } from '../../../lib/format/secrets.ts'
@@ -290,12 +291,8 @@ async function askAboutFigures({ edits }: Planned, answers: Answers, call: Call,
   const worded = await planAnswers({ incident, cause, fix, tried, unsorted, actions }, call, turn)
   const reply: Reply =
     worded.edits.length > 0 ? await savePlan(worded, turn) : { public: true, blocks: [], answer: NOTHING_SAVED }
-  const { button } = turn.context
-  return withParts(
-    reply,
-    question(`${UNSURE} Should I ${revisionSummary(edits, turn)}?`),
-    ranked('answer', button('Yes', call), button(NO.label, NO.call)),
-  )
+  const asking = askToConfirm(`${UNSURE} Should I ${revisionSummary(edits, turn)}?`, call, [NO])
+  return withParts(reply, ...questionParts(asking, turn.context))
 }
 
 /** What the answers have stated is no longer assumed, and what they leave unsaid is from now on. */

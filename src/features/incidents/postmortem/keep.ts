@@ -1,7 +1,9 @@
 // Keeps a new version of a review's postmortem: at once, after a member's Yes, or by **Keep it**.
 
 import { isFromHere, isWorkspaces } from '../../../core/access/rules.ts'
-import { isGuest, strangersIn } from '../../../core/access/viewer.ts'
+import { strangersIn } from '../../../core/access/viewer.ts'
+import { askToConfirm, buttonsToAnswer, guestRequest } from '../../../core/ask-first.ts'
+import { plainText } from '../../../core/replies/plain-text.ts'
 import {
   bold,
   buttons,
@@ -176,7 +178,8 @@ interface Terms {
 async function doubtOf(version: Version, kept: Kept, terms: Terms, reader: Turn): Promise<string | undefined> {
   const { own, current } = kept
   const { isTrusted, isOvertaken } = terms
-  if (await isGuest(reader.context.asker)) return "That needs a member's Yes."
+  const request = await guestRequest(reader.context.asker, 'draft')
+  if (request) return plainText(request)
   const exposure = await exposureText(version, kept.seen, reader)
   if (exposure) return exposure
   if (reader.context.asker.readOnly) return "I can't keep it without a Yes."
@@ -194,14 +197,12 @@ export async function keepVersion(version: Version, kept: Kept, view: View<Turn>
   const doubt = await doubtOf(version, kept, terms, reader)
   if (!doubt) return withParts(await save(edit, KEEPING, view), caveat(remark))
   const waitsFor = await keepForYes({ edits: [edit], summary: KEEPING }, reader)
-  const yes = reader.context.answerButton('Yes', waitsFor)
   const shown = await textReply(after, view)
   const replaces = kept.current ? ', in place of the current one' : ''
-  const question = text(
-    bold(`Should I keep this as the postmortem for ${incidentsText(view)}${replaces}?`),
-    ` ${doubt}`,
-  )
-  const reply: Reply = { ...shown, blocks: [question, ...shown.blocks, ...buttons([yes])], public: true, waitsFor }
+  const asking = askToConfirm(`Should I keep this as the postmortem for ${incidentsText(view)}${replaces}?`, waitsFor)
+  const question = text(bold(asking.message), ` ${doubt}`)
+  const yes = buttons(buttonsToAnswer(asking, reader.context.answerButton))
+  const reply: Reply = { ...shown, blocks: [question, ...shown.blocks, ...yes], public: true, waitsFor }
   return withParts(reply, caveat(remark))
 }
 

@@ -3,12 +3,13 @@
 //
 // For example, "/slo remove 3" from a member is written at once. From a guest it's logged as waiting, and a Refusal asks for a member's Yes.
 
-import { isGuest, isRoleUnknown } from '../../../core/access/viewer.ts'
-import { askToConfirm } from '../../../core/ask-first.ts'
+import { isRoleUnknown } from '../../../core/access/viewer.ts'
+import { askToConfirm, guestRequest, onlyMembersAgree } from '../../../core/ask-first.ts'
 import { type Call, sloCall } from '../../../core/call.ts'
-import { isAdmin, nameOf } from '../../../core/people.ts'
+import { isAdmin } from '../../../core/people.ts'
 import { unchecked } from '../../../core/refusals.ts'
-import { compact } from '../../../core/reply.ts'
+import { plainText } from '../../../core/replies/plain-text.ts'
+import { compact, spans } from '../../../core/reply.ts'
 import { Refusal } from '../../../lib/refusal.ts'
 import type { AuditEntry, Change, Decision, Edit, Incident, Purpose } from '../../../store/record.ts'
 import { checkApprover, checkFreezes, FOR_ALL_TEAMS, loadOversight, needsMember } from '../approvers.ts'
@@ -129,11 +130,11 @@ export async function checkAllowed(edits: readonly Edit[], terms: Terms, reader:
     throw new Refusal('not-yours', "Only an admin can change the workspace's policy.")
   if (edits.some(freezesAll)) await checkApprover(FOR_ALL_TEAMS, reader)
   await checkFreezes(edits, reader)
-  const waitsForMember = edits.some((edit) => needsMember(edit, reader)) && (await isGuest(asker))
-  if (!waitsForMember) return
-  if (terms.approves) throw new Refusal('not-yours', 'Only a member of this workspace can agree to that.')
-  const question = `${await nameOf(asker)} wants to ${terms.summary}. That needs a member's Yes, so I haven't changed anything yet.`
-  throw (await askAbout(edits, terms, reader, question)).forEverybody()
+  if (!edits.some((edit) => needsMember(edit, reader))) return
+  const request = await guestRequest(asker, 'change', () => spans(terms.summary))
+  if (!request) return
+  if (terms.approves) throw onlyMembersAgree()
+  throw (await askAbout(edits, terms, reader, plainText(request))).forEverybody()
 }
 
 const auditEntriesOf = (edits: readonly Edit[], heading: Heading): AuditEntry[] =>
