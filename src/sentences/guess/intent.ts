@@ -14,11 +14,11 @@ export const STAGES = ['plain', 'result', 'label', 'term', 'follow-up', 'write',
 
 /** Something that people can want in plain words. */
 export interface Intent<R = ReaderContext, C = Candidate> {
-  readonly name: string
+  readonly name?: string
   readonly stage: (typeof STAGES)[number]
   /** A message that it takes and a similar one that it doesn't. Earlier messages stand before " || ", and "@" marks a direct one. */
-  readonly catches: string
-  readonly leaves: string
+  readonly catches?: string
+  readonly leaves?: string
   /** Undefined if the message wants something else. A value that can't be read may throw its Refusal. */
   propose(message: Message, readerContext: R): C | undefined | Promise<C | undefined>
 }

@@ -73,8 +73,8 @@ const withoutPunctuation = (token: string): string => token.replace(/^[("“]+|(
 const isOfChange = (word: string): boolean => [CUES, FILLERS, DONE, DROPPED].some((set) => set.has(word))
 const isDenial = (token: string): boolean => DENIALS.has(token.toLowerCase().replace(/['’]/, ''))
 
-/** "Two days" is a length, which may be earlier or later. */
-function dayOf(tokens: readonly string[], clock: Clock): string | undefined {
+/** The day that the tokens name, as 'YYYY-MM-DD', if it's today or later. A length such as "two days" is none, since it may go either way. */
+function dueDayOf(tokens: readonly string[], clock: Clock): string | undefined {
   const wordList = words(tokens.join(' '))
   const isLength = wordList.some((word) => UNITS.has(word)) && !wordList.some((word) => BEFORE_UNIT.has(word))
   const day = isLength || ALSO_NAMES.has(wordList.join(' ')) ? undefined : dueDayIn(tokens.join(' '), clock)
@@ -87,12 +87,12 @@ function withoutDays(tokens: readonly string[], clock: Clock): { days: string[];
   const others: string[] = []
   for (let at = 0; at < tokens.length; at++) {
     const lengths = Array.from({ length: Math.min(LONGEST_DAY, tokens.length - at) }, (_, less) => less + 1)
-    const length = lengths.findLast((each) => dayOf(tokens.slice(at, at + each), clock))
+    const length = lengths.findLast((each) => dueDayOf(tokens.slice(at, at + each), clock))
     if (length === undefined) {
       others.push(tokens[at] ?? '')
       continue
     }
-    if (!BEFORE_OLD_OWNER.has(others.at(-1) ?? '')) days.push(dayOf(tokens.slice(at, at + length), clock) ?? '')
+    if (!BEFORE_OLD_OWNER.has(others.at(-1) ?? '')) days.push(dueDayOf(tokens.slice(at, at + length), clock) ?? '')
     at += length - 1
   }
   return { days, others }
@@ -101,6 +101,7 @@ function withoutDays(tokens: readonly string[], clock: Clock): { days: string[];
 /** Keeps "Ben and Kai" in one clause and one token. */
 const TOGETHER = '+'
 
+/** Turns "Ben and Kai take it" into "Ben+Kai take it", so that splitting it into clauses keeps the two together. */
 const withPeopleJoined = (text: string, input: ReviewMessage): string =>
   text.replace(
     /(?<=(?:^| )(\S{1,80}))(?: and | & |, (?=\S{1,80}(?:,| by |$)))(?=(\S{1,80}))/g,
@@ -114,6 +115,7 @@ function personIn(token: string, next: string, input: ReviewMessage): string | u
   return people.every(Boolean) ? people.join(' and ') : undefined
 }
 
+/** The person that one token names: a mention, a name, or the speaker for "me", "I'll" and "I will". `next` is the word after it. */
 function onePersonIn(token: string, next: string, { speaker, isWord }: ReviewMessage): string | undefined {
   const word = token.toLowerCase().replace('’', "'")
   const promises = word === "i'll" || (word === 'i' && (next === 'will' || next === 'can' || CUES.has(next)))
@@ -122,6 +124,7 @@ function onePersonIn(token: string, next: string, { speaker, isWord }: ReviewMes
   return !isOfChange(word) && !word.includes("'") && isName(token, isWord) ? capitalized(token) : undefined
 }
 
+/** Whether the words close an action ("done"), drop it ("scrap", "not needed"), or do neither. */
 function stateIn(wordList: readonly string[], isDenied: boolean): ParsedClause['state'] {
   if (isDenied) return wordList.includes('needed') || wordList.includes('need') ? 'drop' : undefined
   if (wordList.some((word) => DROPPED.has(word))) return 'drop'
@@ -158,28 +161,38 @@ const MOST_OFFERED = 3
 
 const owns = (person: string, action: Entry): boolean => ownersOf(action).some((owner) => isSamePerson(owner, person))
 
-/** Undefined unless the clauses plainly say one thing. */
+/**
+ * The one change that the clauses ask for: a new owner, a due day or both, or else closing or dropping. Undefined for none, or if they
+ * conflict.
+ */
 function changeIn(clauses: readonly ParsedClause[], actions: readonly Entry[]): Change | undefined {
   const isOwner = (person: string): boolean =>
     actions.length > 0 && actions.every((action) => peopleIn(person).every((each) => owns(each, action)))
   const affirmed = clauses.filter(({ isDenied }) => !isDenied)
   const [owner, second] = new Set(affirmed.flatMap(({ people }) => people).filter((person) => !isOwner(person)))
   const [due, otherDay] = new Set(affirmed.flatMap(({ days }) => days))
-  const to = clauses.find(({ state }) => state)?.state
-  if (second || otherDay || (to && (owner ?? due))) return undefined
-  return (to ?? owner ?? due) ? { owner, due, to } : undefined
+  const state = clauses.find((clause) => clause.state)?.state
+  const assigns = owner ?? due
+  if (second || otherDay || (state && assigns)) return undefined
+  return state || assigns ? { owner, due, to: state } : undefined
 }
 
+/** Names actions inside a sentence: `action 2, “rotate the keys”,` or `actions 2 and 3`. */
 function actionsText(actions: readonly Entry[]): string {
   const [only, other] = actions
   if (only && !other) return `action ${only.number}, ${quoted(only.text)},`
   return `actions ${listText(actions.map(({ number }) => `${number}`))}`
 }
 
+/** Words a change for the question "Should I …?", such as "give action 2 to Ines, due Friday". `named` names the actions. */
 function changeText({ owner, due, to }: Change, named: string, clock: Clock): string {
+  if (to) {
+    const verb = to === 'done' ? 'close' : 'drop'
+    return `${verb} ${named.replace(/,$/, '')}`
+  }
   const day = due && dueText(due, clock)
-  if (to) return `${to === 'done' ? 'close' : 'drop'} ${named.replace(/,$/, '')}`
-  return owner ? `give ${named} to ${owner}${day ? `, due ${day}` : ''}` : `make ${named} due ${day}`
+  if (!owner) return `make ${named} due ${day}`
+  return day ? `give ${named} to ${owner}, due ${day}` : `give ${named} to ${owner}`
 }
 
 const changeCall = (actions: readonly Entry[], change: Change) =>
@@ -192,7 +205,7 @@ export const asNote = (text: string): Choice => ({
   call: sloCall('note', { kind: 'note', text }),
 })
 
-/** For a message about these actions that says no one clear change. */
+/** Replies that it isn't clear what should change about these actions, with buttons to edit them or to keep the message. */
 function offerForm(actions: readonly Entry[], { text }: ReviewMessage): Refusal {
   const [only, other] = actions
   const forms =
@@ -206,6 +219,7 @@ function offerForm(actions: readonly Entry[], { text }: ReviewMessage): Refusal 
   return new Refusal('guess', message).offering([...forms, isLabel ? asNew : asNote(text)])
 }
 
+/** Asks "Should I give action 2 to Ines?". Beside Yes it offers the form of a single action, and the `other` choice. */
 function askToChange(actions: readonly Entry[], change: Change, { clock }: ReviewMessage, other: Choice): Refusal {
   const [only, second] = actions
   const form = only && !second && { label: 'Owner or day', call: actionCall(only) }
@@ -213,7 +227,8 @@ function askToChange(actions: readonly Entry[], change: Change, { clock }: Revie
   return askToConfirm(question, changeCall(actions, change), compact([form, other]))
 }
 
-function askWhich(actions: readonly Entry[], change: Change): Refusal {
+/** Asks which action a change is for, with a button for each of the latest few. */
+function askWhichAction(actions: readonly Entry[], change: Change): Refusal {
   const choices = actions.slice(-MOST_OFFERED).map((action) => ({
     label: shortened(`Action ${action.number}: ${action.text}`, 75),
     call: changeCall([action], change),
@@ -237,7 +252,7 @@ export function namedByNumber({ text, actions }: ReviewMessage): { named: Entry[
 const parseClauses = (text: string, input: ReviewMessage): ParsedClause[] =>
   clausesOf(withPeopleJoined(text, input)).map((clause) => parseClause(clause, input))
 
-/** For "action 2 belongs to ines". If any of its words are left over, the action's form is offered. */
+/** Asks to confirm a change such as "action 2 belongs to ines". If words are left that aren't the action's own, it offers the form. */
 export function askAboutNumbered(named: readonly Entry[], rest: string, input: ReviewMessage): Refusal {
   const clauses = parseClauses(rest, input)
   const actionWords = named.map(({ text }) => text).join(' ')
@@ -245,37 +260,34 @@ export function askAboutNumbered(named: readonly Entry[], rest: string, input: R
   return change ? askToChange(named, change, input, asNote(input.text)) : offerForm(named, input)
 }
 
-/** "Ana left, reassign her actions to Di" names them by their owner. */
+/** Asks to hand all of somebody's open actions to another person, for "Ana left, reassign her actions to Di". */
 function askByOwner(clauses: readonly ParsedClause[], input: ReviewMessage): Refusal | undefined {
-  const wordList = words(input.text)
-  if (!wordList.includes('actions') || !clauses.some(({ hasCue }) => hasCue)) return undefined
-  const people = clauses.flatMap(({ people }) => people)
-  const ownedBy = (person: string): Entry[] => input.actions.filter((action) => !action.isDone && owns(person, action))
-  const [from, to, third] = new Set(people)
+  if (!words(input.text).includes('actions') || !clauses.some(({ hasCue }) => hasCue)) return undefined
+  const [first, second, third] = new Set(clauses.flatMap(({ people }) => people))
+  if (!first || !second || third) return undefined
+  const openActionsOf = (person: string): Entry[] =>
+    input.actions.filter((action) => !action.isDone && owns(person, action))
   // In "Di takes Ana's actions", the new owner comes first.
-  const isOldFirst = ownedBy(from ?? '-').length > 0
-  const leaving = (isOldFirst ? from : to) ?? '-'
-  const owned = ownedBy(leaving)
-  const owner = isOldFirst ? to : from
-  return owned.length > 0 && owner && !third
-    ? askToChange(owned, { owner, from: leaving }, input, asNote(input.text))
-    : undefined
+  const change = openActionsOf(first).length > 0 ? { owner: second, from: first } : { owner: first, from: second }
+  const actions = openActionsOf(change.from)
+  return actions.length > 0 ? askToChange(actions, change, input, asNote(input.text)) : undefined
 }
 
-/** "Priya is taking the runbook instead". Another clause may give a reason, but no owner or day. */
+/** Finds an open action by its words and asks to change it, for "Priya is taking the runbook instead". Another clause may give a reason. */
 function askByWords(clauses: readonly ParsedClause[], input: ReviewMessage): Refusal | undefined {
   const isAbout = (action: Entry, { rest }: ParsedClause): boolean => rest.length > 0 && hasWords(action.text, rest)
-  const fits = input.actions.filter((action) => !action.isDone && clauses.some((clause) => isAbout(action, clause)))
-  const isAboutAction = (clause: ParsedClause): boolean => fits.some((action) => isAbout(action, clause))
+  const matching = input.actions.filter((action) => !action.isDone && clauses.some((clause) => isAbout(action, clause)))
+  const isAboutAction = (clause: ParsedClause): boolean => matching.some((action) => isAbout(action, clause))
   const aboutAction = clauses.filter(isAboutAction)
   const isBesideOtherTask = clauses.some((clause) => !isAboutAction(clause) && clause.rest[1] && clause.people[0])
   // In "I'm out next week, Priya takes the runbook", the day is a reason.
   const following = clauses.slice(clauses.findIndex(isAboutAction)).filter(({ rest }) => rest.length === 0)
-  const change = fits.length > 0 && !isBesideOtherTask ? changeIn([...aboutAction, ...following], fits) : undefined
+  const change =
+    matching.length > 0 && !isBesideOtherTask ? changeIn([...aboutAction, ...following], matching) : undefined
   // In a review, "the rollback is done" is more likely an event.
   if (!change || change.to === 'done') return undefined
   const asNew = { label: "It's a new action", call: sloCall('note', { kind: 'action', text: input.text }) }
-  return fits.length > 1 ? askWhich(fits, change) : askToChange(fits, change, input, asNew)
+  return matching.length > 1 ? askWhichAction(matching, change) : askToChange(matching, change, input, asNew)
 }
 
 /** "Owner is ines" and "due 19 March" have no words of their own, so they're about the latest action. */
@@ -289,7 +301,7 @@ function askAboutLatest(clauses: readonly ParsedClause[], input: ReviewMessage):
   const open = justAdded.length > 0 ? justAdded : actions.filter(({ isDone }) => !isDone)
   const meant = open.some(lacksIt) ? open.filter(lacksIt) : open
   if (meant.length === 0) return undefined
-  return meant.length > 1 ? askWhich(meant, change) : askToChange(meant, change, input, asNote(text))
+  return meant.length > 1 ? askWhichAction(meant, change) : askToChange(meant, change, input, asNote(text))
 }
 
 /** Finds the action by its owner, by its words, or as the latest one. Undefined if the message is about something else, or also tells what happened. */
@@ -302,7 +314,7 @@ export function askAboutUnnumbered(input: ReviewMessage): Refusal | undefined {
   return askByOwner(clauses, input) ?? askByWords(clauses, input) ?? askAboutLatest(clauses, input)
 }
 
-/** "Priya is taking over from me" names no action, so it may be about the incident, or about all of the speaker's. */
+/** Asks whether to make somebody the incident's lead, for "Priya is taking over from me". Another button hands over the speaker's actions. */
 export function askAboutLead(input: ReviewMessage): Refusal | undefined {
   const { text, speaker, actions } = input
   if (!words(text).includes('over') || text.includes('?')) return undefined

@@ -39,33 +39,36 @@ const OF_RETRACTION = new Set(
   ),
 )
 
-/** Each part keeps the mark or the word before it. */
+/** Splits a text at punctuation, "and" and "but": "no wait, it was DNS" gives "no wait," and "it was DNS". */
 const partsOf = (text: string): string[] =>
   text.split(/(?<=[,;.!?:]) |(?= [-–—] | (?:and|but) | not the )/).map((part) => part.trim())
 
+/** Whether a part has a keyword besides those that only retract, such as "sorry" and "wrong". */
 const saysSomething = (part: string): boolean => keywords(part).some((word) => !OF_RETRACTION.has(word))
 
 const sharesKeyword = (text: string, entry: Entry): boolean =>
   keywords(text).some((word) => keywords(entry.text).includes(word))
 
-/** "It wasn't the deploy" and "the deploy wasn't the cause" deny it, but "the deploy wasn't reviewed" doesn't. */
-function denies(part: string, cause: Entry): boolean {
+/** Whether a part denies the cause. "It wasn't the deploy" and "the deploy wasn't the cause" do, but "the deploy wasn't reviewed" doesn't. */
+function deniesCause(part: string, cause: Entry): boolean {
   const wordList = words(part.replace(/n['’]t\b/g, 'n'))
   const at = wordList.findIndex((word) => DENIALS.has(word))
   if (at < 0) return clears(part) && sharesKeyword(part, cause)
   const before = wordList.slice(0, at).join(' ')
   const denied = wordList.slice(at + 1).find((word) => !isStop(word) && word !== 'root' && word !== 'caused')
-  const isOfCause = denied === undefined || OF_CAUSE.has(denied)
-  const hasNoSubject = !saysSomething(before) && !words(before).includes('we')
-  return isOfCause ? sharesKeyword(before, cause) : hasNoSubject && sharesKeyword(denied, cause)
+  // "The deploy wasn't the cause"
+  if (denied === undefined || OF_CAUSE.has(denied)) return sharesKeyword(before, cause)
+  // "It wasn't the deploy"
+  const hasSubject = saysSomething(before) || words(before).includes('we')
+  return !hasSubject && sharesKeyword(denied, cause)
 }
 
 const BEFORE_OTHER_CAUSE = ['- ', 'but ', 'it was ']
 
-/** What's left without the retraction and any request, such as "the cert had expired". */
-function otherCause(parts: readonly string[], causes: readonly Entry[]): string {
+/** The new cause in a retraction: "it wasn't the deploy, the cert had expired" gives "the cert had expired". Empty if there's none. */
+function newCauseIn(parts: readonly string[], causes: readonly Entry[]): string {
   const statements = parts.filter(
-    (part) => saysSomething(part) && !part.endsWith('?') && !causes.some((cause) => denies(part, cause)),
+    (part) => saysSomething(part) && !part.endsWith('?') && !causes.some((cause) => deniesCause(part, cause)),
   )
   const [whole = ''] = statements.join(' ').split(' cause to ').slice(-1)
   const text = BEFORE_OTHER_CAUSE.reduce(
@@ -75,31 +78,39 @@ function otherCause(parts: readonly string[], causes: readonly Entry[]): string 
   return entriesToKeep(text).find(({ kind }) => kind === 'cause')?.text ?? text
 }
 
+/** Whether the text names "the cause" and asks for a change, as in "the root cause is wrong". */
+function asksToChangeCause(text: string, newCause: string): boolean {
+  const wordList = words(text)
+  const namesCause = wordList.some((word, at) => OF_CAUSE.has(word) && ['the', 'root'].includes(wordList[at - 1] ?? ''))
+  // In "the cause was a config change", that word asks for none.
+  const asksForChange = (word: string): boolean => CHANGES.has(word) && !words(newCause).includes(word)
+  return namesCause && (retracts(text) || wordList.some(asksForChange))
+}
+
 /** Asks before it changes the entries. The form and keeping the message as a note are the other choices. */
 const askToEdit = (question: string, entries: readonly Entry[], change: Raw, text: string): Refusal =>
   askToConfirm(question, sloCall('line', { line: entriesRef(entries), ...change }), [FORM, asNote(text)])
 
-/** For "it wasn't the deploy, the cert had expired". `causes` are those that this channel may change. */
+/**
+ * Asks whether to replace or rule out a cause, for "it wasn't the deploy, the cert had expired". `causes` are those that this channel
+ * may change.
+ */
 export function askAboutCause(text: string, causes: readonly Entry[]): Refusal | undefined {
   const parts = partsOf(text)
   const statements = parts.filter((part) => !part.endsWith('?'))
-  const denied = causes.filter((cause) => statements.some((part) => denies(part, cause)))
-  const wordList = words(text)
-  const isNamed = wordList.some((word, at) => OF_CAUSE.has(word) && ['the', 'root'].includes(wordList[at - 1] ?? ''))
-  const old = denied.length > 0 ? denied : causes
-  const other = otherCause(parts, causes)
-  // In "the cause was a config change", that word asks for none.
-  const asksForChange =
-    isNamed && (retracts(text) || wordList.some((word) => CHANGES.has(word) && !words(other).includes(word)))
-  // A figure is the small reader's, and the cause that comes with it gets its own question.
-  if (old.length === 0 || (denied.length === 0 && !asksForChange) || hasTimeOrImpact(other)) return undefined
-  if (other) {
-    const question = `Does ${quoted(other, 200)} replace ${causesText(old)} as the cause, or was it both?`
-    return new Refusal('which', question, '/slo review cause').offering([...replaceOrBoth(other, old), FORM])
+  const denied = causes.filter((cause) => statements.some((part) => deniesCause(part, cause)))
+  const oldCauses = denied.length > 0 ? denied : causes
+  const newCause = newCauseIn(parts, causes)
+  const questionsCause = denied.length > 0 || asksToChangeCause(text, newCause)
+  // A figure is for the small reader, and the cause that comes with it gets its own question.
+  if (oldCauses.length === 0 || !questionsCause || hasTimeOrImpact(newCause)) return undefined
+  if (newCause) {
+    const question = `Does ${quoted(newCause, 200)} replace ${causesText(oldCauses)} as the cause, or was it both?`
+    return new Refusal('which', question, '/slo review cause').offering([...replaceOrBoth(newCause, oldCauses), FORM])
   }
-  const ruleOut = `Should I keep ${causesText(old)} as ruled out, and no longer as the cause?`
-  if (denied.length > 0) return askToEdit(ruleOut, old, { kind: 'ruled-out' }, text)
-  const unclear = `I can't tell what the cause should say, so it's still ${causesText(old)}. Do you want to edit it?`
+  const ruleOut = `Should I keep ${causesText(oldCauses)} as ruled out, and no longer as the cause?`
+  if (denied.length > 0) return askToEdit(ruleOut, oldCauses, { kind: 'ruled-out' }, text)
+  const unclear = `I can't tell what the cause should say, so it's still ${causesText(oldCauses)}. Do you want to edit it?`
   return new Refusal('guess', unclear).offering([FORM])
 }
 
@@ -113,7 +124,10 @@ export function askAboutRetraction(text: string, latestFirst: readonly Entry[]):
   return askToEdit(question, [meant], { to: 'drop' }, text)
 }
 
-/** "That change was Thursday not Friday" corrects one word of an entry that it shares another with, and not the outage's day. */
+/**
+ * Asks to swap one word of an entry, for "that change was Thursday not Friday". The entry has to share another word with it, or be the
+ * latest.
+ */
 export function askAboutWord(text: string, latestFirst: readonly Entry[]): Refusal | undefined {
   const tokens = text.split(' ').map((token) => token.replace(/[,.!]$/, ''))
   const at = tokens.indexOf('not')
@@ -122,11 +136,10 @@ export function askAboutWord(text: string, latestFirst: readonly Entry[]): Refus
   if (at < 1 || isStop(right.toLowerCase()) || isStop(wrong) || hasTimeOrImpact(text)) return undefined
   const isWrong = (token: string): boolean => words(token).join() === wrong
   const subject = tokens.slice(0, at - 1).join(' ')
-  const entry = latestFirst.find(
-    (each) =>
-      each.text.split(' ').filter(isWrong).length === 1 &&
-      (sharesKeyword(subject, each) || (each === latestFirst[0] && !saysSomething(subject))),
-  )
+  const hasWrongWordOnce = (entry: Entry): boolean => entry.text.split(' ').filter(isWrong).length === 1
+  const isMeant = (entry: Entry): boolean =>
+    sharesKeyword(subject, entry) || (entry === latestFirst[0] && !saysSomething(subject))
+  const entry = latestFirst.filter(hasWrongWordOnce).find(isMeant)
   if (!entry) return undefined
   const corrected = entry.text
     .split(' ')
@@ -141,17 +154,18 @@ const CORRECTING = wordSet('wait wrong correction oops meant bad mistake incorre
 /** These may also answer a question, or only be polite. */
 const BESIDE = wordSet('no nope sorry actually oh ah hmm my i that s thats is was the cause fix')
 
-/** Such as "no wait," or "that's wrong.": a clause with nothing but those words. */
-const isMark = (part: string): boolean =>
+/** Whether a part only announces a correction, as "no wait," and "that's wrong." do. */
+const isCorrectionCue = (part: string): boolean =>
   words(part).length > 0 && words(part).every((word) => CORRECTING.has(word) || BESIDE.has(word))
 
-export const hasOnlyMarks = (text: string): boolean => partsOf(text).every(isMark)
+/** Whether a message only says that something is wrong, and not what: "no wait, that's wrong". */
+export const hasOnlyMarks = (text: string): boolean => partsOf(text).every(isCorrectionCue)
 
 const KIND_NAMES = ['cause', 'fix'] as const
 const OPENINGS = wordSet('the root real actual it was is cause fix i meant')
 
 /** "The fix was reverting it" without the words that only lead up to "reverting it". */
-function newWords(text: string): string {
+function withoutOpening(text: string): string {
   const tokens = text.split(' ')
   const lead = tokens.findIndex((token) => !OPENINGS.has(words(token).join()))
   const verb = tokens.slice(0, lead).findLastIndex((token) => ['was', 'is', 'meant'].includes(token))
@@ -167,21 +181,24 @@ export const offerReviewForm = (text: string): Refusal =>
     "I can't tell what that corrects, so I've changed nothing. The form has all of the review.",
   ).offering([FORM, asNote(text)])
 
-/** "No wait, the cause was DNS" surely corrects something, opens with marks, names the kind "cause", and restates it in the rest. */
+/**
+ * Takes a correction apart. "No wait, the cause was DNS" is surely one (`isSure`), begins with its cue (`opens`), names the `kind`
+ * "cause", and gives new words for it (`restates`) in the `rest`, "the cause was DNS".
+ */
 function parseCorrection(text: string) {
   const parts = partsOf(text)
-  const marks = parts.filter(isMark).flatMap((part) => words(part))
-  const rest = parts.slice(parts.findLastIndex(isMark) + 1).join(' ')
+  const cueWords = parts.filter(isCorrectionCue).flatMap((part) => words(part))
+  const rest = parts.slice(parts.findLastIndex(isCorrectionCue) + 1).join(' ')
   const isSure =
     text.toLowerCase().includes('i meant') ||
-    marks.some((word) => CORRECTING.has(word) && (word !== 'wait' || marks.length > 1))
-  const kind = KIND_NAMES.find((name) => [...marks, ...words(rest).slice(0, 3)].includes(name))
-  const restates = rest !== '' && (marks.includes(kind ?? '') || newWords(rest) !== rest.replace(/[.!]$/, ''))
-  return { isSure, opens: isMark(parts[0] ?? ''), kind, rest, restates }
+    cueWords.some((word) => CORRECTING.has(word) && (word !== 'wait' || cueWords.length > 1))
+  const kind = KIND_NAMES.find((name) => [...cueWords, ...words(rest).slice(0, 3)].includes(name))
+  const restates = rest !== '' && (cueWords.includes(kind ?? '') || withoutOpening(rest) !== rest.replace(/[.!]$/, ''))
+  return { isSure, opens: isCorrectionCue(parts[0] ?? ''), kind, rest, restates }
 }
 
 /**
- * Undefined unless it's a correction. One with a figure or a day is left to the readers of those.
+ * Asks to reword a cause or a fix, for "no wait, the cause was DNS". A correction with a figure or a day is left to the readers of those.
  * @param justAdded the entry that the last reply has confirmed, which a plain "no" corrects too
  */
 export function askAboutCorrection(
@@ -192,19 +209,18 @@ export function askAboutCorrection(
   const { isSure, opens, kind, rest, restates } = parseCorrection(text)
   if (text.includes('?') || hasTimeOrImpact(text) || (opens && valuesIn(rest).some(namesDay))) return undefined
   // "No, that was the fix" is about the entry before it.
-  if (kind && rest === '' && justAdded && justAdded.kind !== kind)
-    return askToEdit(
-      `Should I keep ${quoted(justAdded.text, 200)} as ${KINDS[kind].phrase}?`,
-      [justAdded],
-      { kind },
-      text,
-    )
+  if (kind && rest === '' && justAdded && justAdded.kind !== kind) {
+    const question = `Should I keep ${quoted(justAdded.text, 200)} as ${KINDS[kind].phrase}?`
+    return askToEdit(question, [justAdded], { kind }, text)
+  }
   const rewords = opens && restates
+  const isCorrection = isSure || (rewords && justAdded)
   const meant = kind ? latestFirst.find((entry) => entry.kind === kind) : justAdded
   // "Sorry, the cause was DNS" may be the first that anybody says of it.
-  if (!(isSure || (rewords && justAdded)) || (kind && !meant)) return undefined
-  if (!rewords || (meant?.kind !== 'cause' && meant?.kind !== 'fix')) return isSure ? offerReviewForm(text) : undefined
-  const corrected = maskSecrets(newWords(rest))
+  if (!isCorrection || (kind && !meant)) return undefined
+  const isCauseOrFix = meant?.kind === 'cause' || meant?.kind === 'fix'
+  if (!rewords || !isCauseOrFix) return isSure ? offerReviewForm(text) : undefined
+  const corrected = maskSecrets(withoutOpening(rest))
   const question = `Should I change ${KINDS[meant.kind].phrase} from ${quoted(meant.text)} to ${quoted(corrected, 200)}?`
   return askToEdit(question, [meant], { text: corrected }, text)
 }

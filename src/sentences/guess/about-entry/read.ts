@@ -1,4 +1,4 @@
-// Reads a message about an entry that the review already has. No sum, term or new note may take such a message.
+// Reads a message about an entry that the review already has. No calculation, term or new note may take such a message.
 // Nothing here writes: "action 2 belongs to ines" gets the question "Should I give action 2 to Ines?".
 
 import { viewerOf } from '../../../core/access/viewer.ts'
@@ -24,6 +24,7 @@ import { askAboutCause, askAboutCorrection, askAboutRetraction, askAboutWord } f
 
 const QUESTION_WORDS = wordSet('what whats who whos whose when why how where which is are was has have did does any')
 
+/** Reads a message about an action. "Who owns action 2?" shows the actions, and a change such as "action 2 is done" asks first. */
 function readAboutAction(input: ReviewMessage): Candidate | undefined {
   const { named, rest = '' } = namedByNumber(input) ?? {}
   const onlyAsks = input.text.includes('?') && QUESTION_WORDS.has(words(input.text)[0] ?? '')
@@ -32,10 +33,12 @@ function readAboutAction(input: ReviewMessage): Candidate | undefined {
   return ask && questionCandidate(ask)
 }
 
+/** In a review, turns a short message that changes an action or corrects an entry into a question back. Undefined for any other message. */
 export async function readAboutEntry(text: string, context: Context): Promise<Candidate | undefined> {
   const { asker, thread } = context
-  if (asker.readOnly || asker.forwarded !== undefined || text.length > LONGEST_SENTENCE || text.includes('\n'))
-    return undefined
+  const mayEdit = !asker.readOnly && asker.forwarded === undefined
+  const isOneLine = text.length <= LONGEST_SENTENCE && !text.includes('\n')
+  if (!mayEdit || !isOneLine) return undefined
   const { message, scene } = await openMessage(text, context)
   if (!scene.review) return undefined
   const { place: here } = viewerOf(asker)
@@ -43,14 +46,16 @@ export async function readAboutEntry(text: string, context: Context): Promise<Ca
   const latestFirst = entries.filter(({ place }) => place === here).sort((a, b) => b.addedAt - a.addedAt)
   const [latest] = latestFirst
   // A question about it may have come since.
-  const isOnEntries = thread.answered === 'review-lines' || thread.answered === 'refusal'
+  const hasJustConfirmed = thread.answered === 'review-lines' || thread.answered === 'refusal'
   const input: ReviewMessage = {
     text,
     speaker: asker.person,
     clock: scene.clock,
     isWord: knownWords(scene),
     actions: entries.filter(({ kind }) => kind === 'action'),
-    justAdded: entries.filter(({ kind, addedAt }) => isOnEntries && kind === 'action' && addedAt === latest?.addedAt),
+    justAdded: entries.filter(
+      ({ kind, addedAt }) => hasJustConfirmed && kind === 'action' && addedAt === latest?.addedAt,
+    ),
   }
   const ofAction = input.actions.length > 0 ? readAboutAction(input) : undefined
   // The small reader has to hear of trouble, whatever else the message says.
@@ -61,11 +66,13 @@ export async function readAboutEntry(text: string, context: Context): Promise<Ca
     askAboutWord(text, latestFirst) ??
     askAboutRetraction(text, latestFirst) ??
     askAboutLead(input) ??
-    (message.names.length > 0 ? undefined : askAboutCorrection(text, latestFirst, isOnEntries ? latest : undefined))
+    (message.names.length > 0
+      ? undefined
+      : askAboutCorrection(text, latestFirst, hasJustConfirmed ? latest : undefined))
   return ask && questionCandidate(ask)
 }
 
-/** "Action 2: owner Ines" looks like a labelled line, but the review may have that action. */
+/** Reads "Action 2: owner Ines" as a change of that action, although it looks like a labelled line that adds one. */
 export async function readNumberedLabel(text: string, context: Context): Promise<Candidate | undefined> {
   const [label = ''] = text.split(':', 1)
   return NUMBERED.test(label) ? readAboutEntry(text, context) : undefined

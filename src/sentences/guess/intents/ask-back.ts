@@ -21,15 +21,13 @@ import { AN_END } from '../sums/left-out.ts'
 import { matchCall } from '../sums/match-call.ts'
 import type { Answerable } from '../sums/question.ts'
 
-/** It's silence, or only says that the message wasn't understood or can't be met. */
+/** Whether the candidate is silence, or only says that the message wasn't understood or can't be met. */
 export const isUnanswered = ({ call, ask }: Candidate): boolean =>
   ask ? ask.code === 'not-understood' : call.command === HOME && /^(?:quiet|unsure|unable|no-)/.test(call.form)
 
+/** Asks before adding a length to a range that may contain it, as in "flapping from 9:00 to 10:00, 20 minutes down altogether". */
 export const OVERLAP: Rule = {
-  name: 'a length is not added to a range that it may be a part of',
   after: ['ledger', 'guess'],
-  catches: 'flapping from 9:00 to 10:00, 20 minutes down altogether. what does that cost at 99.9?',
-  leaves: 'down from 9:00 to 10:00, and 20 minutes later on. what does that cost at 99.9?',
   apply({ call, ask }, message, { clock }) {
     // The question about a maintenance window has already told the two apart.
     if (ask?.code === 'which-outage' && call.raw.excluded) return undefined
@@ -40,30 +38,37 @@ export const OVERLAP: Rule = {
   },
 }
 
-/** After a message that may have been a change, every later answer could be wrong. So the next one is confirmed first. */
+/** Marks the thread's question as unsure after a message that may have changed it, so that the next answer is confirmed first. */
 export const inDoubt = (before: Question): Question => ({ ...before, unsure: true, previous: knownIn(before) })
 
-/** For a message that is about the numbers, though no reading says how. `likeliest` fills the form. */
-export function notUnderstood(text: string, before: Question | undefined, likeliest?: Call): Refusal {
-  const values = valuesIn(text)
-  const found = listText(values.slice(0, 6).map((value) => quoted(value.text)))
-  const refusal = /\d/.test(text)
-    ? new Refusal('not-understood', `I can't tell what to work out from ${found || 'that'}.`, '/budget 99.9 30d 47m')
-    : new Refusal('not-understood', "I can't tell what that changes. What's the new value?", 'it was 57 minutes')
-  const lengths = values.filter(({ kind }) => kind === 'length' || kind === 'range')
+/** A call of /budget with the values of a text: its first target, a length of a week or more as the window, and other lengths as outages. */
+function budgetCallWithValues(text: string): Call {
+  const lengths = valuesIn(text).filter(({ kind }) => kind === 'length' || kind === 'range')
   const window = lengths.find(({ kind, value }) => kind === 'length' && value >= 7 * 86_400)
-  const outages = lengths.flatMap((each) => (each === window ? [] : each.text)).join('; ')
-  const blank = budgetCall('left', { target: targetsIn(text).map(typedTarget)[0], window: window?.text, outages })
-  if (!before || before.isSaved) return refusal.offering([], { call: likeliest ?? blank })
-  return refusal.offering([], { call: matchCall(before)?.call ?? blank, question: inDoubt(before) })
+  const outages = lengths.filter((length) => length !== window).map((length) => length.text)
+  const [target] = targetsIn(text).map(typedTarget)
+  return budgetCall('left', { target, window: window?.text, outages: outages.join('; ') })
 }
 
-/** Throws a Refusal for an error rate so high that it hardly lasted a whole window. */
+/** The reply to a message about numbers that has no reading. It offers a form, filled in from the thread's question or `likeliest`. */
+export function notUnderstood(text: string, before: Question | undefined, likeliest?: Call): Refusal {
+  const values = valuesIn(text).slice(0, 6)
+  const listed = listText(values.map((value) => quoted(value.text)))
+  const refusal = /\d/.test(text)
+    ? new Refusal('not-understood', `I can't tell what to work out from ${listed || 'that'}.`, '/budget 99.9 30d 47m')
+    : new Refusal('not-understood', "I can't tell what that changes. What's the new value?", 'it was 57 minutes')
+  const fallback = budgetCallWithValues(text)
+  if (!before || before.isSaved) return refusal.offering([], { call: likeliest ?? fallback })
+  return refusal.offering([], { call: matchCall(before)?.call ?? fallback, question: inDoubt(before) })
+}
+
+/** Throws "How long did that last?" for an error rate so high that it hardly lasted a whole window, such as 40% at 99.9. */
 export function askHowLong(text: string, call: Call, question: Question): void {
   const { errors = 0, target = 0 } = question.facts
   const { attained, used, ...raw } = call.raw
-  const isHigh = call.form === 'left' && (attained ?? used) && errors >= 5 && errors > 15 * (100 - target)
-  if (!isHigh || /\b(?:all|whole|entire|average)\b/i.test(text)) return
+  const coversWindow = call.form === 'left' && (attained ?? used)
+  const isHigh = errors >= 5 && errors > 15 * (100 - target)
+  if (!coversWindow || !isHigh || /\b(?:all|whole|entire|average)\b/i.test(text)) return
   const likely = LENGTHS.map((each) => `${errors}% ${each}`)
   const refusal = new Refusal('missing', 'How long did that last?', ITS_LINE, likely, 'outages')
   throw refusal.offering([], { call: { ...call, raw }, question })
@@ -73,10 +78,11 @@ export function askHowLong(text: string, call: Call, question: Question): void {
 export function askWindow({ doubt, unused, call, wanted, facts }: Answerable): void {
   const count = Number(unused.join(' ').replaceAll(',', ''))
   if (doubt !== AN_END || !(count > 0) || facts.window !== undefined) return
-  const down = (facts.outages ?? []).reduce((sum, { seconds = 0 }) => sum + seconds, 0)
-  const likely = Object.entries({ h: 3600, d: 86_400, m: 60 }).flatMap(([unit, seconds]) =>
-    count * seconds > down && count * seconds <= 366 * 86_400 ? `${count}${unit}` : [],
-  )
+  const downSeconds = (facts.outages ?? []).reduce((sum, { seconds = 0 }) => sum + seconds, 0)
+  const mayBeWindow = (seconds: number): boolean => seconds > downSeconds && seconds <= 366 * 86_400
+  const likely = Object.entries({ h: 3600, d: 86_400, m: 60 })
+    .filter(([, unitSeconds]) => mayBeWindow(count * unitSeconds))
+    .map(([unit]) => `${count}${unit}`)
   const refusal = new Refusal('no-unit', `What unit is “${unused[0]}” in?`, ITS_LINE, likely, 'window')
   const unitless = { ...call, raw: { ...call.raw, window: `${count}` } }
   if (likely[0]) throw refusal.offering([], { call: unitless, question: { wanted, facts } })
@@ -85,8 +91,9 @@ export function askWindow({ doubt, unused, call, wanted, facts }: Answerable): v
 /** Throws a Refusal for an error rate such as "0.2", which a query shows as a ratio and a dashboard as a percentage. */
 function askRatio(text: string, call: Call, question: Question): void {
   const { errors = 1 } = question.facts
-  if (errors >= 1 || !call.raw.errors || !scan(text).some(({ kind, value }) => kind === 'number' && value === errors))
-    return
+  if (errors >= 1 || !call.raw.errors) return
+  const lacksUnit = scan(text).some(({ kind, value }) => kind === 'number' && value === errors)
+  if (!lacksUnit) return
   const likely = [errors, exact(100 * errors)].map((each) => `${each}%`)
   const refusal = new Refusal('no-unit', `Is ${errors} a percentage or a ratio?`, ITS_LINE, likely, 'errors')
   throw refusal.offering([], { call, question })
@@ -108,7 +115,7 @@ export function askUnstated(text: string, call: Call, question: Question): void 
   throw new Refusal('missing', ask, ITS_LINE, likely, likely[0] && option).offering([], { call, question })
 }
 
-/** Throws a Refusal if the call would add a length to a range of the same message that it may lie within. */
+/** Throws "What should I count?" if the call adds "20 minutes" to "9:00 to 10:00", although the length may lie within that range. */
 function askWhichCounts(call: Call, { text, report }: Message, clock: Clock): undefined {
   const counted = call.raw.outages?.split(';') ?? []
   if (!counted[1]) return

@@ -30,7 +30,7 @@ import { type Answerable, readQuestion, sameNumbers, verdictOn, type WeighedRead
 import { askUnstated, askWindow } from './ask-back.ts'
 import { ASKS_WHY, routeSentence } from './subcommands.ts'
 
-/** Whether such questions are read here and nowhere else. */
+/** Whether the call calculates a budget, an availability or an SLA credit, which only this file reads from sentences. */
 export const isBudgetCall = ({ command, form }: Pick<Call, 'command' | 'form'>): boolean =>
   command === 'budget' || command === 'availability' || (command === 'calc' && form === 'sla-credit')
 
@@ -80,32 +80,40 @@ const routedElsewhere = (text: string, readerContext: ReaderContext): Candidate 
 const hasManyWords = (text: string): boolean => text.split(' ').length >= 10
 const hasClockTime = (text: string): boolean => /\d:\d/.test(text)
 
-/** Many words for each number. */
+/** Whether the text has at least twelve words, and five for each value. */
 const isProse = (text: string): boolean => text.split(' ').length >= Math.max(12, 5 * scan(text).length)
 
-/** Decides between the readings of the learned weights and the call of the router, which goes by the subcommands' own sentences. */
+/** "Why does nobody aim at 100%?" has a number in it, but asks about a term. A complete or very likely reading is answered all the same. */
+function isTermQuestion(sure: Answerable | undefined, text: string): boolean {
+  const isComplete = sure && !isBare(sure.facts) && sure.missing.length === 0
+  const isBeyondDoubt = sure && sure.probability >= BEYOND_DOUBT && !ASKS_WHY.test(text)
+  if (isComplete || isBeyondDoubt || DEPENDS.test(text)) return false
+  const { term, unknown } = speechOf(text)
+  const leastChance = isProse(text) ? ABOUT_TERM.prose : ABOUT_TERM.short
+  return ASKS_WHY.test(text) || term + unknown >= leastChance
+}
+
+/** Decides between the readings of the learned weights and the call of the router, which goes by the subcommands' example sentences. */
 function likeliestCandidate(text: string, readerContext: ReaderContext): Candidate {
   if (ASKS_NAME.test(text) && !CHECKS.test(text)) return routedElsewhere(text, readerContext)
-  if (EXPRESSION.test(text) || LENGTH_OF_LENGTH.test(text) || hasMistypedUnit(text))
-    return routeSentence(text, readerContext)
+  const isForRouter = EXPRESSION.test(text) || LENGTH_OF_LENGTH.test(text) || hasMistypedUnit(text)
+  if (isForRouter) return routeSentence(text, readerContext)
+
   const readings = readQuestion(text, readerContext.clock).filter(
     ({ facts, wanted }) => wanted === 'other' || factsIn(facts)[0],
   )
+  const [best] = readings
   const { sure, offered } = verdictOn(readings)
-  // "Why does nobody aim at 100%?" has a number in it, and asks about a term.
-  const isComplete = sure && !isBare(sure.facts) && sure.missing.length === 0
-  const isBeyondDoubt = sure && sure.probability >= BEYOND_DOUBT && !ASKS_WHY.test(text)
-  if (readings[0] && !isComplete && !isBeyondDoubt && !DEPENDS.test(text) && isForLibrary(text))
-    return routedElsewhere(text, readerContext)
+  if (best && isTermQuestion(sure, text)) return routedElsewhere(text, readerContext)
   if (sure) return fromSureReading(sure, text, readerContext)
-  if (readings[0] && isConfirmedByRules(readings[0], text, readerContext)) return toCandidate(readings[0])
+  if (best && isConfirmedByRules(best, text, readerContext)) return toCandidate(best)
+
   const offTopicChance = readings.find(({ wanted }) => wanted === 'other')?.probability ?? 0
-  return offered[0]
-    ? fromUnsureReadings(offered, offTopicChance, text, readerContext)
-    : fromRouter(offTopicChance, text, readerContext)
+  if (offered.length === 0) return fromRouter(offTopicChance, text, readerContext)
+  return fromUnsureReadings(offered, offTopicChance, text, readerContext)
 }
 
-/** The rules for outages place every value, and find the same length and impact. Then only the SLO is left to ask for. */
+/** Whether an unsure reading only lacks its target, and the outage parser finds the same length and impact in the text. */
 function isConfirmedByRules(reading: WeighedReading, text: string, { clock }: ReaderContext): reading is Answerable {
   const { wanted, missing, unused, doubt, facts } = reading
   if (wanted !== 'budget' || !missing.includes('target') || unused.length > 0 || doubt) return false
@@ -122,16 +130,17 @@ function ratesDependencies({ facts }: Question, text: string): boolean {
   return facts.parts !== undefined && !isTarget
 }
 
+/** Answers the reading that the weights are sure of, unless the router finds a question about Nines or about dependencies. */
 function fromSureReading(sure: Answerable, text: string, readerContext: ReaderContext): Candidate {
   const mayBeOther = isBare(sure.facts) || (DEPENDS.test(text) && !ratesDependencies(sure, text))
   const other = mayBeOther && unlessRefused(() => routeSentence(text, readerContext))
   // "Will we make 99.9 this month?" has a target and a window, and no arithmetic answers it.
   if (other && (other.call.command === 'nines' || other.call.form === 'dependencies')) return other
-  const candidate = withNames(toCandidate(sure), text, readerContext)
+  const candidate = withPartNames(toCandidate(sure), text, readerContext)
   return !readerContext.thread.question && /\d/.test(text) ? { ...candidate, isCertain: true } : candidate
 }
 
-/** For a message without a reading to offer. */
+/** Falls back on the router for a message without readings. A whole budget call is thrown as an offer, and not answered. */
 function fromRouter(offTopicChance: number, text: string, readerContext: ReaderContext): Candidate {
   const other = routeSentence(text, readerContext)
   if (!isBudgetCall(other.call) || asksBack(other.call, text, readerContext)) return other
@@ -149,58 +158,71 @@ function fromUnsureReadings(
   readerContext: ReaderContext,
 ): Candidate {
   const [first, second] = offered as readonly [Answerable, ...Answerable[]]
-  // Many words, no target and no likely reading: that's a story with numbers in it.
-  const isStory = first.probability < 0.4 && hasManyWords(text) && !/9\d[.,%]\S|nines|budget|\bsl[oa]\b/i.test(text)
-  if (isStory) return routedElsewhere(text, readerContext)
+  if (isStoryWithNumbers(first, text)) return routedElsewhere(text, readerContext)
   askWindow(first)
   // A correction that says its number again leaves nothing to ask.
   const isRestated = first.unused[0] && !unreadOf(first)[0] && first.probability > 0.5 && CORRECTS.test(text)
-  const settled = isRestated ? first : asSpending(offered, text)
+  const settled = isRestated ? first : budgetReadingIfEquivalent(offered, text)
   if (settled) return toCandidate(settled)
   // Readings to press help more than the router's "I don't know what 70 means".
   const other = unlessRefused(() => routeSentence(text, readerContext))
   if (!other) throw askWhichReading(offered)
   if (routerWins(other.call, offered, text, readerContext)) return other
-  // Whichever was meant, the target comes first.
-  const isClear = !second || isDeepStrictEqual(first.facts, second.facts) || first.probability > 2 * second.probability
-  if (isClear && first.missing.includes('target') && unreadOf(first).length === 0) return toCandidate(first)
-  if (first.facts.unitless !== undefined || markMissingLength(first, text).awaits) return toCandidate(first)
-  // Many words around nothing but a target are a question about targets.
-  const isOffTopic = isProse(text)
-    ? offered.every(({ facts, unclear }) => isBare(facts) && !unclear) || offTopicChance > 0.05
-    : offTopicChance > 0.15
-  if (hasManyWords(text) && isBare(first.facts) && isOffTopic && !hasClockTime(text))
-    return routedElsewhere(text, readerContext)
+  if (asksForValueFirst(first, second, text)) return toCandidate(first)
+  if (isAboutTargetsInGeneral(first, offered, offTopicChance, text)) return routedElsewhere(text, readerContext)
   throw askWhichReading(offered)
 }
 
+/** A message with many words, no target and no likely reading is a story that happens to have numbers. */
+const isStoryWithNumbers = ({ probability }: Answerable, text: string): boolean =>
+  probability < 0.4 && hasManyWords(text) && !/9\d[.,%]\S|nines|budget|\bsl[oa]\b/i.test(text)
+
+/** Whether the likeliest reading has to ask for a target, a unit or a length anyway, so that choosing between the readings can wait. */
+function asksForValueFirst(first: Answerable, second: Answerable | undefined, text: string): boolean {
+  const isClear = !second || isDeepStrictEqual(first.facts, second.facts) || first.probability > 2 * second.probability
+  if (isClear && first.missing.includes('target') && unreadOf(first).length === 0) return true
+  return first.facts.unitless !== undefined || Boolean(markMissingLength(first, text).awaits)
+}
+
+/** Many words around nothing but a target, such as "how do teams usually get by with 99.9 for internal tools?", ask for no calculation. */
+function isAboutTargetsInGeneral(
+  first: Answerable,
+  offered: readonly Answerable[],
+  offTopicChance: number,
+  text: string,
+): boolean {
+  if (!hasManyWords(text) || !isBare(first.facts) || hasClockTime(text)) return false
+  if (!isProse(text)) return offTopicChance > 0.15
+  return offTopicChance > 0.05 || offered.every(({ facts, unclear }) => isBare(facts) && !unclear)
+}
+
 /**
- * The balance, if the other reading only looks at the same numbers in another way. "Can we afford 20 minutes?" needn't offer how many
- * of them fit, nor "we're at 99.6, do we make it?" how fast 0.4% errors burn.
+ * Picks the reading "what's left of the budget?" if another one only looks at the same numbers in another way. "Can we afford 20
+ * minutes?" needn't offer how many of them fit, nor "we're at 99.6, do we make it?" how fast 0.4% errors burn.
  */
-function asSpending(offered: readonly Answerable[], text: string): Answerable | undefined {
+function budgetReadingIfEquivalent(offered: readonly Answerable[], text: string): Answerable | undefined {
   const whole = offered.filter(({ doubt, unused, missing }) => !doubt && unused.length + missing.length === 0)
   const spending = whole.find(({ wanted }) => wanted === 'budget')
   if (!spending || saysAny(text, ['how', 'when', 'burn'])) return undefined
-  const isSame = (other: Answerable): boolean =>
-    (other.wanted === 'afford' || (other.wanted === 'runout' && other.facts.attained !== undefined)) &&
-    (sameNumbers(spending) === sameNumbers(other) || isDeepStrictEqual(spending.facts, other.facts))
-  return whole.some(isSame) ? spending : undefined
+  const isOtherView = ({ wanted, facts }: Answerable): boolean =>
+    wanted === 'afford' || (wanted === 'runout' && facts.attained !== undefined)
+  const hasSameNumbers = (other: Answerable): boolean =>
+    sameNumbers(spending) === sameNumbers(other) || isDeepStrictEqual(spending.facts, other.facts)
+  return whole.filter(isOtherView).some(hasSameNumbers) ? spending : undefined
 }
 
 /** Whether the router's call goes before the readings that could be offered. */
 function routerWins(call: Call, offered: readonly Answerable[], text: string, readerContext: ReaderContext): boolean {
   if (!isBudgetCall(call)) return call.command !== 'concept'
   // The router takes the availability of the dependencies for the target.
-  if (call.form === 'dependencies' && offered.some((each) => ratesDependencies(each, text))) return false
+  if (call.form === 'dependencies') return !offered.some((reading) => ratesDependencies(reading, text))
   // The router's question back would forget an outage that only the readings have found.
-  const readingsKnowMore =
-    call.form !== 'dependencies' && offered.some(({ missing, facts }) => (missing[0] ? facts.outages : !isBare(facts)))
+  const readingsKnowMore = offered.some(({ missing, facts }) => (missing[0] ? facts.outages : !isBare(facts)))
   return !readingsKnowMore && asksBack(call, text, readerContext)
 }
 
-/** Facts hold no names, so "cdn 99.95 > app 99.9" is taken from the other reader if it has found the same system. */
-function withNames(candidate: Candidate, text: string, readerContext: ReaderContext): Candidate {
+/** Facts hold no names, so the call for "cdn 99.95 > app 99.9" is taken from the router if that has found the same system. */
+function withPartNames(candidate: Candidate, text: string, readerContext: ReaderContext): Candidate {
   if (candidate.call.form !== 'compose') return candidate
   const shape = ({ raw }: Call): string | undefined =>
     raw.system?.match(/(?<!\w)x?\d[\d.]*|\bneed\b|>|\|\||[()]/g)?.join(' ')
@@ -211,46 +233,58 @@ function withNames(candidate: Candidate, text: string, readerContext: ReaderCont
 /** "Down 47" and "1500 failed" are asked for the unit and for the total. */
 const UNFINISHED = /^(?:\d+|\d+:\d\d|\S+ failed)$/
 
-/** Whether the router's call asks for what it lacks. Questions on dependencies and alerts count too, since their few words are all their own. */
-const asksBack = (call: Call, text: string, readerContext: ReaderContext): boolean =>
-  call.form === 'dependencies' ||
-  (call.form === 'alerts' && /alert|page|polic|threshold/i.test(text)) ||
-  missingOf(findSubcommand(readerContext.context.commands, call) as Subcommand, call.raw).length > 0 ||
-  (call.raw.traffic === undefined && UNFINISHED.test(call.raw.outages ?? ''))
+/** Whether the router's call will ask for what it lacks. Calls on dependencies and alerts count too, since their few words are distinctive. */
+function asksBack(call: Call, text: string, { context }: ReaderContext): boolean {
+  if (call.form === 'dependencies') return true
+  if (call.form === 'alerts' && /alert|page|polic|threshold/i.test(text)) return true
+  const subcommand = findSubcommand(context.commands, call) as Subcommand
+  if (missingOf(subcommand, call.raw).length > 0) return true
+  return call.raw.traffic === undefined && UNFINISHED.test(call.raw.outages ?? '')
+}
 
-/** "The last 3 mnths" is asked about. */
+/** Whether a number is followed by a near miss of a unit, as in "the last 3 mnths". */
 const hasMistypedUnit = (text: string): boolean =>
   matchesOf(text, /(?<![\p{L}\d.,])\d[\d.,]*\s?(\p{L}{3,})/gu).some(([, word = '']) => nearestUnit(word) !== undefined)
 
-function isForLibrary(text: string): boolean {
-  const { term, unknown } = speechOf(text)
-  return ASKS_WHY.test(text) || term + unknown >= (isProse(text) ? ABOUT_TERM.prose : ABOUT_TERM.short)
-}
-
 const ASKS_LEFT = /\bbudget\b[^.,]*\b(?:left|used|remain\w*)\b|\bwhat'?s left\b/i
 
+/** The SLO of a message that gives it a clause of its own, as in "our SLO is 99.9% over 28 days", and the text without that clause. */
+function splitSloClause({ text, clauses, targets }: Message) {
+  const [target, otherTarget] = targets
+  if (!target || otherTarget) return undefined
+  const clause = clauses.find(({ values }) => values.some(({ from }) => from === target.from))
+  if (!clause || !/\b(?:sl[oa]|target)\b/i.test(clause.text)) return undefined
+  const [window, otherValue] = scan(clause.text).filter((value) => value.text !== target.text)
+  if (otherValue || (window && !isSloWindow(window))) return undefined
+  return {
+    target: typedTarget(target).replace('%', ''),
+    window: window && lengthAsTyped(window.value),
+    otherText: text.replace(clause.text, ''),
+  }
+}
+
+/** Whether a message only asks what an outage leaves of the budget: with no quotes, no what-if and no value outside its clauses. */
+function onlyAsksWhatIsLeft({ text, unquotedText, mood, clauses, report, values }: Message): boolean {
+  if (text !== unquotedText || mood === 'hypothetical') return false
+  if (!ASKS_LEFT.test(text) || asksForMore(text, report) || /calendar/i.test(text)) return false
+  return clauses.flatMap((clause) => clause.values).length >= values.length
+}
+
 /**
- * The plainest question: one outage, one SLO, what's left? The rules for a logged incident read it, so both give the same number.
- * Undefined unless the SLO has a clause of its own, and those rules place every other value.
+ * Reads the plainest question: "down at 08:40 for 18 minutes, our SLO is 99.9%, how much budget is left?"
+ * It uses the rules for a logged incident, so both give the same number.
  */
 export function budgetOfSentence(message: Message, { clock }: ReaderContext): Candidate | undefined {
-  const { text, unquotedText, mood, clauses, report } = message
-  if (text !== unquotedText || !ASKS_LEFT.test(text) || asksForMore(text, report) || mood === 'hypothetical')
-    return undefined
-  const [target, other] = message.targets
-  const sloClause = clauses.find(({ values }) => values.some(({ from }) => from === target?.from))
-  if (!target || other || !sloClause || !/\b(?:sl[oa]|target)\b/i.test(sloClause.text)) return undefined
-  const rest = text.replace(sloClause.text, '')
-  const [window, ...otherValues] = scan(sloClause.text).filter((each) => each.text !== target.text)
-  if (otherValues[0] || (window && !isSloWindow(window)) || /calendar/i.test(text) || periodIn(rest)) return undefined
+  const { text, report } = message
+  const slo = onlyAsksWhatIsLeft(message) && splitSloClause(message)
+  if (!slo || periodIn(slo.otherText)) return undefined
   // Whether planned work counts, and what was spent before, is for the learned reader.
-  if (/\b(?:counts?|already|before|had .{1,20} left)\b/i.test(rest)) return undefined
-  if (clauses.flatMap(({ values }) => values).length < message.values.length) return undefined
-  const candidate = budgetOf(report, typedTarget(target).replace('%', ''), window && lengthAsTyped(window.value))
+  if (/\b(?:counts?|already|before|had .{1,20} left)\b/i.test(slo.otherText)) return undefined
+  const candidate = budgetOf(report, slo.target, slo.window)
   const question = candidate && questionOf(candidate.call, clock)
   if (!question || unstatedIn(text, question.facts)) return undefined
   // The question's own outages already lack their time in planned work.
   if (candidate.call.raw.excluded?.includes(':')) return { ...candidate, isCertain: true, next: { question } }
-  const outages = report.outages.filter(({ planned }) => !planned)
-  return { ...candidate, isCertain: true, next: { question: { ...question, facts: { ...question.facts, outages } } } }
+  const facts = { ...question.facts, outages: report.outages.filter(({ planned }) => !planned) }
+  return { ...candidate, isCertain: true, next: { question: { ...question, facts } } }
 }

@@ -45,43 +45,46 @@ export const EXPLAIN =
 /** How likely a calculator must be to go before the reader of budget questions. */
 export const CERTAIN = 0.9
 
-/** After three parts with their figures, the "three" of "we need all three" counts no copies. */
+/** After three parts with their percentages, "we need all three" becomes "we need all of them", since that number counts no copies. */
 function withoutCountOfAll(text: string): string {
   const values = numbersIn(text)
   const count = values.at(-1)
-  const isOfAll =
-    count?.kind === 'number' && count.value === values.length - 1 && words(text.slice(0, count.from)).at(-1) === 'all'
-  return isOfAll && values.slice(0, -1).every(percentIn) ? replaceRange(text, count, 'of them') : text
+  const parts = values.slice(0, -1)
+  if (count?.kind !== 'number' || count.value !== parts.length) return text
+  const followsAll = words(text.slice(0, count.from)).at(-1) === 'all'
+  return followsAll && parts.every(percentIn) ? replaceRange(text, count, 'of them') : text
 }
 
-const spelled = cacheRecent((unquotedText) =>
+const normalizeSentence = cacheRecent((unquotedText) =>
   spellOut(withoutCountOfAll(withoutRetracted(withSpokenInFigures(unquotedText))), SENTENCE_RULES),
 )
 /** The words as the learned models know them. */
-const sentenceOf = ({ unquotedText }: Message): string => spelled(unquotedText)
+const sentenceOf = ({ unquotedText }: Message): string => normalizeSentence(unquotedText)
 const isCalculator = (call: Call): boolean => call.command === 'calc' && !isBudgetCall(call)
 const hasNumbers = (message: Message): boolean => quantitiesIn(sentenceOf(message)).length > 0
-/** "One day off from the quiz" is no outage. */
+/** Whether the message is about the quiz and not about downtime, as "one day off from the quiz" is. */
 const isQuiz = ({ unquotedText }: Message): boolean =>
   /\bquiz\b/i.test(unquotedText) && !/\b(?:down|outage|sl[oa]|budget|9\d)\b/i.test(unquotedText)
-/** "What's an SLO" of "What's an SLO? I'm new here". */
-const openingOf = ({ unquotedText }: Message): string => /^what\D{0,80}?(?=[?,] \D+$)/i.exec(unquotedText)?.[0] ?? ''
+/** The question that a message opens with: "What's an SLO? I'm new here" gives "What's an SLO". Empty if there's none. */
+const openingQuestionOf = ({ unquotedText }: Message): string =>
+  /^what\D{0,80}?(?=[?,] \D+$)/i.exec(unquotedText)?.[0] ?? ''
 
 const CONDITIONS = ['when', 'if', 'once', 'after']
 
-/** "What do we do if the budget is gone?" has the words of a sum, but no figure answers it. */
+/** "What do we do if the budget is gone?" has the words of a calculation, but no figure answers it. */
 export function asksWhatToDo(message: Message): boolean {
-  const said = words(message.unquotedText)
-  const condition = said.findIndex((word) => CONDITIONS.includes(word))
-  const [subject = '', verb] = said.slice(0, Math.max(0, condition)).slice(-2)
-  return said.includes('what') && ['we', 'i', 'to'].includes(subject) && verb === 'do' && !hasNumbers(message)
+  const wordList = words(message.unquotedText)
+  const condition = wordList.findIndex((word) => CONDITIONS.includes(word))
+  const [subject = '', verb] = wordList.slice(0, Math.max(0, condition)).slice(-2)
+  return wordList.includes('what') && ['we', 'i', 'to'].includes(subject) && verb === 'do' && !hasNumbers(message)
 }
 
-const asksForTerm = (message: Message, { library }: Context): boolean =>
-  library.isName(openingOf(message)) ||
-  EXPLAIN.test(message.unquotedText) ||
-  (/^\W*what is (?!the|our|that|it)\D*$/i.test(message.unquotedText) &&
-    library.mentioned(message.unquotedText).length > 0)
+/** Whether the message asks what a term means, as "explain burn rate" and "what is quorum" do. */
+function asksForTerm(message: Message, { library }: Context): boolean {
+  const { unquotedText } = message
+  if (library.isName(openingQuestionOf(message)) || EXPLAIN.test(unquotedText)) return true
+  return /^\W*what is (?!the|our|that|it)\D*$/i.test(unquotedText) && library.mentioned(unquotedText).length > 0
+}
 
 /** Whether a message has numbers to work with. One with a slip in a number ("47mni") is left to the router, which refuses it. */
 function isCalculation(message: Message): boolean {
@@ -90,34 +93,41 @@ function isCalculation(message: Message): boolean {
   return !findMistypedValue(text, withoutQuantities(text.replace(/\d\d?:\d\d:\d\d/g, ' ')), false)
 }
 
-/** "Did we break the SLO?" has to remember that an outage is still to be told. */
+/** For a budget question without numbers, such as "did we break the SLO?", has the thread remember which values are still to come. */
 function awaitingValues(candidate: Candidate, message: Message, readerContext: ReaderContext): Candidate {
-  const open =
-    isBudgetCall(candidate.call) && !hasNumbers(message)
-      ? readWithoutNumbers(sentenceOf(message), readerContext)
-      : undefined
-  return open?.call.form === candidate.call.form ? open : candidate
+  if (!isBudgetCall(candidate.call) || hasNumbers(message)) return candidate
+  const awaiting = readWithoutNumbers(sentenceOf(message), readerContext)
+  return awaiting?.call.form === candidate.call.form ? awaiting : candidate
 }
 
-/** Reads a message that goes on with the thread's sum, such as "and for 99.95?". */
+/** Whether the message hardly goes on with the thread's numbers, like "is that a split brain?". A long one without digits needs more proof. */
+function isOffNumbers(message: Message): boolean {
+  const { unquotedText } = message
+  const speech = speechIn(message)
+  const isLongAndWordy = unquotedText.split(' ').length > 8 && !/\d/.test(unquotedText)
+  const leastChance = isLongAndWordy ? 0.15 : 0.02
+  return speech.numbers + speech.talk + speech.live < leastChance && !isRelative(unquotedText)
+}
+
+/** Whether the router takes the text for a question to a calculator that brings at least two values of its own. */
+function isWholeCalculatorQuestion(text: string, readerContext: ReaderContext): boolean {
+  const [route] = routesIn(text, readerContext)
+  if (!route || !isCalculator(route.call)) return false
+  return route.probability > 0.55 && Object.keys(route.call.raw).length > 1
+}
+
+/** Reads a message that goes on with the thread's calculation, such as "and for 99.95?". */
 function followUp(message: Message, readerContext: ReaderContext): Candidate | undefined {
   const { clock, context } = readerContext
   const before = questionBefore(message, readerContext)
   if (!before || isQuiz(message) || asksForTerm(message, context)) return undefined
-  const { unquotedText } = message
-  const speech = speechIn(message)
+  if (isOffNumbers(message) && !factsAfterChange(message.unquotedText, before, clock)[0]) return undefined
   const text = sentenceOf(message)
-  // "Is that a split brain?" doesn't go on with the numbers.
-  const least = unquotedText.split(' ').length > 8 && !/\d/.test(unquotedText) ? 0.15 : 0.02
-  const isUnlikely = speech.numbers + speech.talk + speech.live < least
-  if (isUnlikely && !isRelative(unquotedText) && !factsAfterChange(unquotedText, before, clock)[0]) return undefined
   try {
     return readFollowUp(text, clock, before)
   } catch (error) {
     // A whole question for a calculator has nothing to do with the outage before it.
-    const [first] = routesIn(text, readerContext)
-    const isWhole = first && isCalculator(first.call) && first.probability > 0.55 && Object.keys(first.call.raw)[1]
-    if (isWhole && error instanceof Refusal) return undefined
+    if (error instanceof Refusal && isWholeCalculatorQuestion(text, readerContext)) return undefined
     throw error
   }
 }
@@ -129,7 +139,7 @@ function isOnTopicOf(call: Call, text: string, { commands, library }: Context): 
   return topic !== undefined && likelyEntries(text, 1, library).some(({ id }) => library.concept(id)?.topic === topic)
 }
 
-/** What "five nines" means is a figure, which the definition of nines doesn't have. */
+/** Answers "what does five nines mean?" with that target's downtime table, since the definition of nines has no such figure. */
 function meaningOfNines(text: string): Candidate | undefined {
   const [nines, ...otherValues] = scan(text)
   if (nines?.kind !== 'nines' || otherValues.length > 0) return undefined
@@ -154,17 +164,22 @@ function likelyCalculator(text: string, message: Message, readerContext: ReaderC
   return route.probability > 0.3 || isOnTopic ? route.call : undefined
 }
 
-/** A term's card is no answer to a sum, so a message that seems to be one is asked about. */
+/**
+ * Throws "I can't tell what to work out" for a message with several numbers that seems to be a calculation. A term's card is no answer
+ * to that.
+ */
 function refuseUnreadSum(text: string, message: Message, readerContext: ReaderContext): void {
   const { clock, context } = readerContext
   const numbers = quantitiesIn(text).filter((each) => /\d/.test(each.text))
   if (numbers.length <= 1) return
   const calculator = likelyCalculator(text, message, readerContext)
   if (calculator) throw notUnderstood(text, undefined, calculator)
-  const isSum = speechIn(message).numbers > (message.asks ? 0.5 : 0.3) && !isKnownSymptom(text, context)
+  const leastChance = message.asks ? 0.5 : 0.3
+  const isSum = speechIn(message).numbers > leastChance && !isKnownSymptom(text, context)
   if (isSum) throw notUnderstood(text, undefined, readQuestion(text, clock).find(({ call }) => call)?.call)
 }
 
+/** Reads a question with numbers, such as "2% errors at 99.9, when do we run out?". It may take missing values from quoted lines. */
 function numbersQuestion(message: Message, readerContext: ReaderContext): Candidate | undefined {
   if (!isCalculation(message)) return undefined
   const text = sentenceOf(message)
@@ -185,104 +200,77 @@ function numbersQuestion(message: Message, readerContext: ReaderContext): Candid
   return candidate
 }
 
-const INTENTS: readonly Omit<Intent, 'stage'>[] = [
-  {
-    name: 'help or a greeting',
-    catches: 'hello',
-    leaves: 'help me with quorum',
-    propose({ unquotedText }, { thread }) {
-      if (HELP.test(unquotedText)) return { call: homeCall('help') }
-      const asksIfFine = thread.question && /^ok(?:ay)?\?/i.test(unquotedText)
-      return GREETING.test(unquotedText) && !asksIfFine ? { call: homeCall('greeting') } : undefined
-    },
-  },
-  {
-    name: 'the name of a term',
-    catches: 'mttr',
-    leaves: 'mttr of 12m 30m',
-    propose(message, { context: { library, asker, commands } }) {
-      const { unquotedText } = message
-      const isExample = commands.some(({ asked }) => Object.values(asked).some((texts) => texts.includes(unquotedText)))
-      if (isExample && library.namesIn(unquotedText)[0]?.entry.isShort) return undefined
-      if (!hasNumbers(message) && library.isName(sentenceOf(message))) return lookUp(sentenceOf(message))
-      const name = openingOf(message)
-      const isOnly =
-        asker.conversation && name && !/\b(?:vs|versus|differ\w*|and|or|now|then|ours?)\b/i.test(unquotedText)
-      return isOnly && library.isName(name) && speechIn(message).numbers < 0.5 ? lookUp(name) : undefined
-    },
-  },
-  {
-    name: 'an SLO for service hours',
-    catches: '99.9 counts only business hours, how much downtime?',
-    leaves: 'down 20 minutes in business hours, slo 99.9',
-    propose: (message, readerContext) =>
-      isCalculation(message) ? readServiceHours(sentenceOf(message), readerContext) : undefined,
-  },
-  {
-    name: 'what to do about the budget',
-    catches: 'what should we do when the budget runs out?',
-    leaves: 'when does the budget run out?',
-    propose: (message) =>
-      asksWhatToDo(message) && OF_BUDGET.test(message.unquotedText) ? lookUp(sentenceOf(message)) : undefined,
-  },
-  {
-    name: 'a follow-up',
-    catches: 'down 47m, slo 99.9 || and for 99.95?',
-    leaves: 'down 47m, slo 99.9 || is that a split brain?',
-    propose: followUp,
-  },
-  {
-    name: "a form's own sentence",
-    catches: 'when is the next quiz?',
-    leaves: "don't pause the quiz",
-    propose(message, readerContext) {
-      const candidate = ownSentence(sentenceOf(message), readerContext)
-      return candidate && awaitingValues(candidate, message, readerContext)
-    },
-  },
-  {
-    name: 'a calculator',
-    catches: 'eight cores, 90% parallel, what speedup?',
-    leaves: 'two replicas of 99.5 in parallel',
-    propose(message, readerContext) {
-      const text = sentenceOf(message)
-      const [first] = isCalculation(message) && !ASKS_WHY.test(text) ? routesIn(text, readerContext) : []
-      if (!first || first.probability < CERTAIN || !isCalculator(first.call)) return undefined
-      // Another reader may have a part for the numbers that this one leaves over.
-      const isPartial =
-        first.over.length > 0 && (/\bslo\b|budget/i.test(text) || verdictCall(text, readerContext.clock))
-      return isPartial ? undefined : withAllNumbers(first, text, readerContext)
-    },
-  },
-  {
-    name: 'an outage and its SLO',
-    catches: 'down at 08:40 for 18 minutes, our SLO is 99.9%, how much budget is left?',
-    leaves: 'down 18 minutes, our SLO is 99.9%, would that page?',
-    propose: (message, readerContext) =>
-      isCalculation(message) ? budgetOfSentence(message, readerContext) : undefined,
-  },
-  {
-    name: 'a question with numbers',
-    catches: '2% errors at 99.9, when do we run out?',
-    leaves: 'when do we run out?',
-    propose: numbersQuestion,
-  },
-  {
-    name: 'the router or the search',
-    catches: 'both nodes think they are the primary',
-    leaves: 'split brain',
-    propose: (message, readerContext) =>
-      awaitingValues(routeSentence(sentenceOf(message), readerContext), message, readerContext),
-  },
-]
+/** Answers a bare "help" or "hello". After a calculation, "ok?" is a question and no greeting. */
+function helpOrGreeting({ unquotedText }: Message, { thread }: ReaderContext): Candidate | undefined {
+  if (HELP.test(unquotedText)) return { call: homeCall('help') }
+  const asksIfFine = thread.question && /^ok(?:ay)?\?/i.test(unquotedText)
+  return GREETING.test(unquotedText) && !asksIfFine ? { call: homeCall('greeting') } : undefined
+}
 
-export const GUESSES: readonly Intent[] = INTENTS.map((each) => ({ ...each, stage: 'guess' }))
+/** Looks up a message that is only a term's name, such as "mttr", or that opens with one, such as "What's an SLO? I'm new here". */
+function termByName(message: Message, { context }: ReaderContext): Candidate | undefined {
+  const { library, asker, commands } = context
+  const { unquotedText } = message
+  const isExample = commands.some(({ asked }) => Object.values(asked).flat().includes(unquotedText))
+  if (isExample && library.namesIn(unquotedText)[0]?.entry.isShort) return undefined
+  const text = sentenceOf(message)
+  if (!hasNumbers(message) && library.isName(text)) return lookUp(text)
 
-/** The fixed phrases come first, also in what is left of a longer message. */
+  const opening = openingQuestionOf(message)
+  const asksMore = /\b(?:vs|versus|differ\w*|and|or|now|then|ours?)\b/i.test(unquotedText)
+  if (!asker.conversation || !opening || asksMore) return undefined
+  return library.isName(opening) && speechIn(message).numbers < 0.5 ? lookUp(opening) : undefined
+}
+
+/** Reads an SLO for a part of the week: "99.9 counts only business hours, how much downtime?" */
+const sloForServiceHours = (message: Message, readerContext: ReaderContext): Candidate | undefined =>
+  isCalculation(message) ? readServiceHours(sentenceOf(message), readerContext) : undefined
+
+/** Leaves "what should we do when the budget runs out?" to the library. */
+const adviceOnBudget = (message: Message): Candidate | undefined =>
+  asksWhatToDo(message) && OF_BUDGET.test(message.unquotedText) ? lookUp(sentenceOf(message)) : undefined
+
+/** Recognises one of the example sentences that a subcommand declares, such as "when is the next quiz?". */
+function exampleSentence(message: Message, readerContext: ReaderContext): Candidate | undefined {
+  const candidate = ownSentence(sentenceOf(message), readerContext)
+  return candidate && awaitingValues(candidate, message, readerContext)
+}
+
+/** Picks a calculator that the router is certain of, as for "eight cores, 90% parallel, what speedup?". */
+function certainCalculator(message: Message, readerContext: ReaderContext): Candidate | undefined {
+  const text = sentenceOf(message)
+  if (!isCalculation(message) || ASKS_WHY.test(text)) return undefined
+  const [route] = routesIn(text, readerContext)
+  if (!route || route.probability < CERTAIN || !isCalculator(route.call)) return undefined
+  // The reader of budget questions may have a use for the numbers that this one leaves over.
+  const leavesNumbers = route.over.length > 0
+  if (leavesNumbers && (/\bslo\b|budget/i.test(text) || verdictCall(text, readerContext.clock))) return undefined
+  return withAllNumbers(route, text, readerContext)
+}
+
+/** Reads one outage with its SLO by the rules for logged incidents: "down 18 minutes, our SLO is 99.9%, what's left?" */
+const outageWithSlo = (message: Message, readerContext: ReaderContext): Candidate | undefined =>
+  isCalculation(message) ? budgetOfSentence(message, readerContext) : undefined
+
+/** The last resort is the router's likeliest subcommand, or else the library's search: "both nodes think they are the primary". */
+const routerOrSearch = (message: Message, readerContext: ReaderContext): Candidate =>
+  awaitingValues(routeSentence(sentenceOf(message), readerContext), message, readerContext)
+
+export const GUESSES: readonly Intent[] = [
+  helpOrGreeting,
+  termByName,
+  sloForServiceHours,
+  adviceOnBudget,
+  followUp,
+  exampleSentence,
+  certainCalculator,
+  outageWithSlo,
+  numbersQuestion,
+  routerOrSearch,
+].map((propose) => ({ stage: 'guess', propose }))
+
+/** Reads a fixed phrase for actions and catching up, such as "who owns what?". These come first, also in what is left of a longer message. */
 export const ACTIONS: Intent = {
-  name: 'the fixed words for actions and catching up',
   stage: 'plain',
-  catches: 'who owns what?',
-  leaves: 'who owns the checkout SLO?',
   propose: proposerOf(({ text }) => readFixedPhrase(text)),
 }

@@ -38,6 +38,7 @@ export function readFollowUp(text: string, clock: Clock, before: Question): Cand
   return relative ?? readAnnouncedOutage(text, before) ?? readByWeights(text, clock, before)
 }
 
+/** Whether the words rule out a change of the thread's numbers, as "that's the second time", "why?" and "what is that called?" do. */
 function isNoFollowUp(text: string): boolean {
   // "The second time" counts outages that nobody has described.
   const onlyCounts = COUNTS_TIMES.test(text) && !/\d ?(?:m|h|s)|same|\bif\b|\bwas \d/i.test(text)
@@ -45,22 +46,29 @@ function isNoFollowUp(text: string): boolean {
   return onlyCounts || asksReason || ASKS_NAME.test(text)
 }
 
-/** Whether a message is sure and whole by itself, and can't be meant to change or add to the thread's case. */
+/** Whether a message is a complete question that needs nothing from the thread's, as "down 20m, slo 99.9 over 30 days" is. */
 function isWholeQuestion(text: string, clock: Clock, before: Question): boolean {
   if (before.awaits || before.open || scan(text).length === 0 || SUPPOSES.test(text)) return false
   const { sure } = verdictOn(readQuestion(text, clock))
   // A system with its own parts, count and target needs nothing from a thread about something else.
-  if (sure?.facts.parts && sure.facts.target && sure.facts.copies && !knownIn(before).parts) return true
+  const isWholeSystem = sure?.facts.parts && sure.facts.target && sure.facts.copies
+  if (isWholeSystem && !knownIn(before).parts) return true
   if (!sure || sure.missing.length + sure.unused.length > 0) return false
   const { facts, wanted } = sure
   const known = knownIn(before)
   const change = readQuestion(text, { ...clock, before })[0]?.change ?? wanted
-  if (MORE.has(change) || (tellsCase(known) && (ADDS.test(text) || ON_TOP.test(text)))) return false
+  const addsToThread = tellsCase(known) && (ADDS.test(text) || ON_TOP.test(text))
+  if (MORE.has(change) || addsToThread) return false
   // An SLO alone only asks something with its window, and "is that within 99.95 a week?" has the thread's outage in mind.
   if (isBare(facts)) return facts.window !== undefined && wanted === 'allowed' && change === 'allowed'
-  const lacksWindow = known.window !== undefined && !facts.window && (facts.outages ?? facts.target) !== undefined
-  const lacksTarget = facts.target === undefined && known.target !== undefined && ['budget', 'page'].includes(wanted)
-  return !lacksWindow && !lacksTarget
+  return !needsSloOfThread(sure, known)
+}
+
+/** Whether a question lacks a window or a target that it needs and that the thread knows. */
+function needsSloOfThread({ facts, wanted }: Question, known: Facts): boolean {
+  const needsWindow = !facts.window && (facts.outages ?? facts.target) !== undefined
+  const needsTarget = facts.target === undefined && ['budget', 'page'].includes(wanted)
+  return (needsWindow && known.window !== undefined) || (needsTarget && known.target !== undefined)
 }
 
 const hasSameFacts = (one: Question, other: Question): boolean => isDeepStrictEqual(knownIn(one), knownIn(other))
@@ -74,7 +82,7 @@ const asGuess = (before: Question): Partial<Question> =>
   } as const)
 
 /** Answers a reading, and keeps the facts from before the last change for "undo that". */
-function answer(reading: Answerable, question: Question, before: Question): Candidate {
+function answerWithUndo(reading: Answerable, question: Question, before: Question): Candidate {
   const previous = (hasSameFacts(reading, before) && before.previous) || knownIn(before)
   return { ...toCandidate(reading), next: { question: { ...question, previous } }, isCertain: true }
 }
@@ -84,7 +92,7 @@ function readRelativeChange(text: string, clock: Clock, before: Question): Candi
   const changes = factsAfterChange(text, before, clock).flatMap((facts) => askedWith(before, facts))
   const [change, other] = changes
   if (change && (before.unsure || other)) throw askWhichReading(changes, asGuess(before))
-  if (change) return answer(change, toCandidate(change).next.question, before)
+  if (change) return answerWithUndo(change, toCandidate(change).next.question, before)
   if (isRelative(text)) throw notUnderstood(text, before)
   return undefined
 }
@@ -112,10 +120,13 @@ function possibleReadings(text: string, clock: Clock, before: Question): readonl
     if (isOfSpared) return knownIn(reading).target !== target || knownIn(reading).attained !== attained
     return Boolean(namesWindow) && hasSameFacts(reading, before)
   }
-  const rest = 1 - sumOf(readings.filter(isRuledOut))
-  return readings.flatMap((each) => (isRuledOut(each) ? [] : { ...each, probability: each.probability / rest }))
+  const remainingChance = 1 - sumOf(readings.filter(isRuledOut))
+  return readings
+    .filter((reading) => !isRuledOut(reading))
+    .map((reading) => ({ ...reading, probability: reading.probability / remainingChance }))
 }
 
+/** Whether the only value of a text says how many users an outage didn't hit, as in "75% of users were fine". */
 function tellsSparedUsers(text: string, clock: Clock): boolean {
   const { roles, change } = readReport(text, clock)
   return roles.length === 1 && roles[0]?.role === 'spared' && change.of === 'users' && !OF_BUDGET.test(text)
@@ -127,22 +138,32 @@ function readByWeights(text: string, clock: Clock, before: Question): Candidate 
   if (readings[0]?.wanted === 'adjust' && !before.isSaved) throw notUnderstood(text, before)
   const { sure, offered } = verdictOn(readings, before)
   const changesNothing = (reading: Question): boolean => hasSameFacts(reading, before)
-  if (offered[0]) throw askWhichReading(offered, before.unsure || !offered.every(changesNothing) ? asGuess(before) : {})
+  if (offered.length > 0) {
+    const factsStayCertain = !before.unsure && offered.every(changesNothing)
+    throw askWhichReading(offered, factsStayCertain ? {} : asGuess(before))
+  }
   if (!sure) return undefined
   // A what-if that changes nothing wasn't understood.
-  if (SUPPOSES.test(text) && !/\d/.test(text) && /budget|credit/.test(sure.wanted) && changesNothing(sure))
-    throw notUnderstood(text, before)
+  const supposesInWords = SUPPOSES.test(text) && !/\d/.test(text)
+  if (supposesInWords && /budget|credit/.test(sure.wanted) && changesNothing(sure)) throw notUnderstood(text, before)
+  return answerUnlessInDoubt(sure, text, clock, before)
+}
+
+/** Answers the weights' sure reading. Asks which is meant if the words allow other facts too, or if it builds on an unconfirmed guess. */
+function answerUnlessInDoubt(sure: Answerable, text: string, clock: Clock, before: Question): Candidate | undefined {
   const rivals = rivalsOf(before, sure, { text, quantities: scan(text), ...clock })
   if (rivals && before.isSaved) return undefined
   const restsOnGuess = before.unsure && (sure.change === 'remove' || carriedOver(before, sure, text).length > 0)
-  if (rivals || restsOnGuess)
-    throw askWhichReading([sure, ...(rivals ?? []).flatMap((facts) => askedWith(sure, facts))], asGuess(before))
+  if (rivals || restsOnGuess) {
+    const rivalReadings = (rivals ?? []).flatMap((facts) => askedWith(sure, facts))
+    throw askWhichReading([sure, ...rivalReadings], asGuess(before))
+  }
   const { question } = toCandidate(sure).next
   askHowLong(text, sure.call, question)
-  return answer(sure, markMissingLength(question, text, before), before)
+  return answerWithUndo(sure, markMissingLength(question, text, before), before)
 }
 
-/** The same question with other facts, if a subcommand answers it. */
+/** The same question with other facts, as a list of one reading, or of none if no subcommand answers it. Unneeded facts are set aside. */
 export function askedWith({ wanted, aside = {} }: Question, facts: Facts): Answerable[] {
   const matched = matchCall({ wanted, facts }, factsIn(aside))
   if (!matched) return []
@@ -150,26 +171,30 @@ export function askedWith({ wanted, aside = {} }: Question, facts: Facts): Answe
   return [{ ...matched, wanted, facts: used, aside: without(facts, factsIn(used)), probability: 1, unused: [] }]
 }
 
-/** A question that was read by itself gets the SLO of its thread, and leaves the thread all that it knew. */
+/** Whether a question is only a fragment without its thread: it lacks a fact that the thread has, or leaves out the thread's downtime. */
+function isFragmentOfThread(question: Question, known: Facts): boolean {
+  if (matchCall(question)?.missing.some((name) => name in known)) return true
+  return Boolean(tellsCase(known)) && !known.parts && saysNothingSpent(question.facts)
+}
+
+/** Fits a question that was read by itself into its thread. "What's left?" gets the thread's facts, and the thread forgets none of them. */
 export function withThread(alone: Candidate, text: string, before: Question, clock: Clock): Candidate {
   const question = alone.next?.question ?? questionOf(alone.call, clock)
   if (!question || alone.isCertain) return alone
-  const facts = knownIn(before)
-  // What an SLO allows is a detour, after which "what's left?" is about the thread's outages again.
-  if (isWholeQuestion(text, clock, before))
-    return isBare(question.facts) && facts.outages && !before.isSaved
-      ? { ...alone, next: { question: { ...question, aside: { outages: facts.outages } } } }
-      : alone
+  const known = knownIn(before)
+  const keepingAside = (aside: Facts): Candidate => ({ ...alone, next: { question: { ...question, aside } } })
+  if (isWholeQuestion(text, clock, before)) {
+    // What an SLO allows is a detour, after which "what's left?" is about the thread's outages again.
+    const isDetour = isBare(question.facts) && !before.isSaved
+    return isDetour && known.outages ? keepingAside({ outages: known.outages }) : alone
+  }
   if (factsIn(question.facts).length > 0) {
     // It didn't fit its thread, and isn't whole without it. An answer would drop what the thread knows.
-    const isPart =
-      matchCall(question)?.missing.some((name) => name in facts) ||
-      (tellsCase(facts) && !facts.parts && saysNothingSpent(question.facts))
-    if (!isPart || before.isSaved) return alone
-    throw notUnderstood(text, before)
+    if (!before.isSaved && isFragmentOfThread(question, known)) throw notUnderstood(text, before)
+    return alone
   }
-  const [reading] = askedWith({ ...question, aside: facts }, facts)
-  if (reading && before.unsure) throw askWhichReading([reading], { unsure: true })
-  if (reading) return { ...alone, ...toCandidate(reading) }
-  return { ...alone, next: { question: { ...question, aside: facts } } }
+  const [reading] = askedWith({ ...question, aside: known }, known)
+  if (!reading) return keepingAside(known)
+  if (before.unsure) throw askWhichReading([reading], { unsure: true })
+  return { ...alone, ...toCandidate(reading) }
 }

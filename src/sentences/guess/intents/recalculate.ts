@@ -48,15 +48,12 @@ const BY = /\b(?:by|faster|slower|quicker|sooner|later|earlier|higher|bigger|sma
 /** "5 instead of 3", "from 3 to 5" */
 const OLD_VALUE = /\b(?:not|instead of|rather than|from(?= \S+(?: \S+)? to )) (\d[\d.,]*)(?<![.,])\S*/i
 
-const sizeOf = (text = ''): number => scan(text)[0]?.value ?? Number.NaN
+const firstValueOf = (text = ''): number => scan(text)[0]?.value ?? Number.NaN
 /** "m" of "55m". Undefined for "1h30m". */
 const unitOf = (text = ''): string | undefined => /^[\d.,]+(?:[kM]\b)?(\D*)$/.exec(text)?.[1]
 
 export const RECALCULATE: Intent = {
-  name: "a change to a calculator's values",
   stage: 'follow-up',
-  catches: '/calc quorum 5 || and with 7 nodes?',
-  leaves: '/calc quorum 5 || give me 5 minutes',
   propose: recalculate,
 }
 
@@ -76,6 +73,7 @@ interface Edit {
   readonly sign: number
 }
 
+/** After `/calc quorum 5`, "and with 7 nodes?" repeats the call with that value. If it could be for several options, each gets a button. */
 async function recalculate(message: Message, readerContext: ReaderContext): Promise<Candidate | undefined> {
   const { context } = readerContext
   const { calculation } = readerContext.thread
@@ -98,7 +96,7 @@ async function recalculate(message: Message, readerContext: ReaderContext): Prom
 
 const withoutMoreOrLess = (text: string): string => text.replace(MORE, '').replace(LESS, '')
 
-/** Undefined if the message gives no option a value. */
+/** Works out which options a message changes, and what else it says. Undefined if it gives no option a value. */
 function parseEdit(
   message: string,
   subcommand: Subcommand,
@@ -109,17 +107,15 @@ function parseEdit(
   const [denial = '', old] = OLD_VALUE.exec(message) ?? []
   // Without a comma before the "w", "r=1 w=5" would have a week in it.
   const text = message.replace(denial, ' ').replace(/ (?=[a-z]+ ?=)/gi, ', ')
-  const { changes, otherWords, isNamed } = changesIn(text, subcommand, calculation, context, old)
+  const placing = { options: subcommand.options, raw: call.raw, awaited: calculation.option ?? '', old, context }
+  const { changes, otherWords, isNamed } = changesIn(text, placing)
   if (changes.length === 0) return undefined
   // "What is a UUID?" names a value too.
   if (/^\W*(?:what(?:['’]?s| is| are| does)|why|explain)\b\D*$/i.test(message)) return undefined
 
   const kinds = changes.flatMap(Object.keys).flatMap((name) => subcommand.options[name]?.kind ?? [])
-  const namesOption = (word: string): boolean => kinds.some((kind) => isCalled(kind, word))
-  const asked = context.commands.find(({ name }) => name === call.command)?.asked[call.form] ?? []
-  const known = terms(
-    [subcommand.about, ...Object.values(subcommand.options).map((each) => each.about), ...asked].join(' '),
-  )
+  const namesOption = (word: string): boolean => kinds.some((kind) => namesKind(kind, word))
+  const known = vocabularyOf(subcommand, call, context)
   const isOfChange = (word: string): boolean => FILLER.has(word) || [MORE, LESS, BY].some((each) => each.test(word))
   const unknownWords = words(otherWords).filter(
     (word) => !namesOption(word) && !isOfChange(word) && terms(word).some((each) => !known.includes(each)),
@@ -128,6 +124,13 @@ function parseEdit(
     BY.test(withoutMoreOrLess(text)) || (text.match(QUALIFIER) ?? []).some((word) => !namesOption(word))
   const sign = Number(MORE.test(otherWords)) - Number(LESS.test(otherWords))
   return { changes, otherWords, isNamed, unknownWords, isQualified, sign }
+}
+
+/** The terms in a calculator's description, in those of its options, and in its example sentences. */
+function vocabularyOf({ about, options }: Subcommand, call: Call, { commands }: Context): readonly string[] {
+  const examples = commands.find(({ name }) => name === call.command)?.asked[call.form] ?? []
+  const ofOptions = Object.values(options).map((option) => option.about)
+  return terms([about, ...ofOptions, ...examples].join(' '))
 }
 
 /** Whether the message is more likely about the thread's outage, small talk, or a question for another calculator. */
@@ -143,11 +146,13 @@ function meansSomethingElse(
   if (!isNamed && thread.question && (sign !== 0 || hasOtherWords)) return true
   if (!isNamed && !isFiller(withoutMoreOrLess(otherWords)) && speechOf(message).talk > TALK) return true
   if (!hasOtherWords) return false
-  const other =
+  // A message that names its option gets more benefit of the doubt.
+  const most = isNamed ? { unknownWords: 3, otherValues: 1 } : { unknownWords: 1, otherValues: 0 }
+  const otherCall =
     verdictCall(message, clock) ?? route(message, context.commands).find(({ probability }) => probability > 0.5)?.call
-  if (unknownWords.length > (isNamed ? 3 : 1)) return true
-  if (!other || other.form === call.form || other.command === 'concept') return false
-  return Object.keys(other.raw).length > (isNamed ? 1 : 0)
+  if (unknownWords.length > most.unknownWords) return true
+  if (!otherCall || otherCall.form === call.form || otherCall.command === 'concept') return false
+  return Object.keys(otherCall.raw).length > most.otherValues
 }
 
 /** Each change with its new values, a difference being added to the old one. Empty if they can't be worked out. */
@@ -157,8 +162,8 @@ function newValues({ changes, isQualified, sign }: Edit, call: Call, subcommand:
   return changes.flatMap<Raw>((change) => shiftArguments(call.raw, change, sign, subcommand) ?? [])
 }
 
-/** Whether the text has a word for this kind of value. Words such as "for" and "with" name nothing. */
-function isCalled({ words: pattern }: ValueKind<unknown>, text: string): boolean {
+/** Whether the text has a word for this kind of value, such as "nodes" for a node count. Words such as "for" and "with" name nothing. */
+function namesKind({ words: pattern }: ValueKind<unknown>, text: string): boolean {
   const spotted = pattern ? text.match(compile(`(?<!\\p{L})(?:${pattern})(?!\\p{L})`, 'giu')) : null
   return spotted?.some((each) => !/^(?:for|with|on|at|of|to|the|from|over|again)$/i.test(each)) ?? false
 }
@@ -167,75 +172,129 @@ function isCalled({ words: pattern }: ValueKind<unknown>, text: string): boolean
 const narrowByTests = (names: readonly string[], tests: readonly ((name: string) => boolean)[]): readonly string[] =>
   tests.reduce((all, test) => (all.some(test) ? all.filter(test) : all), names)
 
-/** Each way to give every value of the text to an option: "and with 7 nodes?" gives `{ nodes: '7' }`. `old` is a value that the text replaces. */
-function changesIn(
-  text: string,
-  { options }: Subcommand,
-  { call: { raw }, option: awaited = '' }: Calculation,
-  context: Context,
-  old?: string,
-): { changes: Raw[]; otherWords: string; isNamed: boolean } {
-  const kindOf = (name: string): ValueKind<unknown> => options[name]?.kind as ValueKind<unknown>
-  const reads = (name: string, value: string): boolean => tryParseValue(kindOf(name), value, context) !== undefined
-  // The answer to a question back may be a unit, or a whole list.
-  const whole = raw[awaited] ? `${raw[awaited]} ${text.trim()}` : text.trim()
-  if (awaited && !reads(awaited, raw[awaited] ?? '') && reads(awaited, whole))
-    return { changes: [{ [awaited]: whole }], otherWords: '', isNamed: true }
+/** What it takes to decide which option a value is for. */
+interface Placing {
+  readonly options: Subcommand['options']
+  /** The values of the call before. */
+  readonly raw: Raw
+  /** The option that the last reply asked for, or ''. */
+  readonly awaited: string
+  /** The value that the message replaces: the 3 of "5 instead of 3". */
+  readonly old: string | undefined
+  readonly context: Context
+}
 
-  // As on a typed line, the words beside a value say whose it is. What a line would take by its order stays open.
+const kindOf = (name: string, { options }: Placing): ValueKind<unknown> => options[name]?.kind as ValueKind<unknown>
+
+/** Whether the option of that name can parse the value. */
+const accepts = (name: string, value: string, placing: Placing): boolean =>
+  tryParseValue(kindOf(name, placing), value, placing.context) !== undefined
+
+/** A bare number takes the unit of the option's old value: after "55m", "30" is "30m". A target such as 99.9 never does. */
+function withOldUnit(name: string, value: string, placing: Placing): string {
+  if (accepts(name, value, placing) || /^9\d[.,]\d/.test(value)) return value
+  return value + (unitOf(placing.raw[name]) ?? '')
+}
+
+/** The tests for whether the words around a value point at an option: by its old value, its name, or a word for its kind. */
+function signsIn(clause: string, placing: Placing) {
+  const { raw, old } = placing
+  const hadOldValue = (name: string): boolean => old !== undefined && /^[\d.,]+/.exec(raw[name] ?? '')?.[0] === old
+  const hasName = (name: string): boolean => name in raw && words(clause).includes(name)
+  const hasWord = (name: string): boolean => namesKind(kindOf(name, placing), clause)
+  function hasKindName(name: string): boolean {
+    const kindName = kindOf(name, placing).name.replace(/^\w+ (?:of|to) /, '')
+    return terms(kindName).some((term) => terms(clause).includes(term) && !FILLER.has(term))
+  }
+  const isMeant = (name: string): boolean => [hadOldValue, hasName, hasWord, hasKindName].some((sign) => sign(name))
+  return { hadOldValue, hasName, hasWord, hasKindName, isMeant }
+}
+
+/** Takes the values that their words give to an option, as on a typed line. What a line would only take by its order stays open. */
+function takeLabelled(text: string, options: Subcommand['options']) {
   const { raw: spotted, guessed } = takeSpots(options, text, 'line')
   const values = quantitiesIn(text).map((quantity) => quantity.text)
-  const labelled = Object.entries(options).filter(
-    ([name, { kind }]) =>
-      spotted[name] !== undefined &&
-      !guessed.includes(name) &&
-      (!values.includes(spotted[name]) || (values.length > 1 && isCalled(kind, text))),
-  )
-  const taken = takeSpots(Object.fromEntries(labelled), text, 'line')
-  const open = taken.quantities
-  const otherWords = open.reduce((rest, each) => rest.replace(each.text, ' '), taken.left)
-  let changes: Raw[] = labelled.length + open.length > 0 && open.length <= MOST_VALUES ? [taken.raw] : []
-  let isNamed = true
-  for (const quantity of open) {
-    const value = quantity.text
-    const clause = values.length > 1 ? wordsAround(text, quantity, /,|\band\b/) : otherWords
-    const withUnit = (name: string): string =>
-      reads(name, value) || /^9\d[.,]\d/.test(value) ? value : value + (unitOf(raw[name]) ?? '')
-    const hadOldValue = (name: string): boolean => old !== undefined && /^[\d.,]+/.exec(raw[name] ?? '')?.[0] === old
-    const hasName = (name: string): boolean => name in raw && words(clause).includes(name)
-    const hasWord = (name: string): boolean => isCalled(kindOf(name), clause)
-    const hasKind = (name: string): boolean =>
-      terms(kindOf(name).name.replace(/^\w+ (?:of|to) /, '')).some(
-        (each) => terms(clause).includes(each) && !FILLER.has(each),
-      )
-    const isMeant = (name: string): boolean => hadOldValue(name) || hasName(name) || hasWord(name) || hasKind(name)
+  const labelled = Object.entries(options).filter(([name, { kind }]) => {
+    const value = spotted[name]
+    if (value === undefined || guessed.includes(name)) return false
+    return !values.includes(value) || (values.length > 1 && namesKind(kind, text))
+  })
+  const { raw, quantities: open, left } = takeSpots(Object.fromEntries(labelled), text, 'line')
+  return {
+    raw,
+    open,
+    otherWords: open.reduce((remaining, quantity) => remaining.replace(quantity.text, ' '), left),
+    isUsable: labelled.length + open.length > 0 && open.length <= MOST_VALUES,
+    hasSeveralValues: values.length > 1,
+    wouldTake: (name: string, value: string): boolean => spotted[name] === value && !guessed.includes(name),
+  }
+}
+
+/** The options that a value without a label is likeliest to be for. */
+function optionsFor(
+  value: string,
+  signs: ReturnType<typeof signsIn>,
+  labelled: ReturnType<typeof takeLabelled>,
+  placing: Placing,
+): readonly string[] {
+  const { options, raw, awaited } = placing
+  const isAsked = (name: string): boolean => name === awaited && !raw[name]
+  const isBareNumber = /^-?[\d.]+$/.test(value)
+  function fits(name: string): boolean {
+    if (name in labelled.raw || kindOf(name, placing).rest) return false
+    if (accepts(name, withOldUnit(name, value, placing), placing)) return true
     // A number that is out of range or has no unit still goes to the option that was named or asked for, which says what's wrong.
-    const isAsked = (name: string): boolean => name === awaited && !raw[name]
-    const fitting = Object.keys(options).filter(
-      (name) =>
-        !(name in taken.raw) &&
-        !kindOf(name).rest &&
-        (reads(name, withUnit(name)) || (/^-?[\d.]+$/.test(value) && (isMeant(name) || isAsked(name)))),
-    )
-    const magnitudesApart = (name: string): number => Math.abs(Math.log10(sizeOf(withUnit(name)) / sizeOf(raw[name])))
-    // The surest sign of the option that is meant comes first.
-    const names = narrowByTests(fitting, [
-      hadOldValue,
-      hasName,
-      (name) => isMeant(name) && spotted[name] === value && !guessed.includes(name),
-      hasWord,
-      hasKind,
-      // "20k rps" is hardly the new figure for 400 rps, if another option has 9,000.
-      (name) => isAsked(name) || !(magnitudesApart(name) > 1 && fitting.some((other) => magnitudesApart(other) < 0.5)),
-      (name) => isAsked(name) || (name === awaited && isFiller(otherWords)),
-      (name) => name in raw,
-      (name) => reads(name, value),
-    ])
+    return isBareNumber && (signs.isMeant(name) || isAsked(name))
+  }
+  const fitting = Object.keys(options).filter(fits)
+  const magnitudesApart = (name: string): number =>
+    Math.abs(Math.log10(firstValueOf(withOldUnit(name, value, placing)) / firstValueOf(raw[name])))
+  // "20k rps" is hardly the new figure for 400 rps, if another option has 9,000.
+  const isFarOff = (name: string): boolean =>
+    magnitudesApart(name) > 1 && fitting.some((other) => magnitudesApart(other) < 0.5)
+  // The surest sign of the option that is meant comes first.
+  return narrowByTests(fitting, [
+    signs.hadOldValue,
+    signs.hasName,
+    (name) => signs.isMeant(name) && labelled.wouldTake(name, value),
+    signs.hasWord,
+    signs.hasKindName,
+    (name) => isAsked(name) || !isFarOff(name),
+    (name) => isAsked(name) || (name === awaited && isFiller(labelled.otherWords)),
+    (name) => name in raw,
+    (name) => accepts(name, value, placing),
+  ])
+}
+
+/** The value of the option that was asked for, if the text completes it. The answer to a question back may be a unit, or a whole list. */
+function completedValue(text: string, placing: Placing): string | undefined {
+  const { raw, awaited } = placing
+  const partial = raw[awaited] ?? ''
+  if (!awaited || accepts(awaited, partial, placing)) return undefined
+  const whole = partial ? `${partial} ${text.trim()}` : text.trim()
+  return accepts(awaited, whole, placing) ? whole : undefined
+}
+
+/** Each way to give every value of the text to an option: "and with 7 nodes?" gives `{ nodes: '7' }`. */
+function changesIn(text: string, placing: Placing): Pick<Edit, 'changes' | 'otherWords' | 'isNamed'> {
+  const completed = completedValue(text, placing)
+  if (completed !== undefined) return { changes: [{ [placing.awaited]: completed }], otherWords: '', isNamed: true }
+
+  const labelled = takeLabelled(text, placing.options)
+  const { otherWords } = labelled
+  let changes: Raw[] = labelled.isUsable ? [labelled.raw] : []
+  let isNamed = true
+  for (const quantity of labelled.open) {
+    const value = quantity.text
+    const clause = labelled.hasSeveralValues ? wordsAround(text, quantity, /,|\band\b/) : otherWords
+    const signs = signsIn(clause, placing)
+    const names = optionsFor(value, signs, labelled, placing)
     // Nobody makes small talk in requests a second.
-    isNamed &&= names.some(isMeant) || /\/|ps\b|[kmgt]i?b\b/i.test(value)
-    changes = changes.flatMap((change) =>
-      names.flatMap<Raw>((name) => (name in change ? [] : { ...change, [name]: withUnit(name) })),
-    )
+    isNamed &&= names.some(signs.isMeant) || /\/|ps\b|[kmgt]i?b\b/i.test(value)
+    changes = changes.flatMap((change) => {
+      const free = names.filter((name) => !(name in change))
+      return free.map((name) => ({ ...change, [name]: withOldUnit(name, value, placing) }))
+    })
   }
   return { changes, otherWords, isNamed }
 }
@@ -246,7 +305,10 @@ const UNITS: Readonly<Record<string, (value: number) => string>> = {
   rate: (perSecond) => `${perSecond}/s`,
 }
 
-/** "Two more nodes": the sum, if the old value has the same unit. An option that had no value simply gets this one. */
+/**
+ * Adds a difference to an option's old value, if their units match: "two more nodes" after 5 gives 7. An unset option takes a length
+ * as it is.
+ */
 function shiftArguments(raw: Raw, change: Raw, sign: number, { options }: Subcommand): Raw | undefined {
   const [first, other] = Object.entries(change)
   const [name = '', text = ''] = first ?? []
@@ -259,7 +321,10 @@ function shiftArguments(raw: Raw, change: Raw, sign: number, { options }: Subcom
   return base && print ? { [name]: print(exact(base.value + sign * step.value)) } : undefined
 }
 
-/** The changed call. If a new option clashes with an old one, as attempts do with retries, each call that works without one. */
+/**
+ * The changed call as a button. If the new option clashes with an old one, as attempts do with retries, there's a button for each old
+ * option whose removal makes the call work.
+ */
 async function choicesFor(call: Call, change: Raw, subcommand: Subcommand, context: Context) {
   const kept = Object.keys(call.raw).filter((name) => !(name in change))
   const nameOf = (name: string): string => subcommand.options[name]?.kind.name ?? name

@@ -1,4 +1,4 @@
-// Reads a sum for an SLO that only counts a part of the week, such as "99.9 Mon-Fri 9-17". Those hours, added up, are its window.
+// Reads a calculation for an SLO that only counts a part of the week, such as "99.9 Mon-Fri 9-17". Those hours, added up, are its window.
 
 import { homeCall, withArguments } from '../../../core/call.ts'
 import type { ReaderContext } from '../../../core/context.ts'
@@ -44,7 +44,7 @@ const scheduleIn = ({ hours, maintenance }: StatedHours, zone: string): Schedule
   holidays: [],
 })
 
-/** The stretch that a window covers. A rolling one ends now. */
+/** The instants from and to which a window such as "30d" or "March" runs, with its service hours. A rolling window ends now. */
 function stretchOf(window: string, stated: StatedHours, clock: Clock): Scheduled & { isFixed: boolean } {
   const schedule = scheduleIn(stated, clock.zone)
   const days = daysOf(absoluteWindowName(window, clock).replace(/@.*/, ''))
@@ -54,7 +54,7 @@ function stretchOf(window: string, stated: StatedHours, clock: Clock): Scheduled
   return { from: to - 1000 * windowSeconds(window), to, schedule, isFixed: false }
 }
 
-/** The least and the most that counts of a window. They differ if that depends on the day on which a rolling one starts. */
+/** The least and the most service time that a window can hold. They differ if that depends on the weekday on which a rolling one starts. */
 function countedRange(stretch: ReturnType<typeof stretchOf>, stated: StatedHours): readonly [least: Ms, most: Ms] {
   if (stretch.isFixed) return [countedLength(stretch), countedLength(stretch)]
   const length = stretch.to - stretch.from
@@ -69,7 +69,7 @@ function countedRange(stretch: ReturnType<typeof stretchOf>, stated: StatedHours
   return [length === DAY_MS ? most : whole + Math.min(...byFirstDay), most]
 }
 
-/** The sum's outages. Its call has no day for a bare length, so that comes from the text. */
+/** The outages of a calculation's call. The call has no day for a bare length, so "20 minutes on Monday" gets its day from the text. */
 function outagesOf({ call }: Candidate, text: string, clock: Clock): readonly Outage[] {
   const outages = (call.raw.outages && unlessRefused(() => readOutages(call.raw.outages ?? '', clock))) || []
   const { outages: reported } = readReport(text, clock, targetsIn(text))
@@ -80,8 +80,8 @@ function outagesOf({ call }: Candidate, text: string, clock: Clock): readonly Ou
 }
 
 /**
- * The sum with only the counted part of its outages, and a sentence on the rest. Undefined if the words don't settle that part.
- * Outages without a day stay as they are.
+ * Cuts a calculation's outages down to their time within the service hours, and adds a note on what's left out. Outages without a day
+ * stay as they are. Undefined if the words don't settle which part counts.
  */
 function withCountedOutages(
   candidate: Candidate,
@@ -109,30 +109,39 @@ function withCountedOutages(
   return { candidate: { ...candidate, call, ...(next && { next }) }, note }
 }
 
-/** The sum that the rest of the message asks for. False if there's none, or the hours only say when an outage was. */
-function sumBeside(mention: BusinessHours, ownClauses: readonly string[], text: string, readerContext: ReaderContext) {
-  const isLimited = ownClauses.some((clause) => LIMITS_SLO.test(clause))
+/** Reads the calculation in the rest of a message that mentions hours. False if there's none, or if the hours only say when an outage was. */
+function calculationBesideHours(
+  mention: BusinessHours,
+  hoursClauses: readonly string[],
+  text: string,
+  readerContext: ReaderContext,
+) {
+  const isLimited = hoursClauses.some((clause) => LIMITS_SLO.test(clause))
   const stated = statedHours(mention)
   const isClockOnly = mention.limits.every(isBareRange)
   if (isClockOnly && !isLimited) return false
   const candidate = unlessRefused(() => readBudgetQuestion(mention.rest, readerContext))
   // A range on the clock alone is an outage, unless the question is what a target allows.
-  const mayBeWhen =
-    isClockOnly || (!isLimited && !stated?.maintenance && ownClauses.every((clause) => TROUBLE.test(clause)))
+  const standsWithTrouble = !isLimited && !stated?.maintenance && hoursClauses.every((clause) => TROUBLE.test(clause))
+  const mayBeWhen = isClockOnly || standsWithTrouble
   if (mayBeWhen && candidate?.call.form !== 'table') return false
   const isSum = targetsIn(mention.rest)[0] ?? candidate?.next?.question ?? (mention.isNamed && TROUBLE.test(text))
   return isSum && { candidate, stated, isLimited }
 }
 
-/** Undefined if the message has no service hours, or they only say when an outage was. Throws a Refusal if their sum isn't clear. */
+/**
+ * Reads "99.9 Mon-Fri 9-17, how much downtime?" as a calculation whose window is those hours added up. Undefined if the message has no
+ * service hours, or they only say when an outage was. Throws a question if their total isn't clear.
+ */
 export function readServiceHours(text: string, readerContext: ReaderContext): Candidate | undefined {
   const { clock } = readerContext
   const mention = businessHoursIn(text)
-  const ownClauses = mention ? text.split(/[,.;?] /).filter((clause) => businessHoursIn(clause)) : []
-  const sum = mention && sumBeside(mention, ownClauses, text, readerContext)
-  if (!mention || !sum) return undefined
+  if (!mention) return undefined
+  const hoursClauses = text.split(/[,.;?] /).filter((clause) => businessHoursIn(clause))
+  const sum = calculationBesideHours(mention, hoursClauses, text, readerContext)
+  if (!sum) return undefined
   const { candidate: asked, stated, isLimited } = sum
-  const otherWords = ownClauses.map((clause) => businessHoursIn(clause)?.rest ?? '')
+  const otherWords = hoursClauses.map((clause) => businessHoursIn(clause)?.rest ?? '')
   const mayBeLeftOut = otherWords.flatMap(words).some((word) => LEAVES_OUT.includes(word))
   const unread = { call: homeCall('no-hours') }
   if (!asked || !stated || mayBeLeftOut || !restsOnWindow(asked.call) || asked.unread?.[0]) return unread
@@ -151,16 +160,18 @@ export function readServiceHours(text: string, readerContext: ReaderContext): Ca
     throw askForWindow(candidate, 'How many hours count in all?', [inHours(perDay)])
   }
   const isInPassing = !isLimited && !note && otherWords.every((clause) => isRemark(clause) && !targetsIn(clause)[0])
-  const isGuess = least < most || (stated.isGuess && (stretch.to - stretch.from > DAY_MS || !/\d/.test(mention.words)))
+  const isStatedForOneDay = stretch.to - stretch.from <= DAY_MS && /\d/.test(mention.words)
+  const isGuess = least < most || (stated.isGuess && !isStatedForOneDay)
   if (isGuess || isInPassing) {
-    const question = `How many hours count in all? With ${weekText(stated)}, it's ${least < most ? 'up to ' : ''}${hoursText(most)}.${note}`
+    const total = least < most ? `up to ${hoursText(most)}` : hoursText(most)
+    const question = `How many hours count in all? With ${weekText(stated)}, it's ${total}.${note}`
     throw askForWindow(candidate, question, isInPassing ? [inHours(most), window] : [inHours(most)])
   }
   const windowNote = `I counted ${weekText(stated)}, which is ${hoursText(most)}.${note}`
   return overWindow(candidate, lengthAsTyped(Math.round(most / 1000)), windowNote)
 }
 
-/** The same reading over another window. */
+/** The same calculation over another window, in its call and in what the thread remembers. `windowNote` tells the reader why. */
 export function overWindow({ ask, ...candidate }: Candidate, window: string, windowNote: string): Candidate {
   const { unsure, ...question } = candidate.next?.question ?? { wanted: 'allowed', facts: {} }
   return {
@@ -174,8 +185,10 @@ export function overWindow({ ask, ...candidate }: Candidate, window: string, win
 const OF_SUM = words('how what whats downtime down budget allow allows allowed uptime availability')
 const LINKS = words('for over during per in on at of and just only the a an our slo sla target please')
 
-/** Whether a clause, without its period or its hours, is about something else than the sum, as "we launch tomorrow" is. */
+/** Whether a clause, without its period or its hours, is about something else than the calculation, as "we launch tomorrow" is. */
 export function isRemark(clause: string): boolean {
-  const said = words(withoutValues(clause)).filter((word) => !LINKS.includes(word) && Number.isNaN(Number(word)))
-  return said.length > 0 && !said.some((word) => OF_SUM.includes(word))
+  const contentWords = words(withoutValues(clause)).filter(
+    (word) => !LINKS.includes(word) && Number.isNaN(Number(word)),
+  )
+  return contentWords.length > 0 && !contentWords.some((word) => OF_SUM.includes(word))
 }

@@ -1,7 +1,7 @@
 // Finds the subcommand that a sentence asks for, by the subcommand's own sentences or by the learned router, and checks the numbers left over.
 
 import { asCall, type Call, conceptCall, type Raw } from '../../../core/call.ts'
-import { type Commands, findSubcommand } from '../../../core/command.ts'
+import { type Commands, findSubcommand, type Subcommand } from '../../../core/command.ts'
 import type { Context, ReaderContext } from '../../../core/context.ts'
 import type { Candidate } from '../../../core/grammar/candidate.ts'
 import { lineMended, writeLine } from '../../../core/grammar/command-line.ts'
@@ -63,20 +63,24 @@ function callOfExampleSentence(text: string, commands: Commands): Call | undefin
   return known.get(wordForWord(text)) ?? known.get(meaningKey(text))
 }
 
-/** The "not" of "but not Friday" belongs to a value, so it isn't in what's `left`. */
+/**
+ * Whether a sentence may change something: it's no question, and doesn't forbid it. `left` lacks the values, with the "not" of "but
+ * not Friday".
+ */
 const mayWrite = (text: string, left = text): boolean => !QUESTION.test(text) && !FORBIDDING.test(left)
 
 const refineCall = (call: Call, left: string, { library }: Context): RefinedCall =>
   call.command === 'quiz' ? refineQuiz(call, left, library) : { call, left }
 
-/** A subcommand's own sentence needs no model. */
+/** The call for a text that matches one of a subcommand's example sentences, such as "when is the next quiz?". That needs no model. */
 export function ownSentence(text: string, { context }: ReaderContext): Candidate | undefined {
-  const same = callOfExampleSentence(text, context.commands)
-  const subcommand = same && findSubcommand(context.commands, same)
+  const example = callOfExampleSentence(text, context.commands)
+  const subcommand = example && findSubcommand(context.commands, example)
   if (!subcommand || (subcommand.changes && !(mayWrite(text) && NAMES_QUIZ.test(text)))) return undefined
-  const options = quantitiesIn(text).length === 0 && !subcommand.changes ? {} : subcommand.options
-  const { raw, left } = takeSpots(options, text, 'sentence')
-  const { call, limit } = subcommand.changes ? refineCall({ ...same, raw }, left, context) : { call: { ...same, raw } }
+  const takesValues = subcommand.changes || quantitiesIn(text).length > 0
+  const { raw, left } = takeSpots(takesValues ? subcommand.options : {}, text, 'sentence')
+  if (!subcommand.changes) return { call: { ...example, raw } }
+  const { call, limit } = refineCall({ ...example, raw }, left, context)
   return limit ? undefined : { call }
 }
 
@@ -85,6 +89,7 @@ type Routes = readonly (ReturnType<typeof route>[number] & RefinedCall)[]
 /** Several intents ask for the routes of one message. */
 const recent = new WeakMap<ReaderContext, { readonly text: string; readonly routes: Routes }>()
 
+/** The subcommands that the router finds for a text, likeliest first. The result is cached for the message. */
 export function routesIn(text: string, readerContext: ReaderContext): Routes {
   const known = recent.get(readerContext)
   if (known?.text === text) return known.routes
@@ -118,7 +123,7 @@ export function withAllNumbers(routed: RoutedSubcommand, text: string, readerCon
   }
 }
 
-/** The likeliest subcommand. The library looks up what asks for none. */
+/** The call of the likeliest subcommand, leaving out those that `except` rejects. If none is likely enough, the library looks the text up. */
 export function routeSentence(
   text: string,
   readerContext: ReaderContext,
@@ -136,13 +141,19 @@ export function routeSentence(
   const [best] = routes
   const subcommand = best && findSubcommand(commands, best.call)
   if (!subcommand) return lookUp(text)
-  const { call } = best
-  const hasValues = best.left !== text || (subcommand.regardless && /\d/.test(text))
-  const isWhole =
-    (subcommand.changes && NAMES_QUIZ.test(text)) || (hasValues && missingOf(subcommand, call.raw).length === 0)
-  const asksForReason = !isWhole && !subcommand.regardless && ASKS_WHY.test(text)
-  if (asksForReason || best.probability < (isWhole ? SURE.whole : SURE.partial)) return lookUp(text)
-  return subcommand.changes ? { call, unread: compact([best.limit]) } : withAllNumbers(best, text, readerContext)
+  if (!isLikelyEnough(best, subcommand, text)) return lookUp(text)
+  if (subcommand.changes) return { call: best.call, unread: compact([best.limit]) }
+  return withAllNumbers(best, text, readerContext)
+}
+
+/** Whether a route beats the library's search. One that lacks values has to be likelier, and can't answer a "why?". */
+function isLikelyEnough({ call, left, probability }: Routes[number], subcommand: Subcommand, text: string): boolean {
+  const hasValues = left !== text || (subcommand.regardless && /\d/.test(text))
+  const hasAllValues = hasValues && missingOf(subcommand, call.raw).length === 0
+  const changesQuiz = subcommand.changes && NAMES_QUIZ.test(text)
+  if (hasAllValues || changesQuiz) return probability >= SURE.whole
+  const asksForReason = !subcommand.regardless && ASKS_WHY.test(text)
+  return !asksForReason && probability >= SURE.partial
 }
 
 /** Days of a month, hours of a day and what is counted on fingers: mostly dates, and counts of what is listed anyway. */
@@ -171,8 +182,8 @@ interface Reading {
 /** Throws a Refusal if a number that the call has no place for may change the answer. Otherwise it returns those to name under it. */
 export function checkUnusedNumbers(reading: Reading, example: string): readonly string[] {
   const refusal = (message: string): Refusal => new Refusal('unplaced-number', message, example)
-  const unclear = reading.over.find((each) => !isWording(each, reading.said) && mayBeOption(each, reading))
-  const open = unclear ? optionsTaking(unclear, reading).filter(({ given: value }) => value === undefined) : []
+  const unclear = reading.over.find((each) => !isFigureOfSpeech(each, reading.said) && mayBeOption(each, reading))
+  const open = unclear ? optionsTaking(unclear, reading).filter(({ value }) => value === undefined) : []
   if (unclear && open.length === 2) {
     const meanings = open.map(({ name }) => `the ${name}`)
     throw refusal(`Is ${quoted(unclear.text)} ${listText(meanings, 'or')}? Ask again with that beside the number.`)
@@ -180,13 +191,13 @@ export function checkUnusedNumbers(reading: Reading, example: string): readonly 
   const leftOver = reading.over.map(({ text }) => text)
   const texts = unusedTexts(leftOver, reading.raw)
   const unused = reading.over.filter((each) => texts.includes(each.text) && isWorthNaming(each, reading.said))
-  const asked = unclear ?? unused.find((each) => mayChange(each) || sharesUnit(each, reading.said))
+  const asked = unclear ?? unused.find((each) => mayChangeAnswer(each) || sharesUnit(each, reading.said))
   if (asked) throw refusal(`I don't know what ${quoted(asked.text)} means here. Say it another way, or leave it out.`)
   return unused.map(({ text }) => text)
 }
 
-/** Whether it's only a way to put something, or a part of a name such as "tier 2". */
-function isWording(number: Quantity, sentence: string): boolean {
+/** Whether a number is only a way to put something, as in "two are the same", or a part of a name such as "tier 2". */
+function isFigureOfSpeech(number: Quantity, sentence: string): boolean {
   const isOfPair = /^tw(?:o|ice)$/i.test(number.text) && PAIR.test(sentence)
   return (
     isOne(number) || isOfPair || NAMED.test(sentence.slice(0, number.from)) || APART.test(sentence.slice(number.from))
@@ -198,9 +209,10 @@ function optionsTaking(number: Quantity, { said: sentence, raw, over, options }:
   const passage = { text: sentence, whole: sentence, origin: 'sentence', sure: true, quantities: over } as const
   return Object.entries(options)
     .filter(([, { kind }]) => kind.wants?.takes(number, passage))
-    .map(([option, { kind }]) => ({ name: kind.name, given: raw[option] }))
+    .map(([option, { kind }]) => ({ name: kind.name, value: raw[option] }))
 }
 
+/** Whether a number that the call left over may have been meant for one of the calculator's options. */
 function mayBeOption(number: Quantity, reading: Reading): boolean {
   const { kind, text } = number
   // "Keep a quarter free" is scanned as three months.
@@ -209,21 +221,23 @@ function mayBeOption(number: Quantity, reading: Reading): boolean {
   if ('list' in reading.options && (kind === 'time' || kind === 'clock')) return true
   const fitting = optionsTaking(number, reading)
   // An option's own question comes next, and is the clearer one.
-  if (fitting.some(({ given: value }) => value === UNSAID)) return false
+  if (fitting.some(({ value }) => value === UNSAID)) return false
   if (fitting.length > 0 && !isVague(number)) return true
   // A bare number may have the unit of the value before it: "every 20 min, copied in 15".
   const asLength = kind === 'number' ? quantitiesIn('1m').flatMap((length) => optionsTaking(length, reading)) : []
-  return [...fitting, ...asLength].some(({ given: value }) => value === undefined)
+  return [...fitting, ...asLength].some(({ value }) => value === undefined)
 }
 
+/** Whether an unused number is worth a mention under the answer. Numbers in words, a plain 1 and the value of a percentile aren't. */
 const isWorthNaming = (number: Quantity, sentence: string): boolean =>
   hasDigits(number) && number.text !== '1' && !PERCENTILE.test(sentence.slice(0, number.from))
 
-/** In "8 min to detect, 15 to decide", the unit was said once. */
+/** Whether a bare number borrows the unit of another, as the 15 does in "8 min to detect, 15 to decide". */
 const sharesUnit = ({ kind, to }: Quantity, sentence: string): boolean =>
   kind === 'number' && /^ (?:to|for) \p{L}/u.test(sentence.slice(to))
 
-function mayChange({ kind, text }: Quantity): boolean {
+/** Whether an unused number could matter to the answer. Times of day, small counts, years and HTTP status codes don't. */
+function mayChangeAnswer({ kind, text }: Quantity): boolean {
   if (kind === 'time' || kind === 'clock') return false
   const isSmall = Number.isInteger(Number(text)) && Number(text) <= LARGEST_SMALL
   return kind !== 'number' || !(isSmall || YEAR_OR_STATUS.test(text))

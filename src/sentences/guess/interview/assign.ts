@@ -19,8 +19,8 @@ import { type Assignment, assignmentIn, undertakingIn, withoutDue } from './owne
 
 const ORDINALS = ['first', 'second', 'third']
 
-/** The actions that a word points at: by their place, or because they alone have it. */
-function pointedAt(word: string, next: string, actions: readonly Entry[]): Entry | undefined {
+/** The action that a word points at: "second" by its place, or "canary" if only one action has that word. A capitalised word may be a name. */
+function actionPointedAt(word: string, next: string, actions: readonly Entry[]): Entry | undefined {
   const place = ORDINALS.indexOf(words(word)[0] ?? '')
   if (place >= 0 && words(next)[0] !== 'of') return actions[place]
   const [key] = keywords(word)
@@ -28,14 +28,14 @@ function pointedAt(word: string, next: string, actions: readonly Entry[]): Entry
   return other || /^\p{Lu}/u.test(word) ? undefined : only
 }
 
-/** What a clause says besides the words that name its action. */
+/** Parts a clause into the actions that it names and its other words: "Tom takes the canary" gives that action and "Tom takes the". */
 function splitClause(text: string, actions: readonly Entry[]): { readonly named: Entry[]; readonly rest: string } {
-  const said = text.split(' ')
-  const pointed = said.map((word, at) => pointedAt(word, said[at + 1] ?? '', actions))
+  const tokens = text.split(' ')
+  const pointed = tokens.map((word, at) => actionPointedAt(word, tokens[at + 1] ?? '', actions))
   const named = [...new Set(pointed.filter((action) => action !== undefined))]
   const isShared = (word: string): boolean =>
     keywords(word).some((key) => named.some((each) => keywords(each.text).includes(key)))
-  return { named, rest: said.filter((word, at) => !pointed[at] && !isShared(word)).join(' ') }
+  return { named, rest: tokens.filter((word, at) => !pointed[at] && !isShared(word)).join(' ') }
 }
 
 /**
@@ -64,7 +64,10 @@ function assignmentsIn(clauses: readonly Clause[], actions: readonly Entry[], as
 
 const actionsOf = ({ seen }: Open): Entry[] => seen?.entries.filter(({ kind }) => kind === 'action') ?? []
 
-/** Right after an action or its day, "actually Tuesday" is about that. */
+/**
+ * The action that an answer is about. That's the one asked about, unless a correction such as "no, make it Tuesday" goes back to the
+ * last one.
+ */
 function actionMeant(text: string, open: Open): Entry | undefined {
   const { question, answered = '' } = open
   const actions = actionsOf(open)
@@ -75,34 +78,42 @@ function actionMeant(text: string, open: Open): Entry | undefined {
 const OPENS_REMARK = wordSet('as since because if like')
 const castsDoubt = hasAnyOf('or, not, t, no')
 
-/** Such as "as I said" or "if all goes well", which change nothing of the answer before them. */
+/** Whether the clauses are an aside such as "as I said" or "if all goes well", which changes nothing of the answer before them. */
 function isRemark(clauses: readonly Clause[]): boolean {
   const text = typedText(clauses)
   if (valuesIn(text).length > 0 || takesBack(text) || castsDoubt(text) || beginsWithVerb(text)) return false
   return OPENS_REMARK.has(words(text)[0] ?? '')
 }
 
-/** The owner and the day that a message opens with, and the clauses after them, which other readers have to deal with. */
-function openingOf(clauses: readonly Clause[], action: Entry, { turn }: Open) {
-  const ofFirst = clauses.filter(({ sentence }) => sentence === 0)
+/**
+ * The owner and the day that a message opens with, and the clauses after them. It tries the whole message first, then ever shorter
+ * openings.
+ */
+function openingAssignment(clauses: readonly Clause[], action: Entry, { turn }: Open) {
+  const firstSentence = clauses.filter(({ sentence }) => sentence === 0)
   const parse = (part: readonly Clause[]): Assignment | undefined =>
-    assignmentIn(textOf(part), turn) ?? (part === ofFirst ? undertakingIn(textOf(part), action, turn) : undefined)
-  const opening = [clauses, ofFirst, ofFirst.slice(0, 2), ofFirst.slice(0, 1)].find(parse)
-  const found = opening && parse(opening)
-  if (!opening || !found) return undefined
+    assignmentIn(textOf(part), turn) ?? (part === firstSentence ? undertakingIn(textOf(part), action, turn) : undefined)
+  const opening = [clauses, firstSentence, firstSentence.slice(0, 2), firstSentence.slice(0, 1)].find(parse)
+  const assignment = opening && parse(opening)
+  if (!opening || !assignment) return undefined
   const others = clauses.slice(opening.length)
   const [next] = others
-  if (next?.sentence !== 0 || (found.due && next.typed.startsWith('and '))) return { ...found, others }
+  if (next?.sentence !== 0 || (assignment.due && next.typed.startsWith('and '))) return { ...assignment, others }
   // "Tom, add an alert" is another action, and "sorry, it was Tuesday" a correction.
-  return isRemark(ofFirst.slice(opening.length)) ? { ...found, others: clauses.slice(ofFirst.length) } : undefined
+  return isRemark(firstSentence.slice(opening.length))
+    ? { ...assignment, others: clauses.slice(firstSentence.length) }
+    : undefined
 }
 
-/** "All by Friday" goes for each action that lacks it. */
-function entriesMeant({ owner, isForAll }: Assignment, action: Entry, { missing }: Open): string {
-  const lacking = missing.flatMap((each) => (each.action && (!owner || !each.action.owner) ? each.action.number : []))
-  return isForAll && lacking.length > 1 ? `action ${lacking.join(', ')}` : entryRef(action)
+/** Names the actions that an assignment goes for. "All by Friday" is for each one that lacks it, as in "action 1, 3". */
+function entriesMeant({ owner, isForAll }: Assignment, asked: Entry, { missing }: Open): string {
+  const incomplete = missing.flatMap(({ action }) => action ?? [])
+  const lacking = owner ? incomplete.filter((action) => !action.owner) : incomplete
+  if (!isForAll || lacking.length <= 1) return entryRef(asked)
+  return `action ${lacking.map(({ number }) => number).join(', ')}`
 }
 
+/** Reads an answer such as "Tom, by Friday" into the call that gives one or several actions their owner and due day. */
 export function readAssignment(text: string, open: Open): Answer | undefined {
   const { question, turn } = open
   const { clauses, questions } = splitAnswer(text)
@@ -113,18 +124,23 @@ export function readAssignment(text: string, open: Open): Answer | undefined {
     return { call, rest: questions.join(' '), hasValue: true }
   }
   const action = actionMeant(text, open)
-  const found = action && openingOf(known, action, open)
-  if (!action || !found) return undefined
+  const assignment = action && openingAssignment(known, action, open)
+  if (!action || !assignment) return undefined
   // In "Amazing. Let's write it up", the first word only looks like a name.
-  const mayBeRemark = found.due === undefined && found.others.length + questions.length > 0 && !CORRECTS.test(text)
+  const mayBeRemark =
+    assignment.due === undefined && assignment.others.length + questions.length > 0 && !CORRECTS.test(text)
   if (action.owner !== null && mayBeRemark) return undefined
-  const call = sloCall('line', { line: entriesMeant(found, action, open), owner: found.owner, due: found.due })
-  return { call, rest: [textOf(found.others), ...questions].join(' ').trim(), hasValue: true }
+  const call = sloCall('line', {
+    line: entriesMeant(assignment, action, open),
+    owner: assignment.owner,
+    due: assignment.due,
+  })
+  return { call, rest: [textOf(assignment.others), ...questions].join(' ').trim(), hasValue: true }
 }
 
 const MOST_OTHER_WORDS = 3
 
-/** A day of which only a part can be read is asked for again. */
+/** Asks for the due day again if only a part of it can be read, as with "the Friday after next". */
 export function readPartialDue(text: string, { question, turn }: Open): Answer | undefined {
   if (!question?.action || PAST.test(text) || beginsWithVerb(text)) return undefined
   const { rest, isPartial } = withoutDue(text, turn)

@@ -49,12 +49,13 @@ const onlyReads = hasAnyOf(
 )
 const ASKING = wordSet('what when how why who which where did was were is has have do does any show list')
 
+/** Whether a sentence states something, and is no question, what-if or mere denial. */
 const isPlainStatement = (sentence: string): boolean =>
   !ASKING.has(words(sentence)[0] ?? '') && !WHAT_IF.test(sentence.replace('would like', '')) && !onlyDenies(sentence)
 
 const chanceOfReport = (sentence: string): number => chanceOfMeaning(sentence, ['outage', 'start', 'end'])
 
-/** "Time to do the retro" and "let's look at the incident from Monday". */
+/** Whether a sentence asks to begin a review, as "time to do the retro" and "let's look at the incident from Monday" do. */
 function wishesReview(sentence: string, turn: Turn): boolean {
   const isOfOutage = namesOutage(sentence) || (slosIn(sentence, turn).length > 0 && statedDay(sentence, turn.clock))
   const isNamed = namesReview(sentence) || (mayNameReview(sentence) && isOfOutage)
@@ -62,7 +63,7 @@ function wishesReview(sentence: string, turn: Turn): boolean {
   return Boolean(isNamed) && !isOfTerm && (intends(sentence) || chanceOfReport(sentence) >= 0.8)
 }
 
-/** The more it says of where and when, the less it has to sound like a report. */
+/** Whether a statement is surely about an outage. If it names both an SLO (`isNamed`) and a day, it needn't sound as much like a report. */
 function isSureMention(stated: string, isNamed: boolean, hasDay: boolean): boolean {
   const isTrouble = namesOutage(stated) || ((isNamed || OURS.test(stated)) && tellsOfTrouble(stated))
   const chance = chanceOfReport(stated)
@@ -83,8 +84,8 @@ function mentionsOutage(sentence: string, turn: Turn): boolean {
   return isNamed && tellsStory && asked === ''
 }
 
-/** "Checkout had problems last week" names no day, but lies in nearly every window. */
-function tellsOfLastDays({ text, open: { turn }, name }: Opening): boolean {
+/** Whether the message reports past trouble with only a week, as in "checkout had problems last week". That lies in nearly every window. */
+function tellsOfTroubleInWeek({ text, open: { turn }, name }: Opening): boolean {
   const [when, other] = valuesIn(text)
   const { stated, asked } = splitMessage(text)
   if (!when?.text.includes('week') || when.kind === 'length' || other || asked !== '') return false
@@ -94,11 +95,11 @@ function tellsOfLastDays({ text, open: { turn }, name }: Opening): boolean {
   return hasSlo && isOurs && isPast && tellsOfTrouble(stated) && chanceOfReport(stated) >= 0.3
 }
 
-/** A cheap first check, before the record is read. */
+/** Whether a message may name a review or a past outage at all. It's a cheap first check, before the record is read. */
 function mayBegin(text: string, context: Context): boolean {
   const isOwn = context.asker.forwarded === undefined && targetsIn(text).length === 0 && !REHEARSAL.test(text)
   const mayTell = namesOutage(text) || PAST.test(text) || valuesIn(text).some(namesDay)
-  // After a sum, an outage is mostly one more of its numbers.
+  // After a calculation, an outage is mostly one more of its numbers.
   const mayMention = mayTell && !context.thread.question && !context.store.isEmpty?.()
   return leadsReviews(context) && isOwn && (namesReview(text) || mayMention)
 }
@@ -108,7 +109,10 @@ const LATELY_MS = 14 * DAY_MS
 const hasRecentOutage = async (turn: Turn): Promise<boolean> =>
   (await incidentsOn(turn, usualSlos(turn.slos, turn.viewer.place), turn.now - LATELY_MS, turn.now)).length > 0
 
-/** The call that puts it on the record, with all else that the message answers. Without a day, it counts for today until somebody says. */
+/**
+ * The call that records the message's outage, with all else that it answers. Without a day, the outage counts for today until somebody
+ * says.
+ */
 function reportIn(text: string, name: string | undefined, open: Open): Answer {
   const { clock } = open.turn
   const stated = readSorted(text, open)
@@ -125,11 +129,11 @@ function isSettled({ findings, write }: Statements): boolean {
   return findings.some(({ kind }) => kind !== 'trouble') || (write !== undefined && !isUnsure)
 }
 
-/** Trouble that may be going on keeps its question, whatever else people want. */
+/** Whether the message tells of trouble that may still be going on. That keeps its question, whatever else people want. */
 const mayBeFailing = ({ findings }: Statements): boolean =>
   findings.some((each) => each.kind === 'trouble' && each.figures.phases.some(isOpen))
 
-/** The words of the wish itself are no action. */
+/** Removes the wish for a review from the report's actions, since "we need to do the retro" only sounds like one. */
 function withoutWishes(report: Answer, wishes: readonly string[]): Answer {
   const { actions = '' } = report.call.raw
   const others = actions.split('\n').filter((action) => !wishes.some((wish) => wish.includes(action.slice(0, 20))))
@@ -156,7 +160,7 @@ const askBeforeSaving = (question: string, { call }: Answer): Answer => ({
 
 const NUMBERED = /#(\d{1,9})\b/
 
-/** Without a day, it may be about an outage that the record has. */
+/** Answers the wish for a review. It shows incident "#12", offers to record a new outage, or asks the first question about a known one. */
 async function answerWish(opening: Opening, wishes: readonly string[]): Promise<Answer> {
   const { text, name, isTrouble, open } = opening
   const incident = NUMBERED.exec(wishes.join(' '))?.[1]
@@ -169,16 +173,17 @@ async function answerWish(opening: Opening, wishes: readonly string[]): Promise<
     : firstQuestion(opening)
 }
 
+/** Asks "Was that an outage?" for a message that mentions one without figures, such as "checkout had problems on Monday". */
 function answerMention(opening: Opening, sentences: readonly string[]): Answer | undefined {
   const { text, name, isTrouble, open } = opening
   const isMention = open.turn.slos.length > 0 && sentences.some((each) => mentionsOutage(each, open.turn))
-  if (isTrouble || !(isMention || tellsOfLastDays(opening))) return undefined
+  if (isTrouble || !(isMention || tellsOfTroubleInWeek(opening))) return undefined
   const report = reportIn(text, name, open)
   if (hasTime(text) && !report.hasValue) return undefined
   return askBeforeSaving(name ? `Was that an outage of ${name}?` : 'Was that an outage?', report)
 }
 
-/** In a thread that has an outage, the wish to review it takes up the questions again. */
+/** Reads the wish for a review, or the mention of a past outage. In a thread that has an outage, the wish takes up the questions again. */
 export async function readBeginning(text: string, stated: Statements, context: Context): Promise<Answer | undefined> {
   if (isSettled(stated) || !mayBegin(text, context) || plansPart(text)) return undefined
   const open = await openSetting({}, context).catch(unlessBug)

@@ -36,7 +36,7 @@ const addressesSomebody = hasAnyOf('you, your, hi, hello, hey, bye, please, help
 
 const NODS = wordSet('ok okay cool nice great good perfect sorry about that')
 
-/** A few words that tell nothing of an outage may still be an answer, as "human error" is. Those that speak to somebody are none. */
+/** Whether the text is small talk, such as "ok cool" or "can you help?". A few other words, such as "human error", may still be an answer. */
 export function isChat(text: string): boolean {
   const tellsStory = chanceOfMeaning(text, ['cause', 'fix', 'action', 'event', 'note']) >= 0.25
   const isTalk =
@@ -50,33 +50,37 @@ export function isChat(text: string): boolean {
 const JOINTS = wordSet('and but then so because')
 const DASHES = ['-', '–', '—']
 
-/** Where its clauses begin. Nothing parts "an hour and a half", "2 and 3" or "14:00 - 14:30". */
-function clauseStarts(stated: string): number[] {
-  const all = [...stated.matchAll(/\S+/g)]
-  const lengths = valuesIn(stated).filter(({ kind }) => kind === 'length')
-  const isNumber = (at: number): boolean => /^\d/.test(all[at]?.[0] ?? '')
-  const begins = ({ 0: word, index }: RegExpExecArray, at: number): boolean => {
-    const before = all[at - 1]?.[0] ?? ''
-    if (lengths.some(({ from, to }) => from < index && index < to) || JOINTS.has(before.toLowerCase())) return false
+/** The positions at which a sentence's clauses begin: after a comma or a dash, and at words such as "and" and "because". */
+function clauseStarts(sentence: string): number[] {
+  const tokens = [...sentence.matchAll(/\S+/g)]
+  const lengths = valuesIn(sentence).filter(({ kind }) => kind === 'length')
+  const isNumber = (at: number): boolean => /^\d/.test(tokens[at]?.[0] ?? '')
+  function beginsClause({ 0: word, index }: RegExpExecArray, at: number): boolean {
+    const before = tokens[at - 1]?.[0] ?? ''
+    // Nothing parts "an hour and a half", "14:00 - 14:30" or "2 and 3".
+    const isWithinLength = lengths.some(({ from, to }) => from < index && index < to)
+    if (isWithinLength || JOINTS.has(before.toLowerCase())) return false
     if (DASHES.includes(before)) return !(isNumber(at) && isNumber(at - 2))
+    if (/[,;]$/.test(before)) return true
     const joinsNumbers = word === 'and' && isNumber(at + 1) && isNumber(at - 1)
-    return /[,;]$/.test(before) || (JOINTS.has(word.toLowerCase()) && !joinsNumbers)
+    return JOINTS.has(word.toLowerCase()) && !joinsNumbers
   }
-  return all.filter((word, at) => at === 0 || begins(word, at)).map(({ index }) => index)
+  return tokens.filter((token, at) => at === 0 || beginsClause(token, at)).map(({ index }) => index)
 }
 
-/** The last dot of "p.m." belongs to its time. */
+/** Strips the punctuation that `marks` matches from a text's end, but keeps the last dot of "p.m.". */
 function withoutMarks(text: string, marks: RegExp): string {
   const bare = text.replace(marks, '')
   return bare.toLowerCase().endsWith('.m') ? `${bare}.` : bare
 }
 
+/** Splits one sentence into clauses. Each is kept as typed ("and Tom fixed it.") and as bare text ("Tom fixed it"). */
 function clausesIn(stated: string, sentence: number): Clause[] {
   return clauseStarts(stated).map((from, at, starts) => {
     const typed = stated.slice(from, starts[at + 1]).trim()
-    const said = typed.split(' ')
-    const first = said.findIndex((word) => !JOINTS.has(word.toLowerCase()))
-    const text = withoutMarks(said.slice(Math.max(first, 0)).join(' '), /[\s,;.!?–—-]+$/)
+    const tokens = typed.split(' ')
+    const first = tokens.findIndex((word) => !JOINTS.has(word.toLowerCase()))
+    const text = withoutMarks(tokens.slice(Math.max(first, 0)).join(' '), /[\s,;.!?–—-]+$/)
     return { typed, text, sentence }
   })
 }
@@ -96,7 +100,7 @@ export function textOf(clauses: readonly Clause[]): string {
   return withoutMarks([opening, ...rest.map(({ typed }) => typed)].join(' '), /[\s,;.–—-]+$/)
 }
 
-/** "Tuesday?" and "maybe 30%?" are answers, whatever their marks. */
+/** Whether a sentence is only a value with a question mark, such as "Tuesday?" or "maybe 30%?". That's an answer, and no question. */
 function isUnsureAnswer(sentence: string): boolean {
   const isBrief =
     !hasOtherTopic(sentence) || keywords(withoutValues(sentence)).length <= 1 || keywords(sentence).length <= 3
@@ -105,6 +109,7 @@ function isUnsureAnswer(sentence: string): boolean {
   return isBare && !ASKS.test(sentence) && !WHAT_IF.test(sentence) && !isOfReview
 }
 
+/** Whether the text asks for something that Nines answers: the review, a term, a calculation or the record. */
 const isForNines = (text: string): boolean =>
   asksOfReview(text) || surelyMeans(text, 'term', 'sum', 'ledger', 'elsewhere', 'postmortem', 'summary')
 
@@ -125,7 +130,10 @@ function opensQuestion(asked: string): boolean {
   return QUESTION_WORDS.has(first) || (LINKING.has(first) && POINTING.has(second))
 }
 
-/** "Add an alert" and "Kim, can you add one?" are actions, and "should be done by Friday" only leaves out its subject. */
+/**
+ * Whether a sentence asks Nines something. `asked` is its part that is worded as a question, or ''. "Kim, can you add an alert?" is an
+ * action, and "should be done by Friday" only leaves out its subject.
+ */
 function asksNines(sentence: string, asked: string): boolean {
   if (asked === '') return asksOfReview(sentence) && !isUnsureAnswer(sentence)
   if (chanceOfMeaning(asked, ['action']) > 0.6) return false
@@ -169,7 +177,7 @@ const BESIDE_A_VALUE = wordSet(
 /** "+1" agrees with somebody, and measures nothing. */
 export const isSigned = (text: string): boolean => /^[+-]\d/.test(text)
 
-/** Such as "30%", "about a third of them" or "it was Tuesday, I think". */
+/** Whether a text says nothing but its value, such as "30%", "about a third of them" or "it was Tuesday, I think". */
 export const isOnlyValue = (text: string): boolean =>
   !isSigned(text) && words(withoutValues(text)).every((word) => BESIDE_A_VALUE.has(word) || /^\d/.test(word))
 

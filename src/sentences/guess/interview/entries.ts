@@ -53,18 +53,20 @@ export function isPromise(text: string): boolean {
   return chance >= LIKELY && isWordedAsTask(text) && !PAST.test(text)
 }
 
+/** Whether the text reads as a cause. With a word such as "due to", a slight chance is enough. */
 function soundsLikeCause(text: string): boolean {
   const chance = chanceOfMeaning(text, ['cause'])
   return namesCause(text) ? chance >= 0.1 : chance >= PLAIN_CAUSE && !isHedged(text) && !hasTime(text)
 }
 
-/** What the words say of themselves, if they do. */
+/** The kind of entry that a text is by its own words, whatever was asked: "we rolled back" is a fix. Undefined if they don't say. */
 function kindByWords(text: string): Kind | undefined {
   if (isPromise(text)) return 'action'
   if (keywords(text).length <= 3 && surelyMeans(text, 'talk')) return 'talk'
-  const led = ledInEntry(text)?.kind
-  if (led === 'cause' || led === 'fix') return led
-  const isFix = chanceOfMeaning(text, ['fix']) >= (cuesOf(text).end === END.fix ? 0.5 : PLAIN_FIX)
+  const announcedKind = ledInEntry(text)?.kind
+  if (announcedKind === 'cause' || announcedKind === 'fix') return announcedKind
+  const leastChanceOfFix = cuesOf(text).end === END.fix ? 0.5 : PLAIN_FIX
+  const isFix = chanceOfMeaning(text, ['fix']) >= leastChanceOfFix
   if (wasInVain(text) && (isFix || surelyMeans(text, 'event', 'fix'))) return 'tried'
   if (isFix && !namesCause(text)) return 'fix'
   return soundsLikeCause(text) ? 'cause' : undefined
@@ -73,38 +75,40 @@ function kindByWords(text: string): Kind | undefined {
 const isOfOutage = (text: string): boolean => surelyMeans(text, 'outage', 'start', 'end', 'share', 'detected')
 const isRemark = (text: string): boolean => chanceOfMeaning(text, ['note']) >= 0.9 && !isHedged(text)
 
-/** A few words say little of themselves, but a whole sentence has to fit the question at least a bit. */
-const mayBe = (text: string, ...meanings: Meaning[]): boolean =>
+/** Whether the text may have one of these meanings. A few words always may, but a whole sentence needs at least a slight chance. */
+const mayMean = (text: string, ...meanings: Meaning[]): boolean =>
   keywords(text).length <= 3 || chanceOfMeaning(text, meanings) >= 0.05
 
+/** Whether the text answers the question for follow-up actions: it begins with a verb, or isn't plainly about the past or the outage. */
 function answersActions(text: string, wordedKind: Kind | undefined): boolean {
   const isOfPast = PAST.test(text) || (wordedKind !== undefined && words(text).some((word) => word.endsWith('ed')))
   const isOther = isOfPast || isRemark(text) || isOfOutage(text) || CORRECTS.test(text) || namesCause(text)
-  return beginsWithVerb(text) || (!isOther && mayBe(text, 'action'))
+  return beginsWithVerb(text) || (!isOther && mayMean(text, 'action'))
 }
 
-/** The learned weights often take a cause for its fix and the other way round, so the question decides between those. */
+/** Whether the text answers "what was the cause?". `wordedKind` is what its own words make it. */
 function answersCause(text: string, wordedKind: Kind | undefined, { turn }: Setting): boolean {
+  // The learned weights often take a cause for its fix, so only a very sure fix goes against the question.
+  if (wordedKind === 'fix') return chanceOfMeaning(text, ['fix']) < (isRemedy(text) ? 0.8 : 0.95)
+  if (wordedKind) return wordedKind === 'cause'
   // Most sentences with a time tell of some step on the way.
-  if (!wordedKind && hasTime(text) && (isRemedy(text) || chanceOfMeaning(text, ['cause', 'event']) < 0.5)) return false
-  if (wordedKind)
-    return (
-      wordedKind === 'cause' || (wordedKind === 'fix' && chanceOfMeaning(text, ['fix']) < (isRemedy(text) ? 0.8 : 0.95))
-    )
+  const isStep = hasTime(text) && (isRemedy(text) || chanceOfMeaning(text, ['cause', 'event']) < 0.5)
+  if (isStep || isFalseLead(text)) return false
   // Trouble of something else, such as "card provider timing out", is what caused ours.
   const isOurs = OURS.test(text) || sloNamesIn(text, turn.slos).length > 0
-  if (isFalseLead(text)) return false
   if (tellsOfTrouble(text) && !isOurs && !isPresent(text) && !hasTimeOrImpact(text)) return true
   const isDirect = ['it was', 'because'].some((opening) => text.toLowerCase().startsWith(opening))
-  return !isOfOutage(text) && (isDirect || !isRemark(text)) && mayBe(text, 'cause', 'fix', 'event', 'note')
+  if (isOfOutage(text) || (isRemark(text) && !isDirect)) return false
+  return mayMean(text, 'cause', 'fix', 'event', 'note')
 }
 
+/** Whether the text answers "what fixed it?". `wordedKind` is what its own words make it, and an unsure cause may still be the fix. */
 function answersFix(text: string, wordedKind: Kind | undefined): boolean {
   if (wordedKind === 'action') return false
-  if (wordedKind === 'fix' || (isRemedy(text) && mayBe(text, 'fix', 'event', 'end'))) return true
+  if (wordedKind === 'fix' || (isRemedy(text) && mayMean(text, 'fix', 'event', 'end'))) return true
   if (wordedKind === 'cause') return !namesCause(text) && !surelyMeans(text, 'cause')
   const isOther = isRemark(text) || isHedged(text) || surelyMeans(text, 'outage', 'start', 'share', 'detected')
-  return !isOther && mayBe(text, 'fix', 'cause', 'event', 'end')
+  return !isOther && mayMean(text, 'fix', 'cause', 'event', 'end')
 }
 
 /** The kind of entry that the text is as an answer to the open question. Undefined if it's plainly something else. */
@@ -123,20 +127,24 @@ function kindAsked(text: string, wordedKind: Kind | undefined, setting: Setting)
   return answersFix(text, wordedKind) ? 'fix' : undefined
 }
 
-/** In "add an alert, and Tom will write a runbook", each task is an action with an owner and a day of its own. */
+/** Whether a clause begins another action than the clauses before it, as the second does in "add an alert, and Tom will write a runbook". */
 function beginsAction({ text, typed }: Clause, before: readonly Clause[], { turn }: Setting): boolean {
-  if (assignmentIn(text, turn)?.isForAll) return true
-  const isTask = keywords(text).length > (before.at(-1)?.typed.endsWith(';') ? 0 : 1) && !assignmentIn(text, turn)
-  const hasSubject = subjectOf(text, knownWords(turn)) !== undefined
+  // "Tom, by Friday" belongs to the action before it, but "both by Friday" stands apart.
+  const assignment = assignmentIn(text, turn)
+  if (assignment) return assignment.isForAll
   const lead = textOf(before)
-  const isListed = before.at(-1)?.typed.endsWith(typed.startsWith('and ') ? ',' : ';')
-  if (!isTask || keywords(lead).length <= 1) return false
-  return hasSubject || isListed || (beginsWithVerb(text) && (beginsWithVerb(lead) || lead.endsWith(')')))
+  const previous = before.at(-1)?.typed ?? ''
+  const fewestKeywords = previous.endsWith(';') ? 1 : 2
+  if (keywords(text).length < fewestKeywords || keywords(lead).length <= 1) return false
+  const hasSubject = subjectOf(text, knownWords(turn)) !== undefined
+  const isListed = previous.endsWith(typed.startsWith('and ') ? ',' : ';')
+  const isFurtherOrder = beginsWithVerb(text) && (beginsWithVerb(lead) || lead.endsWith(')'))
+  return hasSubject || isListed || isFurtherOrder
 }
 
 const givesFigure = (text: string): boolean => hasTimeOrImpact(text) && isOfOutage(text)
 
-/** Only the small reader ends a running outage, since that has to ask. */
+/** Whether the text says that a running outage is over. That's left to the small reader, since ending one has to ask. */
 export const isAllClear = (text: string, { outage, turn }: Setting): boolean =>
   outage !== undefined &&
   isRunning(outage, turn.now) &&
@@ -149,7 +157,7 @@ function beginsFix({ text }: Clause, lead: string, { asked }: Setting): boolean 
   return isOther && isRemedy(text) && surelyMeans(text, 'fix') && keywords(lead).length > 0
 }
 
-/** Whether a clause surely is of another kind than the words before it. */
+/** Whether a clause is another kind of entry than the words before it (`lead`), as the fix is in "a bad deploy, we rolled it back". */
 function changesKind(clause: Clause, lead: string, setting: Setting): boolean {
   const before = kindByWords(lead)
   const wordedKind = kindByWords(clause.text)
@@ -160,12 +168,16 @@ function changesKind(clause: Clause, lead: string, setting: Setting): boolean {
   return wordedKind === 'cause' && (isFalseLead(lead) || before === 'talk' || isOfOutage(lead))
 }
 
-/** A task, a figure and a clause of another kind each begin a piece of their own. */
+/**
+ * Whether a clause begins a new entry after the clauses `last`. A task, a figure and another kind each do. `used` are the clauses with
+ * figures.
+ */
 function beginsPiece(clause: Clause, last: readonly Clause[], used: readonly Clause[], setting: Setting): boolean {
   const lead = textOf(last)
   const before = kindByWords(lead)
-  if (before === 'action' || (setting.asked === 'actions' && answersActions(lead, before) && !saysUnknown(lead)))
-    return beginsAction(clause, last, setting)
+  const followsAction =
+    before === 'action' || (setting.asked === 'actions' && answersActions(lead, before) && !saysUnknown(lead))
+  if (followsAction) return beginsAction(clause, last, setting)
   const isApart = (each: Clause): boolean =>
     used.includes(each) || saysUnknown(each.text) || givesFigure(each.text) || isAllClear(each.text, setting)
   return isApart(clause) || last.some(isApart) || changesKind(clause, lead, setting)
@@ -182,15 +194,17 @@ function isListOfTasks(sentence: readonly Clause[], { asked, turn }: Setting): b
 /** Each clause is compared with those before it, so reading them all would take quadratic time in a sentence of hundreds. */
 const MOST_IN_LEAD = 8
 
-const leadOf = (group: readonly Clause[]): readonly Clause[] =>
+/** Cuts a long group of clauses down to its first few and its last one. */
+const shortenGroup = (group: readonly Clause[]): readonly Clause[] =>
   group.length > MOST_IN_LEAD ? [...group.slice(0, MOST_IN_LEAD - 1), ...group.slice(-1)] : group
 
+/** Groups the neighbouring clauses of a sentence that make one entry each. */
 function groupsOf(sentence: readonly Clause[], used: readonly Clause[], setting: Setting): Clause[][] {
   if (isListOfTasks(sentence, setting)) return sentence.map((clause) => [clause])
   const groups: Clause[][] = []
   for (const clause of sentence) {
     const last = groups.at(-1)
-    if (last && !beginsPiece(clause, leadOf(last), used, setting)) last.push(clause)
+    if (last && !beginsPiece(clause, shortenGroup(last), used, setting)) last.push(clause)
     else groups.push([clause])
   }
   return groups
@@ -220,17 +234,20 @@ const ADDS = wordSet(
   'also oh and plus so ok okay yeah yes well then in addition additionally finally lastly first second',
 )
 
-/** In "in addition, Sarah should update it", the owner has to come first. */
+/** An action's words without their lead-in: "in addition, Sarah should update it" gives "Sarah should update it", so the owner comes first. */
 function withoutLeadIn(clauses: readonly Clause[]): string {
-  const said = textOf(clauses).split(' ')
-  const first = said.findIndex((word) => !words(word).every((each) => ADDS.has(each)))
-  const task = said.slice(Math.max(first, 0)).join(' ')
+  const tokens = textOf(clauses).split(' ')
+  const first = tokens.findIndex((word) => !words(word).every((each) => ADDS.has(each)))
+  const task = tokens.slice(Math.max(first, 0)).join(' ')
   // Whoever says what they have to do has taken it on.
   const opening = OWN_TASK.find((each) => task.toLowerCase().startsWith(each))
   return opening ? `I'll ${task.slice(opening.length)}` : task
 }
 
-/** In "we heard late, because the page got lost" and "first alarm at 07:44, the pods were being killed", that's not the outage's cause. */
+/**
+ * Whether the clauses only explain the detection before them, as in "we heard late, because the page got lost" and "first alarm at
+ * 07:44, the pods were being killed". That's not the outage's cause.
+ */
 function belongsToDetection(clauses: readonly Clause[], last: Piece, { asked }: Setting): boolean {
   const [first] = clauses
   const text = textOf(clauses)
@@ -239,12 +256,12 @@ function belongsToDetection(clauses: readonly Clause[], last: Piece, { asked }: 
   return (isSymptom || first?.typed.startsWith('because') === true) && surelyMeans(last.text, 'detected')
 }
 
-/** An entry's words, without those that only lead up to it. */
-function wordsFor(kind: Kind, clauses: readonly Clause[], isBecause: boolean): string {
+/** An entry's words without their lead-in: "the cause was a bad deploy" and "because of a bad deploy" give "a bad deploy". */
+function entryText(kind: Kind, clauses: readonly Clause[], isBecause: boolean): string {
   if (kind === 'action') return withoutLeadIn(clauses)
   const text = textOf(clauses)
-  const led = ledInEntry(text) ?? entriesToKeep(text)[0]
-  if (led?.kind === kind) return led.text
+  const labelled = ledInEntry(text) ?? entriesToKeep(text)[0]
+  if (labelled?.kind === kind) return labelled.text
   return isBecause ? text.replace(/^of /, '') : text
 }
 
@@ -264,7 +281,7 @@ function pieceOf(clauses: Clause[], last: Piece | undefined, used: readonly Clau
   const isFiller = used.length > 0 && keywords(text).length < 2
   const asked = hasFigure || isFiller ? undefined : kindAsked(text, wordedKind, setting)
   const kind = asked ?? wordedKind ?? 'other'
-  return { kind, text: wordsFor(kind, clauses, isBecause), clauses, isByQuestion: kind !== wordedKind }
+  return { kind, text: entryText(kind, clauses, isBecause), clauses, isByQuestion: kind !== wordedKind }
 }
 
 /** "Both by Friday" goes for each action before it. */

@@ -50,26 +50,33 @@ const isOfAll = hasAnyOf(
 )
 const isLimited = hasAnyOf('not, t, almost, nearly, except, only, some, most, who, with, on, in, using, from')
 
-/** Whoever is asked for an impact may write "30", "a quarter" or "all of them". */
+/** The percentage in an answer to the question for the impact: "30" gives 30, "1 out of 4" gives 25, and "all of them" gives 100. */
 function askedImpact(typed: string): number | undefined {
   const text = typed.replaceAll('ish', '')
-  const [value, other] = valuesIn(text)
-  const isOfImpact = isOnlyValue(text) || chanceOfMeaning(text, ['share', 'outage']) >= 0.5
-  if (!value) return isOfAll(text) && !isLimited(text) && isOfImpact ? 100 : undefined
-  const isOutOf = other?.kind === 'number' && text.slice(value.to, other.from).includes(' out of ')
-  if (isOutOf && value.kind === 'number' && value.value <= other.value)
-    return Number(((100 * value.value) / other.value).toPrecision(4))
-  const isPercent = value.kind === 'number' && value.value >= 1 && value.value <= 100
-  const isCount = hasOtherTopic(text.slice(value.to)) || words(text.slice(value.to))[0]?.endsWith('s')
-  return isPercent && !isCount && !other ? value.value : undefined
+  const [first, second] = valuesIn(text)
+  if (!first) {
+    const isOfImpact = isOnlyValue(text) || chanceOfMeaning(text, ['share', 'outage']) >= 0.5
+    return isOfImpact && isOfAll(text) && !isLimited(text) ? 100 : undefined
+  }
+  if (first.kind !== 'number') return undefined
+  if (second) {
+    const isOutOf = second.kind === 'number' && text.slice(first.to, second.from).includes(' out of ')
+    if (!isOutOf || first.value > second.value) return undefined
+    return Number(((100 * first.value) / second.value).toPrecision(4))
+  }
+  // "30 customers" is a count.
+  const after = text.slice(first.to)
+  const isCount = hasOtherTopic(after) || words(after)[0]?.endsWith('s')
+  return first.value >= 1 && first.value <= 100 && !isCount ? first.value : undefined
 }
 
-/** For a clause without a share that the scanner knows, which takes a bare "a quarter" for three months. */
+/** The impact of a clause without a percentage: "everybody" gives "100%", and "a quarter", which the scanner takes for three months, "25%". */
 function impactInWords(text: string, { asked }: Setting): string | undefined {
   if (valuesIn(text)[0]?.text === 'a quarter' && (asked === 'share' || !hasOtherTopic(text))) return '25%'
   const percent = asked === 'share' ? askedImpact(text) : undefined
   if (percent) return `${percent}%`
-  return hitsEverybody(text) || (EVERYBODY.test(text) && mayBeImpact(text) && !isLimited(text)) ? '100%' : undefined
+  if (hitsEverybody(text)) return '100%'
+  return EVERYBODY.test(text) && mayBeImpact(text) && !isLimited(text) ? '100%' : undefined
 }
 
 const mayBeImpact = (text: string, least = 0.5): boolean => chanceOfMeaning(text, ['share', 'outage', 'start']) >= least
@@ -89,6 +96,10 @@ const isOfStage = hasAnyOf(
   'at first, initially, all but, to everybody, to everyone, then all, then everybody, then everyone',
 )
 
+/**
+ * The impact that one clause states, such as "30% of users". Undefined if it has several, only a lower bound, or a percentage of
+ * something else.
+ */
 function impactOfClause(clause: Clause, setting: Setting): string | undefined {
   const text = withoutDenied(clause.text)
   const [impact, other] = valuesIn(text).filter(isShare)
@@ -103,28 +114,36 @@ function impactOfClause(clause: Clause, setting: Setting): string | undefined {
   return percent > 0 && percent <= 100 ? printImpact({ percent, ...(of && { of }) }) : undefined
 }
 
-/** A number wins over "all", as in "all EU users, so about 30%". */
+/**
+ * The one impact that an answer states, and the clauses that it's from. It has none if it states several, or one that may be a phase's.
+ * @param timed the clauses that have given the outage's times
+ */
 function impactIn(clauses: readonly Clause[], timed: readonly Clause[], message: string, setting: Setting) {
   const whole = typedText(clauses)
   if (!setting.lacks('share') || hasSeveralImpacts(whole) || isOfStage(whole)) return { used: [] }
-  const found = clauses.flatMap((clause) => {
+  const stated = clauses.flatMap((clause) => {
     const share = impactOfClause(clause, setting)
     return share ? { share, clause } : []
   })
-  const parts = found.filter(({ clause }) => valuesIn(clause.text).length > 0)
-  if (parts.length === 0 && found.length > 0 && mayBeLessThanAll(message)) return { used: [] }
-  const [share, other] = new Set((parts.length > 0 ? parts : found).map((each) => each.share))
-  const hasImpact = (clause: Clause): boolean => valuesIn(withoutDenied(clause.text)).some(isShare)
-  const unread = clauses.filter((clause) => hasImpact(clause) && !found.some((each) => each.clause === clause))
-  const hasUnread = unread.some(({ text }) => !surelyMeans(text, 'cause', 'action'))
+  // A number wins over "all", as in "all EU users, so about 30%".
+  const inNumbers = stated.filter(({ clause }) => valuesIn(clause.text).length > 0)
+  if (inNumbers.length === 0 && stated.length > 0 && mayBeLessThanAll(message)) return { used: [] }
+  const preferred = inNumbers.length > 0 ? inNumbers : stated
+  const [share, otherShare] = new Set(preferred.map((impact) => impact.share))
+  const used = stated.map(({ clause }) => clause)
+  const mayHideImpact = ({ text }: Clause): boolean =>
+    valuesIn(withoutDenied(text)).some(isShare) && !surelyMeans(text, 'cause', 'action')
+  const hasUnread = clauses.some((clause) => !used.includes(clause) && mayHideImpact(clause))
   // In "since 14:20 only 30%", it's the impact of a phase.
-  const isOfPhase = found.some(
-    ({ clause }) => hasTimeOfDay(clause.text) && (!timed.includes(clause) || !setting.lacks('times')),
-  )
-  return other || hasUnread || isOfPhase ? { used: [] } : { share, used: found.map(({ clause }) => clause) }
+  const isOfPhase = (clause: Clause): boolean =>
+    hasTimeOfDay(clause.text) && !(timed.includes(clause) && setting.lacks('times'))
+  return otherShare || hasUnread || used.some(isOfPhase) ? { used: [] } : { share, used }
 }
 
-/** Once the outage has its times, only "it was Tuesday" moves it, or a bare correction that can't be of a due day. */
+/**
+ * Whether an answer moves the outage to another day. "It was Tuesday" does, and so does "sorry, Tuesday" unless it may be an action's
+ * due day.
+ */
 function correctsDay(whole: string, dated: readonly Clause[], { asked, answered = '' }: Setting): boolean {
   const isBare = dated.every(({ text }) => !hasOtherTopic(withoutDenied(text)))
   if (!isBare) return PAST.test(whole) && CORRECTS.test(whole)
@@ -145,8 +164,8 @@ function dayIn(clauses: readonly Clause[], setting: Setting): Pick<AnsweredFigur
   const isCorrected = correctsDay(whole, used, setting)
   const isOfReport = !hasOtherTopic(withoutDenied(whole)) || chanceOfMeaning(whole, ['outage', 'start', 'end']) >= 0.5
   const isWanted = asked === 'day' || (lacks('day', 'times') && (isOfReport || !outage))
-  if (!(isWanted || isCorrected) || (outage && isRunning(outage, turn.now)) || namesOnlyHoliday(whole))
-    return { used: [] }
+  if (!isWanted && !isCorrected) return { used: [] }
+  if ((outage && isRunning(outage, turn.now)) || namesOnlyHoliday(whole)) return { used: [] }
   // The hours of a night are added to its times later.
   const stated = used.flatMap(({ text }) => valuesIn(withoutDenied(text)).filter(namesDay))
   const day = statedDay(stated[0]?.text ?? '', turn.clock)
@@ -161,16 +180,16 @@ function halfIn(clauses: readonly Clause[], { asked, lacks }: Setting): 'am' | '
   if (!lacks('half')) return undefined
   const text = typedText(clauses)
   const part = partOfDayIn(text)
-  const said = words(text.replaceAll('.', '').replace(/\d/g, ' '))
-  if (part === 'afternoon' || part === 'evening' || said.includes('pm')) return 'pm'
+  const wordList = words(text.replaceAll('.', '').replace(/\d/g, ' '))
+  if (part === 'afternoon' || part === 'evening' || wordList.includes('pm')) return 'pm'
   if (asked !== 'half') return undefined
   const hour = Number.parseInt(valuesIn(text).find(({ kind }) => kind === 'time')?.parts?.time ?? '', 10)
   if (hour > 12) return 'pm'
-  return part || said.includes('am') || hour >= 0 ? 'am' : undefined
+  return part || wordList.includes('am') || hour >= 0 ? 'am' : undefined
 }
 
 /** Whether a start, an end or the length between them differs from one that people have stated. */
-function corrects({ start, end }: StatedTimes, outage: Figures): boolean {
+function contradictsRecord({ start, end }: StatedTimes, outage: Figures): boolean {
   const last = outage.phases.at(-1)
   const isOtherStart = start !== undefined && hasStart(outage) && start !== startOf(outage)
   const isOtherEnd = end !== undefined && last?.kind === 'timed' && last.ending === 'known' && end !== last.end
@@ -180,7 +199,10 @@ function corrects({ start, end }: StatedTimes, outage: Figures): boolean {
   return isOtherStart || isOtherEnd || isOtherLength
 }
 
-/** Without a day they're the thread's for now, or else the last time that the clocks showed them. */
+/**
+ * Reads the times of an outage that has no day yet. They go to the day that the thread has named or to today, or to yesterday if
+ * they're still ahead.
+ */
 function firstTimes(clauses: readonly Clause[], setting: Setting): StatedTimes {
   const { context, clock, now } = setting.turn
   const today = todayOf(clock)
@@ -192,50 +214,78 @@ function firstTimes(clauses: readonly Clause[], setting: Setting): StatedTimes {
 const isCorrection = (clauses: readonly Clause[]): boolean =>
   clauses.some(({ text }) => CORRECTS.test(text.toLowerCase()) || takesBack(text))
 
+/** Whether a time of detection can be saved: it's within a day of the start, and the review lacks one or the answer corrects it. */
+function acceptsDetection(
+  { start, detected = 0 }: StatedTimes,
+  outage: Figures,
+  clauses: readonly Clause[],
+  setting: Setting,
+): boolean {
+  const isNear = Math.abs(detected - (start ?? startOf(outage))) < DAY_MS
+  // "The logs have errors at 4:05" may be an earlier start.
+  const mayBeStart = setting.asked !== 'detected' && hasStart(outage) && detected < startOf(outage)
+  if (!isNear || mayBeStart) return false
+  return setting.lacks('detected', 'times', 'start') || setting.answered === 'detected' || isCorrection(clauses)
+}
+
 /** The times of an answer that the outage doesn't have yet, read on the day and in the half of it that the answer states. */
 function timesFor(
   clauses: readonly Clause[],
   stated: Pick<AnsweredFigures, 'day' | 'half'>,
   setting: Setting,
 ): StatedTimes {
-  const { outage, lacks, answered, turn } = setting
+  const { outage, turn } = setting
   if (!outage) return stated.day ? timesIn(clauses, stated.day.toString(), true, setting) : firstTimes(clauses, setting)
   const moved = { ...outage, phases: answeredPhases(outage, stated, turn.clock) }
   const times = timesIn(clauses, assumable(moved, turn.clock).day ?? '', false, { ...setting, outage: moved })
   // Only the small reader ends a running outage, since that has to ask.
   const endsIt = times.end !== undefined && isRunning(moved, turn.now)
-  if (endsIt || corrects(times, moved)) return { used: [] }
-  const isNear = Math.abs((times.detected ?? 0) - (times.start ?? startOf(moved))) < DAY_MS
-  // "The logs have errors at 4:05" may be an earlier start.
-  const mayBeStart = setting.asked !== 'detected' && hasStart(moved) && (times.detected ?? 0) < startOf(moved)
-  const isOpen = lacks('detected', 'times', 'start') || answered === 'detected' || isCorrection(clauses)
+  if (endsIt || contradictsRecord(times, moved)) return { used: [] }
+  const takesDetection = acceptsDetection(times, moved, clauses, setting)
   const { start, end, detected, ...rest } = times
   return {
     ...rest,
     ...(!hasStart(moved) && start !== undefined && { start }),
     ...(!hasEnd(moved, turn.now) && end !== undefined && { end }),
-    ...(isNear && !mayBeStart && isOpen && detected !== undefined && { detected }),
+    ...(takesDetection && detected !== undefined && { detected }),
   }
+}
+
+/** The outage's day, and what Nines only assumes about it: the 'day' if the answer names none, and the 'half' if a time may be am or pm. */
+function placeOnDay(
+  stated: Temporal.PlainDate | undefined,
+  times: Omit<StatedTimes, 'written'>,
+  written: string | undefined,
+  setting: Setting,
+) {
+  const { outage, lacks, part } = setting
+  const { clock } = setting.turn
+  const first = times.start ?? times.end
+  const isFirstTime = first !== undefined && outage?.phases[0]?.kind !== 'timed'
+  const day = isFirstTime ? dateOf(first, clock.zone) : stated
+  if (!day) return { day, assumed: [] }
+  const placed = { phases: answeredPhases({ phases: [phaseOnDay(day, clock)] }, times, clock) }
+  const assumesDay = !stated && (outage ? lacks('day') : !isRecent(placed, clock))
+  const assumesHalf = isFirstTime && !part && mayBeAfternoon(written, placed, clock)
+  return { day, assumed: compact([assumesDay && 'day', assumesHalf && 'half']) }
 }
 
 /** "Tuesday, 14:00 to 14:30, about 30%" gives a day, a start, an end and an impact. `message` is all of it, with its questions. */
 export function figuresIn(clauses: readonly Clause[], message: string, threadSetting: Setting): AnsweredFigures {
-  const { outage, turn } = threadSetting
   const setting = { ...threadSetting, part: partOfDayIn(typedText(clauses)) ?? threadSetting.part }
+  const { outage, turn, lacks, asked } = setting
   const dated = dayIn(clauses, setting)
   const half = halfIn(clauses, setting)
   const { written, ...times } = timesFor(clauses, { day: dated.day, half }, setting)
   const impact = impactIn(clauses, times.used, message, setting)
-  const first = times.start ?? times.end
-  const isFirstTime = first !== undefined && outage?.phases[0]?.kind !== 'timed'
-  const day = isFirstTime ? dateOf(first, turn.clock.zone) : dated.day
-  const placed = day && { phases: answeredPhases({ phases: [phaseOnDay(day, turn.clock)] }, times, turn.clock) }
-  const assumesDay = placed && !dated.day && (outage ? threadSetting.lacks('day') : !isRecent(placed, turn.clock))
-  const assumesHalf = placed && isFirstTime && !setting.part && mayBeAfternoon(written, placed, turn.clock)
-  const assumed = compact([assumesDay && 'day', assumesHalf && 'half'])
+  const { day, assumed } = placeOnDay(dated.day, times, written, setting)
+
   // A day beside other times is another outage's, or a part of a correction.
-  const keepsDay = dated.used.every((clause) => !hasTimeOfDay(clause.text) || times.used.includes(clause))
-  if (outage && !keepsDay && (!threadSetting.lacks('day') || hasEnd(outage, turn.now))) return { assumed: [], used: [] }
-  const ofHalf = half && threadSetting.asked === 'half' ? clauses.slice(0, 1) : []
-  return { ...times, ...impact, day, half, assumed, used: [...dated.used, ...times.used, ...impact.used, ...ofHalf] }
+  const hasOtherTimes = dated.used.some((clause) => hasTimeOfDay(clause.text) && !times.used.includes(clause))
+  const isPlaced = outage && (!lacks('day') || hasEnd(outage, turn.now))
+  if (hasOtherTimes && isPlaced) return { assumed: [], used: [] }
+
+  const usedForHalf = half && asked === 'half' ? clauses.slice(0, 1) : []
+  const used = [...dated.used, ...times.used, ...impact.used, ...usedForHalf]
+  return { ...times, ...impact, day, half, assumed, used }
 }

@@ -49,32 +49,31 @@ interface Dated {
   readonly isPartial?: boolean
 }
 
-/** The longest run of words that is a day, and the text without it. */
+/** Takes the longest run of words that is a due day out of a text: "Tom by next Friday" gives that date, and the rest "Tom". */
 export function withoutDue(text: string, { clock }: Turn): Dated {
-  const all = withBy(text)
+  const tokens = withBy(text)
     .replace(/[,;!?()]|\.(?= |$)/g, ' ')
     .trim()
     .split(/\s+/)
-  for (let count = Math.min(LONGEST_DAY, all.length); count > 0; count--)
-    for (let from = all.length - count; from >= 0; from--) {
-      const due = dueDayIn(all.slice(from, from + count).join(' '), clock)
+  for (let count = Math.min(LONGEST_DAY, tokens.length); count > 0; count--)
+    for (let from = tokens.length - count; from >= 0; from--) {
+      const due = dueDayIn(tokens.slice(from, from + count).join(' '), clock)
       if (!due) continue
-      const isPartial = [all[from - 1], all[from + count]].some((word = '') => SHIFTS.has(word.toLowerCase()))
-      return { due, rest: all.toSpliced(from, count).join(' '), isPartial }
+      const isPartial = [tokens[from - 1], tokens[from + count]].some((word = '') => SHIFTS.has(word.toLowerCase()))
+      return { due, rest: tokens.toSpliced(from, count).join(' '), isPartial }
     }
-  return { rest: all.join(' ') }
+  return { rest: tokens.join(' ') }
 }
 
-/** In "Lee, not Kim" and "not Friday, Monday", one of the two no longer holds. */
-const withoutOld = (text: string): string =>
-  text
+/** Drops what a correction replaces: "Lee, not Kim" gives "Lee", and "Monday instead of Friday" gives "Monday". */
+function withoutOld(text: string): string {
+  const cutAt = (clause: string, mark: string): string => clause.split(mark)[0] ?? ''
+  return text
     .split(', ')
-    .flatMap((clause) =>
-      clause.toLowerCase().startsWith('not ')
-        ? []
-        : [' not ', ' instead of '].reduce((kept, mark) => kept.split(mark)[0] ?? '', clause),
-    )
+    .filter((clause) => !clause.toLowerCase().startsWith('not '))
+    .map((clause) => cutAt(cutAt(clause, ' not '), ' instead of '))
     .join(', ')
+}
 
 const MOST_WORDS = 16
 
@@ -82,7 +81,7 @@ const isFiller = (word: string): boolean => [AROUND, SPEAKER, FOR_ALL].some((set
 
 const isTeam = (named: readonly string[]): boolean => ['team', 'squad'].includes(named.at(-1)?.toLowerCase() ?? '')
 
-/** A word counts as a name if it's no word that Nines knows, or if it has a capital. */
+/** Whether the words name one owner: a team in up to three words, or a person in up to two that are capitalised or unknown to Nines. */
 function isOneName(named: readonly string[], turn: Turn): boolean {
   const mayBeName = (word: string): boolean =>
     /^(?:@|\p{Lu})/u.test(word) || isName(word.replace(/'s$/, ''), knownWords(turn))
@@ -96,10 +95,14 @@ function ownerNamed(named: readonly string[], text: string): string | undefined 
   return name || (isSpeaker ? 'me' : undefined)
 }
 
+/** Whether what was taken for a person's name is more likely small talk in lower case, such as "lol". */
 const soundsLikeChat = (text: string, named: readonly string[]): boolean =>
   named.length > 0 && !isTeam(named) && chanceOfMeaning(text, ['talk']) > 0.85 && text === text.toLowerCase()
 
-/** Its mentions, or else its one name. Undefined if it says anything else. */
+/**
+ * The owners in one part of an answer, which are its mentions or its one name, and the words of that name. Undefined if it says
+ * anything else.
+ */
 function peopleNamed(part: string, turn: Turn): { people: readonly string[]; named: readonly string[] } | undefined {
   const mentions = part.match(MENTION) ?? []
   const unnamed = withoutMentions(part)
@@ -111,7 +114,7 @@ function peopleNamed(part: string, turn: Turn): { people: readonly string[]; nam
 /** Without its comma, "Ben, Kai" would be one name. */
 const BETWEEN_NAMES = /(?<=\p{Lu}\p{Ll}{1,30}), (?=\p{Lu})/gu
 
-/** Undefined if it says anything else, or if only a part of its day can be read. */
+/** Parses "Tom, by Friday" into an owner and a due day. Undefined if the text says anything else, or only a part of its day can be read. */
 export function assignmentIn(typed: string, turn: Turn): Assignment | undefined {
   const text = withoutOld(withBy(typed)).replace(BETWEEN_NAMES, ' and ')
   if (words(text).length > MOST_WORDS || PAST.test(text) || greets(text) || refuses(text)) return undefined
@@ -139,12 +142,15 @@ export function undertakingIn(text: string, action: Entry, turn: Turn): Assignme
   const { due, rest, isPartial } = withoutDue(text, turn)
   const { who } = subjectsOf(rest, knownWords(turn)) ?? {}
   if (!who || isPartial || backsOut(text) || PAST.test(text) || valuesIn(rest).length > 0) return undefined
-  const said = words(rest.replace(who, ' '))
+  const wordList = words(rest.replace(who, ' '))
   const known = keywords(action.text)
-  const newWords = keywords(said.filter((word) => !isFiller(word)).join(' ')).filter((word) => !known.includes(word))
-  const isOfIt = newWords.length === 0 || (newWords.length <= MOST_OWN_WORDS && refersBack(said.slice(-2).join(' ')))
+  const newWords = keywords(wordList.filter((word) => !isFiller(word)).join(' ')).filter(
+    (word) => !known.includes(word),
+  )
+  const isAboutAction =
+    newWords.length === 0 || (newWords.length <= MOST_OWN_WORDS && refersBack(wordList.slice(-2).join(' ')))
   // In "I'll write a runbook for it", the article begins another task.
-  const hasOwnObject = newWords.length > 0 && said.some((word) => word === 'a' || word === 'an')
-  if (!isOfIt || hasOwnObject) return undefined
+  const hasOwnObject = newWords.length > 0 && wordList.some((word) => word === 'a' || word === 'an')
+  if (!isAboutAction || hasOwnObject) return undefined
   return { owner: SPEAKER.has(who.toLowerCase()) ? 'me' : capitalized(who), due, isForAll: false }
 }

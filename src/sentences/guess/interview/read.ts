@@ -87,6 +87,7 @@ export async function openSetting(interview: Interview, context: Context): Promi
 /** An answer that leaves nothing of its message for other readers. */
 export const wholeAnswer = (call: Call, hasValue: boolean): Answer => ({ call, rest: '', hasValue })
 
+/** The saved SLOs that a text names. */
 export const slosIn = (text: string, { slos }: Turn): SloRow[] =>
   sloNamesIn(text, withSharedNames(slos)).flatMap(({ from, to }) => slosCalled(text.slice(from, to), slos))
 
@@ -106,12 +107,16 @@ function reportsNewTrouble(sentence: string, turn: Turn): boolean {
   return (isOurs || (tellsOfTrouble(stated) && namesAnother(stated))) && isPresent(stated) && !isPastTense
 }
 
+/** Whether a sentence tells of a second outage or a relapse, such as "it went down again at 15:00". */
 function reportsFurtherOutage(sentence: string): boolean {
   const isAnother = (clause: string): boolean => namesAnother(clause) && surelyMeans(clause, 'outage', 'start')
   return isRelapse(sentence) || clausesOf(sentence).some(isAnother) || (cuesOf(sentence).comesBack && hasTime(sentence))
 }
 
-/** New trouble, another outage, a time when it worked and an order to log one are never an answer. */
+/**
+ * Whether a message can't be an answer, since it tells of another SLO, new trouble, another outage or a time when it worked, or asks
+ * to log one.
+ */
 function isOtherMatter(text: string, open: Open): boolean {
   const { turn, incident } = open
   const named = slosIn(text, turn)
@@ -126,7 +131,7 @@ function isOtherMatter(text: string, open: Open): boolean {
     )
 }
 
-/** "Actually it wasn't the deploy, it was a config change" is a second cause, which asks whether it replaces the first. */
+/** Reads "actually it wasn't the deploy, it was a config change" as a note of a second cause. That call asks whether it replaces the first. */
 function readOtherCause(text: string, { seen }: Open): Answer | undefined {
   const { clauses, questions } = splitAnswer(text)
   const known = new Set(seen?.entries.flatMap((entry) => (entry.kind === 'cause' ? keywords(entry.text) : [])))
@@ -140,7 +145,7 @@ function readOtherCause(text: string, { seen }: Open): Answer | undefined {
 const NOTHING = wordSet('no none nothing nope nobody never')
 const isEnough = hasAnyOf('that s all, thats all, that s it, thats it')
 
-/** "None" and "no date yet" leave a question open too. */
+/** Whether the answer is that there's nothing to give, as with "none", "no date yet" and "that's all". */
 function declines(text: string, { asked }: Open): boolean {
   const [first = ''] = words(text)
   const takesNothing = asked === 'actions' || asked === 'owner' || asked === 'due' || asked === 'detected'
@@ -152,7 +157,7 @@ const asksForTime = hasAnyOf(
   'hang on, hold on, good question, one sec, a sec, one moment, let me, lemme, checking, brb',
 )
 
-/** "Hang on" and "just a minute" measure nothing, but "a minute later" does. */
+/** Whether the message asks for time to find the answer, as "hang on" and "just a minute" do. "A minute later" is an answer. */
 function isLookingItUp(text: string, { asked }: Open): boolean {
   const [value, other] = valuesIn(text)
   if (words(text).length > 7 || other) return false
@@ -178,7 +183,7 @@ const OF_STOPPING = wordSet('please stop asking questions me now the these just 
 const asksToStop = (text: string): boolean =>
   words(text).includes('stop') && words(text).every((word) => OF_STOPPING.has(word))
 
-/** A yes confirms what the outage has for now. */
+/** Reads a "yes" as the confirmation of what Nines has assumed: the outage's day, or that it hit everybody. */
 function readYes(text: string, { question, incident, turn }: Open): Call | undefined {
   const [first = ''] = words(text)
   if (!incident || !isYes(first) || valuesIn(text).length > 0 || text.includes('?')) return undefined
@@ -193,9 +198,11 @@ function readYes(text: string, { question, incident, turn }: Open): Call | undef
 const isShort = (text: string): boolean =>
   keywords(text).length <= 3 && !surelyMeans(text, 'talk', 'cause', 'fix', 'action', 'term')
 
+/** Whether the text names an SLO, or has a value that can't be an impact, such as a time or a day. */
 const hasOtherValue = (text: string, { turn }: Open): boolean =>
   valuesIn(text).some(({ kind }) => kind !== 'number' && kind !== 'percent') || slosIn(text, turn).length > 0
 
+/** Whether an answer is about the impact but gives no percentage, such as "most of them" or "not all". */
 function isVagueImpact(text: string, open: Open): boolean {
   if (hasOtherValue(text, open)) return false
   const isOfImpact =
@@ -205,6 +212,7 @@ function isVagueImpact(text: string, open: Open): boolean {
   return isNo(text) || (valuesIn(text).length > 0 && isShort(text)) || isOfImpact
 }
 
+/** Whether an answer is about a time but settles none, such as "after lunch" or "14:00 or 14:10". */
 function isVagueTime(text: string, open: Open): boolean {
   const values = valuesIn(text)
   if (words(text).includes('or') && values.length > 1) return !hasOtherTopic(text.replace(' or ', ' '))
@@ -221,19 +229,20 @@ function isVague(text: string, open: Open): boolean {
   return ['times', 'start', 'end', 'detected'].includes(asked) && isVagueTime(text, open)
 }
 
-/** It replaces the answer that was just given, or else the nearest time. One of the outage's own asks first, like every correction. */
-function correctionTo(at: Ms, incident: Incident, { seen, answered, turn }: Open): Candidate {
+/** For "actually 14:10", replaces the time that was just answered, or else the nearest one. Moving the start or the end asks first. */
+function correctTimeTo(at: Ms, incident: Incident, { seen, answered, turn }: Open): Candidate {
   const times = statedTimes(incident)
   const last = incident.phases.at(-1)
   const entries = seen?.entries ?? []
   const detected = detectionOf({ incidents: [incident], all: [incident], entries })?.happenedAt
-  const known = Object.entries({
-    start: hasStart(incident) ? times[0] : undefined,
-    end: last?.kind === 'timed' && last.ending === 'known' ? times.at(-1) : undefined,
-    detected,
-  }).flatMap(([name, was]) => (was === undefined ? [] : { name, was }))
+  const start = hasStart(incident) ? times[0] : undefined
+  const end = last?.kind === 'timed' && last.ending === 'known' ? times.at(-1) : undefined
+  const known = Object.entries({ start, end, detected }).flatMap(([name, was]) =>
+    was === undefined ? [] : { name, was },
+  )
   const [nearest] = known.toSorted((a, b) => Math.abs(a.was - at) - Math.abs(b.was - at))
-  const { name = 'start', was = at } = known.find((each) => each.name === answered) ?? nearest ?? {}
+  const replaced = known.find((moment) => moment.name === answered) ?? nearest
+  const { name, was } = replaced ?? { name: 'start', was: at }
   const call = sloCall('answer-review', { incident: shownRefOf(incident), [name]: utcText(at) })
   if (name === 'detected') return { call }
   const change = `${name} ${clockText(was, turn.clock.zone)} → ${clockText(at, turn.clock.zone)}`
@@ -266,7 +275,7 @@ export function readSorted(text: string, open: Open): Answer | undefined {
   const { question, incident } = open
   const { figures, lines, rest, isUnknown } = sortMessage(text, open)
   if (incident && figures.corrected)
-    return { ...correctionTo(figures.corrected, incident, open), rest: '', hasValue: true }
+    return { ...correctTimeTo(figures.corrected, incident, open), rest: '', hasValue: true }
   const name = namedSlo(text, open)
   const values = defined({ ...figureOptions(figures), name: incident && name })
   const hasValue = Object.keys(values).length > 0 && (incident !== undefined || figures.day !== undefined)
@@ -274,14 +283,14 @@ export function readSorted(text: string, open: Open): Answer | undefined {
   const skip = isUnknown && !rest.startsWith(text.slice(0, 8)) ? question?.key : undefined
   if (!hasValue && !hasEntry) return skip ? { call: sloCall('interview', { skip }), rest, hasValue } : undefined
   const onlyDetects = !hasEntry && Object.keys(values).every((option) => option === 'detected' || option === 'noticed')
-  const which = { incident: incident && shownRefOf(incident), name, skip }
+  const subject = { incident: incident && shownRefOf(incident), name, skip }
   const unsure = incident && mayBeRemark(text, figures) ? 'yes' : undefined
-  const figured = hasValue ? { ...values, assumed: figures.assumed.join(' '), unsure } : {}
-  const call = sloCall('answer-review', { ...which, ...figured, ...lines })
+  const figureValues = hasValue ? { ...values, assumed: figures.assumed.join(' '), unsure } : {}
+  const call = sloCall('answer-review', { ...subject, ...figureValues, ...lines })
   return { call, rest, hasValue: hasValue && !onlyDetects }
 }
 
-/** "It went down at 13:02" starts no outage today if the thread has named another day, or if it isn't 13:02 yet. */
+/** Whether a report such as "it went down at 13:02" may not be about today, since the thread has named another day or it isn't 13:02 yet. */
 async function mayBeOfOtherDay(text: string, context: Context): Promise<boolean> {
   const { review, namedDay } = context.thread
   const [time, other] = valuesIn(text)
@@ -294,7 +303,7 @@ async function mayBeOfOtherDay(text: string, context: Context): Promise<boolean>
   return isOfYesterday || (namedDay?.day ?? today) !== today
 }
 
-/** In "the graphs are in UTC: from 15:02 to 15:47", the zone stands apart from its times. */
+/** Switches the clock to a time zone that the text names apart from its times, as in "the graphs are in UTC: from 15:02 to 15:47". */
 function inNamedZone(text: string, open: Open): Open {
   const named = text
     .split(' in ')
@@ -306,7 +315,7 @@ function inNamedZone(text: string, open: Open): Open {
   return zone ? { ...open, turn: { ...turn, clock: { ...turn.clock, zone } } } : open
 }
 
-/** A message that doesn't answer the question, but says what should become of it. */
+/** Reads a message that says what should become of the open question: "stop asking", "none", "found it" or "hang on". */
 function readAboutQuestion(text: string, open: Open): Answer | undefined {
   if (!open.question) return undefined
   if (asksToStop(text)) return wholeAnswer(sloCall('interview', { stop: 'yes' }), true)
@@ -315,6 +324,7 @@ function readAboutQuestion(text: string, open: Open): Answer | undefined {
   return isLookingItUp(text, open) ? wholeAnswer(sloCall('interview', { unclear: 'later' }), false) : undefined
 }
 
+/** Tries each kind of answer in turn: an owner or a day, another cause, figures and entries, and a yes. A vague one is asked about again. */
 function readReply(text: string, open: Open): Answer | undefined {
   if (isSigned(text) && words(text).length === 1) return undefined
   const answer =
@@ -325,11 +335,15 @@ function readReply(text: string, open: Open): Answer | undefined {
   return wholeAnswer(sloCall('interview', { unclear: open.asked }), false)
 }
 
-/** Undefined if it answers nothing. Somebody else may have written a forward, so that never does. */
+/**
+ * Reads a message as the answer to a review's open question. Undefined if it's none. A forward never is, since somebody else may have
+ * written it.
+ */
 export async function readAnswer(text: string, context: Context): Promise<Answer | undefined> {
   const interview = ongoingInterview(context)
   const isOfOthers = context.asker.forwarded !== undefined || (REHEARSAL.test(text) && !interview?.asked)
-  if (!leadsReviews(context) || isOfOthers || !(interview ?? (await mayBeOfOtherDay(text, context)))) return undefined
+  if (!leadsReviews(context) || isOfOthers) return undefined
+  if (!interview && !(await mayBeOfOtherDay(text, context))) return undefined
   const open = await openSetting(interview ?? {}, context).catch(unlessBug)
   // What a member repeats after a guest has to count beyond the thread.
   const mayRepeat = open?.incident && isGuests(open.incident) && tellsOfTrouble(text)

@@ -28,7 +28,7 @@ import { hasTimeOfDay } from './clauses.ts'
 import { type Sorted, sortMessage } from './sort.ts'
 import { hoursInPart } from './times.ts'
 
-/** Times without a day go to the one that the thread has named, until somebody says which it was. */
+/** Moves times without a day to the day that the thread has named, until somebody says which it was. A running outage stays as it is. */
 function onNamedDay(figures: Figures, text: string, { context, clock }: Turn): Figures {
   const values = valuesIn(text)
   const { day: named, part } = values.some(namesDay) ? {} : (context.thread.namedDay ?? {})
@@ -38,11 +38,11 @@ function onNamedDay(figures: Figures, text: string, { context, clock }: Turn): F
   return figures.phases.some(isOpen) ? figures : { ...figures, phases: answeredPhases(figures, { day, half }, clock) }
 }
 
-/** Its times may be any of several, so Nines asks for them again. */
+/** Marks a phase's times as unknown, so that Nines asks for them again. */
 const withOpenTimes = (phase: Phase): Phase =>
   phase.kind === 'untimed' ? { ...phase, length: null } : { ...phase, lacksStart: true, ending: 'unknown' }
 
-/** A time or an impact that nothing has used may be the outage's, unless its words are of something else. */
+/** Forgets the outage's times or its impact if the message has another such value that nothing has used, so that Nines asks for them. */
 function withoutUnclear(figures: Figures, { rest }: Sorted, { clock, now }: Turn): Figures {
   const doubted = rest
     .split('. ')
@@ -55,6 +55,7 @@ function withoutUnclear(figures: Figures, { rest }: Sorted, { clock, now }: Turn
   return { ...figures, phases: [unused.some(isShare) ? { ...timed, share: null } : timed] }
 }
 
+/** What the sorting of a first report has to know: no question is open, and only the figures that the outage doesn't have are lacking. */
 function settingFor(outage: Figures, text: string, turn: Turn): Setting {
   const has: Partial<Record<Topic, boolean>> = {
     day: true,
@@ -69,7 +70,7 @@ function settingFor(outage: Figures, text: string, turn: Turn): Setting {
   return { turn, asked: undefined, answered: undefined, outage, part, lacks }
 }
 
-/** A length beside times of day may be anything's, as in "it broke five minutes after the push at 4:10". */
+/** Drops an outage's length if the text has times of day too, since it may be anything's: "it broke five minutes after the push at 4:10". */
 function withoutLoneLength(figures: Figures, text: string, { clock }: Turn): Figures {
   const [phase] = figures.phases
   const saysHowLong = valuesIn(text).some(
@@ -79,16 +80,17 @@ function withoutLoneLength(figures: Figures, text: string, { clock }: Turn): Fig
   return { ...figures, phases: [{ ...phaseOnDay(dateOf(phase.day, clock.zone), clock), share: phase.share }] }
 }
 
+/** The entries of a first report: those sorted out of it, the `known` ones of other kinds, and its detection if that's new. */
 function entriesOf({ lines, figures }: Sorted, known: readonly FoundEntry[], turn: Turn): FoundEntry[] {
   const drafts = unlessRefused(() => draftsIn(lines, turn)) ?? []
-  const found = drafts.map((values): FoundEntry => ({ kind: 'line', values }))
+  const sorted = drafts.map((values): FoundEntry => ({ kind: 'line', values }))
   const kept = known.filter(({ values }) => !drafts.some(({ kind }) => kind === values.kind))
   const happenedAt = figures.detected
-  if (happenedAt === undefined || kept.some(({ values }) => values.role === 'detected')) return [...kept, ...found]
-  return [...kept, ...found, { kind: 'line', values: { kind: 'detected', text: '', happenedAt } }]
+  if (happenedAt === undefined || kept.some(({ values }) => values.role === 'detected')) return [...kept, ...sorted]
+  return [...kept, ...sorted, { kind: 'line', values: { kind: 'detected', text: '', happenedAt } }]
 }
 
-/** A Yes to the question about trouble stores its figures, so those mustn't have such a length either. */
+/** Drops a doubtful length from trouble that Nines is about to ask about, since a Yes would store its figures. */
 async function withoutLoneLengths(stated: Statements, text: string, context: Context): Promise<Statements> {
   if (!stated.findings.some(({ kind }) => kind === 'trouble') || lengthWithinRange(text)) return stated
   const turn = await openReader(context)
@@ -98,6 +100,16 @@ async function withoutLoneLengths(stated: Statements, text: string, context: Con
       : each,
   )
   return { ...stated, findings }
+}
+
+/** Fills in the day, the times and the impact that the message states. Throws a Refusal if they don't fit together. */
+function withAnswers(outage: Figures, { figures }: Sorted, { clock, now }: Turn): Figures {
+  const { share, day, start, end, length } = figures
+  const impact = share === undefined ? undefined : impactOf(readImpact(share, clock))
+  const phases = answeredPhases(outage, { day, start, end, length, share: impact }, clock)
+  const filled = { ...outage, phases: inSequence(phases) }
+  checkTimes(filled, now)
+  return filled
 }
 
 /** Adds what else the message says to the one outage that the small reader has found. Any other statements stay as they are. */
@@ -114,19 +126,13 @@ export async function completeReport(stated: Statements, text: string, context: 
   const reported = withoutLoneLength(first.figures, text, turn)
   const placed = onNamedDay(reported, text, turn)
   const sorted = sortMessage(text, settingFor(placed, text, turn))
-  const { share, day, start, end, length } = sorted.figures
-  const filled = unlessRefused(() => {
-    const impact = share === undefined ? undefined : impactOf(readImpact(share, turn.clock))
-    const values = { day, start, end, length, share: impact }
-    const whole = { ...placed, phases: inSequence(answeredPhases(placed, values, turn.clock)) }
-    checkTimes(whole, turn.now)
-    return whole
-  })
+  const filled = unlessRefused(() => withAnswers(placed, sorted, turn))
   const figures = withoutUnclear(filled ?? reported, sorted, turn)
-  const isSameDay = dateOf(startOf(figures), turn.clock.zone).equals(dateOf(startOf(first.figures), turn.clock.zone))
+  const dayOf = (outage: Figures): Temporal.PlainDate => dateOf(startOf(outage), turn.clock.zone)
   const known = stated.findings.filter((each): each is FoundEntry => each.kind === 'line')
-  const isAsRead = isSameDay && startOf(placed) === startOf(first.figures)
-  const kept = known.filter(({ values }) => isAsRead || !values.happenedAt)
+  // An entry's time is wrong once the outage has moved.
+  const isUnmoved = dayOf(figures).equals(dayOf(first.figures)) && startOf(placed) === startOf(first.figures)
+  const kept = known.filter(({ values }) => isUnmoved || !values.happenedAt)
   const entries = (await isGuest(context.asker)) ? [] : entriesOf(sorted, kept, turn)
   // Its other readings are of the figures that it was found with.
   const isAsFound = isDeepStrictEqual(figures, first.figures)

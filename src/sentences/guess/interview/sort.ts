@@ -31,8 +31,8 @@ const FEWEST_KEYWORDS = 3
 const hasValue = (text: string): boolean =>
   valuesIn(text).some((value) => isTimed(value) || isShare(value) || namesDay(value)) || targetsIn(text).length > 0
 
-/** The days and numbers of an action aren't the outage's, even in sentences of their own: "Add an alert. Tom. Friday." */
-function beforePromises(clauses: readonly Clause[], { asked, turn }: Setting): Clause[] {
+/** The clauses without each task and what follows it, since an action's days aren't the outage's: "Add an alert. Tom. Friday." */
+function withoutTasks(clauses: readonly Clause[], { asked, turn }: Setting): Clause[] {
   const isTask = (text: string): boolean => isPromise(text) || (asked === 'actions' && beginsWithVerb(text))
   const kept: Clause[] = []
   let followsTask = false
@@ -61,22 +61,28 @@ interface Beside {
   readonly retracts: boolean
 }
 
+/** Whether a piece keeps its kind, given what else the message does: asking, correcting, retracting or saying "no idea". */
 function isAnswer({ kind, text, isByQuestion }: Piece, { asks, isUnknown, corrects, retracts }: Beside): boolean {
   if (kind === 'talk' || kind === 'other' || kind === 'tried') return true
   if (retracts && kind !== 'action') return false
   // Most statements before a question only lead up to that.
-  if (asks && chanceOfMeaning(text, [kind]) < (kind === 'action' ? 0.6 : 0.2)) return false
+  const leastChance = kind === 'action' ? 0.6 : 0.2
+  if (asks && chanceOfMeaning(text, [kind]) < leastChance) return false
+  if (!isByQuestion) return true
   // After "no idea", only a guess is still an answer.
-  return !isByQuestion || !(corrects || (isUnknown && !isHedged(text)))
+  return !corrects && (!isUnknown || isHedged(text))
 }
 
-/** A second cause may replace the first, and a value may correct a figure. The small reader asks about those. */
-function isForOthers({ kind, text }: Piece, setting: Setting): boolean {
+/** Whether a piece is left to the small reader, which asks first: a second cause may replace the first, and a value may correct a figure. */
+function isForSmallReader({ kind, text }: Piece, setting: Setting): boolean {
   if (kind === 'cause' || kind === 'fix') return !setting.lacks(kind)
   return kind === 'other' && (hasValue(text) || CORRECTS.test(text) || takesBack(text) || isAllClear(text, setting))
 }
 
-/** In "I found the page, it came at 11:43, so we detected it at 11:43", no other reader may take that time for the outage's start or end. */
+/**
+ * Whether the pieces only repeat the time of detection, as in "the page came at 11:43, so we detected it at 11:43". No other reader
+ * may then take that time for the outage's start or end.
+ */
 function onlyLeadUpToDetection(pieces: readonly Piece[], figures: AnsweredFigures, setting: Setting): boolean {
   const { outage, turn } = setting
   if (!outage || figures.detected === undefined || setting.lacks('detected')) return false
@@ -87,40 +93,59 @@ function onlyLeadUpToDetection(pieces: readonly Piece[], figures: AnsweredFigure
   return pieces.every(addsNothing)
 }
 
-/** Small talk isn't kept, and nor are the words that only report the outage. */
+/** Whether unsorted words are worth keeping in the review. Small talk isn't, and nor are the words that only report the outage. */
 function isWorthKeeping(text: string): boolean {
   const isShort = keywords(text).length < FEWEST_KEYWORDS
   return chanceOfMeaning(text, isShort ? ['cause', 'fix'] : ['cause', 'fix', 'event', 'note', 'action']) >= 0.5
 }
 
-export function sortMessage(text: string, setting: Setting): Sorted {
-  const { clauses, questions } = splitAnswer(text)
-  const ofOutage = beforePromises(clauses, setting)
-  const figures = figuresIn(ofOutage, text, setting)
-  const isUnknown = clauses.slice(0, 2).some((clause) => clause.sentence === 0 && saysUnknown(clause.text))
-  const isDoubted = (clause: Clause): boolean =>
-    !figures.used.includes(clause) && !namesCulprit(clause.text) && mayCorrect(clause.text, setting)
-  const corrects = (takesBack(clauses[0]?.text ?? '') && (hasValue(text) || isHedged(text))) || ofOutage.some(isDoubted)
-  const retracts =
-    !setting.lacks('cause') && clauses.slice(0, 2).some((clause) => takesBack(clause.text)) && isDenial(text)
-  const beside = { asks: questions.length > 0, isUnknown, corrects, retracts }
-  const all = piecesIn(clauses, figures.used, setting)
-    .filter((piece) => !piece.text.endsWith(':'))
-    .map((piece): Piece => (isAnswer(piece, beside) ? piece : { ...piece, kind: 'other' }))
-  const hasFigure = (piece: Piece): boolean => piece.clauses.some((clause) => figures.used.includes(clause))
-  const others = all.filter((piece) => isForOthers(piece, setting) && !hasFigure(piece))
-  const unused = onlyLeadUpToDetection(others, figures, setting) ? [] : others
-  const pieces = all.filter((piece) => !isForOthers(piece, setting))
+/** Whether a message opens by taking back a value, or has a clause on the outage that may change one of its figures. */
+function correctsFigures(
+  text: string,
+  first: Clause | undefined,
+  unusedClauses: readonly Clause[],
+  setting: Setting,
+): boolean {
+  if (takesBack(first?.text ?? '') && (hasValue(text) || isHedged(text))) return true
+  return unusedClauses.some((clause) => !namesCulprit(clause.text) && mayCorrect(clause.text, setting))
+}
+
+/** Joins the pieces of each kind into the options that save them as entries. */
+function entryOptions(pieces: readonly Piece[]): Sorted['lines'] {
   const textsOf = (kind: Kind): string[] => pieces.filter((piece) => piece.kind === kind).map((piece) => piece.text)
-  const lines = {
+  return {
     cause: textsOf('cause').join('. '),
     fix: textsOf('fix').join('. '),
     tried: textsOf('tried').join('. '),
     actions: textsOf('action').join('\n'),
     unsorted: textsOf('other').filter(isWorthKeeping).join('\n'),
   }
-  const rest = [...unused.map((piece) => `${textOf(piece.clauses)}.`), ...questions].join(' ')
-  return { figures, lines, rest, isUnknown }
+}
+
+/** "30% failed, it was DNS. What did that cost?" gives an impact, a cause, and the question as the rest for other readers. */
+export function sortMessage(text: string, setting: Setting): Sorted {
+  const { clauses, questions } = splitAnswer(text)
+  const ofOutage = withoutTasks(clauses, setting)
+  const figures = figuresIn(ofOutage, text, setting)
+  const hasFigure = (clause: Clause): boolean => figures.used.includes(clause)
+
+  const opening = clauses.slice(0, 2)
+  const withoutFigures = ofOutage.filter((clause) => !hasFigure(clause))
+  const beside = {
+    asks: questions.length > 0,
+    isUnknown: opening.some((clause) => clause.sentence === 0 && saysUnknown(clause.text)),
+    corrects: correctsFigures(text, clauses[0], withoutFigures, setting),
+    retracts: !setting.lacks('cause') && opening.some((clause) => takesBack(clause.text)) && isDenial(text),
+  }
+  const pieces = piecesIn(clauses, figures.used, setting)
+    .filter((piece) => !piece.text.endsWith(':'))
+    .map((piece): Piece => (isAnswer(piece, beside) ? piece : { ...piece, kind: 'other' }))
+  const lines = entryOptions(pieces.filter((piece) => !isForSmallReader(piece, setting)))
+
+  const leftOver = pieces.filter((piece) => isForSmallReader(piece, setting) && !piece.clauses.some(hasFigure))
+  const passedOn = onlyLeadUpToDetection(leftOver, figures, setting) ? [] : leftOver
+  const rest = [...passedOn.map((piece) => `${textOf(piece.clauses)}.`), ...questions].join(' ')
+  return { figures, lines, rest, isUnknown: beside.isUnknown }
 }
 
 const instantText = (at: Ms | undefined): string | undefined => (at === undefined ? undefined : utcText(at))

@@ -47,7 +47,7 @@ export interface StatedTimes extends Partial<Record<Moment | 'length' | 'correct
 
 const BEFORE_TIMES = wordSet('at by around about from to til till until since like maybe roughly was')
 
-/** Whoever is asked for a time may write "2ish", "9.15", "1405", "2 to 3" or "fine again by 2". */
+/** Rewrites loose times in an answer as clock times: "2ish" gives "2:00", and "9.15" and "1405" get a colon. Other values stay as they are. */
 function withClockTimes(text: string): string {
   const others = valuesIn(text).flatMap((each) =>
     each.kind === 'number' ? [] : [each, rangeStartOf(each, text) ?? each],
@@ -66,7 +66,7 @@ function withClockTimes(text: string): string {
 
 const LIKELY = 0.6
 
-/** What the cue words say, if they do. */
+/** Whether cue words such as "began" or "until" make a time the start or the end. Undefined if there are none. */
 function cuedRole(text: string): Role | undefined {
   const { start, end } = edgesIn(text)
   if (start) return 'start'
@@ -77,6 +77,7 @@ function cuedRole(text: string): Role | undefined {
 
 const isTerse = (text: string): boolean => words(withoutValues(text)).length <= 2
 
+/** Whether the words around a time say that the outage was noticed then, as in "we got paged at 14:05". */
 function isDetection(text: string): boolean {
   const { start, end } = edgesIn(text)
   const { noticed } = cuesOf(text)
@@ -84,6 +85,7 @@ function isDetection(text: string): boolean {
   return noticed && !(start?.isNamed ?? end?.isNamed)
 }
 
+/** What the learned weights take a time for, from the words around it: the start, the end, some other event, or nothing. */
 function learnedRole(text: string): Role {
   const edge = (['start', 'end'] as const).find((each) => chanceOfMeaning(text, [each]) >= LIKELY)
   if (edge && !isTerse(text)) return edge
@@ -91,6 +93,7 @@ function learnedRole(text: string): Role {
   return chanceOfMeaning(text, ['event', 'fix', 'cause', 'action']) >= LIKELY ? 'event' : 'bare'
 }
 
+/** What a time stands for, from the words around it: "back at 14:30" is the end, and "around 14:30" is bare. */
 function roleOf(text: string): Role {
   const cued = isDetection(text) ? 'detected' : cuedRole(text)
   if (cued) return cued
@@ -103,23 +106,26 @@ const isLater = hasAnyOf('later, after, afterwards, in, into, within')
 const isEarlier = hasAnyOf('before, earlier')
 const isAtOnce = hasAnyOf('immediately, instantly, right away, straight away, at once, as soon as, same time')
 
-/** In "5 minutes after the deploy", nothing says when that was. */
+/**
+ * A length as an offset in milliseconds: positive for "5 minutes later", negative for "earlier". Undefined for "5 minutes after the
+ * deploy".
+ */
 function offsetIn(text: string, length: ScannedValue): Ms | undefined {
   const after = text.slice(length.to)
-  const near = `${words(text.slice(0, length.from)).at(-1)} ${words(after)[0]}`
+  const neighbours = `${words(text.slice(0, length.from)).at(-1)} ${words(after)[0]}`
   const countsFromOther = ['after', 'before'].includes(words(after)[0] ?? '') && words(after).includes('the')
   if (countsFromOther && !words(after).some((word) => word.startsWith('start'))) return undefined
-  if (isEarlier(near)) return -1000 * length.value
-  return isLater(near) ? 1000 * length.value : undefined
+  if (isEarlier(neighbours)) return -1000 * length.value
+  return isLater(neighbours) ? 1000 * length.value : undefined
 }
 
-/** "Ten past" is in the hour of the start. */
+/** Completes "ten past" with the hour in which the outage started. */
 function withHour(text: string, outage: Setting['outage'], { clock }: Setting['turn']): string {
   const lacksHour = outage && hasStart(outage) && words(text).at(-1) === 'past'
   return lacksHour ? `${text} ${localOf(startOf(outage), clock.zone).hour % 12 || 12}` : text
 }
 
-/** In "5 minutes after it started", the start is only what the time counts from. */
+/** Cuts "after it started" off "5 minutes after it started", since the start is only what that time counts from. */
 const withoutAnchor = (text: string): string => {
   const [before = '', after] = text.split(' after ')
   return after !== undefined && STARTED.test(after) ? before : text
@@ -156,35 +162,40 @@ function timesOfClause(clause: Clause, { asked, outage, turn }: Setting): Timed[
   })
 }
 
-/** In "we got paged, around 1:30", another clause says what a sentence's only time is. */
-function inSentence(timed: Timed, all: readonly Timed[], clauses: readonly Clause[]): Timed {
+/** Gives a sentence's only time the role that its other clauses suggest: in "we got paged, around 1:30", it's the detection. */
+function withRoleOfSentence(timed: Timed, times: readonly Timed[], clauses: readonly Clause[]): Timed {
   const { sentence } = timed.clause
   const nearby = clauses.filter((clause) => clause.sentence === sentence)
-  const isOnly = all.every((each) => each === timed || each.clause.sentence !== sentence)
+  const isOnly = times.every((other) => other === timed || other.clause.sentence !== sentence)
   if (timed.role !== 'bare' || !isOnly || nearby.length === 1) return timed
   const role = roleOf(textOf(nearby))
   return role === 'event' ? timed : { ...timed, role }
 }
 
+/** The moments that an answer to the open question may give, in the order in which people say them. */
+function momentsAsked({ asked, lacks }: Setting): Moment[] {
+  if (asked === 'times' || (asked === 'day' && lacks('times'))) return ['start', 'end']
+  if (asked === 'start') return lacks('end') ? ['start', 'end'] : ['start']
+  return asked === 'end' || asked === 'detected' ? [asked] : []
+}
+
 /** Gives the times that say nothing of themselves to what was asked. A single time is the answer, even if it's some step's. */
-function withAskedRoles(all: readonly Timed[], { asked, lacks }: Setting): Timed[] {
-  const wanted: Moment[] = asked === 'times' || (asked === 'day' && lacks('times')) ? ['start', 'end'] : []
-  if (asked === 'start' || asked === 'end' || asked === 'detected') wanted.push(asked)
-  if (asked === 'start' && lacks('end')) wanted.push('end')
-  const open = wanted.filter((moment) => !all.some(({ role }) => role === moment))
-  const isOnly = all.length === 1 && asked !== 'times' && asked !== 'day'
-  return all.map((each) => {
+function withAskedRoles(times: readonly Timed[], setting: Setting): Timed[] {
+  const { asked } = setting
+  const open = momentsAsked(setting).filter((moment) => !times.some(({ role }) => role === moment))
+  const isOnly = times.length === 1 && asked !== 'times' && asked !== 'day'
+  return times.map((time) => {
     // "We saw errors at 14:10" only tells of the start if nobody asked when they saw it.
-    const isSighting = asked === 'detected' && each.role === 'start' && !STARTED.test(each.clause.text)
-    const isFree = each.role === 'bare' || (isOnly && (each.role === 'event' || isSighting))
+    const isSighting = asked === 'detected' && time.role === 'start' && !STARTED.test(time.clause.text)
+    const isFree = time.role === 'bare' || (isOnly && (time.role === 'event' || isSighting))
     const role = isFree ? open.shift() : undefined
-    return role ? { ...each, role } : each
+    return role ? { ...time, role } : time
   })
 }
 
 /** "Actually 14:10" corrects a time that the record has, and doesn't answer the open question. */
-function onlyCorrects(all: readonly Timed[], clauses: readonly Clause[], { outage }: Setting): boolean {
-  const [only, other] = all
+function onlyCorrects(times: readonly Timed[], clauses: readonly Clause[], { outage }: Setting): boolean {
+  const [only, other] = times
   const text = textOf(clauses)
   const lead = text.slice(0, text.search(/\d/))
   const isTimed = outage?.phases[0]?.kind === 'timed'
@@ -202,8 +213,8 @@ export function hoursInPart(written: string, part: PartOfDay | undefined): numbe
   return isLate && mayBePm(written) && hour < 12 ? 12 : 0
 }
 
-/** The reading of a time of day that's nearest to another time. */
-function nearest(parts: Parts, near: Ms, { turn: { clock } }: Setting): Ms {
+/** The instant for a time of day that is nearest to `near`. A time such as "2:30" is tried as both am and pm. */
+function instantNearest(parts: Parts, near: Ms, { turn: { clock } }: Setting): Ms {
   const { time = '' } = parts
   const readings = (mayBePm(time) ? [`${time}am`, `${time}pm`] : [time]).map((each) =>
     readTime({ ...parts, time: each }, clock, { near }),
@@ -211,8 +222,11 @@ function nearest(parts: Parts, near: Ms, { turn: { clock } }: Setting): Ms {
   return readings.reduce((best, each) => (Math.abs(each - near) < Math.abs(best - near) ? each : best))
 }
 
-/** At 20:09, "8:02" was only just now. */
-function onDay(parts: Parts, day: string, { part, turn: { clock, now } }: Setting): Ms {
+/**
+ * The instant for a time of day on that day. It's in the afternoon if the part of the day says so, or if that was just now: "8:02" at
+ * 20:09.
+ */
+function instantOnDay(parts: Parts, day: string, { part, turn: { clock, now } }: Setting): Ms {
   const { time = '' } = parts
   const at = readTime(parts, clock, { day })
   const later = at + 12 * HOUR_MS
@@ -223,6 +237,10 @@ function onDay(parts: Parts, day: string, { part, turn: { clock, now } }: Settin
 /** What a time is read against: the outage's day, its start, the message's time before it, and the time that it should be near. */
 type Anchors = { readonly day: string } & Readonly<Record<'start' | 'previous' | 'near', Ms | undefined>>
 
+/**
+ * The instant of one stated time. An offset counts from an earlier time, an end follows the start, and any other lies near a known
+ * time or on the day.
+ */
 function instantOf({ role, parts, offset = 0 }: Timed, anchors: Anchors, setting: Setting): Ms | undefined {
   const { day, start, previous, near } = anchors
   const { clock } = setting.turn
@@ -232,35 +250,35 @@ function instantOf({ role, parts, offset = 0 }: Timed, anchors: Anchors, setting
   }
   if (parts.ago ?? parts.day ?? parts.onDay) return readTime(parts, clock)
   if (role === 'end' && start !== undefined) return readTimeAfter(start, parts, clock)
-  return near === undefined ? onDay(parts, day, setting) : nearest(parts, near, setting)
+  return near === undefined ? instantOnDay(parts, day, setting) : instantNearest(parts, near, setting)
 }
 
 /** Turns the times into instants in their order, and keeps the first one for each role. */
-function instantsOf(all: readonly Timed[], day: string, isNewDay: boolean, setting: Setting): StatedTimes {
+function instantsOf(times: readonly Timed[], day: string, isNewDay: boolean, setting: Setting): StatedTimes {
   const outage = isNewDay ? undefined : setting.outage
   const knownStart = outage && hasStart(outage) ? startOf(outage) : undefined
   const knownTime = outage?.phases[0]?.kind === 'timed' ? startOf(outage) : undefined
-  const found: Partial<Record<Moment | 'corrected', Ms>> = {}
+  const instants: Partial<Record<Moment | 'corrected', Ms>> = {}
   const used: Clause[] = []
   let previous: Ms | undefined
-  for (const timed of all) {
+  for (const timed of times) {
     const { role, clause } = timed
     const at = instantOf(
       timed,
-      { day, start: found.start ?? knownStart, previous, near: previous ?? knownTime },
+      { day, start: instants.start ?? knownStart, previous, near: previous ?? knownTime },
       setting,
     )
     previous = at ?? previous
     // The time to detect counts from the start, so until there's one, a detection is an event like any other.
-    const isEarly = role === 'detected' && knownStart === undefined && !all.some((each) => each.role === 'start')
-    if (at === undefined || isEarly || role === 'event' || role === 'bare' || found[role] !== undefined) continue
-    found[role] = at
+    const isEarly = role === 'detected' && knownStart === undefined && !times.some((each) => each.role === 'start')
+    if (at === undefined || isEarly || role === 'event' || role === 'bare' || instants[role] !== undefined) continue
+    instants[role] = at
     used.push(clause)
   }
-  const written = all.find(({ parts }) => parts)?.parts
-  const { text = '' } = all.find(({ role }) => role === 'detected')?.clause ?? {}
+  const written = times.find(({ parts }) => parts)?.parts
+  const { text = '' } = times.find(({ role }) => role === 'detected')?.clause ?? {}
   const noticed = keywords(withoutValues(text)).length > 1 && hasOtherTopic(text) ? text : undefined
-  return { ...found, used, noticed, written: written?.day || written?.ago ? undefined : written?.time }
+  return { ...instants, used, noticed, written: written?.day || written?.ago ? undefined : written?.time }
 }
 
 const IDIOMS = ['a day', 'a minute', 'a second']
@@ -272,10 +290,10 @@ export function isIdiom({ text, from }: ScannedValue, clause: string): boolean {
   return IDIOMS.includes(text.toLowerCase()) && before !== undefined && !BEFORE_LENGTHS.has(before)
 }
 
-/** Such as "it lasted 40 minutes", but not "the rollback took 40 minutes". */
+/** The outage's length, if just one clause states it exactly: "it lasted 40 minutes", but not "the rollback took 40 minutes". */
 function lengthIn(clauses: readonly Clause[], { asked }: Setting): Pick<StatedTimes, 'length' | 'used'> {
   if (asked === 'detected' || asked === 'share') return { used: [] }
-  const [found, other] = clauses.flatMap((clause) => {
+  const [only, other] = clauses.flatMap((clause) => {
     const affirmed = withoutDenied(clause.text)
     const [value, second] = valuesIn(affirmed).filter((each) => each.kind === 'length' && !isIdiom(each, clause.text))
     if (!value || second || 1000 * value.value >= 2 * DAY_MS || offsetIn(clause.text, value) !== undefined) return []
@@ -283,17 +301,18 @@ function lengthIn(clauses: readonly Clause[], { asked }: Setting): Pick<StatedTi
     const isExact = !isLowerBound(value, affirmed) && !mayBeOfEach(textOf(clauses))
     return isOfOutage && isExact ? { length: 1000 * value.value, used: [clause] } : []
   })
-  return found && !other ? found : { used: [] }
+  return only && !other ? only : { used: [] }
 }
 
 /**
+ * Reads the start, end, length and detection that an answer states: "from 2 to 2:30" gives two instants.
  * @param day the outage's, as 'YYYY-MM-DD'
  * @param isNewDay the record has it on another day, or has no outage yet
  */
 export function timesIn(clauses: readonly Clause[], day: string, isNewDay: boolean, setting: Setting): StatedTimes {
   const all = clauses
     .flatMap((clause) => timesOfClause(clause, setting))
-    .map((each, _, found) => inSentence(each, found, clauses))
+    .map((each, _, found) => withRoleOfSentence(each, found, clauses))
   const timed = onlyCorrects(all, clauses, setting) ? all.map(asCorrected) : withAskedRoles(all, setting)
   const moments = unlessRefused(() => instantsOf(timed, day, isNewDay, setting)) ?? { used: [] }
   const hasBoth = moments.start !== undefined && moments.end !== undefined

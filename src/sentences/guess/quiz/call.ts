@@ -22,11 +22,9 @@ export function topicsIn(text: string, library: Services['library']): { names: s
   const isTopic = (name: string): boolean => topicNamed(name, library) !== undefined
   const [cued = '', after = ''] = AFTER_CUE.exec(text) ?? []
   if (after) return { names: after, left: text.replace(cued, ' ') }
-  const names =
-    text
-      .match(BEFORE_QUESTION)
-      ?.flatMap((words) => [words, words.replace(/^\S+ /, '')])
-      .find(isTopic) ?? ''
+  // Of "the caching quiz", both "the caching" and "caching" are tried.
+  const phrases = text.match(BEFORE_QUESTION) ?? []
+  const names = phrases.flatMap((phrase) => [phrase, phrase.replace(/^\S+ /, '')]).find(isTopic) ?? ''
   return { names, left: text.replace(names, '') }
 }
 
@@ -40,7 +38,10 @@ export interface RefinedCall {
   readonly limit?: string | undefined
 }
 
-/** The router can hardly tell skipping, pausing and stopping apart, but the kind of date that comes with them can. */
+/**
+ * Tells skipping, pausing and stopping apart by their dates, which the router hardly can. A period pauses the quiz, "on Fridays"
+ * changes its schedule, and one day omits that day. Undefined if the text has no such date.
+ */
 export function refineByDates(call: Call, text: string): RefinedCall | undefined {
   const withForm = (form: string, raw: Raw, rest: string): RefinedCall => ({
     call: asCall({ ...call, form, raw }),
@@ -60,20 +61,25 @@ export function refineByDates(call: Call, text: string): RefinedCall | undefined
 const SCORES = wordSet('leaderboard scoreboard scores ranking rankings standings results stats winner winners won')
 const STOPS = wordSet('pause skip stop hold suspend off no')
 
-/** The router takes almost any date beside "quiz" for a pause. */
+/**
+ * Whether a call that stops the quiz really asks for scores, as "quiz results last week" does. The router takes almost any date for a
+ * pause.
+ */
 function isAboutScores({ form }: Call, text: string): boolean {
-  const said = words(text)
-  return STOPS.has(form) && said.some((word) => SCORES.has(word)) && !said.some((word) => STOPS.has(word))
+  const wordList = words(text)
+  return STOPS.has(form) && wordList.some((word) => SCORES.has(word)) && !wordList.some((word) => STOPS.has(word))
 }
 
-/** Adds to the call of a sentence about the quiz what its options can't find alone. `said` is the sentence without its values. */
-export function refineQuiz(call: Call, said: string, library: Services['library']): RefinedCall {
-  if (isAboutScores(call, said)) return { call: homeCall('help-entry', { ids: 'board' }), left: said }
+/** Adds the topics and dates of a sentence to the quiz call that the router found for it. `text` is the sentence without its values. */
+export function refineQuiz(call: Call, text: string, library: Services['library']): RefinedCall {
+  if (isAboutScores(call, text)) return { call: homeCall('help-entry', { ids: 'board' }), left: text }
   // A typed line sets the whole schedule, but a sentence changes only what it names. A rule reads that.
-  if (call.form === 'daily')
-    return { call: { ...call, form: Object.keys(call.raw)[0] ? 'change' : 'move' }, left: said }
+  if (call.form === 'daily') {
+    const form = Object.keys(call.raw).length > 0 ? 'change' : 'move'
+    return { call: { ...call, form }, left: text }
+  }
   const option = TOPIC_OPTIONS[call.form]
-  if (!option) return refineByDates(call, said) ?? { call, left: said, limit: limitIn(said) }
-  const { names, left } = topicsIn(said, library)
+  if (!option) return refineByDates(call, text) ?? { call, left: text, limit: limitIn(text) }
+  const { names, left } = topicsIn(text, library)
   return { call: names ? { ...call, raw: { ...call.raw, [option]: names } } : call, left }
 }

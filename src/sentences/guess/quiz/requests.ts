@@ -55,6 +55,7 @@ async function scheduleIn({ unquotedText }: Message, context: Context): Promise<
   return { ...read, call: asksForTime ? quizCall('move', { ...raw, time: undefined }) : quizCall('change', raw) }
 }
 
+/** The reply to a schedule with words that it can't hold, such as "unless it rains". */
 function noPlaceInSchedule(strayWords: readonly string[]): Refusal {
   const [first] = strayWords
   if (first?.endsWith('board'))
@@ -65,15 +66,15 @@ function noPlaceInSchedule(strayWords: readonly string[]): Refusal {
 
 const ASKS_ABOUT = /^\W*(?:how|why|is|was|when|what|did|does)\b/i
 
-/** It names the quiz, and isn't only about the speaker, the past or an idea. */
-export const wantsQuiz = ({ unquotedText, mood, asks }: Message): boolean =>
-  /\b(?<!pub )quiz(?:zes)?\b(?![ -](?:service|api|app|backend|db))|\b(?:daily|easier|harder) questions?\b/i.test(
-    unquotedText,
-  ) &&
-  (asks ||
-    mood === 'order' ||
-    (mood !== 'hypothetical' &&
-      !/\b(?:i|me|my|was|were|\w+[^e]ed|lol|thanks|love|nice|great|fun)\b/i.test(unquotedText)))
+/** Whether a message names the quiz and wants something of it. "That quiz was fun" and an idea for one don't. */
+export function wantsQuiz({ unquotedText, mood, asks }: Message): boolean {
+  const namesQuiz =
+    /\b(?<!pub )quiz(?:zes)?\b(?![ -](?:service|api|app|backend|db))|\b(?:daily|easier|harder) questions?\b/i
+  if (!namesQuiz.test(unquotedText)) return false
+  if (asks || mood === 'order') return true
+  const isChat = /\b(?:i|me|my|was|were|\w+[^e]ed|lol|thanks|love|nice|great|fun)\b/i.test(unquotedText)
+  return mood !== 'hypothetical' && !isChat
+}
 
 const PAUSE_VERBS = wordSet('pause suspend snooze stop skip resume unpause')
 const QUIZ_WORDS = wordSet('quiz quizzes question questions trivia daily post posts posting asking schedule')
@@ -81,10 +82,10 @@ const BEFORE_DATES = wordSet('until till til for from over during through on nex
 
 /** Whether the verb has an object that isn't the quiz, as in "pause deploys until Monday". */
 function pausesSomethingElse({ unquotedText }: Message): boolean {
-  const said = words(withoutValues(unquotedText))
-  const verb = said.findIndex((word) => PAUSE_VERBS.has(word))
-  if (verb < 0 || said.some((word) => QUIZ_WORDS.has(word))) return false
-  const next = said.slice(verb + 1).find((word) => BEFORE_DATES.has(word) || !isStop(word))
+  const wordList = words(withoutValues(unquotedText))
+  const verb = wordList.findIndex((word) => PAUSE_VERBS.has(word))
+  if (verb < 0 || wordList.some((word) => QUIZ_WORDS.has(word))) return false
+  const next = wordList.slice(verb + 1).find((word) => BEFORE_DATES.has(word) || !isStop(word))
   return next !== undefined && !BEFORE_DATES.has(next)
 }
 
@@ -97,10 +98,10 @@ const NO_OCCASION = wordSet(
 
 /** The "on Good Friday" or "on bank holidays" of a pause whose call has no such date. A weekday in it isn't this week's. */
 function undatedOccasion({ unquotedText }: Message, { raw }: Call): string | undefined {
-  const used = Object.values(raw).flatMap(words)
+  const wordsInCall = Object.values(raw).flatMap(words)
   const isKnown = (word: string): boolean =>
-    used.includes(word) || [NO_OCCASION, QUIZ_WORDS, BEFORE_DATES].some((set) => set.has(word))
-  const isWeekday = (word = ''): boolean => used.includes(word) && readDays(word) !== undefined
+    wordsInCall.includes(word) || [NO_OCCASION, QUIZ_WORDS, BEFORE_DATES].some((set) => set.has(word))
+  const isWeekday = (word = ''): boolean => wordsInCall.includes(word) && readDays(word) !== undefined
   /** "Friday after Thanksgiving", or "Good Friday" where a date would stand. */
   function qualifiesWeekday(lead: string, [first = '', second]: readonly string[]): boolean {
     if (isWeekday(lead)) return ['after', 'before'].includes(first)
@@ -108,17 +109,21 @@ function undatedOccasion({ unquotedText }: Message, { raw }: Call): string | und
     return leadsDate && isWeekday(second) && !isKnown(first)
   }
   function isOccasion(phrase: string): boolean {
-    const [lead = '', ...said] = words(phrase)
+    const [lead = '', ...following] = words(phrase)
     // With a date of its own, as in "on 3 May for the offsite", the rest is only the reason.
-    if (used[0]) return qualifiesWeekday(lead, said)
-    const first = said.find((word) => !isStop(word))
+    if (wordsInCall[0]) return qualifiesWeekday(lead, following)
+    const first = following.find((word) => !isStop(word))
     return BEFORE_OCCASION.has(lead) && first !== undefined && !isKnown(first)
   }
   const clauses = unquotedText.split(/[,.;?!](?: |$)/).map((clause) => clause.split(' '))
-  const found = clauses.flatMap((said) => said.map((_, at) => said.slice(at).join(' '))).find(isOccasion)
-  return found && QUIZ_WORDS.has(words(found)[0] ?? '') ? found.slice(found.indexOf(' ') + 1) : found
+  const endings = clauses.flatMap((tokens) => tokens.map((_, at) => tokens.slice(at).join(' ')))
+  const occasion = endings.find(isOccasion)
+  if (!occasion) return undefined
+  const beginsWithQuiz = QUIZ_WORDS.has(words(occasion)[0] ?? '')
+  return beginsWithQuiz ? occasion.slice(occasion.indexOf(' ') + 1) : occasion
 }
 
+/** Throws a request for dates if a pause names an occasion, as in "skip the quiz on bank holidays". */
 function refuseOccasion(message: Message, call: Call): undefined {
   if (!isQuizCall(call, ...PAUSE_FORMS) || message.text.length > LONGEST_SENTENCE) return
   const occasion = undatedOccasion(message, call)
@@ -127,7 +132,7 @@ function refuseOccasion(message: Message, call: Call): undefined {
   throw new Refusal('left-over', question, '/quiz pause until next Monday')
 }
 
-/** The router takes almost any date beside "quiz" for a pause, but "run the quiz until March" asks for the opposite. */
+/** Throws a question if a pause has an end but no word for pausing. The router takes "run the quiz until March" for one, too. */
 function askIfPauseIsMeant({ unquotedText }: Message, call: Call): undefined {
   if (!isQuizCall(call, 'pause')) return
   const hasEnd = call.raw.during !== undefined || saysAny(unquotedText, ['until', 'till', 'til'])
@@ -147,26 +152,34 @@ const namesTheQuiz = (message: Message): boolean =>
 const onlyAsks = ({ asks, unquotedText }: Message): boolean =>
   asks && ['do', 'are'].includes(words(unquotedText)[0] ?? '')
 
-const whenIn = ({ time, zone, days }: ScheduleWords['raw']): string | undefined => time ?? zone ?? days
+const timeOrDaysIn = ({ time, zone, days }: ScheduleWords['raw']): string | undefined => time ?? zone ?? days
 
+/** Whether the call pauses, resumes or posts the quiz, and has no values. */
 const isBareOrder = (call: Call): boolean =>
   isQuizCall(call, 'pause', 'skip', 'off', 'resume', 'now') && Object.keys(call.raw).length === 0
 
-/** Undefined if the message gives no schedule. Throws a Refusal if a part of one can't be read. */
-async function wholeSchedule(candidate: Candidate, message: Message, context: Context): Promise<Candidate | undefined> {
+/**
+ * Reads the message again as a change of the schedule, if the candidate is one, is a bare order, or has no answer. Undefined if it
+ * gives no schedule. Throws a Refusal if a part of one can't be read, as in "post the quiz at 9 unless it rains".
+ */
+async function asScheduleChange(
+  candidate: Candidate,
+  message: Message,
+  context: Context,
+): Promise<Candidate | undefined> {
   const { call } = candidate
-  const isUnclaimed =
-    (wantsQuiz(message) || offeredSchedule(context)) &&
-    !ASKS_ABOUT.test(message.unquotedText) &&
-    (call.command === 'concept' || isUnanswered(candidate))
-  if (!(isScheduleChange(call) || isUnclaimed || isBareOrder(call)) || message.text.length > LONGEST_SENTENCE)
-    return undefined
+  const isAboutQuiz = (wantsQuiz(message) || offeredSchedule(context)) && !ASKS_ABOUT.test(message.unquotedText)
+  const isUnclaimed = isAboutQuiz && (call.command === 'concept' || isUnanswered(candidate))
+  const mayBeSchedule = isScheduleChange(call) || isUnclaimed || isBareOrder(call)
+  if (!mayBeSchedule || message.text.length > LONGEST_SENTENCE) return undefined
   const { raw, strayWords, call: change } = await scheduleIn(message, context)
   const isShifted = hasWord(message, 'later earlier move push shift') && !hasWord(message, 'pause stop skip resume')
-  if (!(isScheduleChange(call) || isShifted || (isUnclaimed && whenIn(raw)))) return undefined
+  const isSchedule = isScheduleChange(call) || isShifted || (isUnclaimed && timeOrDaysIn(raw))
+  if (!isSchedule) return undefined
   // Other things are posted at a time too.
   if (strayWords[0] && !isUnclaimed && !hasWord(message, 'quiz quizzes question questions trivia'))
     return { call: homeCall('unsure') }
+  // This throws if the days can't be read.
   if (raw.days) days.read(raw.days, context)
   if (strayWords.length > 0) throw noPlaceInSchedule(strayWords)
   return { call: change }
@@ -174,12 +187,12 @@ async function wholeSchedule(candidate: Candidate, message: Message, context: Co
 
 /** "No quiz tomorrow" skips that day. */
 function skipAsked(message: Message): Candidate | undefined {
-  const said = message.unquotedText
-  if (!/\bno quiz\b/i.test(said) || ASKS_ABOUT.test(said)) return undefined
-  const meant = refineByDates(quizCall('skip'), said)
-  if (!meant) return undefined
-  refuseOccasion(message, meant.call)
-  return { call: meant.call, unread: meant.limit ? [meant.limit] : [] }
+  const text = message.unquotedText
+  if (!/\bno quiz\b/i.test(text) || ASKS_ABOUT.test(text)) return undefined
+  const skip = refineByDates(quizCall('skip'), text)
+  if (!skip) return undefined
+  refuseOccasion(message, skip.call)
+  return { call: skip.call, unread: skip.limit ? [skip.limit] : [] }
 }
 
 /** "Quiz us on caching" asks a question now, "caching quiz" begins a practice, and anything else gets the help. */
@@ -192,60 +205,35 @@ function quizAsked({ unquotedText }: Message, { library }: Context): Call {
   return topicNamed(name, library) ? quizCall('practice', { topics: name }) : quizCall('help')
 }
 
+/** Throws a Refusal if the router has taken a pause of something else for the quiz's, as in "pause deploys until Monday". */
+function refuseOtherPause(call: Call, message: Message, { answered }: Thread): undefined {
+  const isPause = isQuizCall(call, ...PAUSE_FORMS, 'resume')
+  if (!isPause || answered?.startsWith('quiz') || !pausesSomethingElse(message)) return
+  const help = { label: 'What I post unasked', call: homeCall('help-entry', { ids: 'noise' }) }
+  throw new Refusal('left-over', "I can't tell what to pause or resume, so I haven't changed anything.").offering([
+    help,
+  ])
+}
+
+/** Makes sure that a request such as "add our own question to the quiz" gets a reply about the quiz, and not silence or a term. */
+function quizFallback(candidate: Candidate, message: Message, context: Context): Candidate | undefined {
+  const { ask, call } = candidate
+  const isSearch = !ask && call.command === 'concept' && !context.library.isName(message.unquotedText)
+  if (!wantsQuiz(message) || !(isSearch || isUnanswered(candidate))) return undefined
+  return skipAsked(message) ?? { call: quizAsked(message, context) }
+}
+
 export const QUIZ_RULES: readonly Rule[] = [
-  {
-    name: 'other things are paused too',
-    after: ['guess'],
-    catches: 'pause deploys until Monday',
-    leaves: 'can we pause the quiz next week?',
-    apply({ call }, message, { thread }) {
-      const isPause = isQuizCall(call, ...PAUSE_FORMS, 'resume')
-      if (!isPause || thread.answered?.startsWith('quiz') || !pausesSomethingElse(message)) return undefined
-      throw new Refusal('left-over', "I can't tell what to pause or resume, so I haven't changed anything.").offering([
-        { label: 'What I post unasked', call: homeCall('help-entry', { ids: 'noise' }) },
-      ])
-    },
-  },
-  {
-    name: 'a pause for an occasion needs its dates',
-    after: ['guess'],
-    catches: 'skip the quiz on bank holidays',
-    leaves: 'can we pause the quiz next week?',
-    apply: ({ call }, message) => refuseOccasion(message, call),
-  },
-  {
-    name: 'a pause needs a word for it',
-    after: ['guess'],
-    catches: 'run the quiz until 31 March',
-    leaves: 'can we pause the quiz next week?',
-    apply: ({ call }, message) => askIfPauseIsMeant(message, call),
-  },
-  {
-    name: 'a schedule is read whole, or asked about',
-    after: ['guess'],
-    catches: 'post the quiz at 9 unless it rains',
-    leaves: 'can we pause the quiz next week?',
-    apply: (candidate, message, { context }) => wholeSchedule(candidate, message, context),
-  },
-  {
-    name: 'a request about the quiz gets a reply',
-    after: ['guess'],
-    catches: 'add our own question to the quiz',
-    leaves: 'that quiz was fun',
-    apply(candidate, message, { context }) {
-      const isLookUp =
-        !candidate.ask && candidate.call.command === 'concept' && !context.library.isName(message.unquotedText)
-      if (!wantsQuiz(message) || !(isLookUp || isUnanswered(candidate))) return undefined
-      return skipAsked(message) ?? { call: quizAsked(message, context) }
-    },
-  },
+  { after: ['guess'], apply: ({ call }, message, { thread }) => refuseOtherPause(call, message, thread) },
+  { after: ['guess'], apply: ({ call }, message) => refuseOccasion(message, call) },
+  { after: ['guess'], apply: ({ call }, message) => askIfPauseIsMeant(message, call) },
+  { after: ['guess'], apply: (candidate, message, { context }) => asScheduleChange(candidate, message, context) },
+  { after: ['guess'], apply: (candidate, message, { context }) => quizFallback(candidate, message, context) },
 ]
 
+/** Reads a schedule, such as "post the quiz every day at 9", or a change of the one that was just shown: "actually make it 10". */
 export const QUIZ_SCHEDULE: Intent = {
-  name: 'a schedule for the quiz, or a change of the one that was just shown',
   stage: 'label',
-  catches: 'post the quiz every day at 9 || actually make it 10',
-  leaves: 'down 9 minutes, slo 99.9 || actually make it 10',
   async propose(message, { context, thread }) {
     const isShown = offeredSchedule(context) !== undefined || thread.answered === 'quiz-schedule'
     const namesQuiz = namesTheQuiz(message)
@@ -254,7 +242,7 @@ export const QUIZ_SCHEDULE: Intent = {
     const { raw, strayWords, call } = await scheduleIn(message, context)
     // "A quiz on security" may be for now.
     const isLasting = (isShown && !namesQuiz) || hasWord(message, 'daily only topic topics add')
-    const isChange = whenIn(raw) ?? (isLasting && (raw.topics ?? raw.level))
+    const isChange = timeOrDaysIn(raw) ?? (isLasting && (raw.topics ?? raw.level))
     return isChange && strayWords.length === 0 ? { call } : undefined
   },
 }

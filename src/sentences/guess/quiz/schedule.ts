@@ -61,6 +61,7 @@ interface Phrase extends TextRange {
   readonly text: string
 }
 
+/** The words of a text in lower case, each with its position. "9:30" and "Europe/Berlin" are one word each. */
 const wordsIn = (text: string): Phrase[] =>
   [...text.matchAll(/[\p{L}\d#@+](?:[\p{L}\d_'/+%-]|[.:](?=[\dm]))*/gu)].map(({ 0: word, index }) => ({
     text: word.toLowerCase(),
@@ -74,25 +75,26 @@ const among = (words: readonly Phrase[], names: readonly string[]): Phrase[] =>
 /** The words of the list that haven't been taken yet. */
 const unread = ({ left }: Reading, names: readonly string[]): Phrase[] => among(wordsIn(left), names)
 
+/** Marks these ranges of the sentence as read. */
 function take(reading: Reading, ...ranges: TextRange[]): void {
   reading.left = blankOut(reading.left, ranges, TAKEN)
 }
 
-/** The longest runs of up to `most` words that fit, from left to right. */
+/** The longest runs of up to `most` unread words that pass the test, from left to right and without overlaps. */
 function findPhrases({ left }: Reading, most: number, fits: (phrase: Phrase) => unknown): Phrase[] {
   const words = wordsIn(left)
-  const found: Phrase[] = []
+  const phrases: Phrase[] = []
   for (const [at, { from }] of words.entries()) {
-    if (from < (found.at(-1)?.to ?? 0)) continue
+    if (from < (phrases.at(-1)?.to ?? 0)) continue
     const runs = words.slice(at, at + most).map(({ to }) => ({ from, to, text: left.slice(from, to) }))
     const longest = runs.findLast((run) => !run.text.includes(TAKEN) && fits(run))
-    if (longest) found.push(longest)
+    if (longest) phrases.push(longest)
   }
-  return found
+  return phrases
 }
 
-/** The words on both sides, as far as the end of the clause or the next value. */
-function beside({ left }: Reading, { from, to }: TextRange): { before: Phrase[]; after: Phrase[] } {
+/** The unread words before and after a range, as far as the end of the clause or the next value. */
+function wordsBeside({ left }: Reading, { from, to }: TextRange): { before: Phrase[]; after: Phrase[] } {
   const isNear = (gap: string): boolean => ![...',;.', TAKEN, ' but ', ' and '].some((end) => ` ${gap} `.includes(end))
   const words = wordsIn(left)
   return {
@@ -101,20 +103,21 @@ function beside({ left }: Reading, { from, to }: TextRange): { before: Phrase[];
   }
 }
 
-/** Takes the one value that is wanted, and those that it replaces: "10, not 9", "from 9 to 10". Any other stays unread. */
-function takeWanted(reading: Reading, found: readonly Phrase[]): string | undefined {
-  const replaced = found.flatMap((each) => {
-    const cue = beside(reading, each).before.findLast(({ text }) => !['at', 'in', 'of'].includes(text))
-    return found[1] && cue && ['not', 'instead', 'from', 'than'].includes(cue.text) ? [cue, each] : []
+/** Of several values, takes the wanted one and those that it replaces: "10, not 9" and "from 9 to 10" give "10". Any other stays unread. */
+function takeWanted(reading: Reading, values: readonly Phrase[]): string | undefined {
+  const replacedWithCues = values.flatMap((value) => {
+    const cue = wordsBeside(reading, value).before.findLast(({ text }) => !['at', 'in', 'of'].includes(text))
+    const isReplaced = values.length > 1 && cue && ['not', 'instead', 'from', 'than'].includes(cue.text)
+    return isReplaced ? [cue, value] : []
   })
-  const wanted = found.find((each) => !replaced.includes(each))
-  if (wanted) take(reading, wanted, ...replaced)
+  const wanted = values.find((value) => !replacedWithCues.includes(value))
+  if (wanted) take(reading, wanted, ...replacedWithCues)
   return wanted?.text
 }
 
-/** Takes a list, with the words that say whether it's dropped or added. Two of those, as in "don't skip", stay unread. */
+/** Takes a list of days or topics, and says whether its words drop it ("no Fridays") or add it ("Fridays too"). "Don't skip" stays unread. */
 function takeList(reading: Reading, range: TextRange): 'except' | 'plus' | undefined {
-  const { before, after } = beside(reading, range)
+  const { before, after } = wordsBeside(reading, range)
   const all = [...before, ...after]
   const out = among(before, ['leave', 'take'])[0] ? among(all, ['out']) : []
   const dropping = [...among(before, DROPPING), ...among(after, ['off', 'excluded']), ...out]
@@ -125,64 +128,76 @@ function takeList(reading: Reading, range: TextRange): 'except' | 'plus' | undef
   return dropping[0] ? 'except' : 'plus'
 }
 
-/** The schedule that is offered names the zone, so an abbreviation may stand for its region. The option asks about any other. */
+/**
+ * The `zone` option, for "Berlin time", "CET" or "my time". The offered schedule names the zone, so an abbreviation may stand for its
+ * region. An ambiguous name or an offset is passed on as typed, for the option to ask about.
+ */
 function takeZone(reading: Reading, usersZone: string | undefined): string | undefined {
-  const isOwn = (text: string): boolean => ['my time', 'my timezone', 'local time'].includes(text.toLowerCase())
+  const meansUsersZone = (text: string): boolean =>
+    ['my time', 'my timezone', 'local time'].includes(text.toLowerCase())
   const isZone = ({ text }: Phrase): unknown =>
     leadingPlace(` ${text}`)?.length === text.length + 1 ||
     (text.endsWith(' time') && isCity(text)) ||
     zonesUsing(text)[0] ||
     (/[/\d]/.test(text) && zonesMeant(text)[0]) ||
-    (usersZone && isOwn(text))
+    (usersZone && meansUsersZone(text))
   const name = takeWanted(reading, findPhrases(reading, 4, isZone))
-  if (!name || isOwn(name)) return name && usersZone
+  if (!name || meansUsersZone(name)) return name && usersZone
   const [zone, other] = zonesMeant(name, usersZone)
   return other || readOffset(name) ? name : zone
 }
 
-/** "An hour later". It stays unread if it crosses midnight, since the days would move too. */
+/** The new time for "an hour later" or "30 minutes earlier". A shift across midnight stays unread, since the days would move too. */
 function takeShift(reading: Reading): string | undefined {
-  const [way] = unread(reading, ['later', 'earlier', 'sooner', 'delay', 'back'])
-  const length = way && scan(reading.left).find(({ kind }) => kind === 'length')
+  const [direction] = unread(reading, ['later', 'earlier', 'sooner', 'delay', 'back'])
+  const length = direction && scan(reading.left).find(({ kind }) => kind === 'length')
   const pushing = unread(reading, ['push'])
   // "Move it back" may be either way.
-  if (!way || !length || (way.text === 'back' && !pushing[0])) return undefined
-  const minutes =
-    minutesOf(reading.known.time ?? '') + length.value / (['earlier', 'sooner'].includes(way.text) ? -60 : 60)
+  if (!direction || !length || (direction.text === 'back' && !pushing[0])) return undefined
+  const sign = ['earlier', 'sooner'].includes(direction.text) ? -1 : 1
+  const minutes = minutesOf(reading.known.time ?? '') + (sign * length.value) / 60
   if (!(Number.isInteger(minutes) && minutes >= 0 && minutes < DAY_MINUTES)) return undefined
-  take(reading, way, length, ...pushing, ...unread(reading, ['another']))
+  take(reading, direction, length, ...pushing, ...unread(reading, ['another']))
   return timeOfDayText(minutes)
 }
 
-/** Without its zero, a time such as 0930 might be a year. */
+/** Writes a time in digits: "nine" gives "9", and "0930" gives "09:30". Without its zero, such a time might be a year. */
 const inDigits = (text: string): string =>
   text.replace(/^(0\d)(\d\d)$/, '$1:$2').replace(/\p{L}+/gu, (word) => String(countIn(word) ?? word))
 
+/** Whether a phrase is a time of day. A bare number only is one where an hour would stand, since "one question" counts something. */
+function isTimeOfDay(phrase: Phrase, reading: Reading): boolean {
+  const text = phrase.text.toLowerCase()
+  if (!readTimeOfDay(inDigits(phrase.text)) || text.startsWith('at ')) return false
+  if (countIn(phrase.text) === undefined) return true
+  const { before, after } = wordsBeside(reading, phrase)
+  const cue = before.at(-1)?.text
+  if (cue === 'at') return true
+  const isCount = text === 'one' || after[0]?.text.startsWith('qu')
+  return !isCount && (!cue || BEFORE_HOUR.includes(cue))
+}
+
 /** The `time` option: "at 9 in the evening" gives "21:00". An hour that may be am or pm is left for the option to ask about. */
 function takeTime(reading: Reading): string | undefined {
-  const isTime = (phrase: Phrase): boolean => {
-    if (!readTimeOfDay(inDigits(phrase.text)) || phrase.text.toLowerCase().startsWith('at ')) return false
-    if (countIn(phrase.text) === undefined) return true
-    // A bare number may count something, as in "one question".
-    const { before, after } = beside(reading, phrase)
-    const cue = before.at(-1)?.text ?? ''
-    const isCount = phrase.text.toLowerCase() === 'one' || after[0]?.text.startsWith('qu')
-    return cue === 'at' || (!isCount && (cue === '' || BEFORE_HOUR.includes(cue)))
-  }
-  const [part] = unread(reading, PARTS_OF_DAY)
+  const [partOfDay] = unread(reading, PARTS_OF_DAY)
+  const times = findPhrases(reading, 5, (phrase) => isTimeOfDay(phrase, reading))
   // "In the evening" corrects the hour that was offered.
-  const said =
-    takeWanted(reading, findPhrases(reading, 5, isTime)) ??
-    (part && reading.isOffered && reading.known.time?.replace(/^0/, ''))
-  if (!said) return undefined
-  const clock = readTimeOfDay(inDigits(said)) ?? ''
+  const offered = partOfDay && reading.isOffered && reading.known.time?.replace(/^0/, '')
+  const typed = takeWanted(reading, times) ?? offered
+  if (!typed) return undefined
+  const clock = readTimeOfDay(inDigits(typed)) ?? ''
+  const saysAmOrPm = /[ap]\.?m/i.test(typed)
   // Without a leading zero, it may still be in the afternoon.
-  const time = /^0|[ap]\.?m/i.test(said) || !/\d/.test(inDigits(said)) ? clock : clock.replace(/^0(?!0)/, '')
-  if (!part) return mayBePm(said) ? said : time
+  const isSettled = typed.startsWith('0') || saysAmOrPm || !/\d/.test(inDigits(typed))
+  const time = isSettled ? clock : clock.replace(/^0(?!0)/, '')
+  if (!partOfDay) return mayBePm(typed) ? typed : time
+
   const hour = Math.floor(minutesOf(time) / 60)
-  const added = /[ap]\.?m/i.test(said) ? 0 : hoursImplied(part.text, time, hour)
-  if (part.text.startsWith('night') || part.text.startsWith('morning') === hour + added < 12) take(reading, part)
-  return timeOfDayText(minutesOf(time) + 60 * added)
+  const addedHours = saysAmOrPm ? 0 : hoursImplied(partOfDay.text, time, hour)
+  const isBeforeNoon = hour + addedHours < 12
+  const fitsPartOfDay = partOfDay.text.startsWith('night') || partOfDay.text.startsWith('morning') === isBeforeNoon
+  if (fitsPartOfDay) take(reading, partOfDay)
+  return timeOfDayText(minutesOf(time) + 60 * addedHours)
 }
 
 /** "On Fridays" and "every Friday" come back each week, and "on Friday" is one date. */
@@ -195,41 +210,48 @@ function continuesList({ left }: Reading): boolean {
 }
 
 /** Takes the days that are named, and gives each change as the option reads it, such as "Tuesday instead of Monday". */
-function takeDayChanges(reading: Reading, said: readonly string[]): string[] {
+function takeDayChanges(reading: Reading, allWords: readonly string[]): string[] {
   const { left } = reading
   // "Not Saturday or Sunday" drops both.
-  const joined = hasAnyOf(said, DROPPING) ? left.replaceAll(' or ', ' &  ') : left
+  const joined = hasAnyOf(allWords, DROPPING) ? left.replaceAll(' or ', ' &  ') : left
   const spots = daysKind.spot?.({ text: joined, whole: left, origin: 'sentence', sure: true, quantities: [] }) ?? []
-  const saysMove = hasAnyOf(said, ['move', 'switch', 'change', 'shift'])
+  const saysMove = hasAnyOf(allWords, ['move', 'switch', 'change', 'shift'])
   return spots.map((spot) => {
     const [oldDay, newDay] = spot.text.split(' to ')
     const isMoved = saysMove && newDay && left.slice(0, spot.from).endsWith('from ')
-    return `${takeList(reading, spot) ?? ''} ${isMoved ? `${newDay} instead of ${oldDay}` : spot.text}`.trim()
+    const days = isMoved ? `${newDay} instead of ${oldDay}` : spot.text
+    const exceptOrPlus = takeList(reading, spot) ?? ''
+    return `${exceptOrPlus} ${days}`.trim()
   })
 }
 
 /** "Daily" and "every morning at 9" ask for all days. "The daily quiz" is only its name. */
-function saysDaily(said: readonly string[], hasTime: boolean): boolean {
-  return said.some((word, at) => {
-    if (word === 'daily') return !said.slice(at, at + 4).some((next) => next.startsWith('qu'))
-    return hasTime && ['every', 'each'].includes(word) && PARTS_OF_DAY.includes(said[at + 1] ?? '')
+function saysDaily(allWords: readonly string[], hasTime: boolean): boolean {
+  return allWords.some((word, at) => {
+    if (word === 'daily') return !allWords.slice(at, at + 4).some((next) => next.startsWith('qu'))
+    return hasTime && ['every', 'each'].includes(word) && PARTS_OF_DAY.includes(allWords[at + 1] ?? '')
   })
 }
 
 /** "No quiz on Friday" and "start the quiz on Monday" are about one date, and "remove Friday" isn't. */
-function isAboutOneDate({ isOffered }: Reading, said: readonly string[], addedDays: number, hasTime: boolean): boolean {
-  const skipsDay = addedDays === 0 && !hasTime && !hasAnyOf(said, ['remove', 'drop', 'except', 'out'])
-  const startsOnDay = addedDays === 1 && said.includes('start') && !said.includes('weekly')
-  const isCorrection = isOffered && !said.includes('quiz')
-  return startsOnDay || (skipsDay && !isCorrection && !saysDaily(said, hasTime))
+function isAboutOneDate(
+  { isOffered }: Reading,
+  allWords: readonly string[],
+  addedDays: number,
+  hasTime: boolean,
+): boolean {
+  const skipsDay = addedDays === 0 && !hasTime && !hasAnyOf(allWords, ['remove', 'drop', 'except', 'out'])
+  const startsOnDay = addedDays === 1 && allWords.includes('start') && !allWords.includes('weekly')
+  const isCorrection = isOffered && !allWords.includes('quiz')
+  return startsOnDay || (skipsDay && !isCorrection && !saysDaily(allWords, hasTime))
 }
 
-/** The `days` option. Days that a schedule can't hold are put back among the unread words. */
+/** The `days` option as a whole list: "not Fridays" gives the current days without that one. Days that a schedule can't hold stay unread. */
 function takeDays(reading: Reading, sentence: string, hasTime: boolean): string | undefined {
   const { left: leftWithDays, known, context } = reading
-  const said = wordsIn(sentence).map(({ text }) => text)
-  const changes = takeDayChanges(reading, said)
-  const isDaily = saysDaily(said, hasTime)
+  const allWords = wordsIn(sentence).map(({ text }) => text)
+  const changes = takeDayChanges(reading, allWords)
+  const isDaily = saysDaily(allWords, hasTime)
   if (changes.length === 0) return isDaily ? 'daily' : undefined
   const text = changes.join(';')
   const applyTo = unlessRefused(() => daysKind.read(text, context))
@@ -239,10 +261,10 @@ function takeDays(reading: Reading, sentence: string, hasTime: boolean): string 
   const addedDays = applyTo([])
   const newDays = applyTo(currentDays)
 
-  const isOneDate = isAboutOneDate(reading, said, addedDays.length, hasTime) && !RECURRING.test(sentence)
+  const isOneDate = isAboutOneDate(reading, allWords, addedDays.length, hasTime) && !RECURRING.test(sentence)
   // "An hour later on Fridays" doesn't drop the other days, and a schedule has only one time.
-  const movesTime = hasTime && said.includes('on') && hasAnyOf(said, [...OTHER_TIME, 'move', 'push', 'shift'])
-  const wouldDropOthers = addedDays.length === 1 && newDays.length < currentDays.length && !said.includes('only')
+  const movesTime = hasTime && allWords.includes('on') && hasAnyOf(allWords, [...OTHER_TIME, 'move', 'push', 'shift'])
+  const wouldDropOthers = addedDays.length === 1 && newDays.length < currentDays.length && !allWords.includes('only')
   if (isOneDate || (movesTime && wouldDropOthers)) {
     reading.left = leftWithDays
     return undefined
@@ -253,34 +275,65 @@ function takeDays(reading: Reading, sentence: string, hasTime: boolean): string 
   return writeDays(addsToList ? [...currentDays, ...newDays] : newDays) || text
 }
 
-/** The `topics` option as a whole list: "add caching" gives the current topics and that one. */
+/** The first run of topics that only "and", "or" and commas part: both topics of "caching and queues, please". */
+function listedTopics(reading: Reading, library: Context['library']): Phrase[] {
+  const idleWords = [...FILLER, ...DROPPING, ...ADDING]
+  const isIdle = (text: string): boolean => wordsIn(text).every((word) => idleWords.includes(word.text))
+  const names = findPhrases(reading, 6, ({ text }) => !isIdle(text) && topicNamed(text, library))
+  const breaksList = (between: string): boolean => wordsIn(between).some(({ text }) => !['and', 'or'].includes(text))
+  const gap = names.findIndex((name, at) => at > 0 && breaksList(reading.left.slice(names[at - 1]?.to, name.from)))
+  return gap < 0 ? names : names.slice(0, gap)
+}
+
+/** Whether a word such as "about", "only" or "add" stands within two words of the range, and so marks it as topics. */
+function hasTopicCue(reading: Reading, range: TextRange): boolean {
+  const { before, after } = wordsBeside(reading, range)
+  // "Quiz" only counts right behind the topics, as in "a caching quiz".
+  const cues = BESIDE_TOPIC.filter((cue) => cue !== 'quiz' || after[0]?.text === cue)
+  const near = [...before.slice(-2), ...after.slice(0, 2)]
+  return among(near, [...cues, ...DROPPING, ...ADDING, 'out']).length > 0
+}
+
+/** The `topics` option as a whole list: "add caching" gives the current topics and that one, and "everything but caching" all others. */
 function takeTopics(reading: Reading): string | undefined {
   const { known, context } = reading
   // Any word may be a typo of some term.
   const library = { ...context.library, isNearName: () => false }
-  const [all] = findPhrases(reading, 3, ({ text }) => ALL_TOPICS.includes(text.toLowerCase().replace(/ but$/, '')))
-  if (all) take(reading, all)
-  const isExcept = all?.text.toLowerCase().endsWith(' but')
-  const isFiller = (text: string): boolean =>
-    wordsIn(text).every((word) => [...FILLER, ...DROPPING, ...ADDING].includes(word.text))
-  const names = findPhrases(reading, 6, ({ text }) => !isFiller(text) && topicNamed(text, library))
-  const breaksList = (between: string): boolean => wordsIn(between).some(({ text }) => !['and', 'or'].includes(text))
-  const gap = names.findIndex((name, at) => at > 0 && breaksList(reading.left.slice(names[at - 1]?.to, name.from)))
-  const listed = gap < 0 ? names : names.slice(0, gap)
+  const [everything] = findPhrases(reading, 3, ({ text }) =>
+    ALL_TOPICS.includes(text.toLowerCase().replace(/ but$/, '')),
+  )
+  if (everything) take(reading, everything)
+  const isAllBut = everything?.text.toLowerCase().endsWith(' but')
+  const listed = listedTopics(reading, library)
   const range = { from: listed[0]?.from ?? 0, to: listed.at(-1)?.to ?? 0 }
-  const { before, after } = beside(reading, range)
-  const topicCues = BESIDE_TOPIC.filter((cue) => cue !== 'quiz' || after[0]?.text === cue)
-  const cues = among([...before.slice(-2), ...after.slice(0, 2)], [...topicCues, ...DROPPING, ...ADDING, 'out'])
-  if (listed.length === 0 || !(cues[0] || isExcept)) return all && 'all'
-  const ids = listed.map(({ text }) => topicNamed(text, library))
-  const current = known.topics && !all ? topicsKind.read(known.topics, context) : []
-  const { left } = reading
-  const how = takeList(reading, range) ?? (isExcept && 'except')
-  if (how === 'plus') return current.length > 0 ? [...current, ...ids].join(', ') : 'all'
-  if (!how) return ids.join(', ')
-  const kept = (current.length > 0 ? current : library.topics.map(({ id }) => id)).filter((id) => !ids.includes(id))
-  if (kept.length === 0) reading.left = left
+  const namesTopics = listed.length > 0 && (isAllBut || hasTopicCue(reading, range))
+  if (!namesTopics) return everything && 'all'
+
+  const named = listed.map(({ text }) => topicNamed(text, library))
+  // An empty list stands for all topics.
+  const current = known.topics && !everything ? topicsKind.read(known.topics, context) : []
+  const leftWithTopics = reading.left
+  const change = takeList(reading, range) ?? (isAllBut && 'except')
+  if (!change) return named.join(', ')
+  if (change === 'plus') return current.length > 0 ? [...current, ...named].join(', ') : 'all'
+  const before = current.length > 0 ? current : library.topics.map(({ id }) => id)
+  const kept = before.filter((id) => !named.includes(id))
+  // Dropping the last topic makes no schedule, so its words stay unread.
+  if (kept.length === 0) reading.left = leftWithTopics
   return kept.join(', ')
+}
+
+/** The runs of words that are still unread and say something, such as "unless it rains". */
+function strayWordsOf({ left, known }: Reading, hasTime: boolean): string[] {
+  const idle = [...FILLER, ...OTHER_TIME]
+  // "Add a quiz" only sets one up where there's none.
+  if (!known.time) idle.push('add')
+  if (!hasTime) idle.push(...PARTS_OF_DAY)
+  return left.split(TAKEN).flatMap((part) => {
+    const stray = wordsIn(part).filter((word) => !idle.includes(word.text))
+    if (!stray[0]) return []
+    return limitIn(`${part} `) ?? part.slice(stray[0].from, stray.at(-1)?.to)
+  })
 }
 
 export interface ScheduleWords {
@@ -306,10 +359,6 @@ export async function readSchedule(sentence: string, start: Omit<Reading, 'left'
   // "For a day" says how long, and not how often.
   take(reading, ...phrases.filter((each) => !text.slice(0, each.to).toLowerCase().endsWith('for a day')))
   const lacksTime = !time && unread(reading, [...PARTS_OF_DAY, ...OTHER_TIME]).length > 0
-  const idle = [...FILLER, ...(start.known.time ? [] : ['add']), ...(time ? [] : PARTS_OF_DAY), ...OTHER_TIME]
-  const strayWords = reading.left.split(TAKEN).flatMap((part) => {
-    const words = wordsIn(part).filter((word) => !idle.includes(word.text))
-    return words[0] ? (limitIn(`${part} `) ?? part.slice(words[0].from, words.at(-1)?.to)) : []
-  })
+  const strayWords = strayWordsOf(reading, Boolean(time))
   return { raw: defined({ time, zone, days, topics, level }), strayWords, lacksTime }
 }

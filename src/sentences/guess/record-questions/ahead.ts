@@ -1,7 +1,8 @@
 // Reads downtime that is still ahead as a what-if on its day. As an outage, "on Saturday" would be last Saturday.
 
 import { sloCall } from '../../../core/call.ts'
-import { questionCandidate } from '../../../core/grammar/candidate.ts'
+import type { ReaderContext } from '../../../core/context.ts'
+import { type Candidate, questionCandidate } from '../../../core/grammar/candidate.ts'
 import type { Message } from '../../../core/message.ts'
 import { Refusal } from '../../../lib/refusal.ts'
 import { words } from '../../../lib/search/words.ts'
@@ -37,6 +38,7 @@ const BREAKS = [', ', '. ', '; ', ': ', '? ', ' - ', ' — ', ' and ', ' but ', 
 
 const isAfterToday = (day: Temporal.PlainDate, clock: Clock): boolean => todayOf(clock).until(day).days > 0
 
+/** The range of the clause that a value stands in, between the nearest punctuation or words such as "and". */
 function clauseAround(text: string, value: TextRange): TextRange {
   const starts = BREAKS.map((mark) => text.lastIndexOf(mark, value.from) + 1)
   const ends = BREAKS.map((mark) => text.indexOf(mark, value.to)).filter((at) => at >= 0)
@@ -71,7 +73,7 @@ function isPlan({ text, names, values }: Message, end: number): boolean {
   return isPlain && PLANNED.test(wordList.join(' ')) && !TROUBLE.test(rest) && plannedIn(`planned for ${rest}`) === true
 }
 
-/** Without a word for the future, "1 September" in November is the one that has passed. */
+/** Whether a day is at most half a year ahead. Without a word for the future, "1 September" in November is the one that has passed. */
 const isSoon = (day: Temporal.PlainDate, clock: Clock): boolean => todayOf(clock).until(day).days <= HALF_YEAR_DAYS
 
 /** Whether a day or a period can be the downtime's. In "down for 20 minutes, a fix is coming tomorrow", it's the fix's. */
@@ -101,7 +103,10 @@ const LATER_TODAY = ['tonight', 'this evening', 'later today']
 
 const OF_TODAY = wordSet('today tonight goes')
 
-/** "Down today 18:00-18:30" at 17:00. Without such a word, the times may be yesterday's. */
+/**
+ * Whether the downtime begins later today, as "down today 18:00-18:30" does at 17:00. Without a word for today, the times may be
+ * yesterday's.
+ */
 function isStillToCome({ text, values }: Message, clock: Clock): boolean {
   const wordList = words(text)
   const { time, fromTime = time } = values.find(({ kind }) => kind === 'time' || kind === 'range')?.parts ?? {}
@@ -140,7 +145,7 @@ function edgesAhead(message: Message, length: TextRange, clock: Clock): string[]
   return isAhead ? [first, last].map((day) => weekdayText(day, todayOf(clock))) : []
 }
 
-/** A service without an SLO, which the what-if asks about. What follows "for" or "of" is the work itself. */
+/** The name of a service that has no SLO, in "downtime on billing" or "can billing afford". What follows "for" or "of" is the work itself. */
 function unknownName({ text, name, names }: Message): string | undefined {
   if (!name || names.length > 0) return undefined
   return text.includes(` on ${name}`) || text.includes(`${name} afford`) ? name : undefined
@@ -156,31 +161,38 @@ const WHICH_DAY = 'On which day? What you have left depends on that.'
 const SEVERAL_DAYS =
   "I can only look ahead to one day at a time, so I've stored nothing. Ask me about each day, or about their total."
 
-export const DOWNTIME_AHEAD: Intent = {
-  name: 'downtime that is still ahead',
-  stage: 'plain',
-  catches: '/slo set api 99.9 || api will be down for 15 minutes on Saturday, what does that leave?',
-  leaves: '/slo set api 99.9 || api was down for 15 minutes on Saturday, what does that leave?',
-  propose(message, readerContext) {
-    const { values, names, asks } = message
-    const { thread, clock } = readerContext
-    const meant = sloOf(names[0], readerContext)
-    // In a review, what somebody will do on a day is an action.
-    const isForUs = meant && !names[1] && (asks || !isReview(thread)) && !message.targets[0]
-    const figures = values.filter((each) => each.kind !== 'day' && each.kind !== 'time' && !isShare(each))
-    const [length, other] = figures.filter(({ kind }) => kind !== 'period')
-    if (!isForUs || (length?.kind !== 'length' && length?.kind !== 'range')) return undefined
-    const [on, otherDay] = isLaterToday(message, length, clock)
-      ? [todayOf(clock).toString()]
-      : daysAhead(message, length, clock)
-    const edges = on || values.some(({ kind }) => kind === 'day') ? [] : edgesAhead(message, length, clock)
-    const shares = values.filter(isShare)
-    if (on && otherDay && other) throw new Refusal('too-long', SEVERAL_DAYS, '/slo')
-    const isWhole = on ? !otherDay && !figures[1] : edges[0] && !other && !figures[2]
-    if (!isWhole || shares[1]) return undefined
-    const another = `${downtimeText(length)}${shares[0] ? ` at ${shares[0].text}` : ''}`
-    const call = sloCall('what-if', { name: unknownName(message) ?? meant.name, another, on })
-    if (on) return { call }
-    return questionCandidate(new Refusal('missing', WHICH_DAY, '/slo', edges, 'on').offering([], { call }))
-  },
+/** The days on which the downtime will be, as 'YYYY-MM-DD'. Empty if it isn't ahead, or has no day. */
+const plannedDays = (message: Message, length: TextRange, clock: Clock): string[] =>
+  isLaterToday(message, length, clock) ? [todayOf(clock).toString()] : daysAhead(message, length, clock)
+
+/** The saved SLO that downtime ahead would be tried on. Undefined if the message names several, or brings its own target. */
+function sloToTry({ names, asks, targets }: Message, readerContext: ReaderContext) {
+  // In a review, what somebody will do on a day is an action.
+  const mayBeAction = !asks && isReview(readerContext.thread)
+  return names.length > 1 || targets.length > 0 || mayBeAction ? undefined : sloOf(names[0], readerContext)
 }
+
+/** Reads "api will be down for 15 minutes on Saturday, what does that leave?" as a what-if. For "next month", it asks for the day. */
+function readDowntimeAhead(message: Message, readerContext: ReaderContext): Candidate | undefined {
+  const { values } = message
+  const { clock } = readerContext
+  const slo = sloToTry(message, readerContext)
+  const figures = values.filter((value) => value.kind !== 'day' && value.kind !== 'time' && !isShare(value))
+  const [length, otherFigure] = figures.filter(({ kind }) => kind !== 'period')
+  if (!slo || (length?.kind !== 'length' && length?.kind !== 'range')) return undefined
+  const [day, otherDay] = plannedDays(message, length, clock)
+  if (otherDay && otherFigure) throw new Refusal('too-long', SEVERAL_DAYS, '/slo')
+  const [impact, otherImpact] = values.filter(isShare)
+  if (otherDay || otherFigure || otherImpact) return undefined
+
+  const another = impact ? `${downtimeText(length)} at ${impact.text}` : downtimeText(length)
+  const call = sloCall('what-if', { name: unknownName(message) ?? slo.name, another, on: day })
+  const periodCount = figures.length - 1
+  if (day) return periodCount === 0 ? { call } : undefined
+  if (periodCount > 1 || values.some(({ kind }) => kind === 'day')) return undefined
+  const edges = edgesAhead(message, length, clock)
+  if (edges.length === 0) return undefined
+  return questionCandidate(new Refusal('missing', WHICH_DAY, '/slo', edges, 'on').offering([], { call }))
+}
+
+export const DOWNTIME_AHEAD: Intent = { stage: 'plain', propose: readDowntimeAhead }

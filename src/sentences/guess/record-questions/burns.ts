@@ -19,23 +19,25 @@ const ASKS_EVENTS =
 const FILLERS =
   /\b(?:and|what|how|about|so|ok|hey|hi|please|exactly|there|here|did|do|has|is|was|were|we|us|you|can|tell|me|know|have|see|with|to|in|on|at|for|of|over|during|around|since|between|from|the|last|past|earlier|right|now|prod|production|spikes|theservice|e?s)\b|\W/gi
 
-/** The words that say when, as /slo burns reads them, and the rest. */
-function timesIn({ masked }: Message): { readonly period: string | undefined; readonly rest: string } {
-  const found = periodIn(masked)
-  if (found) return { period: found.period, rest: blankOut(masked, [found]) }
-  const times = valuesIn(masked).filter(({ kind }) => ['day', 'time', 'range'].includes(kind))
-  const [recent, length] = /\b(?:last|past) (hour|\d+ ?m(?:in\w*)?)\b/i.exec(masked) ?? []
-  if (recent) return { period: length?.replace(/^hour/i, '1h'), rest: masked.replace(recent, ' ') }
-  const since = /\bsince\b/i.test(masked) ? 'since ' : ''
-  const now = /\bnow\b/i.test(masked) || ASKS_STATE.test(masked) ? '1h' : undefined
-  return { period: times[0] ? since + times.map(({ text }) => text).join(' ') : now, rest: blankOut(masked, times) }
+/** Splits a question into its period, as /slo burns reads it, and the rest. "In the last hour" and "are we down?" both give "1h". */
+function splitPeriod(text: string): { readonly period: string | undefined; readonly rest: string } {
+  const named = periodIn(text)
+  if (named) return { period: named.period, rest: blankOut(text, [named]) }
+  const [recent, length] = /\b(?:last|past) (hour|\d+ ?m(?:in\w*)?)\b/i.exec(text) ?? []
+  if (recent) return { period: length?.replace(/^hour/i, '1h'), rest: text.replace(recent, ' ') }
+  const times = valuesIn(text).filter(({ kind }) => ['day', 'time', 'range'].includes(kind))
+  const rest = blankOut(text, times)
+  if (times.length === 0) {
+    const isAboutNow = /\bnow\b/i.test(text) || ASKS_STATE.test(text)
+    return { period: isAboutNow ? '1h' : undefined, rest }
+  }
+  const when = times.map((time) => time.text).join(' ')
+  return { period: /\bsince\b/i.test(text) ? `since ${when}` : when, rest }
 }
 
+/** Reads a question on what burned a measured budget, such as "any burns yesterday afternoon?". */
 export const BURNS: Intent = {
-  name: 'what burned a measured budget',
   stage: 'follow-up',
-  catches: '/slo set api 99.9 || any burns yesterday afternoon?',
-  leaves: '/slo set api 99.9 || what happened yesterday afternoon?',
   propose(message, { slos, thread: { about, subject } }) {
     const { masked, names } = message
     const before = about?.form === 'burns' ? about.raw : undefined
@@ -45,17 +47,22 @@ export const BURNS: Intent = {
     const meant = name === undefined ? slos : [findName(name, slos)]
     // Without a connection, the logged incidents answer all but a question for burns.
     if (!meant.some((slo) => slo?.indicator || /\bburns\b/i.test(masked))) return undefined
-    const { period, rest } = timesIn(message)
-    const others = rest.replace(ASKS_EVENTS, ' ').replace(ASKS_STATE, ' ')
-    const goesOn = others === rest && !ASKS_BURNS.test(masked)
-    // In a review, "what happened?" and "what was the error rate?" ask about its incident.
-    const isBeyondReview = !subject || rest !== masked || (period !== undefined && !/\bwas\b/i.test(masked))
-    const isForPrometheus = goesOn ? (period ?? names[0]) !== undefined : isBeyondReview
-    const isAsked = ASKS_BURNS.test(masked)
-      ? !/\d|\ban (?:error )?budget/i.test(rest)
-      : isForPrometheus && others.replace(FILLERS, '') === ''
-    if (!isAsked) return undefined
-    const keptPeriod = goesOn ? before?.period : undefined
-    return { call: sloCall('burns', { name, period: period ?? keptPeriod }), isCertain: true }
+    const asked = periodAsked(message, Boolean(subject), before?.period)
+    return asked && { call: sloCall('burns', { name, period: asked.period }), isCertain: true }
   },
+}
+
+/** The period that a question for burns is about. Undefined if the message says more than such a question, a time and a name. */
+function periodAsked({ masked, names }: Message, isInReview: boolean, lastPeriod: string | undefined) {
+  const { period, rest } = splitPeriod(masked)
+  if (ASKS_BURNS.test(masked)) return /\d|\ban (?:error )?budget/i.test(rest) ? undefined : { period }
+  const withoutQuestion = rest.replace(ASKS_EVENTS, ' ').replace(ASKS_STATE, ' ')
+  if (withoutQuestion.replace(FILLERS, '') !== '') return undefined
+  // "And yesterday?" and "what about api?" go on from the last answer.
+  const isFollowUp = withoutQuestion === rest
+  if (isFollowUp) return (period ?? names[0]) === undefined ? undefined : { period: period ?? lastPeriod }
+  // In a review, "what happened?" and "what was the error rate?" ask about its incident.
+  const namesTime = rest !== masked
+  const isAboutNow = period !== undefined && !/\bwas\b/i.test(masked)
+  return !isInReview || namesTime || isAboutNow ? { period } : undefined
 }

@@ -33,11 +33,11 @@ const isOneClause = (text: string): boolean => ![...'?,:;.'].some((mark) => text
 
 /** Whether the words before the hours ask one plain question, and nowhere say that something failed. */
 function onlyAsks(lead: string, { mood, clauses }: Message): boolean {
-  const said = words(lead)
-  const [first = ''] = said
-  if (askedFigure(said.filter((word) => word !== NAME)) === 'uptime') return true
+  const wordList = words(lead)
+  const [first = ''] = wordList
+  if (askedFigure(wordList.filter((word) => word !== NAME)) === 'uptime') return true
   if (mood !== 'question' || clauses.length > 0 || hasOtherTopic(lead)) return false
-  if (said.some((word) => PRESUPPOSES.has(word))) return false
+  if (wordList.some((word) => PRESUPPOSES.has(word))) return false
   return ASKS_WHETHER.has(first) || (ASKS_OTHER.has(first) && !mentionsTrouble(lead.replace('much downtime', '')))
 }
 
@@ -67,7 +67,7 @@ const OF_FIGURE = wordSet(
   `${NAME} this that it those them one logged unconfirmed everything all slo sla budget record ledger prometheus you`,
 )
 
-/** @param isNamed the message names its SLO, so another name isn't a service's */
+/** Whether a phrase limits a figure, as "during business hours" does. If the message names its SLO (`isNamed`), so does "in Frankfurt". */
 function isCondition(phrase: readonly string[], isNamed: boolean): boolean {
   const [cue = '', ...rest] = words(phrase.join(' '))
   if (!rest[0] || rest.some((word) => OF_FIGURE.has(word))) return false
@@ -104,7 +104,7 @@ function conditionIn({ masked, names }: Message): string | undefined {
 
 const WHAT_COUNTS = 'covers the whole service at every hour that its SLO counts, and leaves out planned work.'
 
-/** "On weekends" and "without a review" are about the deploy itself. */
+/** Whether a condition would change which downtime counts, as "including maintenance" does. "On weekends" is about the deploy itself. */
 function changesCount(condition: string): boolean {
   const [cue = ''] = words(condition)
   const isOfDowntime = PLANNED.test(condition) || (LEAVES_OUT.test(cue) && TROUBLE.test(condition))
@@ -160,7 +160,10 @@ function withOthersNamed(candidate: Candidate, { names }: Message, { slos }: Sce
   return withReading(candidate, `That's only for ${covered}, and not for ${listText(others)}.`)
 }
 
-/** Only the whole of "before April" or "the first week of March" is the period, and beside another period it's a question. */
+/**
+ * Widens the call's period from "March" to the whole phrase, such as "the first week of March". Beside another period, it asks for the
+ * days.
+ */
 function withWholePeriod(candidate: Candidate, { masked }: Message): Candidate {
   const { call } = candidate
   const whole = qualifiedPeriodIn(masked) && spanIn(masked)
@@ -171,7 +174,8 @@ function withWholePeriod(candidate: Candidate, { masked }: Message): Candidate {
   return questionCandidate(new Refusal('bad-window', question, '/slo', periods, 'period').offering([], { call }))
 }
 
-function withOwnSubject(candidate: Candidate, message: Message, scene: Scene): Candidate {
+/** Replies "I have no figures for AWS" if the question is about something that isn't on the record. */
+function refuseOtherSubject(candidate: Candidate, message: Message, scene: Scene): Candidate {
   const { call } = candidate
   const other = ['show', 'measure'].includes(call.form) && otherSubjectIn(message, scene)
   if (!other || call.raw.name?.toLowerCase() === other.toLowerCase()) return candidate
@@ -179,6 +183,10 @@ function withOwnSubject(candidate: Candidate, message: Message, scene: Scene): C
   return questionCandidate(new Refusal('which', question, '/slo').offering([{ label: 'Show those', call }], { call }))
 }
 
+/**
+ * Says so if the answer can't apply a condition such as "during business hours": in a note under a verdict, or in a question before a
+ * figure.
+ */
 function withConditions(candidate: Candidate, message: Message, scene: Scene): Candidate {
   const hours = askedHours(message)
   // The hours that a question is about would otherwise be tried as an outage.
@@ -196,7 +204,7 @@ function withConditions(candidate: Candidate, message: Message, scene: Scene): C
 
 /** Runs each check on a call of /slo, until one of them asks back. */
 export function withChecks(candidate: Candidate, message: Message, scene: Scene): Candidate {
-  return [withWholePeriod, withOwnSubject, withConditions, withoutTriedSum].reduce(
+  return [withWholePeriod, refuseOtherSubject, withConditions, withoutTriedSum].reduce(
     (last, check) => (last.ask || last.call.command !== 'slo' ? last : check(last, message, scene)),
     candidate,
   )

@@ -22,11 +22,9 @@ const MEAN = /^(?:what(?:'s| is) the )?(?:mean|average|median) time to \w+\W*$/i
 const GOES_ON =
   /^\W*(?:(?:and|ok|so),? )?(?:(?:how many|which)(?: ones| of (?:them|those|these))? (?:were|are|ha[dv]e?)|only|just)\b/i
 
+/** Lists the incidents during somebody's time off, for "I was away for 2 days, any downtime?". */
 export const WHILE_AWAY: Intent = {
-  name: 'the incidents during time off',
   stage: 'label',
-  catches: '/slo set api 99.9 || I was away for 2 days, any downtime?',
-  leaves: '/slo set api 99.9 || I was away for 2 days, what is a quorum?',
   propose(message) {
     const { asks, values, names, text } = message
     const [length, other] = values
@@ -47,6 +45,10 @@ function picksByNumber(question: string): boolean {
 /** The parts of a question that may be about many incidents. */
 type HistoryQuestion = ReturnType<typeof parseHistoryQuestion>
 
+/**
+ * Takes a question apart into its filters, such as a severity or a cause, whether it has a period, and whether it follows up the last
+ * list.
+ */
 function parseHistoryQuestion(text: string, { about }: Thread) {
   const { periods, rest: undated } = splitPeriods(text)
   const { raw: filters, rest } = splitQualifiers(undated)
@@ -57,6 +59,7 @@ function parseHistoryQuestion(text: string, { about }: Thread) {
   return { text, hasPeriod, undated, filters, rest, isByNumber: picksByNumber(undated), isFollowUp, listBefore }
 }
 
+/** Whether the question is about several incidents: by its words, by a mean or a comparison over a period, or as a follow-up on a list. */
 function isAboutMany(question: HistoryQuestion, thread: Thread): boolean {
   const { text, hasPeriod, undated, rest, isByNumber, isFollowUp, listBefore } = question
   if (OF_MANY.test(text) || isByNumber) return true
@@ -72,12 +75,16 @@ function narrowsList({ undated, filters, rest, isByNumber, listBefore }: History
   return listBefore !== undefined && names.length === 0 && /^(?:only|just) (?:the )?\p{L}+\W*$/iu.test(undated)
 }
 
-/** A review has a time to detect of its own, so a figure alone is about its outage. */
+/**
+ * Whether the question is about the thread's own outage. A figure alone, such as the time to detect, is, unless something picks other
+ * incidents.
+ */
 function isAboutReview({ hasPeriod, filters, isByNumber, listBefore }: HistoryQuestion, thread: Thread): boolean {
   const picksOthers = hasPeriod || isByNumber || listBefore || Object.keys(filters).some((name) => name !== 'figure')
   return hasOutage(thread.subject) && !picksOthers
 }
 
+/** Whether the message brings a target or several lengths, which makes it a calculation. */
 const hasOwnNumbers = ({ rest }: HistoryQuestion, { targets }: Message): boolean =>
   targets.length > 0 || valuesIn(rest).filter(({ kind }) => kind === 'length').length > 1
 
@@ -91,11 +98,9 @@ function optionsKept({ isFollowUp, listBefore, hasPeriod }: HistoryQuestion): Ra
   return period && !hasPeriod ? { ...filters, period } : filters
 }
 
+/** Reads a question across incidents, such as "how often did we have outages because of DNS?". */
 export const ACROSS: Intent = {
-  name: 'a question across incidents',
   stage: 'label',
-  catches: '/slo set api 99.9 || how often did we have outages because of DNS?',
-  leaves: '/slo set api 99.9 || what is MTTD?',
   async propose(message, readerContext) {
     const { masked: text, asks } = message
     const { slos, thread, context } = readerContext

@@ -106,7 +106,10 @@ function likeliestAsk(question: string): Ask | undefined {
   return isAsk(meaning) && chanceOfMeaning(question, alike) >= LIKELY ? meaning : undefined
 }
 
-/** Of two questions, one is answered and the other gets a button. A verdict on deploying mustn't wait behind one. */
+/**
+ * Splits "how long was it and what did it cost?" into the question to answer (`rest`) and a button for the other. A verdict on
+ * deploying comes first.
+ */
 function firstOfTwo(question: string, { review }: Scene): { readonly rest: string } & Pick<Candidate, 'also'> {
   const clauses = question.split(/(?<=\?) /).flatMap((sentence) => sentence.split(' and '))
   const parts = clauses.filter((part) => asksOfReview(part) && likeliestAsk(part))
@@ -114,8 +117,8 @@ function firstOfTwo(question: string, { review }: Scene): { readonly rest: strin
     (a, b) => Number(likeliestAsk(b) === 'deploy') - Number(likeliestAsk(a) === 'deploy'),
   )
   const other = second && likeliestAsk(second)
-  if (!review || !first || !other || other === likeliestAsk(first) || likeliestAsk(question) === 'time-to-recover')
-    return { rest: question }
+  const asksTwoThings = review && first && other && other !== likeliestAsk(first)
+  if (!asksTwoThings || likeliestAsk(question) === 'time-to-recover') return { rest: question }
   const [call, label] = REVIEW_CALLS[other]
   return { rest: first, also: { question: 'Do you want the other answer too?', label, call } }
 }
@@ -123,13 +126,13 @@ function firstOfTwo(question: string, { review }: Scene): { readonly rest: strin
 const OPENS_SPAN = wordSet('from between')
 const JOINS_SPAN = wordSet('to and until till')
 
-/** "From the page to the rollback" names its two moments. */
+/** The call that measures the time between two moments that a question names, as in "from the page to the rollback". */
 function betweenCall(question: string): Call | undefined {
-  const said = question.replace('?', '').toLowerCase().split(' ')
-  const opens = said.findIndex((word) => OPENS_SPAN.has(word))
-  const joins = said.findIndex((word, at) => at > opens + 1 && JOINS_SPAN.has(word))
-  const from = opens >= 0 && joins >= 0 && said.slice(opens + 1, joins).join(' ')
-  const to = said.slice(joins + 1).join(' ')
+  const tokens = question.replace('?', '').toLowerCase().split(' ')
+  const opens = tokens.findIndex((word) => OPENS_SPAN.has(word))
+  const joins = tokens.findIndex((word, at) => at > opens + 1 && JOINS_SPAN.has(word))
+  const from = opens >= 0 && joins >= 0 && tokens.slice(opens + 1, joins).join(' ')
+  const to = tokens.slice(joins + 1).join(' ')
   return from && to ? sloCall('measure', { what: 'between', from, to }) : undefined
 }
 
@@ -140,21 +143,22 @@ function recoveryTimeCall({ values, text }: Message): Call | undefined {
   return isCheck ? sloCall('measure', { what: 'within', length: limit?.text }) : undefined
 }
 
-function callFor(rest: string, message: Message, { slos }: Scene): Call | undefined {
+/** The call that answers a question about one incident, going by its likeliest meaning. Undefined if it has none that a review answers. */
+function callFor(question: string, message: Message, { slos }: Scene): Call | undefined {
   // "And October?" moves the budget of a review that has no saved SLO to ask.
-  if (slos.length === 0 && message.period && ONLY_GOES_ON.test(splitPeriods(rest).rest)) return measure('left')
-  const ask = likeliestAsk(rest)
+  if (slos.length === 0 && message.period && ONLY_GOES_ON.test(splitPeriods(question).rest)) return measure('left')
+  const ask = likeliestAsk(question)
   const claim = claimAsked(message)
   const isVerdict = (claim === 'met' || claim === 'missed') && (!ask || ask === 'left')
   if (isVerdict || ask === 'met' || (!ask && message.targets.length > 0)) return measure(verdictMeasure(message))
   if (!ask) return undefined
   const [call] = REVIEW_CALLS[ask]
-  if (ask === 'between' || ask === 'time-from-detection') return betweenCall(rest) ?? call
-  if (ask === 'recall' || (ask === 'recovery' && SERVICE_RETURNS.test(rest))) return undefined
-  return ask === 'credit' && message.targets.length > 0 ? withArguments(call, { tiers: rest }) : call
+  if (ask === 'between' || ask === 'time-from-detection') return betweenCall(question) ?? call
+  if (ask === 'recall' || (ask === 'recovery' && SERVICE_RETURNS.test(question))) return undefined
+  return ask === 'credit' && message.targets.length > 0 ? withArguments(call, { tiers: question }) : call
 }
 
-/** A question about releases. The saved SLOs have their own verdict, and only a review without one needs its incident for that. */
+/** Answers "can we deploy?" in a review. The saved SLOs have their own verdict, and only a review without one needs its incident for that. */
 function releaseCall(message: Message, scene: Scene): Call | undefined {
   const release = releaseAsked(message)
   if (scene.slos.length === 0) return measure(release ?? 'deploy')
@@ -167,15 +171,15 @@ function releaseCall(message: Message, scene: Scene): Call | undefined {
 
 const lastsDays = ({ kind, value }: ScannedValue): boolean => kind === 'length' && value >= 86_400
 
-/** Undefined if the message has a number or a period that the call has no place for. */
-function withValues(call: Call, rest: string, message: Message, scene: Scene): Call | undefined {
+/** Adds the message's period and target to the call. Undefined if it has a number or a period that the call has no place for. */
+function withPeriodAndTarget(call: Call, question: string, message: Message, scene: Scene): Call | undefined {
   const { targets, values } = message
   const period = call.raw.what === 'availability' ? message.period : windowAsked(message, scene)
   if (call.raw.tiers || call.raw.length || (call.raw.from && call.raw.to)) return call
   if (call.form !== 'measure') return targets.length > 0 ? undefined : call
   const periods = values.filter((value) => value.kind === 'period' || (message.period && lastsDays(value)))
   // The others name the incident.
-  const asked = values.filter(({ text }) => rest.includes(text))
+  const asked = values.filter(({ text }) => question.includes(text))
   if (unusedValues(asked, { taken: [...targets, ...periods] }).some(hasDigits) || targets.length > 1) return undefined
   if (!BY_OBJECTIVE.includes(call.raw.what ?? '')) return period || targets.length > 0 ? undefined : call
   return withArguments(call, { period, target: targets.map(typedTarget)[0] })
@@ -187,30 +191,44 @@ function asksForAll({ masked, period }: Message): boolean {
   return isCount && !isOfLikeness(masked) && subjectIn(splitPeriods(masked).rest) === ''
 }
 
-/** Whether a message may be a question about one incident, and not one about many, a what-if or a term. */
-function mayAsk(message: Message, { context, slos, review }: Scene): boolean {
-  const { text, mood } = message
-  if (text.length > LONGEST_SENTENCE || (slos.length === 0 && !review)) return false
-  if (isOfMany(text) && !(review && !asksForAll(message) && surelyMeans(message.masked, 'similar'))) return false
-  if (slos.length > 0 && asksForMean(text)) return false
-  if (asksToSave(message) && !asksOfReview(message.masked)) return false
-  if (mood === 'hypothetical' && words(text).includes('if') && !surelyMeans(message.masked, 'deploy', 'paged'))
-    return false
-  // "What is MTTR?" asks for the term, and "what was the MTTR?" for the figure.
+/** Whether a message is about many incidents or their mean. In a review, "any similar incidents?" is still about its own. */
+function isAboutManyIncidents(message: Message, { slos, review }: Scene): boolean {
+  const { text, masked } = message
+  if (slos.length > 0 && asksForMean(text)) return true
+  if (!isOfMany(text)) return false
+  const asksForSimilar = review && !asksForAll(message) && surelyMeans(masked, 'similar')
+  return !asksForSimilar
+}
+
+/** "What is MTTR?" asks for the term, and "what was the MTTR?" for the figure. */
+function asksForDefinition(message: Message, { context }: Scene): boolean {
+  const { text } = message
   const question = text.slice(0, text.lastIndexOf('?') + 1) || text
-  if (question !== text && surelyMeans(question, 'term')) return false
-  const asksMeaning = context.library.asksMeaning(text) && !isOfTeam(text) && !isFragment(message)
-  return (isRequest(message) || isFragment(message) || asksOfReview(message.masked)) && !asksMeaning
+  if (question !== text && surelyMeans(question, 'term')) return true
+  return context.library.asksMeaning(text) && !isOfTeam(text) && !isFragment(message)
+}
+
+/** Whether a message may be a question about one incident, and not one about many, a what-if or a term. */
+function mayAsk(message: Message, scene: Scene): boolean {
+  const { text, masked, mood } = message
+  const hasRecord = scene.slos.length > 0 || scene.review
+  if (text.length > LONGEST_SENTENCE || !hasRecord || isAboutManyIncidents(message, scene)) return false
+  if (asksToSave(message) && !asksOfReview(masked)) return false
+  const supposes = mood === 'hypothetical' && words(text).includes('if')
+  if (supposes && !surelyMeans(masked, 'deploy', 'paged')) return false
+  if (asksForDefinition(message, scene)) return false
+  return isRequest(message) || isFragment(message) || asksOfReview(masked)
 }
 
 /** "Show it" and "tell me more about it" ask for nothing but the incident. */
 function onlyPoints(question: string): boolean {
-  const said = words(question)
-  return said.at(-1) === 'it' && said.length <= (said.at(-2) === 'about' ? 5 : 4)
+  const wordList = words(question)
+  const mostWords = wordList.at(-2) === 'about' ? 5 : 4
+  return wordList.at(-1) === 'it' && wordList.length <= mostWords
 }
 
-/** In checkout's review, "how is billing doing?" doesn't ask for checkout's budget, even if billing has no SLO. */
-function asksOfStranger({ name, names, text }: Message, { review }: Scene): boolean {
+/** Whether a question in a review names another service that has no SLO: "how is billing doing?" doesn't ask for checkout's budget. */
+function asksAboutUnknownService({ name, names, text }: Message, { review }: Scene): boolean {
   if (name === undefined || names.length > 0 || !review?.incidents.every(({ slo }) => slo !== null)) return false
   const from = text.indexOf(name)
   return standsAsUnknownName(neighboursOf(text, { from, to: from + name.length }))
@@ -226,11 +244,9 @@ function askWhichOutage({ masked, values }: Message, { thread }: Scene): Candida
   return { ...questionCandidate(refusal.offering([latest])), isCertain: true }
 }
 
+/** Answers a question about one incident, such as "how long did it last?" after it was logged. */
 export const INCIDENT_QUESTION: Intent<Scene> = {
-  name: 'a question about one incident',
   stage: 'follow-up',
-  catches: '/slo set api 99.9 || /slo log 5m || how long did it last?',
-  leaves: '/slo set api 99.9 || how long did it last?',
   async propose(message, scene) {
     if (!mayAsk(message, scene)) return undefined
     const meant = await incidentMeant(message, scene)
@@ -241,13 +257,12 @@ export const INCIDENT_QUESTION: Intent<Scene> = {
       const call = releaseCall(message, scene)
       return call && { call, ...(also && { also }), isCertain: true }
     }
-    const isBare = which.incident !== undefined && onlyPoints(rest)
-    const found =
-      recoveryTimeCall(message) ?? callFor(rest, message, scene) ?? (isBare ? REVIEW_CALLS.summary[0] : undefined)
-    const call = found && withValues(found, rest, message, scene)
+    const summary = which.incident !== undefined && onlyPoints(rest) ? REVIEW_CALLS.summary[0] : undefined
+    const bareCall = recoveryTimeCall(message) ?? callFor(rest, message, scene) ?? summary
+    const call = bareCall && withPeriodAndTarget(bareCall, rest, message, scene)
     // Words in quotes are searched for as they are.
     if (!call || (call.form === 'similar' && (which.incident || message.text.includes('"')))) return undefined
-    if (call.raw.what === 'left' && asksOfStranger(message, scene)) return undefined
+    if (call.raw.what === 'left' && asksAboutUnknownService(message, scene)) return undefined
     // A search of the past and general advice still compete with the team's documents.
     if (call.form === 'similar') return { call: withArguments(call, { text: subjectIn(rest), cause: 'yes' }) }
     return { call: withArguments(call, which), isCertain: true, readings: compact([reading]), ...(also && { also }) }
@@ -257,8 +272,8 @@ export const INCIDENT_QUESTION: Intent<Scene> = {
 const WORTH_A_BUTTON = 0.03
 const MOST_BUTTONS = 3
 
-/** Whether the candidate doesn't answer what is asked of the review. */
-function isLost({ call, ask }: Candidate, { masked, values }: Message, { context, review }: Scene): boolean {
+/** Whether the candidate fails to answer a question about the review: it's a term, the help, an empty calculation, or "I can't". */
+function missesQuestion({ call, ask }: Candidate, { masked, values }: Message, { context, review }: Scene): boolean {
   const [{ meaning }] = meaningsOf(masked)
   // The library has something to say about any words.
   if (call.command === 'concept' && isAsk(meaning) && meaning !== 'prevent') return true
@@ -266,7 +281,7 @@ function isLost({ call, ask }: Candidate, { masked, values }: Message, { context
   const isGeneral =
     call.form.startsWith('help') || (call.form === 'incidents' && !call.raw.severity && meaning === 'recall')
   if (isGeneral && !ask && isAsk(meaning)) return true
-  // A sum that has no number to begin with is only a guess.
+  // A calculation that has no number to begin with is only a guess.
   const isEmptySum = isCalculation(context.commands, call) && values.length === 0 && !surelyMeans(masked, 'sum')
   if (ask) return ask.code === 'not-understood' || isEmptySum
   if (isDeclined(call) || call.form === 'no-cause') return true
@@ -278,7 +293,7 @@ function isLost({ call, ask }: Candidate, { masked, values }: Message, { context
 export function orFromReview(candidate: Candidate, message: Message, scene: Scene): Candidate {
   const { asks, text, masked } = message
   const isAsked = asksOfReview(masked) || (asks && (candidate.call.form !== 'quiet' || text.endsWith('?')))
-  if (!scene.review || !isAsked || !isLost(candidate, message, scene)) return candidate
+  if (!scene.review || !isAsked || !missesQuestion(candidate, message, scene)) return candidate
   const likely = meaningsOf(masked).flatMap(({ meaning, chance }) =>
     isAsk(meaning) && chance >= WORTH_A_BUTTON ? [REVIEW_CALLS[meaning]] : [],
   )

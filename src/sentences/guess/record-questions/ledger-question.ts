@@ -41,13 +41,16 @@ function listCall({ message, readerContext, text, named, name, period, followed 
   if (searched) return sloCall('similar', { text: searched })
   // A question that has its own subject doesn't go on from the last list.
   const isWhole = saysAny(text, ['our', 'we', NAME])
+  const lastPeriod = isWhole ? undefined : lastList?.raw.period
+  const keepsSlo = lastList || /\b(?:it|its|(?:is|was) (?:this|that))\b/i.test(text)
   return incidentsCall(message, readerContext, {
     ...followed?.raw,
-    name: lastList || /\b(?:it|its|(?:is|was) (?:this|that))\b/i.test(text) ? name : named,
-    period: period ?? followed?.raw.period ?? ever ?? (isWhole ? undefined : lastList?.raw.period),
+    name: keepsSlo ? name : named,
+    period: period ?? followed?.raw.period ?? ever ?? lastPeriod,
   })
 }
 
+/** The call that exports the record in the format that the question names, such as CSV or alert rules. */
 function exportCall({ message, text }: Query): Call {
   // The audit log has no file, and the incidents' mustn't pass for it.
   if (words(text).includes('audit')) return sloCall('audit', { name: message.names[0] })
@@ -60,6 +63,7 @@ function exportCall({ message, text }: Query): Call {
 const asksUptime = hasAnyOf('availability, uptime')
 const asksInGeneral = hasAnyOf('how are we, how re we, where do we')
 
+/** The call for "what's left?" or "what's our uptime?". A follow-up such as "and last month?" keeps the options of the call before it. */
 function leftCall({ text, named, name, period: asked, followed }: Query): Call {
   const stated = asked ?? followed?.raw.period
   // "What's left today?" isn't about a window of one day.
@@ -76,7 +80,7 @@ function leftCall({ text, named, name, period: asked, followed }: Query): Call {
 /** With one of these, the SLO that is named may be the very one that isn't meant. */
 const OF_OTHERS = wordSet('except besides apart other others everything')
 
-/** A verdict covers all SLOs unless just one is named, so that a yes for one service can't pass for a yes for all. */
+/** The call for "can we deploy?". It covers all SLOs unless just one is named, so that a yes for one service can't pass for a yes for all. */
 export function deployCall({ message, named, followed }: Query): Call {
   if (message.names.length > 1 || words(message.masked).some((word) => OF_OTHERS.has(word))) return sloCall('deploy')
   return sloCall('deploy', { name: (followed ? named : message.names[0]) ?? otherServiceAsked(message) })
@@ -93,11 +97,9 @@ const CALLS: Readonly<Record<Asked['topic'], (query: Query) => Call | Promise<Ca
   return: () => homeCall('no-forecast'),
 }
 
+/** Answers a question about the saved SLOs, such as "can we deploy?". */
 export const LEDGER_QUESTION: Intent<Scene> = {
-  name: 'a question to the ledger',
   stage: 'ledger',
-  catches: '/slo set api 99.9 || can we deploy?',
-  leaves: '/slo set api 99.9 || should we roll back?',
   propose: proposerOf((message, scene) => {
     const asked = askedOfLedger(message, scene)
     return asked && CALLS[asked.topic](asked.query)
@@ -109,8 +111,8 @@ const ALL = ['all', 'both', 'slos', 'services']
 /** A review has its own answers to these, with its outage. */
 const OF_REVIEW: readonly AskedFigure[] = ['status', 'uptime', 'used', 'left', 'met', 'credit', 'alerts']
 
-/** Whether words that stand after no command ask for that figure. */
-function isAsked(question: FigureQuestion, { names }: Message, { thread }: Scene): boolean {
+/** Whether a plain message asks for this figure of the saved SLOs. It has to name an SLO or a period, or say "we" or "our". */
+function wantsSavedFigure(question: FigureQuestion, { names }: Message, { thread }: Scene): boolean {
   const { figure, periods } = question
   if (figure === 'mttr' || (isReview(thread) && OF_REVIEW.includes(figure))) return false
   // "Alerts for checkout" may as well be those that have fired.
@@ -118,19 +120,17 @@ function isAsked(question: FigureQuestion, { names }: Message, { thread }: Scene
   return names.length > 0 || periods.length > 0 || hasAnyWord(question.said, OURS)
 }
 
-/** Reads a question about one figure of the saved SLOs, such as an uptime, a pace or a comparison. */
+/** Reads a question about one figure of the saved SLOs, such as an uptime, a pace or a comparison: "is api on track this month?" */
 export const FIGURE: Intent<Scene> = {
-  name: 'a figure of the record',
   stage: 'plain',
-  catches: '/slo set api 99.9 || is api on track this month?',
-  leaves: '/slo set api 99.9 || how do we improve the uptime of api?',
   async propose(message, scene) {
     const { masked, names, isCommand } = message
     // In a review, what was spent is asked of its incident.
     if (scene.review && !message.period && surelyMeans(masked, 'cost')) return undefined
     const meant = sloOf(names[0], scene)
     const question = meant && figureIn(masked, names, scene.slos)
-    if (!question || question.said[0] === 'and' || !(isCommand || isAsked(question, message, scene))) return undefined
+    if (!question || question.said[0] === 'and' || !(isCommand || wantsSavedFigure(question, message, scene)))
+      return undefined
     const { named } = question
     const isOfAll = named.length === 0 ? isCommand || hasAnyWord(question.said, ALL) : named.length > 1
     return answerFigure(question, isOfAll && scene.slos.length > 1 ? undefined : (named[0]?.name ?? meant.name), scene)

@@ -24,19 +24,25 @@ interface MeantIncident {
 const HEADS = ['incident', 'outage']
 const MOST_NAMING = 3
 
-/** The "expired certificate" of "the expired certificate outage". */
+/**
+ * The words that describe an incident: "the expired certificate outage" gives "expired" and "certificate". Empty if there are none, or
+ * too many.
+ */
 function namingWords(masked: string): string[] {
-  const said = words(masked)
-  const head = said.findIndex((word) => HEADS.includes(word))
-  const article = said.slice(0, Math.max(0, head)).findLastIndex((word) => word === 'the' || word === 'that')
-  const between = article < 0 ? [] : said.slice(article + 1, head)
+  const wordList = words(masked)
+  const head = wordList.findIndex((word) => HEADS.includes(word))
+  const article = wordList.slice(0, Math.max(0, head)).findLastIndex((word) => word === 'the' || word === 'that')
+  const between = article < 0 ? [] : wordList.slice(article + 1, head)
   // In "the budget that this incident took", the article is another noun's.
   if (between.includes('this')) return []
   return between.length > MOST_NAMING ? [] : between.filter((word) => !['theservice', 'whole', 'full'].includes(word))
 }
 
-/** Undefined unless just one review has all of these words. */
-async function describedBy(naming: string, rest: string, scene: Scene): Promise<MeantIncident | undefined> {
+/**
+ * Finds the incident that words such as "expired certificate" describe: the thread's own, or else that of the only review that matches
+ * closely.
+ */
+async function incidentDescribedBy(naming: string, rest: string, scene: Scene): Promise<MeantIncident | undefined> {
   const { context, review } = scene
   const { entries = [], incidents = [] } = review ?? {}
   const texts = [...entries.map(({ text }) => text), ...incidents.map(({ note }) => note)]
@@ -49,7 +55,10 @@ async function describedBy(naming: string, rest: string, scene: Scene): Promise<
   return { which: { incident: refOf(first) }, rest, reading: `That's about ${incidentName(first, reader)}.` }
 }
 
-/** After a list with checkout's one incident, "how is api doing?" isn't about that. */
+/**
+ * Whether the message names a service that the incident `ref` didn't hit. After a list with checkout's one incident, "how is api
+ * doing?" does.
+ */
 async function namesOtherService({ name, names }: Message, ref: string, { context }: Scene): Promise<boolean> {
   if (name === undefined) return false
   const reader = await openReader(context)
@@ -71,11 +80,15 @@ async function threadsIncident(
   const { masked, names } = message
   const wasListed = thread.answered === 'incident-list' || (!review && SEARCHES.includes(thread.answered ?? ''))
   const [only, other] = wasListed ? shown : []
-  if (!only || other) return review && { which: { name: names.length === 1 ? names[0] : undefined }, rest: masked }
+  const name = names.length === 1 ? names[0] : undefined
+  if (!only || other) return review && { which: { name }, rest: masked }
   return (await namesOtherService(message, only, scene)) ? undefined : { which: { incident: only }, rest }
 }
 
-/** Undefined if the message points at no incident, and the thread has none. */
+/**
+ * Finds the incident that a message points at: "#12", "the last one", "the second", or by its words. Otherwise it's the thread's, if
+ * there is one.
+ */
 export async function incidentMeant(message: Message, scene: Scene): Promise<MeantIncident | undefined> {
   const { masked, names } = message
   const { review, thread } = scene
@@ -90,11 +103,14 @@ export async function incidentMeant(message: Message, scene: Scene): Promise<Mea
     if (picked) return { which: { incident: picked }, rest }
   }
   const naming = namingWords(masked)
-  if (naming.length > 0 && ordinal === undefined) return describedBy(naming.join(' '), masked, scene)
+  if (naming.length > 0 && ordinal === undefined) return incidentDescribedBy(naming.join(' '), masked, scene)
   return threadsIncident(message, rest, shown, scene)
 }
 
-/** In a review, "this month" loosely means the saved SLO's own window. The calendar month would leave out what that still counts. */
+/**
+ * The period that a question names. In a review, "this month" is left out: it loosely means the SLO's window, which may count more
+ * than that.
+ */
 export function windowAsked({ period, targets, text }: Message, { review, slos }: Scene): string | undefined {
   const isLoose = text.toLowerCase().includes('this month') && targets.length === 0
   return review && slos.length > 0 && isLoose ? undefined : period

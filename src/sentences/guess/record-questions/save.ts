@@ -49,11 +49,9 @@ function namesIn(text: string): readonly string[] {
     .filter((part) => part !== '' && !/^(?:service|calendar|review)$/i.test(part))
 }
 
+/** Saves or changes an SLO, for "our SLO for api is 99.9 over 30 days", but not for "should we set api to 99.95?". */
 export const SAVE: Intent = {
-  name: 'save an SLO',
   stage: 'write',
-  catches: 'our SLO for api is 99.9 over 30 days',
-  leaves: 'should we set api to 99.95?',
   propose: readSlo,
 }
 
@@ -90,6 +88,7 @@ function statesSlo(message: Message, { text, saves }: Request, readerContext: Re
   return chanceOf(message, 'save', 'told') >= (saves ? 0.15 : 0.5)
 }
 
+/** Reads a message that states or changes an SLO. Without "remember" or a correction it's only a guess, and has to pass more checks. */
 function readSlo(message: Message, readerContext: ReaderContext): Candidate | undefined {
   const request = parseRequest(message, readerContext)
   const { text, remembers, corrects } = request
@@ -104,6 +103,7 @@ function readSlo(message: Message, readerContext: ReaderContext): Candidate | un
   return proposeSaving(request, objective, readerContext)
 }
 
+/** Splits the first day and the business hours off a message, and notes which of its words ask to save, correct or share an SLO. */
 function parseRequest(message: Message, { thread: { about } }: ReaderContext): Request {
   const statements = message.asks ? message.clauses.map(({ text }) => text).join(' ') : message.text
   const whole = withoutDenied(statements).replace(/ +/g, ' ')
@@ -115,7 +115,7 @@ function parseRequest(message: Message, { thread: { about } }: ReaderContext): R
   return { text, hours, firstDay, saves, remembers, corrects, shares: /\bshared?\b/i.test(text) }
 }
 
-/** Undefined if the text has a number that is neither the target nor the window. */
+/** Finds the window and the possible names of an SLO beside its target. Undefined if the text has any other number. */
 function parseObjective(
   { text, shares, corrects }: Request,
   target: ScannedValue | undefined,
@@ -146,7 +146,7 @@ function takesEarlierTarget(
   return corrects || savedName !== undefined
 }
 
-/** It changes a calculation, names no SLO, or speaks of an alert or a measurement. */
+/** Whether a message only seems to state an SLO, since it changes a calculation, names no SLO, or speaks of an alert or a measurement. */
 function meansSomethingElse(
   { text, saves }: Request,
   { names, savedName }: MentionedObjective,
@@ -154,20 +154,23 @@ function meansSomethingElse(
 ): boolean {
   const { about, question } = thread
   // In a calculation, "the contract says 99.5" and "make it 99.95" change its target.
-  const isCalculating =
-    question !== undefined && !about && !savedName && (question.open !== undefined || !/ (?:for|of) \p{L}/iu.test(text))
-  const isNameless = !names[0] && !(saves && slos[0] && /\b(?:slo|target)\b/i.test(text))
-  return isCalculating || isNameless || /\b(?:alerts?|alerting|table|rate|was|were|had|achieved|reached)\b/i.test(text)
+  const isCalculating = question !== undefined && !about && !savedName
+  const saysForWhom = / (?:for|of) \p{L}/iu.test(text)
+  if (isCalculating && (question.open !== undefined || !saysForWhom)) return true
+  const changesSavedSlo = saves && slos.length > 0 && /\b(?:slo|target)\b/i.test(text)
+  if (!names[0] && !changesSavedSlo) return true
+  return /\b(?:alerts?|alerting|table|rate|was|were|had|achieved|reached)\b/i.test(text)
 }
 
-/** What the message leaves out comes from the last calculation, the saved SLO or the last answer. */
+/** Builds the call of `/slo set`. What the message leaves out comes from the last calculation, the saved SLO or the last answer. */
 function proposeSaving(
   { text, hours, firstDay, saves, corrects, shares }: Request,
   objective: MentionedObjective,
   { thread, slos }: ReaderContext,
 ): Candidate | undefined {
   const { about, question } = thread
-  const name = objective.savedName ?? objective.names[0] ?? about?.raw.name ?? (slos[1] ? undefined : slos[0]?.name)
+  const onlySlo = slos.length === 1 ? slos[0] : undefined
+  const name = objective.savedName ?? objective.names[0] ?? about?.raw.name ?? onlySlo?.name
   const saved = name === undefined ? undefined : findName(name, slos)
   const earlier = objective.isOnlyName
     ? { target: question?.facts.target?.toString(), window: question?.facts.window }
@@ -193,11 +196,9 @@ function offerToSave({ name, target, window }: Arguments<'slo', 'set'>): Candida
   return { call: availabilityCall('table', { target, window }), also, isCertain: true }
 }
 
+/** Recognises "our api latency SLO is 99% under 300ms", and replies with how to set up such an SLO. */
 export const LATENCY_SLO: Intent = {
-  name: 'a latency SLO',
   stage: 'plain',
-  catches: '/slo set api 99.9 || our api latency SLO is 99% under 300ms',
-  leaves: '/slo set api 99.9 || our api SLO is 99% over 30 days',
   propose({ text, asks, names, values }, { thread }) {
     const [share, threshold, window, other] = values
     const latency = !asks && !isReview(thread) && words(text).includes('slo') && latencyIn(text)
@@ -209,6 +210,7 @@ export const LATENCY_SLO: Intent = {
   },
 }
 
+/** Schedules or stops the weekly post, for "post a summary every monday at 9". A question or a denial only shows it. */
 function readWeekly(message: Message, { slos }: ReaderContext): Call | undefined {
   const { text, asks } = message
   if (slos.length === 0 || /\b(?:quiz|question|meeting)/i.test(text)) return undefined
@@ -219,9 +221,6 @@ function readWeekly(message: Message, { slos }: ReaderContext): Call | undefined
 }
 
 export const WEEKLY: Intent = {
-  name: 'the weekly post',
   stage: 'write',
-  catches: '/slo set api 99.9 || post a summary every monday at 9',
-  leaves: '/slo set api 99.9 || post the quiz every monday at 9',
   propose: proposerOf(readWeekly),
 }

@@ -1,4 +1,4 @@
-// Lets a sum without a target use the channel's SLO: its target, its window, and what its incidents have spent.
+// Lets a calculation without a target use the channel's SLO: its target, its window, and what its incidents have spent.
 
 import { type Call, homeCall, sloCall } from '../../../core/call.ts'
 import type { Candidate } from '../../../core/grammar/candidate.ts'
@@ -19,7 +19,7 @@ import { isBudgetCall } from '../intents/budget-question.ts'
 import { saysAny, standsAlone } from '../last-sum.ts'
 import { offerToCount } from './what-if.ts'
 
-/** Goes with a sum from a message's own numbers, in a channel that has saved SLOs. */
+/** Goes with a calculation from a message's own numbers, in a channel that has saved SLOs. */
 const APART_FROM_LEDGER: Pick<Candidate, 'also'> = {
   also: {
     question: "That's from your numbers alone, without what's logged here.",
@@ -37,7 +37,10 @@ interface SavedSlo {
   readonly slo: SloRow | undefined
 }
 
-/** Undefined if no SLO is saved, or the thread has a target of its own. */
+/**
+ * The saved SLO that a message is about: the one that it names, the thread's, or the only one. Undefined if there's none, or the
+ * thread has its own target.
+ */
 function savedSloFor(message: Message, { thread, slos }: Scene): SavedSlo | undefined {
   if (slos.length === 0 || message.text.length > LONGEST_SENTENCE || hasOwnTarget(message, thread)) return undefined
   const only = slos.length === 1 ? slos[0]?.name : undefined
@@ -51,7 +54,7 @@ function withOutages(name: string | undefined, outages: string, { mood, period }
   return mood === 'hypothetical' ? { call } : { call, also: offerToCount(name, outages) }
 }
 
-/** "What would 99.99 allow per year?" only asks about that target, though. */
+/** Whether a message tries another target on the record, as "what would be left at 99.8?" does. "What would 99.99 allow per year?" doesn't. */
 function triesOwnTarget({ masked, mood, period }: Message, slo: SloRow | undefined): boolean {
   // With "no downtime", the message has its own.
   if (saysAny(masked, ['no', 'not', 'zero'])) return false
@@ -59,22 +62,26 @@ function triesOwnTarget({ masked, mood, period }: Message, slo: SloRow | undefin
   return (supposes && slo !== undefined) || asksWhatIsLeft(masked)
 }
 
-/** A sum that has its own target only goes to the record if that's the SLO's, or the SLO is named. */
+/**
+ * Turns a calculation with its own target into a what-if on the record, if that's the SLO's target or the SLO is named. Otherwise its
+ * outages get a note that the record is left out.
+ */
 function answerWithOwnTarget(candidate: Candidate, { slo, name }: SavedSlo, message: Message): Candidate | undefined {
   const { target, window, outages } = candidate.next?.question?.facts ?? {}
   // "How much would be left at 99.8?" has no downtime but the record's.
   if (!outages && target && triesOwnTarget(message, slo))
     return { call: sloCall('what-if', { name, target: `${target}`, period: message.period }) }
   const period = window === (slo && windowAsTyped(slo)) ? undefined : window
-  const isSame = slo && Number(slo.target) === target && period === undefined
-  if (!slo || !(isSame || message.names.length > 0)) return outages && { ...candidate, ...APART_FROM_LEDGER }
+  const isSavedObjective = slo && Number(slo.target) === target && period === undefined
+  const isAboutSlo = slo && (isSavedObjective || message.names.length > 0)
+  if (!isAboutSlo) return outages && { ...candidate, ...APART_FROM_LEDGER }
   if (!outages && message.names.length === 0) return undefined
   const raw = { name: slo.name, another: outages && printOutages(outages), period }
   const also = { question: "That's on top of what's on record.", label: 'Only my numbers', call: candidate.call }
-  return { call: sloCall('what-if', { ...raw, target: isSame && outages ? undefined : `${target}` }), also }
+  return { call: sloCall('what-if', { ...raw, target: isSavedObjective && outages ? undefined : `${target}` }), also }
 }
 
-/** A sum without a target as a call on the record: a what-if if it has outages, and otherwise the SLO's own figure. */
+/** A calculation without a target as a call on the record: a what-if if it has outages, and otherwise the SLO's own figure. */
 function answerFromRecord({ call, next }: Candidate, { name }: SavedSlo, message: Message): Candidate | undefined {
   const outages = next?.question?.facts.outages
   const { masked, names, period, asks } = message
@@ -86,11 +93,9 @@ function answerFromRecord({ call, next }: Candidate, { name }: SavedSlo, message
   return { call: sloCall('show', { name, period, figure: call.form === 'observed' ? 'uptime' : undefined }) }
 }
 
+/** Answers a calculation of a saved SLO's budget or availability from the record, as for "what would 20 minutes offline cost?". */
 const FROM_LEDGER: Rule<Scene> = {
-  name: "a saved SLO's budget or availability comes from the record",
   after: ['guess'],
-  catches: '/slo set api 99.9 || what would 20 minutes offline cost?',
-  leaves: '/slo set api 99.9 || what does 99.99 allow per month?',
   apply(candidate, message, scene) {
     const { call, next, ask, unread = [], windowNote } = candidate
     const saved = isBudgetCall(call) && !windowNote && !ask && savedSloFor(message, scene)
@@ -103,20 +108,19 @@ const FROM_LEDGER: Rule<Scene> = {
     if (standsAlone(message) && message.names.length === 0) return { ...candidate, ...APART_FROM_LEDGER }
     // In a review, a length that no word adds may be its incident's, or a part of that.
     if (scene.review?.incidents.length && outages && !ANOTHER.test(message.masked)) return { call: homeCall('unsure') }
-    const found = answerFromRecord(candidate, saved, message)
-    return found && { ...found, unread }
+    const answer = answerFromRecord(candidate, saved, message)
+    return answer && { ...answer, unread }
   },
 }
 
-const lacksRecord = ({ command, form, raw }: Call, { names }: Message): boolean =>
+/** Whether a calculation needs figures from the record: a budget call without a target, or an SLA credit for a named SLO. */
+const needsRecord = ({ command, form, raw }: Call, { names }: Message): boolean =>
   // A credit may as well be a vendor's, so only a name makes it ours.
   form === 'sla-credit' ? names.length > 0 : command === 'budget' && !raw.target && !['left', 'rate'].includes(form)
 
+/** Gives a calculation what it lacks from the saved SLO, such as the target for "2% errors, when do we run out?". */
 const SAVED_TARGET: Rule<Scene> = {
-  name: 'a calculation takes what it lacks from the record',
   after: ['guess'],
-  catches: '/slo set api 99.9 || 2% errors, when do we run out?',
-  leaves: '/slo set api 99.9 || 2% errors at 99.5, when do we run out?',
   async apply(candidate, message, scene) {
     const { call, next: { question } = {}, ask, also } = candidate
     const saved = !ask && !also && canUseRecord(call) && savedSloFor(message, scene)
@@ -124,7 +128,7 @@ const SAVED_TARGET: Rule<Scene> = {
     const { slo } = saved
     const needsTarget = message.targets.length === 0 && (call.command === 'budget' || call.form === 'table')
     if (!slo || !needsTarget) {
-      const filled = lacksRecord(call, message) && (await calculationOn(saved.name, call, scene, message.period))
+      const filled = needsRecord(call, message) && (await calculationOn(saved.name, call, scene, message.period))
       return filled ? { ...candidate, ...filled } : undefined
     }
     const facts = { window: windowAsTyped(slo), ...question?.facts, target: Number(slo.target) }
@@ -139,11 +143,9 @@ const SAVED_TARGET: Rule<Scene> = {
   },
 }
 
+/** Keeps a question on the team's own budget, such as "how far over budget are we?", from becoming a calculation without downtime. */
 const OWN_COST: Rule<Scene> = {
-  name: 'a question on our own budget never becomes a sum without downtime',
   after: ['follow-up', 'guess'],
-  catches: '/slo set api 99.9 || what does 99.9 allow in 30 days? || how far over budget are we?',
-  leaves: '/slo set api 99.9 || what does 99.99 allow in 30 days? || how far over budget are we?',
   apply({ call }, { masked, values }, { review, slos }) {
     const { target = '', outages } = call.raw
     if (call.command !== 'budget' || call.form !== 'left' || outages || !isAboutUs(masked)) return undefined

@@ -19,7 +19,7 @@ import { saysAny } from '../last-sum.ts'
 import { chanceOf } from '../models/ledger.ts'
 import { speechIn } from '../models/speech.ts'
 
-/** What can be asked of the ledger. */
+/** What can be asked of the record. */
 const TOPICS = ['left', 'deploy', 'list', 'export', 'policy'] as const
 type Topic = (typeof TOPICS)[number]
 
@@ -36,7 +36,7 @@ export interface Query {
   readonly named: string | undefined
   /** That SLO, or else the thread's. */
   readonly name: string | undefined
-  /** The last call to the ledger, if the message only gives it another period or SLO: "and last month?". */
+  /** The last call to the record, if the message only gives it another period or SLO: "and last month?". */
   readonly followed: Call | undefined
 }
 
@@ -46,6 +46,12 @@ export const ONLY_GOES_ON =
 /** "The third outage" has no number to calculate with. */
 const ORDINAL = /\b(?:\d+(?:st|nd|rd|th)|first|second|third|fourth|fifth) (?=time|outage|incident|one)/gi
 const ALL_SLOS = /\b(?:slos|budgets|services|overall|everything|all of them|overview|which (?:one|service|slo))\b/i
+
+/** Whether a question is empty without its period and its SLO, as "and last month?" is. `undated` is its text without the period. */
+function asksNothingNew({ masked, names, asks }: Message, undated: string, named: string | undefined): boolean {
+  const sloWord = names.length > 0 ? NAME : (named ?? NAME)
+  return ONLY_GOES_ON.test(withoutValues(undated).replace(sloWord, '')) && (asks || /^and\b/i.test(masked))
+}
 
 /** Takes a question apart: which SLO and period it's about, and whether it only follows up the last one. */
 export function parseQuery(message: Message, readerContext: ReaderContext): Query {
@@ -58,12 +64,8 @@ export function parseQuery(message: Message, readerContext: ReaderContext): Quer
     valuesIn(pointerIn(rest).rest).some((value) => /\d/.test(value.text) || value.kind === 'length')
   const isAboutAllSlos = names.length > 1 || ALL_SLOS.test(text)
   const named = isAboutAllSlos && names.length !== 1 ? undefined : message.name
-  const isFollowUp =
-    thread.about !== undefined &&
-    (period !== undefined || named !== undefined) &&
-    !hasNumbers &&
-    ONLY_GOES_ON.test(withoutValues(rest).replace(names.length > 0 ? NAME : (named ?? NAME), '')) &&
-    (message.asks || /^and\b/i.test(text))
+  const givesPeriodOrSlo = (period !== undefined || named !== undefined) && !hasNumbers
+  const isFollowUp = thread.about !== undefined && givesPeriodOrSlo && asksNothingNew(message, rest, named)
   const followed = isFollowUp ? thread.about : undefined
   const usualName = followed ? followed.raw.name : threadSlo(thread)
   const name = named ?? (isAboutAllSlos ? undefined : usualName)
@@ -89,13 +91,16 @@ const ASKS_REST = /\b(?:left|leaves?|stays?|remain\w*|room|afford|allow\w*|fits?
 export const SERVICE_RETURNS =
   /^(?!.*\b(?:budgets?|sl[oa]s?|target|minutes|green|back (?:within|inside|under))\b).*\b(?:back (?:up|on ?line|to normal)|(?:be|(?:is|are) (?:the )?\w+|theservice(?: is| com\w+)?) back)\b/i
 
-/** What a message asks of the ledger. `saved` asks for SLOs where there are none, and `return` when a service will be back. */
+/** What a message asks of the record. `saved` asks for SLOs where there are none, and `return` when a service will be back. */
 export interface Asked {
   readonly topic: Topic | 'recovery' | 'saved' | 'return'
   readonly query: Query
 }
 
-/** Undefined if it asks nothing of the ledger, or has numbers that the answer wouldn't use. */
+/**
+ * What a message asks about the saved SLOs, such as 'deploy' for "can we ship?". Undefined for nothing, or if it has numbers that the
+ * answer wouldn't use.
+ */
 export function askedOfLedger(message: Message, readerContext: ReaderContext): Asked | undefined {
   if (asksSomethingElse(message, readerContext)) return undefined
   const query = parseQuery(message, readerContext)
@@ -110,7 +115,7 @@ export function askedOfLedger(message: Message, readerContext: ReaderContext): A
   return isForCalculator(topic, query) ? undefined : { topic: isRecovery ? 'recovery' : topic, query }
 }
 
-/** A term, advice, a postmortem or a calculation. */
+/** Whether a message asks for a term, advice, a postmortem or a calculation, and so not about the saved SLOs. */
 function asksSomethingElse(message: Message, { thread, slos, context }: ReaderContext): boolean {
   const { masked: text, names } = message
   // "And backups?" may go on to another SLO.
@@ -124,13 +129,13 @@ function asksSomethingElse(message: Message, { thread, slos, context }: ReaderCo
   return slos.length === 0 && /\b(?:average|mean|median)\b/i.test(text)
 }
 
-/** The thread calculates with a target that somebody typed, and doesn't review a saved SLO. */
+/** Whether the thread calculates with a target that somebody typed, and doesn't review a saved SLO. */
 const usesTypedTarget = ({ message, readerContext: { thread } }: Query): boolean =>
   hasOwnTarget(message, thread) && !isOnLedger(thread.subject)
 
 const hasRareWords = (text: string): boolean => !foreignWords(text).every(isCommonWord)
 
-/** "When does the budget come back?" */
+/** Whether the question is "when does the budget come back?", about a saved SLO and with no numbers or unusual words. */
 function asksRecovery(query: Query): boolean {
   const { text, named, hasNumbers } = query
   const { slos } = query.readerContext
@@ -146,11 +151,11 @@ function asksRecovery(query: Query): boolean {
 
 const ONLY_WHOLE_PERIODS = "I can only tell what's left now, or what was left of a past week, month or quarter."
 
-/** Throws a Refusal for "what was left on Tuesday?". */
+/** Throws a Refusal for "what was left on Tuesday?", since the budget is only known for now and for whole calendar periods. */
 function refuseOtherDay({ text, period = '', readerContext }: Query): void {
-  if (calendarWindowsIn(period)[0]) return
-  if (readerContext.slos.length > 0 && /\b(?:was|will(?: \w+){1,2}) left\b/i.test(text) && /day|\d|^next/i.test(period))
-    throw new Refusal('bad-window', ONLY_WHOLE_PERIODS, '/slo')
+  if (calendarWindowsIn(period)[0] || readerContext.slos.length === 0) return
+  const asksOtherTime = /\b(?:was|will(?: \w+){1,2}) left\b/i.test(text)
+  if (asksOtherTime && /day|\d|^next/i.test(period)) throw new Refusal('bad-window', ONLY_WHOLE_PERIODS, '/slo')
 }
 
 /** The topic of a follow-up, or of a review's question that names the budget outright. Neither needs the learned weights. */
@@ -177,7 +182,7 @@ function guessedTopic(query: Query): Topic | undefined {
   return best === 'list' && asksAllowance(text) ? 'left' : best
 }
 
-/** The more a message looks like a question about a saved SLO, the less likely a guess has to be. */
+/** How likely a guessed topic has to be. The more a message looks like a question about a saved SLO, the less. */
 function leastChance({ message: { names, asks }, readerContext: { slos, thread }, text }: Query): number {
   if (slos.length === 0) return 0.7
   const isOffTopic =
@@ -199,22 +204,26 @@ function onlySoundsLike(topic: Topic, { readerContext, text, hasNumbers }: Query
   if (topic === 'left' && asksForSteps(text) && !OF_BUDGET.test(text.replaceAll(NAME, ''))) return true
   // "Which other certificates expire this year?" doesn't ask for a list of incidents.
   if (isReviewed && topic === 'list' && hasRareWords(text) && !OF_LEDGER.test(text)) return true
-  // "What is this?" has no word that could point to the ledger.
+  // "What is this?" has no word that could point to the record.
   if (!readerContext.thread.about && words(text).every(isStop)) return topic === 'list'
   // A number does no harm in "can we deploy at 5?".
   return hasNumbers && (topic !== 'deploy' || /down|outage|\d\.\d|%|min/i.test(text))
 }
 
-/** "What caused this?" only asks for the list of incidents if there's a ledger, and a word points to it. */
+/**
+ * Whether the message asks for a cause that the record can't give, as "what caused this?" does unless SLOs are saved and a word points
+ * to them.
+ */
 function asksUnloggedCause({ message, readerContext, text, period }: Query): boolean {
   const pointsToLedger = message.names.length > 0 || period !== undefined || OF_LEDGER.test(text)
   return speechIn(message).cause > 0.5 && (readerContext.slos.length === 0 || !pointsToLedger)
 }
 
+/** Whether the question takes saved SLOs for granted, as "how are we doing?" and "what's left for api?" do. */
 const asksForOurSlos = (topic: Topic, { text }: Query): boolean =>
   topic === 'left' && /\bleft (?:for|on) \S+$|\bhow are we doing\b|\bour slos\b/i.test(text)
 
-/** Whether the question is better answered from the thread's own numbers than from the ledger. */
+/** Whether the question is better answered from the thread's own numbers than from the record. */
 function isForCalculator(topic: Topic, query: Query): boolean {
   const { text, rest, period } = query
   const { slos, thread } = query.readerContext
@@ -239,11 +248,9 @@ export function turnedForFreeze(call: Call, text: string): Call | undefined {
   return call.raw.what === 'deploy' ? withArguments(call, { what: 'freeze' }) : undefined
 }
 
+/** Gives a question about a freeze, such as "do we have to freeze deploys?", the opposite yes or no to "can we deploy?". */
 export const FREEZE: Rule = {
-  name: 'a question about a freeze gets the opposite yes or no',
   after: ['ledger'],
-  catches: '/slo set api 99.9 || do we have to freeze deploys?',
-  leaves: '/slo set api 99.9 || can we deploy, or are we frozen?',
   apply({ call, ask }, { unquotedText }) {
     const turned = !ask && turnedForFreeze(call, unquotedText)
     return turned ? { call: turned } : undefined

@@ -51,33 +51,45 @@ const LIKELY = 0.5
 const means = (question: string, ...meanings: readonly Meaning[]): boolean =>
   chanceOfMeaning(question, meanings) > LIKELY
 
-function withLength({ text }: ScannedValue, question: string): WhatIfOptions | undefined {
+/**
+ * What a length changes in a what-if: "10 minutes sooner" shortens the incident, "noticed after 2 minutes" moves its detection, and
+ * "lasted 5 minutes" sets its length.
+ */
+function changeByLength({ text }: ScannedValue, question: string): WhatIfOptions | undefined {
   if (isSooner(question)) return { length: `${text} shorter` }
   if (isLater(question)) return { length: `${text} longer` }
   if (means(question, 'if-detected')) return { detected: `${text} after the start` }
   return means(question, 'if-lasted', 'if-ended') ? { length: text } : undefined
 }
 
-function withValue(value: ScannedValue, question: string): WhatIfOptions | undefined {
+/** What the one value of a what-if changes: the impact, the length, or the time of the detection, of the end or of some step. */
+function changeByValue(value: ScannedValue, question: string): WhatIfOptions | undefined {
   if (isShare(value)) return { share: value.text }
-  if (value.kind === 'length') return withLength(value, question)
+  if (value.kind === 'length') return changeByLength(value, question)
   if (value.kind !== 'time') return undefined
   if (means(question, 'if-detected')) return { detected: value.text }
   return isOfEnd(question) || isBack(question) ? { end: value.text } : { step: question, at: value.text }
 }
 
-/** How the thread's incident is imagined. Undefined unless every value has its part. */
+/**
+ * How a question imagines the thread's incident: "what if it had been twice as long?" gives that length. Undefined unless every value
+ * has its part.
+ */
 function imaginedChange(values: readonly ScannedValue[], question: string): WhatIfOptions | undefined {
   const factor = FACTORS.find((each) => question.includes(each))
   if (factor) return unusedValues(values, { options: { factor } }).length === 0 ? { length: factor } : undefined
   const [value] = values
-  if (value) return values.length === 1 ? withValue(value, question) : undefined
+  if (value) return values.length === 1 ? changeByValue(value, question) : undefined
   if (neverHappens(question)) return { times: '0' }
   if (means(question, 'if-repeated')) return { times: '2' }
   if (means(question, 'if-detected') && !isSooner(question) && !isLater(question)) return { detected: 'start' }
   return hitsAll(question) ? { share: '100%' } : undefined
 }
 
+/**
+ * The message's outage as one more on top of the record, as in "what if we're down another 20 minutes?". Undefined if any of it is
+ * unclear.
+ */
 function furtherOutage({ report, masked }: Message): WhatIfOptions | undefined {
   const isWhole = report.outages.length > 0 && report.doubts.length + report.aside.length === 0 && !report.problem
   return isWhole && isOfOutage(masked) ? { another: printOutages(report.outages) } : undefined
@@ -86,20 +98,18 @@ function furtherOutage({ report, masked }: Message): WhatIfOptions | undefined {
 /** "And for 99.95?" or "what about 30 minutes?" changes one value of the last what-if. */
 function followUp(message: Message, { thread: { about, answered } }: Scene): WhatIfOptions | undefined {
   const { masked, values, targets, report } = message
-  const goesOn =
-    answered === 'error-budget' &&
-    values.length === 1 &&
-    (ONLY_GOES_ON.test(blankOut(message.text, values).replace(COMPARES, '')) ||
-      (targets.length > 0 && supposes(masked)))
-  if (!about || !goesOn || masked !== message.text) return undefined
+  if (!about || answered !== 'error-budget' || values.length !== 1 || masked !== message.text) return undefined
+  const isOnlyValue = ONLY_GOES_ON.test(blankOut(message.text, values).replace(COMPARES, ''))
+  const supposesTarget = targets.length > 0 && supposes(masked)
+  if (!isOnlyValue && !supposesTarget) return undefined
   const last = about.form === 'what-if' ? about.raw : { name: about.raw.name, period: about.raw.period }
   if (targets[0]) return { ...last, target: typedTarget(targets[0]) }
   const isLength = about.raw.another?.includes(';') === false && report.outages.length > 0 && !message.period
   return isLength ? { ...last, another: printOutages(report.outages) } : undefined
 }
 
-/** Outside a review, another end can only be that of the latest incident, which the answer names. */
-async function otherEnd(
+/** Applies a what-if with another end to the latest incident, since outside a review it can only be that one's. The answer names it. */
+async function endOfLatestIncident(
   tried: WhatIfOptions | undefined,
   name: string | undefined,
   scene: Scene,
@@ -123,9 +133,9 @@ async function parseWhatIf(message: Message, scene: Scene): Promise<WhatIfOption
   const further = furtherOutage(message)
   const target = targets.map(typedTarget)[0]
   const another = further && { ...further, name, period, target }
-  // Without an incident, an outage with a target of its own is a sum.
-  if (!meant)
-    return targets.length > 0 ? undefined : (another ?? otherEnd(imaginedChange(triedValues, masked), name, scene))
+  // Without an incident, an outage with a target of its own is a calculation.
+  if (!meant && targets.length > 0) return undefined
+  if (!meant) return another ?? endOfLatestIncident(imaginedChange(triedValues, masked), name, scene)
   if (isFurther(masked) && triedValues.length > 0) return another
   const change = imaginedChange(triedValues, meant.rest)
   const isOnlyTarget = triedValues.length === 0 && targets.length > 0
@@ -133,9 +143,10 @@ async function parseWhatIf(message: Message, scene: Scene): Promise<WhatIfOption
   return another
 }
 
+/** Whether a request imagines something without saying "what if", as in "could we afford another 20 minutes?". */
 function asksToSuppose(message: Message, { review }: Scene): boolean {
   const { masked, values } = message
-  // "How many 5 minute outages could we afford?" is a sum.
+  // "How many 5 minute outages could we afford?" is a calculation.
   if (!isRequest(message) || !supposes(masked) || masked.toLowerCase().includes('how many')) return false
   // "How much more can we afford?" imagines no outage.
   return !(review && values.every(({ kind }) => kind === 'period') && surelyMeans(masked, 'again', 'left'))
@@ -143,11 +154,9 @@ function asksToSuppose(message: Message, { review }: Scene): boolean {
 
 const UNCLEAR = "I can't tell what to try, so I've changed nothing. Give me another length, percentage or target."
 
+/** Reads a what-if on the record, such as "what if it had lasted 5 minutes?", or a follow-up on the last one. */
 export const WHAT_IF: Intent<Scene> = {
-  name: 'a what-if on the record',
   stage: 'follow-up',
-  catches: '/slo set api 99.9 || /slo log 20m || what if it had lasted 5 minutes?',
-  leaves: '/slo set api 99.9 || /slo log 20m || it lasted 5 minutes',
   async propose(message, scene) {
     const { slos, review, thread } = scene
     const { text, masked } = message
@@ -166,8 +175,8 @@ export const WHAT_IF: Intent<Scene> = {
   },
 }
 
-/** The thread's last answer, if it only tried further outages. */
-function triedSum({
+/** If the thread's last answer only tried further outages on a saved SLO, gives that SLO and the same question as a plain calculation. */
+function lastWhatIfAsSum({
   thread: { about, answered },
   review,
   slos,
@@ -182,7 +191,7 @@ function triedSum({
   return question && { slo, question }
 }
 
-/** Undefined for a sum that a what-if has no options for. */
+/** Turns a budget calculation into the same what-if on a saved SLO. Undefined if it has options that a what-if lacks. */
 function asWhatIf({ form, raw }: Call, slo: SloRow): Call | undefined {
   const { outages: another, target = slo.target, window = windowAsTyped(slo), ...others } = raw
   if (!['left', 'observed'].includes(form) || !another || Object.keys(others).length > 0) return undefined
@@ -194,10 +203,10 @@ function asWhatIf({ form, raw }: Call, slo: SloRow): Call | undefined {
   })
 }
 
-/** Goes on with a sum that was tried on a saved SLO, so the record still counts. Undefined unless the message changes one of its numbers. */
+/** Goes on with a calculation that was tried on a saved SLO, so the record still counts. Undefined unless the message changes one of its numbers. */
 async function followUpOnTriedSum(message: Message, scene: Scene): Promise<Candidate | undefined> {
   const { values, names, unquotedText } = message
-  const tried = values.length > 0 ? triedSum(scene) : undefined
+  const tried = values.length > 0 ? lastWhatIfAsSum(scene) : undefined
   if (!tried || names.some((name) => findName(name, [tried.slo]) === undefined)) return undefined
   const { slo, question: before } = tried
   const candidate = await orQuestionBack(() => readFollowUp(unquotedText, scene.clock, before))
@@ -216,15 +225,15 @@ async function followUpOnTriedSum(message: Message, scene: Scene): Promise<Candi
   return { call, isCertain: true, ...(newOutage && { also: offerToCount(slo.name, newOutage) }) }
 }
 
-/** A verdict only goes by the record, and mustn't pass for one on the sum before it. */
+/** Notes under a deploy verdict that it leaves out the downtime of the last what-if, and offers a button that includes it. */
 export function withoutTriedSum(candidate: Candidate, _: Message, scene: Scene): Candidate {
-  if (!['deploy', 'needs-freeze'].includes(candidate.call.form) || !triedSum(scene)) return candidate
+  if (!['deploy', 'needs-freeze'].includes(candidate.call.form) || !lastWhatIfAsSum(scene)) return candidate
   const tried = sloCall('what-if', { ...scene.thread.about?.raw, deploy: 'yes' })
   const also = { question: "That's without the downtime in your last calculation.", label: 'With it', call: tried }
   return { ...candidate, also }
 }
 
-/** For an outage that has happened, but is only tried. */
+/** The note and the button that put an outage on the record, after it has only been tried. */
 export const offerToCount = (name: string | undefined, when: string): NonNullable<Candidate['also']> => ({
   question: "I haven't counted that outage.",
   label: 'Count it',

@@ -16,7 +16,7 @@ import { speechIn } from '../models/speech.ts'
 import { isOwnState } from '../rules/weak-guess.ts'
 
 export const LONGEST = 300
-/** The score that a passage needs to go before the ledger and the calculators: more if they may have an answer too. */
+/** The score that a passage needs to go before the record and the calculators: more if they may have an answer too. */
 const SURE = { other: 1.5, calculated: 3.5, route: 0.9, symptom: 2.5 }
 /** The highest chances of being something else at which a message still goes to the library. */
 export const MOST = { talk: 0.97, remark: 0.45, live: 0.6, unknown: 0.85 }
@@ -29,11 +29,9 @@ export const followsTerm = ({ thread }: ReaderContext): boolean =>
 /** Has the library answer these words. */
 export const askLibrary = (query: string): Candidate => ({ call: answerCall({ query }) })
 
+/** Reads a follow-up on the thread's term, such as "how do we prevent that?" or "and quorum?" after the card on split brain. */
 export const FOLLOW_UP: Intent = {
-  name: 'a follow-up on a term',
   stage: 'follow-up',
-  catches: 'what is a split brain? || how do we prevent that?',
-  leaves: 'what is a split brain? || down 47m, slo 99.9 || why?',
   propose({ unquotedText, names }, readerContext) {
     if (!readerContext.thread.term?.ids.length || names.length > 0 || unquotedText.length > LONGEST) return undefined
     const next =
@@ -41,13 +39,13 @@ export const FOLLOW_UP: Intent = {
     if (next && readerContext.context.library.isName(next)) return askLibrary(next)
     const { aspect, subject, asks } = parseQuestion(unquotedText)
     if (!aspect || subject.length > 0) return undefined
-    const isForLibrary =
-      LASTING.has(aspect) || (followsTerm(readerContext) && !isOwnState(unquotedText) && (asks || aspect !== 'how'))
-    return isForLibrary ? askLibrary(unquotedText) : undefined
+    if (LASTING.has(aspect)) return askLibrary(unquotedText)
+    const isAsked = asks || aspect !== 'how'
+    return followsTerm(readerContext) && isAsked && !isOwnState(unquotedText) ? askLibrary(unquotedText) : undefined
   },
 }
 
-/** Whether the library has a passage for the message that is sure enough to go before the ledger and the calculators. */
+/** Whether the library has a passage for the message that is sure enough to go before the record and the calculators. */
 function hasSureAnswer(message: Message, readerContext: ReaderContext): boolean {
   const { unquotedText } = message
   const speech = speechIn(message)
@@ -55,7 +53,7 @@ function hasSureAnswer(message: Message, readerContext: ReaderContext): boolean 
   const isApplied = question.aspect === 'would-help' || question.aspect === 'is-this'
   if (!question.asks || (!isApplied && isOwnState(unquotedText))) return false
   if (speech.talk > MOST.talk || speech.live > MOST.live || speech.unknown > MOST.unknown) return false
-  // A number that the written question doesn't have is probably there to be calculated with. Most sums end here, before the slow ranking.
+  // A number that the written question doesn't have is probably there to be calculated with. Most calculations end here, before the slow ranking.
   const figures = unquotedText.match(/\b\d+/g) ?? []
   if (figures.length > 0 && !readerContext.context.library.answers().asksAbout(figures)) return false
   // So is a target in words, if a length stands beside it: "seconds a day at four nines".
@@ -71,7 +69,7 @@ function hasSureAnswer(message: Message, readerContext: ReaderContext): boolean 
 
 type BestPassage = NonNullable<ReturnType<typeof findAnswer>['best']>
 
-/** "Is that an SLA breach?" and "would an alert have caught it?" can be worked out. */
+/** Whether a passage is on a subject that Nines can also work out, as for "is that an SLA breach?" or "would an alert have caught it?". */
 const canBeCalculated = ({ passage }: BestPassage): boolean =>
   passage.entries.some(
     (entry) =>
@@ -79,29 +77,27 @@ const canBeCalculated = ({ passage }: BestPassage): boolean =>
       (entry.topic === 'service-levels' || entry.kind === 'metric' || entry.id === 'alerting'),
   )
 
-/** The more a calculator could answer the message too, the better the passage has to match. */
+/** Whether the library's best passage goes before the calculators. The likelier one of those could answer, the better it has to match. */
 function beatsCalculators(best: BestPassage, message: Message, readerContext: ReaderContext): boolean {
   const { unquotedText, values } = message
   const speech = speechIn(message)
   const { echo, covered, generalAnswer, sameAspect } = best.evidence
-  const isAsWritten = generalAnswer === true || (Number(echo) > 0.6 && Number(covered) > 0.6)
+  const matchesWrittenQuestion = generalAnswer === true || (Number(echo) > 0.6 && Number(covered) > 0.6)
   const isStrong = best.score >= SURE.calculated
   const [route] = routesIn(unquotedText, readerContext)
   const isRouted = route && route.probability > SURE.route && ['budget', 'calc', 'quiz'].includes(route.call.command)
   if (isRouted || ownSentence(unquotedText, readerContext)?.call.command === 'calc') {
-    const isSameQuestion = isAsWritten && sameAspect === true && isStrong && values.length === 0
+    const isSameQuestion = matchesWrittenQuestion && sameAspect === true && isStrong && values.length === 0
     return (generalAnswer === true || isSameQuestion) && !ownSentence(unquotedText, readerContext)
   }
-  if (values.length > 0 || parseQuestion(unquotedText).isSymptom) return isAsWritten && isStrong
+  if (values.length > 0 || parseQuestion(unquotedText).isSymptom) return matchesWrittenQuestion && isStrong
   if (!canBeCalculated(best) && !readerContext.thread.question) return true
-  return isStrong && (isAsWritten || speech.numbers < 0.3)
+  return isStrong && (matchesWrittenQuestion || speech.numbers < 0.3)
 }
 
+/** Takes a question that the library has a sure answer to, such as "will more bandwidth lower our latency?". */
 export const QUESTION: Intent = {
-  name: 'the library has the answer',
   stage: 'question',
-  catches: 'will more bandwidth lower our latency?',
-  leaves: 'down 47m, slo 99.9 || is that an SLA breach?',
   propose(message, readerContext) {
     const { unquotedText, names } = message
     const { library } = readerContext.context
@@ -113,21 +109,22 @@ export const QUESTION: Intent = {
   },
 }
 
+/** In a thread, turns the look-up for "what is a quorum?" into a short answer, with the term's card behind a button. */
 export const IN_THREAD: Rule = {
-  name: 'a thread gets the answer, and the card behind a button',
   after: ['guess'],
-  catches: 'what is a quorum?',
-  leaves: 'list all topics',
   apply(candidate, { unquotedText }, { context: { asker, library } }) {
     const { command, form, raw } = candidate.call
     const isLookUp = command === 'concept' && form === 'show' && !candidate.ask && raw.part === undefined
-    return isLookUp && raw.term && asker.conversation
-      ? { ...candidate, call: answerCall({ query: library.isName(raw.term) ? raw.term : unquotedText }) }
-      : undefined
+    if (!isLookUp || !raw.term || !asker.conversation) return undefined
+    const query = library.isName(raw.term) ? raw.term : unquotedText
+    return { ...candidate, call: answerCall({ query }) }
   },
 }
 
-/** The library's answer to a symptom that it's sure of, or else its nearest entries. `isRemark` is for a remark that asks nothing. */
+/**
+ * The library's answer to a symptom that it's sure of, or else its nearest entries as buttons. `isForUs` says that the message wants
+ * an answer from Nines, and `isRemark` that it asks nothing.
+ */
 function libraryGuess(message: Message, library: Library, isForUs: boolean, isRemark: boolean): Call | undefined {
   const { unquotedText, values } = message
   const speech = speechIn(message)
@@ -144,11 +141,12 @@ function libraryGuess(message: Message, library: Library, isForUs: boolean, isRe
   return isForUs && !best ? answerCall({ query: unquotedText }) : homeCall('unsure', { terms: terms.join(' ') })
 }
 
+/**
+ * Replaces silence or "I'm not sure" with the library's guesses, for a symptom or a question such as "how do I design for high
+ * availability?".
+ */
 export const BEST_GUESS: Rule = {
-  name: "a question or a symptom gets the library's guesses",
   after: ['guess'],
-  catches: 'how do I design for high availability?',
-  leaves: 'thanks, that was it',
   apply({ call, ask }, message, { thread, context: { asker, library } }) {
     const { unquotedText, mood, values } = message
     const speech = speechIn(message)
@@ -166,11 +164,8 @@ export const BEST_GUESS: Rule = {
   },
 }
 
-/** Defines, lists or removes a team's own terms. */
+/** Defines, lists or removes a team's own terms, as for "our terms". */
 export const TEAM_TERMS: Intent = {
-  name: "a team's own term",
   stage: 'write',
-  catches: 'our terms',
-  leaves: 'that means trouble',
   propose: proposeTerm,
 }

@@ -47,34 +47,37 @@ function endsLongerName({ from, isEveryday }: NameInText, text: string, library:
 
 /** Whether the name only begins the thing that is asked for, as in "what is a quorum queue?". */
 function beginsLongerName({ from, to }: NameInText, text: string, { search }: Library): boolean {
-  const said = words(text)
-  const [last = '', more] = said.slice(to)
-  const isAskedFor = ARTICLES.includes(said[from - 1] ?? '') && parseQuestion(text).aspect === 'definition'
-  return isAskedFor && !more && last !== '' && !isStop(last) && !isFraming(last) && search.knows(last)
+  const wordList = words(text)
+  const [last = '', furtherWord] = wordList.slice(to)
+  const isAskedFor = ARTICLES.includes(wordList[from - 1] ?? '') && parseQuestion(text).aspect === 'definition'
+  const isLastWord = last !== '' && !furtherWord
+  return isAskedFor && isLastWord && !isStop(last) && !isFraming(last) && search.knows(last)
 }
 
+/** Whether the name stands for one particular thing, as in "the failover" and "our cache". */
 const isParticular = ({ from }: NameInText, text: string): boolean => PARTICULAR.includes(words(text)[from - 1] ?? '')
 
 /** Whoever doesn't know what "our RPO" means wants the term, and not the team's figure. */
 const LACKS_MEANING =
   /(?:n['’]?t know|\bno (?:idea|clue)|\bnot sure) what (?:(?:that|those|they|these|either)(?: \w+){0,2} (?:is|are)|(?:\w+ ){1,3}means?)\b/i
 
-/** "What are we giving up with sharding?" and "what was a saga again?" have the words of the team's own state, and ask in general. */
+/** Whether a question that sounds like one about the team's own systems asks in general, as "what are we giving up with sharding?" does. */
 function asksInGeneral(message: Message, name: NameInText): boolean {
   const { unquotedText: text } = message
   const speech = speechIn(message)
-  const said = words(text)
+  const wordList = words(text)
   if (LACKS_MEANING.test(text)) return true
   if (isWithTime(text) || !saysAny(text, ['what', 'whats', 'how'])) return false
   if (asksWhatToDo(message)) return true
   // "How is our async replication set up?", "what load balancer do we use?"
-  const beforeName = said.slice(0, name.from).slice(-2)
-  const isTheirs = beforeName.includes('our') || beforeName.includes('my') || said.indexOf('we') > name.from
+  const beforeName = wordList.slice(0, name.from).slice(-2)
+  const isTheirs = beforeName.includes('our') || beforeName.includes('my') || wordList.indexOf('we') > name.from
   const isOfTeam = saysAny(text, ['we', 'my', 'our'])
   return !isTheirs && !isParticular(name, text) && speech.term > (isOfTeam ? CLEARLY_TERM : LIKELY)
 }
 
-const isAnswered = (text: string, { context }: ReaderContext): boolean => {
+/** Whether the library would reply to the text with an answer, and not just say that it has none. */
+const libraryHasAnswer = (text: string, { context }: ReaderContext): boolean => {
   const inquiry = { question: parseQuestion(text), lastShown: shownIn(context) }
   if (findSystemAnswer(inquiry, context.library)[0]) return true
   const wording = chooseWording(inquiry, context.library.look(text), context.library)
@@ -89,8 +92,8 @@ const OF_MEANING = ['definition', 'simpler', 'more']
 const isOnUnknownProduct = (text: string, library: Library): boolean =>
   library.answers().unknownNamesIn(text).length > 0 && !OF_MEANING.includes(parseQuestion(text).aspect ?? '')
 
-/** "Give me an example for an API" names no term, and the thread's own has a passage for it. */
-function followUpOn(message: Message, { context }: ReaderContext): Candidate | undefined {
+/** Answers a question that names no term, such as "give me an example for an API", if the thread's term has a passage for it. */
+function askAboutThreadsTerm(message: Message, { context }: ReaderContext): Candidate | undefined {
   const { unquotedText: text } = message
   const speech = speechIn(message)
   const question = parseQuestion(text)
@@ -104,11 +107,11 @@ function followUpOn(message: Message, { context }: ReaderContext): Candidate | u
 function isRefused({ call, ask }: Candidate, { unquotedText }: Message, readerContext: ReaderContext): boolean {
   if (ask) return false
   return isLookUp(call)
-    ? !isAnswered(call.raw.query ?? call.raw.term ?? unquotedText, readerContext)
+    ? !libraryHasAnswer(call.raw.query ?? call.raw.term ?? unquotedText, readerContext)
     : call.form === 'unsure' || call.form.startsWith('no-')
 }
 
-/** "A bulkhead for my van" is another thing, but "explain a bulkhead for my grandma" only says who wants to know. */
+/** Whether the words around a name take it out of computing, as in "a bulkhead for my van". "Explain a bulkhead for my grandma" doesn't. */
 function hasForeignSetting({ isEveryday, from, to }: NameInText, text: string, library: Library): boolean {
   const [preposition = '', ...setting] = words(text).slice(to, to + 4)
   const isPlaced = isEveryday && ['in', 'on', 'of', 'at'].includes(preposition)
@@ -148,7 +151,7 @@ function answerOn(entry: Concept, { unquotedText: text, mood }: Message, readerC
   const question = parseQuestion(text)
   const { best } = findAnswer({ question }, library)
   const isGood = best?.passage.entries.includes(entry) && best.score >= GOOD_PASSAGE && isSpecific(best, question)
-  if (isGood && isAnswered(text, readerContext)) return askLibrary(text)
+  if (isGood && libraryHasAnswer(text, readerContext)) return askLibrary(text)
   const asksMore =
     ![undefined, ...OF_MEANING].includes(question.aspect) ||
     mood === 'hypothetical' ||
@@ -160,15 +163,17 @@ function answerOn(entry: Concept, { unquotedText: text, mood }: Message, readerC
   return { call, readings: ["That's the term in general. I have nothing on your exact question."] }
 }
 
+/** Whether a message asks about the term that it names, going by what kind of speech it is and by its thread. */
 function asksAboutTerm(message: Message, name: NameInText, thread: Thread): boolean {
   if (isNoQuestionOnTerm(message, name)) return false
   const kind = likeliestOf(speechIn(message))
   if (kind === 'term' || wantsMeaning(message.unquotedText)) return true
-  // "And what if ...?" sounds like a follow-up on a sum, which it can't be in a thread that has none.
+  // "And what if ...?" sounds like a follow-up on a calculation, which it can't be in a thread that has none.
   const hasNoSum = isOnTerm(thread) || (message.asks && !thread.answered)
   return kind === 'numbers' && hasNoSum && !wantsFigure(message)
 }
 
+/** Whether a short request that would otherwise get "I don't know" may be answered with a term. */
 function mayBeOnTerm(candidate: Candidate, message: Message, readerContext: ReaderContext): boolean {
   const { unquotedText: text, names, values } = message
   const { library, thread } = readerContext.context
@@ -190,7 +195,7 @@ export function termInstead(
   const { unquotedText: text } = message
   const { library, thread } = readerContext.context
   const [name, other, third] = termsIn(text, library)
-  if (!name) return followUpOn(message, readerContext)
+  if (!name) return askAboutThreadsTerm(message, readerContext)
   if (third || !asksAboutTerm(message, name, thread)) return undefined
   if (isOwnState(text) && !asksInGeneral(message, name)) return undefined
   if (!other) return answerOn(name.entry, message, readerContext)

@@ -22,27 +22,29 @@ const OF_OUTAGES: readonly ScannedKind[] = ['length', 'percent', 'nines', 'time'
 
 const COMPARISONS = ['pair', 'several', 'half']
 
-/** A saved SLO may be called "postgres", and two figures, such as a cluster's nodes or a queue's rates, are for a calculator. */
-const mayAsk = ({ unquotedText, names, values }: Message): boolean =>
+/**
+ * Whether a message may be about a system at all. A saved SLO may be called "postgres", and an outage's values or two figures are for
+ * a calculator.
+ */
+const mayAskAboutSystem = ({ unquotedText, names, values }: Message): boolean =>
   names.length === 0 &&
   unquotedText.length <= LONGEST &&
   !values.some(({ kind }) => OF_OUTAGES.includes(kind)) &&
   values.filter(({ kind, value }) => kind !== 'number' || value > 1).length < 2 &&
   parseQuestion(unquotedText).aspect !== 'how-many'
 
+/** Whether the thread's last answer was about a term or a system, even if the library didn't know it. */
 const isOnSystem = (readerContext: ReaderContext): boolean =>
   followsTerm(readerContext) ||
   (readerContext.thread.answered === 'unknown' && readerContext.thread.term?.asked !== undefined)
 
+/** After "is postgres CP or AP?", reads the same question about another system ("what about mongo?"), or another about the same. */
 export const SYSTEM_FOLLOW_UP: Intent = {
-  name: 'the same question about another system, or another about the same',
   stage: 'follow-up',
-  catches: 'is postgres CP or AP? || what about mongo?',
-  leaves: 'down 47m, slo 99.9 || what about mongo?',
   propose(message, readerContext) {
     const { unquotedText } = message
     const { context } = readerContext
-    if (!isOnSystem(readerContext) || !mayAsk(message)) return undefined
+    if (!isOnSystem(readerContext) || !mayAskAboutSystem(message)) return undefined
     const inquiry = { question: parseQuestion(unquotedText), lastShown: shownIn(context) }
     const isForLibrary = context.library.systemsIn(unquotedText)[0]
       ? readSystemQuestion(inquiry, context.library)?.isRepeat
@@ -51,16 +53,17 @@ export const SYSTEM_FOLLOW_UP: Intent = {
   },
 }
 
+/**
+ * Takes a question on how a system behaves, such as "can redis lose a write that it has confirmed?", but not "did redis lose any
+ * yesterday?".
+ */
 export const SYSTEM_QUESTION: Intent = {
-  name: 'a question about a real system',
   stage: 'question',
-  catches: 'can redis lose a write that it has confirmed?',
-  leaves: 'did redis lose any writes yesterday?',
   propose(message, readerContext) {
     const { unquotedText: text } = message
     const speech = speechIn(message)
     const { library, thread } = readerContext.context
-    if (!mayAsk(message)) return undefined
+    if (!mayAskAboutSystem(message)) return undefined
     if (asksForReport(text, readerContext)) return askLibrary(text)
     if (library.systemsIn(text).length === 0) return undefined
     // An alternative doesn't change what is asked about: "is S3 still like that, or did they fix it?"
@@ -76,8 +79,8 @@ export const SYSTEM_QUESTION: Intent = {
 
 const OF_TEAM = wordSet('we our my us')
 
-/** The terms that head the title of a system's source, as in "Jepsen: etcd 3.4.3". */
-const seriesOf = cachePerObject((library: Library): string[] => {
+/** The names of the series of reports that the systems' entries cite: the title "Jepsen: etcd 3.4.3" gives "jepsen". */
+const reportSeriesOf = cachePerObject((library: Library): string[] => {
   const titles = library.systems.flatMap(({ sources }) => sources.map(({ title }) => title))
   const heads = titles.flatMap((title) => title.split(': ').slice(0, -1))
   return [...new Set(heads.map((head) => head.toLowerCase()))].filter((head) => library.isName(head))
@@ -85,25 +88,29 @@ const seriesOf = cachePerObject((library: Library): string[] => {
 
 /** "Did Jepsen test Mongo?" sounds like the team's own history, but it names a series of reports that the systems' entries cite. */
 function asksForReport(text: string, { context: { library, thread } }: ReaderContext): boolean {
-  const said = words(text)
-  const namesSeries = seriesOf(library).some((name) => said.includes(name))
-  if (!namesSeries || isWithTime(text) || said.some((word) => OF_TEAM.has(word))) return false
+  const wordList = words(text)
+  const namesSeries = reportSeriesOf(library).some((name) => wordList.includes(name))
+  if (!namesSeries || isWithTime(text) || wordList.some((word) => OF_TEAM.has(word))) return false
   const namesProduct = library.systemsIn(text).length + library.answers().unknownNamesIn(text).length > 0
   return namesProduct && (parseQuestion(text).asks || (!thread.question && !isReview(thread)))
 }
 
-/** "What's etcd?" or "kafka vs rabbitmq". After a sum or in a review, "what about postgres?" and a bare name go on with that. */
+/**
+ * Whether the text asks for a system's page or a comparison: "what's etcd?", "kafka vs rabbitmq". After a calculation or in a review,
+ * "what about postgres?" and a bare name go on with that instead.
+ */
 function asksForPage(text: string, readerContext: ReaderContext): boolean {
   const { library, thread } = readerContext.context
   const question = parseQuestion(text)
   const asked = readSystemQuestion({ question }, library)
-  const isFree = !thread.question && !isReview(thread) && (!thread.answered || followsTerm(readerContext))
-  if (asked && !asked.terms) return isFree || question.aspect === 'definition'
-  if ((isFree || question.asks) && systemsCompared({ question }, library).length > 0) return true
-  const isCompared = question.aspect === 'difference' || (isFree && !asked)
+  const isThreadFree = !thread.question && !isReview(thread) && (!thread.answered || followsTerm(readerContext))
+  if (asked && !asked.terms) return isThreadFree || question.aspect === 'definition'
+  if ((isThreadFree || question.asks) && systemsCompared({ question }, library).length > 0) return true
+  const isCompared = question.aspect === 'difference' || (isThreadFree && !asked)
   return isCompared && COMPARISONS.includes(library.look(text).type)
 }
 
+/** Whether the systems' entries have a passage for the text that is more than a definition. */
 function hasAnswer(text: string, library: Library): boolean {
   const [passage] = findSystemAnswer({ question: parseQuestion(text) }, library)
   return passage !== undefined && passage.section !== 'definition'
