@@ -55,7 +55,8 @@ interface Progress {
 const isNewEntry = ({ kind, before, after }: Edit): boolean =>
   kind === 'line' && !before && after !== null && !FIELDS.includes(after.kind)
 
-function entryChange({ before, after }: Edit<'line'>, { clock }: Turn): string | undefined {
+/** Describes an edit of an entry, as "Title: Checkout timed out" or "Done: add an alert". Undefined for an ordinary new entry. */
+function entryChangeText({ before, after }: Edit<'line'>, { clock }: Turn): string | undefined {
   if (after?.kind === 'title') return `Title: ${after.text}`
   if (after?.kind === 'repeats') return `It repeats ${after.text}`
   if (after?.kind === 'detected') return `Detected at ${clockText(after.happenedAt ?? 0, clock.zone)}`
@@ -64,7 +65,8 @@ function entryChange({ before, after }: Edit<'line'>, { clock }: Turn): string |
   return `${verb === 'Closed' ? 'Done' : verb}: ${after.text}`
 }
 
-function incidentChange({ before, after }: Edit<'incident'>, turn: Turn): string | undefined {
+/** Describes an edit of an incident, as "Outage on checkout:" with its figures, or as "no outage after all". */
+function incidentChangeText({ before, after }: Edit<'incident'>, turn: Turn): string | undefined {
   if (!after) return undefined
   const figures = [figuresText(after, turn.clock), ...fieldFacts(after)].join(', ')
   if (!before) return `Outage${serviceOf(after, turn) && ` on ${serviceOf(after, turn)}`}: ${figures}`
@@ -74,14 +76,15 @@ function incidentChange({ before, after }: Edit<'incident'>, turn: Turn): string
 /** All but the new entries, in words. */
 function changeTexts(edits: readonly Edit[], turn: Turn): string[] {
   return compact([
-    ...editsOf('incident', { edits }).map((edit) => incidentChange(edit, turn)),
+    ...editsOf('incident', { edits }).map((edit) => incidentChangeText(edit, turn)),
     ...editsOf('news', { edits }).map(
       ({ after }) => after && `Other figures, unconfirmed: ${figuresText(after, turn.clock)}`,
     ),
-    ...editsOf('line', { edits }).map((edit) => entryChange(edit, turn)),
+    ...editsOf('line', { edits }).map((edit) => entryChangeText(edit, turn)),
   ])
 }
 
+/** One entry in the reply's list, as "Timeline: 14:02 rolled back – Mia". */
 function entryRow(entry: Entry, turn: Turn): Text {
   const { kind, author, happenedAt, link: url } = entry
   const time = kind === 'timeline' && happenedAt !== null && `${clockText(happenedAt, turn.clock.zone)} `
@@ -105,6 +108,7 @@ function proposalJson(entry: Entry): z.infer<typeof catchUpAnswer>['proposals'][
   }
 }
 
+/** The pieces that all replies to catching up share: the JSON answer, "I read 12 messages", the list of edits and the Read on button. */
 function summaryOf(edits: readonly Edit[], { history, count, next }: Progress, turn: Turn) {
   const entries = edits.filter(isNewEntry).map(({ after }) => after as Entry)
   const changes = changeTexts(edits, turn)
@@ -128,6 +132,7 @@ function nothingNewReply(progress: Progress, turn: Turn): Reply {
   return { blocks: [text(`${lead}, and found nothing new for the review.`), ...buttons([readOn])], answer }
 }
 
+/** Lists what catching up has saved, with an Undo button. */
 export function keptReply(change: Change | undefined, progress: Progress, turn: Turn): Reply {
   if (!change) return nothingNewReply(progress, turn)
   const { lead, items, readOn, answer } = summaryOf(change.edits, progress, turn)
@@ -142,6 +147,7 @@ export function keptReply(change: Change | undefined, progress: Progress, turn: 
   }
 }
 
+/** Lists what catching up would save, with a Keep all button. It also says how a transcript's unclear times were taken. */
 export async function proposalReply(edits: readonly Edit[], progress: Progress, turn: Turn): Promise<Reply> {
   if (edits.length === 0) return nothingNewReply(progress, turn)
   const { lead, items, readOn, answer } = summaryOf(edits, progress, turn)

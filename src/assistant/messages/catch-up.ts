@@ -36,7 +36,7 @@ import {
 import { readTranscript } from './transcript.ts'
 
 /** Nothing of a transcript is saved before a press, so all its words may be proposed. */
-const PROPOSING: Rules = { isFresh: () => true, isDirect: () => false, keepsWords: () => true }
+const PROPOSAL_RULES: Rules = { isFresh: () => true, isDirect: () => false, keepsWords: () => true }
 
 function needModel({ model }: Context): Model {
   if (model) return model
@@ -51,18 +51,23 @@ interface Source {
   readonly uploadId?: () => Promise<string>
 }
 
+/** The messages after a time that fit into one request, and when the last of them was written. */
+function nextPart({ messages }: History, after: Ms, model: Model) {
+  const unread = messages.filter((message) => message.at > after && !isBlank(message)).slice(0, MOST_MESSAGES)
+  const [fitting = []] = groupBySize(unread, roomForItems(model), (message) => sizeForModel([message]))
+  const until = fitting.at(-1)?.at ?? after
+  return { part: unread.filter(({ at }) => at <= until), until }
+}
+
 /** Reads as many messages after a time as fit one request. A member's thread is saved at once, and anything else is proposed. */
 async function catchUpOn({ history, uploadId }: Source, after: Ms, context: Context): Promise<Reply> {
   const model = needModel(context)
   const isTranscript = uploadId !== undefined
-  const unread = history.messages.filter((message) => message.at > after && !isBlank(message)).slice(0, MOST_MESSAGES)
-  const [fitting = []] = groupBySize(unread, roomForItems(model), (message) => sizeForModel([message]))
-  const until = fitting.at(-1)?.at ?? after
-  const part = unread.filter(({ at }) => at <= until)
+  const { part, until } = nextPart(history, after, model)
   const before = history.messages.filter(({ at }) => at <= after)
   const split = isTranscript ? toMessageItems : toOverheard
   const messages = { fresh: await split(part, context), earlier: await split(before, context) }
-  const rules = isTranscript ? PROPOSING : { ...PROPOSING, keepsWords: keepsMembersWords(messages) }
+  const rules = isTranscript ? PROPOSAL_RULES : { ...PROPOSAL_RULES, keepsWords: keepsMembersWords(messages) }
   const toRead = { ...messages, rules }
   const [turn, isFromMember] = await Promise.all([openReader(context), isMember(context.asker)])
   const reader = isFromMember ? await openThreadReader(context) : turn
@@ -100,10 +105,10 @@ const needsTranscript = (): Refusal =>
 
 async function parseTranscripts(texts: readonly string[], context: Context): Promise<History> {
   const clock = await clockOf(context)
-  const all = texts.map((text) => readTranscript(text, clock, context.messageReader?.readExport))
-  const messages = all.flatMap((each) => each.messages).sort((a, b) => a.at - b.at)
+  const transcripts = texts.map((text) => readTranscript(text, clock, context.messageReader?.readExport))
+  const messages = transcripts.flatMap(({ messages }) => messages).sort((a, b) => a.at - b.at)
   if (messages.length === 0) throw needsTranscript()
-  return { messages, taken: [...new Set(all.flatMap(({ taken = [] }) => taken))] }
+  return { messages, taken: [...new Set(transcripts.flatMap(({ taken = [] }) => taken))] }
 }
 
 /** Keeps a transcript for a day, and resolves to its id. */

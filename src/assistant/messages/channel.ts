@@ -33,6 +33,7 @@ async function readForCatchingUp(read: Read, after = 0): Promise<History> {
   return { messages: messages.filter(({ at }) => at > after), isPart: missing === 'part' }
 }
 
+/** The asker's two ways to get messages: `recent` for a question, and `history` for catching up, which may take longer. */
 const readersOf = (read: Read): Pick<Asker, 'recent' | 'history'> => ({
   recent: () => read(RECENT_MS),
   history: (after) => readForCatchingUp(read, after),
@@ -40,7 +41,7 @@ const readersOf = (read: Read): Pick<Asker, 'recent' | 'history'> => ({
 
 const dayBefore = (to: number) => ({ from: to - DAY_MS, to })
 
-/** A thread that began with a question to Nines goes on from what that question read. */
+/** Reads a thread. If it began with a question to Nines, this adds the channel's messages from the day before that question. */
 async function withDayBefore(readThread: () => Promise<Recent>, channel: ChannelReader): Promise<Recent> {
   const began = performance.now()
   const thread = await readThread()
@@ -48,10 +49,14 @@ async function withDayBefore(readThread: () => Promise<Recent>, channel: Channel
   const day = await channel.read(dayBefore(thread.askedAt), Math.max(0, RECENT_MS - (performance.now() - began)))
   const messages = mergeMessages(day.messages, thread.messages)
   const missing = thread.missing ?? day.missing
-  return { ...thread, messages, ...(missing && { missing: messages[0] ? 'part' : missing }) }
+  if (!missing) return { ...thread, messages }
+  return { ...thread, messages, missing: messages.length > 0 ? 'part' : missing }
 }
 
-/** @param hasReview whether the asker's own thread has one */
+/**
+ * Widens what an asker reads: all of an incident's own channel, the last day at a channel's top level, or a thread with the day before it.
+ * @param hasReview whether the asker's own thread has one
+ */
 export async function withChannelMessages<A extends Asker>(asker: A, hasReview: () => Promise<boolean>): Promise<A> {
   const { channelReader: channel, recent, now } = asker
   if (!channel || !seesChannel(asker)) return asker

@@ -28,6 +28,7 @@ type Values = FoundEntry['values']
 const MOST_ENTRIES = 200
 const MOST_SOURCES = 8
 
+/** What an entry stores of a message that it's from: its time and author, and if its place is known, which of the entry's words it has. */
 function sourceOf({ at, author, editedAt, text, body = text, in: where }: MessageItem, entry: Values): EntrySource {
   const source = { at, by: author, edited: editedAt }
   return where ? { ...source, place: where.source, thread: where.thread, words: wordsFrom(body, entry) } : source
@@ -42,7 +43,7 @@ function withReading(values: Values, sources: readonly MessageItem[], old: Entry
   return { ...values, reading: JSON.stringify({ ...old, digest: wordedDigest(values), from }) }
 }
 
-/** An owner gets a reminder. So if an action rests on an app's or a pasted message, most of its words have to be a member's own. */
+/** Whether members typed most of an action's words themselves. Only then is its owner reminded, and not on an app's or a pasted word. */
 function isInMembersWords({ sources, text }: ReadEntry): boolean {
   if (sources.every((source) => source.ownWords?.includes(source.text))) return true
   const membersWords = new Set(wordsIn(sources.map(({ ownWords }) => ownWords).join(' ')))
@@ -50,7 +51,8 @@ function isInMembersWords({ sources, text }: ReadEntry): boolean {
   return words.filter((word) => membersWords.has(word)).length > words.length / 2
 }
 
-function valuesOf(found: ReadEntry): Values {
+/** The fields to store for an entry that the model has found. An action only gets its owner and due day from a member's own words. */
+function storedValuesOf(found: ReadEntry): Values {
   const { kind, text, happenedAt, author, link = null, isWorded = false, action } = found
   const values = { kind, text, happenedAt, author: author || null, link, isWorded }
   if (!action) return values
@@ -66,14 +68,14 @@ function valuesOf(found: ReadEntry): Values {
 const SAME_EVENT_MS = 5 * MINUTE_MS
 const TENSES = ['is', 'are', 'was', 'were', 'has', 'have', 'had', 'been']
 
-/** As "checkout is back" and "checkout was back" are, at about the same time. */
+/** Whether two timeline entries are minutes apart and only differ in tense, as "checkout is back" and "checkout was back" do. */
 function isSameEvent(one: Values, other: Values): boolean {
   const gistOf = ({ text }: Values): string => `${wordsIn(text).filter((word) => !TENSES.includes(word))}`
   const isNear = Math.abs((one.happenedAt ?? 0) - (other.happenedAt ?? 0)) <= SAME_EVENT_MS
   return one.kind === 'timeline' && other.kind === 'timeline' && isNear && gistOf(one) === gistOf(other)
 }
 
-/** A model may word an entry anew each time, so it's also known by its messages. */
+/** Whether a review has, or has dropped, this entry already. A model may word it anew each time, so its messages are compared too. */
 function isKnown(found: ReadEntry, entries: readonly Entry[]): boolean {
   const { kind, text, sources } = found
   const ofKind = entries.filter((entry) => entry.kind === kind)
@@ -81,7 +83,7 @@ function isKnown(found: ReadEntry, entries: readonly Entry[]): boolean {
   const wasDropped = ofKind.some((entry) => entry.isRemoved && sources.some((source) => restsOn(entry, source)))
   const hasNoNewMessage = sources.every((source) => ofKind.some((entry) => restsOn(entry, source)))
   const isRepeated = ofKind.some(
-    (entry) => wordsIn(entry.text).join(' ') === words || isSameEvent(entry, valuesOf(found)),
+    (entry) => wordsIn(entry.text).join(' ') === words || isSameEvent(entry, storedValuesOf(found)),
   )
   return wasDropped || hasNoNewMessage || isRepeated
 }
@@ -94,13 +96,13 @@ const restsOn = (entry: Entry, { at, author, editedAt = 0 }: MessageItem): boole
 
 const isReopened = (entry: Entry): boolean => !entry.isDone && readingOf(entry).hasClosed === true
 
-/** A member's word closes anybody's action, but only once. If it's open again, somebody has meant that. */
-function closing({ action, sources }: ReadEntry, known: Entry): FoundEntry | undefined {
+/** Closes an action that a member's message calls done. That only works once: if it's open again, somebody has meant that. */
+function closingFinding({ action, sources }: ReadEntry, known: Entry): FoundEntry | undefined {
   if (!action?.done || known.isDone || isReopened(known) || !sources.some(({ ownWords }) => ownWords)) return undefined
   return { kind: 'line', known, values: closedValues(known) }
 }
 
-/** An action that nobody has looked at stays the reading's. */
+/** The values that mark an action as done. If no person has edited it, its digest is renewed, so that it still counts as unedited. */
 export function closedValues(known: Entry): Values {
   const values = { kind: known.kind, text: known.text, isDone: true }
   const digest = isAsRead(known) ? wordedDigest({ ...known, ...values }) : undefined
@@ -110,7 +112,7 @@ export function closedValues(known: Entry): Values {
 /** A stored entry with the model's new values. A message never postpones an action, since "this week" is often only a brush-off. */
 function revisedValues(found: ReadEntry, known: Entry): Values {
   if (found.isDropped) return { ...known, isRemoved: true }
-  const { kind, author, link, happenedAt, due, ...values } = valuesOf(found)
+  const { kind, author, link, happenedAt, due, ...values } = storedValuesOf(found)
   const isLater = known.due !== null && (due ?? '') > known.due
   return {
     ...known,
@@ -121,24 +123,27 @@ function revisedValues(found: ReadEntry, known: Entry): Values {
   } as Values
 }
 
-const reachOf = (known: Entry, setting: Setting): Reach =>
+/** What a reading may do to a stored entry. That's `none` once a person has edited or reopened it. */
+const allowedChange = (known: Entry, setting: Setting): Reach =>
   isAsRead(known) && !isReopened(known) ? setting.reach(known) : 'none'
 
-/** The entry that the finding would be if it were new, unless its review has that. */
+/** The finding that adds this entry to a review. Empty if the review is full, or has the entry already. */
 function asNewEntry(found: ReadEntry, target: TargetReview, setting: Setting): FoundEntry[] {
   const others = setting.record.entries.filter(({ review }) => review === target.review)
   if (others.length >= MOST_ENTRIES || isKnown(found, others)) return []
-  return [addedEntry(withReading(valuesOf(found), found.sources), target)]
+  return [addedEntry(withReading(storedValuesOf(found), found.sources), target)]
 }
 
 /** Whether the words that are new in an entry may be stored. */
 const mayKeep = ({ text, action, sources }: ReadEntry, { keepsWords }: Setting, known?: Entry): boolean =>
   keepsWords(compact([text !== known?.text && text, action?.ticket]).join(' '), sources)
 
-/** An entry that has to stay may be a guess that has been settled since, and then its new kind is news of its own. */
-function besideKept(found: ReadEntry, known: Entry, setting: Setting): FoundEntry[] {
+/** For a stored entry that mustn't be reworded: adds a new one if a suspected cause has been settled, or else closes an action that's done. */
+function findingsBesideKept(found: ReadEntry, known: Entry, setting: Setting): FoundEntry[] {
   const isSettled = SUSPECTS.includes(known.kind) && found.kind !== known.kind && !found.isDropped
-  return isSettled && mayKeep(found, setting) ? asNewEntry(found, known, setting) : compact([closing(found, known)])
+  return isSettled && mayKeep(found, setting)
+    ? asNewEntry(found, known, setting)
+    : compact([closingFinding(found, known)])
 }
 
 /** What the model's new version of a stored entry becomes: an edit, a new entry in its place or beside it, or nothing. */
@@ -146,16 +151,17 @@ function changedEntry(found: ReadEntry, known: Entry, setting: Setting): FoundEn
   const { sources } = found
   if (known.isRemoved || !sources.some(setting.isFresh)) return []
   const old = readingOf(known)
-  const reach = mayKeep(found, setting, known) ? reachOf(known, setting) : 'none'
-  if (reach === 'none') return besideKept(found, known, setting)
+  const reach = mayKeep(found, setting, known) ? allowedChange(known, setting) : 'none'
+  if (reach === 'none') return findingsBesideKept(found, known, setting)
   const revised = revisedValues(found, known)
-  const isReplaced = found.kind !== known.kind || (reach === 'replace' && found.text !== known.text)
-  if (isReplaced && !found.isDropped) {
-    const values = { ...valuesOf(found), happenedAt: revised.happenedAt ?? null }
+  const isSameText = found.text === known.text
+  const needsNewEntry = found.kind !== known.kind || (reach === 'replace' && !isSameText)
+  if (needsNewEntry && !found.isDropped) {
+    const values = { ...storedValuesOf(found), happenedAt: revised.happenedAt ?? null }
     // Words that stay still go with the messages that they're from.
-    const from = found.text === known.text && reach === 'reword' ? { from: old.from } : {}
-    const added = addedEntry(withReading(values, sources, from), known)
-    return [{ kind: 'line', known, values: { ...known, isRemoved: true } }, added]
+    const keptSources = isSameText && reach === 'reword' ? { from: old.from } : {}
+    const removal: FoundEntry = { kind: 'line', known, values: { ...known, isRemoved: true } }
+    return [removal, addedEntry(withReading(values, sources, keptSources), known)]
   }
   if (wordedDigest(revised) === old.digest) return []
   const reading = revised.isDone === known.isDone ? old : { ...old, hasClosed: revised.isDone }
@@ -164,7 +170,7 @@ function changedEntry(found: ReadEntry, known: Entry, setting: Setting): FoundEn
 
 const addedEntry = (values: Values, { review }: TargetReview): FoundEntry => ({ kind: 'line', review, values })
 
-/** A review has one entry of such a kind. It stays as it is if a person has set or dropped it. */
+/** Sets an entry of which a review only has one, such as its title. That stays as it is if a person has set or dropped it. */
 function fieldFindings(
   field: Values,
   sources: readonly MessageItem[],
@@ -176,13 +182,13 @@ function fieldFindings(
     setting.record.entries.filter(({ review, kind }) => review === target.review && kind === field.kind),
   )
   if (!known) return [addedEntry(values, target)]
-  const reach = sources.some(setting.isFresh) ? reachOf(known, setting) : 'none'
+  const reach = sources.some(setting.isFresh) ? allowedChange(known, setting) : 'none'
   if (reach === 'none' || wordedDigest(field) === readingOf(known).digest) return []
   return [reach === 'reword' ? { kind: 'line', known, values } : addedEntry(values, target)]
 }
 
-/** An outage's title and its time of detection. */
-function fieldsOf(outage: ReadOutage, target: TargetReview, setting: Setting): FoundEntry[] {
+/** The findings that set the title and the time of detection in an outage's review. */
+function titleAndDetection(outage: ReadOutage, target: TargetReview, setting: Setting): FoundEntry[] {
   const { title, titleSources = [], detected, isForeign } = outage
   const fields = compact<Values>([
     title && { kind: 'title', text: title, isWorded: true },
@@ -196,8 +202,12 @@ function fieldsOf(outage: ReadOutage, target: TargetReview, setting: Setting): F
   })
 }
 
-/** Undefined unless it's one outage of another review, which began before this one. */
-function earlierOf({ earlier }: ReadRepeat, { review }: TargetReview, { record }: Setting): Incident | undefined {
+/** The incident that "same as #14" points to. Undefined unless that's one outage of another review, which began before this one. */
+function findRepeatedIncident(
+  { earlier }: ReadRepeat,
+  { review }: TargetReview,
+  { record }: Setting,
+): Incident | undefined {
   const incidents = [...record.incidents, ...record.numbered].filter(({ isRemoved }) => !isRemoved)
   const [first, ...others] = incidents.filter(({ id, number }) => id === earlier || number === earlier)
   if (!first || first.review === review || others.some((each) => each.review !== first.review)) return undefined
@@ -207,7 +217,7 @@ function earlierOf({ earlier }: ReadRepeat, { review }: TargetReview, { record }
 
 /** Notes that an outage repeats an earlier one, if a member has said so in a new message. */
 function repeatFindings(repeat: ReadRepeat, target: TargetReview | undefined, setting: Setting): FoundEntry[] {
-  const earlier = target && earlierOf(repeat, target, setting)
+  const earlier = target && findRepeatedIncident(repeat, target, setting)
   if (!target || !earlier) return []
   const sources = repeat.sources.filter(({ ownWords = '' }) => pointsBack(ownWords, earlier.number))
   if (!sources.some(setting.isFresh) || !setting.keepsWords('', sources)) return []
@@ -215,24 +225,25 @@ function repeatFindings(repeat: ReadRepeat, target: TargetReview | undefined, se
 }
 
 /**
- * @param stories the review of each outage
+ * Turns the model's entries into findings: first each review's title and time of detection, then "same as #14" notes, then all others.
+ * @param reviewsByOutage the review of each outage
  * @param usualReview the review of an entry that names no outage, if there's one for such entries
  */
 export function entryFindings(
   { outages, entries, repeats = [] }: Findings,
-  stories: ReadonlyMap<string, TargetReview>,
+  reviewsByOutage: ReadonlyMap<string, TargetReview>,
   usualReview: TargetReview | undefined,
   setting: Setting,
 ): FoundEntry[] {
   const outagesByReview = Map.groupBy(
-    outages.filter(({ id, isWithdrawn }) => stories.has(id) && !isWithdrawn),
-    ({ id }) => stories.get(id)?.review,
+    outages.filter(({ id, isWithdrawn }) => reviewsByOutage.has(id) && !isWithdrawn),
+    ({ id }) => reviewsByOutage.get(id)?.review,
   )
   const fields = [...outagesByReview.values()].flatMap(([first]) =>
-    first ? fieldsOf(first, stories.get(first.id) as TargetReview, setting) : [],
+    first ? titleAndDetection(first, reviewsByOutage.get(first.id) as TargetReview, setting) : [],
   )
   const reviewFor = ({ outage }: Pick<ReadEntry, 'outage'>): TargetReview | undefined =>
-    outage ? stories.get(outage) : usualReview
+    outage ? reviewsByOutage.get(outage) : usualReview
   const lastRepeats = new Map(repeats.map((repeat) => [reviewFor(repeat)?.review, repeat]))
   const repeated = [...lastRepeats.values()].flatMap((each) => repeatFindings(each, reviewFor(each), setting))
   const found = entries.flatMap((entry) => {

@@ -25,7 +25,7 @@ interface Scope {
   readonly now: Ms
 }
 
-/** This is no change of the record, since logging it would keep the very words that have to go. */
+/** The queries that erase entries. They bypass the record's log, which would keep the very words that have to go. */
 export function erasing(db: Db) {
   const updating = (step: Db, { workspace, id }: Entry) =>
     untyped(step).updateTable('lines').where('workspace', '=', workspace).where('id', '=', id)
@@ -59,9 +59,10 @@ export function erasing(db: Db) {
   }
 }
 
+/** Whether an entry's source is this message, or lies in its thread if the whole thread was deleted. */
 function isSource({ place, thread, at, isWholeThread }: Message, source: EntrySource): boolean {
-  const isThere = source.place !== undefined && source.place === (place ?? source.place)
-  return isThere && (source.at === at || (isWholeThread === true && source.thread === thread))
+  if (source.place === undefined || source.place !== (place ?? source.place)) return false
+  return source.at === at || (isWholeThread === true && source.thread === thread)
 }
 
 /** The entries that rest on a message, unless a person has made them their own. */
@@ -78,6 +79,7 @@ async function restOn(entry: Entry, remaining: readonly EntrySource[], { store, 
   await (sourcesLeft(entry, remaining) ? queries.setSources(entry, remaining) : queries.erase(entry, now))
 }
 
+/** Takes a deleted message off the entries that came from it, and erases those that no other message backs. */
 export async function eraseDeleted(message: Message, scope: Scope): Promise<void> {
   for (const entry of await loadEntriesOf(message, scope)) {
     const remaining = sourcesOf(entry).filter((source) => !isSource(message, source))
@@ -85,7 +87,10 @@ export async function eraseDeleted(message: Message, scope: Scope): Promise<void
   }
 }
 
-/** @param loadText resolves to the message's new text, or to none if that can't be had */
+/**
+ * Erases the entries whose words somebody has edited out of their message.
+ * @param loadText resolves to the message's new text, or to none if that can't be had
+ */
 export async function eraseEdited(message: Message, loadText: () => Promise<string>, scope: Scope): Promise<void> {
   // An app's edit only updates an alert's state, and takes nothing back.
   const isEdited = (source: EntrySource): boolean => isSource(message, source) && hasMention(source.by)
@@ -101,7 +106,7 @@ export async function eraseEdited(message: Message, loadText: () => Promise<stri
 
 const DELETED = 'deleted-talk/'
 
-/** For a channel that needn't be watched. It also tells a reading that is under way. */
+/** Erases the entries of a message that was deleted in any channel, and notes the deletion so that a running reading doesn't save them. */
 export async function eraseOverheard(message: Message, scope: Scope): Promise<void> {
   await scope.store.claims.claim(message.workspace, `${DELETED}${message.at}`, scope.now)
   await eraseDeleted(message, scope)

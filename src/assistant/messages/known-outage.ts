@@ -14,7 +14,7 @@ import { percentOf } from './reading/phases.ts'
 
 const SAME_START_MS = 10 * MINUTE_MS
 
-/** An outage whose start or SLO was lost would otherwise pass for any other of its day or its time. */
+/** Whether two accounts are of one outage: their SLOs or services fit, and they share a phase. One that lost its start or SLO only matches its like. */
 export function areSameOutage(one: ReadOutage, other: ReadOutage, { zone }: Clock): boolean {
   if ((one.hasLostSlo || other.hasLostSlo) && one.slo !== other.slo) return false
   const isSloBesideOtherService =
@@ -23,7 +23,7 @@ export function areSameOutage(one: ReadOutage, other: ReadOutage, { zone }: Cloc
   return mayShareSlo(one, other) && hasOnlyDay(one) === hasOnlyDay(other) && sharePhase(one.phases, other.phases, zone)
 }
 
-/** The one whose id the model gave, unless it may as well be another outage. The record may also have that one under another id. */
+/** Finds the stored incident for an outage that the model gave: by its id, unless its times speak against that, and else by its SLO and times. */
 export function matchOutage(outage: ReadOutage, record: RelevantRecord, clock: Clock): Incident | undefined {
   // What members tell has to count for the whole channel.
   const kept = record.incidents.filter((incident) => !incident.isRemoved && (outage.isForeign || !isGuests(incident)))
@@ -50,27 +50,30 @@ function partAfter(phase: Phase, endedAt: Ms, removedAt: Ms): Phase[] {
   return [phase.start < endedAt ? startingAt(phase, endedAt) : phase]
 }
 
+/** Whether an incident is removed for good. If only a reading has withdrawn it, nobody has decided, so a later report brings it back. */
+function staysRemoved(incident: Incident, reportedAt: Ms, record: RelevantRecord): boolean {
+  if (!incident.isRemoved) return false
+  const wasWithdrawn = record.auditEntries.some(
+    ({ incident: id, act, purpose }) => id === incident.id && act === 'remove' && purpose === 'reading',
+  )
+  return !(wasWithdrawn && reportedAt > changedAt(incident, record))
+}
+
 /** An outage's figures without the times that people have removed from the record. Undefined if that's all of it. */
 export function withoutRemoved(outage: ReadOutage, record: RelevantRecord, clock: Clock): Figures | undefined {
   const { unchecked, ...checked } = outage
   if (unchecked && !withoutRemoved({ ...checked, phases: unchecked }, record, clock)) return undefined
-  // A reading that withdraws its own outage isn't a decision, so later messages may bring that back.
-  const wasWithdrawn = ({ id }: Incident): boolean =>
-    record.auditEntries.some(
-      ({ incident, act, purpose }) => incident === id && act === 'remove' && purpose === 'reading',
-    )
-  const removed = record.incidents.filter(
-    (incident) => incident.isRemoved && !(wasWithdrawn(incident) && lastSourceAt(outage) > changedAt(incident, record)),
-  )
+  const removed = record.incidents.filter((incident) => staysRemoved(incident, lastSourceAt(outage), record))
+  const removedAt = (incident: Incident): Ms => changedAt(incident, record)
+  function endedAt(incident: Incident): Ms {
+    if (incident.phases.some(isOpen)) return removedAt(incident)
+    return Math.min(incident.endsAt ?? Infinity, removedAt(incident))
+  }
   const phases = outage.phases.flatMap((phase) => {
     const part = { ...outage, phases: [phase] }
     const same = removed.filter((incident) => areSameOutage(outageOf(incident, record, clock), part, clock))
     if (same.length === 0) return phase
-    const ends = same.map((incident) =>
-      Math.min(incident.phases.some(isOpen) ? Infinity : (incident.endsAt ?? Infinity), changedAt(incident, record)),
-    )
-    const removedAt = Math.max(...same.map((incident) => changedAt(incident, record)))
-    return partAfter(phase, Math.max(...ends), removedAt)
+    return partAfter(phase, Math.max(...same.map(endedAt)), Math.max(...same.map(removedAt)))
   })
   return phases.length > 0 ? { phases, failed: outage.failed, counts: outage.counts } : undefined
 }
@@ -78,6 +81,7 @@ export function withoutRemoved(outage: ReadOutage, record: RelevantRecord, clock
 /** The model writes whole minutes. */
 const isSameMinute = (one: Ms, other: Ms): boolean => Math.floor(one / MINUTE_MS) === Math.floor(other / MINUTE_MS)
 
+/** The second phase with the start of the first, and with its mark for a start that nobody has stated. */
 function withStartOf({ start, lacksStart }: TimedPhase, { lacksStart: _, ...phase }: TimedPhase): TimedPhase {
   return { ...phase, start, ...(lacksStart && { lacksStart }) }
 }
@@ -90,6 +94,7 @@ function withSameTimes(phase: TimedPhase, known: TimedPhase): TimedPhase {
   return { ...started, end: known.end, ending: phase.ending === 'known' || isOpen(known) ? phase.ending : known.ending }
 }
 
+/** Keeps a stored phase's exact times, day and impact wherever the model only repeats them rounded, such as 33.33% for a third. */
 function withSameValues(phase: Phase, known: Phase, zone: string): Phase {
   const isSameImpact = phase.share && known.share && percentOf(phase.share) === percentOf(known.share)
   const share = isSameImpact ? known.share : phase.share
@@ -108,7 +113,7 @@ function mapPhases(figures: Figures, known: Figures, combine: (phase: Phase, kno
 export const withRepeatsKept = (figures: Figures, known: Figures, zone: string): Figures =>
   mapPhases(figures, known, (phase, old) => withSameValues(phase, old, zone))
 
-/** A sign of trouble between the times that people have set says nothing against those. A logged incident that is running covers any. */
+/** Keeps the start and end that people have set, if the messages only show trouble between those. A logged, running incident covers any. */
 function withConfirmedTimes(phase: TimedPhase, known: TimedPhase, isLogged: boolean): TimedPhase {
   const started = phase.lacksStart && phase.start >= known.start ? withStartOf(known, phase) : phase
   const isCovered = (phase.ending !== 'known' && phase.end <= known.end) || (isLogged && isOpen(known) && isOpen(phase))
@@ -116,7 +121,7 @@ function withConfirmedTimes(phase: TimedPhase, known: TimedPhase, isLogged: bool
   return isCovered && !isAllClear ? { ...started, end: known.end, ending: known.ending } : started
 }
 
-/** What people have set stays, wherever the messages are only vaguer. An impact says nothing of a far longer outage. */
+/** Fills what the messages leave vague with the figures that people have set. Their impact isn't carried over to an outage over twice as long. */
 export function withConfirmedValues(figures: Figures, known: Figures, { isLogged }: Incident): Figures {
   const merged = mapPhases(figures, known, (phase, old) => {
     if (phase.kind === 'untimed' && phase.length === null) return { ...old, share: phase.share ?? old.share }

@@ -35,11 +35,11 @@ interface Around {
 }
 
 /** No request has room for more. */
-const MOST = { nameCharacters: 2000, ofFocus: 120, running: 10, alongside: 4, others: 30, actions: 100 }
+const MOST = { nameCharacters: 2000, ofFocus: 120, running: 10, possiblySame: 4, others: 30, actions: 100 }
 const NEAR_MS = 3 * DAY_MS
 const JUST_ENDED_MS = DAY_MS / 8
 
-/** In order, with the removed ones. */
+/** The incidents of the last weeks and of the time around `since`, in order: those on these SLOs, removed or not, and this channel's without an SLO. */
 async function loadRecent(slos: readonly SloRow[], since: Ms, reader: Reader): Promise<Incident[]> {
   const { queries, workspace, viewer, now } = reader
   const from = Math.min(now - RECORD_DAYS * DAY_MS, since - NEAR_MS)
@@ -54,7 +54,7 @@ async function loadRecent(slos: readonly SloRow[], since: Ms, reader: Reader): P
   return inOrder(distinctRows([...onSlos, ...others]))
 }
 
-/** Messages may finish an action of any age: one on these SLOs, or one that was written here. */
+/** The open actions of any age that messages may call done: those on these SLOs, and those that were written in this channel. */
 async function loadOpenActions(slos: readonly SloRow[], reader: Reader): Promise<Entry[]> {
   const incidents = await findIncidents(reader, { slo: slos.map(({ id }) => id) })
   const review = [...new Set(incidents.map((incident) => incident.review))]
@@ -65,24 +65,25 @@ async function loadOpenActions(slos: readonly SloRow[], reader: Reader): Promise
   return distinctRows(lists.flatMap((entries) => entries.sort((a, b) => b.addedAt - a.addedAt))).slice(0, MOST.actions)
 }
 
-/** The latest first, but those from the time of the messages before all others. */
-function nearest(incidents: readonly Incident[], since: Ms, most: number): Incident[] {
+const isNear = (incident: Incident, since: Ms): boolean => Math.abs(startOf(incident) - since) <= NEAR_MS
+
+/** Picks up to `most` incidents: first those within three days of `since`, and then the others, each with the latest first. */
+function pickNearest(incidents: readonly Incident[], since: Ms, most: number): Incident[] {
   const latest = incidents.toReversed()
-  const near = latest.filter((each) => Math.abs(startOf(each) - since) <= NEAR_MS)
+  const near = latest.filter((incident) => isNear(incident, since))
   return [...new Set([...near, ...latest])].slice(0, most)
 }
 
-/** Other teams' outages that may be the same as one here: they have just ended, or overlap with a recent one of its own. */
-function alongside(others: readonly Incident[], ofChannel: readonly Incident[], since: Ms): Incident[] {
-  const isNear = (incident: Incident): boolean => Math.abs(startOf(incident) - since) <= NEAR_MS
-  const recent = ofChannel.filter(isNear)
+/** Picks other teams' outages that may be the same as one here: they have just ended, or overlap with a recent one of this channel. */
+function pickPossiblySame(others: readonly Incident[], ofChannel: readonly Incident[], since: Ms): Incident[] {
+  const recent = ofChannel.filter((incident) => isNear(incident, since))
   const mayBeSame = (other: Incident): boolean =>
     (other.endsAt ?? other.toldAt) >= since - JUST_ENDED_MS ||
     recent.some((incident) => incident.review !== other.review && mayOverlap(incident, other))
-  return others.filter(isNear).filter(mayBeSame).slice(-MOST.alongside)
+  return others.filter((other) => isNear(other, since) && mayBeSame(other)).slice(-MOST.possiblySame)
 }
 
-/** The channel's own SLOs and those that the messages name come first, then those that are failing, and then recent outages. */
+/** Picks the SLOs, incidents and open actions for a request. The channel's own and named SLOs come first, then failing ones, then recent outages. */
 async function loadRelevant(all: readonly SloRow[], { since, reviews, text = '' }: Around, reader: Reader) {
   const { viewer } = reader
   const channelSlos = ownSlos({ slos: all, viewer })
@@ -94,27 +95,24 @@ async function loadRelevant(all: readonly SloRow[], { since, reviews, text = '' 
   ])
   const isOfFocus = ({ slo, toldIn }: Incident): boolean =>
     slo === null ? toldIn === viewer.place : focus.some(({ id }) => id === slo)
-  const {
-    ofFocus = [],
-    others = [],
-    removed = [],
-  } = Object.groupBy(incidents, (each) => {
-    if (each.isRemoved) return 'removed'
-    return isOfFocus(each) ? 'ofFocus' : 'others'
-  })
+  const removed = incidents.filter(({ isRemoved }) => isRemoved)
+  const ofFocus = incidents.filter((incident) => !incident.isRemoved && isOfFocus(incident))
+  const others = incidents.filter((incident) => !incident.isRemoved && !isOfFocus(incident))
   // A team's request mustn't grow with the other teams.
-  const wanted = others.filter(({ toldIn }) => channelSlos.length === 0 || toldIn === viewer.place)
+  const othersToShow = others.filter(({ toldIn }) => channelSlos.length === 0 || toldIn === viewer.place)
   const recent = distinctRows([
     ...known,
-    ...nearest(ofFocus, since, MOST.ofFocus),
+    ...pickNearest(ofFocus, since, MOST.ofFocus),
     ...others.filter(isRunning).slice(-MOST.running),
-    ...alongside(others, ofFocus, since),
-    ...nearest(wanted, since, MOST.others),
+    ...pickPossiblySame(others, ofFocus, since),
+    ...pickNearest(othersToShow, since, MOST.others),
   ])
-  const hit = [...recent, ...others.toReversed()].flatMap(({ slo }) => all.find(({ id }) => id === slo) ?? [])
+  const slosWithOutages = [...recent, ...others.toReversed()].flatMap(
+    ({ slo }) => all.find(({ id }) => id === slo) ?? [],
+  )
   const leftOut = distinctRows([...recent, ...ofFocus, ...others]).length - recent.length
   const slos = takeWithin(
-    [...new Set([...focus, ...hit, ...all])],
+    [...new Set([...focus, ...slosWithOutages, ...all])],
     MOST.nameCharacters,
     ({ name }) => name.length + ', '.length,
   )
@@ -138,7 +136,7 @@ export interface RelevantRecord {
   readonly relevance: ShownRecord['relevance']
 }
 
-/** Seeing a single SLO doesn't make it a channel's, unless that's for incidents. */
+/** The SLO that an outage here is on if nobody names one: the channel's only one, or in an incident channel the only one that it sees. */
 function usualSloOf(slos: readonly SloRow[], { viewer }: Reader): SloRow | undefined {
   const own = ownSlos({ slos, viewer })
   const meant = own.length === 0 && mayBeForIncidents({ viewer }) ? slos : own
@@ -153,7 +151,10 @@ async function loadNumbered(text: string, reader: Reader): Promise<Incident[]> {
   return number.length > 0 ? findIncidents(reader, { number }) : []
 }
 
-/** @param all the SLOs that the messages may count on */
+/**
+ * Loads the part of the record that a conversation may be about: its SLOs and incidents, with their entries, bad news and log.
+ * @param all the SLOs that the messages may count on
+ */
 export async function loadRelevantRecord(reader: Reader, around: Around, all = reader.slos): Promise<RelevantRecord> {
   const { queries, workspace } = reader
   const { slos, recent, removed, actions, leftOut } = await loadRelevant(all, around, reader)
@@ -185,7 +186,7 @@ export const withEntriesFromHere = (record: RelevantRecord, viewer: Viewer): Rel
   entries: record.entries.filter((entry) => isFromHere(viewer, entry)),
 })
 
-/** A reading may only change the figures that a reading has written. */
+/** Whether a model wrote an incident's figures, and nobody has logged or excluded it since. A reading may only change those. */
 export const isFromReading = ({ toldBy, isLogged, counts }: Incident): boolean =>
   toldBy === 'model' && !isLogged && counts !== 'excluded'
 
@@ -203,6 +204,7 @@ export function latestFigures(incident: Incident, { badNews }: RelevantRecord): 
 
 export const figuresOnly = ({ phases, failed, counts }: Figures): Figures => ({ phases, failed, counts })
 
+/** What the model is told beside an incident that people have excluded or confirmed. */
 function remarkOn(incident: Incident, record: RelevantRecord, { zone }: Clock): string | undefined {
   if (incident.counts === 'excluded') return "only give it if there's new trouble"
   return isFromReading(incident)
@@ -238,7 +240,10 @@ function asReadEntry(entry: Entry, outage: string): ReadEntry {
   return { id, outage, kind, text, happenedAt, isWorded, ...action, author: '', at: 0, sources: [] }
 }
 
-/** @param review the one that the messages have been about so far */
+/**
+ * Converts the record to the outages and entries that the model sees, without the removed ones.
+ * @param review the one that the messages have been about so far
+ */
 export function shownRecord(record: RelevantRecord, clock: Clock, review?: string): ShownRecord {
   const isShown = ({ slo, isRemoved }: Incident): boolean =>
     !isRemoved && (slo === null || record.slos.some(({ id }) => id === slo))

@@ -26,10 +26,11 @@ export type Link = readonly [string, string]
 export interface OutageFindings {
   readonly findings: readonly Finding[]
   /** The review of each outage, by the id that the reading has for it. */
-  readonly stories: ReadonlyMap<string, TargetReview>
+  readonly reviewsByOutage: ReadonlyMap<string, TargetReview>
   readonly links: readonly Link[]
 }
 
+/** The SLO that the model has named for an outage, or the channel's usual one if it has named neither an SLO nor a service. */
 function sloNamed({ slo: name, service }: ReadOutage, { record }: Setting): SloRow | undefined {
   return name || service ? record.slos.find((slo) => slo.name === name) : record.usualSlo
 }
@@ -62,6 +63,7 @@ function withSharedName(outage: ReadOutage, { record: { slos } }: Setting): Read
   return { ...outage, service: outage.service ?? shared?.name }
 }
 
+/** The finding that adds an outage to the record. Empty if it can't count anywhere. */
 function newOutages(outage: ReadOutage, figures: Figures, target: TargetReview, setting: Setting): NewOutage[] {
   // If only the model calls it planned, it counts until a member agrees.
   const isPlanGuessed = figures.counts === 'planned' && !reportsOf(outage).some(({ text }) => PLANNED.test(text))
@@ -89,7 +91,7 @@ function isBacked(outage: ReadOutage, incident: Incident, setting: Setting): boo
   return !outage.hasLostTime && areGivenByMembers(outage, incident, { clock, slos })
 }
 
-/** Whether people could know of these messages when they set the figures, and it's nothing worse or what they've turned down. */
+/** Whether new figures are old news: people have turned them down since, or have set figures at least as bad after these messages. */
 function isOvertaken(outage: ReadOutage, figures: Figures, incident: Incident, { record, clock }: Setting): boolean {
   const toldAt = lastSourceAt(outage)
   const isTurnedDown = record.auditEntries.some(
@@ -104,18 +106,19 @@ function isOvertaken(outage: ReadOutage, figures: Figures, incident: Incident, {
   return isTurnedDown || (isNoWorse && toldAt <= changedAt(incident, record))
 }
 
-/** A decision on an outage without an end only covers the trouble that people had seen by then. */
-function isInside(figures: Figures, decided: Incident, { record }: Setting): boolean {
+/** Whether reported trouble lies within an incident that people have excluded or called planned. One without an end only covers up to that decision. */
+function isCoveredBy(figures: Figures, decided: Incident, { record }: Setting): boolean {
   // A single sign of trouble would lie inside anything, and so would a day.
   const seen = (phase: Phase): Spell =>
     phase.kind === 'timed' ? { ...spellOf(phase), to: Math.max(phase.end, phase.start + 1) } : openSpellOf(phase)
-  const covered = decided.phases.map((phase) =>
-    isOpen(phase) ? { ...seen(phase), to: Math.max(seen(phase).to, changedAt(decided, record)) } : seen(phase),
-  )
-  return liesWithin(figures.phases.map(seen), covered)
+  function covered(phase: Phase): Spell {
+    const spell = seen(phase)
+    return isOpen(phase) ? { ...spell, to: Math.max(spell.to, changedAt(decided, record)) } : spell
+  }
+  return liesWithin(figures.phases.map(seen), decided.phases.map(covered))
 }
 
-/** A moment without an end would pass for a sign of trouble that the incident has already. */
+/** Marks each open phase as over at an unknown time. Otherwise it would pass for a sign of trouble that the incident has already. */
 const withUnknownEnd = (figures: Figures): Figures => ({
   ...figures,
   phases: figures.phases.map((phase) =>
@@ -140,12 +143,13 @@ function otherFigures(
   if (isFromReading(incident)) return figures
   if (incident.counts !== 'yes') {
     // People's decision only covers the time that they knew of, whatever state the model repeats.
-    return isInside(figures, incident, setting) || outage.isWithdrawn ? undefined : { ...figures, counts: 'yes' }
+    return isCoveredBy(figures, incident, setting) || outage.isWithdrawn ? undefined : { ...figures, counts: 'yes' }
   }
   const merged = withConfirmedValues(figures, known, incident)
   return isOvertaken(outage, merged, incident, setting) ? undefined : merged
 }
 
+/** Whether a member's own words about an outage name this SLO or its service. */
 const isNamedIn = ({ sources }: ReadOutage, slo: SloRow): boolean =>
   sources.some(({ ownWords = '' }) =>
     [slo.name, slo.service].some((name) => name && ownWords.toLowerCase().includes(name.toLowerCase())),
@@ -162,8 +166,8 @@ function movesTo(slo: SloRow, outage: ReadOutage, incident: Incident, setting: S
   return isNamedIn(outage, slo) && (isOfOneTeam || (areOpen && isReportedInPublic))
 }
 
-/** A reading can't take an outage off the SLO that people have put it on. So it counts on both, and they're asked about the first. */
-function onBoth(slo: SloRow, outage: ReadOutage, incident: Incident, setting: Setting): Finding[] {
+/** Adds the outage on a second SLO, since a reading can't take it off the one that people chose. After a correction, they're asked about the first. */
+function countOnBothSlos(slo: SloRow, outage: ReadOutage, incident: Incident, setting: Setting): Finding[] {
   const added = newOutages(outage, figuresOnly(outage), { review: incident.review }, setting)
   const isCorrection = !outage.isForeign && isNamedIn(outage, slo) && incident.counts === 'yes'
   return isCorrection
@@ -171,7 +175,7 @@ function onBoth(slo: SloRow, outage: ReadOutage, incident: Incident, setting: Se
     : added
 }
 
-/** An outage leaves its SLO with its own figures if the new ones are cheaper and need a Yes. */
+/** The figures of an outage that moves to another SLO. It keeps its stored ones if the new ones are cheaper and no member has given them. */
 function movedFigures(outage: ReadOutage, incident: Incident, setting: Setting): Figures {
   const reported = figuresOnly(outage)
   if (incident.slo === null || isBacked(outage, incident, setting)) return reported
@@ -185,15 +189,15 @@ function knownOutageFindings(outage: ReadOutage, incident: Incident, setting: Se
   if (outage.isWithdrawn && !isFromReading(incident) && outage.sources.every(setting.isDirect)) return []
   const slo = sloNamed(outage, setting)
   const isElsewhere = slo !== undefined && slo.id !== incident.slo && !outage.isWithdrawn
-  if (isElsewhere && !movesTo(slo, outage, incident, setting)) return onBoth(slo, outage, incident, setting)
+  if (isElsewhere && !movesTo(slo, outage, incident, setting)) return countOnBothSlos(slo, outage, incident, setting)
   const proposed = isElsewhere ? movedFigures(outage, incident, setting) : figuresOnly(outage)
   const figures = otherFigures(outage, proposed, incident, setting)
   const countsOn = isElsewhere ? slo : setting.record.slos.find(({ id }) => id === incident.slo)
   const origin = setting.originOf(countsOn, reportsOf(outage))
   if (!figures || !origin) return []
   // A decision on an incident that is still running would cover any bad news about it.
-  const isUncounted = incident.counts !== 'yes' && !isFromReading(incident) && figures.counts === 'yes'
-  if (isUncounted && !isWorse(figures, incident, setting.clock.now.epochMilliseconds))
+  const countsAgain = incident.counts !== 'yes' && !isFromReading(incident) && figures.counts === 'yes'
+  if (countsAgain && !isWorse(figures, incident, setting.clock.now.epochMilliseconds))
     return newOutages(outage, figures, { review: incident.review }, setting)
   const extras: Partial<OtherFigures> = {
     details: detailsOf(outage, setting),
@@ -202,7 +206,7 @@ function knownOutageFindings(outage: ReadOutage, incident: Incident, setting: Se
   return [{ kind: 'figures', incident, figures, isBacked: isBacked(outage, incident, setting), origin, ...extras }]
 }
 
-/** A model may give one outage twice. */
+/** Whether the model has given one outage twice, with the same SLO and phases. */
 const isTwin = (outage: ReadOutage, other: ReadOutage): boolean =>
   !outage.isWithdrawn && outage.slo === other.slo && isDeepStrictEqual(outage.phases, other.phases)
 
@@ -214,16 +218,22 @@ function withMovesJoined(outages: readonly ReadOutage[], { record, clock }: Sett
     const isOnOtherSlo = outage.slo !== '' && outage.slo !== old.slo
     return isWithdrawn === true && isNew(outage) && isOnOtherSlo && sharePhase(outage.phases, old.phases, clock.zone)
   }
-  const moves = new Map(outages.map((old) => [outages.find((other) => replaces(other, old)), old]))
-  const replaced = new Set(outages.map((outage) => moves.get(outage)))
-  return outages.flatMap((outage) => (replaced.has(outage) ? [] : { ...outage, movesFrom: moves.get(outage)?.id }))
+  const withdrawnBySuccessor = new Map(outages.map((old) => [outages.find((other) => replaces(other, old)), old]))
+  const replaced = new Set(outages.map((outage) => withdrawnBySuccessor.get(outage)))
+  return outages
+    .filter((outage) => !replaced.has(outage))
+    .map((outage) => ({ ...outage, movesFrom: withdrawnBySuccessor.get(outage)?.id }))
 }
 
-/** The known outages that have one review by the reading's word, and don't yet. */
-function linksIn(outages: readonly ReadOutage[], stories: ReadonlyMap<string, TargetReview>, setting: Setting): Link[] {
+/** The pairs of stored incidents that members' new messages treat as one outage, although they have separate reviews. */
+function linksIn(
+  outages: readonly ReadOutage[],
+  reviewsByOutage: ReadonlyMap<string, TargetReview>,
+  setting: Setting,
+): Link[] {
   const kept = setting.record.incidents.filter(({ isRemoved }) => !isRemoved)
   const knownAs = (id = ''): Incident | undefined =>
-    kept.find((incident) => incident.id === id) ?? kept.find(({ review }) => review === stories.get(id)?.review)
+    kept.find((incident) => incident.id === id) ?? kept.find(({ review }) => review === reviewsByOutage.get(id)?.review)
   return outages.flatMap(({ id, with: other, sources, isForeign, isWithdrawn }): Link[] => {
     const one = knownAs(id)
     const partner = knownAs(other)
@@ -235,17 +245,19 @@ function linksIn(outages: readonly ReadOutage[], stories: ReadonlyMap<string, Ta
 /** Matches each outage with the record. A known one gets other figures, and a new one joins a related review or begins its own. */
 export function outageFindings(outages: readonly ReadOutage[], setting: Setting): OutageFindings {
   const { record, clock } = setting
-  const stories = new Map<string, TargetReview>(record.incidents.map(({ id, review }) => [id, { review }]))
+  const reviewsByOutage = new Map<string, TargetReview>(record.incidents.map(({ id, review }) => [id, { review }]))
   const findings: Finding[] = []
   const done: ReadOutage[] = []
   const changed = new Set<Incident>()
+  /** The review for a new outage: that of an outage from the same incident, or else the one that the setting picks. */
   function reviewFor(outage: ReadOutage, figures: Figures): TargetReview {
     // Either of two outages may name the other.
-    const naming = outages.find((other) => other.with === outage.id && stories.has(other.id))
+    const naming = outages.find((other) => other.with === outage.id && reviewsByOutage.has(other.id))
     const partners = [outage.with, naming?.id, done.find((other) => areSameOutage(other, outage, clock))?.id]
-    const partner = partners.map((id) => stories.get(id ?? '')).find(Boolean)
+    const partner = partners.map((id) => reviewsByOutage.get(id ?? '')).find(Boolean)
     return partner ?? setting.reviewOf(outage, figures)
   }
+  /** Collects one outage's findings, and returns its review. Undefined if it isn't kept. */
   function addFindings(outage: ReadOutage): TargetReview | undefined {
     const known = matchOutage({ ...outage, id: outage.movesFrom ?? outage.id }, record, clock)
     if (known && !changed.has(known)) {
@@ -266,10 +278,10 @@ export function outageFindings(outages: readonly ReadOutage[], setting: Setting)
   )
   for (const outage of ordered) {
     const twin = done.find((other) => isTwin(outage, other))
-    const target = twin ? stories.get(twin.id) : addFindings(outage)
-    if (target) stories.set(outage.id, target)
-    else stories.delete(outage.id)
+    const target = twin ? reviewsByOutage.get(twin.id) : addFindings(outage)
+    if (target) reviewsByOutage.set(outage.id, target)
+    else reviewsByOutage.delete(outage.id)
     done.push(outage)
   }
-  return { findings, stories, links: linksIn(outages, stories, setting) }
+  return { findings, reviewsByOutage, links: linksIn(outages, reviewsByOutage, setting) }
 }

@@ -55,11 +55,11 @@ const ONE_QUESTION = /^[^,;:.!?\n]+\?+$/
 /** It takes the outage as known, as "the 2 April outage" and "Monday's incident" do. */
 const REFERENCE = /\b(?:the|that|our|\w+['’]s)(?: [\w-]+){0,4}? (?:outage|incident|downtime)s?\b/gi
 
-/** One question without a time, a length, an impact or a count has nothing to keep. */
+/** Whether a text is one question without a time, a length, an impact or a count, as "is it back?" is. That has nothing to keep. */
 const isBareQuestion = (text: string): boolean =>
   /^(?:[^.!\n]|\.\d)*\?$/.test(text) && valuesInMessage(text).length === 0
 
-/** It only offers a choice, as "500s or 503s?" does, so its status codes report no new trouble. */
+/** Whether a text only offers a choice of two numbers, as "500s or 503s?" does. Its status codes then report no new trouble. */
 function onlyAsksWhich(text: string): boolean {
   const all = words(text)
   const [one = '', joint, other = ''] = all.slice(-3)
@@ -74,8 +74,8 @@ function onlyAsksAboutOutage(text: string, tellsOfTrouble: (text: string) => boo
   return scan(text).every(({ kind }) => kind === 'day' || kind === 'period')
 }
 
-/** The model has found that it's still going on, or has quoted words for its size. */
-const saysMore = ({ phases, inWords = [] }: ReadOutage): boolean => phases.some(isOpen) || inWords.length > 0
+/** Whether the model has found that an outage is still going on, or has quoted words for its size. */
+const isOngoingOrSized = ({ phases, inWords = [] }: ReadOutage): boolean => phases.some(isOpen) || inWords.length > 0
 
 /** Leaves out the outages that only rest on a question to Nines, which a model may take for a report. */
 function withoutAskedAbout(
@@ -85,7 +85,10 @@ function withoutAskedAbout(
 ): Findings {
   const isQuestion = (message: MessageItem): boolean =>
     (message.isToNines === true || isDirect(message)) && onlyAsksAboutOutage(message.text, tellsOfTrouble)
-  return { ...read, outages: read.outages.filter((outage) => saysMore(outage) || !outage.sources.every(isQuestion)) }
+  return {
+    ...read,
+    outages: read.outages.filter((outage) => isOngoingOrSized(outage) || !outage.sources.every(isQuestion)),
+  }
 }
 
 export interface ThreadReading {
@@ -114,13 +117,14 @@ const NO_ENTRIES: Reply = { blocks: [], answer: { type: 'review-lines', change: 
 /** All that a guest hears of an outage on an SLO that they can't see. */
 const NOTED = "I've noted that outage."
 
-/** A statement on an SLO may tell of trouble in any language. */
-function mayAdd(text: string, isAboutOutage: boolean, { slos }: Turn): boolean {
+/** Whether a message is worth reading: about an outage, all but a bare question is. Otherwise it's a statement that names an SLO, in any language. */
+function mayAddToRecord(text: string, isAboutOutage: boolean, { slos }: Turn): boolean {
   if (isAboutOutage) return !isBareQuestion(text)
   return !text.includes('?') && mentionsIn(text, slos).length > 0
 }
 
-async function ownMessage(text: string, { context, now }: Turn): Promise<MessageItem[]> {
+/** The asker's message as the items of a reading, with any forwarded text apart from their own words. */
+async function askersMessage(text: string, { context, now }: Turn): Promise<MessageItem[]> {
   const { asker } = context
   const { forwarded } = asker
   const link = asker.direct ? undefined : await ifAnswered(asker.link?.())
@@ -129,7 +133,7 @@ async function ownMessage(text: string, { context, now }: Turn): Promise<Message
   return toMessageItems([{ ...message, isOutsider: !seesWorkspace(asker) }], context)
 }
 
-/** Tells which messages the channel's watch reads. */
+/** Returns a test of whether the channel's watch reads a message, so that this reading needn't. */
 function createIsWatched(
   messages: readonly MessageItem[],
   { context, viewer }: Turn,
@@ -149,9 +153,11 @@ interface ThreadMessages extends Messages {
   readonly ownReview: SeenReview | undefined
 }
 
+/** Loads the asker's thread, and divides it into the `fresh` messages, which no reading has had, and the `earlier` ones. */
 async function loadThreadMessages(turn: Turn, context: Context): Promise<Omit<ThreadMessages, 'ownReview'>> {
   const { asker, overhears, thread } = context
-  const { messages = [], missing } = (overhears && (await asker.recent?.())) || {}
+  const recent = overhears ? await asker.recent?.() : undefined
+  const { messages = [], missing } = recent ?? {}
   const written = messages.filter((message) => !isBlank(message))
   // While the platform doesn't say who the authors are, the thread stays unread.
   const overheard = await toOverheard(written, context).catch(unlessBug)
@@ -177,7 +183,7 @@ async function withEarlierTurns(earlier: readonly MessageItem[], context: Contex
   return [...earlier, ...toNines].sort((a, b) => a.at - b.at)
 }
 
-/** What's said to Nines is only kept as words if the member has typed it all. */
+/** The rules for saving a thread's findings. Words from `direct`, the asker's message to Nines, are only stored if the member typed it all. */
 function rulesFor(messages: Messages, direct: readonly MessageItem[], isTyped: boolean): Rules {
   const isDirect = (message: MessageItem): boolean =>
     direct.some(({ at, text, isForeign }) => !isForeign && at === message.at && text === message.text)
@@ -189,7 +195,7 @@ function rulesFor(messages: Messages, direct: readonly MessageItem[], isTyped: b
   }
 }
 
-/** The confirmation names the review if that's new. Otherwise the model may take the thread for the retro of a known one. */
+/** Words the confirmation of what was saved, and returns the thread's review: a new one, or that of the `known` incident if it seems to be its retro. */
 async function confirmAndNameReview(change: Change | undefined, known: Incident | undefined, askerContext: Context) {
   const turn = await openReader(askerContext)
   const visible = visiblePartOf(change, turn)
@@ -198,10 +204,10 @@ async function confirmAndNameReview(change: Change | undefined, known: Incident 
     ? await findingsConfirmation(visible, turn, { isBrief })
     : change && withParts(NO_ENTRIES, note(NOTED))
   const about = known && seesIncident(known, turn) ? known : undefined
-  const mayTakeReview =
-    askerContext.thread.review !== '' && !isAtTopLevel(askerContext.asker) && !askerContext.asker.direct
-  if (!about || !mayTakeReview || confirmation?.thread?.review)
-    return { confirmation, review: confirmation?.thread?.review }
+  const { thread, asker } = askerContext
+  const mayTakeReview = thread.review !== '' && !isAtTopLevel(asker) && !asker.direct
+  const review = confirmation?.thread?.review
+  if (review || !about || !mayTakeReview) return { confirmation, review }
   const words = bookkeeping(`This thread seems to be about ${incidentName(about, turn)}.`)
   return { confirmation: withParts(confirmation ?? NO_ENTRIES, words), review: about.review }
 }
@@ -233,7 +239,7 @@ async function saveAndConfirm(read: Findings, messages: MessagesToRead, turn: Tu
   return { confirmation: confirmation && (await checkedReply(confirmation, {}, context)), review }
 }
 
-/** The trouble that some messages may be about. A review's thread is about its own outage. */
+/** Whether messages report trouble, and on which SLOs. In a review's thread, its own outage counts as trouble. */
 function troubleIn(
   messages: readonly MessageItem[],
   ownReview: SeenReview | undefined,
@@ -249,7 +255,7 @@ function troubleIn(
   return { hasTrouble: ownReview !== undefined || reports.length > 0, troubled }
 }
 
-/** Holds a thread that could only be read in part, and lifts that hold once nothing is left. */
+/** Holds up deploys if a thread could only be fetched in part, and lifts that hold once nothing is left to read. */
 async function holdIfPartlyRead(conversation: ThreadMessages, question: Question, turn: Turn): Promise<void> {
   const { isWhole, earlier, fresh, until, ownReview } = conversation
   if (isWhole) return fresh.length === 0 && until > 0 ? liftUnread(turn) : undefined
@@ -257,13 +263,16 @@ async function holdIfPartlyRead(conversation: ThreadMessages, question: Question
   await holdForUnread({ until, troubled, hasTrouble, isOnDeploy: speaksOfDeploying(question.text ?? '') }, turn)
 }
 
-/** The asker's own message needs no Hold, since it goes on to the reader that needs no model. */
+/** Holds up deploys for the messages that the model failed on. The asker's own needs no hold, since it goes on to be read without a model. */
 async function holdAfterFailure({ fresh, until, ownReview }: ThreadMessages, question: Question, turn: Turn) {
   // A thread that was also cut short has had a Hold for that same message, which may only hold there.
   if (fresh.length > 0) await holdForUnread({ until: until + 1, ...troubleIn(fresh, ownReview, question, turn) }, turn)
 }
 
-/** @param isRead the asker's message may add to the record. Otherwise the model only gets it as the question. */
+/**
+ * Puts together what the model gets: the thread, what members said to Nines before, and the asker's message.
+ * @param isRead the asker's message may add to the record. Otherwise the model only gets it as the question.
+ */
 async function loadMessagesToRead(
   conversation: ThreadMessages,
   text: string | undefined,
@@ -271,7 +280,7 @@ async function loadMessagesToRead(
   turn: Turn,
 ): Promise<MessagesToRead> {
   const { context } = turn
-  const message = text === undefined ? [] : await ownMessage(text, turn)
+  const message = text === undefined ? [] : await askersMessage(text, turn)
   const latest = isRead ? message : message.map((each) => ({ ...each, isToNines: true }))
   const messages = {
     earlier: await withEarlierTurns(conversation.earlier, context),
@@ -285,14 +294,16 @@ async function loadMessagesToRead(
 function readsMessage({ text, tellsOfTrouble, onlyAsks }: Question, isAboutOutage: boolean, turn: Turn): boolean {
   if (text === undefined || turn.context.asker.readOnly) return false
   if (isAboutOutage && onlyAsksWhich(text)) return false
-  return tellsOfTrouble(text) || (mayAdd(text, isAboutOutage, turn) && !onlyAsks(text))
+  return tellsOfTrouble(text) || (mayAddToRecord(text, isAboutOutage, turn) && !onlyAsks(text))
 }
 
-/** In an outage's thread, people's bare questions to each other wait for their answers, unless a deploy may depend on them. */
+/** Whether a thread has new messages that can't wait. In an outage's thread, bare questions wait for their answers, unless a deploy depends on them. */
 function isWorthReading({ fresh, ownReview }: ThreadMessages, { text = '', tellsOfTrouble }: Question): boolean {
   const mayWait = ({ text: said, isApp, hasPicture }: MessageItem): boolean =>
     !isApp && !hasPicture && isBareQuestion(said) && (onlyAsksWhich(said) || !tellsOfTrouble(said))
-  return fresh.length > 0 && (!ownReview?.incidents[0] || speaksOfDeploying(text) || !fresh.every(mayWait))
+  if (fresh.length === 0) return false
+  const isOutageThread = ownReview?.incidents[0] !== undefined
+  return !isOutageThread || speaksOfDeploying(text) || !fresh.every(mayWait)
 }
 
 /** Has the model read the thread if anything there is worth it, and saves what it finds. What stays unread holds deploys. */

@@ -22,14 +22,17 @@ import { type Link, type OutageFindings, outageFindings } from './outage-finding
 import { type Findings, sharePhase } from './reading/items.ts'
 import type { Setting, TargetReview } from './setting.ts'
 
-/** @param own the review of an entry that names no outage, unless the model says what the messages are about */
-export function toFindings(read: Findings, setting: Setting, own?: TargetReview): OutageFindings {
-  const { findings, stories, links } = outageFindings(read.outages, setting)
-  const entries = entryFindings(read, stories, stories.get(read.about ?? '') ?? own, setting)
-  return { findings: [...findings, ...entries], stories, links }
+/**
+ * Compares the model's outages and entries with the record, and returns the findings to save.
+ * @param usualReview the review of an entry that names no outage, unless the model says what the messages are about
+ */
+export function toFindings(read: Findings, setting: Setting, usualReview?: TargetReview): OutageFindings {
+  const { findings, reviewsByOutage, links } = outageFindings(read.outages, setting)
+  const entries = entryFindings(read, reviewsByOutage, reviewsByOutage.get(read.about ?? '') ?? usualReview, setting)
+  return { findings: [...findings, ...entries], reviewsByOutage, links }
 }
 
-/** The model may take minutes, so `loadPlan` has to load the record again. It does so once more if somebody changes that meanwhile. */
+/** Saves the findings that `loadPlan` gives. The model may take minutes, so that has to load the record again, and reruns if it changes meanwhile. */
 export function saveReading<Plan extends Pick<OutageFindings, 'findings'> & { readonly reader: Reader }>(
   reader: Reader,
   loadPlan: () => Promise<Plan>,
@@ -66,20 +69,20 @@ function findPlans({ read, change }: Outcome, zone: string): OtherFigures[] {
 
 /** One question for each incident that the reader sees and that the reading would make cheaper, which it may not save by itself. */
 export function goodNewsIn(outcome: Outcome, reader: AskingReader): GoodNews[] {
-  function asked(found: OtherFigures, saved?: Change): GoodNews[] {
+  function withQuestion(found: OtherFigures, saved?: Change): GoodNews[] {
     const reply = seesIncident(found.incident, reader) && goodNewsReply([found], saved, reader)
     return reply ? [{ ...found, reply }] : []
   }
   return [
-    ...outcome.findings.flatMap((finding) => (finding.kind === 'figures' ? asked(finding, outcome.change) : [])),
-    ...findPlans(outcome, reader.clock.zone).flatMap((each) => asked(each)),
+    ...outcome.findings.flatMap((finding) => (finding.kind === 'figures' ? withQuestion(finding, outcome.change) : [])),
+    ...findPlans(outcome, reader.clock.zone).flatMap((plan) => withQuestion(plan)),
   ]
 }
 
 /** The earlier first. */
 export type Pair = readonly [Incident, Incident]
 
-/** Undefined if there's nothing to join, or if somebody has parted them before. */
+/** Loads two linked incidents. Undefined if they share a review or a service, lie days apart, or somebody has parted them before. */
 async function loadPair(link: Link, reader: Reader): Promise<Pair | undefined> {
   const { queries, workspace } = reader
   const [first, last] = await findIncidents(reader, { id: [...link] })
@@ -89,8 +92,8 @@ async function loadPair(link: Link, reader: Reader): Promise<Pair | undefined> {
   return joins.some(({ undoes }) => undoes !== null) ? undefined : [first, last]
 }
 
-/** Whether only readings have written their reviews, and both the messages and the outages are the workspace's. */
-async function needsNoYes(pair: Pair, reader: Reader): Promise<boolean> {
+/** Whether two reviews may be joined without a Yes: the outages overlap, all is public, and no person has worked on either. */
+async function mayJoinUnasked(pair: Pair, reader: Reader): Promise<boolean> {
   const { queries, workspace, viewer } = reader
   if (viewer.isPrivate || !viewer.open.has(viewer.place) || !mayOverlap(...pair)) return false
   const review = pair.map((incident) => incident.review)
@@ -111,13 +114,13 @@ export async function joinLinked(links: readonly Link[], reader: Reader) {
   for (const link of links)
     await untilSaved(reader, async (latest) => {
       const pair = await loadPair(link, latest)
-      if (pair && (await needsNoYes(pair, latest))) joins.push(await saveOneReview(pair, latest))
+      if (pair && (await mayJoinUnasked(pair, latest))) joins.push(await saveOneReview(pair, latest))
       else if (pair) waiting.push(pair)
     })
   return { joins, waiting }
 }
 
-/** Undefined if this channel has been asked before, since a model repeats its link with every reading. */
+/** Words the question "Were these one outage?". Undefined if this channel was asked before, since a model repeats its link with every reading. */
 export async function claimJoinQuestion([first, last]: Pair, reader: Reader) {
   const { store, workspace, viewer, now } = reader
   const key = `ask-join/${viewer.place}/${[first.review, last.review].sort().join('/')}`

@@ -35,11 +35,13 @@ export interface TargetReview {
 /** Words stay where they're written. So another channel's entry isn't reworded, but gives way to a new one. */
 export type Reach = 'reword' | 'replace' | 'none'
 
+/** Whether messages in the reader's channel may reword an entry, replace it with a new one, or have to leave it alone. */
 export function reachOn(entry: Entry, { incidents }: RelevantRecord, reader: Reader): Reach {
   if (reachesOthers(changed('line', entry, { isRemoved: true }), reader)) return 'none'
   if (isWrittenHere(entry, reader)) return 'reword'
-  const own = incidents.filter(({ review }) => review === entry.review)
+  const ofReview = incidents.filter(({ review }) => review === entry.review)
   // An action keeps its number and its reminders.
-  const mayGiveWay = entry.kind !== 'action' && hasReadersOfHere(entry, reader) && mayWriteEntry(entry, reader, own)
+  const mayGiveWay =
+    entry.kind !== 'action' && hasReadersOfHere(entry, reader) && mayWriteEntry(entry, reader, ofReview)
   return mayGiveWay ? 'replace' : 'none'
 }

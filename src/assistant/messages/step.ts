@@ -52,6 +52,7 @@ export async function readBefore({ command, form, raw }: Call, context: Context)
   await readWatched(slos, seconds > 0 ? 1000 * seconds : context.messageReader.verdictWaitsMs, context)
 }
 
+/** Before a question is answered, has the watches read their unread messages on this channel's SLOs and on those that it names. */
 async function readWatchedFor(text: string, { answerMs }: Model, context: Context): Promise<void> {
   if (!context.messageReader?.watcher.isOn) return
   const { slos, viewer } = await openReader(context)
@@ -69,7 +70,7 @@ function besideQuestion(confirmation: Reply): Reply {
   return { ...confirmation, blocks: [], parts: said.filter((part) => !isQuestion(part)) }
 }
 
-/** Undefined without a model. `answer` gets the thread as the reading has left it. */
+/** Reads the unread messages, then calls `answer` with the updated thread, and adds what was saved to its reply. Undefined without a model. */
 export async function withMessagesRead(
   text: string,
   turn: AnswerTurn,

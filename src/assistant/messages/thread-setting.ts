@@ -25,8 +25,8 @@ import { saveReading, toFindings } from './save.ts'
 import { reachOn, type Setting } from './setting.ts'
 
 /**
- * A reading rests on its messages, so it counts on the same SLOs whoever asks or reads along. This reader must never word a reply, and
- * what it reads doesn't make one private.
+ * Opens the record with a member's rights, so that a reading counts on the same SLOs whoever asks or reads along. Never word a reply with it.
+ * What it reads doesn't make a reply private.
  */
 export async function openThreadReader(context: Context): Promise<Turn> {
   const asker = asWriter({ ...context.asker, reach: undefined })
@@ -44,6 +44,7 @@ export interface MessagesToRead extends Messages {
   readonly rules: Rules
 }
 
+/** Who reported an outage in this thread, when, and who may see it. Undefined if it would only count in a thread, and there's none. */
 function originFor(slo: SloRow | undefined, sources: readonly MessageItem[], turn: Turn): Origin | undefined {
   const { viewer, now } = turn
   const isGuests = sources.length > 0 && sources.every(({ isForeign }) => isForeign)
@@ -65,13 +66,14 @@ function originFor(slo: SloRow | undefined, sources: readonly MessageItem[], tur
 
 type ThreadSetting = Setting & { readonly own: SeenReview | undefined }
 
+/** Loads the record and the review of the asker's thread, with the rules for where its findings go. */
 export async function loadThreadSetting(turn: Turn, messages: MessagesToRead): Promise<ThreadSetting> {
   const { asker } = turn.context
   const own = await threadReview(turn)
   const since = Math.min(turn.now, ...[...messages.earlier, ...messages.fresh].map(({ at }) => at))
   const record = await loadRelevantRecord(turn, { since, reviews: own ? [own.review.id] : [], text: wordsOf(messages) })
   let firstStart: Ms | undefined
-  /** A thread keeps one review, but a channel's top level and a direct chat tell of many outages. */
+  /** Whether a new outage joins the thread's review. A thread keeps one for a day's outages, but a top level and a direct chat tell of many. */
   function belongsToThread(figures: Figures): boolean {
     if (own && !takesReport(own, figures)) return false
     firstStart ??= startOf(figures)
@@ -98,7 +100,7 @@ export async function toOverheard(messages: readonly ThreadMessage[], context: C
   return (await toMessageItems(messages, context)).map((each) => ({ ...each, in: { source, thread } }))
 }
 
-/** Guests', other companies' and forwarded words aren't stored, not even under a member's message. */
+/** Returns a test of whether words may be stored. Guests', other companies' and forwarded ones may not, even under a member's message. */
 export function keepsMembersWords(messages: Messages): Rules['keepsWords'] {
   const ofMembers = [...messages.earlier, ...messages.fresh].filter(({ isForeign }) => !isForeign)
   return (words, sources) =>
@@ -120,7 +122,7 @@ export async function findInMessages(
   return askModel(shown, messages, { model, wantsEntries, mustQuote, isAwaited: true }, turn)
 }
 
-/** In a closed place, a model only changes one of the workspace's entries after a Yes, which the assistant asks for. */
+/** Whether a finding would change, from a closed channel, an entry that others read. The assistant asks for a Yes first. */
 const needsYes = (finding: Finding, reader: Reader): boolean =>
   finding.kind === 'line' && !!finding.known && reachesOthers(changed('line', finding.known, finding.values), reader)
 
@@ -153,21 +155,17 @@ export function visiblePartOf(change: Change | undefined, turn: Turn): Change | 
   return change && edits.some(({ kind }) => kind !== 'review') ? { ...change, edits } : undefined
 }
 
-/** What follows an apostrophe is only grammar. */
+/** Splits a text into words and numbers, without what follows an apostrophe: "Mia's db3" gives "Mia", "db" and "3". */
 const tokensIn = (text: string): string[] => text.replace(/(?<=\p{L})['’]\p{L}+/gu, '').match(/\p{L}+|\d+/gu) ?? []
 
 /** Whether a text that a model has worded has nothing from outside these messages. */
 function isWordedFrom(wording: string, messages: readonly MessageItem[]): boolean {
-  const there = tokensIn(
-    messages
-      .map(({ author, text, body = text }) => `${author} ${body}`)
-      .join(' ')
-      .toLowerCase(),
-  )
+  const allText = messages.map(({ author, text, body = text }) => `${author} ${body}`).join(' ')
+  const tokens = tokensIn(allText.toLowerCase())
   return tokensIn(wording).every((word) => {
     const lower = word.toLowerCase()
-    if (/^\p{L}{4}/u.test(word)) return there.some((token) => token.startsWith(lower))
+    if (/^\p{L}{4}/u.test(word)) return tokens.some((token) => token.startsWith(lower))
     // In capitals, "us" and "it" are names.
-    return there.includes(lower) || (isStop(lower) && word.slice(1) === lower.slice(1))
+    return tokens.includes(lower) || (isStop(lower) && word.slice(1) === lower.slice(1))
   })
 }

@@ -28,7 +28,7 @@ const GOES_ON = /^(?:(?<text>)§|\[§\](?<text>\S.*)?)$/
 
 /** What a chat's log says by itself after a time, such as who has joined or quit. */
 const OF_THE_LOG = /^[[(]?§[\])]?\s+(?:\*\*\*|-!-|<?-->?|===)\s/
-/** A window shows a join as a message of that person. */
+/** Whether a text only says that somebody has joined or left, as "joined #ops" does. A chat window shows that as their message. */
 const isJoin = (text: string): boolean =>
   ['joined #', 'left #', 'has joined the channel', 'has left the channel'].includes(text.replace(/(?<=#)\S+$|\.$/, ''))
 
@@ -57,12 +57,13 @@ function parseHead(written: string, layout: RegExp): Unplaced | undefined {
   return { stamp, ago: ago ? 1000 * seconds : undefined, author, text, isApp: !!app }
 }
 
-function isOfLog(line: string): boolean {
+/** Whether a line is the chat's own notice, as "[14:02] *** mia has quit" is. */
+function isLogNotice(line: string): boolean {
   const [stamp] = stampsIn(line)
   return stamp !== undefined && OF_THE_LOG.test(`${line.slice(0, stamp.from)}§${line.slice(stamp.to)}`)
 }
 
-/** A transcript that was pasted as a quote has ">" before its names. Before anything else it's somebody quoting. */
+/** Strips the leading ">" from a transcript that was pasted as a quote. It stays if that reveals few messages, since then somebody is quoting. */
 function withoutQuoting(lines: readonly string[]): readonly string[] {
   const bare = lines.map((line) => line.replace(/^(?: {0,3}(?:>|&gt;))+ ?/, ''))
   const heads = (all: readonly string[]): number =>
@@ -87,6 +88,7 @@ function commonestLayout(lines: readonly string[]): RegExp {
 
 /** Gives the messages their times, and leaves out those without a text. */
 function withTimes(unplaced: readonly Unplaced[], stated: string | undefined, clock: Clock): History {
+  // `text` carries each message's index through placeInTime.
   const entries = unplaced.flatMap(({ stamp, heading }, at) => (stamp ? { stamp, heading, text: String(at) } : []))
   const zoneName = stated ?? entries.find(({ stamp }) => stamp.zoneName)?.stamp.zoneName
   const setting = { now: clock.now, zone: clock.zone, zoneName }
@@ -98,9 +100,9 @@ function withTimes(unplaced: readonly Unplaced[], stated: string | undefined, cl
     const text = written.replaceAll(/ ?\(edited\) *$/gm, '').trim()
     const named = stamp?.zoneName ?? zoneName
     const zone = named && zoneFor(named, clock.zone)
-    return author && (text || extras?.forwarded) && !isJoin(text)
-      ? { ...extras, author, text, at, isApp, ...(zone && { zone }) }
-      : []
+    const hasContent = (text || extras?.forwarded) && !isJoin(text)
+    if (!author || !hasContent) return []
+    return { ...extras, author, text, at, isApp, ...(zone && { zone }) }
   })
   const taken = openQuestions({ entries, zoneName }, setting).map((question) => question.taken)
   return {
@@ -115,7 +117,7 @@ function parseText(transcript: string, clock: Clock): History {
   const tidy = tidyCopiedChat(copied)
   const layout = windowOf(tidy) ?? commonestLayout(copied)
   const isWindow = layout === LOOSE_WINDOW || WINDOWS.includes(layout)
-  const lines = isWindow ? tidy : copied.filter((line) => !isOfLog(line))
+  const lines = isWindow ? tidy : copied.filter((line) => !isLogNotice(line))
   const messages: Unplaced[] = []
   /** A window draws the day between two messages. */
   function isDivider(at: number): boolean {
@@ -141,17 +143,19 @@ function parseText(transcript: string, clock: Clock): History {
   return withTimes(messages, zoneName, clock)
 }
 
-/** A time without an offset is in the asker's zone, and a number counts seconds or milliseconds. Throws for any other text. */
+/** Parses an ISO time, or Unix seconds or milliseconds, to milliseconds. A time without an offset is in the asker's zone. Throws for any other text. */
 function instantOf(time: string, { zone }: Clock): number {
-  if (/^[\d.]+$/.test(time))
-    return Temporal.Instant.fromEpochMilliseconds(Math.floor(Number(time) * (Number(time) < 1e11 ? 1000 : 1)))
-      .epochMilliseconds
-  return /T.*(?:Z|[+-]\d\d:?\d\d)$/.test(time)
-    ? Temporal.Instant.from(time).epochMilliseconds
-    : Temporal.PlainDateTime.from(time).toZonedDateTime(zone).epochMilliseconds
+  if (/^[\d.]+$/.test(time)) {
+    const isSeconds = Number(time) < 1e11
+    const ms = Math.floor(Number(time) * (isSeconds ? 1000 : 1))
+    return Temporal.Instant.fromEpochMilliseconds(ms).epochMilliseconds
+  }
+  const hasOffset = /T.*(?:Z|[+-]\d\d:?\d\d)$/.test(time)
+  if (hasOffset) return Temporal.Instant.from(time).epochMilliseconds
+  return Temporal.PlainDateTime.from(time).toZonedDateTime(zone).epochMilliseconds
 }
 
-/** Throws if a message has no time that can be read. */
+/** Parses exported messages, such as { time, author, text }. Throws if one has no time that can be read. */
 function parseJson(objects: readonly unknown[], clock: Clock): History {
   const all = (objects as readonly (TranscriptMessage & { readonly ts?: string })[]).map((each) => ({
     time: String(each.time ?? each.ts),
@@ -187,7 +191,7 @@ export function objectsIn(text: string): readonly unknown[] | undefined {
   }
 }
 
-/** Has no messages if it's no transcript. */
+/** Parses a platform's export, JSON or a copied chat into messages. There are none if it's no transcript. */
 export function readTranscript(sent: string, clock: Clock, readExport?: ExportReader): History {
   // People paste it as a code block, so that the chat leaves it alone.
   const text = /^```(?:\w*\r?\n)?(.*)```$/s.exec(sent.trim())?.[1] ?? sent

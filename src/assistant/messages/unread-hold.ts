@@ -11,16 +11,17 @@ import type { Hold } from '../../store/record.ts'
 import type { Ms, SloRow } from '../../store/schema.ts'
 import { DAY_MS } from '../../values/time.ts'
 
-const prefixOf = ({ viewer }: Turn): string =>
+/** How the ids of all holds for the asker's thread begin. */
+const holdIdPrefix = ({ viewer }: Turn): string =>
   `thread-${hash('sha256', `${viewer.place} ${viewer.thread}`, 'base64url').slice(0, 10)}-`
 
 async function loadOwnHolds(turn: Turn): Promise<Hold[]> {
-  return (await turn.queries.holds(turn.workspace, 0)).filter(({ id }) => id.startsWith(prefixOf(turn)))
+  return (await turn.queries.holds(turn.workspace, 0)).filter(({ id }) => id.startsWith(holdIdPrefix(turn)))
 }
 
 type HoldPlace = Pick<Hold, 'place' | 'onlyIn' | 'slo' | 'toldIn' | 'audience'>
 
-/** A channel without SLOs of its own holds those of other teams, but only in the thread. */
+/** Where unread messages hold up deploys: in the whole channel if they concern it and it has SLOs of its own, and otherwise only in the thread. */
 function holdsHere(isOfChannel: boolean, turn: Turn): HoldPlace[] {
   const { viewer, slos } = turn
   if (isOfChannel && !viewer.isPrivate && ownSlos(turn).length > 0)
@@ -30,7 +31,7 @@ function holdsHere(isOfChannel: boolean, turn: Turn): HoldPlace[] {
   return onlyIn === undefined ? [] : teams.map((place) => ({ place, onlyIn, slo: null }))
 }
 
-/** Trouble holds other teams too, if a report from here would. */
+/** The holds on other teams' SLOs, for unread trouble that would count on those if it were reported here. */
 function holdsElsewhere({ hasTrouble, troubled = [] }: Unread, turn: Turn): HoldPlace[] {
   const { viewer } = turn
   const unplaced = hasTrouble && troubled.length === 0 ? othersHeld(turn) : []
@@ -49,11 +50,11 @@ interface Unread {
   readonly troubled?: readonly SloRow[]
 }
 
-/** The same messages only hold once, so they stay answered if a member says that it was nothing. */
+/** Holds up deploys for a day because of unread messages. The same ones only hold once, so a member's "it was nothing" lasts. */
 export async function holdForUnread(unread: Unread, turn: Turn): Promise<void> {
   const { until, hasTrouble, isOnDeploy = false } = unread
   const { workspace, now, store, context } = turn
-  const prefix = prefixOf(turn)
+  const prefix = holdIdPrefix(turn)
   const key = `unread/${prefix}${until}`
   const places = [...holdsHere(hasTrouble || isOnDeploy, turn), ...holdsElsewhere(unread, turn)]
   if (places.length === 0 || (await store.claims.has(workspace, key))) return
@@ -69,6 +70,7 @@ export async function holdForUnread(unread: Unread, turn: Turn): Promise<void> {
   await store.claims.claim(workspace, key, now)
 }
 
+/** Deletes the holds for the asker's thread, now that it has been read. */
 export async function liftUnread(turn: Turn): Promise<void> {
   const edits = (await loadOwnHolds(turn)).map((hold) => deleted('hold', hold))
   if (edits.length > 0) await saveChange({ edits, summary: '', purpose: 'reading' }, turn)

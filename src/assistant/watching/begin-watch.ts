@@ -11,7 +11,7 @@ import type { Ms } from '../../store/schema.ts'
 import type { WatchRow } from '../../store/schema-watches.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { startCheck } from './end-watch.ts'
-import { audit, post, readerIn, type Scope } from './scope.ts'
+import { logWatchChange, post, readerIn, type Scope } from './scope.ts'
 import { hasOwnSlo, isForIncidents, isReading, MOST_CHANNELS, QUIET_DAYS } from './watch.ts'
 
 const NOTICE_LEASE_MS = 60_000
@@ -30,7 +30,7 @@ export function audienceText({ viewer }: Reader, { context }: Scope): (string | 
   ]
 }
 
-/** Whoever orders a watch from inside gets this offer in their reply. */
+/** If guests read along, what a notice adds: why posts are shorter, and a button. Whoever orders a watch from inside gets that in their reply. */
 async function guestsOffer({ place, orderedIn, pattern }: WatchRow, { context }: Reader): Promise<Block[]> {
   const isOrderedInside = orderedIn === place && !pattern
   if (isOrderedInside || (await strangersIn(context)) !== 'guests') return []
@@ -38,7 +38,7 @@ async function guestsOffer({ place, orderedIn, pattern }: WatchRow, { context }:
   return [text(why), ...buttons([postButton('Always answer here', ALWAYS_ANSWER)])]
 }
 
-/** Resolves to the post's outcome, which is `refused` too if the channel may not be watched. */
+/** Tells a channel that it's watched from now on. Resolves to the post's outcome, which is `refused` too if the channel may not be watched. */
 async function postNotice(watch: WatchRow, scope: Scope): Promise<string> {
   const { workspace, place, pattern, setBy, orderedIn, since } = watch
   if (pattern) await scope.channels.join?.(workspace, place)
@@ -64,7 +64,7 @@ export async function beginWatch(watch: WatchRow, scope: Scope): Promise<boolean
     await watches.resume(watch, now)
     // The first search for lost events finds the last day of a pattern's channel.
     const isOn = await watches.change(watch, { state: 'on', sweptAt: watch.pattern ? 0 : now })
-    if (isOn && !watch.pattern) await audit(watch, 'watch', scope)
+    if (isOn && !watch.pattern) await logWatchChange(watch, 'watch', scope)
     return isOn
   } finally {
     await store.leases.release(...lease)
@@ -87,10 +87,11 @@ export const rowFor = (pattern: WatchRow, { place, name }: Named, state: WatchRo
   isForAll: 0,
 })
 
+/** Asks the platform for the channels whose names fit a pattern such as inc-*. */
 export const fittingChannels = ({ workspace, place }: WatchRow, { channels }: Scope, withArchived = false) =>
   channels.find(workspace, place.slice(0, -1), withArchived)
 
-/** Has a pattern take a channel, unless somebody has turned that one off. The channel's last day is read too. */
+/** Begins to watch a channel that a pattern fits, unless somebody has turned that one off. The channel's last day is read too. */
 export async function adopt(pattern: WatchRow, channel: Named, scope: Scope): Promise<void> {
   const { workspace, watches, now } = scope
   const rows = await watches.all(workspace)
@@ -106,16 +107,18 @@ export async function adopt(pattern: WatchRow, channel: Named, scope: Scope): Pr
   if (isFirst) await beginWatch(watch, scope)
 }
 
-/** Takes the new channels whose events were lost. */
+/** Begins to watch the channels that fit a pattern and have no row yet, because the event of their creation was lost. */
 export async function adoptNewChannels(pattern: WatchRow, scope: Scope): Promise<void> {
   const known = new Set((await scope.watches.all(scope.workspace)).map(({ place }) => place))
   for (const channel of await fittingChannels(pattern, scope))
     if (!known.has(channel.place)) await adopt(pattern, channel, scope)
 }
 
+/** Whether a channel that a new pattern has found is due for the check of whether it's in use. */
 export const needsProbe = ({ state, sweptAt }: WatchRow, now: Ms): boolean =>
   state === 'found' && now - sweptAt >= PROBES.everyMs
 
+/** Begins to watch a channel that a pattern has found, if people have written there in the last two weeks. Otherwise it becomes idle. */
 async function probe(found: WatchRow, pattern: WatchRow | undefined, scope: Scope): Promise<void> {
   const { workspace, channels, watches, now } = scope
   const since = now - QUIET_DAYS * DAY_MS
@@ -150,6 +153,6 @@ export async function beginPattern(pattern: WatchRow, scope: Scope): Promise<voi
     if (!(await watches.add(row))) await watches.change({ ...row, state: 'idle' }, row)
   }
   await watches.resume(pattern, now)
-  if (await watches.add({ ...pattern, state: 'on' })) await audit(pattern, 'watch', scope)
+  if (await watches.add({ ...pattern, state: 'on' })) await logWatchChange(pattern, 'watch', scope)
   await probeFound(scope)
 }

@@ -12,7 +12,7 @@ import type { CursorRow, EndReason, MissedMessagesRow, WatchRow } from '../../st
 import { clockOf } from '../../values/asker-zone.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { timeText } from '../../values/time-text.ts'
-import { audit, ordererOf, readerIn, type Scope, tell, watchedSlos } from './scope.ts'
+import { logWatchChange, ordererOf, readerIn, type Scope, tell, watchedSlos } from './scope.ts'
 import { BECAUSE, fitsPattern, isPattern, mayBePrivate, watchText } from './watch.ts'
 
 /** When the first unread message of these threads was written or edited, or `now` if there's none. */
@@ -48,12 +48,13 @@ function gapOf(watch: WatchRow, { reason }: Ending, unread: readonly CursorRow[]
   const { workspace, place, isForAll } = watch
   const stop = { workspace, place, startsAt: firstUnreadAt(unread, now), endsAt: null }
   // Nobody has objected to reading a channel that has only gone quiet.
-  if (unread.length === 0 || !reason) return reason === 'quiet' ? {} : { stop }
+  if (unread.length === 0 && reason === 'quiet') return {}
+  if (unread.length === 0 || !reason) return { stop }
   const endsAt = Math.max(stop.startsAt, ...unread.map(({ notedAt, lastAt }) => notedAt ?? lastAt))
   return { stop, missed: { ...stop, endsAt, reason, isForAll } }
 }
 
-/** Resolves to the threads that were unread, or to undefined if somebody else has changed the watch. */
+/** Stores the end of a watch, and logs it. Resolves to the threads that were unread, or to undefined if somebody else has changed the watch. */
 export async function stopWatch(watch: WatchRow, ending: Ending, scope: Scope): Promise<CursorRow[] | undefined> {
   const { watches, watcher, now } = scope
   // The Hold comes first, so that a crash in between leaves no message unread without one.
@@ -61,7 +62,7 @@ export async function stopWatch(watch: WatchRow, ending: Ending, scope: Scope): 
   const next = isPattern(watch) ? undefined : ending.next
   const unread = await watches.end(watch, next, (cursors) => gapOf(watch, ending, cursors, now))
   if (!unread || watch.state !== 'on') return unread
-  await audit(watch, 'unwatch', scope)
+  await logWatchChange(watch, 'unwatch', scope)
   await watcher.refresh()
   return unread
 }
@@ -85,7 +86,7 @@ export async function endWatch(watch: WatchRow, reason: EndReason, scope: Scope)
   }
 }
 
-/** A request for each of many channels would overrun a rate limit, so all but the first few come from the platform's list, if it has them. */
+/** Returns a cached lookup of channels. A request for each of many would overrun a rate limit, so later ones come from the platform's list. */
 function createDescribe({ workspace, channels }: Scope): (place: string) => Promise<WatchedChannel | undefined> {
   const described = new Map<string, Promise<WatchedChannel | undefined>>()
   let listed: Promise<ReadonlyMap<string, WatchedChannel> | undefined> | undefined
@@ -120,6 +121,7 @@ export function startCheck(scope: Scope): WatchCheck {
     return true
   }
 
+  /** Why a channel can't be watched, if there's a reason. On the way, it stores a new name, and that it has become an incident channel. */
   async function obstacleTo(watch: WatchRow): Promise<EndReason | undefined> {
     const channel = await describe(watch.place)
     if (!channel) return 'gone'

@@ -17,7 +17,7 @@ import { type Delay, QUIET_DAYS } from './watch.ts'
 /** The watch has ended, another replica has read these messages, or one has been deleted. */
 export class Overtaken extends Error {}
 
-/** A watch may end at any time, so each request and each retry looks first. */
+/** Wraps a model so that `check` runs before each request and each retry, since a watch may end at any time. */
 export const withCheck = (model: Model, check: () => Promise<void>): Model => ({
   ...model,
   async ask(request) {
@@ -31,6 +31,7 @@ export const MOST_STRIKES = 2
 /** With these, no request was sent. */
 export const NOT_ASKED = ['paused', 'busy', 'limit', 'store']
 
+/** Turns the model's last failure into the reason that people are given for the wait. */
 export function delayOf(model: Pick<Model, 'failure'>): Delay {
   const failure = model.failure()
   if (failure === 'limit') return 'limit'
@@ -46,7 +47,7 @@ const keyPrefix = ({ place }: Scope): string => `watch-left-out/${place}/`
 
 export const deletedKey = (at: Ms, scope: Scope): string => `${keyPrefix(scope)}deleted/${at}`
 
-/** An edit gives the message another try. */
+/** The key that marks a message as one that the model can't read. It has the time of the last edit, so an edit gives it another try. */
 export const unreadableKey = ({ at, editedAt = at }: ThreadMessage, scope: Scope): string =>
   `${keyPrefix(scope)}unreadable/${editedAt}`
 
@@ -57,7 +58,7 @@ export const loadLeftOut = async (scope: Scope): Promise<Set<string>> =>
 export const noteDeleted = (at: Ms, scope: Scope): Promise<boolean> =>
   scope.store.claims.claim(scope.workspace, deletedKey(at, scope), scope.now)
 
-/** Dated ahead, because a thread's later readings would show it as an earlier message for that long. */
+/** Marks a message as unreadable, and resolves to whether that's new. It's dated ahead, as later readings would show it as context for that long. */
 export const noteUnreadable = (message: ThreadMessage, scope: Scope): Promise<boolean> =>
   scope.store.claims.claim(scope.workspace, unreadableKey(message, scope), scope.now + QUIET_DAYS * DAY_MS)
 
@@ -72,7 +73,7 @@ export async function noteMissed(
   await scope.watches.addGap({ missed: { workspace, place, isForAll, ...missed } })
 }
 
-/** It may tell of an outage, so it holds up deploys for a day, and people are asked to look at it. */
+/** Skips a message that the model keeps failing on. It may report an outage, so it holds up deploys for a day, and people are asked to look at it. */
 export async function giveUpOn(message: ThreadMessage, watch: WatchRow, scope: Scope): Promise<void> {
   const clock = await clockOf(scope.context)
   await noteMissed({ startsAt: message.at, endsAt: message.at, reason: 'skipped' }, watch, scope)

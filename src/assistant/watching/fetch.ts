@@ -14,7 +14,7 @@ import { loadLeftOut, noteMissed, unreadableKey } from './failures.ts'
 import type { Scope, Watched } from './scope.ts'
 import { fitsPattern, isPattern, QUIET_DAYS } from './watch.ts'
 
-/** A channel's own stop lasts until its next notice. That of a pattern only counts until this watch was ordered. */
+/** The times when watching was stopped in a channel. Its own stop lasts until its next notice, and a pattern's until this watch was ordered. */
 export async function loadStops({ watch, watches }: Watched): Promise<{ startsAt: Ms; endsAt: Ms }[]> {
   const stops = (await watches.stops(watch)).filter((stop) => !isPattern(stop) || fitsPattern(watch.name, stop))
   return stops.map((stop) => ({
@@ -80,13 +80,13 @@ export interface Fetched {
 }
 
 /** Sorts messages by their last change. A thread's first message stands at the top level too, and is only kept in the thread. */
-export function inOrder(all: readonly MessageItem[]): MessageItem[] {
+export function inOrderOfChange(all: readonly MessageItem[]): MessageItem[] {
   const inThreadsLast = all.toSorted((a, b) => (a.in?.thread.length ?? 0) - (b.in?.thread.length ?? 0))
   const kept = new Set(new Map(inThreadsLast.map((each) => [`${each.at} ${each.author} ${each.text}`, each])).values())
   return all.filter((each) => kept.has(each)).sort((a, b) => lastEditedAt(a) - lastEditedAt(b))
 }
 
-/** Fetches a second time if the earlier messages fill all that the platform gives at once. */
+/** Fetches a thread from `from.earlier` on. If those older messages fill the platform's page, it fetches again from `from.fresh`. */
 async function fetchMessages(
   thread: string,
   from: { readonly earlier: Ms; readonly fresh: Ms; readonly edited: Ms },
@@ -111,7 +111,8 @@ export async function fetchThread(cursor: CursorRow, number: number, scope: Watc
   const floor = thread ? 0 : scope.watch.since
   const fresh = Math.max(floor, Math.min(cursor.readUntil + 1, unreadFrom ?? Infinity))
   const edited = cursor.editedFrom ?? Infinity
-  const earlier = Math.max(floor, Math.min(fresh - (thread ? QUIET_DAYS * DAY_MS : DAY_MS), edited))
+  const contextMs = thread ? QUIET_DAYS * DAY_MS : DAY_MS
+  const earlier = Math.max(floor, Math.min(fresh - contextMs, edited))
   const { messages, cutAt, hiddenUntil = 0 } = await fetchMessages(thread, { earlier, fresh, edited }, scope)
 
   if (unreadFrom !== null && unreadFrom < hiddenUntil)
@@ -120,10 +121,9 @@ export async function fetchThread(cursor: CursorRow, number: number, scope: Watc
   // An edit's event may be lost, or come before its entry is saved.
   for (const { at, text, editedAt = 0 } of messages)
     if (editedAt > readUntil) await eraseEdited({ ...cursor, at }, async () => text, scope)
-  const readable = inOrder(await readableIn(messages, thread, number, scope))
-  const parts = Object.groupBy(readable, (each) =>
-    each.at >= fresh || lastEditedAt(each) > readUntil ? 'fresh' : 'earlier',
-  )
+  const readable = inOrderOfChange(await readableIn(messages, thread, number, scope))
+  const isFresh = (message: MessageItem): boolean => message.at >= fresh || lastEditedAt(message) > readUntil
+  const parts = Object.groupBy(readable, (message) => (isFresh(message) ? 'fresh' : 'earlier'))
   const lastAt = Math.max(0, ...messages.map(lastEditedAt))
   return { thread, cursor, earlier: parts.earlier ?? [], fresh: parts.fresh ?? [], cutAt, lastAt }
 }
@@ -137,6 +137,7 @@ const MOST_FOR_CONTEXT = 4
 export async function fetchContext(unread: readonly Fetched[], since: Ms, scope: Watched): Promise<MessageItem[]> {
   const { workspace, place, channels, watches, watch } = scope
   if (channels.hasFewReads?.(workspace)) return []
+  // The top level comes first, and then the latest threads.
   const lively = (await watches.cursors(watch))
     .filter((cursor) => cursor.readUntil >= since && !unread.some(({ thread }) => thread === cursor.thread))
     .sort((a, b) => Number(a.thread !== '') - Number(b.thread !== '') || b.readUntil - a.readUntil)

@@ -36,7 +36,7 @@ interface Order {
   readonly opens?: boolean
 }
 
-/** Watching finds the outages of SLOs, so a workspace without one begins with a usual target. */
+/** The form that asks for a first SLO, filled in with a usual target. Watching needs one to count outages on. */
 function firstSloForm({ channel, since }: Order, context: Context): Reply {
   const fields = [
     { name: 'name', label: 'What should I keep track of?', placeholder: 'site' },
@@ -50,6 +50,7 @@ function firstSloForm({ channel, since }: Order, context: Context): Reply {
 
 const namesOf = (slos: readonly SloRow[]): string => listText(slos.map(({ name }) => name))
 
+/** Opens these SLOs to every channel, and resolves to a sentence that says so. */
 async function openSlos(closed: readonly SloRow[], reader: Reader): Promise<string> {
   await checkDecider(reader)
   const edits = closed.map((slo) => changed('slo', storedSlo(slo, reader), { shared: OPEN }))
@@ -65,7 +66,10 @@ async function hasSloFor(source: FoundChannel, reader: Reader, scope: Scope): Pr
 
 const openCall = ({ channel, since }: Order): Call => sloCall('watch', { turn: 'on', channel, since, opens: 'yes' })
 
-/** @param closed the SLOs of the asker's channel that would do if they were open */
+/**
+ * Answers an order whose watch would have no SLO: with the form for a first one, or with an offer to open the channel's own.
+ * @param closed the SLOs of the asker's channel that would do if they were open
+ */
 function askForSlo(closed: readonly SloRow[], order: Order, context: Context): Reply {
   if (context.asker.direct) throw cannot("There's no open SLO to count outages on. Save one in your team's channel.")
   if (closed.length === 0) return firstSloForm(order, context)
@@ -73,7 +77,7 @@ function askForSlo(closed: readonly SloRow[], order: Order, context: Context): R
   throw new Refusal('not-here', why).offering([{ label: 'Open and watch', call: openCall(order) }])
 }
 
-/** Resolves to whether the watch is new. */
+/** Starts the watch unless it's on already. Resolves to whether it's new. */
 async function ensureWatched(source: FoundChannel, { channel }: Order, scope: Scope): Promise<boolean> {
   const isNew = !(await isWatchedAlready(source, scope))
   if (isNew) await startWatch(source, scope)
@@ -83,7 +87,7 @@ async function ensureWatched(source: FoundChannel, { channel }: Order, scope: Sc
   return isNew
 }
 
-/** What the asker's team might expect of another channel's watch, and won't get. */
+/** Warns that another channel's watch won't count on the asker's closed SLOs, or won't block their deploys. Undefined if neither is so. */
 async function limitText(source: FoundChannel, closed: readonly SloRow[], scope: Scope): Promise<string | undefined> {
   if (closed.length > 0) return `Outages that are reported there only count on open SLOs, so not on ${namesOf(closed)}.`
   const isTeams = source.place !== scope.place && (await scope.watches.find({ ...scope, ...source }))?.isForAll === 0
@@ -92,7 +96,7 @@ async function limitText(source: FoundChannel, closed: readonly SloRow[], scope:
     : undefined
 }
 
-/** The status, with an offer to open the SLOs that the watch can't count on, or else to read the past of a new one. */
+/** Starts the watch and replies with its status. It offers to open the SLOs that the watch can't count on, or else to backfill. */
 async function watchReply(source: FoundChannel, closed: readonly SloRow[], order: Order, scope: Scope<Context>) {
   const { channel, since } = order
   const { context } = scope
@@ -108,6 +112,7 @@ async function watchReply(source: FoundChannel, closed: readonly SloRow[], order
   return source.place === scope.place ? offerAlwaysAnswer(reply, context) : { ...reply, public: true as const }
 }
 
+/** /slo watch on: finds the channel or the pattern, makes sure that it has an SLO to count outages on, and watches it. */
 async function turnOn(order: Order, scope: Scope<Context>): Promise<Reply> {
   const { place: here, context } = scope
   // A time that is refused mustn't leave a new watch behind.

@@ -42,7 +42,7 @@ import {
 import { openPosting, type Watched, watchAsker } from './scope.ts'
 import { conversationOf, homeMessage, type WatchSetting } from './watch-setting.ts'
 
-/** It's over, and lay in one maintenance window. */
+/** Whether an incident is over, and lay within one maintenance window of its SLO. */
 function wasMaintenance(
   { slo: id, startsAt: from, endsAt: to, phases }: Incident,
   { record, reader }: WatchSetting,
@@ -110,7 +110,7 @@ function changeAnswer(incident: Incident, change: Change, reader: AskingReader):
   return answer(`I've updated ${described(incident, reader)}.`, log)
 }
 
-/** A message decides nothing by itself, so each of these takes a press. */
+/** Offers the button for what a reply below a card asks: to count the incident again, to exclude it, or to override the gate. Words alone decide nothing. */
 async function decisionAnswer(
   incident: Incident,
   says: ReadReply['says'],
@@ -134,6 +134,7 @@ async function decisionAnswer(
   return answer(words, button('Override…', sloCall('override', { name: slo.name })))
 }
 
+/** Says that a reply has changed nothing, with the buttons that would. */
 function unchangedAnswer(incident: Incident, reader: AskingReader): Reply {
   const mayDismiss = incident.counts === 'yes' && incident.place === reader.viewer.place
   return answer(
@@ -186,7 +187,7 @@ const threadOf = (message: MessageItem, scope: Watched): Within => ({
   conversation: conversationOf(message, scope) ?? '',
 })
 
-/** Each card gets one answer. */
+/** Answers the last reply below each card, in its thread. */
 export async function answerReplies(replies: readonly CardReply[], outcome: Outcome, scope: Watched): Promise<void> {
   for (const reply of new Map(replies.map((reply) => [reply.review, reply])).values()) {
     const { reader, post } = await openChannel(scope.place, scope)
@@ -195,7 +196,7 @@ export async function answerReplies(replies: readonly CardReply[], outcome: Outc
   }
 }
 
-/** The thread of the report if that's in the incident's own channel, and otherwise the one below its card there, if it has one. */
+/** Where to ask about an incident: in the thread of its report if that's in its own channel, and otherwise below its card there, if it has one. */
 async function threadFor(
   { id, place, review }: Incident,
   { read }: Outcome,
@@ -209,7 +210,7 @@ async function threadFor(
   return thread ? { thread, conversation: `card/${review}` } : undefined
 }
 
-/** Asks each incident's own channel once, since only that can answer. What a closed channel has said stays there. */
+/** Asks for a Yes to figures that would make an incident cheaper, once, and only in its own channel. What a closed channel has said stays there. */
 export async function offerGoodNews(outcome: Outcome, replies: readonly CardReply[], scope: Watched): Promise<void> {
   const { workspace, store, now } = scope
   const added = editsOf('incident', { edits: outcome.change?.edits ?? [] }).flatMap(({ after }) => after ?? [])
@@ -241,7 +242,8 @@ function questionOn(
   if (unsaved.some((finding) => finding.kind === 'line' && finding.known === known))
     return { words: `Should I mark ${name} as done? It isn't this channel's alone.`, change: { to: 'done' } }
   const due = action?.due
-  if (!known.due || known.isDone || !due || action.done || due <= known.due) return undefined
+  if (known.isDone || action?.done) return undefined
+  if (!known.due || !due || due <= known.due) return undefined
   return { words: `Should I move ${name} from ${dayText(known.due)} to ${dayText(due)}?`, change: { due } }
 }
 
@@ -253,7 +255,7 @@ async function postQuestion(words: string, { label, call }: Choice, key: string,
   await watcher.poster.post(workspace, place, await maker.keep(reply), key, threadOf(message, scope))
 }
 
-/** It only asks if everybody there may see both outages. */
+/** Asks whether each pair was one outage, if everybody in the channel may see both. */
 export async function askToJoin(pairs: readonly Pair[], { fresh }: Messages, scope: Watched): Promise<void> {
   for (const pair of pairs) {
     const posting = await openPosting(scope.context)
@@ -266,10 +268,11 @@ export async function askToJoin(pairs: readonly Pair[], { fresh }: Messages, sco
 }
 
 /**
- * The question goes into the thread of those messages, if everybody there may read the action. What's said to Nines is the assistant's to do.
+ * Asks before a message postpones an action, or closes one that others share. The question goes into that message's thread, if everybody there
+ * may read the action. What's said to Nines is the assistant's to do.
  * @param unsaved the findings that need a Yes
  */
-export async function askFirst(
+export async function askAboutActions(
   { entries }: Findings,
   unsaved: readonly Finding[],
   setting: WatchSetting,

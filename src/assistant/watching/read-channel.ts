@@ -7,7 +7,7 @@ import { DAY_MS } from '../../values/time.ts'
 import { lastEditedAt, type MessageItem } from '../messages/reading/items.ts'
 import { roomForItems, sizeForModel } from '../messages/reading/request.ts'
 import { asGreeting, giveUpOn, MOST_STRIKES, NOT_ASKED, Overtaken, withCheck } from './failures.ts'
-import { type Fetched, fetchContext, fetchThread, inOrder } from './fetch.ts'
+import { type Fetched, fetchContext, fetchThread, inOrderOfChange } from './fetch.ts'
 import { checkStillWatched, findInChannel, readPart } from './read-part.ts'
 import type { Watched } from './scope.ts'
 
@@ -47,12 +47,13 @@ async function moveCursorOn(
   const unreadFrom = isDone ? fetched.cutAt : Math.min(until + 1, ...later)
   const readUntil = Math.max(seen.readUntil, isDone ? (fetched.cutAt ?? fetched.lastAt) : until)
   // Only threads that have told of something are searched for lost replies.
-  const about = seen.about ?? (fetched.thread && fetched.fresh.length > 1 ? '{}' : null)
+  const hasDiscussion = fetched.thread !== '' && fetched.fresh.length > 1
+  const about = seen.about ?? (hasDiscussion ? '{}' : null)
   const hasMoved = await watches.moveCursor({ seen, readUntil, rest: unreadFrom, keepsEdits: !isDone, about, at: now })
   fetched.cursor = hasMoved && !isDone ? { ...seen, readUntil } : undefined
 }
 
-/** A message's pieces stay together. Halving what failed last time closes in on the one that the model can't read. */
+/** Groups new messages into requests, with a message's pieces together. What failed last time is halved, to close in on the one that can't be read. */
 function toParts(fresh: readonly MessageItem[], last: Setback | undefined, model: Model): MessageItem[][] {
   const messages = [...Map.groupBy(fresh, lastEditedAt).values()]
   const failed = messages.filter(([piece]) => piece && lastEditedAt(piece) <= (last?.until ?? 0))
@@ -63,7 +64,7 @@ function toParts(fresh: readonly MessageItem[], last: Setback | undefined, model
     .map((part) => part.flat())
 }
 
-/** A message is only to blame if the model reads another in its place. */
+/** Whether the model can read a greeting in place of these messages. Only then are they to blame for its failure. */
 async function worksWithout(part: readonly MessageItem[], { scope, model }: ChannelReading): Promise<boolean> {
   return (await findInChannel({ earlier: [], fresh: asGreeting(part) }, { reviews: [] }, model, scope)) !== undefined
 }
@@ -99,15 +100,14 @@ function earlierFor(
   const ofOtherThreads = before
     .filter((message) => !isOfPart(message))
     .map((message) => ({ ...message, isContext: true }))
-  return [...inOrder([...context, ...ofOtherThreads]), ...inOrder(before.filter(isOfPart))].filter(
-    (message) => !isRepeated(message),
-  )
+  const ordered = [...inOrderOfChange([...context, ...ofOtherThreads]), ...inOrderOfChange(before.filter(isOfPart))]
+  return ordered.filter((message) => !isRepeated(message))
 }
 
 /** Reads the threads' new messages a request at a time, and resolves to a setback at the first that fails. */
 async function readParts(threads: readonly Fetched[], last: Setback | undefined, reading: ChannelReading) {
   const { scope, model } = reading
-  const fresh = inOrder(threads.flatMap((thread) => thread.fresh))
+  const fresh = inOrderOfChange(threads.flatMap((thread) => thread.fresh))
   const parts = toParts(fresh, last, model)
   const context = fresh[0] ? await fetchContext(threads, lastEditedAt(fresh[0]) - DAY_MS, scope) : []
   for (const [nth, part] of parts.entries()) {
@@ -124,7 +124,7 @@ async function readParts(threads: readonly Fetched[], last: Setback | undefined,
   return undefined
 }
 
-/** Resolves to a setback if the model fails, and rejects if the platform does. Either way, what wasn't read stays unread. */
+/** Reads a channel's unread threads. Resolves to a setback if the model fails, and rejects if the platform does. What wasn't read stays unread. */
 export async function readChannel(reading: ChannelReading, last: Setback | undefined): Promise<Setback | undefined> {
   const { scope } = reading
   const threads: Fetched[] = []

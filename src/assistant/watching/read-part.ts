@@ -16,7 +16,7 @@ import { askModel } from '../messages/reading/read.ts'
 import { joinLinked, saveReading, toFindings } from '../messages/save.ts'
 import { startCheck } from './end-watch.ts'
 import { Overtaken } from './failures.ts'
-import { answerReplies, askFirst, askToJoin, type CardReply, offerGoodNews, wantCards } from './posts.ts'
+import { answerReplies, askAboutActions, askToJoin, type CardReply, offerGoodNews, wantCards } from './posts.ts'
 import { openPosting, type Watched } from './scope.ts'
 import { conversationOf, loadWatchSetting, needsYes } from './watch-setting.ts'
 
@@ -48,7 +48,7 @@ async function loadAbout({ fresh }: Messages, scope: Watched): Promise<Required<
   }
 }
 
-/** A member who gives all figures below a card has set them, so no later reading replaces them. */
+/** Marks figures as settled if a member has given all of them in a reply below the card, so that no later reading replaces them. */
 function withSettling(finding: Finding, replies: readonly CardReply[]): Finding {
   if (finding.kind !== 'figures' || !finding.isBacked) return finding
   const { incident, figures } = finding
@@ -70,7 +70,7 @@ interface About {
   readonly until?: number
 }
 
-/** What the model words becomes this channel's, which its guests can read. So beside those it gets no other channel's words. */
+/** The entries that the model may see. Its wording becomes this channel's, so if guests read along it gets no other channel's words. */
 export async function entriesForModel(entries: readonly Entry[], scope: Watched): Promise<readonly Entry[]> {
   if (entries.every((entry) => isFromHere(scope, entry))) return entries
   const { viewer } = await openPosting(scope.context)
@@ -89,7 +89,8 @@ export async function findInChannel(
   const incidents = record.incidents.filter(({ startsAt }) => startsAt <= until)
   const entries = await entriesForModel(record.entries, scope)
   const shown = shownRecord({ ...record, incidents, entries }, reader.clock, isOneThread ? reviews.at(-1) : undefined)
-  function marked(message: MessageItem): MessageItem {
+  /** Notes on a reply which outage's card it stands below. */
+  function withCard(message: MessageItem): MessageItem {
     const review = replies.find((reply) => reply.message === message)?.review
     const answers = incidents.findLast((incident) => incident.review === review && !incident.isRemoved)?.id
     return answers ? { ...message, answers } : message
@@ -97,13 +98,14 @@ export async function findInChannel(
   // In its own words, the model could tell those readers of another team's SLO.
   const hasOthers = record.slos.some(({ place }) => place !== scope.place)
   const mustQuote = hasOthers && (await strangersIn(scope.context)) !== undefined
-  const toRead = { ...messages, fresh: messages.fresh.map(marked) }
+  const toRead = { ...messages, fresh: messages.fresh.map(withCard) }
   const read = await askModel({ ...shown, remark: REMARK }, toRead, { model, wantsEntries: true, mustQuote }, reader)
   const hasSlos = (service: string): boolean => record.slos.some((slo) => isOfService(slo, service))
   return read && { ...read, outages: read.outages.filter(({ slo, service }) => slo || !service || hasSlos(service)) }
 }
 
-async function save(read: Findings, messages: Messages, { reviews, replies = [] }: About, scope: Watched) {
+/** Saves the findings, joins linked outages, asks for their cards, and posts the questions about what needs a Yes. */
+async function saveAndAsk(read: Findings, messages: Messages, { reviews, replies = [] }: About, scope: Watched) {
   const { change, findings, setting, unsaved, links } = await saveReading(await openReader(scope.context), async () => {
     const setting = await loadWatchSetting(scope, messages, reviews)
     const { reader } = setting
@@ -118,17 +120,20 @@ async function save(read: Findings, messages: Messages, { reviews, replies = [] 
   const { joins, waiting } = await joinLinked(links, setting.reader)
   for (const each of compact([change, ...joins])) await wantCards(each, read, setting, scope)
   await askToJoin(waiting, messages, scope)
-  await askFirst(read, unsaved, setting, scope)
+  await askAboutActions(read, unsaved, setting, scope)
   return { read, change, findings }
 }
 
+/** Has the model read these messages, saves what it finds, and answers the replies to cards among them. */
 export async function readPart(messages: Messages, model: Model, scope: Watched): Promise<'read' | 'failed'> {
   const about = await loadAbout(messages, scope)
   const read = await findInChannel(messages, about, model, scope)
   if (!read) return 'failed'
   await checkStillWatched(scope)
   const hasFindings = read.outages.length + read.entries.length + (read.repeats?.length ?? 0) > 0
-  const outcome = hasFindings ? await save(read, messages, about, scope) : { read, change: undefined, findings: [] }
+  const outcome = hasFindings
+    ? await saveAndAsk(read, messages, about, scope)
+    : { read, change: undefined, findings: [] }
   await answerReplies(about.replies, outcome, scope)
   await offerGoodNews(outcome, about.replies, scope)
   return 'read'

@@ -110,16 +110,19 @@ interface ScheduleOptions {
 /** Picks some of a workspace's watches. */
 type IsMeant = (watch: WatchRow) => boolean
 
-/** The console's clock may jump either way. */
+/** Whether a failure is less than `waitMs` from now. The console's clock may jump either way. */
 const isRecent = (failedAt: Ms | undefined, now: Ms, waitMs = RETRY_MS): boolean =>
   Math.abs(now - (failedAt ?? 0)) < waitMs
 
+/** Why a channel is still unread, in words that follow "because". */
 function causeOf(setback: Setback | undefined, { context }: Scope): string {
   if (!context.model?.mayWrite) return BECAUSE['no-model']
   if (!setback) return BECAUSE.platform
-  return BECAUSE[(['limit', 'unusable'] as const).find((each) => each === setback.reason) ?? 'model']
+  const { reason } = setback
+  return reason === 'limit' || reason === 'unusable' ? BECAUSE[reason] : BECAUSE.model
 }
 
+/** Runs the readings, and the sweeps that search for lost events: those that are due at a tick, and those that an answer waits for. */
 export function createSchedule({ store, known, asChannel, poster, log, onEvent }: ScheduleOptions) {
   const leased = createLeased(store, log)
   const replies = createCardReplies(store, poster)
@@ -142,6 +145,7 @@ export function createSchedule({ store, known, asChannel, poster, log, onEvent }
     return setback ? 'failed' : 'done'
   }
 
+  /** Reads a channel once, under its lease, unless the model has just failed there. */
   function read(channel: InPlace, now: Ms): Promise<JobOutcome> {
     return leased(channel.workspace, `watch/${channel.place}`, async (renewLease) => {
       // A gate that is asked again and again would use up watching's share of the day's requests.
@@ -162,6 +166,7 @@ export function createSchedule({ store, known, asChannel, poster, log, onEvent }
   const needingUpkeep = (workspace: string, isMeant: IsMeant, now: Ms): WatchRow[] =>
     known.ofWorkspace(workspace).filter((watch) => isMeant(watch) && needsUpkeep(watch, startedAt ?? now, now))
 
+  /** Searches one watch for lost events, under its lease, and notes since when that has been failing. */
   async function sweepOne(watch: WatchRow, check: WatchCheck, scope: Scope): Promise<JobOutcome> {
     const { workspace, now } = scope
     const key = keyOf(watch)
@@ -173,7 +178,7 @@ export function createSchedule({ store, known, asChannel, poster, log, onEvent }
     return outcome
   }
 
-  /** Patterns come first, since they may find more channels. It's `busy` if another replica is at any, and else `failed` if any has. */
+  /** Sweeps the watches that need it, patterns first since they may find more channels. It's `busy` or `failed` if any is, in that order. */
   async function sweep(workspace: string, isMeant: IsMeant, now: Ms): Promise<JobOutcome> {
     const [first] = needingUpkeep(workspace, isMeant, now)
     if (!first) return 'done'
@@ -221,6 +226,7 @@ export function createSchedule({ store, known, asChannel, poster, log, onEvent }
     return 'failed'
   }
 
+  /** Sweeps and reads these watches for somebody who waits, for `waitMs` at most. A channel that couldn't be swept counts as unread. */
   async function catchUp(workspace: string, isMeant: IsMeant, now: Ms, waitMs: number): Promise<void> {
     const deadline = performance.now() + waitMs
     const inTime = (step: () => Promise<JobOutcome>): Promise<JobOutcome> =>
@@ -234,6 +240,7 @@ export function createSchedule({ store, known, asChannel, poster, log, onEvent }
     if (swept !== 'done') await markUnswept(workspace, isMeant, now)
   }
 
+  /** Tells the channel that ordered a watch, once, that its messages have been unread for a day, and why. */
   async function tellOfDelay(watch: WatchRow, since: Ms, scope: Scope): Promise<void> {
     const { workspace, store, context, now } = scope
     // Dated ahead, so that the channel isn't told again each day.
@@ -246,7 +253,7 @@ export function createSchedule({ store, known, asChannel, poster, log, onEvent }
     await tell(scope, orderer, `watch-late-${since}`, words)
   }
 
-  /** A tick leaves work alone that has failed in the last minutes. */
+  /** Whether a channel's sweep or reading has failed in the last minutes, so that a tick leaves it alone. */
   const isFailing = (job: 'sweep' | 'read', watch: WatchRow, now: Ms): boolean =>
     isRecent(failedAt.get(`${job} ${keyOf(watch)}`), now, hasFewReads(watch.workspace) ? RETRY_FEW_READS_MS : RETRY_MS)
 

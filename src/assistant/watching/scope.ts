@@ -41,7 +41,7 @@ export type AsChannel = <T>(
   work: (scope: Scope) => Promise<T>,
 ) => Promise<T | undefined>
 
-/** Undefined unless this process can read the workspace's channels. */
+/** Puts together what watching works with in the asker's channel. Undefined unless this process can read the workspace's channels. */
 export async function openScope<C extends WatchContext>(
   context: C,
   watcher: Scope['watcher'],
@@ -56,7 +56,7 @@ export async function openScope<C extends WatchContext>(
   return { workspace, place: placeOf(asker), context, watcher, channels, store, ...queries, now }
 }
 
-/** Nobody in particular, in that channel. */
+/** The asker for work that nobody has asked for: no person, in that channel, with the platform's answers on its guests and names. */
 export function watchAsker({ workspace, place }: InPlace, { poster }: Scope['watcher'], now: Ms): Asker {
   const channels = poster.channels?.(workspace)
   return {
@@ -90,15 +90,15 @@ export const post = ({ watcher }: Scope, { workspace, place }: InPlace, key: str
 export const tell = (scope: Scope, channel: InPlace, key: string, ...words: (string | Span)[]) =>
   post(scope, channel, key, [text(...words)])
 
-/** The channel that has ordered a watch, if another channel may be named there. Otherwise it's the watched one. */
+/** Where to post news of a watch: in the channel that ordered it, or in the watched one if guests or another company read along in the first. */
 export async function ordererOf(watch: WatchRow, { context, watcher, now }: Scope): Promise<InPlace> {
   const orderer = { workspace: watch.workspace, place: watch.orderedIn || watch.place }
   if (orderer.place === watch.place) return watch
   return (await strangersIn({ ...context, asker: watchAsker(orderer, watcher, now) })) ? watch : orderer
 }
 
-/** The watched channel's log gets it, and so does that of a channel which has given the order. */
-export async function audit(watch: WatchRow, act: 'watch' | 'unwatch', scope: Scope): Promise<void> {
+/** Logs that a watch has begun or ended, for the watched channel and for a channel that has given the order. */
+export async function logWatchChange(watch: WatchRow, act: 'watch' | 'unwatch', scope: Scope): Promise<void> {
   const { workspace, context, store, now } = scope
   const { person, direct, isUnasked } = context.asker
   const isOrderedInChannel = !direct && !isUnasked

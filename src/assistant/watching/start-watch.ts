@@ -34,12 +34,13 @@ export async function findSource(typed: string | undefined, scope: Scope): Promi
   return channel
 }
 
-/** Its name may be all that is left of a channel that somebody turns off. */
+/** The id of the channel or pattern to turn off. Stored names come first, since its name may be all that is left of a channel. */
 export async function findStopped(typed: string | undefined, scope: Scope): Promise<string> {
   const named = (await loadRelatedWatches(scope)).filter(({ name }) => name && typed === `#${name}`)
   return (named.find(isReading) ?? (await findSource(typed, scope))).place
 }
 
+/** Makes the row for a watch that the asker orders, and joins its channel if the bot isn't in it yet. */
 async function orderedWatch(source: FoundChannel, scope: Scope): Promise<WatchRow> {
   const { workspace, channels, context, now } = scope
   const { person, direct } = context.asker
@@ -54,7 +55,7 @@ async function orderedWatch(source: FoundChannel, scope: Scope): Promise<WatchRo
 }
 
 /**
- * Throws a Refusal, and reads nothing, if the channel or the pattern can't be watched.
+ * Stores a watch and posts its notice. Throws a Refusal, and reads nothing, if the channel or the pattern can't be watched.
  * @param isQueued leaves the check and the notice to the next tick, because the platform limits their requests
  */
 export async function startWatch(source: FoundChannel, scope: Scope, { isQueued = false } = {}): Promise<void> {
@@ -70,8 +71,9 @@ export async function startWatch(source: FoundChannel, scope: Scope, { isQueued 
   if (obstacle) throw cannot(`I can't watch that, because ${BECAUSE[obstacle]}.`)
 
   // Whoever was faster has posted the notice, or is at it.
-  if (known?.state === 'on' || !(await (known ? watches.change(known, watch) : watches.add(watch)))) return
-  if (isQueued) return
+  if (known?.state === 'on') return
+  const isFirst = await (known ? watches.change(known, watch) : watches.add(watch))
+  if (!isFirst || isQueued) return
   try {
     if (!(await beginWatch(watch, scope)))
       throw cannot("I couldn't post my notice there, so I won't read it. Invite me to that channel, and try again.")

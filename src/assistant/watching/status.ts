@@ -42,6 +42,7 @@ function orderText(order: WatchRow, rows: readonly WatchRow[], here: string): st
   return `${order.place} (now ${plural(count('on'), 'channel')}${stillToCome})`
 }
 
+/** Says since when messages are unread in these channels, and whether some were missed for good. Otherwise it's "I've read all so far." */
 async function progressText(since: Ms | undefined, places: ReadonlySet<string>, scope: Scope): Promise<string> {
   const { workspace, watches, context, now } = scope
   const clock = await clockOf(context)
@@ -61,6 +62,7 @@ interface Extras {
   readonly isAfterStop?: boolean
 }
 
+/** After the lead, says which watches concern the asker's channel and how far they've read, as "I watch #incidents. I've read all so far." */
 export async function statusReply(
   lead: string,
   scope: Scope,
@@ -76,7 +78,8 @@ export async function statusReply(
   const status = isAfterStop
     ? `I still watch ${names}. To stop one, name it after ${context.typed('/slo watch off')}.`
     : `I watch ${names}. ${await progressText(unread?.since, places, scope)}`
-  if ((named ?? here) !== here || watching.some(({ place }) => place !== here)) reachBeyond(context.asker)
+  const namesOtherChannel = (named ?? here) !== here || watching.some(({ place }) => place !== here)
+  if (namesOtherChannel) reachBeyond(context.asker)
   const words = compact([lead, orders.length > 0 && status]).join(' ') || 'I watch no channel that concerns this one.'
   const since = unread && { unreadSince: isoText(unread.since) }
   return {

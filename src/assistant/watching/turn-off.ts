@@ -26,7 +26,7 @@ interface Untouched {
 }
 
 /** The unconfirmed incidents that a model has found in these channels. */
-export const findRead = (places: readonly string[], reader: Reader): Promise<Incident[]> =>
+export const findFoundByModel = (places: readonly string[], reader: Reader): Promise<Incident[]> =>
   findIncidents(reader, { toldIn: places, toldBy: 'model', isLogged: false })
 
 /** Of these incidents, those that nobody has asked for, logged or worked on, with the entries that would go with them. */
@@ -53,16 +53,16 @@ export async function findUntouched(
 }
 
 /**
- * Only those of the asker's own channel, since deleting another team's would give it budget back.
+ * What nobody has touched of a watch's findings, but only for the asker's own channel. Deleting another team's would give it budget back.
  * @param sources the watched channels, between spaces
  */
 export async function findOwnUntouched(sources: string, reader: Reader): Promise<Untouched> {
-  const found = await findRead(sources.split(' '), reader)
+  const found = await findFoundByModel(sources.split(' '), reader)
   const own = found.filter(({ place }) => place === reader.viewer.place)
   return findUntouched(own, reader)
 }
 
-/** There's no Undo, so it throws a Refusal that asks for a yes, unless the call has one for that many. */
+/** Deletes these outages and entries. There's no Undo, so it throws a Refusal that asks for a Yes, unless the call has one for that many. */
 export async function deleteUntouched({ incidents, entries }: Untouched, call: Call, reader: Reader): Promise<Reply> {
   const outages = plural(incidents.length, 'unconfirmed outage')
   const stays = 'Whatever people have logged or changed stays.'
@@ -86,21 +86,18 @@ async function droppedText(unread: readonly CursorRow[], scope: Scope): Promise<
   return `What people wrote since ${await unreadSinceText(unread, scope)} stays unread, so please log any outage that they reported.`
 }
 
-/** From anywhere else, the stop only lifts the hold of the asker's own team, since the others haven't chosen to do without those messages. */
+/** Stops a watch, and resolves to its unread threads. From another channel, those go on holding deploys for all teams but the asker's, who chose that. */
 async function stopOne(watch: WatchRow, next: WatchRow['state'], scope: Scope): Promise<CursorRow[]> {
   const reason = watch.place === scope.place ? undefined : 'stopped'
   return (await stopWatch(watch, { next, reason, spared: scope.place }, scope)) ?? []
 }
 
+/** Tells these channels, apart from the asker's, who has stopped the watch. */
 async function tellOfStop(watch: WatchRow, places: readonly string[], droppedNote: string | undefined, scope: Scope) {
   for (const place of new Set(places).difference(new Set([scope.place]))) {
     const words = `${mention(scope.context.asker.person)} has stopped my watching ${watchText(watch, place)}.`
-    await tell(
-      scope,
-      { ...watch, place },
-      `watch-off-${watch.place}-${scope.now}`,
-      compact([words, droppedNote]).join(' '),
-    )
+    const key = `watch-off-${watch.place}-${scope.now}`
+    await tell(scope, { ...watch, place }, key, compact([words, droppedNote]).join(' '))
   }
 }
 
@@ -121,13 +118,16 @@ async function stopChannels(fitting: readonly WatchRow[], scope: Scope): Promise
   return dropped
 }
 
-/** A channel that says off itself is `barred`. One that a pattern fits is `off`, so that the pattern doesn't take it again. */
+/** A stopped watch's state: `barred` if its own channel said so, `off` if a pattern fits it and mustn't take it again, and otherwise `idle`. */
 async function nextState({ workspace, place, name }: WatchRow, scope: Scope): Promise<WatchRow['state']> {
   if (place === scope.place) return 'barred'
   return (await scope.watches.patterns(workspace)).some((each) => fitsPattern(name, each)) ? 'off' : 'idle'
 }
 
-/** @param place a channel or a pattern. A channel can say off before anybody has asked to watch it. */
+/**
+ * Stops a watch, tells the channels concerned, and offers to delete the unconfirmed outages that it has found.
+ * @param place a channel or a pattern. A channel can say off before anybody has asked to watch it.
+ */
 export async function turnOff(place: string, scope: Scope<Context>): Promise<Reply> {
   const { workspace, watches, watcher, context, now } = scope
   const isHere = place === scope.place

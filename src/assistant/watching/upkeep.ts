@@ -13,7 +13,7 @@ import { isPattern, QUIET_DAYS } from './watch.ts'
 /** Another replica may take this long to learn of a new watch, and drops its events until then. */
 const SPREAD_MS = 60_000
 
-/** A pattern's channel is read from a day before its watch began. */
+/** When a watch began. For a pattern's channel, `since` is a day before that, because that day is read too. */
 const beganAt = ({ since, pattern }: WatchRow): Ms => (pattern ? since + DAY_MS : since)
 
 /** Whether a watch has to be begun or searched for lost events, which is after a start, once all replicas know it, and once a day. */
@@ -37,7 +37,7 @@ async function markLostMessages(watch: WatchRow, scope: Scope): Promise<readonly
   return listed
 }
 
-/** The same for a channel that may never answer again. If it doesn't, and the bot has been away, it counts as having unread messages. */
+/** Marks the lost messages of a channel whose watch is ending. If it no longer answers and the bot has been away, it counts as having unread ones. */
 async function markLastMessages(watch: WatchRow, startedAt: Ms, scope: Scope): Promise<void> {
   try {
     await markLostMessages(watch, scope)
@@ -70,6 +70,7 @@ async function sweepChannel(watch: WatchRow, scope: Scope): Promise<void> {
     if (about && unreadSince === null) await scope.watches.mark(watch, thread, lastAt, true, now)
 }
 
+/** Searches a channel for lost messages, and ends its watch if it may not go on, or is archived and all read. */
 async function sweepOrEnd(watch: WatchRow, check: WatchCheck, startedAt: Ms, scope: Scope): Promise<void> {
   const isEnding = (await check.obstacleTo(watch)) !== undefined || (await check.isArchived(watch))
   if (!isEnding) return sweepChannel(watch, scope)
@@ -77,7 +78,7 @@ async function sweepOrEnd(watch: WatchRow, check: WatchCheck, startedAt: Ms, sco
   if (await check.goesOn(watch)) await endIfAllRead(watch, 'archived', scope)
 }
 
-/** Rejects if the platform fails, or if the watch's notice is still to be posted. */
+/** Begins a new watch, and searches it for lost events. Rejects if the platform fails, or if its notice is still to be posted. */
 export async function doUpkeep(known: WatchRow, check: WatchCheck, startedAt: Ms, scope: Scope): Promise<void> {
   const { watches, now } = scope
   // Another replica may have been faster.

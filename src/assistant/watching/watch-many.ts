@@ -12,7 +12,7 @@ const REVIEW_NAMES = new Set(['', 'sre', 'ops', 'incident'].flatMap((of) => [`${
 /** The "inc-" of #inc-42. */
 const BEFORE_NUMBER = /^\p{L}{2,}[-_](?=\d)/u
 
-/** Only a whole name counts as a review's, since #code-reviews would otherwise hold up every team's deploys. */
+/** Whether a channel is named like #sre-reviews or #postmortems. #code-reviews isn't, or it would hold up every team's deploys. */
 function isForReviews(name: string): boolean {
   const letters = name.toLowerCase().replace(/\P{L}/gu, '')
   return REVIEW_NAMES.has(letters) || letters.includes('postmortem')
@@ -21,7 +21,8 @@ function isForReviews(name: string): boolean {
 export const isWorthWatching = (name: string): boolean => hasIncidentName(name) || isForReviews(name)
 
 /**
- * A company may have hundreds of numbered channels and gets more every week, so a pattern stands for those.
+ * Picks the channels to suggest. A pattern such as inc-* stands for numbered ones, of which a company may have hundreds and gets more every
+ * week.
  * @param watchedPatterns those that are on already
  */
 export function worthWatching(all: readonly FoundChannel[], watchedPatterns: readonly string[]): FoundChannel[] {
@@ -57,7 +58,7 @@ async function tryWatch(source: FoundChannel, isQueued: boolean, scope: Scope): 
   }
 }
 
-/** One channel's failure doesn't stop the others. The caller checks that a member asks. */
+/** Starts several watches, and queues those beyond the platform's limit. One failure doesn't stop the others. The caller checks that a member asks. */
 export async function watchMany(sources: readonly FoundChannel[], context: Context): Promise<WatchOutcome[]> {
   const watcher = context.messageReader?.watcher
   const scope = watcher?.isOn && (await openScope(context, watcher))

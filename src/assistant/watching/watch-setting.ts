@@ -13,13 +13,13 @@ import { deletedKey, loadLeftOut } from './failures.ts'
 import { type Watched, watchedSlos } from './scope.ts'
 import { mayBePrivate } from './watch.ts'
 
-/** The conversation that an asker has where this message stands. */
+/** The id of the conversation that a message belongs to: all of an incident's own channel, or else its thread. Null at the top level. */
 export function conversationOf(message: MessageItem | undefined, { watch, channels }: Watched): string | null {
   if (isIncidentChannel(watch.name)) return `channel/${watch.place}`
   return message?.in?.thread ? channels.conversationOf(watch.place, message.in.thread) : null
 }
 
-/** The first of an outage's own messages that stands in a thread, or else the first. */
+/** The message where an outage's review begins: the first of its own that stands in a thread, or else the first. */
 export function homeMessage(sources: readonly MessageItem[]): MessageItem | undefined {
   const withoutContext = sources.filter(({ isContext }) => !isContext)
   return withoutContext.find((each) => each.in?.thread) ?? withoutContext[0] ?? sources[0]
@@ -33,20 +33,21 @@ export interface WatchSetting extends Setting {
 const staysInside = (entry: Entry, { viewer }: Reader): boolean =>
   viewer.open.has(viewer.place) || (entry.place === viewer.place && entry.sharedWith === null)
 
-/** Version 2.0 kept the entries of a public channel's watch in the team's channel, as its notice said. */
+/** Whether an entry is another channel's, but comes only from this public channel's messages. Version 2.0 kept those in the team's channel. */
 const isFromThisWatch = (entry: Entry, { viewer }: Reader): boolean =>
   viewer.here?.visibility === 'public' &&
   entry.place !== viewer.place &&
   sourcesOf(entry).length > 0 &&
   sourcesOf(entry).every(({ place }) => place === viewer.place)
 
-/** A closed channel's messages only change the workspace's entries after a member's Yes. */
+/** Whether a finding would change, from a closed channel, an entry that others read. That takes a member's Yes. */
 export const needsYes = (finding: Finding, reader: Reader): boolean =>
   finding.kind === 'line' &&
   finding.known !== undefined &&
   !staysInside(finding.known, reader) &&
   !isFromThisWatch(finding.known, reader)
 
+/** Loads the record for a watched channel's messages, with the rules for where their findings go and which words are kept. */
 export async function loadWatchSetting(
   scope: Watched,
   messages: Messages,

@@ -19,7 +19,7 @@ export const isActive = ({ state }: WatchRow): boolean => ACTIVE_STATES.includes
 export const fitsPattern = (name: string, { place }: Pick<InPlace, 'place'>): boolean =>
   name.toLowerCase().startsWith(place.slice(0, -1))
 
-/** A private channel is only watched from inside, and for itself. */
+/** Whether a watch may read a private channel: it was ordered from inside, without a pattern, and isn't for all teams. */
 export const mayBePrivate = ({ place, orderedIn, pattern, isForAll }: WatchRow): boolean =>
   orderedIn === place && !pattern && !isForAll
 
@@ -35,7 +35,7 @@ export const isForIncidents = (name: string, reader: Reader): boolean =>
 
 export const hasIncidentName = (name: string): boolean => isIncidentChannel({ name, isForIncidents: 0 })
 
-/** Other channels' messages point to these, so they're read first. */
+/** Whether a watch is of an incident channel. Other channels' messages point to those, so they're read first. */
 export const isReadFirst = ({ name }: WatchRow): boolean => hasIncidentName(name)
 
 export const inReadingOrder = (watches: readonly WatchRow[]): WatchRow[] =>

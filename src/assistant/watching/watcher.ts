@@ -44,6 +44,7 @@ export interface RunningWatcher extends Watcher, Watching {
   unreadSince(): Ms | undefined
 }
 
+/** Creates the watcher, which takes the platforms' events, reads what's due at each tick, and catches up before an answer. */
 function createWatcher(options: WatcherOptions): RunningWatcher {
   const { store, prometheus, typed, poster, withModel, isOn, pastDays, log, onEvent = () => {} } = options
   const known = createKnownWatches(store, isOn)
@@ -67,6 +68,7 @@ function createWatcher(options: WatcherOptions): RunningWatcher {
   let refreshedAt: Ms = 0
   let unreadSince: Ms | undefined
 
+  /** Marks the thread of a new or edited message as unread. If that fails, all watches are searched for lost events. */
   async function markUnread({ thread, at, change, ...channel }: MessageActivity, now: Ms): Promise<void> {
     try {
       if (!known.find(channel)) return
@@ -78,7 +80,7 @@ function createWatcher(options: WatcherOptions): RunningWatcher {
     }
   }
 
-  /** After a watch has ended, the new text isn't read, so none of the old one counts as left. */
+  /** Erases the entries that a deleted or edited message no longer backs. After a watch has ended, the new text isn't read, so it backs none. */
   async function eraseEntries(event: MessageActivity, scope: Scope): Promise<void> {
     const { workspace, place, thread, at } = event
     async function loadText(): Promise<string> {
@@ -91,6 +93,7 @@ function createWatcher(options: WatcherOptions): RunningWatcher {
     await eraseDeleted(event, scope)
   }
 
+  /** One tick: reloads the watches, and does what's due for them, in a few workspaces at once. */
   async function doDueWork(now: Ms): Promise<void> {
     if (Math.abs(now - refreshedAt) >= REFRESH_MS) {
       await known.refresh()
@@ -101,9 +104,11 @@ function createWatcher(options: WatcherOptions): RunningWatcher {
     // A workspace's channels take turns, so that each reading knows what the one before has found.
     const workspaces = [...known.workspaces()]
     async function work(): Promise<void> {
-      for (let workspace = workspaces.shift(); workspace; workspace = workspaces.shift())
-        for (const place of new Set(inReadingOrder(known.ofWorkspace(workspace)).map(({ orderedIn }) => orderedIn)))
+      for (let workspace = workspaces.shift(); workspace; workspace = workspaces.shift()) {
+        const orderers = new Set(inReadingOrder(known.ofWorkspace(workspace)).map(({ orderedIn }) => orderedIn))
+        for (const place of orderers)
           await schedule.doDueWork({ workspace, place }, unread, now).catch(failed('watching'))
+      }
     }
     // No tick comes while readings take their minutes, and the events of a watch that this replica doesn't know are dropped.
     const timer = setInterval(() => known.refresh().catch(failed('loading the watches')), REFRESH_MS)

@@ -20,7 +20,7 @@ import { sharesIn } from '../../check/shares.ts'
 import { type MessageItem, type ReadOutage, sharePhase, type Value } from './items.ts'
 import { percentOf } from './phases.ts'
 
-const HALF_DAY = 720
+const HALF_DAY_MINUTES = 720
 /** Of a longer message only this much is searched for values. It's a log, whose times are found as they're written. */
 export const LONGEST_SCANNED = 2000
 
@@ -30,17 +30,20 @@ const valuesIn = (message: ThreadMessage) => valuesInMessage(scannedOf(message))
 
 /** Whether a message has this time of day. One without a zone may be on the team's clock, or a machine's. */
 export function isTypedIn(at: Ms, messages: readonly ThreadMessage[], { zone }: Pick<Clock, 'zone'>): boolean {
-  const times = messages.flatMap(valuesIn).flatMap(clockTimesOf)
-  return times.some((time) =>
-    (time.zone ? [time.zone] : [zone, 'UTC']).some((each) => {
-      const { hour, minute } = localOf(at, each)
-      const gap = Math.abs(60 * hour + minute - Math.floor(time.minutes))
-      return time.mayBePm ? gap % HALF_DAY === 0 : gap === 0
-    }),
-  )
+  return messages
+    .flatMap(valuesIn)
+    .flatMap(clockTimesOf)
+    .some((time) => {
+      const zones = time.zone ? [time.zone] : [zone, 'UTC']
+      return zones.some((possibleZone) => {
+        const { hour, minute } = localOf(at, possibleZone)
+        const gap = Math.abs(60 * hour + minute - Math.floor(time.minutes))
+        return time.mayBePm ? gap % HALF_DAY_MINUTES === 0 : gap === 0
+      })
+    })
 }
 
-/** Undefined for "tomorrow", and for words that fit two days, such as "3/11". */
+/** Turns a day such as "Monday" into its ISO date. Undefined for "tomorrow", and for words that fit two days, such as "3/11". */
 function pastDateOf(day: string, clock: Clock): string | undefined {
   const date = dayOf(day, clock)
   return date && Temporal.PlainDate.compare(date, todayOf(clock)) <= 0 ? date.toString() : undefined
@@ -63,10 +66,10 @@ function daysNamedIn(message: ThreadMessage, zone: string): (string | undefined)
 function isOnKnownDay(at: Ms, messages: readonly ThreadMessage[], zone: string): boolean {
   const typedAt = messages.flatMap((message) => (isTypedIn(at, [message], { zone }) ? message.at : []))
   const until = typedAt.length > 0 ? Math.max(...typedAt) : Infinity
-  if (messages.some((message) => message.at <= until && at > message.at - DAY_MS && at < message.at + DAY_MS / 2))
-    return true
+  const isWrittenThen = (message: ThreadMessage): boolean => at > message.at - DAY_MS && at < message.at + DAY_MS / 2
+  if (messages.some((message) => message.at <= until && isWrittenThen(message))) return true
   // "Thursday night" goes on after midnight.
-  const dates = [at, at - DAY_MS / 4].flatMap((each) => [zone, 'UTC'].map((one) => `${dateOf(each, one)}`))
+  const dates = [at, at - DAY_MS / 4].flatMap((time) => [`${dateOf(time, zone)}`, `${dateOf(time, 'UTC')}`])
   return messages.some(
     (message) =>
       dates.some((date) => fullTextOf(message).includes(date)) ||
@@ -78,7 +81,8 @@ function isOnKnownDay(at: Ms, messages: readonly ThreadMessage[], zone: string):
 const NEEDS = { dateAfterMs: 7 * DAY_MS, yearAfterMs: 330 * DAY_MS }
 
 /**
- * False for a time long before its messages that nothing in them points to. A wrong month or year would take an outage out of its window.
+ * Whether the messages back a time that's a week or more before them, by naming its day or year. A wrong month or year would take an outage
+ * out of its window.
  * @param sources the messages that the outage rests on
  */
 export function mayBeThatOld(
@@ -101,8 +105,8 @@ export function mayBeThatOld(
 
 const wholeDays = (seconds: number): number => Math.round((seconds * 1000) / DAY_MS)
 
-/** A calendar month and 30 days count as the same here, since people rarely say which they mean. */
-const daysOf = (window: string): number =>
+/** The days in a window such as "4w". A calendar month counts as 30, since people rarely say which they mean. */
+const windowDays = (window: string): number =>
   wholeDays(scan(unlessRefused(() => readWindow(inDays(window))) ?? '')[0]?.value ?? Number.NaN)
 
 /** Whether the messages have this target, in digits or as "three nines", and this window. One of 30 days needs no message. */
@@ -117,7 +121,7 @@ export function hasObjective(target: number, window: string | undefined, message
   )
   const targets = [...numbers, ...nines.map(({ value }) => (100 * value).toPrecision(12))].map(Number)
   const windows = [...length.map(({ value }) => wholeDays(value)), 30]
-  return targets.includes(target) && (!window || windows.includes(daysOf(window)))
+  return targets.includes(target) && (!window || windows.includes(windowDays(window)))
 }
 
 /** The figures of some phases. "14:00 to 14:20 at 30%" has two times and an impact. */
@@ -130,7 +134,7 @@ export const valuesOf = (phases: readonly Phase[]): Value[] =>
     ]),
   )
 
-/** The model writes whole minutes. "33%" stands for a third, but "30%" doesn't. */
+/** Whether two values agree as far as the model writes them: times to the minute, and "33%" for a third, but not "30%". */
 export function isSameValue(value: Value, { kind, amount }: Value): boolean {
   const leeway = { time: MINUTE_MS - 1, length: 0, share: Number.isInteger(amount) ? 0.5 : 0.05 }[kind]
   return value.kind === kind && Math.abs(value.amount - amount) <= leeway
@@ -141,7 +145,7 @@ interface Surroundings {
   readonly slos: readonly string[]
 }
 
-/** A share may be typed in any spelling, be the rest of one, or the quotient of two counts. "Down" states 100%. */
+/** The lengths and impacts in a message. An impact may be typed in any spelling, be the rest of one or a quotient of counts. "Down" states 100%. */
 function amountsIn(message: ThreadMessage, slos: readonly string[]): Value[] {
   const text = scannedOf(message)
   const lengths = compact([...valuesIn(message), ...lowerEndsIn(text)].map(typedSecondsOf))
@@ -180,7 +184,7 @@ export function backingOf(
   }
 }
 
-/** In any spelling, such as "21k". */
+/** Whether a message has this number in any spelling, such as "21k" for 21000. */
 export const hasCount = (count: string, messages: readonly ThreadMessage[]): boolean =>
   messages.some((message) => scan(scannedOf(message)).some(({ value }) => value === Number(count)))
 
@@ -190,7 +194,7 @@ export function hasQuotient(written: string, messages: readonly ThreadMessage[])
   return counts?.every((count) => hasCount(count, messages)) === true
 }
 
-/** A later sign of trouble lowers nothing, so nobody has to have typed its time. */
+/** Drops an open phase's last sign of trouble if it's after the incident's end. That lowers nothing, so nobody has to have typed its time. */
 function withoutLaterSign(phase: Phase, incident: Incident): Phase {
   const isLater = phase.kind === 'timed' && isOpen(phase) && phase.end >= (extentOf(incident).endsAt ?? Infinity)
   return isLater ? { ...phase, end: phase.start } : phase
@@ -205,7 +209,8 @@ export function areGivenByMembers(found: ReadOutage, incident: Incident, around:
   const old = valuesOf(incident.phases)
   const isGiven = backingOf(membersWords, [...old, ...inWords], around, isVague ? incident.toldAt : Infinity)
   const values = valuesOf(phases.map((phase) => withoutLaterSign(phase, incident)))
-  const checks = values.flatMap((value) => (old.some((stored) => isSameValue(stored, value)) ? [] : isGiven(value)))
+  const newValues = values.filter((value) => !old.some((stored) => isSameValue(stored, value)))
+  const checks = newValues.map(isGiven)
   if (failed !== incident.failed) checks.push(hasCount(`${failed}`, membersWords))
   // Leaving out a phase changes no value, and nothing shows that a member meant it.
   const dropsPhase = incident.phases[1] && incident.phases.some((phase) => !sharePhase([phase], phases, zone))

@@ -27,6 +27,7 @@ const CALM_MS = 2 * 60_000
 const USE =
   'A step after which it went on failing for more than a few minutes is "tried", and not the fix. Use these times for nothing else.'
 
+/** Describes a burn for the model, as "from 2026-11-16 19:02 until it recovered at 2026-11-16 19:34". */
 function burnText(burn: Burn, steps: readonly Step[], zone: string): string {
   const from = minuteText(burn.from, zone)
   const to = minuteText(burn.to, zone)
@@ -56,7 +57,7 @@ async function burnsLine(slo: SloRow, conversation: TimeSpan, { context, clock }
   )
 }
 
-/** Prometheus isn't asked about another team's SLO that nobody has named. */
+/** The measured SLOs to ask Prometheus about: the channel's own and the named ones, or any if there are none of those. */
 function slosToMeasure({ slos: names, sloRows }: Shown, messages: Messages, { viewer }: Reader): SloRow[] {
   const slos = compact(names.map((name) => sloRows.find((slo) => slo.name === name)))
   const meant = new Set([...slosNamedIn(wordsOf(messages), slos), ...ownSlos({ slos, viewer })])

@@ -25,10 +25,10 @@ import {
   hasWhole,
   isTimeStated,
   type Material,
+  messagesNumbered,
   type Problem,
   pastTime,
   readPerson,
-  sourcesOf,
 } from './material.ts'
 import { effectiveAt, quoteAsEntry } from './message-items.ts'
 import type { Shown, Written, WrittenEntry } from './request.ts'
@@ -40,15 +40,19 @@ function statementsOf({ sources }: ReadEntry): readonly MessageItem[] {
   return statements.length > 0 ? statements : sources
 }
 
-/** An objection has the words of what it objects to, so an entry that rests on several people's messages is nobody's, unless one of them only agrees. */
+/**
+ * Credits an entry that the model worded to its one author. With several it's nobody's, since an objection has the words of what it objects
+ * to, unless the others only agree.
+ */
 function withAuthor(entry: ReadEntry): ReadEntry {
   const statements = statementsOf(entry).toSorted((a, b) => a.at - b.at)
   const last = statements.at(-1)
   if (!entry.isWorded || !last) return entry
   const authors = [...new Set(statements.map(({ author }) => author))]
   // A decision names those who have agreed.
-  const [author = '', rival] = authors[1] ? authors.filter((each) => !entry.text.includes(each)) : authors
-  return { ...entry, author: rival ? '' : author, link: last.link, at: last.at }
+  const candidates = authors[1] ? authors.filter((name) => !entry.text.includes(name)) : authors
+  const [author = '', secondAuthor] = candidates
+  return { ...entry, author: secondAuthor ? '' : author, link: last.link, at: last.at }
 }
 
 /** What a change to a known decision becomes. If the model has only dropped that, the message that reverses it is quoted. */
@@ -82,13 +86,16 @@ function copiedPart(text: string, part: string, kind: string): string {
   return mayMislead(exact, clauses, kind) ? clauses : exact
 }
 
-/** One who has the action already needn't be in these messages. */
+/** The owners that the model gave for an action, as far as the messages name them or they have the action already. */
 function readOwners(written: string | undefined, old: ReadEntry['action'], material: Material): string | null {
   const known = (name: string): string | undefined => ownersOf(old ?? {}).find((owner) => owner === name)
   return ownerField(compact(peopleIn(written?.trim() ?? '').map((name) => readPerson(name, material) ?? known(name))))
 }
 
-/** @param at when its message was written, which "Friday" goes by */
+/**
+ * An action's owner, due day, ticket and state. Each that can't be checked stays as it was.
+ * @param at when its message was written, which "Friday" goes by
+ */
 function readAction(
   written: WrittenEntry,
   old: ReadEntry['action'],
@@ -101,22 +108,25 @@ function readAction(
   return { owner, due: due ?? old?.due ?? null, ticket, done: written.state === 'done' ? 1 : 0 }
 }
 
-/** Nothing shows that an entry's first message states the cause or the fix. And one with more than plain words only does for an action. */
+/** Whether a message may be quoted in place of a rejected wording. Never for a cause or a fix, and with pictures, code or links only for an action. */
 function mayStandIn({ text, hasPicture, unseen }: MessageItem, kind: ReadEntry['kind']): boolean {
   if (CAUSES.includes(kind) || kind === 'fix') return false
   return kind === 'action' || !(hasPicture || unseen || /[\n[<`]/.test(text))
 }
 
-/** The model only sees the start of a long entry, and may leave out a text that stays. */
+/** Whether the model has left an entry's text as it is: it gave none, all of it, or the start that it was shown. */
 const repeatsText = (wording: string, { text }: ReadEntry): boolean =>
   ['', text, oneLine(cut(text, FOR_MODEL.line))].includes(wording)
 
-/** An entry of an unknown kind is dropped. One whose words can't be checked stays as it was, and a new one becomes a quote if its message can stand in. */
+/**
+ * Checks an entry that the model wrote. Its text is the model's wording if that passes, else the stored text, and else a quote of its message.
+ * Undefined if it has no message or known kind, or if that message can't stand in for a rejected wording.
+ */
 function readEntry(written: WrittenEntry, material: Material): ReadEntry | undefined {
   const { zone } = material.clock
   const id = material.idOf(written.id)
   const known = material.entries.find((entry) => entry.id === id)
-  const sources = sourcesOf(written.from, material).filter(({ isToNines, text }) => !isToNines && text)
+  const sources = messagesNumbered(written.from, material).filter(({ isToNines, text }) => !isToNines && text)
   const kind = ENTRY_KINDS.find((name) => name === written.kind) ?? known?.kind
   const wording = oneLine(written.text)
   const quoted = sources.find(({ text }) => findExactly(wording, text))
@@ -142,13 +152,13 @@ function readEntry(written: WrittenEntry, material: Material): ReadEntry | undef
 /** Gives an entry the model's time, unless that dates an alert's later edit to "resolved" back to when the alert was posted. */
 function withTime(entry: ReadEntry, time: string, item: MessageItem, material: Material): ReadEntry {
   const at = pastTime(time, material.clock)
-  if (at && !(effectiveAt(item) > item.at && at <= item.at))
-    return { ...entry, happenedAt: at, isInferred: !isTimeStated(at, time, material) }
+  const isBackdated = at && at <= item.at && effectiveAt(item) > item.at
+  if (at && !isBackdated) return { ...entry, happenedAt: at, isInferred: !isTimeStated(at, time, material) }
   // Words without an author have no time of writing to fall back on, so such an event becomes a note.
   return item.author === '' && entry.kind === 'timeline' ? { ...entry, kind: 'note', happenedAt: null } : entry
 }
 
-/** A quote that is a cause or a fix keeps its time, so it needn't stand in the timeline too. */
+/** Merges the entries that have the same text from the same message. A cause or a fix wins over a timeline entry, and takes its time. */
 function withoutRepeats(entries: readonly ReadEntry[]): ReadEntry[] {
   return [...Map.groupBy(entries, ({ text, at, link }) => `${at} ${link} ${text}`).values()].map((same) => {
     const preferred = same.find(({ kind }) => kind !== 'timeline') ?? (same[0] as ReadEntry)
@@ -162,12 +172,12 @@ function readRepeats({ lines = [] }: Written, material: Material): ReadRepeat[] 
   return lines.flatMap(({ kind, outage, text, from }) => {
     const [, id, number] = /\b(o\d+)\b|#(\d+)/.exec(text) ?? []
     if (kind !== 'repeats' || !(id ?? number)) return []
-    const sources = sourcesOf(from, material).filter(({ isToNines, ownWords }) => !isToNines && ownWords)
+    const sources = messagesNumbered(from, material).filter(({ isToNines, ownWords }) => !isToNines && ownWords)
     return { outage: outage && material.idOf(outage), earlier: id ? material.idOf(id) : Number(number), sources }
   })
 }
 
-/** Only a member's own words below a card or a question are a reply. */
+/** What members have answered below a card, such as "planned". Only their own words count. */
 function readReplies({ replies = [] }: Written, { items }: Shown): ReadReply[] {
   return replies.flatMap(({ from, says: written }) => {
     const says = REPLY_KINDS.find((kind) => kind === written)
@@ -181,7 +191,7 @@ export interface Decoded {
   readonly problems: readonly Problem[]
 }
 
-/** The findings are safe to store even if there are problems, since a value that can't be used is unknown in them. */
+/** Checks a model's reply against what it was shown. The findings are safe to store even with problems, since an unusable value is unknown in them. */
 export function decodeReply(
   written: Written,
   shown: Shown,

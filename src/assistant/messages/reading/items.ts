@@ -161,32 +161,36 @@ const WITHOUT_END_MS = 30 * MINUTE_MS
 /** Two lengths on one day are the same outage's if the shorter is at least this part of the longer. */
 const SAME_LENGTH = 0.8
 
-const reachOf = ({ end, ending }: TimedPhase): Ms => (ending === 'known' ? end : end + WITHOUT_END_MS)
+/** A phase's end, or half an hour after its last sign of trouble if nobody has stated one. */
+const coveredUntil = ({ end, ending }: TimedPhase): Ms => (ending === 'known' ? end : end + WITHOUT_END_MS)
 
 const areOnOneDay = (one: Phase, other: Phase, zone: string): boolean =>
   dateOf(spellOf(one).from, zone).equals(dateOf(spellOf(other).from, zone))
 
-/** For taking a finding as a correction. A single moment may only be when somebody told of it, so that goes by its day too. */
+/** Whether two phases are close enough for one to correct the other. A single moment may only be the time of its report, so its day is enough. */
 function mayTouch(one: Phase, other: Phase, zone: string): boolean {
   if (one.kind === 'untimed' || other.kind === 'untimed') return areOnOneDay(one, other, zone)
   const hasMoment = one.start === one.end || other.start === other.end
-  return (one.start <= reachOf(other) && other.start <= reachOf(one)) || (hasMoment && areOnOneDay(one, other, zone))
+  return (
+    (one.start <= coveredUntil(other) && other.start <= coveredUntil(one)) ||
+    (hasMoment && areOnOneDay(one, other, zone))
+  )
 }
 
-/** Both were seen at once. Without a time of day, that's the same day and much the same length, if both have one. */
+/** Whether two phases overlap. If one has no time of day, they need the same day, and much the same length if both have one. */
 function isSamePhase(one: Phase, other: Phase, zone: string): boolean {
   if (one.kind === 'timed' && other.kind === 'timed')
-    return one.start === other.start || (one.start < reachOf(other) && other.start < reachOf(one))
+    return one.start === other.start || (one.start < coveredUntil(other) && other.start < coveredUntil(one))
   const lengths = [one, other].map(spellOf).map(({ from, to }) => to - from)
   const shorter = Math.min(...lengths)
   return areOnOneDay(one, other, zone) && (shorter === 0 || shorter >= SAME_LENGTH * Math.max(...lengths))
 }
 
-/** One phase in common makes two outages the same. */
+/** Whether two outages have a phase in common, which makes them the same. */
 export const sharePhase = (ones: readonly Phase[], others: readonly Phase[], zone: string): boolean =>
   ones.some((one) => others.some((other) => isSamePhase(one, other, zone)))
 
-/** An unknown SLO may be any. */
+/** Whether two outages are on the same SLO, or the SLO of one is unknown. */
 export const mayShareSlo = (one: ReadOutage, other: ReadOutage): boolean =>
   one.slo === other.slo || !one.slo || !other.slo
 

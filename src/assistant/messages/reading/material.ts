@@ -9,6 +9,7 @@ import { wordKey, wordsIn } from '../../../store/entries.ts'
 import type { Entry } from '../../../store/record.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { scan } from '../../../values/scan/scan.ts'
+import { MINUTE_MS } from '../../../values/time.ts'
 import type { Clock } from '../../../values/types.ts'
 import { impliedLengths } from '../../check/common-figures.ts'
 import { isSameWord, type SaidTest, saidIn } from '../../check/said.ts'
@@ -38,11 +39,12 @@ export interface Material extends Shown {
   idOf(name: string): string
 }
 
+/** Parses a time that the model wrote, as "2026-11-16 19:02". Undefined if it's unreadable or in the future. */
 export const pastTime = (written: string | undefined, clock: Clock): Ms | undefined =>
   compact([parseTime(written ?? '', clock)]).find((at) => at <= clock.now.epochMilliseconds)
 
-/** The messages that an item names. It has none if they were all said to Nines. */
-export function sourcesOf(numbers: readonly number[], { items }: Material): MessageItem[] {
+/** The messages with these numbers in the request. Empty if they were all said to Nines. */
+export function messagesNumbered(numbers: readonly number[], { items }: Material): MessageItem[] {
   const named = compact([...new Set(numbers)].map((number) => items[number - 1]))
   return named.some(({ isToNines }) => !isToNines) ? named : []
 }
@@ -60,7 +62,7 @@ export function readPerson(written = '', material: Material): string | undefined
   return author ?? (name.length <= 80 && isNamed ? name : undefined)
 }
 
-/** A name may be put together of what people wrote, as "IPv6" is of "v6", and "users.email" of a table and its column. */
+/** Whether a name is put together of what people wrote, as "IPv6" is of "v6", and "users.email" of a table and its column. */
 function isKnownName(word: string, messages: string): boolean {
   const [, version] = /^\p{L}+(\d+)$/u.exec(word) ?? []
   if (version) return new RegExp(`\\p{L}${version}(?!\\d)`, 'u').test(messages)
@@ -126,10 +128,8 @@ export function isTimeStated(at: Ms, written: string, { items, words }: Material
   const [hour, minute] = written.slice(11, 16).split(':')
   const hours = `(?:0?${Number(hour)}|0?${Number(hour) % 12 || 12})`
   const isNamed = new RegExp(`(?<!\\d)${hours}(?:[:.h]${minute}${minute === '00' ? '| ?[ap]m' : ''})`).test(words)
-  return (
-    isNamed ||
-    items.some((item) => item.author && [item.at, effectiveAt(item)].some((ms) => ms >= at && ms < at + 60_000))
-  )
+  const isInThatMinute = (time: Ms): boolean => time >= at && time < at + MINUTE_MS
+  return isNamed || items.some((item) => item.author && [item.at, effectiveAt(item)].some(isInThatMinute))
 }
 
 const keyWordsOf = (text: string): string[] => [...new Set(wordsIn(text))].filter((word) => !isStop(word))

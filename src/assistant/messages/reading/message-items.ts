@@ -22,6 +22,7 @@ const BREAKS = ['\n', '. ', ' ']
 /** Prose may quote this many lines of a log. */
 const MOST_QUOTED_LINES = 10
 
+/** The start of a text that fits into one item, cut at the end of a line, a sentence or a word if possible. */
 function firstPiece(text: string): string {
   if (text.length <= FOR_MODEL.item) return text
   // One letter with a thousand accents has no place for a clean cut.
@@ -41,6 +42,7 @@ function splitText(text: string): string[] {
   return pieces
 }
 
+/** Splits a long message into items. Of a log that's pasted into it, only the start is kept, as the last item. */
 function splitLong(message: ThreadMessage): MessageItem[] {
   const lines = message.text.split('\n')
   const { log = [], prose = [] } = Object.groupBy(lines, (line) => (LOGGED.test(cut(line, 200)) ? 'log' : 'prose'))
@@ -68,8 +70,9 @@ function gistOfAlert(text: string): string {
   const at = lines.findIndex((line) => line.replaceAll('*', '').includes(title))
   const [head = text, ...body] = lines.slice(at)
   // Join the title and the next line into one, so that two alerts with the same bare title can be told apart.
-  if (isBare(title)) return [head, body[0] ?? []].flat().join(' – ')
-  return [head, (impactOfAlert(head) ? undefined : body.find(impactOfAlert)) ?? []].flat().join('\n')
+  if (isBare(title)) return [head, ...body.slice(0, 1)].join(' – ')
+  const impactLine = impactOfAlert(head) ? undefined : body.find(impactOfAlert)
+  return impactLine ? `${head}\n${impactLine}` : head
 }
 
 /**
@@ -79,7 +82,7 @@ function gistOfAlert(text: string): string {
 export const effectiveAt = ({ isApp, text, at, editedAt = at }: ThreadMessage): Ms =>
   isApp && stateOfAlert(text) === 'resolved' ? editedAt : at
 
-/** An alert is quoted by its title. */
+/** An app's message as an item: `text` is the alert's gist, which an entry quotes, and `body` is what the model reads. */
 function alertItem(message: MessageItem): MessageItem {
   const lines = message.text.split('\n').filter((line) => line.trim() !== '')
   const body = lines
@@ -89,7 +92,7 @@ function alertItem(message: MessageItem): MessageItem {
   return { ...message, text: gistOfAlert(body), body: cut(body, LONGEST_LINE) }
 }
 
-/** Each piece has all the other fields of its message. Forwarded words have no known author, so an "I" in them refers to nobody. */
+/** Splits a message into items with all its other fields. Forwarded words get one without an author, so an "I" in them refers to nobody. */
 function toPieces({ forwarded, ...message }: ThreadMessage): readonly MessageItem[] {
   if (forwarded) return [message, { ...message, author: '', isApp: false, text: forwarded }].flatMap(toPieces)
   if (message.text === '') return message.hasPicture || message.unseen ? [message] : []

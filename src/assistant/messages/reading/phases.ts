@@ -38,10 +38,10 @@ export const isUnstated = (value: string): boolean => ['', UNKNOWN].includes(val
 
 export const minuteText = (at: Ms, zone: string): string => dateTimeText(at, zone).slice(0, 16)
 
-/** The model is only shown an impact's first digits. */
+/** An impact in percent, to the four digits that the model is shown. A third is 33.33. */
 export const percentOf = ({ value }: Impact): number => Number((100 * toNumber(impactRatio(value))).toPrecision(4))
 
-/** Undefined unless it's a day with a time. */
+/** Parses "2026-11-16 19:02", which may be followed by a zone. Undefined for anything else. */
 export function parseTime(written: string, clock: Clock): Ms | undefined {
   const [, day, time, zoneName] = /^(\d{4}-\d\d-\d\d)[ T](\d\d:\d\d)(?::\d\d)? ?(.*)$/.exec(written.trim()) ?? []
   const zone = zoneName ? zonesMeant(zoneName, clock.zone)[0] : clock.zone
@@ -77,20 +77,21 @@ export function inUsualSpelling(phase: WrittenPhase): WrittenPhase {
   return { ...phase, start, end: day && /^\d\d:/.test(end) ? `${day} ${end}` : end, share: respelled(phase.share) }
 }
 
-/** A single value is both sides of "A..B". A second time may leave out its day, and a zone at the end holds for both. */
+/** Splits "A..B" into A and B, and gives a single value twice. "2026-11-16 19:02..19:34 UTC" gives both sides the day and the zone. */
 export function sidesOf(written: string): readonly [string, string] {
   const [first = '', second = first] = written.split('..').map((each) => each.trim())
   const zone = /:\d\d$/.test(first) ? (/:\d\d( \D.*)$/.exec(second)?.[1] ?? '') : ''
   return [first + zone, /^\d\d:/.test(second) ? `${first.slice(0, 10)} ${second}` : second]
 }
 
-/** In percent, and undefined if it's unknown. A range counts at its high end. */
+/** Parses an impact such as "30%" to 30, and a range to its high end. Undefined for "?". Throws a Refusal if it can't be read. */
 export function parsePercent(written: string, clock: Clock): number | undefined {
   if (isUnstated(written)) return undefined
   const [low, high] = sidesOf(written)
   // "0.3..0.5" may be fractions or percentages.
-  if ((Number(high) > 0 && Number(high) <= 1) || Number.parseFloat(low) > Number.parseFloat(high))
-    throw unreadable(written)
+  const mayBeFraction = Number(high) > 0 && Number(high) <= 1
+  const isBackwards = Number.parseFloat(low) > Number.parseFloat(high)
+  if (mayBeFraction || isBackwards) throw unreadable(written)
   if (Number.parseFloat(high) === 0) return 0
   return readImpact(low !== high && Number(high) ? `${high}%` : high, clock).percent
 }
@@ -140,11 +141,13 @@ export function parseEnd(written: string, clock: Clock): End {
     return { length: Math.round(1000 * seconds) }
   }
   if (first === second) return { at, ending: ending || 'known' }
-  if (at === undefined ? !isUnstated(first) : at > (later ?? at)) throw unreadable(written)
+  const isUnreadable = at === undefined && !isUnstated(first)
+  const isBackwards = at !== undefined && later !== undefined && at > later
+  if (isUnreadable || isBackwards) throw unreadable(written)
   return { at, ending: ending || 'none', ...(later && { allClear: later }) }
 }
 
-/** A phase is timed if it has a time of day to go by, and otherwise only has its day and any length. */
+/** Parses one phase that the model wrote. It's `timed` if it has a time of day to go by, and otherwise only has its day and any length. */
 function parsePhase(written: WrittenPhase, toldAt: Ms, clock: Clock): Phase {
   const start = parseStart(written.start, clock)
   const { length, at, ending = 'none', allClear } = parseEnd(written.end, clock)
@@ -180,7 +183,8 @@ function asOneLength(phases: readonly Phase[], clock: Clock): Phase {
 }
 
 /**
- * Throws a Refusal if a value can't be read, or if the phases can't be one outage.
+ * Parses an outage's phases and puts them in order, without those at 0%. Throws a Refusal if a value can't be read, or if they can't be one
+ * outage.
  * @param toldAt when the last message that they rest on was written
  */
 export function parsePhases(written: readonly WrittenPhase[], toldAt: Ms, clock: Clock): Phase[] {
@@ -206,9 +210,7 @@ export function printPhase(phase: Phase, zone: string): WrittenPhase {
       end: phase.length ? lengthAsTyped(phase.length / 1000) : UNKNOWN,
       share,
     }
-  return {
-    start: `${phase.lacksStart ? '?..' : ''}${minuteText(phase.start, zone)}`,
-    end: `${minuteText(phase.end, zone)}${{ known: '', unknown: '..over', none: '..?' }[phase.ending]}`,
-    share,
-  }
+  const startMark = phase.lacksStart ? '?..' : ''
+  const endMark = { known: '', unknown: '..over', none: '..?' }[phase.ending]
+  return { start: startMark + minuteText(phase.start, zone), end: minuteText(phase.end, zone) + endMark, share }
 }

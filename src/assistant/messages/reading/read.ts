@@ -45,7 +45,7 @@ interface Options {
 const MOST_PARTS = 12
 const FEW_MESSAGES = 5
 
-/** One request, and one more if a figure or a wording in its reply can't be used. */
+/** Sends one request and checks the reply. If a figure or a wording can't be used, the model gets one more try at it. Undefined if it fails. */
 async function readPart(
   shown: Shown,
   messages: Messages,
@@ -70,13 +70,9 @@ async function readPart(
       schema: schemaFor(wanted, hasReplies),
       limits,
     })
-    return (
-      written && {
-        ...written,
-        outages: withDistinctIds(written.outages, 'o'),
-        lines: withDistinctIds(written.lines ?? [], 'l'),
-      }
-    )
+    if (!written) return undefined
+    const outages = withDistinctIds(written.outages, 'o')
+    return { ...written, outages, lines: withDistinctIds(written.lines ?? [], 'l') }
   }
 
   const first = await ask([request])
@@ -88,7 +84,7 @@ async function readPart(
   return second ? decode(mergeReplies(first, second, problems, decode)).findings : findings
 }
 
-/** An outage without an SLO only holds deploys for a day. So if the model's name for it was no use, its messages may tell. */
+/** Puts an outage whose SLO the model got wrong on the only one that its messages name. Without an SLO it would only hold deploys for a day. */
 function withNamedSlos(findings: Findings, slos: readonly string[]): Findings {
   const outages = findings.outages.map((outage) => {
     if (!outage.hasLostSlo) return outage
@@ -99,7 +95,7 @@ function withNamedSlos(findings: Findings, slos: readonly string[]): Findings {
   return { ...findings, outages }
 }
 
-/** A later part's outage mustn't replace another one that an earlier part has found under that id. */
+/** Gives a new id to each later outage that reuses the id of a different one from an earlier part, which it would otherwise replace. */
 function keptApart(later: Findings, earlier: Findings, zone: string): Findings {
   const outages = later.outages.map((outage) => {
     const other = earlier.outages.find(({ id }) => id === outage.id)
@@ -110,7 +106,7 @@ function keptApart(later: Findings, earlier: Findings, zone: string): Findings {
 
 type Decode = (written: Written) => Decoded
 
-/** Of two items with one id, the later would replace the earlier. */
+/** Gives each item with an empty or repeated id a new one, such as "o-new2". Otherwise the later would replace the earlier. */
 function withDistinctIds<T extends { readonly id: string }>(items: readonly T[], letter: string): T[] {
   return items.map((item, at) => {
     const isFirst = item.id !== '' && items.findIndex(({ id }) => id === item.id) === at
@@ -122,7 +118,7 @@ const problemText = ({ id, sentence }: Problem): string => `${id}: ${sentence}`
 
 const isOfFigures = ({ part }: Problem): boolean => part === 'figures'
 
-/** A figure may come from anywhere in the first request, but a wording only needs its own messages. */
+/** The turns of the second try: the request (for a wording, only its own messages), the model's faulty items, and what's wrong with them. */
 function secondTurns(
   request: string,
   first: Written,

@@ -5,7 +5,7 @@ import { hasMention } from '../../../lib/format/mentions.ts'
 import { oneLine } from '../../../lib/format/text.ts'
 import { unlessRefused } from '../../../lib/refusal.ts'
 import { type FieldKind, LONGEST_FIELD, mapFields } from '../../../store/incident-fields.ts'
-import type { Figures } from '../../../store/record.ts'
+import type { Figures, Phase } from '../../../store/record.ts'
 import { readSeverity } from '../../../values/severity.ts'
 import { findName, formerKeysOf, nameKey } from '../../../values/slo-names.ts'
 import { backingOf, hasCount, hasObjective, valuesOf } from './backing.ts'
@@ -16,15 +16,15 @@ import {
   hasWhole,
   isTimeStated,
   type Material,
+  messagesNumbered,
   pastTime,
   readPerson,
-  sourcesOf,
 } from './material.ts'
 import { isUnstated, printPhase } from './phases.ts'
 import type { WrittenOutage } from './request.ts'
 import { type Evidence, isStillToCome, readPhases } from './usable-phases.ts'
 
-/** "Severity: 1" and "sev-1" are both "sev1". */
+/** Evens out the spellings of a severity: "Severity: 1" and "sev-1" are both "sev1". */
 const squeezed = (text: string): string => text.toLowerCase().replace(/erity|[ :-]/g, '')
 
 /** Each gives undefined unless the messages have the value. */
@@ -40,7 +40,7 @@ const READ_FIELD: Readonly<Record<FieldKind, (written: string, material: Materia
   },
 }
 
-/** The values that only a whole reading asks for. Each is dropped unless the messages have it. */
+/** An outage's title, time of detection and fields such as its severity. Each is dropped unless the messages have it. */
 function readDetails(written: WrittenOutage, known: ReadOutage | undefined, material: Material): Partial<ReadOutage> {
   const title = oneLine(written.title ?? '')
   const detected = pastTime(written.detected, material.clock)
@@ -57,7 +57,7 @@ const FILLERS = ['the', 'our', 'api', 'service', 'slo', 'prod', 'production']
 const wordsOfName = (name: string): string[] => nameKey(name).match(/[\p{L}\d]+/gu) ?? []
 const coreOf = (name: string): string[] => wordsOfName(name).filter((word) => !FILLERS.includes(word))
 
-/** Undefined unless the name can only mean one of the SLOs. */
+/** Finds the SLO that a name means, such as "checkout" for "the checkout API". Undefined unless exactly one fits. */
 function findSlo(name: string, slos: readonly string[]): string | undefined {
   function isMeant(slo: string): boolean {
     const sloWords = wordsOfName(slo)
@@ -107,7 +107,7 @@ function readUnknownService(written: WrittenOutage, { material, sources, complai
   return isOtherService ? { slo: '', service } : { slo: '', hasLostSlo: true }
 }
 
-/** A count takes the place of the impact, so one that nobody gave could make any outage cheap. */
+/** The count of failed requests, or null unless a message or the record has it. It replaces the impact, so an invented one could make any outage cheap. */
 function readCount(written: string, { known, material, complain }: Evidence): number | null {
   const count = /^[1-9]\d{0,14}$/.exec(written.replaceAll(',', ''))?.[0]
   if (!count) return null
@@ -116,10 +116,10 @@ function readCount(written: string, { known, material, complain }: Evidence): nu
   return null
 }
 
-/** If it names no message that exists, it may rest on any new one. Those then can't vouch for a lower cost. */
+/** The messages that an outage rests on. If the model names none, it's all new ones, and those then can't vouch for a lower cost. */
 function findSources(written: WrittenOutage, { known, material, complain }: Omit<Evidence, 'sources'>): MessageItem[] {
   const { items, earlier, clock } = material
-  if (written.from.some((number) => items[number - 1])) return sourcesOf(written.from, material)
+  if (written.from.some((number) => items[number - 1])) return messagesNumbered(written.from, material)
   const shown = known?.phases.map((phase) => printPhase(phase, clock.zone))
   const phases = written.phases.map(({ said, ...values }) => values)
   if (written.state === 'withdrawn' || isDeepStrictEqual(phases, shown)) return []
@@ -134,15 +134,14 @@ function restsOnForeign({ phases, failed }: Figures, { sources, known, material 
   const recorded = valuesOf(known?.phases ?? [])
   const isInAll = backingOf(sources, recorded, material)
   const isInMembers = backingOf(ofMembers, recorded, material)
-  const values = valuesOf(
-    phases.map((phase) =>
-      phase.kind === 'timed' && phase.ending !== 'known' ? { ...phase, end: phase.start } : phase,
-    ),
-  )
+  const withoutLastSign = (phase: Phase): Phase =>
+    phase.kind === 'timed' && phase.ending !== 'known' ? { ...phase, end: phase.start } : phase
+  const values = valuesOf(phases.map(withoutLastSign))
   const isCountForeign = failed !== null && failed !== known?.failed && !hasCount(`${failed}`, ofMembers)
   return isCountForeign || values.some((value) => value.amount !== 100 && isInAll(value) && !isInMembers(value))
 }
 
+/** An outage's checked phases and count, and whether only a guest or a forward backs them. A known one that comes without phases keeps its own. */
 function readFigures(written: WrittenOutage, evidence: Evidence): Figures & Partial<ReadOutage> {
   const { known, sources } = evidence
   const figures = {
@@ -156,7 +155,7 @@ function readFigures(written: WrittenOutage, evidence: Evidence): Figures & Part
 const areForeign = (sources: readonly MessageItem[]): boolean =>
   sources.every((source) => source.isForeign || source.isToNines)
 
-/** Undefined if it only repeats the record, was only said to Nines, never was an outage, or is planned work that is still to come. */
+/** Checks an outage that the model wrote. Undefined if it only repeats the record, was only said to Nines, never was one, or is work still to come. */
 export function readOutage(written: WrittenOutage, material: Material): ReadOutage | undefined {
   const id = material.idOf(written.id)
   const known = material.outages.find((outage) => outage.id === id)

@@ -40,13 +40,13 @@ const LONGEST_QUOTE = 120
 /** "Just under half" may be this far from a half, relative to it. */
 const HEDGE = 0.2
 
-/** A single quote is the impact's. */
+/** The words that the model quotes for a field, from "start | end | share". A quote without bars is the impact's. */
 function quoteOf({ said = '' }: WrittenPhase, field: Field): string {
   const parts = said.split('|').map((each) => each.trim())
   return (parts.length === 1 ? ['', '', ...parts] : parts)[FIELDS.indexOf(field)] ?? ''
 }
 
-/** Whether the scanner reads something else in a quote. It would have backed the value if it had read that. */
+/** Whether a quote has a time, a length or an impact that the scanner can read, other than this value. It would have backed this one already. */
 function hasOtherValue(quote: string, { kind, amount }: Value): boolean {
   const values = valuesInMessage(quote)
   if (values.some((value) => clockTimesOf(value)[0] ?? typedSecondsOf(value))) return true
@@ -78,7 +78,7 @@ export interface Evidence {
 
 type Checking = Evidence & { isBacked(value: Value): boolean }
 
-/** In whole minutes, as the model sees them. */
+/** When each message that reports the outage was written, in whole minutes as the model sees them. */
 const reportedAt = ({ sources }: Evidence): Ms[] =>
   sources.flatMap((message) => (message.isToNines ? [] : effectiveAt(message) - (effectiveAt(message) % MINUTE_MS)))
 
@@ -102,7 +102,7 @@ function withExactImpact(phase: WrittenPhase, { sources, known }: Evidence): Wri
   return { ...phase, share: withExactFractions(phase.share, stated, (fraction) => `${100 * toNumber(fraction)}%`) }
 }
 
-/** A range that people have typed, as in "from 8:00 or 8:10", counts at its longest. An all-clear only counts if somebody wrote then. */
+/** Makes a phase as long as a typed range allows, as in "from 8:00 or 8:10". It drops an all-clear at a time when nobody wrote. */
 function withWidestTimes(phase: WrittenPhase, { material: { clock }, sources, isBacked }: Checking): WrittenPhase {
   const [earliest] = sidesOf(phase.start)
   const [lastSign, allClear] = sidesOf(phase.end)
@@ -126,7 +126,8 @@ function valueIn(field: Field, written: string, clock: Clock): Value | undefined
   }
   const { length, at, allClear } = parseEnd(written, clock)
   if (length) return { kind: 'length', amount: length }
-  const amount = at && allClear && allClear - at <= LATE_MS ? allClear : at
+  const isClearedSoon = at && allClear && allClear - at <= LATE_MS
+  const amount = isClearedSoon ? allClear : at
   return amount ? { kind: 'time', amount } : undefined
 }
 
@@ -182,14 +183,14 @@ function usableField(field: Field, written: string, known: Phase | undefined, ch
   return known && value && isInside(known, value) ? printPhase(known, material.clock.zone)[field] : undefined
 }
 
-/** A phase at 0% is a pause, but an outage can't be all pauses. */
+/** Makes the impacts unknown if they're all 0%, and tells the model. Such a phase is a pause, and an outage can't be all pauses. */
 function withSomeImpact(phases: readonly WrittenPhase[], { material, complain }: Evidence): readonly WrittenPhase[] {
   if (phases.length === 0 || phases.some(({ share }) => parsePercent(share, material.clock) !== 0)) return phases
   complain('An outage has a share above 0%. Give "?" if nobody states it.')
   return phases.map((phase) => ({ ...phase, share: UNKNOWN }))
 }
 
-/** Undefined unless the phases can have happened together. */
+/** Parses the phases of one outage. Undefined if they can't have happened together, or lie in the future. */
 function parseTogether(written: readonly WrittenPhase[], evidence: Evidence): Phase[] | undefined {
   const { clock } = evidence.material
   return unlessRefused(() => {
@@ -199,7 +200,7 @@ function parseTogether(written: readonly WrittenPhase[], evidence: Evidence): Ph
   })
 }
 
-/** One phase whose start is only a day. It keeps an end that isn't in doubt, and a sign that it's still going on. */
+/** The fallback for phases that can't be used: one phase whose start is only a day. It keeps an end that isn't in doubt, and a sign that it goes on. */
 function withoutStart(usable: readonly WrittenPhase[], written: readonly WrittenPhase[], evidence: Evidence): Phase[] {
   const { clock } = evidence.material
   const starts = written.flatMap(({ start }) => (startFault(start, evidence) ? [] : parseStart(start, clock).at))
@@ -221,18 +222,19 @@ function repeatedIn(written: readonly WrittenPhase[], { outages, clock }: Materi
   )
 }
 
-/** Given only a length, as in "it lasted 20 minutes", a model may drop the start that people stated earlier. */
+/** Puts back the start that people stated earlier, which a model may drop when it's given a length, as in "it lasted 20 minutes". */
 function withKnownStart(phases: readonly WrittenPhase[], { known, material: { clock } }: Evidence) {
-  const [phase, second] = phases
-  const [old, other] = known?.phases ?? []
-  if (!phase || second || other || old?.kind !== 'timed' || old.lacksStart) return phases
+  const [phase] = phases
+  const old = known?.phases[0]
+  const isOnlyPhase = phases.length === 1 && known?.phases.length === 1
+  if (!phase || !isOnlyPhase || old?.kind !== 'timed' || old.lacksStart) return phases
   const { start } = printPhase(old, clock.zone)
   const hasLength = unlessRefused(() => parseEnd(phase.end, clock))?.length !== undefined
   const isDropped = isUnstated(phase.start) || [start.slice(0, 10), `${UNKNOWN}..${start}`].includes(phase.start)
   return hasLength && isDropped ? [{ ...phase, start }] : phases
 }
 
-/** Returns at least one phase, whatever the model has written. An outage that loses a time has no length, so no yes rests on it. */
+/** Checks the model's phases against the messages, and always returns at least one. An outage that loses a time has no length, so no yes rests on it. */
 export function readPhases(
   fromModel: readonly WrittenPhase[],
   evidence: Evidence,

@@ -50,15 +50,17 @@ async function show(reply: Reply, [first]: Readings, scope: Scope): Promise<void
   else if (isMissing) await pastReadings.change(first, { ref: sent.reference })
 }
 
+/** Updates the order's message if its words have changed, but only every 30 seconds unless it has to say that the backfill waits. */
 async function showProgress(readings: Readings, wait: Wait | undefined, job: Job, scope: Scope): Promise<void> {
   const reply = progressReply(readings, wait, scope)
   const words = plainReply(reply)
-  if (job.shown && (job.shown.words === words || (!wait && scope.now - job.shown.at < REDRAW_MS))) return
+  const isTooSoon = job.shown !== undefined && scope.now - job.shown.at < REDRAW_MS
+  if (job.shown?.words === words || (isTooSoon && !wait)) return
   await show(reply, readings, scope)
   job.shown = { words, at: scope.now }
 }
 
-/** An action is mostly agreed in an incident's channel and called done in the team's, so that one is read last. */
+/** The channel to read next: incident channels first, and the one that gave the order last, since actions are mostly called done there. */
 function nextReading(readings: readonly PastReadingRow[]): PastReadingRow | undefined {
   const rankOf = ({ name, place, orderedIn }: PastReadingRow): number =>
     Number(!hasIncidentName(name)) + Number(place === orderedIn)
@@ -67,6 +69,7 @@ function nextReading(readings: readonly PastReadingRow[]): PastReadingRow | unde
 
 const keyOf = ({ workspace, orderedIn, orderedAt }: PastOrder): string => `${workspace} ${orderedIn} ${orderedAt}`
 
+/** Returns the job that each tick runs. It takes every due backfill a few steps further, on one replica at a time. */
 export function createPastJob(store: OpenStore, asChannel: AsChannel, log: LogProblem): (now: Ms) => Promise<void> {
   const replica = randomUUID()
   const jobs = new Map<string, Job>()
@@ -75,7 +78,8 @@ export function createPastJob(store: OpenStore, asChannel: AsChannel, log: LogPr
   const takeLease = async ({ workspace, orderedIn }: PastOrder): Promise<boolean> =>
     (await store()).leases.take(workspace, `watch-past/${orderedIn}`, replica, LEASE_MS)
 
-  async function step(reading: PastReadingRow, job: Job, { channels, now }: Scope): Promise<Wait | undefined> {
+  /** Takes one step in a channel, and notes when the next may come. */
+  async function stepChannel(reading: PastReadingRow, job: Job, { channels, now }: Scope): Promise<Wait | undefined> {
     const fresh = { space: Infinity, failedUntil: 0, modelStrikes: 0, platformStrikes: 0 }
     const run: Run =
       job.run?.reading.place === reading.place ? job.run : { ...fresh, reading, takeLease: () => takeLease(reading) }
@@ -87,20 +91,23 @@ export function createPastJob(store: OpenStore, asChannel: AsChannel, log: LogPr
     return wait
   }
 
-  /** Many channels only need one step, so a few have their turn in a tick. */
+  /** Takes one step in each of a few channels, since many only need one. Resolves to why the backfill has to wait, if it does. */
   async function takeSteps(load: () => Promise<Readings>, job: Job, scope: Scope): Promise<Wait | undefined> {
     const stepped = new Set<string>()
     while (stepped.size < CHANNELS_IN_A_TICK && scope.now >= job.retryAt) {
       const next = nextReading(await load())
       if (!next || stepped.has(next.place)) break
       stepped.add(next.place)
-      const wait = await step(next, job, scope)
+      const wait = await stepChannel(next, job, scope)
       if (wait) return wait
     }
     return undefined
   }
 
-  /** @param scope that of the channel where it was ordered */
+  /**
+   * Takes an order's next steps, and then shows its progress, or its summary once all is read.
+   * @param scope that of the channel where it was ordered
+   */
   async function work(job: Job, scope: Scope): Promise<void> {
     const { order } = job
     async function load(): Promise<Readings> {
@@ -123,6 +130,13 @@ export function createPastJob(store: OpenStore, asChannel: AsChannel, log: LogPr
     await scope.pastReadings.change(order, { isDue: 0 })
   }
 
+  function pauseAfter(error: unknown, job: Job, now: Ms): void {
+    if (error instanceof Overtaken) return
+    job.pausedUntil = now + RETRY_MS
+    // A long reading meets the rate limit once in every minute.
+    if (job.run?.platformStrikes !== 1) log('warn', 'reading past talk failed, will retry', error)
+  }
+
   return async (now) => {
     if (store.isEmpty?.()) return
     const due = await (await store()).use(storedPastReadings).due()
@@ -130,14 +144,8 @@ export function createPastJob(store: OpenStore, asChannel: AsChannel, log: LogPr
     for (const order of due) {
       const job = jobs.getOrInsert(keyOf(order), { order, retryAt: 0 })
       if (now < (job.pausedUntil ?? 0)) continue
-      await asChannel({ ...order, place: order.orderedIn }, now, (scope) => work(job, scope)).catch(
-        (error: unknown) => {
-          if (error instanceof Overtaken) return
-          job.pausedUntil = now + RETRY_MS
-          // A long reading meets the rate limit once in every minute.
-          if (job.run?.platformStrikes !== 1) log('warn', 'reading past talk failed, will retry', error)
-        },
-      )
+      const orderer = { ...order, place: order.orderedIn }
+      await asChannel(orderer, now, (scope) => work(job, scope)).catch((error) => pauseAfter(error, job, now))
     }
   }
 }

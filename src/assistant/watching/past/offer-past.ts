@@ -35,13 +35,13 @@ const usualSince = ({ watcher }: Scope): string => `${Math.min(USUAL_DAYS, watch
 const daysSince = (from: Ms, { now }: Scope): number => Math.max(1, Math.floor((now - from) / DAY_MS))
 const readable = (channels: readonly PastChannel[]): PastChannel[] => channels.filter(({ obstacle }) => !obstacle)
 
-/** A press only agrees to the channels and the model that its offer has named. */
+/** What a press on the offer agrees to: the channels and the model that it has named. */
 function termsOf(channels: readonly PastChannel[], { context }: Scope): unknown[] {
   const sources = readable(channels).map(({ place }) => place)
   return [sources.sort(), context.model?.name]
 }
 
-/** When the reading would begin. Throws a Refusal if the operator doesn't allow that. */
+/** Parses a time such as "90d" to when the backfill would begin. Throws a Refusal if it's unreadable, or the operator doesn't allow it. */
 export async function readSince(since: string, scope: Scope<Context>): Promise<Ms> {
   const { context, watcher, now } = scope
   if (watcher.pastDays === 0)
@@ -58,7 +58,7 @@ export async function readSince(since: string, scope: Scope<Context>): Promise<M
   return period.from
 }
 
-/** It's one paragraph with the lead, or a short layout would show the button and fold away what it agrees to. */
+/** The offer to backfill, with its button. It's one paragraph with the lead, or a short layout would fold away what the button agrees to. */
 async function offerBlocks(
   { since, named }: PastRequest,
   channels: readonly PastChannel[],
@@ -80,7 +80,7 @@ async function offerBlocks(
   return [text(lead, sentences.join(' ')), ...buttons([context.button(label, call)])]
 }
 
-/** The order's message is posted at a channel's top level. */
+/** Whether the order was given where the backfill's message can be posted, so not in a direct chat or a private thread. */
 const isInChannel = ({ context: { asker } }: Scope): boolean => !asker.direct && seesChannel(asker)
 
 /** Adds the offer to the reply to a new watch. The watch stands by now, so a failure mustn't hide that reply. */
@@ -103,6 +103,7 @@ interface Planned {
   readonly last: PastReadingRow | undefined
 }
 
+/** Makes the row of a new backfill for each channel, beside its last one if that's running or covered the same SLOs. */
 async function planReadings(channels: readonly PastChannel[], from: Ms, scope: Scope<Context>): Promise<Planned[]> {
   const { workspace, context, watches, pastReadings, now } = scope
   const reader = await openReader(context)
@@ -125,11 +126,11 @@ async function planReadings(channels: readonly PastChannel[], from: Ms, scope: S
   return planned
 }
 
-/** Whoever has ordered it, a channel's past is only read again for an earlier time or a new SLO. */
+/** Whether a channel's last backfill, whoever ordered it, is running or has gone back as far. It's then not read again. */
 const isCovered = ({ next, last }: Planned): boolean =>
   last !== undefined && (isRunning(last) || (last.state === 'done' && last.askedFrom <= next.askedFrom))
 
-/** Unless an offer's button was pressed and its terms still hold, it only makes the offer. */
+/** Begins a backfill if its offer's button was pressed and the terms still hold. Otherwise it makes the offer, or says why there's nothing to read. */
 export async function orderPast(request: PastRequest, scope: Scope<Context>): Promise<Reply> {
   const from = await readSince(request.since, scope)
   if (!isInChannel(scope))

@@ -46,7 +46,7 @@ export async function checkRunning({ reading, takeLease }: Run, scope: Scope): P
   if (!isSame || stored.state !== 'running') throw new Overtaken()
 }
 
-/** Stores a change. Throws an Overtaken if the reading has been stopped. */
+/** Stores a backfill's progress, and updates `run` with it. Throws an Overtaken if the backfill has been stopped. */
 export async function advance(run: Run, to: Partial<PastReadingRow>, { pastReadings }: Scope): Promise<void> {
   if (!(await pastReadings.advance(run.reading, to))) throw new Overtaken()
   run.reading = { ...run.reading, ...to }
@@ -84,7 +84,7 @@ function asPast(finding: Finding, record: RelevantRecord, order: PastOrder): Fin
   return [{ ...finding, values: { ...values, reading: JSON.stringify(marked), remindedOf } }]
 }
 
-/** The actions that are done, of which the model can't know because they're another channel's. It would find them again, as open. */
+/** The finished actions that the model isn't shown, because they're another channel's. It would find them again, as open. */
 async function loadUnseenDone({ record, reader }: WatchSetting, scope: Watched): Promise<Entry[]> {
   const { queries, workspace } = reader
   const review = record.incidents.map((incident) => incident.review)
@@ -93,6 +93,7 @@ async function loadUnseenDone({ record, reader }: WatchSetting, scope: Watched):
   return done.filter(({ id }) => !seen.has(id))
 }
 
+/** Saves what the model has found in old messages, apart from what needs a Yes and actions that may be done already. */
 async function savePast(read: Findings, messages: Messages, run: Run, scope: Watched): Promise<void> {
   if (read.outages.length + read.entries.length === 0) return
   await saveReading(await openReader(scope.context), async () => {
@@ -117,7 +118,7 @@ async function checkPart(part: PastPart, shown: readonly MessageItem[], run: Run
   await checkRunning(run, scope)
 }
 
-/** The model works, but not on this part. So the next one is half as large, and a single message is skipped in the end. */
+/** Halves the next part after the model has failed on this one alone. A single message that keeps failing is skipped. */
 async function narrowDown(
   { stubs, until }: PastPart,
   fresh: readonly MessageItem[],
@@ -133,7 +134,7 @@ async function narrowDown(
   run.space = Infinity
 }
 
-/** Resolves to why the reading has to wait, if it does. */
+/** Has the model read a part, saves the findings and moves the backfill on. Resolves to why it has to wait, if it does. */
 export async function readPastPart(part: PastPart, model: Model, run: Run, scope: Watched): Promise<Delay | undefined> {
   const { reading } = run
   const readable = part.unsaved?.readable ?? (await readableOf(part, scope))

@@ -43,7 +43,7 @@ export async function listChannels(named: string | undefined, scope: Scope): Pro
   return listed
 }
 
-/** Rejects if the platform doesn't answer. */
+/** Why a channel's past may not be read right now, if there's a reason. Rejects if the platform doesn't answer. */
 export async function obstacleTo(channel: PastChannel, scope: Scope): Promise<PastObstacle | undefined> {
   const watch = await watchFor(channel, scope)
   const obstacle = watch && (await startCheck(scope).obstacleTo(watch))

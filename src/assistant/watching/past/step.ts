@@ -30,7 +30,7 @@ const FRESH_MS = 15 * 60_000
 
 export type Wait = Delay | 'new-talk'
 
-/** If the work fails for good, the channel is given up. The error is passed on either way. */
+/** Runs work that needs the platform, and counts its failures in a row. After too many the channel is given up. The error is passed on either way. */
 async function countingStrikes(run: Run, scope: Scope, work: () => Promise<void>): Promise<void> {
   await checkRunning(run, scope)
   try {
@@ -64,7 +64,7 @@ async function fetchNext(stretch: Stretch, take: TakePage, run: Run, scope: Scop
   stretch.from = page.next
 }
 
-/** Resolves to whether all are fetched. */
+/** Fetches the stretches in `todo` page by page, up to a step's limit, and removes the finished ones. Resolves to whether none is left. */
 async function fetchAll(todo: Stretch[], run: Run, scope: Scope, take: TakePage): Promise<boolean> {
   for (let pages = 0; pages < PAGES_IN_A_STEP; pages++) {
     const [stretch] = todo
@@ -76,6 +76,7 @@ async function fetchAll(todo: Stretch[], run: Run, scope: Scope, take: TakePage)
   return todo.length === 0
 }
 
+/** Marks a channel's backfill as done, with how far back the record is whole now, and whether a stop of watching has left a gap. */
 async function finish(run: Run, scope: Watched): Promise<void> {
   const { reading } = run
   const recordFrom = Math.min(wholeFrom(reading), reading.recordFrom ?? Infinity)
@@ -90,8 +91,8 @@ async function finish(run: Run, scope: Watched): Promise<void> {
 async function readNextPart(run: Run, model: Model, scope: Watched): Promise<Delay | undefined> {
   run.survey ??= startSurvey(run.reading)
   const { survey } = run
-  if (!(await fetchAll(survey.todo, run, scope, (each, page) => surveyPage(each, page, survey, run.reading, scope))))
-    return undefined
+  const addToSurvey: TakePage = (stretch, page) => surveyPage(stretch, page, survey, run.reading, scope)
+  if (!(await fetchAll(survey.todo, run, scope, addToSurvey))) return undefined
   keepNewest(survey)
   if (survey.startsAt > run.reading.startsAt) await advance(run, { startsAt: survey.startsAt }, scope)
 
@@ -107,10 +108,11 @@ async function readNextPart(run: Run, model: Model, scope: Watched): Promise<Del
   return delay
 }
 
-/** The operator may have lowered the setting since the order. */
+/** Whether the order still lies within NINES_READ_PAST_DAYS, which the operator may have lowered since. */
 const isWithinPastDays = ({ reading }: Run, { watcher: { pastDays } }: Scope): boolean =>
   pastDays > 0 && reading.orderedAt - reading.askedFrom <= (pastDays + 1) * DAY_MS
 
+/** Whether new messages are due to be read in the backfill's channel, or where it was ordered. Those come first. */
 async function hasDueMessages(
   { reading: { workspace, place, orderedIn } }: Run,
   { watches, now }: Scope,
@@ -119,7 +121,7 @@ async function hasDueMessages(
   return unread.some((channel) => [place, orderedIn].includes(channel.place) && now - channel.since >= READ_AFTER_MS)
 }
 
-/** Resolves to why the reading has to wait, if it does. Rejects if the platform or the store fails. */
+/** Takes a channel's backfill one step further. Resolves to why it has to wait, if it does. Rejects if the platform or the store fails. */
 export async function takeStep(run: Run, scope: Scope): Promise<Wait | undefined> {
   const { model } = scope.context
   const watch = await watchFor(run.reading, scope)

@@ -60,9 +60,11 @@ const isFinished = (readings: Readings): boolean =>
   readings.some(({ state }) => state === 'done') &&
   readings.every(({ state, obstacle }) => state === 'done' || obstacle)
 
+/** The summary's first sentence, as "I found 3 outages in 1,200 messages since" a day. */
 function headline(readings: Readings, outages: number): string {
   const since = dateText(Math.max(...readings.map(wholeFrom)), readings[0].zone)
-  const found = `${outages > 0 ? plural(outages, 'outage') : 'no new outage'} in ${plural(totalOf(readings, 'messages'), 'message')} since ${since}`
+  const outagesText = outages > 0 ? plural(outages, 'outage') : 'no new outage'
+  const found = `${outagesText} in ${plural(totalOf(readings, 'messages'), 'message')} since ${since}`
   return isFinished(readings) ? `I found ${found}.` : `I stopped early, with ${found}.`
 }
 
@@ -102,7 +104,7 @@ async function outageLines(incidents: readonly Incident[], reader: Reader): Prom
   })
 }
 
-/** The outages whose size decides whether a budget holds today. */
+/** Asks for the figures of the vague outages whose size decides whether a budget holds today, each with a Log button. */
 function questionBlocks(verdicts: readonly Verdict[], reader: Reader, { context }: Scope): Block[] {
   const vague = verdicts
     .filter(({ ground }) => ground.kind === 'unsure')
@@ -122,11 +124,12 @@ function questionBlocks(verdicts: readonly Verdict[], reader: Reader, { context 
   ]
 }
 
-/** Beside guests or another company, it only has the channel's own, and names no other. */
+/** Names the channels that couldn't be read, unless guests or another company read along. */
 function unreadText(readings: Readings, { viewer }: Reader, scope: Scope): string | undefined {
   return viewer.readsWorkspace ? obstaclesText(readings, scope) : undefined
 }
 
+/** The summary of a backfill: its outages, today's budgets, the open actions, any gaps, and the buttons to tidy up. */
 async function findingsReply(readings: Readings, reader: Reader, scope: Scope): Promise<Reply> {
   const { context } = scope
   const [reading] = readings

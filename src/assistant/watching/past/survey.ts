@@ -9,7 +9,7 @@ import type { PastReadingRow } from '../../../store/schema-watches.ts'
 import { type Findings, type MessageItem, MOST_EARLIER } from '../../messages/reading/items.ts'
 import { sizeForModel } from '../../messages/reading/request.ts'
 import { deletedKey, loadLeftOut } from '../failures.ts'
-import { inOrder, readableIn, roomName } from '../fetch.ts'
+import { inOrderOfChange, readableIn, roomName } from '../fetch.ts'
 import type { Scope, Watched } from '../scope.ts'
 
 /** Of more messages than this, only the newest are read. */
@@ -61,7 +61,7 @@ export function keepNewest(survey: Survey): void {
   survey.stubs = survey.stubs.filter(({ at }) => at >= survey.startsAt)
 }
 
-/** Adds a stretch's next page to the survey. If the platform fails, nothing changes. */
+/** Notes the time and size of a page's messages in the survey, and queues the threads that it reveals. If the platform fails, nothing changes. */
 export async function surveyPage(
   stretch: Stretch,
   page: PastPage,
@@ -78,8 +78,8 @@ export async function surveyPage(
     if (!known.has(thread) && lastAt > reading.readUntil) survey.todo.push({ thread, from: survey.startsAt, to })
 
   for (const { at, author, text } of page.messages.filter((message) => message.at >= survey.startsAt)) {
-    const size =
-      text.length + sizeForModel([{ at, author, text: '', room: roomName(reading.name, stretch.thread, 10) }])
+    const room = roomName(reading.name, stretch.thread, 10)
+    const size = text.length + sizeForModel([{ at, author, text: '', room }])
     survey.stubs.push({ thread: stretch.thread, at, size })
   }
   if (survey.stubs.length > 1.1 * MOST_PAST_MESSAGES) keepNewest(survey)
@@ -100,7 +100,8 @@ export interface PastPart {
 }
 
 /**
- * The oldest messages after `readUntil`. Those of one instant stay together. Undefined if none is left.
+ * Picks the oldest messages after `readUntil` that fit into one request, and the stretches to fetch for them. Those of one instant stay
+ * together. Undefined if none is left.
  * @param space in characters
  */
 export function pickPart(all: readonly Stub[], readUntil: Ms, space: number, scope: Scope): PastPart | undefined {
@@ -113,8 +114,8 @@ export function pickPart(all: readonly Stub[], readUntil: Ms, space: number, sco
   let until = readUntil
   for (const stub of all.values().drop(start)) {
     size += stub.size
-    const isFull =
-      size > space || stubs.length >= most.messages || (threads.size >= most.threads && !threads.has(stub.thread))
+    const isThreadTooMany = threads.size >= most.threads && !threads.has(stub.thread)
+    const isFull = size > space || stubs.length >= most.messages || isThreadTooMany
     if (isFull && stubs.length > 0 && stub.at > until) break
     stubs.push(stub)
     threads.add(stub.thread)
@@ -140,5 +141,5 @@ export async function readableOf(part: PastPart, scope: Watched): Promise<Messag
     const standing = messages.filter(({ at }) => !leftOut.has(deletedKey(at, scope)))
     readable.push(...(await readableIn(standing, thread, nth + 1, scope)))
   }
-  return inOrder(readable).sort((a, b) => a.at - b.at)
+  return inOrderOfChange(readable).sort((a, b) => a.at - b.at)
 }

@@ -20,7 +20,7 @@ import type { PastReadingRow } from '../../../store/schema-watches.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { closedValues } from '../../messages/entry-findings.ts'
 import { doneReply } from '../status.ts'
-import { deleteUntouched, findOwnUntouched, findRead, findUntouched } from '../turn-off.ts'
+import { deleteUntouched, findFoundByModel, findOwnUntouched, findUntouched } from '../turn-off.ts'
 import { isFromPast } from './read-part.ts'
 
 /** Those of one order. */
@@ -33,7 +33,7 @@ const isUntouched = (entry: Entry): boolean => readingOf(entry).past !== undefin
 export const isOld = (action: Entry, now: Ms): boolean =>
   sourcesOf(action).every(({ at }) => now - at > OLD_DAYS * DAY_MS)
 
-/** Version 2.0 kept what it found in the channel that gave the order. */
+/** The channels that a backfill's findings may be in: those that it read, and the one that gave the order, where version 2.0 kept them. */
 const placesOf = (readings: Readings): string[] => [readings[0].orderedIn, ...readings.map(({ place }) => place)]
 
 /** The open actions that come from these channels' past messages, unless somebody has changed them. */
@@ -44,7 +44,7 @@ export async function loadFoundActions(readings: Readings, reader: Reader): Prom
 
 /** The unconfirmed incidents that an order has found. */
 export async function loadFoundIncidents(readings: Readings, reader: Reader): Promise<Incident[]> {
-  const incidents = await findRead(placesOf(readings), reader)
+  const incidents = await findFoundByModel(placesOf(readings), reader)
   const entries = await reader.queries.find('entry', {
     workspace: reader.workspace,
     incident: incidents.map(({ id }) => id),
@@ -52,8 +52,8 @@ export async function loadFoundIncidents(readings: Readings, reader: Reader): Pr
   return incidents.filter((incident) => isFromPast(incident, entries, readings[0]))
 }
 
-/** The last order that was given in the asker's channel. */
-async function openPast(context: Context) {
+/** Loads the last backfill that was ordered in the asker's channel. Throws a Refusal if there's none, or they may not decide on it. */
+async function loadLastBackfill(context: Context) {
   const reader = await openReader(context)
   await checkDecider(reader)
   const stored = reader.store.use(storedPastReadings)
@@ -64,13 +64,13 @@ async function openPast(context: Context) {
 }
 
 export async function stopPast(context: Context): Promise<Reply> {
-  const { reader, stored } = await openPast(context)
+  const { reader, stored } = await loadLastBackfill(context)
   if (!(await stored.stop(reader.viewer))) throw new Refusal('changed-since', 'No backfill is running right now.')
   return doneReply("I've stopped. No more old messages go to the language model.")
 }
 
 async function closeOldActions(context: Context): Promise<Reply> {
-  const { reader, stored, order, readings } = await openPast(context)
+  const { reader, stored, order, readings } = await loadLastBackfill(context)
   // A late press closes no more than the button has counted.
   const old = (await loadFoundActions(readings, reader)).filter((action) => isOld(action, order.orderedAt))
   const what = `${plural(old.length, 'action')} older than ${OLD_DAYS} days`
@@ -80,8 +80,9 @@ async function closeOldActions(context: Context): Promise<Reply> {
   return doneReply(`I've closed ${what}.`)
 }
 
+/** Deletes the outages and entries that the last backfill has found and nobody has touched, after a Yes. */
 async function deleteFromPast(call: Call, context: Context): Promise<Reply> {
-  const { reader, stored, order, readings } = await openPast(context)
+  const { reader, stored, order, readings } = await loadLastBackfill(context)
   if (readings.some(isRunning))
     throw new Refusal('not-now', 'A backfill is running right now. Press Stop on its message first.')
   const { incidents, entries } = await findUntouched(await loadFoundIncidents(readings, reader), reader)
