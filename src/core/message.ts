@@ -40,8 +40,6 @@ export interface Message extends Clause {
   readonly asksOfPast: boolean
   /** It asks a colleague to do something. */
   readonly handsOutTask: boolean
-  /** True if it's just a yes, false if it's just a no. */
-  readonly agrees: boolean | undefined
   /** Its clauses up to a note, without the questions. */
   readonly clauses: readonly Clause[]
   /** It had a mention that its text doesn't show. */

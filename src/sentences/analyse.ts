@@ -17,8 +17,6 @@ import type { TextRange } from '../values/types.ts'
 import { blankOut, targetsIn, valuesIn, withoutDenied } from '../values/values.ts'
 import { asksOfOldFix, asksOfPast } from './alerts/questions.ts'
 
-const PLAIN_YES = 'y|yes|yep|yeah|yup|sure|ok|okay|please'
-
 const NOT_THEIRS = [/```[\s\S]*?```/g, /`[^`\n]*`/g, /^[^\S\n]*>.*$/gm, /<?https?:\/\/[^\s>]+>?/g]
 
 /** "SLO `99.9%`" is formatting, not a quote. */
@@ -35,13 +33,6 @@ function withoutQuotations(text: string): string {
   ).trim()
   return unquotedText === '' ? stripCodeAndBlockquoteMarks(text) : unquotedText
 }
-
-const YES = new RegExp(
-  String.raw`^(?=.*\b(?:${PLAIN_YES}|right|correct|exactly|do|go|confirm\w*|save|remember|one|first|good)\b)(?:[\s,]*\b(?:${PLAIN_YES}|(?:that's )?(?:right|correct)|exactly|do(?: it)?|go (?:ahead|for it)|sounds good|confirm(?:ed)?|(?:save|remember|(?<=(?:yes|yep|yeah|sure|ok),? )log)(?: it| that)?|that one|(?:the )?first(?: one)?|(?<=(?:yes|yep|yeah|sure),? )thanks)\b){1,5}[\s.!]*$`,
-  'i',
-)
-const NO =
-  /^(?:[\s,]*\b(?:no|nope|nah|neither|cancel|never ?mind|don't|leave it|not that|(?<=no,? )thanks)\b){1,4}[\s.!]*$/i
 
 /** Something that hasn't happened, or may not have. */
 const IMAGINED =
@@ -68,11 +59,6 @@ function moodOf(head: string, asks: boolean): Message['mood'] {
   if (IMAGINED.test(head)) return 'hypothetical'
   if (asks) return 'question'
   return ORDER.test(head) ? 'order' : 'statement'
-}
-
-function agreementIn(text: string): boolean | undefined {
-  if (YES.test(text)) return true
-  return NO.test(text) ? false : undefined
 }
 
 function once<T>(make: () => T): () => T {
@@ -149,7 +135,6 @@ export function analyse(
     followsSum: thread.question !== undefined,
     asks,
     mood: moodOf(head, asks),
-    agrees: agreementIn(text),
     asksOfPast: asksOfPast(unquotedText) || asksOfOldFix(unquotedText),
     handsOutTask: handsOutTask(unquotedText),
     clauses: parts.filter((part) => !part.asks).map(({ clause }) => clause),

@@ -45,19 +45,21 @@ function askForAwaitedValue(candidate: Candidate, { context }: Scene): Candidate
 /** Reads a message that points at something else: the alert above it, or a document that the thread has shown. */
 async function readPointer(message: Message, scene: Scene): Promise<Candidate | undefined> {
   const above = await callAboutMessageAbove(message, scene)
-  return above ? { call: above } : pointedDocument(listPointerIn(message.unquotedText), message, scene)
+  return above ? { call: above } : readDocumentPointer(listPointerIn(message.unquotedText), message, scene)
 }
 
+/** The call or the question back for a message: the reader's guess, unless the library, the documents or help answer it better. */
 export async function answerFor({ message, scene }: OpenMessage): Promise<Candidate> {
   const pointed = await orQuestionBack(() => readPointer(message, scene))
   if (pointed) return pointed
-  const { candidate: candidate, stage } = await guessCall(message, scene)
+  const { candidate, stage } = await guessCall(message, scene)
   const isSettled = stage === 'plain' || stage === 'result' || (candidate.isCertain && candidate.call.command === 'slo')
   const best = isSettled ? candidate : await withBestSource(candidate, message, scene)
   const checked = withChecks(orFromReview(best, message, scene), message, scene)
   return askBeforeWriting(askForAwaitedValue(checked, scene), scene)
 }
 
+/** Whether a message may be about the alert above it, since it names no subject and isn't small talk: "can I ignore this?". */
 const mayMeanAlert = (message: Message): boolean =>
   (message.asks || speechIn(message).talk < 0.5) && namesNothing(message)
 
@@ -66,7 +68,9 @@ async function callAboutMessageAbove(message: Message, { context }: Scene): Prom
   const { asker, thread, overhears } = context
   const hasSubject = thread.subject ?? thread.term ?? thread.question ?? thread.document
   const isPointing = pointsAtMessage(message.text)
-  if (hasSubject || !(asker.repliedTo ?? asker.parent) || !(isPointing || mayMeanAlert(message))) return undefined
+  const hasMessageAbove = asker.repliedTo ?? asker.parent
+  if (hasSubject || !hasMessageAbove) return undefined
+  if (!isPointing && !mayMeanAlert(message)) return undefined
   const above = asker.repliedTo ?? (overhears ? await ifAnswered(asker.parent?.()) : undefined)
   const words = above && searchableText(`${above.text}\n${above.forwarded ?? ''}`.trim())
   // A question such as "can I ignore this?" only gets a search under an alert.
@@ -79,7 +83,7 @@ async function callAboutMessageAbove(message: Message, { context }: Scene): Prom
 }
 
 /** Reads "the second one" after a list of documents, and "what were the lessons?" after a quote from one. */
-async function pointedDocument(
+async function readDocumentPointer(
   { ordinal }: Pointer,
   message: Message,
   readerContext: ReaderContext,
@@ -90,13 +94,13 @@ async function pointedDocument(
   const match = (template: string) => matchWhole(template, message, readerContext)
   const item = listed[ordinal ?? listed.length]
   if (item?.id && match('[<read>] the {term} one')) return { call: homeCall('read', { id: item.id }) }
-  // In a review, these ask for its own postmortem and lines.
+  // In a review, these ask for its own postmortem and entries.
   if (!id || isReview(thread)) return undefined
   if (match('<read> <whole>')) return { call: homeCall('read', { id }) }
-  const asked = match('<section>')
-  const document = asked && (await findDocument(id, context))
+  const sectionAsked = match('<section>')
+  const document = sectionAsked && (await findDocument(id, context))
   if (!document || !isPostmortem(document)) return undefined
-  const kind = asked.label ? kindOfLabel(asked.label) : 'lesson'
+  const kind = sectionAsked.label ? kindOfLabel(sectionAsked.label) : 'lesson'
   // The search finds these, also under other headings.
   if (kind === 'cause' || kind === 'fix') return undefined
   const [start, other] = outlineOf(document).filter(

@@ -19,10 +19,12 @@ const WRITES_WITH: Readonly<Record<string, readonly string[]>> = {
   'nines zone': ['zone'],
 }
 
+/** Whether a call changes what's stored. `/slo weekly` only shows the schedule, and `/slo weekly mon 09:00` changes it. */
 export const isWrite = (call: Call, { commands }: Context): boolean =>
   WRITES_WITH[`${call.command} ${call.form}`]?.some((option) => option in call.raw) ??
   findSubcommand(commands, call)?.changes === true
 
+/** Whether the call is a calculation, such as `/budget 99.9 47m`. The reader calls those sums. */
 export const isSum = ({ call }: Candidate, { commands }: Context): boolean => isCalculation(commands, call)
 
 /** Whether the candidate only says that Nines doesn't know or can't, or says nothing. */

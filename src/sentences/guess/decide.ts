@@ -80,7 +80,7 @@ const RULES: readonly Rule<Scene>[] = [
   THING_AS_PERIOD,
 ]
 
-/** Each rule for this stage may put another candidate in the place of the one before. */
+/** Runs a proposal through the rules for its stage, in order. Each rule may replace it with another call or a question back. */
 async function applyRules(proposal: Candidate, stage: Intent['stage'], message: Message, scene: Scene) {
   let candidate = proposal
   for (const { apply } of RULES.filter(({ after }) => after.includes(stage)))
@@ -88,7 +88,7 @@ async function applyRules(proposal: Candidate, stage: Intent['stage'], message: 
   return candidate
 }
 
-/** The first intent that proposes something wins. The models' scores aren't comparable, so the order decides. */
+/** Takes the first intent's proposal, checked by the rules. The models' scores aren't comparable, so the order decides. */
 export async function guessCall(message: Message, scene: Scene) {
   for (const { stage, propose } of INTENTS) {
     const proposal = await orQuestionBack(() => propose(message, scene))

@@ -49,35 +49,42 @@ async function answerBy(steps: readonly Step[], text: string, turn: AnswerTurn):
 
 /** Answers what a plain form would misread: the answer to a review's open question, or a sum beside other teams' SLOs. */
 export async function answerBeforeForms(text: string, turn: AnswerTurn): Promise<Answered | undefined> {
-  const answer = await answerIn(text, turn.context)
+  const answer = await findInterviewAnswer(text, turn.context)
   if (answer?.hasValue) return answerInterview(answer, text, turn)
   if (answer) return answerUnlessRequest(answer, text, turn)
   return (await isSumApart(text, turn.context)) ? answerAfresh(text, turn) : undefined
 }
 
+/** Answers a message after the plain forms have had their turn. `byForm` is their answer, if one of them matched. */
 export async function answerAfterForms(
   text: string,
   turn: AnswerTurn,
   byForm: Answered | undefined,
 ): Promise<Answered> {
-  return answerTheRest(text, turn, byForm ?? (await answerBy(REQUESTS, text, turn)))
+  return answerOrSaveReport(text, turn, byForm ?? (await answerBy(REQUESTS, text, turn)))
 }
 
-/** For a message that answers no open question, and that the plain forms haven't seen. */
+/** Answers a text from the start, plain forms included. It's for a text that answers no open question of a review. */
 async function answerAfresh(text: string, turn: AnswerTurn): Promise<Answered> {
-  return answerTheRest(text, turn, await answerBy([readPlainForm, ...REQUESTS], text, turn))
+  return answerOrSaveReport(text, turn, await answerBy([readPlainForm, ...REQUESTS], text, turn))
 }
 
-/** A farewell or a message about one of the review's lines answers no question, whatever values it has. */
-async function answerIn(text: string, context: Context): Promise<Answer | undefined> {
+/** Reads a message as the answer to a review's open question. A farewell or a message about an entry is none, whatever values it has. */
+async function findInterviewAnswer(text: string, context: Context): Promise<Answer | undefined> {
   const answer = takesLeave(text) ? undefined : await readAnswer(text, context)
   if (!answer || (await namesEntry(text, context))) return undefined
   if (answer.call.form === 'answer-review' && !answer.hasValue && saysNotOver(text)) return undefined
-  // "I'm out next week, Priya takes the runbook" only seems to give a day, and so does "that change was Thursday not Friday".
-  // "No wait, Omar took that one" only seems to decline.
-  const { form } = answer.call
-  const mayMislead = form === 'line' ? answer.rest !== '' : text.includes(form === 'interview' ? ',' : ' not ')
-  return (mayMislead || hasOnlyMarks(text)) && (await readAboutEntry(text, context)) ? undefined : answer
+  const isAboutEntry =
+    (mayOnlySeemToAnswer(answer, text) || hasOnlyMarks(text)) && (await readAboutEntry(text, context))
+  return isAboutEntry ? undefined : answer
+}
+
+/** Whether words that were read as the answer to a review's question may rather be about one of its entries. */
+function mayOnlySeemToAnswer({ call, rest }: Answer, text: string): boolean {
+  // "I'm out next week, Priya takes the runbook" only seems to give a day.
+  if (call.form === 'line') return rest !== ''
+  // "No wait, Omar took that one" only seems to decline, and "that change was Thursday not Friday" only seems to give a day.
+  return text.includes(call.form === 'interview' ? ',' : ' not ')
 }
 
 /** Words without a value only answer the open question if they ask for nothing else. */
@@ -88,10 +95,10 @@ async function answerUnlessRequest(answer: Answer, text: string, turn: AnswerTur
   const asRequest = await answerBy([readPlainForm, ...REQUESTS], text, turn)
   // "We should test release builds" only looks like a question about an SLO.
   const isAction = answer.call.raw.actions && asRequest?.event.code === 'which-slo'
-  return !asRequest || isAction ? answerInterview(answer, text, turn) : answerTheRest(text, turn, asRequest)
+  return !asRequest || isAction ? answerInterview(answer, text, turn) : answerOrSaveReport(text, turn, asRequest)
 }
 
-/** An answer to a review's question is saved first, so that the rest of its message can count on it. */
+/** Saves the answer to a review's question, and then answers the rest of the message, as in "14:50. How much budget is left?". */
 async function answerInterview(answer: Answer, text: string, turn: AnswerTurn): Promise<Answered> {
   const { call, rest } = answer
   // In "no wait, it was Tuesday", the answer is all that's corrected.
@@ -108,7 +115,7 @@ async function answerInterview(answer: Answer, text: string, turn: AnswerTurn): 
     : withConfirmation(answered, confirmation, turn)
 }
 
-/** What a message states. An outage that it doesn't surely report has become a question. */
+/** Finds what a message states for the record. If it doesn't surely report an outage, that finding becomes a question about it. */
 export async function readWhole(text: string, context: Context): Promise<Statements> {
   const stated = await completeReport(await readStatements(await asReport(text, context), context), text, context)
   if (!stated.scene) return stated
@@ -117,8 +124,8 @@ export async function readWhole(text: string, context: Context): Promise<Stateme
   return { ...stated, findings, askBack: findings.some(({ kind }) => kind === 'trouble') ? [] : stated.askBack }
 }
 
-/** @param asRequest the answer so far. It stands, unless it has left a report unsaved. */
-async function answerTheRest(text: string, turn: AnswerTurn, asRequest: Answered | undefined): Promise<Answered> {
+/** Returns the answer so far (`asRequest`). If there's none, or it left a report unsaved, this saves what the message states. */
+async function answerOrSaveReport(text: string, turn: AnswerTurn, asRequest: Answered | undefined): Promise<Answered> {
   const { context } = turn
   if (asRequest && !isReportWithoutSlo(asRequest)) return asRequest
   const stated = await readWhole(text, context)
@@ -128,7 +135,7 @@ async function answerTheRest(text: string, turn: AnswerTurn, asRequest: Answered
   return answerStatements(stated, text, turn)
 }
 
-/** What a message states is saved first, so that the answer to its question counts it. */
+/** Saves what a message states and then answers what it asks, so that "checkout was down 20m, what's left?" counts those minutes. */
 async function answerStatements(statements: Statements, text: string, turn: AnswerTurn): Promise<Answered> {
   const { findings, write, rest, otherwise, askBack = [] } = statements
   const kept = await keep(findings, text, turn)
@@ -136,18 +143,18 @@ async function answerStatements(statements: Statements, text: string, turn: Answ
   const after = afterConfirmation(turn, confirmation)
   const asked = write || rest === '' ? undefined : await readBy(QUESTIONS, rest, after.context)
   const candidate = asked ?? write ?? otherwise
-  const answered = candidate && (await answerCall(withOnlyBudget(candidate, rest, after.context), after))
-  if (answered) return withReadParts(await withConfirmation(answered, confirmation, turn), askBack, turn)
+  if (candidate) {
+    const answered = await answerCall(withOnlyBudget(candidate, rest, after.context), after)
+    return withReadParts(await withConfirmation(answered, confirmation, turn), askBack, turn)
+  }
   if (confirmation) return withReadParts(await answerReply(confirmation, turn, { writes: true }), askBack, turn)
   return withReadParts(await answerCall(await readUnknown(text, turn.context), turn), askBack, turn)
 }
 
 const PLURAL_VERBS = ['are', 'were', 'both', 'went', 'have', 'had']
 
-/** Warns that nothing is counted for "mail" in "orders and mail are down", if only "orders" has an SLO. */ async function otherServiceCaveat(
-  text: string,
-  context: Context,
-): Promise<Part | undefined> {
+/** Warns that nothing is counted for "mail" in "orders and mail are down", if only "orders" has an SLO. */
+async function otherServiceCaveat(text: string, context: Context): Promise<Part | undefined> {
   const wordList = words(text)
   const at = wordList.findIndex((word, nth) => word === 'and' && PLURAL_VERBS.includes(wordList[nth + 2] ?? ''))
   if (at < 1) return undefined
@@ -155,8 +162,7 @@ const PLURAL_VERBS = ['are', 'were', 'both', 'went', 'have', 'had']
   const pair = [wordList[at - 1] ?? '', wordList[at + 1] ?? '']
   const isSaved = (word: string): boolean =>
     slos.some(({ name }) => words(name).includes(word)) || findName(word, slos) !== undefined
-  const [other, second] = pair.filter((word) => !isSaved(word))
-  return caveat(
-    other && !second && !isStop(other) && `I know of no SLO called ${quoted(other)}, so I count nothing for that.`,
-  )
+  const [unknown, otherUnknown] = pair.filter((word) => !isSaved(word))
+  if (!unknown || otherUnknown || isStop(unknown)) return undefined
+  return caveat(`I know of no SLO called ${quoted(unknown)}, so I count nothing for that.`)
 }

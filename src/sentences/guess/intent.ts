@@ -8,23 +8,20 @@ import { LONGEST_SENTENCE } from '../analyse.ts'
 
 /**
  * The order in which intents are heard. Only a plain message may write at once: an answer, a paste, a labelled line or a plain form. A
- * result goes on from the last sum's figure or system, a follow-up depends on the last answer, and a guess comes from the learned models, which have something to say about any message.
+ * result goes on from the last sum's figure or system, a follow-up depends on the last answer, and a guess comes from the learned
+ * models, which have something to say about any message.
  */
 export const STAGES = ['plain', 'result', 'label', 'term', 'follow-up', 'write', 'question', 'ledger', 'guess'] as const
 
 /** Something that people can want in plain words. */
 export interface Intent<R = ReaderContext, C = Candidate> {
-  readonly name?: string
   readonly stage: (typeof STAGES)[number]
-  /** A message that it takes and a similar one that it doesn't. Earlier messages stand before " || ", and "@" marks a direct one. */
-  readonly catches?: string
-  readonly leaves?: string
   /** Undefined if the message wants something else. A value that can't be read may throw its Refusal. */
   propose(message: Message, readerContext: R): C | undefined | Promise<C | undefined>
 }
 
 /** Checks the candidate that won, and may put another in its place. */
-export interface Rule<R = ReaderContext, C = Candidate> extends Pick<Intent, 'name' | 'catches' | 'leaves'> {
+export interface Rule<R = ReaderContext, C = Candidate> {
   /** The stages whose candidates it sees. `typed` is a command. */
   readonly after: readonly (Intent['stage'] | 'typed')[]
   /** Undefined leaves the candidate alone. */

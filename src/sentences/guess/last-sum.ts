@@ -19,11 +19,14 @@ function withoutGuess(question: Question): Question | undefined {
 
 const CONVERTS = ['work out to', 'works out to', 'amount to', 'translate to']
 
-/** "Down 3 hours in August, what's the uptime?" brings all that it needs, and the ledger has no part in it. */
+/** Whether a message is a whole sum that needs nothing from the record, as "down 3 hours in August, what's the uptime?" is. */
 export function standsAlone({ text, period, report, mood, asks, targets, names }: Message): boolean {
-  if (targets[0] && !names[0] && !report.outages[0] && CONVERTS.some((words) => text.includes(words))) return true
-  if (report.outages.length === 0 || (mood === 'hypothetical' && /^next\b/i.test(period ?? ''))) return false
-  if (period !== undefined && !/^(?:this|current|calendar|week|month|last week|\d+h$)/i.test(period)) return true
+  const hasOnlyTarget = targets[0] && !names[0] && !report.outages[0]
+  if (hasOnlyTarget && CONVERTS.some((phrase) => text.includes(phrase))) return true
+  const supposesFuture = mood === 'hypothetical' && /^next\b/i.test(period ?? '')
+  if (report.outages.length === 0 || supposesFuture) return false
+  const hasOwnPeriod = period !== undefined && !/^(?:this|current|calendar|week|month|last week|\d+h$)/i.test(period)
+  if (hasOwnPeriod) return true
   if (/\b(?:left|budget|afford|deploy|bad|ok|breach\w*)\b/i.test(text)) return false
   // "Uptime fell by 15%" tells a share, and doesn't ask for one.
   if (!asks && report.roles.some(({ value }) => FELL_BY.test(text.slice(0, value.from)))) return false
@@ -50,9 +53,10 @@ function leavesScenario({ text, values, mood, targets, asks }: Message): boolean
   return REAL_STATE.test(text) || (asksForFacts && !saysAny(text, GOES_ON))
 }
 
+/** Whether the text has one of these words. */
 export const saysAny = (text: string, list: readonly string[]): boolean => hasAnyOf(words(text), list)
 
-/** After asking what some SLO allows, "how much do we have left?" is about the team's own again. */
+/** Whether a message returns to the team's own budget: "how much do we have left?" after "what does 99.99 allow?". */
 const endsDetour = ({ text, values, period }: Message, { wanted, aside }: Question): boolean =>
   wanted === 'allowed' &&
   aside?.outages !== undefined &&
@@ -61,18 +65,22 @@ const endsDetour = ({ text, values, period }: Message, { wanted, aside }: Questi
   saysAny(text, ['we', 'our', 'us', 'left']) &&
   !saysAny(text, GOES_ON)
 
-/** The question that a message may change. */
+/**
+ * The thread's sum that a message may go on with, as "and for 99.95?" does. If the message leaves a what-if or a side question, it's
+ * the sum with the team's real figures. Undefined if the message starts afresh.
+ */
 export function questionBefore(message: Message, { thread, slos }: ReaderContext): Question | undefined {
   const { question, subject } = thread
   if (!question) return undefined
   // What the thread remembers of a saved SLO is only a part of what was spent.
-  if (question.isSaved && (slos.length === 0 || message.text.length > LONGEST_SENTENCE || standsAlone(message)))
-    return undefined
+  const isStory = message.text.length > LONGEST_SENTENCE
+  if (question.isSaved && (slos.length === 0 || isStory || standsAlone(message))) return undefined
   if (subject?.target && endsDetour(message, question)) {
     const facts = omitUndefined({ ...question.aside, target: subject.target, window: subject.window })
     return { wanted: 'budget', facts }
   }
-  if (subject?.whatIf && subject.told[0] && !question.isSaved && question.facts.outages && leavesScenario(message)) {
+  const hasOwnOutages = !question.isSaved && question.facts.outages
+  if (subject?.whatIf && subject.told[0] && hasOwnOutages && leavesScenario(message)) {
     const realFacts = omitUndefined({ outages: subject.told, target: subject.target, window: subject.window })
     return { ...question, facts: { ...question.facts, ...realFacts } }
   }

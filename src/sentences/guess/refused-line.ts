@@ -25,7 +25,10 @@ import { readAsSentence } from './steps.ts'
 import { askWhichReading, isBare } from './sums/candidate.ts'
 import { type Answerable, readQuestion, verdictOn } from './sums/question.ts'
 
-/** What to answer in place of the refusal. Undefined if there's no guess. */
+/**
+ * Guesses what a typed line means that the grammar has refused, such as `/budget we lost an hour at 99.9`. Returns what to answer in
+ * place of the refusal, or undefined if there's no new guess.
+ */
 export async function offerReading(refusal: Refusal, typed: string, turn: Turn): Promise<Candidate | undefined> {
   const { context, prefix } = turn
   const asWords = refusal instanceof GuessedName ? await readAsPlainWords(typed, turn) : undefined
@@ -50,7 +53,7 @@ function offeringFirst(readings: readonly Answerable[], refusal: Refusal): Refus
 /** The reader of plain English knows no brackets or operators. */
 const FORMULA = /[|>^]|\([^)]*\d[^)]*[ ,]\d|\bx\d+ need \d|\d\.\d+ nines/
 
-/** A formula, bare values, a calculator's own line and a mistyped option are no sentence. */
+/** Rewrites a typed line such as "target=99.9" as a sentence. Undefined for a formula, bare values, a calculator or a mistyped option. */
 function asSentence({ command, values, named, isCalculator }: SpelledLine): string | undefined {
   const hasWords = /\p{L}{2}|=/u.test(withoutQuantities(values))
   const mayBeSentence = isCalculator ? named === undefined : hasWords
@@ -62,7 +65,7 @@ function asSentence({ command, values, named, isCalculator }: SpelledLine): stri
 /** People type these names for one thing only, so their values are what is unclear. */
 const NARROW_SUBCOMMANDS = ['repair', 'dependencies', 'paged']
 
-/** The likeliest first. */
+/** The sums to offer as buttons for a refused line, the likeliest first. */
 function likelySums(line: SpelledLine, refusal: Refusal, clock: Clock): readonly Answerable[] {
   const { values, named } = line
   const sentence = asSentence(line)
@@ -70,7 +73,8 @@ function likelySums(line: SpelledLine, refusal: Refusal, clock: Clock): readonly
   const { sure, offered } = verdictOn(readings)
   const isWorthUnsure = named === undefined || NARROW_SUBCOMMANDS.includes(named)
   // A bare target is no better than the grammar's own offer.
-  const unsure = isWorthUnsure ? offered.filter(({ call }) => refusal.choices.length === 0 || !isBare(call.raw)) : []
+  const addsToRefusal = ({ call }: Answerable): boolean => refusal.choices.length === 0 || !isBare(call.raw)
+  const unsure = isWorthUnsure ? offered.filter(addsToRefusal) : []
   const likely = (sure ? [sure] : unsure).filter(({ call }) => !countsUptime(call, values))
   // The subcommand that was typed gets a button, however unlikely the weights find it.
   const asNamed = readings.find(({ call }) => call.form === named)
@@ -103,7 +107,7 @@ function wholeReadings(text: string, clock: Clock): readonly Answerable[] {
 
 const haveSameValues = (one: Call, other: Call): boolean => one.form === other.form && valuesOf(one) === valuesOf(other)
 
-/** The same for two calls with the same values, however they are written. */
+/** A key that's equal for two calls with the same values, however those are written: "1h" or "60m", "99.9" or "99.9%". */
 function valuesOf({ raw }: Call): string {
   const options = Object.entries({ window: '30d', ...raw }).map(([name, text]) => {
     const values = scan(text).map(({ kind, value, text: written }) => {
@@ -117,7 +121,7 @@ function valuesOf({ raw }: Call): string {
   return options.sort().join(' ')
 }
 
-/** A line that names no command, or no subcommand, is plain words, like those after /nines. Undefined if they lead nowhere. */
+/** Reads a typed line with an unknown command or subcommand as plain words, like those after /nines. Undefined if they lead nowhere. */
 async function readAsPlainWords(typed: string, { context, prefix }: Turn): Promise<Candidate | undefined> {
   const line = splitCommand(typed, context.commands, prefix)
   const text = line?.command.names ? line.rest : typed.replace(`/${prefix}`, '').replace(/^\//, '')
@@ -138,7 +142,7 @@ function leadsNowhere(candidate: Candidate, text: string, { library }: Context):
   return ask?.code === 'not-understood' || hasNoAnswer(candidate) || isSearch || ['help', 'search'].includes(call.form)
 }
 
-/** Only a whole sentence may mean another command. A calculation may go by a saved SLO, though. */
+/** Whether a guess strays too far from the typed command. Only a whole sentence or a sum on a saved SLO may mean another one. */
 function isFarFetched({ command, rest }: CommandLine, { call, message }: Candidate, { commands }: Context): boolean {
   if (isWholeSentence(rest) || (message?.names[0] && isCalculation(commands, call))) return false
   // The reader takes any word beside an SLO's name for a question about its budget.

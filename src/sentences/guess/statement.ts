@@ -31,7 +31,7 @@ export const isTimeOfDay = ({ kind }: ScannedValue): boolean => kind === 'time' 
 export const hasValueOfKind = (text: string, ...kinds: ScannedValue['kind'][]): boolean =>
   valuesIn(text).some(({ kind }) => kinds.includes(kind))
 
-/** The first word of each clause that isn't only polite. */
+/** The first word of each clause, skipping polite ones. "Ok, could you please show the timeline" gives "show". */
 export const openingWords = ({ unquotedText }: Message): string[] =>
   unquotedText.split(/[,.!?;] /).flatMap((clause) => words(clause).find((word) => !POLITE.has(word)) ?? [])
 
@@ -42,7 +42,7 @@ export function isRequest(message: Message): boolean {
   return openingWords(message).some((word) => REQUESTS.has(word)) || wishes(unquotedText)
 }
 
-/** "Timeline" or "open actions" only names what somebody wants to see. */
+/** Whether a message is only a few words that name something to see, such as "timeline" or "open actions". */
 export const isFragment = ({ unquotedText, values }: Message): boolean =>
   values.length === 0 && words(unquotedText).length <= FEW_WORDS && !TROUBLE.test(unquotedText)
 
@@ -62,17 +62,18 @@ export function isForSmallReader(candidate: Candidate, message: Message, scene: 
   // The confirmation of a report says what's left, and a what-if would lose the outage.
   if (call.raw.another && candidate.also?.call.form === 'tell') return true
   if (isRequest(message) || (candidate.ask?.code === 'confirm' && !tellsOfOutage(message))) return false
-  const namesPart = isFragment(message) && !tellsOfStory(message.masked)
+  if (!review) return tellsOfOutage(message) && isFirstReport(call, message, scene)
   // "ELI5 thundering herd" asks for a term without any word that says so.
-  if (review && call.command === 'concept' && surelyMeans(message.masked, 'term')) return false
-  if (review) return !(namesPart || asksOfReview(message.masked)) || call.command === 'concept'
-  return tellsOfOutage(message) && isFirstReport(call, message, scene)
+  if (call.command === 'concept') return !surelyMeans(message.masked, 'term')
+  const namesPart = isFragment(message) && !tellsOfStory(message.masked)
+  return !namesPart && !asksOfReview(message.masked)
 }
 
 /** Outside a review: whether a message that tells of an outage reports it, and isn't only a sum. */
 function isFirstReport(call: Call, message: Message, { slos, thread, context }: Scene): boolean {
   const hasTimeOfDay = message.values.some(isTimeOfDay)
   if (slos.length > 0) return call.command !== 'calc' && !(call.form === 'what-if' && call.raw.on)
+  if (!isCalculation(context.commands, call)) return true
   // Without a saved SLO, a bare length is a sum that asks for its target.
-  return isCalculation(context.commands, call) ? hasTimeOfDay && !thread.question && call.command === 'budget' : true
+  return hasTimeOfDay && !thread.question && call.command === 'budget'
 }

@@ -16,14 +16,17 @@ import { DOWNTIME_AHEAD } from './record-questions/ahead.ts'
 import { isForSmallReader, isFragment } from './statement.ts'
 import { askToKeep, readAboutSlo, readStrayYes, readUnheard, refuseUnsaved } from './unanswered.ts'
 
-/** The steps share one reading, and each only returns it if it's of its own kind. */
+/** Guesses a message's call once, for all the steps. Each step only returns that guess if it's of the step's own kind. */
 const readingOf = cachePerObject((opened: OpenMessage) => answerFor(opened))
 
 const withoutSlos = cachePerObject(
   (opened: OpenMessage): OpenMessage => ({ ...opened, scene: { ...opened.scene, slos: [] } }),
 )
 
-/** A sum stays a sum where the only SLOs are other teams', unless the message or its thread names one. */
+/**
+ * Analyses a message with its thread and the saved SLOs. It leaves the SLOs out if the message is a sum and they're all other teams',
+ * unless the message or its thread names one.
+ */
 async function openAsMeant(text: string, context: Context): Promise<OpenMessage> {
   const opened = await openMessage(text, context)
   const { message, scene } = opened
@@ -34,11 +37,11 @@ async function openAsMeant(text: string, context: Context): Promise<OpenMessage>
   return isSum(candidate, context) && candidate.ask?.code !== 'guess' ? withoutSlos(opened) : opened
 }
 
-/** Whether the message is a sum that the SLOs in sight have no part in, since they're other teams'. */
+/** Whether the message is a sum that has to be read without the saved SLOs, since they're all other teams'. */
 export const isSumApart = async (text: string, context: Context): Promise<boolean> =>
   (await openAsMeant(text, context)) !== (await openMessage(text, context))
 
-/** For the name of a term, unless it reads as a request, as "quiz" does. */
+/** Reads a message that is only a term's name, such as "split brain". Undefined in a review, or if it's a request, as "quiz" is. */
 export async function readTermName(text: string, context: Context): Promise<Candidate | undefined> {
   const opened = await openAsMeant(text, context)
   const candidate = opened.scene.review ? undefined : await readingOf(opened)
@@ -47,7 +50,7 @@ export async function readTermName(text: string, context: Context): Promise<Cand
 
 export const readPlainForm: Step = async (text, context) => readForm(await openAsMeant(text, context))
 
-/** "A host was down 4 hours in a month, what's its uptime?" tells of no outage that a saved SLO could have had. */
+/** Whether an outage is only an example, which no saved SLO can have had: "a host was down 4 hours in a month, what's its uptime?". */
 function isUndatedSum(message: Message): boolean {
   const { values, names, text } = message
   const [downtime, period, other] = values
@@ -57,36 +60,36 @@ function isUndatedSum(message: Message): boolean {
 
 const UNDATED_PERIODS = ['in a month', 'in a quarter', 'in a year']
 
-/** A sum that has nothing to do with the record, although it tells of an outage: it has its own target, or there's no SLO to count on. */
+/** Reads a sum that tells of an outage but stays off the record, since it has its own target or there's no SLO: "down 47m, slo 99.9". */
 export const readOwnSum: Step = async (text, context) => {
   const opened = await openAsMeant(text, context)
   const { message, scene } = opened
   const lacksSlo = scene.slos.length === 0
-  const goesOn = hasOwnTarget(message, scene.thread) || (lacksSlo && scene.thread.question !== undefined)
-  const isApart = message.asks && (lacksSlo || isUndatedSum(message))
-  if (scene.review || !(goesOn || isApart)) return undefined
+  const continuesSum = hasOwnTarget(message, scene.thread) || (lacksSlo && scene.thread.question !== undefined)
+  const asksWithoutSlo = message.asks && (lacksSlo || isUndatedSum(message))
+  if (scene.review || !(continuesSum || asksWithoutSlo)) return undefined
   const candidate = await readingOf(opened)
   const isWhole = !candidate.ask && missingOptions(candidate.call, context).length === 0
-  return isSum(candidate, context) && (goesOn || isWhole) ? finished(candidate, opened) : undefined
+  return isSum(candidate, context) && (continuesSum || isWhole) ? finished(candidate, opened) : undefined
 }
 
-/** "Maintenance checkout 20m sunday" only announces downtime. The small reader would store it on last Sunday. */
+/** Reads an announcement of downtime, such as "maintenance checkout 20m sunday". As a report, it would be stored on last Sunday. */
 export const readPlan: Step = async (text, context) => {
   const opened = await openAsMeant(text, context)
   const { message, scene } = opened
-  const candidate =
-    message.asks || message.clauses.length > 1 ? undefined : await DOWNTIME_AHEAD.propose(message, scene)
+  if (message.asks || message.clauses.length > 1) return undefined
+  const candidate = await DOWNTIME_AHEAD.propose(message, scene)
   return candidate && finished(candidate, opened)
 }
 
 /** A step that returns the shared reading if it's of this kind, and the message states nothing for the record. */
 const stepFor =
-  (isOwn: (candidate: Candidate, context: Context) => boolean): Step =>
+  (isOfKind: (candidate: Candidate, context: Context) => boolean): Step =>
   async (text, context) => {
     const opened = await openAsMeant(text, context)
     const { message, scene } = opened
     const candidate = await readingOf(opened)
-    return isOwn(candidate, context) && !isForSmallReader(candidate, message, scene)
+    return isOfKind(candidate, context) && !isForSmallReader(candidate, message, scene)
       ? finished(candidate, opened)
       : undefined
   }
@@ -97,26 +100,26 @@ export const readSum: Step = stepFor(isSum)
 /** A question for the record, the library, the team's documents or help. */
 export const readQuestion: Step = stepFor((candidate, context) => !isSum(candidate, context) && !hasNoAnswer(candidate))
 
-/** For whatever is left: says that nothing was saved or what Nines can't do, or stays quiet. */
+/** The last step, for a message without an answer: it offers to keep it, says what Nines didn't save or can't do, or stays quiet. */
 export async function readUnknown(text: string, context: Context): Promise<Candidate> {
   const opened = await openAsMeant(text, context)
   const { message, scene } = opened
   const candidate = await readingOf(opened)
-  if (hasNoAnswer(candidate) && scene.lacksStore && candidate.call.form !== 'quiet') throw storeIsDown()
+  const isQuiet = candidate.call.form === 'quiet'
+  if (hasNoAnswer(candidate) && scene.lacksStore && !isQuiet) throw storeIsDown()
   if (hasNoAnswer(candidate)) refuseUnsaved(message, scene)
   // The library's words on a remark would pass for its confirmation.
   if (scene.review && candidate.call.command === 'concept' && !isFragment(message) && !context.asker.readOnly)
     return askToKeep(text)
   const strayYes = readStrayYes(message, scene)
   if (strayYes) return strayYes
-  const unheard = candidate.call.form === 'quiet' && readUnheard(text, message, scene)
+  const unheard = isQuiet && readUnheard(text, message, scene)
   if (unheard) return unheard
-  const isLost =
-    !candidate.ask && (candidate.call.form === 'quiet' || (candidate.call.form === 'unsure' && !scene.review))
+  const isLost = !candidate.ask && (isQuiet || (candidate.call.form === 'unsure' && !scene.review))
   return (isLost && readAboutSlo(text, message, scene)) || finished(candidate, opened)
 }
 
-/** For the words of a guessed command, which never reach the small reader and never write without a Yes. */
+/** Reads the words after an unknown command as a question. They're never taken for a report, and never write without a Yes. */
 export async function readAsSentence(text: string, context: Context): Promise<Candidate> {
   const opened = await openAsMeant(text, context)
   return finished(await readingOf(opened), opened)

@@ -31,7 +31,7 @@ export const askToKeep = (text: string): Candidate =>
     askToConfirm("I haven't kept that. Should I add it as a note?", sloCall('note', { kind: 'note', text })),
   )
 
-/** Whoever says yes to no question believes that something will happen. */
+/** Answers a "yes" in a review where nothing was asked. It offers to log an unconfirmed outage, or says that no question is open. */
 export function readStrayYes({ text }: Message, { review }: Scene): Candidate | undefined {
   const [first = '', ...rest] = words(text)
   if (!review || !AGREES.has(first) || rest.some((word) => word !== 'please')) return undefined
@@ -39,7 +39,7 @@ export function readStrayYes({ text }: Message, { review }: Scene): Candidate | 
   return questionCandidate(isOpen ? askToConfirm('Should I log this outage?', sloCall('confirm')) : lateYes())
 }
 
-/** In a review, or after a list of actions: keeps the words as a note, offers to, or says that Nines can't. Undefined for small talk. */
+/** For unanswered words in a review or after its actions: keeps them as a note, offers to, or declines. Undefined for small talk. */
 export function readUnheard(text: string, message: Message, scene: Scene): Candidate | undefined {
   const { review, thread, context } = scene
   const isAfterActions = thread.answered === 'actions'
@@ -52,7 +52,7 @@ export function readUnheard(text: string, message: Message, scene: Scene): Candi
   return keywords(message.text).length > 1 && !tellsNothing(call, message.text) ? { call } : askToKeep(text)
 }
 
-/** For a statement that names an SLO, and that nothing has understood. It may have been a report, so the ways to make one follow. */
+/** Offers ways to report an outage, for a statement that names an SLO but wasn't understood, such as "checkout looks odd". */
 export function readAboutSlo(text: string, message: Message, { slos, review, context }: Scene): Candidate | undefined {
   const [slo] = message.names.flatMap((name) => findName(name, slos) ?? [])
   if (!slo || message.asks || context.asker.readOnly) return undefined
@@ -89,6 +89,7 @@ const COMMANDS: readonly (readonly [readonly LedgerWant[], string])[] = [
 
 const BY_VERB = new Map(Object.entries({ log: LOG, record: LOG, save: SET, remember: SET, note: NOTE }))
 
+/** Whether a clause opens with a verb that changes the record, as in "please remove the last one". */
 export const asksToSave = (message: Message): boolean => openingWords(message).some((word) => SAVES.has(word))
 
 /** An example of the command that does what the message seems to ask: "remember our SLO is 99.9" gets `/slo set …`. */

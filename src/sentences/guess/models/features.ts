@@ -17,12 +17,14 @@ const ALERT_BURNS = new Set([14.4, 6, 3, 1, 2, 10])
 const LENGTH_BOUNDS = [1, 60, 3600, 86_400, 7 * 86_400]
 const COUNT_BOUNDS = [10, 100, 1000, 100_000]
 
+/** How many of the bounds a value reaches, which is its size class. 500 reaches two of 10, 100 and 1000. */
 function boundsReached(value: number, bounds: readonly number[]): number {
   let count = 0
   for (const bound of bounds) if (value >= bound) count++
   return count
 }
 
+/** The id of a percentage's size class. Usual targets such as 99.9 have one of their own. The ids are only labels for the weights. */
 function percentSize(percent: number): number {
   if (percent > 100) return 2
   if (percent >= 90) return ROUND.has(percent) ? 3 : 4
@@ -30,11 +32,13 @@ function percentSize(percent: number): number {
   return percent >= 5 ? 6 : 7
 }
 
+/** The id of a length's size class: from 10 for the usual windows such as 30 days, and from 20 for any other length. */
 function lengthSize(seconds: number): number {
   const days = seconds / 86_400
   return WINDOW_DAYS.has(days) ? 10 + Math.min(4, Math.floor(days / 28)) : 20 + boundsReached(seconds, LENGTH_BOUNDS)
 }
 
+/** The id of the size class of a number without a unit: a year, a percentage without its sign, a fraction or a count. */
 function bareNumberSize(value: number, text: string): number {
   const isYear = value >= 1900 && value < 2100 && /^\d{4}$/.test(text)
   if (isYear) return 40
@@ -96,7 +100,7 @@ function adjacentCharClass(code: number): number {
   return /\w/.test(String.fromCharCode(code)) ? 1 : code
 }
 
-/** How it's written, and the three words on either side. */
+/** The features for how a quantity is written and for the three words on either side. `mix` hashes a feature's id with its values. */
 function neighbourFeatures(
   { quantity, tokenIndex, kind, size }: Focus,
   text: string,
@@ -128,7 +132,7 @@ function neighbourFeatures(
   ]
 }
 
-/** Up to seven words to the left (-1) or the right (1). It stops at another quantity. */
+/** Adds a feature to `out` for each of up to seven words left (-1) or right (1) of the quantity. It stops at another quantity. */
 function addWordsUpToNextNumber(
   out: number[],
   { tokenIndex, kind }: Focus,
@@ -147,7 +151,7 @@ function addWordsUpToNextNumber(
   }
 }
 
-/** The classes of the words in its clause, the nearest first. */
+/** Adds features to `out` for the classes of the words in the quantity's clause, on either side and the nearest first. */
 function addWordClasses(out: number[], { tokenIndex, kind, size }: Focus, { words, classes, clauses }: Tokens): void {
   const classesTowards = (step: number): number[] => {
     const found: number[] = []
@@ -155,7 +159,8 @@ function addWordClasses(out: number[], { tokenIndex, kind, size }: Focus, { word
       if (classes[each]) found.push(classes[each] as number)
     return found
   }
-  const [left, right] = [classesTowards(-1), classesTowards(1)]
+  const left = classesTowards(-1)
+  const right = classesTowards(1)
   for (const [side, found] of [left, right].entries()) {
     out.push(
       mix(100 + side, kind, found[0]),
@@ -173,7 +178,7 @@ function addWordClasses(out: number[], { tokenIndex, kind, size }: Focus, { word
   )
 }
 
-/** Whether another quantity has a better claim to a role: "99.95, and the SLO is 99.9", "this week, over 30 days". */
+/** Adds features to `out` for other quantities that may have a better claim to this one's role: "99.95, and the SLO is 99.9". */
 function addRivals(
   out: number[],
   { at, kind, size }: Focus,
@@ -189,9 +194,12 @@ function addRivals(
   }
 }
 
-/** Its rank among the quantities of its kind, by place and by value. */
+/** Adds features to `out` for the quantity's rank among those of its kind, such as being the first and largest of two lengths. */
 function addRank(out: number[], { quantity, at, kind, size }: Focus, quantities: readonly ScannedValue[]): void {
-  let [same, earlier, larger, smaller] = [0, 0, 0, 0]
+  let same = 0
+  let earlier = 0
+  let larger = 0
+  let smaller = 0
   for (let other = 0; other < quantities.length; other++) {
     const { kind: otherKind, value } = quantities[other] as ScannedValue
     if (other === at || otherKind !== quantity.kind) continue
@@ -207,7 +215,7 @@ function addRank(out: number[], { quantity, at, kind, size }: Focus, quantities:
   )
 }
 
-/** What follows from what is wanted and from the roles given so far. `roles` are numbers of ROLES, from the first quantity on. */
+/** A quantity's features that depend on the kind of question and on the earlier quantities' `roles`, which are indexes into ROLES. */
 export function roleFeatures(
   quantities: readonly ScannedValue[],
   { words, tokenIndexes }: Tokens,
@@ -220,7 +228,9 @@ export function roleFeatures(
   const size = sizeOf(quantity)
   const last = at > 0 ? (roles[at - 1] as number) + 1 : 0
   const gap = at > 0 ? (tokenIndexes[at] as number) - (tokenIndexes[at - 1] as number) : 0
-  let [sameKind, given] = [0, 0]
+  let sameKind = 0
+  // One bit for each role that an earlier quantity has.
+  let given = 0
   for (let each = 0; each < at; each++) {
     const role = roles[each] as number
     given |= 1 << role
@@ -297,6 +307,7 @@ export interface LearnedModels extends Models {
   readonly judge: readonly number[]
 }
 
+/** Opens the learned weights for questions: three linear models, and the judge that compares whole readings. */
 export function openWeights(): LearnedModels {
   const { head, models } = openModels(weightsFile)
   const [wanted, roles, speech] = models as [LinearModel, LinearModel, LinearModel]

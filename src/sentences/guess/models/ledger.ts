@@ -8,6 +8,7 @@ import { cacheRecent } from '../../../lib/runtime/recent.ts'
 import { openModels } from '../../../lib/runtime/weights.ts'
 import { indexOfNoteColon } from '../../../values/outage/clauses.ts'
 import { scan } from '../../../values/scan/scan.ts'
+import type { ScannedValue } from '../../../values/types.ts'
 
 export const SLO_WEIGHTS = weightsPath('slos')
 
@@ -46,20 +47,21 @@ const ALIKE = [
   /^(?:we|our|us|theservices?)$/,
 ]
 
-/** Words, their beginnings and their pairs, with each quantity as its kind. After a change, run `npm run learn -- slos`. */
+/** The word that the model sees in place of a quantity: "target" for 99.9, "days" for 30d, and mostly its kind. */
+function placeholderFor({ kind, value }: ScannedValue): string {
+  const isTarget =
+    kind === 'nines' || (kind === 'percent' && value >= 0.98) || (kind === 'number' && value >= 98 && value < 100)
+  if (isTarget) return 'target'
+  if (kind === 'length' && value >= 86_400) return 'days'
+  return kind === 'part' ? 'percent' : kind
+}
+
+/** The model's hashed features for a text: its words, their beginnings and their pairs. After a change, run `npm run learn -- slos`. */
 export function ledgerFeatures(text: string): readonly number[] {
-  const bare = scan(text).reduceRight((left, { from, to, kind, value }) => {
-    const isTarget =
-      kind === 'nines' || (kind === 'percent' && value >= 0.98) || (kind === 'number' && value >= 98 && value < 100)
-    const word = isTarget
-      ? 'target'
-      : kind === 'length' && value >= 86_400
-        ? 'days'
-        : kind === 'part'
-          ? 'percent'
-          : kind
-    return `${left.slice(0, from)} _${word} ${left.slice(to)}`
-  }, text)
+  const bare = scan(text).reduceRight(
+    (rest, quantity) => `${rest.slice(0, quantity.from)} _${placeholderFor(quantity)} ${rest.slice(quantity.to)}`,
+    text,
+  )
   const words =
     bare
       .toLowerCase()
@@ -74,6 +76,7 @@ export function ledgerFeatures(text: string): readonly number[] {
   )
 }
 
+/** The logarithm of the probability of each of LEDGER_WANTS for a text. */
 const logsOf = cacheRecent((text) => {
   const [model] = openModels(SLO_WEIGHTS).models as [LinearModel]
   const scores = new Float64Array(LEDGER_WANTS.length)

@@ -11,6 +11,7 @@ import { openWeights } from './features.ts'
 /** The start of a longer message tells enough. */
 const LONGEST = 400
 
+/** The hashed features by which the model tells kinds of speech apart: a message's length, its first word, its words and their pairs. */
 export function speechFeatures(whole: string, inThread: boolean): number[] {
   const text = whole.slice(0, LONGEST)
   const { words, stems, classes, tokenIndexes } = tokensOf(text, scan(text))
@@ -36,7 +37,7 @@ export function speechFeatures(whole: string, inThread: boolean): number[] {
   return [...new Set(out)]
 }
 
-/** How likely each kind is. */
+/** The probability of each kind of speech for a text. "Brb, 5 min" is mostly `talk`, and "what does 99.9 allow?" mostly `numbers`. */
 export function speechOf(
   text: string,
   inThread = false,
@@ -48,5 +49,5 @@ export function speechOf(
   return Object.fromEntries(SPEECH.map((kind, at) => [kind, Math.exp(scores[at] as number)])) as Record<Speech, number>
 }
 
-/** The same for what a message's author says. */
+/** The probability of each kind of speech for a message, without what it quotes. */
 export const speechIn = cachePerObject(({ unquotedText, followsSum }: Message) => speechOf(unquotedText, followsSum))

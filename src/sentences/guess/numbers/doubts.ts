@@ -59,7 +59,10 @@ interface OutageChange extends FollowUp {
 /** Other facts that a message may have meant. Empty if its reading only needs a yes, and undefined if there's no doubt. */
 type Rivals = Facts[] | undefined
 
-/** What else the thread may know after this message. The first doubt that applies decides. */
+/**
+ * The other facts that a follow-up may have meant, to offer beside its likeliest reading. The first doubt that applies decides. It's
+ * an empty list if the reading only needs a yes, and undefined if there's no doubt.
+ */
 export function rivalsOf(before: Question, reading: WeighedReading, message: Sentence): Rivals {
   const { text, quantities } = message
   const masked = quantities.reduceRight(
@@ -77,28 +80,30 @@ export function rivalsOf(before: Question, reading: WeighedReading, message: Sen
   return startsOver ? undefined : (totalMayBeFailures(followUp) ?? outageRivals(followUp))
 }
 
-/** The message has a new number, and yet the answer would be the same as before. */
+/** Asks for a yes (an empty list of rivals) if the message has a new number, and yet its call is the same as before. */
 function newNumberIsUnused({ before, reading, known, quantities }: FollowUp): Rivals {
   if (before.open || !isDeepStrictEqual(matchCall(before)?.call, matchCall(reading)?.call)) return undefined
   const { target, window, attained, errors, burn, failed, total, outages = [] } = known
   const sizes = outages.map(({ seconds, percent }) => [seconds, percent])
-  const written = JSON.stringify([target, window, attained, errors, burn, failed, total, sizes]).match(/[\d.]+/g) ?? []
+  const knownNumbers =
+    JSON.stringify([target, window, attained, errors, burn, failed, total, sizes]).match(/[\d.]+/g) ?? []
   const stated = quantities
     .filter(({ kind, text }) => ['number', 'percent', 'length'].includes(kind) && /\d/.test(text))
     .map(({ text, value }) => ({ text, numbers: [value, 60 * value, Number.parseFloat(text)] }))
-  return unusedValues(stated, { numbers: written.map(Number) }).length > 0 ? [] : undefined
+  return unusedValues(stated, { numbers: knownNumbers.map(Number) }).length > 0 ? [] : undefined
 }
 
-/** "Same procedure as every year" names no window. */
+/** Offers the old facts as a rival if a new window comes from a remark, such as "same procedure as every year". */
 function windowIsInPassing({ text, masked, known, next }: FollowUp): Rivals {
   const hasNewWindow = /^\d+d$/.test(next.window ?? '') && next.window !== known.window
   const isInPassing =
     !/[\d?]|\b(?:over|per|window|rolling|calendar|sl[oa]|budget|what|how|instead|use|measure\w*|\w+ly)\b/i.test(text)
-  const isLong = masked.split(' ').length > (/^\W*(?:and|for|in|an?|the|just|ok|now|try|make)\b/i.test(text) ? 4 : 2)
+  const opensAsFollowUp = /^\W*(?:and|for|in|an?|the|just|ok|now|try|make)\b/i.test(text)
+  const isLong = masked.split(' ').length > (opensAsFollowUp ? 4 : 2)
   return hasNewWindow && isInPassing && isLong ? [known] : undefined
 }
 
-/** After "90% of users", "95% really" may correct that share, since few targets are that low. */
+/** Offers a low new target as the last outage's impact instead. After "90% of users", "95% really" may correct that impact. */
 function targetMayBeImpact({ text, known, next: { target = 100 } }: FollowUp): Rivals {
   const { outages = [] } = known
   const last = outages.at(-1)
@@ -107,7 +112,7 @@ function targetMayBeImpact({ text, known, next: { target = 100 } }: FollowUp): R
   return [{ ...known, outages: outages.with(-1, { ...last, percent: target }) }]
 }
 
-/** "That cost us 210k requests" is unlikely to replace the traffic. */
+/** Offers a new total of requests as the failed ones instead. "That cost us 210k requests" is unlikely to replace the traffic. */
 function totalMayBeFailures({ text, known, next }: FollowUp): Rivals {
   const replacesTraffic = known.rate && !next.rate && !next.failed && !IN_TOTAL.test(text)
   return next.total && replacesTraffic ? [{ ...known, failed: next.total }] : undefined
@@ -116,6 +121,7 @@ function totalMayBeFailures({ text, known, next }: FollowUp): Rivals {
 const notAmong = (outages: readonly Outage[], others: readonly Outage[]): Outage[] =>
   outages.filter((outage) => !others.some((other) => isDeepStrictEqual(other, outage)))
 
+/** Compares the thread's outages before and after a follow-up, and returns the rivals of the first doubt about that change. */
 function outageRivals(followUp: FollowUp): Rivals {
   const { known, next } = followUp
   const old = known.outages ?? []
@@ -139,7 +145,7 @@ function outageRivals(followUp: FollowUp): Rivals {
   )
 }
 
-/** "15 minutes were planned" may be a part of the outage, or another downtime. */
+/** Offers to shorten the last outage by newly planned time, since "15 minutes were planned" may be a part of it. */
 function plannedMayBeInside({ text, known, next, growth }: OutageChange): Rivals {
   const planned = known.excluded ? 0 : (next.excluded ?? 0)
   if (!(planned > 0) || growth !== 0 || SEPARATE.test(text)) return undefined
@@ -147,7 +153,7 @@ function plannedMayBeInside({ text, known, next, growth }: OutageChange): Rivals
   return shortened ? [shortened] : []
 }
 
-/** The words speak of a difference, an exception, a repeat or a sum, and the reading does something else. */
+/** Asks for a yes (no rivals) if the words speak of a difference, an exception, a repeat or a sum, and the reading doesn't. */
 function wordsSayOtherwise(change: OutageChange): Rivals {
   const { text, masked, reading, known, next, old, outages, growth, isPointed } = change
   const missesDifference =
@@ -160,14 +166,14 @@ function wordsSayOtherwise(change: OutageChange): Rivals {
   return missesDifference || missesException || missesRepeat || mayBeSum ? [] : undefined
 }
 
-/** Names aren't kept, so "drop the Redis one" can be any of the outages. */
+/** Offers to remove one of the earlier outages instead. Names aren't kept, so "drop the Redis one" can be any of them. */
 function anotherMayBeRemoved({ text, before, reading, next, old, lost, gained, isPointed }: OutageChange): Rivals {
   const meansJustAdded = before.previous?.outages?.length === old.length - 1 && /\b(?:it|that|this)\b/i.test(text)
   if (reading.change !== 'remove' || !lost[0] || gained[0] || isPointed || meansJustAdded) return undefined
   return old.slice(-3, -1).map((removed) => ({ ...next, outages: old.filter((each) => each !== removed) }))
 }
 
-/** "Closer to an hour, say 58 minutes" is one outage. */
+/** Offers a single outage where the reading has replaced one by two. "Closer to an hour, say 58 minutes" is one outage. */
 function twoMayBeOne({ text, next, old, outages, lost: [lost], gained: [, second] }: OutageChange): Rivals {
   if (!lost || !second || outages.length <= old.length || /\b(?:and|plus|then|two)\b|\+/i.test(text)) return undefined
   return [{ ...next, outages: [{ ...lost, ...second }] }]
@@ -183,7 +189,7 @@ function rivalsOfReplacing(change: OutageChange): Rivals {
   return mayBeAdded(change, lost, fresh) ?? anotherMayBeReplaced(change, lost, fresh)
 }
 
-/** Without a word for "instead", the new outage may come on top. */
+/** Offers to add the new outage to the old ones, if the reading replaces one although no word says "instead". */
 function mayBeAdded(change: OutageChange, lost: Outage, fresh: Outage): Rivals {
   const { text, masked, quantities, reading, next, old } = change
   const isInMessage = quantities.some(({ kind, value }) => kind === 'range' || value === fresh.seconds)
@@ -194,16 +200,16 @@ function mayBeAdded(change: OutageChange, lost: Outage, fresh: Outage): Rivals {
   return [{ ...next, outages: [...old, omitUndefined({ ...fresh, percent })] }]
 }
 
-/** Names aren't kept, so "the Redis one was 7 minutes" can be any of the outages. */
+/** Offers to correct each of the other outages instead. Names aren't kept, so "the Redis one was 7 minutes" can be any of them. */
 function anotherMayBeReplaced({ masked, next, old }: OutageChange, lost: Outage, fresh: Outage): Rivals {
   const isNamed =
     /\b(?!it |that |this |which |there |sorry |actually |no )\p{L}+ (?:#\s)?(?:was|lasted|took|hit|only)\b/iu.test(
       masked.replace(/\b(was|lasted|took|hit|but|and) only|only (?=hit|took|lasted)/gi, '$1'),
     )
   if (old.length < 2 || !isNamed) return undefined
-  const change =
+  const correction =
     fresh.seconds === lost.seconds ? { percent: fresh.percent } : { seconds: fresh.seconds, from: fresh.from }
   return old.flatMap((each, at) =>
-    each === lost ? [] : { ...next, outages: old.with(at, omitUndefined({ ...each, ...change }) as Outage) },
+    each === lost ? [] : { ...next, outages: old.with(at, omitUndefined({ ...each, ...correction }) as Outage) },
   )
 }

@@ -38,18 +38,21 @@ const LEAD =
 const TAIL =
   '(?:had|been|was|were|got|hit|affected|impacted|down|out|failed|actually|really|then|though|instead|sadly|after all|to be safe)'
 
-/** "And if it had been everybody?" is a share without a number. */
-function hitEverybody(facts: Facts, { text, outageIndex, before }: FollowUp): Facts | undefined {
+/** Sets the impact of the outages that are meant to 100%, for "and if it had been everybody?". Undefined if there's none to change. */
+function setFullImpact(facts: Facts, { text, outageIndex, before }: FollowUp): Facts | undefined {
   const { outages = [], errors } = facts
   if (errors !== undefined) return { ...facts, errors: 100 }
   const tellsNewOutage = /\b(?:again|another)\b/i.test(text)
-  const meant = /\bboth\b/i.test(text) ? outages : outages.slice(outageIndex).slice(0, 1)
-  const hasShareToSet = meant.some(({ percent }) => percent || before.open === 'missing')
-  if (tellsNewOutage || !hasShareToSet) return undefined
-  return { ...facts, outages: outages.map((outage) => (meant.includes(outage) ? { ...outage, percent: 100 } : outage)) }
+  const meantOutages = /\bboth\b/i.test(text) ? outages : outages.slice(outageIndex).slice(0, 1)
+  const hasImpactToSet = meantOutages.some(({ percent }) => percent || before.open === 'missing')
+  if (tellsNewOutage || !hasImpactToSet) return undefined
+  return {
+    ...facts,
+    outages: outages.map((outage) => (meantOutages.includes(outage) ? { ...outage, percent: 100 } : outage)),
+  }
 }
 
-/** "Minutes" or "12 minutes" answers "12 what?" */
+/** Makes an outage of a number that lacked its unit. After "down for 12" and "12 what?", both "minutes" and "12 minutes" do. */
 function giveUnit({ unitless, errors, ...facts }: Facts, { text, amount }: FollowUp): Facts | undefined {
   if (!unitless || /^\W*not\b/i.test(text)) return undefined
   const isOtherAmount = amount && (amount.kind !== 'length' || Number.parseFloat(amount.text) !== unitless)
@@ -58,7 +61,7 @@ function giveUnit({ unitless, errors, ...facts }: Facts, { text, amount }: Follo
   return seconds > 0 ? { ...facts, outages: [omitUndefined({ seconds, percent: errors })] } : undefined
 }
 
-/** "One is enough" and "we need both" say how the parts of a flat system are joined. */
+/** Sets how a simple system's parts are joined: "one is enough" puts them in parallel, and "we need both" in series. */
 function joinParts({ need, ...facts }: Facts, { text }: FollowUp): Facts | undefined {
   const { parts, copies } = facts
   if (!parts) return undefined
@@ -79,7 +82,7 @@ const CHANGES: readonly Change[] = [
       String.raw`^(?!.*#)(?:(?:${LEAD},? )*|.*[,.;] (?:${LEAD} )+)(?:${EVERYBODY})(?: ${TAIL})*(?:\W*$|, (?:then|what|how|not|sorry))`,
       'i',
     ),
-    apply: hitEverybody,
+    apply: setFullImpact,
   },
   { pattern: new RegExp(`^[^#]*#|${ONLY_UNIT.source}`, 'iu'), apply: giveUnit },
   { pattern: /^[^#]*\b(?:both|all|either|any|one|series|parallel|redundant)\b/i, apply: joinParts },
@@ -96,6 +99,7 @@ const RELATIVE = [
   /\b(?:back to|with|use|keep|against) (?:the |our )?(?:original|previous|old|real|actual|normal|usual) (?:target|slo|objective|window|numbers?|one)\b|\b(?:first|original) (?:target|slo|objective|window) again\b|\b(?:target|slo|objective|window) back\b/i,
 ]
 
+/** Whether a follow-up changes a value without naming the new one, as "twice as long" and "one more nine" do. */
 export const isRelative = (text: string): boolean => text.length <= LONGEST && RELATIVE.some((each) => each.test(text))
 
 /** A value in digits, or a length in words such as "half an hour". A unit alone and "a second" are no amounts. */
@@ -112,11 +116,12 @@ function applyFirstChange(message: Sentence, before: Question): Facts | undefine
   const masked = amount ? `${text.slice(0, amount.from)}#${text.slice(amount.to)}` : text
   const pointers = quantities.filter((quantity) => quantity !== amount)
   const outageIndex = pointedAt(known.outages ?? [], { ...message, quantities: pointers }) ?? -1
+  // A pattern's match has to cover the amount, if there is one.
   const fitting = CHANGES.filter(({ pattern }) => pattern.exec(masked)?.[0].includes('#') === (amount !== undefined))
   return fitting.flatMap(({ apply }) => apply(known, { text, amount, before, outageIndex }) ?? [])[0]
 }
 
-/** All that the thread may know after such a message. Empty for any other. */
+/** The thread's facts for each thing that "it hit everybody" or "make the 25% tier 30%" may mean. Empty for other messages. */
 export function factsAfterChange(text: string, before: Question, clock: Clock): Facts[] {
   if (text.length > LONGEST) return []
   const message = { text, quantities: scanFully(text), ...clock }
@@ -133,6 +138,7 @@ const OF_SOMETHING =
 const BORDER = /\b(?:tier|threshold|border|kicks? in|cut-?off)\b/i
 const CREDIT = /\b(?:tier|credits?|back|refund|pays?)\b/i
 
+/** A quantity as a credit tier holds it: 25 for both "25%" and "25". NaN for any other kind, such as a length. */
 function tierValueOf(quantity: ScannedValue): number {
   if (isPercent(quantity)) return exact(100 * quantity.value)
   return quantity.kind === 'number' ? quantity.value : Number.NaN
@@ -144,10 +150,11 @@ function withOneTier(facts: Facts, { text, quantities }: Sentence): Facts[] {
   const amounts = quantities.filter((each) => !/^(?:one|first|second|third)$/i.test(each.text))
   const values = amounts.map(tierValueOf)
   // Of two values one is new, and the other says which tier is meant.
-  const olds = values.length === 2 ? values.filter((each) => tiers.some((tier) => tier.includes(each))) : []
-  const old = /\b(?:not|instead of|rather than) \d/i.test(text) ? olds.at(-1) : olds[0]
+  const inTiers = values.length === 2 ? values.filter((each) => tiers.some((tier) => tier.includes(each))) : []
+  const old = /\b(?:not|instead of|rather than) \d/i.test(text) ? inTiers.at(-1) : inTiers[0]
   const [value, other] = values.filter((each) => each !== old)
-  if (value === undefined || other !== undefined || !(value <= 100) || OTHER.test(text)) return []
+  const isOnePercentage = value !== undefined && other === undefined && value <= 100
+  if (!isOnePercentage || OTHER.test(text)) return []
   // "The db is at 80% CPU" is a percentage of something else.
   if (OF_SOMETHING.test(text.slice(amounts.at(-1)?.to))) return []
   // "Which tier is 99.2 in?" asks about an availability.

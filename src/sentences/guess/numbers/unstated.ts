@@ -122,7 +122,7 @@ const UNSTATED: readonly Unstated[] = [
   },
 ]
 
-/** What to ask before any number is given; undefined where everything was stated. */
+/** The question to ask if the words leave a number open. "Elevated errors for an hour" gets "What share of requests failed?". */
 export const unstatedIn = (text: string, facts: Facts): Pick<Unstated, 'ask' | 'option'> | undefined =>
   UNSTATED.find(({ pattern, open }) => pattern.test(text) && open(facts, text))
 
@@ -134,14 +134,14 @@ const HOW_ARE_WE =
   /\b(?:left|remain\w*|over budget|(?:out of|within|in|inside) (?:the |our )?(?:budget|slo)|breach\w*|bl[oe]wn?|miss\w*|meet|met|ok|okay|good|fine|on track|status|doing|used|spent|trouble|stand)\b/i
 const WHAT_IF = /\b(?:how long|afford|can|could|may|allow\w*|no (?:outages?|incidents?|downtime))\b/i
 
-/** The question, marked if it speaks of an outage that nobody has given a length: a full budget would be the wrong answer. */
+/** Makes a question such as "we had two outages, slo 99.9" wait for their length, since a full budget would be the wrong answer. */
 export function markMissingLength(question: Question, text: string, before?: Question): Question {
   const { wanted, facts } = question
-  const happened =
+  const speaksOfOutage =
     before?.awaits === 'outages' ||
     (HAPPENED.test(text) && !WHAT_IF.test(text)) ||
     (!before && !facts.target && HOW_ARE_WE.test(text))
-  if (wanted !== 'budget' || !happened || !saysNothingSpent(facts)) return question
+  if (wanted !== 'budget' || !speaksOfOutage || !saysNothingSpent(facts)) return question
   const count = scan(text).find(
     ({ kind, to }) =>
       kind === 'times' ||

@@ -46,8 +46,8 @@ const isOfOtherThings = (text: string): boolean => chanceOfMeaning(text, OF_OTHE
 /** An event this soon after the end may have been a part of the outage. */
 const SOON_MS = HOUR_MS
 
-/** Whatever its words are, a time matters if the record has none, or if it's one of trouble before the start or just after the end. */
-function isAtOdds(time: ScannedValue, stated: string, figures: Figures, clock: Clock): boolean {
+/** Whether a time may correct an outage's: that has none yet, the time tells of trouble before its start, or is just after its end. */
+function mayCorrectTimes(time: ScannedValue, stated: string, figures: Figures, clock: Clock): boolean {
   const [start, ...later] = statedTimes(figures)
   const [at] = instantsOf(time, startOf(figures), clock)
   if (start === undefined || at === undefined) return figures.phases.every(({ kind }) => kind === 'untimed')
@@ -73,17 +73,16 @@ function mayBeOfOutage(value: ScannedValue, stated: string): boolean {
 
 /** Whether a value's kind and size speak for the outage, although the words around it don't. */
 function fitsOutage(value: ScannedValue, stated: string, figures: Figures, clock: Clock): boolean {
-  if (value.kind === 'time') return isAtOdds(value, stated, figures, clock)
+  if (value.kind === 'time') return mayCorrectTimes(value, stated, figures, clock)
   if (value.kind === 'day') return isOfPast(stated) && foreignWords(stated).length <= 2
   if (value.kind === 'length') return compares(stated) && !surelyMeans(stated, 'event', 'fix')
   if (isOfOtherThings(stated)) return false
   if (value.kind === 'number') return true
-  return (
-    isShare(value) && figures.phases.some(({ share }) => isNear(share ? statedPercent(share) : 0, percentOf(value)))
-  )
+  const impacts = figures.phases.map(({ share }) => (share ? statedPercent(share) : 0))
+  return isShare(value) && impacts.some((impact) => isNear(impact, percentOf(value)))
 }
 
-/** The values that may be the outage's, and aren't in any of these figures. */
+/** The values that may be the outage's but aren't in these figures: the 14:50 of "it ended at 14:50" if the record says 14:40. */
 export function doubtedValues(
   stated: string,
   all: readonly Figures[],
@@ -95,7 +94,7 @@ export function doubtedValues(
   return values.filter((value) => mayBeOfOutage(value, stated) || fitsOutage(value, stated, figures, clock))
 }
 
-/** The figures of several phases don't fit on a button, and wouldn't show where the new one lies. */
+/** The phase that a reading adds or changes, to name on its button. All the phases wouldn't fit there, or show where the new one lies. */
 function phaseSetBy({ values: { phase, share }, figures }: Reading, clock: Clock): Phase | undefined {
   if (phase === undefined) return undefined
   return namesPhase(phase) ? figures.phases[Number(phase) - 1] : readPhaseList(phase, share, clock)[0]
@@ -113,7 +112,7 @@ function labelOf(reading: Reading, known: Figures, clock: Clock): string {
   return cut(capitalized(differenceText(known, figures, clock)), LONGEST_LABEL)
 }
 
-/** Without `incident`, they're for one that is about to be saved. */
+/** Up to two buttons that edit the incident, for what the unused values may mean. Without `incident`, it's about to be saved. */
 export function readingChoices(stated: string, known: Figures, scene: Scene, incident?: Incident): Choice[] {
   const { turn } = scene
   const values = doubtedValues(stated, [known], scene).slice(0, MOST_VALUES)
@@ -134,7 +133,7 @@ const buttonRow = (choices: readonly Choice[], { turn }: Scene): Part =>
 
 export const namesAnother = hasAnyOf('again, another, a second')
 
-/** "The share was double that" and "we had another outage" have no value that the scanner knows. */
+/** Whether a statement may change an outage by words alone, as "the share was double that" and "we had another outage" do. */
 export function mayChangeInWords(stated: string): boolean {
   if (OUTAGE.test(stated) && namesAnother(stated) && !WHAT_IF.test(stated)) return true
   const values = valuesIn(stated)
@@ -152,14 +151,14 @@ function distanceOf(stated: string, incident: Incident, clock: Clock): number {
   return Math.min(...instants.flatMap((at) => statedTimes(incident).map((known) => Math.abs(at - known))))
 }
 
-/** If the words point at none of several, it's the one nearest to their times, or else the latest. */
+/** The thread's incident that a statement is about: the one that it points at, or else the latest of those nearest to its times. */
 function likeliestIncident(stated: string, scene: Scene): Incident | undefined {
   const distance = (each: Incident): number => distanceOf(stated, each, scene.turn.clock)
   const least = Math.min(...scene.incidents.map(distance))
   return incidentMeant(scene) ?? scene.incidents.findLast((each) => distance(each) === least)
 }
 
-/** For a statement that has changed no figure of the thread's incidents. */
+/** Asks "Should “14:50” change #12?" with buttons, for a statement that has changed no figure but may have meant to. Empty otherwise. */
 export function askWhetherItChanges(stated: string, scene: Scene): Part[] {
   const { turn } = scene
   const incident = likeliestIncident(stated, scene)
@@ -175,7 +174,7 @@ export function askWhetherItChanges(stated: string, scene: Scene): Part[] {
   return compact([question(ask), buttonRow(choices, scene)])
 }
 
-/** Names the values that the figures lack. It's a question if there's one outage and its figures are exact. */
+/** Says "That's without “20%”." for values that the figures lack, with "Is it right?" if there's one outage with exact figures. */
 function leftOutPart(values: readonly ScannedValue[], [figures, other]: readonly Figures[]): Part | undefined {
   const without = `That's without ${valuesText(values)}.`
   if (other) return caveat(without)
@@ -183,8 +182,12 @@ function leftOutPart(values: readonly ScannedValue[], [figures, other]: readonly
   return caveat(values.some(({ kind }) => kind === 'day' || kind === 'period') && without)
 }
 
-/** For figures that have been read: of each outage, or before and after a correction. If a value is missing, the confirmation asks already. */
+/**
+ * Names the statement's values that the figures read from it don't use. `all` has the figures of each outage, or those before and
+ * after a correction. If a value is missing, the confirmation asks already.
+ */
 export function askWhatIsLeftOut(all: readonly Figures[], scene: Scene): Part[] {
   const values = doubtedValues(scene.stated, all, scene)
-  return compact([all.length > 0 && values.length > 0 && leftOutPart(values, all)])
+  if (all.length === 0 || values.length === 0) return []
+  return compact([leftOutPart(values, all)])
 }

@@ -46,7 +46,7 @@ import { doubtedValues } from './ask-back.ts'
 import { findGap, mayBeGap, tellsOfGap, wholeReadings } from './readings.ts'
 import { causeBeside, ledInEntry, onlyPromises } from './words.ts'
 
-/** Such as "paged at 18:12" in a first report. */
+/** The timeline entry for when an outage was noticed, from a clause such as "paged at 18:12". `near` gives the time its day. */
 function detectionIn({ stated, turn, incidents }: Scene, near: Ms): FoundEntry['values'] | undefined {
   // "Support says it began at 8:20" has a word for noticing too.
   const isDetection = (clause: string): boolean =>
@@ -55,23 +55,26 @@ function detectionIn({ stated, turn, incidents }: Scene, near: Ms): FoundEntry['
   const [time, other] = valuesIn(text ?? '').filter(isTimed)
   const happenedAt = time && !other && unlessRefused(() => readInstant(time.text, 'time', near, turn.clock))
   // In a correction, the other time is the one that was wrong.
-  const isOld = CORRECTS.test(stated) && incidents.flatMap(statedTimes).includes(happenedAt || 0)
-  return text && happenedAt && !isOld ? { kind: 'timeline', text, happenedAt, role: 'detected' } : undefined
+  const isOldTime = CORRECTS.test(stated) && incidents.flatMap(statedTimes).includes(happenedAt || 0)
+  return text && happenedAt && !isOldTime ? { kind: 'timeline', text, happenedAt, role: 'detected' } : undefined
 }
 
-/** The cause and the detection that stand beside figures or a question. A guest's words aren't kept without a Yes. */
+/**
+ * The new entries that a message gives in passing, beside its figures or its question: a cause, and when the outage was noticed. A
+ * guest's or a forward's words give none, since they need a Yes.
+ */
 export async function entriesBeside(scene: Scene, near: Ms): Promise<Finding[]> {
   const { asker } = scene.turn.context
   const statement = splitMessage(withoutMentions(scene.typed)).stated
-  const lines = compact([ledInEntry(statement) ?? causeBeside(statement), detectionIn(scene, near)]).filter(
+  const entries = compact([ledInEntry(statement) ?? causeBeside(statement), detectionIn(scene, near)]).filter(
     ({ text }) => !scene.review?.entries.some((entry) => entry.text === text),
   )
-  if (lines.length === 0 || asker.forwarded !== undefined || (await isGuest(asker))) return []
-  return lines.map((values) => ({ kind: 'line', values }))
+  if (entries.length === 0 || asker.forwarded !== undefined || (await isGuest(asker))) return []
+  return entries.map((values) => ({ kind: 'line', values }))
 }
 
-/** A known incident only takes a count from a report if that's higher than its own. */
-function withCount(findings: readonly Finding[], failed: number | null): Finding[] {
+/** Puts a report's count of failed requests into its findings. An incident that has a higher count already keeps its own. */
+function withFailedCount(findings: readonly Finding[], failed: number | null): Finding[] {
   return findings.map((each) => {
     if (failed === null || each.kind === 'line' || failed <= (each.figures.failed ?? 0)) return each
     return { ...each, figures: { ...figuresOnly(each.figures), failed } }
@@ -85,7 +88,7 @@ async function findNewOutages(scene: Scene): Promise<Finding[]> {
   for (const outage of outages) {
     // Among several outages, nothing says whose a count is.
     const failed = outages.length === 1 ? statedCount(outage.on, scene) : null
-    findings.push(...withCount(await weighReport(outage, scene), failed))
+    findings.push(...withFailedCount(await compareWithRecord(outage, scene), failed))
   }
   const [first] = outages
   if (!first || findings.length === 0) return []
@@ -99,23 +102,21 @@ const LATER_MS = 12 * HOUR_MS
 const lacksTimes = ({ phases }: Figures): boolean =>
   phases.some((phase) => phase.kind === 'untimed' && phase.length === null)
 
-/** "It was down again for 10 minutes" and "failing again, for 20%" give the known outage no new length or impact. */
+/** Whether trouble came back after the known outage ended, without a time of day: "it was down again for 10 minutes". */
 function isFurtherOutage({ stated, incidents, turn }: Scene): boolean {
   const comesBack = cuesOf(stated).comesBack && !CORRECTS.test(stated)
   const hasTimeOfDay = hasValueOfKind(stated, 'time', 'range')
   return comesBack && !hasTimeOfDay && !incidents.some((each) => isRunning(each, turn.now))
 }
 
-/** In a review, only whole times that lie apart from the known ones make another outage. */
+/** Whether a statement reports a new outage. In a review, that mostly takes a day or a range apart from the known times. */
 function isAnotherOutage(scene: Scene): boolean {
   const { incidents, stated, turn, asksToLog } = scene
   if (incidents.length === 0 || asksToLog) return true
   if (!incidents.some(scene.mayStandFor) && findOutages(scene).length > 0) return true
-  const values = valuesIn(stated)
   if (isFurtherOutage(scene)) return true
-  const isPlaced =
-    values.some(namesDay) ||
-    (values.some(({ kind }) => kind === 'range') && incidents.some(({ startsAt }) => turn.now - startsAt < LATER_MS))
+  const isRecent = incidents.some(({ startsAt }) => turn.now - startsAt < LATER_MS)
+  const isPlaced = valuesIn(stated).some(namesDay) || (hasValueOfKind(stated, 'range') && isRecent)
   // Whoever is asked for an outage's times gives that one's.
   if (!isPlaced || CORRECTS.test(stated) || incidents.some(lacksTimes)) return false
   return findOutages(scene).some(
@@ -124,11 +125,11 @@ function isAnotherOutage(scene: Scene): boolean {
   )
 }
 
-/** Whether it's plainly about the outage's own times or impact. */
-const isAnswer = ({ stated }: Scene): boolean =>
+/** Whether a statement is plainly about the outage's own times or impact, with no "maybe". */
+const plainlyStatesFigures = ({ stated }: Scene): boolean =>
   !UNSURE.test(stated) && (!hasOtherTopic(stated) || chanceOfMeaning(stated, ['outage', 'start', 'end', 'share']) > 0.7)
 
-/** Whether a single phase gets both another time and quite another impact, where it had one. */
+/** Whether the new figures give the first phase both other times and a very different impact than it had. */
 function changesBoth(known: Figures, next: Figures): boolean {
   const [before] = known.phases
   const [after, other] = next.phases
@@ -137,7 +138,10 @@ function changesBoth(known: Figures, next: Figures): boolean {
   return isFar && !isDeepStrictEqual(statedTimes(known), statedTimes(next))
 }
 
-/** What cue words have read gives way to a reading that uses more of the values. A time with an impact of its own marks a phase. */
+/**
+ * The outage's figures after a correction such as "it ended at 14:50". The cue words decide, unless another reading uses more of the
+ * values, or a time has an impact of its own and so marks a phase.
+ */
 function likeliestFigures(scene: Scene, known: Figures): Figures | undefined {
   const { stated, turn } = scene
   const byCues = findCorrection(scene, known)
@@ -153,13 +157,13 @@ function likeliestFigures(scene: Scene, known: Figures): Figures | undefined {
   return day && !isRunning(figures, turn.now) ? onDay(figures, day, turn.clock) : figures
 }
 
-/** A share of users and the same share of requests cost the same. */
-const isSame = (a: Figures, b: Figures): boolean => {
-  const bare = ({ phases }: Figures): unknown => phases.map((each) => ({ ...each, share: each.share?.value }))
-  return isDeepStrictEqual(bare(a), bare(b))
+/** Whether two outages have the same phases. It doesn't matter whether an impact is of users or of requests, since both cost the same. */
+const haveSamePhases = (a: Figures, b: Figures): boolean => {
+  const comparable = ({ phases }: Figures): unknown => phases.map((each) => ({ ...each, share: each.share?.value }))
+  return isDeepStrictEqual(comparable(a), comparable(b))
 }
 
-/** Whether it says that it corrects a time or the impact, and only adds a little. Taking that at once can't open the gate. */
+/** Whether a clear correction makes an outage no cheaper, and less than twice as long. Taking that at once can't open the gate. */
 function onlyAdds(scene: Scene, old: Figures, next: Figures): boolean {
   const { stated, turn } = scene
   const isWhole = CORRECTS.test(stated) && doubtedValues(stated, [old, next], scene).length === 0
@@ -182,20 +186,20 @@ async function findCorrections(scene: Scene): Promise<Finding[]> {
   const failed = statedCount(incident, scene)
   if (failed !== null && failed !== known.failed)
     return [{ kind: 'figures', incident, figures: { ...figuresOnly(figures ?? known), failed }, isBacked: true }]
-  if (!figures || isSame(figures, known)) return []
+  if (!figures || haveSamePhases(figures, known)) return []
   if (mayBeGap(known, figures, scene.stated)) return []
-  const either = eitherOutage(incident, figures, scene)
-  if (either) return [either]
+  const withTwoMeanings = findSeparateOutage(incident, figures, scene)
+  if (withTwoMeanings) return [withTwoMeanings]
   const startsRunning = figures.phases.some(isOpen) && !incident.phases.some(isOpen)
-  const fills = isAnswer(scene) && onlyFills(incident, figures) && !startsRunning
-  const settles = known === incident && (fills || onlyAdds(scene, incident, figures))
+  const fillsGaps = plainlyStatesFigures(scene) && onlyFills(incident, figures) && !startsRunning
+  const settles = known === incident && (fillsGaps || onlyAdds(scene, incident, figures))
   return [
     { kind: 'figures', incident, figures, isBacked: true, settles },
     ...(await entriesBeside(scene, startOf(figures))),
   ]
 }
 
-/** A labelled line may tell of the thread's first outage, or put its start or end at another time than the record does. */
+/** The figures in a labelled line such as "timeline: 14:50 recovered": the thread's first outage, or another start or end. */
 export async function figuresInLine(scene: Scene): Promise<Finding[]> {
   const [entry, other] = entriesToKeep(scene.typed)
   if (!entry || other) return []
@@ -211,14 +215,14 @@ export async function figuresInLine(scene: Scene): Promise<Finding[]> {
   return findings.flatMap((each) => (each.kind === 'figures' ? { ...each, settles: false } : []))
 }
 
-/** Somebody else may have written a forward, so its figures are never taken. */
+/** Reads a statement's figures as a gap, new outages or a correction. A forward gives none, since somebody else may have written it. */
 export async function figuresIn(scene: Scene): Promise<Finding[]> {
   if (scene.turn.context.asker.forwarded !== undefined) return []
   if (tellsOfGap(scene.stated)) return findGap(scene)
   return isAnotherOutage(scene) ? findNewOutages(scene) : findCorrections(scene)
 }
 
-/** A report without times of day is most likely about an outage that its day already has. */
+/** Whether a report without times of day repeats an incident of that day. It does if it has the same length, or none. */
 async function isReportedAgain({ on, figures }: NewOutage, { turn, mayStandFor }: Scene): Promise<boolean> {
   const slo = sloOf(on, turn)
   if (!slo || figures.phases.some(({ kind }) => kind === 'timed')) return false
@@ -229,21 +233,22 @@ async function isReportedAgain({ on, figures }: NewOutage, { turn, mayStandFor }
   return others.some((each) => lengthIn(figures) === 0 || lengthIn(figures) === lengthIn(each))
 }
 
-/** "It went down at 14:50, but it's fine now" ended at some time in between. */
+/** Ends a running outage if the report closes with good news. "It went down at 14:50, but it's fine now" ended some time in between. */
 function withAllClear(outage: NewOutage, { stated, turn }: Scene): NewOutage {
   const { phases } = outage.figures
   const last = phases.at(-1)
   if (last?.kind !== 'timed' || last.lacksStart || !isOpen(last)) return outage
-  const news = clausesOf(stated).at(-1) ?? ''
+  const lastClause = clausesOf(stated).at(-1) ?? ''
   // In "but search is fine", the good news is of something else.
-  const isOfIt = OURS.test(news) || words(news).every((word) => isStop(word) || cuesOf(word).end > END.none)
-  if (!isOfIt || cuesOf(news).end < END.works) return outage
+  const isOfThisOutage =
+    OURS.test(lastClause) || words(lastClause).every((word) => isStop(word) || cuesOf(word).end > END.none)
+  if (!isOfThisOutage || cuesOf(lastClause).end < END.works) return outage
   const ended = afterAllClear({ ...last, end: last.start }, turn.now)
   return { ...outage, figures: { ...outage.figures, phases: phases.with(-1, ended) } }
 }
 
-/** "Errors since 14:00, everybody since 14:30" has two times and no end. */
-function stillRunning(outage: NewOutage, { stated, turn }: Scene): NewOutage {
+/** Keeps an outage running if its last time follows "since". "Errors since 14:00, everybody since 14:30" has two times and no end. */
+function withOpenEnd(outage: NewOutage, { stated, turn }: Scene): NewOutage {
   const [first] = outage.figures.phases
   const lastTimed = clausesOf(stated).findLast(hasTime) ?? ''
   const endsWithSince = words(lastTimed).includes('since') && !hasValueOfKind(lastTimed, 'range')
@@ -253,19 +258,18 @@ function stillRunning(outage: NewOutage, { stated, turn }: Scene): NewOutage {
   return { ...outage, figures: { ...outage.figures, phases } }
 }
 
-/** "Add an outage for search" isn't about the channel's only SLO just because search has none. */
+/** Puts an outage on a named service without an SLO. "Add an outage for search" isn't about the channel's only SLO. */
 function onNamedService(outage: NewOutage, { stated, named, asksToLog }: Scene): NewOutage {
   const wordList = words(blankOut(stated, valuesIn(stated)).split(/[,:]/)[0] ?? '')
   const service = wordList.find(
     (word, at) => ['for', 'on'].includes(wordList[at - 1] ?? '') && !isCommonWord(word) && !isStop(word),
   )
-  return asksToLog && named.length === 0 && service
-    ? { ...outage, on: { slo: null, service, objective: null } }
-    : outage
+  if (!asksToLog || named.length > 0 || !service) return outage
+  return { ...outage, on: { slo: null, service, objective: null } }
 }
 
 /** A report of a running outage updates the one that is already running on that SLO, if there is one. */
-async function weighRunning(outage: NewOutage, scene: Scene): Promise<Finding[]> {
+async function compareWithRunning(outage: NewOutage, scene: Scene): Promise<Finding[]> {
   const { on, figures } = outage
   const slo = sloOf(on, scene.turn)
   const known = slo && (await failingOn([slo], scene)).findLast((each) => each.slo === slo.id)
@@ -274,10 +278,10 @@ async function weighRunning(outage: NewOutage, scene: Scene): Promise<Finding[]>
   return phase.lacksStart && !phase.share ? goesOn(known, scene) : [await withRunning(known, phase, scene)]
 }
 
-/** Empty if it only mentions an outage that the record has. */
-async function weighReport(reported: NewOutage, scene: Scene): Promise<Finding[]> {
-  const outage = withAllClear(stillRunning(onNamedService(reported, scene), scene), scene)
-  if (outage.figures.phases.some(isOpen)) return weighRunning(outage, scene)
+/** Compares a reported outage with the record, and returns it as a new one or as a change to a known one. Empty if it only repeats one. */
+async function compareWithRecord(reported: NewOutage, scene: Scene): Promise<Finding[]> {
+  const outage = withAllClear(withOpenEnd(onNamedService(reported, scene), scene), scene)
+  if (outage.figures.phases.some(isOpen)) return compareWithRunning(outage, scene)
   if (await isReportedAgain(outage, scene)) return []
   const incident = await findMeant(outage.figures, outage.on, scene.turn)
   const isOfFailure = saysDown(scene.stated) || valuesIn(scene.stated).some(isShare)
@@ -287,8 +291,11 @@ async function weighReport(reported: NewOutage, scene: Scene): Promise<Finding[]
 
 const goesOnListing = hasAnyOf('and, again, then, plus')
 
-/** Times that lie wholly apart from an incident's are a second outage if they go on a list. Otherwise they may be one, or correct it. */
-function eitherOutage(incident: Incident, figures: Figures, { stated }: Scene): Finding | undefined {
+/**
+ * For a range that lies wholly apart from an incident's times. It's a second outage if it goes on a list ("and 16:00-16:10"), and
+ * otherwise a correction with a button for "No, it's another outage".
+ */
+function findSeparateOutage(incident: Incident, figures: Figures, { stated }: Scene): Finding | undefined {
   const isOneSpan = (each: Figures): boolean => each.phases.length === 1 && statedTimes(each).length === 2
   const hasRange = hasValueOfKind(stated, 'range')
   if (!hasRange || !isOneSpan(incident) || !isOneSpan(figures) || mayOverlap(incident, figures)) return undefined

@@ -15,19 +15,19 @@ import { findCorrection } from '../../trouble/correction.ts'
 import type { Scene } from '../../trouble/scene.ts'
 import { affectedMeant, onlyDenies } from '../../trouble/trouble.ts'
 
-/** An SLO's name beside a time of day is enough, unless the words are those of something else. */
+/** Whether a statement's times or impact may be an outage's. An SLO's name with a range is enough, unless it's of something else. */
 function mayBePartOfReport({ stated, named }: Scene): boolean {
   const values = valuesIn(stated)
   const isPlaced = values.some(({ kind }) => kind === 'day' || kind === 'time' || kind === 'range')
   if (!isPlaced && !values.some(isShare)) return false
   if (named.length > 0 && values.some(({ kind }) => kind === 'range'))
     return !surelyMeans(stated, 'event', 'fix', 'action', 'if', 'ledger')
-  const least = named.length > 0 && isPlaced ? 0.3 : 0.8
-  return chanceOfMeaning(stated, ['outage', 'start', 'end', 'share']) >= least
+  const leastChance = named.length > 0 && isPlaced ? 0.3 : 0.8
+  return chanceOfMeaning(stated, ['outage', 'start', 'end', 'share']) >= leastChance
 }
 
-/** After a sum or a question about a budget, a bare value goes on from that. */
-function standsAlone({ stated, asked, review, named, turn }: Scene): boolean {
+/** Whether a statement starts something new on a saved SLO: outside a review, with no question, and not after a sum or a budget. */
+function isFreshStatement({ stated, asked, review, named, turn }: Scene): boolean {
   const { question, calculation, about } = turn.context.thread
   const mayGoOn = question || calculation || (about && !hasTime(stated))
   return !review && asked === '' && !mayGoOn && (named.length > 0 || ownSlos(turn).length > 0)
@@ -35,9 +35,9 @@ function standsAlone({ stated, asked, review, named, turn }: Scene): boolean {
 
 const NOT_COUNTED = "I've counted nothing for that. If the record has it, say “/slo remove” with its number."
 
-/** For "checkout wasn't down from 14:00 to 15:00". */
+/** Says that nothing was counted, for a denial such as "checkout wasn't down from 14:00 to 15:00". Undefined for any other statement. */
 export const denialReply = (scene: Scene): Refusal | undefined =>
-  standsAlone(scene) && onlyDenies(scene.stated) && hasTime(scene.stated)
+  isFreshStatement(scene) && onlyDenies(scene.stated) && hasTime(scene.stated)
     ? new Refusal('guess', NOT_COUNTED, '/slo incidents')
     : undefined
 
@@ -45,7 +45,7 @@ export const denialReply = (scene: Scene): Refusal | undefined =>
 export function possibleTrouble(scene: Scene): Finding[] {
   const { stated, report, turn } = scene
   const { clock } = turn
-  if (!standsAlone(scene) || denialReply(scene) || !mayBePartOfReport(scene)) return []
+  if (!isFreshStatement(scene) || denialReply(scene) || !mayBePartOfReport(scene)) return []
   const dayValue = valuesIn(stated).find(({ kind }) => kind === 'day')
   const day = (dayValue && unlessRefused(() => dayOf(dayValue.text, clock))) || todayOf(clock)
   if (Temporal.PlainDate.compare(day, todayOf(clock)) > 0) return []
@@ -56,7 +56,10 @@ export function possibleTrouble(scene: Scene): Finding[] {
   return affectedMeant(scene).map((on) => ({ kind: 'trouble', on, figures }))
 }
 
-/** The same trouble with all that has been told of it, to ask about again. A whole report stands by itself. */
+/**
+ * Adds a statement's figures, such as "since 14:00", to the trouble that Nines has just asked about, so that it can ask again. Empty
+ * if the statement names an SLO, since that's a report of its own.
+ */
 export function troubleWithMore(scene: Scene): Trouble[] {
   const { turn, incidents, named } = scene
   const asked = openTrouble(turn.context.thread, turn.now)

@@ -74,21 +74,22 @@ export interface Statements {
   readonly scene?: Scene
 }
 
-/** Whether it has a value that an outage may have. A length of days is mostly a setting's. */
+/** Whether a statement has an impact, a time, a length or a corrected number. A length of days is mostly a setting's, so it's none. */
 const hasFigure = (stated: string): boolean =>
-  valuesIn(stated).some(
-    (value) =>
-      isShare(value) ||
-      (isTimed(value) && !(value.kind === 'length' && value.value >= DAY_MS / 1000)) ||
-      (value.kind === 'number' && CORRECTS.test(stated) && (tellsOfTrouble(stated) || !hasOtherTopic(stated))),
-  )
+  valuesIn(stated).some((value) => {
+    if (isShare(value)) return true
+    if (value.kind === 'number') return CORRECTS.test(stated) && (tellsOfTrouble(stated) || !hasOtherTopic(stated))
+    const isDaysLong = value.kind === 'length' && value.value >= DAY_MS / 1000
+    return isTimed(value) && !isDaysLong
+  })
 
 /** Asks what an unclear correction means, with buttons for its likeliest readings and for the form. */
 function askWhichValue(scene: Scene): Candidate {
   const { incidents, stated, turn } = scene
   const meant = incidentMeant(scene)
   const readings = meant ? readingChoices(stated, meant, scene, meant) : []
-  const forms = (readings.length > 0 && meant ? [meant] : incidents.slice(-3)).map((each) => ({
+  const changeable = readings.length > 0 && meant ? [meant] : incidents.slice(-3)
+  const forms = changeable.map((each) => ({
     label: `Change ${incidentName(each, turn)}`,
     call: changeCall(each),
   }))
@@ -97,7 +98,7 @@ function askWhichValue(scene: Scene): Candidate {
   return questionCandidate(new Refusal('guess', message).offering([...readings, ...forms]))
 }
 
-/** The outage may have been worse, so the thread gets no yes to deploying until somebody answers. */
+/** Asks what an unclear correction means. The outage may have been worse, so the thread gets no yes to deploying meanwhile. */
 function askWhetherWorse(scene: Scene): Candidate {
   const asked = askWhichValue(scene)
   const incident = incidentMeant(scene) ?? scene.incidents.at(-1)
@@ -105,14 +106,14 @@ function askWhetherWorse(scene: Scene): Candidate {
   return { ...asked, next: { ...asked.next, askedTrouble: mayBeWorse(incident, scene.turn.now) } }
 }
 
-/** Such as "those times are CET". */
+/** Whether a statement only gives the time zone of earlier times, as "those times are CET" does. */
 function namesZoneOfTimes(stated: string): boolean {
   const isZone = (word: string): boolean => valuesIn(`10:00 ${word}`)[0]?.parts?.zone !== undefined
   return !hasTime(stated) && words(stated).includes('times') && stated.split(/[ ,.]+/).some(isZone)
 }
 
-/** Whether it corrects something, tells of more downtime, or gives figures for one of several incidents. */
-function isUnclear(scene: Scene): boolean {
+/** Whether a statement corrects something, tells of more downtime, or gives figures for one of several incidents. */
+function mayChangeIncident(scene: Scene): boolean {
   const { stated, incidents } = scene
   if (plansPart(stated) || isRelapse(stated) || hasSeveralImpacts(stated) || surelyMeans(stated, 'share')) return true
   const sentences = sentencesOf(stated).filter(hasFigure)
@@ -126,9 +127,11 @@ function isUnclear(scene: Scene): boolean {
   })
 }
 
-const onlyTells = (text: string): boolean => surelyMeans(text, 'action', 'cause', 'fix', 'note', 'detected', 'event')
+/** Whether a text is surely an entry for the review, such as a cause or an action. */
+const isSurelyEntry = (text: string): boolean =>
+  surelyMeans(text, 'action', 'cause', 'fix', 'note', 'detected', 'event')
 
-/** "Let's add an alert" and "could somebody add one?" are worded like requests, but not to Nines. */
+/** Keeps a request that isn't for Nines: "let's add an alert" at once, and "could somebody add one?" after a Yes. */
 function keepRequestedAction(text: string): Pick<Statements, 'write'> {
   const call = keepCall(text)
   if (!call) return {}
@@ -138,12 +141,15 @@ function keepRequestedAction(text: string): Pick<Statements, 'write'> {
   return { write: questionCandidate(askToConfirm('Should I add that as an action?', asAction)) }
 }
 
-/** What becomes of a statement that gave no figures. Beside a question, its words aren't kept. */
+/**
+ * Decides what becomes of a statement that gave no figures: an entry, a question back, or nothing. `write` applies at once, and
+ * `otherwise` only if the message turns out to ask nothing.
+ */
 function keepWords(scene: Scene, text: string): Pick<Statements, 'write' | 'otherwise'> {
   const { review, asked, stated, incidents } = scene
   const mayCorrect = incidents.length > 0 && hasFigure(stated) && !onlyPromises(text)
   const keepNothing = () => (mayCorrect ? { otherwise: askWhichValue(scene) } : {})
-  if (asked !== '') return review && onlyTells(text) ? keepRequestedAction(text) : keepNothing()
+  if (asked !== '') return review && isSurelyEntry(text) ? keepRequestedAction(text) : keepNothing()
   const question = incidents.length > 0 && questionOnIncident(scene, mayCorrect)
   if (question) return { write: question }
   const call = review && !asksOfReview(text) && keepCall(text)
@@ -156,13 +162,13 @@ function keepWords(scene: Scene, text: string): Pick<Statements, 'write' | 'othe
 function questionOnIncident(scene: Scene, mayCorrect: boolean): Candidate | undefined {
   const { stated } = scene
   const hasOtherSize = OTHER_SIZE.test(stated) && !hasOtherTopic(stated.split(OTHER_SIZE)[0] ?? '')
-  if (hasOtherSize || (mayCorrect && isUnclear(scene))) return askWhetherWorse(scene)
+  if (hasOtherSize || (mayCorrect && mayChangeIncident(scene))) return askWhetherWorse(scene)
   if (namesZoneOfTimes(stated)) return askWhichValue(scene)
   const detection = detectionQuestion(stated)
   return detection && questionCandidate(detection)
 }
 
-/** Times of day can't be read until the asker's zone is known, and a call asks for that. */
+/** The call that asks for the asker's time zone, if a first report has times of day and the zone isn't known yet. */
 function zoneQuestion({ stated, report, named, turn, review }: Scene): Candidate | undefined {
   const needsZone = turn.clock.isAssumed && !review && !valuesIn(stated).every(isAbsolute)
   if (!needsZone || !tellsOfTrouble(stated) || !report.when) return undefined
@@ -171,7 +177,7 @@ function zoneQuestion({ stated, report, named, turn, review }: Scene): Candidate
   return { call: sloCall('tell', { name: named[0]?.name, when: report.when, share }) }
 }
 
-/** A sum would drop that day, and all that people go on to tell. */
+/** Offers to begin a review of an outage that only has a day: "SLO 99.9, we were down on Monday". A sum would drop that day. */
 function askAboutDay({ stated, turn: { clock } }: Scene, naming: Naming): Statements | undefined {
   const sentence = sentenceWithOnlyDay(stated)
   const day = sentence === undefined ? undefined : statedDay(sentence, clock)
@@ -182,8 +188,11 @@ function askAboutDay({ stated, turn: { clock } }: Scene, naming: Naming): Statem
   return hasFigures ? undefined : { findings: [], write: questionCandidate(ask), rest: '' }
 }
 
-/** Without a saved SLO, a review goes by the target that people name. Any other message with a target is a sum. */
-function withTarget(scene: Scene, text: string): Statements {
+/**
+ * Reads a statement that names a target, such as "slo 99.9". Without a saved SLO, a review or a dated outage goes by that target. Any
+ * other such message is left to be a sum.
+ */
+function readWithTarget(scene: Scene, text: string): Statements {
   const { stated, asked, incidents, turn } = scene
   const asSum = { findings: [], rest: text }
   const [target, other] = targetsIn(stated)
@@ -206,7 +215,7 @@ function withTarget(scene: Scene, text: string): Statements {
 const WHICH_DATE = "I don't know that day's date, so I've kept nothing. Tell me again with the date."
 const DATED_EXAMPLE = '/slo log 26 March 14:00-14:30'
 
-/** The figures that a statement's values may be in. An outage that hit several SLOs has the same ones for each. */
+/** The distinct figures of these findings, with a correction's old and new ones. An outage that hit several SLOs gives them once. */
 function figuresOfAll(findings: readonly Finding[]): Figures[] {
   const all = findings.flatMap((each) => {
     if (each.kind === 'figures') return [each.incident, each.figures]
@@ -215,8 +224,8 @@ function figuresOfAll(findings: readonly Finding[]): Figures[] {
   return [...new Set(all)]
 }
 
-/** For a statement that gave figures: buttons for a new outage's other readings, and the question about values that were left out. */
-function withFigures(reported: readonly Finding[], scene: Scene): Statements {
+/** Completes the findings of a statement with figures: buttons for a new outage's other readings, and a question about unused values. */
+function completeFindings(reported: readonly Finding[], scene: Scene): Statements {
   const { stated, asked } = scene
   const all = figuresOfAll(reported)
   // Among several outages, nothing says whose a left-over value is.
@@ -225,11 +234,11 @@ function withFigures(reported: readonly Finding[], scene: Scene): Statements {
       ? { ...each, readings: readingChoices(stated, each.figures, scene) }
       : each,
   )
-  return { findings, rest: onlyTells(asked) ? '' : asked, askBack: askWhatIsLeftOut(all, scene), scene }
+  return { findings, rest: isSurelyEntry(asked) ? '' : asked, askBack: askWhatIsLeftOut(all, scene), scene }
 }
 
-/** An order such as "make it nine minutes" may be a correction too, but a question isn't. */
-function askBeside(scene: Scene, text: string): Part[] {
+/** Asks whether a message's values should change an incident. That includes an order such as "make it nine minutes", but no question. */
+function askAboutValues(scene: Scene, text: string): Part[] {
   const { stated, asked, turn } = scene
   const isOrder = asked !== '' && !text.includes('?') && !asksOfReview(text) && !WHAT_IF.test(text)
   const statement = isOrder ? `${stated} ${asked}`.trim() : stated
@@ -237,27 +246,27 @@ function askBeside(scene: Scene, text: string): Part[] {
   return askWhetherItChanges(statement, scene)
 }
 
-/** For a statement that gave no figures: its words, the entries beside its question, and any question about its values. */
-async function withoutFigures(
+/** Reads a statement without figures: the call that keeps its words, the entries beside its question, and any question back. */
+async function readWithoutFigures(
   scene: Scene,
   text: string,
   { findings, write }: Pick<Statements, 'findings' | 'write'>,
 ): Promise<Statements> {
   const rest = scene.review ? respelled(text, scene.turn.context) : text
   const proposed = write ? { write } : keepWords(scene, text)
-  // The question about its trouble is the one to answer.
+  // A mere note gives way to the question about the trouble that was found.
   const isOnlyNote = !proposed.write || proposed.write.call.raw.kind === 'unsorted'
   const kept: typeof proposed = findings.length > 0 && isOnlyNote ? {} : proposed
   const [incident] = scene.incidents
-  const lines = incident && scene.asked !== '' && !kept.write ? await entriesBeside(scene, incident.startsAt) : []
-  const askBack = kept.write?.ask || findings.length > 0 ? [] : askBeside(scene, text)
-  // The question has no other reply to stand under.
+  const entries = incident && scene.asked !== '' && !kept.write ? await entriesBeside(scene, incident.startsAt) : []
+  const askBack = kept.write?.ask || findings.length > 0 ? [] : askAboutValues(scene, text)
+  // With no other reply to stand under, the question back becomes the reply.
   if (askBack.length > 0 && scene.asked === '' && !kept.write && !kept.otherwise)
     return { findings, write: askWhichValue(scene), rest: '' }
-  return { findings: [...findings, ...lines], rest: lines.length > 0 ? scene.asked : rest, ...kept, askBack }
+  return { findings: [...findings, ...entries], rest: entries.length > 0 ? scene.asked : rest, ...kept, askBack }
 }
 
-/** A request to log an outage ends in a record or in this offer. */
+/** Answers a request to log an outage that gives no times. It logs the thread's unconfirmed one, or else offers the form. */
 function offerForm({ named, incidents }: Scene): Candidate {
   if (incidents.some(awaitsLogging)) return { call: sloCall('log', { name: named[0]?.name }) }
   const message = "I couldn't tell that outage's times, so I haven't logged it yet."
@@ -265,6 +274,7 @@ function offerForm({ named, incidents }: Scene): Candidate {
   return questionCandidate(new Refusal('not-saved', message).offering([form]))
 }
 
+/** Whether a message is about downtime that is still ahead, such as "can we take checkout down for 20 minutes on Sunday?". */
 export async function asksAboutPlan(text: string, context: Context): Promise<boolean> {
   const { message, scene } = await openMessage(text, context)
   return (await orQuestionBack(() => DOWNTIME_AHEAD.propose(message, scene))) !== undefined
@@ -275,7 +285,7 @@ const isRegular = hasAnyOf(
   every tuesday, every wednesday, every thursday, every friday, every saturday, every sunday`,
 )
 
-/** "It's shut down every week from Friday 7pm to Sunday 5pm" is a schedule, and no one outage. */
+/** Whether a statement tells of regular downtime, and no single outage: "it's shut down every week from Friday 7pm to Sunday 5pm". */
 const isSchedule = ({ stated }: Scene): boolean =>
   isRegular(stated) && hasTime(stated) && !PAST.test(stated) && !isUpToNow(stated) && sentencesOf(stated).length === 1
 
@@ -287,11 +297,13 @@ export async function readStatements(text: string, context: Context): Promise<St
   const statesNothing = { findings: [], rest: text }
   if (!scene) return statesNothing
   if (scene.review) {
-    if (!text.includes('?') && entriesToKeep(text).length > 0)
+    const isLabelled = !text.includes('?') && entriesToKeep(text).length > 0
+    if (isLabelled)
       return { findings: await figuresInLine(scene), write: { call: sloCall('note', { text }) }, rest: '', scene }
-    if (!scene.incidents.some((each) => isRunning(each, scene.turn.now)) && isTalkOfDay(text)) return statesNothing
+    const isOver = !scene.incidents.some((each) => isRunning(each, scene.turn.now))
+    if (isOver && isTalkOfDay(text)) return statesNothing
   } else if (parseDefinition(text, context.library) || isSchedule(scene)) return statesNothing
-  if (targetsIn(scene.review ? scene.stated : text).length > 0) return withTarget(scene, text)
+  if (targetsIn(scene.review ? scene.stated : text).length > 0) return readWithTarget(scene, text)
   // Downtime that is still ahead is no report, but trouble may stand beside it.
   if (await asksAboutPlan(text, context))
     return { findings: isPresent(scene.stated) ? await findTrouble(scene) : [], rest: text }
@@ -301,12 +313,12 @@ export async function readStatements(text: string, context: Context): Promise<St
 /** Reads a statement as figures: more of the trouble that was asked about, a new outage, or a correction. */
 async function readReport(scene: Scene, text: string): Promise<Statements> {
   const write = zoneQuestion(scene)
-  const again = write ? [] : troubleWithMore(scene)
-  if (again.length > 0) return { findings: again, rest: '' }
+  const trouble = write ? [] : troubleWithMore(scene)
+  if (trouble.length > 0) return { findings: trouble, rest: '' }
   if (namesOnlyHoliday(scene.stated) && findOutages(scene).length > 0)
     return { findings: [], rest: '', write: questionCandidate(new Refusal('bad-date', WHICH_DATE, DATED_EXAMPLE)) }
   const reported = write || scene.stated === '' ? [] : await figuresIn(scene)
-  if (reported.length > 0) return withFigures([...reported, ...troubleBeside(reported, scene)], scene)
+  if (reported.length > 0) return completeFindings([...reported, ...troubleBeside(reported, scene)], scene)
   return readWithoutOutage(scene, text, write)
 }
 
@@ -315,24 +327,28 @@ async function readWithoutOutage(scene: Scene, text: string, write: Candidate | 
   if (scene.asksToLog && !write) return { findings: [], write: offerForm(scene), rest: '' }
   const recovery = await findRecovery(scene)
   if (recovery.length > 0) return { findings: recovery, rest: scene.asked }
-  const findings = await findTrouble(scene, !scene.review && scene.stated !== '' && findOutages(scene).length > 0)
+  const mentionsOutage = !scene.review && scene.stated !== '' && findOutages(scene).length > 0
+  const findings = await findTrouble(scene, mentionsOutage)
   if (findings.length > 0 && isBareReport(scene)) return { findings, rest: '' }
   if (findings.some(({ kind }) => kind === 'figures')) return { findings, rest: scene.asked, scene }
-  if (write || findings.length > 0) return withoutFigures(scene, text, { findings, write })
+  if (write || findings.length > 0) return readWithoutFigures(scene, text, { findings, write })
   const denial = denialReply(scene)
   if (denial) return { findings, write: questionCandidate(denial), rest: '' }
   const possible = possibleTrouble(scene)
   if (possible.length > 0) return { findings: possible, rest: '' }
-  return withoutFigures(scene, text, { findings })
+  return readWithoutFigures(scene, text, { findings })
 }
 
-/** For a labelled line, which is kept as it is: the outage, or the other start or end, that it tells of. */
+/** The outage, or the other start or end, that a labelled line such as "impact: down until 14:50" tells of. The line is kept as it is. */
 export async function readFiguresInLine(text: string, context: Context): Promise<Finding[]> {
   const scene = hasTime(text) ? await sceneOf(text, context) : undefined
   return scene ? onlyReported(await figuresInLine(scene), scene) : []
 }
 
-/** For what has been kept as it stands: the question about a labelled line's values, or about a day beside a paste's times. */
+/**
+ * After a labelled line or a paste was kept as it is, asks whether its values should change the incident. Of a paste, only a day
+ * counts that stands apart from its times.
+ */
 export async function askAboutLine(text: string, context: Context): Promise<Part[]> {
   const [entry, other] = entriesToKeep(text)
   // In "small fix: it was 30%, not 20%", the label is no kind of entry.

@@ -38,7 +38,7 @@ export interface Reading {
 }
 
 /** What is known of the outage, and the words around the values. */
-interface Around {
+interface KnownOutage {
   readonly known: Figures
   readonly start: Ms | undefined
   /** Infinity while it's running. */
@@ -53,16 +53,19 @@ const rangeText = (from: Ms, to: Ms): string =>
 /** Trouble that came back longer ago than this is hardly still going on. */
 const LIVE_MS = 2 * HOUR_MS
 
-/** With an impact, a time begins or ends a phase. */
-function phasesAt(at: Ms, isUntil: boolean, { start, end, clock }: Around): string[] {
+/**
+ * The phases, as ranges, that a time with an impact may begin or end. "Half of them from 14:20" in an outage of 14:00-15:00 gives
+ * 14:20-15:00 first, and 14:00-14:20 second.
+ */
+function phasesAt(at: Ms, isUntil: boolean, { start, end, clock }: KnownOutage): string[] {
   if (start === undefined || end === undefined) return []
   if (at < start) return [rangeText(at, start)]
   if (at < end) return isUntil ? [rangeText(start, at), rangeText(at, end)] : [rangeText(at, end), rangeText(start, at)]
   return !isUntil && clock.now.epochMilliseconds - at < LIVE_MS ? [rangeText(at, Infinity)] : [rangeText(end, at)]
 }
 
-/** A time alone may be the outage's start or its end. If both are known, it replaces the nearer one. */
-function edgesAt(at: Ms, { start, end }: Around): NewValues[] {
+/** Reads a lone time as the outage's new start or end, the likelier first. If both are known, it replaces the nearer one. */
+function edgesAt(at: Ms, { start, end }: KnownOutage): NewValues[] {
   const asStart = { start: utcText(at) }
   const asEnd = { end: utcText(at) }
   if (start === undefined) return end !== undefined && at >= end ? [asEnd] : [asStart]
@@ -75,9 +78,9 @@ function readingsOfTime(
   time: ScannedValue,
   length: Ms | undefined,
   share: string | undefined,
-  around: Around,
+  outage: KnownOutage,
 ): NewValues[] {
-  const { known, start, end, stated, clock } = around
+  const { known, start, end, stated, clock } = outage
   const [at] = instantsOf(time, startOf(known), clock)
   if (at === undefined) return []
   const isUntil = words(stated.slice(0, time.from))
@@ -89,14 +92,14 @@ function readingsOfTime(
     const asWhole = { when: times, share }
     return isApart ? [{ phase: times, share }, asWhole] : [asWhole]
   }
-  const edges = edgesAt(at, around).map((edge) => ({ ...edge, share }))
-  const phases = phasesAt(at, isUntil, around).map((phase) => ({ phase, share }))
+  const edges = edgesAt(at, outage).map((edge) => ({ ...edge, share }))
+  const phases = phasesAt(at, isUntil, outage).map((phase) => ({ phase, share }))
   return share ? [...phases, ...edges] : [...edges, ...phases.filter(({ phase }) => phase.startsWith('since'))]
 }
 
 /** What a range such as "14:10-14:20" may be: the whole outage, a phase of it, or a gap in it. */
-function readingsOfRange(range: ScannedValue, share: string | undefined, around: Around): NewValues[] {
-  const { known, start, end, stated, clock } = around
+function readingsOfRange(range: ScannedValue, share: string | undefined, outage: KnownOutage): NewValues[] {
+  const { known, start, end, stated, clock } = outage
   const [from, to] = instantsOf(range, startOf(known), clock)
   if (from === undefined || to === undefined || tellsOfGap(stated)) return []
   const asWhole = { when: rangeText(from, to), share }
@@ -104,57 +107,59 @@ function readingsOfRange(range: ScannedValue, share: string | undefined, around:
   const asPhase = { phase: rangeText(from, to), share }
   if (share || from >= end || to <= start) return [asPhase, asWhole]
   const [only, other] = known.phases
-  if (from <= start || to >= end || other || !only?.share) return [asWhole]
+  const isInside = from > start && to < end
+  if (!isInside || other || !only?.share) return [asWhole]
   const asGap = { phases: `${rangeText(start, from)}; ${rangeText(to, end)}`, share: `${statedPercent(only.share)}%` }
   return [asGap, asWhole]
 }
 
 /** What a length may be: that of the whole outage, more at its end, or with an impact, a phase. */
-function readingsOfLength(length: Ms, share: string | undefined, { start, end, stated }: Around): NewValues[] {
+function readingsOfLength(length: Ms, share: string | undefined, { start, end, stated }: KnownOutage): NewValues[] {
   const asWhole = { length: `${length / 1000}s`, share }
   if (start === undefined || end === undefined || end === Infinity) return [asWhole]
   const wordList = words(stated)
   if (!share) return [asWhole, { end: utcText(end + length) }]
   if (wordList.includes('first')) return [{ phase: rangeText(start, start + length), share }, asWhole]
-  return [
-    { phase: wordList.includes('last') ? rangeText(end - length, end) : rangeText(end, end + length), share },
-    asWhole,
-  ]
+  const phase = wordList.includes('last') ? rangeText(end - length, end) : rangeText(end, end + length)
+  return [{ phase, share }, asWhole]
 }
 
-function readingsOfImpact(share: string | undefined, { known: { phases } }: Around): NewValues[] {
+/** What a lone impact such as "30%" may be: that of the whole outage, or of any one of its phases. */
+function readingsOfImpact(share: string | undefined, { known: { phases } }: KnownOutage): NewValues[] {
   return phases.length > 1 ? phases.map((_, at) => ({ phase: `${at + 1}`, share })) : [{ share }]
 }
 
-/** Empty if two of the values are of one kind, since nothing says which go together. */
-function jointReadings(values: readonly ScannedValue[], whole: string | undefined, around: Around): NewValues[] {
+/**
+ * What a time, a range, a length and an impact may mean when taken together. `whole` is the impact if only words give it. Empty if two
+ * values are of one kind, since nothing says which go together.
+ */
+function jointReadings(values: readonly ScannedValue[], whole: string | undefined, outage: KnownOutage): NewValues[] {
   const kinds = values.map((value) => (isShare(value) ? 'percent' : value.kind))
   if (new Set(kinds).size < kinds.length) return []
-  const of = (kind: ScannedValue['kind']): ScannedValue | undefined => values[kinds.indexOf(kind)]
-  const percent = of('percent')
-  const impact = percent ? `${failedPercent(percent, around.stated)}%` : whole
-  const seconds = of('length')?.value
+  const valueOfKind = (kind: ScannedValue['kind']): ScannedValue | undefined => values[kinds.indexOf(kind)]
+  const percent = valueOfKind('percent')
+  const impact = percent ? `${failedPercent(percent, outage.stated)}%` : whole
+  const seconds = valueOfKind('length')?.value
   const length = seconds === undefined ? undefined : Math.round(1000 * seconds)
-  const range = of('range')
-  if (range) return readingsOfRange(range, impact, around)
-  const time = of('time')
-  if (time) return readingsOfTime(time, length, impact, around)
-  if (length !== undefined) return readingsOfLength(length, impact, around)
-  return percent ? readingsOfImpact(impact, around) : []
+  const range = valueOfKind('range')
+  if (range) return readingsOfRange(range, impact, outage)
+  const time = valueOfKind('time')
+  if (time) return readingsOfTime(time, length, impact, outage)
+  if (length !== undefined) return readingsOfLength(length, impact, outage)
+  return percent ? readingsOfImpact(impact, outage) : []
 }
 
-function aroundOf(known: Figures, stated: string, clock: Clock): Around {
+/** Gathers what the readings need of an outage. Its start and end are undefined unless they're known. */
+function describeOutage(known: Figures, stated: string, clock: Clock): KnownOutage {
   const [first] = known.phases
   const last = known.phases.at(-1)
   const start = first?.kind === 'timed' && !first.lacksStart ? first.start : undefined
-  const end =
-    last?.kind === 'timed' && (last.ending === 'known' || isRunning(known, clock.now.epochMilliseconds))
-      ? endOf(last)
-      : undefined
+  const hasEnd = last?.kind === 'timed' && (last.ending === 'known' || isRunning(known, clock.now.epochMilliseconds))
+  const end = hasEnd ? endOf(last) : undefined
   return { known, start, end, stated, clock }
 }
 
-/** Those that can be true, each once. */
+/** Applies each proposed edit to the outage, and keeps those that give valid, changed figures. Equal results are kept once. */
 function possibleReadings(all: readonly NewValues[], known: Figures, clock: Clock): Reading[] {
   const last = known.phases.at(-1)?.share
   const readings = all.flatMap((proposed) => {
@@ -183,31 +188,31 @@ interface Stated {
 
 /** The readings that use all of the values, the likeliest first. */
 export const wholeReadings = ({ stated, values, whole }: Stated, known: Figures, clock: Clock): Reading[] =>
-  possibleReadings(jointReadings(values, whole, aroundOf(known, stated, clock)), known, clock)
+  possibleReadings(jointReadings(values, whole, describeOutage(known, stated, clock)), known, clock)
 
-/** Those, with the ones that use only a day, or a single value of several. */
+/** All that a statement's values may mean: another day for the outage, then the values together, or else each of them alone. */
 export function allReadings({ stated, values, whole }: Stated, known: Figures, clock: Clock): Reading[] {
-  const around = aroundOf(known, stated, clock)
-  const moves = values.toReversed().flatMap((value) => {
+  const outage = describeOutage(known, stated, clock)
+  const dayReadings = values.toReversed().flatMap((value) => {
     const day = pastDayOf(value, stated, clock)
     return day ? possibleReadings([{ when: `${day}` }], known, clock).map((reading) => ({ ...reading, day })) : []
   })
-  const [latest, earlier] = moves
-  const days = latest && earlier && latest.day.equals(earlier.day) ? [latest] : moves
-  const jointly = jointReadings(values, whole, around)
+  const [latest, earlier] = dayReadings
+  const days = latest && earlier && latest.day.equals(earlier.day) ? [latest] : dayReadings
+  const jointly = jointReadings(values, whole, outage)
   const rangesFirst = values.toSorted((a, b) => Number(b.kind === 'range') - Number(a.kind === 'range'))
-  const singly = jointly.length > 0 ? [] : rangesFirst.flatMap((value) => jointReadings([value], undefined, around))
+  const singly = jointly.length > 0 ? [] : rangesFirst.flatMap((value) => jointReadings([value], undefined, outage))
   return [...days, ...possibleReadings([...jointly, ...singly], known, clock)]
 }
 
-/** "No impact" and "nobody was affected" do, but "no orders" and "nothing worked" tell of one. */
+/** Whether a denial says that nothing failed. "No impact" and "nobody was affected" do, but "no orders" and "nothing worked" don't. */
 function deniesFailure(denial: string): boolean {
   const [first, ...rest] = words(denial)
   if (NONE_WELL.test(denial)) return false
   return (first === 'no' && rest[0] !== 'one') || cuesOf(rest.join(' ')).start >= START.symptom
 }
 
-/** Whether its only time is a range, and the clause of that says that things worked, or denies trouble. */
+/** Whether a statement says that the service worked during a range, as in "it was working from 11:00 to 11:20". */
 export function tellsOfGap(stated: string): boolean {
   const values = valuesIn(withoutDenied(stated))
   const [range, other] = values.filter(isTimed)
@@ -221,7 +226,7 @@ export function tellsOfGap(stated: string): boolean {
   return end >= END.works || isDenied || deniesTrouble(clause)
 }
 
-/** A range in the middle of an outage may be all of it, or a break in it. Beside words of unknown meaning, Nines offers both. */
+/** Whether new figures lie inside the known outage, with words that don't say if that range is all of it or a break in it. */
 export function mayBeGap(known: Figures, next: Figures, stated: string): boolean {
   const old = extentOf(known)
   const { startsAt, endsAt } = extentOf(next)
@@ -231,26 +236,27 @@ export function mayBeGap(known: Figures, next: Figures, stated: string): boolean
   return isInside && hasRange && known.phases.every(isExact) && hasOtherTopic(stated) && !CORRECTS.test(stated)
 }
 
-/** Undefined unless that time is a part of the outage, and leaves some of it. */
-function withoutTime(known: Figures, from: Ms, to: Ms): Figures | undefined {
+/** The outage with a range cut out of it. Undefined unless that range is a part of the outage, and leaves some of it. */
+function withoutRange(known: Figures, from: Ms, to: Ms): Figures | undefined {
   const timed = known.phases.filter((phase) => phase.kind === 'timed')
   const phases = [...phasesBetween(timed, -Infinity, from), ...phasesBetween(timed, to, Infinity)]
   const isPart = phases.length > 0 && phasesBetween(timed, from, to).length > 0
   return isPart ? { phases, failed: known.failed, counts: known.counts } : undefined
 }
 
-async function candidatesOf({ incidents, named, turn }: Scene): Promise<readonly Incident[]> {
+/** The incidents that a statement may be about: the thread's, or else the last day's on the named or the usual SLOs. */
+async function incidentsInQuestion({ incidents, named, turn }: Scene): Promise<readonly Incident[]> {
   if (incidents.length > 0) return incidents
   const slos = named.length > 0 ? named : usualSlos(turn.slos, turn.viewer.place)
   return incidentsOn(turn, slos, turn.now - DAY_MS, turn.now)
 }
 
-/** Offers to leave that time out of the one incident that has it. */
+/** Offers to cut the range of "it was working from 11:00 to 11:20" out of an incident. Empty unless exactly one incident has that time. */
 export async function findGap(scene: Scene): Promise<Finding[]> {
   const range = valuesIn(withoutDenied(scene.stated)).find(isTimed)
-  const findings = (await candidatesOf(scene)).flatMap((incident): Finding[] => {
+  const findings = (await incidentsInQuestion(scene)).flatMap((incident): Finding[] => {
     const [from, to] = range ? instantsOf(range, startOf(incident), scene.turn.clock) : []
-    const figures = from !== undefined && to !== undefined && withoutTime(incident, from, to)
+    const figures = from !== undefined && to !== undefined && withoutRange(incident, from, to)
     const why = `I'd leave out ${quoted(range?.text ?? '')}, since it worked then.`
     return figures ? [{ kind: 'figures', incident, figures, isBacked: true, why }] : []
   })

@@ -24,14 +24,14 @@ import { clausesOf } from '../../trouble/edges.ts'
 import { isPresent, tellsOfTrouble } from '../../trouble/trouble.ts'
 import { hasValueOfKind } from '../statement.ts'
 
-/** Such as the cause in "it was down because the pool ran dry". */
+/** The entry after a lead-in, such as the cause in "it was down because the pool ran dry". A denied or doubted one gives none. */
 export function ledInEntry(stated: string): { readonly kind: EntryKind; readonly text: string } | undefined {
   for (const [kind, leadIn] of LEAD_INS) {
     const match = leadIn.exec(stated)
-    const isDenied = /(?:not|n't|never|maybe|probably|think|thought) (?:\w+ ){0,3}$/i.test(
-      stated.slice(0, match?.index),
-    )
-    const text = match && !isDenied && stated.slice(match.index + match[0].length).trim()
+    if (!match) continue
+    const before = stated.slice(0, match.index)
+    if (/(?:not|n't|never|maybe|probably|think|thought) (?:\w+ ){0,3}$/i.test(before)) continue
+    const text = stated.slice(match.index + match[0].length).trim()
     if (text) return { kind, text }
   }
   return undefined
@@ -43,20 +43,20 @@ export const PLAIN_FIX = 0.8
 
 const namesCause = hasAnyOf('cause, because, culprit')
 
-/** Words for a cause are much like those for its fix, so a fix counts towards it. */
+/** Whether a sentence firmly states a cause, without a time. A cause's words are much like its fix's, so a fix counts towards it. */
 const isCause = (sentence: string): boolean =>
   chanceOfMeaning(sentence, ['cause']) >= (namesCause(sentence) ? 0.1 : PLAIN_CAUSE) &&
   chanceOfMeaning(sentence, ['cause', 'fix', 'change']) >= 0.75 &&
   !isHedged(sentence) &&
   !hasTime(sentence)
 
-/** A report's sentence that only gives its cause. */
+/** The cause that a report gives in a sentence of its own, as in "Checkout was down for 20m. The cert had expired." */
 export function causeBeside(stated: string): { readonly kind: EntryKind; readonly text: string } | undefined {
   const text = sentencesOf(stated).find(isCause)
   return text === undefined ? undefined : { kind: 'cause', text: entriesToKeep(text)[0]?.text ?? text }
 }
 
-/** A false lead before the cause stays a note. */
+/** The call that keeps a statement as a cause. A false lead before the cause, such as "we first thought it was DNS", becomes a note. */
 function causeCall(stated: string): Call | undefined {
   const cause = sentencesOf(stated).find(isCause)
   if (cause === undefined) return undefined
@@ -66,6 +66,7 @@ function causeCall(stated: string): Call | undefined {
   return sloCall('note', { text: `note: ${before}\ncause: ${stated.slice(at)}` })
 }
 
+/** Whether the text names a day and isn't in the past tense, as in "add an alert by Friday". */
 const hasDayAhead = (text: string): boolean => hasValueOfKind(text, 'day') && !PAST.test(text)
 
 const pointsAhead = hasAnyOf(
@@ -73,24 +74,35 @@ const pointsAhead = hasAnyOf(
 )
 const decides = hasAnyOf('we decided, we ve decided, we have decided, we agreed, decided to, decided that, decided not')
 
-/** The learned weights take any technical phrase for a task, even a pasted error, so its grammar has to say so too, unless they're sure. */
+/**
+ * Whether a text has the grammar of a task, as "add an alert" has, or the weights are very sure of one. Otherwise they'd take any
+ * technical phrase for a task, even a pasted error.
+ */
 export const isWordedAsTask = (text: string): boolean =>
   (beginsWithVerb(text) || hasDayAhead(text) || pointsAhead(text) || chanceOfMeaning(text, ['action']) >= 0.9) &&
   !decides(text)
 
-const isAction = (text: string): boolean =>
-  PROMISES.test(text)
-    ? !surelyMeans(text, 'talk')
-    : isWordedAsTask(text) && chanceOfMeaning(text, ['action']) >= (hasDayAhead(text) ? 0.25 : 0.6)
+/** Whether a text promises or hands out a task, such as "Mia will add an alert". A day ahead makes that likelier. */
+function isAction(text: string): boolean {
+  if (PROMISES.test(text)) return !surelyMeans(text, 'talk')
+  const leastChance = hasDayAhead(text) ? 0.25 : 0.6
+  return isWordedAsTask(text) && chanceOfMeaning(text, ['action']) >= leastChance
+}
 
-/** What was tried in vain has the words of a fix too. One with a time of day goes into the timeline. */
-const isFix = (text: string): boolean =>
-  chanceOfMeaning(text, ['fix']) >= (cuesOf(text).end === END.fix ? 0.7 : PLAIN_FIX) &&
-  words(text).some((word) => word.endsWith('ed') || word.endsWith('back') || word === 'was') &&
-  !(isHedged(text) || wasInVain(text) || cuesOf(text).still || hasDayAhead(text) || FUTURE.test(text)) &&
-  !hasValueOfKind(text, 'time', 'range') &&
-  !words(text).some((word) => word === 'no' || word === 'nothing' || /n'?t$/.test(word))
+/** Whether a text tells what ended the outage, such as "we rolled back". With a time of day, it goes into the timeline instead. */
+function isFix(text: string): boolean {
+  const cues = cuesOf(text)
+  const leastChance = cues.end === END.fix ? 0.7 : PLAIN_FIX
+  if (chanceOfMeaning(text, ['fix']) < leastChance) return false
+  const wordList = words(text)
+  const isPast = wordList.some((word) => word.endsWith('ed') || word.endsWith('back') || word === 'was')
+  const isDenied = wordList.some((word) => word === 'no' || word === 'nothing' || /n'?t$/.test(word))
+  const mayNotHaveHelped = isHedged(text) || wasInVain(text) || cues.still
+  const isAhead = hasDayAhead(text) || FUTURE.test(text)
+  return isPast && !isDenied && !mayNotHaveHelped && !isAhead && !hasValueOfKind(text, 'time', 'range')
+}
 
+/** Whether a clause gives a time or the impact of the outage itself, as "it began at 14:05" does. */
 const givesFigure = (clause: string): boolean =>
   (hasTime(clause) || valuesIn(clause).some(isShare)) && surelyMeans(clause, 'outage', 'start', 'end', 'share')
 
@@ -102,11 +114,11 @@ export function onlyPromises(text: string): boolean {
 
 const saysDone = hasAnyOf('already')
 
-/** What has been done is no open action. */
+/** Whether a sentence tells of finished work, such as "I already added the alert", which is no open action. */
 const isDone = (sentence: string): boolean =>
   (PAST.test(sentence) || saysDone(sentence)) && !FUTURE.test(sentence) && !isAction(sentence)
 
-/** Each sentence that promises something is an action of its own, and "Great." before one is none. */
+/** The call that keeps a statement as an action, or as one for each sentence. It skips "Great.", and makes finished work a note. */
 function actionsCall(stated: string): Call {
   const sentences = sentencesOf(stated).filter((sentence) => keywords(sentence).length > 1)
   const areSeveral = sentences.length > 0 && sentences.every((sentence) => surelyMeans(sentence, 'action', 'change'))
@@ -120,7 +132,7 @@ const FEWEST_KEYWORDS = 3
 /** The note takes such a time out of its words by itself. */
 const startsWithTime = (stated: string): boolean => stampsIn(stated)[0]?.from === 0
 
-/** "Paged 09:15, acked 09:17" is two events, since an entry has one time and one role. */
+/** The call that keeps "paged 09:15, acked 09:17" as two timeline events. Undefined unless several clauses have one time each. */
 function eventsCall(stated: string): Call | undefined {
   const clauses = clausesOf(stated)
   const lines = clauses.flatMap((clause) => {
@@ -132,26 +144,29 @@ function eventsCall(stated: string): Call | undefined {
   return areEvents && surelyMeans(stated, 'detected', 'event') ? sloCall('note', { text: lines.join('\n') }) : undefined
 }
 
-/** "It's down again since 18:30" is of today, whenever the review's outage was. */
+/** The time to store for an event. "It's down again since 18:30" gives "today 18:30", whichever day the review's outage was on. */
 const eventTime = (time: ScannedValue, stated: string): string =>
   isPresent(stated) && words(stated).includes('since') && !namesDay(time) ? `today ${time.text}` : time.text
 
 /** The call that keeps a statement as an entry of the right kind: "Mia will add an alert" is an action. Undefined for small talk. */
 export function keepCall(stated: string): Call | undefined {
   const severity = severityIn(stated)
-  const count = keywords(stated).length
-  if (severity && count <= FEWEST_KEYWORDS) return sloCall('edit', { severity })
-  const line = ledInEntry(stated)
-  if (line) return sloCall('note', line)
+  const keywordCount = keywords(stated).length
+  if (severity && keywordCount <= FEWEST_KEYWORDS) return sloCall('edit', { severity })
+  const entry = ledInEntry(stated)
+  if (entry) return sloCall('note', entry)
   if (decides(stated) && !isAction(stated) && !hasTime(stated) && !PAST.test(stated))
     return sloCall('note', { kind: 'decision', text: stated })
-  if (isAction(stated) && count >= FEWEST_KEYWORDS) return actionsCall(stated)
-  if (count > 1 && isFix(stated) && !sentencesOf(stated).some(namesCause))
+  if (isAction(stated) && keywordCount >= FEWEST_KEYWORDS) return actionsCall(stated)
+  if (keywordCount > 1 && isFix(stated) && !sentencesOf(stated).some(namesCause))
     return sloCall('note', { kind: 'fix', text: stated })
-  const cause = count >= FEWEST_KEYWORDS && causeCall(stated)
+  const cause = keywordCount >= FEWEST_KEYWORDS && causeCall(stated)
   if (cause) return cause
-  const events = eventsCall(stated)
-  if (events) return events
+  return eventsCall(stated) ?? eventOrNoteCall(stated, keywordCount)
+}
+
+/** Keeps a statement with one time of day as a timeline event, and any other as an unsorted note if it says enough. */
+function eventOrNoteCall(stated: string, keywordCount: number): Call | undefined {
   const [time, otherTime] = valuesIn(withoutRecordingOffsets(stated)).filter(({ kind }) => kind === 'time')
   // A time alone tells of no event.
   if (time?.text === stated.replace(/[.!]$/, '')) return undefined
@@ -159,13 +174,13 @@ export function keepCall(stated: string): Call | undefined {
     const when = startsWithTime(stated) ? undefined : eventTime(time, stated)
     return sloCall('note', { kind: 'timeline', text: stated, time: when })
   }
-  const saysEnough = count >= FEWEST_KEYWORDS || (count > 0 && tellsOfStory(stated))
+  const saysEnough = keywordCount >= FEWEST_KEYWORDS || (keywordCount > 0 && tellsOfStory(stated))
   return saysEnough ? sloCall('note', { kind: 'unsorted', text: stated }) : undefined
 }
 
 const countsFromStart = hasAnyOf('later, after, before, in, into, took')
 
-/** "The page came 3 minutes later" has no time for the timeline, so Nines asks what it's counted from. */
+/** Asks "Was it detected 3 minutes after the start?" for "the page came 3 minutes later", which doesn't say after what. */
 export function detectionQuestion(stated: string): Refusal | undefined {
   const [value, other] = valuesIn(stated)
   if (value?.kind !== 'length' || other || !countsFromStart(stated) || !surelyMeans(stated, 'detected'))
@@ -182,11 +197,12 @@ const MANY_KEYWORDS = 8
 /** Whether the text is only small talk, although this call would keep it as an event or an unsorted note. */
 export function tellsNothing({ raw }: Call, text: string): boolean {
   if (raw.kind === 'timeline') return surelyMeans(text, 'talk')
-  const isTold = (keywords(text).length >= MANY_KEYWORDS || PAST.test(text)) && chanceOfMeaning(text, ['talk']) < LIKELY
-  return raw.kind === 'unsorted' && !isTold && chanceOfMeaning(text, OF_OUTAGE) < LIKELY
+  const hasSubstance = keywords(text).length >= MANY_KEYWORDS || PAST.test(text)
+  const isStatement = hasSubstance && chanceOfMeaning(text, ['talk']) < LIKELY
+  return raw.kind === 'unsorted' && !isStatement && chanceOfMeaning(text, OF_OUTAGE) < LIKELY
 }
 
-/** In "see you Friday", the day isn't the outage's. */
+/** Whether a text is small talk that only names a day, such as "see you Friday". That day isn't the outage's. */
 export function isTalkOfDay(text: string): boolean {
   const values = valuesIn(text)
   const hasOnlyDays = values.length > 0 && values.every(({ kind }) => kind === 'day')
@@ -196,7 +212,7 @@ export function isTalkOfDay(text: string): boolean {
 
 const FAREWELLS = wordSet('bye goodbye goodnight cya ttyl gtg afk')
 
-/** Somebody who leaves has answered no question, although "bye all" has a word for everybody. */
+/** Whether a text only says goodbye. "Bye all" mustn't pass for the answer that an outage hit everybody. */
 export const takesLeave = (text: string): boolean =>
   words(text).some((word) => FAREWELLS.has(word)) &&
   valuesIn(text).length === 0 &&

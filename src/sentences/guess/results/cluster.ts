@@ -81,7 +81,7 @@ function roleOf(
   return [...MEMBERS, ...VOTING].includes(noun) && !isOfOneSite ? 'members' : 'others'
 }
 
-/** Undefined if the text has a value that has no place among them. */
+/** Sorts a text's numbers, such as "5 nodes in 2 sites", by what they count. Undefined if one is no count, or a count is given twice. */
 function countsIn(text: string): Counts | undefined {
   // In "3 nodes in one DC and 2 in another", "one" only says where the three are.
   const values = numbersIn(text).filter(({ value, from }) => value !== 1 || words(text.slice(0, from)).at(-1) !== 'in')
@@ -91,9 +91,10 @@ function countsIn(text: string): Counts | undefined {
     const before = clausesOf(text.slice(values[at - 1]?.to ?? 0, from)).at(-1) ?? []
     const [after = []] = clausesOf(text.slice(to, values[at + 1]?.from))
     const role = roleOf(value, before.slice(-2), after.slice(0, 4))
-    if (role === 'failed sites' || (role && role !== 'others' && counts[role] !== undefined)) return undefined
+    if (role === undefined) continue
     if (role === 'others') counts.others.push(value)
-    else if (role) counts[role] = value
+    else if (role === 'failed sites' || counts[role] !== undefined) return undefined
+    else counts[role] = value
   }
   return counts
 }
@@ -107,11 +108,14 @@ interface Cluster {
 
 /** The cluster of the thread's last calculation. */
 function lastCluster(thread: Thread): Cluster | undefined {
-  const { form, raw = {} } = (isAfter(['quorum', 'majority'], thread) && thread.calculation?.call) || {}
-  if (form !== 'quorum' && form !== 'majority') return undefined
+  const call = isAfter(['quorum', 'majority'], thread) ? thread.calculation?.call : undefined
+  if (call?.form !== 'quorum' && call?.form !== 'majority') return undefined
+  const { raw } = call
+  // A split is written "5 into 3 2", or only "3 2".
   const [first = 0, ...rest] = scan(raw.n ?? raw.split ?? '').map(({ value }) => value)
-  const isTotal = rest.length === 0 || sumOf(rest) === first || raw.split?.includes('into')
-  return { members: isTotal ? first : first + sumOf(rest), sites: raw.show === 'sites' ? rest.length : undefined, raw }
+  const startsWithTotal = rest.length === 0 || sumOf(rest) === first || raw.split?.includes('into')
+  const members = startsWithTotal ? first : first + sumOf(rest)
+  return { members, sites: raw.show === 'sites' ? rest.length : undefined, raw }
 }
 
 /** The members in each site: as they were listed, "2 in each of 3 zones", or else spread evenly. */
@@ -140,11 +144,12 @@ function acrossSites(counts: Counts, wordList: readonly string[]): Candidate | u
   }
 }
 
+/** What the words ask of a quorum, as the calculator's option `show`: "how many can fail?" gives `failures`. */
 const viewAsked = (wordList: readonly string[]): string | undefined =>
   Object.entries(VIEWS).find(([, list]) => hasAnyOf(wordList, list))?.[0]
 
-/** A store's own settings: "RF 3 and min ISR 2" is how many copies a write needs, and "RF 3 with QUORUM" reads and writes a majority. */
-function fromSettings(wordList: readonly string[]): Raw | undefined {
+/** The quorum calculator's options for a store's settings: "RF 3 and min ISR 2" for writes, or "RF 3 with QUORUM" for majorities. */
+function optionsFromSettings(wordList: readonly string[]): Raw | undefined {
   const numbers = wordList.filter((word) => /^\d+$/.test(word))
   const numberAfter = (...names: string[]): string | undefined =>
     wordList.find((word, at) => numbers.includes(word) && hasAnyOf(wordList.slice(Math.max(0, at - 3), at), names))
@@ -159,19 +164,20 @@ function fromSettings(wordList: readonly string[]): Raw | undefined {
   return areMajorities && view === 'overlap' ? { n, r: majority, w: majority } : undefined
 }
 
-/** A question that tells its own cluster. */
+/** Reads a question that describes its cluster itself, such as "5 etcd nodes, can we lose 2?". */
 function readOwnCluster(counts: Counts, wordList: readonly string[]): Candidate | undefined {
   const { members, sites, failed, others } = counts
   const votes = hasAnyOf(wordList, VOTING)
   if (hasAnyOf(wordList, SITES)) return votes && (sites || others[1]) ? acrossSites(counts, wordList) : undefined
-  if (!members || !failed || failed > members || others[0] || !(votes || wordList.includes('cluster'))) return undefined
+  const isCluster = votes || wordList.includes('cluster')
+  if (!isCluster || !members || !failed || failed > members || others[0]) return undefined
   return {
     call: calcCall('quorum', { n: `${members}`, down: `${failed}` }),
     ...(!votes && { readings: ['I assumed that your cluster needs a majority, as etcd or ZooKeeper do.'] }),
   }
 }
 
-/** "And across three zones?", "what about 2, 2 and 1?" */
+/** Spreads the thread's last cluster over other sites, for "and across three zones?" or "what about 2, 2 and 1?". */
 function spreadAnew(
   { members, sites, raw }: Cluster,
   counts: Counts,
@@ -186,20 +192,20 @@ function spreadAnew(
 /** Changes the thread's last cluster: "and if two fail?", "and with 7?", or asks something else of it. */
 function readFollowUp(last: Cluster, counts: Counts, wordList: readonly string[]): Candidate | undefined {
   const { sites, failed, others } = counts
-  const [bare, otherBare] = others
+  const [unnamed, otherUnnamed] = others
   const { r, w, down } = last.raw
   const quorum = (more: Raw): Candidate => ({ call: calcCall('quorum', { n: `${last.members}`, r, w, ...more }) })
-  if (sites || otherBare) return spreadAnew(last, counts, wordList)
-  const members = counts.members ?? (wordList.includes('with') ? bare : undefined)
-  if (failed) return bare ? undefined : quorum({ n: `${members ?? last.members}`, down: `${failed}` })
-  const count = members ?? bare
+  if (sites || otherUnnamed) return spreadAnew(last, counts, wordList)
+  const members = counts.members ?? (wordList.includes('with') ? unnamed : undefined)
+  if (failed) return unnamed ? undefined : quorum({ n: `${members ?? last.members}`, down: `${failed}` })
+  const count = members ?? unnamed
   if (count && last.sites) return acrossSites({ members: count, sites: last.sites, others: [] }, wordList)
-  if (count && down) return quorum(members ? { n: `${members}`, down } : { down: `${bare}` })
+  if (count && down) return quorum(members ? { n: `${members}`, down } : { down: `${unnamed}` })
   const show = hasAnyOf(wordList, ASKS_FIGURE) && viewAsked(wordList)
-  return show && !members && !bare && !hasAnyOf(wordList, SITES) ? quorum({ show }) : undefined
+  return show && !members && !unnamed && !hasAnyOf(wordList, SITES) ? quorum({ show }) : undefined
 }
 
-/** After the card of a term such as quorum, "how many can I lose with 5?" needn't say that the cluster votes. */
+/** Reads "how many can I lose with 5?" after the card of a term such as quorum, where it needn't say that the cluster votes. */
 function afterVotingTerm(text: string, { term, answered }: Thread): Candidate | undefined {
   if (answered !== 'concept' || !hasAnyOf(term?.ids[0]?.split('-') ?? [], VOTING)) return undefined
   const wordList = words(text)
@@ -212,22 +218,24 @@ function afterVotingTerm(text: string, { term, answered }: Thread): Candidate | 
   return isSize && !isFailed && isKnown && show ? { call: calcCall('quorum', { n: `${size.value}`, show }) } : undefined
 }
 
+/** Reads a question on a voting cluster into a calculator's call: from a store's settings, from its own counts, or as a follow-up. */
 function readCluster(message: Message, { thread, context: { library } }: ReaderContext): Candidate | undefined {
   const { unquotedText: text, mood } = message
-  if (text.length > LONGEST_FOLLOW_UP || !(message.asks || mood === 'hypothetical' || parseQuestion(text).asks))
-    return undefined
+  if (text.length > LONGEST_FOLLOW_UP) return undefined
+  if (!message.asks && mood !== 'hypothetical' && !parseQuestion(text).asks) return undefined
   // In a review, "with 5 etcd nodes in 3 zones we would have survived" is a lesson.
   if (isReview(thread) && !message.asks) return undefined
   const wordList = words(text)
   const last = lastCluster(thread)
-  if (asksToExplain(message) || !(last || hasAnyOf(wordList, [...VOTING, 'cluster', 'rf', 'factor']))) return undefined
-  if (hasAnyOf(wordList, NOT_COVERED)) return undefined
-  const settings = fromSettings(wordList)
+  const hasCluster = last || hasAnyOf(wordList, [...VOTING, 'cluster', 'rf', 'factor'])
+  if (!hasCluster || asksToExplain(message) || hasAnyOf(wordList, NOT_COVERED)) return undefined
+  const settings = optionsFromSettings(wordList)
   if (settings) return { call: calcCall('quorum', settings) }
   // "R=2" sets an option, which the calculator's own follow-ups do.
   const counts = hasAnyOf(wordList, ['r', 'w', 'rf']) ? undefined : countsIn(text)
-  const own = counts && readOwnCluster(counts, wordList)
-  if (own || !counts || !last) return own
+  if (!counts) return undefined
+  const ofNewCluster = readOwnCluster(counts, wordList)
+  if (ofNewCluster || !last) return ofNewCluster
   const values = numbersIn(text)
   const unknown = terms(blankOut(text, values)).filter((each) => !OF_QUORUMS.includes(each))
   const isTerm = library.isName(text) && !hasAnyOf(wordList, ['the', 'then'])
@@ -235,11 +243,9 @@ function readCluster(message: Message, { thread, context: { library } }: ReaderC
   return isAboutCluster ? readFollowUp(last, counts, wordList) : undefined
 }
 
+/** Answers "we run five etcd nodes in two data centres, can we lose one of them?". Five web servers don't vote, so they're left alone. */
 export const CLUSTER: Intent = {
-  name: 'what a cluster survives',
   stage: 'result',
-  catches: 'we run five etcd nodes in two data centres, can we lose one of them?',
-  leaves: 'we run five web servers in two data centres, can we lose one of them?',
   propose: (message, readerContext) =>
     readCluster(message, readerContext) ?? afterVotingTerm(message.unquotedText, readerContext.thread),
 }

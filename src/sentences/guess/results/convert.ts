@@ -44,17 +44,18 @@ const LEAVES = words('leave leaves left remaining allow allows allowed spend eat
 
 const DAY = 86_400
 
-/** "A month" and "per hour" are periods, and "20 minutes" is an outage. */
+/** Whether a value is a period to convert to, such as "a month" or "per hour". "20 minutes" is an outage instead. */
 const isWindow = ({ kind, value, text }: ScannedValue): boolean =>
   kind === 'period' || (kind === 'length' && (value >= 7 * DAY || (value >= 3600 && !/\d/.test(text))))
 
+/** A period as the option `window` takes it, such as "30d" or "1h". */
 function windowOption({ kind, value, text }: ScannedValue): string {
   if (kind === 'period') return text
   return value % DAY === 0 ? `${value / DAY}d` : `${value / 3600}h`
 }
 
 /** A text's values and words, if it has nothing but what a question on an availability has. */
-interface Asked {
+interface ConversionQuestion {
   readonly wordList: readonly string[]
   /** It has a word such as "that". */
   readonly points: boolean
@@ -64,7 +65,8 @@ interface Asked {
   readonly hasUnknownWords: boolean
 }
 
-function askedIn(text: string): Asked | undefined {
+/** Takes apart a question such as "how much downtime is that a month?". Undefined if it has other values or words. */
+function parseConversion(text: string): ConversionQuestion | undefined {
   const values = numbersIn(text)
   const [window, otherWindow] = values.filter(isWindow)
   const [figure, otherFigure] = values.filter((each) => !isWindow(each))
@@ -74,16 +76,17 @@ function askedIn(text: string): Asked | undefined {
   const points = hasAnyOf(wordList, POINTERS)
   const unknown = terms(wordList.join(' ')).filter((each) => !KNOWN.has(each))
   const isOfOther = hasAnyOf(wordList, OF_PARTS) || (!points && hasAnyOf(wordList, OF_THE_PAST))
-  if (isOfOther || unknown.length > (points || target ? MOST_UNKNOWN : 0)) return undefined
-  const [show] = Object.entries(WANTS).find(([, list]) => hasAnyOf(wordList, list)) ?? []
+  const mostUnknown = points || target ? MOST_UNKNOWN : 0
+  if (isOfOther || unknown.length > mostUnknown) return undefined
+  const show = Object.entries(WANTS).find(([, list]) => hasAnyOf(wordList, list))?.[0]
   // "Per working day" is a period that wasn't read.
   if (!window && wordList.includes('per')) return undefined
   const period = window ? { window: windowOption(window) } : {}
   return { wordList, points, show, period, target, hasUnknownWords: unknown.length > 0 }
 }
 
-/** "Does that meet 99.9?" holds the availability against its figure, and "what does 99.9 allow?" doesn't. */
-function isComparison({ wordList, points, show, hasUnknownWords }: Asked, wasCompared: boolean): boolean {
+/** Whether a question compares the last availability with a figure. "Does that meet 99.9?" does, and "what does 99.9 allow?" doesn't. */
+function isComparison({ wordList, points, show, hasUnknownWords }: ConversionQuestion, wasCompared: boolean): boolean {
   if (show) return points && (show === 'budget' || hasAnyOf(wordList, [...REACHES, ...TARGET_NAMES]))
   const asksWhether = wordList[0] === 'is' ? points : wordList.includes('we')
   return asksWhether || hasAnyOf(wordList, [...REACHES, ...TARGET_NAMES]) || (wasCompared && !hasUnknownWords)
@@ -91,7 +94,7 @@ function isComparison({ wordList, points, show, hasUnknownWords }: Asked, wasCom
 
 /** What a text wants of an availability, as the options of `/availability convert`. Undefined if it's about something else. */
 export function conversionAsked(text: string, { of, target: lastTarget }: Partial<LastResult>): Raw | undefined {
-  const asked = askedIn(text)
+  const asked = parseConversion(text)
   if (!asked) return undefined
   const { wordList, points, show, period, target } = asked
   // What was measured has its own budget, and after a target, another simply replaces it.
@@ -106,7 +109,7 @@ export function conversionAsked(text: string, { of, target: lastTarget }: Partia
   return show === 'budget' ? { ...period, show } : period
 }
 
-/** "Does that meet our SLO?" */
+/** Whether a text compares the last result with a target that it doesn't give, as "does that meet our SLO?" does. */
 function asksOfOwnTarget(text: string): boolean {
   const wordList = words(text)
   return numbersIn(text).length === 0 && [POINTERS, REACHES, TARGET_NAMES].every((list) => hasAnyOf(wordList, list))
@@ -114,9 +117,9 @@ function asksOfOwnTarget(text: string): boolean {
 
 /** Compares the result with the thread's target or the only saved SLO, and asks for a target if there's neither. */
 function againstOwnTarget(result: LastResult, { thread, slos }: ReaderContext): Candidate {
-  const { availability, target: last } = result
+  const { availability } = result
   const [only, other] = slos
-  const stated = last || thread.subject?.target?.toString()
+  const stated = result.target || thread.subject?.target?.toString()
   const saved = only && !other && { target: only.target, window: windowAsTyped(only) }
   const call = availabilityCall('convert', { availability, ...(stated ? { target: stated } : saved) })
   if (call.raw.target) return { call }
@@ -127,7 +130,7 @@ function againstOwnTarget(result: LastResult, { thread, slos }: ReaderContext): 
   }
 }
 
-/** "How much is that for the db?" and "without the db?" aren't about the whole system's figure. */
+/** Whether a text names one of the system's parts, as "how much is that for the db?" does. It may then not mean the whole's figure. */
 function namesPart(text: string, { system }: LastResult): boolean {
   const whole = system && unlessRefused(() => readExpression(system))
   return !!whole && leavesOf(whole).length > 1 && partsNamed(whole, words(text)).parts.length > 0
@@ -139,11 +142,9 @@ function askIfWhole(call: Call): Candidate {
   return { call, ask: refusal.offering([{ label: 'The whole system', call }], { call }) }
 }
 
+/** After "api 99.95 and db 99.9 in series", answers "how much downtime is that per month?", but not "what does 99.5 allow per month?". */
 export const CONVERT_RESULT: Intent = {
-  name: 'what the last availability comes to',
   stage: 'result',
-  catches: 'api 99.95 and db 99.9 in series || how much downtime is that per month?',
-  leaves: 'api 99.95 and db 99.9 in series || how much downtime does 99.5 allow per month?',
   propose(message, readerContext) {
     const { library } = readerContext.context
     const { unquotedText: text, names, asks } = message

@@ -74,26 +74,26 @@ interface Figure {
   readonly before: readonly string[]
 }
 
-/** "To hit 99.9" and "gets us to 99.95" are goals. "The vendor promises 99.5" and "its SLA is 99.5" tell a part's figure. */
+/** Whether a figure is what the whole system should reach, as in "to hit 99.9". "The vendor promises 99.5" is a part's figure. */
 function isGoal({ before }: Figure, wordList: readonly string[], isOfPart: boolean): boolean {
   if (before.includes('us')) return true
-  if (!isOfPart) return hasAnyOf(before, REACHES) || hasAnyOf(wordList, TARGET_NAMES) || before.includes('we')
-  return (
-    hasAnyOf(before, REACHES) && hasAnyOf(wordList, ['we', 'to', 'that', 'it', 'enough']) && !before.includes('rather')
-  )
+  const followsReach = hasAnyOf(before, REACHES)
+  if (!isOfPart) return followsReach || hasAnyOf(wordList, TARGET_NAMES) || before.includes('we')
+  return followsReach && hasAnyOf(wordList, ['we', 'to', 'that', 'it', 'enough']) && !before.includes('rather')
 }
 
-/** In "the 99.5 one" and "99.9 instead of 99.5", a figure is the old one, and says which part is meant. */
+/** Whether a figure is a part's old one, which only says which part is meant: the 99.5 of "the 99.5 one" or "99.9 instead of 99.5". */
 const isOldFigure = ({ before }: Figure, hasOther: boolean): boolean =>
   before.at(-1) === 'the' || (hasOther && hasAnyOf(before.slice(-2), ['from', 'instead', 'not', 'than']))
 
-/** In "the last one", "another one" and "the 99.5 one", "one" counts nothing. */
+/** Whether a "one" is a pronoun and no count, as in "the last one", "another one" and "the 99.5 one". */
 function isPronoun({ text: count, from }: ScannedValue, text: string): boolean {
   const before = words(text.slice(0, from)).slice(-NEAR)
   const last = before.at(-1)
   return count === 'one' && (hasAnyOf(before, ['the', 'another']) || ordinalOf(last) > 0 || last === 'that')
 }
 
+/** The parts of the system that the words mean, by name ("the db") or else by place ("the last one"). */
 function partsPointedAt(whole: SystemPart, wordList: readonly string[]): Pointed {
   // "A replica" is a new one, also in a system that has a part of that name.
   const isNew = (word: string, at: number): boolean =>
@@ -150,34 +150,36 @@ const LEAST_USUAL = 95
 
 const QUESTION_WORDS = words('what whats which who is are does do did has have')
 
-/** It changes which parts there are, and not only a figure. */
+/** Whether a request changes which parts the system has, and not only a figure. */
 const changesShape = ({ has, nth }: EditRequest): boolean => has('add', 'drop', 'standby', 'region') || nth > 1
 
+/** Whether a request changes anything: the system's parts, a figure, or the count of a part. */
 export const isChange = (request: EditRequest): boolean =>
   changesShape(request) || request.figures.length > 0 || (request.counts.length > 0 && request.parts.length > 0)
 
-/** "And 99.95?" doesn't say what the figure is of. */
+/** Whether a request is one figure without a word on what it's of, such as "and 99.95?". */
 export const isBareFigure = (request: EditRequest): boolean =>
   request.figures.length === 1 && !hasSubject(request) && !changesShape(request) && !request.has('every')
 
-/** "The db isn't 99.99" and "is the db 99.99?" have a figure, but don't say that it's the new one. */
+/** Whether a request only doubts a figure and doesn't set it, as "the db isn't 99.99" and "is the db 99.99?" do. */
 export function onlyDoubtsFigure({ text, wordList, figures, goal, has }: EditRequest): boolean {
   if (!figures[0] || goal || numbersIn(text).length > 1 || has('add', 'standby')) return false
   const isAsked = ['is', 'are'].includes(wordList[0] ?? '') && !wordList.includes('if') && !hasAnyOf(wordList, REACHES)
   return isAsked || /(?:\bnot|n['’]?t) (?:\w+ )?\d/i.test(text)
 }
 
+/** Whether a request says what it's about: a part, a possible new name, or a region. */
 const hasSubject = ({ parts, others, has }: EditRequest): boolean =>
   parts.length > 0 || others.length > 0 || has('region')
 
-/** "Drop redis and make the db 99.99" is two changes, but "add a cache, 99.9" and "drop redis and the cdn" are one. */
+/** Whether a piece begins a change of its own. "Drop redis and make the db 99.99" is two changes, but "add a cache, 99.9" is one. */
 function isNextChange(piece: EditRequest, before: EditRequest): boolean {
   if (!isChange(before) || !hasSubject(before) || !isChange(piece)) return false
   const bothHaveFigures = before.figures.length > 0 && piece.figures.length > 0
   return piece.parts.length > 0 || piece.has('region') || (bothHaveFigures && hasSubject(piece))
 }
 
-/** "It's only a cache" gives a reason, whose words would pass for a part's name. */
+/** Whether a piece only gives a reason, such as "it's only a cache". Its words would pass for a part's name. */
 const isReason = (piece: EditRequest): boolean =>
   !isChange(piece) &&
   !piece.parts[0] &&
@@ -185,30 +187,42 @@ const isReason = (piece: EditRequest): boolean =>
   !piece.hasOtherValue &&
   !Object.values(joinsIn(piece.text)).includes(true)
 
-/** One clause for each change, and what is `asked` of the new availability, as the options of `/availability convert`. */
+/**
+ * Splits a message into one clause for each change. "Drop redis and add a region, how much downtime is that?" gives two clauses, and
+ * its question as the options of `/availability convert` (`asked`).
+ */
 export function clausesOf(text: string, whole: SystemPart): { clauses: readonly string[]; asked: Raw } {
   const clauses: string[] = []
   let asked: Raw = {}
-  for (const words of text.split(/[,;.?!] (?:and )?| - | (?:and|but) /)) {
-    const piece = parseEditRequest(words, whole)
+  for (const pieceText of text.split(/[,;.?!] (?:and )?| - | (?:and|but) /)) {
     const last = clauses.at(-1)
-    const before = last === undefined ? undefined : parseEditRequest(last, whole)
-    const conversion = before && !piece.parts[0] && !isChange(piece) && conversionAsked(words, { of: 'estimate' })
+    if (last === undefined) {
+      clauses.push(pieceText)
+      continue
+    }
+    const piece = parseEditRequest(pieceText, whole)
+    const conversion = !piece.parts[0] && !isChange(piece) && conversionAsked(pieceText, { of: 'estimate' })
     if (conversion) asked = { ...asked, ...conversion }
-    else if (!before) clauses.push(words)
-    // "Add a cache at 99.9 and kafka at 99.95" adds both.
-    else if (isNextChange(piece, before)) clauses.push(before.has('add') && !piece.parts[0] ? `add ${words}` : words)
-    // "MySQL is killing us. Give it a standby": only the part is needed.
-    else if (!isChange(before) && !before.has('not')) clauses.splice(-1, 1, `${withoutOtherWords(before)}, ${words}`)
-    else if (!isReason(piece)) clauses.splice(-1, 1, `${last}, ${words}`)
+    else clauses.splice(-1, 1, ...joinOrSeparate(parseEditRequest(last, whole), piece))
   }
   return { clauses, asked }
 }
 
+/** The clauses that the last one and the next piece of a message make: two changes, or one. */
+function joinOrSeparate(before: EditRequest, piece: EditRequest): string[] {
+  // "Add a cache at 99.9 and kafka at 99.95" adds both.
+  const sharesVerb = before.has('add') && !piece.parts[0]
+  if (isNextChange(piece, before)) return [before.text, sharesVerb ? `add ${piece.text}` : piece.text]
+  // "MySQL is killing us. Give it a standby": only the part is needed.
+  if (!isChange(before) && !before.has('not')) return [`${withoutOtherWords(before)}, ${piece.text}`]
+  return [isReason(piece) ? before.text : `${before.text}, ${piece.text}`]
+}
+
+/** A clause that names a part, without its unknown words. "MySQL is killing us" loses "killing". */
 const withoutOtherWords = ({ text, parts, others }: EditRequest): string =>
   parts[0] ? others.flatMap(words).reduce((rest, word) => rest.replace(word, ''), text.toLowerCase()) : text
 
-/** How many copies it takes, and the team's own SLO, are other readers' business. */
+/** Whether a request is no edit, since it asks how many copies it takes or speaks of "our SLO". Other intents read those. */
 function isForOtherReader({ wordList, parts }: EditRequest): boolean {
   const namesOwnSlo = wordList.some((word, at) => word === 'our' && TARGET_NAMES.includes(wordList[at + 1] ?? ''))
   return wordList.includes('many') || (namesOwnSlo && parts.length > 0)
@@ -238,7 +252,8 @@ export function isMeant(request: EditRequest, { mood, asks }: Message, whole: Sy
   if (figure && (parts[0] || has('standby', 'every'))) return true
   // The reader of sums changes the figure or the number of a system's only part.
   const isOnlyPart = whole.kind === 'repeat' && leavesOf(whole).length === 1
-  if (isOnlyPart && !changesShape(request) && !(counts[0] === 1 && wordList.includes('of'))) return false
+  const isOneOfThem = counts[0] === 1 && wordList.includes('of')
+  if (isOnlyPart && !changesShape(request) && !isOneOfThem) return false
   if (has('add', 'drop', 'change') || mood === 'hypothetical' || wordList[0] === 'and') return true
   if (figure) return otherWords <= 1
   // "Does the db have a backup?" supposes nothing.
@@ -246,7 +261,7 @@ export function isMeant(request: EditRequest, { mood, asks }: Message, whole: Sy
   return otherWords === 0 && (asks || parts.length > 0 || hasAnyOf(wordList, ['a', 'no', 'back']))
 }
 
-/** "Web 99.9 and queue 99.5 in series" and "two replicas of 99.5" tell a system of their own. */
+/** Whether a message describes a new system and doesn't edit the last: "web 99.9 and queue 99.5 in series", "two replicas of 99.5". */
 export function tellsOwnSystem({ text, has, figures, parts, counts }: EditRequest, clock: Clock): boolean {
   const hasCopies = counts.some((count) => count > 1)
   if (has('add') || figures.length < (hasCopies ? 1 : 2)) return false

@@ -36,13 +36,14 @@ const EXAMPLE = '/availability lb 99.99 > (db 99.9 x2)'
 const LIKELY_FIGURES = [99.9, 99.95, 99.99]
 
 /** A system, and what the thread knows of it. */
-interface Last extends Partial<LastResult> {
+interface LastSystem extends Partial<LastResult> {
   readonly whole: SystemPart
   /** It's only one reading of a message, and nobody has picked one yet. */
   readonly isUnsettled: boolean
 }
 
-function lastSystem(context: Context): Last | undefined {
+/** The system that the thread's last answer worked out, or the one that Nines has just asked back about. */
+function lastSystem(context: Context): LastSystem | undefined {
   const { thread } = context
   const { question, answered } = thread
   const isUnsettled = answered === 'refusal' && !thread.result && question?.facts.parts?.[1] !== undefined
@@ -51,25 +52,27 @@ function lastSystem(context: Context): Last | undefined {
   return whole ? { ...last, whole, isUnsettled } : undefined
 }
 
-const composeCall = (system: SystemPart, { shared }: Last): Call =>
+const composeCall = (system: SystemPart, { shared }: LastSystem): Call =>
   availabilityCall('compose', { system: systemOption(system), shared })
 
-const availabilityOf = (system: SystemPart, { shared }: Last): Ratio =>
+/** A system's availability, with the thread's share of failures that hit all parts at once, if it has one. */
+const availabilityOf = (system: SystemPart, { shared }: LastSystem): Ratio =>
   complement(shared ? commonCause(system, decimal(shared.replace('%', 'e-2'))) : unavailability(system))
 
 /** A question back, with a button for each of these edits. */
-function askBack(question: string, last: Last, edits: readonly Edit[] = []): Candidate {
+function askBack(question: string, last: LastSystem, edits: readonly Edit[] = []): Candidate {
   const choices = edits.map(({ label, system }) => ({ label: capitalized(label), call: composeCall(system, last) }))
   const call = choices[0]?.call ?? composeCall(last.whole, last)
   const refusal = new Refusal(choices[0] ? 'which' : 'not-understood', question, EXAMPLE)
   return { call, ask: refusal.offering(choices, { call }) }
 }
 
+/** Asks "How available is the cache?" for a part that was added without a figure, with a button for each usual one. */
 function askForFigure(
   name: string,
   request: EditRequest,
   system: SystemPart,
-  last: Last,
+  last: LastSystem,
   { result }: Thread,
 ): Candidate {
   const edits = LIKELY_FIGURES.flatMap((percent) => {
@@ -82,35 +85,30 @@ function askForFigure(
   }
 }
 
-/** The call for the new system, with what was changed. It's held against the target, if the message asks nothing else of it. */
-function answerEdits(applied: readonly Edit[], last: Last, asked: Raw = {}): Candidate {
+/** The call for the edited system, with a sentence on each change. It's compared with the target, unless more is asked of it. */
+function answerEdits(applied: readonly Edit[], last: LastSystem, asked: Raw = {}): Candidate {
   const system = applied.at(-1)?.system ?? last.whole
   const call = composeCall(system, last)
   // This refuses a system that has grown too large, before the reply says that it was changed.
   readExpression(call.raw.system ?? '')
-  const { target, ...view } = asked
-  const goal = {
-    text: `${target}%`,
-    field: 'availability',
-    value: Number(target) / 100,
-    rounding: 0,
-    asks: 'goal',
-  } as const
   const before = `It was ${availabilityText(availabilityOf(last.whole, last))} before.`
   const readings = [...applied.map(({ did }) => `I ${did}.`), before]
   // The question holds the old system, and the new one may have more levels than a question can hold.
   const changed = { call, readings, next: { question: undefined } }
-  return target && Object.keys(view).length === 0 ? { ...changed, claims: [goal] } : changed
+  const { target, ...otherOptions } = asked
+  if (!target || Object.keys(otherOptions).length > 0) return changed
+  const value = Number(target) / 100
+  return { ...changed, claims: [{ text: `${target}%`, field: 'availability', value, rounding: 0, asks: 'goal' }] }
 }
 
-const askWhatChanges = (clause: string, last: Last): Candidate =>
+const askWhatChanges = (clause: string, last: LastSystem): Candidate =>
   askBack(`I can't tell what ${quoted(clause)} changes. Name a part and its new figure.`, last)
 
 /** A clause's one change, or else a question back. Undefined if it asks for no change. */
 function editOrQuestion(
   request: EditRequest,
   system: SystemPart,
-  last: Last,
+  last: LastSystem,
   thread: Thread,
 ): Edit | Candidate | undefined {
   const { text, parts, others, figures, counts } = request
@@ -131,8 +129,8 @@ function editOrQuestion(
   ])
 }
 
-/** Makes each clause's change, or none of them if one is unclear. */
-function applyClauses(text: string, message: Message, last: Last, thread: Thread): Candidate | undefined {
+/** Applies the change of each clause in turn, and answers with the new system. If one is unclear, it asks back and applies none. */
+function applyClauses(text: string, message: Message, last: LastSystem, thread: Thread): Candidate | undefined {
   const { clauses, asked } = clausesOf(text, last.whole)
   const applied: Edit[] = []
   // Whoever has just held the system against a target changes it to reach that target.
@@ -150,8 +148,8 @@ function applyClauses(text: string, message: Message, last: Last, thread: Thread
   return answerEdits(applied, last, { ...(target && { target }), ...asked })
 }
 
-/** After a sum on copies, "the dns has 99.95" would pass for the target or for each copy's figure. */
-function askAboutFurtherPart(text: string, { thread }: Context, last: Last | undefined): Candidate | undefined {
+/** Asks whether "the dns has 99.95" adds a part, after a sum on copies. It would otherwise pass for the target or each copy's figure. */
+function askAboutFurtherPart(text: string, { thread }: Context, last: LastSystem | undefined): Candidate | undefined {
   const copies = copiesBefore(thread, last)
   if (!copies) return undefined
   const request = parseEditRequest(text, copies.whole)
@@ -167,12 +165,13 @@ function askAboutFurtherPart(text: string, { thread }: Context, last: Last | und
 }
 
 /** The thread's last result, if it was only about copies. An answer on how many it takes has no system, so they count as one part. */
-function copiesBefore({ answered, result }: Thread, last: Last | undefined): Last | undefined {
+function copiesBefore({ answered, result }: Thread, last: LastSystem | undefined): LastSystem | undefined {
   if (last) return last.whole.kind === 'repeat' && leavesOf(last.whole).length === 1 ? last : undefined
   if (answered !== 'redundancy' || !result) return undefined
   return { whole: newPart(Number(result.availability), 'copies'), isUnsettled: false }
 }
 
+/** Reads a message as a change to the thread's last system, an undo, or a question for its weakest part. Undefined for anything else. */
 function editSystem(message: Message, readerContext: ReaderContext): Candidate | undefined {
   const { thread, context, clock } = readerContext
   const { unquotedText: text } = message
@@ -194,10 +193,8 @@ function editSystem(message: Message, readerContext: ReaderContext): Candidate |
   return last.target !== undefined && isBareFigure(request) ? undefined : applyClauses(text, message, last, thread)
 }
 
+/** After "api 99.95 and db 99.9 in series", takes "give the db a standby", but not "the db backup finished late". */
 export const EDIT_SYSTEM: Intent = {
-  name: 'a change to the last system',
   stage: 'result',
-  catches: 'api 99.95 and db 99.9 in series || give the db a standby',
-  leaves: 'api 99.95 and db 99.9 in series || the db backup finished late',
   propose: editSystem,
 }

@@ -36,6 +36,7 @@ export const newPart = (percent: number, name?: string): Leaf => ({
   ...(name && { name }),
 })
 
+/** What a reply calls a part: its name if no other part shares it, or else "part 2", "each part" or "the part". */
 function nameOf(whole: SystemPart, leaf: Leaf): string {
   const leaves = leavesOf(whole)
   if (leaf.name && leaves.filter(({ name }) => name === leaf.name).length === 1) return leaf.name
@@ -50,7 +51,7 @@ type PartEdit = (whole: SystemPart, leaf: Leaf) => Edit | undefined
 
 const SWAPS = ['swap', 'replace', 'switch']
 
-/** @param name that of another part which takes its place */
+/** The edit that gives a part another availability. With `name`, a part of that name takes its place. */
 const setFigure =
   (percent: number, name?: string): PartEdit =>
   (whole, leaf) => ({
@@ -61,7 +62,7 @@ const setFigure =
     label: `${nameOf(whole, leaf)} at ${percent}%`,
   })
 
-/** "The standby is only 99.5", "one of them is 99". */
+/** The edit that gives only one copy of a part another availability: "the standby is only 99.5", "one of them is 99". */
 const setFigureOfCopy =
   (percent: number): PartEdit =>
   (whole, leaf) => {
@@ -75,30 +76,31 @@ const setFigureOfCopy =
     }
   }
 
+/** Whether a part is the last of several that stand in for each other, which makes it the standby. */
 function isLastAlternative(whole: SystemPart, leaf: Leaf): boolean {
   const parent = parentOf(whole, leaf)
   return parent?.kind === 'choose' && parent.of.at(-1) === leaf
 }
 
+/** The edit that gives a part a standby, or one more. Without `percent`, the standby is as available as the part. */
 const addStandby =
   (percent: number | undefined): PartEdit =>
   (whole, leaf) => {
     const name = nameOf(whole, leaf)
-    const same = percentOfPart(leaf)
+    const oldPercent = percentOfPart(leaf)
     const isInList = parentOf(whole, leaf)?.kind === 'choose'
     const standbyAt = (figure: number): Leaf => (isInList ? newPart(figure) : standbyFor(leaf, figure))
-    const standby = percent === undefined || percent === same ? undefined : standbyAt(percent)
-    const what = hasSpare(parentOf(whole, leaf))
-      ? `added one more${leavesOf(whole)[1] ? ` beside ${name}` : ''}`
-      : `gave ${name} a standby`
+    const standby = percent === undefined || percent === oldPercent ? undefined : standbyAt(percent)
+    const beside = leavesOf(whole)[1] ? ` beside ${name}` : ''
+    const what = hasSpare(parentOf(whole, leaf)) ? `added one more${beside}` : `gave ${name} a standby`
     return {
       system: withStandby(whole, leaf, standby),
-      did: percent === undefined ? `${what}, and assumed that it's ${same}% too` : `${what} at ${percent}%`,
+      did: percent === undefined ? `${what}, and assumed that it's ${oldPercent}% too` : `${what} at ${percent}%`,
       label: `A standby for ${name}`,
     }
   }
 
-/** @param count the new number of copies, from the old one */
+/** The edit that changes how many copies a part has. `count` gives the new number from the old one, and `need` is how many must be up. */
 const setCopies =
   (count: (old: number) => number, need?: number): PartEdit =>
   (whole, leaf) => {
@@ -112,13 +114,13 @@ const setCopies =
     return { system, did: `made it ${what}${assumption}`, label: what }
   }
 
-/** "A second db in series" is no standby. */
+/** Whether a request says that all copies are needed, as "a second db in series" does. Such a copy is no standby. */
 function saysAllAreNeeded({ text, wordList }: EditRequest): boolean {
   const { all, any, isStated } = joinsIn(text)
   return all && !any && (isStated || wordList.includes('series'))
 }
 
-/** @param count how many copies there are, all of them needed. It's one more by default. */
+/** The edit that puts `count` copies of a part in series, or one more by default. With `percent`, it adds one part at that figure. */
 const setChain =
   (count: number | undefined, percent: number | undefined): PartEdit =>
   (whole, leaf) => {
@@ -135,6 +137,7 @@ const dropPart: PartEdit = (whole, leaf) => {
   return { system, did: `dropped ${nameOf(whole, leaf)}`, label: `Drop ${nameOf(whole, leaf)}` }
 }
 
+/** The edit that takes one spare copy away from a part. Undefined if it has none. */
 const dropStandby: PartEdit = (whole, leaf) => {
   const parent = parentOf(whole, leaf)
   if (parent?.kind === 'repeat') return hasSpare(parent) ? setCopies((old) => old - 1)(whole, leaf) : undefined
@@ -142,7 +145,7 @@ const dropStandby: PartEdit = (whole, leaf) => {
   return last?.kind === 'part' ? dropPart(whole, last) : undefined
 }
 
-/** The copies of a whole stack, if the system has them. */
+/** The node that repeats a whole group of parts with a spare, which is what regions are. Undefined if the system has none. */
 const regionsOf = (whole: SystemPart) =>
   nodesOf(whole)
     .filter((each) => each.kind === 'repeat')
@@ -184,18 +187,22 @@ function possibleNeeds(count: number, text: string, wordList: readonly string[])
   return all && !any && !wordList.includes('front') ? [count] : [1, count]
 }
 
-/** A further part that is needed. Beside regions, it may stand in each of them or in front of all. */
+/** Where a new part may go: into each region, in front of all of them, or either if the words leave it open. */
+function placesForPart(whole: SystemPart, wordList: readonly string[]): { group: SystemPart; where: string }[] {
+  const regions = regionsOf(whole)
+  if (!regions) return [{ group: whole, where: '' }]
+  const inEach = { group: regions.part, where: ' in each region' }
+  const forAll = { group: whole, where: ' for all regions' }
+  if (hasAnyOf(wordList, ['front', 'global', 'shared', 'top'])) return [forAll]
+  return hasAnyOf(wordList, ['each', 'both', 'per', 'every']) ? [inEach] : [inEach, forAll]
+}
+
+/** The ways to add a needed part, as for "add a cache at 99.9": several if it's open where it goes, or how many copies are needed. */
 export function addPart(whole: SystemPart, added: Leaf, request?: EditRequest): Edit[] {
   const { text = '', wordList = [], counts: [count = 1] = [] } = request ?? {}
   const what = `${added.name ?? 'a part'} at ${percentOfPart(added)}%`
   const needs = possibleNeeds(count, text, wordList)
-  const regions = regionsOf(whole)
-  const isInside = hasAnyOf(wordList, ['each', 'both', 'per', 'every'])
-  const isOutside = hasAnyOf(wordList, ['front', 'global', 'shared', 'top'])
-  const places = [
-    ...(regions && !isOutside ? [{ group: regions.part, where: ' in each region' }] : []),
-    ...(regions && isInside && !isOutside ? [] : [{ group: whole, where: regions ? ' for all regions' : '' }]),
-  ]
+  const places = placesForPart(whole, wordList)
   return places.flatMap(({ group, where }) =>
     needs.map((need) => {
       const needed = need === 1 ? 'one is enough' : 'all needed'
@@ -208,19 +215,20 @@ export function addPart(whole: SystemPart, added: Leaf, request?: EditRequest): 
 
 const FURTHER = ['another', 'more', 'extra', 'additional']
 
+/** The edit for a request that takes something away: some copies ("drop two"), the standby, or the part itself. */
 function dropEdit({ has, wordList, counts: [count], nth }: EditRequest): PartEdit {
   if (count !== undefined) return setCopies((old) => (wordList.includes('to') ? count : old - count))
   return has('standby') || nth > 1 ? dropStandby : dropPart
 }
 
-/** "Three app servers", "two more", "we need 2 of 3" */
+/** The edit for a request with a count: "three app servers", "two more" or "we need 2 of 3". */
 function countEdit(count: number, { wordList, counts: [, other] }: EditRequest): PartEdit | undefined {
   if (other !== undefined) return wordList.includes('of') && count <= other ? setCopies(() => other, count) : undefined
   if (hasAnyOf(wordList, ['need', 'needs', 'needed', 'must'])) return setCopies((old) => old, count)
   return setCopies((old) => (hasAnyOf(wordList, [...FURTHER, 'add', 'standbys']) ? old + count : count))
 }
 
-/** "Another one" makes a chain of copies longer, and stands in for any other part. */
+/** The edit for "add another one". It makes a chain of copies longer, and gives any other part a standby. */
 const addAnother =
   (percent: number | undefined): PartEdit =>
   (whole, leaf) => {
@@ -229,7 +237,7 @@ const addAnother =
     return percent === undefined ? setCopies((old) => old + 1)(whole, leaf) : addPart(whole, newPart(percent))[0]
   }
 
-/** "The standby is 99.5" speaks of one that is there, and "a standby at 99.5" of a new one. */
+/** Whether a request means a copy that's there already: "the standby is 99.5", but not "a standby at 99.5". */
 const isOfOldCopy = ({ has, nth, wordList }: EditRequest): boolean =>
   (has('standby') || nth > 1) && !has('add') && !hasAnyOf(wordList, ['a', 'an', 'give'])
 
@@ -244,16 +252,22 @@ function partEditOf(request: EditRequest): PartEdit | undefined {
   const isFurther = nth > 1 || hasAnyOf(wordList, FURTHER)
   if ((isFurther || count) && saysAllAreNeeded(request)) return setChain(count, percent)
   const isOneOf = count === 1 && wordList.includes('of')
-  if (count !== undefined && !isOneOf && !(count === 1 && isFurther))
+  const isOneMore = count === 1 && isFurther
+  if (count !== undefined && !isOneOf && !isOneMore)
     return percent === undefined ? countEdit(count, request) : undefined
   if (percent !== undefined && (isOneOf || isOfOldCopy(request))) return setFigureOfCopy(percent)
   // In "multi-AZ, 99.95", the figure is that of the whole part.
   if (has('standby') || (has('region') && percent === undefined)) return addStandby(percent)
   if (isFurther) return addAnother(percent)
-  return percent === undefined ? undefined : setFigure(percent, hasAnyOf(wordList, SWAPS) ? others.at(-1) : undefined)
+  if (percent === undefined) return undefined
+  const replacement = hasAnyOf(wordList, SWAPS) ? others.at(-1) : undefined
+  return setFigure(percent, replacement)
 }
 
-/** The same change to one part after another. Each leaves the other parts as they are, so they can still be found. */
+/**
+ * Applies one edit to these parts in turn, and joins what was done. Undefined if it fails for any of them. Each step leaves the other
+ * parts as they are, so they can still be found.
+ */
 function editEach(whole: SystemPart, leaves: readonly Leaf[], edit: PartEdit): Edit | undefined {
   const applied: Edit[] = []
   for (const leaf of leaves) {
@@ -265,10 +279,11 @@ function editEach(whole: SystemPart, leaves: readonly Leaf[], edit: PartEdit): E
   return last && { ...last, did: applied.map(({ did }) => did).join(', and ') }
 }
 
-/** The name of a part that the clause brings in, if it does. */
+/** The name of the new part that a clause brings in, such as "cache" in "put a cache in front of the db". Undefined if there's none. */
 export function addedName(request: EditRequest): string | undefined {
   const { others, wordList, has, parts, nth } = request
-  const name = others.find((each) => ['a', 'an'].includes(wordList[wordList.indexOf(words(each)[0] ?? '') - 1] ?? ''))
+  const wordBefore = (phrase: string): string => wordList[wordList.indexOf(words(phrase)[0] ?? '') - 1] ?? ''
+  const name = others.find((phrase) => ['a', 'an'].includes(wordBefore(phrase)))
   const isSwap = hasAnyOf(wordList, [...SWAPS, 'move', 'instead', 'upgrade']) && parts[0]
   // "A cache in front of the db" names a part only to say where.
   const isPlace = !parts[0] || hasAnyOf(wordList, ['front', 'behind', 'before', 'after', 'between', 'depends', 'calls'])
@@ -276,15 +291,16 @@ export function addedName(request: EditRequest): string | undefined {
   return name ?? (has('add') && isPlace ? others.at(-1) : undefined)
 }
 
-/** The same change to every part. */
+/** Applies one edit to every part, as for "give everything a standby", and says so in one phrase. */
 function editAllParts(whole: SystemPart, edit: PartEdit, { has, figures: [percent] }: EditRequest): Edit[] {
   const all = editEach(whole, leavesOf(whole), edit)
+  if (!all) return []
   const standby = percent ? ` at ${percent}%` : ", and assumed that it's as good"
   const did = has('standby') ? `gave each part a standby${standby}` : percent && `changed each part to ${percent}%`
-  return all ? [{ ...all, ...(did && { did }) }] : []
+  return [did ? { ...all, did } : all]
 }
 
-/** What a clause may mean that points at no part. */
+/** The edits that a clause may mean if it names no part, such as "add a standby": one for each part that it could apply to. */
 function unpointedEdits(whole: SystemPart, edit: PartEdit, request: EditRequest): Edit[] {
   const { figures, has, others, wordList, nth, counts } = request
   const [percent] = figures
@@ -294,7 +310,8 @@ function unpointedEdits(whole: SystemPart, edit: PartEdit, request: EditRequest)
   const inGroups = leavesOf(whole).filter((leaf) => copiesOf(whole, leaf) ?? isLastAlternative(whole, leaf))
   const meant = isCounted && inGroups[0] ? inGroups : leavesOf(whole)
   const edits = meant.flatMap((leaf) => edit(whole, leaf) ?? [])
-  if (percent === undefined || has('standby') || (meant === inGroups && edits[0])) return edits
+  const changesGroup = meant === inGroups && edits.length > 0
+  if (percent === undefined || has('standby') || changesGroup) return edits
   if (has('add')) return addPart(whole, newPart(percent), request)
   // An unknown name may be a new part, or another word for one that is there.
   return others[0] && nth === 0 ? [...addPart(whole, newPart(percent, others.at(-1)), request), ...edits] : edits

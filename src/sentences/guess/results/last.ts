@@ -28,10 +28,11 @@ const WITH_RESULT: readonly AnswerType[] = [
 /** These have no figure of their own, so "that" is still the one before them. */
 const DETOURS: readonly AnswerType[] = ['concept', 'comparison', 'topic', 'unknown', 'refusal', 'cannot', 'help']
 
-/** Whether the thread's last figure came from an answer of these types. In a review, a detour leads back to the incident. */
+/** Whether the thread's last answer was of these types, or a detour such as a term's card. In a review, detours don't count. */
 export const isAfter = (types: readonly AnswerType[], thread: Thread): boolean =>
   [...types, ...(isReview(thread) ? [] : DETOURS)].some((type) => type === thread.answered)
 
+/** The availability that "that" stands for in this thread, if its last answer gave one. */
 export const lastResult = ({ thread }: Context): LastResult | undefined =>
   isAfter(WITH_RESULT, thread) ? thread.result : undefined
 
@@ -45,7 +46,7 @@ export function asksToExplain({ unquotedText, mood }: Message): boolean {
 
 const ORDINALS = ['first 1st', 'second 2nd', 'third 3rd', 'fourth 4th', 'fifth 5th', 'sixth 6th'].map(words)
 
-/** From 1, and 0 for any other word. */
+/** The number of an ordinal: 3 for "third" or "3rd", and 0 for any other word. */
 export const ordinalOf = (word = ''): number => ORDINALS.findIndex((each) => each.includes(word)) + 1
 
 /** The values of a text, without those that only name something: "the 2nd", "a third region", "s3". */
@@ -54,7 +55,7 @@ export const numbersIn = (text: string): ScannedValue[] =>
     (value) => !words(value.text).some(ordinalOf) && !(value.kind !== 'times' && isLetter(text[value.from - 1])),
   )
 
-/** In percent. Undefined for a value that can't be an availability. */
+/** A value as an availability in percent: 99.9 for "99.9%", "0.999" and "three nines". Undefined unless it's above 50 and at most 100. */
 export function percentIn({ kind, value }: ScannedValue): number | undefined {
   if (!['percent', 'nines', 'number'].includes(kind)) return undefined
   const percent = kind === 'number' && value >= 1 ? value : exact(100 * value)

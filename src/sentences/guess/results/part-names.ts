@@ -30,7 +30,7 @@ export const percentOfPart = ({ availability }: Leaf): number => exact(100 * toN
 
 const initialsOf = (list: readonly string[]): string => list.map(([letter]) => letter).join('')
 
-/** "db" is "database", and "auth" is "authentication". */
+/** Whether a word means this word of a part's name. "db" is "database", "auth" is "authentication", and "cache" fits "redis". */
 function isSameWord(word: string, inName: string): boolean {
   const isPrefix = (short: string, long: string): boolean => short.length >= SHORTEST_PREFIX && long.startsWith(short)
   if (word === inName || isPrefix(word, inName) || isPrefix(inName, word)) return true
@@ -40,18 +40,19 @@ function isSameWord(word: string, inName: string): boolean {
 
 /** The indexes of the words that say a part's name. "lb" and "load balancer" say each other. */
 function wordsNaming({ name = '' }: Leaf, wordList: readonly string[]): number[] {
-  const own = words(name)
-  const spelled = wordList.findIndex(
-    (_, at) => own[0]?.length === 2 && initialsOf(wordList.slice(at, at + 2)) === own[0],
-  )
-  const isSpelled =
-    spelled >= 0 && wordList.slice(spelled, spelled + 2).every((word) => word.length > 3 && isNameWord(word))
+  const nameWords = words(name)
+  const [firstWord] = nameWords
+  // A name of two letters may be spelled out in two words.
+  const pairAt = (at: number): readonly string[] => wordList.slice(at, at + 2)
+  const spelledAt = wordList.findIndex((_, at) => firstWord?.length === 2 && initialsOf(pairAt(at)) === firstWord)
+  const isSpelled = spelledAt >= 0 && pairAt(spelledAt).every((word) => word.length > 3 && isNameWord(word))
   return [...wordList.keys()].filter((at) => {
     const word = wordList[at] ?? ''
-    if (isSpelled && (at === spelled || at === spelled + 1)) return true
+    if (isSpelled && (at === spelledAt || at === spelledAt + 1)) return true
     // A part may be called "A", but the "a" of "add a cache" doesn't mean it.
     if (word === 'a' && isNameWord(wordList[at + 1] ?? '')) return false
-    return own.some((each) => isSameWord(word, each)) || (own.length > 1 && word === initialsOf(own))
+    const isInitials = nameWords.length > 1 && word === initialsOf(nameWords)
+    return isInitials || nameWords.some((nameWord) => isSameWord(word, nameWord))
   })
 }
 
@@ -67,19 +68,17 @@ export function partsNamed(whole: SystemPart, wordList: readonly string[]): Poin
     const at = wordsNaming(leaf, wordList)
     return at.length > 0 ? { leaf, at, unsaid: Math.max(0, words(leaf.name ?? '').length - at.length) } : []
   })
-  const isWithin = (some: readonly number[], all: readonly number[]): boolean => some.every((at) => all.includes(at))
   // "Auth service" isn't the "orders service", and "db" isn't the "db standby".
-  const best = matches.filter(
-    (one) =>
-      !matches.some(
-        ({ at, unsaid }) => isWithin(one.at, at) && (at.length > one.at.length || (unsaid === 0 && one.unsaid > 0)),
-      ),
-  )
+  const beats = (rival: (typeof matches)[number], match: typeof rival): boolean => {
+    const hasAllItsWords = match.at.every((at) => rival.at.includes(at))
+    return hasAllItsWords && (rival.at.length > match.at.length || (rival.unsaid === 0 && match.unsaid > 0))
+  }
+  const best = matches.filter((match) => !matches.some((rival) => beats(rival, match)))
   const mentions = Map.groupBy(best, ({ at }) => at.join())
   return { parts: [...mentions.values()].map((each) => each.map(({ leaf }) => leaf)), at: best.flatMap(({ at }) => at) }
 }
 
-/** "The second one", "the last", "the weakest". "A second" is a further one, and no place. */
+/** The parts that the words pick by place: "the second one", "the last", "the weakest". "A second" is a further part, and no place. */
 export function partsPlaced(whole: SystemPart, wordList: readonly string[]): Pointed {
   const leaves = leavesOf(whole)
   const lowest = Math.min(...leaves.map(percentOfPart))
@@ -97,7 +96,7 @@ export function partsPlaced(whole: SystemPart, wordList: readonly string[]): Poi
   return { parts: matches.map(({ parts }) => parts), at: matches.map(({ at }) => at) }
 }
 
-/** The stretches of words that could be a part's name, in their order. */
+/** The runs of words that could be a part's name, such as "auth service", in order. A word for which `isOther` holds ends a run. */
 export function namesAmong(wordList: readonly string[], isOther: (word: string, at: number) => boolean = () => false) {
   const runs: string[][] = [[]]
   for (const [at, word] of wordList.entries())
@@ -106,6 +105,7 @@ export function namesAmong(wordList: readonly string[], isOther: (word: string, 
   return runs.flatMap((run) => (run[0] ? run.slice(-MOST_IN_NAME).join(' ') : []))
 }
 
+/** A key for a system's structure and figures, without its names. */
 const shapeOf = (part: SystemPart): string =>
   part.kind === 'part'
     ? `${percentOfPart(part)}`
@@ -120,11 +120,14 @@ const withoutNames = (whole: SystemPart): SystemPart =>
 /** The system as /availability reads it. A name such as "pair" would be read as a part of the formula, and then all names are left out. */
 export function systemOption(whole: SystemPart): string {
   const text = writeExpression(whole)
-  const read = unlessRefused(() => readExpression(text))
-  return read && shapeOf(read) === shapeOf(whole) ? text : writeExpression(withoutNames(whole))
+  const reparsed = unlessRefused(() => readExpression(text))
+  return reparsed && shapeOf(reparsed) === shapeOf(whole) ? text : writeExpression(withoutNames(whole))
 }
 
-/** Names each nameless part of a system after the noun beside its figure in the text that told it. */
+/**
+ * Names a system's nameless parts after the words before their figures. "A gateway at 99.99 and a db at 99.9" names them gateway and
+ * db. The system stays as it is unless each part gets a name of its own.
+ */
 function withNamesFrom(text: string, system: string): string {
   const whole = unlessRefused(() => readExpression(system))
   const leaves = whole ? leavesOf(whole) : []
@@ -143,20 +146,18 @@ function withNamesFrom(text: string, system: string): string {
   )
 }
 
+/** Gives a system's parts the names that the message used, in the call and in each button of a question back. */
 export const NAMED_PARTS: Rule = {
-  name: "a system's parts keep their names",
   after: ['guess'],
-  catches: 'a gateway at 99.99 and two app servers at 99.5 each in parallel, what is the total?',
-  leaves: '99.9 and 99.5 in series',
   apply(candidate, { unquotedText }) {
-    const named = (call: Call): Call => {
+    const withNames = (call: Call): Call => {
       const system = call.form === 'compose' && call.raw.system && withNamesFrom(unquotedText, call.raw.system)
       return system && system !== call.raw.system ? withArguments(call, { system }) : call
     }
     const { call, ask } = candidate
-    if (!ask) return named(call) === call ? undefined : { ...candidate, call: named(call) }
-    if (offersOf(ask).choices.every((each) => named(each.call) === each.call)) return undefined
-    const choices = offersOf(ask).choices.map((each) => ({ ...each, call: named(each.call) }))
+    if (!ask) return withNames(call) === call ? undefined : { ...candidate, call: withNames(call) }
+    if (offersOf(ask).choices.every((each) => withNames(each.call) === each.call)) return undefined
+    const choices = offersOf(ask).choices.map((each) => ({ ...each, call: withNames(each.call) }))
     return { ...candidate, ask: ask.offering(choices, ask.understood) }
   },
 }

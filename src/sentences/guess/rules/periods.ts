@@ -46,7 +46,7 @@ const onlyAsksWindow = ({ code, choices }: Refusal, { raw }: Call): boolean =>
   choices.some(({ call }) => call.raw.window !== raw.window || !(raw.outages ?? raw.excluded)) &&
   choices.every(({ call }) => isDeepStrictEqual({ ...call.raw, window: '' }, { ...raw, window: '' }))
 
-/** In "down 47 minutes yesterday", the day has its part already. */
+/** Whether a period only says when an outage was, as "yesterday" does in "down 47 minutes yesterday". It's then no window. */
 function datesOutage(period: StatedPeriod, text: string): boolean {
   const clause = wordsAround(text, period, /[,.;?] /)
   const isAsked =
@@ -62,7 +62,8 @@ function isPlainWindow(value: ScannedValue, periods: readonly StatedPeriod[]): b
   return isWindow && !periods.some((period) => period.kind !== 'whole' && overlap(period, value))
 }
 
-const isSpent = ({ raw }: Call): boolean => Boolean(raw.outages ?? raw.attained ?? raw.used)
+/** Whether a call says that some budget was spent: by outages, a measured availability or a used share. */
+const hasSpending = ({ raw }: Call): boolean => Boolean(raw.outages ?? raw.attained ?? raw.used)
 
 /** The periods that may be the call's window. `isAsked` is false if they may only say when an outage was. */
 function possibleWindows(call: Call, text: string, clock: Clock): { periods: StatedPeriod[]; isAsked: boolean } {
@@ -70,24 +71,28 @@ function possibleWindows(call: Call, text: string, clock: Clock): { periods: Sta
   const { window } = call.raw
   const isSettled = window && (window.includes('@') || scan(text).some((value) => isPlainWindow(value, all)))
   // A budget is that of its whole window, however much of it has passed.
-  const isBalance = call.form === 'left' && isSpent(call)
-  const open = isSettled ? [] : all.filter(({ kind }) => !isBalance || kind === 'whole')
-  const asked = open.filter((period) => !isSpent(call) || !datesOutage(period, text))
+  const isBalance = call.form === 'left' && hasSpending(call)
+  const candidates = isSettled ? [] : all.filter(({ kind }) => !isBalance || kind === 'whole')
+  const asked = candidates.filter((period) => !hasSpending(call) || !datesOutage(period, text))
   if (asked[0]) return { periods: asked, isAsked: true }
   // A day is too short to be an SLO's window, and outages on several days name no period.
-  const dates = open.filter(({ seconds = 0 }) => !isBalance || seconds > SIX_DAYS)
+  const dates = candidates.filter(({ seconds = 0 }) => !isBalance || seconds > SIX_DAYS)
   return { periods: dates[1] ? [] : dates, isAsked: false }
 }
 
-/** Throws a Refusal if the period's length isn't known, or if 30 days may be meant anyway. */
+/**
+ * Makes a period that the message names the sum's window, such as 24 hours for "today". Throws a question back if the period's length
+ * isn't known, or if 30 days may be meant anyway.
+ */
 function overPeriod(candidate: Candidate, period: StatedPeriod, text: string, isAsked: boolean): Candidate {
-  const { call, ask, next: { question } = {} } = candidate
+  const { call, ask } = candidate
+  const question = candidate.next?.question
   const { kind, seconds, ends } = period
   const periodText = quoted(text.slice(period.from, period.to).replace(/'s$/, ''))
   // A question inside a sentence is a clause of its own.
   const isInPassing = isRemark(wordsAround(text.replaceAll(' how ', ';how '), period, /[,.:?!] |;/))
   const likelyIfUnspent = isInPassing ? ['30d', '14d'] : ['8h', '14d']
-  const likely = isSpent(call) ? ['30d', '1d'] : likelyIfUnspent
+  const likely = hasSpending(call) ? ['30d', '1d'] : likelyIfUnspent
   if (!seconds) throw askForWindow(candidate, `How long a period should I take for ${periodText}?`, likely)
   // Outages on the clock only count inside their window, so it has to end when the period does.
   const window =
@@ -96,7 +101,8 @@ function overPeriod(candidate: Candidate, period: StatedPeriod, text: string, is
   const overThatPeriod = overWindow(candidate, window, `I took ${periodText} as ${length}.`)
   const isMonth = Math.abs(seconds / 86_400 - 30) <= 2
   const isItsUptime = call.form === 'observed' && (isAsked || kind === 'elapsed')
-  const isMeant = isSpent(call) ? isItsUptime || ((call.raw.window ?? '30d') !== '30d' && !ask) : !isInPassing
+  const hasOtherWindow = (call.raw.window ?? '30d') !== '30d' && !ask
+  const isMeant = hasSpending(call) ? isItsUptime || hasOtherWindow : !isInPassing
   if (isMeant || isMonth) return overThatPeriod
   const choices = [
     { label: 'Over 30 days', call: withArguments(call, { window: '30d' }) },
@@ -106,27 +112,28 @@ function overPeriod(candidate: Candidate, period: StatedPeriod, text: string, is
   throw which.offering(choices, { call, ...(question && { question }) })
 }
 
+/** Uses a named period as the window: "how much downtime can we have today at 99.9?", but not "we were down 47 minutes yesterday". */
 export const STATED_PERIOD = {
-  name: 'a period that was said is the window',
   after: ['guess'],
-  catches: 'how much downtime can we have today at 99.9?',
-  leaves: "we were down 47 minutes yesterday, slo 99.9, what's left?",
   apply(candidate, { unquotedText: text, targets }, { clock, slos, thread }) {
     const { call, ask, windowNote, next } = candidate
     if (windowNote || !restsOnWindow(call) || (ask && !onlyAsksWindow(ask, call))) return undefined
     const { outages, target } = call.raw
-    if (next?.question?.awaits || !(call.form === 'observed' ? outages : target)) return undefined
+    const mainValue = call.form === 'observed' ? outages : target
+    if (next?.question?.awaits || !mainValue) return undefined
     const { periods, isAsked } = possibleWindows(call, text, clock)
     // A saved SLO's window is no default, and neither is the one that a thread has counted its outages in.
-    const hasWindow = !targets[0] && (slos[0] || (thread.question && isSpent(call)))
+    const hasWindow = !targets[0] && (slos[0] || (thread.question && hasSpending(call)))
     const [period, other] = periods
-    if (!period || (hasWindow && (call.form !== 'observed' || (!isAsked && period.kind === 'whole')))) return undefined
+    if (!period) return undefined
+    const asksUptimeOfPeriod = call.form === 'observed' && (isAsked || period.kind !== 'whole')
+    if (hasWindow && !asksUptimeOfPeriod) return undefined
     if (other) throw askForWindow(candidate, 'Over how long a period?', ['2d', '30d'])
     return overPeriod(candidate, period, text, isAsked)
   },
 } satisfies Rule
 
-/** A question back may be about a number that's no target, window or share of an outage. */
+/** Whether a message has a number that is neither its target, its window nor an outage's impact. A question back may be about that one. */
 function hasOtherNumber({ values, targets }: Message, call: Call, reported: readonly Outage[]): boolean {
   const numbers = values.filter(({ kind, from, value }) =>
     kind === 'length'
@@ -136,8 +143,11 @@ function hasOtherNumber({ values, targets }: Message, call: Call, reported: read
   return numbers.length > reported.filter(({ percent }) => percent !== undefined).length
 }
 
-/** The weights take planned work for an outage of the same length, and drop that outage. So this goes by the clock ranges. */
-function askInsteadOfReadings(call: Call, message: Message, { clock, thread }: ReaderContext): undefined {
+/**
+ * Throws a better question back for a message with a maintenance window, going by its clock ranges. The learned weights take planned
+ * work for an outage of the same length, and drop that outage.
+ */
+function askByClockRanges(call: Call, message: Message, { clock, thread }: ReaderContext): undefined {
   const { text, report } = message
   const { windows, told: ranges } = rangesIn(text, clock)
   const reported = ranges.map((range) => report.outages.find((each) => hasSameTimes(each, range)) ?? range)
@@ -154,8 +164,8 @@ function askInsteadOfReadings(call: Call, message: Message, { clock, thread }: R
 }
 
 /**
- * An excluded length lies beside the outages, and takes nothing off. So this asks if the call counts the whole outage,
- * and the message leaves open whether the planned work was a part of that.
+ * Asks whether planned work was a part of the downtime or came on top, if the message leaves that open. The call's `excluded` takes
+ * nothing off its outages, so the two give different answers.
  */
 function askAboutPlanned(candidate: Candidate, { report }: Message): Candidate {
   const { call } = candidate
@@ -171,11 +181,9 @@ function askAboutPlanned(candidate: Candidate, { report }: Message): Candidate {
   return { ...candidate, ask: new Refusal('which', question, ITS_LINE).offering(choices, { call }) }
 }
 
+/** Takes planned work off an outage, or asks what counts: "planned maintenance was 02:00-04:00, we were down 03:30-04:30". */
 export const DURING_MAINTENANCE: Rule = {
-  name: 'an outage overlaps a maintenance window',
   after: ['guess'],
-  catches: 'planned maintenance was 02:00-04:00, we were down 03:30-04:30. slo 99.9, how much budget is left?',
-  leaves: 'planned maintenance was 02:00-04:00, we were down 04:30-05:30. slo 99.9, how much budget is left?',
   apply(candidate, message, readerContext) {
     const { call, ask } = candidate
     const { question } = readerContext.thread
@@ -187,7 +195,7 @@ export const DURING_MAINTENANCE: Rule = {
     const checked = ask ? candidate : askAboutPlanned(candidate, message)
     if (checked !== candidate) return checked
     if (!ask) return askAboutMaintenance(call, message.text, readerContext.clock)
-    return ask.code === 'which' ? askInsteadOfReadings(call, message, readerContext) : undefined
+    return ask.code === 'which' ? askByClockRanges(call, message, readerContext) : undefined
   },
 }
 

@@ -26,8 +26,8 @@ function firstPercentIn(option = ''): number | undefined {
   return figure && percentOf(figure)
 }
 
-/** The router makes its call without any facts. */
-function questionOfRouter({ form, raw }: Call): Question | undefined {
+/** Rebuilds the facts of a call on redundancy from its options, since the router makes that call without any. */
+function questionFromCall({ form, raw }: Call): Question | undefined {
   if (form !== 'redundancy' || raw.need) return undefined
   const percent = firstPercentIn(raw.part)
   const target = firstPercentIn(raw.target)
@@ -55,8 +55,8 @@ function askHowJoined(question: Question, call: Call): Refusal {
   return new Refusal('missing', `Do you need ${all}, or is one enough?`, ITS_LINE).offering(choices, understood)
 }
 
-/** Whether the words have left it open, or have put servers in series only because they stand behind something. */
-function isOpen({ form }: Call, { parts = [], copies = 1, need, joined }: Facts, text: string): boolean {
+/** Whether the words leave open if a system's parts are all needed or stand in for each other, as "4 servers behind a balancer" does. */
+function isJoinUnclear({ form }: Call, { parts = [], copies = 1, need, joined }: Facts, text: string): boolean {
   if (form !== 'compose' || need || (parts.length < 2 && copies < 2)) return false
   // Services usually stand in series, and "backup" may only be the name of one.
   const restsOnName = joinsIn(text).any && !joinsIn(text.toLowerCase().replaceAll('backup', '')).any
@@ -67,15 +67,15 @@ function isOpen({ form }: Call, { parts = [], copies = 1, need, joined }: Facts,
 
 const STANDS_IN = words('failover fallback redundancy redundant')
 
-/** Replicas "with no failover" may not stand in for each other. Among several parts, it may be another that has none. */
-const deniesFailover = (text: string, { parts = [] }: Facts): boolean =>
-  parts.length === 1 &&
-  words(text).some(
-    (word, at, all) =>
-      STANDS_IN.includes(word) &&
-      (['no', 'not', 'without', 'broken'].includes(all[at - 1] ?? '') ||
-        all.slice(at + 1, at + 3).some((next) => ['doesn', 'isn', 'not', 'never', 'broken'].includes(next))),
-  )
+/** Whether the copies of a single part are said to have "no failover". Among several parts, it may be another that has none. */
+function deniesFailover(text: string, { parts = [] }: Facts): boolean {
+  if (parts.length !== 1) return false
+  const wordList = words(text)
+  const isDeniedAt = (at: number): boolean =>
+    ['no', 'not', 'without', 'broken'].includes(wordList[at - 1] ?? '') ||
+    wordList.slice(at + 1, at + 3).some((next) => ['doesn', 'isn', 'not', 'never', 'broken'].includes(next))
+  return wordList.some((word, at) => STANDS_IN.includes(word) && isDeniedAt(at))
+}
 
 /** Whether the message says that its parts stand in for each other, or goes on with such parts, as "and with three?" does. */
 function saysCopies({ carried, ask }: Candidate, text: string, before: Question | undefined): boolean {
@@ -88,18 +88,19 @@ function saysCopies({ carried, ask }: Candidate, text: string, before: Question 
 
 const NO_LENGTH_OF_CHAIN = "I can't work out how long a chain may be, only what each of its parts needs."
 
+/**
+ * Asks "Do you need all 4, or is one enough?" for "4 servers at 99.5", but not for "4 redundant servers at 99.5". Parts that usually
+ * form a chain are put in series without asking.
+ */
 export const NO_ASSUMED_COPIES: Rule = {
-  name: 'redundancy is never assumed',
   after: ['guess'],
-  catches: "we have 4 servers at 99.5, what's the availability?",
-  leaves: "we have 4 redundant servers at 99.5, what's the availability?",
   apply(candidate, { unquotedText: text }, { thread }) {
     const { call, ask, next } = candidate
-    const question = next?.question ?? questionOfRouter(call)
+    const question = next?.question ?? questionFromCall(call)
     // Among several parts, a question on what each number is goes first.
     if (!question?.facts.parts || (ask && (ask.code !== 'which' || question.facts.parts[1]))) return undefined
     const { facts } = question
-    if (!ask && isOpen(call, facts, text)) throw askHowJoined(question, call)
+    if (!ask && isJoinUnclear(call, facts, text)) throw askHowJoined(question, call)
     if (!countsOnCopies(call, facts)) return undefined
     if (saysCopies(candidate, text, thread.question) && !deniesFailover(text, facts)) return undefined
 

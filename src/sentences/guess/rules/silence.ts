@@ -38,7 +38,7 @@ const HELLO = /^\W*(?:hi|hello|hey|hallo|moin)\b/i
 const isLookUp = ({ call, ask }: Candidate): boolean =>
   !ask && call.command === 'concept' && call.raw.term !== undefined
 
-/** Outside a conversation only the asker sees the reply, so the best guess is given, unless a rule `holdsAnywhere`. */
+/** Limits rules to conversations, unless one `holdsAnywhere`. Elsewhere only the asker sees the reply, so the best guess stands. */
 const inConversation = (rules: readonly (Omit<Rule, 'after'> & { readonly holdsAnywhere?: true })[]): readonly Rule[] =>
   rules.map((rule) => ({
     ...rule,
@@ -78,9 +78,7 @@ function isOnlyTalk({ call, next }: Candidate, message: Message, { thread, conte
 
 export const SILENCE_RULES = inConversation([
   {
-    name: 'talk gets no question back',
-    catches: 'no quiz for me today, too busy',
-    leaves: 'can you stop posting the quiz?',
+    // Small talk gets no question back: "no quiz for me today, too busy". "Can you stop posting the quiz?" does get one.
     apply({ call, ask }, message, readerContext) {
       const { unquotedText } = message
       const speech = speechIn(message)
@@ -89,16 +87,14 @@ export const SILENCE_RULES = inConversation([
       if (isOffer && (ASKS.test(unquotedText) || ORDERS.test(unquotedText) || wantsQuiz(message))) return undefined
       const before = questionBefore(message, readerContext)
       if (before && isRelative(unquotedText)) return undefined
-      const chance = before ? chanceOfChange(unquotedText, { ...readerContext.clock, before }) : 0
-      if (before && ask?.code === 'not-understood' && !ASKS.test(unquotedText) && chance < CHANCE_OF_CHANGE.possible)
-        return QUIET
-      return speech.talk < TALK.overQuestionBack || chance >= CHANCE_OF_CHANGE.likely ? undefined : QUIET
+      const changeChance = before ? chanceOfChange(unquotedText, { ...readerContext.clock, before }) : 0
+      const isUnclearRemark = before && ask?.code === 'not-understood' && !ASKS.test(unquotedText)
+      if (isUnclearRemark && changeChance < CHANCE_OF_CHANGE.possible) return QUIET
+      return speech.talk < TALK.overQuestionBack || changeChance >= CHANCE_OF_CHANGE.likely ? undefined : QUIET
     },
   },
   {
-    name: 'talk that sounds like a request',
-    catches: 'thanks',
-    leaves: 'help',
+    // Talk that was read as a request gets no reply: "thanks", but not "help".
     apply(candidate, message, readerContext) {
       const { call, ask, isCertain } = candidate
       if (ask || isCertain || call.command === 'concept') return undefined
@@ -106,9 +102,7 @@ export const SILENCE_RULES = inConversation([
     },
   },
   {
-    name: 'a question about a term gets no calculator',
-    catches: 'are random uuids bad as primary keys',
-    leaves: 'how many uuids until a collision?',
+    // "Are random uuids bad as primary keys" is for the library, and only "how many uuids until a collision?" for a calculator.
     apply({ call, ask }, message) {
       const { unquotedText, values } = message
       const isOfTerm = values.length === 0 && speechIn(message).term >= SURELY_TERM
@@ -116,33 +110,27 @@ export const SILENCE_RULES = inConversation([
     },
   },
   {
-    name: 'a number, and not a card',
+    // "How many more minutes can we be down" wants a number, and not the card on error budgets.
     holdsAnywhere: true,
-    catches: 'how many more minutes can we be down',
-    leaves: 'what is an error budget?',
     apply(candidate, message, readerContext) {
       const { unquotedText } = message
       if (!isLookUp(candidate) || readerContext.thread.question) return undefined
       if (!OF_SLOS.test(unquotedText) || EXPLAIN.test(unquotedText)) return undefined
       if (asksWhatToDo(message) || parseQuestion(unquotedText).aspect === 'difference') return undefined
-      return speechIn(message).numbers >= LEAST_NUMBERS && !readerContext.context.library.isName(unquotedText)
-        ? readWithoutNumbers(unquotedText, readerContext)
-        : undefined
+      if (speechIn(message).numbers < LEAST_NUMBERS || readerContext.context.library.isName(unquotedText))
+        return undefined
+      return readWithoutNumbers(unquotedText, readerContext)
     },
   },
   {
-    name: 'a conversation on a term stays with the library',
-    catches: 'what is durability? || so after an outage the files are still there?',
-    leaves: 'what is an error budget? || how many more minutes can we be down',
+    // After "what is durability?", "so after an outage the files are still there?" stays with the library, and gets no budget.
     apply({ call, ask }, message, { thread, slos }) {
       const lacksTarget = !ask && call.command === 'budget' && !call.raw.target && !message.targets[0] && !slos[0]
       return lacksTarget && isOnTerm(thread) && !wantsFigure(message) ? lookUp(message.unquotedText) : undefined
     },
   },
   {
-    name: 'a weak guess gets no card',
-    catches: 'who is on call?',
-    leaves: 'two nodes both think they are the primary',
+    // A weak guess gets no card: "who is on call?". A symptom such as "two nodes both think they are the primary" gets one.
     apply(candidate, message, readerContext) {
       if (!isLookUp(candidate)) return undefined
       const { unquotedText } = message
@@ -159,9 +147,7 @@ const EDITING_ORDER = `(join|merge|combine|split|separate|swap|reorder|sort|rewr
 
 export const REPLY_RULES = inConversation([
   {
-    name: 'a question or an instruction gets a reply',
-    catches: 'Sara could you update the wiki pls',
-    leaves: 'lol, what a day',
+    // A question or an instruction always gets a reply: "Sara could you update the wiki pls", but not "lol, what a day".
     apply({ call, ask, next }, message, readerContext) {
       const { thread, context } = readerContext
       if (ask || call.command !== HOME || (call.form !== 'quiet' && call.form !== 'unsure')) return undefined
@@ -169,8 +155,8 @@ export const REPLY_RULES = inConversation([
       const isOrder = message.mood === 'order' || (isInReview && matchWhole(EDITING_ORDER, message, readerContext))
       if (isOrder) return { call: homeCall('unable') }
       // In a review, hardly any question is small talk.
-      const most = isInReview ? 0.99 : TALK.overNumbers
-      const isAsked = call.form === 'quiet' ? message.asks && speechIn(message).talk < most : !call.raw.name
+      const mostTalk = isInReview ? 0.99 : TALK.overNumbers
+      const isAsked = call.form === 'quiet' ? message.asks && speechIn(message).talk < mostTalk : !call.raw.name
       return isAsked ? { call: unsureCall(message.unquotedText, context), ...(next && { next }) } : undefined
     },
   },
@@ -193,11 +179,9 @@ async function isForUs(message: Message, { thread, context: { asker } }: ReaderC
   return asksUs || asksForService(message) || speech.talk < CLEARLY_TALK.atFirst
 }
 
+/** Replies to words that are meant for Nines and would get silence, such as "purple monkey dishwasher". "Thanks" still gets none. */
 export const ADDRESSED: Rule = {
-  name: "a message that isn't clearly thanks or talk gets a way on",
   after: ['guess'],
-  catches: 'purple monkey dishwasher',
-  leaves: '@thanks',
   async apply({ call, ask, next }, message, readerContext) {
     // An emoji may arrive as its name between colons.
     const hasWords = /\p{L}|^\d/u.test(message.text.replace(/:[\w+-]+:/g, ''))

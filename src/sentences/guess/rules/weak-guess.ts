@@ -59,7 +59,7 @@ const ADVICE = /\b(?:why|should|need|can(?! you)|could|would|will|if|how (?:do|t
 
 export const isWithTime = (text: string): boolean => TIMES.test(text)
 
-/** It asks for a fact about the team's own systems, which the library can't know. */
+/** Whether a text asks for a fact about the team's own systems, which the library can't know: "did our backup run today?". */
 export const isOwnState = (unquotedText: string): boolean =>
   [OWN, TIMES].some((each) => each.test(unquotedText.replace(/^.*[.!] /s, ''))) &&
   !ADVICE.test(unquotedText) &&
@@ -82,7 +82,7 @@ export function wantsFigure({ unquotedText: text, values, asks }: Message): bool
   return OF_TARGET.test(text) && (figures.length > 0 || (asks && /\b(?:we|us|our|my|i)\b/i.test(text)))
 }
 
-/** A passage that answers the question outweighs a word such as "we" or "was", unless the question is about a moment. */
+/** Whether the library answers so well that a word such as "we" or "was" doesn't matter. One such as "today" always does. */
 function outweighsOwnWords(text: string, speech: Likely, library: Library): boolean {
   const question = parseQuestion(text)
   const { best, isWritten } = findAnswer({ question }, library)
@@ -95,7 +95,7 @@ function outweighsOwnWords(text: string, speech: Likely, library: Library): bool
   return isOpen && !isOfTeam && best.score >= 2 * STRONG_PASSAGE
 }
 
-/** "Kinesis partition" is a product and a name with nothing else, so it can only be a query. */
+/** Whether a text is only a product and a term's name, such as "Kinesis partition". That can only be a query. */
 function isProductsTerm(text: string, library: Library): boolean {
   const [first = '', ...rest] = text.split(' ')
   return library.answers().productsIn(first).length > 0 && library.isName(rest.join(' ').replace('?', ''))
@@ -108,7 +108,7 @@ function isMistypedName(text: string, speech: Likely, before: Question | undefin
   return mayBeTypo && !DOING.test(text) && !SUBJECTS.includes(words(text)[0] ?? '')
 }
 
-/** In a channel or a thread about numbers, "rate limits are in place now" tells the team something, and doesn't ask what they are. */
+/** Whether a message asks for the library's card. In a channel, "rate limits are in place now" only tells the team something. */
 export function wantsCard(text: string, speech: Likely, context: Context, before: Question | undefined): boolean {
   const { library } = context
   // "Who is on call?" holds a name, and asks for a person.
@@ -120,7 +120,7 @@ export function wantsCard(text: string, speech: Likely, context: Context, before
   return hasGoodPassage(text, speech, context, before)
 }
 
-/** It was written for a question that shares no word with this one, and its text leaves out most of what was asked. */
+/** Whether a passage was written for a question that shares no word with this one, and leaves out most of what was asked. */
 const answersAnotherQuestion = ({ by, evidence }: RankedPassage): boolean =>
   by === 'search' &&
   Boolean(evidence.written) &&
@@ -128,7 +128,10 @@ const answersAnotherQuestion = ({ by, evidence }: RankedPassage): boolean =>
   !evidence.inQuestion &&
   Number(evidence.covered) < 0.5
 
-/** A name that the passage doesn't know may be a colleague's, and whoever names a failure without asking usually knows it. */
+/**
+ * Whether a passage may only match by chance, and so needs a higher score. A name that it doesn't know may be a colleague's, and
+ * whoever names a failure without asking usually knows it.
+ */
 function isDoubtfulMatch(passage: RankedPassage, isAsked: boolean): boolean {
   const { by, evidence } = passage
   if (answersAnotherQuestion(passage)) return true
@@ -154,7 +157,8 @@ function hasGoodPassage(text: string, speech: Likely, context: Context, before: 
   const leanIfStated = isToUs ? LEAN.statedToUs : LEAN.statedToAll
   const lean = isAsked ? leanIfAsked : leanIfStated
   const score = SPEECH.reduce((sum, kind) => sum + speech[kind] * (lean[kind] ?? UNKNOWABLE), best.score)
-  return score >= (missing || isDoubtfulMatch(best, isAsked) ? DOUBT : 0)
+  const leastScore = missing || isDoubtfulMatch(best, isAsked) ? DOUBT : 0
+  return score >= leastScore
 }
 
 /** Whether the message is most likely a sum, and looks like one: it asks, or has a figure such as 99.9. */
@@ -171,7 +175,7 @@ function askAboutSum(text: string, before: Question | undefined, { clock }: Read
   return questionCandidate(reading ? askWhichReading([reading]) : notUnderstood(text, before))
 }
 
-/** For a message that only the library's search had a guess for: a question back, a word on what the bot can't do, or silence. */
+/** What to say when the library's guess is too weak for a card: a question back, a word on what Nines can't do, or nothing. */
 export function withoutCard(
   text: string,
   speech: Likely,
@@ -189,6 +193,7 @@ export function withoutCard(
   if (asks && name !== undefined && speech.talk < TALK.overNumbers) return { call: homeCall('unsure', { name }) }
   if (kind === 'talk') return QUIET
   // A symptom that is told, not asked, deserves a word too.
-  const tellsSymptom = speech.term + speech.unknown > (asker.direct && !before ? 0.7 : 0.95)
+  const leastForSymptom = asker.direct && !before ? 0.7 : 0.95
+  const tellsSymptom = speech.term + speech.unknown > leastForSymptom
   return asks || tellsSymptom ? { call: homeCall('unsure') } : QUIET
 }

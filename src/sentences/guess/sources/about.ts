@@ -40,6 +40,7 @@ const WISHES = ['i need', 'i want']
 const LIKELY = 0.5
 const SURELY_TERM = 0.85
 
+/** Whether a message has one of these phrases, as whole words. */
 export function hasAny(phrases: readonly string[], { unquotedText }: Message): boolean {
   const text = ` ${words(unquotedText).join(' ')} `
   return phrases.some((phrase) => text.includes(` ${phrase} `))
@@ -49,6 +50,7 @@ export const namesBot = (message: Message): boolean => hasAny(NAMES_THE_BOT, mes
 export const namesTeam = (message: Message): boolean => hasAny(['we', 'our'], message)
 export const asksHow = (message: Message): boolean => hasAny(ASKS_HOW, message)
 export const asksPolitely = (message: Message): boolean => hasAny(ASKS_POLITELY, message)
+/** Whether a message may ask how to use Nines: it says "you" or "bot", or has a phrase such as "how do I" or "can we". */
 export const asksAboutUse = (message: Message): boolean =>
   hasAny([...NAMES_THE_BOT, ...ASKS_HOW, ...ASKS_WHETHER], message)
 export const isRequest = (message: Message): boolean =>
@@ -57,7 +59,7 @@ export const isRequest = (message: Message): boolean =>
 const hasOurSubject = ({ unquotedText }: Message): boolean =>
   words(unquotedText).some((word) => OUR_SUBJECTS.has(stem(word)))
 
-/** "How do I upgrade Postgres?" shares its words with a help entry, but nothing in it says that Nines is meant. */
+/** Whether nothing in a message says that Nines is meant. "How do I upgrade Postgres?" only shares its words with a help entry. */
 export const mayBeEngineering = (message: Message): boolean =>
   !message.isCommand && !hasAny([...NAMES_THE_BOT, ...POINTS_AT_THE_BOT], message) && !hasOurSubject(message)
 

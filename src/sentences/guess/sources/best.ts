@@ -30,7 +30,7 @@ function offerOfCandidate(candidate: Candidate, message: Message, scene: Scene):
   return isOfLibrary ? lookUpOffer(candidate.call, message, scene.context) : commandOffer(candidate, message, scene)
 }
 
-/** Whether there's nothing to choose, as for a sum or a bare term. The team may have its own answer to one of the library's questions. */
+/** Whether no other source needs asking, as for a sum or a bare term. The team may have its own answer to the library's questions. */
 function isSettled(
   candidate: Candidate,
   ownOffer: SourceOffer | undefined,
@@ -43,13 +43,14 @@ function isSettled(
   return ownOffer?.fit === 'exact' && !candidate.ask && (ownOffer.source === 'command' || about !== 'team')
 }
 
-/** A written answer for a sum that is stuck, or else the nearest entries, unless the message has its answer already. */
+/** The library's offer: a written answer for a sum that is stuck, or else its nearest entries, unless there's an answer already. */
 function libraryOffer(candidate: Candidate, ownOffer: SourceOffer | undefined, message: Message, { context }: Scene) {
   const written = isStuckSum(candidate, context) && writtenOffer(message, context)
   const isAnswered = ownOffer?.source === 'library' || (ownOffer?.fit === 'good' && !candidate.ask && message.asks)
   return written || (!isAnswered && entriesOffer(message, context, ownOffer !== undefined))
 }
 
+/** Loads the documents that the asker may read. Undefined if the message has nothing to search for, or the store is down. */
 async function corpusFor(message: Message, { context, lacksStore }: Scene): Promise<Corpus | undefined> {
   if (!isSearchable(message, context) || (lacksStore && !context.documents?.folder)) return undefined
   return loadCorpus(context).catch(unlessStoreDown)
@@ -77,14 +78,18 @@ async function otherOffers(
   ])
 }
 
-/** A button names its document, which may be another channel's, under an answer that guests get too. */
-async function forEverybody(offers: readonly SourceOffer[], { context }: Scene): Promise<readonly SourceOffer[]> {
+/** Drops the documents' offers if guests will see the reply, since a button names a document that may be another channel's. */
+async function withoutDocumentsForGuests(
+  offers: readonly SourceOffer[],
+  { context }: Scene,
+): Promise<readonly SourceOffer[]> {
   const others = offers.filter(({ source }) => source !== 'documents')
   return others.length < offers.length && (await strangersFor(context)) ? others : offers
 }
 
 /** Another call for the same message. A thread that may have missed a change to its numbers stays in doubt. */
 const replaceCall = (call: Call, { next }: Candidate): Candidate => (next ? { call, next } : { call })
+
 /** Says what couldn't be searched, if the answer may have been there. */
 function gapText(
   about: About,
@@ -96,18 +101,16 @@ function gapText(
   return mayBeInDocuments && corpus ? notSearchedText(corpus, hasAnswer) : undefined
 }
 
-/** If no offer leads, the reading stands, and the offers become its buttons. */
+/** Lets the best of the guessed call, the library, the documents and help answer, with buttons for the rest. Else the guess stands. */
 export async function withBestSource(candidate: Candidate, message: Message, scene: Scene): Promise<Candidate> {
   const ownOffer = offerOfCandidate(candidate, message, scene)
   const about = isTalk(candidate, message, scene) ? 'talk' : aboutOf(message, scene.thread)
   if (isSettled(candidate, ownOffer, about, message, scene)) return candidate
 
   const corpus = await corpusFor(message, scene)
-  const { lead, others: all } = choose(
-    about,
-    compact([ownOffer, ...(await otherOffers(candidate, ownOffer, corpus, message, scene))]),
-  )
-  const others = await forEverybody(all, scene)
+  const rivalOffers = await otherOffers(candidate, ownOffer, corpus, message, scene)
+  const { lead, others: losers } = choose(about, compact([ownOffer, ...rivalOffers]))
+  const others = await withoutDocumentsForGuests(losers, scene)
   if (!lead && (about === 'talk' || candidate.call.form === 'quiet')) return replaceCall(homeCall('quiet'), candidate)
 
   const isOutbid = lead !== undefined && lead !== ownOffer
@@ -125,12 +128,13 @@ function isStuckSum(candidate: Candidate, context: Context): boolean {
   return candidate.ask !== undefined || missingOptions(candidate.call, context).some((option) => option !== 'target')
 }
 
+/** Whether a message that got no answer asks Nines nothing: it's a remark, or meant for a colleague. */
 function isTalk({ call }: Candidate, message: Message, { context }: ReaderContext): boolean {
   if (call.form === 'quiet' && !message.asks) return true
   return isDeclined(call) && !context.asker.direct && isTalkAmongPeople(message)
 }
 
-/** Adds a button for the sources that didn't answer, so that a wrong choice costs one press. */
+/** Adds a button for the best source that didn't answer, so that a wrong choice costs one press. "I don't know" gets all of them. */
 function withAlternatives<R extends Reply>(reply: R, { offers, gap }: Alternatives, context: Context): R {
   const { type } = reply.answer
   const rows = offers.map((offer) => ({ offer, row: compact(offer.buttons(context)) })).filter(({ row }) => row[0])

@@ -58,16 +58,17 @@ export function choose<T extends Pick<SourceOffer, 'source' | 'fit' | 'lists'>>(
   offers: readonly T[],
 ): { lead: T | undefined; others: readonly T[] } {
   const order = [...new Set([...MEANT_FOR[about], ...MEANT_FOR.unclear])]
-  function step({ source, fit }: T): number {
+  // 0 is the best.
+  function rankOf({ source, fit }: T): number {
     if (fit === 'exact' || MEANT_FOR[about].includes(source)) return FITS.indexOf(fit)
     return about === 'talk' ? WEAK + 1 : FITS.indexOf(fit) + 1
   }
-  const sorted = offers.toSorted((a, b) => step(a) - step(b) || order.indexOf(a.source) - order.indexOf(b.source))
+  const sorted = offers.toSorted((a, b) => rankOf(a) - rankOf(b) || order.indexOf(a.source) - order.indexOf(b.source))
   const lead =
-    sorted.find((offer) => step(offer) < WEAK) ??
+    sorted.find((offer) => rankOf(offer) < WEAK) ??
     sorted.find(({ lists, source }) => lists && MEANT_FOR[about].includes(source))
   // Nearly any question shares a few words with some help entry.
   const isStray = ({ source, fit }: T): boolean => source === 'help' && fit === 'weak' && about !== 'nines'
-  const isWorthButton = (offer: T): boolean => (step(offer) <= WEAK && !isStray(offer)) || (!lead && about !== 'talk')
+  const isWorthButton = (offer: T): boolean => (rankOf(offer) <= WEAK && !isStray(offer)) || (!lead && about !== 'talk')
   return { lead, others: sorted.filter((offer) => offer !== lead && isWorthButton(offer)) }
 }

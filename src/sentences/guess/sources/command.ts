@@ -28,17 +28,21 @@ function isWrittenFor({ command, form }: Call, { unquotedText }: Message, reader
   return sentences.includes(words(unquotedText).join(' '))
 }
 
-/** With a saved SLO, a word such as "failed" is enough to get the budget or the list of incidents. */
+/** Whether a call only shows the budget or the incidents. With a saved SLO, a word such as "failed" is enough to get that. */
 const isBareStatus = ({ command, form, raw }: Call): boolean =>
   command === 'slo' && ['show', 'list', 'incidents'].includes(form) && Object.keys(raw).length === 0
 
-/** The router takes any post with a schedule for the quiz, and most questions about the quiz for one about its schedule. */
+/**
+ * Whether a call of the quiz rests on too little. The router takes any post with a schedule for the quiz, and most questions about the
+ * quiz for one about its schedule.
+ */
 function isVagueQuiz({ command, form }: Call, message: Message, readerContext: ReaderContext): boolean {
   if (command !== 'quiz') return false
   if (form === 'help' || (hasAny(OTHER_POSTS, message) && !hasAny(['quiz', 'question'], message))) return true
   return form === 'show' && message.asks && !asksPolitely(message) && !ownSentence(message.unquotedText, readerContext)
 }
 
+/** How well a question back answers the message, compared with what the library, the documents or help may have. */
 function fitOfQuestionBack(
   { call, ask }: Candidate,
   message: Message,
@@ -74,17 +78,18 @@ function fitOf(candidate: Candidate, message: Message, readerContext: ReaderCont
   return namesBot(message) ? 'fair' : 'good'
 }
 
-/** Without its words, the search would look for the review's cause, and not for what the message names. */
+/** Whether a search for similar incidents has lost the subject that the message names. It would look for the review's cause instead. */
 const dropsSubject = ({ form, raw }: Call, { unquotedText }: Message): boolean =>
   form === 'similar' && !raw.text && termsOf(unquotedText).filter(isSubject).length > 1
 
+/** The offer of the call that a message was read as, with a button for when another source answers. */
 export function commandOffer(candidate: Candidate, message: Message, readerContext: ReaderContext): SourceOffer {
   const { call, ask } = candidate
   const subcommand = findSubcommand(readerContext.context.commands, call)
   const fit = dropsSubject(call, message) ? 'weak' : fitOf(candidate, message, readerContext)
   // A button mustn't write what its label doesn't show.
-  const label =
-    ask || fit === 'weak' || subcommand?.changes || subcommand?.hidden === 'plumbing' ? undefined : subcommand?.about
+  const hasNoButton = ask || fit === 'weak' || subcommand?.changes || subcommand?.hidden === 'plumbing'
+  const label = hasNoButton ? undefined : subcommand?.about
   return {
     source: 'command',
     fit,

@@ -28,7 +28,7 @@ const asksOwner = (message: Message): boolean => hasAny(['owner', 'owns', 'maint
 
 const subjectTerms = (message: Message): string[] => termsOf(message.text).filter(isSubject)
 
-/** No document answers small talk or "is it working now?", though some document always has their words. */
+/** Whether a message is small talk or like "is it working now?". No document answers that, though one always has its words. */
 const isOfTheMoment = (message: Message): boolean =>
   speechIn(message).talk + speechIn(message).live > LIKELY &&
   subjectTerms(message).length <= FEW_TERMS &&
@@ -41,18 +41,23 @@ export function isSearchable(message: Message, { thread }: Context): boolean {
   return !isOfTheMoment(message) && (hasSubject(message.text) || isFollowUp)
 }
 
-/** In a review, a statement may be meant for the record, and "did we restart it?" mustn't be answered from another incident. */
+/**
+ * Whether a message in a review is about that review, so that this document mustn't answer it. A statement may be meant for the
+ * record, and "did we restart it?" isn't about another incident.
+ */
 function isForReview({ proof, literal, item }: DocumentHit, message: Message): boolean {
   // "Can someone check the dashboard?" hands out a task.
   if (!asksHow(message) && message.handsOutTask) return true
-  if ((proof && literal) || asksHow(message) || (message.asks && (message.asksOfPast || asksForSteps(message.text))))
-    return false
+  if ((proof && literal) || asksHow(message)) return false
+  if (!message.asks) return true
+  if (message.asksOfPast || asksForSteps(message.text)) return false
   const isNamed =
     proof === 'identifier' || (proof === 'title' && hasAny(['where'], message)) || (proof && asksOwner(message))
-  return !message.asks || !(isNamed || (isTechnical(message) && !isPostmortem(item)))
+  const wantsRunbook = isTechnical(message) && !isPostmortem(item)
+  return !isNamed && !wantsRunbook
 }
 
-/** The library knows nothing of what this team did, or of its own way of doing something. */
+/** Whether a document beats the library's general advice, because the question is how this team does a thing or what it did. */
 function beatsAdvice(hit: DocumentHit, query: Query, message: Message): boolean {
   if (asksHow(message)) return isNear(hit, query)
   return query.wants === 'story' && namesTeam(message) && isPostmortem(hit.item) && hit.coverage >= COVERAGE.close
@@ -61,6 +66,7 @@ function beatsAdvice(hit: DocumentHit, query: Query, message: Message): boolean 
 const isQuestion = (message: Message, query: Query): boolean =>
   message.asks || asksHow(message) || query.wants === 'steps'
 
+/** Whether the message is the document's title, and more than a word or two. */
 const isTitle = ({ item }: DocumentHit, message: Message): boolean =>
   subjectTerms(message).length > FEW_TERMS && termsOf(item.title).join() === termsOf(message.text).join()
 
@@ -73,7 +79,7 @@ function isByChance(hit: DocumentHit, query: Query, message: Message): boolean {
   return subjectTerms(message).length === 1 && !isAsked && proof !== 'identifier' && proof !== 'link'
 }
 
-/** A hit that the search is sure of is exact or good. Any other gets a list, which is fair at best unless it beats general advice. */
+/** How well a document answers the message: exact or good with the search's proof, and else fair at best unless it beats advice. */
 function fitOf(hit: DocumentHit, query: Query, message: Message): SourceOffer['fit'] {
   const { proof } = hit
   if (proof === 'link' || (proof && hit.literal) || isTitle(hit, message)) return 'exact'
@@ -89,7 +95,7 @@ function fitOf(hit: DocumentHit, query: Query, message: Message): SourceOffer['f
   return isThisQuestion || isHowTo || proof === 'identifier' ? 'exact' : 'good'
 }
 
-/** Throws if the store fails. */
+/** Searches the team's documents for a message, and offers the best two. Undefined if none is close enough. Throws if the store fails. */
 export async function documentsOffer(
   message: Message,
   corpus: Corpus,

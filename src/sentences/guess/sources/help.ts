@@ -11,18 +11,21 @@ import { LONGEST } from '../terms/concepts.ts'
 import { asksAboutUse, asksHow, isRequest, mayBeEngineering, namesTeam } from './about.ts'
 import type { SourceOffer } from './choose.ts'
 
-/** No entry has a team's own services and numbers, so they count against all of them. That's right for a remark, but not for a request. */
+/**
+ * The text to search help with: the message without the names of SLOs and channels, and for a request without its numbers. No help
+ * entry has those, so they'd count against all of them.
+ */
 function questionIn(message: Message): string {
   const text = message.masked.replaceAll(NAME, '').replace(/#\p{L}\S*/gu, 'channel')
   return isRequest(message) ? text.replace(/(?<!\S)\d\S*/g, '') : text
 }
 
-/** A question with a target is a sum. In a review or after a term, a remark is about that: "an example would help". */
+/** Whether to search help. Not for a long message, a sum, or a remark in a review or after a term: "an example would help". */
 function mayWantHelp(message: Message, thread: Thread): boolean {
   if (message.text.length > LONGEST || message.text.includes('\n')) return false
   if (message.targets.length > 0 && !isRequest(message)) return false
-  const isInMessages = isReview(thread) || thread.answered === 'concept'
-  return !isInMessages || message.asks || message.isCommand || isRequest(message)
+  const hasOtherSubject = isReview(thread) || thread.answered === 'concept'
+  return !hasOtherSubject || message.asks || message.isCommand || isRequest(message)
 }
 
 /** How well a help entry fits, by its score. It takes a higher one in a review, or if the message may be about engineering. */
@@ -39,14 +42,14 @@ function fitOf({ entry, score }: HelpHit, message: Message, thread: Thread): Sou
   return score >= MATCH.likely ? 'fair' : 'weak'
 }
 
-/** Whether the reader has found this entry's own subcommand, or another entry on what Nines can't do. */
+/** Whether a help entry adds nothing to the guessed call: it's about that subcommand, or both say what Nines can't do. */
 function isFoundAlready({ entry, score }: HelpHit, { form }: Call, message: Message): boolean {
   if (form.startsWith('no-')) return score < MATCH.same && !isRequest(message) && !message.isCommand
   // "I can't see that" isn't true for a team whose SLOs are measured.
   return (entry.id === form && !asksHow(message)) || (entry.id === 'no-live' && form === 'burns')
 }
 
-/** @param call the call that the message was read as */
+/** Help's offer for a message, if an entry fits and adds something to the `call` that the message was read as. */
 export async function helpOffer(message: Message, thread: Thread, call: Call): Promise<SourceOffer | undefined> {
   const hits = mayWantHelp(message, thread) ? await findHelp(questionIn(message)) : []
   const [best] = hits

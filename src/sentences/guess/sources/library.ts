@@ -19,12 +19,13 @@ const STRONG_PASSAGE = 2.5
 /** A message that is this likely to be a calculation gets no entries. */
 const SURE_SUM = 0.97
 
+/** Whether a call looks something up in the library. */
 export const isLookUp = ({ command, form, raw }: Call): boolean =>
   command === 'concept' && ['show', 'answer'].includes(form) && Object.keys(raw).length > 0
 
 /**
- * A bare term, what it means, and a follow-up on the thread's term are the library's alone. So is "is this a retry storm?", which
- * another incident's postmortem can't answer.
+ * Whether only the library should answer: a bare term, what it means, or a follow-up on the thread's term. So should "is this a retry
+ * storm?", which another incident's postmortem can't answer.
  */
 export function isLibraryQuestion({ unquotedText }: Message, { library, thread }: Context, isOfTeam: boolean): boolean {
   if (!isOfTeam && (library.isName(unquotedText) || library.asksMeaning(unquotedText))) return true
@@ -52,7 +53,7 @@ export function lookUpOffer(call: Call, message: Message, context: Context): Sou
   return answerOffer(call, isSameQuestion || isFollowUp ? 'exact' : 'good')
 }
 
-/** The offer for a question that a calculator would only ask back about. A written answer to that very question is better. */
+/** Offers the library's written answer to this very question, if it has one. That beats a calculator that would only ask back. */
 export function writtenOffer({ unquotedText, asks }: Message, { library, thread }: Context): SourceOffer | undefined {
   if (!asks || thread.question || thread.subject || unquotedText.length > LONGEST) return undefined
   if (!findAnswer({ question: parseQuestion(unquotedText) }, library).isWritten) return undefined
@@ -60,7 +61,7 @@ export function writtenOffer({ unquotedText, asks }: Message, { library, thread 
 }
 
 /**
- * The offer for a message that was read as something else, since symptoms have numbers and times too.
+ * Offers the library's nearest entries for a message that was read as something else, since symptoms have numbers and times too.
  * @param mayLead false if the reader has already turned the library's passage down
  */
 export function entriesOffer(message: Message, context: Context, mayLead: boolean): SourceOffer | undefined {

@@ -19,9 +19,15 @@ const repair = (raw: Arguments<'availability', 'repair'>): Call => availabilityC
 /** Agreements that promise so much mostly look like this; the answer says that they are examples. */
 const USUAL: Readonly<Record<string, string>> = { 99.9: 'three-nines', 99.99: 'four-nines', 99.5: 'one-instance' }
 
-function credit({ tiers, bill, window, target }: Facts, had: Arguments<'calc', 'sla-credit'>): Call {
-  const given = tiers?.map(([below, share]) => `${goal(below)}:${goal(share)}`).join(' ')
-  return calcCall('sla-credit', { tiers: given ?? USUAL[target ?? ''], bill: bill?.toString(), month: window, ...had })
+/** The call for an SLA's credit on the `measured` downtime or availability. Without stated tiers, it takes the target's usual ones. */
+function creditCall({ tiers, bill, window, target }: Facts, measured: Arguments<'calc', 'sla-credit'>): Call {
+  const statedTiers = tiers?.map(([below, share]) => `${goal(below)}:${goal(share)}`).join(' ')
+  return calcCall('sla-credit', {
+    tiers: statedTiers ?? USUAL[target ?? ''],
+    bill: bill?.toString(),
+    month: window,
+    ...measured,
+  })
 }
 
 export const AVAILABILITY_CALLS: readonly CallTemplate[] = [
@@ -30,15 +36,18 @@ export const AVAILABILITY_CALLS: readonly CallTemplate[] = [
     for: ['copies', 'together'],
     needs: ['parts', 'target'],
     takes: ['copies', 'need', 'joined'],
-    call: (f) => {
-      const [part, ...more] = f.parts ?? []
+    call: (facts) => {
+      const [part, ...more] = facts.parts ?? []
       // More of a chain's parts make it worse, so its target is only held against it.
-      if (f.joined === 'all' && f.copies > 1 && f.need === undefined) return undefined
+      if (facts.joined === 'all' && facts.copies > 1 && facts.need === undefined) return undefined
       // Without a target it would have to be known whether one of them is enough.
-      if (!part || more[0] || (f.target === undefined && f.copies !== undefined)) return undefined
+      if (!part || more[0] || (facts.target === undefined && facts.copies !== undefined)) return undefined
       // "One region gives 99.95" says what a part is, and not how many there are.
-      const counts = { count: f.copies > 1 ? count(f.copies) : undefined, need: f.need ? count(f.need) : undefined }
-      return availabilityCall('redundancy', { part: goal(part.percent), target: goal(f.target), ...counts })
+      const counts = {
+        count: facts.copies > 1 ? count(facts.copies) : undefined,
+        need: facts.need ? count(facts.need) : undefined,
+      }
+      return availabilityCall('redundancy', { part: goal(part.percent), target: goal(facts.target), ...counts })
     },
   },
   {
@@ -46,8 +55,8 @@ export const AVAILABILITY_CALLS: readonly CallTemplate[] = [
     needs: ['parts'],
     takes: ['copies', 'need', 'joined'],
     spares: ['target', 'window'],
-    call: (f) => {
-      const system = systemText(f)
+    call: (facts) => {
+      const system = systemText(facts)
       return system === undefined ? undefined : availabilityCall('compose', { system })
     },
   },
@@ -55,25 +64,25 @@ export const AVAILABILITY_CALLS: readonly CallTemplate[] = [
     for: ['depend'],
     needs: ['target', 'copies'],
     takes: ['joined'],
-    call: (f) => availabilityCall('dependencies', { target: goal(f.target), count: count(f.copies) }),
+    call: (facts) => availabilityCall('dependencies', { target: goal(facts.target), count: count(facts.copies) }),
   },
   // Repairs.
   {
     for: ['mend', 'had'],
     needs: ['mtbf', 'mttr'],
     spares: ['target', 'window'],
-    call: (f) => repair({ mtbf: lengthAsTyped(f.mtbf), mttr: lengthAsTyped(f.mttr) }),
+    call: (facts) => repair({ mtbf: lengthAsTyped(facts.mtbf), mttr: lengthAsTyped(facts.mttr) }),
   },
   {
     for: ['mend', 'allowed'],
     needs: ['target', 'mtbf'],
-    call: (f) => repair({ target: goal(f.target), mtbf: lengthAsTyped(f.mtbf) }),
+    call: (facts) => repair({ target: goal(facts.target), mtbf: lengthAsTyped(facts.mtbf) }),
   },
   {
     for: ['mend', 'allowed'],
     needs: ['target', 'mttr'],
     takes: ['window'],
-    call: (f) => repair({ target: goal(f.target), mttr: lengthAsTyped(f.mttr) }),
+    call: (facts) => repair({ target: goal(facts.target), mttr: lengthAsTyped(facts.mttr) }),
   },
   {
     for: ['mend', 'had'],
@@ -87,16 +96,17 @@ export const AVAILABILITY_CALLS: readonly CallTemplate[] = [
   {
     for: ['mend', 'allowed'],
     needs: ['target', 'repeats', 'window'],
-    call: (f) => repair({ target: goal(f.target), mtbf: lengthAsTyped(windowSeconds(f.window) / f.repeats) }),
+    call: (facts) =>
+      repair({ target: goal(facts.target), mtbf: lengthAsTyped(windowSeconds(facts.window) / facts.repeats) }),
   },
   {
     for: ['had', 'mend', 'budget'],
     needs: ['mttr', 'repeats', 'window'],
     takes: ['target'],
-    call: (f) =>
-      f.target === undefined
-        ? availabilityCall('observed', { outages: lengthAsTyped(f.mttr * f.repeats), window: f.window })
-        : remainingBudgetCall(f, { outages: lengthAsTyped(f.mttr * f.repeats) }),
+    call: (facts) =>
+      facts.target === undefined
+        ? availabilityCall('observed', { outages: lengthAsTyped(facts.mttr * facts.repeats), window: facts.window })
+        : remainingBudgetCall(facts, { outages: lengthAsTyped(facts.mttr * facts.repeats) }),
   },
   {
     for: ['mend'],
@@ -112,12 +122,12 @@ export const AVAILABILITY_CALLS: readonly CallTemplate[] = [
     for: ['credit'],
     needs: ['outages'],
     takes: ['tiers', 'bill', 'window', 'excluded', 'target'],
-    call: (f) => credit(f, { downtime: f.outages[0] && lengthAsTyped(weightedSeconds(f.outages)) }),
+    call: (facts) => creditCall(facts, { downtime: facts.outages[0] && lengthAsTyped(weightedSeconds(facts.outages)) }),
   },
   {
     for: ['credit'],
     needs: ['attained'],
     takes: ['tiers', 'bill', 'window', 'target'],
-    call: (f) => credit(f, { availability: percent(f.attained) }),
+    call: (facts) => creditCall(facts, { availability: percent(facts.attained) }),
   },
 ]

@@ -20,21 +20,23 @@ import {
 
 const BUDGET = ['window', 'used', 'left', 'excluded'] as const
 
-const spentIn = (f: Required<Facts>) => ({
-  outages: outagesText(f.outages),
-  used: spentBeforeText(f),
-  excluded: length(f.excluded),
+/** The options for what was spent of a budget: its outages, what was used before them, and planned downtime. */
+const spentIn = (facts: Required<Facts>) => ({
+  outages: outagesText(facts.outages),
+  used: spentBeforeText(facts),
+  excluded: length(facts.excluded),
 })
 
+/** The call for the burn rate that spends this share of the budget in this time. Undefined without the time. */
 const spendRateCall = ({ window }: Facts, spends: string, lasts: string | undefined) =>
   lasts === undefined ? undefined : budgetCall('rate', { spends, lasts, window })
 
 const observedCall = ({ window }: Facts, outages: string, excluded?: string) =>
   availabilityCall('observed', { outages, window, excluded })
 
-/** What is left after these percentages of good and bad requests. If most failed, it's given as the budget that was used. */
-const attainedCall = (f: Required<Facts>, good: number, bad: number) =>
-  remainingBudgetCall(f, good >= 50 ? { attained: percent(good) } : { used: spentText(bad, f.target) })
+/** The call for the budget that these percentages of good and bad requests leave. If most failed, it's given the used budget instead. */
+const attainedCall = (facts: Required<Facts>, good: number, bad: number) =>
+  remainingBudgetCall(facts, good >= 50 ? { attained: percent(good) } : { used: spentText(bad, facts.target) })
 
 export const BUDGET_CALLS: readonly CallTemplate[] = [
   // What is left of a budget.
@@ -42,149 +44,154 @@ export const BUDGET_CALLS: readonly CallTemplate[] = [
     for: ['budget', 'allowed', 'had', 'page'],
     needs: ['target', 'unitless'],
     takes: ['window'],
-    call: (f) => remainingBudgetCall(f, { outages: String(f.unitless) }),
+    call: (facts) => remainingBudgetCall(facts, { outages: String(facts.unitless) }),
   },
   {
     for: ['budget', 'allowed', 'burn', 'runout', 'had'],
     needs: ['target', 'outages'],
     takes: BUDGET,
     spares: ['rate'],
-    call: (f) => remainingBudgetCall(f, spentIn(f)),
+    call: (facts) => remainingBudgetCall(facts, spentIn(facts)),
   },
   {
     for: ['budget', 'allowed', 'had'],
     needs: ['target', 'failed', 'total'],
     takes: ['window', 'used'],
-    call: (f) =>
-      remainingBudgetCall(f, { outages: `${count(f.failed)} of ${count(f.total)}`, used: spentBeforeText(f) }),
+    call: (facts) =>
+      remainingBudgetCall(facts, {
+        outages: `${count(facts.failed)} of ${count(facts.total)}`,
+        used: spentBeforeText(facts),
+      }),
   },
   {
     for: ['budget', 'allowed', 'had'],
     needs: ['target', 'failed', 'rate'],
     takes: ['window'],
-    call: (f) => remainingBudgetCall(f, { outages: `${count(f.failed)} failed`, traffic: traffic(f) }),
+    call: (facts) => remainingBudgetCall(facts, { outages: `${count(facts.failed)} failed`, traffic: traffic(facts) }),
   },
   {
     // The command asks of how many.
     for: ['budget'],
     needs: ['target', 'failed'],
     takes: ['window'],
-    call: (f) => remainingBudgetCall(f, { outages: `${count(f.failed)} failed` }),
+    call: (facts) => remainingBudgetCall(facts, { outages: `${count(facts.failed)} failed` }),
   },
   {
     for: ['budget', 'allowed'],
     needs: ['target', 'errors', 'total'],
     takes: ['window'],
-    call: (f) => remainingBudgetCall(f, { outages: `${count((f.errors * f.total) / 100)} of ${count(f.total)}` }),
+    call: (facts) =>
+      remainingBudgetCall(facts, { outages: `${count((facts.errors * facts.total) / 100)} of ${count(facts.total)}` }),
   },
   {
     for: ['budget', 'allowed', 'had'],
     needs: ['target', 'attained'],
     takes: ['window'],
     spares: ['used', 'total'],
-    call: (f) => attainedCall(f, f.attained, 100 - f.attained),
+    call: (facts) => attainedCall(facts, facts.attained, 100 - facts.attained),
   },
   {
     for: ['budget'],
     needs: ['target', 'errors'],
     takes: ['window'],
-    call: (f) => attainedCall(f, 100 - f.errors, f.errors),
+    call: (facts) => attainedCall(facts, 100 - facts.errors, facts.errors),
   },
   {
     for: ['afford'],
     needs: ['target'],
     takes: [...BUDGET, 'outages', 'mttr', 'attained', 'failed', 'total'],
-    call: (f) => {
+    call: (facts) => {
       // "An outage like this" is the last one.
-      const last = f.outages.at(-1)
-      const each = length(f.mttr ?? (last && weightedSeconds([last]) / (last.times ?? 1)))
-      if ((f.failed === undefined) !== (f.total === undefined)) return undefined
-      const bad = f.attained === undefined ? (100 * f.failed) / f.total : 100 - f.attained
-      const gone = Number.isNaN(bad) ? spentIn(f) : { used: spentText(bad, f.target) }
-      return each ? remainingBudgetCall(f, { ...gone, each }) : undefined
+      const last = facts.outages.at(-1)
+      const each = length(facts.mttr ?? (last && weightedSeconds([last]) / (last.times ?? 1)))
+      if ((facts.failed === undefined) !== (facts.total === undefined)) return undefined
+      const bad = facts.attained === undefined ? (100 * facts.failed) / facts.total : 100 - facts.attained
+      const spent = Number.isNaN(bad) ? spentIn(facts) : { used: spentText(bad, facts.target) }
+      return each ? remainingBudgetCall(facts, { ...spent, each }) : undefined
     },
   },
   {
     for: ['recover'],
     needs: ['target', 'outages'],
     takes: BUDGET,
-    call: (f) => remainingBudgetCall(f, { ...spentIn(f), show: 'recovery' }),
+    call: (facts) => remainingBudgetCall(facts, { ...spentIn(facts), show: 'recovery' }),
   },
   // How much goes at a burn rate, and which one it was.
   {
     for: ['budget', 'burn', 'runout'],
     needs: ['burn', 'outages'],
     takes: ['window', 'target', 'used'],
-    call: (f) => {
-      const lasts = onlyOutageLengthText(f.outages)
+    call: (facts) => {
+      const lasts = onlyOutageLengthText(facts.outages)
       if (!lasts) return undefined
-      return budgetCall('rate', { rate: `${f.burn}x`, window: f.window, lasts, left: spentBeforeText(f) })
+      return budgetCall('rate', { rate: `${facts.burn}x`, window: facts.window, lasts, left: spentBeforeText(facts) })
     },
   },
   {
     for: ['burn', 'runout'],
     needs: ['used', 'outages'],
     takes: ['window', 'target', 'burn'],
-    call: (f) => spendRateCall(f, percent(f.used), onlyOutageLengthText(f.outages)),
+    call: (facts) => spendRateCall(facts, percent(facts.used), onlyOutageLengthText(facts.outages)),
   },
   {
     for: ['runout', 'burn'],
     needs: ['used', 'gone'],
     takes: ['window', 'target'],
-    call: (f) => spendRateCall(f, percent(f.used), length(f.gone) ?? ''),
+    call: (facts) => spendRateCall(facts, percent(facts.used), length(facts.gone) ?? ''),
   },
   // What a target allows.
   {
     for: ['allowed'],
     needs: ['target'],
     takes: ['window'],
-    call: (f) => availabilityCall('table', { target: goal(f.target), window: f.window }),
+    call: (facts) => availabilityCall('table', { target: goal(facts.target), window: facts.window }),
   },
   {
     for: ['allowed', 'budget'],
     needs: ['target', 'total'],
     takes: ['window'],
-    call: (f) => remainingBudgetCall(f, { outages: `0 of ${count(f.total)}` }),
+    call: (facts) => remainingBudgetCall(facts, { outages: `0 of ${count(facts.total)}` }),
   },
   {
     for: ['allowed', 'budget'],
     needs: ['target', 'rate'],
     takes: ['window'],
-    call: (f) => remainingBudgetCall(f, { traffic: traffic(f) }),
+    call: (facts) => remainingBudgetCall(facts, { traffic: traffic(facts) }),
   },
   {
     for: ['budget', 'allowed'],
     needs: ['target'],
     takes: BUDGET,
-    call: (f) => remainingBudgetCall(f, { used: spentBeforeText(f), excluded: length(f.excluded) }),
+    call: (facts) => remainingBudgetCall(facts, { used: spentBeforeText(facts), excluded: length(facts.excluded) }),
   },
   // What was had.
   {
     for: ['had', 'allowed'],
     needs: ['attained'],
     takes: ['window'],
-    call: (f) => availabilityCall('table', { target: goal(f.attained), window: f.window }),
+    call: (facts) => availabilityCall('table', { target: goal(facts.attained), window: facts.window }),
   },
   {
     for: ['had'],
     needs: ['outages'],
     takes: ['window', 'excluded'],
-    call: (f) => observedCall(f, outagesText(f.outages), length(f.excluded)),
+    call: (facts) => observedCall(facts, outagesText(facts.outages), length(facts.excluded)),
   },
   {
     for: ['had'],
     needs: ['failed', 'total'],
     takes: ['window'],
-    call: (f) => observedCall(f, `${count(f.failed)} of ${count(f.total)}`),
+    call: (facts) => observedCall(facts, `${count(facts.failed)} of ${count(facts.total)}`),
   },
   {
     for: ['had'],
     needs: ['failed', 'rate', 'window'],
-    call: (f) => observedCall(f, `${count(f.failed)} of ${count(f.rate * windowSeconds(f.window))}`),
+    call: (facts) =>
+      observedCall(facts, `${count(facts.failed)} of ${count(facts.rate * windowSeconds(facts.window))}`),
   },
 ]
 
-/** A burn rate is compared over a window of days; what it was measured over has no part in it. */
+/** The window, if it's long enough to be an SLO's. One under two days only says what a burn rate was measured over. */
 const burnRateWindow = (window: string | undefined): string | undefined =>
   window !== undefined && windowSeconds(window) >= 2 * 86_400 ? window : undefined
 
@@ -193,22 +200,22 @@ const ALERTS = new Set([undefined, 14.4, 6, 3, 1])
 
 /** The ways to say an error rate. */
 const ERROR_RATES: readonly (readonly [needs: readonly FactName[], text: (facts: Required<Facts>) => string])[] = [
-  [['errors'], (f) => percent(f.errors)],
-  [['attained'], (f) => percent(100 - f.attained)],
-  [['failed', 'total'], (f) => `${count(f.failed)} of ${count(f.total)}`],
+  [['errors'], (facts) => percent(facts.errors)],
+  [['attained'], (facts) => percent(100 - facts.attained)],
+  [['failed', 'total'], (facts) => `${count(facts.failed)} of ${count(facts.total)}`],
 ]
 
-/** A burn rate is an error rate, once the target is known. */
+/** The error rate that a burn rate means at this target: 14.4 at 99.9 gives "1.44%". */
 const errorsAt = ({ burn, target }: Required<Facts>): string => percent(Number((burn * (100 - target)).toPrecision(8)))
 
-/** Undefined if its outages don't say how long those errors lasted. */
-function wouldPageCall(f: Required<Facts>, errors: string, lasts = onlyOutageLengthText(f.outages)) {
-  const raw = { target: goal(f.target), errors, lasts, window: burnRateWindow(f.window) }
-  return f.outages[0] && !lasts ? undefined : budgetCall('paged', raw)
+/** The call that says whether these errors would page somebody. Undefined if there are outages that don't say how long they lasted. */
+function wouldPageCall(facts: Required<Facts>, errors: string, lasts = onlyOutageLengthText(facts.outages)) {
+  const raw = { target: goal(facts.target), errors, lasts, window: burnRateWindow(facts.window) }
+  return facts.outages[0] && !lasts ? undefined : budgetCall('paged', raw)
 }
 
-const burnRateCall = (f: Required<Facts>, errors: string, more: Arguments<'budget', 'burn'> = {}): Call =>
-  budgetCall('burn', { target: goal(f.target), errors, window: burnRateWindow(f.window), ...more })
+const burnRateCall = (facts: Required<Facts>, errors: string, more: Arguments<'budget', 'burn'> = {}): Call =>
+  budgetCall('burn', { target: goal(facts.target), errors, window: burnRateWindow(facts.window), ...more })
 
 export const BURN_CALLS: readonly CallTemplate[] = [
   // How fast a budget goes. Outages beside it are what was spent before.
@@ -218,12 +225,12 @@ export const BURN_CALLS: readonly CallTemplate[] = [
       needs: ['target', ...needs],
       takes: ['window', 'used', 'left', 'gone', ...(needs.includes('errors') ? (['outages'] as const) : [])],
       spares: ['burn', 'rate', 'outages'],
-      call: (f) => {
-        if (f.outages.length > 0 && (spentBeforeText(f) || f.errors === undefined)) return undefined
-        const bad = (100 * weightedSeconds(f.outages)) / windowSeconds(f.window ?? '30d')
-        return burnRateCall(f, errors(f), {
-          left: f.outages[0] ? spentText(bad, f.target) : spentBeforeText(f),
-          gone: length(f.gone),
+      call: (facts) => {
+        if (facts.outages.length > 0 && (spentBeforeText(facts) || facts.errors === undefined)) return undefined
+        const bad = (100 * weightedSeconds(facts.outages)) / windowSeconds(facts.window ?? '30d')
+        return burnRateCall(facts, errors(facts), {
+          left: facts.outages[0] ? spentText(bad, facts.target) : spentBeforeText(facts),
+          gone: length(facts.gone),
         })
       },
     }),
@@ -233,31 +240,38 @@ export const BURN_CALLS: readonly CallTemplate[] = [
     for: ['burn'],
     needs: ['target', 'outages'],
     takes: ['window'],
-    call: (f) =>
-      f.outages[0]?.percent && !f.outages[1] ? burnRateCall(f, printPercent(f.outages[0].percent)) : undefined,
+    call: (facts) =>
+      facts.outages[0]?.percent && !facts.outages[1]
+        ? burnRateCall(facts, printPercent(facts.outages[0].percent))
+        : undefined,
   },
   {
     // Which error rate that is.
     for: ['burn'],
     needs: ['target', 'burn'],
     takes: ['window', 'used'],
-    call: (f) => burnRateCall(f, errorsAt(f), { left: spentBeforeText(f) }),
+    call: (facts) => burnRateCall(facts, errorsAt(facts), { left: spentBeforeText(facts) }),
   },
   {
     for: ['runout', 'burn'],
     needs: ['burn'],
     takes: ['window', 'used', 'target'],
-    call: (f) => budgetCall('rate', { rate: `${f.burn}x`, window: burnRateWindow(f.window), left: spentBeforeText(f) }),
+    call: (facts) =>
+      budgetCall('rate', {
+        rate: `${facts.burn}x`,
+        window: burnRateWindow(facts.window),
+        left: spentBeforeText(facts),
+      }),
   },
   // Whether somebody is paged.
   {
     for: ['page'],
     needs: ['target', 'outages'],
     takes: ['window', 'burn'],
-    call: (f) => {
-      const [one, other] = f.outages
-      return one && !other && ALERTS.has(f.burn)
-        ? wouldPageCall(f, percent(one.percent ?? 100), length(one.seconds))
+    call: (facts) => {
+      const [one, other] = facts.outages
+      return one && !other && ALERTS.has(facts.burn)
+        ? wouldPageCall(facts, percent(one.percent ?? 100), length(one.seconds))
         : undefined
     },
   },
@@ -266,9 +280,9 @@ export const BURN_CALLS: readonly CallTemplate[] = [
       for: ['page'],
       needs: ['target', ...needs],
       takes: ['window', 'burn', ...(needs.includes('errors') ? [] : (['outages'] as const))],
-      call: (f) => {
-        const lasts = f.outages[0] || burnRateWindow(f.window) ? undefined : f.window
-        return ALERTS.has(f.burn) ? wouldPageCall(f, errors(f), lasts) : undefined
+      call: (facts) => {
+        const lasts = facts.outages[0] || burnRateWindow(facts.window) ? undefined : facts.window
+        return ALERTS.has(facts.burn) ? wouldPageCall(facts, errors(facts), lasts) : undefined
       },
     }),
   ),
@@ -276,6 +290,6 @@ export const BURN_CALLS: readonly CallTemplate[] = [
     for: ['alerts'],
     needs: ['target'],
     takes: ['window', 'burn'],
-    call: (f) => budgetCall('alerts', { target: goal(f.target), window: burnRateWindow(f.window) }),
+    call: (facts) => budgetCall('alerts', { target: goal(facts.target), window: burnRateWindow(facts.window) }),
   },
 ]

@@ -11,6 +11,7 @@ import { inWords } from './paraphrase.ts'
 import type { Answerable } from './question.ts'
 import { sameNumbers } from './question.ts'
 
+/** The call of a reading, with the numbers that it leaves unused and the question for the thread to remember. */
 export const toCandidate = (reading: Answerable): Candidate & { readonly next: { readonly question: Question } } => {
   const { call, wanted, facts, aside, claims = [] } = reading
   return { call, unread: unreadOf(reading), claims, next: { question: { wanted, facts, ...(aside && { aside }) } } }
@@ -19,18 +20,19 @@ export const toCandidate = (reading: Answerable): Candidate & { readonly next: {
 /** Whether these facts or options say nothing but the SLO. */
 export const isBare = (values: object): boolean => Object.keys(values).every((name) => /^(?:target|window)$/.test(name))
 
+/** The numbers of a message that its reading doesn't use, as they were typed. */
 export const unreadOf = ({ unused, call }: Answerable): readonly string[] => unusedTexts(unused, call.raw)
 
-/** Offers readings to press. The thread goes on from the first, and knows if another had other numbers. */
+/** Asks which reading was meant. The thread goes on from the first, marked as unsure if it's unlikely or another has other numbers. */
 export function askWhichReading(readings: readonly Answerable[], more: Partial<Question> = {}): Refusal {
   const [first] = readings as [Answerable]
   const { wanted, facts, aside = {} } = first
-  const differ = first.probability < 0.5 || readings.some((each) => sameNumbers(each) !== sameNumbers(first))
+  const isUnsure = first.probability < 0.5 || readings.some((each) => sameNumbers(each) !== sameNumbers(first))
   const choices = readings.map((reading) => ({
     label: reading.label ?? inWords(reading, readings),
     call: reading.call,
   }))
-  const asked = offer(choices, ITS_LINE, { wanted, facts, aside, ...(differ && { unsure: true }), ...more })
+  const asked = offer(choices, ITS_LINE, { wanted, facts, aside, ...(isUnsure && { unsure: true }), ...more })
   const unclear = readings.find((each) => each.unclear)?.unclear
   if (!unclear) return asked
   const message = `${doubtText([unclear])} ${choices[1] ? WHICH_ONE : 'Which numbers should I use?'}`

@@ -43,11 +43,11 @@ const ROLE_CUES: Partial<Record<QuantityRole, RegExp>> = {
     /plan|excus|waiv|notif|sched|maint|announc|agreed|approved|exclu|exempt|ignor|count|window|notice|of (?:that|it|which|th[eo]se|this)|\bmw\b|n['’]?t\b|\bnot\b/i,
 }
 
-/** Whether a follow-up can bring up a role that its thread doesn't have yet. */
+/** Whether a number in this text may have this role. A burn rate needs a word such as "burn", unless the thread has one already. */
 export const mayPlay = (text: string, role: QuantityRole, known: Facts): boolean =>
   ROLE_CUES[role]?.test(text) !== false || role in known || (role === 'left' && 'unspent' in known)
 
-/** An outage that started earlier was longer, and one that ended earlier was shorter. Weights for single words can't learn that. */
+/** Which way an outage changes: "it started earlier" is longer, and "it ended earlier" shorter. Single words' weights can't learn that. */
 function directionOf(text: string): QuestionType | undefined {
   const word = /\b(?:longer|shorter|earlier|sooner|later)\b/i.exec(text)?.[0].toLowerCase()
   if (word === undefined || word === 'longer' || word === 'shorter') return word
@@ -73,7 +73,10 @@ const AGAINST: Partial<Record<QuestionType, RegExp>> = {
 /** "If the rollback had been quicker and it was only 25 minutes" gives the new length, not a difference. */
 const NEW_LENGTH = /\b(?:was|were|been|only|just|lasted|to|a full) \d[\d.]* ?[a-z]*\W*$/i
 
-/** @param before what the thread asked last. "How soon?" goes on about alerts without naming them again. */
+/**
+ * Whether a text's words allow this kind of question or change. One about paging, for one, needs a word such as "alert".
+ * @param before what the thread asked last. "How soon?" goes on about alerts without naming them again.
+ */
 export function mayWant(text: string, wanted: QuestionType, before: QuestionType = 'other'): boolean {
   const cue = CUES[wanted]
   if (cue?.test(text) === false && cue !== CUES[before]) return false
@@ -81,7 +84,6 @@ export function mayWant(text: string, wanted: QuestionType, before: QuestionType
     return false
   if (AGAINST[wanted]?.test(text)) return false
   if (wanted !== 'longer' && wanted !== 'shorter') return true
-  return (
-    (directionOf(text) ?? wanted) === wanted && !NEW_LENGTH.test(text.replace(/\d (?:longer|shorter|less|more)/i, ''))
-  )
+  const givesNewLength = NEW_LENGTH.test(text.replace(/\d (?:longer|shorter|less|more)/i, ''))
+  return (directionOf(text) ?? wanted) === wanted && !givesNewLength
 }

@@ -35,7 +35,7 @@ const ORDINALS = [
 const THE_LAST =
   /\b(?:last|latest|that|this) (?:one|outage|incident)\b|\blatter\b|\bthe last\W*$|^\W*that \w+ (?:was|only|hit|affected)/i
 
-/** The outage that a message points at: "the first one", "Monday's", "not 12 but 15". */
+/** The index of the outage that a message points at, as with "the first one", "the longest", "Monday's" or "not 12 but 15". */
 export function pointedAt(
   outages: readonly Outage[],
   message: Sentence,
@@ -48,27 +48,39 @@ export function pointedAt(
   if (size && lengths.length > 1) return lengths.indexOf(size[1] ? Math.max(...lengths) : Math.min(...lengths))
   const partial = outages.flatMap(({ percent }, at) => (percent ? at : []))
   if (partial.length === 1 && /\bthe (?:partial|degrad|brownout)/i.test(message.text)) return partial[0]
-  for (const [at, { kind, text, value, from }] of message.quantities.entries()) {
-    const date = kind === 'day' ? dayOf(text, message)?.toString() : undefined
-    const points =
-      (roles?.[at] ?? 'none') === 'none' || /\b(?:the|that|those|these) $/i.test(message.text.slice(0, from))
-    const length = points && (kind === 'number' ? 60 * value : value)
-    const found = outages.findLastIndex(({ day, seconds }) => (date ? day === date : seconds === length))
-    if (found >= 0) return found
+  for (const [at, quantity] of message.quantities.entries()) {
+    const index = outageWithValue(outages, quantity, roles?.[at] ?? 'none', message)
+    if (index >= 0) return index
   }
   return outages[0] && THE_LAST.test(message.text) ? outages.length - 1 : undefined
 }
 
-/** "Twice, 8 minutes each" becomes two outages once a message speaks of one of them. */
-export function oneByOne(facts: Facts, text: string): Facts {
-  const [{ times = 1, seconds = 0, ...rest } = {}, other] = facts.outages ?? []
-  const isOne = ORDINALS.some((words) => words.test(text)) || /\b(?:last one|one of (?:th|the))/i.test(text)
-  return isOne && !other && Number.isInteger(times) && times > 1 && times <= 12
-    ? { ...facts, outages: Array.from({ length: times }, () => ({ ...rest, seconds: seconds / times })) }
-    : facts
+/** The index of the last outage with this day or length, or -1. A length that has a role of its own only points after "the" or "that". */
+function outageWithValue(
+  outages: readonly Outage[],
+  quantity: ScannedValue,
+  role: QuantityRole,
+  message: Sentence,
+): number {
+  const { kind, text, value, from } = quantity
+  const date = kind === 'day' ? dayOf(text, message)?.toString() : undefined
+  if (date) return outages.findLastIndex(({ day }) => day === date)
+  if (role !== 'none' && !/\b(?:the|that|those|these) $/i.test(message.text.slice(0, from))) return -1
+  const length = kind === 'number' ? 60 * value : value
+  return outages.findLastIndex(({ seconds }) => seconds === length)
 }
 
-/** Without those whose day is outside the window. Clock ranges stay, since the command cuts them to it. */
+/** Splits a repeated outage, such as "twice, 8 minutes each", into single ones once a message speaks of one of them. */
+export function oneByOne(facts: Facts, text: string): Facts {
+  const [only, other] = facts.outages ?? []
+  const meansOne = ORDINALS.some((words) => words.test(text)) || /\b(?:last one|one of (?:th|the))/i.test(text)
+  if (!meansOne || !only || other) return facts
+  const { times = 1, seconds, ...rest } = only
+  if (!Number.isInteger(times) || times <= 1 || times > 12) return facts
+  return { ...facts, outages: Array.from({ length: times }, () => ({ ...rest, seconds: seconds / times })) }
+}
+
+/** The outages without those whose day is outside the window. Clock ranges stay, since the command cuts them to it. */
 export const outagesInWindow = ({ outages, window }: Facts, clock: Clock): Facts['outages'] =>
   outages?.filter(({ day, from }) => from || !day || !window || isInWindow(day, window, clock))
 
@@ -85,7 +97,10 @@ interface Turn {
   readonly leftOver: readonly ScannedValue[]
 }
 
-/** The question that a thread comes to with this reading. Undefined if the two don't go together. */
+/**
+ * Joins a follow-up's reading to the thread's question, and finds the call for both. "And for 99.95?" after "down 47m, slo 99.9" gives
+ * 47 minutes at 99.95. Undefined if the two don't go together.
+ */
 export function applyFollowUp(
   before: Question,
   reading: Question,
@@ -95,19 +110,19 @@ export function applyFollowUp(
   const { text } = message
   const { wanted } = reading
   // "An outage like this" isn't the length that was asked about before.
-  const likeThis = wanted === 'afford' && knownIn(before).outages
-  const known = without(oneByOne(knownIn(before), text), likeThis ? ['mttr'] : [])
+  const asksLikeThis = wanted === 'afford' && knownIn(before).outages
+  const known = without(oneByOne(knownIn(before), text), asksLikeThis ? ['mttr'] : [])
   // "Would a full outage have paged us?" has a share without a number.
   const isFull = wanted === 'page' && !tellsCase(reading.facts) && /\b(?:full|total|complete) outage\b/i.test(text)
   const facts: Facts = isFull && tellsCase(known) ? { ...reading.facts, errors: 100 } : reading.facts
   const leftOver = message.quantities.filter((_, at) => roles[at] === 'none')
   const turn = { before, known, message, text, wanted, facts, leftOver }
   if (MISREADINGS.some((applies) => applies(turn))) return undefined
-  const meant = restateQuestion(turn)
-  if (meant) return applyFollowUp(meant.before, { ...reading, facts: meant.facts }, message, roles)
-  const which = pointedAt(known.outages ?? [], message, roles)
-  const merged = mergedFacts(turn, which)
-  return merged && nextQuestion(turn, merged, which)
+  const restated = restateQuestion(turn)
+  if (restated) return applyFollowUp(restated.before, { ...reading, facts: restated.facts }, message, roles)
+  const outageIndex = pointedAt(known.outages ?? [], message, roles)
+  const merged = mergedFacts(turn, outageIndex)
+  return merged && nextQuestion(turn, merged, outageIndex)
 }
 
 /** Whether a value such as "twice" or "half" makes an outage larger or smaller. "A third" is more likely an ordinal. */
@@ -167,18 +182,18 @@ function restateQuestion({ before, known, wanted, facts, text }: Turn): { before
 
 /**
  * All that the thread knows after the message. Undefined if the new facts don't fit the old ones.
- * @param which the index of the outage that the message points at
+ * @param outageIndex the outage that the message points at
  */
-function mergedFacts(turn: Turn, which: number | undefined): Facts | undefined {
+function mergedFacts(turn: Turn, outageIndex: number | undefined): Facts | undefined {
   const { before, known, facts, text } = turn
   const { outages = [] } = known
-  const how = changeOf(before, turn, text)
+  const change = changeOf(before, turn, text)
   // A part that is added mustn't take the place of the one before it.
-  if (how !== 'add' && facts.parts && known.parts && /\badd\b/i.test(text)) return undefined
-  const isSum = how === 'sum' || (!/add|longer|shorter/.test(how) && IN_TOTAL.test(text))
+  if (change !== 'add' && facts.parts && known.parts && /\badd\b/i.test(text)) return undefined
+  const isSum = change === 'sum' || (!/add|longer|shorter/.test(change) && IN_TOTAL.test(text))
   const replacesAll = isSum && facts.outages && (outages[1] || outages[0]?.times)
   const kept = replacesAll ? without(known, ['outages']) : known
-  const merged = how === 'undo' ? undone(before, facts) : merge(kept, how, facts, which)
+  const merged = change === 'undo' ? undone(before, facts) : merge(kept, change, facts, outageIndex)
   const { errors: percent } = facts
   if (!merged || (percent && outages.length > 2 && /\bboth\b/i.test(text))) return undefined
   return percent !== undefined && merged.outages && ALL_OF_THEM.test(text)
@@ -187,13 +202,18 @@ function mergedFacts(turn: Turn, which: number | undefined): Facts | undefined {
 }
 
 /** Finds the call for the merged facts, and sets aside those that it doesn't use. */
-function nextQuestion(turn: Turn, merged: Facts, which: number | undefined): (Question & MatchedCall) | undefined {
+function nextQuestion(
+  turn: Turn,
+  merged: Facts,
+  outageIndex: number | undefined,
+): (Question & MatchedCall) | undefined {
   const { before, known, facts, message, text } = turn
   const isChange = MORE.has(turn.wanted)
   const wanted = isChange ? before.wanted : turn.wanted
   const inWindow = facts.window || before.aside?.outages ? outagesInWindow(merged, message) : merged.outages
   // "Would that have paged us?" is about one outage.
-  const counted = wanted === 'page' ? merged.outages?.slice(which ?? -1).slice(0, 1) : inWindow
+  const counted = wanted === 'page' ? merged.outages?.slice(outageIndex ?? -1).slice(0, 1) : inWindow
+  // "And 99.99?" after "what does 99.95 allow?" leaves the thread's outages aside.
   const isDetour = isChange && wanted === 'allowed' && !tellsCase(before.facts) && !tellsCase(facts)
   const withCounted = counted ? { ...merged, outages: counted } : merged
   const asked = isDetour ? without(merged, ['outages']) : withCounted

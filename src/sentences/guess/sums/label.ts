@@ -34,7 +34,8 @@ interface BeamPath {
 }
 
 /**
- * The likeliest first.
+ * Finds the likeliest labellings of a message, best first. Each says what is wanted and gives each number a role: in "down 47m, slo
+ * 99.9", a budget, with an outage and a target.
  * @param before the question that this message may change
  */
 export function label(
@@ -129,13 +130,26 @@ function valuesIn(known: Facts): (readonly [string, number])[] {
 const odds = (percent: number): number => percent / (100.0001 - percent)
 
 /** How far a quantity is from a known value, in powers of ten. NaN if it can't stand for that fact. */
-function distance({ kind, value }: ScannedValue, name: string, known: number): number {
-  const ratio = SHARES.test(name)
-    ? odds(kind === 'number' ? value : /percent|nines|part/.test(kind) ? 100 * value : Number.NaN) / odds(known)
-    : LENGTHS.test(name)
-      ? (kind === 'length' ? value : kind === 'number' ? value * (known % 3600 ? 60 : 3600) : Number.NaN) / known
-      : (/number|times|money|rate/.test(kind) ? value : Number.NaN) / known
-  return Math.abs(Math.log10(ratio))
+function distance(quantity: ScannedValue, name: string, known: number): number {
+  return Math.abs(Math.log10(ratioToKnown(quantity, name, known)))
+}
+
+/** A quantity divided by the known value of the fact with this name. A bare number is taken in that value's unit. */
+function ratioToKnown({ kind, value }: ScannedValue, name: string, known: number): number {
+  if (SHARES.test(name)) {
+    if (kind === 'number') return odds(value) / odds(known)
+    return /percent|nines|part/.test(kind) ? odds(100 * value) / odds(known) : Number.NaN
+  }
+  if (!LENGTHS.test(name)) return /number|times|money|rate/.test(kind) ? value / known : Number.NaN
+  if (kind === 'length') return value / known
+  const unit = known % 3600 ? 60 : 3600
+  return kind === 'number' ? (value * unit) / known : Number.NaN
+}
+
+/** Sorts a distance into three classes: the same value (0), a similar one (1), or only the same order of size (2). */
+function distanceClass(far: number): number {
+  if (far < 1e-6) return 0
+  return far < 0.45 ? 1 : 2
 }
 
 /**
@@ -165,7 +179,7 @@ export function threadFeatures(
       .map(([name, value]) => ({ name: hashOf(name), far: distance(quantity, name, value) }))
       .filter(({ far }) => far < 1.2)
       .sort((a, b) => a.far - b.far)
-      .map(({ name, far }) => mix(200, name, far < 1e-6 ? 0 : far < 0.45 ? 1 : 2))
+      .map(({ name, far }) => mix(200, name, distanceClass(far)))
     return [
       ...near,
       mix(201, kind, near[0]),

@@ -27,10 +27,11 @@ import { TOTAL } from '../../sum-facts/read.ts'
 import { OPTIONAL } from '../../sum-facts/system.ts'
 import { placedAt, repeatsOutage } from './other-readings.ts'
 
+/** Whether there are outages, and none of them has an impact of its own. */
 export const hitEverybody = ({ outages }: Facts): boolean =>
   outages?.every(({ percent }) => percent === undefined) === true
 
-/** Digits inside a name: "p99", "INC-2291", "5xx". */
+/** Whether a value's digits stand inside a name, such as "p99", "INC-2291" or "5xx". */
 const isInName = ({ from, to }: ScannedValue, text: string): boolean =>
   /[\p{L}\p{N}#_./:-]$/u.test(text.slice(0, from)) || /^[\p{L}\p{N}_#-]/u.test(text.slice(to))
 
@@ -52,10 +53,11 @@ interface MayMatter {
   /** A labelled line with a number that this rule asks about, and a similar one without. Both are tested. */
   readonly catches: string
   readonly leaves: string
-  holds(number: LeftOut): boolean
+  holds(leftOut: LeftOut): boolean
 }
 
-const isFew = ({ kind, value }: ScannedValue): boolean => kind === 'number' && value > 1 && value < 400
+/** Whether a value is a bare number above 1, and too small for a status code. */
+const isSmallNumber = ({ kind, value }: ScannedValue): boolean => kind === 'number' && value > 1 && value < 400
 
 /** Why a reading is only offered. */
 export interface ReadingDoubt {
@@ -64,16 +66,16 @@ export interface ReadingDoubt {
   readonly value?: ScannedValue
 }
 
-/** "57 minutes, not 47" */
+/** Whether the message takes a number back, as it does the 47 in "57 minutes, not 47". */
 const isDenied = ({ value, message }: LeftOut): boolean =>
   withoutDenied(message.text).slice(value.from, value.to).trim() === ''
 
 /** Whether it's taken back, or its words say that it's about something else: "paged after 4 minutes". */
-const isExplained = (number: LeftOut): boolean =>
-  isDenied(number) ||
-  placeValues(number.message.text).some(({ role, value }) => role === 'aside' && overlap(value, number.value))
+const isExplained = (leftOut: LeftOut): boolean =>
+  isDenied(leftOut) ||
+  placeValues(leftOut.message.text).some(({ role, value }) => role === 'aside' && overlap(value, leftOut.value))
 
-/** It's a value of its own, and doesn't only repeat one that was used. */
+/** Whether an unused number is worth naming, and doesn't only repeat one that the reading has used. */
 function isNew({ value, role, message, told }: LeftOut): boolean {
   const numbers = message.parts.filter((each) => each.role !== 'none').map(({ quantity }) => quantity.value)
   const isUnused = unusedValues([{ text: value.text, numbers: [value.value] }], { numbers }).length > 0
@@ -125,15 +127,16 @@ const BY_WORDS: readonly MayMatter[] = [
     name: 'a number without its unit',
     catches: 'budget | down [outage:90 minutes], the last [none:30] at only [bad:20%] errors, slo [target:99.9]',
     leaves: 'budget | down [outage:90 minutes], the last [none:30] tickets are closed, slo [target:99.9]',
-    holds: ({ value, role, before, after, told }) =>
-      role === 'none' &&
-      isFew(value) &&
-      /^\d/.test(value.text) &&
-      (told.outages ?? told.excluded ?? told.mtbf) !== undefined &&
-      !COUNTED.test(after) &&
-      (/\b(?:ran|took|takes|lasted|last|first|next|another|further|plus|then|of which|down(?: for)?) $/i.test(before) ||
-        (/^\W*(?:and |but |only )?$/i.test(before) &&
-          /^ (?:of (?:them|those) )?(?:were|was) (?:down|out|off|hit|aff|plan)/i.test(after))),
+    holds({ value, role, before, after, told }) {
+      const isBareNumber = role === 'none' && isSmallNumber(value) && /^\d/.test(value.text) && !COUNTED.test(after)
+      if (!isBareNumber || (told.outages ?? told.excluded ?? told.mtbf) === undefined) return false
+      if (
+        /\b(?:ran|took|takes|lasted|last|first|next|another|further|plus|then|of which|down(?: for)?) $/i.test(before)
+      )
+        return true
+      const opensClause = /^\W*(?:and |but |only )?$/i.test(before)
+      return opensClause && /^ (?:of (?:them|those) )?(?:were|was) (?:down|out|off|hit|aff|plan)/i.test(after)
+    },
   },
   {
     name: 'how many there were of each',
@@ -141,7 +144,7 @@ const BY_WORDS: readonly MayMatter[] = [
     leaves: 'budget | [none:seven] people on the call, [outage:5 minutes] down, slo [target:99.9]',
     holds: ({ value, role, message, told: { outages = [] } }) =>
       role === 'none' &&
-      isFew(value) &&
+      isSmallNumber(value) &&
       outages.length === 1 &&
       !outages[0]?.times &&
       /\beach\b(?! month)/i.test(message.text),
@@ -180,7 +183,7 @@ const BY_WORDS: readonly MayMatter[] = [
     leaves: 'together | a [none:5]G link at [part:99.5] and a db at [part:99.9]',
     holds: ({ value, role, next, after }) =>
       role === 'none' &&
-      isFew(value) &&
+      isSmallNumber(value) &&
       next?.role === 'part' &&
       next.quantity.from - value.to < 24 &&
       !/^[a-wyz]/i.test(after),
@@ -189,13 +192,12 @@ const BY_WORDS: readonly MayMatter[] = [
     name: 'a term of the contract',
     catches: 'credit | [credit:10%] below [tier:99.9], capped at [none:5%], we got [attained:99.7]',
     leaves: 'credit | [credit:10%] below [tier:99.9], claim within [none:30 days], we got [attained:99.7]',
-    holds: ({ value, role, before, message }) =>
-      role === 'none' &&
-      message.wanted === 'credit' &&
-      (value.kind === 'percent' ||
-        value.kind === 'times' ||
-        (/\b(?:every|each|per|first) $/i.test(before) && value.value < 86_400)) &&
-      !message.of('credit').some((each) => each.value === value.value),
+    holds({ value, role, before, message }) {
+      if (role !== 'none' || message.wanted !== 'credit') return false
+      const isInterval = /\b(?:every|each|per|first) $/i.test(before) && value.value < 86_400
+      const mayBeTerm = value.kind === 'percent' || value.kind === 'times' || isInterval
+      return mayBeTerm && !message.of('credit').some((each) => each.value === value.value)
+    },
   },
 ]
 
@@ -205,15 +207,15 @@ const BY_KIND: readonly MayMatter[] = [
     name: 'a count beside counts',
     catches: 'budget | [failed:200] errors before it and [none:9,000] during it, of [total:10M], slo [target:99.9]',
     leaves: 'budget | [failed:200] errors on [none:12] hosts, of [total:10M], slo [target:99.9]',
-    holds(number) {
-      const { value, role, before, after, facts, message } = number
+    holds(leftOut) {
+      const { value, role, before, after, facts, message } = leftOut
       const { failed } = facts
-      if (role !== 'none' || !isCount(value) || failed === undefined || isDenied(number)) return false
+      if (role !== 'none' || !isCount(value) || failed === undefined || isDenied(leftOut)) return false
       // "40 of those were tests, so 272" has done the sum already.
       if (value.value === Math.abs(failed - (message.known.failed ?? 0))) return false
       // "90k" looks like a name, and "plus 500" like a status code.
       const isAdded = /^\d/.test(value.text) && !isInName(value, message.text) && JOINS.test(before)
-      if (!isNew(number) && !isAdded && !/\d[kM]$/i.test(value.text)) return false
+      if (!isNew(leftOut) && !isAdded && !/\d[kM]$/i.test(value.text)) return false
       if (AUDIENCE.test(after) || TROUBLE.test(after)) return true
       // "12 hosts" and "ticket 4711" say what they are.
       return !COUNTED.test(after) && foreignWords(before.trim().split(' ').at(-1) ?? '').every(isStop)
@@ -223,16 +225,15 @@ const BY_KIND: readonly MayMatter[] = [
     name: 'a length beside outages',
     catches: 'budget | down [outage:20 minutes], and the database needed [none:15 minutes] on top, slo [target:99.9]',
     leaves: 'budget | down [outage:20 minutes], we were paged after [none:15 minutes], slo [target:99.9]',
-    holds(number) {
-      const { value, before, told, message } = number
+    holds(leftOut) {
+      const { value, before, told, message } = leftOut
       // An interval, such as that of a probe, can't change the time between a start and an end.
       if (before.endsWith('every ') && told.outages?.every(({ from }) => from !== undefined)) return false
       // An alert has lengths of its own, and days are rather a deadline or a notice period.
       const mayBeOutage =
         value.kind === 'range' || (value.kind === 'length' && value.value >= 1 && value.value < 172_800)
-      return (
-        mayBeOutage && told.outages !== undefined && message.wanted !== 'page' && isNew(number) && !isExplained(number)
-      )
+      if (!mayBeOutage || told.outages === undefined || message.wanted === 'page') return false
+      return isNew(leftOut) && !isExplained(leftOut)
     },
   },
   {
@@ -240,7 +241,7 @@ const BY_KIND: readonly MayMatter[] = [
     catches: 'budget | [left:15 minutes] left at [target:99.9], and today cost us [none:6] more',
     leaves: 'budget | [left:15 minutes] left at [target:99.9], and we hired [none:6] more people',
     holds({ value, role, before, after, message }) {
-      if (role !== 'none' || !isFew(value) || !message.parts.some(({ quantity }) => quantity.kind === 'length'))
+      if (role !== 'none' || !isSmallNumber(value) || !message.parts.some(({ quantity }) => quantity.kind === 'length'))
         return false
       const [last = ''] = words(before).slice(-1)
       const following = words(after)
@@ -265,11 +266,11 @@ const BY_KIND: readonly MayMatter[] = [
     name: 'a percentage',
     catches: 'budget | down [outage:40 minutes] in a region with [none:30%] of the shops, slo [target:99.9]',
     leaves: 'budget | down [outage:40 minutes], cpu at [none:30%], slo [target:99.9]',
-    holds(number) {
-      const { value, before, after, told } = number
+    holds(leftOut) {
+      const { value, before, after, told } = leftOut
       const mayWeigh =
         isPercent(value) && value.value > 0 && value.value < 1 && (told.outages ?? told.parts ?? told.errors)
-      return Boolean(mayWeigh) && isNew(number) && !isExplained(number) && !OPTIONAL.test(`${before} ${after}`)
+      return Boolean(mayWeigh) && isNew(leftOut) && !isExplained(leftOut) && !OPTIONAL.test(`${before} ${after}`)
     },
   },
   {
@@ -285,7 +286,10 @@ export const MAY_MATTER = [...BY_WORDS, ...BY_KIND]
 /** Whether a doubt makes its reading unlikely. The others only keep it from being answered at once. */
 export const speaksAgainst = (doubt: string | undefined): boolean => BY_WORDS.some(({ name }) => name === doubt)
 
-/** The rule by which one of these numbers may change the answer. */
+/**
+ * Finds the first unused number that may change the answer, with the name of the rule that says so. Undefined if there's none.
+ * @param told the facts of the message alone, and `facts` those together with its thread's
+ */
 export function mayMatter(
   parts: readonly LabelledQuantity[],
   message: LabelledMessage,
@@ -298,22 +302,23 @@ export function mayMatter(
     const next = message.parts[message.parts.indexOf(part) + 1]
     const before = message.before(value)
     const after = message.after(value)
-    const number = { value, role, before, after, next, message, told, facts }
-    const rule = MAY_MATTER.find(({ holds }) => holds(number))
+    const leftOut = { value, role, before, after, next, message, told, facts }
+    const rule = MAY_MATTER.find(({ holds }) => holds(leftOut))
     if (rule) return { name: rule.name, value }
   }
   return undefined
 }
 
 /**
- * Whether a number is named under the answer, since it has no part in it: "10am", "12 people". Not those inside names ("p99"), codes, dates,
- * and counts of what is listed.
+ * Whether an unused number is worth naming under the answer, as "10am" and "12 people" are. Digits in a name ("p99"), status codes,
+ * dates and the count of the listed outages aren't.
  */
-export function isTelling({ role, quantity }: LabelledQuantity, text: string, listed: number): boolean {
+export function isTelling({ role, quantity }: LabelledQuantity, text: string, outageCount: number): boolean {
   const { kind, value } = quantity
   if (role !== 'none' && !(role === 'when' && kind === 'time')) return false
   if (!/\d/.test(quantity.text) || kind === 'day' || kind === 'period' || quantity.text === '9s') return false
   if (isInName(quantity, text)) return false
   if (kind !== 'number') return true
-  return value !== listed && !(value >= 400 && value < 600) && !/^(?:19|20)\d\d$|[a-z]$/i.test(quantity.text)
+  const isStatusCode = value >= 400 && value < 600
+  return value !== outageCount && !isStatusCode && !/^(?:19|20)\d\d$|[a-z]$/i.test(quantity.text)
 }

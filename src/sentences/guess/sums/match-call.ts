@@ -21,11 +21,12 @@ export interface MatchedCall {
 /** What may be asked back, since people often leave it out. */
 const ASKED: readonly FactName[] = ['target', 'outages', 'errors', 'parts', 'copies']
 
-/** What is left of a budget says what was used of it. */
+/** A fact's name as the rows have it. They only know `used`, since what is left of a budget says what was used of it. */
 const asInRows = (name: FactName): FactName => (name === 'unspent' ? 'used' : name)
 
 /**
- * The call that answers a question; undefined where a fact would be left over, or too much is missing.
+ * Finds the row of ROWS that fits a question best, and makes its call. A budget with a target and outages gives `/budget 99.9 47m`.
+ * Undefined if each row would leave a fact over, or lacks too much.
  * @param carried facts from earlier in a thread, which may be left over
  */
 export function matchCall({ wanted, facts }: Question, carried: readonly FactName[] = []): MatchedCall | undefined {
@@ -40,7 +41,8 @@ export function matchCall({ wanted, facts }: Question, carried: readonly FactNam
     const spare = leftOver.filter((name) => !carried.includes(name))
     if (!spare.every((name) => row.spares?.includes(asInRows(name)))) continue
     const missing = row.needs.filter((name) => !statedFacts.map(asInRows).includes(name))
-    if (missing.length > (statedFacts.length === 0 ? 2 : 1) || missing.some((name) => !ASKED.includes(name))) continue
+    const mostMissing = statedFacts.length === 0 ? 2 : 1
+    if (missing.length > mostMissing || missing.some((name) => !ASKED.includes(name))) continue
     // A row for this question comes before one that answers it too, and one with nothing missing before both.
     const lacks = 1000 * missing.length + 500 * spare.length + 450 * unneeded.length
     const rank = lacks + 100 * row.for.indexOf(wanted) + at - 10 * row.needs.length
@@ -55,10 +57,11 @@ export function matchCall({ wanted, facts }: Question, carried: readonly FactNam
 export const awaitedIn = (question: Question): FactName | undefined =>
   question.awaits ?? matchCall(question)?.missing[0]
 
-/** What is missing has no text, since its option is left out. */
+/** The facts as a row reads them: with a list of outages, and with `used` worked out from `unspent`. Any other may still be missing. */
 const withDefaults = (facts: Facts): Required<Facts> =>
   ({ outages: [], ...(facts.unspent !== undefined && { used: 100 - facts.unspent }), ...facts }) as Required<Facts>
 
+/** Drops the options that were written from a missing fact, and so read "NaN" or "undefined". */
 function withoutMissing(call: Call): Call {
   const options = Object.entries(call.raw).filter(([, text]) => !/NaN|undefined/.test(text))
   return { ...call, raw: Object.fromEntries(options) }

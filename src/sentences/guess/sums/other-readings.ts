@@ -35,17 +35,17 @@ function withCount(value: ScannedValue, facts: Facts, message: LabelledMessage):
   const isPartOfWindow = window?.kind === 'length' && /^\d/.test(window.text) && message.after(value).endsWith(' of ')
   if (facts.burn === count && isPartOfWindow)
     return { ...without(facts, ['burn']), gone: (count * window.value) / Number.parseFloat(window.text) }
-  if (only && !other && repeatsOutage(value, message))
-    return {
-      ...facts,
-      outages: [omitUndefined({ percent: only.percent, seconds: only.seconds * count, times: count })],
-    }
+  if (only && !other && repeatsOutage(value, message)) {
+    const repeated = omitUndefined({ percent: only.percent, seconds: only.seconds * count, times: count })
+    return { ...facts, outages: [repeated] }
+  }
   if (failed === undefined) return undefined
   if (takesOff(message.before(value))) return count < failed ? { ...facts, failed: failed - count } : undefined
   const isNearerToTotal = total !== undefined && count ** 2 > failed * total
   return isNearerToTotal ? { ...facts, total: total + count } : { ...facts, failed: failed + count }
 }
 
+/** Whether the time parser takes a value for how often the outage happened, as in "down 10 minutes, and that 4 times". */
 export const repeatsOutage = (value: ScannedValue, { text }: LabelledMessage): boolean =>
   placeValues(text).some((each) => each.role === 'repeats' && overlap(each.value, value))
 
@@ -80,7 +80,7 @@ export function ownPeriodOf(value: ScannedValue, { text, parts }: LabelledMessag
 const LEAST_UPTIME = 90
 const WEEK_SECONDS = (7 * DAY_MS) / 1000
 
-/** The outage in full, and without the other period as its window. */
+/** The facts if a percentage was the uptime of another `period`: the outage then hit everybody, and that period isn't the window. */
 function withoutUptime(period: ScannedValue, outage: Outage, facts: Facts, message: LabelledMessage): Facts {
   const outages = [omitUndefined({ ...outage, percent: undefined })]
   const lengths = [...message.of('window'), ...message.of('none')].filter(({ kind }) => kind === 'length')
@@ -105,13 +105,16 @@ function withValue(value: ScannedValue, facts: Facts, message: LabelledMessage):
   return isShare ? { ...facts, outages: [{ ...only, percent: percentOf(value) }] } : undefined
 }
 
+/** The reading to offer beside one that has an unclear value, with that value in its next likeliest role. Undefined if it has none. */
 export function readingWith(value: ScannedValue, facts: Facts, message: LabelledMessage): OtherReading | undefined {
   const [only, other] = facts.outages ?? []
-  const placed = only && !other && facts.window && placedAt(value, message)
-  if (placed)
-    return { facts: { ...facts, outages: [{ ...only, ...placed }] }, label: 'Only the time inside the window' }
-  const period = only && !other && ownPeriodOf(value, message)
-  if (period) return { facts: withoutUptime(period, only, facts, message) }
+  if (only && !other) {
+    const placed = facts.window && placedAt(value, message)
+    if (placed)
+      return { facts: { ...facts, outages: [{ ...only, ...placed }] }, label: 'Only the time inside the window' }
+    const period = ownPeriodOf(value, message)
+    if (period) return { facts: withoutUptime(period, only, facts, message) }
+  }
   const changed = withValue(value, facts, message)
   return changed && { facts: changed }
 }

@@ -15,17 +15,24 @@ const lengthText = (seconds: number): string => spanText(fromNumber(seconds))
 const percentText = (value: number): string => `${Number(value.toPrecision(12))}%`
 const formatCount = (value: number): string => value.toLocaleString('en')
 
+/** A window in words: "over 30 days" for "30d", "in November" for a month, and "this month" as it is. */
 function windowText(text: string): string {
   const [, count, unit] = /^(\d+)([dh])$/.exec(text) ?? []
   if (count !== undefined) return `over ${lengthText(Number(count) * (unit === 'd' ? 86_400 : 3600))}`
   return /^(?:this|last) /.test(text) ? text : `in ${periodName(text) ?? text.replace(/@.*/, '')}`
 }
 
-const outageText = ({ seconds, percent }: Outage): string =>
-  `${lengthText(seconds)} ${percent === undefined || percent === 100 ? 'down' : `at ${Number(percent.toPrecision(4))}% impact`}`
+/** An outage in words: "47 minutes down", or "47 minutes at 30% impact". */
+function outageText({ seconds, percent = 100 }: Outage): string {
+  const impact = percent === 100 ? 'down' : `at ${Number(percent.toPrecision(4))}% impact`
+  return `${lengthText(seconds)} ${impact}`
+}
 
-const partText = ({ name, percent, spares = [], copies }: Group): string =>
-  `${name ? `${name} ` : ''}${[percent, ...spares].map(percentText).join(' or ')}${copies ? ` ×${copies}` : ''}`
+/** A part of a system in words, with its spares and its copies: "db 99.9% or 99.5% ×2". */
+function partText({ name, percent, spares = [], copies }: Group): string {
+  const figures = [percent, ...spares].map(percentText).join(' or ')
+  return `${name ? `${name} ` : ''}${figures}${copies ? ` ×${copies}` : ''}`
+}
 
 /** What is asked, where the facts alone don't say it. */
 const ASKS: Readonly<Partial<Record<QuestionType, string>>> = {
@@ -50,10 +57,14 @@ function factsInWords(facts: Facts): string[] {
   const ifKnown = (value: number | undefined, say: (value: number) => string): string =>
     value === undefined ? '' : say(value)
   const system = parts.map(partText).join(', ')
+  const joined = facts.joined === 'all' ? 'series' : 'parallel'
+  // Beside a burn rate, a length is how long that lasted.
+  const eachOutage = (each: Outage): string =>
+    facts.burn && !each.percent ? lengthText(each.seconds) : outageText(each)
   return [
     outages.length > 3
       ? `${outages.length} outages (${lengthText(Math.round(weightedSeconds(outages)))})`
-      : outages.map((each) => (facts.burn && !each.percent ? lengthText(each.seconds) : outageText(each))).join(', '),
+      : outages.map(eachOutage).join(', '),
     ifKnown(facts.unitless, (unitless) => `down for ${unitless}`),
     ifKnown(facts.excluded, (excluded) => `${lengthText(excluded)} planned`),
     ifKnown(failed, (bad) => `${formatCount(bad)}${ifKnown(total, (all) => ` of ${formatCount(all)}`)} failed`),
@@ -65,7 +76,7 @@ function factsInWords(facts: Facts): string[] {
     ifKnown(facts.used, (used) => `${percentText(used)} of the budget used`),
     ifKnown(facts.left, (left) => `${lengthText(left)} left`),
     ifKnown(facts.burn, (burn) => `burn rate ${burn}`),
-    system && facts.joined ? `${system} in ${facts.joined === 'all' ? 'series' : 'parallel'}` : system,
+    system && facts.joined ? `${system} in ${joined}` : system,
     ifKnown(facts.mtbf, (mtbf) => `MTBF ${lengthText(mtbf)}`),
     ifKnown(facts.mttr, (mttr) => `${lengthText(mttr)} per outage`),
     ifKnown(facts.gone, (gone) => `${lengthText(gone)} in`),
@@ -77,7 +88,10 @@ function factsInWords(facts: Facts): string[] {
   ].filter((each) => each !== '')
 }
 
-/** What a question takes unchanged from earlier in its thread, and the message doesn't say again. */
+/**
+ * The phrases for what a question takes unchanged from its thread, and the message doesn't repeat. After "down 47m, slo 99.9", "and
+ * for 99.95?" gives "47 minutes down".
+ */
 export function carriedOver(before: Question | undefined, question: Question | undefined, message: string): string[] {
   // What a saved SLO brings along doesn't come from the thread.
   if (!before || !question || question.unsure || question.isSaved || before.isSaved) return []
@@ -91,9 +105,8 @@ export function carriedOver(before: Question | undefined, question: Question | u
   const lists = (['outages', 'parts', 'tiers'] as const).flatMap((name) => {
     const all: readonly unknown[] = facts[name] ?? []
     const kept = all.filter((each) => known[name]?.some((old) => isDeepStrictEqual(old, each)))
-    return kept.length > 1
-      ? `${kept.length} ${name}`
-      : factsInWords({ [name]: kept }).map((each) => (/^[\d.]+%$/.test(each) ? `a part at ${each}` : each))
+    if (kept.length > 1) return `${kept.length} ${name}`
+    return factsInWords({ [name]: kept }).map((each) => (/^[\d.]+%$/.test(each) ? `a part at ${each}` : each))
   })
   return [
     ...lists,
@@ -105,7 +118,10 @@ export function carriedOver(before: Question | undefined, question: Question | u
 /** Characters, as a button holds them. */
 const LONGEST_LABEL = 75
 
-/** @param offered all readings to choose from. What they share is left out if the button is too short. */
+/**
+ * A reading as a button's label, such as "47 minutes down, SLO 99.9% over 30 days".
+ * @param offered all readings to choose from. What they share is left out if the label would be too long.
+ */
 export function inWords({ wanted, facts }: Question, offered: readonly Question[] = []): string {
   const all = factsInWords(facts)
   const distinctive = all.filter((phrase) => offered.some((other) => !factsInWords(other.facts).includes(phrase)))

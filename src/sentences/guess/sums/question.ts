@@ -52,7 +52,7 @@ const MOST_NUMBERS = 40
 /** Facts are floats, and larger values would overflow. */
 const LARGEST = 1e100
 
-/** The likeliest first. Never throws for a text, whatever it holds. */
+/** Reads a text as a sum, and returns its possible readings with their probabilities, the likeliest first. It never throws for a text. */
 export function readQuestion(
   text: string,
   asked: QuestionContext,
@@ -65,13 +65,16 @@ export function readQuestion(
   const message = { ...clock, text, quantities }
   const readings = readingsOf(learned, message, before)
   const weights = weigh(learned.judge, featuresOfReadings(readings, message, learned, before))
-  return (before ? withinLabels(weights, readings, text) : weights)
+  return (before ? boundChanceOfTalk(weights, readings, text) : weights)
     .map((probability, at) => toWeighedReading(readings[at] as ParsedQuestion, probability, message, before))
     .sort((a, b) => b.probability - a.probability)
 }
 
-/** The judge may only go so far against the labels on whether a follow-up is talk. */
-function withinLabels(weights: readonly number[], readings: readonly ParsedQuestion[], text: string): number[] {
+/**
+ * Bounds the probability that a follow-up is only talk (the reading `other`). Two models give one, and the judge of whole readings may
+ * only stray so far from the labels of single numbers.
+ */
+function boundChanceOfTalk(weights: readonly number[], readings: readonly ParsedQuestion[], text: string): number[] {
   const other = readings.findIndex(({ wanted }) => wanted === 'other')
   const byJudge = weights[other]
   const byLabels = readings[other]?.likely ?? 0
@@ -110,10 +113,7 @@ function toWeighedReading(
   const message = new LabelledMessage(text, labelling.wanted, parts, clock, before ? knownIn(before) : {})
   const doubt = call && (mayMatter(others, message, told, facts) ?? unusualRole(message, call))
   const unclear = probability >= LEAST ? doubt?.value : undefined
-  const other = unclear && readingWith(unclear, facts, message)
-  const matched = other && matchCall({ wanted, facts: other.facts })
-  const instead = other &&
-    matched && { ...matched, ...other, ...omitUndefined({ aside }), wanted, probability, unused: [] }
+  const instead = unclear && alternativeTo(reading, unclear, message, probability)
   return {
     probability: speaksAgainst(doubt?.name) ? Math.min(probability, MOST_OPEN) : probability,
     change: labelling.wanted,
@@ -130,6 +130,19 @@ function toWeighedReading(
       claims: claims[0] && claims,
     }),
   }
+}
+
+/** The same question with an unclear number in another role, if a call answers that. */
+function alternativeTo(
+  { wanted, facts, aside }: ParsedQuestion,
+  unclear: ScannedValue,
+  message: LabelledMessage,
+  probability: number,
+): Answerable | undefined {
+  const other = readingWith(unclear, facts, message)
+  const matched = other && matchCall({ wanted, facts: other.facts })
+  if (!other || !matched) return undefined
+  return { ...matched, ...other, ...omitUndefined({ aside }), wanted, probability, unused: [] }
 }
 
 /** Facts that aren't named as the role of their numbers is. */
@@ -168,17 +181,17 @@ const ALIKE: ReadonlySet<string> = new Set(['budget', 'allowed', 'burn', 'had'])
 /** What stands first must be likely enough by itself. */
 const FIRST = 0.45
 
-/** Two readings with the same numbers differ only in what is said first, so that neither is a wrong answer to the other. */
+/** A key that's equal for two readings whose answers have the same numbers, so that neither is a wrong answer to the other. */
 export function sameNumbers({ wanted, facts }: Question): string {
   // "Can we take another 10 minutes?" is answered by how many fit, and by what they would leave.
   const { mttr: seconds, ...spent } = facts
   if (wanted === 'afford' && seconds)
     return sameNumbers({ wanted: 'budget', facts: { ...spent, outages: [...(facts.outages ?? []), { seconds }] } })
-  const { window = '30d', failed, outages, rate, total: given, ...rest } = facts
-  const total = given ?? (rate && Math.round(rate * windowSeconds(window)))
+  const { window = '30d', failed, outages, rate, total: statedTotal, ...rest } = facts
+  const total = statedTotal ?? (rate && Math.round(rate * windowSeconds(window)))
   // Counts are of the whole window, however long it is.
-  const counted = failed !== undefined && total !== undefined
-  const counts = counted && wanted !== 'budget' ? { errors: exact((100 * failed) / total) } : { failed, total }
+  const hasCounts = failed !== undefined && total !== undefined
+  const counts = hasCounts && wanted !== 'budget' ? { errors: exact((100 * failed) / total) } : { failed, total }
   const each = outages?.map(({ seconds, percent = 100 }) => [seconds, percent])
   const others = omitUndefined({
     ...rest,
@@ -186,10 +199,11 @@ export function sameNumbers({ wanted, facts }: Question): string {
     outages: ALIKE.has(wanted) && outages ? exact(weightedSeconds(outages)) : each,
   })
   const period = outages?.some(({ from }) => from) ? window : windowSeconds(window)
-  const over = counted && wanted === 'budget' ? '' : period
-  return JSON.stringify([ALIKE.has(wanted) ? 'budget' : wanted, over, Object.entries(others).sort()])
+  const comparedPeriod = hasCounts && wanted === 'budget' ? '' : period
+  return JSON.stringify([ALIKE.has(wanted) ? 'budget' : wanted, comparedPeriod, Object.entries(others).sort()])
 }
 
+/** The probability of these readings together. */
 export const sumOf = (readings: readonly WeighedReading[]): number =>
   readings.reduce((sum, { probability }) => sum + probability, 0)
 
@@ -225,7 +239,7 @@ export function verdictOn(readings: readonly WeighedReading[], before?: Question
   return { offered: isTalk || best.probability < LEAST ? [] : toOffer(best, rest) }
 }
 
-/** The probability that a follow-up's readings are measured against: all of it, less some or all of what goes to talk. */
+/** What a follow-up's probabilities are divided by: 1 less half the chance of talk, or less all of it if it gives the awaited value. */
 function chanceWithoutTalk(best: Answerable, chanceOfTalk: number, { awaits }: Question): number {
   const givesAwaitedValue = awaits && awaits in best.facts && best.probability >= LEAST_AWAITED
   return 1 - (givesAwaitedValue ? 1 : TALK_DISCOUNT) * chanceOfTalk
@@ -233,8 +247,8 @@ function chanceWithoutTalk(best: Answerable, chanceOfTalk: number, { awaits }: Q
 
 /** Whether the best reading, together with those that have the same numbers, is likely enough to answer. */
 function isSure(best: Answerable, answerable: readonly Answerable[], chanceOfTalk: number, before?: Question): boolean {
-  const scale = before ? chanceWithoutTalk(best, chanceOfTalk, before) : 1
-  const standsFirst = best.probability >= FIRST * scale
+  const chanceOfRequest = before ? chanceWithoutTalk(best, chanceOfTalk, before) : 1
+  const standsFirst = best.probability >= FIRST * chanceOfRequest
   if (!standsFirst || best.doubt) return false
   const bestNumbers = sameNumbers(best)
   const chanceOfNumbers = sumOf(answerable.filter((each) => sameNumbers(each) === bestNumbers))
@@ -244,7 +258,7 @@ function isSure(best: Answerable, answerable: readonly Answerable[], chanceOfTal
   const rivals = answerable.filter((each) => each.probability >= RIVAL && sameNumbers(each) !== bestNumbers)
   const hasRival = rivals.some(({ doubt }) => before || !speaksAgainst(doubt))
   const isComplete = best.missing.length === 0 && best.unused.length <= (best.claims?.length ?? 0)
-  return chanceOfNumbers / scale >= (isComplete && !hasRival ? SURE_WITHOUT_RIVAL : SURE)
+  return chanceOfNumbers / chanceOfRequest >= (isComplete && !hasRival ? SURE_WITHOUT_RIVAL : SURE)
 }
 
 /** The likeliest reading and one more. A "yes" takes the first, so one that places an unclear number goes before it. */
@@ -259,6 +273,6 @@ function toOffer(best: Answerable, rest: readonly Answerable[]): Answerable[] {
   return whole && best.unused.length > 0 ? [best, whole] : [best.instead, best]
 }
 
-/** The call of a whole question about a budget. */
+/** The call for a text that is surely a whole sum, such as "down 47m, slo 99.9". Undefined if Nines would have to ask. */
 export const verdictCall = (text: string, clock: Clock): Call | undefined =>
   verdictOn(readQuestion(text, clock)).sure?.call

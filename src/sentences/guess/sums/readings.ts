@@ -26,10 +26,10 @@ export interface ParsedQuestion extends Question, Pick<MatchedCall, 'missing' | 
   readonly call?: Call
 }
 
-/** What a reading comes to: two of them are one if this is the same. */
+/** A key that's equal for two readings that come to the same call. */
 export const keyOf = ({ wanted, call }: ParsedQuestion): string => (call ? JSON.stringify(call) : wanted)
 
-/** Undefined if the numbers can't play these roles, or nothing answers the question. */
+/** Makes one labelling into facts and a call. Undefined if the numbers can't play these roles, or no call answers the question. */
 export function readingOf(labelling: Labelling, message: Sentence, before?: Question): ParsedQuestion | undefined {
   const known = before && knownIn(before)
   const { wanted, roles } = labelling
@@ -46,19 +46,22 @@ export function readingOf(labelling: Labelling, message: Sentence, before?: Ques
   return matched && { ...empty, ...alone, told: facts, ...matched }
 }
 
-/** @param before what the thread has asked so far, if there is one */
+/**
+ * All readings of a message, the likeliest first. Labellings that come to the same call become one, and their chances add up.
+ * @param before what the thread has asked so far, if there is one
+ */
 export function readingsOf(models: Models, message: Sentence, before?: Question): readonly ParsedQuestion[] {
-  const found = new Map<string, ParsedQuestion>()
+  const byKey = new Map<string, ParsedQuestion>()
   for (const labelling of label(models, message.text, message.quantities, before)) {
     const reading = readingOf(labelling, message, before)
     if (!reading) continue
-    const same = found.get(keyOf(reading))
-    found.set(keyOf(reading), same ? { ...same, likely: same.likely + reading.likely } : reading)
+    const same = byKey.get(keyOf(reading))
+    byKey.set(keyOf(reading), same ? { ...same, likely: same.likely + reading.likely } : reading)
   }
-  return [...found.values()].sort((a, b) => b.likely - a.likely)
+  return [...byKey.values()].sort((a, b) => b.likely - a.likely)
 }
 
-/** An outage on a day outside the window doesn't count, but is kept for a follow-up about another window. */
+/** Finds a question's call without the outages on days outside its window. Those are set aside for a follow-up on another window. */
 function matchCallInWindow({ wanted, facts }: Question, clock: Clock): (MatchedCall & Partial<Question>) | undefined {
   const { outages = [] } = facts
   // "Monthly" doesn't say which month, so only a window on the calendar leaves an outage out.
@@ -73,7 +76,7 @@ function matchCallInWindow({ wanted, facts }: Question, clock: Clock): (MatchedC
 /** What fails now is a rate at which a budget goes, and not what has become of it. */
 const NOW = /\b(?:is|are|keeps?) failing\b|\bhow (?:fast|quick(?:ly)?)\b/i
 
-/** What a target allows is its error budget too; the answer calls it what the question does. */
+/** Corrects the kind of question by its words: "budget" makes an allowance a budget, and "are failing" makes a budget a burn rate. */
 function wantedAsWorded({ wanted, facts }: Question, text: string): Question['wanted'] {
   const isWhole = (other: Question['wanted']): boolean => matchCall({ wanted: other, facts })?.missing.length === 0
   if (wanted === 'allowed' && /\bbudget\b/i.test(text) && isWhole('budget')) return 'budget'
@@ -88,7 +91,7 @@ const COMMON: readonly QuestionType[] = ['other', 'budget', 'allowed', 'had', 't
 
 const flag = (holds: boolean): number => (holds ? 1 : 0)
 
-/** The features of the first few readings. */
+/** The features by which the learned judge compares the first few readings, one row for each. */
 export function featuresOfReadings(
   readings: readonly ParsedQuestion[],
   message: Sentence,
@@ -99,13 +102,15 @@ export function featuresOfReadings(
   const numbers = Math.log((speech.numbers + 1e-3) / (1.001 - speech.numbers)) / 3
   const term = Math.log(speech.term + speech.unknown + 1e-3) / 3
   return readings.slice(0, COMPARED).map((each, rank) => {
-    const looks = [...looksOf(each, rank, readings, message), ...(each.wanted === 'other' ? [numbers, term] : [0, 0])]
-    // The same looks have other weights in a thread.
-    return before ? [...looks.map(() => 0), ...looks, ...fitOf(each, before, message)] : looks
+    const speechFeatures = each.wanted === 'other' ? [numbers, term] : [0, 0]
+    const features = [...ownFeatures(each, rank, readings, message), ...speechFeatures]
+    // The same features have other weights in a thread.
+    return before ? [...features.map(() => 0), ...features, ...threadFitFeatures(each, before, message)] : features
   })
 }
 
-function looksOf(
+/** The judge's features, in a fixed order, for a reading by itself: how likely it is, its unused numbers, and implausible facts. */
+function ownFeatures(
   reading: ParsedQuestion,
   rank: number,
   readings: readonly ParsedQuestion[],
@@ -167,8 +172,8 @@ function looksOf(
   ]
 }
 
-/** How a reading fits its thread. The weights depend on the order of these features. */
-function fitOf(reading: ParsedQuestion, before: Question, message: Sentence): number[] {
+/** The judge's features for how a reading fits its thread. The weights depend on their order. */
+function threadFitFeatures(reading: ParsedQuestion, before: Question, message: Sentence): number[] {
   const { text, quantities } = message
   const { labelling, call } = reading
   const awaited = awaitedIn(before)
@@ -192,17 +197,17 @@ function fitOf(reading: ParsedQuestion, before: Question, message: Sentence): nu
   ]
 }
 
-/** Whether it goes on with the same question, and gives the value that was asked for. */
+/** The judge's features for whether a reading goes on with the thread's question, and gives the value that was asked for. */
 function questionChanges(
   reading: ParsedQuestion,
   before: Question,
   { text, quantities }: Sentence,
   awaited?: FactName,
 ): boolean[] {
-  const { wanted, told: given, missing } = reading
+  const { wanted, told: stated, missing } = reading
   const hasSameFacts = isDeepStrictEqual(knownIn(before), knownIn(reading))
   const goesOn = wanted === before.wanted
-  const givesFacts = factsIn(given).length > 0
+  const givesFacts = factsIn(stated).length > 0
   const asks = text.includes('?')
   return [
     goesOn,
@@ -213,44 +218,44 @@ function questionChanges(
     hasSameFacts && givesFacts,
     !goesOn && givesFacts && !asks,
     !goesOn && quantities.length > 0 && text.split(' ').length < 3 * quantities.length + 2,
-    awaited !== undefined && awaited in given,
+    awaited !== undefined && awaited in stated,
     awaited !== undefined && missing.length > 0,
     awaited === undefined && missing.length > 0,
   ]
 }
 
-/** Which facts it drops, adds or changes by a lot, and which numbers it leaves unused. */
+/** The judge's features for which of the thread's facts a reading drops, adds or changes by a lot, and which numbers it leaves unused. */
 function factChanges(
   reading: ParsedQuestion,
   before: Question,
   { text, quantities }: Sentence,
   awaited?: FactName,
 ): boolean[] {
-  const { told: given, labelling } = reading
+  const { told: stated, labelling } = reading
   const known = knownIn(before)
   const next = knownIn(reading)
-  const had = known.outages?.length ?? 0
-  const has = next.outages?.length ?? 0
+  const outagesBefore = known.outages?.length ?? 0
+  const outagesAfter = next.outages?.length ?? 0
   const isFar = (name: 'failed' | 'total'): boolean =>
     Math.abs(Math.log10((next[name] ?? Number.NaN) / (known[name] ?? Number.NaN))) > 1.3
-  const isWholeCase = given.target !== undefined && tellsCase(given)
+  const isWholeCase = stated.target !== undefined && tellsCase(stated)
   return [
-    !given.target && factsIn(known).some((name) => !(name in next)),
-    factsIn(given).some((name) => !(name in known) && name !== 'window'),
-    has > had,
-    has < had && !given.target,
-    had > 0 && has === 0,
-    had > 0 && given.outages !== undefined && !given.target && !MORE.has(labelling.wanted),
+    !stated.target && factsIn(known).some((name) => !(name in next)),
+    factsIn(stated).some((name) => !(name in known) && name !== 'window'),
+    outagesAfter > outagesBefore,
+    outagesAfter < outagesBefore && !stated.target,
+    outagesBefore > 0 && outagesAfter === 0,
+    outagesBefore > 0 && stated.outages !== undefined && !stated.target && !MORE.has(labelling.wanted),
     known.target !== undefined && next.target !== known.target && (next.target ?? 100) < 99,
     next.window !== known.window,
     next.window !== known.window && !/\d/.test(text),
-    (given.attained ?? 100) < 90,
+    (stated.attained ?? 100) < 90,
     isFar('failed') || isFar('total'),
     reading.spare.length > 0,
     isWholeCase,
     isWholeCase && !MORE.has(labelling.wanted),
-    factsIn(given).length === 0 && quantities.some((each) => /length|percent/.test(each.kind) && /\d/.test(each.text)),
+    factsIn(stated).length === 0 && quantities.some((each) => /length|percent/.test(each.kind) && /\d/.test(each.text)),
     awaited !== undefined && labelling.roles.includes('none'),
-    given.outages?.some(({ seconds }) => seconds >= 86_400) === true,
+    stated.outages?.some(({ seconds }) => seconds >= 86_400) === true,
   ]
 }

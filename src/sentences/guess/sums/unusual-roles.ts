@@ -22,12 +22,13 @@ const OF_SYSTEM =
   `total together combined combine overall whole system stack end compound product times plus then needs need uses
   sum through relies runs both all`.split(/\s+/)
 
+/** Whether a text says or implies that its parts are all needed, or that one is enough. */
 function saysHowJoined(text: string): boolean {
   const { any, all } = joinsIn(text)
   return any || all || usualJoin(text) !== undefined
 }
 
-/** The word has to stand beside the number, since "we burned 40% after 10 of 30 days" has one too. */
+/** Whether a number is marked as a burn rate. The word has to stand beside it, since "we burned 40% after 10 of 30 days" has one too. */
 const isCalledBurnRate = (value: ScannedValue, message: LabelledMessage): boolean =>
   value.kind === 'times' || mayPlay(`${message.before(value)}${value.text}${message.after(value)}`, 'burn', {})
 
@@ -40,7 +41,7 @@ function speaksOfCopies(message: LabelledMessage): boolean {
 const speaksOfSystem = ({ text }: LabelledMessage): boolean =>
   saysHowJoined(text) || saysAny(text, OF_SYSTEM) || /[*×+]| x /.test(text)
 
-/** In "2 regions with a balancer at 99.99", it isn't the balancer that there are two of. */
+/** Whether a count belongs to another thing than the part after it. In "2 regions with a balancer at 99.99", there's only one balancer. */
 function countsSomethingElse(count: ScannedValue, message: LabelledMessage): boolean {
   const after = message.after(count)
   const parts = message.of('part')
@@ -52,13 +53,13 @@ function countsSomethingElse(count: ScannedValue, message: LabelledMessage): boo
 
 const OF_REPAIR = /\b(?:mttr|mdt|rep|recov|res|fix|down|out|back|take)/i
 
-/** In "MTBF 500h, reliability over 24h?", nothing takes 24 hours to repair. */
+/** The length that was read as a time to repair although no word speaks of one, such as the 24h of "MTBF 500h, reliability over 24h?". */
 function unnamedRepairTime(message: LabelledMessage): ScannedValue | undefined {
   const isOnlyOfFailures = saysAny(message.text, ['mtbf', 'mttf']) && !OF_REPAIR.test(message.text)
   return isOnlyOfFailures && message.known.mttr === undefined ? message.of('mttr')[0] : undefined
 }
 
-/** The 99 of "db99" or "db-99". "slo99" and "2-of-3" aren't names. */
+/** Whether a number belongs to a name, as the 99 of "db99" or "db-99" does. "slo99" and "2-of-3" aren't names. */
 function isPartOfName(value: ScannedValue, message: LabelledMessage): boolean {
   const isWholeNumber = ['number', 'times'].includes(value.kind) && Number.isInteger(value.value)
   const [, letters] = /(\p{L}{2,20})-?$/u.exec(message.before(value).toLowerCase()) ?? []
@@ -67,8 +68,8 @@ function isPartOfName(value: ScannedValue, message: LabelledMessage): boolean {
 
 const BY_MEANS_OF = ['with', 'in', 'by', 'during', 'on']
 
-/** In "did we use half the budget with 30 minutes?", the half is what those minutes may have cost, and wasn't spent before them. */
-function impactOfTheOutage(message: LabelledMessage): ScannedValue | undefined {
+/** The share that was read as spent earlier, but may be the outage's own cost: "did we use half the budget with 30 minutes?". */
+function costOfOutage(message: LabelledMessage): ScannedValue | undefined {
   return message.of('used').find((share) => {
     const after = message.after(share)
     const isBeforeOutage = message.of('outage').some(({ from }) => from === share.to + after.length)
@@ -79,7 +80,7 @@ function impactOfTheOutage(message: LabelledMessage): ScannedValue | undefined {
 /** Words that say when an SLO came about, and not what it's measured over. */
 const OF_AGREEMENT = words('signed agreed negotiated introduced adopted set raised lowered changed renewed promised')
 
-/** In "we signed a 99.9% SLA last year", the year dates the contract. "For last year" would be its window. */
+/** The period that was read as the window but dates a contract: "we signed a 99.9% SLA last year", unlike "for last year". */
 function dateOfAgreement(message: LabelledMessage): ScannedValue | undefined {
   return message.of('window').find((period) => {
     const isItsWindow = ['for', 'over'].includes(words(message.before(period)).at(-1) ?? '')
@@ -88,7 +89,7 @@ function dateOfAgreement(message: LabelledMessage): ScannedValue | undefined {
   })
 }
 
-/** In "20 minutes down, 99.8 last month", nothing says that the 99.8 was measured during the outage. */
+/** The percentage that was read as measured during the outage, but has its own period: the 99.8 of "20 minutes down, 99.8 last month". */
 function uptimeOfOtherPeriod(message: LabelledMessage): ScannedValue | undefined {
   if (!message.has('outage')) return undefined
   const shares = [...message.of('bad'), ...(isBesideOutage(message) ? message.of('attained') : [])]
@@ -113,7 +114,7 @@ export function unusualRole(message: LabelledMessage, { form }: Call): ReadingDo
   if (bill) return { name: 'a bill whose point may mark thousands', value: bill }
   const deducted = message.of('outage').find((value, at) => at > 0 && takesOff(message.before(value)))
   if (deducted) return { name: 'an outage that is to be taken off', value: deducted }
-  const share = form === 'left' && impactOfTheOutage(message)
+  const share = form === 'left' && costOfOutage(message)
   if (share) return { name: 'a share of the budget that may be the cost of the outage', value: share }
   const agreed = dateOfAgreement(message)
   if (agreed) return { name: 'a period that may date the agreement', value: agreed }
