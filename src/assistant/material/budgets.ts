@@ -15,7 +15,7 @@ import { balanceSpans, isSettled, objectiveText } from '../../features/slos/budg
 import { nameWithService } from '../../features/slos/definition.ts'
 import { exclusionCaveat, loadDecided } from '../../features/slos/exclusions.ts'
 import { balanceAt, minimumBackText, outlookText } from '../../features/slos/figures.ts'
-import { freezesText, orderText } from '../../features/slos/freeze/freezes.ts'
+import { freezesText, freezeText } from '../../features/slos/freeze/freezes.ts'
 import { countsRequests, type Measured } from '../../features/slos/measured/measure.ts'
 import { coveredText, troubleText } from '../../features/slos/measured/text.ts'
 import { notableBurns, runningBurnOf, troubleOf } from '../../features/slos/measured/trouble.ts'
@@ -109,7 +109,7 @@ function verdictText(verdict: Verdict, reader: Reader): string {
   const { clock } = reader
   switch (ground.kind) {
     case 'frozen':
-      return `no, unless a member overrides the gate. ${orderText([ground.freeze], reader)}`
+      return `no, unless a member overrides the gate. ${freezeText([ground.freeze], reader)}`
     case 'failing':
       return `no, because #${ground.incident.number} has had no all-clear, so only its fix.`
     case 'burning':

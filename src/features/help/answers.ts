@@ -66,6 +66,7 @@ function modelText({ model, overhears }: Context): string {
   ]).join(' ')
 }
 
+/** Renders an entry's Markdown, which only has `code` and **bold**. A command is written as this platform takes it. */
 function answerSpans({ answer }: HelpEntry, { typed }: Context): (Span | string)[] {
   return answer.split(/(`.+?`|\*\*.+?\*\*)/).map((part) => {
     if (part.startsWith('`')) return code(typed(part.slice(1, -1)))
@@ -73,6 +74,7 @@ function answerSpans({ answer }: HelpEntry, { typed }: Context): (Span | string)
   })
 }
 
+/** An entry's own buttons. Each is a label of `HELP_BUTTONS`, or a label with the command that it runs. */
 function actionButtons(entry: HelpEntry, { button, commands }: Context): (Button | undefined)[] {
   return entry.buttons.flatMap((each) => {
     if (typeof each === 'string') return button(each, HELP_BUTTONS[each])
@@ -96,9 +98,10 @@ function guessButtons(
 
 /** Shows the first entry, and offers the others. */
 function showEntry([entry, ...others]: readonly HelpEntry[], context: Context, term?: string): Reply {
-  if (!entry) return offer([], context)
+  if (!entry) return dontKnowReply([], context)
   const [action, ...actions] = actionButtons(entry, context)
-  const row = compact([action, ...guessButtons(others, term, context, MOST_BUTTONS - (action ? 1 : 0)), ...actions])
+  const room = action ? MOST_BUTTONS - 1 : MOST_BUTTONS
+  const row = compact([action, ...guessButtons(others, term, context, room), ...actions])
   return {
     private: true,
     blocks: [
@@ -109,12 +112,13 @@ function showEntry([entry, ...others]: readonly HelpEntry[], context: Context, t
   }
 }
 
-function offer(guesses: readonly (Button | undefined)[], context: Context): Reply<z.infer<typeof helpAnswer>> {
+/** Says "I don't know", with buttons for what may have been meant and for the overview. */
+function dontKnowReply(guesses: readonly (Button | undefined)[], context: Context): Reply<z.infer<typeof helpAnswer>> {
   const overview = context.button('What can I ask?', homeCall('help'))
   return { private: true, ...dontKnow(guesses, [overview]), answer: { type: 'help' } }
 }
 
-/** An old button may name an entry that has gone since. */
+/** Looks up the entries for ids that are separated by spaces. An old button may name one that has gone since, which is skipped. */
 async function entriesWith(ids: string): Promise<HelpEntry[]> {
   const { ENTRIES } = await import('./entries.ts')
   return ids.split(' ').flatMap((id) => ENTRIES.find((entry) => entry.id === id) ?? [])
@@ -126,7 +130,7 @@ export async function searchHelp(words: string, context: Context): Promise<Reply
   const entries = hits.map(({ entry }) => entry)
   const term = context.library.namesIn(words)[0]?.entry.id
   if (hits.some(({ score }) => score >= MATCH.likely)) return showEntry(entries, context, term)
-  return offer(guessButtons(entries, term, context), context)
+  return dontKnowReply(guessButtons(entries, term, context), context)
 }
 
 const limitSubcommand = (limit: Limit): Subcommand<Record<never, never>> =>

@@ -48,7 +48,7 @@ export const nines = command({
     help: subcommand({
       about: "What you can ask, or help on one thing that I can or can't do",
       options: { words: optional(passage, 'A question about Nines itself') },
-      run: ({ words }, context): Reply | Promise<Reply> => (words ? helpOn(words, context) : help(context)),
+      run: ({ words }, context): Reply | Promise<Reply> => (words ? helpOn(words, context) : helpReply(context)),
     }),
     commands: subcommand({
       about: 'All commands, each with an example',
@@ -70,7 +70,7 @@ export const nines = command({
       about: 'These terms, each in a line',
       hidden: 'plumbing',
       options: { ids: needed(passage, 'Ids of entries') },
-      run: ({ ids }, context) => terms(ids.split(' '), context),
+      run: ({ ids }, context) => termsReply(ids.split(' '), context),
     }),
     undo: subcommand({
       about: 'Take back the last change that was made in this thread',
@@ -165,8 +165,14 @@ function helpOn(words: string, context: Context): Reply | Promise<Reply> {
   return (isName && usageOf(`${line.command.name} ${line.rest}`, context)) || searchHelp(words, context)
 }
 
-/** Fits one screen of a phone. */
-function help(context: Context): HelpReply {
+function modelNotice({ model }: Context): string {
+  if (!model) return ''
+  const kept = model.keepsMessages ? ', and I keep them for 30 days' : ''
+  return `\nMessages to me go to a language model (${model.name})${kept}. Commands don't, unless they ask it to read or write something.`
+}
+
+/** The overview of /nines help, which has to fit one screen of a phone. */
+function helpReply(context: Context): HelpReply {
   return {
     blocks: [
       text('Mention me or message me, in your own words. I do four things:'),
@@ -180,9 +186,7 @@ function help(context: Context): HelpReply {
         code('who can see our incidents?'),
         `\nCommands: ${context.commands.map(({ name }) => context.typed(`/${name}`).split(' ')[0]).join(', ')}. Try `,
         code(context.typed('/slo help')),
-        context.model
-          ? `\nMessages to me go to a language model (${context.model.name})${context.model.keepsMessages ? ', and I keep them for 30 days' : ''}. Commands don't, unless they ask it to read or write something.`
-          : '',
+        modelNotice(context),
       ),
       ...helpButtons(context, 'Start a review', 'Set up', 'All commands'),
     ],
@@ -243,7 +247,7 @@ async function setZone(given: string | undefined, context: Context): Promise<Hel
 }
 
 function explain(message: string | undefined, context: Context): HelpReply {
-  if (message !== undefined) return terms(context.library.mentioned(message), context)
+  if (message !== undefined) return termsReply(context.library.mentioned(message), context)
   return {
     blocks: [
       text('Which message should I explain?'),
@@ -258,8 +262,8 @@ function explain(message: string | undefined, context: Context): HelpReply {
   }
 }
 
-/** The entries with these ids, each in a line. Shared by its ids: a name by itself may be an ordinary word. */
-function terms(ids: readonly string[], context: Context): HelpReply {
+/** Explains the library's terms with these ids, each in a line. Sharing the reply goes by the ids, since a name may be an ordinary word. */
+function termsReply(ids: readonly string[], context: Context): HelpReply {
   const entries = ids.flatMap((id) => context.library.concept(id) ?? [])
   const shown = entries.slice(0, TERMS_SHOWN)
   const otherTitles = entries.slice(TERMS_SHOWN).map(({ title }) => title)

@@ -13,7 +13,7 @@ import { HELP_BUTTONS } from './buttons.ts'
 
 export const quietAnswer = z.strictObject({ type: z.literal('quiet') })
 
-/** A dead end leads to help. In a direct message nobody else will answer, so it gets something to try too. */
+/** A refusal with buttons that lead on to help. In a direct message nobody else will answer, so it also suggests something to try. */
 function deadEnd(message: string, context: Context, guesses: readonly (Button | undefined)[] = []): Reply {
   const answer = { type: 'refusal', code: 'not-known', message, example: context.typed('/nines help') } as const
   const reply: Reply = { private: true, blocks: [text(message)], answer }
@@ -63,7 +63,7 @@ export const quietSubcommands = {
   }),
 } as const
 
-/** Offers the entries that a message names, since "I don't know that one" wouldn't be true of them. */
+/** The call for a message that wasn't understood. It offers up to three terms from it, since "I don't know that one" would be untrue of them. */
 export function unsureCall(said: string, { library }: Context): Call {
   const named = library.namesIn(said).flatMap(({ entry, isEveryday }) => (isEveryday ? [] : entry.id))
   return homeCall('unsure', defined({ terms: [...new Set(named)].slice(0, 3).join(' ') }))

@@ -26,6 +26,7 @@ const KEYWORD_GAIN = 0.8
 
 const synonyms = new Map(SYNONYMS.flatMap((row) => words(row).map((word, _, [first = word]) => [stem(word), first])))
 
+/** Turns a word into a search term: the stem of the first word in its row of synonyms. A stop word stays whole. */
 function termOf(word: string): string {
   const usual = synonyms.get(stem(word)) ?? word
   return isStop(usual) ? usual : stem(usual)
@@ -37,7 +38,7 @@ const vocabularyOf = (entry: HelpEntry): ReadonlySet<string> =>
 
 const frequencies = countTerms(ENTRIES.map(vocabularyOf))
 
-/** A word that no entry has weighs as much as the rarest, so a question about something else matches badly. */
+/** The rarer a term, the more it weighs. An unknown one weighs as much as the rarest, so a question about something else matches badly. */
 function weightOf(term: string): number {
   const rarity = Math.log(2 + ENTRIES.length / ((frequencies.get(term) ?? 1) + 1))
   return isStop(term) ? STOP_WEIGHT * rarity : rarity
@@ -105,7 +106,7 @@ function scoresOf(query: Vector): Float64Array {
 /** How much a clause that fits better than its whole message counts: "I'm new here, where do I start?". */
 const CLAUSE_WEIGHT = 0.6
 
-/** All entries, the best first. */
+/** Ranks all entries for a question, the best first. A clause that fits an entry better than the whole question lifts its score. */
 export function rankEntries(question: string): HelpHit[] {
   const whole = scoresOf(vectorOf(question))
   const clauses = question

@@ -60,16 +60,14 @@ export const WHY_IGNORED: Readonly<Record<IgnoredFor, string>> = {
   'too-many': 'its SLO has had too many alerts this month',
 }
 
+/** A row of the list, such as "`3fa9c2d1` of @Mia, until 2027-05-06", with why an alert was last ignored. */
 function tokenSpans(row: TokenRow, { canWhisper }: Asker): readonly Span[] {
   const { id, owner, ends } = toJson(row)
   const { scope, ignoredFor, ignoredName } = row
   // A model may read what is posted in a thread, and an alert's name is a stranger's text.
-  const name = canWhisper !== false && ignoredName && spans(' (', code(ignoredName), ')')
-  return spans(
-    code(id),
-    `${scope ? ' for alerts, made by' : ' of'} ${owner}, until ${ends}`,
-    ...(ignoredFor ? spans('. I last ignored an alert', ...(name || []), `, because ${WHY_IGNORED[ignoredFor]}.`) : []),
-  )
+  const name = canWhisper !== false && ignoredName ? spans(' (', code(ignoredName), ')') : []
+  const ignored = ignoredFor ? spans('. I last ignored an alert', ...name, `, because ${WHY_IGNORED[ignoredFor]}.`) : []
+  return spans(code(id), `${scope ? ' for alerts, made by' : ' of'} ${owner}, until ${ends}`, ...ignored)
 }
 
 const loadTokens = (context: Context): Promise<TokenRow[]> =>
@@ -78,7 +76,7 @@ const loadTokens = (context: Context): Promise<TokenRow[]> =>
 type Scope = 'alerts' | null
 
 /** Why the asker can't have a token here, if that's so. */
-async function whyNot(asker: Asker, scope: Scope): Promise<string | undefined> {
+async function reasonToRefuse(asker: Asker, scope: Scope): Promise<string | undefined> {
   if (!seesChannel(asker)) return 'A token is for a whole channel, so ask for it outside this private thread.'
   if (!(await isMember(asker))) return 'Only full members of this workspace who may write here can have a token.'
   // The console has no members to ask about.
@@ -88,6 +86,7 @@ async function whyNot(asker: Asker, scope: Scope): Promise<string | undefined> {
   return "A token only works while you're in its channel, and I can't check that here. Ask in a channel that I'm in."
 }
 
+/** Says what a new token can do, and until when. */
 const powerSpans = (scope: Scope, ends: string): readonly Span[] =>
   scope
     ? spans(
@@ -100,9 +99,9 @@ const powerSpans = (scope: Scope, ends: string): readonly Span[] =>
         `It ends on ${ends}, and only works while you're in the channel.`,
       )
 
-async function create(context: Context, scope: Scope): Promise<TokensReply> {
+async function createToken(context: Context, scope: Scope): Promise<TokensReply> {
   const { asker } = context
-  const reason = await whyNot(asker, scope)
+  const reason = await reasonToRefuse(asker, scope)
   if (reason) throw new Refusal('not-yours', reason, EXAMPLE)
   if ((await loadTokens(context)).filter(({ person }) => person === asker.person).length >= MOST_OWNED)
     throw new Refusal('too-many', `You have ${MOST_OWNED} tokens here already. Revoke one first.`, EXAMPLE)
@@ -201,7 +200,7 @@ export const token = subcommand({
     const isOverheard = context.asker.canWhisper === false
     const act = what?.name ?? 'new'
     if (id || isOverheard || !['new', 'alerts'].includes(act)) return listTokens(context)
-    return create(context, act === 'alerts' ? act : null)
+    return createToken(context, act === 'alerts' ? act : null)
   },
 })
 

@@ -9,6 +9,7 @@ import { unlessRefused } from '../../lib/refusal.ts'
 
 const MOST_EXAMPLES = 8
 
+/** The subcommand that an example runs: "log" for "/slo log 20m". Undefined if the line doesn't parse. */
 const formOf = (line: string, { commands }: Context): string | undefined =>
   unlessRefused(() => readExample(line, commands))?.form
 
@@ -24,7 +25,7 @@ function usageReply(name: string, about: string, lines: readonly string[], { typ
   }
 }
 
-/** Under each heading, the names and one line to try: the first of the command's `usage`, or else the first one's example. */
+/** Lists a command's subcommands under their jobs, each job with one example: "Decide: deploy, freeze. Try /slo deploy". */
 function usageByJob({ name, about, subcommands, groups, usage = [] }: Command, { typed }: Context): Reply {
   const listed = Object.entries({ ...subcommands, ...groups }).filter(([, { job }]) => job)
   const rows = [...Map.groupBy(listed, ([, { job = '' }]) => job)].map(([job, members]) => {
@@ -44,12 +45,14 @@ function usageByJob({ name, about, subcommands, groups, usage = [] }: Command, {
   }
 }
 
+/** The usage of a whole command: its examples, and the names of its subcommands. */
 function commandUsage(command: Command, context: Context): Reply {
   if (Object.values(command.subcommands).some(({ job }) => job)) return usageByJob(command, context)
   const { name, about, usage, examples, usual } = command
   // Each subcommand gets an example before any gets a second.
-  const firsts = Map.groupBy(usage ? [] : examples, (line) => formOf(line, context)).values()
-  const lines = usage ?? [...firsts.flatMap((each) => each.slice(0, 1)), ...examples]
+  const bySubcommand = Map.groupBy(usage ? [] : examples, (line) => formOf(line, context))
+  const firstOfEach = bySubcommand.values().flatMap((ofSubcommand) => ofSubcommand.slice(0, 1))
+  const lines = usage ?? [...firstOfEach, ...examples]
   const names = typedNames(command).filter((each) => each !== usual)
   const line = `/${name} ${names[0]} help`
   const footer = text(`You can use ${names.join(', ')}. Each has its own help, as in `, code(context.typed(line)))

@@ -11,7 +11,7 @@ import { hasKnownLength, isRunning, lacksImpact, lacksLength } from '../record/s
 import { type Budget, leftAfter } from '../slos/budget.ts'
 import { shareOfBudget } from '../slos/budget-json.ts'
 import { goesByShare, leftText } from '../slos/budget-text.ts'
-import { sightOf, sightText } from '../slos/measured/cost.ts'
+import { measuredErrorsOf, measuredErrorsText } from '../slos/measured/cost.ts'
 import { hasBothTimes } from '../slos/measured/match.ts'
 import { coveredText } from '../slos/measured/text.ts'
 import { targetAsRatio } from '../slos/objective.ts'
@@ -131,7 +131,7 @@ function sourceText({ budget: { measured, series, now }, incidents, fitting = []
   const hasCounts = counted.every((each) => hasBothTimes(each) || (each.isLogged && isRunning(each, now)))
   // Its window ends with it, and only the steps after that tell its last errors from everyday ones.
   const { steps } = series && 'steps' in series ? series : measured
-  return ` ${sightText(sightOf(counted, { ...measured, steps }, now), measured, { isExact: hasCounts })}`
+  return ` ${measuredErrorsText(measuredErrorsOf(counted, { ...measured, steps }, now), measured, { isExact: hasCounts })}`
 }
 
 /** Says what may still change a cost, with a space before it. */

@@ -11,7 +11,7 @@ import { badNewsFor, incidentsOn, inOrder, type Reader } from '../record/reader.
 import { hasSize, isRunning, lacksImpact, lacksLength, sizeOf, startOf } from '../record/size.ts'
 import { accountOf, type Budget, computeBudget, incidentCosts } from '../slos/budget.ts'
 import { asMeasured, spentBy } from '../slos/ledger.ts'
-import { incidentOfBurn, measuredUntil, scrapedBy, sightOf } from '../slos/measured/cost.ts'
+import { incidentOfBurn, measuredErrorsOf, measuredUntil, scrapedBy } from '../slos/measured/cost.ts'
 import { fittingBurns, hasExactTimes, LAG_MS } from '../slos/measured/match.ts'
 import type { Problem, Series } from '../slos/measured/measure.ts'
 import { BRIEF_WAIT_MS, loadSeries } from '../slos/measured/series.ts'
@@ -143,7 +143,7 @@ function measuredCostIn(budget: Budget, incidents: readonly Incident[]): Cost {
   const cost = costIn(budget, incidents)
   if (!measured) return { ...cost, spent: ZERO, isKnown: false, atMost: undefined, isBalanceExact: false }
   const own = incidents.filter(isCounted)
-  const { kind } = sightOf(own, measured, now)
+  const { kind } = measuredErrorsOf(own, measured, now)
   const unseen = budget.unseen.filter(({ id }) => own.some((each) => each.id === id))
   const accounts = unseen.map((incident) => accountOf(incident, now))
   const byOwnFigures = spentBy(accounts, { period })

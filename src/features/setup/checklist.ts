@@ -132,6 +132,7 @@ function headline({ closed, turn }: Setup, left: number): string {
   return `${plural(left, 'step is', 'steps are')} left${turn.viewer.readsWorkspace ? '' : ' in this channel'}.`
 }
 
+/** The small print under the checklist, which says what the asker can't see or do from here. */
 function scopeText(setup: Setup): string {
   const { viewer, context } = setup.turn
   if (viewer.role !== 'member') return 'I only show you this channel, and setting up takes a member of the workspace.'
@@ -151,13 +152,11 @@ function rowOf({ title, text: words, note, next, isLeft }: Item, setup: Setup): 
   }
 }
 
-/** After a step, it only has the rows that are left to do. The JSON always has all. */
+/** Renders the checklist with its to-dos first. After a step it only shows those, but the JSON always has all. */
 export function checklist(setup: Setup, plan: Plan, { isAfterStep = false } = {}): Reply<SetupAnswer> {
-  const { left = [], others = [] } = Object.groupBy(
-    compact(ITEMS.map((itemOf) => itemOf(setup, plan))),
-    ({ isLeft }) => (isLeft ? 'left' : 'others'),
-  )
-  const items = [...left, ...others]
+  const inOrder = compact(ITEMS.map((itemOf) => itemOf(setup, plan)))
+  const left = inOrder.filter(({ isLeft }) => isLeft)
+  const items = [...left, ...inOrder.filter(({ isLeft }) => !isLeft)]
   const stepButtons = items.filter(({ next }) => next && next.call.form === 'take-steps')
   const offersAll = setup.teams.length > 0 && setup.closed.byUpgrade.length === 0 && stepButtons.length > 1
   const { button } = setup.turn.context

@@ -76,7 +76,7 @@ export const prometheusItem: ItemOf = (setup) => {
   }
 }
 
-/** It leaves out the name of an ignored alert, since a model may get this reply. */
+/** The row on tokens for alerts. It leaves out the name of an ignored alert, since a model may get this reply. */
 export const alertsItem: ItemOf = (setup) => {
   const { alertTokens, turn } = setup
   // A direct chat gets no token, unless it's the console.

@@ -86,6 +86,7 @@ interface Directory {
   channel(place: string): Channel
 }
 
+/** Names channels, and says which of them the asker may see, from those in the store (`known`) and the platform's (`listed`). */
 function directoryOf(
   known: readonly Pick<PlaceRow, 'place' | 'name'>[],
   listed: readonly FoundChannel[],
@@ -108,6 +109,7 @@ function directoryOf(
 
 const isSet = ({ text, minimum }: Policy): boolean => text !== null || minimum !== null
 
+/** Groups the SLOs by their channels into teams, each with its policy, tracker and reminders. */
 async function loadTeams(
   { isInSight, channel }: Directory,
   { queries, workspace, slos }: Turn,
@@ -136,6 +138,7 @@ async function loadTeams(
   }
 }
 
+/** Finds the public channels that are closed, and splits them by whether the upgrade or a member has closed them. */
 async function loadClosed(known: readonly PlaceRow[], { channel }: Directory, turn: Turn): Promise<Setup['closed']> {
   const { queries, workspace, viewer } = turn
   const upgraded = new Set((await queries.find('sharing', { workspace, state: 'upgraded' })).map(({ place }) => place))
@@ -161,7 +164,7 @@ async function loadWatches({ isNamed, channel }: Directory, turn: Turn): Promise
     .map(({ place, state, pattern }) => ({ ...channel(place), state, pattern }))
 }
 
-/** It takes a fixed number of queries, and one list of channels from the platform. */
+/** Loads all that the checklist shows, in a fixed number of queries and with one list of channels from the platform. */
 export async function loadSetup(context: Context): Promise<Setup> {
   const { asker, channels, prometheus } = context
   const turn = await openReader(context)

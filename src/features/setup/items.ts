@@ -18,7 +18,7 @@ import {
   openSteps,
   type Plan,
   type Step,
-  someText,
+  shortListText,
   stepsCall,
   USUAL_MINIMUM,
   unwatched,
@@ -42,6 +42,7 @@ export type ItemOf = (setup: Setup, plan: Plan) => Item | undefined
 
 export const typed = ({ turn }: Setup, line: string): Span => code(turn.context.typed(line))
 
+/** The button that takes these steps. There's none if they would change nothing. */
 function stepButton(label: string, steps: readonly Step[], plan: Plan): Item['next'] {
   const open = openSteps(plan, steps)
   return open.length > 0 && { label, call: stepsCall(open, plan) }
@@ -74,12 +75,13 @@ export const upgradeItem: ItemOf = (setup) => {
   }
 }
 
+/** Such as "checkout and refunds in #pay; search in #search." With many teams it only counts the SLOs. */
 function teamsText(teams: readonly Team[]): string {
   const count = teams.reduce((sum, { slos }) => sum + slos.length, 0)
   if (teams.length > MOST_NAMED) return `${plural(count, 'SLO')} in ${teams.length} teams: ${channelsText(teams)}.`
   const byTeam = teams.map(({ slos, label }) => {
     const names = slos.map(({ name }) => name)
-    return `${someText(names, 4)} in ${label}`
+    return `${shortListText(names, 4)} in ${label}`
   })
   return `${byTeam.join('; ')}.`
 }
@@ -95,7 +97,7 @@ export const sloItem: ItemOf = (setup) => {
   const { teams, sharedSlos, closed, here, turn } = setup
   const hasNone = turn.slos.length === 0
   const lackingSlo = hasNone ? [] : withoutSlo(setup)
-  const shared = someText(sharedSlos.map(({ name }) => name))
+  const shared = shortListText(sharedSlos.map(({ name }) => name))
   const how = spans("Each team saves its own. In a team's channel, type ", typed(setup, TRACK_EXAMPLE))
   const mayAddHere = here !== undefined && !isAmong(teams, here) && !isWorthWatching(here.name)
   return {
@@ -128,10 +130,11 @@ export const inviteItem: ItemOf = (setup, plan) => {
   return { id: 'invite', title: 'Channels', isLeft: true, text: spans(sentences.join(' ')) }
 }
 
-/** A pattern stands for the channels that it has found. */
+/** The channels and patterns whose watch is in this state, without the channels that a pattern has found. */
 export const watched = ({ watches }: Setup, state: 'on' | 'new' = 'on'): Channel[] =>
   watches.filter((watch) => watch.state === state && watch.pattern === null)
 
+/** The small print of the row on watching: what the offered watches would mean, and which channels may be missing. */
 function watchNote(setup: Setup, offered: readonly Channel[]): Text {
   const { watches, teams, publicChannels, turn } = setup
   const stopped = watches.filter(({ state, pattern }) => !pattern && (state === 'barred' || state === 'off'))
@@ -192,7 +195,7 @@ export const policyItem: ItemOf = (setup, plan) => {
   const isUnbound = !workspacePolicy && (teams.length === 0 || teamPolicies.length < teams.length)
   const sentences = compact([
     workspacePolicy ? workspacePolicyText(workspacePolicy) : 'The workspace has none.',
-    teamPolicies.length > 0 && `Teams have their own in ${someText(teamPolicies)}.`,
+    teamPolicies.length > 0 && `Teams have their own in ${shortListText(teamPolicies)}.`,
     isUnbound && 'A team without one may deploy until its budget is spent.',
     isUnbound && plan.policy.length > 0 && `I can ${DOES.policy(plan.policy)}.`,
   ])
@@ -212,6 +215,7 @@ export const policyItem: ItemOf = (setup, plan) => {
   }
 }
 
+/** Says where a post goes and where it's paused, such as "The weekly post goes to #pay." */
 function scheduledText(what: string, kind: string, setup: Setup): string[] {
   const { on = [], paused = [] } = Object.groupBy(scheduledAs(setup, kind), (each) => (each.isPaused ? 'paused' : 'on'))
   return compact([
@@ -220,6 +224,7 @@ function scheduledText(what: string, kind: string, setup: Setup): string[] {
   ])
 }
 
+/** The small print of the row on posts, which mostly says why some channels aren't offered one. */
 function postsNote(setup: Setup, plan: Plan): Text {
   const lacking = [...lackingPost(setup, weeklyPost.kind), ...lackingPost(setup, monthlyPost.kind)]
   const offered = [...plan.weekly, ...plan.monthly]

@@ -27,41 +27,44 @@ const MOST_WATCHED_AT_ONCE = 30
 const LOOKUP_WAITS_MS = 5000
 const ALL_TEAMS: Channel = { place: WORKSPACE, name: '', label: 'all teams', isIn: true }
 
-/** Leaves out the channels in which somebody has stopped a watch, or which a member has closed. */
+/** The incident channels and teams' channels to offer a watch for. It leaves out those where somebody has stopped one, or which a member has closed. */
 export function unwatched({ turn, teams, here, publicChannels = [], watches, closed }: Setup): Channel[] {
   const { context, viewer, slos } = turn
   if (!mayWatch(context)) return []
   const patterns = watches.filter((each) => isPattern(each) && each.state === 'on').map(({ place }) => place)
   const hasOpenSlo = slos.some(({ shared }) => shared === OPEN)
-  const named = (hasOpenSlo ? worthWatching(publicChannels, patterns) : [])
+  const suggested = hasOpenSlo ? worthWatching(publicChannels, patterns) : []
+  const incidentChannels = suggested
     .filter((each) => !isAmong([...teams, ...closed.byChoice], each))
     .map((each) => publicChannels.find(({ place }) => place === each.place) ?? { ...each, label: each.place })
   const decided = watches.filter(({ state }) => state !== 'idle')
   const watchable = teams.filter(({ place }) => here !== undefined || place !== viewer.place)
-  return [...named, ...watchable].filter((each) => !isAmong(decided, each))
+  return [...incidentChannels, ...watchable].filter((each) => !isAmong(decided, each))
 }
 
 export const lackingPost = (setup: Setup, kind: string): Channel[] =>
   setup.teams.filter((team) => !isAmong(scheduledAs(setup, kind), team))
 
-/** A channel without SLOs gets the report on all teams. */
+/** Whether a channel without SLOs gets the monthly report, which then covers all teams. */
 export const hasCompanyReport = (setup: Setup): boolean =>
   scheduledAs(setup, monthlyPost.kind).some((each) => !isAmong(setup.teams, each))
 
-function forCompanyReport(setup: Setup): Channel[] {
+/** Picks this channel for the report on all teams, if it has no SLOs and no other gets that report. Otherwise it's empty. */
+function channelsForCompanyReport(setup: Setup): Channel[] {
   const { here, teams } = setup
   const isWanted = teams.length > 0 && !hasCompanyReport(setup)
   return here && isWanted && !isAmong(teams, here) ? [here] : []
 }
 
-/** Where the platform doesn't say who may post, an admin may in any public channel, and a member in their own. */
+/** Finds the channels in which the asker may post. If the platform doesn't say, an admin may in any public one, and a member in their own. */
 async function mayPostAmong(places: readonly string[], { turn, isAdmin }: Setup): Promise<ReadonlySet<string>> {
   const { mayPostIn, ownChannels } = turn.context.asker
   if (places.length === 0 || (isAdmin && !mayPostIn)) return new Set(places)
   return (await ifAnswered(mayPostIn?.(places) ?? ownChannels?.(), LOOKUP_WAITS_MS)) ?? new Set()
 }
 
-function forPolicy({ workspacePolicy, isAdmin, teams, turn }: Setup): Channel[] {
+/** Where to offer a policy: to an admin for all teams, or else for the asker's own team if it has none. */
+function channelsForPolicy({ workspacePolicy, isAdmin, teams, turn }: Setup): Channel[] {
   if (workspacePolicy) return []
   if (isAdmin && turn.viewer.readsWorkspace) return [ALL_TEAMS]
   return teams.filter(({ place, policy }) => place === turn.viewer.place && !policy)
@@ -69,11 +72,12 @@ function forPolicy({ workspacePolicy, isAdmin, teams, turn }: Setup): Channel[] 
 
 export const mayTakeSteps = ({ turn: { viewer } }: Setup): boolean => viewer.role === 'member' && !viewer.isPrivate
 
+/** Works out the channels in which each step would change something, among those where the asker may take it. */
 export async function planSteps(setup: Setup): Promise<Plan> {
   if (!mayTakeSteps(setup)) return { watch: [], policy: [], weekly: [], monthly: [], quiz: [] }
   const { here, turn } = setup
   const weekly = lackingPost(setup, weeklyPost.kind)
-  const monthly = [...lackingPost(setup, monthlyPost.kind), ...forCompanyReport(setup)]
+  const monthly = [...lackingPost(setup, monthlyPost.kind), ...channelsForCompanyReport(setup)]
   const quiz = here && scheduledAs(setup, QUIZ).length === 0 ? [here] : []
   // Somebody who may write in a thread may not always in its channel.
   const { place: askedIn } = turn.context.asker
@@ -82,19 +86,20 @@ export async function planSteps(setup: Setup): Promise<Plan> {
   const mayPost = ({ place, isIn }: Channel): boolean => isIn && (place === askedIn || allowed.has(place))
   return {
     watch: unwatched(setup).slice(0, MOST_WATCHED_AT_ONCE),
-    policy: forPolicy(setup),
+    policy: channelsForPolicy(setup),
     weekly: weekly.filter(mayPost),
     monthly: monthly.filter(mayPost),
     quiz: quiz.filter(mayPost),
   }
 }
 
+/** The steps that would still change something. */
 export const openSteps = (plan: Plan, among: readonly Step[] = STEPS): Step[] =>
   among.filter((step) => plan[step].length > 0)
 
 const digestFor = (step: Step, plan: Plan): string => digestOf([step, ...plan[step].map(({ place }) => place)])
 
-/** Each step has its own digest, so that taking one leaves the buttons of the others good. */
+/** The digests that a button carries of what its steps would do. Each step has its own, so that taking one leaves the others' buttons good. */
 export const termsOf = (steps: readonly Step[], plan: Plan): string =>
   steps.map((step) => digestFor(step, plan)).join('.')
 
@@ -108,12 +113,12 @@ export const stepsCall = (steps: readonly Step[], plan: Plan): Call =>
 export const MOST_NAMED = 6
 
 /** Such as "a, b and 5 more". */
-export const someText = (names: readonly string[], most = MOST_NAMED): string =>
+export const shortListText = (names: readonly string[], most = MOST_NAMED): string =>
   listText(names.length > most ? [...names.slice(0, most - 1), `${names.length - most + 1} more`] : names)
 
 export function channelsText(channels: readonly Channel[], most = MOST_NAMED): string {
   const labels = channels.map(({ label }) => label)
-  return someText(labels, most)
+  return shortListText(labels, most)
 }
 
 export const usualTimeText = (zone: string | undefined): string =>

@@ -58,7 +58,7 @@ interface Outcome {
 
 const posterOf = ({ context }: Turn): Poster | undefined => context.messageReader?.watcher.poster
 
-/** Resolves to whether the post may have arrived. */
+/** Posts a notice of a step in a channel, and resolves to whether it may have arrived. */
 async function announce(place: string, what: string, blocks: readonly Block[], turn: Turn): Promise<boolean> {
   const reply = { blocks, answer: { type: 'setup-notice' } } as const
   const sent = await posterOf(turn)?.post(turn.workspace, place, reply, `setup-${what}-${turn.now}`)
@@ -72,7 +72,7 @@ function noticeOf(kinds: readonly Kind[], zone: string, { context }: Turn): Bloc
   return text(lead, ' You can stop that with ', ...ways)
 }
 
-/** False if somebody was faster. */
+/** Schedules a weekly or monthly post in a channel. False if somebody else has just done that. */
 function schedule(place: string, { post, day }: Kind, zone: string, turn: Turn): Promise<boolean> {
   const { workspace, now, store, context } = turn
   const time = { day, time: USUAL_TIME, zone }
@@ -82,8 +82,8 @@ function schedule(place: string, { post, day }: Kind, zone: string, turn: Turn):
     .addPost({ workspace, place, kind: post.kind, setBy: context.asker.person, ...time, ...unsent })
 }
 
-/** It never replaces a schedule, and keeps none in a channel that couldn't be told who has set it and how to stop it. */
-async function startIn(channel: Channel, wanted: readonly Kind[], zone: string, turn: Turn): Promise<Outcome> {
+/** Schedules posts in a channel, and tells it who has set them and how to stop them. If that fails, they're removed. It never replaces a schedule. */
+async function startPostsIn(channel: Channel, wanted: readonly Kind[], zone: string, turn: Turn): Promise<Outcome> {
   const { workspace, store, viewer } = turn
   const { place } = channel
   const poster = posterOf(turn)
@@ -121,7 +121,7 @@ const stepList: ValueKind<readonly Step[]> = {
   },
 }
 
-/** It offers the other steps that need a time too, so that the zone costs no further press. */
+/** The form that asks for the time zone. It offers the other steps that need a time too, so that the zone costs no further press. */
 function zoneForm(steps: readonly Step[], plan: Plan, context: Context): Reply {
   const offered = openSteps(plan).filter((step) => steps.includes(step) || TIMED.includes(step))
   const options = offered.map((step) => ({ label: LABELS[step], value: step }))
@@ -139,7 +139,7 @@ function zoneForm(steps: readonly Step[], plan: Plan, context: Context): Reply {
   return { private: true, blocks: [form], answer: { type: 'review-form' } }
 }
 
-/** One line for each reason. */
+/** One line for each reason of failure, such as "I don't watch #pay and #search." followed by that reason. */
 const failureLines = (what: string, failures: readonly Outcome[]): string[] =>
   [...Map.groupBy(failures, ({ why }) => why)].map(([why, some]) => {
     const channels = some.map(({ channel }) => channel)
@@ -158,7 +158,7 @@ async function takeWatch(channels: readonly Channel[], { context }: Turn): Promi
   ])
 }
 
-/** The checklist is only for its asker, so the channel gets the change and its Undo by a post. */
+/** Saves the usual policy. Only the asker sees the checklist, so the channel gets the change and its Undo by a post. */
 async function takePolicy(scope: readonly Channel[], turn: Turn): Promise<string[]> {
   const { context } = turn
   const teams = isAmong(scope, { place: WORKSPACE }) && { teams: 'all' }
@@ -172,7 +172,7 @@ async function takePolicy(scope: readonly Channel[], turn: Turn): Promise<string
 async function takePosts(plan: Plan, zone: string, turn: Turn): Promise<string[]> {
   const planned = [...plan.weekly, ...plan.monthly.filter((channel) => !isAmong(plan.weekly, channel))]
   const wantedIn = (channel: Channel): Kind[] => POSTS.filter(({ step }) => isAmong(plan[step], channel))
-  const outcomes = await pLimit(AT_ONCE).map(planned, (channel) => startIn(channel, wantedIn(channel), zone, turn))
+  const outcomes = await pLimit(AT_ONCE).map(planned, (channel) => startPostsIn(channel, wantedIn(channel), zone, turn))
   const failures = outcomes.filter(({ why }) => why !== undefined)
   const failed = failures.map(({ channel }) => channel)
   const started = (['weekly', 'monthly'] as const).flatMap((step) => {
@@ -195,7 +195,7 @@ async function takeQuiz(here: readonly Channel[], zone: string, turn: Turn): Pro
   return [`At ${usualTimeText(zone)}, I'll ${DOES.quiz(here)}.`]
 }
 
-/** A step that is refused doesn't hide those that were taken before it. */
+/** Turns a Refusal into a line of the reply, so that a refused step doesn't hide those that were taken before it. */
 function refusalLines(error: unknown): string[] {
   if (error instanceof Refusal) return [error.message]
   throw error

@@ -20,7 +20,7 @@ const MOST_AT_ONCE = 10
 const savedNothing = (why: string): Refusal =>
   new Refusal('bad-choice', `${why} I haven't saved any of them.`, TRACK_EXAMPLE).at('slos')
 
-/** Tries the call without saving it, and throws a Refusal that quotes the part if it would fail. */
+/** Parses a part such as "checkout 99.9" and tries it without saving. Throws a Refusal that quotes the part if it would fail. */
 async function readSlo(part: string, context: Context): Promise<Call> {
   try {
     const { call, ask } = (await parseLine(`/slo set ${part}`, context)) ?? {}

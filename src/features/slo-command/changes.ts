@@ -62,7 +62,7 @@ export function confirmationOf(change: Change, turn: Turn): Reply | Promise<Repl
   return (confirm as Confirmation)(change, turn)
 }
 
-/** An approval, or an Undo in the policy's channel, may be pressed far from the team that a confirmation speaks to. */
+/** The reply to Undo or Approve. Those may be pressed far from the team that a confirmation speaks to, so a decision gets a public text of its own. */
 async function pressReply(change: Change, turn: Turn): Promise<Reply> {
   const { decision: answered } = change
   if (!answered || answered.state === 'made') return confirmationOf(change, turn)

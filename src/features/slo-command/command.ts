@@ -20,14 +20,17 @@ const isObject = (value: unknown): value is object => typeof value === 'object' 
 const namesChannel = (field: string, value: unknown): value is string =>
   NAMING_FIELDS.includes(field) && typeof value === 'string' && value.includes(' (#')
 
-const hasSuchName = (json: object): boolean =>
-  Object.entries(json).some(([field, value]) => namesChannel(field, value) || (isObject(value) && hasSuchName(value)))
+/** Whether some JSON has, at any depth, an SLO's name with its channel, such as "api (#billing)". */
+const hasNameWithChannel = (json: object): boolean =>
+  Object.entries(json).some(
+    ([field, value]) => namesChannel(field, value) || (isObject(value) && hasNameWithChannel(value)),
+  )
 
 /** Gives programs the name "api/2" for an SLO that people know as "api (#billing)". Any command takes both. */
 function withNumbers(subcommand: Subcommand): Subcommand {
   const call: Subcommand['call'] = async (raw, context) => {
     const reply: Reply = await subcommand.call(raw, context)
-    if (!hasSuchName(reply.answer)) return reply
+    if (!hasNameWithChannel(reply.answer)) return reply
     const numbered = new Map((await openReader(context)).slos.map((slo) => [slo.name, numberedName(slo)]))
     const json = JSON.stringify(
       reply.answer,
@@ -38,7 +41,7 @@ function withNumbers(subcommand: Subcommand): Subcommand {
   return { ...subcommand, call }
 }
 
-/** The gate takes no number, so it answers with the name that it was asked for. */
+/** Numbers the names in the JSON of every subcommand but the gate, which takes no number and answers with the name that it was asked for. */
 const withJsonNames = (all: Command['subcommands']): Command['subcommands'] =>
   Object.fromEntries(Object.entries(all).map(([name, each]) => [name, name === 'gate' ? each : withNumbers(each)]))
 

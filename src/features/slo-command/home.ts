@@ -40,6 +40,7 @@ async function askerInTeams(asker: Asker, store: OpenStore): Promise<{ askers: A
   return { askers: askers.slice(0, MOST_TEAMS), isPartial: askers.length > MOST_TEAMS || own === undefined }
 }
 
+/** The latest incidents of the asker's channel, each with its title and the places where its card may be. */
 async function latestIn(asker: Asker, zone: string | undefined, store: OpenStore): Promise<Latest[]> {
   const { workspace, place } = asker
   const reader = await openReader({ asker, store, thread: {}, zones: { get: async () => zone } })

@@ -25,7 +25,8 @@ export async function noticesOf(change: Change, context: Context, poster: Poster
     ...(await freezeNotices(change, context, poster)),
     ...(await settingNotices(change, context, poster)),
   ]
-  return all.filter((notice) => notice === all.find(({ place }) => place === notice.place))
+  const isFirstForChannel = (notice: Notice): boolean => notice === all.find(({ place }) => place === notice.place)
+  return all.filter(isFirstForChannel)
 }
 
 const MOST_SHOWN = 3

@@ -59,7 +59,7 @@ export async function readAfterHome(
 
 const LIMITS = wordSet('from until till starting after before')
 
-/** In "exclude 1 from 14:10 the CDN", the time has slipped into the reason, and all of the incident would be excluded. */
+/** Finds a time at the start of a reason. In "exclude 1 from 14:10 the CDN" it has slipped in there, and all of the incident would be excluded. */
 function limitIn(reason: string): string | undefined {
   const [first] = valuesIn(reason)
   if (!first || !(['time', 'range', 'period'].includes(first.kind) || namesDay(first))) return undefined
@@ -67,7 +67,7 @@ function limitIn(reason: string): string | undefined {
   return LIMITS.has(cue) && words(reason.slice(0, first.from)).length <= 1 ? first.text : undefined
 }
 
-/** An incident happens once. An SLO's name may say anything, though, and so may a note, unless it only goes on from the figures. */
+/** Finds words such as "every night" in a line that logs one incident. They don't count inside the SLO's name or the note, unless the note begins with them. */
 function repetitionIn(line: string, { raw: { note = '', name = '' } }: Call): string | undefined {
   const [rate] = ratesIn(note)
   if (rate?.from === 0) return rate.text

@@ -1,10 +1,8 @@
 // Asks once for the time zone before a clock time is counted or stored, and remembers it.
 
 import { crc32 } from 'node:zlib'
-import type { Call } from '../../core/call.ts'
-import { asCall, defined, sloCall } from '../../core/call.ts'
-import type { Overwrite } from '../../core/command.ts'
-import { findSubcommand } from '../../core/command.ts'
+import { asCall, type Call, defined, sloCall } from '../../core/call.ts'
+import { findSubcommand, type Overwrite } from '../../core/command.ts'
 import type { Context } from '../../core/context.ts'
 import { needed, optional } from '../../core/option.ts'
 import type { Reply } from '../../core/reply.ts'
@@ -24,12 +22,8 @@ const askerTag = ({ asker }: Context, message: string): string => String(crc32(a
 export async function clockForTimes(times: string | undefined, call: Call, context: Context): Promise<Clock> {
   const clock = await clockOf(context)
   if (!clock.isAssumed || valuesIn(times ?? '').every(isAbsolute)) return clock
-  const raw = {
-    form: call.form,
-    by: askerTag(context, String(clock.now.epochMilliseconds)),
-    values: new URLSearchParams(call.raw).toString(),
-    said: String(clock.now.epochMilliseconds),
-  }
+  const said = String(clock.now.epochMilliseconds)
+  const raw = { form: call.form, by: askerTag(context, said), values: new URLSearchParams(call.raw).toString(), said }
   throw new Refusal(
     'unknown-zone',
     "Which time zone are you in? I'll only ask once.",

@@ -28,7 +28,7 @@ export function troubleCall({ slos, service, figures, severity }: Omit<AskedTrou
   return sloCall('answer-trouble', { failing: 'yes', ...named, figures: JSON.stringify(figures), severity })
 }
 
-/** For words that may mean that an incident was worse than the record has it. */
+/** What a thread remembers when it asks whether an incident was worse than the record has it. */
 export const mayBeWorse = (incident: Incident, askedAt: Ms): AskedTrouble => ({
   slos: compact([incident.slo]),
   service: incident.service,
@@ -37,6 +37,7 @@ export const mayBeWorse = (incident: Incident, askedAt: Ms): AskedTrouble => ({
   askedAt,
 })
 
+/** The label of the button that confirms an outage, such as "It's failing now", or "Yes" with its figures. */
 function yesLabel(figures: Figures, { clock }: Turn): string {
   const [first] = figures.phases
   if (first?.kind === 'timed' && first.lacksStart && isOpen(first)) {
@@ -66,6 +67,7 @@ function worseQuestion({ ref, number }: NonNullable<AskedTrouble['incident']>, f
   return { words, choices: [{ label: `Change #${number}`, call }] }
 }
 
+/** Asks "Is checkout failing right now?" or "Did checkout have an outage?", or which SLO it was if a service has several. */
 function outageQuestion(trouble: AskedTrouble, turn: Turn): Question {
   const { service, figures } = trouble
   const call = troubleCall(trouble)
@@ -94,7 +96,7 @@ export function troubleQuestion(trouble: AskedTrouble, turn: Turn): (Part | unde
   return [question(`${words} I won't count it unless somebody says so.`), ranked('answer', ...row)]
 }
 
-/** The thread's question, for a day. */
+/** The trouble that the thread has asked about, if that was less than a day ago. */
 const openQuestion = ({ askedTrouble }: Thread, now: Ms): AskedTrouble | undefined =>
   askedTrouble && now - askedTrouble.askedAt < DAY_MS ? askedTrouble : undefined
 
@@ -109,7 +111,7 @@ export function isAnsweredBy({ figures, askedAt }: AskedTrouble, incident: Incid
   return mayOverlap(incident, figures) && (incident.toldAt > askedAt || hasGoneOn)
 }
 
-/** The thread's open question, if this verdict would be a yes despite it. */
+/** The thread's unanswered question on an outage of this SLO, if the verdict is a yes despite it. An override that was made since settles it. */
 export function troubleAgainst({ answer, budget, override }: Verdict, turn: Turn): AskedTrouble | undefined {
   const trouble = openQuestion(turn.context.thread, turn.now)
   if (!trouble || answer !== 'yes' || (override && override.since >= trouble.askedAt)) return undefined

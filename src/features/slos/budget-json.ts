@@ -105,6 +105,7 @@ type BudgetsJson = z.infer<typeof budgetsAnswer>
 /** The JSON only lists this many of the latest incidents. Its totals cover all. */
 export const MOST_LISTED = 200
 
+/** The budget and its balance as counts of events. Empty unless the SLO counts events. */
 function eventFields(budget: Budget, spent: Ratio): Partial<BalanceJson> {
   const { traffic, period, allowed } = budget
   if (!traffic) return {}
@@ -139,6 +140,7 @@ export function balanceJson(budget: Budget, spent = budget.spent.logged): Balanc
   }
 }
 
+/** The part of a budget that some seconds are, such as 0.5 for half. Null if there's no budget, or it has no figures. */
 export const shareOfBudget = (
   { allowed, problem }: Pick<Budget, 'allowed' | 'problem'>,
   seconds: Ratio,
@@ -158,6 +160,7 @@ function listedJson(budget: Budget, incidents: readonly Incident[]): z.infer<typ
   })
 }
 
+/** Whether the target is met, or null if that's uncertain or the period has no record. */
 function metJson(budget: Budget): boolean | null {
   if (isUntracked(budget)) return null
   const met = isMet(budget) ?? null
@@ -171,10 +174,7 @@ export function sourceJson({ slo, measured }: Budget): Pick<BudgetJson, 'source'
   return measured ? { source, coveredRatio: measured.coveredMs / measured.passedMs } : { source }
 }
 
-/**
- * Throws a Refusal if Prometheus gave no figures.
- * @param taken `seen` for the reply to a report, whose plain fields count that report too
- */
+/** One budget's JSON. With `seen`, its plain fields count unconfirmed outages too, as the reply to a report needs. Throws a Refusal without figures. */
 export function budgetJson(budget: Budget, taken: 'logged' | 'seen' = 'logged'): BudgetJson {
   const { slo, period, target, whole, traffic, measured } = withData(budget)
   const requests = measured && countsRequests(measured) ? measured : undefined

@@ -4,15 +4,13 @@ import { chart } from '../../core/replies/blocks.ts'
 import type { Block, ChartData } from '../../core/reply.ts'
 import { countText } from '../../lib/format/numbers.ts'
 import { cut } from '../../lib/format/text.ts'
-import type { Ratio } from '../../lib/math/rational.ts'
-import { mul, sign, sum, toNumber } from '../../lib/math/rational.ts'
+import { mul, type Ratio, sign, sum, toNumber } from '../../lib/math/rational.ts'
 import type { Ms } from '../../store/schema.ts'
 import { dateText } from '../../values/day.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { clockText } from '../../values/time-text.ts'
 import { startOf } from '../record/size.ts'
-import type { Budget } from './budget.ts'
-import { accountOf, countedIn, leftAfter } from './budget.ts'
+import { accountOf, type Budget, countedIn, leftAfter } from './budget.ts'
 import { amountText, balanceParts } from './budget-text.ts'
 import { costsOf } from './ledger.ts'
 
@@ -39,8 +37,10 @@ interface BudgetLine {
   readonly course: string
 }
 
+/** The index of the chart's first point that shows a step. */
 const pointAfter = ({ at }: Steps[number]): number => Math.max(1, Math.ceil(at * (POINTS - 1)))
 
+/** Draws the budget that is left as a line. The chart has the exact steps, and 20 points for a platform that draws it itself. */
 export function budgetLine({ name, from, span, zone, unit, full, steps, course }: BudgetLine): Block {
   const withTime = (time: Ms): string => `${dateText(time, zone)} ${clockText(time, zone)}`
   // Dates alone would repeat.
@@ -73,7 +73,7 @@ export function budgetLine({ name, from, span, zone, unit, full, steps, course }
 const inUnits = ({ traffic }: Budget, seconds: Ratio): number =>
   traffic ? toNumber(mul(seconds, traffic)) : toNumber(seconds) / 60
 
-/** Each step takes off what its incidents add to all before them, so that overlapping time isn't subtracted twice. */
+/** The chart's steps down, one for each incident or batch of them. Each only takes off what it adds to those before, so an overlap counts once. */
 function stepsOf(budget: Budget, span: number, zone: string): Steps {
   const { period, traffic, now } = budget
   const counted = countedIn(budget)

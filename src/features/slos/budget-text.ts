@@ -1,7 +1,6 @@
 // Words what's left of a budget, and which unconfirmed outages that counts.
 
-import type { Span } from '../../core/reply.ts'
-import { bold, compact, spans } from '../../core/reply.ts'
+import { bold, compact, type Span, spans } from '../../core/reply.ts'
 import { aboutBalance, aboutShare, aboutText, countText, plural, roughly } from '../../lib/format/numbers.ts'
 import { capitalized, listText } from '../../lib/format/text.ts'
 import type { Ratio } from '../../lib/math/rational.ts'
@@ -23,12 +22,10 @@ import {
 } from '../../lib/math/rational.ts'
 import type { Incident } from '../../store/record.ts'
 import { isRunning, lacksImpact, lacksLength } from '../record/size.ts'
-import type { Budget } from './budget.ts'
-import { countedIn, isMet, leftAfter, newsAsOutages } from './budget.ts'
+import { type Budget, countedIn, isMet, leftAfter, newsAsOutages } from './budget.ts'
 import { limitText } from './hours/text.ts'
 import { asMeasured } from './ledger.ts'
-import type { Measured } from './measured/measure.ts'
-import { countsRequests } from './measured/measure.ts'
+import { countsRequests, type Measured } from './measured/measure.ts'
 import { countsText, sourceText } from './measured/text.ts'
 
 /** What decides whether a budget is worded in time, in events or as a percentage. */
@@ -38,13 +35,13 @@ type Unit = Pick<Budget, 'traffic' | 'measured' | 'allowed'>
 export const goesByShare = ({ measured, allowed }: Pick<Budget, 'measured' | 'allowed'>): boolean =>
   measured !== undefined && countsRequests(measured) && sign(allowed) > 0
 
-/** Seconds of budget in the SLO's own unit, without a sign. */
+/** Words seconds of budget in the SLO's own unit and without a sign: "47 minutes", "120 events" or "14% of the budget". */
 export function amountText(budget: Unit, seconds: Ratio): string {
   if (goesByShare(budget)) return `${aboutShare(div(abs(seconds), budget.allowed))} of the budget`
   return budget.traffic ? plural(ceil(mul(abs(seconds), budget.traffic)), 'event') : aboutText(seconds)
 }
 
-/** Seconds of budget, to two digits of the SLO's own unit. A share has no more anyway. */
+/** Rounds seconds of budget to two digits of the SLO's own unit, so that 1,234 events become 1,200. A percentage has no more anyway. */
 function inTwoDigits(budget: Unit, seconds: Ratio): Ratio {
   const { traffic } = budget
   if (goesByShare(budget)) return seconds
@@ -55,10 +52,10 @@ function inTwoDigits(budget: Unit, seconds: Ratio): Ratio {
 export const roughAmountText = (budget: Unit, seconds: Ratio): string =>
   `about ${amountText(budget, inTwoDigits(budget, seconds))}`
 
-/** Whether this figure counts unconfirmed outages. */
+/** Whether an amount that is spent counts unconfirmed outages, and so is only an estimate. */
 const isRough = (budget: Budget, spent: Ratio): boolean => !equal(spent, budget.spent.logged)
 
-/** Rounds a figure that counts unconfirmed outages to two digits, unless those would turn its result, or overstate an "at least". */
+/** Rounds an estimated amount to two digits. It stays exact if rounding would overstate an "at least", or change whether budget is left. */
 export function asShown(budget: Budget, spent: Ratio): Ratio {
   if (!isRough(budget, spent)) return spent
   const rough = inTwoDigits(budget, spent)
@@ -68,18 +65,17 @@ export function asShown(budget: Budget, spent: Ratio): Ratio {
 
 const MINUTE = ratio(60)
 
-/** A running outage's first seconds are out of date before anybody reads them, so they count as whole minutes, unless the budget is tiny. */
-function withoutTicking({ incidents, allowed, now }: Budget, spent: Ratio): Ratio {
-  const isYoung = compare(spent, ratio(120)) < 0 && compare(allowed, ratio(600)) >= 0
-  return isYoung && incidents.some((each) => isRunning(each, now))
-    ? mul(ratio(ceil(div(spent, MINUTE))), MINUTE)
-    : spent
+/** Rounds a running outage's first two minutes up to whole ones, since seconds would be out of date when they're read. A budget under 10 minutes keeps them. */
+function roundWhileRunning({ incidents, allowed, now }: Budget, spent: Ratio): Ratio {
+  const isTicking = compare(spent, ratio(120)) < 0 && incidents.some((incident) => isRunning(incident, now))
+  const isTinyBudget = compare(allowed, ratio(600)) < 0
+  return isTicking && !isTinyBudget ? mul(ratio(ceil(div(spent, MINUTE))), MINUTE) : spent
 }
 
-/** What was spent, what's allowed and the gap, rounded so that they add up. A part of an event can't fail. */
+/** Words what was spent, what's allowed and the gap, rounded so that they add up. Events are whole: failed ones round up, and allowed ones down. */
 export function balanceParts(budget: Budget, spent: Ratio): ReturnType<typeof aboutBalance> {
   const { allowed, traffic } = budget
-  if (!traffic) return aboutBalance(withoutTicking(budget, spent), allowed)
+  if (!traffic) return aboutBalance(roundWhileRunning(budget, spent), allowed)
   const failed = ceil(mul(spent, traffic))
   const most = floor(mul(allowed, traffic))
   return {
@@ -142,7 +138,7 @@ export function unconfirmedText(outages: readonly Incident[]): string {
 }
 
 /** Says why an outage is left out, such as " (impact unknown)". Empty if there are several. */
-function lackText(outages: readonly Incident[], budgets: readonly Budget[]): string {
+function whyUncountedText(outages: readonly Incident[], budgets: readonly Budget[]): string {
   const [only] = outages
   if (!only || outages.some(({ id }) => id !== only.id)) return ''
   if (only.toldBy === 'guest') return " (a guest's report)"
@@ -163,14 +159,14 @@ export function uncountedText(...budgets: readonly Budget[]): string {
   const unseen = numbersText(unseenIncidents, 'logged incident')
   return listText(
     compact([
-      unconfirmedText(outages) + lackText(outages, budgets),
+      unconfirmedText(outages) + whyUncountedText(outages, budgets),
       news && `an unconfirmed report that ${news} cost more`,
       unseen && `${unseen}, which Prometheus doesn't show`,
     ]),
   )
 }
 
-/** Mentions the findings that no longer count. Empty if there are none. */
+/** Mentions a model's findings that no longer count, since nobody has put them on an SLO. Empty if there are none. */
 function lapsedText({ lapsed }: Budget): string {
   const numbers = numbersText(countedIn({ incidents: lapsed }), 'outage')
   return numbers && `That leaves out ${numbers}, which nobody has put on an SLO.`
@@ -201,7 +197,7 @@ export function pendingSentences(budget: Budget): string[] {
   ])
 }
 
-/** Says what a measured balance has beyond the counters, with a space before it. */
+/** Says what a measured budget has spent beyond Prometheus' counts: incidents in gaps, and a what-if. Each sentence has a space before it. */
 function addedText(budget: Budget, { bad, secondsEach, imagined }: Measured): string {
   const supposed = imagined?.seconds ?? ZERO
   const inGaps = sub(budget.spent.seen, add(mul(ratio(bad), secondsEach), supposed))

@@ -60,6 +60,7 @@ export interface Budget extends Basis, Ledger {
   readonly problem?: string | undefined
 }
 
+/** Reduces an outage to what the ledger needs: the times in which it failed, and its count of failed events. */
 export const accountOf = (outage: Figures & Sized, now: Ms): Account => ({
   spells: sizeOf(outage, now),
   failed: outage.failed,
@@ -105,7 +106,7 @@ function mayRepeat(incident: Incident, others: readonly Incident[], { traffic }:
   return others.some((other) => (addsUp(incident) || addsUp(other)) && mayOverlap(incident, other))
 }
 
-/** Each piece of bad news as an outage with its incident's number. */
+/** Turns each unconfirmed report that an incident was worse ("bad news") into an outage with that incident's id and number. */
 export const newsAsOutages = ({ incidents, badNews }: Pick<Basis, 'incidents' | 'badNews'>): Incident[] =>
   badNews.flatMap((news) => incidents.filter(({ id }) => id === news.incident).map((each) => asOutage(news, each)))
 
@@ -139,6 +140,7 @@ export function spentWithUnconfirmed(budget: Omit<Budget, 'spent'>): Ratio | und
   return spentByCostliest(accounts, budget)
 }
 
+/** What a budget that goes by incidents has spent: by the logged ones, with the sized unconfirmed ones, and at worst. */
 function spentIn(budget: Omit<Budget, 'spent'>): Spent {
   const { unconfirmed, sized, badNews } = budget
   const loggedIncidents = loggedIn(budget)
@@ -158,6 +160,7 @@ export function mayTouch(outage: Figures & Sized, period: Period, now: Ms): bool
 const NOT_READ: Problem = { problem: "I haven't asked Prometheus for that time." }
 const UNKNOWN: Spent = { logged: ZERO, seen: ZERO, withUnconfirmed: undefined }
 
+/** Fills in a connected SLO's budget from Prometheus' series, or gives it a `problem` if those have no figures. */
 function withMeasurement(budget: Budget, series: Series | Problem): Budget {
   const { slo, target, withTimeToCome = false } = budget
   const measured = 'problem' in series ? series : measure(series, { ...budget, name: slo.name, withTimeToCome })
@@ -169,19 +172,18 @@ function withMeasurement(budget: Budget, series: Series | Problem): Budget {
   return { ...known, sized, unseen, spent: measuredSpent(known, sized) }
 }
 
-/** Picks the incidents that may have been in a period, by their own figures or their bad news. */
+/** Picks the incidents that may have been in a period, by their own figures or by a report that they were worse, and sets the lapsed ones apart. */
 function outagesIn(period: Period, basis: Basis): Pick<Budget, 'incidents' | 'lapsed' | 'badNews'> {
   const { slo, now } = basis
   const disputed = new Set(basis.badNews.flatMap((news) => (mayTouch(news, period, now) ? news.incident : [])))
   const touching = basis.incidents.filter((each) => disputed.has(each.id) || mayTouch(each, period, now))
-  const { incidents = [], lapsed = [] } = Object.groupBy(touching, (each) =>
-    slo.id !== '' && !disputed.has(each.id) && hasLapsed(each, now) ? 'lapsed' : 'incidents',
-  )
+  const isLapsed = (each: Incident): boolean => slo.id !== '' && !disputed.has(each.id) && hasLapsed(each, now)
+  const { incidents = [], lapsed = [] } = Object.groupBy(touching, (each) => (isLapsed(each) ? 'lapsed' : 'incidents'))
   const ids = new Set(basis.badNews.length > 0 ? incidents.map(({ id }) => id) : [])
   return { incidents, lapsed, badNews: basis.badNews.filter(({ incident }) => ids.has(incident)) }
 }
 
-/** The period gets the hours, the target and the traffic that the SLO had then. Incidents outside it are left out. */
+/** Works out a period's budget and what its incidents spend, by the hours, the target and the traffic that the SLO had then. */
 export function computeBudget(basis: Basis): Budget {
   const { slo, now, series = NOT_READ, withTimeToCome = false } = basis
   const period = withSchedule(slo, basis.period, now)
@@ -201,7 +203,7 @@ export function computeBudget(basis: Basis): Budget {
   return withMeasurement({ ...budget, series, withTimeToCome, spent: UNKNOWN }, series)
 }
 
-/** A measured budget only covers the time that has passed. This one also has the rest of a running period, as if traffic went on. */
+/** Extends a measured budget, which only covers the time that has passed, over the rest of a running period, as if traffic went on. */
 export const overWholePeriod = (budget: Budget): Budget =>
   budget.measured && budget.period.to > budget.now ? computeBudget({ ...budget, withTimeToCome: true }) : budget
 

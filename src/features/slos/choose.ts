@@ -48,8 +48,7 @@ export function rivalsText(name: string, rivals: readonly SloRow[]): string {
  */
 export function chooseSlo(name: string | undefined, slos: readonly SloRow[], offered = slos): SloRow {
   if (slos.length === 0) throw new Refusal('no-slo', NOTHING_SAVED, SET_EXAMPLE)
-  const [only, ...others] = slos
-  if (name === undefined && only && others.length === 0) return only
+  if (name === undefined && slos.length === 1) return slos[0] as SloRow
   const found = name === undefined ? undefined : findName(name, slos)
   if (found) return found
   const rivals = rivalsFor(name, slos)
@@ -81,6 +80,7 @@ export function requireChannelSlo(slo: SloRow, asker: Asker): SloRow {
   ).sendingTo(slo.place)
 }
 
+/** Whether the asker's channel may log incidents on this SLO. */
 export const mayLog = (slo: SloRow, asker: Asker): boolean => takesIncidents(viewerOf(asker), slo)
 
 /** Returns the SLO if the asker's channel may log and change its incidents, and throws a Refusal otherwise. */
@@ -111,7 +111,7 @@ export function slosMeant(name: string | undefined, { slos, viewer }: Reader): r
 /** So many of other teams' SLOs still fit into one answer. */
 export const FEW_SLOS = 5
 
-/** Like `slosMeant`, for a verdict. It asks which if the channel has none and sees many, or any team's outage would be a no. */
+/** The SLOs that a verdict is about. A channel that has none and sees many is asked which, since any team's outage would otherwise be a no. */
 export function slosToJudge(name: string | undefined, reader: Reader): readonly SloRow[] {
   const slos = slosMeant(name, reader)
   return slos.length > FEW_SLOS && ownSlos(reader).length === 0 ? [chooseSlo(undefined, slos)] : slos
@@ -121,7 +121,7 @@ export function slosToJudge(name: string | undefined, reader: Reader): readonly 
 export const sloMeant = (name: string | undefined, reader: Reader): SloRow =>
   chooseSlo(undefined, slosMeant(name, reader))
 
-/** Like `sloMeant`, for a change that only the SLO's own channel may make. It never offers another channel's. */
+/** The SLO that is named or the only one, for a change that only its own channel may make. Throws a Refusal for another channel's, and never offers one. */
 export function ownSloMeant(name: string | undefined, reader: Reader): SloRow {
   const { slos, viewer, context } = reader
   const own = ownSlos(reader)

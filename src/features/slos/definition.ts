@@ -80,6 +80,7 @@ export function leadingWindow(text: string): string | undefined {
   return [first, `${first} ${second}`].find((each) => unlessRefused(() => readWindow(each)))
 }
 
+/** Finds a window anywhere in a text, such as the "28 days" of "errors over 28 days". */
 export function windowIn(text: string): string | undefined {
   const all = words(text)
   return all.flatMap((_, at) => leadingWindow(all.slice(at, at + 2).join(' ')) ?? [])[0]
@@ -88,11 +89,12 @@ export function windowIn(text: string): string | undefined {
 /** A threshold such as "under 300ms", which makes an SLO one of latency. */
 export function latencyIn(text: string): string | undefined {
   const limit = scan(text).find(({ kind, value }) => kind === 'length' && value < 60)
-  const before = text.slice(0, limit?.from ?? 0).trimEnd()
+  if (!limit) return undefined
+  const before = text.slice(0, limit.from).trimEnd()
   const word = ['under', 'below', 'within', 'faster than', '<', '<='].find((each) =>
     before.toLowerCase().endsWith(each),
   )
-  return limit && word && text.slice(before.length - word.length, limit.to)
+  return word && text.slice(before.length - word.length, limit.to)
 }
 
 /** Says what can be done for a latency SLO, and offers to save its target. */

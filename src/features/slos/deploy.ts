@@ -41,7 +41,7 @@ import { type DeployQuestion, leadSpans, otherFreezesText, overall, policyText, 
 export const DEPLOY_EXAMPLE = '/slo deploy'
 const MOST_BUTTONS = 3
 
-/** Only its own channel can answer a Hold, or the one where it was reported. */
+/** The buttons that settle a Hold, which is a doubt that blocks deploys. Only its own channel gets them, or the one where it was reported. */
 function holdButtons(hold: Hold, { context, viewer }: Turn): Button[] {
   if (hold.reason === 'unsettled' || !mayAnswerHold(hold, viewer.place)) return []
   if (isOfWatch(hold))
@@ -64,7 +64,7 @@ function groundButtons({ ground, budget }: Verdict, turn: Turn): Maybe<Button>[]
   return ground.kind === 'unsure' ? settleButtons(ground.outage, budget, turn) : []
 }
 
-/** Work that really is still going on can't be ended, and an outage may take longer to settle than a fix can wait. */
+/** Whether to offer an override. Besides a no, work that really is going on can't be ended, and settling an outage may take longer than a fix can wait. */
 const mayNeedOverride = ({ answer, ground }: Verdict): boolean =>
   answer === 'no' || ground.kind === 'unended' || ground.kind === 'unsure'
 
@@ -88,6 +88,7 @@ async function unplacedText(verdicts: readonly Verdict[], turn: Turn): Promise<s
   return unplaced ? `I haven't counted #${unplaced.number}, because nobody has said which SLO it hit.` : ''
 }
 
+/** The buttons under a verdict, three at most: those that settle the first doubt, "Override…" and "Show the working". */
 function verdictButtons(verdicts: readonly Verdict[], turn: Turn): Block[] {
   const { context, viewer } = turn
   const settling = verdicts.map((verdict) => groundButtons(verdict, turn)).find(({ length }) => length > 0) ?? []

@@ -45,7 +45,7 @@ export function excludedText(names: readonly string[]): string {
   return names.length > MOST_NAMED ? plural(names.length, 'excluded outage') : `the excluded ${listText(names)}`
 }
 
-/** @param otherwise what follows "If it counted," */
+/** Such as "That leaves out the excluded #1. If it counted, releases would be on hold." `otherwise` is that last clause. */
 export function leftOutText({ budget, replanned = [] }: Lowered, otherwise: string): string {
   const excluded = excludedIn(budget)
   const which = replanned.length > MOST_NAMED ? plural(replanned.length, 'outage') : listText(replanned.map(numberOf))
@@ -65,11 +65,11 @@ function answerWithExclusions(verdict: Verdict): 'no' | 'depends' | undefined {
   return answer === 'yes' || answer === verdict.answer ? undefined : answer
 }
 
-/** Has the numbers of the incidents that it leaves out if they have changed the verdict, and is empty otherwise. */
+/** The `excluded` field, with the numbers of the incidents that would make the verdict worse if they counted. Empty if they wouldn't. */
 export const exclusionsJson = (verdict: Verdict): { excluded?: number[] } =>
   answerWithExclusions(verdict) ? { excluded: leftOutOf(verdict).map(({ number }) => number) } : {}
 
-/** Empty unless an exclusion has changed the verdict. */
+/** Says that the verdict would be worse if the excluded outages counted. Empty if it wouldn't. */
 export function exclusionCaveat(verdict: Verdict): string {
   const answer = answerWithExclusions(verdict)
   if (!answer) return ''

@@ -48,7 +48,7 @@ function recordStart({ slo, period, incidents }: Budget): Ms | undefined {
   return start > period.from ? start : undefined
 }
 
-/** Empty if the record covers the whole period. */
+/** Warns that the record begins inside the period, so that outages may be missing. Empty if it covers all of it. */
 export function youngRecordText(budget: Budget, clock: Clock): string {
   const start = recordStart(budget)
   return start === undefined
@@ -76,6 +76,7 @@ function burnText(budget: Budget): string {
   return `The average burn rate is ${boundText(budget, 'at least', (spent) => numberText(div(spent, allowed), 2))}`
 }
 
+/** Projects the spending so far over the whole period: "At this pace you'll meet 99.9%, with 60% of the budget". */
 function paceText(budget: Budget): string {
   const { period, now, whole, allowed, spent, target } = budget
   if (!isCurrent(budget)) return `That period ${hasBegun(budget) ? 'is over' : "hasn't begun"}`
@@ -138,7 +139,7 @@ export function balanceAt(budget: Budget, at: Ms): { readonly spent: Ratio; read
 
 const STEPS = 30
 
-/** The first second at which something holds. It goes by steps first, since a balance may rise and fall. */
+/** Finds when a condition first holds, to the second. It tries 30 even steps and then bisects, since a balance may rise and fall. */
 function firstTime(from: Ms, to: Ms, holds: (at: Ms) => boolean): Ms | undefined {
   const steps = Array.from({ length: STEPS }, (_, at) => from + Math.ceil(((to - from) * (at + 1)) / STEPS))
   const found = steps.findIndex(holds)
@@ -159,6 +160,7 @@ export const isCurrent = ({ period, now }: Budget): boolean => period.from <= no
 const horizonOf = ({ period, now }: Budget): Ms =>
   period.kind === 'rolling' ? now + period.to - period.from : period.to
 
+/** Says when a running outage will have used up the budget. Empty if it's gone already, or that can't be told. */
 export function runsOutText(budget: Budget, { zone }: Clock): string {
   const { now, spent, traffic } = budget
   // A count says nothing of how fast events are failing now.
@@ -171,6 +173,7 @@ export function runsOutText(budget: Budget, { zone }: Clock): string {
   return `If the outage goes on, the budget runs out at about ${clockText(at, zone)}${day}.`
 }
 
+/** Says when an overspent rolling budget is within the SLO again, or else when the next incident leaves its window. */
 function comesBackText(budget: Budget, { zone }: Clock): string {
   const { now, period, spent } = budget
   if (sign(leftAfter(budget, spent.seen)) < 0) {
@@ -184,6 +187,7 @@ function comesBackText(budget: Budget, { zone }: Clock): string {
   return at === undefined ? '' : `You get ${amountText(budget, gainAt(at))} back on ${dateText(at, zone)}.`
 }
 
+/** Says what's wrong with a measured SLO right now, or else when its overspent budget comes back. Empty if neither applies. */
 function measuredOutlookText(budget: Budget, measured: Measured, clock: Clock): string {
   const isOver = isSettled(budget) && sign(leftAfter(budget, budget.spent.seen)) < 0
   const hasRecovery = isOver && !hasRunning(budget)
@@ -201,7 +205,7 @@ export function outlookText(budget: Budget, clock: Clock): string {
   return `You get a new budget on ${dateText(budget.period.to, budget.slo.zone)}.`
 }
 
-/** Like `outlookText`, for somebody who has asked for it. So it says why there's no day, and when all is back. */
+/** Answers "when do we get budget back?": when the next part and when all of it returns, or why no day can be told. */
 export function recoveryText(budget: Budget, clock: Clock): string {
   const { now, period } = budget
   if (!isCurrent(budget)) return "That period isn't running, so no budget comes back in it."
@@ -216,7 +220,7 @@ export function recoveryText(budget: Budget, clock: Clock): string {
   return at === undefined ? next : `${next} You have the whole budget back on ${dateText(at, clock.zone)}.`
 }
 
-/** Like `outlookText`. Being back within the SLO isn't enough for a deploy if a policy has a minimum, so it says when that's left. */
+/** Says what happens next to a budget, and when a policy's minimum is left again, since being within the SLO isn't enough for a deploy then. */
 export function outlookUnder(minimum: number | null, budget: Budget, clock: Clock): string {
   const outlook = outlookText(budget, clock)
   if (!minimum || !outlook || budget.period.kind !== 'rolling') return outlook
@@ -230,7 +234,8 @@ export function outlookUnder(minimum: number | null, budget: Budget, clock: Cloc
 export function minimumBackText(budget: Budget, minimum: number, { zone }: Clock): string {
   const { now, period, allowed, measured } = budget
   const isKnown = isCurrent(budget) && isSettled(budget) && !measured && !hasRunning(budget)
-  const hasMinimum = (at: Ms): boolean => sign(sub(balanceAt(budget, at).left, mul(allowed, ratio(minimum, 100)))) >= 0
+  const needed = mul(allowed, ratio(minimum, 100))
+  const hasMinimum = (at: Ms): boolean => compare(balanceAt(budget, at).left, needed) >= 0
   if (!isKnown || period.kind !== 'rolling' || hasMinimum(now)) return ''
   const at = firstTime(now, horizonOf(budget) + 1, hasMinimum)
   return at === undefined ? '' : `You have the ${minimum}% that a deploy needs again on ${dateText(at, zone)}.`

@@ -50,7 +50,7 @@ type Minimums = Readonly<Record<Side, number | null>>
 /** A change that reaches into more periods of an SLO, such as the Undo of an import, counts unchecked. */
 const MOST_PERIODS = 6
 
-/** False if no budget can gain by it, which spares most changes the work. */
+/** Whether an edit could give any budget back. It's a cheap check that spares most changes the comparison of budgets. */
 export function mayLower(edit: Edit, now: Ms): boolean {
   const { kind, before, after } = edit
   if (kind === 'incident') return (before ?? after) !== null && before !== after && !onlyEnlarges(edit, now)
@@ -75,18 +75,20 @@ function periodsOf(outages: readonly Incident[], slo: SloRow): Period[] {
   return periods
 }
 
+/** The incidents that these edits change, or whose reports of being worse they dismiss. */
 async function loadLowered(edits: readonly Edit[], { queries, workspace }: Reader): Promise<Incident[]> {
   const id = editsOf('news', { edits }).flatMap(({ before }) => before?.incident ?? [])
   const disputed = id.length > 0 ? await queries.find('incident', { workspace, id }) : []
   return [...editsOf('incident', { edits }).flatMap(({ before, after }) => before ?? after ?? []), ...disputed]
 }
 
-/** The rows with those that the edits have on one side. */
-function replaced<R extends Incident | BadNews>(rows: readonly R[], edits: readonly Edit[], side: Side): R[] {
+/** The rows as they are before or after some edits. */
+function rowsOnSide<R extends Incident | BadNews>(rows: readonly R[], edits: readonly Edit[], side: Side): R[] {
   const edited = new Set(edits.map(({ before, after }) => ((before ?? after) as R | null)?.id))
   return [...rows.filter(({ id }) => !edited.has(id)), ...edits.flatMap((edit) => (edit[side] as R | null) ?? [])]
 }
 
+/** Works out each case's budget as it is before or after the edits, whether or not those are saved yet. */
 async function budgetsOn(
   side: Side,
   cases: readonly Case[],
@@ -100,9 +102,13 @@ async function budgetsOn(
   })
   const periodOf = (slo: SloRow): Period => cases[slos.indexOf(slo)]?.period ?? periodAt(slo, reader.clock.now)
   return (await tryBudgets(reader, slos, { periodOf, waitMs: BRIEF_WAIT_MS })).map((budget) => {
-    const all = replaced(budget.incidents, editsOf('incident', { edits }), side)
+    const all = rowsOnSide(budget.incidents, editsOf('incident', { edits }), side)
     const incidents = inOrder(all.filter((each) => !each.isRemoved && countsOn(each, budget.slo, reader)))
-    return computeBudget({ ...budget, incidents, badNews: replaced(budget.badNews, editsOf('news', { edits }), side) })
+    return computeBudget({
+      ...budget,
+      incidents,
+      badNews: rowsOnSide(budget.badNews, editsOf('news', { edits }), side),
+    })
   })
 }
 
@@ -122,8 +128,8 @@ function withRunningEnded(budget: Budget): Budget {
 
 const WAYS: readonly (keyof Spent)[] = ['logged', 'seen', 'withUnconfirmed']
 
-/** The first way of counting by which too little becomes enough. An outage without a length has no cost that could be too much. */
-const wayOfEnough = ({ before, after }: Pair, minimums: Minimums): keyof Spent | undefined =>
+/** The first figure of `Spent` that leaves too little for a deploy before a change, and enough after it. One without a bound doesn't count. */
+const figureTurningEnough = ({ before, after }: Pair, minimums: Minimums): keyof Spent | undefined =>
   WAYS.find(
     (way) =>
       before.spent[way] !== undefined &&
@@ -131,15 +137,15 @@ const wayOfEnough = ({ before, after }: Pair, minimums: Minimums): keyof Spent |
       leavesEnough(after, after.spent[way], minimums.after),
   )
 
-/** Ending an outage never waits, so one that is running mustn't hide the turn from the change that makes it. */
+/** Whether a change would leave enough once the running outages are ended. Ending one needs no approval, so it mustn't hide that gain. */
 const turnsOnceEnded = ({ before, after }: Pair, minimums: Minimums): boolean =>
-  wayOfEnough({ before: withRunningEnded(before), after: withRunningEnded(after) }, minimums) !== undefined
+  figureTurningEnough({ before: withRunningEnded(before), after: withRunningEnded(after) }, minimums) !== undefined
 
-/** If Prometheus has no figures, anything may have turned. Such a gain says nothing more, and nor does one that is yet to show. */
+/** What an SLO gains by a change, given its budgets before and after, today's first. If they can't all be checked, it counts as a gain without details. */
 function gainOf(slo: SloRow, pairs: readonly Pair[], minimums: Minimums): Gain | undefined {
   const known = pairs.filter(({ before, after }) => !before.problem && !after.problem)
   const today = known[0] === pairs[0] ? known[0] : undefined
-  const enoughBy = today && wayOfEnough(today, minimums)
+  const enoughBy = today && figureTurningEnough(today, minimums)
   const met = known.find(({ before, after }) => isMet(before) === false && isMet(after) !== false)?.after
   const isUnchecked = (!today && Boolean(slo.indicator)) || pairs.length > 1 + MOST_PERIODS
   const isGain = enoughBy || met || isUnchecked || (today && turnsOnceEnded(today, minimums))
@@ -149,6 +155,7 @@ function gainOf(slo: SloRow, pairs: readonly Pair[], minimums: Minimums): Gain |
 const teamPolicyEdit = ({ place }: SloRow, edits: readonly Edit[]): Edit<'policy'> | undefined =>
   editsOf('policy', { edits }).find(({ before, after }) => (before ?? after)?.place === place)
 
+/** The percentage of a budget that a deploy needs, before and after an edit of the team's policy. */
 function minimumsOf(policies: Policies, edit: Edit<'policy'> | undefined): Minimums {
   const on = (side: Side) => stricter(edit ? { ...policies, policy: edit[side] ?? NO_POLICY } : policies).minimum
   return { before: on('before'), after: on('after') }
@@ -164,9 +171,8 @@ export async function findGains(edits: readonly Edit[], reader: Reader): Promise
   const cases = reader.slos.flatMap((slo): Case[] => {
     const outages = lowered.filter((each) => countsOn(each, slo, reader))
     const isEdited = editsOf('slo', { edits: lowering }).some(({ before }) => before?.id === slo.id)
-    return outages.length > 0 || isEdited || teamPolicyEdit(slo, lowering)
-      ? [{ slo }, ...periodsOf(outages, slo).map((period) => ({ slo, period }))]
-      : []
+    if (outages.length === 0 && !isEdited && !teamPolicyEdit(slo, lowering)) return []
+    return [{ slo }, ...periodsOf(outages, slo).map((period) => ({ slo, period }))]
   })
   if (cases.length === 0) return []
   const slos = [...new Set(cases.map(({ slo }) => slo))]
@@ -192,7 +198,7 @@ export function turnsText(gains: readonly Gain[]): string {
 
 const YEAR_MS = 366 * DAY_MS
 
-/** Marking a logged outage as planned is an exclusion by another name. Dismissing a report is none, though that logs it on a measured SLO. */
+/** Whether an edit takes a logged outage out of the count, also by marking it as planned. Dismissing a report doesn't, though that logs it on a measured SLO. */
 function excludes({ before, after }: Edit<'incident'>, reader: Reader): boolean {
   const slo = after && sloOf(after, reader)
   if (!slo || !after.isLogged || after.isRemoved || after.counts === 'yes') return false
@@ -200,12 +206,11 @@ function excludes({ before, after }: Edit<'incident'>, reader: Reader): boolean 
   return after.counts === 'excluded' && !(before && slo.indicator)
 }
 
-/** Putting off a higher target counts too. */
+/** Whether the target becomes lower, today or on the day of a scheduled change. So putting off a higher one counts too. */
 function lowersTarget(before: SloRow, after: SloRow): boolean {
-  const changes = [before, after].flatMap(({ scheduled }): Ms[] => (scheduled ? [JSON.parse(scheduled).since] : []))
-  return [0, ...changes].some(
-    (at) => Number(withDueTarget(after, at).target) < Number(withDueTarget(before, at).target),
-  )
+  const changeTimes = [before, after].flatMap(({ scheduled }): Ms[] => (scheduled ? [JSON.parse(scheduled).since] : []))
+  const targetAt = (slo: SloRow, at: Ms): number => Number(withDueTarget(slo, at).target)
+  return [0, ...changeTimes].some((at) => targetAt(after, at) < targetAt(before, at))
 }
 
 /** Whether some time within a year of now stops counting. */
@@ -216,12 +221,12 @@ function dropsHours(before: SloRow, after: SloRow, now: Ms): boolean {
   return counted.some(({ from, to }) => countedBetween(from, to, schedule) < to - from)
 }
 
-/** More traffic makes each failed event cheaper, and another unit may do anything. */
+/** Whether the traffic rises, which makes each failed event cheaper. Switching between time and events may do anything, so that counts too. */
 function loosensTraffic({ traffic: before }: SloRow, { traffic: after }: SloRow): boolean {
   return before && after ? compare(eventsPerSecond(after), eventsPerSecond(before)) > 0 : Boolean(before || after)
 }
 
-/** Any other window or source may come out cheaper on some day. */
+/** Whether an SLO is forgotten, turns private or promises less. Another window or source may come out cheaper on some day, so that counts too. */
 function isLooser(before: SloRow, after: SloRow, { now, viewer }: Reader): boolean {
   const turnsPrivate = sharingOf(before, viewer.open) > 0 && sharingOf(after, viewer.open) === 0
   if (after.removed || turnsPrivate) return true
@@ -244,7 +249,7 @@ function loosensPolicy({ before, after }: Edit<'policy'>, { slos }: Reader): boo
   return hasOtherApprovers || (after?.minimum ?? 0) < (before.minimum ?? 0)
 }
 
-/** Closing a channel makes the SLOs private that follow it. */
+/** Whether an edit closes a channel with shared SLOs that follow its setting, and so makes them private. */
 function hidesSlos(edit: Edit<'sharing'>, { slos, storedSlos }: Reader): boolean {
   const place = (edit.before ?? edit.after)?.place
   const following = storedSlos.filter((slo) => slo.place === place && slo.shared === FOLLOWS_CHANNEL)

@@ -27,22 +27,22 @@ import { loadStandings } from './standing.ts'
 import { decide, leavesEnough, onlyInWords, type Standing, stricter, type Verdict } from './verdict.ts'
 import { leadSpans, verdictSpans } from './verdict-text.ts'
 
-const unclear = (message: string): Refusal => new Refusal('which-slo', message, '/slo')
+const unclearSloRefusal = (message: string): Refusal => new Refusal('which-slo', message, '/slo')
 
-function onlyOwn(reader: Reader): SloRow {
+function onlySloOfChannel(reader: Reader): SloRow {
   const [only, other] = ownSlos(reader)
   if (only && !other) return only
   const why = only ? 'has several SLOs' : 'has no SLO of its own'
-  throw unclear(`This token's channel ${why}. Add the name of one, as in ?slo=checkout.`)
+  throw unclearSloRefusal(`This token's channel ${why}. Add the name of one, as in ?slo=checkout.`)
 }
 
-/** Renamed and forgotten SLOs count, or a pipeline would slip over to another team's when its own goes. */
+/** The SLOs that have or had this name, the channel's own if there are any. Without renamed and forgotten ones, a pipeline would slip over to another team's. */
 function everCalled(name: string, { storedSlos, viewer }: Reader): readonly SloRow[] {
   const called = storedSlos.filter((slo) => isCalled(slo, name) && seesSlo(viewer, slo))
   return usualSlos(called, viewer.place)
 }
 
-/** The number in "api/2" changes as teams come and go, but the channel in "api (#billing)" doesn't. */
+/** Whether an SLO is named with its channel, as in "api (#billing)". That stays the same, while the number in "api/2" changes as teams come and go. */
 const isWithChannel = ({ key, plainKey }: SloRow): boolean => plainKey !== undefined && !key.startsWith(`${plainKey}/`)
 
 /**
@@ -52,18 +52,20 @@ const isWithChannel = ({ key, plainKey }: SloRow): boolean => plainKey !== undef
 export function gateSlo(name: string | undefined, reader: Reader): SloRow {
   const { slos } = reader
   if (slos.length === 0) throw new Refusal('no-slo', 'This token sees no SLO. Save an SLO first.', SET_EXAMPLE)
-  if (name === undefined) return onlyOwn(reader)
+  if (name === undefined) return onlySloOfChannel(reader)
   const called = everCalled(name, reader)
   if (new Set(called.map(({ place }) => place)).size > 1)
-    throw unclear(`Several teams have had an SLO called ${quoted(name)}. Use a token of your team's channel.`)
+    throw unclearSloRefusal(`Several teams have had an SLO called ${quoted(name)}. Use a token of your team's channel.`)
   const current = slos.filter((slo) => called.some(({ id }) => id === slo.id))
   const byKey = slos.find(({ key }) => key === nameKey(name))
   const found = byKey && (current.includes(byKey) || isWithChannel(byKey)) ? byKey : current[0]
   if (found) return found
   if (byKey)
-    throw unclear(`${byKey.name} is another team's SLO, and may not be the one you mean. Use a token of its channel.`)
+    throw unclearSloRefusal(
+      `${byKey.name} is another team's SLO, and may not be the one you mean. Use a token of its channel.`,
+    )
   const near = slosCalled(name, slos).map((slo) => slo.name)
-  throw unclear(`There's no SLO of that name here.${near[0] ? ` Do you mean ${listText(near, 'or')}?` : ''}`)
+  throw unclearSloRefusal(`There's no SLO of that name here.${near[0] ? ` Do you mean ${listText(near, 'or')}?` : ''}`)
 }
 
 const gateAnswer = z.strictObject({
@@ -102,7 +104,10 @@ const ignoreKind: ValueKind<'ignore'> = {
   },
 }
 
-/** A pipeline can't follow a policy's words, and mustn't learn who has overridden the gate. Its `min` never undercuts the workspace's. */
+/**
+ * Adapts a verdict's inputs to a pipeline, which can't follow a policy's words and mustn't learn who has overridden the gate. `min`
+ * replaces the team's minimum, but never the workspace's.
+ */
 function forPipeline(standing: Standing, min: number | undefined, { viewer }: Reader): Standing {
   const { policy, workspacePolicy, override } = standing
   const [inWords] = min === undefined ? onlyInWords(standing) : []

@@ -55,6 +55,7 @@ const cutTo = (spell: Spell, from: Ms, to: Ms): Spell => ({
 
 const hasLength = ({ from, to }: Spell): boolean => from < to
 
+/** Cuts spells to the time between two instants, and drops those outside it. */
 const between = (spells: readonly Spell[], from: Ms, to: Ms): Spell[] =>
   spells.map((spell) => cutTo(spell, from, to)).filter(hasLength)
 
@@ -141,20 +142,24 @@ export function spentByTime(spells: readonly Spell[], period: Period): Ratio {
 export const spentInGaps = (spells: readonly Spell[], gaps: readonly TimeSpan[], period: Period): Ratio =>
   spentByTime(partsIn(spells, gaps), period)
 
-/** The errors that were counted in their time, and their own figures in a gap. */
+/** What some spells spend of a measured budget: the errors that Prometheus counted in their time, and their own figures where it has no data. */
 function spentByCounters(spells: readonly Spell[], { counted, gaps, secondsEach }: Counters, period: Period): Ratio {
   const { bad } = countsDuring(counted, partsIn(spells, [period]))
   return add(mul(ratio(Math.max(0, Math.round(bad))), secondsEach), spentInGaps(spells, gaps, period))
 }
 
-/** A count is spread evenly over the time that it stands for. If the outage has moved away from that, the count goes along. */
+/**
+ * How many of an outage's failed events fall into a period. They're spread evenly over the time that they were counted in, or over
+ * all of the outage if it has moved.
+ */
 function failedIn({ spells: all, failed, counted }: Account, period: Period): Ratio {
   const inside = counted ? between(all, counted.from, counted.to) : []
   const spells = inside.length > 0 ? inside : all
   const count = BigInt(failed ?? 0)
   const length = lengthOf(spells)
   if (length === 0) return spells.some((spell) => beginsIn(spell, period)) ? ratio(count) : ZERO
-  return ratio(count * BigInt(spells.reduce((total, spell) => total + countedTime(spell, period), 0)), length)
+  const timeInPeriod = spells.reduce((total, spell) => total + countedTime(spell, period), 0)
+  return ratio(count * BigInt(timeInPeriod), length)
 }
 
 /** The spells that cost their length times their impact, because no count stands for them. */
@@ -193,7 +198,7 @@ export function spentByCostliest(outages: readonly (readonly Account[])[], ledge
   return total
 }
 
-/** What each account adds to those before it, so that the costs add up to their total. Each is worked out when it's asked for. */
+/** Returns a function that gives what the account at an index adds to those before it, so that the costs add up to their total. */
 export function costsOf(accounts: readonly Account[], ledger: Ledger): (at: number) => Ratio {
   const overlaps = earlierOverlaps(accounts, ledger)
   return (at) => {

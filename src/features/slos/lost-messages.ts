@@ -20,7 +20,7 @@ export interface LostMessages {
   saveHolds(now: Temporal.Instant, workspace?: string): Promise<void>
 }
 
-/** It's also the end of a file's name. */
+/** A channel as one text, such as "T1+C2", which is safe as the end of a file's name. */
 const keyOf = ({ workspace, place }: InPlace): string => [workspace, place].map(encodeURIComponent).join('+')
 
 function channelOf(key: string): InPlace {
@@ -37,6 +37,7 @@ function tryOnDisk<T>(act: () => T): T | undefined {
   }
 }
 
+/** Lists, adds and removes the empty marker files beside the database's, one for each channel that has lost a message. */
 function filesBeside(file: string) {
   const folder = dirname(file)
   const prefix = `${basename(file)}-unsaved-`
@@ -49,7 +50,7 @@ function filesBeside(file: string) {
   }
 }
 
-/** The message may have been about any SLO that its channel can log on, and a pipeline only asks that SLO's own channel. */
+/** Holds deploys for a day in these channels, and on every open SLO: the lost message may have been about any, and a pipeline only asks its own channel. */
 async function holdFor(channels: readonly InPlace[], workspace: string, store: OpenStore, now: Ms): Promise<void> {
   const opened = await store()
   const [slos, openPlaces] = await Promise.all([

@@ -176,10 +176,10 @@ export const reasonKind: ValueKind<string> = {
 
 export const unquote = (text: string): string => text.trim().replace(/^"(.*)"$/, '$1')
 
-/** A number, "last" or a day. */
+/** Finds the incident that a text begins with: a number, "last" or a day. It's unsure if a list goes on, as in "1, 2". */
 function leadingIncident(text: string): LeadingValue | undefined {
   const [day] = valuesIn(text).filter(({ from, kind }) => from === 0 && (kind === 'day' || kind === 'period'))
-  const [found] = day ? [text.slice(0, day.to)] : (/^(?:last|none|#?\d+)(?![^\s,])/i.exec(text) ?? [])
+  const found = day ? text.slice(0, day.to) : /^(?:last|none|#?\d+)(?![^\s,])/i.exec(text)?.[0]
   return found === undefined ? undefined : { text: found, isSure: !/^(?:,| and | &)/.test(text.slice(found.length)) }
 }
 
@@ -190,6 +190,7 @@ function takeName(typed: UnnamedWords, later: readonly string[]): Taken {
   return [unquote(typed.text), '']
 }
 
+/** Takes an incident off a line's unnamed words: the first word if other options may follow, or else all. */
 function takeIncident({ text, isTail }: UnnamedWords, later: readonly string[]): Taken {
   if (later.length > 0) return firstWord(text)
   const isIncident = (): boolean => /^(?:last$|#?\d)/i.test(text) || valuesIn(text).some(namesDay)
@@ -197,6 +198,7 @@ function takeIncident({ text, isTail }: UnnamedWords, later: readonly string[]):
   return [text, '']
 }
 
+/** Takes all of a line's unnamed words for a period, without a lead such as "in" or "over the". */
 function takePeriod({ text, isTail }: UnnamedWords): Taken {
   const period = text.replace(/^(?:(?:in|over|for|during|the)\s+)+/i, '')
   if (isTail && period !== '' && !isPeriod(period)) throw noPlaceFor(text)

@@ -3,15 +3,14 @@
 import type { Figures, Incident, Known, Override } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { endOf, LEEWAY_MS } from '../record/phases.ts'
-import type { Spell } from '../record/size.ts'
-import { EVERYTHING, fullSizeOf, isRunning, largerImpact, lengthOf, liesWithin } from '../record/size.ts'
-import type { Budget } from './budget.ts'
-import { newsAsOutages } from './budget.ts'
+import { EVERYTHING, fullSizeOf, isRunning, largerImpact, lengthOf, liesWithin, type Spell } from '../record/size.ts'
+import { type Budget, newsAsOutages } from './budget.ts'
 import { LAG_MS } from './measured/match.ts'
 import { hasTroubleSince, notableBurns, runningBurnOf } from './measured/trouble.ts'
 
 const orNull = (value: number): number | null => (Number.isFinite(value) ? value : null)
 
+/** Sums up an outage's spells as an override records them: their extent, their length and the largest impact. Null stands for no end. */
 function knownOf(incident: string, spells: readonly Spell[], failed: number | null): Known {
   return {
     incident,
@@ -24,7 +23,7 @@ function knownOf(incident: string, spells: readonly Spell[], failed: number | nu
   }
 }
 
-/** The counted incidents, and their bad news under the same ids. */
+/** The incidents that count, and the reports that one was worse, each as an outage with that incident's id. */
 const versionsIn = (budget: Budget): Incident[] =>
   [...budget.incidents, ...newsAsOutages(budget)].filter(({ counts }) => counts === 'yes')
 
@@ -65,7 +64,7 @@ const lastSignOf = (outage: Incident, now: Ms): Ms =>
     ? Infinity
     : Math.max(0, ...outage.phases.map((phase) => (phase.kind === 'timed' ? phase.end : 0)))
 
-/** Until when an incident's trouble is covered. */
+/** Until when an override covers an incident: until its known phases were over, or without a limit if one is running or none is known. */
 const coveredUntil = (knownPhases: readonly Known[]): Ms =>
   knownPhases.length === 0 ? Infinity : Math.max(...knownPhases.map(({ overBy = Infinity }) => overBy))
 
@@ -77,7 +76,10 @@ function isNoWorse(current: Known, known: Known, since: Ms): boolean {
   return !isLonger && !hasComeBack && largerImpact(known.share, current.share) === known.share
 }
 
-/** Counts add up and replace the estimate, so only a known count covers one. An outage without an end covers its first. */
+/**
+ * Whether an override knew of this many failed events. Counts add up and replace the estimate, so only a known one covers a count.
+ * An outage without an end covers its first.
+ */
 function hasKnownCount(failed: number | null, knownPhases: readonly Known[]): boolean {
   if (failed === null) return knownPhases.length === 0 || knownPhases.some((known) => known.failed === null)
   return knownPhases.some((known) => (known.failed === null ? known.length === null : failed <= known.failed))
@@ -98,7 +100,8 @@ export function hasNewTrouble(budget: Budget, { known, since }: Override): boole
   return versionsIn(budget).some((outage) => {
     const knownPhases = byIncident.get(outage.id) ?? []
     const until = coveredUntil(knownPhases)
-    if (lastStartOf(outage) > since || lastSignOf(outage, budget.now) > until + LEEWAY_MS) return true
+    const hasBegunSince = lastStartOf(outage) > since
+    if (hasBegunSince || lastSignOf(outage, budget.now) > until + LEEWAY_MS) return true
     if (budget.traffic && !hasKnownCount(outage.failed, knownPhases)) return true
     const wholeSpells = fullSizeOf(outage, budget.now)
     const current = knownOf(outage.id, wholeSpells, outage.failed)

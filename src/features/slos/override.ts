@@ -138,7 +138,10 @@ const NEGATING = wordSet(
 )
 const SHIPPING = stemsOf('deploy deployment release ship open gate override')
 
-/** A needless question costs a press, and a needless override may cost an outage. */
+/**
+ * Whether words may ask to close the gate, as in "closed" or "no deploys". It errs towards yes: a needless question costs a press,
+ * and a needless override may cost an outage.
+ */
 function mayAskToClose(text: string): boolean {
   const all = wordsIn(withoutValues(text))
   const isNearShipping = (at: number): boolean =>
@@ -161,6 +164,7 @@ function readOverride(typed: UnnamedWords): Call {
   ])
 }
 
+/** Reads the words after /slo override as its end ("off"), a question, or an override with a length and a reason. */
 function overrideCall(typed: UnnamedWords): Call {
   const [off, others] = takeWord(typed, ['off', 'end', 'stop', 'cancel', 'remove'])
   if (off && splitName(others)[1] === '') return sloCall('override', { name: others.text, length: 'off' })

@@ -1,8 +1,7 @@
 // A policy: loads those that bind an SLO, which are its team's and the workspace's, words them, and reads their values.
 
 import { mayRead } from '../../core/access/rules.ts'
-import type { Viewer } from '../../core/access/viewer.ts'
-import { isSurelyGuest } from '../../core/access/viewer.ts'
+import { isSurelyGuest, type Viewer } from '../../core/access/viewer.ts'
 import { isAdmin } from '../../core/people.ts'
 import { MENTION, mention, personOf } from '../../lib/format/mentions.ts'
 import { quoted, Refusal } from '../../lib/refusal.ts'
@@ -25,7 +24,7 @@ export interface Policies {
   readonly workspacePolicy?: Policy | undefined
 }
 
-/** Takes one query. */
+/** Loads the policies of these SLOs' teams and the workspace's in one query, and returns what picks the two for an SLO. */
 export async function loadPolicies(slos: readonly SloRow[], reader: Reader): Promise<(slo: SloRow) => Policies> {
   const places = new Set([WORKSPACE, ...slos.map(({ place }) => place)])
   const all = await reader.queries.policies(reader.workspace, [...places])
@@ -46,7 +45,7 @@ export function quotedPolicy(policy: Policy, viewer: Viewer): string | undefined
   return isReadable ? `${policyName(policy, viewer)}: ${policy.text}` : undefined
 }
 
-/** The same for a policy that has words, which are never taken for absent. */
+/** Quotes a policy that has words, or says that they can't be shown here, so that they're never taken for absent. */
 export const policyWords = (policy: Policy, viewer: Viewer): string =>
   quotedPolicy(policy, viewer) ?? `${policyName(policy, viewer)} has words that I can't show here.`
 
@@ -87,7 +86,7 @@ function plainMinimum(policy: string): number | null {
   return isPlain && isMinimum(percent) && percent < LEAST_TARGET ? percent : null
 }
 
-/** The minimums that a policy's words may mean. */
+/** Up to two minimums that a policy's words may mean: 25 for "below 25%", and also for "once 75% is spent". */
 export function likelyMinimums(policy: string): number[] {
   const isOfSpending = words(policy).some((word) => OF_SPENDING.has(word))
   const meant = percentagesIn(policy).map((percent) => (isOfSpending ? 100 - percent : percent))
@@ -149,7 +148,7 @@ async function readPerson(name: string, reader: Reader): Promise<string> {
   return person
 }
 
-/** Their mentions, as a policy stores them. Throws a Refusal unless each name is one full member. */
+/** Reads "@Helen and me" as the mentions that a policy stores, and "none" as null. Throws a Refusal unless an admin asks, and each is one full member. */
 export async function readApprovers(given: string, reader: Reader): Promise<string | null> {
   if (!(await isAdmin(reader.context.asker))) throw new Refusal('not-yours', 'Only an admin can name the approvers.')
   if (NOBODY.includes(given.toLowerCase())) return null

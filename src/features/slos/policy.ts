@@ -57,10 +57,9 @@ const isEmpty = ({ text: words, minimum, approvers }: Policy): boolean =>
 const ONLY_SHOWN = "I only show those words, and don't enforce them."
 
 function teamText(shown: Policy, { viewer }: Reader): string {
+  if (shown.text === null) return minimumRule(shown) || EXAMPLE_POLICY
   const effect = minimumRule(shown) || 'It has no minimum, so “can we deploy?” only gets what is left and these words.'
-  return shown.text === null
-    ? minimumRule(shown) || EXAMPLE_POLICY
-    : `${policyWords(shown, viewer)}\n${ONLY_SHOWN} ${effect}`
+  return `${policyWords(shown, viewer)}\n${ONLY_SHOWN} ${effect}`
 }
 
 function workspaceText(shown: Policy, { viewer }: Reader): string {
@@ -123,6 +122,7 @@ export function policyConfirmation(change: Change, turn: Turn): Reply {
   return confirmation(change, [words], policyJson(shown, turn), turn, ...policyButtons(shown, turn, keepsMinimum))
 }
 
+/** Words a change to a policy for a question, such as "set the policy's minimum to 25%, and drop the approvers". */
 function summaryOf(after: Policy, before: Policy): string {
   const hasOtherApprovers = (after.approvers ?? null) !== (before.approvers ?? null)
   const hasOtherRules = after.text !== before.text || after.minimum !== before.minimum
@@ -151,13 +151,17 @@ const forAllTeams = (raw: Raw): Choice => ({
   call: sloCall('policy', { ...raw, teams: 'all' }),
 })
 
-async function bindsNobody(raw: Raw, { context }: Turn): Promise<Refusal> {
+/** The Refusal for a policy in a channel without SLOs. It offers an admin to set it for all teams. */
+async function noSloRefusal(raw: Raw, { context }: Turn): Promise<Refusal> {
   const message =
     "There's no SLO here, so a policy wouldn't bind anybody, and I haven't saved it. Save an SLO first, or set it for all teams if you're an admin."
   return new Refusal('no-slo', message, SET_EXAMPLE).offering((await isAdmin(context.asker)) ? [forAllTeams(raw)] : [])
 }
 
-/** The workspace's policy has a channel, which reads its words and hears of decisions. New approvers may move it, but a new minimum can't. */
+/**
+ * The channel that the workspace's policy belongs to after a change, which reads its words and hears of decisions. New words or
+ * approvers may move it here, but a new minimum can't.
+ */
 function channelOf(after: Policy, before: PolicyRow | null, hasNewWords: boolean, { viewer, context }: Turn): string {
   const keepsApprovers = Boolean(after.approvers) && after.approvers === before?.approvers
   const stays = !hasNewWords && (after.text !== null || keepsApprovers)
@@ -185,8 +189,8 @@ async function savePolicy(
     throw new Refusal('too-long', `A policy can have ${LONGEST_POLICY} characters at most.`, '/slo policy')
   // "That's how it is already" would confirm a guess at words that can't be read here.
   const mayBeGuess = hasNewWords && stored.text !== null && quotedPolicy(stored, viewer) === undefined
-  if (!mayBeGuess && words === stored.text && minimum === stored.minimum && approvers === (before?.approvers ?? null))
-    return shownReply([stored], turn, "That's how it is already. ")
+  const isUnchanged = words === stored.text && minimum === stored.minimum && approvers === (before?.approvers ?? null)
+  if (isUnchanged && !mayBeGuess) return shownReply([stored], turn, "That's how it is already. ")
   if (place === WORKSPACE) await checkDecider(turn)
   const setIn = place === WORKSPACE ? channelOf(wanted, before, hasNewWords, turn) : null
   const after = { workspace, place, text: words, minimum, approvers, setBy: context.asker.person, setIn }
@@ -277,7 +281,7 @@ export const policy = subcommand({
     }
     const approvers = named === undefined ? before?.approvers : await readApprovers(named, turn)
     const wanted = { ...changedPolicy(stored, given, min), approvers }
-    if (!teams && !hasSlos && !isEmpty(wanted)) throw await bindsNobody(raw, turn)
+    if (!teams && !hasSlos && !isEmpty(wanted)) throw await noSloRefusal(raw, turn)
     return savePolicy({ ...wanted, place }, before, given !== undefined, turn)
   },
 })

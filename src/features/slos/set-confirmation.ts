@@ -45,14 +45,15 @@ const OPEN_TEXT = "Other channels can see its figures and log outages on it, and
 const WORDS_STAY_OPEN =
   '\nThis channel is still open, so every member can read its actions, other review entries, postmortems, uploads and decisions.'
 
-/** Whoever makes an SLO private may expect that to cover people's words, which go by the channel. */
+/** Whether an SLO has just turned private in an open channel. People may expect that to hide their words too, but those go by the channel. */
 const keepsWordsOpen = (slo: SloRow, before: SloRow | undefined, { open }: Reader['viewer']): boolean =>
   slo.shared === PRIVATE && before?.shared !== PRIVATE && open.has(slo.place)
 
 /** Says who can see an SLO, if it or that setting is new. A direct chat has no channel to follow. */
 function sharingText(slo: SloRow, before: SloRow | undefined, { viewer }: Reader): string {
   const sharing = sharingOf(slo, viewer.open)
-  if (before?.shared === slo.shared || (!before && !viewer.here && sharing === 0)) return ''
+  const isNewInDirectChat = !before && !viewer.here && sharing === 0
+  if (before?.shared === slo.shared || isNewInDirectChat) return ''
   if (slo.shared === FOLLOWS_CHANNEL && sharing === OPEN) return ` It's open, like this channel. ${OPEN_TEXT}`
   if (sharing > 0) return sharing === OPEN ? ` ${OPEN_TEXT}` : ' Other channels can see its figures.'
   const state = slo.shared === FOLLOWS_CHANNEL ? " It's private, because this channel isn't open." : " It's private."
@@ -71,7 +72,7 @@ function hoursText(slo: SloRow, before: SloRow | undefined, { now, clock }: Read
   return `${counts}, so it has ${problem ? 'no budget' : `a budget of ${aboutText(allowed)}`} ${period.text}.`
 }
 
-/** A new list of holidays replaces the old one, which people may not expect. */
+/** Names the holidays that a new list has dropped, since people may expect it to add to the old one. */
 function droppedHolidaysText(slo: SloRow, before: SloRow | undefined): string {
   const kept = parseSchedule(slo.schedule)?.holidays ?? []
   const dropped = parseSchedule(before?.schedule)?.holidays.filter((day) => !kept.includes(day)) ?? []

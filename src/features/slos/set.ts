@@ -84,7 +84,7 @@ const changesAtOnce = ({ window, shared, traffic, service }: Raw): boolean =>
 
 const changesMoreThanTarget = (raw: Raw): boolean => changesAtOnce(raw) || setsSchedule(raw) || Boolean(raw.zone)
 
-/** Throws a Refusal unless it's today or one later day. A target can't be changed for the past. */
+/** Reads the day on which a change begins. Throws a Refusal unless it's today or one later day, since a target can't be changed for the past. */
 function readFirstDay(given: string, clock: Clock): Temporal.PlainDate {
   const [due, other] = unlessRefused(() => dueDaysMeant(given, clock)) ?? []
   // As a deadline, "March" would be its last day.
@@ -167,6 +167,7 @@ function laterChange(
   return { ...(percent && { scheduled }), ...scheduleColumns(args, slo, clock, day) }
 }
 
+/** The columns of an SLO that the options of /slo set change, today or from a later day. */
 function changeFor(args: SetArgs, raw: Raw, slo: SloRow | undefined, clock: Clock): SloChange {
   const day = args.from ? readFirstDay(args.from, clock) : undefined
   if (day && !day.equals(todayOf(clock))) return laterChange(args, raw, slo, day, clock)
@@ -183,15 +184,13 @@ function changeFor(args: SetArgs, raw: Raw, slo: SloRow | undefined, clock: Cloc
 
 const AS_SECOND = ", as a new SLO of this channel that leaves another team's of that name as it is"
 
-/** Says all that would change, since a member may have to agree to it. */
+/** Such as "set checkout to 99.9% over 30 days", with every other option that was given, since a member may have to agree to it. */
 function setSummary({ name, ...slo }: SloRow, raw: Raw): string {
   const others = ['service', 'shared', 'traffic', 'from', 'hours', 'maintenance', 'holidays', 'zone'].flatMap(
     (option) => (raw[option] ? `${option} ${quoted(raw[option], 100)}` : []),
   )
-  const promise = promiseText({
-    ...slo,
-    target: raw.from && slo.scheduled ? JSON.parse(slo.scheduled).target : slo.target,
-  })
+  const percent = raw.from && slo.scheduled ? JSON.parse(slo.scheduled).target : slo.target
+  const promise = promiseText({ target: percent, window: slo.window })
   return `set ${name} to ${promise}${others.length > 0 ? `, with ${listText(others)}` : ''}`
 }
 

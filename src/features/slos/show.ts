@@ -33,7 +33,7 @@ import type { Turn } from '../record/confirmation.ts'
 import { incidentLine } from '../record/describe.ts'
 import { openReader } from '../record/reader.ts'
 import { isRunning, startOf } from '../record/size.ts'
-import { type Budget, isUntracked, leftAfter } from './budget.ts'
+import { type Budget, countedIn, isUntracked, leftAfter } from './budget.ts'
 import { budgetAnswer, budgetJson, budgetRowJson, budgetsAnswer, shareOfBudget } from './budget-json.ts'
 import { incidentsChart } from './budget-line.ts'
 import { balanceSpans, isSettled, lacksFigure, numberOf } from './budget-text.ts'
@@ -91,6 +91,7 @@ type Asked = Readonly<Record<'period' | 'versus' | 'teams', string | undefined>>
   readonly figure: Figure | undefined
 }
 
+/** Loads each SLO's budget for the period that was asked for, the one to compare it with, and the text on its exclusions and override. */
 async function loadShown(slos: readonly SloRow[], { period, versus }: Asked, turn: Turn): Promise<Shown[]> {
   const periods = await Promise.all(
     slos.map(async (slo) =>
@@ -110,9 +111,7 @@ const sentences = (...all: readonly (string | false | undefined)[]): string => c
 function standingSpans({ budget, other }: Shown, figure: Figure | undefined, { clock }: Turn): Text {
   if (isUntracked(budget)) return spans(untrackedText(budget, clock))
   if (budget.problem) return balanceSpans(budget)
-  const running = budget.incidents.find(
-    (each) => each.counts === 'yes' && isRunning(asMeasured(each, budget), budget.now),
-  )
+  const running = countedIn(budget).find((each) => isRunning(asMeasured(each, budget), budget.now))
   const details = sentences(
     figure !== 'uptime' && hasBegun(budget) && !lacksFigure(budget) && `${uptimeSentence(budget)}.`,
     running && `#${running.number} ${running.isLogged ? 'is still' : 'may still be'} going on.`,
@@ -128,7 +127,7 @@ function standingSpans({ budget, other }: Shown, figure: Figure | undefined, { c
   )
 }
 
-/** Empty if nothing was spent. A budget that leaves out an outage has no chart either, since one line would show it as known. */
+/** The chart of a budget. There's none if nothing was spent, or if the figure leaves out an outage, since one line would show it as known. */
 function budgetChart(budget: Budget, zone: string): Block[] {
   const { period, allowed, spent, measured, now } = budget
   if (sign(allowed) <= 0 || sign(spent.seen) === 0 || !isSettled(budget)) return []
@@ -174,7 +173,7 @@ const REMARKS: Readonly<Record<Verdict['answer'], string>> = {
   yes: '',
 }
 
-/** Today that's whatever keeps a gate from being open by its budget. In another period, it's a budget that may have been spent. */
+/** The budgets in trouble, each with a remark. Today that's any whose gate isn't open by its budget, and in another period any that may have been spent. */
 async function findTroubles(budgets: readonly Budget[], isToday: boolean, turn: Turn): Promise<Digest['remarks']> {
   if (!isToday) {
     const spent = budgets.filter((each) => !isUntracked(each) && !leavesEnough(each, each.spent.withUnconfirmed, null))
@@ -238,11 +237,11 @@ async function overviewReply(all: readonly Shown[], asked: Asked, turn: Turn): P
     ],
     answer: Object.assign({ type: 'slos' as const }, { slos: worstFirst.map(({ budget }) => budgetRowJson(budget)) }),
   }
-  return withParts(reply, note(spotlessText(listed, turn)))
+  return withParts(reply, note(shortRecordText(listed, turn)))
 }
 
-/** An uptime of 100% may only mean that its record is young. */
-function spotlessText(all: readonly Shown[], { clock }: Turn): string {
+/** Warns if an SLO without incidents has only been on record for a part of the period, since its uptime of 100% may mislead. */
+function shortRecordText(all: readonly Shown[], { clock }: Turn): string {
   const young = all
     .map(({ budget }) => budget)
     .filter((each) => each.incidents.length === 0 && !isUntracked(each) && youngRecordText(each, clock))
@@ -268,7 +267,7 @@ async function incidentsNamed(typed: string, incidents: readonly Incident[], tur
   return incidents.filter((each) => startOf(each) >= from && startOf(each) < to)
 }
 
-/** Throws a Refusal if a part of the list fits no incident of the period. */
+/** The incidents that a list such as "#1, #3 and yesterday" names. Throws a Refusal if a part of it fits none in the period. */
 async function incidentsInList(typed: string, { incidents, slo, period }: Budget, turn: Turn): Promise<Incident[]> {
   const parts = typed.split(/,|&|\band\b/i).flatMap((part) => part.trim() || [])
   const found = new Set<Incident>()
@@ -343,7 +342,7 @@ export const show = subcommand({
     const reply =
       name === undefined
         ? await overviewReply(all, asked, turn)
-        : withParts(await oneReply(all[0] as Shown, name, asked, turn), note(spotlessText(all, turn)))
+        : withParts(await oneReply(all[0] as Shown, name, asked, turn), note(shortRecordText(all, turn)))
     const freezes = period === undefined && (await loadFreezesText(slos, turn))
     return withUnreadNote(withParts(reply, caveat(freezes)), slos, turn)
   },

@@ -17,8 +17,8 @@ import { loadPolicies } from './policies.ts'
 import type { Standing, Unended } from './verdict.ts'
 
 /**
- * Each SLO goes by the workspace's policy, and the policy and the decisions of its own channel, wherever somebody asks. It
- * takes a fixed number of queries.
+ * Loads all that the verdicts on these SLOs depend on, in a fixed number of queries. Each goes by the workspace's policy, and by the
+ * policy and the decisions of its own channel, wherever somebody asks.
  */
 export async function loadStandings(
   reader: Reader,
@@ -50,7 +50,7 @@ export async function loadStandings(
   }))
 }
 
-/** A verdict mustn't look as if it had closed the gate, if that doesn't know of an outage. Empty if it knows of all. */
+/** Names the outages that count in this channel but not in their team's gate, so that a verdict doesn't look as if they had closed that. Empty if there are none. */
 export function onlyHereText(budgets: readonly Budget[], reader: Reader): string {
   const outages = budgets.flatMap(({ unconfirmed, slo }) =>
     unconfirmed.filter((each) => !countsAtHome(each, slo, reader)),
@@ -100,12 +100,13 @@ async function loadUnsettled(holds: readonly Hold[], reader: Reader): Promise<(s
       .map((each) => holdSince('since' in each ? each.since : each.toldAt, slo))
 }
 
-/** A report that was dismissed is no outage, so nobody has to end it. */
+/** Whether planned work or an excluded outage has been running for over a day. A dismissed report is no outage, so nobody has to end it. */
 function needsEnd(incident: Incident, now: Ms): boolean {
   const isLeftOut = incident.counts === 'planned' || (incident.counts === 'excluded' && incident.isLogged)
   return isLeftOut && isRunning(incident, now) && now - startOf(incident) > DAY_MS
 }
 
+/** Whether an entry of the audit log changes an incident's times, its impact or whether it counts. */
 function statesFigures(entry: AuditEntry): boolean {
   const { before, after } = entry as Edit<'incident'>
   return before?.counts !== after?.counts || !isDeepStrictEqual(before?.phases, after?.phases)
@@ -138,13 +139,15 @@ async function loadUnended(
 function endsTrouble(entry: AuditEntry): boolean {
   const { before, after } = entry as Edit<'incident'>
   if (!before || !after) return false
-  if (after.isRemoved || after.slo !== (before.slo ?? after.slo)) return true
+  const hasLeftSlo = before.slo !== null && after.slo !== before.slo
+  if (after.isRemoved || hasLeftSlo) return true
   const hadNoEnd = before.phases.some(isOpen) || lacksLength(before)
   return hadNoEnd && !isRunning(after, entry.at)
 }
 
 const wasGoingOn = ({ to, overBy }: Known): boolean => to === null && overBy === undefined
 
+/** Marks an outage that was going on at an override as over, at the first change since then that has ended it. */
 function withEnding(known: Known, since: Ms, endings: readonly AuditEntry[]): Known {
   const times = endings.filter(({ incident, at }) => incident === known.incident && at >= since).map(({ at }) => at)
   return wasGoingOn(known) && times.length > 0 ? { ...known, overBy: Math.min(...times) } : known
@@ -169,8 +172,9 @@ export async function loadOverrides({ queries, workspace, now }: Reader): Promis
 export const isReplanning = ({ kind, before, after }: Edit): boolean =>
   kind === 'incident' && before !== null && before.counts !== 'planned' && after?.counts === 'planned'
 
-/** A part that is marked as planned becomes a new incident. */
-const isAfterwards = (entry: AuditEntry): boolean => isReplanning(entry as Edit) || entry.purpose === 'planned-part'
+/** Whether an entry marks an outage as planned afterwards, or a part of one, which becomes a new incident. */
+const marksAsPlannedLater = (entry: AuditEntry): boolean =>
+  isReplanning(entry as Edit) || entry.purpose === 'planned-part'
 
 /** Finds the outages that somebody has marked as planned afterwards, in one query at most, and returns what picks them for a budget. */
 export async function loadReplanned(
@@ -180,6 +184,6 @@ export async function loadReplanned(
   const plannedIn = ({ incidents }: Budget): Incident[] => incidents.filter(({ counts }) => counts === 'planned')
   const incident = budgets.flatMap(plannedIn).map(({ id }) => id)
   const entries = incident.length > 0 ? await queries.find('entry', { workspace, incident, isWaiting: false }) : []
-  const ids = new Set(entries.flatMap((entry) => (!entry.undoes && isAfterwards(entry) ? entry.incident : [])))
+  const ids = new Set(entries.flatMap((entry) => (!entry.undoes && marksAsPlannedLater(entry) ? entry.incident : [])))
   return (budget) => plannedIn(budget).filter(({ id }) => ids.has(id))
 }

@@ -10,6 +10,7 @@ const ASKED_AGAIN: readonly Call['form'][] = ['show', 'deploy', 'needs-freeze', 
 /** The record has taken over, so an earlier sum mustn't answer for it. */
 const NO_SUM: Thread = { question: undefined, calculation: undefined, subject: undefined }
 
+/** What a thread remembers after an answer from the record: the call that "and last month?" asks again. It forgets any earlier calculation. */
 export function rememberRecord(call: Call, { answer, thread }: Reply): Thread {
   if (answer.type === 'refusal') return {}
   if (thread?.review !== undefined) return { ...NO_SUM, about: undefined }
@@ -23,7 +24,10 @@ export function rememberRecord(call: Call, { answer, thread }: Reply): Thread {
 
 const UNREAD = "I haven't read what you said to each other here, so an outage may be missing."
 
-/** Only a language model reads messages. Nines can't tell whether a thread has any, unless its own question began it. */
+/**
+ * Whether people may have talked in this thread unread. Only a language model reads along, and Nines can't tell if there are
+ * messages, unless its own question began the thread.
+ */
 function mayHaveUnreadMessages({ asker, model, overhears }: Context): boolean {
   const isInThread = asker.parent !== undefined || asker.channel !== undefined
   return isInThread && !asker.direct && !(model && overhears)
@@ -31,6 +35,7 @@ function mayHaveUnreadMessages({ asker, model, overhears }: Context): boolean {
 
 const OF_RECORD = ['error-budget', 'slos']
 
+/** Whether a reply only holds if the record has every outage, as a budget or a verdict does. */
 function restsOnRecord({ outcome: { reply, writes }, event }: Answered): boolean {
   if (writes) return false
   if (event.code === 'no-outage') return true

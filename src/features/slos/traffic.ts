@@ -1,8 +1,7 @@
 // The usual traffic of an SLO that counts events, and how many events an incident failed.
 
 import { countText, thousands } from '../../lib/format/numbers.ts'
-import type { Ratio } from '../../lib/math/rational.ts'
-import { compare, mul, ratio, toFixed } from '../../lib/math/rational.ts'
+import { compare, mul, type Ratio, ratio, toFixed } from '../../lib/math/rational.ts'
 import { quoted, Refusal } from '../../lib/refusal.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { wholeNumber } from '../../values/amount.ts'

@@ -82,7 +82,7 @@ function refuseFailureLimit(words: UnnamedWords): void {
   throw new Refusal('bad-target', `${message} Do you mean ${target}%?`, SET_EXAMPLE).offering(choices)
 }
 
-/** In "web business hours 99.9", the hours aren't a part of a new name. */
+/** Splits "web business hours" into the name "web" and its hours, unless the name is saved or in quotes. */
 function splitHours(name: string, { text, saved }: UnnamedWords): readonly [name: string, hours: string] {
   const hours = findName(name, saved) || text.startsWith('"') ? undefined : businessHoursIn(name)
   return hours?.rest && name.startsWith(hours.rest) ? [hours.rest, hours.words] : [name, '']
@@ -94,6 +94,7 @@ function sharedBy(word: string): string {
   return word.toLowerCase() === 'shared' ? 'yes' : 'no'
 }
 
+/** Reads the unnamed words of /slo set, such as "checkout 99.9 calendar month private", as its options. */
 export function readSet(words: UnnamedWords): Call {
   refuseFailureLimit(words)
   const [lead, values] = splitAtValues(words)

@@ -45,7 +45,7 @@ export function logButton(
 export const dismissButton = (incident: Incident, { button }: Pick<Context, 'button'>): Button | undefined =>
   button("Don't count it", sloCall('exclude', { incident: shownRefOf(incident) }))
 
-/** For an unconfirmed outage that nobody has given an all-clear for. */
+/** The "It's back" button, for an unconfirmed outage that nobody has given an all-clear for. */
 export function backButton(incident: Incident, { context, now }: ButtonReader): Button | undefined {
   if (!awaitsLogging(incident) || !isRunning(incident, now)) return undefined
   return context.button("It's back", forFigures(incident, sloCall('settle')))
@@ -53,7 +53,7 @@ export function backButton(incident: Incident, { context, now }: ButtonReader): 
 
 const LONGEST_LABEL = 75
 
-/** Its label has both figures. Those that can't be logged as they stand get the form. */
+/** The button that gives an incident other figures, with the old and the new in its label. It opens the form if they can't be logged as they stand. */
 function updateButton(incident: Incident, figures: Figures, { context, clock, now }: ButtonReader): Button | undefined {
   if (incident.isLogged && (!hasTimes(figures, now) || lacksImpact(figures)))
     return context.button(`Update #${incident.number}…`, sloCall('log-form', { incident: BY_ID + incident.id }))
@@ -69,14 +69,14 @@ export const newsButtons = (news: BadNews, incident: Incident, turn: ButtonReade
     mayDropNews(news, incident, turn) && turn.context.button('Keep it', dismissCall(news)),
   ])
 
-/** The bad news that an outage of a verdict stands for, with its incident. */
+/** If a verdict's outage stands for a report that an incident was worse, finds that report and the incident. */
 function findNews(outage: Incident, budget: Budget): { news: BadNews; incident: Incident } | undefined {
   const incident = budget.incidents.find(({ id }) => id === outage.id)
   const news = budget.badNews.find((each) => each.incident === outage.id && each.phases === outage.phases)
   return news && incident && { news, incident }
 }
 
-/** There's only room for one of the last two. An outage that nobody has put on an SLO may well be nobody's. */
+/** "Log it", and either "It's back" or "Don't count it", since there's only room for one. An outage without an SLO may well be nobody's, and gets the latter. */
 function outageButtons(outage: Incident, turn: ButtonReader): Button[] {
   if (!isLoggable(outage, turn)) return []
   const back = outage.slo !== null && backButton(outage, turn)
@@ -106,11 +106,11 @@ function whenText(outage: Incident, { clock, now }: Reader): string {
   return `from ${start} ${last.ending === 'known' ? 'to' : 'until at least'} ${end}`
 }
 
-/** The impact in whole percent above which an outage leaves too little. Undefined unless that's all it turns on. */
+/** The impact in whole percent above which an outage of unknown impact closes the gate. Undefined if the verdict turns on anything else too. */
 function criticalImpact(outage: Incident, budget: Budget, minimum: number | null): bigint | undefined {
   const { spent, measured } = budget
-  if (measured || !spent.withUnconfirmed || outage.failed !== null || outage.phases.some(({ share }) => share))
-    return undefined
+  const hasKnownImpact = outage.failed !== null || outage.phases.some(({ share }) => share)
+  if (measured || !spent.withUnconfirmed || hasKnownImpact) return undefined
   const byOthers = spentWithUnconfirmed({ ...budget, incidents: budget.incidents.filter((each) => each !== outage) })
   const cost = spentByOutages([outage], budget)
   if (!byOthers || !equal(byOthers, spent.seen) || !leavesEnough(budget, byOthers, minimum)) return undefined
@@ -148,5 +148,6 @@ export function dependsText(outage: Incident, budget: Budget, minimum: number | 
   const percent = criticalImpact(outage, budget, minimum)
   if (percent) return `${seen} If over ${percent}% of requests failed, ${result}.`
   const hasOthers = budget.unconfirmed.length + budget.badNews.length > 1
-  return `${seen} ${questionOn(outage, now) ?? `If ${hasOthers ? 'all that is unconfirmed' : 'that'} counts, ${result}.`}`
+  const condition = `If ${hasOthers ? 'all that is unconfirmed' : 'that'} counts, ${result}.`
+  return `${seen} ${questionOn(outage, now) ?? condition}`
 }

@@ -1,8 +1,7 @@
 // Words a verdict, for chat and for the gate alike.
 
 import { mayRead } from '../../core/access/rules.ts'
-import type { Span } from '../../core/reply.ts'
-import { bold, compact, spans } from '../../core/reply.ts'
+import { bold, compact, type Span, spans } from '../../core/reply.ts'
 import { mention } from '../../lib/format/mentions.ts'
 import { shareBeside } from '../../lib/format/numbers.ts'
 import { div, ratio, sign } from '../../lib/math/rational.ts'
@@ -10,25 +9,22 @@ import type { Freeze, Hold, Override } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { shortTimeText } from '../../values/time-text.ts'
 import type { Reader } from '../record/reader.ts'
-import type { Budget } from './budget.ts'
-import { leftAfter } from './budget.ts'
+import { type Budget, leftAfter } from './budget.ts'
 import { balanceSpans, goesByShare, isSettled } from './budget-text.ts'
 import { exclusionCaveat } from './exclusions.ts'
 import { freezesText } from './freeze/freezes.ts'
 import { gapsText, stillBurningText, troubleText } from './measured/text.ts'
 import { hasNewTrouble } from './override-cover.ts'
-import type { Policy } from './policies.ts'
-import { EXAMPLE_POLICY, policyName, policyWords, quotedPolicy } from './policies.ts'
+import { EXAMPLE_POLICY, type Policy, policyName, policyWords, quotedPolicy } from './policies.ts'
 import { dependsText } from './unconfirmed.ts'
-import type { Verdict } from './verdict.ts'
-import { isInForce, onlyInWords, stricter } from './verdict.ts'
+import { isInForce, onlyInWords, stricter, type Verdict } from './verdict.ts'
 
 const HOLD_TEXTS: Readonly<Record<Exclude<Hold['reason'], 'unsettled'>, string>> = {
   unread: "there are messages that I couldn't read",
   unsaved: "I couldn't save a message, which may have reported an outage",
 }
 
-/** A measured balance is a rounded share, which may look as if it reached the minimum. */
+/** Says which minimum a policy needs. For a measured budget it adds what's left, since the rounded balance may look as if it reached that. */
 function minimumText(budget: Budget, policy: Policy, { viewer }: Reader): string {
   const { minimum } = policy
   if (minimum === null) return ''
@@ -38,7 +34,7 @@ function minimumText(budget: Budget, policy: Policy, { viewer }: Reader): string
   return `${needs}, and you have ${shareBeside(div(left, budget.allowed), ratio(minimum, 100))}.`
 }
 
-/** Only those who may read the SLO's channel learn who has opened the gate, and why. */
+/** Says until when an override opens the gate. Only those who may read the SLO's channel learn who has opened it, and why. */
 function overrideText(
   { person, reason, until, passes }: Override,
   { budget, freezes = [] }: Verdict,
@@ -85,7 +81,7 @@ function groundText(verdict: Verdict, reader: Reader): string {
   }
 }
 
-/** The budget leaves out one outage, and has no other that is unconfirmed. */
+/** Whether a budget leaves out exactly one outage, and has no other that is unconfirmed. */
 const isOnlyDoubt = ({ unconfirmed, sized, badNews, unseen, lapsed }: Budget): boolean =>
   sized.length + lapsed.length === 0 && unconfirmed.length + badNews.length + unseen.length === 1
 
@@ -133,7 +129,7 @@ function leadText(question: DeployQuestion, answer: Verdict['answer'], verdicts:
 export const overall = (verdicts: readonly Verdict[]): Verdict['answer'] =>
   (['no', 'depends'] as const).find((answer) => verdicts.some((each) => each.answer === answer)) ?? 'yes'
 
-/** The channel's own policy always shows, and any other if it has decided. */
+/** Quotes the policies behind some verdicts: always the channel's own, and any other if it has decided one. */
 export function policyText(verdicts: readonly Verdict[], { viewer }: Reader): string {
   const own = verdicts.find(({ budget }) => budget.slo.place === viewer.place)
   const spent = verdicts.filter(({ ground }) => ground.kind === 'spent')
@@ -151,16 +147,18 @@ const holdingFreezes = (verdicts: readonly Verdict[]): Freeze[] => [
   ...new Set(verdicts.flatMap(({ ground }) => (ground.kind === 'frozen' ? ground.freeze : []))),
 ]
 
-/** The freezes that begin by then. Only a list of all has those that an override passes, or that a longer one hides. */
+/**
+ * Words the freezes that begin by a time, apart from those that decide a verdict. With Infinity it also has those that an override
+ * passes, or that a longer one hides.
+ */
 export function otherFreezesText(verdicts: readonly Verdict[], by: Ms, reader: Reader): string {
-  const all = new Set(verdicts.flatMap(({ freezes = [] }) => freezes)).difference(new Set(holdingFreezes(verdicts)))
-  return freezesText(
-    [...all].filter(({ since }) => since <= by && (since > reader.now || by === Infinity)),
-    reader,
-  )
+  const all = new Set(verdicts.flatMap(({ freezes = [] }) => freezes))
+  const others = [...all.difference(new Set(holdingFreezes(verdicts)))]
+  const shown = others.filter(({ since }) => by === Infinity || (reader.now < since && since <= by))
+  return freezesText(shown, reader)
 }
 
-/** One freeze may hold several SLOs, so it stands beside the answer. */
+/** The answer in bold, followed by the freezes that hold it. They stand there once, since one may hold several SLOs. */
 export function leadSpans(question: DeployQuestion, verdicts: readonly Verdict[], reader: Reader): readonly Span[] {
   const frozen = freezesText(holdingFreezes(verdicts), reader)
   return spans(bold(leadText(question, overall(verdicts), verdicts)), frozen && ` ${frozen}`)

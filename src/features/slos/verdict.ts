@@ -1,7 +1,6 @@
 // Decides whether an SLO allows a deploy. Chat and the gate both go by `decide`, whose rules are in docs/reference/counting.md. It's all pure.
 
-import type { Ratio } from '../../lib/math/rational.ts'
-import { compare, mul, ratio, sign, sub } from '../../lib/math/rational.ts'
+import { compare, mul, type Ratio, ratio, sign, sub } from '../../lib/math/rational.ts'
 import type { Freeze, Hold, Incident, Override } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { isRunning, mayOverlap } from '../record/size.ts'
@@ -9,8 +8,7 @@ import type { Budget } from './budget.ts'
 import { isUnbounded, leftAfter, loggedIn, newsAsOutages, spentByOutages, staysInMaintenance } from './budget.ts'
 import { asMeasured, spentByTime } from './ledger.ts'
 import { spellsWithUnconfirmed } from './measured/spent.ts'
-import type { Trouble } from './measured/trouble.ts'
-import { troubleOf } from './measured/trouble.ts'
+import { type Trouble, troubleOf } from './measured/trouble.ts'
 import { hasNewTrouble } from './override-cover.ts'
 import type { Policies, Policy } from './policies.ts'
 
@@ -68,21 +66,22 @@ const ANSWERS: Readonly<Record<Ground['kind'], Verdict['answer']>> = {
   enough: 'yes',
 }
 
-/** @param minimum in percent of the budget. Without one, anything above 0 is enough. */
+/** Whether spending this much leaves the minimum, in percent of the budget, or without one anything at all. An unknown amount never does. */
 export function leavesEnough(budget: Budget, spent: Ratio | undefined, minimum: number | null): boolean {
   if (spent === undefined) return false
   const left = leftAfter(budget, spent)
-  return minimum === null ? sign(left) > 0 : sign(sub(left, mul(budget.allowed, ratio(minimum, 100)))) >= 0
+  if (minimum === null) return sign(left) > 0
+  return compare(left, mul(budget.allowed, ratio(minimum, 100))) >= 0
 }
 
-/** An outage holds deploys outside the service hours too, but not while it has stayed in one maintenance window. */
+/** Whether an outage that counts is going on. That holds deploys outside the service hours too, but not while it has stayed in one maintenance window. */
 function isFailingNow(incident: Incident, budget: Budget): boolean {
   const { now } = budget
   if (incident.counts !== 'yes' || !isRunning(incident, now)) return false
   return !staysInMaintenance(incident, budget.period, now)
 }
 
-/** What an outage or a piece of bad news would add to the logged incidents. */
+/** The seconds that an unconfirmed outage, or a report that an incident was worse, would spend beyond the logged incidents. */
 function addedBy(outage: Incident, budget: Budget): Ratio {
   const { incidents, measured, period } = budget
   if (measured) {
@@ -95,8 +94,8 @@ function addedBy(outage: Incident, budget: Budget): Ratio {
   return sub(spentByOutages([...others, outage], budget), spentByOutages(near, budget))
 }
 
-/** The outage that a verdict depends on: a running one, one without a length, or else the costliest. Undefined if it's a yes with all. */
-function findDeciding(budget: Budget, minimum: number | null): Incident | undefined {
+/** The unconfirmed outage that a verdict depends on: a running one, one without a length, or else the costliest. Undefined if enough is left with all of them. */
+function findDecidingOutage(budget: Budget, minimum: number | null): Incident | undefined {
   const { unconfirmed, spent, now } = budget
   const news = newsAsOutages(budget)
   const running =
@@ -109,7 +108,8 @@ function findDeciding(budget: Budget, minimum: number | null): Incident | undefi
   return weighed.sort((a, b) => compare(a.cost, b.cost)).at(-1)?.outage
 }
 
-function groundOf(standing: Standing): Ground {
+/** The reason for a verdict before freezes and overrides: the first problem that applies, or else that enough is left. */
+function groundByRecord(standing: Standing): Ground {
   const { budget, holds, unended } = standing
   const [hold] = holds
   const { minimum } = stricter(standing)
@@ -122,27 +122,28 @@ function groundOf(standing: Standing): Ground {
   if (trouble) return trouble
   if (hold) return { kind: 'held', hold }
   if (unended) return { kind: 'unended', incident: unended.incident }
-  const outage = findDeciding(budget, minimum)
+  const outage = findDecidingOutage(budget, minimum)
   if (outage) return { kind: 'unsure', outage }
   return onlyInWords(standing).length > 0 ? { kind: 'words' } : { kind: 'enough' }
 }
 
-/** An override doesn't cover the doubts that have come up since. */
-function groundUnder(override: Override, { holds, unended }: Standing): Ground {
+/** The reason for a verdict while an override is in force: that override, unless a doubt has come up since it was made. */
+function groundUnderOverride(override: Override, { holds, unended }: Standing): Ground {
   const hold = holds.find(({ since }) => since > override.since)
   if (hold) return { kind: 'held', hold }
   if (unended && unended.since > override.since) return { kind: 'unended', incident: unended.incident }
   return { kind: 'override', override }
 }
 
+/** The reason for a verdict. A freeze comes first, and an override only counts if nothing new has failed and the gate wouldn't be open anyway. */
 function groundWithDecisions(standing: Standing): Ground {
   const { budget, override, freezes = [] } = standing
   const covering = override && !hasNewTrouble(budget, override) ? override : undefined
   const freeze = holdingFreeze(freezes, covering, budget.now)
   if (freeze) return { kind: 'frozen', freeze }
-  const ground = groundOf(standing)
+  const ground = groundByRecord(standing)
   const isOpenAnyway = ground.kind === 'enough' && !holdingFreeze(freezes, undefined, budget.now)
-  return covering && !isOpenAnyway ? groundUnder(covering, standing) : ground
+  return covering && !isOpenAnyway ? groundUnderOverride(covering, standing) : ground
 }
 
 export function decide(standing: Standing): Verdict {

@@ -23,7 +23,7 @@ import { amountText, balanceSpans, isSettled } from '../../slos/budget-text.ts'
 import { sloMeant } from '../../slos/choose.ts'
 import { targetToPercent } from '../../slos/definition.ts'
 import { untrackedText, youngRecordText } from '../../slos/figures.ts'
-import { orderText } from '../../slos/freeze/freezes.ts'
+import { freezeText } from '../../slos/freeze/freezes.ts'
 import { loadBudget } from '../../slos/load-budget.ts'
 import { computeWhatIf } from '../../slos/measured/what-if.ts'
 import { periodAt } from '../../slos/objective.ts'
@@ -205,7 +205,7 @@ async function deployText(budget: Budget, { slo, turn }: Subject): Promise<strin
   const [standing] = slo.id === '' ? [] : await loadStandings(turn, [slo], false)
   const supposed = { holds: [], policy: NO_POLICY, ...standing, budget, override: undefined }
   const { answer, ground } = decide(supposed)
-  if (ground.kind === 'frozen') return `You couldn't deploy either way. ${orderText([ground.freeze], turn)}`
+  if (ground.kind === 'frozen') return `You couldn't deploy either way. ${freezeText([ground.freeze], turn)}`
   const [policy = stricter(supposed)] = onlyInWords(supposed)
   const rule = quotedPolicy(policy, turn.viewer) ?? minimumRule(policy)
   return compact([DEPLOY_TEXTS[answer], rule]).join(' ')

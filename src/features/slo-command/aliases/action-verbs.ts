@@ -35,6 +35,7 @@ const ACTION = ['action', 'actions', 'todo']
 const isIncident = (text: string): boolean => /^[#U]\d{1,9}$/.test(text)
 const OF_INCIDENT = maybe(slot(isIncident))
 const INCIDENT_OPTION = slot((text) => text.startsWith('incident=') && !text.includes(' '))
+/** Whether a text only lists numbers, such as "1, 2 and 4" or "1-3". */
 const areNumbers = (text: string): boolean =>
   /^#?\d{1,9}(?:[ ,]+\d{1,9})*$/.test(withRangesListed(text).replace(' and ', ' '))
 const NUMBERS = slot(areNumbers)
@@ -43,6 +44,7 @@ const NUMBERS_BEFORE_DAY = slot((text) => areNumbers(text) && !text.includes(' t
 /** A blank alone doesn't part them, since a day such as "20 May" begins with a number too. */
 const LISTED_NUMBERS = slot((text) => /^#?\d{1,9}(?:, ?\d{1,9})*$/.test(text))
 const DAY = slot((text) => dueDaysMeant(text, ANY_TIME).length > 0)
+/** Whether a text may be one person: "me", a mention, a name such as "Mia Wong", or a word that isn't a common one. */
 const isOnePerson = (text: string): boolean =>
   text === 'me' ||
   text === text.match(MENTION)?.[0] ||
@@ -55,6 +57,7 @@ const LIST_WORDS = [...FILTERS, ...ACTION, ...'the by as to owner owners everyon
 /** Whatever the verb, "remind owners" and "sort by due date" are about the list itself. */
 const THE_LIST = slot((text) => text.split(' ').every((word) => LIST_WORDS.includes(word)))
 
+/** The call that changes some actions of an incident: "#2" and "1-3" mean actions 1, 2 and 3 of incident 2. */
 function actionCall(incident: string, numbers: string, values: Arguments<'slo', 'line'>): Call {
   // A list calls the incident "#3", so that alone may mean its action.
   const isMarked = !incident && /^#\d+$/.test(numbers)
@@ -96,18 +99,19 @@ function withoutJoints(words: readonly string[]): string {
   return words.slice(0, words.findLastIndex((word) => !JOINTS.includes(word.toLowerCase())) + 1).join(' ')
 }
 
-/** Splits "dns to Friday" before the longest ending that `read` takes. */
-const ending =
+/** Makes a `Split` that takes the longest ending which `read` accepts. "dns to Friday" gives the action "dns", the joint "to" and "Friday". */
+const splitAtValue =
   (read: (value: string, joint: string, endsWithName: boolean) => Change | false): Split =>
-  (words, endsWithName) =>
-    [...words.keys()]
-      .slice(1)
-      .slice(-LONGEST_VALUE)
-      .flatMap((at) => {
-        const change = read(words.slice(at).join(' '), words[at - 1]?.toLowerCase() ?? '', endsWithName)
-        const line = withoutJoints(words.slice(0, at))
-        return change && line ? { line, ...change } : []
-      })[0]
+  (words, endsWithName) => {
+    const valueStarts = [...words.keys()].slice(1).slice(-LONGEST_VALUE)
+    const changes = valueStarts.flatMap((at) => {
+      const joint = words[at - 1]?.toLowerCase() ?? ''
+      const change = read(words.slice(at).join(' '), joint, endsWithName)
+      const line = withoutJoints(words.slice(0, at))
+      return change && line ? { line, ...change } : []
+    })
+    return changes[0]
+  }
 
 const isMention = (word = ''): boolean => word.startsWith('@') || hasMention(word)
 const NO_NAMES: Known = { names: [] }
@@ -120,7 +124,8 @@ function isPlainlyOwner(owner: string, endsWithName: boolean): boolean {
   return people.every((who) => !who.includes(' ') && (endsWithName || isMarked(who)))
 }
 
-const withOwner = ending((owner, joint, endsWithName) => {
+/** Splits "dns to Mia" into the action and its new owner. */
+const withOwner = splitAtValue((owner, joint, endsWithName) => {
   const isPerson = PERSON.fits(owner, NO_NAMES)
   // Without "to", the last word may be the action's own.
   const isOwner =
@@ -129,47 +134,50 @@ const withOwner = ending((owner, joint, endsWithName) => {
       : isPerson && isPlainlyOwner(owner, endsWithName)
   return isOwner && { owner }
 })
-const withDay = ending((due, joint) => {
-  const isLength = ['day', 'days', 'week', 'weeks', 'month', 'months'].includes(due.split(' ')[1] ?? '')
+/** Splits "dns to Friday" into the action and its due day, and "dns by 2 days" into the action and how much later it's due. */
+const withDay = splitAtValue((due, joint) => {
   if (due.startsWith('by ') && !NONE.test(due)) return false
-  if (isLength && dueDaysMeant(`in ${due}`, ANY_TIME)[0] && !['next', 'this'].includes(due.split(' ')[0] ?? ''))
-    return joint === 'in' ? false : { later: due }
+  const [amount = '', unit = ''] = due.split(' ')
+  const isLength = /^(?:day|week|month)s?$/.test(unit) && !['next', 'this'].includes(amount)
+  if (isLength && dueDaysMeant(`in ${due}`, ANY_TIME)[0]) return joint !== 'in' && { later: due }
   return (NONE.test(due) || dueDaysMeant(due, ANY_TIME).length > 0) && { due }
 })
+/** Splits "dns to incident 3" into the action and the incident to move it to. */
 const withIncident: Split = (words) => {
-  const [, line = '', incident] =
-    /^(.+) #(\d{1,9})$/.exec(words.join(' ').replace(' incident ', ' #').replace('##', '#')) ?? []
+  const marked = words.join(' ').replace(' incident ', ' #').replace('##', '#')
+  const [, line = '', incident] = /^(.+) #(\d{1,9})$/.exec(marked) ?? []
   return incident ? { line: withoutJoints(line.split(' ')), incident } : undefined
 }
-const withTicket = ending((ticket) => isTicket(ticket) && { ticket })
-const withState = ending((word) => [...DONE, 'open'].includes(word) && { to: word === 'open' ? 'open' : 'done' })
+const withTicket = splitAtValue((ticket) => isTicket(ticket) && { ticket })
+const withState = splitAtValue((word) => [...DONE, 'open'].includes(word) && { to: word === 'open' ? 'open' : 'done' })
 const ownerFirst: Split = ([owner, ...words]) =>
   isMention(owner) && words[0] ? { owner, line: words.join(' ') } : undefined
-/** "Extend cache TTL to 2 days" may be a task of its own, even if another has those words. */
+/** Makes a split ask first if it names its action by words, since "Extend cache TTL to 2 days" may be a new task. */
 const orNewAction =
   (split: Split): Split =>
   (...args) => {
     const change = split(...args)
     return change && readActionName(change.line ?? '').keywords[0] ? { ...change, unsure: 'yes' } : change
   }
-const whole =
+/** Makes a `Split` that takes all the words for the action's name, as in "done dns". */
+const allAsName =
   (change: Change = {}): Split =>
   (words) => ({ line: withoutJoints(words), ...change })
 
 /** A verb and an action's words or reference. The first split that fits counts. Without a value, the action's form opens. */
 const VERBS: readonly (readonly [verbs: readonly string[], ...splits: Split[]])[] = [
-  [DONE, whole({ to: 'done' })],
-  [['reopen', 'undone'], whole({ to: 'open' })],
-  [REMOVE, whole({ to: 'drop' })],
-  [['assign', 'reassign', 'owner'], withOwner, ownerFirst, whole()],
+  [DONE, allAsName({ to: 'done' })],
+  [['reopen', 'undone'], allAsName({ to: 'open' })],
+  [REMOVE, allAsName({ to: 'drop' })],
+  [['assign', 'reassign', 'owner'], withOwner, ownerFirst, allAsName()],
   [['give'], withOwner],
-  [['take', 'claim'], whole({ owner: 'me' })],
-  [['unassign'], whole({ owner: 'none' })],
-  [['due', 'postpone', 'snooze', 'defer', 'reschedule'], withDay, whole()],
+  [['take', 'claim'], allAsName({ owner: 'me' })],
+  [['unassign'], allAsName({ owner: 'none' })],
+  [['due', 'postpone', 'snooze', 'defer', 'reschedule'], withDay, allAsName()],
   [['push', 'move', 'delay', 'extend'], withIncident, orNewAction(withDay)],
   [['link', 'ticket'], withTicket],
   [['mark'], withState],
-  [['edit'], whole()],
+  [['edit'], allAsName()],
 ]
 /** With a capital, any other verb begins a new action, as in "Delete the stale replicas". */
 const NEVER_TEXT = ['done', 'reopen', 'assign', 'reassign', 'unassign', 'postpone', 'snooze']
@@ -179,11 +187,11 @@ function readVerb(text: string, endsWithName: boolean): Change | undefined {
   const [first = '', ...words] = text.split(' ')
   const verb = NEVER_TEXT.includes(first.toLowerCase()) ? first.toLowerCase() : first
   const [, ...splits] = VERBS.find(([verbs]) => verbs.includes(verb)) ?? []
-  const isOne = words[0] && !text.includes('\n') && !THE_LIST.fits(words.join(' '), NO_NAMES)
-  return isOne ? splits.flatMap((split) => split(words, endsWithName) ?? [])[0] : undefined
+  if (!words[0] || text.includes('\n') || THE_LIST.fits(words.join(' '), NO_NAMES)) return undefined
+  return splits.flatMap((split) => split(words, endsWithName) ?? [])[0]
 }
 
-/** "dns done", and "dns due Friday" or "dns @Mia", which are too short for a new action. */
+/** Reads a change whose action comes first: "dns done", and "dns due Friday" or "dns @Mia", which are too short for a new action. */
 function readVerbLast(text: string, endsWithName: boolean): Change | undefined {
   const words = text.split(' ')
   const isState = ['done', 'closed', 'finished', 'completed'].includes(words.at(-1) ?? '')
@@ -191,11 +199,12 @@ function readVerbLast(text: string, endsWithName: boolean): Change | undefined {
   const due = words.indexOf('due')
   if (due <= 0 && !isMention(words.at(-1))) return undefined
   const change = due > 0 ? withDay(words.toSpliced(due, 1), endsWithName) : withOwner(words, endsWithName)
-  return change && readActionName(change.line ?? '').keywords.length < 2 && !beginsWithVerb(text) ? change : undefined
+  if (!change || beginsWithVerb(text)) return undefined
+  return readActionName(change.line ?? '').keywords.length < 2 ? change : undefined
 }
 
-/** The words may be a new action after all, so that's offered if they fit none for sure. */
-const byWords = (before: Alias['steps'], read: typeof readVerb): Alias[] =>
+/** The aliases for a change that names its action by words, as in "action assign dns to Mia". Those may be a new action, which `or` offers. */
+const aliasesByWords = (before: Alias['steps'], read: typeof readVerb): Alias[] =>
   [true, false].map((endsWithName) => {
     const rest = slot((text, { library }) => {
       const isKnownWord = library?.search.knows(text.split(' ').at(-1) ?? '') ?? false
@@ -271,9 +280,9 @@ export const ACTIONS: readonly Alias[] = [
   alias([ENDED_WORDS, 'action', TEXT], (line) => sloCall('change-action', { line, to: 'done' })),
   alias(['reopen', 'action', TEXT], (line) => sloCall('change-action', { line, to: 'open' })),
   alias([ACTION, QUESTION], '/slo actions'),
-  ...byWords([ACTION], readVerb),
-  ...byWords(['assign'], (text, endsWithName) => readVerb(`assign ${text}`, endsWithName)),
-  ...byWords([['action', 'todo']], readVerbLast),
+  ...aliasesByWords([ACTION], readVerb),
+  ...aliasesByWords(['assign'], (text, endsWithName) => readVerb(`assign ${text}`, endsWithName)),
+  ...aliasesByWords([['action', 'todo']], readVerbLast),
   // These look like a verb that doesn't exist, or one whose values are in another order.
   ...[
     [WORD, maybe(NUMBER)],

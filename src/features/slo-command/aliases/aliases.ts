@@ -66,8 +66,8 @@ export const USAGE = [
 /** "/slo set tracker 99.9" saves an SLO, but "/slo set policy 25" hardly does. */
 const NO_TARGET = slot((text) => !text.startsWith('target') && targetsIn(text)[0]?.from !== 0)
 
-/** Show, set and remove, before or after the name of something that a channel has one of. */
-const setting = (name: string, off: string): Alias[] => [
+/** The aliases that show, set and remove a channel's setting, such as "policy show" and "clear tracker". `off` is the value that removes it. */
+const settingAliases = (name: string, off: string): Alias[] => [
   alias([name, VERB, HELP], () => usageCall('slo', name)),
   alias([name, [...SHOW, ''], ['for', ''], maybe(SLO)], `/slo ${name}`),
   alias([name, CLEAR], `/slo ${name} ${off}`),
@@ -118,10 +118,10 @@ const SETTINGS: readonly Alias[] = [
   alias(['monthly', unlessSlo(wordOf(SHOW))], () => sloCall('monthly')),
   alias(['actions', 'remind', REST], (filter) => `/slo remind ${filter}`),
   alias(['reminders', TURN_ON], '/slo reminders on'),
-  ...setting('policy', 'default'),
-  ...setting('weekly', 'off'),
-  ...setting('tracker', 'off'),
-  ...setting('reminders', 'off'),
+  ...settingAliases('policy', 'default'),
+  ...settingAliases('weekly', 'off'),
+  ...settingAliases('tracker', 'off'),
+  ...settingAliases('reminders', 'off'),
   // One word, a question or a request to see it is hardly a policy.
   alias(
     [

@@ -25,7 +25,7 @@ import { ENDED_WORDS } from '../../incidents/typed.ts'
 import { kindOfLabel } from '../../record/entry-kinds.ts'
 import { DONE, NUMBER, SLO, SMALL_NUMBER, START, unlessSlo, VERB } from './words.ts'
 
-/** Without a time, it begins now. */
+/** The line that logs a running incident: "checkout" and "14:02" give "/slo log checkout since 14:02". Without a time, it begins now. */
 function startLine(name: string, rest: string): string {
   const [first] = valuesIn(rest).filter(({ kind }) => kind === 'time' || kind === 'range')
   // Right after "now", a severity would pass for a part of a phrase.
@@ -34,12 +34,14 @@ function startLine(name: string, rest: string): string {
   return `/slo log ${name} ${first.kind === 'time' && first.from === 0 ? 'since ' : ''}${rest}`
 }
 
-const mayStart = (name: string, rest = ''): Guess => ({
+/** Asks whether to start an incident, for words that may mean something else. */
+const askToStart = (name: string, rest = ''): Guess => ({
   confirm: startLine(name, rest),
   question: `Should I start an incident${name && ` on ${name}`}${rest && ` (${quoted(rest)})`}? It counts against the budget until you end it.`,
 })
 
-const logKnown = (name: string, incident: string, share: string): Call =>
+/** The call that logs an unconfirmed incident, as in "/slo log #3 30%". */
+const logUnconfirmedCall = (name: string, incident: string, share: string): Call =>
   sloCall('confirm', { name, incident, share: share.replace('share=', '') })
 
 const mayEnd = (incident: string): Guess => ({
@@ -55,15 +57,15 @@ const SIGNED_NUMBER = unlessSlo(slot((text, known) => NUMBER.fits(text, known) &
 const SHARE = slot((text) => text.endsWith('%') && !text.includes(' '))
 const FIELD = wordOf([...FIELD_NAMES, 'title'])
 const LABEL = slot((text) => kindOfLabel(text) !== undefined)
-/** The channel's only SLO is meant by default. Any other word could be the name of another. */
-const starts = (...verb: Alias['steps']): Alias[] => [
+/** The aliases that start an incident after a verb, as in "start checkout 14:02". An unknown word may be another SLO's name, so that asks first. */
+const startAliases = (...verb: Alias['steps']): Alias[] => [
   alias([...verb, maybe(SLO), ['is', ''], ['down', ''], ['now', '']], (name) => startLine(name, '')),
   alias([...verb, ['on', 'for', ''], SLO, ['at', ''], TEXT], startLine),
   alias(
     [...verb, slot((text) => severitiesIn(text)[0]?.to === text.length && !text.includes(' ')), SLO, REST],
     (severity, name, rest) => startLine(name, `${severity} ${rest}`),
   ),
-  alias([...verb, TEXT], (rest) => mayStart('', rest)),
+  alias([...verb, TEXT], (rest) => askToStart('', rest)),
 ]
 
 export const INCIDENTS: readonly Alias[] = [
@@ -79,18 +81,18 @@ export const INCIDENTS: readonly Alias[] = [
   alias([['incident', 'outages'], maybe(SLO)], (name) => `/slo incidents ${name}`),
   alias(['history', REST], (rest) => `/slo incidents ${rest}`),
   alias([[...START, 'new'], 'incident', VERB], () => usageCall('slo', 'incident')),
-  ...starts(['incident', 'outage'], [...START, 'new', 'create']),
-  ...starts([...START, 'new', 'open'], 'incident'),
-  alias(['start'], () => mayStart('')),
-  alias([SLO, ['is', ''], 'down'], mayStart),
-  alias([['down', 'open'], SLO], mayStart),
-  ...starts(START),
+  ...startAliases(['incident', 'outage'], [...START, 'new', 'create']),
+  ...startAliases([...START, 'new', 'open'], 'incident'),
+  alias(['start'], () => askToStart('')),
+  alias([SLO, ['is', ''], 'down'], askToStart),
+  alias([['down', 'open'], SLO], askToStart),
+  ...startAliases(START),
   alias(['incident', 'open', maybe(SLO), REST], (name, rest) => ({
-    ...mayStart(name, rest),
+    ...askToStart(name, rest),
     choices: { 'List the open ones': '/slo incidents open' },
   })),
-  alias([OR_INCIDENT, 'log', maybe(SLO), SIGNED_NUMBER, maybe(SHARE)], logKnown),
-  alias(['log', maybe(SLO), ['incident', 'outage'], unlessSlo(NUMBER), maybe(SHARE)], logKnown),
+  alias([OR_INCIDENT, 'log', maybe(SLO), SIGNED_NUMBER, maybe(SHARE)], logUnconfirmedCall),
+  alias(['log', maybe(SLO), ['incident', 'outage'], unlessSlo(NUMBER), maybe(SHARE)], logUnconfirmedCall),
   alias([INCIDENT, ['add', 'log'], REST], (rest) => `/slo log ${rest}`),
   alias([['add', 'log'], ['incident', 'outage'], TEXT], (rest) => `/slo log ${rest}`),
   alias([['incident', ''], ENDED_WORDS, OR_INCIDENT, unlessSlo(NUMBER)], mayEnd),

@@ -20,7 +20,7 @@ import { AUDITED } from '../../reports/audit-log.ts'
 import { changeSentence } from '../../reports/audit-text.ts'
 import { findGains, turnsText } from '../../slos/gains.ts'
 
-/** Whoever saw an SLO until now learns that it's forgotten or private. */
+/** Adds the SLOs as they were before a change to the reader's, so that whoever saw one until now learns that it's forgotten or private. */
 function withFormerSlos(entries: readonly AuditEntry[], reader: Reader): Reader {
   const former = (entries as readonly Edit[]).flatMap(({ kind, before, after }) =>
     kind === 'slo' ? (before ?? after ?? []) : [],
@@ -28,13 +28,14 @@ function withFormerSlos(entries: readonly AuditEntry[], reader: Reader): Reader 
   return { ...reader, slos: [...reader.slos, ...former.filter((slo) => seesSlo(reader.viewer, slo))] }
 }
 
+/** Whether a reader may learn of an entry of the audit log: it's of an SLO that they see, and from their channel unless they read the workspace. */
 function isInSight({ kind, slo, place }: AuditEntry, reader: Reader): boolean {
   const { viewer } = reader
   if (!AUDITED.includes(kind) || (slo !== null && !sloOf({ slo }, reader))) return false
   return place === viewer.place || (viewer.readsWorkspace && reachBeyond(viewer))
 }
 
-/** Empty if the change speaks for itself, as a looser target does. */
+/** Says what a change gains, such as " With that, there's enough budget to deploy checkout." Empty if it speaks for itself, as a looser target does. */
 async function effectText(entries: readonly AuditEntry[], reader: Reader): Promise<string> {
   const gains = await findGains(entries as readonly Edit[], reader)
   const enough = gains.flatMap(({ slo, enoughBy }) => (enoughBy ? slo.name : []))
@@ -47,25 +48,26 @@ async function effectText(entries: readonly AuditEntry[], reader: Reader): Promi
 }
 
 /** Such as "@Ben excluded #3 on checkout (2 hours, today 09:00). Reason: the CDN." Empty if the reader may see none of it. */
-async function whatText(entries: readonly AuditEntry[], reader: Reader, hasEffect = true): Promise<string> {
+async function changeText(entries: readonly AuditEntry[], reader: Reader, hasEffect = true): Promise<string> {
   const widened = withFormerSlos(entries, reader)
   const [seen] = await seenChanges([entries.filter((entry) => isInSight(entry, widened))], widened)
-  return seen ? `${changeSentence(seen, widened)}${hasEffect ? await effectText(seen, reader) : ''}` : ''
+  if (!seen) return ''
+  return changeSentence(seen, widened) + (hasEffect ? await effectText(seen, reader) : '')
 }
 
-/** Empty if the reader may see none of it. */
+/** Says that a change needs approval, what it is, and whose approval. Empty if the reader may see none of it. */
 export async function requestText(entries: readonly AuditEntry[], reader: Reader): Promise<string> {
-  const [what, { approvers, place }] = await Promise.all([whatText(entries, reader), loadOversight(reader)])
+  const [what, { approvers, place }] = await Promise.all([changeText(entries, reader), loadOversight(reader)])
   const isElsewhere = place !== undefined && place !== hereOf(reader.viewer)
   const asked = isElsewhere ? " I've asked in the channel of the workspace's policy." : ''
   const until = `It doesn't count until ${approversText(approvers)} approves it.`
   return what && `This change needs approval: ${what} ${until}${asked}`
 }
 
-/** @param by who has declined it. Its author isn't named, since not every channel may know who that is. */
+/** Words a change that waits, was made, or was declined or withdrawn by the person `by`. It doesn't name a withdrawing author, whom not every channel may know. */
 async function decisionText({ state, entries }: Decision, by: string, reader: Reader): Promise<string> {
   if (state === 'waiting') return requestText(entries, reader)
-  const what = await whatText(entries, reader, state !== 'declined')
+  const what = await changeText(entries, reader, state !== 'declined')
   if (state !== 'declined' || !what) return what
   const act = by === entries[0]?.person ? 'Its author has withdrawn' : `${mention(by)} has declined`
   return `${act} this change, so it doesn't count: ${what}`
@@ -88,7 +90,7 @@ export async function decisionReply(decision: Decision, turn: Turn): Promise<Rep
   return { blocks: [text(words || HIDDEN), ...buttons(row)], answer }
 }
 
-/** Beside guests, only a member who presses learns what it is. */
+/** A notice without details for a channel where guests read along. Only a member who presses its button learns what the change is. */
 function hiddenBlocks({ state, entries }: Decision, { context: { asker } }: Reader): Notice['blocks'] {
   if (!isConfined(asker) || (state !== 'made' && state !== 'waiting')) return []
   const what = state === 'waiting' ? 'A change needs approval' : 'A team has given itself budget or opened its gate'
@@ -96,6 +98,7 @@ function hiddenBlocks({ state, entries }: Decision, { context: { asker } }: Read
   return [text(`${what}. I can't show it here, because ${whoReadsAlong(asker)}.`), ...buttons([show])]
 }
 
+/** The notice of a decision for one channel, worded for anybody who reads there. Empty if they may learn nothing of it. */
 async function noticeIn(place: string, decision: Decision, context: Context, poster: Poster): Promise<Notice[]> {
   const { workspace, now, person } = context.asker
   const asker = await anyReaderIn({ workspace, place }, { store: await context.store(), poster }, now)
@@ -106,7 +109,7 @@ async function noticeIn(place: string, decision: Decision, context: Context, pos
   return blocks.length > 0 ? [{ place, blocks, answer: { type: 'decision' } }] : []
 }
 
-/** One for each channel that hears of it, apart from the one that gets the reply. */
+/** A notice for each channel that hears of a decision, apart from the one that gets the reply. */
 export async function decisionNotices(decision: Decision, context: Context, poster: Poster): Promise<Notice[]> {
   const places = new Set(decision.places)
   places.delete(hereOf(viewerOf(context.asker)))

@@ -55,7 +55,8 @@ async function withLastHour(entries: readonly AuditEntry[], { queries, workspace
   const settled = new Set<string>()
   for (const entry of saved.filter(({ before, after }) => before ?? after)) {
     const key = rowKey(entry as Edit)
-    if (entry.person !== entries[0]?.person || entry.approver !== null) settled.add(key)
+    const isOwnAndUnapproved = entry.person === entries[0]?.person && entry.approver === null
+    if (!isOwnAndUnapproved) settled.add(key)
     const later = joined.get(key) ?? (entry.kind === 'incident' && isOnSameBudget(entry) ? entry : undefined)
     if (later && !settled.has(key))
       joined.set(key, { kind: entry.kind, before: entry.before, after: later.after } as Edit)
@@ -63,18 +64,19 @@ async function withLastHour(entries: readonly AuditEntry[], { queries, workspace
   return [...joined.values()]
 }
 
-/** Whether a change loosens a rule or still gives budget back, without its exempt parts and with its author's last hour. */
+/** Whether a change needs an approver: it loosens a rule, or gains budget both by itself and together with its author's changes of the last hour. */
 async function mustWait(entries: readonly AuditEntry[], reader: Reader): Promise<boolean> {
   const remaining = (edits: readonly Edit[]): Edit[] => edits.map((edit) => withoutExemptPart(edit, reader.now))
   const edits = entries as readonly Edit[]
   const joined = await withLastHour(entries, reader)
-  const own = new Set(edits.map(rowKey))
-  if (joined.some((edit) => (edit.before ?? edit.after) && own.has(rowKey(edit)) && loosens(edit, reader))) return true
+  const editedRows = new Set(edits.map(rowKey))
+  const isOfThisChange = (edit: Edit): boolean => Boolean(edit.before ?? edit.after) && editedRows.has(rowKey(edit))
+  if (joined.some((edit) => isOfThisChange(edit) && loosens(edit, reader))) return true
   const isExempt = (await findGains(remaining(edits), reader)).length === 0
   return !isExempt && (await findGains(remaining(joined), reader)).length > 0
 }
 
-/** Undefined unless the change gives budget back. */
+/** Decides which channel hears of a change that gives budget back, and whether it waits for an approver. Undefined for any other change. */
 export async function weigh(entries: readonly AuditEntry[], context: Context): Promise<Weight | undefined> {
   const { workspace, now, person } = context.asker
   const edits = entries as readonly Edit[]

@@ -34,7 +34,7 @@ interface Saved extends SavedSlos {
   readonly hasSlo: boolean
 }
 
-/** A calculation works without the store, as if nothing were saved. */
+/** Loads the SLOs that the asker sees. If the store is down or slow there are none, so that a calculation still works. */
 async function loadSaved(context: Context): Promise<Saved> {
   async function load(): Promise<Saved> {
     const reader = await openReader(context)
@@ -49,7 +49,7 @@ const asRequest = (parsed: Candidate, context: Context): CallRequest => ({
   ...withReadingNotes(parsed, context),
 })
 
-/** Fills in a calculation's target. A menu asks for a target, so people put their SLO's name there. */
+/** Fills in a calculation's missing target from a saved SLO. A menu asks for a target, so people may also put their SLO's name there. */
 export async function completeCall(request: CallRequest, context: Context): Promise<CallRequest> {
   const { act, ask, call, unread = [] } = request
   const subcommand = findSubcommand(context.commands, call)
@@ -66,7 +66,7 @@ export async function completeCall(request: CallRequest, context: Context): Prom
   return filled ? asRequest({ ...filled, unread }, context) : request
 }
 
-/** The same for a typed line, in which an SLO's name may stand anywhere. */
+/** Like `completeCall` for a typed line, in which an SLO's name may stand anywhere, as in "/budget burn checkout 2%". */
 export async function completeLine(request: CallRequest, line: CommandLine, context: Context): Promise<CallRequest> {
   const calculates = line.hasSlash && line.command.calculates && !helpCall(line)
   if (!calculates || !mayNameSlo(request, context)) return completeCall(request, context)
@@ -94,7 +94,7 @@ async function readWithSavedSlo(line: CommandLine, saved: Saved): Promise<Candid
   return system ?? (await asFigure(line, saved)) ?? orQuestionBack(() => withOneName(line, saved))
 }
 
-/** "/availability checkout > db 99.9" has an SLO's target for each name that has no figure after it. */
+/** Reads "/availability checkout > db 99.9" as a system, and fills in the target of each SLO whose name has no figure after it. */
 async function asSystem({ command, rest }: CommandLine, { slos, context }: Saved): Promise<Candidate | undefined> {
   const bare = mentionsIn(rest, slos).filter(({ to }) => Number.isNaN(Number.parseFloat(rest.slice(to))))
   if (bare.length === 0) return undefined
@@ -149,14 +149,14 @@ async function withOneName({ command, rest }: CommandLine, saved: Saved): Promis
   const isBurn = others.startsWith('rate ') && others.endsWith('%')
   const line = replaceRange(rest, mention, `target=${target}`)
   const typed = command.name === 'calc' ? undefined : await parse(isBurn ? line.replace('rate', 'burn') : line)
-  if (typed?.call.raw.target === target) return forSlo(typed, slo, saved)
+  if (typed?.call.raw.target === target) return completeForSlo(typed, slo, saved)
   const bare = await parse(others)
   const takesNoTarget = bare && !bare.ask && ['rate', 'sla-credit'].includes(bare.call.form)
   return takesNoTarget ? onSavedSlo(bare.call, slo, saved) : undefined
 }
 
-/** A line that was read with an SLO's target in place of its name. If it asks back, each button is for that SLO too. */
-async function forSlo(typed: Candidate, slo: SloRow, saved: Saved): Promise<Candidate> {
+/** Completes a line that was parsed with an SLO's target in place of its name. If it asks a question back, each button gets that SLO too. */
+async function completeForSlo(typed: Candidate, slo: SloRow, saved: Saved): Promise<Candidate> {
   const onSlo = (call: Call) => onSavedSlo(withArguments(call, { target: '' }), slo, saved)
   const { ask } = typed
   if (!ask) return (await onSlo(typed.call)) ?? { ...typed, usedSlo: slo.name }
@@ -183,7 +183,7 @@ async function onSavedSlo(typed: Call, slo: SloRow | undefined, saved: Saved): P
   return filled?.usedSlo && call.form === 'burn' ? rememberedAsTyped(filled, call) : filled
 }
 
-/** Without a target, the only percentage of "/budget burn 2%" is its error rate. */
+/** Takes the only percentage of "/budget burn 2%" for its error rate, since one under 50 is no target. */
 function withoutLowTarget(call: Call): Call {
   const { target = '', errors } = call.raw
   const isErrorRate = call.form === 'burn' && !errors && target.endsWith('%') && Number.parseFloat(target) < 50
@@ -201,18 +201,18 @@ async function budgetLeft(call: Call, slo: SloRow | undefined, saved: Saved): Pr
   return { ...filled, readings: [`That leaves out the incidents of ${slo?.name}.`] }
 }
 
-/** The record has lengths, so failed requests such as "500 of 2M" can't be added to it. */
+/** Whether these are failed requests, such as "500 of 2M". The record has lengths, so they can't be added to it. */
 const isCount = (outages: string | undefined, context: Context): boolean =>
   (unlessRefused(() => outagesOrFailed.read(outages ?? '', context))?.basis ?? 'time') !== 'time'
 
-/** A command only calculates, so its outage is a what-if until somebody counts it. */
+/** Answers "/budget left 20m" as a what-if, since a calculation stores nothing, and offers to count that outage. */
 function whatIf(name: string | undefined, outages: string, period: string | undefined): Candidate {
   const count = sloCall('tell', { name, when: outages })
   const also = { question: "I haven't counted that outage.", label: 'Count it', call: count }
   return { call: sloCall('what-if', { name, another: outages, period }), also }
 }
 
-/** A follow-up on another SLO mustn't start from this one's balance. */
+/** Has the thread remember a calculation without its SLO's balance, which a follow-up on another SLO mustn't start from. */
 function rememberedAsTyped(filled: Candidate, typed: Call): Candidate {
   const { target, window } = filled.call.raw
   const about = sloCall('show', { name: filled.usedSlo })

@@ -43,7 +43,7 @@ export function figureIn(
   return figure && { figure, said, periods, named }
 }
 
-/** "For the QBR" says why somebody asks. Without an SLO's name, it could be a service that has none. */
+/** Drops an ending such as "for the QBR", which only says why somebody asks. "For our users" narrows the question, and stays. */
 function withoutPurpose(said: readonly string[]): readonly string[] {
   const at = said.lastIndexOf('for')
   const isPurpose = at > 0 && ['the', 'my', 'our'].includes(said[at + 1] ?? '') && said.length - at <= 5
@@ -51,7 +51,7 @@ function withoutPurpose(said: readonly string[]): readonly string[] {
   return isPurpose && !narrows && !askedFigure(said) ? said.slice(0, at) : said
 }
 
-/** @param name the SLO that is meant, or undefined for all of them */
+/** Picks the call that answers a question for a figure, on the SLO with that name or else on all. Undefined if none fits. */
 export async function answerFigure(
   question: FigureQuestion,
   name: string | undefined,
@@ -84,6 +84,7 @@ export async function answerFigure(
   }
 }
 
+/** The call that compares two periods, a period with the one before it, or several SLOs. */
 function comparison({ periods: [first, second], named }: FigureQuestion, name: string | undefined): Call | undefined {
   // Two SLOs side by side are the overview.
   if (named.length > 1) return second ? undefined : sloCall('show', { period: first?.period, figure: 'uptime' })
@@ -91,6 +92,7 @@ function comparison({ periods: [first, second], named }: FigureQuestion, name: s
   return sloCall('show', { name, period: first?.period, versus: second?.period ?? 'before' })
 }
 
+/** The call that works out the availability of a system that needs all of these SLOs to be up. */
 async function inSeries(slos: readonly SloRow[], period: string | undefined, context: Context): Promise<Candidate> {
   const parts = await Promise.all(slos.map((slo) => availabilityOfPart(slo, period, context)))
   const source = `the ${period ? 'uptimes' : 'targets'} of ${listText(slos.map(({ name }) => name))}`

@@ -54,7 +54,7 @@ function checkSettled(budget: Budget): void {
     throw new Refusal('unknown-size', `That depends on ${uncountedText(budget)}.`, `/slo ${budget.slo.name}`)
 }
 
-/** A burn rate, or repeated outages, would otherwise start from a full budget. */
+/** Starts a burn rate or repeated outages from what the SLO has left, unless the call has its own balance, target or window. */
 async function withBalance(call: Call, slo: SloRow, context: Context): Promise<Filled> {
   const { left, gone, spends, each, target = slo.target, window } = call.raw
   const drainsBudget = ['burn', 'rate'].includes(call.form) || each
@@ -67,12 +67,13 @@ async function withBalance(call: Call, slo: SloRow, context: Context): Promise<F
   return { call: withArguments(call, values), readings: [text] }
 }
 
-/** Rounding down keeps a missed tier missed. A credit is owed or not, so it needs a figure that is settled. */
+/** Fills in an SLA credit's availability from the record, rounded down so that a missed tier stays missed. A credit is owed or not, so it takes no estimate. */
 async function withAvailability(call: Call, slo: SloRow, asked: string | undefined, context: Context): Promise<Filled> {
   const { budget, spent, text } = await loadSource(slo, call.raw.month ?? asked ?? 'this month', context)
   checkSettled(budget)
   const { period, whole, now } = budget
-  const percent = ratio(floor(mul(most(ZERO, sub(ONE, div(spent, whole))), ratio(10n ** 10n))), 10n ** 8n)
+  const availability = most(ZERO, sub(ONE, div(spent, whole)))
+  const percent = ratio(floor(mul(availability, ratio(10n ** 10n))), 10n ** 8n)
   const values = {
     availability: `${toFixed(percent, 8)}%`,
     month: `${Math.round((period.to - period.from) / DAY_MS)}d`,
@@ -82,7 +83,7 @@ async function withAvailability(call: Call, slo: SloRow, asked: string | undefin
   return { call: withArguments(call, values), readings }
 }
 
-/** The time between failures goes by how long the service was impaired, whatever share of it. */
+/** Fills in the downtime, the number of failures and the period for a time between failures. Any impact counts as down. */
 async function withFailures(call: Call, slo: SloRow, asked: string | undefined, context: Context): Promise<Filled> {
   const { budget, text } = await loadSource(slo, asked, context)
   const { period, now } = budget
@@ -101,7 +102,8 @@ async function withFailures(call: Call, slo: SloRow, asked: string | undefined, 
   return { call: withArguments(call, values), readings: [text, 'It only counts the logged incidents.'] }
 }
 
-async function fill(call: Call, slo: SloRow, context: Context, period: string | undefined): Promise<Filled> {
+/** Fills in the values that this kind of calculation can take from an SLO. */
+async function fillFromSlo(call: Call, slo: SloRow, context: Context, period: string | undefined): Promise<Filled> {
   if (call.form === 'sla-credit') return withAvailability(call, slo, period, context)
   if (call.form === 'repair') return withFailures(call, slo, period, context)
   const raw = { window: windowAsTyped(slo), ...(call.form !== 'rate' && { target: slo.target }), ...call.raw }
@@ -113,12 +115,12 @@ async function fill(call: Call, slo: SloRow, context: Context, period: string | 
  * @param period what the question is about, if the call has no option for that
  */
 export async function withRecord(call: Call, slo: SloRow, context: Context, period?: string): Promise<Filled> {
-  return canUseRecord(call) ? { ...(await fill(call, slo, context, period)), usedSlo: slo.name } : { call }
+  return canUseRecord(call) ? { ...(await fillFromSlo(call, slo, context, period)), usedSlo: slo.name } : { call }
 }
 
 const MOST_OFFERED = 8
 
-/** The same for the SLO that is named, or else the channel's only one. With several, it asks which. */
+/** Completes a calculation from the SLO that is named, or else from the channel's only one. With several, it asks which. */
 export async function calculationOn(
   name: string | undefined,
   call: Call,

@@ -25,11 +25,11 @@ import { verdictReply } from '../deploy.ts'
 import { oneOf, reasonKind, sloName, words } from '../options.ts'
 import { endOfFreeze, isInForce } from '../verdict.ts'
 import {
+  type FreezeRows,
   freezesText,
+  groupFreezeRows,
   loadFreezes,
   momentText,
-  type Order,
-  ordersOf,
   readableReason,
   reasonText,
   spanText,
@@ -58,15 +58,16 @@ const freezesJson = (freezes: readonly Freeze[], reader: Reader): z.infer<typeof
 /** A channel can plan this many, so that a verdict never has to load more. */
 const MOST_PLANNED = 20
 
+/** Says who has set, ended or cancelled which freezes, such as "@Mia has frozen deploys for checkout until Mon 10 May 09:00." */
 function doneText(edits: readonly Edit<'freeze'>[], turn: Turn): string {
   const who = mention(turn.context.asker.person)
-  const set = ordersOf(edits.flatMap(({ after }) => after ?? [])).map((order) => {
+  const set = groupFreezeRows(edits.flatMap(({ after }) => after ?? [])).map((order) => {
     const [first] = order
     const when = `${spanText(first, turn.now, turn.clock)}${reasonText(first, turn)}`
     const leeway = first.slo === null ? " Any member can override that for an hour, and I'll say so here." : ''
     return `${who} has frozen deploys for ${whomText(order, turn)} ${when}.${leeway}`
   })
-  const ended = ordersOf(edits.flatMap(({ before, after }) => (after ? [] : (before ?? [])))).map((order) => {
+  const ended = groupFreezeRows(edits.flatMap(({ before, after }) => (after ? [] : (before ?? [])))).map((order) => {
     const verb = order[0].since > turn.now ? 'cancelled' : 'ended'
     return `${who} has ${verb} the freeze for ${whomText(order, turn)}${reasonText(order[0], turn)}.`
   })
@@ -74,7 +75,7 @@ function doneText(edits: readonly Edit<'freeze'>[], turn: Turn): string {
   return [...new Set(set.length > 0 ? set : ended)].join(' ')
 }
 
-/** It names the other freezes too, since the gate goes by all. */
+/** Confirms a change to a freeze. It names the other freezes on those SLOs too, since the gate goes by all. */
 export async function freezeConfirmation(
   change: Change,
   turn: Turn,
@@ -113,7 +114,7 @@ async function refuseWithoutSlos(raw: Raw, turn: Turn): Promise<never> {
   throw new Refusal('no-slo', message, SET_EXAMPLE).offering((await mayApprove(turn)) ? [forAll] : [])
 }
 
-/** Null stands for all teams. */
+/** The ids of the SLOs to freeze: the one that is named, or the channel's. A single null stands for all teams, which takes an approver. */
 async function idsToFreeze({ name, teams }: FreezeArgs, raw: Raw, turn: Turn): Promise<(string | null)[]> {
   if (teams && name) throw new Refusal('which', `Should I freeze ${name}, or all teams? Give one of the two.`, EXAMPLE)
   if (teams) return checkApprover(FOR_ALL_TEAMS, turn).then(() => [null])
@@ -121,8 +122,9 @@ async function idsToFreeze({ name, teams }: FreezeArgs, raw: Raw, turn: Turn): P
   return slos.length > 0 ? slos.map(({ id }) => id) : refuseWithoutSlos(raw, turn)
 }
 
-const orderWith = (id: string | undefined, freezes: readonly Freeze[]): Order | undefined =>
-  ordersOf(freezes).find((order) => order.some((each) => each.id === id))
+/** All rows of the freeze that has a row with this id. */
+const freezeWithRow = (id: string | undefined, freezes: readonly Freeze[]): FreezeRows | undefined =>
+  groupFreezeRows(freezes).find((order) => order.some((each) => each.id === id))
 
 const changedSince = (): Refusal => new Refusal('changed-since', 'That freeze has been changed or ended since.')
 
@@ -137,15 +139,16 @@ function longerButton(freeze: Freeze, { name, teams, reason }: FreezeArgs, { con
 const isSame = (a: Freeze, b: Freeze): boolean =>
   a.slo === b.slo && a.since === b.since && a.until === b.until && a.reason === b.reason
 
+/** Saves a freeze, with one row for each SLO, in place of the one that `replaces` names. It asks first if its line may have been misread. */
 async function setFreeze(args: FreezeArgs, raw: Raw, turn: Turn): Promise<Reply> {
   const { workspace, viewer, context, now } = turn
   const { from, until, reason = '', replaces } = args
   const ids = await idsToFreeze(args, raw, turn)
   const clock = await clockForTimes(compact([from, until]).join(', '), sloCall('freeze', raw), context)
   const known = await loadFreezes(ownSlos(turn), turn)
-  const replaced = orderWith(replaces, known)
+  const replaced = freezeWithRow(replaces, known)
   if (replaces && !replaced) throw changedSince()
-  if (ordersOf(known.filter(({ place }) => place === viewer.place)).length >= MOST_PLANNED && !replaced)
+  if (groupFreezeRows(known.filter(({ place }) => place === viewer.place)).length >= MOST_PLANNED && !replaced)
     throw new Refusal('over-limit', `A channel can have ${MOST_PLANNED} freezes at most, so end one first.`)
   const span = { ...readSpan(from, until, clock), ...(replaced && { since: replaced[0].since }) }
   const terms = { workspace, place: viewer.place, ...span, person: context.asker.person, reason }
@@ -166,7 +169,7 @@ async function setFreeze(args: FreezeArgs, raw: Raw, turn: Turn): Promise<Reply>
 
 function whichToEnd(freezes: readonly Freeze[], { name }: FreezeArgs, turn: Turn): Refusal {
   const { now, clock } = turn
-  const choices = ordersOf(freezes).map(([first]) => ({
+  const choices = groupFreezeRows(freezes).map(([first]) => ({
     label: first.since > now ? `From ${momentText(first.since, clock)}` : capitalized(spanText(first, now, clock)),
     call: sloCall('freeze', { name, until: OFF, replaces: first.id }),
   }))
@@ -174,15 +177,15 @@ function whichToEnd(freezes: readonly Freeze[], { name }: FreezeArgs, turn: Turn
   return new Refusal('which', question, '/slo freeze').offering(choices)
 }
 
-/** The team's own, or else those for all teams. Throws a Refusal that asks which, unless there's one, or all are the team's and in force. */
+/** Picks what "off" ends: the team's freezes, or else those for all teams. With several it asks which, unless all are the team's and in force. */
 async function freezesToEnd(args: FreezeArgs, turn: Turn): Promise<readonly Freeze[]> {
   const { name, teams, replaces } = args
   const all = await loadFreezes(name === undefined ? ownSlos(turn) : [ownSloMeant(name, turn)], turn)
-  if (replaces) return orderWith(replaces, all) ?? []
+  if (replaces) return freezeWithRow(replaces, all) ?? []
   const ofTeam = teams ? [] : all.filter(({ slo }) => slo !== null)
   if (ofTeam.length > 0 && ofTeam.every((each) => isInForce(each, turn.now))) return ofTeam
   const meant = ofTeam.length > 0 ? ofTeam : all.filter(({ slo }) => slo === null)
-  if (ordersOf(meant).length <= 1) return meant
+  if (groupFreezeRows(meant).length <= 1) return meant
   if (ofTeam.length === 0) await checkApprover(FOR_ALL_TEAMS, turn)
   throw whichToEnd(meant, args, turn)
 }
@@ -192,7 +195,7 @@ async function endFreeze(args: FreezeArgs, turn: Turn): Promise<Reply> {
   const [first] = freezes
   if (!first) throw args.replaces ? changedSince() : new Refusal('changed-since', "There's no freeze to end here.")
   const isToCome = first.since > turn.now
-  const which = `the freeze for ${whomText(freezes as Order, turn)}${reasonText(first, turn)}`
+  const which = `the freeze for ${whomText(freezes as FreezeRows, turn)}${reasonText(first, turn)}`
   const summary = isToCome ? `cancel ${which} ${spanText(first, turn.now, turn.clock)}` : `end ${which}`
   const draft = { edits: freezes.map((each) => deleted('freeze', each)), summary, reason: args.reason }
   const isAnothers = first.slo === null && !args.teams && (args.name !== undefined || first.place !== turn.viewer.place)

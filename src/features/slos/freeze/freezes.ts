@@ -10,14 +10,14 @@ import { DAYS } from '../../../values/day.ts'
 import { HOUR_MS, localOf } from '../../../values/time.ts'
 import { prepositionFor, timeText } from '../../../values/time-text.ts'
 import type { Clock } from '../../../values/types.ts'
-import type { Reader } from '../../record/reader.ts'
-import { sloOf } from '../../record/reader.ts'
+import { type Reader, sloOf } from '../../record/reader.ts'
 import { isInForce } from '../verdict.ts'
 
+/** The freezes that hold any of these SLOs, including those for all teams. */
 export const freezesOn = (slos: readonly SloRow[], all: readonly Freeze[]): Freeze[] =>
   all.filter(({ slo }) => slo === null || slos.some(({ id }) => id === slo))
 
-/** Those in force and to come on these SLOs, the earliest first. */
+/** Loads the freezes on these SLOs that are in force or to come, the earliest first. */
 export const loadFreezes = async (slos: readonly SloRow[], { queries, workspace, now }: Reader): Promise<Freeze[]> =>
   freezesOn(slos, await queries.freezes(workspace, now))
 
@@ -28,15 +28,15 @@ export function passesOf(freezes: readonly Freeze[], now: Ms, until: Ms, isAppro
 }
 
 /** A freeze on several SLOs has a row for each. */
-export type Order = readonly [Freeze, ...Freeze[]]
+export type FreezeRows = readonly [Freeze, ...Freeze[]]
 
 /** Groups the rows that were set as one freeze. */
-export const ordersOf = (freezes: readonly Freeze[]): Order[] =>
+export const groupFreezeRows = (freezes: readonly Freeze[]): FreezeRows[] =>
   [
     ...Map.groupBy(freezes, ({ workspace, place, slo, since, until, reason }) =>
       JSON.stringify([workspace, place, slo === null, since, until, reason]),
     ).values(),
-  ] as unknown as Order[]
+  ] as unknown as FreezeRows[]
 
 /** Such as "Mon 10 May 09:00", since people name a freeze's end by its weekday. */
 export function momentText(at: Ms, clock: Clock): string {
@@ -50,12 +50,12 @@ export function spanText({ since, until }: Freeze, now: Ms, clock: Clock): strin
   return since > now ? `from ${momentText(since, clock)} ${end}` : end
 }
 
-export function whomText(order: Order, reader: Reader): string {
+export function whomText(order: FreezeRows, reader: Reader): string {
   if (order[0].slo === null) return 'all teams'
   return listText([...new Set(order.map((each) => sloOf(each, reader)?.name ?? 'an SLO'))])
 }
 
-/** Its reason stays where it was given. */
+/** A freeze's reason, or nothing if the viewer may not read the channel where it was given. */
 export const readableReason = ({ place, reason }: Freeze, { viewer }: Reader): string =>
   mayRead(viewer, { place }) ? reason : ''
 
@@ -63,7 +63,7 @@ export const reasonText = (freeze: Freeze, reader: Reader): string =>
   freeze.reason && readableReason(freeze, reader) && ` (${freeze.reason})`
 
 /** Such as "Deploys are frozen for checkout until Mon 10 May 09:00 (the launch)." */
-export function orderText(order: Order, reader: Reader): string {
+export function freezeText(order: FreezeRows, reader: Reader): string {
   const [first] = order
   const when = `${spanText(first, reader.now, reader.clock)}${reasonText(first, reader)}`
   return `Deploys ${first.since > reader.now ? 'will be' : 'are'} frozen for ${whomText(order, reader)} ${when}.`
@@ -71,13 +71,13 @@ export function orderText(order: Order, reader: Reader): string {
 
 const MOST_NAMED = 5
 
-/** Those in force come first. Empty if there are none. */
+/** A sentence for each of the first five freezes, and a count of the others. Empty if there are none. */
 export function freezesText(freezes: readonly Freeze[], reader: Reader): string {
-  const orders = ordersOf(freezes)
+  const orders = groupFreezeRows(freezes)
   const more = orders.length > MOST_NAMED && `And ${plural(orders.length - MOST_NAMED, 'more freeze')}.`
-  return compact([...orders.slice(0, MOST_NAMED).map((order) => orderText(order, reader)), more]).join(' ')
+  return compact([...orders.slice(0, MOST_NAMED).map((order) => freezeText(order, reader)), more]).join(' ')
 }
 
-/** Those in force and to come on these SLOs, as sentences. */
+/** Words the freezes on these SLOs that are in force or to come. */
 export const loadFreezesText = async (slos: readonly SloRow[], reader: Reader): Promise<string> =>
   freezesText(await loadFreezes(slos, reader), reader)

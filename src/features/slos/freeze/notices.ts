@@ -18,12 +18,12 @@ import { hereOf, openReader, type Reader, sloOf } from '../../record/reader.ts'
 import { undoCall } from '../../record/refs.ts'
 import { endOfFreeze, isInForce } from '../verdict.ts'
 import {
+  type FreezeRows,
   freezesText,
+  freezeText,
+  groupFreezeRows,
   loadFreezes,
   momentText,
-  type Order,
-  ordersOf,
-  orderText,
   reasonText,
   whomText,
 } from './freezes.ts'
@@ -42,8 +42,8 @@ async function readerIn(where: InPlace, sender: Omit<Sender, 'log'>, now: Tempor
 }
 
 function freezeQueries(db: Db) {
-  const rowsOf = (order: Order) => matching({ workspace: order[0].workspace, id: order.map(({ id }) => id) })
-  async function setAnnounced(order: Order, isAnnounced: boolean): Promise<boolean> {
+  const rowsOf = (order: FreezeRows) => matching({ workspace: order[0].workspace, id: order.map(({ id }) => id) })
+  async function setAnnounced(order: FreezeRows, isAnnounced: boolean): Promise<boolean> {
     const update = untyped(db)
       .updateTable('freezes')
       .set({ isAnnounced: Number(isAnnounced) })
@@ -58,11 +58,11 @@ function freezeQueries(db: Db) {
       return decode('freeze', rows)
     },
     /** False if another replica was faster. One that has ended is deleted. */
-    async claim(order: Order, hasEnded: boolean): Promise<boolean> {
+    async claim(order: FreezeRows, hasEnded: boolean): Promise<boolean> {
       if (!hasEnded) return setAnnounced(order, true)
       return (await untyped(db).deleteFrom('freezes').where(rowsOf(order)).executeTakeFirst()).numDeletedRows > 0n
     },
-    async release(order: Order, hasEnded: boolean): Promise<void> {
+    async release(order: FreezeRows, hasEnded: boolean): Promise<void> {
       if (!hasEnded) await setAnnounced(order, false)
       else
         await untyped(db)
@@ -73,19 +73,20 @@ function freezeQueries(db: Db) {
   }
 }
 
-async function endText(order: Order, reader: Reader): Promise<string> {
+async function endText(order: FreezeRows, reader: Reader): Promise<string> {
   const all = await loadFreezes(compact(order.map((each) => sloOf(each, reader))), reader)
   const inForce = all.filter((each) => isInForce(each, reader.now))
   const others = freezesText(inForce, reader)
   return `The freeze for ${whomText(order, reader)} has ended${reasonText(order[0], reader)}.${others && ` But there's another: ${others}`}`
 }
 
-async function announce(order: Order, sender: Omit<Sender, 'log'>, now: Temporal.Instant): Promise<void> {
+/** Posts that a freeze has begun or ended. It claims the post first so that only one replica sends it, and gives the claim back for a retry. */
+async function announce(order: FreezeRows, sender: Omit<Sender, 'log'>, now: Temporal.Instant): Promise<void> {
   const [first] = order
   const queries = sender.store.use(freezeQueries)
   const reader = await readerIn(first, sender, now)
   const hasEnded = endOfFreeze(first) <= reader.now
-  const words = hasEnded ? await endText(order, reader) : `The freeze has begun. ${orderText(order, reader)}`
+  const words = hasEnded ? await endText(order, reader) : `The freeze has begun. ${freezeText(order, reader)}`
   const isForgotten = order.every((each) => each.slo !== null && !sloOf(each, reader))
   if (!(await queries.claim(order, hasEnded)) || isForgotten) return
   const reply = { blocks: [text(words)], answer: { type: 'freezes' } } as const
@@ -96,14 +97,14 @@ async function announce(order: Order, sender: Omit<Sender, 'log'>, now: Temporal
 
 /** Each post is claimed in the store first, so it goes out once. The gate goes by the clock, and never waits for this. */
 export async function announceFreezes(sender: Sender, now: Temporal.Instant): Promise<void> {
-  const due = ordersOf(await sender.store.use(freezeQueries).due(now.epochMilliseconds))
+  const due = groupFreezeRows(await sender.store.use(freezeQueries).due(now.epochMilliseconds))
   await attemptEach(due, (order) => announce(order, sender, now), {
     log: sender.log,
     failure: "a freeze's notice failed",
   })
 }
 
-/** A private SLO has no name there. */
+/** Tells a freeze's channel of an override. It names the SLO, the person and the reason only if that channel may see them. */
 function overrideText(override: Override, freeze: Freeze, there: Reader): string {
   const slo = sloOf({ slo: override.id }, there)
   const isNamed = slo !== undefined && mayRead(there.viewer, override)
@@ -115,17 +116,16 @@ function overrideText(override: Override, freeze: Freeze, there: Reader): string
 function changedText(change: Change, freeze: Freeze, by: Context['asker'], there: Reader): string {
   const who = mayRead(there.viewer, { place: hereOf(viewerOf(by)) }) ? mention(by.person) : 'An admin or an approver'
   const [set] = editsOf('freeze', change).flatMap(({ after }) => after ?? [])
-  if (set) return `${who} has changed the freeze from another channel. ${orderText([set], there)}`
+  if (set) return `${who} has changed the freeze from another channel. ${freezeText([set], there)}`
   return `${who} has ended the freeze for all teams from another channel${reasonText(freeze, there)}.`
 }
 
-/** For the channels whose freeze for all teams a change has ended or overridden. */
+/** Tells the channel that has frozen all teams when somebody changes, ends or overrides that freeze from elsewhere. */
 export async function freezeNotices(change: Change, context: Context, poster: Poster): Promise<Notice[]> {
   const { workspace, now } = context.asker
   const override = editsOf('override', change)[0]?.after
-  const id = Object.entries(override?.passes ?? {}).flatMap(([each, until]) =>
-    until > now.epochMilliseconds ? each : [],
-  )
+  const passes = Object.entries(override?.passes ?? {}).filter(([, until]) => until > now.epochMilliseconds)
+  const id = passes.map(([freezeId]) => freezeId)
   const store = await context.store()
   const passed = id.length > 0 ? await store.use(recordQueries).find('freeze', { workspace, id }) : []
   const edited = editsOf('freeze', change).map(({ before, after }) => (before ?? after) as Freeze)

@@ -27,7 +27,7 @@ const CLOSING = wordSet('through end eod cob today')
 const FIRST_WORKING_MINUTE = 7 * 60
 const LONGEST_MS = 366 * DAY_MS
 
-/** The length, the time or the day and time that a text is, and nothing else. */
+/** The values of a text that is only a length ("2h"), a time ("09:00") or a day with a time. Empty for any other text. */
 function timeValuesIn(text: string): readonly ScannedValue[] {
   const values = valuesIn(text)
   const kinds = values.map(({ kind }) => kind).join(' ')
@@ -40,7 +40,7 @@ const isLength = (text: string): boolean => timeValuesIn(text)[0]?.kind === 'len
 const isMoment = (text: string, clock: Clock): boolean =>
   text.toLowerCase() === 'now' || timeValuesIn(text).length > 0 || daysMeant(text, todayOf(clock), 'future').length > 0
 
-/** A weekday is the next one after the start. */
+/** Reads a day such as "15 Jan" or "Monday", which is the next one after `start`. Throws a Refusal unless it's exactly one day. */
 function readDay(text: string, option: Option, start: Ms, clock: Clock): Temporal.PlainDate {
   const today = weekdayNamed(text.toLowerCase()) ? dateOf(start, clock.zone) : todayOf(clock)
   const [, lastDay] = /^through (.+)/i.exec(text) ?? []
@@ -57,7 +57,7 @@ function shiftsFor(day: string | undefined): number[] {
   return weekdayNamed(day.toLowerCase()) ? [-7, 0] : [0]
 }
 
-/** The first such time after the start. "Friday 18:00" on a Friday morning is today's. */
+/** Reads a time of day as the first such time after `start`, so "Friday 18:00" on a Friday morning is today's. It asks if it may be am or pm. */
 function readClockTime(value: ScannedValue, day: string | undefined, option: Option, start: Ms, clock: Clock): Ms {
   // People mean the midnight that ends a day.
   const time = value.parts?.time?.toLowerCase() === 'midnight' ? '24:00' : (value.parts?.time ?? '')
@@ -75,6 +75,7 @@ function readClockTime(value: ScannedValue, day: string | undefined, option: Opt
 
 const takesInDay = (text: string): boolean => wordsOf(text).some((word) => CLOSING.has(word))
 
+/** Reads "now", "2h", "Monday 09:00" or "Monday" as an instant. A day means its start, unless a word such as "through" takes it in. */
 function readMoment(text: string, option: Option, start: Ms, clock: Clock): Ms {
   if (text.toLowerCase() === 'now') return clock.now.epochMilliseconds
   const values = timeValuesIn(text)
@@ -90,10 +91,10 @@ function readMoment(text: string, option: Option, start: Ms, clock: Clock): Ms {
   return date.add({ days: isAtItsEnd ? 1 : 0 }).toZonedDateTime(clock.zone).epochMilliseconds
 }
 
-/** "Until Monday" ends when Monday begins, which people may not expect. */
+/** Whether an end is only a day, as in "until Monday". That ends when Monday begins, which people may not expect. */
 export const endsBeforeItsDay = (until: string): boolean => timeValuesIn(until).length === 0 && !takesInDay(until)
 
-/** Throws a Refusal unless it ends after it begins, and within a year. A start earlier today is now. */
+/** Reads when a freeze begins and ends. Throws a Refusal unless it ends after it begins, and within a year. A start earlier today is now. */
 export function readSpan(
   from: string | undefined,
   until: string | undefined,
@@ -155,7 +156,7 @@ function takeEnd([cue = '', ...words]: readonly string[], clock: Clock): Omit<Ti
   return { until: isWholeDay ? `through ${moment}` : moment, tail: words.slice(count) }
 }
 
-/** The times that these words begin with. Without "from", a start needs an end after it. */
+/** Reads the times that some words begin with: "until Monday", "from Friday", "Friday to Monday" or "2h". Without "from", a start needs an end. */
 function takeTimes(words: readonly string[], clock: Clock): Omit<Timed, 'lead'> | undefined {
   if (UNTIL.has(bare(words[0]))) return takeEnd(words, clock)
   const hasCue = FROM.has(bare(words[0]))
@@ -181,6 +182,7 @@ function findTimes(words: readonly string[], clock: Clock): Timed {
 
 const ALL_TEAMS = ['for all teams', 'all teams', 'for everybody', 'for everyone']
 
+/** Splits "for all teams until Monday" into "all" and "until Monday". */
 function takeAllTeams(text: string): readonly [teams: 'all' | undefined, rest: string] {
   const cue = ALL_TEAMS.find((each) => ` ${text.toLowerCase()} `.includes(` ${each} `))
   if (!cue) return [undefined, text]
@@ -209,7 +211,7 @@ function takeName(text: string, { saved, given }: UnnamedWords): readonly [strin
   return [name, others]
 }
 
-/** A time or a figure that has slipped into the reason may have been meant for the freeze. */
+/** Whether a reason has a time or a figure that may have been meant for the freeze, as in "the launch till whenever". */
 function mayHideTime(reason: string, { until }: Timed): boolean {
   const hasCue = wordsOf(reason).some((word) => ['until', 'till', 'starting', 'through'].includes(word))
   const values = valuesIn(reason).filter(({ from }) => from === 0 || until === undefined)
@@ -218,7 +220,7 @@ function mayHideTime(reason: string, { until }: Timed): boolean {
   )
 }
 
-/** Parts the words after its name into times and a reason. */
+/** Splits the words after the name, such as "until Monday the launch", into the times and the reason of a freeze. */
 function readTimesAndReason(
   { name, teams }: Record<'name' | 'teams', string | undefined>,
   words: readonly string[],

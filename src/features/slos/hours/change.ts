@@ -9,7 +9,7 @@ import { Refusal } from '../../../lib/refusal.ts'
 import type { Ms, SloRow } from '../../../store/schema.ts'
 import { clockOf, zoneBeside } from '../../../values/asker-zone.ts'
 import { todayOf } from '../../../values/day.ts'
-import { countedLength, type Schedule } from '../../../values/hours/counted.ts'
+import { countedLength, type Schedule, type Week } from '../../../values/hours/counted.ts'
 import { HOURS_EXAMPLE, readNewSpans, spansText } from '../../../values/hours/spans.ts'
 import type { ValueKind } from '../../../values/kind.ts'
 import { DAY_MS } from '../../../values/time.ts'
@@ -23,7 +23,7 @@ import { holidaysText } from './text.ts'
 export const NONE = 'none'
 const isNone = (text: string): boolean => text.toLowerCase() === NONE
 
-/** Its value is the list as it's stored, or empty for "none". */
+/** The kind of value for weekly times such as "Mon-Fri 8-18". It reads them as they're stored, and "none" as an empty text. */
 const weeklySpans = (part: 'hours' | 'maintenance'): ValueKind<string> => ({
   name: 'times',
   expects: 'days and times such as Mon-Fri 08:00-18:00, or none',
@@ -80,11 +80,10 @@ function zoneOfHours(
 
 function checkSomeTimeCounts(schedule: Schedule): void {
   const week = { from: 0, to: 7 * DAY_MS }
-  const isEmpty = schedule.weeks.some(
-    (each) => countedLength({ ...week, schedule: { ...allTimeIn('UTC'), weeks: [{ ...each, since: 0 }] } }) === 0,
-  )
+  const hasNoTime = (times: Week): boolean =>
+    countedLength({ ...week, schedule: { ...allTimeIn('UTC'), weeks: [{ ...times, since: 0 }] } }) === 0
   const message = "That maintenance would cover all the hours, and leave no budget. I've changed nothing."
-  if (isEmpty) throw new Refusal('bad-hours', message, HOURS_EXAMPLE)
+  if (schedule.weeks.some(hasNoTime)) throw new Refusal('bad-hours', message, HOURS_EXAMPLE)
 }
 
 /**

@@ -16,7 +16,7 @@ import { note, sloName } from '../options.ts'
 import { askedText, keepsZone, NONE, SCHEDULE_OPTIONS, scheduleOf } from './change.ts'
 import { dayAt, weekAt } from './schedule.ts'
 
-/** What the form shows. It only has the holidays that are still to come. */
+/** An SLO's hours and maintenance of today, and its holidays split into those to come, which the form shows, and past ones. */
 function currentOf(slo: SloRow, now: Ms) {
   const schedule = scheduleOf(slo, slo.zone)
   const { hours = '', maintenance = '' } = weekAt(schedule, now)
@@ -72,7 +72,7 @@ export const hours = subcommand({
   },
 })
 
-/** The value for /slo set. A field that was left alone sets nothing, so that it can't undo a change that begins later. */
+/** A form field's value for /slo set, or undefined if it was left alone, so that it can't undo a change that begins later. */
 const ifEdited = (sent: string | undefined, shown: string, ifEmptied = NONE): string | undefined =>
   (sent ?? '') === shown ? undefined : (sent ?? ifEmptied)
 

@@ -67,6 +67,7 @@ const IN_HEADINGS = wordSet(
 /** A word that limits a holiday, such as "afternoon". */
 const qualifierIn = (text: string): string | undefined => words(text).find((word) => QUALIFIERS.has(word))
 
+/** The number of a weekday's name, from 1 for Monday. Undefined for any other word. */
 const weekdayOf = (word = ''): number | undefined =>
   new RegExp(`^${WEEKDAY}$`, 'i').test(word)
     ? DAYS.findIndex((day) => word.toLowerCase().startsWith(day)) + 1
@@ -96,6 +97,7 @@ const noCalendar = (said: string): Refusal =>
   badDate(`I can't tell which day ${quoted(said.trim())} is. I have no calendar of holidays, so list their dates.`)
 
 const dayNumber = ({ text }: Token): number => Number(/\d+/.exec(text)?.[0])
+/** The month and the year that a date is written with: "Dec" and "2027" for "24 Dec 2027". */
 const monthAndYear = ({ text }: Token): readonly string[] => MONTH_AND_YEAR.exec(text)?.slice(1).filter(Boolean) ?? []
 const markBetween = (before: { to: number }, after: Token, line: string): string =>
   line.slice(before.to, after.from).trim().toLowerCase()
@@ -108,7 +110,7 @@ const isRun = (tokens: readonly Token[], line: string): boolean =>
     return (RANGE_MARKS.has(mark) || LIST_MARKS.has(mark)) && dayNumber(before) < dayNumber(token)
   })
 
-/** The 26 of "Dec 24-26" with its month. */
+/** Completes the last of these days with the month before it, so the 26 of "Dec 24-26" becomes "Dec 26". */
 function withMonthBefore(upTo: readonly Token[], line: string): string | undefined {
   const lastDated = upTo.findLastIndex(({ isBare }) => !isBare)
   const run = upTo.slice(Math.max(0, lastDated))
@@ -119,13 +121,14 @@ function withMonthBefore(upTo: readonly Token[], line: string): string | undefin
   return `${month} ${bare.text}${year && !/\d{4}/.test(bare.text) ? ` ${year}` : ''}`
 }
 
-/** The 24 of "24, 25 and 26 Dec" with its month. */
+/** Completes the first of these days with the month after it, so the 24 of "24, 25 and 26 Dec" becomes "24 Dec". */
 function withMonthAfter(onward: readonly Token[], line: string): string | undefined {
   const run = onward.slice(0, onward.findIndex(({ isBare }) => !isBare) + 1)
   const [bare] = run
   const dated = run.at(-1)
   const month = dated && /^\d/.test(dated.text) ? monthAndYear(dated).join(' ') : ''
-  return bare && month && isRun(run, line) ? `${dayNumber(bare)}${/^\d/.test(month) ? '.' : ' '}${month}` : undefined
+  if (!bare || !month || !isRun(run, line)) return undefined
+  return `${dayNumber(bare)}${/^\d/.test(month) ? '.' : ' '}${month}`
 }
 
 /** Gives each day's bare number the month beside it. Throws a Refusal for any other number. */
@@ -181,8 +184,8 @@ function withRanges(tokens: readonly Token[], line: string): readonly Found[] {
 const hasWords = (text: string): boolean => /[\p{L}\p{N}]/u.test(text)
 
 /**
- * "24 Dec Christmas Eve - 2 Jan" may be a range, and of "4 Jul (observed 5 Jul)" only one day is off.
- * @param lead what stands before the first date, which shows how names and dates are laid out
+ * Whether the text between two dates may tie them together, as in "24 Dec Christmas Eve - 2 Jan" or "4 Jul (observed 5 Jul)". A dash
+ * or bracket that also ends `lead`, the text before the first date, is only layout.
  */
 function mayRelate(gap: string, lead: string): boolean {
   const mark = gap.at(-1) ?? ''
@@ -190,7 +193,7 @@ function mayRelate(gap: string, lead: string): boolean {
   return gap.lastIndexOf('(') > gap.lastIndexOf(')') || (words(gap).at(-1) === 'observed' && mark !== ')')
 }
 
-/** The 5 of "Good Friday". A short word such as "sun" may mean something else. */
+/** The weekday in a holiday's name, such as 5 for "Good Friday". A short word such as "sun" may mean something else, and is skipped. */
 const weekdayInName = (name: string): number | undefined =>
   words(name)
     .filter((word) => word.length > 3)
@@ -215,7 +218,7 @@ function namedEntries(found: readonly Found[], item: string, start: number): rea
   return found.map(({ first, last }) => ({ first: { text: first.text, weekday: first.weekday ?? inName }, last }))
 }
 
-/** Throws a Refusal for a holiday that only has a name, which would otherwise be dropped. */
+/** The days and ranges of a line such as "1 Jan New Year, 24-26 Dec". Throws a Refusal for a holiday that only has a name, which would otherwise be dropped. */
 function entriesOfLine(line: string, pattern: RegExp, isTableRow: boolean): readonly ListedDays[] {
   const found = withRanges(withMonths(tokensIn(line, pattern), line), line)
   if (isTableRow && found.length === 1) return namedEntries(found, line, 0)
@@ -241,7 +244,10 @@ const isHeading = (line: string): boolean =>
   words(line).every((word) => IN_HEADINGS.has(word) || /^20\d\d$/.test(word)) ||
   (line.endsWith(':') && !qualifierIn(line) && !/\d/.test(line.replace(/20\d\d/, '')))
 
-/** Throws a Refusal that names whatever isn't a date, a range, a name or a heading. A heading's year goes for the dates below it. */
+/**
+ * Finds the days and ranges of a pasted list. A heading's year goes for the dates below it. Throws a Refusal that names whatever
+ * isn't a date, a name or a heading.
+ */
 export function entriesIn(given: string): readonly ListedDays[] {
   const text = given
     .replace(/[–—]/g, '-')

@@ -31,7 +31,7 @@ const rangeText = ({ first, last }: ListedDays<Pick<ListedDate, 'day' | 'month' 
   last && dateText(last) !== dateText(first) ? `${dateText(first)} to ${dateText(last)}` : dateText(first)
 const daysFrom = (from: Day, to: Day): number => from.until(to).days
 
-/** What a date may be. "3/11" may be two. */
+/** The dates that a written one may be: "3/11" is 3 November or 11 March. Throws a Refusal if it's none. */
 function readingsOf(date: WrittenDate, today: Day): readonly ListedDate[] {
   const yearless = daysMeant(`${date.text} ${LEAP_YEAR}`, today, 'future')
   const readings = yearless[0]
@@ -41,20 +41,19 @@ function readingsOf(date: WrittenDate, today: Day): readonly ListedDate[] {
   return readings
 }
 
-/** If a list has "25/12", its "3/11" has the day in front too. Throws a Refusal if nothing shows the order. */
+/** Reads all dates with the day first, or all with the month first: beside "25/12", "3/11" is 3 November. It asks if nothing shows the order. */
 function inOneOrder(entries: readonly ListedDays[], today: Day): readonly Listed[] {
   const dates = entries.flatMap(({ first, last }) => (last ? [first, last] : [first]))
   const readings = new Map(dates.map((date) => [date, readingsOf(date, today)]))
   const withInFront = (part: 'day' | 'month', date: WrittenDate): ListedDate | undefined =>
     readings.get(date)?.find((each) => !/^\d\d?[/-]\d/.test(date.text) || each[part] === Number.parseInt(date.text, 10))
-  const [list, other] = (['day', 'month'] as const)
-    .filter((part) => dates.every((date) => withInFront(part, date)))
-    .map((part) =>
-      entries.map(({ first, last }) => ({
-        first: withInFront(part, first) as ListedDate,
-        last: last && withInFront(part, last),
-      })),
-    )
+  const orders = (['day', 'month'] as const).filter((part) => dates.every((date) => withInFront(part, date)))
+  const [list, other] = orders.map((part) =>
+    entries.map(({ first, last }) => ({
+      first: withInFront(part, first) as ListedDate,
+      last: last && withInFront(part, last),
+    })),
+  )
   if (!list) throw badDate('Some of those dates have the day first, and some the month. Write them like 2027-05-06.')
   const unclear = [...readings.values()].find(({ length }) => length > 1)
   if (!other || !unclear) return list
@@ -64,12 +63,14 @@ function inOneOrder(entries: readonly ListedDays[], today: Day): readonly Listed
   )
 }
 
+/** A number by which dates sort within a year: 1224 for 24 December. */
 const placeInYear = ({ month, day }: ListedDate): number => 100 * month + day
 const runsIntoNextYear = ({ first, last = first }: Listed): boolean => placeInYear(last) < placeInYear(first)
+/** The year in which an entry starts, if either end has one: 2027 for "30 Dec to 2 Jan 2028". */
 const statedYear = (entry: Listed): number | undefined =>
   entry.first.year ?? (entry.last?.year && entry.last.year - Number(runsIntoNextYear(entry)))
 
-/** Its days if it starts in that year. Undefined for 29 February in most. */
+/** An entry's first and last day if it starts in this year. Undefined if there's no such day, as with 29 February in most. */
 function spanIn(entry: Listed, year: number): Span | undefined {
   const { first, last = first } = entry
   const from = calendarDay(year, first.month, first.day)
@@ -80,7 +81,7 @@ function spanIn(entry: Listed, year: number): Span | undefined {
 const fitsWeekdays = ({ first, last }: Listed, span: Span | undefined): boolean =>
   span !== undefined && [first, last].every((date, at) => !date?.weekday || date.weekday === span[at]?.dayOfWeek)
 
-/** The year in which it next starts. Late in a year, its weekday may show that it's of the next one's list. */
+/** The year in which an entry without one next starts. From October on, its weekday may show that it's from next year's list. */
 function nextYearOf(entry: Listed, today: Day): number {
   const year = today.year + Number(placeInYear(entry.first) < 100 * today.month + today.day)
   const isLater = entry.first.weekday && today.month > 9 && fitsWeekdays(entry, spanIn(entry, today.year + 1))
@@ -112,16 +113,18 @@ function spansWith(all: readonly Listed[], yearOf: (entry: Listed) => number): r
   return all.every((entry, at) => fitsWeekdays(entry, spans[at])) ? (spans as Span[]) : undefined
 }
 
+/** The Refusal for the first entry whose weekday doesn't fit its date, or that isn't a day of its year. */
 function wrongWeekday(all: readonly Listed[], today: Day): Refusal {
   const spanOf = (entry: Listed): Span | undefined => spanIn(entry, statedYear(entry) ?? nextYearOf(entry, today))
   const wrong = all.find((entry) => !fitsWeekdays(entry, spanOf(entry))) as Listed
   const span = spanOf(wrong)
   if (!span) return badDate(`Which year is ${quoted(rangeText(wrong))} in?`)
-  const day = span[Number(fitsWeekdays({ first: wrong.first }, span))] as Day
+  const [firstDay, lastDay] = span
+  const day = fitsWeekdays({ first: wrong.first }, span) ? lastDay : firstDay
   return badDate(`That list has another weekday for ${weekdayText(day, today)}. Check that date, and its year.`)
 }
 
-/** Throws a Refusal that offers each year that the list may be for. */
+/** The first and last day of each entry. If a year is unclear, it throws a Refusal that offers the list in each year that it may be for. */
 function spansOf(all: readonly Listed[], today: Day): readonly Span[] {
   const next = (entry: Listed): number => nextYearOf(entry, today)
   const unclear = all.filter((entry) => statedYear(entry) === undefined && hasUnclearYear(entry, all, today))
@@ -134,22 +137,16 @@ function spansOf(all: readonly Listed[], today: Day): readonly Span[] {
   ]
   // The days in question come first, since a button only shows the start of its list.
   const ordered = [...new Set([...unclear, ...all])]
-  const readings = [
-    ...years.map((year) => () => year),
-    next,
-    (entry: Listed) => next(entry) - Number(hasJustPassed(entry, today)),
-  ].flatMap(
-    (yearOf) =>
-      spansWith(ordered, yearOf)
-        ?.map(([first, last]) => rangeText({ first, last }))
-        .join(', ') ?? [],
-  )
+  const justPassed = (entry: Listed): number => next(entry) - Number(hasJustPassed(entry, today))
+  const yearRules = [...years.map((year) => () => year), next, justPassed]
+  const lists = yearRules.map((yearOf) => spansWith(ordered, yearOf)).filter((spans) => spans !== undefined)
+  const readings = lists.map((spans) => spans.map(([first, last]) => rangeText({ first, last })).join(', '))
   if (!unclear[0] || !readings[0]) throw wrongWeekday(all, today)
   const named = listText([...unclear.slice(0, 2).map(rangeText), ...(unclear.length > 2 ? ['the others'] : [])])
   throw badDate(`Which year do you mean for ${named}?`, [...new Set(readings)])
 }
 
-/** Returns them in order, as in '2027-05-06'. Throws a Refusal that names whatever isn't a whole day with a sure date. */
+/** Reads a list such as "24-25 Dec 2027" as '2027-12-24' and '2027-12-25', in order. Throws a Refusal that names whatever isn't a whole day with a sure date. */
 export function readHolidays(given: string, today: Day): readonly string[] {
   if (given.length > LONGEST_LIST) throw tooMany()
   const entries = entriesIn(given)

@@ -38,14 +38,11 @@ interface ScheduleChange {
 const MOST_WEEKS = 50
 const MOST_KEPT_HOLIDAYS = 500
 
-/** Drops the dates on which nothing changes. Throws a Refusal if too much has piled up. */
+/** Builds a schedule without the weeks that only repeat the one before. Throws a Refusal if it has too many weeks or holidays. */
 function tidied(zone: string, all: readonly Week[], holidays: readonly string[]): Schedule {
-  const weeks = all
-    .filter(
-      ({ hours, maintenance }, at) =>
-        at === 0 || hours !== all[at - 1]?.hours || maintenance !== all[at - 1]?.maintenance,
-    )
-    .map(({ since, hours, maintenance }) => ({ since, hours, maintenance }))
+  const isChange = ({ hours, maintenance }: Week, at: number): boolean =>
+    at === 0 || hours !== all[at - 1]?.hours || maintenance !== all[at - 1]?.maintenance
+  const weeks = all.filter(isChange).map(({ since, hours, maintenance }) => ({ since, hours, maintenance }))
   if (weeks.length > MOST_WEEKS)
     throw new Refusal('over-limit', `I can keep ${MOST_WEEKS} dated changes of hours. Set them once without a date.`)
   if (holidays.length > MOST_KEPT_HOLIDAYS)
@@ -53,7 +50,7 @@ function tidied(zone: string, all: readonly Week[], holidays: readonly string[])
   return { zone, weeks, holidays }
 }
 
-/** A list replaces the one in force at `now`, and all before it. One that is to begin later stays. */
+/** Replaces the hours or the maintenance that is in force at `now`, and all before it. A change that is to begin later stays. */
 function withList(schedule: Schedule, part: 'hours' | 'maintenance', list: string | undefined, now: Ms): Schedule {
   if (list === undefined) return schedule
   const current = weekAt(schedule, now)[part]
@@ -62,7 +59,7 @@ function withList(schedule: Schedule, part: 'hours' | 'maintenance', list: strin
   return { ...schedule, weeks }
 }
 
-/** A new list of holidays keeps those before `now`, and an empty one keeps none. */
+/** Applies new hours, maintenance and holidays. A new list of holidays keeps the past ones, and an empty one keeps none. */
 export function changedSchedule(schedule: Schedule, change: ScheduleChange, now: Ms): Schedule {
   const { hours, maintenance, holidays: given } = change
   const { weeks } = withList(withList(schedule, 'hours', hours, now), 'maintenance', maintenance, now)

@@ -55,7 +55,7 @@ export interface BusinessHours {
 export const isBareRange = (limit: string): boolean => compile(`^${LEAD}${HOURS}$`, 'i').test(limit)
 const hasRange = (limit: string): boolean => compile(HOURS, 'i').test(limit)
 
-/** Beside hours with times of their own, a range after a word such as "down" is an outage's. */
+/** Finds the phrases that limit the hours. In "Mon-Fri 9-17, down 14-15" the second range is an outage's, and is dropped. */
 function limitsIn(text: string) {
   const all = matchesOf(text, LIMIT)
   const ends = all.map(({ 0: limit, index }) => index + limit.length)
@@ -132,7 +132,7 @@ function openSpans(limits: readonly string[], isNamed: boolean) {
   return { spans: spansIn(whole), isGuess: true, isPlaced: false }
 }
 
-/** Undefined if they hold more than weekly times, such as "except holidays". */
+/** Turns "Mon-Fri 9-17 excluding Wed 12-13" into hours and maintenance. Undefined if the words hold more than weekly times, such as "except holidays". */
 export function statedHours({ limits, isNamed }: BusinessHours): StatedHours | undefined {
   const { open = [], closed = [] } = Object.groupBy(limits, (limit) => (leavesOut(limit) ? 'closed' : 'open'))
   // A second range by itself may as well be an outage's, or that of a day which isn't among the words.

@@ -69,12 +69,14 @@ const whichSeries = (): Refusal =>
     CONNECT_EXAMPLE,
   ).offering([{ label: 'Look for Sloth and Pyrra', call: sloCall('discover') }])
 
-/** Takes `errors` and `total`, `good` and `total`, or only `up`. */
+/** Builds what measures an SLO from typed selectors: `errors` and `total`, `good` and `total`, or only `up`. Throws a Refusal for any other mix. */
 async function typedIndicator(
   given: Record<'errors' | 'good' | 'total' | 'up', string | undefined>,
 ): Promise<Indicator> {
   const [kind, second] = (['errors', 'good', 'up'] as const).filter((each) => given[each] !== undefined)
-  if (!kind || second || (kind === 'up') !== (given.total === undefined)) throw whichSeries()
+  const needsTotal = kind !== 'up'
+  const hasTotal = given.total !== undefined
+  if (!kind || second || needsTotal !== hasTotal) throw whichSeries()
   const series = await readSelector(given[kind] ?? '', kind)
   return kind === 'up'
     ? { kind, selector: series }
@@ -180,6 +182,7 @@ interface Tried {
   readonly hasSeries: boolean
 }
 
+/** Builds what is to measure an SLO from the options, and tries it against Prometheus over the SLO's window. */
 async function tryIndicator({ name, from, ...given }: Args<typeof OPTIONS>, turn: Turn): Promise<Tried> {
   const { context, workspace, now } = turn
   if (from !== undefined && Object.values(given).some(Boolean)) throw whichSeries()
@@ -193,6 +196,7 @@ async function tryIndicator({ name, from, ...given }: Args<typeof OPTIONS>, turn
   return { indicator, name: slo.name, hasSeries }
 }
 
+/** The sentences after "Connected …": a new or changed target, and signs that the selectors are wrong. */
 function remarksOn({ indicator, hasSeries }: Tried, slo: SloRow, before: SloRow | undefined): string[] {
   const [label] = indicator.origin ? [] : labelsOnlyOfTotal(indicator)
   return compact([

@@ -55,7 +55,7 @@ export function measuredUntil(
   return add(mul(ratio(bad), measured.secondsEach), spentInGaps(spells, measured.gaps, period))
 }
 
-/** The spell with the impact that Prometheus shows for its time, unless that has a gap or nothing unusual. */
+/** Gives a spell the impact that Prometheus shows for its time. It stays as it is if the data has a gap then, or no unusual errors. */
 export function atMeasuredImpact(spell: Spell, { steps, gaps, allowedRate }: Measured): Spell {
   if (!spell.isTimed || partsIn([spell], gaps).length > 0) return spell
   const { bad, total } = countsDuring(steps, [spell])
@@ -64,7 +64,7 @@ export function atMeasuredImpact(spell: Spell, { steps, gaps, allowedRate }: Mea
 }
 
 /** What Prometheus has for the time of some incidents. */
-type Sight =
+type MeasuredErrors =
   /** They have no time of day. */
   | { readonly kind: 'untimed' }
   | { readonly kind: 'gap' }
@@ -73,7 +73,8 @@ type Sight =
   | { readonly kind: 'nothing' }
   | ({ readonly kind: 'errors' } & Counts)
 
-export function sightOf(incidents: readonly Incident[], measured: Measured, now: Ms): Sight {
+/** What Prometheus shows for the time of some incidents: their errors, nothing unusual, or why it can't tell. */
+export function measuredErrorsOf(incidents: readonly Incident[], measured: Measured, now: Ms): MeasuredErrors {
   const { steps, gaps, burns, allowedRate } = measured
   const around = incidents.flatMap((each) =>
     each.phases.map((phase) => ({ ...spellOf(phase), ...(phase.kind === 'timed' && spanAround(phase, each, now)) })),
@@ -90,7 +91,11 @@ export function sightOf(incidents: readonly Incident[], measured: Measured, now:
 }
 
 /** Says whose figures a cost goes by. */
-export function sightText(sight: Sight, measured: Measured, { isExact }: { readonly isExact: boolean }): string {
+export function measuredErrorsText(
+  sight: MeasuredErrors,
+  measured: Measured,
+  { isExact }: { readonly isExact: boolean },
+): string {
   switch (sight.kind) {
     case 'untimed':
       return "It has no time of day, so I can't find it in Prometheus. Tell me when it began."

@@ -27,7 +27,7 @@ interface Drop {
   readonly isLabelled: boolean
 }
 
-/** One for each of the largest burns, and one for the other errors of each stretch of `length`. */
+/** The chart's steps down for measured errors: one for each of the largest burns, and one for the other errors of each stretch of `length`. */
 function countedDrops(budget: Budget, { counted, secondsEach }: Measured, length: Ms): Drop[] {
   const burns = notableBurns(budget)
     .sort((a, b) => b.bad - a.bad)
@@ -43,7 +43,7 @@ function countedDrops(budget: Budget, { counted, secondsEach }: Measured, length
   }))
 }
 
-/** One for each gap that has an outage. */
+/** The chart's steps down for outages at times without data, one for each such gap. */
 function estimatedDrops(budget: Budget, { gaps }: Measured): Drop[] {
   const { period, sized } = budget
   const spells = measuredSpells([...loggedIn(budget), ...sized], budget)
@@ -113,7 +113,7 @@ function workingOf(budget: Budget, measured: Measured): Block[] {
   return [...blocks.slice(0, 1), queries, ...blocks.slice(1)]
 }
 
-/** An outage that the budget leaves out may lie in the gap, and would then be logged twice. */
+/** Offers to log the longest gap in the data as an outage. There's none while the budget leaves one out, which may lie in that gap and would be logged twice. */
 export function logGapButton(budget: Budget, { context, viewer }: Turn): Button | undefined {
   const [gap] = unexplainedGaps(budget)
   if (!gap || budget.slo.place !== viewer.place || !isSettled(budget)) return undefined
@@ -121,7 +121,7 @@ export function logGapButton(budget: Budget, { context, viewer }: Turn): Button 
   return context.button('Log the gap', sloCall('log', { once: 'yes', name: budget.slo.name, when }))
 }
 
-/** Empty unless the SLO is connected. */
+/** The working of a measured budget, with its queries and buttons. Empty unless the SLO is connected. */
 export function measuredDetails(budget: Budget, turn: Turn): Block[] {
   if (!budget.measured) return []
   const burns = turn.context.button('What spent it?', sloCall('burns', { name: budget.slo.name }))

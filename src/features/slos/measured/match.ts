@@ -37,14 +37,15 @@ export interface Evidence {
 /** Without `toldBy`, its times are taken as a person has stated them. */
 export type Reported = Sized & Partial<Pick<Incident, 'toldBy'>>
 
-const isReading = ({ toldBy, isLogged }: Reported): boolean => toldBy === 'model' && !isLogged
+/** Whether only a language model has read this outage from chat, so that its times are rough. */
+const isReadByModel = ({ toldBy, isLogged }: Reported): boolean => toldBy === 'model' && !isLogged
 
 /** Whether it has a start and an end. */
 export const hasBothTimes = ({ phases }: Reported): boolean =>
   phases.every((phase) => phase.kind === 'timed' && !phase.lacksStart && phase.ending === 'known')
 
 /** Whether a person has stated its start and its end, so that no burn replaces them. */
-export const hasExactTimes = (outage: Reported): boolean => hasBothTimes(outage) && !isReading(outage)
+export const hasExactTimes = (outage: Reported): boolean => hasBothTimes(outage) && !isReadByModel(outage)
 
 /** Where to look for a phase in the data. It has a margin at an edge that nobody saw, so it's never a single moment. */
 export function spanAround(phase: TimedPhase, { isLogged = false }: Sized, now: Ms): TimeSpan {
@@ -65,6 +66,7 @@ interface ReportedTimes {
   readonly hasExactEnd: boolean
 }
 
+/** Turns an outage's reported times into bounds: when it may have begun, when it surely failed, and its latest end. */
 export function reportedTimesOf(outage: Reported): ReportedTimes {
   const first = outage.phases[0] as Phase
   const last = outage.phases.at(-1) as Phase
@@ -74,14 +76,14 @@ export function reportedTimesOf(outage: Reported): ReportedTimes {
     const start = { from: noon - DAY_MS / 2, to: noon + DAY_MS / 2 }
     return { start, sure: undefined, until: to + DAY_MS / 2, hasAllClear: true, hasExactEnd: false }
   }
-  const lag = isReading(outage) ? NOTICING_MS : 0
+  const lag = isReadByModel(outage) ? NOTICING_MS : 0
   const hasEnd = last.ending === 'known'
   return {
     start: { from: first.start - (first.lacksStart ? UNREPORTED_MS : lag), to: first.start },
     sure: { from: first.start, to: Math.max(last.start, last.end - (hasEnd ? lag : 0)) },
     until: hasEnd ? last.end : Infinity,
     hasAllClear: last.ending !== 'none',
-    hasExactEnd: hasEnd && !isReading(outage),
+    hasExactEnd: hasEnd && !isReadByModel(outage),
   }
 }
 
@@ -94,6 +96,7 @@ export const failedPercent = ({ bad, total }: Burn): number => Number(((100 * ba
 
 const timeBetween = (a: TimeSpan, b: TimeSpan): Ms => Math.max(0, a.from - b.to, b.from - a.to)
 
+/** Whether a burn began around an outage's reported start, and lies near the time in which people saw trouble. */
 export const burnFits = (burn: Burn, { start, sure }: ReportedTimes): boolean =>
   !burn.isResumed &&
   burn.from >= start.from - UNNOTICED_MS &&
@@ -103,7 +106,7 @@ export const burnFits = (burn: Burn, { start, sure }: ReportedTimes): boolean =>
 /** People's lengths are rough, but a burn that is this many times as long is another outage. */
 const MOST_TIMES_LONGER = 10
 
-/** Without a time of day, only its length ties an outage to a burn. */
+/** Whether a burn lasted from half to ten times as long as an outage without a time of day, which nothing else ties to it. */
 function fitsLength({ from, to }: Burn, { phases: [first] }: Reported): boolean {
   if (first?.kind !== 'untimed' || first.length === null) return true
   return 2 * (to - from) >= first.length && to - from <= MOST_TIMES_LONGER * first.length
@@ -122,7 +125,7 @@ function isSilentAfter(burn: Burn, { until }: ReportedTimes, { steps, span }: Ev
   )
 }
 
-/** Up to five healthy minutes only end an outage if people say that it's over too. They count from the last sign of trouble. */
+/** Whether a burn that stopped in the last ten minutes may be going on. It takes five calm minutes since the last sign to end it, or two with an all-clear. */
 function isStillBurning(burn: Burn, { sure, hasAllClear }: ReportedTimes, { steps, now }: Evidence): boolean {
   const latest = steps.at(-1)?.to ?? 0
   const hasRecovered = latest - Math.max(burn.to, sure?.to ?? 0) > STEP_MS
@@ -146,8 +149,8 @@ const phaseAt = ({ from, to }: TimeSpan, share: Phase['share']): TimedPhase => (
   share,
 })
 
-/** What people told of the time after a burn. It ends when the data is back, if they gave no later sign. */
-function restAfter(
+/** The phases of an outage that went on after its burn. If a gap follows and people gave no later sign, it ends when the data is back. */
+function phasesAfterBurn(
   burn: Burn,
   phases: readonly TimedPhase[],
   reported: ReportedTimes,
@@ -174,7 +177,7 @@ function phasesWithBurn(
   const goesOn = isSilentAfter(burn, reported, evidence) || (reported.sure?.to ?? 0) > burn.to + LAG_MS
   if (!goesOn) return [isStillBurning(burn, reported, evidence) ? { ...ofBurn, ending: 'none' } : ofBurn]
   if (!phases.every((phase) => phase.kind === 'timed')) return undefined
-  return [ofBurn, ...restAfter(burn, phases, reported, evidence)]
+  return [ofBurn, ...phasesAfterBurn(burn, phases, reported, evidence)]
 }
 
 /** Whether a gap agrees with all that people said of an outage's times. */

@@ -90,7 +90,7 @@ function nothingCountedText(steps: readonly Step[], counted: readonly Step[], { 
   return `Prometheus shows ${counted.length === 0 ? 'only planned work' : 'no requests'} for ${name} ${period.text}.`
 }
 
-/** A gauge's budget is a share of the time that is known. Requests stand for the whole period, at the pace so far. */
+/** How many seconds a budget is a share of, and how many one error spends. For a gauge it's the time that is known. Requests stand for the whole period. */
 function scaleOf(
   known: Pick<Measured, 'total' | 'coveredMs' | 'passedMs' | 'gaps' | 'indicator'>,
   { period, incidents, now, withTimeToCome }: Measuring,
@@ -109,6 +109,7 @@ function scaleOf(
   return { whole: add(wholeSoFar, ratio(aheadMs, 1000)), wholeSoFar, secondsEach: ONE }
 }
 
+/** Adds up a period's errors and requests without planned work, and finds its burns and gaps. It's a Problem if nothing was counted. */
 export function measure(series: Series, of: Measuring): Measured | Problem {
   const { period, incidents, now } = of
   const passed = passedSpan(period, now)
@@ -151,7 +152,10 @@ interface Work extends TimeSpan {
 
 type Shown = Pick<Evidence, 'steps' | 'allowedRate'>
 
-/** Somebody may have forgotten to end it, so a running incident only covers the time until a new burn. An excluded one also ends once it gets far worse. */
+/**
+ * Until when planned work or an exclusion hides errors. Somebody may have forgotten to end it, so a running one stops at a new burn,
+ * and an excluded one also if it gets far worse.
+ */
 function coveredUntil({ phases, counts }: Incident, { steps, allowedRate }: Shown): Ms {
   const last = phases.at(-1)
   if (last?.kind !== 'timed' || last.ending !== 'none') return Infinity
@@ -181,6 +185,7 @@ export function workIn(incidents: readonly Incident[], shown: Shown, now: Ms): W
     })
 }
 
+/** Drops the steps in planned or excluded time, unless more fails in them than that work explains. */
 export function withoutWork(steps: readonly Step[], work: readonly Work[]): readonly Step[] {
   if (work.length === 0) return steps
   return steps.filter((step) => !work.some((each) => touches(step, each) && errorRate(step) <= each.rate))

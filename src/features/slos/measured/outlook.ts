@@ -24,7 +24,7 @@ interface Return {
   readonly seconds: number
 }
 
-/** What these steps and the incidents in gaps give back, in order. */
+/** When the errors of these steps and the incidents in gaps leave a rolling window, and how much budget each gives back, in order. */
 function returnsOf(steps: readonly Step[], measured: Measured, budget: Budget): Return[] {
   const { period } = budget
   const length = period.to - period.from
@@ -49,7 +49,7 @@ function whenBack(returns: readonly Return[], seconds: number): Ms | undefined {
   return undefined
 }
 
-/** When what's left is gone at a burn's rate now. Undefined if that's after the window. */
+/** When the budget is gone if a burn keeps its rate, allowing for old errors that leave a rolling window. Undefined if that's after the window. */
 function runsOutAt({ rate }: RunningBurn, shown: Budget): Ms | undefined {
   const budget = overWholePeriod(shown)
   const { period, now, spent } = budget
@@ -98,7 +98,7 @@ export function rightNowText(budget: Budget, clock: Clock): string {
   ]).join(' ')
 }
 
-/** Everyday errors are replaced by new ones as they leave the window, so only burns and outages in gaps give budget back. */
+/** Says when a measured budget is within the SLO again. New everyday errors replace the old, so only burns and outages in gaps give budget back. */
 export function measuredRecoveryText(budget: Budget, measured: Measured, clock: Clock): string {
   const { period, spent, slo } = budget
   const trouble = troubleOf(budget)

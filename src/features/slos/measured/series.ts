@@ -14,11 +14,11 @@ import type { Reader } from '../../record/reader.ts'
 import { targetAsRatio, windowDays } from '../objective.ts'
 import { type Problem, passedSpan, type Series } from './measure.ts'
 
-/** Its shares are of time or of instances, and say nothing of requests. */
+/** Whether a gauge such as `up` measures the SLO. Its shares are of time or of instances, and say nothing of requests. */
 export const isGauge = (slo: SloRow | undefined): boolean =>
   Boolean(slo?.indicator && parseIndicator(slo)?.total === undefined)
 
-/** It's today's whatever period is read, so that a burn has the same counts in all of them. */
+/** The allowed share of errors and the window by which burns are read. They're today's for any period, so that a burn has the same counts in all. */
 export const objectiveToMeasure = ({ target, window }: SloRow): Objective => ({
   allowed: toNumber(complement(targetAsRatio(target))),
   windowMs: windowDays(window) * DAY_MS,
@@ -50,7 +50,7 @@ async function readSeries(slo: SloRow, span: TimeSpan, { context, now }: Reader,
   return { indicator, steps, recordedFigure }
 }
 
-/** Undefined if the SLO isn't connected. */
+/** Reads an SLO's series from Prometheus, or says why there's none. Undefined if the SLO isn't connected. */
 export async function loadSeries(
   slo: SloRow,
   span: TimeSpan,

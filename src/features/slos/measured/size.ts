@@ -11,7 +11,7 @@ import { hasExactTimes, matchPhases, type Reported, takenTimes } from './match.t
 import { passedSpan } from './measure.ts'
 import { BRIEF_WAIT_MS } from './series.ts'
 
-/** Undefined unless the SLO is connected, Prometheus answers soon, and exactly one burn or gap fits. */
+/** An outage's phases as Prometheus shows them. Undefined unless the SLO is connected, Prometheus answers soon, and exactly one burn or gap fits. */
 async function loadMatch(
   outage: Figures & Reported,
   slo: SloRow | undefined,
@@ -33,10 +33,7 @@ async function loadMatch(
   return matchPhases(outage, takenTimes(budget.incidents, id), evidence)
 }
 
-/**
- * A reading's figures, which stay as they are without a match.
- * @param id of the incident that they're for, if it's on the record already
- */
+/** Corrects the figures that a model has read from chat by the one burn that fits them, if any. `id` is their incident's, if it's on the record already. */
 export async function sizedByPrometheus(
   figures: Figures,
   slo: SloRow | undefined,

@@ -24,7 +24,7 @@ interface Spending {
 
 const isCounted = ({ counts }: Figures): boolean => counts === 'yes'
 
-/** An outage without a time of day only takes a burn that no other has, and that lasted at least half as long. */
+/** Whether a phase without a time of day has a burn on its day that lasted at least half as long, and that no other outage has. */
 function hasBurnOnItsDay(phase: Phase, { measured, incidents }: Spending): boolean {
   const { from, to } = spellOf(phase)
   const taken = takenTimes(incidents, undefined)
@@ -39,7 +39,7 @@ function hasBurnOnItsDay(phase: Phase, { measured, incidents }: Spending): boole
 /** People log a burn with generous edges, but a blip at the start of a long outage doesn't account for that. */
 const LEAST_SHOWN = 0.25
 
-/** Whether a burn fits a phase, or burns and gaps cover it but for its edges. Missed scrapes count, since their errors came later. */
+/** Whether Prometheus shows a phase: burns, gaps and missed scrapes cover all but its edges, or a quarter of it if a burn fits its start. */
 function isShown(phase: Phase, outage: Reported, spending: Spending): boolean {
   if (phase.kind === 'untimed') return hasBurnOnItsDay(phase, spending)
   const { measured, period, now } = spending
@@ -68,13 +68,13 @@ function mostInGaps(phase: Phase, gaps: readonly TimeSpan[]): Spell[] {
   return [{ ...spell, to: Math.min(spell.to, spell.from + room) }]
 }
 
-/** A member has stated all its figures, so it only lacks a press to be logged. */
+/** Whether a member has stated all of an outage's figures and its SLO, so that it only lacks a press to be logged. */
 const isFullyStated = ({ toldBy, slo, phases }: Incident): boolean =>
   toldBy === 'member' && slo !== null && phases.every((phase) => isExact(phase) && !isOpen(phase))
 
 /**
- * What an outage may add to the errors that were counted.
- * @param incident the one that it's bad news about, or else itself
+ * The times of an outage that may cost more than Prometheus counted: those in gaps, and all of a logged or fully stated phase that
+ * it doesn't show. `incident` is the one that `outage` corrects, or else itself.
  */
 export function spellsWithUnconfirmed(outage: Figures & Reported, incident: Incident, spending: Spending): Spell[] {
   const { measured, now } = spending
@@ -110,7 +110,7 @@ function addedByUnconfirmed(incidents: readonly Incident[], spending: Spending):
   return spentByCostliest(versions, { period: spending.period })
 }
 
-/** The errors in planned or excluded time that count if its bad news is right. */
+/** How many more errors count if the reports are right that dispute some planned work or an exclusion. */
 function disputedErrors({ measured, period, incidents, badNews, now }: Spending): number {
   const undisputed = incidents.filter(
     (each) => isCounted(each) || !badNews.some(({ incident }) => incident === each.id),

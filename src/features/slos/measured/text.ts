@@ -34,7 +34,7 @@ type Coverage = Pick<Measured, 'coveredMs' | 'passedMs'>
 /** Less missing time than this changes no figure that is shown by much. */
 const NEARLY_ALL = 0.95
 
-/** Follows "the budget" in a cost, with a space before it. Empty if nearly all of the window has data. */
+/** Such as " for the 3 days with data", to follow "the budget" in a cost. Empty if nearly all of the window has data. */
 export function coveredText({ measured }: { readonly measured?: Coverage | undefined }): string {
   if (!measured || measured.coveredMs >= NEARLY_ALL * measured.passedMs) return ''
   const { coveredMs } = measured
@@ -46,7 +46,8 @@ export function coveredText({ measured }: { readonly measured?: Coverage | undef
 export function coverageText({ coveredMs, passedMs }: Measured): string {
   if (passedMs - coveredMs < STEP_MS) return 'data for the whole window'
   if (coveredMs >= 0.9 * passedMs) return `data for ${Math.floor((1000 * coveredMs) / passedMs) / 10}% of the window`
-  return `only ${lengthText(coveredMs > 5 * DAY_MS ? Math.round(coveredMs / DAY_MS) * DAY_MS : coveredMs)} of data`
+  const rounded = coveredMs > 5 * DAY_MS ? Math.round(coveredMs / DAY_MS) * DAY_MS : coveredMs
+  return `only ${lengthText(rounded)} of data`
 }
 
 /** Where the figures come from, and how much of the window they cover. */
@@ -67,7 +68,7 @@ export function burnOptions(burn: Burn, { isRunning = false } = {}): Record<'whe
   }
 }
 
-/** Follows the SLO's name. */
+/** Such as "has had no data since 14:02", to follow the SLO's name. */
 export const troubleText = (trouble: Trouble, clock: Clock): string =>
   trouble.kind === 'burning'
     ? 'is burning its budget fast right now'
@@ -90,7 +91,7 @@ export function unexplainedGaps(budget: Budget): TimeSpan[] {
     .sort((a, b) => b.to - b.from - (a.to - a.from))
 }
 
-/** Empty if every gap has an incident. */
+/** Asks to log the longest gap in the data if it was an outage. Empty if every gap has an incident. */
 export function gapsText(budget: Budget, clock: Clock): string {
   const [gap, ...others] = unexplainedGaps(budget)
   if (!gap) return ''
@@ -101,6 +102,7 @@ export function gapsText(budget: Budget, clock: Clock): string {
 /** Figures that differ by less than this share of the budget agree. */
 const AGREES_WITHIN = 0.03
 
+/** Why Sloth's or Pyrra's own figure differs from ours, to follow "because". */
 function differenceReason(measured: Measured, recorded: number, { allowed }: Budget): string {
   const byCounters = sumOf(measured.steps).bad * toNumber(div(measured.secondsEach, allowed))
   if (Math.abs(recorded - byCounters) < AGREES_WITHIN) return "it doesn't know what you've logged"

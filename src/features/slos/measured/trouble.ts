@@ -36,7 +36,7 @@ function troubleAt(at: Ms, measured: Measured, { period, incidents, now }: Budge
   return recent.some((counts) => holdsDeploys(counts, measured.allowedRate)) ? { kind: 'burning' } : undefined
 }
 
-/** Undefined unless the SLO is connected and its period is running. */
+/** What's wrong with a connected SLO right now: a fast burn, or silence. Undefined if nothing is, or its period isn't running. */
 export function troubleOf(budget: Budget): Trouble | undefined {
   // With little traffic, only the whole burn has enough errors to be believed.
   return latestTrouble(budget) ?? (burnRateNow(budget) >= HOLDING.rate ? { kind: 'burning' } : undefined)
@@ -45,8 +45,9 @@ export function troubleOf(budget: Budget): Trouble | undefined {
 /** What's wrong in the last step, unless a maintenance window explains it. */
 function latestTrouble(budget: Budget): Trouble | undefined {
   const { measured, period, now } = budget
-  const trouble = measured && period.to >= now ? troubleAt(now, measured, budget) : undefined
-  if (!measured || !trouble) return undefined
+  if (!measured || period.to < now) return undefined
+  const trouble = troubleAt(now, measured, budget)
+  if (!trouble) return undefined
   const window = maintenanceIn({ ...period, from: now - 7 * DAY_MS, to: now }).find(({ to }) => to === now)
   // Trouble in a maintenance window only counts if it was there before.
   return window && !troubleAt(window.from, measured, budget) ? undefined : trouble
@@ -67,18 +68,19 @@ export interface RunningBurn {
   readonly rate: Counts
 }
 
-/** Undefined unless a burn reaches into the last five minutes of a period that is running, and counts. */
+/** The burn that is going on, with its latest rate. Undefined unless one reaches into the last five minutes of a running period, and counts. */
 export function runningBurnOf({ measured, period, now }: Budget): RunningBurn | undefined {
   const last = measured?.counted.at(-1)
-  if (!measured || !last || period.to < now || last !== measured.steps.at(-1) || now - last.to > STEP_MS)
-    return undefined
+  if (!measured || !last || period.to < now) return undefined
+  const isUpToDate = last === measured.steps.at(-1) && now - last.to <= STEP_MS
+  if (!isUpToDate) return undefined
   // A gauge's step is a mean of its samples, so it needs no recount.
   const rate = countsRequests(measured) ? last.rateNow : { bad: 60 * errorRate(last), total: 60 }
   const burn = measured.burns.at(-1)
   return rate && rate.total > 0 && burn && burn.to > now - STEP_MS ? { burn, rate } : undefined
 }
 
-/** 0 unless a burn is running. */
+/** How many times faster than its SLO allows the budget is burning right now, or 0 without a running burn. */
 export function burnRateNow(budget: Budget): number {
   const running = runningBurnOf(budget)
   return running && budget.measured ? errorRate(running.rate) / budget.measured.allowedRate : 0

@@ -30,7 +30,7 @@ interface Failing extends Spell {
   readonly rate: number
 }
 
-/** If a what-if leaves an incident's impact as it was, it goes on failing as Prometheus measured. */
+/** The spells of an imagined incident, each with its error rate. If its impact is as in the real spells (`was`), that's the rate that Prometheus measured. */
 function failingIn(next: Incident, was: readonly Spell[], { steps }: Measured, now: Ms): Failing[] {
   const during = countsDuring(steps, was)
   const isAsItWas = ({ share }: Spell): boolean =>
@@ -49,7 +49,7 @@ function withErrors(step: Step, gone: readonly Spell[], added: readonly Failing[
   return bad === step.bad ? step : { ...step, bad, minutes: undefined, rateNow: undefined }
 }
 
-/** @param basis has the real incidents that stay, the very same objects, and any changed or imagined ones */
+/** Works out a budget with other incidents than the real one has. In `basis`, those that stay have to be the very same objects. */
 export function computeWhatIf(real: Budget, basis: Omit<Basis, 'series'>): Budget {
   const { measured } = real
   if (!measured) return computeBudget({ ...basis, series: real.series })
