@@ -1,7 +1,7 @@
 // What the readers of typed lines share: which incident a line means, its severity, and the values before a note.
 
-import { type Call, defined, type Raw, withArguments } from '../../core/call.ts'
-import { savedName } from '../../core/grammar/saved-names.ts'
+import { type Call, defined, type Raw, sloCall, withArguments } from '../../core/call.ts'
+import { savedName, takeWord } from '../../core/grammar/saved-names.ts'
 import { noPlaceFor, valuesInOrder } from '../../core/grammar/subcommand-values.ts'
 import { type Label, labelsIn } from '../../core/grammar/tokenize.ts'
 import { offersOf } from '../../core/refusals.ts'
@@ -15,9 +15,10 @@ import { unclearNumberIn } from '../../values/outage/unclear-number.ts'
 import { unclearWordIn } from '../../values/outage/unclear-word.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { prioritiesIn, readSeverity, SEVERITY_LABELS, severitiesIn } from '../../values/severity.ts'
+import { findName } from '../../values/slo-names.ts'
 import type { Clock } from '../../values/types.ts'
 import { valuesIn } from '../../values/values.ts'
-import { nameFirst, splitName } from '../slos/options.ts'
+import { nameAndPeriod, nameFirst, splitName } from '../slos/options.ts'
 import { withRangesListed } from './entries/parse/names.ts'
 import { isOfNumberList, listedNumbers, WHICH } from './find.ts'
 
@@ -142,4 +143,19 @@ export function isSpacedOption({ name, from, to, isSpaced }: Label, values: stri
   if (!isSpaced) return true
   const isInText = labelsIn(values.slice(0, from)).some((label) => TEXTS.includes(label.name))
   return !isInText && SPACED[name]?.test(values.slice(to).trim()) === true
+}
+
+const COMPARE = /^compare\b|\bcompared?$/i
+
+/** Parses "checkout sev1 open last month" into a call of /slo incidents. Each step takes its words out of the text. */
+export function readIncidentList(typed: UnnamedWords): Call {
+  // A list has no note that "p2" could begin.
+  const [priority, afterPriority] = takeWord(typed, ['p0', 'p1', 'p2', 'p3', 'p4', 'p5'])
+  const [severity, afterSeverity] = priority ? [readSeverity(priority), afterPriority] : takeSeverity(typed)
+  const [state, words] = takeWord(afterSeverity, [...RUNNING_WORDS, ...ENDED_WORDS])
+  const running = state && (RUNNING_WORDS.includes(state) ? 'yes' : 'no')
+  const isSloName = findName(words.text, words.saved)
+  const text = isSloName ? words.text : words.text.replace(COMPARE, '').trim()
+  const compare = text === words.text ? '' : 'yes'
+  return sloCall('incidents', { ...nameAndPeriod({ ...words, text }), compare, severity, running })
 }

@@ -21,7 +21,7 @@ import { draftsOf, type EntryDraft } from '../../incidents/entries/drafts.ts'
 import { addedEntry, MOST_ENTRIES } from '../../incidents/entries/save.ts'
 import { incidentsNamed } from '../../incidents/find.ts'
 import { fieldsFor } from '../../incidents/forms/open.ts'
-import { besideField } from '../../incidents/forms/send.ts'
+import { throwBesideField } from '../../incidents/forms/send.ts'
 import { LOG_OPTIONS } from '../../incidents/log/given.ts'
 import { alreadyKnown } from '../../incidents/log/known.ts'
 import { logOutages } from '../../incidents/log/log.ts'
@@ -178,6 +178,6 @@ export const logDocument = subcommand({
     }
     if (values.share === undefined)
       throw badImpact('What share of users did it hit? If it was everybody, put 100%.', ['100%'])
-    return logPostmortem(stored, values, turn).catch((error: unknown) => Promise.reject(besideField(error)))
+    return logPostmortem(stored, values, turn).catch(throwBesideField)
   },
 })

@@ -41,13 +41,14 @@ const OWN_BOXES: Partial<Record<Entry['kind'], Box>> = { cause: 'cause', fix: 'f
 const boxOf = ({ kind }: Pick<Entry, 'kind'>): Box => OWN_BOXES[kind] ?? 'entries'
 
 /** A review, and how its form writes things. */
-interface Page {
+export interface Page {
   readonly seen: SeenReview
   readonly turn: Turn
   /** A text as the form shows it, with names in place of mentions. */
   named(text: string): string
 }
 
+/** Looks up the names of those whom a review's entries mention, so that its form can show names in place of mentions. */
 export async function openPage(seen: SeenReview, turn: Turn): Promise<Page> {
   const texts = seen.entries.flatMap(({ text, owner }) => compact([text, owner]))
   const names = await namesOf(turn.context.asker, mentionsIn(texts.join(' ')))
@@ -62,20 +63,21 @@ const editableEntries = ({ seen, turn }: Page): Entry[] =>
 /** A bar parts an action's cells, so one in its own words is shown as a broken bar. */
 const asCell = (text: string | null): string => oneLine(text ?? '').replaceAll('|', '¦')
 
-/** Such as "2. rotate the keys | Omar | 2027-05-14", or "Lesson: test the failover". */
+/** An entry as a row of its box, such as "2. rotate the keys | Omar | 2027-05-14" or "Lesson: test the failover". */
 function rowOf(entry: Entry, { seen, turn }: Page): string {
   const { kind, number, owner, due, ticket, isDone, happenedAt } = entry
   if (kind === 'action') {
     const cells = [entry.text, owner, due, ...compact([ticket, isDone && 'done'])]
     return `${number}. ${cells.map(asCell).join(' | ')}`.trim()
   }
+  const label = boxOf(entry) === 'entries' && `${entryTitle(kind)}:`
   const time = kind === 'timeline' && happenedAt !== null && dateTimeText(happenedAt, clockIn(seen, turn).zone)
-  return compact([boxOf(entry) === 'entries' && `${entryTitle(kind)}:`, time, oneLine(entry.text)]).join(' ')
+  return compact([label, time, oneLine(entry.text)]).join(' ')
 }
 
 const digestOfRow = (row: string, { named }: Page): string => checksum(oneLine(named(row)))
 
-/** The entries that fit into a box. */
+/** The entries that belong into a box, as far as their rows fit into it. */
 function entriesInBox(box: Box, entries: readonly Entry[], page: Page): Entry[] {
   let length = 0
   return entries.filter((entry) => {
@@ -113,18 +115,19 @@ function kindLabelled(label: string): EntryKind | undefined {
 
 /** Parses one row of a box. A label, as in "Lesson: test the failover", gives it another kind than its box's. */
 function parseRow(written: string, box: Box): Typed {
-  const [, number, task = ''] = (box === 'actions' && /^(\d+)\. (.*)/.exec(written)) || []
-  if (number) return { box, kind: 'action', text: task, number: Number(number) }
+  const [, number, task = ''] = /^(\d+)\. (.*)/.exec(written) ?? []
+  if (box === 'actions' && number) return { box, kind: 'action', text: task, number: Number(number) }
   const [row = ''] = itemsOf(written)
   if (box === 'actions') return { box, kind: 'action', text: row }
   const colon = row.indexOf(':')
   const labelled = colon > 0 ? kindLabelled(row.slice(0, colon)) : undefined
   if (labelled) return { box, kind: labelled, text: row.slice(colon + 1).trim() }
   if (box !== 'entries') return { box, kind: box, text: row }
-  return { box, kind: stampsIn(row)[0]?.from === 0 ? 'timeline' : 'note', text: row }
+  const beginsWithTime = stampsIn(row)[0]?.from === 0
+  return { box, kind: beginsWithTime ? 'timeline' : 'note', text: row }
 }
 
-/** What the cells of an action's row set. Those that are as `old` has them set nothing. */
+/** Parses an action's row, such as "add a probe | Tom | Friday | done", into the values that differ from the `old` action's. */
 function actionChange(row: string, old: Entry | undefined, page: Page): EntryChange {
   const [task = '', owner = '', due = '', ...others] = row.split('|').map((cell) => cell.trim())
   const isDone = others.some((cell) => cell.toLowerCase() === 'done')
@@ -140,40 +143,47 @@ function actionChange(row: string, old: Entry | undefined, page: Page): EntryCha
   }
 }
 
-/** The edits that add a new row to the review. An action's row may have cells, as in "add a probe | Tom | Friday". */
+/** An action from its row with cells, such as "add a probe | Tom | Friday". */
+function actionDraft(row: string, page: Page): EntryDraft {
+  const { text = row, state, ...values } = actionChange(row, undefined, page)
+  const clock = { ...page.turn.clock, zone: page.seen.review.zone }
+  return { kind: 'action', text, isDone: state === 'done', ...actionFields(values, clock) }
+}
+
+/** The edits that add a new row to the review. A form may be sent twice, so they leave out what it has already, unless that's an event. */
 function addedEdits({ kind, text }: Typed, page: Page): Edit[] {
   const { seen, turn } = page
   const hasCells = kind === 'action' && text.includes('|')
-  const { text: task = text, state, ...values } = hasCells ? actionChange(text, undefined, page) : {}
-  const inReview = { ...turn.clock, zone: seen.review.zone }
-  const drafts: EntryDraft[] = hasCells
-    ? [{ kind, text: task, isDone: state === 'done', ...actionFields(values, inReview) }]
-    : draftsOf({ kind, text }, {}, seen, turn)
-  // A form may be sent twice.
-  const isKnown = (draft: EntryDraft): boolean =>
-    seen.entries.some(
-      (entry) => entry.kind === kind && entry.text.toLowerCase() === draft.text.toLowerCase() && kind !== 'timeline',
-    )
+  const drafts = hasCells ? [actionDraft(text, page)] : draftsOf({ kind, text }, {}, seen, turn)
+  const known = kind === 'timeline' ? [] : seen.entries.filter((entry) => entry.kind === kind)
+  const knownTexts = new Set(known.map((entry) => entry.text.toLowerCase()))
   return drafts
-    .filter((draft) => !saysNothing(draft.text) && !isKnown(draft))
+    .filter((draft) => !saysNothing(draft.text) && !knownTexts.has(draft.text.toLowerCase()))
     .map((draft) => addedEntry(draft, seen, turn))
 }
 
-/** The entry that a row is the new version of. An action goes by its number, and any other by its words or its place. */
-function earlierOf(row: Typed, typed: readonly Typed[], gone: readonly Entry[], page: Page): Entry | undefined {
+/**
+ * The entry that a changed row is the new version of, out of those whose rows are `gone`. An action goes by its number. Any
+ * other goes by its words, or else by its position, if as many rows of its kind have come as have gone.
+ */
+function entryRevisedBy(row: Typed, typed: readonly Typed[], gone: readonly Entry[], page: Page): Entry | undefined {
   if (row.box === 'actions') return gone.find(({ kind, number }) => kind === 'action' && number === row.number)
-  const hasWordsOf = (each: Typed, entry: Entry): boolean => page.named(oneLine(entry.text)) === page.named(each.text)
-  const relabelled = gone.find((entry) => hasWordsOf(row, entry))
-  if (relabelled) return relabelled
-  const rows = typed.filter((each) => each.kind === row.kind && !gone.some((entry) => hasWordsOf(each, entry)))
-  const entries = gone.filter((entry) => entry.kind === row.kind && !typed.some((each) => hasWordsOf(each, entry)))
-  return rows.length === entries.length && row.kind !== 'action' ? entries[rows.indexOf(row)] : undefined
+  const relabelled = gone.find((entry) => hasWordsOf(entry, row, page))
+  if (relabelled || row.kind === 'action') return relabelled
+  const newRows = typed.filter((each) => each.kind === row.kind && !gone.some((old) => hasWordsOf(old, each, page)))
+  const oldEntries = gone.filter((old) => old.kind === row.kind && !typed.some((each) => hasWordsOf(old, each, page)))
+  return newRows.length === oldEntries.length ? oldEntries[newRows.indexOf(row)] : undefined
 }
 
-function revisedEdits(entry: Entry, { box, kind, text }: Typed, page: Page): Edit[] {
-  const isSameText = page.named(oneLine(entry.text)) === page.named(text)
-  const change = box === 'actions' ? actionChange(text, entry, page) : { kind, text: isSameText ? undefined : text }
-  return revisedEntry(entry, change, page.seen, page.turn)
+const hasWordsOf = (entry: Entry, row: Typed, { named }: Page): boolean =>
+  named(oneLine(entry.text)) === named(row.text)
+
+/** The edits that turn an entry into what its changed row says. */
+function revisedEdits(entry: Entry, row: Typed, page: Page): Edit[] {
+  const { seen, turn } = page
+  if (row.box === 'actions') return revisedEntry(entry, actionChange(row.text, entry, page), seen, turn)
+  const text = hasWordsOf(entry, row, page) ? undefined : row.text
+  return revisedEntry(entry, { kind: row.kind, text }, seen, turn)
 }
 
 /**
@@ -208,7 +218,7 @@ function compareRows(sent: Raw, shown: string, page: Page): { typed: Typed[]; go
 /** The edits for what somebody did in the boxes. `shown` is from `entryBoxes`. A Refusal names the box that it can't read. */
 export function entryEdits(sent: Raw, shown: string, page: Page): Edit[] {
   const { typed, gone } = compareRows(sent, shown, page)
-  const earlier = typed.map((row) => earlierOf(row, typed, gone, page))
+  const earlier = typed.map((row) => entryRevisedBy(row, typed, gone, page))
   const written = typed.flatMap((row, at) => {
     // If several rows fit one entry, the first revises it and the others are new.
     const entry = earlier.indexOf(earlier[at]) === at ? earlier[at] : undefined

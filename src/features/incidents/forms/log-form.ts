@@ -55,30 +55,31 @@ async function openEndForm(which: string, turn: Turn): Promise<Reply> {
 
 const LONGEST_NOTE = 100
 
-/** The next firing finds this incident by the alert's name, and some titles lack it. */
+/** An incident's note for an alert: its title, or its name if the title lacks that. The next firing finds the incident by that name. */
 function noteFor(text: string): string {
   const title = titleOfAlert(text)
   const [name = ''] = readAlert(text)?.names ?? []
   return cut(maskSecrets(title.includes(name) ? title : name), LONGEST_NOTE)
 }
 
-const namedIn = (text: string, { slos }: Turn): SloRow | undefined =>
+const firstSloNamedIn = (text: string, { slos }: Turn): SloRow | undefined =>
   compact(sloNamesIn(text, slos).map(({ from, to }) => findName(text.slice(from, to), slos)))[0]
 
-/** A resolved alert is about the incident that's still running, if there's just one. */
+/** For a resolved alert: the form that ends the running incident on these SLOs. Undefined unless there's just one. */
 async function resolvedAlertForm(end: number, slos: readonly SloRow[], turn: Turn): Promise<Reply | undefined> {
   const running = (await incidentsOn(turn, slos, end - DAY_MS, end)).filter((each) => isRunning(each, end))
   const [down] = running
   return down && running.length === 1 ? endFormReply(down, turn, localText(end, turn.clock.zone)) : undefined
 }
 
+/** The form for a new outage, filled in from a message. `sent` is the clock at the time of that message. */
 function prefilledLogForm(text: string, slo: SloRow | undefined, sent: Clock, turn: Turn): Reply {
   const values = defined({ name: slo?.name, when: timeOfAlert(text, sent), share: impactOfAlert(text) })
   const lead =
     stateOfAlert(text) === 'resolved' && !values.when
       ? `It was over at ${clockText(endOfAlert(text, sent), sent.zone)}, but I don't know when it began.`
       : 'Check what I found in the message.'
-  const guess = slo && !namedIn(text, turn) && `It names no SLO, so check that it's about ${slo.name}.`
+  const guess = slo && !firstSloNamedIn(text, turn) && `It names no SLO, so check that it's about ${slo.name}.`
   const about = compact([lead, guess, zoneText(turn.clock)]).join(' ')
   const fields = fieldsFor({ ...values, note: noteFor(text) }, turn)
   // The call that reopens it leaves out the message, because a long call is stored even if the form is cancelled.
@@ -87,18 +88,18 @@ function prefilledLogForm(text: string, slo: SloRow | undefined, sent: Clock, tu
 
 /** **Log as incident** in a message's menu: the outage's form, with the SLO, times and impact that the message gives. */
 async function formForMessage(text: string, sent: Ms, turn: Turn): Promise<Reply> {
-  const named = namedIn(text, turn)
+  const named = firstSloNamedIn(text, turn)
   const usual = usualSlos(turn.slos, turn.viewer.place)
   // Whoever can't log here should hear that before they fill anything in.
   writableSlo(named ?? usual[0] ?? sloMeant(undefined, turn), turn.context.asker)
   // The channel's only SLO isn't filled in for an alert about another service.
-  const unnamed = NAMES_A_SERVICE.test(text) ? [] : usual
-  const meant = named ? [named] : unnamed
+  const likely = NAMES_A_SERVICE.test(text) ? [] : usual
+  const meant = named ? [named] : likely
   // "Yesterday" is the day before the message.
   const clock = { ...turn.clock, now: Temporal.Instant.fromEpochMilliseconds(sent) }
-  const ending =
-    stateOfAlert(text) === 'resolved' ? await resolvedAlertForm(endOfAlert(text, clock), meant, turn) : undefined
-  return ending ?? prefilledLogForm(text, meant.length === 1 ? meant[0] : undefined, clock, turn)
+  const isResolved = stateOfAlert(text) === 'resolved'
+  const endForm = isResolved ? await resolvedAlertForm(endOfAlert(text, clock), meant, turn) : undefined
+  return endForm ?? prefilledLogForm(text, meant.length === 1 ? meant[0] : undefined, clock, turn)
 }
 
 export const logForm = subcommand({

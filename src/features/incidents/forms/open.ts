@@ -39,6 +39,7 @@ function impactValue(impact: Impact | null): string {
   return printImpact(omitUndefined({ percent, of: impact.of })) ?? ''
 }
 
+/** A phase's times as somebody would type them, so that the form can parse them again: a day and a length, or a range. */
 function timeValue(phase: Phase, { zone, isAssumed }: Clock): string {
   if (phase.kind === 'untimed')
     return printChange({ day: localOf(phase.day, zone).toPlainDate().toString(), seconds: (phase.length ?? 0) / 1000 })
@@ -62,7 +63,10 @@ export function valuesOf(incident: Incident, reader: Reader): Values {
 
 export const hasUnknownImpact = ({ phases }: Incident): boolean => phases.some(({ share }) => share === null)
 
-/** Stands for a text that a form has shown. What was left alone mustn't undo what somebody else has changed meanwhile. */
+/**
+ * A short digest of a text that a form has shown. A field that comes back with the same one was left alone, and so mustn't undo
+ * what somebody else has changed meanwhile.
+ */
 export const checksum = (value = ''): string => crc32(clean(value).trim()).toString(36)
 
 export const formAnswer = z.strictObject({ type: z.literal('review-form') })
@@ -84,7 +88,8 @@ const MOST_CHOICES = 25
 function sloField(value: string | undefined, { slos, context }: Turn): Field {
   const names = slos.filter((slo) => mayLog(slo, context.asker)).map(({ name }) => name)
   const field = { name: 'name', label: 'SLO', ...(value && { value }) }
-  if (names.length < 2 || names.length > MOST_CHOICES || (value && !names.includes(value))) return field
+  const fitsMenu = names.length > 1 && names.length <= MOST_CHOICES
+  if (!fitsMenu || (value && !names.includes(value))) return field
   return { ...field, picks: 'choice', options: names.map((name) => ({ label: name, value: name })) }
 }
 
@@ -122,6 +127,7 @@ async function likelySlo(turn: Turn): Promise<string | undefined> {
   return names.length === 1 ? names[0] : undefined
 }
 
+/** The form "Log an incident", filled in with the options that were typed. Those that it has no field for go along with its call. */
 export async function newOutageForm(raw: Raw, turn: Turn): Promise<Block> {
   const { context, clock } = turn
   const { name: typedName, when, phases, share, note: cause, ...others } = raw

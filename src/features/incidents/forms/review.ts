@@ -35,10 +35,11 @@ export type Short = keyof typeof SHORT
 export type ShortValues = { readonly [Name in Short]?: string | undefined }
 export const SHORT_NAMES = Object.keys(SHORT) as Short[]
 
-/** Some platforms allow five fields, and the entries take four. */
+/** Whether all short fields have to share one box, because the platform allows five fields and the entries take four. */
 export const hasOneBox = ({ context }: Turn): boolean =>
   (context.asker.mostFields ?? Infinity) < SHORT_NAMES.length + Object.keys(BOXES).length
 
+/** What the form's one-line fields show at first, such as the SLO, the times and the title. */
 function shortValues(incident: Incident, { incidents, entries }: SeenReview, turn: Turn): ShortValues {
   const { zone, isAssumed } = turn.clock
   const detected = detectionOf({ incidents, all: incidents, entries })?.happenedAt
@@ -92,7 +93,7 @@ export function readOneBox(box = ''): ShortValues {
   return Object.fromEntries(rows)
 }
 
-/** Without a number, it's for the thread's review. With `logs`, sending it logs an unconfirmed outage. */
+/** The form for a whole review: the named incident's, or else the thread's. With `logs`, sending it logs an unconfirmed outage. */
 export async function reviewForm(which: Which, call: Call, turn: Turn, { logs }: { logs: boolean }): Promise<Block> {
   const named = which.incident === undefined ? undefined : await findIncident(which, call, turn, { isChange: true })
   const seen = named ? ((await loadReview(turn, named.review)) as SeenReview) : await findReview(which, call, turn)
@@ -100,7 +101,8 @@ export async function reviewForm(which: Which, call: Call, turn: Turn, { logs }:
   const page = await openPage(seen, turn)
   const boxes = entryBoxes(page)
   const isLogging = logs && incident?.isLogged === false
-  const values = incident && (logs || mayWriteIncident(incident, turn)) ? shortValues(incident, seen, turn) : undefined
+  const showsOutage = incident && (logs || mayWriteIncident(incident, turn))
+  const values = showsOutage ? shortValues(incident, seen, turn) : undefined
   const figuresWithoutField = incident && !values?.when ? ` (${figuresText(incident, turn.clock)})` : ''
   const about = compact([
     incident && `Sending this ${isLogging ? 'logs' : 'changes'} ${incidentName(incident, turn)}${figuresWithoutField}.`,
@@ -116,7 +118,8 @@ export async function reviewForm(which: Which, call: Call, turn: Turn, { logs }:
     rows: boxes.shown,
     logs: isLogging ? 'yes' : undefined,
   })
-  const fields = [...(incident && values ? shortFields(values, isLogging, incident, turn) : []), ...boxes.fields]
+  const outageFields = incident && values ? shortFields(values, isLogging, incident, turn) : []
+  const fields = [...outageFields, ...boxes.fields]
   const reopen = logs && incident ? changeCall(incident) : reviewFormCall(incident)
   return turn.context.form(isLogging ? 'Log the incident' : 'Change the review', about, fields, send, reopen)
 }

@@ -34,10 +34,10 @@ import { findIncident, WHICH } from '../find.ts'
 import { UNCHANGED } from '../interview/ask.ts'
 import { freeText, prose } from '../options.ts'
 import { fieldsConfirmation, revisionConfirmation } from '../revision-confirmation.ts'
-import { BOXES, entryEdits, openPage } from './entry-boxes.ts'
+import { BOXES, entryEdits, openPage, type Page } from './entry-boxes.ts'
 import { checksum, hasUnknownImpact, type Values, valuesOf } from './open.ts'
 import { hasOneBox, readOneBox, SHORT_NAMES, type Short, type ShortValues } from './review.ts'
-import { besideField, checkImpact, checkZone, inField } from './send.ts'
+import { checkImpact, checkZone, inField, throwBesideField } from './send.ts'
 
 /** The values for /slo edit that stand for new times, a new impact, or both. An emptied impact means 100%. */
 function newFigures(sent: Values, edited: ReadonlySet<Short>, incident: Incident, turn: Turn): EditArgs {
@@ -61,8 +61,8 @@ function newFigures(sent: Values, edited: ReadonlySet<Short>, incident: Incident
 function loggingEdits(edit: Edit, name: string | undefined, turn: Turn): Edit[] {
   if (edit.kind !== 'incident' || !edit.after) return [edit]
   const { objective, counts } = edit.after
-  const isNew = name !== undefined && objective !== null && !findName(name, turn.slos)
-  const newSlo = isNew ? sloEdit(readName(name), objective, turn) : undefined
+  const needsNewSlo = name !== undefined && objective !== null && !findName(name, turn.slos)
+  const newSlo = needsNewSlo ? sloEdit(readName(name), objective, turn) : undefined
   const slo = newSlo?.after ?? writableSlo(sloOf(edit.after, turn) ?? sloMeant(name, turn), turn.context.asker)
   const after: Incident = {
     ...edit.after,
@@ -101,8 +101,8 @@ interface Sent {
   readonly call: Call
 }
 
-/** Only an outage without an SLO may go to a service that has none. */
-const destination = (name: string | undefined, incident: Incident, turn: Turn): EditArgs =>
+/** The values for /slo edit that move an incident to this name. Only one without an SLO may go to a service that has none. */
+const moveArgs = (name: string | undefined, incident: Incident, turn: Turn): EditArgs =>
   incident.slo !== null || findName(name ?? '', turn.slos)
     ? { move: sloMeant(name, turn).name }
     : { service: name && readName(name) }
@@ -119,7 +119,7 @@ async function outageEdits(sent: Sent, incident: Incident, seen: SeenReview, tur
   const isMoved = edited.has('name') && (incident.slo !== null || !logs)
   const ofIncident: EditArgs = {
     ...newFigures(values, edited, incident, turn),
-    ...(isMoved && destination(name, incident, turn)),
+    ...(isMoved && moveArgs(name, incident, turn)),
   }
   const args = { incident: call.raw.incident, ...ofIncident, ...otherValues(values, edited, turn) }
   const changesIncident = logs || edited.has('note') || Object.keys(ofIncident).length > 0
@@ -132,7 +132,7 @@ async function outageEdits(sent: Sent, incident: Incident, seen: SeenReview, tur
   return [lacksImpact && edited.has('when') ? withoutImpact(incidentEdit, when) : incidentEdit, ...others]
 }
 
-/** Times without an impact are read as a full outage, but this one's impact stays unknown. */
+/** Sets the impact back to unknown for each phase that `when` gives no percentage for, since times alone are parsed as a full outage. */
 function withoutImpact(edit: Edit, when: string): Edit {
   if (edit.kind !== 'incident' || !edit.after) return edit
   const written = when.split(';')
@@ -156,8 +156,8 @@ async function wholeConfirmation(change: Change, turn: Turn): Promise<Reply> {
   return withParts(first as Reply, ...others.flatMap((other) => partsOfReply(withoutButtons(other), 'caveat', 'usual')))
 }
 
-/** Whatever somebody has typed into the form is no longer assumed. */
-function withStated(reply: Reply, edited: ReadonlySet<Short>, { review }: SeenReview, turn: Turn): Reply {
+/** Has the thread forget what Nines had assumed of the day or the impact, if somebody has typed those into the form. */
+function withoutAssumptions(reply: Reply, edited: ReadonlySet<Short>, { review }: SeenReview, turn: Turn): Reply {
   const { thread } = turn.context
   const { interview } = thread
   if (!interview?.assumed || thread.review !== review.id) return reply
@@ -169,7 +169,19 @@ function withStated(reply: Reply, edited: ReadonlySet<Short>, { review }: SeenRe
   return { ...reply, thread: { ...reply.thread, interview: { ...interview, assumed } } }
 }
 
-/** Saves a review's form as one change. Only what differs from the digests of what the form showed counts as edited. */
+/** The short fields' values that came back, and which of them differ from the checksums of what the form showed. */
+function readShortFields(raw: Raw, page: Page): Pick<Sent, 'values' | 'edited'> {
+  const checksums = raw.values?.split('.')
+  const typed: ShortValues = hasOneBox(page.turn)
+    ? readOneBox(raw.outage)
+    : Object.fromEntries(SHORT_NAMES.map((name) => [name, raw[name] ?? '']))
+  const isEdited = (name: Short, at: number): boolean =>
+    checksums !== undefined && name in typed && checksum(page.named(typed[name] ?? '')) !== checksums[at]
+  const filled = Object.entries(typed).filter(([, value]) => value !== '')
+  return { values: Object.fromEntries(filled), edited: new Set(SHORT_NAMES.filter(isEdited)) }
+}
+
+/** Saves what somebody has changed in a review's form, both in its short fields and its boxes of entries, as one change. */
 async function saveForm(raw: Raw, turn: Turn): Promise<Reply> {
   const call = sloCall('save-review', raw)
   const incident = raw.incident
@@ -178,19 +190,10 @@ async function saveForm(raw: Raw, turn: Turn): Promise<Reply> {
   const seen = await loadReview(turn, incident?.review ?? raw.review ?? '')
   if (!seen) throw new Refusal('changed-since', "That review is gone, so I've changed nothing.")
   const page = await openPage(seen, turn)
-  const shown = raw.values?.split('.')
-  const typed: ShortValues = hasOneBox(turn)
-    ? readOneBox(raw.outage)
-    : Object.fromEntries(SHORT_NAMES.map((name) => [name, raw[name] ?? '']))
-  const edited = new Set(
-    SHORT_NAMES.filter((name, at) => shown && name in typed && checksum(page.named(typed[name] ?? '')) !== shown[at]),
-  )
-  const values = Object.fromEntries(Object.entries(typed).filter(([, value]) => value !== ''))
+  const { values, edited } = readShortFields(raw, page)
   const sent = { values, edited, logs: raw.logs !== undefined, call }
-  const ofOutage =
-    incident && shown
-      ? await outageEdits(sent, incident, seen, turn).catch((error) => Promise.reject(besideField(error)))
-      : []
+  const showedOutage = incident && raw.values !== undefined
+  const ofOutage = showedOutage ? await outageEdits(sent, incident, seen, turn).catch(throwBesideField) : []
   const ofEntries = entryEdits(raw, raw.rows ?? '', page)
   checkRoom(ofEntries, seen)
   const planned = [
@@ -198,10 +201,10 @@ async function saveForm(raw: Raw, turn: Turn): Promise<Reply> {
     ...ofEntries,
     ...editsOf('line', { edits: ofOutage }),
   ].filter(changesAnything)
-  if (planned.length === 0) return withStated(UNCHANGED, edited, seen, turn)
-  const figures = editsOf('incident', { edits: planned }).length > 0 ? revisionSummary(planned, turn) : undefined
-  const change = await saveRevision(await checkedEntries(planned, turn, figures), turn)
-  return withStated(await wholeConfirmation(change, turn), edited, seen, turn)
+  if (planned.length === 0) return withoutAssumptions(UNCHANGED, edited, seen, turn)
+  const summary = planned.some(({ kind }) => kind === 'incident') ? revisionSummary(planned, turn) : undefined
+  const change = await saveRevision(await checkedEntries(planned, turn, summary), turn)
+  return withoutAssumptions(await wholeConfirmation(change, turn), edited, seen, turn)
 }
 
 export const saveReview = subcommand({

@@ -52,9 +52,8 @@ export function actionsText(actions: readonly Action[], { clock }: Turn): string
   })
   const unnamed = actions.slice(MOST_NAMED)
   const unowned = unnamed.filter(({ owner }) => owner === null).length
-  const more =
-    unnamed.length > 0 &&
-    `and ${plural(unnamed.length, 'more action')}${unowned > 0 ? `, ${unowned} with no owner` : ''}`
+  const ownerless = unowned > 0 ? `, ${unowned} with no owner` : ''
+  const more = unnamed.length > 0 && `and ${plural(unnamed.length, 'more action')}${ownerless}`
   return `${actions.length > 1 ? 'Actions' : 'Action'}: ${compact([...named, more]).join('; ')}.`
 }
 
@@ -82,15 +81,16 @@ export function checkImpact(impact: string | undefined, clock: Clock): void {
 export const inField = <T>(field: string, read: () => T): T =>
   amendingRefusal(read, ({ code, message, example }) => new Refusal(code, message, example, [], field))
 
-/** Moves a refusal to the field that can mend it. One that has whole calls to choose from is a question, and stays one. */
-export function besideField(error: unknown): unknown {
-  if (!(error instanceof Refusal) || error.choices.length > 0) return error
+/** Rethrows a refusal at the field that can mend it. One that has whole calls to choose from is a question, and stays one. */
+export function throwBesideField(error: unknown): never {
+  if (!(error instanceof Refusal) || error.choices.length > 0) throw error
   const { code, message, example, likely, option = '' } = error
-  if (['name', 'when', 'share', 'note', 'cause', 'detected'].includes(option)) return error
-  if (['not-yours', 'not-now', 'unchecked'].includes(code)) return error
-  if (['not-here', 'no-slo', 'has-slo', 'bad-name'].includes(code))
-    return new Refusal(code, message, example, [], 'name')
-  return new Refusal(code, message, example, likely, code === 'bad-share' ? 'share' : 'when')
+  const hasField = ['name', 'when', 'share', 'note', 'cause', 'detected'].includes(option)
+  const noFieldCanMend = ['not-yours', 'not-now', 'unchecked'].includes(code)
+  if (hasField || noFieldCanMend) throw error
+  const isAboutSlo = ['not-here', 'no-slo', 'has-slo', 'bad-name'].includes(code)
+  if (isAboutSlo) throw new Refusal(code, message, example, [], 'name')
+  throw new Refusal(code, message, example, likely, code === 'bad-share' ? 'share' : 'when')
 }
 
 /** Logs the form's outage, and adds its cause and actions to the review in the same change. */
@@ -130,9 +130,7 @@ export const sendForm = subcommand({
     checkImpact(sent.share, turn.clock)
     const actions = readActions(sent.actions ?? '', turn)
     const cause = readCauseBox(sent.cause ?? '')
-    const reply = await logNew(sent, raw, cause, actions, turn).catch((error: unknown) => {
-      throw besideField(error)
-    })
+    const reply = await logNew(sent, raw, cause, actions, turn).catch(throwBesideField)
     const kept = compact([cause && `Cause: ${quoted(cause)}.`, actions.length > 0 && actionsText(actions, turn)])
     return kept.length > 0 ? withParts(reply, caveat(kept.join(' '))) : reply
   },

@@ -110,36 +110,35 @@ interface Planned {
   readonly edits: readonly Edit[]
 }
 
-/** The entries that the answers add. */
+/** The entries that the answers add. Throws a Refusal if one is too long. */
 export function draftsIn({ cause, fix, tried, unsorted, actions }: Answers, turn: Turn): EntryDraft[] {
-  const worded = Object.entries({ cause: [cause], tried: [tried], fix: [fix], unsorted: unsorted?.split('\n') ?? [] })
+  const draftsOfKind = (kind: Entry['kind'], texts: Maybe<string>[]) => compact(texts).map((text) => ({ kind, text }))
   const drafts = [
-    ...worded.flatMap(([kind, all]) => compact(all).map((words) => ({ kind: kind as Entry['kind'], text: words }))),
+    ...draftsOfKind('cause', [cause]),
+    ...draftsOfKind('tried', [tried]),
+    ...draftsOfKind('fix', [fix]),
+    ...draftsOfKind('unsorted', unsorted?.split('\n') ?? []),
     ...readActions(actions ?? '', turn).map((action) => ({ kind: 'action' as const, ...action })),
   ]
-  const long = drafts.find((draft) => draft.text.length > LONGEST_ENTRY)
-  const field = long?.kind === 'action' ? 'actions' : long?.kind
-  if (long) throw new Refusal('too-long', 'An entry can have 1,000 characters. Shorten it.', NOTE_EXAMPLE, [], field)
+  const tooLong = drafts.find((draft) => draft.text.length > LONGEST_ENTRY)
+  const field = tooLong?.kind === 'action' ? 'actions' : tooLong?.kind
+  if (tooLong) throw new Refusal('too-long', 'An entry can have 1,000 characters. Shorten it.', NOTE_EXAMPLE, [], field)
   return drafts
     .filter((draft) => !saysNothing(draft.text))
     .map((draft) => ({ ...draft, text: maskSecrets(draft.text) }))
 }
 
-/** The values that the answers may lower without a question. Another day moves both edges. A button or a form that was made for other figures may only fill in what's unknown. */
-function namedIn(
-  { day, half, start, end, length, share }: StatedFigures,
-  { incident }: Answers,
-  known: Incident,
-): Named[] {
+/**
+ * The incident's values that the answers may lower without a question: the unknown ones, and those that they state. A button
+ * or a form that was made for other figures may only fill in the unknown ones.
+ */
+function lowerableValues(stated: StatedFigures, { incident }: Answers, known: Incident): Named[] {
   if (isOutdated(incident, known)) return ['unknown']
-  const moves = (day ?? half) !== undefined
-  const hasEnd = (end ?? length) !== undefined
-  return compact<Named>([
-    'unknown',
-    (moves || start !== undefined) && 'start',
-    (moves || hasEnd) && 'end',
-    share && 'share',
-  ])
+  const { day, half, start, end, length, share } = stated
+  // Another day, or the other half of it, moves both the start and the end.
+  const statesStart = (day ?? half ?? start) !== undefined
+  const statesEnd = (day ?? half ?? end ?? length) !== undefined
+  return compact<Named>(['unknown', statesStart && 'start', statesEnd && 'end', share && 'share'])
 }
 
 /** Moves the outage's entries along with it, as far as the asker may change them. */
@@ -158,14 +157,16 @@ async function planKnown(known: Incident, seen: SeenReview, answers: Answers, tu
   const stated = readStated(answers, turn.clock)
   const phases = inSequence(answeredPhases(known, stated, turn.clock))
   // A guest's report counts beyond its thread once a member has stated its figures, even the same ones.
-  const vouches = isGuests(known) && (stated.day ?? stated.share) !== undefined && !(await isGuest(turn.context.asker))
+  const statesFigure = (stated.day ?? stated.share) !== undefined
+  const memberVouches = isGuests(known) && statesFigure && !(await isGuest(turn.context.asker))
   const values = {
-    ...((vouches || !isDeepStrictEqual(phases, known.phases)) && { phases }),
+    ...((memberVouches || !isDeepStrictEqual(phases, known.phases)) && { phases }),
     ...(name && known.slo === null && affectedBy({ name }, known, turn)),
   }
   if (Object.keys(values).length === 0) return { seen, incident: known, edits: [] }
-  const same = seen.incidents.filter((each) => isDeepStrictEqual(each.phases, known.phases))
-  const revised = await Promise.all(same.map((each) => revise(each, values, turn, namedIn(stated, answers, known))))
+  const sameOutage = seen.incidents.filter((each) => isDeepStrictEqual(each.phases, known.phases))
+  const lowerable = lowerableValues(stated, answers, known)
+  const revised = await Promise.all(sameOutage.map((each) => revise(each, values, turn, lowerable)))
   const entries = movedEntries(seen, known, stated, turn)
   const moves = seen.entries.flatMap((entry, at) =>
     entry.happenedAt === entries[at]?.happenedAt ? [] : changed('line', entry, entries[at] as Entry),
@@ -173,10 +174,11 @@ async function planKnown(known: Incident, seen: SeenReview, answers: Answers, tu
   return { seen: { ...seen, entries }, incident: { ...known, ...values }, edits: [...revised.flat(), ...moves] }
 }
 
+/** What a new outage hit: the SLO that the answers name, or the one named earlier in the thread, or the channel's only one. */
 function affectedFor({ name }: Answers, turn: Turn): Affected {
-  const [only, other] = ownSlos(turn)
-  const meant = name ?? turn.context.thread.interview?.slo ?? (other ? undefined : only?.name)
-  return affectedBy({ name: meant }, undefined, turn)
+  const channelSlos = ownSlos(turn)
+  const onlySlo = channelSlos.length === 1 ? channelSlos[0]?.name : undefined
+  return affectedBy({ name: name ?? turn.context.thread.interview?.slo ?? onlySlo }, undefined, turn)
 }
 
 /** Whether people have stated no time and no impact beyond those of the incident. */
@@ -219,13 +221,15 @@ async function planFirst(current: SeenReview | undefined, answers: Answers, turn
   return { seen, incident, edits: [added('incident', incident), ...edits] }
 }
 
+/** The edits that give the review's actions the owners and due days in the answers. For each, the last one counts. */
 function assignmentEdits(answers: Answers, seen: SeenReview, turn: Turn): Edit[] {
   const byAction = Map.groupBy(readAssigned(answers), ({ id }) => id)
   return seen.entries.flatMap((entry) => {
     const assignments = byAction.get(entry.id)
-    const who = assignments?.findLast(({ owner }) => owner)?.owner
-    const change = { owner: who && owners.read(who, turn.context), due: assignments?.findLast(({ due }) => due)?.due }
-    return assignments ? revisedEntry(entry, change, seen, turn) : []
+    if (!assignments) return []
+    const owner = assignments.findLast((each) => each.owner)?.owner
+    const due = assignments.findLast((each) => each.due)?.due
+    return revisedEntry(entry, { owner: owner && owners.read(owner, turn.context), due }, seen, turn)
   })
 }
 
@@ -238,21 +242,18 @@ async function planAnswers(answers: Answers, call: Call, turn: Turn): Promise<Pl
     known && current ? await planKnown(known, current, answers, turn) : await planFirst(current, answers, turn)
   const after = { ...seen, incidents: compact([incident]) }
   const detection = answers.detected ? await planEdit({ detected: answers.detected }, undefined, after, call, turn) : []
-  const happenedAt = editsOf('line', { edits: detection })[0]?.after?.happenedAt ?? null
-  const words = happenedAt !== null && maskSecrets(answers.noticed ?? '')
-  const event: Maybe<EntryDraft> = words && { kind: 'timeline', text: words, happenedAt, role: 'detected' }
+  const detectionEdits = editsOf('line', { edits: detection })
+  const happenedAt = detectionEdits[0]?.after?.happenedAt ?? null
+  const howNoticed = happenedAt !== null && maskSecrets(answers.noticed ?? '')
+  const event: Maybe<EntryDraft> = howNoticed && { kind: 'timeline', text: howNoticed, happenedAt, role: 'detected' }
   const entries = compact<EntryDraft>([event, ...draftsIn(answers, turn)])
     .filter((draft) => !seen.entries.some(({ kind, text }) => kind === draft.kind && text === draft.text))
     .map((draft) => addedEntry(draft, seen, turn))
   checkRoom(entries, seen)
-  return {
-    seen,
-    incident,
-    edits: [...entries, ...assignmentEdits(answers, seen, turn), ...editsOf('line', { edits: detection }), ...edits],
-  }
+  return { seen, incident, edits: [...entries, ...assignmentEdits(answers, seen, turn), ...detectionEdits, ...edits] }
 }
 
-/** A confirmation for figures only counts the entries that came with them, and people have to see what each became. */
+/** Says what each new entry became, as in "Cause: “a full disk”. Fix: “a restart”." A confirmation for figures only counts them. */
 export function entriesText(entries: readonly Entry[], turn: Turn): string {
   const actions = entries.filter(({ kind }) => kind === 'action')
   const others = entries.flatMap(({ kind, text, happenedAt, role }) => {
@@ -263,12 +264,12 @@ export function entriesText(entries: readonly Entry[], turn: Turn): string {
   return compact([...new Set(others), actions.length > 0 && actionsText(actions, turn)]).join(' ')
 }
 
-const BY_WEIGHT = ['incident', 'news', 'line', 'review']
+const EDIT_ORDER = ['incident', 'news', 'line', 'review']
 
 /** Saves the edits. The confirmation is the one for figures if any have changed, and otherwise the one for entries. */
 async function savePlan({ incident, edits: planned }: Planned, turn: Turn): Promise<Reply> {
-  const edits = planned.toSorted((a, b) => BY_WEIGHT.indexOf(a.kind) - BY_WEIGHT.indexOf(b.kind))
-  const newEntries = editsOf('line', { edits }).flatMap(({ before, after }) => (!before && after) || [])
+  const edits = planned.toSorted((a, b) => EDIT_ORDER.indexOf(a.kind) - EDIT_ORDER.indexOf(b.kind))
+  const newEntries = editsOf('line', { edits }).flatMap(({ before, after }) => (after && !before ? [after] : []))
   if (edits.every(({ kind }) => kind === 'review')) {
     const outage = incident && `OK, ${incidentName(incident, turn)}: ${figuresText(incident, turn.clock)}.`
     const blocks = [text(outage || "That had nothing in it, so I've changed nothing.")]
@@ -295,7 +296,10 @@ async function askAboutFigures({ edits }: Planned, answers: Answers, call: Call,
   return withParts(reply, ...questionParts(asking, turn.context))
 }
 
-/** What the answers have stated is no longer assumed, and what they leave unsaid is from now on. */
+/**
+ * What the thread remembers as assumed of the day, am or pm, and the impact. A value that the answers state is no longer
+ * assumed, and one that `answers.assumed` lists is from now on.
+ */
 function assumedAfter(answers: Answers, incident: Incident, { context, clock }: Turn): Assumed {
   const { day, half, share, assumed = '' } = answers
   const values = assumable(incident, clock)
@@ -308,7 +312,7 @@ function assumedAfter(answers: Answers, incident: Incident, { context, clock }: 
 }
 
 /** Drops the example of a command from a refusal of a value, since the question is asked again below it. */
-function inChat(error: unknown): unknown {
+function withoutExample(error: unknown): unknown {
   const isOfValue = error instanceof Refusal && error.code.startsWith('bad-') && error.choices.length === 0
   return isOfValue ? new Refusal('guess', `${error.message} I've changed nothing.`) : error
 }
@@ -332,7 +336,7 @@ export const answerReview = subcommand({
       return withOpenFigure({ ...reply, thread: { ...reply.thread, review: seen.review.id, interview } }, turn)
     })
     return saving.catch((error: unknown) => {
-      throw inChat(error)
+      throw withoutExample(error)
     })
   },
 })

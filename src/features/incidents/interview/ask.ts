@@ -20,7 +20,10 @@ import { actionCall, entryText } from '../entries/describe.ts'
 import { freeText } from '../options.ts'
 import { countedIncidents, isOnFigures, missingOf, type Question, type Topic } from './questions.ts'
 
-/** With a model, the assistant leads. Outside a conversation, nothing remembers what was asked. */
+/**
+ * Whether Nines asks a review's questions itself. With a model the assistant does, and outside a conversation nothing remembers
+ * what was asked.
+ */
 export const leadsReviews = ({ model, asker }: Context): boolean =>
   !model && asker.conversation !== undefined && !asker.readOnly
 
@@ -32,7 +35,7 @@ export const NOTHING_SAVED = { type: 'review-lines', change: 'none', lines: [] }
 /** The reply to a form that came back as it was. */
 export const UNCHANGED: Reply = { private: true, blocks: [text("You've changed nothing.")], answer: NOTHING_SAVED }
 
-/** The form needs an outage, so the question for its day has none. */
+/** The button **Fill in the rest**, which opens the form of the question's action or review. Undefined while there's no outage yet. */
 export function restButton({ action, incident }: Question, { button }: Context): Button | undefined {
   const call = action ? actionCall(action) : incident && reviewFormCall(incident)
   return call && button('Fill in the rest', call)
@@ -45,14 +48,18 @@ export function questionButtons(asked: Question, context: Context): Button[] {
   ])
 }
 
-/** Where Nines doesn't lead, a confirmation still asks for a figure that its outage lacks, since deploys wait for that. */
+/**
+ * Adds a question for a figure that an unconfirmed outage still lacks, since deploys wait for that. Where Nines leads the
+ * review, it asks anyway.
+ */
 export async function withOpenFigure(reply: Reply, turn: Turn): Promise<Reply> {
   const review = leadsReviews(turn.context) ? undefined : reply.thread?.review
   const seen = review ? await loadReview(turn, review) : undefined
   const incidents = countedIncidents(seen).filter(({ isLogged }) => !isLogged)
-  const open = seen && incidents.length > 0 ? missingOf({ ...seen, incidents }, {}, turn).filter(isOnFigures) : []
-  // A length is enough to count it.
-  const next = open.find(({ topic, incident }) => topic !== 'start' || incident?.phases[0]?.kind === 'timed')
+  if (!seen || incidents.length === 0) return reply
+  const questions = missingOf({ ...seen, incidents }, {}, turn).filter(isOnFigures)
+  // An outage without times of day needs no start, since its length is enough to count it.
+  const next = questions.find(({ topic, incident }) => topic !== 'start' || incident?.phases[0]?.kind === 'timed')
   if (!next) return reply
   const row = next.choices().map(({ label, call }) => turn.context.button(label, call))
   return withParts(reply, question(next.words), ranked('answer', ...row))

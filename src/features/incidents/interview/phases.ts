@@ -34,14 +34,14 @@ export const hasStart = ({ phases: [first] }: Phases): boolean => first?.kind ==
 export const hasEnd = (outage: Sized, now: Ms): boolean =>
   !lacksEnd(outage, now) && outage.phases.every((phase) => phase.kind === 'timed' || phase.length !== null)
 
-/** The outage's values for all that may be assumed of one. */
+/** The outage's day, am or pm, and impacts, in the form in which a thread remembers that they were only assumed. */
 export const assumable = (outage: Phases, { zone }: Clock): Required<Assumed> => ({
   day: dateOf(startOf(outage), zone).toString(),
   half: localOf(startOf(outage), zone).hour < 12 ? 'am' : 'pm',
   share: outage.phases.map(({ share }) => share?.value).join(),
 })
 
-/** Returns where each of the outage's times goes if it was on that day, and in that half of it. */
+/** Returns a function that shifts a time of the outage to the stated day, and by 12 hours if the other half of the day was stated. */
 export function moveTo({ day, half }: StatedFigures, outage: Phases, clock: Clock): (at: Ms) => Ms {
   const days = day ? dateOf(startOf(outage), clock.zone).until(day).days : 0
   const isOtherHalf = half !== undefined && half !== assumable(outage, clock).half
@@ -62,6 +62,7 @@ function withEdges(phase: TimedPhase, start: Ms | undefined, end: Ms | undefined
 
 type Times = Pick<StatedFigures, 'start' | 'end' | 'length'>
 
+/** The times of a phase that somebody has stated, without those that only stand in for an unknown one. */
 function statedTimes(phase: Phase): Times {
   if (phase.kind !== 'timed') return { length: phase.length ?? undefined }
   return { start: phase.lacksStart ? undefined : phase.start, end: phase.ending === 'known' ? phase.end : undefined }
@@ -85,17 +86,24 @@ function withTimes(phase: Phase, stated: StatedFigures): Phase {
   return withEdges({ kind: 'timed', start: edge, lacksStart: true, end: edge, ending: 'unknown', share }, start, end)
 }
 
-/** A start is the first phase's, and an end the last one's. An impact is for those that lack one, or else for all. */
+/**
+ * Puts the stated figures into an outage's phases. The start goes to the first, the end to the last, and a length only to a
+ * single one. An impact goes to those that lack one, or else to all.
+ */
 export function answeredPhases(outage: Phases, stated: StatedFigures, clock: Clock): Phase[] {
+  const { phases } = outage
   const move = moveTo(stated, outage, clock)
-  const lacksImpact = outage.phases.some(({ share }) => share === null)
-  const last = outage.phases.length - 1
-  return outage.phases.map((old, at) => {
-    const moved =
-      old.kind === 'timed' ? retimed(old, move) : { ...old, ...(stated.day && { day: noonOf(stated.day, clock) }) }
-    const times = { start: at === 0 ? stated.start : undefined, end: at === last ? stated.end : undefined }
-    const phase = withTimes(moved, { ...times, length: last === 0 ? stated.length : undefined })
-    const keepsImpact = lacksImpact && phase.share !== null
+  const someLackImpact = phases.some(({ share }) => share === null)
+  function onStatedDay(phase: Phase): Phase {
+    if (phase.kind === 'timed') return retimed(phase, move)
+    return { ...phase, day: stated.day ? noonOf(stated.day, clock) : phase.day }
+  }
+  return phases.map((old, at) => {
+    const start = at === 0 ? stated.start : undefined
+    const end = at === phases.length - 1 ? stated.end : undefined
+    const length = phases.length === 1 ? stated.length : undefined
+    const phase = withTimes(onStatedDay(old), { start, end, length })
+    const keepsImpact = someLackImpact && phase.share !== null
     return stated.share && !keepsImpact ? { ...phase, share: stated.share } : phase
   })
 }

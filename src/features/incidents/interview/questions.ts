@@ -57,7 +57,7 @@ const edit = (label: string, incident: Incident, values: Arguments<'slo', 'edit'
   call: sloCall('edit', { ...values, incident: shownRefOf(incident), asks: 'yes' }),
 })
 
-const eventsOf = (entries: readonly Entry[]): TimedLine[] =>
+const timedEvents = (entries: readonly Entry[]): TimedLine[] =>
   entries
     .flatMap(({ kind, text, happenedAt }) => (kind !== 'detected' && happenedAt ? { at: happenedAt, text } : []))
     .toSorted((a, b) => a.at - b.at)
@@ -84,6 +84,7 @@ function dayChoices({ incident, turn }: Subject<Incident | undefined>): Choice[]
   return days.slice(0, 2).map((day) => answer(labelOf(day), incident, { day: day.toString() }))
 }
 
+/** Offers the outage's start in both halves of the day, such as "14:02" and "02:02". */
 const halfChoices = ({ incident, turn: { clock } }: Subject): Choice[] =>
   (['pm', 'am'] as const).map((half) => {
     const start = moveTo({ half }, incident, clock)(startOf(incident))
@@ -95,7 +96,7 @@ function startChoices({ incident, entries, zone }: Subject): Choice[] {
   const nth = incident.phases.findIndex((phase) => phase.kind === 'timed' && phase.lacksStart)
   const phase = incident.phases[nth]
   if (phase?.kind !== 'timed') return []
-  return eventsOf(entries)
+  return timedEvents(entries)
     .filter(({ at }) => at > phase.start - DAY_MS / 2 && at <= phase.start)
     .filter(({ at }) => phase.ending !== 'known' || at !== phase.end)
     .slice(-MOST_CHOICES)
@@ -109,27 +110,33 @@ function endChoices({ incident, entries, zone, turn }: Subject): Choice[] {
   if (open?.kind !== 'timed') return []
   const phase = `${nth + 1}`
   const mayBeDown = turn.now - open.end < DAY_MS
-  const choices = eventsOf(entries)
+  const room = mayBeDown ? MOST_CHOICES - 1 : MOST_CHOICES
+  const choices = timedEvents(entries)
     .filter(({ at }) => at >= open.end && at > open.start)
     .toSorted((a, b) => cuesOf(b.text).end - cuesOf(a.text).end || b.at - a.at)
-    .slice(0, MOST_CHOICES - Number(mayBeDown))
+    .slice(0, room)
     .toSorted((a, b) => a.at - b.at)
     .map((event) => edit(lineLabel(event, zone), incident, { end: utcText(event.at), phase }))
   return mayBeDown ? [...choices, edit('Still down', incident, { end: 'running', phase })] : choices
 }
 
-/** The impacts in entries that tell of trouble, each from its entry's time on. */
-function impactsOver(events: readonly TimedLine[]): ImpactFrom[] {
+/** How the impact changed, by events such as "14:02 all requests fail" and "14:20 still 10% errors". A repeated percentage is left out. */
+function impactsOverTime(events: readonly TimedLine[]): ImpactFrom[] {
   const all = events.flatMap(({ at, text }) => {
-    const [impact, other] = valuesIn(text).filter(isShare)
-    const isOfTrouble = cuesOf(text).start >= START.symptom || cuesOf(text).still
-    const isFailed = impact && !other && impact.value > 0 && impact.value <= 1 && !GOOD.test(text)
-    return isOfTrouble && isFailed ? { at, percent: Number(exact(100 * impact.value)) } : []
+    const [impact, secondImpact] = valuesIn(text).filter(isShare)
+    if (!impact || secondImpact) return []
+    const cues = cuesOf(text)
+    const isOfTrouble = cues.start >= START.symptom || cues.still
+    const isPartThatFailed = impact.value > 0 && impact.value <= 1 && !GOOD.test(text)
+    return isOfTrouble && isPartThatFailed ? { at, percent: Number(exact(100 * impact.value)) } : []
   })
   return all.filter(({ percent }, nth) => percent !== all[nth - 1]?.percent)
 }
 
-/** Such as "100%, then 10%". */
+/**
+ * A button such as "100%, then 10%", which splits the outage into a phase for each impact. Empty unless there are a few, with
+ * exact times.
+ */
 function stepsChoice(incident: Incident, steps: readonly ImpactFrom[]): Choice[] {
   const isFew = steps.length > 1 && steps.length <= MOST_CHOICES + 1
   const stepped = isFew ? steppedPhases(incident.phases, steps) : undefined
@@ -141,7 +148,7 @@ function stepsChoice(incident: Incident, steps: readonly ImpactFrom[]): Choice[]
 
 /** Offers the percentages that the review's entries name, and "All failed". */
 function impactChoices({ incident, entries }: Subject): Choice[] {
-  const steps = impactsOver(eventsOf(entries))
+  const steps = impactsOverTime(timedEvents(entries))
   const inEntries = impactsIn(entries.map(({ text }) => text)).flatMap((impact) => valuesIn(impact)[0]?.value ?? [])
   const percents = [...inEntries.map((value) => 100 * value), ...steps.map(({ percent }) => percent)]
   const stated = percents.map((percent) => `${Number(percent.toPrecision(3))}%`)
@@ -150,7 +157,10 @@ function impactChoices({ incident, entries }: Subject): Choice[] {
   return [...stepsChoice(incident, steps), ...choices, answer('All failed', incident, { share: '100%' })]
 }
 
-/** Among many teams' SLOs, the first few by the alphabet would only invite a wrong press. */
+/**
+ * Offers the SLOs that the outage may have hit. Among many teams' SLOs it only offers the channel's, since the first few by the
+ * alphabet would invite a wrong press.
+ */
 function sloChoices({ incident, turn }: Subject): Choice[] {
   const { service } = incident
   const usual = turn.slos.length > FEW_SLOS ? ownSlos(turn) : usualSlos(turn.slos, turn.viewer.place)
@@ -174,7 +184,7 @@ function actionChoices(action: Entry, turn: Turn): Choice[] {
 /** The first events of the outage, since one of them may be how people learned of it. */
 function detectionChoices({ incident, entries, zone, turn }: Subject): Choice[] {
   const end = lacksEnd(incident, turn.now) ? Infinity : (incident.endsAt ?? Infinity)
-  return eventsOf(entries.filter(({ kind, role }) => kind === 'timeline' && role !== 'end'))
+  return timedEvents(entries.filter(({ kind, role }) => kind === 'timeline' && role !== 'end'))
     .filter(({ at }) => at > startOf(incident) && at < end)
     .slice(0, 2)
     .map((event) => answer(lineLabel(event, zone), incident, { detected: utcText(event.at) }))
@@ -215,6 +225,7 @@ const lacksTimes = ({ incident, turn }: Subject): boolean => !hasStart(incident)
 const lacksStart = (incident: Incident): boolean =>
   incident.phases.some((phase) => phase.kind === 'untimed' || phase.lacksStart)
 
+/** Whether to ask for the SLO: the incident's service may be one of the saved SLOs, or it names nothing while the channel has some. */
 function lacksSlo({ incident: { slo, service, objective }, turn }: Subject): boolean {
   if (slo === null && rivalsFor(service, turn.slos).length > 0) return true
   return (slo ?? service ?? objective) === null && usualSlos(turn.slos, turn.viewer.place).length > 0
@@ -303,6 +314,7 @@ export function missingOf(seen: SeenReview | undefined, { assumed }: Interview, 
     const words = ask(asking)
     return words ? [{ topic, key: topic, words, choices: () => choices?.(asking) ?? [], incident }] : []
   }
+  // Each question is asked once, for the last incident that lacks its answer.
   const ofOutage = ROWS.flatMap((row) => incidents.flatMap((incident) => questionFor(row, incident)).slice(-1))
   const openActions = entries.filter(({ kind, isDone }) => kind === 'action' && !isDone)
   return [...ofOutage, ...openActions.flatMap((action) => questionsOn(action, turn))]

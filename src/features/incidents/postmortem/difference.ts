@@ -20,14 +20,14 @@ const MOST_QUOTES = 3
 const LONGEST_QUOTE = 120
 
 /** Quotes the first few sentences and counts the others, as in "“It was down” and 2 more lines". */
-function quotesText(all: readonly string[], most = MOST_QUOTES): string {
+function quotesText(sentences: readonly string[], most = MOST_QUOTES): string {
   // A timeline's line may come both with its time and without.
-  const first = all.slice(0, 4 * most)
-  const quotes = all.filter((each) => !first.some((other) => other !== each && other.endsWith(` ${each}`)))
-  const rest = quotes.length > most && plural(quotes.length - most, 'more line')
-  return listText(
-    compact([...quotes.slice(0, most).map((each) => quoted(each.replace(/\.$/, ''), LONGEST_QUOTE)), rest]),
-  )
+  const earliest = sentences.slice(0, 4 * most)
+  const hasTimedTwin = (sentence: string): boolean => earliest.some((other) => other.endsWith(` ${sentence}`))
+  const distinct = sentences.filter((sentence) => !hasTimedTwin(sentence))
+  const quotes = distinct.slice(0, most).map((sentence) => quoted(sentence.replace(/\.$/, ''), LONGEST_QUOTE))
+  const more = distinct.length > most && plural(distinct.length - most, 'more line')
+  return listText(compact([...quotes, more]))
 }
 
 /** A sentence for each value that it states, and one for the dates and times that I didn't count. */
@@ -46,8 +46,11 @@ export function sourceTexts({ name, when, share, aside }: StatedOutage): string[
   ])
 }
 
-const openText = (question: string, { value, quotes }: StatedValue): string | undefined =>
-  value === undefined ? `${question}${quotes.length > 0 ? ` It says ${quotesText(quotes)}.` : ''}` : undefined
+/** The question for a value that the postmortem leaves open, with what it does say. Undefined if it states the value. */
+function openText(question: string, { value, quotes }: StatedValue): string | undefined {
+  if (value !== undefined) return undefined
+  return quotes.length > 0 ? `${question} It says ${quotesText(quotes)}.` : question
+}
 
 /** A question for each value that it leaves open. */
 export const openTexts = ({ name, when, share }: StatedOutage): string[] =>
@@ -71,23 +74,26 @@ export const differenceParts = ({ words, question: asked, button }: Difference):
 
 const isTimed = (phase: Phase): phase is TimedPhase => phase.kind === 'timed'
 
-/** When it was down, without the cuts at which only its impact changed. */
-function edgesOf(phases: readonly TimedPhase[]): number[] {
+/** The times at which it went down or came back, in order. A time at which one phase ends and the next begins is neither. */
+function startsAndEnds(phases: readonly TimedPhase[]): number[] {
   const edges = phases.flatMap((phase) => [phase.start, endOf(phase)]).sort((a, b) => a - b)
   return edges.filter((at) => edges.indexOf(at) === edges.lastIndexOf(at))
 }
 
 function haveSameTimes(stated: readonly TimedPhase[], known: readonly Phase[]): boolean {
-  const statedEdges = edgesOf(stated)
-  const knownEdges = edgesOf(known.filter(isTimed))
+  const statedEdges = startsAndEnds(stated)
+  const knownEdges = startsAndEnds(known.filter(isTimed))
   return (
     statedEdges.length === knownEdges.length &&
     statedEdges.every((at, nth) => Math.abs(at - (knownEdges[nth] ?? 0)) < LEEWAY_MS)
   )
 }
 
-/** A title's "outage" is enough to offer 100% for a new incident, but it doesn't dispute an impact that people have given. */
-function otherImpact({ share, hasImpacts }: StatedOutage, { phases }: Incident, turn: Turn): Impact | undefined {
+/**
+ * The postmortem's impact, if none of the incident's phases has it. The mere word "outage" in a title is enough to offer 100%
+ * for a new incident, but doesn't count here.
+ */
+function differingImpact({ share, hasImpacts }: StatedOutage, { phases }: Incident, turn: Turn): Impact | undefined {
   const { value } = share
   const stated = value && hasImpacts ? unlessRefused(() => impactOf(readImpact(value, turn.clock))) : undefined
   return phases.some((phase) => phase.share?.value === stated?.value) ? undefined : stated
@@ -102,7 +108,10 @@ interface Differing {
   readonly share: Impact | undefined
 }
 
-/** Its Yes changes only what differs. With several phases that would be a guess, so it offers the form. */
+/**
+ * Words how the postmortem's times or impact differ from an incident's, with a **Yes** that changes just those. With several
+ * phases that would be a guess, so it offers the form.
+ */
 function statedDifference(stated: StatedOutage, incident: Incident, differs: Differing, turn: Turn): Difference {
   const share = differs.share ?? (incident.phases[0] as Phase).share
   const phases = (differs.phases ?? incident.phases).map((phase) => ({ ...phase, share }))
@@ -143,9 +152,11 @@ export function findDifference(stated: StatedOutage, all: readonly Incident[], t
       question: `Should I change #${incident.number}?`,
       button: formButton(incident, turn),
     }
-  const candidates = [meant.flatMap(({ phases }) => phases), ...meant.map(({ phases }) => phases)]
-  const phases = times && candidates.some((known) => haveSameTimes(times, known)) ? undefined : times
-  const share = meant.every((each) => otherImpact(stated, each, turn)) ? otherImpact(stated, incident, turn) : undefined
+  const phasesOfEach = meant.map(({ phases }) => phases)
+  const timesAgree = times && [phasesOfEach.flat(), ...phasesOfEach].some((known) => haveSameTimes(times, known))
+  const impactAgrees = meant.some((each) => !differingImpact(stated, each, turn))
+  const phases = timesAgree ? undefined : times
+  const share = impactAgrees ? undefined : differingImpact(stated, incident, turn)
   if (!phases && !share) return undefined
   const difference = statedDifference(stated, incident, { phases, share }, turn)
   return meant.length === 1 ? difference : { ...difference, button: formButton(incident, turn) }

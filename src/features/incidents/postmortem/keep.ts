@@ -65,6 +65,7 @@ const joined = (a: Sources, b: Sources): Sources => ({
   hasSeries: a.hasSeries || b.hasSeries,
 })
 
+/** Loads the uploaded documents that a text was made from. Returns the text of each by its version. */
 async function loadDocuments(versions: readonly string[], { context }: Turn): Promise<Map<string, string>> {
   const ids = new Set(versions.filter(isOfStore).map(documentId))
   const documents = await Promise.all([...ids].map((id) => findDocument(id, context)))
@@ -99,7 +100,7 @@ async function rowOf(version: Version, { seen, own }: Pick<Kept, 'seen' | 'own'>
   }
 }
 
-/** It names the incident, since a message outside its thread may have meant another. */
+/** Says what a change did to the kept postmortem. It names the incident, since a message outside its thread may have meant another. */
 async function outcomeText(change: Change, view: View<Turn>): Promise<string> {
   const { before, after } = editOf(change)
   const name = `the postmortem for ${incidentsText(view)}`
@@ -107,8 +108,9 @@ async function outcomeText(change: Change, view: View<Turn>): Promise<string> {
   if (!after && (await loadKept(view)).current) return `I've dropped that text, so this is ${name} now.`
   if (!after) return `I've dropped the kept text, so ${name} comes from the review's entries again.`
   if (before?.text === after.text) return `I've noted that ${name} is up to date.`
-  const stays = isWorkspaces(view.reader.viewer, after) || view.reader.context.asker.isAlone ? '' : ' It stays here.'
-  return `I've kept this as ${before ? 'the new version of ' : ''}${name}.${stays}`
+  const { viewer, context } = view.reader
+  const outcome = before ? `I've kept this as the new version of ${name}.` : `I've kept this as ${name}.`
+  return isWorkspaces(viewer, after) || context.asker.isAlone ? outcome : `${outcome} It stays here.`
 }
 
 const editOf = (change: Change): Edit<'postmortem'> => editsOf('postmortem', change)[0] as Edit<'postmortem'>
@@ -161,8 +163,9 @@ async function exposureText(version: Version, seen: SeenReview, reader: Turn): P
   const { context, viewer } = reader
   if (restsOnOthers(version, seen, reader) && (await strangersIn(context)))
     return 'It has words from other channels, and the guests or other companies in this one could then read them.'
-  const isOpen = viewer.open.has(hereOf(viewer)) && version.sources.documents.length > 0
-  const restricted = isOpen && (await restrictedSourcesText(version.sources, reader))
+  const isOpenChannel = viewer.open.has(hereOf(viewer))
+  if (!isOpenChannel || version.sources.documents.length === 0) return ''
+  const restricted = await restrictedSourcesText(version.sources, reader)
   return restricted ? `Any full member could then read it. ${restricted}` : ''
 }
 
@@ -175,7 +178,7 @@ interface Terms {
 }
 
 /** Why a new version has to wait for a Yes. Undefined if it needn't. */
-async function doubtOf(version: Version, kept: Kept, terms: Terms, reader: Turn): Promise<string | undefined> {
+async function reasonToAsk(version: Version, kept: Kept, terms: Terms, reader: Turn): Promise<string | undefined> {
   const { own, current } = kept
   const { isTrusted, isOvertaken } = terms
   const request = await guestRequest(reader.context.asker, 'draft')
@@ -194,7 +197,7 @@ export async function keepVersion(version: Version, kept: Kept, view: View<Turn>
   const { reader } = view
   const after = await rowOf(version, kept, reader)
   const edit: Edit = { kind: 'postmortem', before: kept.own ?? null, after }
-  const doubt = await doubtOf(version, kept, terms, reader)
+  const doubt = await reasonToAsk(version, kept, terms, reader)
   if (!doubt) return withParts(await save(edit, KEEPING, view), caveat(remark))
   const waitsFor = await keepForYes({ edits: [edit], summary: KEEPING }, reader)
   const shown = await textReply(after, view)
@@ -207,24 +210,30 @@ export async function keepVersion(version: Version, kept: Kept, view: View<Turn>
 }
 
 /** What **Keep it** does. A review that can't be changed from here gets no new version, so the text then stands by itself. */
-function keepingText(kept: Kept | undefined, isApart: boolean): string {
-  if (isApart) return 'Only its team can change this review, so I can only keep this draft in /slo postmortems here.'
+function keepingText(kept: Kept | undefined, isOtherTeams: boolean): string {
+  if (isOtherTeams)
+    return 'Only its team can change this review, so I can only keep this draft in /slo postmortems here.'
   return kept?.current ? 'Keeping this draft replaces the current postmortem.' : "I haven't kept this draft yet."
 }
 
-/** The offer to keep a version that people haven't asked to keep, or that has no incident to go with. */
+/**
+ * The button **Keep it** and a note on what it does, for a draft that nobody has asked to keep or that has no incident.
+ * The draft gets a new review if there's none, or if the asker may not change it.
+ */
 export async function keepingParts(version: Version, review: Review | undefined, reader: Turn): Promise<Maybe<Part>[]> {
   const kept = review && (await loadKept({ review, reader }))
-  const isApart = kept !== undefined && !mayChangeReview(kept.seen, reader)
-  const fresh = kept && !isApart ? undefined : newReview(reader)
-  const seen = { incidents: [], entries: [], ...kept?.seen, review: (fresh ?? review) as Review }
-  const row = await rowOf(version, { seen, own: fresh ? undefined : kept?.own }, reader)
-  const isAlone = fresh !== undefined || seen.incidents.length === 0
-  const after = { ...row, sources: { ...row.sources, ...(isAlone && { hasNoIncident: true as const }) } }
-  const edit: Edit = { kind: 'postmortem', before: (!fresh && kept?.own) || null, after }
-  const call = await keepForYes({ edits: compact([edit, fresh && added('review', fresh)]), summary: KEEPING }, reader)
+  const isOtherTeams = kept !== undefined && !mayChangeReview(kept.seen, reader)
+  const ownReview = kept && !isOtherTeams ? undefined : newReview(reader)
+  const replaced = ownReview ? undefined : kept?.own
+  const seen = { incidents: [], entries: [], ...kept?.seen, review: (ownReview ?? review) as Review }
+  const row = await rowOf(version, { seen, own: replaced }, reader)
+  const hasNoIncident = ownReview !== undefined || seen.incidents.length === 0
+  const after = hasNoIncident ? { ...row, sources: { ...row.sources, hasNoIncident } } : row
+  const edit: Edit = { kind: 'postmortem', before: replaced ?? null, after }
+  const edits = ownReview ? [edit, added('review', ownReview)] : [edit]
+  const call = await keepForYes({ edits, summary: KEEPING }, reader)
   return [
-    note(compact([keepingText(kept, isApart), await exposureText(version, seen, reader)]).join(' ')),
+    note(compact([keepingText(kept, isOtherTeams), await exposureText(version, seen, reader)]).join(' ')),
     ranked('first', reader.context.answerButton('Keep it', call)),
   ]
 }
@@ -239,23 +248,26 @@ export const dropKept = (row: Postmortem, view: View<Turn>): Promise<Reply> =>
 /** A draft rewords its entries, so this many of an entry's own words count as a quote, in any order. */
 const ENOUGH_WORDS = 3
 /** A document has so many words that only this many in a row do. */
-const RUN = 6
+const WORDS_IN_RUN = 6
 /** A single word is only telling if it's this long. */
 const LONG_WORD = 6
 /** Such as a password or a host's name. */
 const CODE = /(?=\S*\d)(?=\S*\p{L})[\p{L}\d_-]{6,}/gu
 
+/** The words of a text that could show where it was copied from: uncommon ones, and codes such as a host's name. */
 const termsIn = (text: string): Set<string> =>
   new Set([...wordsIn(text).filter((word) => word.length > 3 && !isCommonWord(word)), ...codesIn(text)])
 
-/** Markdown has escaped any underscore. */
+/** The words with both letters and digits, such as "db_host42". Markdown has escaped any underscore, so backslashes go first. */
 const codesIn = (text: string): string[] => text.toLowerCase().replaceAll('\\', '').match(CODE) ?? []
 
+/** Each run of consecutive words in a text that is long enough to count as a quote. */
 function runsIn(text: string): string[] {
   const words = wordsIn(text)
-  return words.slice(RUN - 1).map((_, at) => words.slice(at, at + RUN).join(' '))
+  return words.slice(WORDS_IN_RUN - 1).map((_, at) => words.slice(at, at + WORDS_IN_RUN).join(' '))
 }
 
+/** Whether a sentence quotes an entry, by the distinctive words of each: it has one of the entry's codes, or enough of its words. */
 function quotesEntry(sentence: ReadonlySet<string>, entry: ReadonlySet<string>, codes: readonly string[]): boolean {
   if (codes.some((code) => sentence.has(code))) return true
   const shared = [...entry.intersection(sentence)]

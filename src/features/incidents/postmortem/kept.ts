@@ -61,7 +61,7 @@ export async function storedEntries(ids: readonly string[], { queries, workspace
 export const documentId = (version: string): string => version.split(':')[0] ?? ''
 
 const STORED_ID_LENGTH = 12
-/** The ids of the folder's documents are longer. */
+/** Whether a document's version is of an upload in the database. The ids of those in the operator's folder are longer. */
 export const isOfStore = (version: string): boolean => documentId(version).length === STORED_ID_LENGTH
 
 /** What a model has seen for a text that not everybody in the workspace may read, as a sentence. Empty if there's nothing. */
@@ -81,7 +81,10 @@ export async function restrictedSourcesText(
   return seen.length > 0 ? `The model saw ${listText(seen)}, so the text may give that away.` : ''
 }
 
-/** @param document the id of a published one that may have been another review's before a join */
+/**
+ * Whether this very text is published for its review. `document` is the id of a published one that may have been another
+ * review's before a join.
+ */
 export async function isPublished(
   { review, text }: Pick<Postmortem, 'review' | 'text'>,
   { context }: Turn,
@@ -92,21 +95,22 @@ export async function isPublished(
   return own.some((row) => row.digest === documentDigest({ title: row.title, text }))
 }
 
-const isTurnedOff = ({ isWorded }: Postmortem, { context }: Turn): boolean =>
+/** Whether a model wrote it, while the operator has since turned off a model's writing. */
+const isHiddenModelText = ({ isWorded }: Postmortem, { context }: Turn): boolean =>
   isWorded && context.model?.mayWrite === false
 
 /** A model may have put label values in it. Those are for members, also in the channel where it was written. */
-const seesItsSeries = async ({ sources }: Postmortem, { context: { asker } }: Turn): Promise<boolean> =>
+const maySeeLabelValues = async ({ sources }: Postmortem, { context: { asker } }: Turn): Promise<boolean> =>
   !sources.hasSeries || ((await seesPublished(asker)) && reachBeyond(asker))
 
 /** Undefined if the asker may not read it. Once it's published, anybody who has that document may. */
 async function asReadable(row: Postmortem, reader: Turn): Promise<Postmortem | undefined> {
-  if (isTurnedOff(row, reader)) return undefined
-  if (mayRead(reader.viewer, row) && (await seesItsSeries(row, reader))) return row
+  if (isHiddenModelText(row, reader)) return undefined
+  if (mayRead(reader.viewer, row) && (await maySeeLabelValues(row, reader))) return row
   return (await isPublished(row, reader)) ? { ...row, sources: NO_SOURCES } : undefined
 }
 
-/** Nobody learns of a text from a closed place, unless that's one of the review's own channels. */
+/** Whether the reader may learn that this text exists: it was written here, or not privately in one of the review's own channels. */
 const isKnownOf = (row: Postmortem, { review, incidents }: SeenReview, reader: Reader): boolean =>
   isWrittenHere(row, reader) ||
   (row.privateTo === null && [review, ...incidents].some(({ place }) => place === row.place))
@@ -127,8 +131,8 @@ async function loadHidden(review: string, reader: Reader): Promise<Set<string>> 
 /** All that were written here and may be read here, the latest first, whatever has become of their incidents. */
 export async function loadOwnPostmortems(reader: Turn): Promise<Postmortem[]> {
   const rows = await reader.queries.find('postmortem', { workspace: reader.workspace, place: reader.viewer.place })
-  const own = rows.filter((row) => isWrittenHere(row, reader) && !isTurnedOff(row, reader))
-  const areSeen = await Promise.all(own.map((row) => seesItsSeries(row, reader)))
+  const own = rows.filter((row) => isWrittenHere(row, reader) && !isHiddenModelText(row, reader))
+  const areSeen = await Promise.all(own.map((row) => maySeeLabelValues(row, reader)))
   return own.filter((_, at) => areSeen[at]).sort((a, b) => b.writtenAt - a.writtenAt)
 }
 
@@ -163,9 +167,10 @@ export async function droppedPostmortems(review: string, reader: Reader): Promis
 
 /** Says so if a removed outage has a document as its postmortem, since only /nines documents deletes that. Empty otherwise. */
 export async function stayingPostmortemText(edits: readonly Edit[], reader: Reader): Promise<string> {
-  const removed = editsOf('incident', { edits }).flatMap(({ before, after }) =>
-    before && !before.isRemoved && after?.isRemoved && !after.joinedInto ? before : [],
-  )
+  const removed = editsOf('incident', { edits }).flatMap(({ before, after }) => {
+    const isRemovedForGood = after?.isRemoved && !after.joinedInto
+    return before && !before.isRemoved && isRemovedForGood ? [before] : []
+  })
   if (removed.length === 0) return ''
   const documents = (await reader.store.use(documentQueries).linked(reader.workspace)).filter((document) =>
     removed.some((incident) => document.review === incident.review || namesIncident(document, incident)),
@@ -243,19 +248,24 @@ function itemsOf({ incidents, entries }: SeenReview, reader: Reader): Item[] {
   return [...incidents.map((each) => incidentItem(each, reader)), ...sorted.map((entry) => entryItem(entry, reader))]
 }
 
+/** What a postmortem stores of its review, to tell later what has changed: a name and a digest for each incident and entry, by id. */
 export const basisOf = (seen: SeenReview, reader: Reader): Postmortem['basis'] =>
   Object.fromEntries(itemsOf(seen, reader).map(({ id, name, digest }) => [id, [name, digest]]))
 
-/** One sentence for each incident or entry that is new, different or gone. What's hidden from the reader isn't gone. */
+/** A sentence for each incident or entry that is new, different or gone since the postmortem was written. What's hidden from the reader isn't gone. */
 export function changesSince({ basis, quotes }: Postmortem, { seen, hidden }: Kept, reader: Reader): string[] {
   const items = itemsOf(seen, reader)
-  const changed = items
-    .filter(({ id, digest }) => basis[id]?.[1] !== digest && !(basis[id] && hidden.has(id)))
-    .map(
-      ({ id, name, value }) => `${name} is ${basis[id] ? 'now' : 'new'}: ${shortened(oneLine(value), LONGEST_VALUE)}`,
-    )
-  const gone = Object.entries(basis).filter(([id]) => !hidden.has(id) && !items.some((item) => item.id === id))
-  const present = new Set(items.map(firstIdOf))
-  const takesWords = (id: string): boolean => id in quotes && !present.has(firstIdOf({ id }))
-  return [...changed, ...gone.map(([id, [name]]) => `${name} has been removed${takesWords(id) ? WORDS_GO : ''}`)]
+  const newOrDifferent = items.flatMap(({ id, name, digest, value }) => {
+    const [, earlierDigest] = basis[id] ?? []
+    const isNew = earlierDigest === undefined
+    if (!isNew && (earlierDigest === digest || hidden.has(id))) return []
+    return `${name} is ${isNew ? 'new' : 'now'}: ${shortened(oneLine(value), LONGEST_VALUE)}`
+  })
+  const originalIds = new Set(items.map(firstIdOf))
+  const removed = Object.entries(basis).flatMap(([id, [name]]) => {
+    if (hidden.has(id) || items.some((item) => item.id === id)) return []
+    const losesQuotes = id in quotes && !originalIds.has(firstIdOf({ id }))
+    return `${name} has been removed${losesQuotes ? WORDS_GO : ''}`
+  })
+  return [...newOrDifferent, ...removed]
 }

@@ -50,7 +50,7 @@ export interface Outage {
 const edgesOf = ({ phases }: Outage): Ms[] => phases.flatMap((phase) => [phase.start, endOf(phase)])
 const daysOf = (outage: Outage): Temporal.PlainDate[] =>
   edgesOf(outage).map((at) => localOf(at, outage.clock.zone).toPlainDate())
-const extentOf = (outage: Outage): Ms => Math.max(...edgesOf(outage)) - Math.min(...edgesOf(outage))
+const wholeLengthOf = (outage: Outage): Ms => Math.max(...edgesOf(outage)) - Math.min(...edgesOf(outage))
 
 const spansOf = ({ phases }: Outage): Result => ({
   instants: phases.map((phase) => [phase.start, endOf(phase)]),
@@ -61,7 +61,10 @@ export const isDuring = ({ at, text }: TimedLine, outage: Outage): boolean =>
 
 const midnightOf = (day: Temporal.PlainDate): Ms => day.toZonedDateTime('UTC').epochMilliseconds
 
-/** A date without its year, or a weekday, is read from the outage's own days. */
+/**
+ * Whether a text such as "4 May" or "Tuesday" can mean a day of the outage. It's read as if today were the outage's last day,
+ * or the next.
+ */
 export function isOutageDay(text: string, outage: Outage): boolean {
   const days = daysOf(outage)
   const first = days[0] as Temporal.PlainDate
@@ -92,40 +95,47 @@ export const isEdge = (mention: Mention, outage: Outage): boolean =>
 /** Whether a length is that of the whole outage. */
 export function isWholeLength({ text, value }: Mention, outage: Outage): boolean {
   const seconds = value?.value ?? 0
-  return isUsed({ text, seconds: [seconds], leeway: lengthLeeway(seconds) }, { seconds: [extentOf(outage) / 1000] })
+  return isUsed(
+    { text, seconds: [seconds], leeway: lengthLeeway(seconds) },
+    { seconds: [wholeLengthOf(outage) / 1000] },
+  )
 }
 
-function tellsOfEdge({ phrase, value }: Mention): boolean {
+function claimsStartOrEnd({ phrase, value }: Mention): boolean {
   const { start, end } = cuesOf(phrase)
   return value?.kind === 'range' || start >= START.stated || end >= END.works
 }
 
-/** "Down from 06:00 to 06:10" lies inside 06:00-18:15, and still says something else. */
+/**
+ * Whether the outage doesn't account for a time. A summary's start or end has to be the outage's own, since "down from 06:00 to
+ * 06:10" lies inside 06:00-18:15 and still says something else. Any other only has to lie inside it.
+ */
 function isUnusedTime(mention: Mention, { isSummary }: Sentence, outage: Outage): boolean {
-  if (isSummary && tellsOfEdge(mention)) return !isEdge(mention, outage)
+  if (isSummary && claimsStartOrEnd(mention)) return !isEdge(mention, outage)
   return !readingsOf(mention, outage).some((reading) => isUsed(reading, spansOf(outage)))
 }
 
 /** Whether a length that may be the outage's is longer than all of it. */
 function isUnusedLength(mention: Mention, { isSummary, isOfSlo }: Sentence, outage: Outage): boolean {
   const mayBeOutages = (isSummary && !isOfSlo) || (isOfTrouble(mention) && !isOfBudget(mention.phrase))
-  return mayBeOutages && 1000 * (mention.value?.value ?? 0) > extentOf(outage) && !isWholeLength(mention, outage)
+  return mayBeOutages && 1000 * (mention.value?.value ?? 0) > wholeLengthOf(outage) && !isWholeLength(mention, outage)
 }
 
-/** The 4 of "Jan 2-4" and the 1 of "10:20 (+1)" count nothing, so they belong to the date or the time beside them. */
-function hangsOnTime({ from, to }: Mention, { text, mentions }: Sentence): boolean {
-  const isBeside = (other: Mention): boolean =>
-    other.to <= from ? from - other.to <= ' to '.length : other.from >= to && other.from - to <= ' and '.length
+/** Whether a bare number belongs to the date or the time beside it, as the 4 of "Jan 2-4" and the 1 of "10:20 (+1)" do. */
+function isPartOfTime({ from, to }: Mention, { text, mentions }: Sentence): boolean {
+  const justBefore = mentions.filter((other) => other.to <= from && from - other.to <= ' to '.length)
+  const justAfter = mentions.filter((other) => other.from >= to && other.from - to <= ' and '.length)
   // The 10 of "on 3 May, 10-40% failed" is the low end of an impact.
-  if (mentions.some((other) => other.from >= to && isBeside(other) && percentHit(other) !== undefined)) return false
-  const countsNothing = !/^ ?\p{L}{4}/u.test(text.slice(to))
-  const isSigned = text[from - 1] === '+'
-  return (
-    countsNothing && (isSigned || mentions.some((other) => ['date', 'time'].includes(other.kind) && isBeside(other)))
-  )
+  if (justAfter.some((other) => percentHit(other) !== undefined)) return false
+  const isFollowedByWord = /^ ?\p{L}{4}/u.test(text.slice(to))
+  if (isFollowedByWord) return false
+  return text[from - 1] === '+' || [...justBefore, ...justAfter].some(({ kind }) => kind === 'date' || kind === 'time')
 }
 
-/** "Day 3" and "all weekend" are no dates of the calendar. "In the morning" fits any day. */
+/**
+ * Whether words such as "Day 3" or "all weekend", which are no dates of the calendar, may mean another day than the outage's.
+ * "In the morning" fits any day.
+ */
 function isOtherDay({ text }: Mention, outage: Outage): boolean {
   const mayDiffer = /\d/.test(text) || text.includes('week')
   return mayDiffer && daysIn(text).length === 0 && !isOutageDay(text, outage)
@@ -141,9 +151,10 @@ function isUnused(mention: Mention, sentence: Sentence, outage: Outage): boolean
   if (!sentence.isSummary) return false
   if (kind === 'date') return isOtherDay(mention, outage)
   if (mention.value?.kind === 'times') return isOfTrouble(mention) && mention.value.value > outage.phases.length
-  return kind === 'count' && hangsOnTime(mention, sentence)
+  return kind === 'count' && isPartOfTime(mention, sentence)
 }
 
+/** Whether a sentence has a day, a time or a length that the outage doesn't account for. */
 function hasUnused(sentence: Sentence, outage: Outage): boolean {
   const { text, isSummary, mentions } = sentence
   const isOneDay = new Set(daysOf(outage).map(String)).size === 1
@@ -156,7 +167,7 @@ function hasUnused(sentence: Sentence, outage: Outage): boolean {
 const tellsOfTrouble = (text: string): boolean => TROUBLE.test(text) || cuesOf(text).start >= START.symptom
 
 /** How strongly a field such as "Repaired: 2027-05-04 10:40" says that it's over. A sentence that goes on after its time is no field. */
-function endOfField({ text, mentions }: Sentence): number {
+function endCueOfField({ text, mentions }: Sentence): number {
   const isField = mentions.length > 0 && words(text.slice(mentions.at(-1)?.to)).length <= 1
   const label = text.slice(0, mentions[0]?.from)
   return isField && words(label).length <= 2 ? cuesOf(label).end : END.none
@@ -167,12 +178,11 @@ function endOfField({ text, mentions }: Sentence): number {
  * so they could change its times. The others are `aside`, such as the deploy before it or the day of the review.
  */
 export function otherTimes(sentences: readonly Sentence[], outage: Outage): Record<'disputing' | 'aside', string[]> {
-  const hasRepair = sentences.some((each) => endOfField(each) >= END.service && !hasUnused(each, outage))
+  const hasRepair = sentences.some((each) => endCueOfField(each) >= END.service && !hasUnused(each, outage))
   // After "Repaired: 10:40", "Resolved: 12:00" only says when the ticket was closed.
-  const isClosing = (sentence: Sentence): boolean => hasRepair && endOfField(sentence) === END.closed
-  const { disputing = [], aside = [] } = Object.groupBy(
-    sentences.filter((sentence) => hasUnused(sentence, outage)),
-    (each) => (!isClosing(each) && (each.isSummary || tellsOfTrouble(each.text)) ? 'disputing' : 'aside'),
-  )
+  const isClosing = (sentence: Sentence): boolean => hasRepair && endCueOfField(sentence) === END.closed
+  const disputes = (each: Sentence): boolean => !isClosing(each) && (each.isSummary || tellsOfTrouble(each.text))
+  const unexplained = sentences.filter((sentence) => hasUnused(sentence, outage))
+  const { disputing = [], aside = [] } = Object.groupBy(unexplained, (each) => (disputes(each) ? 'disputing' : 'aside'))
   return { disputing: disputing.map(({ text }) => text), aside: aside.map(({ text }) => text) }
 }

@@ -43,8 +43,8 @@ export const measureByCosts =
   (costs: readonly Cost[]): Measure =>
   (incidents) => {
     const ofReview = costs.filter((cost) => cost.incidents.some(({ id }) => id === incidents[0]?.id))
-    if (ofReview.length === 0 || ofReview.some(({ budget }) => budget.problem || sign(budget.allowed) === 0))
-      return undefined
+    const lacksBudget = ofReview.some(({ budget }) => budget.problem || sign(budget.allowed) === 0)
+    if (ofReview.length === 0 || lacksBudget) return undefined
     const limits = ofReview.flatMap(({ atMost, budget }) => (atMost ? div(atMost, budget.allowed) : []))
     const seen = sum(ofReview.map(({ isKnown, spent, budget }) => (isKnown ? div(spent, budget.allowed) : ZERO)))
     return { seen, withUnconfirmed: limits.length === ofReview.length ? sum(limits) : undefined }
@@ -64,12 +64,16 @@ export interface Basis {
   readonly badNews: readonly BadNews[]
 }
 
-/** Resolves outages to their part of the budget of the window that they ended in. Other outages at the same time don't lower it. */
-function partOn(slo: SloRow, incidents: readonly Incident[], now: Ms) {
+/**
+ * Returns a function that gives the part of the budget that some outages spent, in the window in which `incidents` ended. Other
+ * outages at the same time don't lower it.
+ */
+function budgetPartMeter(slo: SloRow, incidents: readonly Incident[], now: Ms) {
   const end = Math.min(now, Math.max(...incidents.map(({ endsAt }) => endsAt ?? now)))
-  const then = periodAt(objectiveUntil(slo, end, now), Temporal.Instant.fromEpochMilliseconds(Math.round(end)))
-  const window = withSchedule(slo, then, now)
-  const allowed = budgetOf(targetAsRatio(objectiveUntil(slo, window.to, now).target), countedSeconds(window))
+  const periodAtEnd = periodAt(objectiveUntil(slo, end, now), Temporal.Instant.fromEpochMilliseconds(Math.round(end)))
+  const window = withSchedule(slo, periodAtEnd, now)
+  const { target } = objectiveUntil(slo, window.to, now)
+  const allowed = budgetOf(targetAsRatio(target), countedSeconds(window))
   const from = Math.min(window.from, ...incidents.map(({ startsAt }) => startsAt))
   const ledger = { period: { ...window, from, to: Math.max(window.to, now) }, traffic: periodTraffic(slo, window, now) }
   return (outages: readonly Incident[]): Ratio | undefined => {
@@ -82,7 +86,7 @@ function partOn(slo: SloRow, incidents: readonly Incident[], now: Ms) {
 
 /** The part of an SLO's budget that incidents spent, by the figures that people gave. */
 function recordedPart(slo: SloRow, incidents: readonly Incident[], { reader: { now }, badNews }: Basis): Part {
-  const partOf = partOn(slo, incidents, now)
+  const partOf = budgetPartMeter(slo, incidents, now)
   const seen = partOf(incidents.filter((each) => hasSize(each) && !isGuests(each))) ?? ZERO
   const worse = incidents.map((each) => {
     const news = badNews.findLast(({ incident }) => incident === each.id)
@@ -94,34 +98,40 @@ function recordedPart(slo: SloRow, incidents: readonly Incident[], { reader: { n
 
 export const isExcluded = ({ counts }: Incident): boolean => counts === 'excluded'
 
-/** One for each budget that the incidents of one service may have spent. Nothing is certain of one that nobody has put on an SLO. */
+/** The part that one service's incidents spent of their SLO's budget. Without an SLO, it's an uncertain part of each that they may count on. */
 function partsOf(incidents: readonly Incident[], basis: Basis): Part[] {
   const { reader, measure } = basis
   const first = incidents[0] as Incident
+  const uncertainPart = (slo: SloRow): Part => ({ ...recordedPart(slo, incidents, basis), seen: ZERO })
   const objective = objectiveOf(first, reader)
-  if (objective && !objective.indicator) return [recordedPart(objective, incidents, basis)]
+  if (!objective) {
+    const possible = reader.slos.filter((slo) => countsOn(first, slo, reader))
+    return possible.map((slo) => (slo.indicator ? UNKNOWN : uncertainPart(slo)))
+  }
+  if (!objective.indicator) return [recordedPart(objective, incidents, basis)]
   // Prometheus' counts leave out what's excluded, so people's figures are all that hints at its size.
-  if (objective && incidents.some(isExcluded)) return [{ ...recordedPart(objective, incidents, basis), seen: ZERO }]
-  if (objective) return [measure?.(incidents) ?? UNKNOWN]
-  const possible = reader.slos.filter((slo) => countsOn(first, slo, reader))
-  return possible.map((slo) => (slo.indicator ? UNKNOWN : { ...recordedPart(slo, incidents, basis), seen: ZERO }))
+  if (incidents.some(isExcluded)) return [uncertainPart(objective)]
+  return [measure?.(incidents) ?? UNKNOWN]
 }
 
-const reaches = (part: Ratio | undefined): boolean => part === undefined || compare(part, THRESHOLD) >= 0
+const mayReachThreshold = (part: Ratio | undefined): boolean => part === undefined || compare(part, THRESHOLD) >= 0
 
-/** A report that somebody has dismissed was no outage. */
+/** Whether its severity alone calls for a postmortem. An unconfirmed report that somebody has dismissed was no outage. */
 const isSevere = ({ severity, counts, isLogged }: Incident): boolean =>
   SEVERE.has(severity) && (isLogged || counts !== 'excluded')
 
-/** The grounds of one review, the certain ones first. Empty if it needs no postmortem. An exclusion spares a budget, but no lesson. */
+/**
+ * Why a review needs a postmortem: a large part of a budget, or a high severity. The certain grounds come first. An excluded
+ * outage counts too, since it still has its lessons.
+ */
 export function groundsOf(incidents: readonly Incident[], basis: Basis): Ground[] {
   const outages = incidents.filter(isOutage)
   const byService = Map.groupBy(outages, ({ slo, service }) => slo ?? service)
   const byCost = [...byService.values()].flatMap((ofService) => {
     const mayGrow = ofService.some((each) => isRunning(each, basis.reader.now))
     const parts = partsOf(ofService, basis).map((each) => (mayGrow ? { ...each, withUnconfirmed: undefined } : each))
-    const part = parts.find(({ withUnconfirmed }) => reaches(withUnconfirmed))
-    return part ? { isCertain: reaches(part.seen), incidents: ofService, part } : []
+    const part = parts.find(({ withUnconfirmed }) => mayReachThreshold(withUnconfirmed))
+    return part ? { isCertain: mayReachThreshold(part.seen), incidents: ofService, part } : []
   })
   const bySeverity = incidents.filter(isSevere).map((each) => ({ isCertain: !isGuests(each), incidents: [each] }))
   return [...byCost, ...bySeverity].sort((a, b) => Number(b.isCertain) - Number(a.isCertain))

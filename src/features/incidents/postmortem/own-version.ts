@@ -30,7 +30,7 @@ const BETWEEN_ROWS = /(?<=^\|.*\n)(?=\|)|(?<=^- .*\n)(?=- )/m
 const BETWEEN_PARAGRAPHS = /(?<=\n\n)(?=\S)/
 
 /** Cuts a text into boxes of up to `limit` characters, between paragraphs, or else between the rows of a table or a list. */
-function packed(whole: string, limit: number): string[] {
+function cutIntoBoxes(whole: string, limit: number): string[] {
   const pieces = whole
     .split(BETWEEN_PARAGRAPHS)
     .flatMap((each) => (each.length > limit ? each.split(BETWEEN_ROWS) : each))
@@ -46,17 +46,22 @@ function packed(whole: string, limit: number): string[] {
 /** Spreads a text over at most `count` boxes. Undefined if it doesn't fit. */
 const inBoxes = (whole: string, count: number): string[] | undefined =>
   [ROOMY, FULL]
-    .map((limit) => packed(whole.trim(), limit))
+    .map((limit) => cutIntoBoxes(whole.trim(), limit))
     .find((boxes) => boxes.length <= count && boxes.every(({ length }) => length <= FULL))
 
-/** A blank line would break a table or a list that goes on in the next box. */
-function goesOn(before: string, next: string): boolean {
+/** Whether the next box goes on with the table or the list that a text ends in. A blank line between them would break it. */
+function continuesRows(before: string, next: string): boolean {
   const lastLine = before.slice(before.lastIndexOf('\n') + 1)
   return ['|', '- '].some((mark) => lastLine.startsWith(mark) && next.startsWith(mark))
 }
 
-export const joinBoxes = (boxes: readonly string[]): string =>
-  boxes.reduce((whole, box) => `${whole}${whole && (goesOn(whole, box) ? '\n' : '\n\n')}${box}`, '')
+/** Joins a form's boxes into one text, with a blank line between them unless a table or a list goes on. */
+export function joinBoxes(boxes: readonly string[]): string {
+  return boxes.reduce((whole, box) => {
+    if (whole === '') return box
+    return continuesRows(whole, box) ? `${whole}\n${box}` : `${whole}\n\n${box}`
+  }, '')
+}
 
 /** A form may only have five fields. */
 export const BOXES = ['text', 'text2', 'text3', 'text4', 'text5'] as const
@@ -95,7 +100,7 @@ export async function editForm(kept: Kept, view: View<Turn>): Promise<Reply> {
 }
 
 /** Refuses a box that is just as long as a platform allows, since its end may have been cut off. */
-function checkWhole(box: string, name: string): void {
+function checkNotCutOff(box: string, name: string): void {
   if (!PLATFORM_LIMITS.some((limit) => box.length <= limit && box.length >= limit - TRIMMED)) return
   const message =
     "That box is full, so its end may have been cut off, and I've kept nothing. Spread the text over more boxes."
@@ -106,9 +111,12 @@ function checkWhole(box: string, name: string): void {
 async function withMentions(typed: string, earlier: string, { asker }: Context): Promise<string> {
   const named = await loadMentionReplacer(asker, [earlier])
   let restored = typed
-  for (const each of mentionsIn(earlier).map(mention))
-    if (named(each).startsWith('@'))
-      restored = restored.replace(new RegExp(`${RegExp.escape(named(each))}(?![\\p{L}\\d])`, 'gu'), each)
+  for (const original of mentionsIn(earlier).map(mention)) {
+    const name = named(original)
+    if (!name.startsWith('@')) continue
+    const wholeName = new RegExp(`${RegExp.escape(name)}(?![\\p{L}\\d])`, 'gu')
+    restored = restored.replace(wholeName, original)
+  }
   return restored
 }
 
@@ -129,7 +137,7 @@ const OVERTAKEN =
 
 /** Keeps the text that has come back from the form behind **Edit**. */
 export async function keepForm(values: Raw, kept: Kept, view: View<Turn>): Promise<Reply> {
-  for (const name of BOXES) checkWhole(values[name] ?? '', name)
+  for (const name of BOXES) checkNotCutOff(values[name] ?? '', name)
   const start = startingPoint(kept, view)
   const typed = joinBoxes(compact(BOXES.map((name) => values[name])))
   if (typed === '') throw new Refusal('missing', "The form was empty, so I've changed nothing.").at('text')

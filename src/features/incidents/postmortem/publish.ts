@@ -83,11 +83,12 @@ async function loadAssumed(
   const row = thread === null ? undefined : await store.threads.find({ workspace, place, thread }, now)
   const assumed = parseRow(row)?.interview?.assumed ?? {}
   const values = assumable(incident, { ...clock, zone })
-  return (['day', 'half', 'share'] as const).flatMap((what) => (assumed[what] === values[what] && ASSUMED[what]) || [])
+  const stillAssumed = (['day', 'half', 'share'] as const).filter((what) => assumed[what] === values[what])
+  return compact(stillAssumed.map((what) => ASSUMED[what]))
 }
 
-/** A review's thread often tells of an outage again that its team has logged. */
-async function findOtherAccount(incident: Incident, turn: Turn): Promise<Incident | undefined> {
+/** A logged incident of another review that may be the same outage, since a review's thread often reports one again. */
+async function findLoggedTwin(incident: Incident, turn: Turn): Promise<Incident | undefined> {
   const { slo, review, startsAt, endsAt } = incident
   const slos = turn.slos.filter(({ id }) => id === slo)
   const near = await incidentsOn(turn, slos, startsAt - DAY_MS, (endsAt ?? turn.now) + DAY_MS)
@@ -95,12 +96,12 @@ async function findOtherAccount(incident: Incident, turn: Turn): Promise<Inciden
 }
 
 /** Why it stays unconfirmed, to follow "because". Undefined if it can be logged. */
-async function obstacleTo(incident: Incident, { review }: SeenReview, turn: Turn): Promise<string | undefined> {
+async function obstacleToLogging(incident: Incident, { review }: SeenReview, turn: Turn): Promise<string | undefined> {
   if (incident.slo === null) return "it isn't on a saved SLO"
   if (isRunning(incident, turn.now)) return "it hasn't ended"
   if (!hasKnownLength(incident, turn.now) || lacksImpact(incident)) return "its figures aren't exact"
   if ((await badNewsFor(turn, [incident])).length > 0) return 'somebody reports that it was worse'
-  const other = await findOtherAccount(incident, turn)
+  const other = await findLoggedTwin(incident, turn)
   if (other) return `it may be the same outage as #${other.number}`
   const assumed = await loadAssumed(incident, turn, review.zone)
   if (assumed.length > 0) return `nobody has confirmed ${listText(assumed, 'or')}`
@@ -109,25 +110,28 @@ async function obstacleTo(incident: Incident, { review }: SeenReview, turn: Turn
   return isLoggable(incident, turn) ? undefined : 'only its team can log it'
 }
 
-/** A report that names no impact stands for everybody, which the member has to see before their Yes. */
+/**
+ * Such as "#3 on checkout (30 minutes, all users)". A report that names no impact stands for everybody, which the member has to
+ * see before their Yes.
+ */
 function loggedText(incident: Incident, turn: Turn): string {
   const isTotal = incident.failed === null && incident.phases.every(({ share }) => share?.value === EVERYTHING)
   return `${incidentName(incident, turn)} (${figuresText(incident, turn.clock)}${isTotal ? ', all users' : ''})`
 }
 
-/** Logging alone doesn't outdate a text that knew these figures. */
-function upToDate(text: Postmortem | undefined, before: SeenReview, after: SeenReview, turn: Turn): Edit[] {
-  if (!text || !mayRead(turn.viewer, text)) return []
-  const old = basisOf(before, turn)
-  const fresh = basisOf(after, turn)
-  const known = Object.entries(fresh).filter(([id]) => text.basis[id]?.[1] === old[id]?.[1])
-  return [changed('postmortem', text, { basis: { ...text.basis, ...Object.fromEntries(known) } })]
+/** The edit that stops a kept postmortem from looking outdated just because its incidents get logged. What was outdated before stays so. */
+function keepUpToDateEdits(kept: Postmortem | undefined, before: SeenReview, after: SeenReview, turn: Turn): Edit[] {
+  if (!kept || !mayRead(turn.viewer, kept)) return []
+  const basisBefore = basisOf(before, turn)
+  const wasUpToDate = (id: string): boolean => kept.basis[id]?.[1] === basisBefore[id]?.[1]
+  const refreshed = Object.entries(basisOf(after, turn)).filter(([id]) => wasUpToDate(id))
+  return [changed('postmortem', kept, { basis: { ...kept.basis, ...Object.fromEntries(refreshed) } })]
 }
 
 /** Works out which unconfirmed incidents **Publish** logs, and why the others stay as they are. `text` is the kept postmortem. */
 async function planLogging(seen: SeenReview, text: Postmortem | undefined, turn: Turn): Promise<Logging> {
   const unconfirmed = seen.incidents.filter(awaitsLogging)
-  const obstacles = await Promise.all(unconfirmed.map((each) => obstacleTo(each, seen, turn)))
+  const obstacles = await Promise.all(unconfirmed.map((each) => obstacleToLogging(each, seen, turn)))
   const exact = unconfirmed.filter((_, at) => !obstacles[at])
   const draft = exact.length > 0 ? await loggingDraft(exact, {}, turn).catch(unlessBug) : undefined
   const logged = draft ? editsOf('incident', draft).flatMap(({ after }) => after ?? []) : []
@@ -138,7 +142,7 @@ async function planLogging(seen: SeenReview, text: Postmortem | undefined, turn:
     return `${capitalized(incidentName(each, turn))} stays unconfirmed, because ${why}.`
   })
   return {
-    draft: draft && { ...draft, edits: [...draft.edits, ...upToDate(text, seen, after, turn)] },
+    draft: draft && { ...draft, edits: [...draft.edits, ...keepUpToDateEdits(text, seen, after, turn)] },
     seen: after,
     logged: listText(logged.map((each) => loggedText(each, turn))),
     stillUnconfirmed,
@@ -161,7 +165,7 @@ function documentOf(view: View<Turn>, kept: Postmortem | undefined): DocumentRow
   return { ...newDocument(content, review.id, reader.context.asker), ...link, isPublished: 1 }
 }
 
-/** A review has one, whichever channel has published it. */
+/** The review's published postmortem, if it has one, whichever channel has published it. */
 async function findPublished(view: View<Turn>): Promise<DocumentRow | undefined> {
   const { review, incidents, postmortem } = view
   const { context } = view.reader
@@ -174,7 +178,10 @@ async function findPublished(view: View<Turn>): Promise<DocumentRow | undefined>
   return copy && withDocuments(context, (documents) => documents.find(audience, copy.id))
 }
 
-/** What the workspace can't read so far, as a sentence. Empty if there's nothing. */
+/**
+ * Warns of what publishing would show the workspace for the first time. `text` is the kept postmortem, if that's what gets
+ * published. Empty if there's nothing.
+ */
 function givenAwayText(text: Postmortem | undefined, { incidents, entries }: SeenReview, reader: Turn): string {
   const { viewer } = reader
   const closed = entries.filter((entry) => entry.kind !== 'unsorted' && !isWorkspaces(viewer, entry))
@@ -191,7 +198,7 @@ function givenAwayText(text: Postmortem | undefined, { incidents, entries }: See
   return parts.length > 0 ? `That gives away ${listText(parts)}, which the workspace can't read so far.` : ''
 }
 
-/** What to know before a Yes. */
+/** The warnings before a Yes to publishing: for the kept `text`, or without it for the postmortem from the review's entries. */
 async function remarksOn(text: Postmortem | undefined, kept: Kept, view: View<Turn>): Promise<string[]> {
   const { reader } = view
   const givenAway = givenAwayText(text, kept.seen, reader)
@@ -219,6 +226,7 @@ interface Plan {
   readonly isConfirmed: boolean
 }
 
+/** Loads the review's kept postmortems. Throws a Refusal if the asker may not publish it from here. */
 async function loadPublishable(which: Which, call: Call, context: Context): Promise<[Kept, Turn]> {
   await refuseGuest(context)
   const reader = await openReader(context)
@@ -266,7 +274,10 @@ async function planPublishing(which: Which, raw: Raw, context: Context): Promise
   }
 }
 
-/** The postmortem is out by now, so the reply and the notices follow whatever becomes of this. */
+/**
+ * Logs the incidents without a notice of its own. Undefined if that fails: the postmortem is out by now, so the reply has to
+ * follow anyway.
+ */
 async function logQuietly({ draft }: Logging, turn: Turn): Promise<Change | undefined> {
   const quiet = { ...turn, context: { ...turn.context, onSaved: undefined } }
   return draft && saveChange({ ...draft, isShared: true }, quiet).catch(unlessBug)

@@ -52,8 +52,11 @@ const stateQueries = (db: Db) => ({
       .execute(),
 })
 
-/** A thread may go on with another outage after its first was removed, and that isn't what the document tells of. */
-const tellsOf = (document: LinkedDocument, incidents: readonly Incident[]): boolean =>
+/**
+ * Whether a review's document is about these incidents. A thread may go on with another outage after its first was removed, and
+ * an older document isn't about that.
+ */
+const isAboutIncidents = (document: LinkedDocument, incidents: readonly Incident[]): boolean =>
   document.isJoined || incidents.some((each) => namesIncident(document, each) || each.toldAt <= document.at)
 
 /** Groups documents by their reviews. One from before 2.0 may only have its incident's number. */
@@ -110,7 +113,7 @@ export async function loadPostmortemStates(
   const documentsOf = byReview(documents, incidents)
   const draftsOf = Map.groupBy(drafts, (each) => each.review)
   const states = [...Map.groupBy(incidents, (each) => each.review)].map(([id, ofReview]): [string, PostmortemState] => {
-    const linked = (documentsOf.get(id) ?? []).filter((each) => tellsOf(each, ofReview))
+    const linked = (documentsOf.get(id) ?? []).filter((each) => isAboutIncidents(each, ofReview))
     const progress = progressOf(linked, draftsOf.get(id) ?? [], reader)
     const running = ofReview.some((each) => isRunning(each, reader.now))
     return [id, { incidents: ofReview, isRunning: running, ...needOf(ofReview, basis), ...progress }]
@@ -148,7 +151,8 @@ export function groundText({ part, incidents, isCertain }: Ground): string {
   if (sign(seen) === 0) return 'cost unknown'
   const about = incidents.every(({ isLogged }) => isLogged) ? '' : 'about '
   const ifCounted = incidents.some(isExcluded) ? ' if it counted' : ''
-  return `${withUnconfirmed && equal(seen, withUnconfirmed) ? about : 'at least '}${aboutShare(seen)} of the budget${ifCounted}`
+  const isComplete = withUnconfirmed && equal(seen, withUnconfirmed)
+  return `${isComplete ? about : 'at least '}${aboutShare(seen)} of the budget${ifCounted}`
 }
 
 export const draftText = ({ progress }: PostmortemState): string =>
@@ -160,9 +164,10 @@ export function stateText(state: PostmortemState | undefined): string {
   const { progress, need, hasLaterDraft } = state
   if (progress === 'published')
     return `The postmortem is published${hasLaterDraft ? ", but its latest draft isn't" : ''}.`
-  if (need === 'waived') return `The postmortem is waived${progress === 'draft' ? `, and ${draftText(state)}` : ''}.`
+  const isDraft = progress === 'draft'
+  if (need === 'waived') return isDraft ? "The postmortem is waived, and there's a draft." : 'The postmortem is waived.'
   // Nobody wants to hear of paperwork during an outage.
-  if (need === 'none' || state.isRunning) return progress === 'draft' ? 'The postmortem is a draft.' : ''
+  if (need === 'none' || state.isRunning) return isDraft ? 'The postmortem is a draft.' : ''
   const owed = need === 'certain' ? 'A postmortem is owed' : 'A postmortem may be owed'
-  return progress === 'draft' ? `${owed}, and its draft isn't published.` : `${owed}.`
+  return isDraft ? `${owed}, and its draft isn't published.` : `${owed}.`
 }

@@ -55,25 +55,28 @@ const MOST_OUTAGES = 4
 /** A timeline this far from its document's date has a mistyped year. */
 const FURTHEST_MS = 60 * DAY_MS
 
-/** After a recovery, people who look into the outage name its symptoms again. */
+/** Whether a line tells of looking into the outage, and not of a relapse. After a recovery, such lines name its symptoms again. */
 function looksBack(text: string): boolean {
   const { responded, causeFound, comesBack } = cuesOf(text)
   return (responded || causeFound) && !comesBack
 }
 
-/** An alert or a deploy only suggests a start, and a fix an end. */
+/** Whether the timeline says in so many words when a phase began and ended. An alert or a deploy only suggests a start, and a fix an end. */
 function isStatedBy({ lines }: Timeline, { start, lacksStart, end, ending }: TimedPhase): boolean {
   const saysStart = lines.some(
     ({ at, text }) => at === start && (cuesOf(text).start >= START.symptom || isDetectionField(text)),
   )
   const saysEnd = lines.some(({ at, until, text }) => until === end || (at === end && cuesOf(text).end >= END.closed))
-  const mayBeSequel = lines.some(({ at, role }) => role === 'end' && at < start)
-  if (mayBeSequel && lines.some(({ at, text }) => at === start && looksBack(text))) return false
+  const followsRecovery = lines.some(({ at, role }) => role === 'end' && at < start)
+  if (followsRecovery && lines.some(({ at, text }) => at === start && looksBack(text))) return false
   return !lacksStart && ending === 'known' && saysStart && saysEnd
 }
 
-const hasOneReading = (layout: Layout, clock: Clock): boolean =>
-  !(clock.isAssumed && zoneNameOf(layout) === undefined) && openQuestions(layout, clock).length === 0
+/** Whether a timeline's times can only be read in one way: their zone is known, and they raise no question. */
+function hasOneReading(layout: Layout, clock: Clock): boolean {
+  const isZoneKnown = !clock.isAssumed || zoneNameOf(layout) !== undefined
+  return isZoneKnown && openQuestions(layout, clock).length === 0
+}
 
 /** Finds when a postmortem's outage was. Undefined if it has no times, or neither they nor its `date` give their year. */
 function findTimes(postmortem: Postmortem, date: string | undefined, clock: Clock): FoundTimes | undefined {
@@ -92,7 +95,8 @@ function findTimes(postmortem: Postmortem, date: string | undefined, clock: Cloc
   const when = phases
     .map(({ start, end }) => `${dateTimeText(start, zone)} to ${dateTimeText(end, zone)} ${zone}`)
     .join('; ')
-  if (!noon && !postmortem.timeline.includes(when.slice(0, 4))) return undefined
+  const year = when.slice(0, 4)
+  if (!date && !postmortem.timeline.includes(year)) return undefined
   // A page's own date may be when it was written, so the outage's day has to stand in its text.
   const hasDay = layout.entries.some(({ stamp, heading }) => (stamp.day ?? heading) !== undefined)
   const isStated = hasDay && hasOneReading(layout, setting) && phases.every((phase) => isStatedBy(timeline, phase))
@@ -153,15 +157,18 @@ function statedName(sentences: readonly Sentence[], slos: readonly SloName[]): S
 const isAtEdge = ({ at, until }: TimedLine, { phases }: FoundTimes): boolean =>
   phases.some((phase) => at === phase.start || (until ?? at) === endOf(phase))
 
-/** The lines of a timeline have lost their times. */
+/** Puts a line's time in front of it again, as in "14:02 alerts fired". */
 const withTime = ({ at, text }: TimedLine, { timeline }: FoundTimes): string =>
   `${clockText(at, timeline.zone)} ${text}`
 
-/** A document without a timeline has its times in its sentences, which are checked as they stand. */
-const ownLines = ({ hasTimeline }: Postmortem, times: FoundTimes | undefined): readonly TimedLine[] =>
+/**
+ * The lines of the postmortem's timeline. One without that section has none: its times are in its sentences, which are checked
+ * as they stand.
+ */
+const timelineLines = ({ hasTimeline }: Postmortem, times: FoundTimes | undefined): readonly TimedLine[] =>
   (hasTimeline && times?.timeline.lines) || []
 
-/** The lines at its start and its end sum the outage up, as its summary does. */
+/** The timeline's lines as passages to check. Those at the outage's start and end count as a summary of it. */
 function timelinePassages(postmortem: Postmortem, times: FoundTimes | undefined): Passage[] {
   if (!postmortem.hasTimeline) return []
   if (!times) return readLayout(postmortem.timeline).entries.map(({ text }) => ({ text, isSummary: false }))
@@ -197,7 +204,7 @@ function statedTimes(
   times: FoundTimes,
   outage: Outage,
 ): Pick<StatedOutage, 'when' | 'disputing' | 'aside'> {
-  const lines = ownLines(postmortem, times)
+  const lines = timelineLines(postmortem, times)
   // The timeline's reader has looked at these for trouble.
   const outside = lines.filter((line) => !isDuring(line, outage)).map((line) => withTime(line, times))
   const { disputing, aside } = otherTimes(sentences, outage)
@@ -237,14 +244,14 @@ function otherExtents(
   return [...later, ...textsOf(others)]
 }
 
-/** "200 customers were affected", "only Android users" */
+/** Whether a sentence says that only some were hit, as in "200 customers were affected" or "only Android users". */
 const limitsAudience = ({ text, mentions }: Sentence): boolean =>
   AUDIENCE.test(text) &&
   !EVERYBODY.test(text) &&
   (words(text).includes('only') || mentions.some(({ kind, phrase }) => kind === 'count' && AUDIENCE.test(phrase)))
 
-/** "At least 5%" may be far more. A range such as "10-40%" counts at its high end. */
-const isLeast = ({ from }: Mention, { text }: Sentence): boolean =>
+/** Whether a percentage is only a minimum, as in "at least 5%", which may be far more. A range such as "10-40%" counts at its high end. */
+const isLowerBound = ({ from }: Mention, { text }: Sentence): boolean =>
   ['least', 'than', 'over'].includes(words(text.slice(0, from)).at(-1) ?? '')
 
 /** Without any impact, it hit everybody if it says that the service was down, and nowhere that only a part was. */
@@ -279,10 +286,11 @@ function statedImpact(
   // A timed line's impact may only hold for that moment.
   const summary = summariesOf(postmortem.passages).join('\n')
   const stated = impacts.find(({ mention, sentence }) => summary.includes(sentence.text) && isOutageImpact(mention))
-  if (!stated || new Set(impacts.map(({ mention }) => percentHit(mention))).size > 1) return { quotes }
-  if (isLeast(stated.mention, stated.sentence)) return { quotes }
-  const others = percentHit(stated.mention) === 100 ? [] : otherExtents(stated.sentence, sentences, postmortem, outage)
-  if (others.length > 0) return { quotes: [...new Set([...quotes, ...others])] }
+  const percentages = new Set(impacts.map(({ mention }) => percentHit(mention)))
+  if (!stated || percentages.size > 1 || isLowerBound(stated.mention, stated.sentence)) return { quotes }
+  const conflicting =
+    percentHit(stated.mention) === 100 ? [] : otherExtents(stated.sentence, sentences, postmortem, outage)
+  if (conflicting.length > 0) return { quotes: [...new Set([...quotes, ...conflicting])] }
   return { value: printImpact(impactIn(stated.mention, clock)), quotes: [stated.sentence.text] }
 }
 

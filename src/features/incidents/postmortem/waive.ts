@@ -23,7 +23,7 @@ import { loadPostmortemStates, mayBeOwed, type PostmortemState } from './state.t
 
 const EXAMPLE = '/slo waive 1 it was a drill'
 
-/** Those that make it owed, and can be changed here. */
+/** The incidents for which the postmortem is owed, as far as they can be changed from here. */
 const waivable = ({ grounds }: PostmortemState, reader: Reader): Incident[] =>
   [...new Set(grounds.flatMap(({ incidents }) => incidents))].filter((each) => mayWriteIncident(each, reader))
 
@@ -52,7 +52,7 @@ const whichOutage = (): Refusal =>
     { label: 'Owed postmortems', call: sloCall('incidents', { missing: 'postmortem' }) },
   ])
 
-/** Throws a Refusal that says why there's nothing to waive. */
+/** The incidents to mark as waived. Throws a Refusal that says why, if there's nothing to waive. */
 function incidentsToWaive({ postmortem: state, incidents, reader }: View): Incident[] {
   if (!state) throw whichOutage()
   const subject = `The postmortem for ${incidentsText({ incidents, reader })}`
@@ -60,7 +60,7 @@ function incidentsToWaive({ postmortem: state, incidents, reader }: View): Incid
   if (state.need === 'waived') throw new Refusal('changed-since', `${subject} is waived already.`)
   if (state.need === 'none') throw new Refusal('changed-since', `${subject} isn't owed, so there's nothing to waive.`)
   const changeable = waivable(state, reader)
-  // Saving the others says in which channel that works.
+  // If none can be changed from here, saving them is refused with the channel in which that works.
   return changeable.length > 0 ? changeable : [...(state.grounds[0]?.incidents ?? [])]
 }
 

@@ -46,19 +46,21 @@ export type WhatIf = Args<typeof OPTIONS>
 /** Whether it changes or repeats an incident, and doesn't only add an outage or try another target or window. */
 export function isOfIncident(asked: WhatIf): boolean {
   const { start, detected, end, length, share, phases, phase, step, at, times, on, failed, another } = asked
-  return [start, detected, end, length, share, phases, phase, step, at, times, !another && (on ?? failed)].some(Boolean)
+  if ([start, detected, end, length, share, phases, phase, step, at, times].some(Boolean)) return true
+  // Beside `another`, a day and a count belong to that further outage.
+  return !another && Boolean(on ?? failed)
 }
 
 /** How often the incident happens again. A day alone means once, unless it's the day of another outage. */
-function repeatsOf({ times, on, another }: WhatIf): number {
+function repeatCount({ times, on, another }: WhatIf): number {
   if (times !== undefined) return Math.max(0, Number(times) - 1)
   return on && !another ? 1 : 0
 }
 
 /** Whether only one phase happens again. Then a length, an impact or a count is the repeat's. */
-const repeatsPhase = (asked: WhatIf): boolean => (asked.phase ?? 'all') !== 'all' && repeatsOf(asked) > 0
+const repeatsPhase = (asked: WhatIf): boolean => (asked.phase ?? 'all') !== 'all' && repeatCount(asked) > 0
 
-/** The phases that a number or a range of times names, and the others. */
+/** Splits the phases into those that `which` names, such as "all", "2" or "14:10-14:20", and the rest. */
 function splitAt(which: string, { phases }: Figures, clock: Clock): Record<'named' | 'rest', readonly Phase[]> {
   if (which === 'all') return { named: phases, rest: [] }
   if (namesPhase(which)) {
@@ -112,44 +114,50 @@ function withStepAt(phases: readonly Phase[], [real, imagined]: readonly [Ms, Ms
   return timed.map((phase) => retimed(phase, moved)).filter((phase) => endOf(phase) > phase.start)
 }
 
-/** Unlike any other time of day, the imagined end of a running or recent outage may lie ahead. */
+/**
+ * Resolves an imagined end such as "15:30" to an instant, if the outage is running or recent. Unlike any other time of day,
+ * that end may lie up to 12 hours ahead.
+ */
 function endAhead(end: string | undefined, incident: Incident, clock: Clock): string | undefined {
   const now = clock.now.epochMilliseconds
   const start = startOf(incident)
   const isRecent = isRunning(incident, now) || (incident.phases[0]?.kind === 'timed' && now - start < DAY_MS / 2)
   if (!end || !isRecent || meansRunning(end) || meansNow(end)) return end
-  const readings = [0, 4, 8, 12].map((hours) => readInstant(end, 'end', now + hours * HOUR_MS, clock))
-  const at = readings.find((each) => each > start)
-  return at === undefined ? end : utcText(at)
+  const readings = [0, 4, 8, 12].map((hoursAhead) => readInstant(end, 'end', now + hoursAhead * HOUR_MS, clock))
+  const firstAfterStart = readings.find((at) => at > start)
+  return firstAfterStart === undefined ? end : utcText(firstAfterStart)
 }
 
 /** The sum of each phase's length times its impact. */
-function weightOf(phases: readonly Phase[], now: Ms): number {
+function weightedLength(phases: readonly Phase[], now: Ms): number {
   const spells = sizeOf({ phases, isLogged: true }, now)
   return toNumber(sum(spells.map(({ from, to, share }) => mul(impactRatio(share), ratio(to - from)))))
 }
 
 /** A count of failed events grows and shrinks with the outage. */
-function scaledCount({ phases: real, failed }: Figures, phases: readonly Phase[], clock: Clock): number | null {
+function scaledFailures({ phases: real, failed }: Figures, phases: readonly Phase[], clock: Clock): number | null {
   const now = clock.now.epochMilliseconds
-  if (failed === null || weightOf(real, now) === 0) return failed
-  return Math.round((failed * weightOf(phases, now)) / weightOf(real, now))
+  if (failed === null || weightedLength(real, now) === 0) return failed
+  return Math.round((failed * weightedLength(phases, now)) / weightedLength(real, now))
 }
 
+/** The incident's phases with the what-if's changes: some left out, other times or impacts, or one step moved. */
 function imaginedPhases(asked: WhatIf, incident: Incident, story: Story, call: Call, clock: Clock): readonly Phase[] {
-  if (asked.times === '0') return splitAt(asked.phase ?? 'all', incident, clock).rest
   const { start, length, share, phases, phase } = asked
-  const values = { start, length, share, phases, end: endAhead(asked.end, incident, clock) }
-  const isOnlyRepeated = phase === 'all' && !Object.values(values).some(Boolean)
+  const neverHappens = asked.times === '0'
+  if (neverHappens) return splitAt(phase ?? 'all', incident, clock).rest
+  const changes = { start, length, share, phases, end: endAhead(asked.end, incident, clock) }
+  const isOnlyRepeated = phase === 'all' && !Object.values(changes).some(Boolean)
   const corrected = isOnlyRepeated
     ? incident.phases
-    : correctedPhases(withQuietEnded(incident, clock.now.epochMilliseconds), { ...values, phase }, call, clock)
+    : correctedPhases(withQuietEnded(incident, clock.now.epochMilliseconds), { ...changes, phase }, call, clock)
   const step = movedStep(asked, incident, story, clock)
   // A new end already includes the step's delay.
-  return step && !values.end && !phases && !length ? withStepAt(corrected, step) : corrected
+  const hasNewEnd = changes.end || phases || length
+  return step && !hasNewEnd ? withStepAt(corrected, step) : corrected
 }
 
-const givenCount = ({ failed }: WhatIf): number | null | undefined => (failed ? Number(failed) : undefined)
+const statedFailures = ({ failed }: WhatIf): number | null | undefined => (failed ? Number(failed) : undefined)
 
 /** The incident as it's imagined. Undefined if it never happens. */
 export function imaginedIncident(
@@ -162,12 +170,12 @@ export function imaginedIncident(
   if (repeatsPhase(asked)) return real
   const phases = imaginedPhases(asked, real, story, call, clock)
   if (phases.length === 0) return undefined
-  const count = asked.another ? undefined : givenCount(asked)
+  const count = asked.another ? undefined : statedFailures(asked)
   if (count === undefined && real.counted) return { ...real, phases }
-  return { ...real, phases, failed: count ?? scaledCount(real, phases, clock), counted: null }
+  return { ...real, phases, failed: count ?? scaledFailures(real, phases, clock), counted: null }
 }
 
-/** Without its times of day it overlaps nothing, so all of it counts. */
+/** Turns phases into lengths on one day. Without times of day they overlap no other outage, so they count in full. */
 const withoutTimes = (phases: readonly Phase[], day: Ms): Phase[] =>
   phases.map((phase) => {
     const length = phase.kind === 'timed' ? phase.end - phase.start : phase.length
@@ -193,35 +201,38 @@ function repeatOf(asked: WhatIf, incident: Incident, call: Call, clock: Clock): 
   const now = clock.now.epochMilliseconds
   if (isRunning(outage, now)) throw badWhen("It's still running, so I can't tell what it would cost again.")
   if (!haveExactSizes([outage], now)) throw sizeUnknown()
-  const count = repeatsPhase(asked) ? givenCount(asked) : undefined
-  return { phases, failed: count ?? scaledCount(incident, phases, clock), counts: 'yes' }
+  const count = repeatsPhase(asked) ? statedFailures(asked) : undefined
+  return { phases, failed: count ?? scaledFailures(incident, phases, clock), counts: 'yes' }
 }
 
-/**
- * The repeats of an incident, and the further outage.
- * @param usualDay stands for the day of any that has none
- */
+type Days = { named: Temporal.PlainDate | undefined; usual: Ms }
+
+/** The figures of each repeat of an incident. Only the first one on a named day keeps its times, or all would count as one. */
+function repeatedOutages(asked: WhatIf, incident: Incident, { named, usual }: Days, call: Call, clock: Clock) {
+  const day = asked.another ? undefined : named
+  return Array.from({ length: repeatCount(asked) }, (_, nth): Figures => {
+    const repeat = repeatOf(asked, incident, call, clock)
+    if (day && nth === 0) return { ...repeat, phases: onDay(repeat.phases, day, clock) }
+    return { ...repeat, phases: withoutTimes(repeat.phases, day ? noonOf(day, clock) : usual) }
+  })
+}
+
+/** The outages that a what-if adds: the incident's repeats, and one such as `another="20m at 50%"`. Any without a day is on `usualDay`. */
 export function extraOutages(
   asked: WhatIf,
-  next: Incident | undefined,
+  incident: Incident | undefined,
   usualDay: Ms,
   call: Call,
   clock: Clock,
 ): Figures[] {
   const { on, another } = asked
-  const day = on && Temporal.PlainDate.from(dueDayIn(on, clock) ?? readDay(on, clock))
-  const repeats = Array.from({ length: next ? repeatsOf(asked) : 0 }, (_, nth): Figures => {
-    const repeat = repeatOf(asked, next as Incident, call, clock)
-    if (!day || another) return { ...repeat, phases: withoutTimes(repeat.phases, usualDay) }
-    // Several at the same time of day would only count once.
-    const phases = nth === 0 ? onDay(repeat.phases, day, clock) : withoutTimes(repeat.phases, noonOf(day, clock))
-    return { ...repeat, phases }
-  })
+  const day = on ? Temporal.PlainDate.from(dueDayIn(on, clock) ?? readDay(on, clock)) : undefined
+  const repeats = incident ? repeatedOutages(asked, incident, { named: day, usual: usualDay }, call, clock) : []
   const further = (another ? readOutages(another, clock) : []).map((outage): Phase => {
     const phase = phaseOf(outage, clock)
     return phase.kind === 'untimed' && outage.day === undefined ? { ...phase, day: usualDay } : phase
   })
   if (further.length === 0) return repeats
   const phases = day ? onDay(further, day, clock) : further
-  return [...repeats, { phases, failed: givenCount(asked) ?? null, counts: 'yes' }]
+  return [...repeats, { phases, failed: statedFailures(asked) ?? null, counts: 'yes' }]
 }

@@ -21,7 +21,7 @@ import { clockText, isoText } from '../../../values/time-text.ts'
 import type { Clock } from '../../../values/types.ts'
 import type { Turn } from '../../record/confirmation.ts'
 import { incidentLine, lengthText, serviceOf } from '../../record/describe.ts'
-import { openReader, threadReview } from '../../record/reader.ts'
+import { openReader } from '../../record/reader.ts'
 import { EVERYTHING, hasKnownLength, isRunning, type Spell, sizeOf } from '../../record/size.ts'
 import { ownSlos, sloMeant } from '../../slos/choose.ts'
 import { targetToPercent } from '../../slos/definition.ts'
@@ -47,9 +47,20 @@ import {
   type Spending,
   verdictReply,
 } from './spending.ts'
-import { byService, leadOf, measureAnswer, measured, noTarget, type Subject, subjectOf, withTerms } from './subject.ts'
+import {
+  byService,
+  isSaved,
+  leadOf,
+  measureAnswer,
+  measured,
+  noTarget,
+  type Subject,
+  subjectOf,
+  threadHasIncident,
+  withTerms,
+} from './subject.ts'
 
-const MOST_IMPACT_LINES = 2
+const MOST_IMPACT_ENTRIES = 2
 
 function readLimit(length: string | undefined, clock: Clock): Ms {
   const { seconds } = readChange(length ?? '', clock)
@@ -57,7 +68,7 @@ function readLimit(length: string | undefined, clock: Clock): Ms {
   throw new Refusal('missing', 'How long? For example 30m.', '/slo review', ['5m', '30m', '1h'], 'length')
 }
 
-/** A running outage is measured up to now, even if it's unconfirmed. */
+/** The stretches of time in which these incidents failed. A running one is measured up to now, even if it's unconfirmed. */
 const spellsOf = (incidents: readonly Incident[], now: Ms): Spell[] =>
   incidents.flatMap((each) => sizeOf({ phases: each.phases, isLogged: isRunning(each, now) }, now))
 
@@ -67,21 +78,21 @@ const isAnyRunning = ({ incidents }: Story, now: Ms): boolean => incidents.some(
 
 const timeDown = (spells: Spell[]): Ms => downtime(spells, { from: 0, to: Infinity, kind: 'calendar', text: '' })
 
-/** A relapse means that the service hadn't recovered, so the gaps between phases count too. */
+/** From the first failure to the last recovery. A relapse means that the service hadn't recovered, so the gaps count too. */
 const timeToRecover = (spells: Spell[]): Ms =>
   spells.every(({ isTimed }) => isTimed)
     ? Math.max(...spells.map(({ to }) => to)) - Math.min(...spells.map(({ from }) => from))
     : timeDown(spells)
 
-const figuresOf = ({ incidents }: Story, turn: Turn): string =>
+const incidentLines = ({ incidents }: Story, turn: Turn): string =>
   incidents.map((each) => withStop(capitalized(incidentLine(each, turn)))).join('\n')
 
 function lengthReply(what: string, story: Story, turn: Turn): Reply {
   if (!haveKnownLengths(story, turn.now))
-    return measured({ what }, "I don't know exactly how long it lasted.\n", figuresOf(story, turn))
+    return measured({ what }, "I don't know exactly how long it lasted.\n", incidentLines(story, turn))
   const length = timeDown(spellsOf(story.incidents, turn.now))
   const lead = bold(`${capitalized(lengthText(length))}${isAnyRunning(story, turn.now) ? ' so far' : ''}.`)
-  return measured({ what, seconds: length / 1000 }, lead, '\n', figuresOf(story, turn))
+  return measured({ what, seconds: length / 1000 }, lead, '\n', incidentLines(story, turn))
 }
 
 /** Says how large the outage was, by its figures and its entries on the impact. */
@@ -89,10 +100,10 @@ function extentReply(story: Story, turn: Turn): Reply {
   const isFull = story.incidents.every(
     ({ phases, failed }) => failed === null && phases.every(({ share }) => share?.value === EVERYTHING),
   )
-  const impact = story.entries.filter(({ kind }) => kind === 'impact').slice(0, MOST_IMPACT_LINES)
+  const impact = story.entries.filter(({ kind }) => kind === 'impact').slice(0, MOST_IMPACT_ENTRIES)
   return measured(
     { what: 'extent' },
-    figuresOf(story, turn),
+    incidentLines(story, turn),
     isFull && ' It counts as a full outage.',
     ...impact.map((entry) => `\n${withStop(shortened(entry.text, 200))}`),
   )
@@ -106,18 +117,20 @@ function withinReply(typedLimit: string | undefined, story: Story, turn: Turn): 
   const met = length <= limit
   const isKnown = haveKnownLengths(story, turn.now)
   if (met && !isKnown)
-    return measured({ what: 'within' }, `I can't tell whether it was within ${limitText}.\n`, figuresOf(story, turn))
+    return measured(
+      { what: 'within' },
+      `I can't tell whether it was within ${limitText}.\n`,
+      incidentLines(story, turn),
+    )
   const goesOn = isAnyRunning(story, turn.now)
-  const took = `${goesOn ? 'has lasted' : 'was over after'} ${isKnown ? '' : 'at least '}${lengthText(length)}`
-  const yes = goesOn ? 'So far' : 'Yes'
-  return measured(
-    { what: 'within', met, ...(isKnown && { seconds: length / 1000 }) },
-    bold(met ? yes : 'No'),
-    `. It ${took}, which is ${met ? 'within' : 'over'} ${limitText}.`,
-  )
+  const verb = goesOn ? 'has lasted' : 'was over after'
+  const duration = isKnown ? lengthText(length) : `at least ${lengthText(length)}`
+  const json = { what: 'within', met, ...(isKnown && { seconds: length / 1000 }) }
+  if (!met) return measured(json, bold('No'), `. It ${verb} ${duration}, which is over ${limitText}.`)
+  return measured(json, bold(goesOn ? 'So far' : 'Yes'), `. It ${verb} ${duration}, which is within ${limitText}.`)
 }
 
-/** A string in place of a moment says why there's none. */
+/** Says how long it took from one moment to another. A string in place of a moment says why that one is unknown. */
 function betweenReply(what: string, first: Moment | string, second: Moment | string): Reply {
   if (typeof first === 'string') return measured({ what }, first)
   if (typeof second === 'string') return measured({ what }, second)
@@ -151,13 +164,13 @@ async function metricsReply(story: Story, turn: Turn): Promise<Reply> {
   const start = milestoneOf('start', story)
   const end = milestoneOf('end', story)
   if (!start || !end) return lengthReply('metrics', story, turn)
-  const during = (moment: Moment | undefined, after: Moment) =>
+  const ifBeforeEnd = (moment: Moment | undefined, { after }: { after: Moment }) =>
     moment && moment.at > after.at && moment.at <= end.at ? moment : undefined
-  const detected = during(milestoneOf('detected', story), start)
-  const acknowledged = detected && during(milestoneOf('responded', story), detected)
+  const detected = ifBeforeEnd(milestoneOf('detected', story), { after: start })
+  const response = detected && ifBeforeEnd(milestoneOf('responded', story), { after: detected })
   // Only an entry that says so is an acknowledgement. A rollback is a response too, but comes much later.
-  const isAcknowledged = acknowledged && /\back/i.test(acknowledged.text)
-  const times = { started: start, detected, acknowledged: isAcknowledged ? acknowledged : undefined, resolved: end }
+  const acknowledged = response && /\back/i.test(response.text) ? response : undefined
+  const times = { started: start, detected, acknowledged, resolved: end }
   const list = Object.entries(times).flatMap(([name, moment]) => (moment ? `${name} ${isoText(moment.at)}` : []))
   const reply = await delegateTo(calcCall('incidents', { list: list.join(' ') }), turn.context)
   const toDetect = detected ? `${lengthText(detected.at - start.at)} to detect, ` : ''
@@ -213,16 +226,20 @@ function timeReply(asked: Asked, story: Story, turn: Turn): Reply | Promise<Repl
   return lengthReply(what, story, turn)
 }
 
-/** A real verdict only comes from a saved SLO as it is. Any other is a what-if. */
+/** The call that answers "can we deploy?". The gate only answers for a saved SLO as it is, so any other gets a what-if. */
 function deployCall(what: 'deploy' | 'freeze', { target, period }: Asked, { slo, incidents: [first] }: Subject): Call {
-  if (slo.id !== '' && !target && !period) return sloCall(what === 'deploy' ? what : 'needs-freeze', { name: slo.name })
+  const isAsSaved = isSaved(slo) && !target && !period
+  if (isAsSaved) return sloCall(what === 'deploy' ? 'deploy' : 'needs-freeze', { name: slo.name })
   const which = first ? { incident: refOf(first) } : { name: slo.name }
   return sloCall('what-if', { ...which, deploy: 'yes', target: target && slo.target, period })
 }
 
-/** "Did we breach the SLO?" is about the incident that is named or the thread's. "Are we within it?" gets no yes while today's is missed. */
+/**
+ * Whether a question is only about the incident that is named or the thread's, as "did we breach the SLO?" is.
+ * "Are we within it?" isn't, since that gets no yes while today's target is missed.
+ */
 async function isOfIncident({ what, incident }: Asked, turn: Turn): Promise<boolean> {
-  return what === 'breach' && (incident !== undefined || Boolean((await threadReview(turn))?.incidents.length))
+  return what === 'breach' && (incident !== undefined || (await threadHasIncident(turn)))
 }
 
 const SPENDING_REPLIES: Partial<Record<Measure, (spending: Spending) => Reply | Promise<Reply>>> = {
@@ -253,15 +270,15 @@ async function budgetReply(asked: Asked, subject: Subject): Promise<Reply> {
 /** Budgets are never added up, so each service gets its own line. The JSON is that of the first. */
 async function servicesReply(asked: Asked, incidents: readonly Incident[], turn: Turn): Promise<Reply> {
   const services = byService(incidents)
-  const subjects = services.map((ofService) =>
-    subjectOf(ofService, asked.target && targetToPercent(asked.target), turn),
-  )
+  const target = asked.target && targetToPercent(asked.target)
+  const subjects = services.map((ofService) => subjectOf(ofService, target, turn))
   if (subjects.every((subject) => !subject)) throw noTarget()
   const replies = await Promise.all(subjects.map((subject) => subject && budgetReply(asked, subject)))
   const first = replies.find((reply) => reply) as Reply
   const channelSlos = ownSlos(turn)
-  const goesWithoutName = turn.slos.length < 2 || (channelSlos.length === 1 && channelSlos[0]?.id === incidents[0]?.slo)
-  if (services.length === 1 && goesWithoutName) return first
+  const isChannelsOnlySlo = channelSlos.length === 1 && channelSlos[0]?.id === incidents[0]?.slo
+  const needsName = services.length > 1 || (turn.slos.length > 1 && !isChannelsOnlySlo)
+  if (!needsName) return first
   const lines = services.flatMap((ofService, at) => {
     const reply = replies[at] ?? measured(asked, 'It has no SLO yet.')
     const name = serviceOf(ofService[0] as Incident, turn)
@@ -270,16 +287,17 @@ async function servicesReply(asked: Asked, incidents: readonly Incident[], turn:
   return { ...first, blocks: [text(...lines), ...(services.length === 1 ? first.blocks.slice(1) : [])] }
 }
 
-/** Empty if the question is about a budget, and no incident is meant. */
+/** The incidents to measure, which are all of one review. Empty if the question is about a budget, and no incident is meant. */
 async function incidentsMeant(asked: Asked, call: Call, turn: Turn): Promise<readonly Incident[]> {
   const isNamed = asked.incident !== undefined
-  if (!isNamed && OF_BUDGET.includes(asked.what) && !(await threadReview(turn))?.incidents.length) return []
-  const mayBeNone = !isNamed && asked.nth === undefined && [...OF_BUDGET, ...OF_EITHER].includes(asked.what)
+  if (!isNamed && OF_BUDGET.includes(asked.what) && !(await threadHasIncident(turn))) return []
+  const needsIncident = isNamed || asked.nth !== undefined || ![...OF_BUDGET, ...OF_EITHER].includes(asked.what)
   const candidates = await candidatesFor(asked, turn).catch((error: unknown) => {
-    if (mayBeNone && error instanceof Refusal) return []
+    if (!needsIncident && error instanceof Refusal) return []
     throw error
   })
-  if (new Set(candidates.map(({ review }) => review)).size > 1) throw whichIncident(candidates, call, turn)
+  const reviews = new Set(candidates.map(({ review }) => review))
+  if (reviews.size > 1) throw whichIncident(candidates, call, turn)
   return candidates
 }
 

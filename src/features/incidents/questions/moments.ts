@@ -92,6 +92,7 @@ function edgeOf(edge: 'start' | 'end', { incidents, clock }: Story): Moment | un
   return { at, label: `the ${edge} at ${clockText(at, clock.zone)}`, text: '' }
 }
 
+/** The moment at which the outage started, was detected, ended or the like. Undefined if the review doesn't say. */
 export function milestoneOf(role: LineRole, story: Story): Moment | undefined {
   if (role === 'start' || role === 'end') return edgeOf(role, story)
   const entry = role === 'detected' ? detectionOf(story) : timedEntriesOf(story).find((each) => each.role === role)
@@ -104,7 +105,10 @@ export function stepsFor(phrase: string, story: Story): Moment[] {
   return bestMatches(steps, phrase, ({ text }) => text).map((entry) => momentOf(entry, story))
 }
 
-/** The moment, or a sentence on why there's none. A time of day is read on the asker's clock. */
+/**
+ * Finds the moment that a phrase means: a time ("14:10", on the asker's clock), a milestone ("detected") or a step of the
+ * timeline ("the rollback"). Otherwise it returns a sentence on why there's none.
+ */
 export function momentFor(phrase: string, story: Story, askerClock: Clock): Moment | string {
   if (valuesIn(phrase).some(({ kind }) => kind === 'time')) {
     const [first] = story.incidents
@@ -113,8 +117,9 @@ export function momentFor(phrase: string, story: Story, askerClock: Clock): Mome
   }
   const { role, clause, rest } = namedEventIn(phrase)
   // "The start of the rollback" isn't the start of the outage.
-  if (role && searchWords(rest, []).length === 0)
-    return milestoneOf(role, story) ?? `I don't know exactly when ${clause}.`
+  const namesOnlyMilestone = role && searchWords(rest, []).length === 0
+  if (namesOnlyMilestone) return milestoneOf(role, story) ?? `I don't know exactly when ${clause}.`
   const steps = stepsFor(role ? rest : phrase, story)
-  return (role === 'end' ? steps.at(-1) : steps[0]) ?? `The timeline has no entry on ${quoted(phrase)}.`
+  const step = role === 'end' ? steps.at(-1) : steps[0]
+  return step ?? `The timeline has no entry on ${quoted(phrase)}.`
 }

@@ -52,6 +52,7 @@ import { type Cost, knownCost, loadCosts } from '../cost.ts'
 import { costText, partText } from '../cost-text.ts'
 import {
   holdsSubject,
+  isSaved,
   leadOf,
   loadBudgetFor,
   measured,
@@ -73,6 +74,7 @@ export async function loadSpending(subject: Subject, period: string | undefined)
     loadBudgetFor(subject, period),
     loadCosts(subject.incidents, subject.turn),
   ])
+  // This refuses a budget for which Prometheus has no data.
   for (const cost of costs) withData(cost.budget)
   return { ...subject, budget, costs, hasPeriod: period !== undefined }
 }
@@ -88,11 +90,12 @@ const onlyLacksEnd = ({ incidents, measured: byMetric, now }: Budget): boolean =
 const runningOutText = ({ budget, turn }: Spending): string =>
   isCurrent(budget) && onlyLacksEnd(budget) ? runsOutText(budget, turn.clock) : ''
 
-/** The budget that a question on the incident goes by: its own window's once it has left today's. */
-export const windowOf = (spending: Spending): Budget =>
-  spending.hasPeriod || holdsSubject(spending.budget, spending)
-    ? spending.budget
-    : (spending.costs.at(-1)?.budget ?? spending.budget)
+/** The budget that a question on the incident goes by: today's or the named period's, or its own window's once it has left today's. */
+export function windowOf(spending: Spending): Budget {
+  const { budget, costs, hasPeriod } = spending
+  if (hasPeriod || holdsSubject(budget, spending)) return budget
+  return costs.at(-1)?.budget ?? budget
+}
 
 /** Dates a rolling window that isn't today's. */
 export const pastWindowText = ({ period, now }: Budget, { turn }: Subject): string =>
@@ -103,7 +106,7 @@ export const pastWindowText = ({ period, now }: Budget, { turn }: Subject): stri
 /** A reply with a budget as its JSON. If nothing is tracked for that budget, it says so in place of the sentence. */
 function budgetReply(what: string, budget: Budget, subject: Subject, ...sentence: Sentence): Reply {
   const shown = isUntracked(budget) ? [untrackedText(budget, subject.turn.clock)] : sentence
-  if (budget.slo.id !== '') return { blocks: [text(...shown)], answer: subjectJson(budget, subject) }
+  if (isSaved(budget.slo)) return { blocks: [text(...shown)], answer: subjectJson(budget, subject) }
   const met = isMet(budget)
   const balance = { ...balanceJson(budget, budget.spent.seen), without: loggedJson(budget) }
   return measured({ what, ...(met !== undefined && { met }), ...balance }, ...shown)
@@ -132,7 +135,7 @@ export function costReply(spending: Spending): Reply {
 /** Says when the budget comes back, or when a running outage uses it up. */
 export async function recoveryReply(spending: Spending): Promise<Reply> {
   const { budget, turn, slo } = spending
-  const policy = slo.id === '' ? undefined : stricter((await loadPolicies([slo], turn))(slo))
+  const policy = isSaved(slo) ? stricter((await loadPolicies([slo], turn))(slo)) : undefined
   const minimum = policy?.minimum ? minimumBackText(budget, policy.minimum, turn.clock) : ''
   const next = recoveryText(budget, turn.clock) || runningOutText(spending)
   return budgetReply('recovery', budget, spending, `${minimum} ${next}`.trim(), '\n', ...balanceSpans(budget))
@@ -165,23 +168,29 @@ export function beforeReply(spending: Spending): Reply {
 
 type Question = 'breach' | 'met' | 'verdict'
 
-/** Such as "No, you're within 99.9%." "Did we breach?" and "are we within the SLO?" get opposite answers. A record that begins inside the window gives no yes. */
-function verdictText(what: Question, budget: Budget, { turn }: Subject): string {
-  const { target, period, now } = budget
-  const met = isMet(budget)
-  if (met === undefined) return 'That depends.'
-  if (!met) return `${{ breach: 'Yes, you', met: 'No, you', verdict: 'You' }[what]} breached ${target}%.`
-  const young = youngRecordText(budget, turn.clock)
-  if (young) return young
-  const stands = `${period.to < now ? 'you were' : "you're"} within ${target}%.`
-  if (what === 'verdict') return capitalized(stands)
-  const isOpen = period.to > now || budget.incidents.some((each) => each.counts === 'yes' && isRunning(each, now))
-  if (isOpen) return `${what === 'breach' ? 'Not so far' : 'So far'}, ${stands}`
-  return `${what === 'breach' ? 'No' : 'Yes'}, ${stands}`
+/** How each question's answer begins. "Did we breach?" and "are we within the SLO?" get opposite ones. */
+const OPENINGS = {
+  breach: { missed: 'Yes, you', metSoFar: 'Not so far', met: 'No' },
+  met: { missed: 'No, you', metSoFar: 'So far', met: 'Yes' },
 }
 
-/** A miss is worse than a doubt, and that's worse than a met target. */
-const severityOf = (budget: Budget): number => [true, undefined, false].indexOf(isMet(budget))
+/** Such as "No, you're within 99.9%." A record that begins inside the window can't show that the target was met, and says so. */
+function verdictText(what: Question, budget: Budget, { turn }: Subject): string {
+  const { target, period, now } = budget
+  const openings = what === 'verdict' ? undefined : OPENINGS[what]
+  const met = isMet(budget)
+  if (met === undefined) return 'That depends.'
+  if (!met) return `${openings?.missed ?? 'You'} breached ${target}%.`
+  const recordIsTooYoung = youngRecordText(budget, turn.clock)
+  if (recordIsTooYoung) return recordIsTooYoung
+  const within = `${period.to < now ? 'you were' : "you're"} within ${target}%.`
+  if (!openings) return capitalized(within)
+  const mayChange = period.to > now || budget.incidents.some((each) => each.counts === 'yes' && isRunning(each, now))
+  return `${mayChange ? openings.metSoFar : openings.met}, ${within}`
+}
+
+/** Ranks a budget: 0 if its target is met, 1 if that's in doubt, and 2 if it's missed. */
+const badnessOf = (budget: Budget): number => [true, undefined, false].indexOf(isMet(budget))
 
 /**
  * Goes by the worst window that the incident lies in, and adds today's if that has another result.
@@ -190,28 +199,28 @@ const severityOf = (budget: Budget): number => [true, undefined, false].indexOf(
 export function verdictReply(what: Question, spending: Spending, isOfIncident: boolean): Reply {
   const { budget: today, costs, hasPeriod } = spending
   const windows = hasPeriod ? [] : costs.map(({ budget }) => budget)
-  const worst = windows.toSorted((a, b) => severityOf(a) - severityOf(b)).at(-1)
-  const isWorseThanToday = worst && severityOf(worst) > severityOf(today)
-  const isBetterThanToday = worst && severityOf(worst) < severityOf(today)
+  const worst = windows.toSorted((a, b) => badnessOf(a) - badnessOf(b)).at(-1)
+  const isWorseThanToday = worst && badnessOf(worst) > badnessOf(today)
+  const isBetterThanToday = worst && badnessOf(worst) < badnessOf(today)
   const goesByIncident = isWorseThanToday || (isBetterThanToday && isOfIncident) || !holdsSubject(today, spending)
   const budget = worst && goesByIncident ? worst : today
-  const since = isMet(budget) !== isMet(today) ? ['\nToday: ', ...balanceSpans(today)] : []
+  const todaysBalance = isMet(budget) !== isMet(today) ? ['\nToday: ', ...balanceSpans(today)] : []
   const runsOut = isMet(budget) === undefined && runningOutText(spending)
   const lead = runsOut
     ? `You haven't breached ${budget.target}% by what I've been told, but it's still failing. ${runsOut}`
     : verdictText(what, budget, spending)
-  return budgetReply(what, budget, spending, lead, ' ', ...balanceOf(budget, spending), ...since)
+  return budgetReply(what, budget, spending, lead, ' ', ...balanceOf(budget, spending), ...todaysBalance)
 }
 
 /** Such as "2 more outages", or "at most 2 more outages" if the budget leaves one out. */
-function fittingText(budget: Budget, costOfOne: Ratio): string {
+function affordableText(budget: Budget, costOfOne: Ratio): string {
   const count = floor(most(ZERO, div(leftAfter(budget, budget.spent.seen), costOfOne)))
   if (count === 0n) return "You can't afford another outage"
   return `You can afford ${isSettled(budget) ? '' : 'at most '}${plural(count, 'more outage')}`
 }
 
 export function fitsReply(length: Ms, { budget }: Spending): Reply {
-  const lead = bold(`${fittingText(budget, ratio(Math.round(length), 1000))} of ${lengthText(length)}`)
+  const lead = bold(`${affordableText(budget, ratio(Math.round(length), 1000))} of ${lengthText(length)}`)
   return measured({ what: 'fits', budget: balanceJson(budget, budget.spent.seen) }, lead, '. ', ...balanceSpans(budget))
 }
 
@@ -220,7 +229,7 @@ function againText({ budget, costs, incidents, turn }: Spending): string {
   if (incidents.some((each) => isRunning(each, turn.now))) return "I can't tell while it's running"
   if (!costs.every(knownCost)) return "I can't tell without knowing what it cost"
   const cost = sum(costs.map(({ spent }) => spent))
-  return sign(cost) > 0 ? `${fittingText(budget, cost)} like it` : 'This one took nothing of the budget'
+  return sign(cost) > 0 ? `${affordableText(budget, cost)} like it` : 'This one took nothing of the budget'
 }
 
 /** Says how many more outages like this one the budget allows. */
@@ -236,8 +245,8 @@ export function leavesReply({ incidents, costs, turn, slo }: Spending): Reply {
   const { budget } = costs.at(-1) as Cost
   // It leaves by today's kind of window, whichever the SLO had then.
   const isSameWindow = objectiveUntil(slo, budget.period.to, now).window === slo.window
-  const ended = Temporal.Instant.fromEpochMilliseconds(Math.max(...incidents.map(startOf)))
-  const period = isSameWindow ? budget.period : periodAt(slo, ended)
+  const lastStart = Temporal.Instant.fromEpochMilliseconds(Math.max(...incidents.map(startOf)))
+  const period = isSameWindow ? budget.period : periodAt(slo, lastStart)
   if (incidents.some((each) => isRunning(each, now))) return measured({ what }, "I can't tell until it's over.")
   if (period.kind === 'calendar') {
     const lead = `It ${period.to > now ? 'stops' : 'stopped'} counting on ${dateText(period.to, slo.zone)}`
@@ -261,10 +270,11 @@ function exactSpells(incident: Incident, budget: Budget): Spell[] {
   return failingSpells(incident, budget)
 }
 
-const ownBudget = ({ costs }: Spending): Budget => (costs[0] as Cost).budget
+const incidentsBudget = ({ costs }: Spending): Budget => (costs[0] as Cost).budget
 
+/** Gives the burn rate for each of the outage's impacts: the part that failed, divided by the part that the target lets fail. */
 export function burnReply(spending: Spending): Reply {
-  const budget = ownBudget(spending)
+  const budget = incidentsBudget(spending)
   const allowed = sub(ONE, targetAsRatio(budget.target))
   if (sign(allowed) === 0) return measured({ what: 'burn' }, 'A target of 100% has no budget to burn.')
   const spells = spending.incidents.flatMap((each) => exactSpells(each, budget))
@@ -281,7 +291,7 @@ export function burnReply(spending: Spending): Reply {
 
 /** Says whether the usual burn rate alerts would have paged for the outage. */
 export async function pagedReply(spending: Spending): Promise<Reply> {
-  const budget = ownBudget(spending)
+  const budget = incidentsBudget(spending)
   const { target, slo } = budget
   const spells = spending.incidents.flatMap((each) => exactSpells(each, budget))
   const [first] = spells as [Spell]
@@ -306,7 +316,7 @@ const COUNTED_TOGETHER = "I can't tell, because its failed events were counted f
 export function compareReply(spending: Spending): Reply {
   const { incidents, costs, turn } = spending
   if (!haveExactSizes(incidents, turn.now)) throw sizeUnknown()
-  if (ownBudget(spending).traffic && incidents.some(({ failed, phases }) => failed !== null && phases.length > 1))
+  if (incidentsBudget(spending).traffic && incidents.some(({ failed, phases }) => failed !== null && phases.length > 1))
     return measured({ what: 'compare' }, COUNTED_TOGETHER)
   const parts = incidents.flatMap(({ phases, failed, number, counts, isLogged }) =>
     phases.flatMap((phase) => {

@@ -7,6 +7,7 @@ import type { Incident, Objective } from '../../../store/record.ts'
 import type { SloRow } from '../../../store/schema.ts'
 import { isoText } from '../../../values/time-text.ts'
 import type { Turn } from '../../record/confirmation.ts'
+import { threadReview } from '../../record/reader.ts'
 import type { Budget } from '../../slos/budget.ts'
 import { type BudgetJson, balanceFields, budgetAnswer, budgetJson, loggedJson } from '../../slos/budget-json.ts'
 import { SET_EXAMPLE } from '../../slos/choose.ts'
@@ -23,12 +24,21 @@ export interface Subject {
 
 type Terms = Partial<Pick<Objective, 'target' | 'window'>>
 
+/** An incident that only has a target is measured on a stand-in for an SLO, which has no id. */
+export const isSaved = (slo: Pick<SloRow, 'id'>): boolean => slo.id !== ''
+
+export async function threadHasIncident(turn: Turn): Promise<boolean> {
+  const seen = await threadReview(turn)
+  return seen !== undefined && seen.incidents.length > 0
+}
+
 export const noTarget = (): Refusal =>
   new Refusal('missing', "What's your SLO? For example 99.9.", SET_EXAMPLE, ['99.9', '99.95', '99.5'], 'target')
 
-/** The subject as if its SLO had always had these terms. */
+/** The subject as if its SLO had always had these terms, such as `{ target: '99.95' }`. Nothing is stored. */
 export function withTerms({ slo: real, incidents, turn }: Subject, terms: Terms): Subject {
-  const history = JSON.stringify((JSON.parse(real.history) as object[]).map((earlier) => ({ ...earlier, ...terms })))
+  const earlierTerms: object[] = JSON.parse(real.history)
+  const history = JSON.stringify(earlierTerms.map((earlier) => ({ ...earlier, ...terms })))
   const slo = { ...real, ...terms, history }
   const { target, window, traffic } = slo
   return {
@@ -58,11 +68,14 @@ export async function loadBudgetFor({ slo, incidents: [first], turn }: Subject, 
 export const holdsSubject = (budget: Budget, { incidents }: Subject): boolean =>
   incidents.length === 0 || budget.incidents.some(({ id }) => incidents.some((each) => each.id === id))
 
-/** Its plain fields count an unconfirmed incident that was asked about. A rolling window other than today's says when it is. */
+/**
+ * A budget as JSON. If an incident that was asked about is unconfirmed, the figures count it, and `without` has those that
+ * don't. A window that doesn't end now also gets its `from` and `to`.
+ */
 export function subjectJson(budget: Budget, { incidents, turn }: Subject): BudgetJson {
   const { from, to } = budget.period
-  const isLogged = incidents.every((each) => each.isLogged)
-  const json = isLogged ? budgetJson(budget) : { ...budgetJson(budget, 'seen'), without: loggedJson(budget) }
+  const areAllLogged = incidents.every((each) => each.isLogged)
+  const json = areAllLogged ? budgetJson(budget) : { ...budgetJson(budget, 'seen'), without: loggedJson(budget) }
   return to === turn.now ? json : { ...json, from: isoText(from), to: isoText(to) }
 }
 

@@ -15,7 +15,7 @@ import { isOnDayOff } from '../../../values/hours/counted.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import type { Turn } from '../../record/confirmation.ts'
 import { figuresText, incidentName, lengthText, phaseImpactText } from '../../record/describe.ts'
-import { inOrder, openReader, threadReview } from '../../record/reader.ts'
+import { inOrder, openReader } from '../../record/reader.ts'
 import { EVERYTHING, isRunning, lacksImpact, lengthOf, sizeOf, startOf } from '../../record/size.ts'
 import { type Budget, isUntracked } from '../../slos/budget.ts'
 import { balanceJson } from '../../slos/budget-json.ts'
@@ -35,7 +35,17 @@ import { candidatesFor, findIncident, whichIncident } from '../find.ts'
 import { extraOutages, imaginedIncident, isOfIncident, OPTIONS, type WhatIf } from './imagine.ts'
 import { loadStory } from './moments.ts'
 import { loadSpending, pastWindowText, windowOf } from './spending.ts'
-import { byService, measured, noTarget, type Subject, subjectJson, subjectOf, withTerms } from './subject.ts'
+import {
+  byService,
+  isSaved,
+  measured,
+  noTarget,
+  type Subject,
+  subjectJson,
+  subjectOf,
+  threadHasIncident,
+  withTerms,
+} from './subject.ts'
 
 const EXAMPLE = '/slo what-if another=20m'
 
@@ -49,10 +59,10 @@ interface Scenario {
   readonly ifAllFailed: boolean
 }
 
-/** Empty if the what-if is only about a saved SLO. */
+/** The incidents that a what-if is about: the one that it changes or names, or else the thread's. Empty if it's only about a saved SLO. */
 async function incidentsMeant(asked: WhatIf, call: Call, turn: Turn): Promise<readonly Incident[]> {
   if (isOfIncident(asked) || asked.incident !== undefined) return [await findIncident(asked, call, turn)]
-  if (asked.name !== undefined || !(await threadReview(turn))?.incidents.length) return []
+  if (asked.name !== undefined || !(await threadHasIncident(turn))) return []
   const candidates = await candidatesFor(asked, turn)
   if (byService(candidates).length > 1) throw whichIncident(candidates, call, turn)
   return candidates
@@ -75,15 +85,15 @@ function usualDayIn({ period, now }: Budget): Ms {
   return days.find((day) => day >= period.from && !isOnDayOff(day, 1, period.schedule)) ?? latest
 }
 
+/** Works out what a what-if imagines: the incident as it would have been, and any further outages. An unknown impact is taken as 100%. */
 async function scenarioOf(asked: WhatIf, { incidents, turn }: Subject, today: Budget, call: Call): Promise<Scenario> {
   const { clock } = turn
   const real = isOfIncident(asked) ? incidents[0] : undefined
-  const story = real && (await loadStory([real], turn))
-  const next = real && story && imaginedIncident(asked, real, story, call, clock)
-  const extra = extraOutages(asked, next, usualDayIn(today), call, clock)
-  if (!next || !lacksImpact(next)) return { real, next, extra, ifAllFailed: false }
-  const phases = next.phases.map((phase) => ({ ...phase, share: phase.share ?? { value: EVERYTHING } }))
-  return { real, next: { ...next, phases }, extra, ifAllFailed: true }
+  const imagined = real && imaginedIncident(asked, real, await loadStory([real], turn), call, clock)
+  const extra = extraOutages(asked, imagined, usualDayIn(today), call, clock)
+  if (!imagined || !lacksImpact(imagined)) return { real, next: imagined, extra, ifAllFailed: false }
+  const phases = imagined.phases.map((phase) => ({ ...phase, share: phase.share ?? { value: EVERYTHING } }))
+  return { real, next: { ...imagined, phases }, extra, ifAllFailed: true }
 }
 
 /** An imagined outage has no number. It counts like a logged one, since there's no doubt about its figures. */
@@ -117,7 +127,7 @@ function asIncident(figures: Figures, nth: number, { slo, turn }: Subject): Inci
 }
 
 /** Now, or else when the last imagined outage is over. By then older ones may have left the window. */
-function timeOf({ next, extra }: Scenario, now: Ms): Ms {
+function endOfScenario({ next, extra }: Scenario, now: Ms): Ms {
   const spells = compact([next, ...extra]).flatMap((each) => sizeOf(each, now))
   return Math.max(now, ...spells.map(({ from, to, isTimed }) => (isTimed ? to : from)))
 }
@@ -125,7 +135,7 @@ function timeOf({ next, extra }: Scenario, now: Ms): Ms {
 /** The budget with the scenario's outages in place of the real ones, at the time when the last of them is over. */
 function imaginedBudget(base: Budget, scenario: Scenario, subject: Subject, hasPeriod: boolean): Budget {
   const { real, next, extra } = scenario
-  const now = timeOf(scenario, base.now)
+  const now = endOfScenario(scenario, base.now)
   const movesOn = now > base.now && !hasPeriod
   const incidents = [
     ...base.incidents.filter(({ id }) => id !== real?.id),
@@ -143,15 +153,14 @@ function imaginedBudget(base: Budget, scenario: Scenario, subject: Subject, hasP
 
 /** An imagined outage's figures, such as "20 minutes at 50% on 4 May". */
 function extraText(figures: Figures, hasDay: boolean, { clock, now }: Turn): string {
-  const impacts = figures.phases
-    .filter(({ share }) => share?.value !== EVERYTHING)
-    .map(({ share }) => phaseImpactText(share))
-  const impact = figures.phases.length > 1 ? 'varying percentages' : impacts[0]
-  const day = hasDay ? ` on ${dateText(startOf(figures), clock.zone)}` : ''
-  return `${lengthText(lengthOf(sizeOf({ ...figures, isLogged: true }, now)))}${impacts.length > 0 ? ` at ${impact}` : ''}${day}`
+  const length = lengthText(lengthOf(sizeOf({ ...figures, isLogged: true }, now)))
+  const partial = figures.phases.find(({ share }) => share?.value !== EVERYTHING)
+  const impact = partial && (figures.phases.length > 1 ? 'varying percentages' : phaseImpactText(partial.share))
+  const day = hasDay && `on ${dateText(startOf(figures), clock.zone)}`
+  return compact([length, partial && `at ${impact}`, day]).join(' ')
 }
 
-/** Says what was imagined, so that a misread option shows. */
+/** Says what was imagined, so that a misread option shows: "As a what-if for checkout, with another 20 minutes." */
 function premiseText(asked: WhatIf, { real, next, extra, ifAllFailed }: Scenario, { slo, turn }: Subject): string {
   const isChanged = next?.phases !== real?.phases || next?.failed !== real?.failed
   const name = real ? incidentName(real, turn) : ''
@@ -161,18 +170,18 @@ function premiseText(asked: WhatIf, { real, next, extra, ifAllFailed }: Scenario
     extra.length > 0 && `another ${listText(extra.map((each) => extraText(each, Boolean(asked.on), turn)))}`,
     asked.target && `a target of ${slo.target}%`,
   ])
-  const on = slo.name && !isChanged ? ` for ${slo.name}` : ''
-  return `As a what-if${on}${parts.length > 0 ? `, with ${parts.join(', and ')}` : ''}.`
+  const opening = slo.name && !isChanged ? `As a what-if for ${slo.name}` : 'As a what-if'
+  return parts.length > 0 ? `${opening}, with ${parts.join(', and ')}.` : `${opening}.`
 }
 
 /** Compares the imagined budget with the real one, as in "That would have saved 12 minutes." */
 function differenceText(base: Budget, budget: Budget, { real, extra }: Scenario): string {
-  const isRunningOn =
-    budget.now > base.now &&
-    budget.incidents.some((each) => each.counts === 'yes' && each.isLogged && isRunning(each, base.now))
-  if (isRunningOn) return "That's if the running outage lasts until then."
-  if (budget.now > base.now) return "That's if nothing else happens until then."
-  if (!isSettled(base) || !isSettled(budget) || (!real && extra.length === 0)) return ''
+  const isInFuture = budget.now > base.now
+  const isSpending = (each: Incident): boolean => each.counts === 'yes' && each.isLogged && isRunning(each, base.now)
+  if (isInFuture && budget.incidents.some(isSpending)) return "That's if the running outage lasts until then."
+  if (isInFuture) return "That's if nothing else happens until then."
+  const changesOutages = real !== undefined || extra.length > 0
+  if (!changesOutages || !isSettled(base) || !isSettled(budget)) return ''
   if (equal(budget.spent.seen, base.spent.seen)) return "That makes no difference to this window's budget."
   if (extra.length > 0) return ''
   const extraCost = sub(budget.spent.seen, base.spent.seen)
@@ -188,7 +197,8 @@ function differenceText(base: Budget, budget: Budget, { real, extra }: Scenario)
 async function periodBeforeText({ period }: Budget, scenario: Scenario, subject: Subject): Promise<string> {
   const { slo, turn } = subject
   const start = Math.min(...compact([scenario.real, scenario.next, ...scenario.extra]).map(startOf))
-  if (period.kind !== 'calendar' || start >= period.from || slo.id === '' || slo.indicator) return ''
+  const beginsEarlier = period.kind === 'calendar' && start < period.from
+  if (!beginsEarlier || !isSaved(slo) || slo.indicator) return ''
   const base = await loadBudget(turn, slo, periodAt(slo, Temporal.Instant.fromEpochMilliseconds(start)))
   const before = imaginedBudget(base, scenario, subject, true)
   return `Before that: ${plainBlock(text(...balanceSpans(before)))}`
@@ -200,9 +210,12 @@ const DEPLOY_TEXTS = {
   depends: "In that case I couldn't tell whether you can deploy.",
 } as const
 
-/** An override doesn't count, since it only covers what was known when it was made. */
+/**
+ * Says what the deploy gate would answer with this imagined budget. An override doesn't count, since it only covers what was
+ * known when it was made.
+ */
 async function deployText(budget: Budget, { slo, turn }: Subject): Promise<string> {
-  const [standing] = slo.id === '' ? [] : await loadStandings(turn, [slo], false)
+  const [standing] = isSaved(slo) ? await loadStandings(turn, [slo], false) : []
   const supposed = { holds: [], policy: NO_POLICY, ...standing, budget, override: undefined }
   const { answer, ground } = decide(supposed)
   if (ground.kind === 'frozen') return `You couldn't deploy either way. ${freezeText([ground.freeze], turn)}`

@@ -39,14 +39,15 @@ function entriesNamed(names: string, { entries }: View): Entry[] | undefined {
 function bestEntries(question: string, view: View): Entry[] {
   const entries = [...view.entries, ...view.unsorted]
   const best = bestMatches(entries, question, (entry) => `${entryTitle(entry.kind)} ${entry.text}`)
-  return best.length === 0 && question === 'fix' ? lastStep(view) : best
+  return best.length === 0 && question === 'fix' ? stepBeforeRecovery(view) : best
 }
 
-/** Without a fix, the timeline's last step before the recovery comes closest. */
-function lastStep({ entries }: View): Entry[] {
+/** The timeline's last plain event before the recovery, if any. It comes closest to a fix that nobody has recorded. */
+function stepBeforeRecovery({ entries }: View): Entry[] {
   const steps = entries.filter(({ kind, happenedAt }) => kind === 'timeline' && happenedAt !== null)
   const inOrder = steps.toSorted((a, b) => (a.happenedAt ?? 0) - (b.happenedAt ?? 0))
-  const step = inOrder[inOrder.findLastIndex(({ role }) => role === 'end') - 1]
+  const recoveryAt = inOrder.findLastIndex(({ role }) => role === 'end')
+  const step = inOrder[recoveryAt - 1]
   return step && !step.role ? [step] : []
 }
 

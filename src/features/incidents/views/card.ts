@@ -55,8 +55,9 @@ function incidentText(incident: Incident, { reader }: View): string {
     !isRunning(incident, reader.now) && durationText(incident, reader.now),
     ...fieldFacts(others),
   ])
-  const size = compact([`at ${impactsText(incident)}`, countedText(incident, reader.clock)])
-  return `${cardHead(incident, reader)}${facts.join(BETWEEN)}\n${capitalized(whenText(incident, reader.clock))}, ${size.join(', ')}.`
+  const when = capitalized(whenText(incident, reader.clock))
+  const details = compact([when, `at ${impactsText(incident)}`, countedText(incident, reader.clock)])
+  return `${cardHead(incident, reader)}${facts.join(BETWEEN)}\n${details.join(', ')}.`
 }
 
 /** How many actions are open, and the first few of those. */
@@ -78,22 +79,25 @@ function countsText(view: View): string {
   ]).join(BETWEEN)
 }
 
-/** Whether only a model has read of it. People may then have said all that seems to be missing, since their words are only stored when it's logged. */
-const isOnlyRead = ({ incidents, entries }: View): boolean =>
+/**
+ * Whether all that's known of it comes from a model that watched a channel. People may then have said all that seems to be
+ * missing, since their words are only stored once it's logged.
+ */
+const isOnlyFromModel = ({ incidents, entries }: View): boolean =>
   entries.length === 0 &&
   incidents.length > 0 &&
   incidents.every(({ isLogged, toldBy }) => !isLogged && toldBy === 'model')
 
 /** Such as " (also search)", if the title names some of the outage's services and would hide those that have joined it. */
-function alsoText({ title = '', incidents, reader }: View): string | false {
+function servicesBeyondTitle({ title = '', incidents, reader }: View): string | false {
   const names = compact([...new Set(incidents.map((each) => serviceOf(each, reader)))])
   const unnamed = names.filter((name) => !title.toLowerCase().includes(name.toLowerCase()))
   const namesSome = unnamed.length > 0 && unnamed.length < names.length
   return namesSome && ` (also ${listText(unnamed.slice(0, MOST_INCIDENTS))})`
 }
 
-/** Whoever gives a cause hears of an outage like it in the reply. A watch gets no reply, so then the card has to say it. */
-const isFoundByWatch = (view: View): boolean => entriesOf(view, 'cause').some(({ setBy }) => setBy === '')
+/** Whether a cause has no author, because watching found it. Nobody then got the reply that names a similar outage, so the card has to. */
+const hasCauseFromWatching = (view: View): boolean => entriesOf(view, 'cause').some(({ setBy }) => setBy === '')
 
 export interface Card {
   readonly reply: Reply<ReviewJson>
@@ -104,11 +108,11 @@ export interface Card {
   readonly costs: View['costs']
 }
 
-/** The card without buttons. */
+/** Renders a review's card without its buttons, and returns what the caller needs to make those. */
 export async function cardOf(seen: SeenReview, reader: Reader): Promise<Card> {
   const view = await viewOf(seen, reader)
   const { incidents } = view
-  const [earlier] = view.repeated || isFoundByWatch(view) ? await findRepeated(view) : []
+  const [earlier] = view.repeated || hasCauseFromWatching(view) ? await findRepeated(view) : []
   const paragraphs = [
     [
       ...incidents.slice(0, MOST_INCIDENTS).map((each) => incidentText(each, view)),
@@ -119,15 +123,15 @@ export async function cardOf(seen: SeenReview, reader: Reader): Promise<Card> {
     [labelledText(entriesOf(view, 'impact')), causeText(view), labelledText(entriesOf(view, 'fix'))],
     [earlier && earlierOutageText(earlier, view.reader)],
   ]
-  const standing = [stateText(view.postmortem), isOnlyRead(view) ? unreadText(view) : gapsText(view)]
+  const missing = isOnlyFromModel(view) ? unreadText(view) : gapsText(view)
   const reply: Card['reply'] = {
     blocks: [
-      text(bold(titleOf(view)), alsoText(view)),
+      text(bold(titleOf(view)), servicesBeyondTitle(view)),
       ...compact(paragraphs.map((rows) => compact(rows).join('\n'))).map((paragraph) => text(paragraph)),
       ...(await sliceLine(view)),
       ...actionBlocks(view),
       ...smallText(countsText(view)),
-      ...smallText(compact(standing).join(' ')),
+      ...smallText(compact([stateText(view.postmortem), missing]).join(' ')),
     ],
     answer: await reviewJson('card', view),
     look: 'card',

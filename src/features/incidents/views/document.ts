@@ -88,18 +88,20 @@ function caveatsOf({ incidents, entries }: View): string[] {
   ])
 }
 
-/** A sentence rounds to whole minutes, and a file also has a logged incident's to one decimal. */
-function exactText(cost: Cost): string {
+/** Such as ". That allows 43.2 minutes, and this outage spent 14.1." Empty unless the budget is in minutes and all is logged. */
+function exactMinutesText(cost: Cost): string {
   const { budget, incidents } = cost
   const spent = knownCost(cost)
-  if (budget.traffic || goesByShare(budget) || !spent || incidents.some(({ isLogged }) => !isLogged)) return ''
+  const isInMinutes = !budget.traffic && !goesByShare(budget)
+  if (!isInMinutes || !spent || incidents.some(({ isLogged }) => !isLogged)) return ''
   const minutes = (seconds: Ratio): string => countText(Math.round(toNumber(seconds) / 6) / 10)
   return `. That allows ${minutes(budget.allowed)} minutes, and this outage spent ${minutes(spent)}.`
 }
 
-function objectiveItem(cost: Cost): string {
+/** Such as "SLO of checkout: 99.9% over 30 days". One that isn't saved has no id, and is called a target. */
+function objectiveRow(cost: Cost): string {
   const { id, name } = cost.budget.slo
-  return `${id ? 'SLO' : 'Target'}${name && ` of ${name}`}: ${objectiveText(cost.budget)}${exactText(cost)}`
+  return `${id ? 'SLO' : 'Target'}${name && ` of ${name}`}: ${objectiveText(cost.budget)}${exactMinutesText(cost)}`
 }
 
 function impactItems(view: View): (string | Text)[] {
@@ -111,7 +113,7 @@ function impactItems(view: View): (string | Text)[] {
       `Duration${about(each)}: ${durationText(each, reader.now)}, ${whenText(each, reader.clock)}`,
       `Share of ${serviceOf(each, reader) || 'the service'} that failed: ${impactsText(each)}`,
     ]),
-    ...costs.map(objectiveItem),
+    ...costs.map(objectiveRow),
     ...costSentences(view),
   ]
 }

@@ -1,6 +1,7 @@
 // Matches a query against an incident's entries, also under the library's other names for the same thing.
 
 import type { Context } from '../../../core/context.ts'
+import { compact } from '../../../core/reply.ts'
 import type { Concept } from '../../../core/services/library.ts'
 import { keywords, tracesOf } from '../../../lib/search/terms.ts'
 import type { SloRow } from '../../../store/schema.ts'
@@ -26,10 +27,10 @@ const ENDINGS = ['error', 'except', 'i']
 const EVERYDAY_LENGTH = 10
 
 /** What a long keyword has in common with its other spellings: "outofmemory" for "OutOfMemoryError". */
-function coreOf(keyword: string): string {
+function withoutErrorEnding(keyword: string): string {
   const ending = ENDINGS.find((each) => keyword.endsWith(each)) ?? ''
-  const core = keyword.slice(0, keyword.length - ending.length)
-  return core.length > EVERYDAY_LENGTH || ending === 'i' ? core : keyword
+  const stem = keyword.slice(0, keyword.length - ending.length)
+  return stem.length > EVERYDAY_LENGTH || ending === 'i' ? stem : keyword
 }
 
 /** Whether a keyword can tell one incident from another. */
@@ -49,16 +50,16 @@ interface NamedConcept {
   readonly names: readonly string[][]
 }
 
-/** The library's entries that a text names or describes. */
+/** The first two of the library's entries that a text describes or names, each with the names to search for. */
 export function findConcepts(text: string, context: Pick<Context, 'library'>): NamedConcept[] {
-  const named = context.library.mentioned(text).flatMap((id) => context.library.concept(id) ?? [])
-  return [...new Set([conceptFor(text, context) ?? [], named].flat())].slice(0, 2).map((entry) => ({
-    entry,
-    names: [entry.title, ...entry.aliases]
-      .map(keywords)
-      .filter((name) => name.some((word) => !COMMON.has(word)))
-      .slice(0, 10),
-  }))
+  const described = conceptFor(text, context)
+  const named = context.library.mentioned(text).map((id) => context.library.concept(id))
+  const entries = [...new Set(compact([described, ...named]))]
+  return entries.slice(0, 2).map((entry) => {
+    const names = [entry.title, ...entry.aliases].map(keywords)
+    const distinctive = names.filter((name) => name.some((word) => !COMMON.has(word)))
+    return { entry, names: distinctive.slice(0, 10) }
+  })
 }
 
 /** Finds which of the wanted words and concepts one text has. `fit` counts both. */
@@ -67,36 +68,39 @@ function matchEntry(text: string, wanted: readonly string[], concepts: readonly 
   const lower = text.toLowerCase()
   // "Autovacuum" is found by "vacuum", and "SocketTimeoutException" by "sockettimeout".
   const isPart = (word: string): boolean =>
-    (word.length > 4 && joined.includes(`${word} `)) || (word.length > 8 && lower.includes(coreOf(word)))
+    (word.length > 4 && joined.includes(`${word} `)) || (word.length > 8 && lower.includes(withoutErrorEnding(word)))
   const shared = wanted.filter((word) => joined.includes(` ${word} `) || isPart(word))
   const named = concepts.filter(({ names }) => names.some((name) => joined.includes(` ${name.join(' ')} `)))
   return { text, shared, named, fit: shared.length + named.length }
 }
 
-/** Returns a test for whether a text fits at all. It only stems those with a trace of a word, since there may be thousands. */
+/**
+ * Returns a test for whether a text has one of the wanted words or concepts. Stemming thousands of texts is slow, so it
+ * first looks for fragments that a match would have to contain.
+ */
 export function fitsTest(wanted: readonly string[], concepts: readonly NamedConcept[]): (text: string) => boolean {
-  const ofNames = concepts.flatMap(({ names }) =>
-    names.flatMap((name) => name.toSorted((a, b) => b.length - a.length)[0] ?? []),
-  )
-  const traces = [
-    ...new Set([...wanted, ...wanted.filter((word) => word.length > 8).map(coreOf), ...ofNames].flatMap(tracesOf)),
-  ]
+  const names = concepts.flatMap((concept) => concept.names)
+  const longestOfEachName = names.flatMap((name) => name.toSorted((a, b) => b.length - a.length).slice(0, 1))
+  const stems = wanted.filter((word) => word.length > 8).map(withoutErrorEnding)
+  const fragments = [...new Set([...wanted, ...stems, ...longestOfEachName].flatMap(tracesOf))]
   return (text) => {
     const lower = text.toLowerCase()
-    return traces.some((trace) => lower.includes(trace)) && matchEntry(text, wanted, concepts).fit > 0
+    return fragments.some((fragment) => lower.includes(fragment)) && matchEntry(text, wanted, concepts).fit > 0
   }
 }
 
-/** How well the entries of one incident fit. Undefined if none does. */
+/**
+ * Matches a query against one review's texts. Returns the best text, how many wanted words they share, and whether that's
+ * close: they name the same failure, or have most of the words. Undefined if no text fits.
+ */
 export function matchEntries(texts: readonly string[], wanted: readonly string[], concepts: readonly NamedConcept[]) {
   const matches = texts.map((text) => matchEntry(text, wanted, concepts)).sort((a, b) => b.fit - a.fit)
   const [best] = matches
   if (!best?.fit) return undefined
-  const isNameOnly = concepts.some(({ names }) => names.some((name) => wanted.every((word) => name.includes(word))))
+  const conceptNames = concepts.flatMap(({ names }) => names)
+  const isQueryAName = conceptNames.some((name) => wanted.every((word) => name.includes(word)))
+  const sharedConcepts = matches.flatMap(({ named }) => named)
+  const isSameFailure = sharedConcepts.some(({ entry }) => entry.kind === 'failure' || isQueryAName)
   const shared = new Set(matches.flatMap((match) => match.shared)).size
-  const isSameFailure = matches
-    .flatMap(({ named }) => named)
-    .some(({ entry }) => entry.kind === 'failure' || isNameOnly)
-  const isClose = isSameFailure || shared > wanted.length / 2
-  return { text: best.text, shared, isClose }
+  return { text: best.text, shared, isClose: isSameFailure || shared > wanted.length / 2 }
 }

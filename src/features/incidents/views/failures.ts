@@ -12,6 +12,7 @@ export const CAUSE_WEIGHTS = weightsPath('causes')
 /** Only this many characters of a cause are read, since it has named its failure by then. */
 const LONGEST = 1000
 
+/** Hashes each distinct word for the model. The empty word is the bias, which every cause has. */
 const featuresOf = (words: readonly string[]): number[] => [...new Set(['', ...words])].map((each) => crc32(each))
 
 /** Turns a cause into the hashed keywords that the model reads. After changing this, run `npm run learn -- causes`. */
@@ -49,6 +50,7 @@ export function rankFailures(
   return [...scores].map(([entry, score]) => ({ entry, score })).sort((a, b) => b.score - a.score)
 }
 
+/** The library's failure that a cause describes, if one is likely enough. */
 export function conceptFor(cause: string, context: Pick<Context, 'library'>): Concept | undefined {
   const [best] = rankFailures(cause, context)
   return best && best.score >= LIKELY ? best.entry : undefined
@@ -72,12 +74,10 @@ export function leadOver(id: string, words: readonly string[]): number {
   const { head, models } = openModels(CAUSE_WEIGHTS)
   const model = models[0] as LinearModel
   const scores = new Float64Array(model.classes)
-  addScores(
-    model,
-    words.map((word) => crc32(word)),
-    scores,
-  )
-  return Math.max(...scores) - (scores[head.names?.indexOf(id) ?? -1] ?? 0)
+  const features = words.map((word) => crc32(word))
+  addScores(model, features, scores)
+  const ownScore = scores[head.names?.indexOf(id) ?? -1] ?? 0
+  return Math.max(...scores) - ownScore
 }
 
 /** The reply says that it's a guess and has the next two on buttons, so it may lead with less than an even chance. */
@@ -85,10 +85,13 @@ const WORTH_A_GUESS = 0.25
 
 type Ranked = ReturnType<typeof rankFailures>
 
-/** The failure to lead with. A short cause scores low on all, so it's enough that one of the nearest has a word of it in its name. */
-export function worthAGuess(failures: Ranked, description: string): Ranked[number] | undefined {
+/**
+ * The failure to offer as a guess: the likeliest, if it scores well enough. A short cause scores low on all, so then it's
+ * one of the nearest whose title begins with a word of the cause.
+ */
+export function worthAGuess(failures: Ranked, cause: string): Ranked[number] | undefined {
   const [best] = failures
   if (best && best.score >= WORTH_A_GUESS) return best
-  const said = keywords(description)
-  return failures.slice(0, MOST_OFFERED).find(({ entry }) => said.includes(keywords(entry.title)[0] ?? ''))
+  const causeWords = keywords(cause)
+  return failures.slice(0, MOST_OFFERED).find(({ entry }) => causeWords.includes(keywords(entry.title)[0] ?? ''))
 }

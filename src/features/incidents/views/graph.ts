@@ -46,7 +46,7 @@ import { incidentOrPeriod } from '../typed.ts'
 import { breakdownChoice, breakdownOf, graphOf, outageMeant } from './measured.ts'
 import { type View, viewOf } from './view.ts'
 
-/** Undefined if nobody has named an outage, and there's none to graph. */
+/** Loads the review whose outage /slo graph means. Undefined if nobody has named one, and there's none to graph. */
 async function findGraphed(which: Which, turn: Turn): Promise<View<Turn> | undefined> {
   const isNamed = which.incident !== undefined
   if (!isNamed && !turn.slos.some(({ indicator }) => indicator)) return undefined
@@ -67,23 +67,26 @@ async function budgetInstead(why: string, name: string | undefined, turn: Turn):
   return why ? { ...reply, blocks: [text(`${why} Here's the budget instead.`), ...reply.blocks] } : reply
 }
 
-function calmText(figures: GraphFigures, { incident }: MeasuredOutage): string {
+function errorsStoppedText(figures: GraphFigures, { incident }: MeasuredOutage): string {
   const since = calmSince(figures)
   if (since === undefined) return ''
   return `\nIts errors stopped ${timeText(since, figures.clock)}, but nobody has ended #${incident.number} yet.`
 }
 
+/** Replies with an outage's graph. A string in place of the outage or the graph says why there's none. */
 async function outageReply(which: Which, view: View<Turn>, context: Context): Promise<Reply> {
   const { reader, incidents, review } = view
   const outage = await outageMeant(which, view)
   const graph = await graphOf(outage, await breakdownOf(outage, reader), view)
-  if (typeof graph === 'string' || typeof outage === 'string')
-    return budgetInstead(String(graph), which.name ?? (incidents[0] && sloOf(incidents[0], reader)?.name), reader)
+  if (typeof graph === 'string' || typeof outage === 'string') {
+    const sloName = which.name ?? (incidents[0] && sloOf(incidents[0], reader)?.name)
+    return budgetInstead(String(graph), sloName, reader)
+  }
   const { figures, slice, picture } = graph
   const offer = figures.seen && breakdownChoice([outage.incident], reader)
   return {
     blocks: [
-      text(...outageText(figures, slice), calmText(figures, outage)),
+      text(...outageText(figures, slice), errorsStoppedText(figures, outage)),
       picture,
       ...buttons([offer && context.button(offer.label, offer.call)]),
     ],
@@ -152,7 +155,7 @@ async function outageScope(which: Which, call: Call, turn: Turn): Promise<Scope>
 /** A burn's edges are only known to a scrape or two. */
 const SAME_WITHIN_MS = 2 * 60_000
 
-/** Says which time it is, and if that's not the incident's own, since their counts then differ. */
+/** Says which SLO and time a breakdown covers. It warns if the burn's times aren't the incident's, since their counts then differ. */
 function scopeText({ slo, span, clock, incident }: Scope, breakdown: SloBreakdown): string {
   const scope = `That's ${slo.name}, ${spanText(breakdown, clock)}`
   if (!incident) return `${scope}.`

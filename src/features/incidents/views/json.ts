@@ -30,13 +30,13 @@ export const reviewAnswer = z.strictObject({
 })
 export type ReviewJson = z.infer<typeof reviewAnswer>
 
-/** The detection belongs to each service's first incident. */
+/** The review's incidents as JSON. Only the first one of each service gets the time of the detection. */
 export function incidentsJson({ incidents, detectedAt, reader }: View): z.infer<typeof reviewedFields>[] {
-  const names = incidents.map((each) => serviceOf(each, reader))
-  return incidents.map((each, at) => {
-    const name = serviceOf(each, reader)
-    const isDetected = detectedAt !== undefined && names.indexOf(name) === at
-    return { ...incidentJson(each, name, reader.now), ...(isDetected && { detected: isoText(detectedAt) }) }
+  return incidents.map((incident) => {
+    const name = serviceOf(incident, reader)
+    const json = incidentJson(incident, name, reader.now)
+    const isFirstOfService = incident === incidents.find((each) => serviceOf(each, reader) === name)
+    return isFirstOfService && detectedAt !== undefined ? { ...json, detected: isoText(detectedAt) } : json
   })
 }
 

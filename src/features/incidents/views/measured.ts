@@ -28,9 +28,10 @@ export const WAIT_MS = 4000
 
 /** The review's outage on an SLO that Prometheus measures, with the times that its costs go by. Otherwise a sentence that says why there's none. */
 export function outageOf({ incidents, costs, reader }: View, slo?: SloRow): MeasuredOutage | string {
-  const measured = incidents.map((each) =>
-    asMeasured(each, costs.findLast((cost) => cost.incidents.some(({ id }) => id === each.id))?.budget ?? {}),
-  )
+  const measured = incidents.map((incident) => {
+    const lastCost = costs.findLast((cost) => cost.incidents.some(({ id }) => id === incident.id))
+    return asMeasured(incident, lastCost?.budget ?? {})
+  })
   return findMeasuredOutage(measured, slo, reader)
 }
 
@@ -42,27 +43,34 @@ export async function outageMeant({ name, incident }: Which, view: View<Turn>): 
   return outageOf(view, named && sloOf(named, reader))
 }
 
-/** Undefined if there's none that the readers may see. What failed at the time of a vague outage may have been something else. */
+/**
+ * Asks Prometheus where an outage failed. Undefined if it has nothing that the readers may see, or if the outage's times are
+ * vague, since what failed then may have been something else.
+ */
 export async function breakdownOf(outage: MeasuredOutage | string, reader: Reader): Promise<SloBreakdown | undefined> {
   if (typeof outage === 'string' || outage.isVague) return undefined
   return tryBreakdown(outage.slo, { ...outage.outage, isOutage: true }, seriesSource(reader), WAIT_MS)
 }
 
-/** Undefined unless one of these has a time of day on an SLO that counts requests. */
+/** The button **Where did it fail?** Undefined unless an incident has a time of day on an SLO that counts requests. */
 export function breakdownChoice(incidents: readonly Incident[], reader: Reader): Choice | undefined {
   const outage = findMeasuredOutage(incidents, undefined, reader)
   if (typeof outage === 'string' || isGauge(outage.slo)) return undefined
   return { label: 'Where did it fail?', call: sloCall('breakdown', { incident: refOf(outage.incident) }) }
 }
 
-/** For a card, which has no figure that changes by itself. Empty unless an outage that is over failed in one place. */
+/**
+ * A card's line on the one pod, route or region where an outage failed. Empty while it's running, since a card has no figure
+ * that changes by itself.
+ */
 export async function sliceLine(view: View): Promise<Block[]> {
   const outage = outageOf(view)
   if (typeof outage === 'string' || outage.isRunning) return []
   const breakdown = await breakdownOf(outage, view.reader)
   if (breakdown?.finding.kind !== 'slice') return []
-  const hasOthers = view.incidents.some(({ slo }) => slo !== outage.slo.id)
-  return [text(hasOthers && `${outage.slo.name}: `, ...withoutLinks(spans(plainText(findingLine(breakdown)))))]
+  const hasOtherSlos = view.incidents.some(({ slo }) => slo !== outage.slo.id)
+  const finding = withoutLinks(spans(plainText(findingLine(breakdown))))
+  return [text(hasOtherSlos && `${outage.slo.name}: `, ...finding)]
 }
 
 /** Draws the outage's graph, with the timeline's events marked in it. Without a graph, it resolves to a sentence that says why. */

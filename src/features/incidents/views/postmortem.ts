@@ -139,13 +139,13 @@ export async function postmortemReply(view: View<Turn>): Promise<PostmortemReply
   const name = serviceOf(first, reader)
   const cost = costs.findLast((each) => each.incidents.includes(first))
   const balance = cost && costJson(cost)
-  const page =
-    cost && haveExactSizes([first], reader.now) ? firstPage(failingSpells(first, cost.budget), cost.budget) : undefined
+  const isExact = cost && haveExactSizes([first], reader.now)
+  const pagedAfter = isExact ? firstPage(failingSpells(first, cost.budget), cost.budget) : undefined
   const [named, earlier] = await withNames(view, await loadEarlier(view))
   const outage = outageOf(view)
   const breakdown = await breakdownOf(outage, reader)
   const graph = await graphOf(outage, breakdown, view, WAIT_MS)
-  const markdown = postmortemText(named, { paging: pagingText(page, name), earlier, breakdown })
+  const markdown = postmortemText(named, { paging: pagingText(pagedAfter, name), earlier, breakdown })
   const gaps = gapsText(view)
   return {
     blocks: [
@@ -159,7 +159,7 @@ export async function postmortemReply(view: View<Turn>): Promise<PostmortemReply
       incident: {
         ...incidentJson(first, name, reader.now),
         ...(balance && { budget: { before: balance.remainingAtStartSeconds, after: balance.remainingAtEndSeconds } }),
-        ...(page !== undefined && { pages: page !== null }),
+        ...(pagedAfter !== undefined && { pages: pagedAfter !== null }),
       },
       incidents: incidentsJson(view),
       costs: costs.map(costJson),
@@ -179,14 +179,13 @@ export async function markdownOf({ text: whole }: Postmortem, { context }: Turn)
   return replaceMentions(whole, (id) => literal(names.get(id)?.replace(/^@+/, '') ?? 'somebody'))
 }
 
-/** A kept text as its file, with any graph. Its thread keeps no copy, since no deletion would reach that. */
+/** Replies with a kept postmortem as a file, and any graph. Its thread remembers no copy, since no deletion would reach that. */
 export async function textReply(row: Postmortem, view: View<Turn>): Promise<PostmortemReply> {
   const fromEntries = await postmortemReply(view)
   const { isWorded } = row
   const markdown = await markdownOf(row, view.reader)
-  const blocks = fromEntries.blocks
-    .slice(1)
-    .map((block) => (block.kind === 'file' ? { ...block, text: markdown } : block))
+  const [_heading, ...graphAndFile] = fromEntries.blocks
+  const blocks = graphAndFile.map((block) => (block.kind === 'file' ? { ...block, text: markdown } : block))
   const reply: PostmortemReply = {
     ...fromEntries,
     blocks,
@@ -220,7 +219,8 @@ function publishedButton({ postmortem, reader }: View<Turn>): Button | undefined
   return id ? reader.context.button('The published one', homeCall('read', { id })) : undefined
 }
 
-function standingText({ postmortem }: View, isPublic: boolean): string {
+/** Says whether the postmortem is owed, a draft or published. With `isPublic`, the very text that's shown is the published one. */
+function publicationText({ postmortem }: View, isPublic: boolean): string {
   if (!postmortem?.published) return stateText(postmortem)
   return isPublic ? "It's published." : 'A postmortem is published for it, which may differ from this text.'
 }
@@ -237,8 +237,8 @@ function keptButtons(
   const mayChange = mayKeep && current !== undefined && mayRead(view.reader.viewer, current)
   const mayDraft = context.model?.mayWrite === true
   const share = shareChoice(seen, view.reader, current)
-  const others = ['managers', 'customers'].map((each) =>
-    context.button(`For ${each}`, sloCall('write', { ...pointerTo(view), for: each })),
+  const forOtherReaders = ['managers', 'customers'].map((readers) =>
+    context.button(`For ${readers}`, sloCall('write', { ...pointerTo(view), for: readers })),
   )
   return compact([
     mayKeep && isOutdated && actButton('Update it', 'update', view),
@@ -249,7 +249,7 @@ function keptButtons(
     share && context.button(share.label, share.call),
     (mayChange || (mayKeep && mayDraft)) && actButton('Write afresh', 'afresh', view),
     actButton('In our own words', 'own-words', view),
-    ...(mayDraft ? others : []),
+    ...(mayDraft ? forOtherReaders : []),
     waiveButton(view),
   ])
 }
@@ -259,21 +259,21 @@ const withButtons = (reply: Reply, row: readonly Maybe<Button>[]): Reply => ({
   blocks: [...reply.blocks, ...buttons(row)],
 })
 
-/** Whether the team's own words could be published, and would change what's out. */
-async function mayPublishOwn(view: View<Turn>): Promise<boolean> {
+/** Whether publishing the postmortem in the team's own words would change what the workspace has. */
+async function areOwnWordsUnpublished(view: View<Turn>): Promise<boolean> {
   const { published, hasLaterDraft } = view.postmortem ?? {}
   if (!published || hasLaterDraft) return true
   const ownWords = { review: view.review.id, text: maskSecrets(standaloneText(view)) }
   return !(await isPublished(ownWords, view.reader, published.id))
 }
 
-/** The team's own words, whatever is kept. */
+/** Replies with the postmortem that's written from the review's entries, even if another text is kept. */
 export async function ownWordsReply(view: View<Turn>): Promise<Reply> {
   const { context } = view.reader
   const publish = sloCall('publish', { ...pointerTo(view), own: 'yes' })
-  return withButtons(await postmortemReply(view), [
-    (await mayPublishOwn(view)) && publishButton(view, view.reader) && context.button('Publish', publish),
-  ])
+  const reply = await postmortemReply(view)
+  const mayPublish = (await areOwnWordsUnpublished(view)) && publishButton(view, view.reader)
+  return withButtons(reply, [mayPublish && context.button('Publish', publish)])
 }
 
 /** A button holds the ids of so many. Any others are offered again afterwards. */
@@ -310,9 +310,9 @@ export async function currentReply(
     const blocks = opening ? [text(opening), ...reply.blocks.slice(1)] : reply.blocks
     const draft = reader.context.model?.mayWrite && reader.context.button('Draft it', postmortemCall(view))
     const edit = kept.mayKeep && actButton('Edit', 'edit', view)
-    const publish = (await mayPublishOwn(view)) && publishButton(kept.seen, reader)
+    const publish = (await areOwnWordsUnpublished(view)) && publishButton(kept.seen, reader)
     const row = [...leading, publishedButton(view), publish, draft, edit, waiveButton(view)]
-    return withParts(withButtons({ ...reply, blocks }, row), ...caveats, note(standingText(view, false)))
+    return withParts(withButtons({ ...reply, blocks }, row), ...caveats, note(publicationText(view, false)))
   }
   const changes = changesSince(current, kept, reader)
   const title = bold(`Postmortem for ${incidentsText(view)}.`)
@@ -323,7 +323,7 @@ export async function currentReply(
   const isPublic = published !== undefined && (await isPublished(current, reader, published.id))
   const row = [...leading, ...keptButtons(kept, changes.length > 0, isPublic, view)]
   const elsewhere = caveat(elsewhereText(view.elsewhere))
-  return withParts(withButtons({ ...reply, blocks }, row), ...caveats, elsewhere, note(standingText(view, isPublic)))
+  return withParts(withButtons({ ...reply, blocks }, row), ...caveats, elsewhere, note(publicationText(view, isPublic)))
 }
 
 export const postmortem = subcommand({

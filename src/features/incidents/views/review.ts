@@ -43,13 +43,13 @@ import { entriesOf, findView, gapsOf, gapsText, pointerTo, unreadText, type View
 
 type TextPart = Exclude<Part, 'card' | 'times'>
 
-/** An entry with its kind in front, and its author behind. */
-export const labelledEntry = (entry: Entry, { reader, history }: View): Text =>
-  spans(
-    bold(`${entryTitle(entry.kind)}${entry.kind === 'action' ? ` ${entry.number}` : ''}:`),
-    ` ${entryText(entry, reader, history)}`,
-    entry.kind === 'decision' ? ` (${decidedText(entry, reader)})` : entry.author && ` (${entry.author})`,
-  )
+/** An entry with its kind in front and its author behind, as in "Action 2: add a probe (Ana)". */
+export function labelledEntry(entry: Entry, { reader, history }: View): Text {
+  const { kind, number, author } = entry
+  const label = kind === 'action' ? `${entryTitle(kind)} ${number}` : entryTitle(kind)
+  const signature = kind === 'decision' ? ` (${decidedText(entry, reader)})` : author && ` (${author})`
+  return spans(bold(`${label}:`), ` ${entryText(entry, reader, history)}`, signature)
+}
 
 /** Lists the entries. Without any, it says that they're hidden, or else `none`. */
 function entryList(entries: readonly Entry[], none: string, view: View): Block[] {
@@ -75,12 +75,14 @@ function timelineBlocks(view: View): Block[] {
 
 /** The causes, then what was suspected and tried. Without a cause, it says so first. */
 function causeBlocks(view: View): Block[] {
+  const listOf = (entries: Entry[]): Block => list(entries.map((entry) => labelledEntry(entry, view)))
   const causes = entriesOf(view, ...CAUSES)
+  const attempts = entriesOf(view, ...SUSPECTS, ...REMEDIES)
+  if (causes.length > 0) return [listOf([...causes, ...attempts])]
   // A note that nobody has sorted may be the cause.
-  const others = [...entriesOf(view, ...SUSPECTS, ...REMEDIES), ...(causes.length === 0 ? view.unsorted : [])]
-  if (causes.length > 0) return entryList([...causes, ...others], '', view)
-  const none = unreadText(view) || "The cause isn't recorded yet."
-  return [text(compact([none, causeText(view)]).join(' ')), ...(others.length > 0 ? entryList(others, '', view) : [])]
+  const clues = [...attempts, ...view.unsorted]
+  const lead = compact([unreadText(view) || "The cause isn't recorded yet.", causeText(view)]).join(' ')
+  return clues.length > 0 ? [text(lead), listOf(clues)] : [text(lead)]
 }
 
 function missingBlocks(view: View): Block[] {
@@ -125,7 +127,10 @@ export async function partReply(part: TextPart, view: View<Turn>): Promise<Reply
   }
 }
 
-/** Without actions of the thread's own, a question is about those that are open from earlier reviews. */
+/**
+ * Answers "what are the actions?" with the channel's, if the thread has no review, or its review has none while others are
+ * open. Undefined if the thread's review should answer.
+ */
 async function channelActions(name: string | undefined, context: Context): Promise<Reply | undefined> {
   const turn = await openReader(context)
   const seen = await threadReview(turn)
@@ -157,7 +162,8 @@ export const review = subcommand({
       const controls = await cardControls(seen, standing, turn)
       return { ...card, blocks: [...card.blocks, ...controls], thread: { review: seen.review.id } }
     }
-    const others = part === 'actions' && which.incident === undefined && (await channelActions(which.name, context))
-    return others || partReply(part, await findView(which, call, context))
+    const mayMeanChannel = part === 'actions' && which.incident === undefined
+    const ofChannel = mayMeanChannel ? await channelActions(which.name, context) : undefined
+    return ofChannel ?? partReply(part, await findView(which, call, context))
   },
 })

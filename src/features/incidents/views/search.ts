@@ -89,7 +89,7 @@ async function loadSearched(fits: (text: string) => boolean, reader: Reader) {
   return { incidents, entries: entries.flat() }
 }
 
-/** By their reviews. A query for each batch would go through all open actions each time. */
+/** Loads open actions, grouped by review. For many reviews it loads all, since each batch's query would scan them all anyway. */
 async function loadOpenActions(reviews: readonly string[], reader: Reader): Promise<Map<string, Entry[]>> {
   const isFew = reviews.length <= FEW_REVIEWS
   const actions = await findEntries(reader, { kind: 'action', isDone: false, ...(isFew && { review: reviews }) })
@@ -125,20 +125,21 @@ export async function findNaming(names: readonly string[], reader: Reader): Prom
   const { incidents, entries } = await loadSearched(isNaming, reader)
   const reviews = new Set(entries.map(({ review }) => review))
   const naming = incidents.filter(({ review, note }) => reviews.has(review) || isNaming(note))
-  return [...new Map(naming.map((each) => [each.review, each])).values()].reverse()
+  const lastOfEachReview = new Map(naming.map((each) => [each.review, each]))
+  return [...lastOfEachReview.values()].reverse()
 }
 
 const MOST_ACTIONS = 2
 
 /** Such as "#1 on web, 20 August 2027, 18 minutes: connection saturation. 1 action is still open: add a pool (Ben)." */
 export function similarText({ incident, text, openActions }: Similar, reader: Reader): string {
-  const facts = [
+  const facts = compact([
     incidentName(incident, reader),
     fullDateText(startOf(incident), reader.clock.zone),
     durationText(incident, reader.now),
-    ...(incident.isLogged ? [] : ['unconfirmed']),
-    ...(incident.counts === 'yes' ? [] : [incident.counts]),
-  ]
+    !incident.isLogged && 'unconfirmed',
+    incident.counts !== 'yes' && incident.counts,
+  ])
   const what = withStop(compact([facts.join(', '), shortened(oneLine(text), 140)]).join(': '))
   if (openActions.length === 0) return what
   const named = openActions

@@ -3,7 +3,7 @@
 
 import { z } from 'zod'
 import { mayRead } from '../../../core/access/rules.ts'
-import { homeCall, sloCall } from '../../../core/call.ts'
+import { type Call, homeCall, sloCall } from '../../../core/call.ts'
 import type { Context } from '../../../core/context.ts'
 import { optional } from '../../../core/option.ts'
 import { unlessBug } from '../../../core/refusals.ts'
@@ -86,12 +86,12 @@ async function searchByWords(words: string, { own, isInPeriod }: Scope, turn: Tu
   const keeps = (each: Incident): boolean => each.review !== own?.review.id && (isInPeriod?.(startOf(each)) ?? true)
   const all = await findSimilar({ words, library: context.library, keeps }, turn)
   const corpus = await loadCorpus(context)
-  const documents = await searchDocuments(
-    corpus,
-    parseQuery(tellingLines(words), corpus.indexes),
+  const query = parseQuery(tellingLines(words), corpus.indexes)
+  const documents = await searchDocuments(corpus, query, ({ review, date }) => {
+    if (own && review === own.review.id) return false
     // A document only has a day, and noon in UTC is on that day in nearly every zone.
-    ({ review, date }) => !(own && review === own.review.id) && (isInPeriod?.(Date.parse(`${date}T12:00Z`)) ?? true),
-  )
+    return isInPeriod?.(Date.parse(`${date}T12:00Z`)) ?? true
+  })
   return {
     words,
     incidents: all.filter(({ isClose }) => isClose === all[0]?.isClose),
@@ -100,7 +100,10 @@ async function searchByWords(words: string, { own, isInPeriod }: Scope, turn: Tu
   }
 }
 
-/** Sharing some words with a review's cause isn't being like it. So those are only shown if nothing is, and never as close. */
+/**
+ * Finds the earlier outages whose cause is like this review's. Those that only share words with it are only returned if there's
+ * no such outage, and never as close.
+ */
 async function searchByCause(own: SeenReview, scope: Scope, turn: Turn): Promise<Matches> {
   const matches = await searchByWords(causeWords(own), scope, turn)
   const alike = (await findAlike(own, turn)).filter(({ incident }) => scope.isInPeriod?.(startOf(incident)) ?? true)
@@ -130,16 +133,18 @@ function unseenText({ slos, viewer }: Turn): string {
   return unseen.length > 0 ? `I can't search what the teams of ${namesText(unseen)} have kept to themselves.` : ''
 }
 
-/** A bare "Summary" could be typed by somebody who wants the thread's own. */
+const summaryCall = (incident: Incident): Call => sloCall('review', { incident: refOf(incident), part: 'summary' })
+
+/** A match as a row, with a button for its summary. That has the number, since a typed "Summary" means the thread's own. */
 function similarRow(similar: Similar, reader: Reader, { button }: Context): Row {
-  const summary = sloCall('review', { incident: refOf(similar.incident), part: 'summary' })
+  const summary = summaryCall(similar.incident)
   return {
     text: spans(similarText(similar, reader)),
     buttons: [button(`Summary of #${similar.incident.number}`, summary)],
   }
 }
 
-/** So that "how did we fix it?" can go on from them. */
+/** Has the thread remember these incidents, so that "how did we fix it?" can refer to them. */
 const asListed = (similar: readonly Similar[]): Thread => ({
   listed: similar.map(({ incident }) => ({ incident: refOf(incident) })),
 })
@@ -195,11 +200,12 @@ export const similar = subcommand({
     const own = await threadReview(turn)
     const within = args.period === undefined ? undefined : await readPeriod(args.period, context, turn.clock.zone)
     const scope = { own, isInPeriod: within && ((at: Ms) => at >= within.from && at < exclusiveEnd(within)) }
-    const ifTelling = (words = ''): string => (searchWords(words, turn.slos).length > 0 ? words : '')
-    const asked = ifTelling(args.text)
-    const cause = ifTelling(own && causeWords(own))
+    const ifSearchable = (words = ''): string => (searchWords(words, turn.slos).length > 0 ? words : '')
+    const asked = ifSearchable(args.text)
+    const cause = ifSearchable(own && causeWords(own))
     const isAboutThread = own && !within && (!asked || args.cause === 'yes')
-    const recorded = await asRecorded((isAboutThread && (await loadRepeated(own, turn))) || [], turn)
+    const repeated = isAboutThread ? await loadRepeated(own, turn) : undefined
+    const recorded = await asRecorded(repeated ?? [], turn)
     if (recorded.length > 0)
       return matchesReply({ words: cause, incidents: recorded, documents: [], notSearched: undefined }, scope, turn)
     if (!asked && !cause)
@@ -218,18 +224,18 @@ export const searchAnswer = z.strictObject({
   incidents: similarAnswer.shape.incidents.optional(),
 })
 
-/** Undefined while the database is away, since the folder can be searched without it. */
+/** Opens the record for a search. Undefined while the database is down or empty, since the folder's documents can be searched without it. */
 async function openRecord({ gap }: Corpus, context: Context): Promise<Reader | undefined> {
   if (gap === STORE_IS_DOWN || context.store.isEmpty?.()) return undefined
   return openReader(context)
 }
 
-function mentionOf(incident: Incident, reader: Reader): Text {
+function datedName(incident: Incident, reader: Reader): Text {
   const name = `${incidentName(incident, reader)} ${onDayText(startOf(incident), reader.clock)}`
   return spans(name, !incident.isLogged && ' (unconfirmed)')
 }
 
-function historyBlock(earlier: readonly Text[], names: readonly string[]): Block {
+function seenBeforeBlock(earlier: readonly Text[], names: readonly string[]): Block {
   const quotes = names.map((name) => quoted(name, LONGEST_NAME))
   if (earlier.length === 0) return text(`I found no earlier incident that names ${listText(quotes, 'or')}.`)
   const named = earlier.slice(0, MOST_NAMED).flatMap((each, at) => spans(at > 0 && ', ', ...each))
@@ -245,19 +251,17 @@ async function withHistory(reply: Reply, documents: AlertDocuments, corpus: Corp
   const incidents = naming.filter(({ review }) => review !== context.thread.review)
   // A published review is named once.
   const postmortems = documents.postmortems.filter(({ review }) => !naming.some((each) => each.review === review))
-  const earlier = [...(reader ? incidents.map((each) => mentionOf(each, reader)) : []), ...postmortems.map(sourceText)]
+  const earlier = [...(reader ? incidents.map((each) => datedName(each, reader)) : []), ...postmortems.map(sourceText)]
   if (earlier.length === 0 && corpus.gap === STORE_IS_DOWN) return reply
 
-  const [last] = incidents
-  const [item] = postmortems
-  const lastTime = last && context.button('Last time', sloCall('review', { incident: refOf(last), part: 'summary' }))
-  return withParts(
-    { ...reply, blocks: [...reply.blocks, historyBlock(earlier, names)] },
-    ranked('first', lastTime ?? (item && answerButton({ item, at: 0 }, context))),
-  )
+  const [latest] = incidents
+  const [postmortem] = postmortems
+  const lastTime = latest && context.button('Last time', summaryCall(latest))
+  const button = lastTime ?? (postmortem && answerButton({ item: postmortem, at: 0 }, context))
+  return withParts({ ...reply, blocks: [...reply.blocks, seenBeforeBlock(earlier, names)] }, ranked('first', button))
 }
 
-/** Undefined if it only has a link, which leads to no document. */
+/** Replies to a pasted alert with its runbook and its earlier incidents. Undefined if it only has a link, which leads to no document. */
 async function replyToAlert(alert: Alert, corpus: Corpus, context: Context): Promise<Reply | undefined> {
   const documents = documentsOfAlert(alert, corpus)
   if (isOnlyLink(alert, documents)) return undefined
@@ -266,7 +270,10 @@ async function replyToAlert(alert: Alert, corpus: Corpus, context: Context): Pro
   return (await withHistory(reply, documents, corpus, context).catch(unlessBug)) ?? reply
 }
 
-/** Incidents that only share a word would crowd the answer, so they're left to /slo similar. */
+/**
+ * Adds the incidents that match closely to the reply of a search in the documents. Those that only share a word would crowd it,
+ * so they're left to /slo similar.
+ */
 async function withIncidents(reply: Reply, words: string, corpus: Corpus, context: Context): Promise<Reply> {
   const reader = hasSubject(words) ? await openRecord(corpus, context) : undefined
   if (!reader) return reply

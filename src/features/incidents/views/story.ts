@@ -25,7 +25,6 @@ import {
   sizeOf,
   startOf,
 } from '../../record/size.ts'
-import type { Cost } from '../cost.ts'
 import { costText } from '../cost-text.ts'
 import { hasStart } from '../interview/phases.ts'
 import { timeBeside } from '../options.ts'
@@ -41,12 +40,13 @@ export function minutesText(length: Ms): string {
 export const fullDateText = (at: Ms, zone: string): string =>
   localOf(at, zone).toPlainDate().toLocaleString('en-GB', { dateStyle: 'long' })
 
-/** Without the gaps between its phases. Only a logged incident's has parts of a minute. */
+/** Such as "47 minutes" or "at least 20 minutes so far", without the gaps between phases. Only a logged incident's has parts of a minute. */
 export function durationText(incident: Incident, now: Ms): string {
   if (lacksLength(incident)) return 'an unknown time'
   const length = lengthOf(sizeOf(incident, now))
-  const shown = minutesText(incident.isLogged ? length : Math.floor(length / MINUTE_MS) * MINUTE_MS || length)
-  return `${hasKnownLength(incident, now) ? '' : 'at least '}${shown}${isRunning(incident, now) ? ' so far' : ''}`
+  const inWholeMinutes = Math.floor(length / MINUTE_MS) * MINUTE_MS
+  const shown = minutesText(incident.isLogged || inWholeMinutes === 0 ? length : inWholeMinutes)
+  return compact([!hasKnownLength(incident, now) && 'at least', shown, isRunning(incident, now) && 'so far']).join(' ')
 }
 
 /** Such as "on 9 February 2027 from 14:02 to 14:49 UTC". It only has the times that people saw. */
@@ -56,7 +56,8 @@ export function whenText(incident: Incident, { zone, now }: Clock): string {
   const day = fullDateText(startOf(incident), zone)
   if (first?.kind !== 'timed' || last?.kind !== 'timed') return `on ${day}`
   if (!isRunning(incident, now.epochMilliseconds)) return `on ${day}${seenTimes(first, last, zone)} ${zoneLabel(zone)}`
-  return `${first.lacksStart ? 'first reported at' : 'since'} ${clockText(first.start, zone)} ${zoneLabel(zone)} on ${day}`
+  const since = first.lacksStart ? 'first reported at' : 'since'
+  return `${since} ${clockText(first.start, zone)} ${zoneLabel(zone)} on ${day}`
 }
 
 /** The times that people saw, such as " from 14:02 to 14:49" or ", first reported at 14:02, over at 14:49". */
@@ -68,7 +69,7 @@ function seenTimes({ start, lacksStart }: TimedPhase, { end, ending }: TimedPhas
   return end > start ? `${from}, over at ${time(end)}` : ` until ${time(end)}`
 }
 
-const isFull = ({ phases }: Incident): boolean => phases.every(({ share }) => share?.value === EVERYTHING)
+const isFullOutage = ({ phases }: Incident): boolean => phases.every(({ share }) => share?.value === EVERYTHING)
 
 /** Such as "100%, then 30% of users". */
 export const impactsText = ({ phases }: Incident): string =>
@@ -80,7 +81,7 @@ export const impactsText = ({ phases }: Incident): string =>
 const nameOf = (incident: Incident, { reader }: View): string => serviceOf(incident, reader) || 'The service'
 
 function failedText(incident: Incident, now: Ms): string {
-  const state = isFull(incident) ? 'down' : 'failing'
+  const state = isFullOutage(incident) ? 'down' : 'failing'
   return isRunning(incident, now) ? `has been ${state}` : `was ${state}`
 }
 
@@ -90,14 +91,15 @@ function outageText(incident: Incident, view: View): string {
   const { phases, counts, isLogged, severity } = incident
   const details = compact([
     severity,
-    !isFull(incident) && `it hit ${impactsText(incident)}`,
+    !isFullOutage(incident) && `it hit ${impactsText(incident)}`,
     phases.length > 1 && plural(phases.length, 'phase'),
     countedText(incident, clock),
     counts !== 'yes' && counts,
     !isLogged && 'unconfirmed',
   ])
   const times = `for ${durationText(incident, now)}, ${whenText(incident, clock)}`
-  return `${nameOf(incident, view)} ${failedText(incident, now)} ${times}${details.length > 0 ? ` (${details.join('; ')})` : ''}.`
+  const inBrackets = details.length > 0 ? ` (${details.join('; ')})` : ''
+  return `${nameOf(incident, view)} ${failedText(incident, now)} ${times}${inBrackets}.`
 }
 
 /** The title that people gave the review, or else one such as "checkout was down" or "Outage of checkout and search". */
@@ -108,13 +110,15 @@ export function titleOf(view: View): string {
   if (!first) return 'Incident review'
   const names = [...new Set(incidents.map((each) => nameOf(each, view)))]
   // Without an all-clear, it may be going on.
-  const isQuiet = first.phases.some(isOpen) && !isRunning(first, reader.now)
-  return incidents.length > 1 || (isQuiet && serviceOf(first, reader))
-    ? `Outage of ${listText(names)}`
-    : `${nameOf(first, view)} ${failedText(first, reader.now)}`
+  const isEndUnknown = first.phases.some(isOpen) && !isRunning(first, reader.now)
+  if (incidents.length > 1 || (isEndUnknown && serviceOf(first, reader))) return `Outage of ${listText(names)}`
+  return `${nameOf(first, view)} ${failedText(first, reader.now)}`
 }
 
-/** Empty if the start or the detection isn't known. An alert exactly at the start only dates the start. */
+/**
+ * Such as "It was detected at 14:08, 6 minutes after it began." Empty if that isn't known. An alert exactly at the start only
+ * dates the start, so it gets no delay.
+ */
 export function detectionText({ incidents: [first], detectedAt, reader }: View): string {
   if (!first || detectedAt === undefined) return ''
   const delay = detectedAt - startOf(first)
@@ -126,18 +130,14 @@ export function detectionText({ incidents: [first], detectedAt, reader }: View):
 /** A sentence for each budget that the outage spent, and one for each service that has no budget. */
 export function costSentences({ costs, incidents, reader }: View): string[] {
   const hasSeveralServices = new Set(incidents.map((each) => serviceOf(each, reader))).size > 1
-  const isPriced = (incident: Incident): boolean =>
-    costs.some((cost) => cost.incidents.some(({ id }) => id === incident.id))
-  const unpriced = new Set(incidents.flatMap((each) => (isPriced(each) ? [] : serviceOf(each, reader) || 'it')))
-  const sentenceOf = (cost: Cost): string => `${hasSeveralServices ? `${cost.budget.slo.name}: ` : ''}${costText(cost)}`
-  const asOf =
-    costs.length > 0 &&
-    incidents.some((each) => each.isLogged && isRunning(each, reader.now)) &&
-    `That's as of ${clockText(reader.now, reader.clock.zone)}.`
+  const idsWithCost = new Set(costs.flatMap((cost) => cost.incidents).map(({ id }) => id))
+  const withoutCost = incidents.filter(({ id }) => !idsWithCost.has(id))
+  const withoutBudget = new Set(withoutCost.map((each) => serviceOf(each, reader) || 'it'))
+  const isGrowing = costs.length > 0 && incidents.some((each) => each.isLogged && isRunning(each, reader.now))
   return [
-    ...costs.map(sentenceOf),
-    ...compact([asOf]),
-    ...[...unpriced].map((name) => `I have no budget to measure ${name} against.`),
+    ...costs.map((cost) => (hasSeveralServices ? `${cost.budget.slo.name}: ${costText(cost)}` : costText(cost))),
+    ...(isGrowing ? [`That's as of ${clockText(reader.now, reader.clock.zone)}.`] : []),
+    ...[...withoutBudget].map((name) => `I have no budget to measure ${name} against.`),
   ]
 }
 
@@ -201,12 +201,13 @@ function whomText({ phases }: Incident): string {
 /** Such as "On 9 February 2027 from 14:02 to 14:49 UTC, checkout was unavailable for 47 minutes." */
 function customerSentence(incident: Incident, reader: Reader): string {
   const name = serviceOf(incident, reader) || 'our service'
-  const state = isFull(incident) ? 'unavailable' : 'not working properly'
+  const state = isFullOutage(incident) ? 'unavailable' : 'not working properly'
   const when = capitalized(whenText(incident, reader.clock))
   const whom = whomText(incident)
   if (isRunning(incident, reader.now)) return `${when}, ${name} has been ${state}${whom}.`
   const length = `${durationText(incident, reader.now)}${incident.phases.length > 1 ? ' in all' : ''}`
-  return `${when}, ${name} was ${state}${whom ? `${whom}. That lasted` : ' for'} ${length}.`
+  if (whom) return `${when}, ${name} was ${state}${whom}. That lasted ${length}.`
+  return `${when}, ${name} was ${state} for ${length}.`
 }
 
 /** A text for customers, and so without entries, notes or the budget. Undefined until the outage's times are known. */
@@ -225,19 +226,20 @@ interface Moment {
 }
 
 /** The moments at which an incident's phases began and ended, such as "checkout was down" and "checkout was back". */
-function edgesOf(incident: Incident, view: View): Moment[] {
+function phaseMoments(incident: Incident, view: View): Moment[] {
   const name = nameOf(incident, view)
   const phases = incident.phases.filter((phase) => phase.kind === 'timed')
   return phases.flatMap((phase, nth) => {
     const { start, end, ending, share } = phase
     const state = share?.value === EVERYTHING ? 'down' : `failing, ${atImpactText(share)}`
-    const isFollowed = phases[nth + 1]?.start === end
+    const hasRecovered = ending === 'known' && phases[nth + 1]?.start !== end
+    const isOnlyEndKnown = ending === 'known' && end <= start
+    const hasLastSign = end > start && lacksEnd({ ...incident, phases: [phase] }, view.reader.now)
     return compact<Moment>([
       !phase.lacksStart && { at: start, text: `${name} was ${state}` },
-      phase.lacksStart && (end > start || ending !== 'known') && { at: start, text: 'It was first reported' },
-      ending === 'known' && !isFollowed && { at: end, text: `${name} was back` },
-      lacksEnd({ ...incident, phases: [phase] }, view.reader.now) &&
-        end > start && { at: end, text: 'It was last seen failing' },
+      phase.lacksStart && !isOnlyEndKnown && { at: start, text: 'It was first reported' },
+      hasRecovered && { at: end, text: `${name} was back` },
+      hasLastSign && { at: end, text: 'It was last seen failing' },
     ])
   })
 }
@@ -253,7 +255,7 @@ export function timelineOf(view: View): { time: string; text: string; entry?: En
   const untimed = entries.filter(({ happenedAt }) => happenedAt === null)
   const hasDetectionEntry = timed.some(({ at, entry }) => at === detectedAt && entry.role === 'detected')
   const detection = detectedAt === undefined || hasDetectionEntry ? [] : [{ at: detectedAt, text: 'It was detected' }]
-  const edges = incidents.flatMap((each) => edgesOf(each, view))
+  const edges = incidents.flatMap((each) => phaseMoments(each, view))
   const moments: Moment[] = [...timed, ...edges, ...detection].sort((a, b) => a.at - b.at)
   const hasOneDay = new Set(moments.map(({ at }) => dateText(at, zone))).size === 1
   const timeOf = (at: Ms): string => (hasOneDay ? clockText(at, zone) : `${dateText(at, zone)} ${clockText(at, zone)}`)

@@ -77,20 +77,18 @@ export const incidentsText = ({ incidents, reader }: Pick<View, 'incidents' | 'r
 export const startDayOf = (incident: Incident, { clock }: Pick<Reader, 'clock'>): string =>
   dateOf(startOf(incident), clock.zone).toString()
 
-/** Whether it began in a place that the reader can't read, or one of its teams has written something there. */
-async function hasHiddenPart(
-  { review, incidents, entries }: SeenReview,
-  { viewer, queries }: Reader,
-): Promise<boolean> {
-  if (!mayRead(viewer, { place: review.place, privateTo: review.isPrivate ? review.thread : null })) {
-    const isFromThere = (entry: Entry): boolean =>
-      !entry.privateTo && [entry, ...sourcesOf(entry)].some(({ place }) => place === review.place)
-    if (review.isPrivate || !entries.some(isFromThere)) return true
-  }
-  const closed = [review, ...incidents].map(({ place }) => place).filter((place) => !mayRead(viewer, { place }))
-  if (closed.length === 0) return false
+/** Whether the review began in a place that the reader can't read, or one of its teams has written an entry in such a place. */
+async function hasHiddenPart(seen: SeenReview, { viewer, queries }: Reader): Promise<boolean> {
+  const { review, incidents, entries } = seen
+  const origin = { place: review.place, privateTo: review.isPrivate ? review.thread : null }
+  const isFromOrigin = (entry: Entry): boolean =>
+    !entry.privateTo && [entry, ...sourcesOf(entry)].some(({ place }) => place === review.place)
+  const seesOrigin = mayRead(viewer, origin) || (!review.isPrivate && entries.some(isFromOrigin))
+  if (!seesOrigin) return true
+  const closedPlaces = [review, ...incidents].map(({ place }) => place).filter((place) => !mayRead(viewer, { place }))
+  if (closedPlaces.length === 0) return false
   const stored = await queries.find('line', { workspace: review.workspace, review: review.id, isRemoved: false })
-  return stored.some((entry) => closed.includes(entry.place) && !entry.privateTo && !mayRead(viewer, entry))
+  return stored.some((entry) => closedPlaces.includes(entry.place) && !entry.privateTo && !mayRead(viewer, entry))
 }
 
 /** Whether a member sees it in a channel that has nothing to do with it. */
@@ -149,7 +147,7 @@ export type PostmortemAct = (typeof POSTMORTEM_ACTS)[number]
 export const postmortemCall = (view: Pick<View, 'incidents'>, act?: PostmortemAct): Call =>
   sloCall('write', { ...pointerTo(view), for: 'postmortem', act })
 
-/** Undefined in the terminal, which has no workspace to publish to. */
+/** The button **Publish**, if the review has an outage and the asker may change it. The terminal has no workspace to publish to. */
 export function publishButton(
   seen: SeenReview,
   reader: Reader<ReadContext & Pick<Context, 'button'>>,
@@ -166,13 +164,14 @@ export function gapsOf(view: View): { what: string; example: string }[] {
   const isElsewhere = (kind: EntryKind): boolean => view.elsewhere.some((part) => part.kind === kind)
   const lacks = (kind: EntryKind, what: string) =>
     entriesOf(view, kind).length === 0 && !isElsewhere(kind) && { what, example: `/slo note ${kind}: …` }
-  const isStartKnown = incidents.length > 0 && incidents.every(hasStart)
+  const hasOutage = incidents.length > 0
+  const isStartKnown = hasOutage && incidents.every(hasStart)
   const hasEnd = incidents.every((each) => hasExactEnd(each.phases.at(-1)))
   const hasImpact = incidents.every(({ phases }) => phases.every(({ share }) => share !== null))
   return compact([
     !isStartKnown && {
-      what: incidents.length > 0 && hasEnd ? 'when it started' : 'when it started and ended',
-      example: incidents.length > 0 ? '/slo edit start=14:02 end=14:49' : '/slo log 14:02-14:49',
+      what: hasOutage && hasEnd ? 'when it started' : 'when it started and ended',
+      example: hasOutage ? '/slo edit start=14:02 end=14:49' : '/slo log 14:02-14:49',
     },
     isStartKnown && !hasEnd && { what: 'when it ended', example: '/slo edit end=14:49' },
     !hasImpact && { what: 'the share that failed', example: '/slo edit share=30%' },

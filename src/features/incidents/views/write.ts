@@ -25,7 +25,7 @@ const POSTMORTEM = /\bpost[ -]?mortem\b/i
 /** A text for these never has an entry of the review, or the budget. */
 const OUTSIDERS = /\b(?:customers?|clients?|users|blog|public|status ?page)\b/i
 
-const withoutDraft = (reply: Reply, instead: string): Reply => ({
+const insteadOfDraft = (reply: Reply, instead: string): Reply => ({
   ...reply,
   blocks: [...smallText(`I can't write a draft without a language model, so this is ${instead}.`), ...reply.blocks],
 })
@@ -38,24 +38,24 @@ const TYPED_ACTS = new Map([
   ['again', undefined],
   ['from scratch', 'afresh'],
 ])
-const OF_NAME = new Set(['the', 'final', 'draft', 'internal', 'postmortem', 'post', 'mortem'])
+const NAME_WORDS = new Set(['the', 'final', 'draft', 'internal', 'postmortem', 'post', 'mortem'])
 
 export const mentionsPostmortem = (text: string): boolean => POSTMORTEM.test(text)
 
 /** Whether a reader is only a name for the team's own postmortem. */
 export const namesPostmortem = (readers: string): boolean =>
-  POSTMORTEM.test(readers) && words(readers).every((word) => OF_NAME.has(word))
+  POSTMORTEM.test(readers) && words(readers).every((word) => NAME_WORDS.has(word))
 
-/** Reads "/slo write postmortem afresh" and "/slo write the final postmortem", whose words arrive as a reader or a wish. */
+/** Turns the typed words of "/slo write postmortem afresh" into `{ for: 'postmortem', act: 'afresh' }`. Other options stay as they are. */
 export function withTypedAct(raw: Raw): Raw {
-  const { for: readers = '', wish = '', ...rest } = raw
   if (raw.act || raw.text || raw.filled) return { for: 'postmortem', ...raw }
-  const typed = words(`${readers} ${wish}`)
-    .filter((word) => !OF_NAME.has(word))
+  const { for: readers = '', wish = '', ...otherOptions } = raw
+  const afterName = words(`${readers} ${wish}`)
+    .filter((word) => !NAME_WORDS.has(word))
     .join(' ')
-  if (!POSTMORTEM.test(readers) || !TYPED_ACTS.has(typed)) return raw
-  const act = TYPED_ACTS.get(typed)
-  return { ...rest, for: 'postmortem', ...(act && { act }) }
+  if (!POSTMORTEM.test(readers) || !TYPED_ACTS.has(afterName)) return raw
+  const act = TYPED_ACTS.get(afterName)
+  return { ...otherOptions, for: 'postmortem', ...(act && { act }) }
 }
 
 /** Does what a button or a form asks for with the kept postmortem. */
@@ -73,13 +73,14 @@ async function changePostmortem(act: PostmortemAct, raw: Raw, view: View<Turn>):
   return act === 'afresh' ? dropKept(kept.current, view) : markUpToDate(kept.current, kept, view)
 }
 
+/** Does what the options ask of the postmortem, or else shows it. A text, pasted or from the form, replaces it. */
 async function postmortemFor(raw: Raw, view: View<Turn>): Promise<Reply> {
   const act = raw.text || raw.filled ? 'replace' : (raw.act?.toLowerCase() as PostmortemAct | undefined)
   if (act === 'own-words') return ownWordsReply(view)
   if (act) return changePostmortem(act, raw, view)
   const reply = await currentReply(view)
-  if (!(await loadKept(view)).current) return withoutDraft(reply, "the postmortem in your team's words")
-  return raw.wish ? withoutDraft(reply, 'the postmortem as it was') : reply
+  if (!(await loadKept(view)).current) return insteadOfDraft(reply, "the postmortem in your team's words")
+  return raw.wish ? insteadOfDraft(reply, 'the postmortem as it was') : reply
 }
 
 const ONLY_POSTMORTEM = "I only keep the postmortem, and no text for other readers, so I've changed nothing."
@@ -120,12 +121,12 @@ export const write = subcommand({
     if (!isPostmortem && (raw.act || raw.text || raw.filled)) throw new Refusal('bad-choice', ONLY_POSTMORTEM)
     if (period !== undefined) {
       const report = await delegateTo(sloCall('report', { period, name }), context)
-      return withoutDraft(report, "the team's own report")
+      return insteadOfDraft(report, "the team's own report")
     }
     const view = await findView({ incident, name }, sloCall('write', raw), context)
     if (isPostmortem) return postmortemFor(raw, view)
     if (OUTSIDERS.test(readers))
-      return withoutDraft(await partReply('customers', view), 'my standard text for customers')
-    return withoutDraft(await partReply('summary', view), "the team's own summary")
+      return insteadOfDraft(await partReply('customers', view), 'my standard text for customers')
+    return insteadOfDraft(await partReply('summary', view), "the team's own summary")
   },
 })

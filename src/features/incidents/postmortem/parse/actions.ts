@@ -43,15 +43,15 @@ const isDropped = (text: string, status = ''): boolean =>
 const OPEN_MARK = /^\[[ /<>?!]?\] *|^(?:⬜|☐) */
 const BOX = /^\[\D?\](?!\()/
 
-/** Whether a heading or the sentence above a list says that its actions are done. */
-export const saysDone = (text: string): boolean =>
-  new RegExp(
-    String.raw`\b(?:${DONE}|taken|we did|we took|in place|(?:we have|we've) (?:already|since|made))\b`,
-    'i',
-  ).test(text) &&
-  !/\b(?:not|yet|to be|will|should|must|once|when|until|being|remain\w*|open|planned|pending|progress|some|or|and)\b|n't|\//i.test(
-    text,
-  )
+/** Whether a heading or the sentence above a list says that its actions are done, as "Steps we took" does and "Done or planned" doesn't. */
+export const saysDone = (text: string): boolean => DONE_WORDS.test(text) && !OPEN_WORDS.test(text)
+
+const DONE_WORDS = new RegExp(
+  String.raw`\b(?:${DONE}|taken|we did|we took|in place|(?:we have|we've) (?:already|since|made))\b`,
+  'i',
+)
+const OPEN_WORDS =
+  /\b(?:not|yet|to be|will|should|must|once|when|until|being|remain\w*|open|planned|pending|progress|some|or|and)\b|n't|\//i
 
 const PRIORITY =
   /^(?:high|medium|low|critical|urgent|optional|minor|major|prevent\w*|mitigat\w+|detect\w*|process|repair|investigat\w+|docs?|documentation|monitoring|alerting|infra\w*|bug|todo|tbd|open|new|wip|ongoing|planned|pending|blocked|maybe|later|short.term|long.term|in progress|unassigned|security|testing)\b/i
@@ -63,7 +63,7 @@ const OWNER_IN_FRONT = new RegExp(
   'su',
 )
 
-/** A struck-out action is closed. A stored document marks it in words, and a paste with tildes. */
+/** An action's text without the marks that strike it out. A stored document marks that in words, and a paste with tildes. */
 function withoutStrike(text: string): string {
   const [opening = '', closing = ''] = struckText('\n').split('\n')
   const end = text.lastIndexOf(closing)
@@ -82,7 +82,9 @@ function actionOf(written: string, isDone: boolean): EntryToKeep {
   const text = owner
     ? rest
     : bare.replace(/^\*\*(\p{L}+)(?::\*\*|\*\*(?::| [-–—])) |^(\p{Lu}\p{Ll}+) [-–—] /u, '$1$2: ')
-  return { kind: 'action', text: unescapeMarkdown(text), owner, done: bare !== marked || (isDone && !isOpen) ? 1 : 0 }
+  const hasDoneMark = bare !== marked
+  const done = hasDoneMark || (isDone && !isOpen) ? 1 : 0
+  return { kind: 'action', text: unescapeMarkdown(text), owner, done }
 }
 
 /** Such as "Owner: Ana", which belongs to the action above it. */
@@ -124,7 +126,12 @@ export function listedActions(items: readonly Item[], isDone: boolean): Found[] 
   })
 }
 
-/** Reads the columns for the action, its owner, its due day and its status. */
+const TICKED = /^(?:yes|y|x|\[x\])$/i
+
+const cellSaysDone = (cell: string): boolean =>
+  matchesInAnyScript(IS_DONE, cell) || SHOUTED_DONE.test(cell.replaceAll('*', '').replace(/NOT .*/, ''))
+
+/** Parses a table into an action for each row. If no heading names the action's column, it takes the longest cell. */
 export function tabledActions([head = [], ...rows]: readonly (readonly string[])[], isDone: boolean): Found[] {
   const column = (name: RegExp): number => head.findIndex((cell) => name.test(cell))
   const owner = column(COLUMNS.owner)
@@ -137,12 +144,11 @@ export function tabledActions([head = [], ...rows]: readonly (readonly string[])
     const others = cells.filter((_, at) => ![owner, due, status].includes(at))
     const text = cells[task] ?? others.toSorted((a, b) => b.length - a.length)[0] ?? ''
     if (isDropped(text, cells[status])) return droppedText(text)
-    const isTicked = /^(?:yes|y|x|\[x\])$/i.test(cells[status] ?? '')
-    const saysSo = (cell: string): boolean =>
-      matchesInAnyScript(IS_DONE, cell) || SHOUTED_DONE.test(cell.replaceAll('*', '').replace(/NOT .*/, ''))
-    const isMarked =
-      isTicked || (cells[status] ? saysSo(cells[status]) : cells.some((cell) => cell !== text && saysSo(cell)))
-    const action = actionOf(text, isMarked || (isDone && !cells[status]))
+    const statusCell = cells[status]
+    const isRowDone = statusCell
+      ? TICKED.test(statusCell) || cellSaysDone(statusCell)
+      : isDone || cells.some((cell) => cell !== text && cellSaysDone(cell))
+    const action = actionOf(text, isRowDone)
     return { ...action, owner: unescapeMarkdown(cells[owner] ?? '') || action.owner, due: cells[due] || undefined }
   })
 }

@@ -23,7 +23,10 @@ const HEDGED =
 const SETTLES =
   /\b(?:turned out|actual(?:ly)?|real cause|in fact|(?<!not |n't |not yet |not been |n't been )confirmed)\b/i
 
-/** Only the main clause counts: "the disk filled up, probably overnight" knows its cause. */
+/**
+ * Whether a cause doubts itself, as in "probably DNS". Only its main clause counts: "the disk filled up, probably overnight"
+ * knows its cause.
+ */
 const isGuess = (text: string): boolean =>
   HEDGED.test(text.split(/[.!?;] |, (?=which|so|and|but|probably|likely|possibly)| because | \(/i)[0] ?? '') &&
   !SETTLES.test(text)
@@ -65,6 +68,7 @@ function isPrompt(written: string, kind: EntryKind, isItem: boolean): boolean {
 const itemText = ({ text, children }: Item): string =>
   children.length === 0 ? text : `${text.replace(/[.:]$/, '')}: ${children.map(itemText).join('; ')}`
 
+/** A text without its Markdown: the italics around it, a quote's mark, a ticked box and escapes. */
 export const plainText = (text: string): string =>
   unescapeMarkdown(text.replace(/^([*_])(?!\1)(.*)\1$/s, '$2').replace(/^> ?|^\[[ xX]\] /, ''))
 
@@ -81,11 +85,14 @@ function textsOf(part: SectionPart): readonly string[] {
   return part.kind === 'table' ? part.rows.slice(1).map((cells) => cells.filter(Boolean).join(' – ')) : []
 }
 
-/** Each paragraph is an action, apart from fields such as "Owner: Ana" below one. */
+/** Each paragraph is an action, apart from fields such as "Owner: Ana", which belong to the one above. */
 function readActionParagraphs(paragraphs: readonly Item[], isDone: boolean): Found[] {
   const actions: Item[] = []
-  for (const paragraph of paragraphs)
-    (isActionField(paragraph.text) ? (actions.at(-1)?.children ?? actions) : actions).push(paragraph)
+  for (const paragraph of paragraphs) {
+    const above = actions.at(-1)
+    if (above && isActionField(paragraph.text)) above.children.push(paragraph)
+    else actions.push(paragraph)
+  }
   return actions.flatMap((each) => (isPrompt(each.text, 'action', false) ? each.text : listedActions([each], isDone)))
 }
 
@@ -112,30 +119,36 @@ function readActions(parts: readonly SectionPart[], section: KnownSection): Foun
   })
 }
 
-/** Each paragraph, item of a list and row of a table is a line. A list keeps the words that introduce it, since they may take it back. */
+/** The words of a paragraph that introduces the list after it, such as "We considered:". Undefined if it doesn't. */
+function leadInOf(part: SectionPart | undefined, next: SectionPart | undefined, kind: EntryKind): string | undefined {
+  if (part?.kind !== 'paragraph' || next?.kind !== 'list') return undefined
+  if (LESSONS.includes(kind) || isPrompt(part.text, kind, false)) return undefined
+  const doubtsCauses = CAUSES.includes(kind) && UNSURE.test(part.text)
+  return doubtsCauses || matchesInAnyScript(/:\W*$/, part.text) ? part.text : undefined
+}
+
+/** The entry for one statement. A cause is only a guess, or ruled out, if it or its `introduction` says so, as "Theories" does. */
+function entryOf(text: string, kind: EntryKind, introduction: string): EntryToKeep {
+  if (CAUSES.includes(kind) && UNSURE.test(introduction))
+    return { kind: RULED_OUT.test(introduction) ? 'ruled-out' : 'guess', text: plainText(text) }
+  if (CAUSES.includes(kind) && isGuess(text)) return { kind: 'guess', text: plainText(text) }
+  const labelled = text.startsWith('**') ? labelledEntry(text) : undefined
+  return labelled ?? { kind, text: plainText(text) }
+}
+
+/** Makes an entry of each paragraph, item and table row. A list with a lead-in becomes one entry with it, since that may take the list back. */
 function readStatements(parts: readonly SectionPart[], kind: EntryKind, { headings }: KnownSection): Found[] {
-  const doubt = CAUSES.includes(kind) ? headings.find((heading) => UNSURE.test(heading)) : undefined
-  const isLeadIn = (part: SectionPart | undefined, next: SectionPart | undefined): boolean =>
-    part?.kind === 'paragraph' &&
-    next?.kind === 'list' &&
-    !isPrompt(part.text, kind, false) &&
-    !LESSONS.includes(kind) &&
-    (matchesInAnyScript(/:\W*$/, part.text) || (CAUSES.includes(kind) && UNSURE.test(part.text)))
+  const doubtingHeading = headings.find((heading) => UNSURE.test(heading))
   return parts.flatMap((part, at): Found[] => {
-    if (isLeadIn(part, parts[at + 1])) return []
+    if (leadInOf(part, parts[at + 1], kind)) return []
     const { prompts = [], texts = [] } = Object.groupBy(textsOf(part), (text) =>
       isPrompt(text, kind, part.kind !== 'paragraph') ? 'prompts' : 'texts',
     )
-    const before = parts[at - 1]
-    const leadIn = before?.kind === 'paragraph' && isLeadIn(before, part) ? before.text : undefined
-    const whole = leadIn ? [`${leadIn} ${texts.map((text) => text.replace(/\.$/, '')).join('; ')}.`] : texts
-    const entries = whole.map((text): EntryToKeep => {
-      const hedge = doubt ?? leadIn ?? splitLabel(text)?.[0] ?? ''
-      if (CAUSES.includes(kind) && UNSURE.test(hedge))
-        return { kind: RULED_OUT.test(hedge) ? 'ruled-out' : 'guess', text: plainText(text) }
-      if (CAUSES.includes(kind) && isGuess(text)) return { kind: 'guess', text: plainText(text) }
-      return (text.startsWith('**') && labelledEntry(text)) || { kind, text: plainText(text) }
-    })
+    const leadIn = leadInOf(parts[at - 1], part, kind)
+    const statements = leadIn ? [`${leadIn} ${texts.map((text) => text.replace(/\.$/, '')).join('; ')}.`] : texts
+    const entries = statements.map((text) =>
+      entryOf(text, kind, doubtingHeading ?? leadIn ?? splitLabel(text)?.[0] ?? ''),
+    )
     return [...prompts, ...entries]
   })
 }
@@ -144,15 +157,16 @@ function readStatements(parts: readonly SectionPart[], kind: EntryKind, { headin
 export const READ_ELSEWHERE =
   /^(?:title|(?:incident )?date|day|time ?zone|layout|slug|permalink|draft|weight|sidebar\w*|toc|comments)$/i
 
+/** A part's texts. A table of two columns gives fields such as "Impact: 30%", and its head only counts if it is one. */
+function fieldTextsOf(part: SectionPart): readonly string[] {
+  if (part.kind !== 'table' || part.rows.some((cells) => cells.length !== 2)) return textsOf(part)
+  const fields = part.rows.map(([label = '', value]) => `${label.replace(/[*:]/g, '')}: ${value}`)
+  return fields.filter((text, at) => at > 0 || labelledEntry(text))
+}
+
 /** Of a section that a review has no place for, only fields such as "Impact: …" are kept. */
 function readFields(parts: readonly SectionPart[], { heading }: KnownSection): Found[] {
-  const texts = parts.flatMap((part) =>
-    part.kind === 'table' && part.rows.every((cells) => cells.length === 2)
-      ? part.rows
-          .map(([label = '', value]) => `${label.replace(/[*:]/g, '')}: ${value}`)
-          .filter((text, at) => at > 0 || labelledEntry(text))
-      : textsOf(part),
-  )
+  const texts = parts.flatMap(fieldTextsOf)
   const entries = texts
     .flatMap((text) => labelledEntry(text) ?? [])
     .filter(({ kind, text }) => !isPrompt(text, kind, true))

@@ -77,14 +77,14 @@ function kindOfHeading(heading: string, parent: KnownSection | undefined, level:
   // "Mitigation" is a phase under "Timeline", and a group of actions under "Action items".
   if (above === 'timeline' && (level < BOLD || !headingKind)) return above
   if (above === 'action' && (!headingKind || ['fix', 'note', 'impact'].includes(headingKind))) return above
-  const isOfActions =
-    (isShort && ACTION_HEADING.test(heading) && !/^what went|areas? (?:for|of)/i.test(heading)) ||
-    (matchesInAnyScript(HORIZON, heading) && (above === undefined || LESSONS.includes(above)))
-  if (isOfActions && (!headingKind || headingKind === 'fix' || headingKind === 'note')) return 'action'
+  const namesActions = isShort && ACTION_HEADING.test(heading) && !/^what went|areas? (?:for|of)/i.test(heading)
+  const groupsByDeadline = matchesInAnyScript(HORIZON, heading) && (above === undefined || LESSONS.includes(above))
+  const mayBeActions = !headingKind || headingKind === 'fix' || headingKind === 'note'
+  if (mayBeActions && (namesActions || groupsByDeadline)) return 'action'
   return headingKind === 'title' ? undefined : (headingKind ?? above)
 }
 
-/** A section whose heading says nothing is of the kind of the one that it's part of. */
+/** Gives each section the kind of its entries, by its heading or else by the section that it's part of. The title's has none. */
 function withKinds(sections: readonly Section[], title: Section | undefined): readonly KnownSection[] {
   const known: KnownSection[] = []
   let enclosing: KnownSection[] = []
@@ -110,7 +110,7 @@ function withKinds(sections: readonly Section[], title: Section | undefined): re
 /** One level, and not a template's list of them. */
 const SEVERITY = /^[-*_| ]*severity[*_ ]*[:|][*_ ]*(sev[ -]?\d|\w+)[*_ ]*(?:\(.*\)|\|)? *$/im
 
-/** @param level the severity, which may be a bare digit and so has its own pattern */
+/** An incident's fields from texts such as "Incident lead: Noor". The severity comes as `level`, since it may be a bare digit. */
 function incidentFieldsIn(texts: readonly string[], level: string | undefined): Postmortem['incidentFields'] {
   const found = {
     ...mapFields((name, { otherLabels = [] }) => labelledValue(texts, [name, ...otherLabels])),
@@ -121,20 +121,27 @@ function incidentFieldsIn(texts: readonly string[], level: string | undefined): 
 
 const NO_TITLE = new RegExp(String.raw`^\W*(?:${LABEL}|summary|overview|background|what happened)\W*$`, 'i')
 
-/** Undefined unless it has sections of two kinds, or a title above a timeline, a cause or a text with times. */
+/**
+ * Splits a postmortem into its front matter, its title and its sections. Unless `isKnown`, it has to look like one: with
+ * sections of two kinds, or a title above a timeline, a cause or a text with times.
+ */
 function outline(text: string, isKnown = false) {
-  if (!isKnown && !/^ {0,3}#{1,6}[ \t]|^\*\*|^={3}|^-{3}/m.test(text)) return undefined
+  const hasHeading = /^ {0,3}#{1,6}[ \t]|^\*\*|^={3}|^-{3}/m
+  if (!isKnown && !hasHeading.test(text)) return undefined
   const { fields, body } = splitFrontMatter(clean(text))
   const all = splitSections(body)
-  const top = all[1]?.level === 1 && !matchesInAnyScript(NO_TITLE, all[1].heading) ? all[1] : undefined
-  const named = fields.get('title') || top?.heading || ''
-  const sections = withKinds(all, top)
+  const [, firstHeaded] = all
+  const isTitle = firstHeaded?.level === 1 && !matchesInAnyScript(NO_TITLE, firstHeaded.heading)
+  const titleSection = isTitle ? firstHeaded : undefined
+  const named = fields.get('title') || titleSection?.heading || ''
+  const sections = withKinds(all, titleSection)
   const kinds = new Set(sections.flatMap(({ kind }) => kind ?? []))
-  const tellsStory = (): boolean =>
-    kinds.has('cause') || (all.length > 2 && timedSections(sections).length > 0) || hasTimedFields(all.slice(0, 2))
-  return isKnown || kinds.size > 1 || (named && (kinds.has('timeline') || tellsStory()))
-    ? { fields, named, sections }
-    : undefined
+  const page = { fields, named, sections }
+  if (isKnown || kinds.size > 1) return page
+  if (!named) return undefined
+  if (kinds.has('timeline') || kinds.has('cause')) return page
+  const hasTimes = (all.length > 2 && timedSections(sections).length > 0) || hasTimedFields(all.slice(0, 2))
+  return hasTimes ? page : undefined
 }
 
 /** The text of the timeline, below the day and the zone if only the rest of the document names them. */
@@ -205,7 +212,6 @@ export function readPostmortem(text: string, isKnown = false, name = ''): Postmo
 
 export const DATA_FILE = /\.(?:csv|tsv|json|ya?ml)$/i
 
-/** Most of its rows are headings or end like a sentence, which those of a table don't. */
 const filledRows = (text: string): string[] => text.split('\n').filter((row) => row.trim() !== '')
 
 /** Whether a file is prose: many of its rows are headings or end like a sentence, which those of a table don't. */

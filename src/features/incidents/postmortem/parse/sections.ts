@@ -35,15 +35,18 @@ export function splitFrontMatter(text: string): {
   readonly body: string
 } {
   const [whole = '', , inside = ''] = FRONT_MATTER.exec(text) ?? []
-  const pairs = [...inside.replace(/[>|]-?\n +|\n +/g, ' ').matchAll(/^(\w[\w -]*?) ?[:=] *(.*)$/gm)]
-  return {
-    fields: new Map(
-      pairs.map(([, key = '', value = '']) => [key.toLowerCase(), value.trim().replace(/^(["'])(.*)\1$/, '$2')]),
-    ),
-    body: text.slice(whole.length),
-  }
+  const unfolded = inside.replace(/[>|]-?\n +|\n +/g, ' ')
+  const pairs = [...unfolded.matchAll(/^(\w[\w -]*?) ?[:=] *(.*)$/gm)]
+  const unquoted = (value: string): string => value.trim().replace(/^(["'])(.*)\1$/, '$2')
+  const fields = new Map(pairs.map(([, key = '', value = '']) => [key.toLowerCase(), unquoted(value)]))
+  return { fields, body: text.slice(whole.length) }
 }
 
+/** Whether the last row is short and stands below an empty one, so that a line under it makes it a heading. */
+const endsInLoneTitle = (rows: readonly string[]): boolean =>
+  /^\p{L}[^:|]{1,80}$/u.test(rows.at(-1) ?? '') && !rows.at(-2)
+
+/** Splits a text at its headings: "## Cause", a line in bold, or an underlined one. Comments are dropped, and code has no headings. */
 export function splitSections(body: string): readonly Section[] {
   const sections: Section[] = [{ heading: '', level: 0, rows: [] }]
   let isCode = false
@@ -51,7 +54,7 @@ export function splitSections(body: string): readonly Section[] {
     if (FENCE.test(row)) isCode = !isCode
     const { rows } = sections.at(-1) as Section
     const { marks, text } = (!isCode && HEADING.exec(row)?.groups) || {}
-    const isUnderlined = !isCode && UNDERLINE.test(row) && /^\p{L}[^:|]{1,80}$/u.test(rows.at(-1) ?? '') && !rows.at(-2)
+    const isUnderlined = !isCode && UNDERLINE.test(row) && endsInLoneTitle(rows)
     if (text !== undefined) sections.push({ heading: text.replaceAll('*', ''), level: marks?.length ?? BOLD, rows: [] })
     else if (isUnderlined) sections.push({ heading: rows.pop() ?? '', level: row.startsWith('=') ? 1 : 2, rows: [] })
     else rows.push(row)
@@ -79,6 +82,7 @@ interface ParsedSections {
   open: { readonly indent: number; readonly item: Item }[]
 }
 
+/** Groups a section's rows into paragraphs, lists, tables, pictures and blocks of code. */
 export function splitParts(rows: readonly string[]): readonly SectionPart[] {
   const parsed: ParsedSections = { parts: [], open: [] }
   let isCode = false
@@ -101,6 +105,7 @@ export const itemsOf = (parts: readonly SectionPart[]): Item[] =>
 /** The row of dashes under a table's head. */
 const TABLE_RULE = /^[\s:|-]+\|[\s:|-]+$/
 
+/** Adds a row as a picture, a table's row, a list's item or plain text. It needs the rows around it to recognize a table. */
 function addRow(parsed: ParsedSections, row: string, above = '', below = ''): void {
   const { parts } = parsed
   const text = row.trim()
@@ -142,7 +147,7 @@ function addText({ parts, open }: ParsedSections, row: string, followsText: bool
 
 export const unescapeMarkdown = (text: string): string => text.replace(/\\([\\`*_[\]<>|~#&.+-])/g, '$1').trim()
 
-/** "**Impact:** nobody could log in" */
+/** Splits "**Impact:** nobody could log in" into "Impact" and the words after it. Undefined without a label. */
 export function splitLabel(text: string): readonly [label: string, rest: string] | undefined {
   const [, label, rest = ''] = /^[*_]{0,2}(\p{L}[\p{L} /()'-]{1,39}?)[*_]{0,2}:[*_]{0,2}(?: +(.*))?$/su.exec(text) ?? []
   return label === undefined ? undefined : [label, rest]

@@ -47,6 +47,7 @@ const SUMMING_UP =
     ' ',
   )
 
+/** Whether a heading or a label, such as "Summary" or "Duration", is about the outage as a whole. */
 const sumsUp = (label: string): boolean => {
   const words = label.toLowerCase().split(/\P{L}+/u)
   // "Review date" is another day.
@@ -74,10 +75,12 @@ function textsOf(part: SectionPart): readonly string[] {
 
 const textsIn = ({ rows }: Section): readonly string[] => splitParts(rows).flatMap(textsOf)
 
+/** Whether a text is about the outage as a whole, by its own label or else by its section's heading. An impact always is. */
 function isSummary(text: string, { kind, heading }: KnownSection): boolean {
   const [label] = splitLabel(text) ?? []
   if (kind === 'impact' || (label && kindOfLabel(label) === 'impact')) return true
-  return kind === undefined && (label ? sumsUp(label) : heading === '' || sumsUp(heading))
+  if (kind !== undefined) return false
+  return label ? sumsUp(label) : heading === '' || sumsUp(heading)
 }
 
 /** All its texts but those of its timeline and its actions. */
@@ -149,21 +152,21 @@ export function timedSections(sections: readonly KnownSection[]): readonly Known
 export function timelineText(timed: readonly KnownSection[], sections: readonly KnownSection[], title: string): string {
   const isTimed = new Set(timed)
   const isSeveral = timed.filter(({ heading }) => kindOfLabel(heading) === 'timeline').length > 1
-  let last = isSeveral ? datedIn(title) : undefined
+  let lastDate = isSeveral ? datedIn(title) : undefined
   return sections
     .flatMap((section) => {
       const { heading, headings, rows } = section
       const isOwn = isTimed.has(section)
-      if (isSeveral && !isOwn && section.kind !== 'action')
-        last = datedIn([heading, ...textsIn(section).filter((text) => isSummary(text, section))].join('\n')) ?? last
+      if (isSeveral && !isOwn && section.kind !== 'action') {
+        const summaries = textsIn(section).filter((text) => isSummary(text, section))
+        lastDate = datedIn([heading, ...summaries].join('\n')) ?? lastDate
+      }
       if (!isOwn) return []
       // A phase of a timeline goes on from the lines before it.
-      const above =
-        headings.length > 1 && kindOfLabel(headings[1] ?? '') === 'timeline'
-          ? undefined
-          : headings.map(datedIn).find(Boolean)
-      const day = datedIn(heading) ? undefined : (above ?? last)
-      last = undefined
+      const isPhase = headings.length > 1 && kindOfLabel(headings[1] ?? '') === 'timeline'
+      const dateOfHeadings = isPhase ? undefined : headings.map(datedIn).find(Boolean)
+      const day = datedIn(heading) ? undefined : (dateOfHeadings ?? lastDate)
+      lastDate = undefined
       // The marks keep a heading apart from the line above it.
       return [...(day ? [`# ${day}`] : []), `# ${heading}`, ...rows]
     })
