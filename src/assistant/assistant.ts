@@ -29,13 +29,20 @@ import { plainText } from '../values/simple-kinds.ts'
 import { pageButtons, showLookups, showPages } from './commands/lookups.ts'
 import { replan } from './commands/run.ts'
 import { askAbout } from './commands/waiting.ts'
-import { askersContext, changeCount, contextFor, startWork, type Work } from './commands/work.ts'
+import {
+  askersContext,
+  changeCount,
+  contextFor,
+  forAllReaders,
+  memberBehind,
+  startWork,
+  type Work,
+} from './commands/work.ts'
 import { offerForAnswer } from './drafts/postmortem.ts'
 import { draftsFor, guessedDraft } from './drafts/several.ts'
 import { converse } from './loop.ts'
 import { pickedParts } from './material/earlier.ts'
 import { loadMaterial } from './material/material.ts'
-import { forAllReaders, memberBehind } from './member.ts'
 import { MODEL_FAILED, writingIsOff } from './model-words.ts'
 import { assistantPrompt, type Round } from './prompt.ts'
 import { joinReply, wordsReply } from './reply.ts'
@@ -67,13 +74,12 @@ interface Asking {
 
 const asksToDeploy = (message: string, { gist }: Asking): boolean => gist?.asksToDeploy ?? speaksOfDeploying(message)
 
-/** Gathers the material for a message, and opens the dialogue about it. */
-async function begin(message: string, asked: Context, model: Model, asking: Asking): Promise<Work> {
-  const context = await forAllReaders(asked)
+async function prepareWork(message: string, askerContext: Context, model: Model, asking: Asking): Promise<Work> {
+  const context = await forAllReaders(askerContext)
   const reader = await openReader(context)
   const review = await threadReview(reader)
   const view = review && (await viewOf(review, reader))
-  const member = await memberBehind(context, asked)
+  const member = await memberBehind(context, askerContext)
   // That confirmation was worded for the member.
   const recorded = asking.recorded && (member ? '(What it says of an outage.)' : asking.recorded)
   const given = recorded && `Nines has just saved this from it, and shows that itself:\n${recorded}`
@@ -87,12 +93,10 @@ async function begin(message: string, asked: Context, model: Model, asking: Aski
   return startWork({ message, model, dialogue, mode: asking.mode ?? 'message', context, member })
 }
 
-const hasChanges = (work: Work): boolean => changeCount(work) > 0
-
 async function orderedDrafts(round: Round | undefined, work: Work): Promise<Reply> {
   const { dialogue, message, mode } = work
   const drafts = await draftsFor(work.drafts, message, askersContext(work), {
-    mustBePublic: hasChanges(work),
+    mustBePublic: changeCount(work) > 0,
     isTrusted: mode === 'message' && (await dialogue.isTrusted()),
     ...(round?.text.trim() && { early: { round, dialogue } }),
   })
@@ -114,9 +118,9 @@ async function writtenReply(round: Round | undefined, work: Work): Promise<Reply
   return withUnreadNote(reply, usualSlos(reader.slos, reader.viewer.place), reader)
 }
 
-/** Undefined if the model fails before it has changed anything. Throws a Refusal if all that it tried was refused. */
+/** Has the model answer a message. Undefined if it fails before any change. Throws a Refusal if all that it tried was refused. */
 async function assist(message: string, context: Context, model: Model, asking: Asking) {
-  const work = await begin(message, context, model, asking)
+  const work = await prepareWork(message, context, model, asking)
   const { dialogue } = work
   // Whatever goes wrong later, a change that was saved gets its confirmation.
   const unlessChanged = (error: unknown): undefined => {
@@ -127,17 +131,17 @@ async function assist(message: string, context: Context, model: Model, asking: A
   const round = guessed ? undefined : await converse(work).catch(unlessChanged)
   const written = guessed ?? (await writtenReply(round, work).catch(unlessChanged))
   await replan(work)
-  if (!written && !hasChanges(work)) {
+  if (!written && changeCount(work) === 0) {
     if (model.failure()) return undefined
     if (work.failed[0]) throw work.failed[0].refusal
     if (work.shown.length === 0 || !model.mayWrite) await showLookups(work)
   }
   const advice = round?.advice.trim().toLowerCase() ?? ''
-  const asked = { message, advice, isAsked: asksToDeploy(message, asking), answer: round?.text ?? '' }
+  const deployQuestion = { message, advice, isAsked: asksToDeploy(message, asking), answer: round?.text ?? '' }
   const isAnswer = round && written && work.drafts.length === 0
-  const verdict = isAnswer ? await verdictFor(asked, askersContext(work)) : NO_VERDICT
-  const listing = contextFor(work.waiting, work)
-  const question = await askAbout(work.waiting, dialogue.shownVersions(), written?.waitsFor, listing)
+  const verdict = isAnswer ? await verdictFor(deployQuestion, askersContext(work)) : NO_VERDICT
+  const listingContext = contextFor(work.waiting, work)
+  const question = await askAbout(work.waiting, dialogue.shownVersions(), written?.waitsFor, listingContext)
   // What was saved from a message may be all that there's to say.
   const reply = joinReply(written, question, verdict, work) ?? (asking.recorded ? NOTHING_TO_ADD : undefined)
   if (!reply) model.overrule('silent')
@@ -146,7 +150,7 @@ async function assist(message: string, context: Context, model: Model, asking: A
   return reply && { reply: withParts(reply, ...earlier), writes: work.confirmations.length > 0 }
 }
 
-/** The router's step. Undefined without a model, or if it fails or is at its limit. It may throw a Refusal. */
+/** Gives a message to the model. Undefined without a model, or if it fails or is at its limit. It may throw a Refusal. */
 export async function askAssistant(
   message: string,
   turn: AnswerTurn,
@@ -156,12 +160,12 @@ export async function askAssistant(
   const { model, asker } = context
   if (!model || model.failure()) return undefined
   // An edit gets a new answer, but mustn't make a change twice.
-  const asked = 'edited' in input ? { ...context, asker: { ...asker, readOnly: EDIT_NOT_USED } } : context
-  const done = await assist(message, asked, model, asking)
-  return done && answerReply(done.reply, turn, { writes: done.writes })
+  const guardedContext = 'edited' in input ? { ...context, asker: { ...asker, readOnly: EDIT_NOT_USED } } : context
+  const assisted = await assist(message, guardedContext, model, asking)
+  return assisted && answerReply(assisted.reply, turn, { writes: assisted.writes })
 }
 
-/** Says that the reply comes without the model, if that has failed. */
+/** If the model has failed on a message, adds a note on that to Nines' own reply, and **Try again** if that may help. */
 export function withModelFailure(answered: Answered, message: string, turn: AnswerTurn): Answered {
   const { model, answerButton } = turn.context
   const failure = model?.failure()
@@ -170,17 +174,18 @@ export function withModelFailure(answered: Answered, message: string, turn: Answ
   const why = failure === 'limit' ? "The language model has reached today's limit here." : MODEL_FAILED
   const mayRetry = failure !== 'limit' && model?.mayWrite && !outcome.writes && message.length <= LONGEST_QUESTION
   const mark = mayRetry && keptMark(answered, turn)
-  const again = mark && answerButton('Try again', conceptCall('ask-again', { mark }))
-  return { ...answered, outcome: { ...outcome, reply: withParts(outcome.reply, note(why), ranked('retry', again)) } }
+  const retryButton = mark && answerButton('Try again', conceptCall('ask-again', { mark }))
+  const reply = withParts(outcome.reply, note(why), ranked('retry', retryButton))
+  return { ...answered, outcome: { ...outcome, reply } }
 }
 
-/** For a command or a button. Whoever presses one may not have written its question, so every change waits. */
+/** Answers a question from a command or a button. Whoever presses one may not have written it, so every change waits for a Yes. */
 async function answerQuestion(question: string, context: Context): Promise<Reply | undefined> {
   const { model } = context
   return model?.mayWrite ? (await assist(question, context, model, { mode: 'asking' }))?.reply : undefined
 }
 
-async function modelReply(question: string, context: Context): Promise<Reply> {
+async function answerOrRefuse(question: string, context: Context): Promise<Reply> {
   if (!context.model?.mayWrite) throw writingIsOff()
   const reply = await answerQuestion(question, context)
   if (!reply) throw new Refusal('not-now', MODEL_FAILED)
@@ -192,7 +197,7 @@ export const askModel = subcommand({
   hidden: 'plumbing',
   asksModel: true,
   options: { question: needed(plainText('question', LONGEST_QUESTION, '/concept quorum'), 'The question') },
-  run: ({ question }, context) => modelReply(question, context),
+  run: ({ question }, context) => answerOrRefuse(question, context),
 })
 
 export const askAgain = subcommand({
@@ -203,7 +208,7 @@ export const askAgain = subcommand({
   async run({ mark }, context): Promise<Reply> {
     const question = await findKept(mark, context)
     if (question === undefined) throw new Refusal('changed-since', 'I no longer have that message. Send it again.')
-    return modelReply(question, context)
+    return answerOrRefuse(question, context)
   },
 })
 
@@ -225,6 +230,6 @@ export const ask: Subcommand = {
   },
 }
 
-/** The router's step for the words that make Nines forget a thread. A model never gets a say in that. */
+/** Reads "start over", which makes Nines forget a thread. A model never gets a say in that. */
 export const readStartOver = (text: string): Candidate | undefined =>
   labelKey(text) === labelKey('start over') ? { call: sloCall('start-over') } : undefined

@@ -22,14 +22,14 @@ export const ABOUT_REASONING = /reasoning|think|effort/i
 const SCHEMA_FIELDS = ['output_config.format', 'response_format', 'structured_outputs']
 
 /**
- * The settings that a refusal may be about. It names its subject first, and may go on to recommend another: Claude 5.6 refuses to stop
- * thinking, and points to `output_config.effort`. Anthropic's `output_config` holds both settings, so alone it could mean either.
+ * The settings that a server's refusal may be about. It names its subject first, and may go on to recommend another: Claude 5.6 refuses
+ * to stop thinking, and points to `output_config.effort`. Anthropic's `output_config` holds both settings, so alone it could mean either.
  */
-function blamedIn(message: string): readonly ('schema' | 'reasoning')[] {
-  const at = message.search(ABOUT_REASONING)
-  const before = at < 0 ? message : message.slice(0, at)
+function settingsBlamedIn(message: string): readonly ('schema' | 'reasoning')[] {
+  const reasoningAt = message.search(ABOUT_REASONING)
+  const before = reasoningAt < 0 ? message : message.slice(0, reasoningAt)
   if (SCHEMA_FIELDS.some((field) => before.includes(field))) return ['schema']
-  if (at >= 0) return ['reasoning']
+  if (reasoningAt >= 0) return ['reasoning']
   return message.includes('output_config') ? ['schema', 'reasoning'] : []
 }
 
@@ -55,20 +55,14 @@ export type Completion<T> =
 /** Sends one request to the model. It never rejects, because a failure is an outcome too. */
 type Client = <T>(request: ModelRequest<T>, signal: AbortSignal) => Promise<Completion<T>>
 
-/**
- * The limits on output. A list of 20 actions fits, and a local model that repeats itself stops early. Reasoning counts
- * as output, so it gets room on top.
- */
+/** A list of 20 actions fits, and a local model that repeats itself stops early. Reasoning counts as output, so it gets room on top. */
 const OUTPUT_TOKENS = { reply: 2000, reasoning: 4000 }
 /** Matches the error codes of a connection that the server closed while it was idle. */
 const STALE_CONNECTION = /^(?:ECONNRESET|EPIPE|UND_ERR_SOCKET)$/
 /** Node's own `fetch` gives up after five minutes without an answer. */
 const FETCH_TIMEOUT_MS = 300_000
 
-/**
- * Returns a `fetch` that follows no redirect, so the key and the chat go only where the settings say. For a timeout
- * longer than Node's own, it uses undici.
- */
+/** A `fetch` that follows no redirect, so the key and the chat only go where the settings say. A timeout beyond Node's needs undici. */
 async function fetchFor({ timeoutMs }: ModelConfig): Promise<typeof fetch> {
   if (timeoutMs * ANSWER_TIMEOUTS <= FETCH_TIMEOUT_MS) return (url, init) => fetch(url, { ...init, redirect: 'error' })
   const undici = await import('undici')
@@ -76,17 +70,14 @@ async function fetchFor({ timeoutMs }: ModelConfig): Promise<typeof fetch> {
   return (url, init) => undici.fetch(String(url), { ...(init as object), redirect: 'error', dispatcher }) as never
 }
 
-/**
- * Creates the provider's model. The address and the key are always passed, or the providers would take them from
- * ANTHROPIC_* and OPENAI_*.
- */
+/** Creates the provider's model. It always passes the address and the key, or those would come from ANTHROPIC_* and OPENAI_*. */
 async function connect(config: ModelConfig) {
   const { provider, name, url: baseURL, key } = config
   const send = await fetchFor(config)
   const settings = {
     baseURL,
     apiKey: key ?? '',
-    fetch: (...args: Parameters<typeof fetch>) => send(...args).then(withUsualError),
+    fetch: (...args: Parameters<typeof fetch>) => send(...args).then(normalizeError),
   }
   if (provider === 'anthropic') return (await import('@ai-sdk/anthropic')).createAnthropic(settings)(name)
   // Unlike the Responses API, chat completions aren't stored by default, and every gateway has them.
@@ -121,13 +112,11 @@ function failureReason(error: unknown): string {
 /** How long a server asks us to wait. `retry-after` has seconds or a date. */
 function retryAfterMs({ responseHeaders = {} }: APICallError): number | undefined {
   const { 'retry-after-ms': ms, 'retry-after': after, date = '' } = responseHeaders
-  return [Number(ms), Number(after) * 1000, Date.parse(after ?? '') - Date.parse(date)].find((each) => each >= 0)
+  const untilDate = Date.parse(after ?? '') - Date.parse(date)
+  return [Number(ms), Number(after) * 1000, untilDate].find((wait) => wait >= 0)
 }
 
-/**
- * Turns a request into chat messages. A task's instructions come after those that every request starts with, because
- * Ollama only caches one prefix.
- */
+/** Turns a request into chat messages. A task's instructions come after the shared ones, because Ollama only caches one prefix. */
 function messagesFor({ instructions, turns }: ModelRequest<unknown>) {
   return turns.map((turn, at) => ({
     role: at % 2 === 0 ? ('user' as const) : ('assistant' as const),
@@ -169,10 +158,7 @@ function extractJson(text: string): string {
   return start >= 0 && isReply ? json : text
 }
 
-/**
- * Creates the client for the configured model.
- * @param shared the system prompt of every request that has none of its own
- */
+/** `shared` is the system prompt of every request that has none of its own. */
 export async function createClient(config: ModelConfig, shared: string): Promise<Client> {
   // The SDK would print a warning for each request to a model that takes no temperature.
   globalThis.AI_SDK_LOG_WARNINGS = false
@@ -254,7 +240,7 @@ export async function createClient(config: ModelConfig, shared: string): Promise
     if (STALE_CONNECTION.test(completion.reason)) return send(request, signal)
     const { reason, message = '' } = completion
     if (!/^HTTP (?:400|422)$/.test(reason)) return completion
-    const blamed = blamedIn(message)
+    const blamed = settingsBlamedIn(message)
     // Bedrock and Vertex take no schema for some of Anthropic's models, but they take a tool that has it. If a model can't be made to use a
     // tool, the SDK sends the schema as before.
     if (blamed.includes('schema') && config.provider === 'anthropic' && sentAs !== 'prompt') {
@@ -269,24 +255,24 @@ export async function createClient(config: ModelConfig, shared: string): Promise
   return client
 }
 
-const FAULT = z.object({ message: z.string().default(''), code: z.unknown().optional() })
-const WRAPPED = z.object({ error: FAULT }).transform(({ error }) => error)
-const FIRST = z.tuple([WRAPPED], z.unknown()).transform(([first]) => first)
+const ERROR_BODY = z.object({ message: z.string().default(''), code: z.unknown().optional() })
+const WRAPPED = z.object({ error: ERROR_BODY }).transform(({ error }) => error)
+const IN_ARRAY = z.tuple([WRAPPED], z.unknown()).transform(([first]) => first)
 /** The usual shape, Gemini's array of it, and OpenRouter's for a provider that fails halfway. */
-const ERROR = z.union([WRAPPED, FIRST, z.object({ choices: FIRST }).transform(({ choices }) => choices)])
+const ANY_ERROR = z.union([WRAPPED, IN_ARRAY, z.object({ choices: IN_ARRAY }).transform(({ choices }) => choices)])
 
 /**
  * Puts a server's error into the shape that the AI SDK reads, which otherwise loses its status or its message.
  * OpenRouter sends 200 once a provider has begun, and then has the real status in the body. Bedrock sends a bare message.
  */
-async function withUsualError(response: Response): Promise<Response> {
+async function normalizeError(response: Response): Promise<Response> {
   const body: unknown = await response
     .clone()
     .json()
     .catch(() => undefined)
-  const fault = ERROR.safeParse(body).data ?? (response.ok ? undefined : FAULT.safeParse(body).data)
-  const status = response.ok ? Number(fault?.code) : response.status
-  if (!fault || !(status >= 400 && status < 600)) return response
-  const error = { type: 'error', message: fault.message }
+  const serverError = ANY_ERROR.safeParse(body).data ?? (response.ok ? undefined : ERROR_BODY.safeParse(body).data)
+  const status = response.ok ? Number(serverError?.code) : response.status
+  if (!serverError || !(status >= 400 && status < 600)) return response
+  const error = { type: 'error', message: serverError.message }
   return Response.json({ type: 'error', error }, { status, headers: [...response.headers] })
 }

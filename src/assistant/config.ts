@@ -14,10 +14,7 @@ export interface ModelConfig {
   readonly timeoutMs: number
   /** The operator has set that limit, so the console's verdicts wait as long for a reading. */
   readonly isTimeoutFixed: boolean
-  /**
-   * How much the model reasons. Undefined turns reasoning off if the server allows that, and `default` leaves the
-   * choice to the server.
-   */
+  /** Undefined turns reasoning off if the server allows that, and `default` leaves the choice to the server. */
   readonly reasoning: (typeof REASONING)[number] | undefined
   readonly mayWrite: boolean
   readonly keepsMessages: boolean
@@ -32,10 +29,7 @@ const HOSTED = { anthropic: 'https://api.anthropic.com/v1', openai: 'https://api
 const REASONING = ['none', 'minimal', 'low', 'medium', 'high', 'default'] as const
 const SECONDS = 'must be a number of seconds, at most 3600'
 const COUNT = 'must be a whole number, at least 1'
-/**
- * Context sizes in tokens. A self-hosted server often has the smallest, and Ollama cuts a longer request without saying
- * so.
- */
+/** Context sizes in tokens. A self-hosted server often has the smallest, and Ollama cuts a longer request without saying so. */
 const CONTEXT = { least: 8192, hosted: 32_000, most: 200_000 }
 const TOKENS = `must be a number of tokens, from ${CONTEXT.least} to ${CONTEXT.most}`
 

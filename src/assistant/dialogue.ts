@@ -27,7 +27,6 @@ const LIMITS = {
   text: { ms: 120_000, tokens: 1500, characters: 2500 },
   document: { ms: 240_000, tokens: 6000, characters: 20_000 },
 }
-/** Of the context. */
 const REPLY_SHARE = 0.22
 /** With fewer tokens than this left for the material, another request would make things worse. */
 const LEAST_MATERIAL = 800
@@ -48,7 +47,7 @@ export interface Written extends CheckedText {
   /** What Nines has to add, such as a figure that it couldn't check. */
   readonly remarks: string
   readonly citations: readonly Citation[]
-  /** Of the documents that it may rest on. */
+  /** The versions of the documents that it may rest on. */
   readonly versions: readonly string[]
   readonly hasSeries: boolean
 }
@@ -58,7 +57,7 @@ export interface Dialogue {
   readonly results: Result[]
   /** All that backs a figure or a link by now. */
   facts(): string
-  /** Of the documents that the model has seen. */
+  /** The versions of the documents that the model has seen. */
   shownVersions(): string[]
   /** Whether the model gets all of this text, and has room to write it again. */
   canRewrite(text: string): boolean
@@ -66,10 +65,7 @@ export interface Dialogue {
   spare(): number
   /** Sends the next request, with our answer to the model's last reply. Undefined if the model fails, or nothing more fits. */
   ask(after?: { readonly round: Round; readonly message: string }): Promise<Round | undefined>
-  /**
-   * Checks a reply's text, and gives the model one more try if that finds faults.
-   * @param as what the text has turned out to be
-   */
+  /** Checks a reply's text, and gives the model one more try if that finds faults. `as` is what the text has turned out to be. */
   finish(round: Round, as?: keyof typeof LIMITS): Promise<Written>
   /** Whether the model has seen nothing but what members have typed. */
   isTrusted(): Promise<boolean>
@@ -83,7 +79,7 @@ const shortJson = (round: Round): string =>
     value === '' || (Array.isArray(value) && value.length === 0) ? undefined : value,
   )
 
-/** The tokens for a reply, and those that it and the system prompt leave for all else. */
+/** Splits the model's context: `outputTokens` for its reply, and the `room` that this and the system prompt leave for the rest. */
 export function roomFor(kind: keyof typeof LIMITS, system: string, { contextTokens }: Pick<Model, 'contextTokens'>) {
   const outputTokens = Math.min(LIMITS[kind].tokens, Math.floor(contextTokens * REPLY_SHARE))
   return { outputTokens, room: contextTokens - outputTokens - estimateLinesTokens([system]) }
@@ -100,7 +96,7 @@ export function openDialogue(kind: keyof typeof LIMITS, system: string, material
   const facts = (): string => [fitted.facts, ...lookupFacts()].join('\n')
   const shownVersions = (): string[] => [...thread.versions, ...(documents?.shown(facts()) ?? []).map(versionOf)]
 
-  /** A request can take minutes, in which somebody may remove a document. */
+  /** Throws a Refusal if a document that the model has seen was removed or changed, since a request can take minutes. */
   async function checkDocuments(): Promise<void> {
     if (!(await areReadable(shownVersions(), reader.context)))
       throw new Refusal(
@@ -128,6 +124,7 @@ export function openDialogue(kind: keyof typeof LIMITS, system: string, material
     return round
   }
 
+  /** Checks a reply's text against all that the model was given, and adds its citations and Nines' remarks. */
   function check(round: Round, as: keyof typeof LIMITS): Written {
     const { zone } = reader.clock
     const dayOf = (at: number): string => dateTimeText(at, zone).slice(0, 10)
@@ -147,7 +144,7 @@ export function openDialogue(kind: keyof typeof LIMITS, system: string, material
     const calendar = { zone, day: dayOf(view?.incidents[0] ? startOf(view.incidents[0]) : reader.now) }
     const checked = checkText(text, evidence, calendar, LIMITS[as].characters, as === 'answer')
     const citations = documents?.cited(round.sources, round.text, facts()) ?? []
-    const behind = [...(documents?.behind(text, facts()) ?? []), ...citations.map(({ document }) => document)]
+    const usedDocuments = [...(documents?.behind(text, facts()) ?? []), ...citations.map(({ document }) => document)]
     const remarks = [
       uncheckedText(checked),
       ...checked.warnings,
@@ -155,7 +152,7 @@ export function openDialogue(kind: keyof typeof LIMITS, system: string, material
       GAPS[thread.others] || (fitted.isThreadCut && GAPS.part),
       (citations.length > 0 || documents?.isSearched()) && notSearchedText(material.corpus, citations.length > 0),
     ]
-    const versions = [...new Set([...thread.versions, ...behind.map(versionOf)])]
+    const versions = [...new Set([...thread.versions, ...usedDocuments.map(versionOf)])]
     return {
       ...checked,
       round,
@@ -170,10 +167,10 @@ export function openDialogue(kind: keyof typeof LIMITS, system: string, material
     const first = check(round, as)
     if (first.faults.length === 0) return first
     for (const fault of first.faults) model.explain(`one more try: ${fault}`)
-    const wish =
+    const instruction =
       'Give the whole reply again, without commands. An assumption of yours may stay if you word it with "if".'
-    const again = await ask({ round, message: [...first.faults.slice(0, MOST_FAULTS), wish].join('\n') })
-    const second = again && check({ ...again, advice: again.advice || round.advice }, as)
+    const retried = await ask({ round, message: [...first.faults.slice(0, MOST_FAULTS), instruction].join('\n') })
+    const second = retried && check({ ...retried, advice: retried.advice || round.advice }, as)
     return second && second.blocks.length > 0 ? second : first
   }
 

@@ -13,7 +13,6 @@ const MOST = { rounds: 4, commands: 25, queries: 8, repeated: 100 }
 const RESULTS = { ofContext: 0.25, ofRest: 0.5 }
 /** With fewer tokens than this for results, another round would tell the model nothing. */
 const LEAST_RESULTS = 250
-/** A result comes under its command. */
 const HEAD_TOKENS = 40
 
 const LAST_ROUND = 'Answer now, from what you have. There are no more commands or queries.'
@@ -63,7 +62,10 @@ function cutToFit(texts: readonly string[], room: number): string[] {
 const hasOwnReplies = (work: Work): boolean =>
   !work.model.mayWrite && work.failed.length === 0 && work.lookups.length + changeCount(work) + work.shown.length > 0
 
-/** Resolves to the model's last reply. Undefined if it fails, or if the commands' own replies or a draft that's still to be written take its place. */
+/**
+ * Asks the model, runs its commands and sends it their results, for up to four rounds. Resolves to its last reply.
+ * Undefined if it fails, or if the commands' own replies or a draft that's still to be written take that reply's place.
+ */
 export async function converse(work: Work): Promise<Round | undefined> {
   const { dialogue, model } = work
   let reply = await dialogue.ask()

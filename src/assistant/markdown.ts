@@ -24,6 +24,7 @@ const DEEP_NESTING = /^(?:[ \t]*(?:>|[-+*] |\d+[.)] )){8,}/gm
 /** The parser's time grows with the square of these signs. No real document has as many, or a table with more columns. */
 const MOST = { signs: 1000, columns: 20 }
 
+/** Disarms each * and _ of a text that has so many of them that the parser would take too long. */
 const withoutEndlessEmphasis = (markdown: string): string =>
   (markdown.match(/[*_]/g)?.length ?? 0) > MOST.signs ? markdown.replaceAll('*', '').replaceAll('_', '\\_') : markdown
 
@@ -35,21 +36,23 @@ function charactersOf(node: Nodes): string {
 const hasCodeBlock = (node: Nodes): boolean =>
   node.type === 'code' || ('children' in node && node.children.some(hasCodeBlock))
 
-/** Markdown needs them encoded in a link's address. */
-const withBrackets = (address: string): string => address.replaceAll('%28', '(').replaceAll('%29', ')')
+/** Decodes the brackets that Markdown needs encoded in a link's address. */
+const decodeBrackets = (address: string): string => address.replaceAll('%28', '(').replaceAll('%29', ')')
 
-function wordsOf(node: PhrasingContent, isBold: boolean): Words[] {
+/** Flattens inline Markdown into plain, bold and code spans. "[docs](URL)" becomes "docs (URL)". */
+function flattenInline(node: PhrasingContent, isBold: boolean): Words[] {
   const words = isBold ? bold : plain
   if (node.type === 'inlineCode') return [code(node.value)]
   if (node.type === 'break') return [plain('\n')]
   if (node.type === 'html' && /^<br\b/i.test(node.value)) return [plain(' ')]
-  if (node.type === 'link' && withBrackets(node.url) !== withBrackets(charactersOf(node)))
-    return [...node.children.flatMap((child) => wordsOf(child, isBold)), words(` (${node.url})`)]
-  if ('children' in node) return node.children.flatMap((child) => wordsOf(child, isBold || node.type === 'strong'))
+  if (node.type === 'link' && decodeBrackets(node.url) !== decodeBrackets(charactersOf(node)))
+    return [...node.children.flatMap((child) => flattenInline(child, isBold)), words(` (${node.url})`)]
+  if ('children' in node)
+    return node.children.flatMap((child) => flattenInline(child, isBold || node.type === 'strong'))
   return 'value' in node ? [words(node.value)] : []
 }
 
-/** "**The **" isn't bold in Markdown. */
+/** Moves the spaces at the ends of a bold span out of it, since "**The **" isn't bold in Markdown. */
 function withSpacesOutside(span: Words): Words[] {
   const words = span.text.trim()
   if (span.kind !== 'bold' || words === span.text) return [span]
@@ -58,20 +61,19 @@ function withSpacesOutside(span: Words): Words[] {
 }
 
 /** Neighbours of one kind become one span, so that an address that was split by emphasis is seen whole. */
-function mergeSpans(all: readonly Words[]): Words[] {
-  const runs: Words[] = []
-  for (const each of all) {
-    const last = runs.at(-1)
-    if (last?.kind === each.kind) runs[runs.length - 1] = { ...last, text: last.text + each.text }
-    else runs.push(each)
+function mergeSpans(spans: readonly Words[]): Words[] {
+  const merged: Words[] = []
+  for (const span of spans) {
+    const last = merged.at(-1)
+    if (last?.kind === span.kind) merged[merged.length - 1] = { ...last, text: last.text + span.text }
+    else merged.push(span)
   }
-  return runs
+  return merged
 }
 
 /** `given` stands in the model's material, `adapted` is a document's with its blanks filled in, and `new` is the model's own. */
 export type Origin = 'given' | 'adapted' | 'new'
 
-/** What a text may point to. */
 export interface Pointers {
   /** A given address is a link, an adapted one stands as code, and a new one goes. */
   originOf(address: string): Origin
@@ -84,55 +86,58 @@ export const CHECKED: Pointers = { originOf: () => 'given', mayMention: () => tr
 const addressesIn = (words: string): string[] => words.match(LINKABLE) ?? []
 
 export function blocksOfModel(markdown: string, { originOf, mayMention }: Pointers): Block[] {
-  const cleaned = (words: string): string =>
+  const withoutNewMentions = (words: string): string =>
     clean(words).replace(new RegExp(`${MENTION.source}|\\p{Co}`, 'gu'), (found) => (mayMention(found) ? found : ''))
-  const withGivenOnly = (words: string): string =>
+  const withoutNewAddresses = (words: string): string =>
     words.replace(LINKABLE, (address) => (originOf(address) === 'given' ? address : REMOVED))
 
   /** Undefined if the code has a new address. */
-  function wholeCode(given: string): string | undefined {
-    const whole = cleaned(given)
+  function safeCode(source: string): string | undefined {
+    const whole = withoutNewMentions(source)
     return addressesIn(whole).some((address) => originOf(address) === 'new') ? undefined : whole
   }
 
-  function guardedSpan(span: Words): Words[] {
+  /** Makes a span safe to show: it loses any made-up address or mention, and a bare host or a name with "_" becomes code. */
+  function sanitizeSpan(span: Words): Words[] {
     if (span.kind === 'code') {
-      const whole = wholeCode(span.text)
-      return [whole === undefined ? plain(span.text.includes(' ') ? LEFT_OUT : REMOVED) : code(whole)]
+      const whole = safeCode(span.text)
+      if (whole !== undefined) return [code(whole)]
+      return [plain(span.text.includes(' ') ? LEFT_OUT : REMOVED)]
     }
     // No platform pings for text, but somebody may paste a draft into one that does.
-    const words = cleaned(span.text).replace(/(?<![\w/])@+(?=\w)/g, '')
+    const words = withoutNewMentions(span.text).replace(/(?<![\w/])@+(?=\w)/g, '')
     return words.split(new RegExp(`(${LINKABLE.source})`, 'i')).flatMap((part, at): Words[] => {
-      if (at % 2 === 0) return part.split(AS_CODE).map((each, nth) => (nth % 2 ? code(each) : { ...span, text: each }))
+      const isAddress = at % 2 === 1
+      if (!isAddress) return part.split(AS_CODE).map((piece, nth) => (nth % 2 ? code(piece) : { ...span, text: piece }))
       const origin = originOf(part)
-      return [origin === 'adapted' ? code(part) : { ...span, text: origin === 'given' ? part : REMOVED }]
+      if (origin === 'adapted') return [code(part)]
+      return [{ ...span, text: origin === 'given' ? part : REMOVED }]
     })
   }
 
   function spansOf(nodes: readonly PhrasingContent[], isBold = false): Text {
-    const spans = mergeSpans(nodes.flatMap((node) => wordsOf(node, isBold))).flatMap(guardedSpan)
+    const spans = mergeSpans(nodes.flatMap((node) => flattenInline(node, isBold))).flatMap(sanitizeSpan)
     // An address may begin in one span and go on in the next, and a notification joins them.
     const isChecked = (span: Words): boolean => span.kind === 'code' && addressesIn(span.text).length > 0
     const joined = spans.map((span) => (isChecked(span) ? ' ' : span.text)).join('')
-    const safe = withGivenOnly(joined) === joined ? spans : guardedSpan(plain(spans.map((span) => span.text).join('')))
+    const safe =
+      withoutNewAddresses(joined) === joined ? spans : sanitizeSpan(plain(spans.map((span) => span.text).join('')))
     return withLinks(mergeSpans(safe.flatMap(withSpacesOutside).filter((span) => span.text !== '')))
   }
-  /** A heading can't hold code, so it can't hold an adapted address either. */
-  const lineOf = (nodes: readonly PhrasingContent[]): string =>
-    withGivenOnly(
-      spansOf(nodes)
-        .map((span) => ('text' in span ? span.text : ''))
-        .join(''),
-    )
+  /** The bare text of a heading. That can't hold code, so an adapted address goes too. */
+  function headingText(nodes: readonly PhrasingContent[]): string {
+    const pieces = spansOf(nodes).map((span) => ('text' in span ? span.text : ''))
+    return withoutNewAddresses(pieces.join(''))
+  }
 
   /** Our lists have one level, so the items of an inner list follow the line that they belong to. */
-  function itemOf({ children }: ListItem): Text {
+  function flattenItem({ children }: ListItem): Text {
     const lines = children.flatMap(blocksOf).flatMap(linesOf)
     return lines.flatMap((line, at) => (at === 0 ? line : [plain(at === 1 ? ' ' : '; '), ...line]))
   }
 
   /** Our lists start at 1, and can't hold a block of code with its line breaks. Any other list becomes paragraphs. */
-  function stepsOf({ children, ordered, start }: List): Block[] {
+  function listAsParagraphs({ children, ordered, start }: List): Block[] {
     return children.flatMap((item, at) => {
       const blocks = item.children.flatMap(blocksOf)
       const sign = ordered ? `${(start ?? 1) + at}. ` : '• '
@@ -146,22 +151,23 @@ export function blocksOfModel(markdown: string, { originOf, mayMention }: Pointe
         return [text(...spansOf(node.children))]
       case 'heading': {
         const needsCode = addressesIn(charactersOf(node)).some((address) => originOf(address) === 'adapted')
-        return [node.depth > 2 || needsCode ? text(...spansOf(node.children, true)) : heading(lineOf(node.children))]
+        if (node.depth > 2 || needsCode) return [text(...spansOf(node.children, true))]
+        return [heading(headingText(node.children))]
       }
       case 'list':
-        if (hasCodeBlock(node) || (node.start ?? 1) !== 1) return stepsOf(node)
-        return [list(node.children.map(itemOf).filter(hasWords), node.ordered || undefined)]
+        if (hasCodeBlock(node) || (node.start ?? 1) !== 1) return listAsParagraphs(node)
+        return [list(node.children.map(flattenItem).filter(hasWords), node.ordered || undefined)]
       case 'blockquote':
         return node.children.flatMap(blocksOf)
       case 'code': {
-        const whole = wholeCode(node.value)
+        const whole = safeCode(node.value)
         return [whole === undefined ? text(LEFT_OUT) : { kind: 'code', text: whole }]
       }
       case 'html':
         return [text(...spansOf([{ type: 'text', value: node.value }]))]
       case 'table': {
         const [first, ...rest] = node.children
-        const head = first?.children.slice(0, MOST.columns).map((cell) => lineOf(cell.children)) ?? []
+        const head = first?.children.slice(0, MOST.columns).map((cell) => headingText(cell.children)) ?? []
         const rows = rest.map(({ children }) => head.map((_, at) => spansOf(children[at]?.children ?? [])))
         return [{ kind: 'table', caption: 'Table', head, rows }]
       }
@@ -185,8 +191,8 @@ const hasWords = (line: Text): boolean => line.some((span) => 'text' in span && 
 export function linesOf(block: Block): readonly Text[] {
   if (block.kind === 'text') return [block.text]
   if (block.kind === 'list') return block.items
-  if (block.kind === 'table')
-    return block.rows.length > 0 ? [...block.head.map((name) => [plain(name)]), ...block.rows.flat()] : []
   if (block.kind === 'code') return [[code(block.text)]]
-  return block.kind === 'heading' ? [[plain(block.text)]] : []
+  if (block.kind === 'heading') return [[plain(block.text)]]
+  if (block.kind !== 'table' || block.rows.length === 0) return []
+  return [...block.head.map((name) => [plain(name)]), ...block.rows.flat()]
 }

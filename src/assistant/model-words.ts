@@ -46,7 +46,7 @@ export type ModelWords = z.infer<typeof schema>
 
 export const writingIsOff = (): Refusal => new Refusal('not-now', "I can't show a language model's words here.")
 
-/** Empty if every figure is backed. */
+/** Such as "I couldn't check “$900”.". Empty if every figure is backed. */
 export const uncheckedText = ({ unchecked }: Pick<CheckedText, 'unchecked'>): string =>
   unchecked.length > 0 ? `I couldn't check ${listText(unchecked.map((figure) => quoted(figure)))}.` : ''
 
@@ -69,7 +69,7 @@ export async function marked(written: ModelWords): Promise<Pick<Reply, 'blocks' 
   )
 }
 
-/** Shows the same words again. */
+/** The call for a button that shows the same words again. */
 export const repeatCall = (words: ModelWords): Call => homeCall('model-words', { words: printJson(words) })
 
 const wordsKind: ValueKind<ModelWords> = {

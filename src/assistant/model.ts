@@ -32,9 +32,7 @@ export interface ModelOptions {
 }
 
 const BREAKER = { failures: 3, pauseMs: 60_000 }
-/**
- * This many inputs may wait for the model. That's half of what the bot works on at once, so commands always find room.
- */
+/** This many inputs may wait for the model. That's half of what the bot works on at once, so commands always find room. */
 const MOST_WAITING = 100
 /** These errors may be the fault of a single request, so they don't pause the model for everybody. */
 const BAD_REQUEST = /^HTTP (?:400|413|422)$/
@@ -53,18 +51,18 @@ interface Deadline {
  */
 function createDailyLimit(limit: number, store: ModelOptions['store']) {
   /** The day on which a workspace reached its limit. */
-  const usedUp = new Map<string, string>()
+  const exhaustedDays = new Map<string, string>()
   return async ({ workspace, now: at, isUnasked, canWait }: Asker): Promise<boolean> => {
     const day = `model/${at.toString().slice(0, 10)}/`
-    if (usedUp.get(workspace) === day) return false
+    if (exhaustedDays.get(workspace) === day) return false
     const { claims } = await store()
     const prefix = isUnasked ? `${day}watch/` : day
     // Watching leaves half of the day's requests to questions, and reading the past leaves half of the rest to new messages.
     const share = Math.floor(limit / (canWait ? 4 : 2))
     if (isUnasked && (await claims.count(workspace, prefix)) >= share) return false
     await claims.claim(workspace, prefix + randomUUID(), at.epochMilliseconds)
-    if ((await claims.count(workspace, day)) > limit) usedUp.set(workspace, day)
-    return usedUp.get(workspace) !== day
+    if ((await claims.count(workspace, day)) > limit) exhaustedDays.set(workspace, day)
+    return exhaustedDays.get(workspace) !== day
   }
 }
 
@@ -98,7 +96,7 @@ function watchDeletions(store: ModelOptions['store'], asker: Asker) {
   const keys: string[] = []
   let isAskerGone = false
 
-  /** A failing store can't delete anything either, so it doesn't cost the reply. */
+  /** Uses the stored claims, or gives undefined if the store fails. It then can't delete anything either, so the reply goes on. */
   const withClaims = <T>(use: (claims: Store['claims']) => Promise<T>): Promise<T | undefined> =>
     asUpkeep(() =>
       within(
@@ -108,10 +106,10 @@ function watchDeletions(store: ModelOptions['store'], asker: Asker) {
     ).catch(() => undefined)
 
   async function claim(kind: 'asker' | 'others', people: readonly string[]): Promise<void> {
-    const fresh = [...new Set(people).difference(watched)]
-    for (const id of fresh) watched.add(id)
-    while (fresh.length > 0) {
-      const key = `${start}${kind}/${fresh.splice(0, IDS_A_CLAIM).join('/')}/`
+    const unwatched = [...new Set(people).difference(watched)]
+    for (const id of unwatched) watched.add(id)
+    while (unwatched.length > 0) {
+      const key = `${start}${kind}/${unwatched.splice(0, IDS_A_CLAIM).join('/')}/`
       if (await withClaims((claims) => claims.claim(workspace, key, now.epochMilliseconds))) keys.push(key)
     }
   }
@@ -125,7 +123,8 @@ function watchDeletions(store: ModelOptions['store'], asker: Asker) {
     /** Throws a Refusal if one of them has deleted their data since. */
     async check(): Promise<void> {
       const claimed = keys.length
-      if (claimed <= ((await withClaims((claims) => claims.count(workspace, start))) ?? claimed)) return
+      const remaining = (await withClaims((claims) => claims.count(workspace, start))) ?? claimed
+      if (remaining >= claimed) return
       isAskerGone = !(await withClaims((claims) => claims.count(workspace, `${start}asker/`)))
       const who = isAskerGone ? 'You deleted your data' : 'Somebody in this thread deleted their data'
       throw new Refusal(
@@ -140,7 +139,7 @@ function watchDeletions(store: ModelOptions['store'], asker: Asker) {
   }
 }
 
-/** Returns what lends the model to one input's work, or lends it none if its workspace isn't listed. */
+/** Returns a function that runs one input's work with the model, or without it if the input's workspace isn't listed. */
 export async function openModel(options: ModelOptions): Promise<WithModel> {
   const { config, store, onEvent = () => {}, onExplain = () => {}, now = () => performance.now() } = options
   const client = await createClient(config, options.system ?? 'Reply with JSON only.')
@@ -173,8 +172,8 @@ export async function openModel(options: ModelOptions): Promise<WithModel> {
     for (const pauseMs of RETRY.pausesMs) {
       const completion = await client(request, signal)
       if (completion.outcome !== 'error' || !RETRY.reason.test(completion.reason)) return completion
-      const ms = completion.retryAfterMs ?? pauseMs
-      const hasWaited = now() + ms < at && (await sleep(ms, true, { signal }).catch(() => false))
+      const waitMs = completion.retryAfterMs ?? pauseMs
+      const hasWaited = now() + waitMs < at && (await sleep(waitMs, true, { signal }).catch(() => false))
       if (!hasWaited) return completion
       await request.beforeRetry?.()
       onExplain(`retry: ${completion.reason}`)

@@ -26,7 +26,7 @@ Most answers only need a text. To look something up or make a change that the la
 export const unlistedForms = ({ subcommands }: Command): string[] =>
   Object.entries(subcommands).flatMap(([form, each]) => (each.assistant?.isRare ? form : []))
 
-/** A command's line in the list. Its subcommands without any listed values share one entry. */
+/** A command's line in the prompt, such as "/slo edit NUMBER end= · /slo list|audit|help". Subcommands without values share an entry. */
 function commandLine(command: Command, withChanges: boolean): string {
   const { name, usual, subcommands } = command
   const listed = Object.entries(subcommands).flatMap(([form, { assistant }]) => {
@@ -38,9 +38,9 @@ function commandLine(command: Command, withChanges: boolean): string {
   const withValues = listed.flatMap(({ form, usage }) =>
     usage ? `/${name}${form === usual && !usage.includes('=') ? '' : ` ${form}`} ${usage}` : [],
   )
-  const others = listed.flatMap(({ form, usage }) => (usage ? [] : form))
-  const rest = unlistedForms(command).length > 0 ? [...others, 'help'] : others
-  return compact([...withValues, rest.length > 0 && `/${name} ${rest.join('|')}`])
+  const bareForms = listed.flatMap(({ form, usage }) => (usage ? [] : form))
+  const sharedForms = unlistedForms(command).length > 0 ? [...bareForms, 'help'] : bareForms
+  return compact([...withValues, sharedForms.length > 0 && `/${name} ${sharedForms.join('|')}`])
     .join(' · ')
     .replace(/\[(\w+=[^\]]*)\]/g, '$1')
 }
@@ -51,9 +51,9 @@ export const assistantPrompt = (commands: Commands, { onlyAsks = false } = {}): 
 
 /** Strict schemas need every field, but a server that doesn't enforce one may leave some out, or give null. */
 const withDefaults = <S extends z.ZodObject>(schema: S, empty: z.infer<S>): z.ZodType<z.infer<S>> =>
-  z.preprocess((given) => {
-    if (typeof given !== 'object' || given === null || Array.isArray(given)) return given
-    return { ...empty, ...Object.fromEntries(Object.entries(given).filter(([, value]) => value !== null)) }
+  z.preprocess((reply) => {
+    if (typeof reply !== 'object' || reply === null || Array.isArray(reply)) return reply
+    return { ...empty, ...Object.fromEntries(Object.entries(reply).filter(([, value]) => value !== null)) }
   }, schema)
 
 const QUERY = withDefaults(z.object({ query: z.string(), from: z.string(), to: z.string(), step: z.string() }), {

@@ -54,25 +54,25 @@ function questionReply({ blocks, asking }: Question, context: Context): Reply {
   return withParts<Reply>({ blocks, answer }, ranked('answer', ...buttonsToAnswer(asking, context.answerButton)))
 }
 
-/** The model may say "done" whatever it was told. */
+/** A caveat on the changes that were refused, since the model may say "done" whatever it was told. */
 function notDoneNote({ failed }: Work): Maybe<Part> {
   const reasons = new Set(failed.flatMap(({ refusal }) => (refusal instanceof AlreadyKnown ? [] : refusal.message)))
   const what = failed.length > 1 ? "Some changes weren't saved." : "A change wasn't saved."
   return reasons.size > 0 && caveat([what, ...reasons].join(' '))
 }
 
-/** Who gets the whole reply, and what its Share would post. */
+/** Who gets a reply that's joined from these pieces, and what its **Share** would post. */
 function audienceOf(
   pieces: readonly Reply[],
   verdict: Verdict,
   work: Work,
 ): Pick<Reply, 'private' | 'keptFrom' | 'again'> {
-  const kept = pieces.find(({ keptFrom }) => keptFrom)
+  const restricted = pieces.find(({ keptFrom }) => keptFrom)
   const waitsForMember = work.waiting.some(({ isForMember }) => isForMember)
-  const keptFrom = kept?.keptFrom ?? (verdict.isForMember || waitsForMember ? work.member?.strangers : undefined)
-  const again = keptFrom ? kept?.again : pieces[0]?.again
+  const keptFrom = restricted?.keptFrom ?? (verdict.isForMember || waitsForMember ? work.member?.strangers : undefined)
+  const again = keptFrom ? restricted?.again : pieces[0]?.again
   // Sharing the model's words alone would leave out the verdict or the question.
-  const isPrivate = pieces.some((each) => each.private) || (keptFrom !== undefined && !again)
+  const isPrivate = pieces.some((piece) => piece.private) || (keptFrom !== undefined && !again)
   return { ...(isPrivate && { private: true }), ...(keptFrom && { keptFrom }), ...(again && { again }) }
 }
 
@@ -90,28 +90,28 @@ export function joinReply(
     ...work.shown,
   ])
   const confirmation = confirmations.length > 0 ? joinConfirmations(confirmations, context) : undefined
-  const asked = question && questionReply(question, context)
-  const all = compact([...answers, confirmation, asked])
-  const [first] = all
+  const questioning = question && questionReply(question, context)
+  const pieces = compact([...answers, confirmation, questioning])
+  const [first] = pieces
   if (!first) return undefined
   const parts = [
     { role: 'answer' as const, blocks: verdict.lead },
     ...answers.flatMap((each) => partsOfReply(each, 'answer', 'usual')),
     ...(confirmation ? partsOfReply(confirmation, 'change', 'usual') : []),
-    ...(asked ? partsOfReply(asked, 'question', 'answer') : []),
+    ...(questioning ? partsOfReply(questioning, 'question', 'answer') : []),
     ...verdict.parts,
     notDoneNote(work),
   ]
-  const waits = asked && '(Nines asked for a Yes to some changes. The record shows whether it got one.)'
+  const yesRemark = questioning && '(Nines asked for a Yes to some changes. The record shows whether it got one.)'
   return withParts<Reply>(
     {
-      ...audienceOf(all, verdict, work),
+      ...audienceOf(pieces, verdict, work),
       ...(question?.asking.isForEverybody && { public: true }),
       blocks: [],
       answer: Object.assign({}, first.answer, verdict.answer && { verdict: verdict.answer }),
-      thread: Object.assign({}, ...all.map(({ thread }) => thread)),
+      thread: Object.assign({}, ...pieces.map(({ thread }) => thread)),
       remembered:
-        compact([written?.remembered, confirmation && '(Nines made the changes.)', waits]).join('\n') ||
+        compact([written?.remembered, confirmation && '(Nines made the changes.)', yesRemark]).join('\n') ||
         "(A reply, which isn't kept.)",
     },
     ...parts,

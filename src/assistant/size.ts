@@ -5,13 +5,10 @@ import { replaceMentions } from '../lib/format/mentions.ts'
 /** The tokens that a context keeps free for the model's reply. */
 export const REPLY_TOKENS = 1692
 
-/**
- * Estimates the tokens of a line. Some tokenizers make a token of each digit, and non-Latin scripts take more tokens as
- * they take more bytes.
- */
+/** Some tokenizers make a token of each digit, and non-Latin scripts take more tokens as they take more bytes. */
 function estimateTokens(line: string): number {
-  const sent = replaceMentions(line, () => '@1')
-  return 1 + Buffer.byteLength(sent) / 3.4 + (sent.match(/\d/g)?.length ?? 0) * 0.7
+  const asSent = replaceMentions(line, () => '@1')
+  return 1 + Buffer.byteLength(asSent) / 3.4 + (asSent.match(/\d/g)?.length ?? 0) * 0.7
 }
 
 /** Estimates the tokens of several lines, a little on the high side. */

@@ -40,7 +40,6 @@ interface DeployQuestion {
   readonly advice: string
   /** Nines itself takes the message for a question about whether to deploy, whatever the model makes of it. */
   readonly isAsked: boolean
-  /** The model's words. */
   readonly answer: string
 }
 
@@ -67,12 +66,11 @@ interface GateJson {
 interface Gate {
   readonly call: Call
   readonly reply: Reply | Refusal
-  /** Empty for a refusal. */
   readonly json: GateJson
 }
 
 /** The reply of /slo deploy in one line. Of several SLOs, it only has those that are held. */
-function oneLine({ blocks: [first, second], answer }: Reply): Text {
+function gateSummary({ blocks: [first, second], answer }: Reply): Text {
   const lead = first?.kind === 'text' ? first.text : []
   if (second?.kind !== 'list') return lead
   const { slos = [] } = answer as GateJson
@@ -80,7 +78,7 @@ function oneLine({ blocks: [first, second], answer }: Reply): Text {
   return spans(...lead, ...held.flatMap((item) => [' ', ...item]))
 }
 
-/** The budget is only blamed if it's known to be spent. */
+/** Says that the gate is closed, and only blames the budget if that's known to be spent. */
 function closedText(json: GateJson): string {
   if (json.verdict !== 'no') return 'My deploy gate is closed until I know more.'
   const { slos = [json] } = json
@@ -88,7 +86,7 @@ function closedText(json: GateJson): string {
   return isSpent ? 'My deploy gate is closed, because the budget is spent.' : 'My deploy gate is closed.'
 }
 
-/** The model may keep quiet about an exclusion that has opened the gate. Empty if there's none. */
+/** Names the excluded incidents that have opened the gate, since the model may keep quiet about them. Empty without any. */
 function exclusionsText(json: GateJson): string {
   const { slos = [json] } = json
   const names = slos.flatMap(({ name, excluded = [] }) => excluded.map((number) => `#${number} on ${name}`))
@@ -100,8 +98,8 @@ const UNCHECKED: Verdict = {
   parts: compact([caveat("I haven't checked a deploy gate, because I can't tell which SLO this is about.")]),
 }
 
-/** The SLOs that the message names, or else the channel's own, or else those of the thread's review. Undefined is no name. */
-async function namesMeant(message: string, reader: Reader): Promise<(string | undefined)[]> {
+/** The SLOs that a message names, or else the review's if the channel has none. `[undefined]` leaves the choice to /slo deploy. */
+async function sloNamesToCheck(message: string, reader: Reader): Promise<(string | undefined)[]> {
   const named = slosNamedIn(message, reader.slos)
   const review = named.length + ownSlos(reader).length === 0 ? await threadReview(reader) : undefined
   const meant = [...named, ...compact(review?.incidents.map((each) => sloOf(each, reader)) ?? [])]
@@ -120,14 +118,14 @@ async function askGate(name: string | undefined, asked: Context): Promise<Gate> 
   }
 }
 
-/** Whether enough is left, and the answer only depends on a policy's words that the model has read. Nines has no verdict on those. */
-async function isUpToWords(closed: readonly Gate[], reader: Turn): Promise<boolean> {
+/** Whether these gates have enough budget, and only depend on the text of a policy that the model has read and Nines can't judge. */
+async function dependsOnPolicyText(closed: readonly Gate[], reader: Turn): Promise<boolean> {
   if (closed.length === 0 || closed.some(({ json }) => json.verdict !== 'depends')) return false
   const slos = closed.flatMap(({ call }) => slosToJudge(call.raw.name, reader))
   const verdicts = (await loadStandings(reader, slos, reader.context.allowsOverrides)).map(decide)
-  const isRead = (each: (typeof verdicts)[number]): boolean =>
-    each.ground.kind === 'words' && each.budget.slo.place === reader.viewer.place
-  return verdicts.every((each) => !troubleAgainst(each, reader) && (each.answer === 'yes' || isRead(each)))
+  const isOpenOrUpToText = ({ answer, ground, budget }: (typeof verdicts)[number]): boolean =>
+    answer === 'yes' || (ground.kind === 'words' && budget.slo.place === reader.viewer.place)
+  return verdicts.every((verdict) => !troubleAgainst(verdict, reader) && isOpenOrUpToText(verdict))
 }
 
 /** Nines' own word on a deploy, beside an answer that may clear one. It's the worst of the SLOs that may be meant, as the asker sees them. */
@@ -137,47 +135,47 @@ export async function verdictFor(question: DeployQuestion, context: Context): Pr
   const reader = await openReader(withFreshReach(context))
   const unchecked = advice === 'ship' ? UNCHECKED : NO_VERDICT
   if (reader.slos.length === 0) return reader.viewer.readsWorkspace ? NO_VERDICT : unchecked
-  const gates = await Promise.all((await namesMeant(message, reader)).map((name) => askGate(name, context)))
+  const gates = await Promise.all((await sloNamesToCheck(message, reader)).map((name) => askGate(name, context)))
   const closed = gates.filter(({ json }) => json.verdict !== 'yes')
   const gate = closed.find(({ json }) => json.verdict === 'no') ?? closed[0] ?? (gates[0] as Gate)
   const { reply } = gate
   if (reply instanceof Refusal && reply.code !== 'no-data') return unchecked
   const isForMember = gates.some((each) => each.reply instanceof Refusal || each.reply.keptFrom)
-  if (!isForMember && (await isUpToWords(closed, reader))) {
+  if (!isForMember && (await dependsOnPolicyText(closed, reader))) {
     const words = (isAsked || advice !== '') && 'Enough budget is left, and the rest is its reading of your policy.'
     return { lead: [], parts: compact([note(words)]), answer: 'depends' }
   }
-  return { ...verdictOf(gate, question, context), isForMember }
+  return { ...presentGate(gate, question, context), isForMember }
 }
 
 /** With any other advice, the model's words may clear a release. */
 const HOLDING = ['fix', 'hold']
 
 /** Puts a closed gate before the answer if somebody has asked about a deploy and the model doesn't hold it. Otherwise its state goes below. */
-function verdictOf(gate: Gate, question: DeployQuestion, context: Context): Verdict {
+function presentGate(gate: Gate, question: DeployQuestion, context: Context): Verdict {
   const { reply } = gate
   const { advice, isAsked } = question
   const answer = gate.json.verdict
   const row = ranked('usual', ...(reply instanceof Refusal ? [] : buttonsOf(reply)))
   if (answer !== 'yes' && isAsked && !HOLDING.includes(advice)) {
-    const line = reply instanceof Refusal ? spans(`I can't clear a deploy. ${reply.message}`) : oneLine(reply)
+    const line = reply instanceof Refusal ? spans(`I can't clear a deploy. ${reply.message}`) : gateSummary(reply)
     // Without any advice, the question may be another one, which a "No" would seem to answer.
     const lead = answer === 'no' && advice === '' ? [bold('Hold other releases.'), ...line.slice(1)] : line
     return { lead: [text(...lead)], parts: [row], answer }
   }
-  return { lead: [], parts: compact([...stateParts(gate, question, context), isAsked && row]), answer }
+  return { lead: [], parts: compact([...gateStateParts(gate, question, context), isAsked && row]), answer }
 }
 
-/** The answer may hold a deploy for a reason of its own, and a "yes" as its last words would seem to overrule that. */
-function stateParts({ call, json }: Gate, { advice, isAsked, answer }: DeployQuestion, context: Context): Part[] {
+/** The gate's state as a button and a remark below the answer. An open gate gets no "yes", which would seem to overrule a "hold". */
+function gateStateParts({ call, json }: Gate, { advice, isAsked, answer }: DeployQuestion, context: Context): Part[] {
   const isOpen = json.verdict === 'yes'
   const state = context.button(`Deploy gate: ${isOpen ? 'open' : 'closed'}`, call)
   // The message may still have been about a deploy, so no other button pushes a closed gate out.
   const button = { ...ranked('usual', state), ...(!isOpen && { isKept: true as const }) }
   if (isOpen) return compact([note(exclusionsText(json)), (isAsked || advice !== '') && button])
   if (advice !== '' && !HOLDING.includes(advice)) return compact([caveat(bold(closedText(json))), button])
-  const forFix = context.allowsOverrides ? 'so a fix needs an override' : 'for a fix too'
-  if (advice === 'fix') return compact([caveat(isAsked && `My deploy gate is closed, ${forFix}.`), button])
+  const onFixes = context.allowsOverrides ? 'so a fix needs an override' : 'for a fix too'
+  if (advice === 'fix') return compact([caveat(isAsked && `My deploy gate is closed, ${onFixes}.`), button])
   // An answer that holds a deploy for its budget has said it already.
   const needsWords = isAsked && !answer.toLowerCase().includes('budget')
   return compact([note(needsWords && closedText(json)), button])

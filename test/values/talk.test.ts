@@ -2,7 +2,7 @@
 
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { sharesIn, statedShares } from '../../src/assistant/check/shares.ts'
+import { sharesIn, statedShares } from '../../src/assistant/check/common-figures.ts'
 import { timeOfDayText } from '../../src/values/clock-time.ts'
 import {
   clockTimesOf,

@@ -19,7 +19,7 @@ function isExample(beforeSum: string): boolean {
   return ['a', 'an', 'another'].includes(opening) && words(beforeSum).includes('would')
 }
 
-/** What's left of a budget is never an assumption, but a sum may give the share of one. */
+/** Whether the figure at `at` follows an "if" or begins an example. What's left of a budget is never an assumption. */
 function isAssumed(clause: string, at: number): boolean {
   const sumAt = clause.indexOf(SUM, at)
   const lead = sumAt < 0 ? clause : clause.slice(0, sumAt)
@@ -28,7 +28,7 @@ function isAssumed(clause: string, at: number): boolean {
   return sumAt >= 0 && isExample(lead.slice(lead.lastIndexOf(SUM) + 1))
 }
 
-/** The scanner takes a quarter for three months. */
+/** Adds "25%" for "a quarter", which the scanner takes for three months. */
 const readingsOf = (figure: string): string[] => (figure.endsWith('quarter') ? [figure, '25%'] : [figure])
 
 /** The figures that only stand in assumptions. "If it lasts 20 minutes, call us" gives "20 minutes". */
@@ -59,7 +59,7 @@ const LEAD_WORDS = 3
 /** In "99% of users", it's no target at all. */
 const IS_SHARE = /^of (?:the )?(?:users|customers|budget)/
 
-/** As in "you promise 99.5%", "your checkout SLO of 99.5%", "99.5% is your SLO" and "the 99.5% SLO you have". */
+/** Whether the words around a target give it to somebody, as in "you promise 99.5%", "your SLO of 99.5%" and "99.5% is your SLO". */
 function hasOwner(before: readonly string[], after: readonly string[]): boolean {
   const [subject, verb] = before.slice(-2)
   const isPromised = (subject === 'you' || subject === 'we') && (verb === 'promise' || verb === 'offer')
@@ -71,14 +71,16 @@ function hasOwner(before: readonly string[], after: readonly string[]): boolean 
 }
 
 /** Whether the words around a target say that somebody has it. "Lower your SLO to" and "a better one is" don't. */
-function isStated(before: readonly string[], after: readonly string[]): boolean {
-  const lead = before.slice(-LEAD_WORDS)
-  const last = lead.at(-1) ?? ''
-  if (OWNING.has(last) || hasOwner(before, after) || IS_SHARE.test(after.join(' '))) return true
-  if (['to', 'be'].includes(last) || COMPARING.has(last) || before.includes('set')) return false
-  return !lead.some((word) => ADVISING.has(word)) && lead.some((word) => OWNING.has(word) || STATING.has(word))
+function isStatedTarget(before: readonly string[], after: readonly string[]): boolean {
+  const nearWords = before.slice(-LEAD_WORDS)
+  const previous = nearWords.at(-1) ?? ''
+  if (OWNING.has(previous) || hasOwner(before, after) || IS_SHARE.test(after.join(' '))) return true
+  if (['to', 'be'].includes(previous) || COMPARING.has(previous) || before.includes('set')) return false
+  if (nearWords.some((word) => ADVISING.has(word))) return false
+  return nearWords.some((word) => OWNING.has(word) || STATING.has(word))
 }
 
+/** Whether a target is compared or judged, as in "below 99.9%" and "99.9% leaves 43 minutes". */
 const isWeighed = (before: readonly string[], [next = '']: readonly string[]): boolean =>
   COMPARING.has(before.at(-1) ?? '') || JUDGING.has(next) || before.join(' ') === 'at'
 
@@ -90,8 +92,8 @@ const GENERIC = wordSet(
 const LIKENING = wordSet('like such say example g')
 
 function isTextbookTarget(before: readonly string[]): boolean {
-  const isAnyOne = before.some((word) => word === 'a' || word === 'an') && before.every((word) => GENERIC.has(word))
-  return isAnyOne || LIKENING.has(before.findLast((word) => word !== 'as') ?? '')
+  const isGeneric = before.some((word) => word === 'a' || word === 'an') && before.every((word) => GENERIC.has(word))
+  return isGeneric || LIKENING.has(before.findLast((word) => word !== 'as') ?? '')
 }
 
 /**
@@ -99,27 +101,23 @@ function isTextbookTarget(before: readonly string[]): boolean {
  * @param marked those that the model wrote "as target", which is the only way to tell outside English
  */
 export function weighedTargets(text: string, marked: readonly string[]): string[] {
-  const mentions = text.split(/[.,:!?;](?:\s|$)|\n/).flatMap((clause) =>
-    scan(clause)
-      .filter(({ kind, value }) => ['percent', 'nines'].includes(kind) || (kind === 'number' && value > 99))
-      .map(({ kind, value, from, to }) => {
-        const before = letterWords(clause.slice(0, from).split('%').at(-1) ?? '')
-        const after = letterWords(clause.slice(to))
-        return {
-          target: Number((kind === 'number' ? value : value * 100).toFixed(6)),
-          isFact: isStated(before, after),
-          // "99.9%, because…" answers "which one would you pick?".
-          isAdvice:
-            (text.startsWith(`${clause}, because`) && !clause.includes(' ')) ||
-            isWeighed(before, after) ||
-            isTextbookTarget(before) ||
-            letterWords(clause).some((word) => ADVISING.has(word)),
-        }
-      }),
-  )
-  return [...Map.groupBy(mentions, ({ target }) => target)].flatMap(([target, all]) => {
-    const isMeant = marked.includes(`${target}%`) || all.some(({ isAdvice }) => isAdvice)
-    return isUsualTarget(String(target)) && isMeant && !all.some(({ isFact }) => isFact) ? `${target}%` : []
+  const mentions = text.split(/[.,:!?;](?:\s|$)|\n/).flatMap((clause) => {
+    // "99.9%, because…" answers "which one would you pick?".
+    const isPick = text.startsWith(`${clause}, because`) && !clause.includes(' ')
+    const advises = isPick || letterWords(clause).some((word) => ADVISING.has(word))
+    return scan(clause).flatMap(({ kind, value, from, to }) => {
+      const mayBeTarget = ['percent', 'nines'].includes(kind) || (kind === 'number' && value > 99)
+      if (!mayBeTarget) return []
+      const before = letterWords(clause.slice(0, from).split('%').at(-1) ?? '')
+      const after = letterWords(clause.slice(to))
+      const target = Number((kind === 'number' ? value : value * 100).toFixed(6))
+      const isAdvice = advises || isWeighed(before, after) || isTextbookTarget(before)
+      return { target, isAdvice, isFact: isStatedTarget(before, after) }
+    })
+  })
+  return [...Map.groupBy(mentions, ({ target }) => target)].flatMap(([target, uses]) => {
+    const isAdvised = marked.includes(`${target}%`) || uses.some(({ isAdvice }) => isAdvice)
+    return isUsualTarget(String(target)) && isAdvised && !uses.some(({ isFact }) => isFact) ? `${target}%` : []
   })
 }
 

@@ -12,7 +12,7 @@ import { blocksOfModel, LEFT_OUT, linesOf, type Origin } from '../markdown.ts'
 import { supposedFullShare, supposedShares, weighedTargets } from './assumptions.ts'
 import { isCommonFactor, isPeriodLength, makesWindow, speaksOfBudget } from './common-figures.ts'
 import { type KnownFigures, knownFigures } from './figures.ts'
-import { byDeleting, commandsIn, deletingWords, type Evidence, findOrigins, type Measured } from './origins.ts'
+import { commandsIn, deletingWords, type Evidence, findOrigins, groupByDeleting, type Measured } from './origins.ts'
 import { CODE, type Restated, withRestated } from './restated.ts'
 import { type Calendar, type Sum, withExactOperands, withSums } from './sums.ts'
 
@@ -46,25 +46,23 @@ function proseOf(blocks: readonly Block[]): string {
 }
 
 /** Shortens a text between words and outside code, so that no figure or command loses its end. */
-function atMost(text: string, most: number): string {
+function shortenOutsideCode(text: string, most: number): string {
   if (text.length <= most) return text
-  const start = cut(text, most).replace(/(?<!\S)\S*$/, '')
-  const last = [...start.matchAll(CODE)].at(-1)
-  const isOpen = last && !last[2] && !last[4]
-  return `${isOpen ? start.slice(0, last.index) : start}${last?.[1] ? '\n\n' : ''}…`
+  const kept = cut(text, most).replace(/(?<!\S)\S*$/, '')
+  const lastCode = [...kept.matchAll(CODE)].at(-1)
+  const [, fence, closingFence, , closingTicks] = lastCode ?? []
+  const endsInCode = lastCode && !closingFence && !closingTicks
+  return `${endsInCode ? kept.slice(0, lastCode.index) : kept}${fence ? '\n\n' : ''}…`
 }
 
 /** Such as '“--force” and “-A” aren't in Failover.'. `one` and `several` are the two forms of the rest. Undefined without any names. */
-function warning(all: readonly string[], one: string, several: string): string | undefined {
-  const names = [...new Set(all)].map((name) => quoted(name, LONGEST_NAME))
-  const more = names.length > MOST_NAMED && `${names.length - MOST_NAMED} more`
-  return names[0] && `${listText(compact([...names.slice(0, MOST_NAMED), more]))} ${names[1] ? several : one}`
+function warningAbout(subjects: readonly string[], one: string, several: string): string | undefined {
+  const names = [...new Set(subjects)].map((name) => quoted(name, LONGEST_NAME))
+  const others = names.length > MOST_NAMED && `${names.length - MOST_NAMED} more`
+  return names[0] && `${listText(compact([...names.slice(0, MOST_NAMED), others]))} ${names[1] ? several : one}`
 }
 
-/**
- * Warns of commands that delete something, or differ from a document's.
- * @param expectsSource the team has documents, so people would take any code for a runbook's
- */
+/** Warns of commands that delete something, or differ from a document's. With `expectsSource`, any code may pass for a runbook's. */
 function checkCommands(blocks: readonly Block[], origins: ReturnType<typeof findOrigins>, expectsSource: boolean) {
   const checked = expectsSource ? blocks : blocks.filter(({ kind }) => kind === 'code')
   const { adapted = [], new: invented = [] } = Object.groupBy(
@@ -72,23 +70,23 @@ function checkCommands(blocks: readonly Block[], origins: ReturnType<typeof find
     origins.ofCommand,
   )
   // Known parts may add up to a command that deletes something else, so that one is marked as a whole.
-  const steps = invented.map(byDeleting)
-  const deleting = steps.flatMap((each) => each.deleting ?? []).map(deletingWords)
-  const changed = steps.flatMap(({ others = [] }) => others.flatMap((step) => origins.changesIn(step) ?? []))
+  const steps = invented.map(groupByDeleting)
+  const deleting = steps.flatMap((step) => step.deleting ?? []).map(deletingWords)
+  const changed = compact(steps.flatMap(({ others = [] }) => others.map(origins.differencesFromDocument)))
   const byTitle = Map.groupBy(changed, ({ title }) => title)
   return {
     isAdapted: adapted.length + changed.length > 0,
     warnings: compact([
-      expectsSource && warning(deleting, 'deletes something, so take care.', 'delete something, so take care.'),
+      expectsSource && warningAbout(deleting, 'deletes something, so take care.', 'delete something, so take care.'),
       ...[...byTitle].map(([title, changes]) => {
         const parts = changes.flatMap((change) => change.parts)
-        return warning(parts, `isn't in ${title}.`, `aren't in ${title}.`)
+        return warningAbout(parts, `isn't in ${title}.`, `aren't in ${title}.`)
       }),
     ]),
   }
 }
 
-/** Finds the results whose operands are all backed, and the operands that aren't. A sum may use an earlier sound result. */
+/** Splits sums into the `sound` results, whose operands are all backed, and the `invented` operands. A sum may use a sound result. */
 function checkSums(sums: readonly Sum[], known: KnownFigures) {
   const sound: string[] = []
   const invented: string[] = []
@@ -101,13 +99,13 @@ function checkSums(sums: readonly Sum[], known: KnownFigures) {
       !term.some((operand) => operand !== '1' && known.isGiven(operand, sound))
     const baseless = costs.filter(isBaseless).flat()
     const unknown = unbacked.filter(
-      (each) => baseless.includes(each) || !factors.includes(each) || !isCommonFactor(each),
+      (figure) => baseless.includes(figure) || !factors.includes(figure) || !isCommonFactor(figure),
     )
-    const unsaid = lengths
-      .filter(({ minutes }) => !minutes.some((each) => isPeriodLength(each) || known.hasMinutes(each, sound)))
+    const unknownLengths = lengths
+      .filter(({ minutes }) => !minutes.some((figure) => isPeriodLength(figure) || known.hasMinutes(figure, sound)))
       .flatMap((length) => length.operands)
-    invented.push(...(unknown.length > 0 ? unknown : unsaid))
-    if (unknown.length + unsaid.length === 0) sound.push(...compact([result, unrounded]))
+    invented.push(...(unknown.length > 0 ? unknown : unknownLengths))
+    if (unknown.length + unknownLengths.length === 0) sound.push(...compact([result, unrounded]))
   }
   return { sound, invented }
 }
@@ -131,9 +129,9 @@ function wordsOnBudget(blocks: readonly Block[]): string {
   const sentences = blocks.flatMap((block) => {
     const prose = proseOf([block])
     if (block.kind === 'heading') isUnderHeading = speaksOfBudget(prose)
-    const isWhole = isUnderHeading || isLedIn || (block.kind === 'table' && speaksOfBudget(prose))
+    const isAllOnBudget = isUnderHeading || isLedIn || (block.kind === 'table' && speaksOfBudget(prose))
     isLedIn = isLeadIn(block, prose) && speaksOfBudget(prose)
-    if (isWhole) return prose
+    if (isAllOnBudget) return prose
     return prose.split(/(?<=[.!?]) |\n/).filter((sentence) => speaksOfBudget(sentence))
   })
   return sentences.join('\n')
@@ -151,9 +149,9 @@ function render(markdown: string, evidence: Evidence, calendar: Calendar, longes
   const quotable = [typed, ...documents.map(({ text }) => text)].join('\n')
   // Sums are longer than their results, but no reply has to be read further than this.
   const longestRead = 3 * longest
-  const plain = withRestated(JSON_TEXT.test(markdown) ? '' : atMost(markdown, longestRead), quotable, facts)
+  const plain = withRestated(JSON_TEXT.test(markdown) ? '' : shortenOutsideCode(markdown, longestRead), quotable, facts)
   const { text, sums } = withSums(withExactOperands(plain.text, typed), calendar, isBudget)
-  const blocks = blocksOfModel(atMost(text, longest), {
+  const blocks = blocksOfModel(shortenOutsideCode(text, longest), {
     originOf: (address) => addresses.getOrInsertComputed(address, origins.ofAddress),
     mayMention: (mention) => mention.length > 1 && facts.includes(mention),
   })

@@ -1,17 +1,16 @@
-// The figures that a language model may use without a sum: the calendar's, small counts, and those that people shorten in chat.
+// The figures that a language model may use without a sum: the calendar's, small counts, and other spellings of what people wrote.
 
+import { ONE, type Ratio, sub, toNumber } from '../../lib/math/rational.ts'
 import { minutesOf, startBefore } from '../../values/clock-time.ts'
+import { lowerEndsIn, valuesInMessage } from '../../values/messages.ts'
 import { HOUR, MINUTE } from '../../values/scan/lengths.ts'
 import { scan } from '../../values/scan/scan.ts'
 import type { ScannedValue } from '../../values/types.ts'
+import { isShare } from '../../values/values.ts'
 
-/**
- * Numbers up to this one appear in any material, as the numbers of lines and phases. Written as words, they usually
- * count things that the material lists.
- */
+/** Numbers up to this one are in any material, as those of entries and phases. In words, they usually count things that it lists. */
 export const SMALL = 12
 
-/** Words that have this speak of an error budget. */
 export const speaksOfBudget = (text: string): boolean =>
   letterWords(text).some((word) => word.includes('budget') || word === 'slo' || word === 'slos')
 
@@ -47,7 +46,7 @@ export const isPeriodLength = (minutes: number): boolean =>
 
 /** Whether these multiply to a window in minutes, the unit of every sum, as 30 * 24 * 60 does. */
 export function makesWindow(operands: readonly string[]): boolean {
-  const product = operands.reduce((all, each) => all * Number(each.replaceAll(',', '')), 1)
+  const product = operands.reduce((soFar, operand) => soFar * Number(operand.replaceAll(',', '')), 1)
   return isWindowLength(product * 60)
 }
 
@@ -69,6 +68,7 @@ const DAY = 24 * HOUR
 const SETTING = /(?<![\w.,])\d{2,6}00(?![\w%]|[.,]\d| [a-z]+s\b)/g
 const RANGE = /\d:\d\d\D{1,12}\d\d?:\d\d/
 
+/** The length of a range of two bare times: "23:00 to 00:20" gives [80]. Empty for any other value. */
 function rangeMinutes({ kind, parts }: ScannedValue): number[] {
   const { fromTime, toTime, ...others } = parts ?? {}
   if (kind !== 'range' || !fromTime || !toTime || Object.values(others).some(Boolean)) return []
@@ -84,7 +84,7 @@ export function impliedLengths(material: string): string[] {
 }
 
 /** The material, with a further line for each figure that it has shortened. "2 to 15%" adds "2%" and "15%". */
-export function writtenOut(material: string): string {
+export function withFiguresSpelledOut(material: string): string {
   const ends = [...material.matchAll(SHARED_UNIT)].flatMap(([, from, to, unit]) => [`${from}${unit}`, `${to}${unit}`])
   return [
     material,
@@ -103,4 +103,44 @@ export function hasShortUnit(amount: string, material: string): boolean {
 export function numbersFor({ kind, value }: ScannedValue): number[] {
   if (kind !== 'length') return [value]
   return [value / MINUTE, ...[value / HOUR, value / DAY].filter(Number.isInteger)]
+}
+
+/** A text with more counts than this is a table or a log, in which some quotient fits any share. */
+const MOST_COUNTS = 6
+
+/** Each fraction that a text may stand for, with its rest. "58%", "0.58" and "58 of 100" all give 0.58 and 0.42. */
+export function sharesIn(text: string): number[] {
+  const values = scan(text)
+  const counts = values.flatMap(({ kind, value }) => (kind === 'number' || kind === 'rate' ? value : []))
+  const quotients = counts.length > MOST_COUNTS ? [] : counts.flatMap((part) => counts.map((whole) => part / whole))
+  const stated = [...values, ...valuesInMessage(text), ...lowerEndsIn(text)].filter(isShare).map(({ value }) => value)
+  return [...stated, ...counts, ...quotients].filter((each) => each > 0 && each < 1).flatMap((each) => [each, 1 - each])
+}
+
+/** People give no finer fraction in words. */
+const FINEST_FRACTION = 12n
+
+/** The exact fractions that a text states, each with its rest. "A third" gives 1/3 and 2/3. */
+export const statedShares = (text: string): Ratio[] =>
+  valuesInMessage(text).flatMap((value) =>
+    isShare(value) && value.amount ? [value.amount, sub(ONE, value.amount)] : [],
+  )
+
+/**
+ * Puts the stated fraction in place of each percentage that only rounds it. A model writes "a third" as 33%, which would make 9.9
+ * minutes of 10. A percentage that was stated itself stays.
+ */
+export function withExactFractions(
+  written: string,
+  stated: readonly Ratio[],
+  print: (fraction: Ratio) => string,
+): string {
+  return written.replace(/(?<![\d.])\d+(?:\.(\d+))?%/g, (percentage, places = '') => {
+    const gapTo = (share: Ratio): number => Math.abs(100 * toNumber(share) - Number.parseFloat(percentage))
+    if (stated.some((share) => gapTo(share) < 1e-12)) return percentage
+    // Two thirds may have been cut off, as in 66%.
+    const isRounded = (share: Ratio): boolean => gapTo(share) < 0.9 * 10 ** -places.length
+    const fraction = stated.find((share) => share.d <= FINEST_FRACTION && isRounded(share))
+    return fraction ? print(fraction) : percentage
+  })
 }

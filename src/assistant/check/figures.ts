@@ -5,6 +5,7 @@
 
 import { minutesOf, startBefore } from '../../values/clock-time.ts'
 import { clockTimesOf, valuesInMessage } from '../../values/messages.ts'
+import { HOUR } from '../../values/scan/lengths.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { DAY } from '../../values/scan/times.ts'
 import type { ScannedValue } from '../../values/types.ts'
@@ -15,7 +16,7 @@ import {
   numbersFor,
   SMALL,
   speaksOfBudget,
-  writtenOut,
+  withFiguresSpelledOut,
 } from './common-figures.ts'
 
 /** An address, or a name with a digit in it, such as "us-east-1", "SEV1", "7.0.1" or "24/7". */
@@ -52,12 +53,12 @@ const COSTS = ['length', 'percent', 'part', 'nines', 'money']
 
 const isWindow = ({ kind, value }: ScannedValue): boolean => kind === 'length' && isWindowLength(value)
 
-/** "27,000 requests in 30 days" and "a 28-day window" name a period to count in, but "it lasted 7 days" is a claim. */
+/** Whether a length names a period to count in, as in "27,000 requests in 30 days". "It lasted 7 days" is a claim instead. */
 function isPeriod(amount: ScannedValue, words: string): boolean {
   if (!isWindow(amount)) return false
-  const end = /[.!?]\s|\n/
-  const rest = `${words.slice(0, amount.from).split(end).at(-1)} ${words.slice(amount.to).split(end)[0]}`
-  return /\d|window|rolling/i.test(rest) || speaksOfBudget(rest)
+  const sentenceEnd = /[.!?]\s|\n/
+  const around = `${words.slice(0, amount.from).split(sentenceEnd).at(-1)} ${words.slice(amount.to).split(sentenceEnd)[0]}`
+  return /\d|window|rolling/i.test(around) || speaksOfBudget(around)
 }
 
 /** Reads a time of day. People leave out the "pm", so "2:05" may be 14:05, but "02:05" can't. */
@@ -71,21 +72,23 @@ const DAY_SECONDS = 86_400
 /** The number that stands before its unit. */
 const lastNumeral = (text: string): string => text.match(NUMERAL)?.at(-1)?.replaceAll(',', '') ?? ''
 
-/** How far a rounded value may be off, which is half of its last digit's worth. Nothing is rounded into a target, which would then look met. */
+/** How far a rounded value may be off, which is half of its last digit's worth: 30 seconds for "43 minutes". */
 function roundingMargin({ kind, text, value }: ScannedValue): number {
-  const [numeral = '', second] = text.match(NUMERAL)?.map((each) => each.replaceAll(',', '')) ?? []
-  if (second !== undefined) return kind === 'length' ? 30 : 0
+  const [numeral = '', secondNumeral] = text.match(NUMERAL)?.map((each) => each.replaceAll(',', '')) ?? []
+  if (secondNumeral !== undefined) return kind === 'length' ? 30 : 0
   // "Three hours" is rounded as "3 hours" is.
-  if (numeral === '' && kind === 'length') return value > 3600 && value % 3600 === 0 ? 1800 : 0
+  if (numeral === '' && kind === 'length') return value > HOUR && value % HOUR === 0 ? HOUR / 2 : 0
+  // Nothing is rounded into a target, which would then look met.
   const isTarget = kind === 'percent' && value > 0.99 && (value === 1 || isUsualTarget(numeral))
   if (!Number(numeral) || isTarget) return 0
-  const [whole = '', places = ''] = numeral.split('.')
+  const [whole = '', decimals = ''] = numeral.split('.')
   // "About 170,000" is rounded to its last digit that isn't 0, but "100,000" doesn't stand for 140,000.
-  const zeros = places === '' && whole.length > 3 ? Math.min(whole.length - 2, /0*$/.exec(whole)?.[0].length ?? 0) : 0
-  return Math.min((value / Number(numeral)) * 10 ** (zeros - places.length), value / 2) / 2
+  const zeros = decimals === '' && whole.length > 3 ? Math.min(whole.length - 2, /0*$/.exec(whole)?.[0].length ?? 0) : 0
+  const lastDigitsWorth = (value / Number(numeral)) * 10 ** (zeros - decimals.length)
+  return Math.min(lastDigitsWorth, value / 2) / 2
 }
 
-/** One value can hold several figures, as a range does. */
+/** The figures of a scanned value. "14:02 to 14:49" has two, and a day has none. */
 function splitIntoFigures(amount: ScannedValue): Figure[] {
   const { kind, text, value } = amount
   if (kind === 'day' || kind === 'period') return []
@@ -96,7 +99,7 @@ function splitIntoFigures(amount: ScannedValue): Figure[] {
 }
 
 /** Whether a bare number names something, such as a year, a status code, a version or a product, and counts nothing. */
-function isName({ text, from, to, value }: ScannedValue, words: string): boolean {
+function isIdentifier({ text, from, to, value }: ScannedValue, words: string): boolean {
   const before = words.slice(Math.max(0, from - 20), from)
   const after = words.slice(to, to + 20)
   if (Number.isNaN(value) || LABEL.test(before) || /^(?:xx|G\b|[GM]i\b|-bit\b)/.test(after)) return true
@@ -104,17 +107,13 @@ function isName({ text, from, to, value }: ScannedValue, words: string): boolean
   return YEAR_OR_STATUS.test(text) || (CAPITALISED.test(before) && !HEDGE.test(before))
 }
 
-/**
- * Whether a value is a figure that has to be checked. "Ten minutes" and "forty customers" are, but "half", "tomorrow"
- * and "the second wave" aren't.
- */
+/** Whether a value has to be checked. "Ten minutes" and "forty customers" do, but "half", "tomorrow" and "the second wave" don't. */
 function isFigure(amount: ScannedValue, words: string): boolean {
   const { kind, text, value } = amount
-  if (kind === 'number') return (value > SMALL || !Number.isInteger(value)) && !isName(amount, words)
+  if (kind === 'number') return (value > SMALL || !Number.isInteger(value)) && !isIdentifier(amount, words)
   if (/\d/.test(text)) return true
-  return (
-    ['length', 'percent', 'nines', 'money'].includes(kind) && /^(?!an? )\w+[ -]\w/i.test(text) && !Number.isNaN(value)
-  )
+  const hasNumberAndUnit = /^(?!an? )\w+[ -]\w/i.test(text)
+  return ['length', 'percent', 'nines', 'money'].includes(kind) && hasNumberAndUnit && !Number.isNaN(value)
 }
 
 const isCost = (amount: ScannedValue, words: string): boolean =>
@@ -136,7 +135,7 @@ const UNSPACED = /[\p{scx=Han}\p{scx=Hiragana}\p{scx=Katakana}\p{scx=Thai}]/gu
 /** 1,296 as German or French writes it. */
 const GROUPED = /(?<![\d.,])[1-9]\d{0,2}(?:[.\p{Zs}]\d{3})+(?!\d)/gu
 
-const withoutNames = (text: string): string =>
+const blankOutNames = (text: string): string =>
   text
     .replace(UNSPACED, ';')
     .replace(WITH_SLASHES, (day) => '_'.repeat(day.length))
@@ -168,7 +167,7 @@ const RELATIVE = /^ (?:later?|after(?:wards?)?|earl(?:y|ier)|before(?:hand)?|soo
  * Whether a length is the rough distance of two times, as in "two minutes later" or "within half an hour". A long thread has
  * nearly every distance, so a length in digits or one that stands by itself, which may be a cost, still needs its sum.
  */
-function isDistance({ kind, text, value, from, to }: ScannedValue, words: string, figures: readonly Figure[]): boolean {
+function isTimeGap({ kind, text, value, from, to }: ScannedValue, words: string, figures: readonly Figure[]): boolean {
   if (kind !== 'length' || /\d/.test(text)) return false
   const lead = words.slice(Math.max(0, from - 16), from).toLowerCase()
   const isRelative = RELATIVE.test(words.slice(to, to + 12)) && !/\b(?:for|lasted) $/.test(lead)
@@ -178,7 +177,7 @@ function isDistance({ kind, text, value, from, to }: ScannedValue, words: string
   return times.some((first) => times.some((second) => Math.abs(second - first - value) <= value / 10))
 }
 
-/** Days aren't checked, so neither is the distance of two, as in "one week" or "three days later". */
+/** Whether a length is the distance of two days, as in "one week" or "three days later". Days aren't checked, so neither is that. */
 function isBetweenDays({ kind, text, value, from, to }: ScannedValue, words: string): boolean {
   if (kind !== 'length' || /\d/.test(text) || value % DAY_SECONDS !== 0 || value > 14 * DAY_SECONDS) return false
   if (/\b(?:for|lasted|took) $/i.test(words.slice(Math.max(0, from - 8), from))) return false
@@ -196,7 +195,7 @@ function bareHours(material: string): Figure[] {
   )
 }
 
-/** Tools print a length under an hour as "00:41:17", and people drop its seconds. After a date, it's a time. */
+/** Reads "00:41:17", as tools print a length, with and without its seconds, which people drop. After a date, it's a time. */
 function stopwatchLengths(material: string): Figure[] {
   return [...material.matchAll(/(?<![\d:]|\d[ T])0?0:([0-5]\d):([0-5]\d)(?!\d)/g)].flatMap(([, minutes, seconds]) => [
     figure('length', 60 * Number(minutes)),
@@ -222,10 +221,7 @@ const inAnyUnit = (value: number): Figure[] => [
 ]
 
 export interface KnownFigures {
-  /**
-   * Lists the figures of a text that the material doesn't back, as the text writes them. `results` are the results of
-   * the text's sums.
-   */
+  /** Lists the figures of a text that neither the material nor the `results` of its sums back, as the text writes them. */
   missingFrom(text: string, results?: readonly string[], isAnswer?: boolean): string[]
   /** Whether a sum may use this number, length or time. */
   hasOperand(operand: string, results: readonly string[]): boolean
@@ -235,18 +231,14 @@ export interface KnownFigures {
   hasMinutes(minutes: number, results: readonly string[]): boolean
 }
 
-/**
- * Collects the figures in the material, so that any number of the model's texts can be checked for invented figures.
- * @param measured the values of queries' results
- */
+/** Collects the figures in the material, and the `measured` values of queries, so that the model's texts can be checked against them. */
 export function knownFigures(material: string, measured: readonly number[] = []): KnownFigures {
-  const spelled = withoutNames(material).replace(/[*`]/g, '').replace(/\s+/g, ' ')
-  // `amounts` are the material's values as scanned, and `stated` their single figures.
-  const amounts = writtenOut(material)
+  const flatMaterial = blankOutNames(material).replace(/[*`]/g, '').replace(/\s+/g, ' ')
+  const amounts = withFiguresSpelledOut(material)
     .split('\n')
-    .flatMap((line) => (line.trim() === '' ? [] : scan(withoutNames(line))))
+    .flatMap((line) => (line.trim() === '' ? [] : scan(blankOutNames(line))))
   const stated = amounts.flatMap(splitIntoFigures)
-  const all = [
+  const materialFigures = [
     ...stated,
     ...impliedFigures(stated, material),
     ...secondsBetween(material),
@@ -254,11 +246,11 @@ export function knownFigures(material: string, measured: readonly number[] = [])
     ...stopwatchLengths(material),
     ...measured.map(Math.abs).flatMap(inAnyUnit),
   ]
-  /** The words around a figure decide how it's scanned, so a copied one may come out differently. */
+  /** Whether the material has these very characters. Its words around them may have made the scanner read them differently. */
   const isCopied = ({ kind, text }: ScannedValue): boolean =>
     kind !== 'number' &&
     new RegExp(`(?<!\\d[.,:]?)${text.split(/\s+/).map(RegExp.escape).join(' ?')}(?![\\p{L}\\d]|[.,:]\\d)`, 'iu').test(
-      spelled,
+      flatMaterial,
     )
 
   /**
@@ -273,11 +265,12 @@ export function knownFigures(material: string, measured: readonly number[] = [])
     if (amount.kind === 'number') return isWritten(amount.value, roundingMargin(amount))
     // A length's value is in seconds, and 1,380 errors aren't 23 minutes.
     const withoutUnit = ['percent', 'length'].includes(amount.kind) ? numeral : amount.value
-    const isCounted = (value: number): boolean => all.some((known) => known.unit === 'number' && known.value === value)
+    const isCounted = (value: number): boolean =>
+      materialFigures.some((known) => known.unit === 'number' && known.value === value)
     // A 0.58 is more likely 58% than 0.58%.
     const isRare = numeral > SMALL || (numeral > 1 && /\.\d\d/.test(amount.text))
     if (isRare && (isCounted(numeral) || isCounted(withoutUnit))) return true
-    return !COSTS.includes(amount.kind) && hasShortUnit(amount.text, spelled)
+    return !COSTS.includes(amount.kind) && hasShortUnit(amount.text, flatMaterial)
   }
   // A number without a unit may repeat any number that the material writes outside its times and dates.
   const written = amounts.filter(({ kind }) => !['time', 'range', 'day', 'period'].includes(kind))
@@ -288,10 +281,11 @@ export function knownFigures(material: string, measured: readonly number[] = [])
   const isWritten = (numeral: number, rounding: number): boolean =>
     writtenValues.some((value) => Math.abs(value - numeral) <= rounding + 1e-9 * numeral)
 
-  // A number that counts nothing may be a part of anything but a time: the 4.87 of "v4.87", the 128 of "[-1,128]", or a date's day.
+  // These include the 128 of "[-1,128]", and a date's day.
   const fragments = new Set(
     material.replace(/\d+(?::\d\d)+|\d{1,3}(?:,\d{3}){2,}|(?<![\d,[(-])\d{1,3},\d{3}/g, ' ').match(/\d+(?:\.\d+)?/g),
   )
+  /** Whether a number that counts nothing is a part of something in the material but a time, as 4.87 is of "v4.87". */
   function isFragment({ kind, text, value, to }: ScannedValue, words: string): boolean {
     const isCount = Number.isInteger(value) && COUNTED.test(words.slice(to, to + 20))
     return kind === 'number' && words !== text && fragments.has(text) && !isCount
@@ -305,9 +299,9 @@ export function knownFigures(material: string, measured: readonly number[] = [])
 
   /** The values of a text that `isChecked` picks, and that neither the material nor the results of its sums back. */
   function missingFrom(text: string, results: readonly string[] = [], isChecked = isFigure): string[] {
-    const words = withoutNames(text).replace(GROUPED, withEnglishGroups)
-    const worked = results.flatMap((result) => scan(result)).flatMap(splitIntoFigures)
-    const backing = [...all, ...worked, ...impliedFigures(worked, '')]
+    const words = blankOutNames(text).replace(GROUPED, withEnglishGroups)
+    const resultFigures = results.flatMap((result) => scan(result)).flatMap(splitIntoFigures)
+    const backing = [...materialFigures, ...resultFigures, ...impliedFigures(resultFigures, '')]
     // The model may put a unit on a sum's plain result, as in "${= 400,000 * 10%}".
     const bare = results.flatMap((result) => (/^-?[\d,.]+$/.test(result) ? Number(lastNumeral(result)) : []))
     const numbers = results.map((result) => Number(lastNumeral(result)))
@@ -320,13 +314,13 @@ export function knownFigures(material: string, measured: readonly number[] = [])
       isCopied(amount) ||
       isFragment(amount, words) ||
       isBetweenDays(amount, words) ||
-      isDistance(amount, words, all)
+      isTimeGap(amount, words, materialFigures)
     return scan(words).flatMap((amount) => (isChecked(amount, words) && !isBacked(amount) ? amount.text : []))
   }
 
   function isGiven(operand: string, results: readonly string[]): boolean {
-    const isBackedWith = (more: readonly string[]): boolean =>
-      missingFrom(operand.replace(/^([\d.]+)m$/, '$1'), more, (amount) => !isWindow(amount)).length === 0
+    const isBackedWith = (extraResults: readonly string[]): boolean =>
+      missingFrom(operand.replace(/^([\d.]+)m$/, '$1'), extraResults, (amount) => !isWindow(amount)).length === 0
     // Most operands are backed without the results, and scanning the results again for each operand would be slow.
     return isBackedWith([]) || isBackedWith([...new Set(results)])
   }

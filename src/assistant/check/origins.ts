@@ -70,7 +70,8 @@ const LABEL = /^(?:([\w.-]+)\/)?[\w.-]{1,63}(?:[!=]?=[\w.:$-]{0,80})?$/
 
 function isLabel(text: string): boolean {
   const [label, prefix] = LABEL.exec(text) ?? []
-  return prefix ? LABEL_DOMAINS.some((domain) => `.${prefix}`.endsWith(`.${domain}`)) : !!label && !label.includes('.')
+  if (prefix) return LABEL_DOMAINS.some((domain) => `.${prefix}`.endsWith(`.${domain}`))
+  return label !== undefined && !label.includes('.')
 }
 
 /** Such as "kubernetes.io/os=linux,tier=web". */
@@ -91,13 +92,14 @@ export function commandsIn(markdown: string): string[] {
   return commands.map(oneLine).filter((command) => /[\p{L}\p{N}]/u.test(command) && !command.startsWith('# '))
 }
 
-/** Whether a text has a piece that doesn't go on there. "rm -r /var/cache" doesn't have "rm -r /var". */
+/** Whether a text has a piece that isn't just a part of a longer word or path. "rm -r /var/cache" doesn't have "rm -r /var". */
 function hasWhole(text: string, piece: string): boolean {
   for (let at = text.indexOf(piece); at >= 0; at = text.indexOf(piece, at + 1)) {
     const before = text.slice(Math.max(0, at - 2), at)
     const after = text.slice(at + piece.length).slice(0, 2)
-    const isCut = /^\w/.test(piece) && /[\p{L}\p{N}][.-]?$/u.test(before)
-    if (!isCut && !/^(?:[\p{L}\p{N}/-]|[._][\p{L}\p{N}])/u.test(after)) return true
+    const beginsEarlier = /^\w/.test(piece) && /[\p{L}\p{N}][.-]?$/u.test(before)
+    const goesOn = /^(?:[\p{L}\p{N}/-]|[._][\p{L}\p{N}])/u.test(after)
+    if (!beginsEarlier && !goesOn) return true
   }
   return false
 }
@@ -105,7 +107,7 @@ function hasWhole(text: string, piece: string): boolean {
 /** The commands of a pipe or a chain. */
 const stepsOf = (command: string): string[] => command.split(/ (?:\|\|?|&&) |; /)
 
-/** A script keeps its name, without its folder and its ending. */
+/** The program's bare name: "./bin/failover.sh eu1" gives "failover". */
 function programOf(command: string): string {
   const [path = ''] = command.split(' ')
   return path.split('/').findLast(Boolean)?.split(/[.@]/).find(Boolean) ?? path
@@ -115,9 +117,9 @@ const isBareWord = (token: string): boolean => /^\p{L}+$/u.test(token)
 
 /** The program with the subcommands before its first option or name, such as "kubectl delete pod". */
 function commandName(command: string): string {
-  const rest = command.split(' ').slice(1)
-  const end = rest.findIndex((token) => !isBareWord(token))
-  return [programOf(command), ...(end < 0 ? rest : rest.slice(0, end))].join(' ')
+  const tokens = command.split(' ').slice(1)
+  const end = tokens.findIndex((token) => !isBareWord(token))
+  return [programOf(command), ...(end < 0 ? tokens : tokens.slice(0, end))].join(' ')
 }
 
 const deletes = (step: string): boolean => wordsIn(step).some((word) => DELETING.has(word))
@@ -131,16 +133,16 @@ export function deletingWords(step: string): string {
 
 /** Whether a step can't change anything, so that it doesn't matter where it's from. */
 function onlyReads(step: string): boolean {
-  const bare = step.replace(/<[\w -]{0,59}\w>|'[^']*'|"[^"$`]*"/g, '_')
-  if (/[>|;&`(]/.test(bare)) return false
-  const [program = '', first = '', second = ''] = bare.split(' ')
+  const unquoted = step.replace(/<[\w -]{0,59}\w>|'[^']*'|"[^"$`]*"/g, '_')
+  if (/[>|;&`(]/.test(unquoted)) return false
+  const [program = '', first = '', second = ''] = unquoted.split(' ')
   const hasReadingVerb =
-    READING.first.includes(first) || [first, second].some((each) => READING.anywhere.includes(each))
+    READING.first.includes(first) || [first, second].some((verb) => READING.anywhere.includes(verb))
   return READERS.has(program) || ((TOOLS.has(program) || program.endsWith('ctl')) && hasReadingVerb && !deletes(step))
 }
 
 /** A command's steps that delete something, and its others. */
-export const byDeleting = (command: string): Partial<Record<'deleting' | 'others', string[]>> =>
+export const groupByDeleting = (command: string): Partial<Record<'deleting' | 'others', string[]>> =>
   Object.groupBy(stepsOf(command), (step) => (deletes(step) && !onlyReads(step) ? 'deleting' : 'others'))
 
 /** These override a safeguard. A document may well name one to warn of it, or have it for another command. */
@@ -154,7 +156,7 @@ interface Template {
 
 const asTemplate = (text: string): Template => ({ text, words: new Set(wordsIn(text)) })
 
-/** Templates are only worked out if something has to be compared with them. */
+/** Builds a list on first use, since most texts have nothing to compare with it. */
 function lazy<T>(find: () => T[]): () => T[] {
   let templates: T[] | undefined
   return () => {
@@ -166,16 +168,16 @@ function lazy<T>(find: () => T[]): () => T[] {
 export function findOrigins({ facts, firstHand, documents: quoted = [], typed, today, measured }: Evidence) {
   const documents = quoted.map(({ text }) => text).join('\n\n')
   const dates = ['-', '.', '_', '/', ''].map((sign) => today.replaceAll('-', sign))
-  const fillers = clean([typed, ...dates].join('\n')).toLowerCase()
+  const typedText = clean([typed, ...dates].join('\n')).toLowerCase()
   const isTyped = (value: string): boolean =>
-    new RegExp(`(?<![\\p{L}\\p{N}])${RegExp.escape(value)}(?![\\p{L}\\p{N}])`, 'u').test(fillers)
+    new RegExp(`(?<![\\p{L}\\p{N}])${RegExp.escape(value)}(?![\\p{L}\\p{N}])`, 'u').test(typedText)
 
   /** Whether a piece such as "core-2026-12-10" has a template's words at its ends, and one typed value between them. */
-  function isFilledIn(given: string, template: ReadonlySet<string>): boolean {
-    const piece = given.toLowerCase()
-    const others = [...piece.matchAll(WORD)].filter(([word]) => !template.has(word))
-    const first = others[0]
-    const last = others.at(-1)
+  function isFilledIn(written: string, template: ReadonlySet<string>): boolean {
+    const piece = written.toLowerCase()
+    const newWords = [...piece.matchAll(WORD)].filter(([word]) => !template.has(word))
+    const first = newWords[0]
+    const last = newWords.at(-1)
     return !first || !last || isTyped(piece.slice(first.index, last.index + last[0].length))
   }
 
@@ -191,23 +193,24 @@ export function findOrigins({ facts, firstHand, documents: quoted = [], typed, t
     ),
   )
   const linkable = clean(firstHand)
-  const known = oneLine(joinContinuedLines(facts))
-  const knownWords = new Set(wordsIn(`${documents}\n${fillers}`))
+  const flatFacts = oneLine(joinContinuedLines(facts))
+  const knownWords = new Set(wordsIn(`${documents}\n${typedText}`))
 
   /**
    * If a step is a document's with other flags, another subcommand or another path, names those and the document. People would take such a
    * step for the runbook's. Undefined for one that no document has, or that only reads.
    */
-  function changesIn(step: string): { readonly title: string; readonly parts: string[] } | undefined {
+  function differencesFromDocument(step: string): { readonly title: string; readonly parts: string[] } | undefined {
     const stepWords = new Set(
       wordsIn(step.replace(BLANK, '')).filter((word) => !isTyped(word) || programOf(step) === word),
     )
-    const shared = ({ words }: Template): number => stepWords.intersection(words).size
+    const sharedWordCount = ({ words }: Template): number => stepWords.intersection(words).size
     const related = steps().filter(({ text }) => programOf(text) === programOf(step))
-    const [closest] = related.toSorted((a, b) => shared(b) - shared(a))
+    const [closest] = related.toSorted((a, b) => sharedWordCount(b) - sharedWordCount(a))
     const name = commandName(step).split(' ')
     const isSameCommand = closest && name[1] !== undefined && closest.text.split(' ')[1] === name[1]
-    if (!closest || onlyReads(step) || (!isSameCommand && 2 * shared(closest) < stepWords.size)) return undefined
+    if (!closest || onlyReads(step)) return undefined
+    if (!isSameCommand && 2 * sharedWordCount(closest) < stepWords.size) return undefined
     const isRelated = (word: string): boolean => related.some(({ words }) => words.has(word))
     // A letter means something else to each program.
     const isDocumented = (flag: string): boolean =>
@@ -216,23 +219,24 @@ export function findOrigins({ facts, firstHand, documents: quoted = [], typed, t
         : related.some(({ text }) => hasWhole(text, flag)) ||
           hasWhole(documents, flag.startsWith('--') ? flag : `\`${flag}\``)
     // The first word is a subcommand, even if somebody typed it. A later one may be a name.
-    const unknown = name.findIndex(
+    const unknownAt = name.findIndex(
       (word, at) => at > 0 && !isRelated(word.toLowerCase()) && !(at > 1 && isTyped(word.toLowerCase())),
     )
     const isNewPath = (token: string): boolean =>
       token.includes('/') && !token.includes('://') && !wordsIn(token).every((word) => isRelated(word) || isTyped(word))
     const isNew = (token: string): boolean => (/^--?\p{L}/u.test(token) ? !isDocumented(token) : isNewPath(token))
     const tokens = step.replace(BLANK, '<>').split(/[ =]+/)
-    return { title: closest.title, parts: unknown > 0 ? [name.slice(0, unknown + 1).join(' ')] : tokens.filter(isNew) }
+    const parts = unknownAt > 0 ? [name.slice(0, unknownAt + 1).join(' ')] : tokens.filter(isNew)
+    return { title: closest.title, parts }
   }
 
   return {
-    changesIn,
+    differencesFromDocument,
 
     /** With "https://<cluster>.example.com" in a document and "eu1" in the thread, "https://eu1.example.com" is adapted. */
     ofAddress(address: string): Origin {
       if (hasWhole(linkable, address)) return 'given'
-      if ([known, ...(measured?.texts ?? [])].some((text) => hasWhole(text, address)) || isSelector(address))
+      if ([flatFacts, ...(measured?.texts ?? [])].some((text) => hasWhole(text, address)) || isSelector(address))
         return 'adapted'
       const bare = address.replace(/^https?:\/\//i, '').toLowerCase()
       const used = wordsIn(bare)
@@ -247,7 +251,7 @@ export function findOrigins({ facts, firstHand, documents: quoted = [], typed, t
 
     /** An adapted command keeps its template's program, and has no flag and no word for deleting of its own. */
     ofCommand(command: string): Origin {
-      if (hasWhole(known, command)) return 'given'
+      if (hasWhole(flatFacts, command)) return 'given'
       if (FRAGMENT.test(command) && wordsIn(command).every((word) => knownWords.has(word))) return 'adapted'
       const pieces = command.split(/[\s/?&=,"']+/)
       const [program, ...rest] = wordsIn(command)

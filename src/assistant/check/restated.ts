@@ -42,10 +42,12 @@ interface Source {
   readonly isCount: boolean
 }
 
+/** Reads a numeral in the English and in the German way: "1,296" gives 1296 and 1.296. */
 const readingsOf = (numeral: string): number[] =>
   [/[, '’](?=\d{3}\b)/g, /[. '’](?=\d{3}\b)/g].map((groups) => Number(numeral.replace(groups, '').replace(',', '.')))
 
-function findSource(quote: string, line: string): Source | undefined {
+/** Finds a quote in a line, and scans it with the words around it. Undefined if it isn't there. */
+function findQuote(quote: string, line: string): Source | undefined {
   const range = findExactly(quote, line)
   if (!range) return undefined
   const start = Math.max(0, range.from - AROUND)
@@ -56,46 +58,49 @@ function findSource(quote: string, line: string): Source | undefined {
   const values = scan(near).filter(
     (each) => start + each.from < range.to && start + each.to > range.from && isAsScanned(each),
   )
-  const bare = values.filter(({ kind }) => kind === 'number')
-  const spelled = bare.flatMap(({ text, value }) => (/^[\d.,]+$/.test(text) ? [] : value))
+  const bareNumbers = values.filter(({ kind }) => kind === 'number')
+  const spelledOut = bareNumbers.flatMap(({ text, value }) => (/^[\d.,]+$/.test(text) ? [] : value))
   return {
-    numbers: [...(quote.match(NUMERAL) ?? []).flatMap(readingsOf), ...spelled].filter(Number.isFinite),
+    numbers: [...(quote.match(NUMERAL) ?? []).flatMap(readingsOf), ...spelledOut].filter(Number.isFinite),
     values,
-    isCount: bare.some(({ to }) => COUNTED.test(near.slice(to))),
+    isCount: bareNumbers.some(({ to }) => COUNTED.test(near.slice(to))),
   }
 }
 
-/** Each number of the quote has to be its hour or its minute. "Ten to two" counts back from the next hour. */
+/** Whether a quote such as "half 4" or "ten to two" can mean this minute of the day: each of its numbers is the hour or the minute. */
 function mayBeTime(time: number, { numbers, values, isCount }: Source, facts: string): boolean {
   const hour = Math.floor(time / 60)
   const minute = time % 60
-  const near = minute === 0 ? [hour] : [hour, (hour + 1) % 24]
-  const hours = near.flatMap((each) => [each, each % 12 || 12])
+  const nearHours = minute === 0 ? [hour] : [hour, (hour + 1) % 24]
+  const hours = nearHours.flatMap((each) => [each, each % 12 || 12])
   // As in "0140" and "01.40".
-  const whole = [hour, hour % 12 || 12].flatMap((each) => [100 * each + minute, (100 * each + minute) / 100])
+  const runTogether = [hour, hour % 12 || 12].flatMap((each) => [100 * each + minute, (100 * each + minute) / 100])
   const minutes = [minute, 60 - minute]
-  const has = (parts: readonly number[]): boolean => numbers.some((each) => [...parts, ...whole].includes(each))
+  const quoteHas = (parts: readonly number[]): boolean =>
+    numbers.some((each) => [...parts, ...runTogether].includes(each))
   // The scanner takes the "quarter" of "quarter past" for three months, and "9h24" for a length.
-  const isOther = ({ kind, value, text }: ScannedValue): boolean =>
-    kind === 'part' ? !minutes.includes(60 * value) : kind !== 'number' && !(kind === 'length' && !/\d.*\D$/.test(text))
-  const isPart = (number: number): boolean => [...hours, ...minutes, ...whole].includes(number)
-  if (isCount || values.some(isOther) || !numbers.every(isPart)) return false
+  function isNoTime({ kind, value, text }: ScannedValue): boolean {
+    if (kind === 'part') return !minutes.includes(60 * value)
+    return kind === 'length' ? /\d.*\D$/.test(text) : kind !== 'number'
+  }
+  const isPart = (number: number): boolean => [...hours, ...minutes, ...runTogether].includes(number)
+  if (isCount || values.some(isNoTime) || !numbers.every(isPart)) return false
   // "From :24" leaves its hour to the messages around it.
-  const isKnownHour = near.some((each) => facts.includes(`${`${each}`.padStart(2, '0')}:`))
-  return has(hours) ? has(minutes) || minute % 15 === 0 : has(minutes) && isKnownHour
+  const isKnownHour = nearHours.some((each) => facts.includes(`${`${each}`.padStart(2, '0')}:`))
+  return quoteHas(hours) ? quoteHas(minutes) || minute % 15 === 0 : quoteHas(minutes) && isKnownHour
 }
 
-/** The figure has to be the quote's number, perhaps in a larger unit. A number that has a unit or counts things keeps that. */
+/** Whether a quote can mean this amount: it has its number, perhaps in a larger unit, and no other unit or counted thing. */
 function mayBeAmount({ kind, text, value }: ScannedValue, { numbers, values, isCount }: Source): boolean {
   const numeralOf = (words: string): number => Number(words.match(NUMERAL)?.[0]?.replaceAll(',', ''))
   const isSame = (a: number, b: number): boolean => Math.abs(a - b) <= 1e-9 * Math.abs(b)
   const numeral = numeralOf(text)
-  const units = values.filter((each) => each.kind !== 'number')
-  if (units.some((each) => MOMENTS.includes(each.kind))) return false
+  const withUnits = values.filter((each) => each.kind !== 'number')
+  if (withUnits.some((each) => MOMENTS.includes(each.kind))) return false
   if (kind === 'number') return numbers.some((each) => isSame(each, value))
   const hasSameUnit = (each: ScannedValue): boolean =>
     each.kind === kind && isSame(each.value / numeralOf(each.text), value / numeral)
-  if (units[0]) return units.every(hasSameUnit) && numbers.includes(numeral)
+  if (withUnits[0]) return withUnits.every(hasSameUnit) && numbers.includes(numeral)
   return !isCount && numbers.some((each) => isSame(each, value) || (each === numeral && numeral > SMALL))
 }
 
@@ -106,23 +111,23 @@ function mayBeAmount({ kind, text, value }: ScannedValue, { numbers, values, isC
  */
 export function withRestated(text: string, said: string, facts: string): { text: string; restated: Restated[] } {
   const restated: Restated[] = []
-  function fill(_: string, figure: string, quote: string): string {
+  function checkQuote(_: string, figure: string, quote: string): string {
     if (restated.length >= MOST_CHECKED || quote.trim() === '') return figure
-    const [value, other] = scan(figure)
+    const [value, secondValue] = scan(figure)
     const isTime = value?.kind === 'time'
     const lines = said.split('\n').filter((line) => line.toLowerCase().includes(quote.trim().toLowerCase()))
-    const sources = lines.slice(0, MOST_CHECKED).flatMap((line) => findSource(quote.trim(), line) ?? [])
+    const sources = lines.slice(0, MOST_CHECKED).flatMap((line) => findQuote(quote.trim(), line) ?? [])
     const backs = (source: Source): boolean =>
       value !== undefined && (isTime ? mayBeTime(minutesOf(figure), source, facts) : mayBeAmount(value, source))
-    const why = sources[0] ? `${quoted(quote)} doesn't say ${quoted(figure)}.` : `Nobody wrote ${quoted(quote)}.`
-    restated.push({ figure, isTime, fault: !other && sources.some(backs) ? undefined : why })
+    const objection = sources[0] ? `${quoted(quote)} doesn't say ${quoted(figure)}.` : `Nobody wrote ${quoted(quote)}.`
+    restated.push({ figure, isTime, fault: !secondValue && sources.some(backs) ? undefined : objection })
     return figure
   }
   // Commands have braces too, as in `awk '{print $1 from "x"}'`.
   const code = [...text.matchAll(CODE)]
   const isInCode = (at: number): boolean => code.some(({ index, 0: words }) => at > index && at < index + words.length)
   const filled = text.replace(RESTATED, (whole, figure: string, quote: string, at: number) =>
-    /^\W?\d/.test(figure) || !isInCode(at) ? fill(whole, figure, quote) : whole,
+    /^\W?\d/.test(figure) || !isInCode(at) ? checkQuote(whole, figure, quote) : whole,
   )
-  return { text: filled.replace(UNMARKED, fill), restated }
+  return { text: filled.replace(UNMARKED, checkQuote), restated }
 }

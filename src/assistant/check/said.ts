@@ -30,7 +30,7 @@ export function overlap(text: string, other: string): number {
 /** Reports take these for facts. The other kinds often sum up several messages, in words that nobody has used. */
 const CLAIMS: readonly Entry['kind'][] = ['cause', 'trigger', 'fix']
 
-/** A model may change a word's ending, and people make typos. */
+/** Whether two words only differ in their ending or by one typo. Short words and numbers have to be equal. */
 export function isSameWord(one: string, other: string): boolean {
   if (Math.min(one.length, other.length) < 4 || /\d/.test(one)) return one === other
   return one.startsWith(other) || other.startsWith(one) || distance(one, other, 1) <= 1
@@ -38,14 +38,14 @@ export function isSameWord(one: string, other: string): boolean {
 
 const distinctWords = (text: string): string[] => [...new Set(meaningfulWords(text))].filter(({ length }) => length > 1)
 
-/** Many a verb only changes its vowels, as in "ran" and "run", or "broke" and "break". */
+/** Gives "r_n" for both "ran" and "run", since many a verb only changes its vowels. */
 const consonantsOf = (word: string): string => word.replace(/e$/, '').replace(/(?<=.)[aeiou]+/g, '_')
 
 export type SaidTest = (entry: Pick<Entry, 'kind' | 'text'>) => boolean
 
 /**
- * Returns what tells whether people have used more than half of a claim's words, or a third of another line's.
- * @param slos their names only count in a title, since a made-up line has one too
+ * Returns a test of whether people have used an entry's words: over half of them for a cause, trigger or fix, and otherwise a third.
+ * @param slos their names only count in a title, since a made-up entry has one too
  */
 export function saidIn(said: string, slos: readonly string[]): SaidTest {
   const names = distinctWords(slos.join(' ').toLowerCase())
@@ -55,10 +55,10 @@ export function saidIn(said: string, slos: readonly string[]): SaidTest {
   const isKnown = (word: string): boolean =>
     shapes.has(consonantsOf(word)) || known.some((each) => isSameWord(word, each))
   return ({ kind, text }) => {
-    const used = distinctWords(text.toLowerCase()).filter((word) => kind === 'title' || !names.includes(word))
-    const found = used.filter(isKnown).length
-    if (found === used.length) return true
-    return CLAIMS.includes(kind) ? 2 * found > used.length : 3 * found >= used.length
+    const entryWords = distinctWords(text.toLowerCase()).filter((word) => kind === 'title' || !names.includes(word))
+    const knownCount = entryWords.filter(isKnown).length
+    if (knownCount === entryWords.length) return true
+    return CLAIMS.includes(kind) ? 2 * knownCount > entryWords.length : 3 * knownCount >= entryWords.length
   }
 }
 
@@ -72,7 +72,7 @@ export const pointsBack = (message: string, number: number): boolean =>
   words(message).some((word) => word === `${number}` || LIKENING.includes(word)) ||
   scan(message).some(({ kind }) => kind === 'day' || kind === 'period')
 
-/** A mention is a word of private-use characters. */
+/** The words and numbers of a text in lower case. A mention is a word of private-use characters. */
 const wordsIn = (text: string): string[] => text.toLowerCase().match(/\p{L}+|\p{N}+|\p{Co}+/gu) ?? []
 
 /** Only letters with a case count, because Japanese and Chinese put no space between words. */

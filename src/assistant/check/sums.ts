@@ -8,7 +8,7 @@ import * as exact from '../../lib/math/rational.ts'
 import { type Ratio, ratio } from '../../lib/math/rational.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { readOffset, zoneNamed } from '../../values/time-zones.ts'
-import { statedShares, withExactFractions } from './shares.ts'
+import { statedShares, withExactFractions } from './common-figures.ts'
 
 /** What a time without a day or a zone is read against. */
 export interface Calendar {
@@ -43,10 +43,7 @@ export interface Sum {
   readonly unrounded?: string | undefined
 }
 
-/**
- * A value within a sum. `times` counts its instants: 1 for a time, and 0 for a number, a length or the difference of
- * two times.
- */
+/** A value within a sum. `times` counts its instants: 1 for a time, and 0 for a number, a length or the difference of two times. */
 interface Value {
   readonly amount: Ratio
   readonly times: number
@@ -89,15 +86,15 @@ function readOperand(token: string, { zone, day }: Calendar): Value {
     return { amount: ratio(local.toZonedDateTime(zone).epochMilliseconds, MINUTE_MS), times: 1 }
   }
   const parts = [...token.replaceAll(',', '').matchAll(/([\d.]+)(\D*)/g)]
-  const amounts = parts.map(([, digits = '', given], at) => {
-    const unit = given || (at === 0 ? '' : NEXT_UNIT[parts[at - 1]?.[2] ?? ''])
+  const amounts = parts.map(([, digits = '', writtenUnit], at) => {
+    const unit = writtenUnit || (at === 0 ? '' : NEXT_UNIT[parts[at - 1]?.[2] ?? ''])
     if (unit === undefined) throw new RangeError('a number after the seconds needs a unit')
     return exact.mul(exact.decimal(digits), UNITS[unit] as Ratio)
   })
   return { amount: exact.sum(amounts), times: 0 }
 }
 
-function apply(sign: string, left: Value, right: Value): Value {
+function applyOperator(sign: string, left: Value, right: Value): Value {
   if (sign === '+') return { amount: exact.add(left.amount, right.amount), times: left.times + right.times }
   if (sign === '-') return { amount: exact.sub(left.amount, right.amount), times: left.times - right.times }
   if (left.times !== 0 || right.times !== 0) throw new RangeError("a time of day can't be multiplied or divided")
@@ -106,32 +103,29 @@ function apply(sign: string, left: Value, right: Value): Value {
 
 /** Evaluates a sum's tokens. Throws a RangeError that tells the model what's wrong. */
 function evaluate(tokens: readonly string[], calendar: Calendar): Value {
-  const rest = [...tokens]
-  function chain(signs: readonly string[], operand: () => Value): Value {
+  const unread = [...tokens]
+  function readChain(signs: readonly string[], operand: () => Value): Value {
     let value = operand()
-    while (signs.includes(rest[0] ?? '')) value = apply(rest.shift() as string, value, operand())
+    while (signs.includes(unread[0] ?? '')) value = applyOperator(unread.shift() as string, value, operand())
     return value
   }
-  const terms = (): Value => chain(['+', '-'], () => chain(['*', '/'], factor))
-  function factor(): Value {
-    const token = rest.shift() ?? ''
-    if (token === '-') return apply('-', { amount: exact.ZERO, times: 0 }, factor())
+  const terms = (): Value => readChain(['+', '-'], () => readChain(['*', '/'], readFactor))
+  function readFactor(): Value {
+    const token = unread.shift() ?? ''
+    if (token === '-') return applyOperator('-', { amount: exact.ZERO, times: 0 }, readFactor())
     if (/^\d/.test(token)) return readOperand(token, calendar)
     const inner = token === '(' ? terms() : undefined
-    if (!inner || rest.shift() !== ')') throw new RangeError('it may only have figures, + - * / and brackets')
+    if (!inner || unread.shift() !== ')') throw new RangeError('it may only have figures, + - * / and brackets')
     return inner
   }
   const value = terms()
-  if (rest.length > 0) throw new RangeError('it may only have figures, + - * / and brackets')
+  if (unread.length > 0) throw new RangeError('it may only have figures, + - * / and brackets')
   return value
 }
 
 const withCommas = (digits: string): string => digits.replace(/\d+/, (whole) => BigInt(whole).toLocaleString('en'))
 
-/**
- * Rounds an amount, with more places if fewer would turn it into zero or `edge`. 99.96% isn't 100%, and 0.04 minutes
- * aren't 0.
- */
+/** Rounds an amount, with more places if fewer would turn it into zero or `edge`. 99.96% isn't 100%, and 0.04 minutes aren't 0. */
 function roundedAmountText(amount: Ratio, places: number, edge = exact.ZERO): string {
   const digits = exact.toFixed(amount, places)
   const isOnEdge = [edge, exact.ZERO].some((each) => exact.equal(exact.decimal(digits), each))
@@ -199,7 +193,7 @@ function unroundedText({ amount, times }: Value, format: string): string | undef
 const isFactor = (at: number, tokens: readonly string[]): boolean =>
   ['*', '/'].includes(tokens[at - 1] ?? '') || tokens[at + 1] === '*'
 
-/** The tokens between the plus and minus signs that stand outside brackets. */
+/** Splits tokens at each plus or minus outside brackets. "2 * 3 + (4 - 1)" has two terms. */
 function termsOf(tokens: readonly string[]): string[][] {
   const terms: string[][] = [[]]
   let depth = 0
@@ -223,12 +217,12 @@ function lengthsIn(tokens: readonly string[], calendar: Calendar): Length[] {
     const values = operands.map((operand) => readOperand(operand, calendar))
     if (term.includes('/') || operands.length === 0 || values.some(({ times }) => times > 0)) return []
     const minutes = values.map(({ amount }) => exact.toNumber(amount))
-    const product = minutes.filter((number) => number > 1).reduce((all, number) => all * number, 1)
+    const product = minutes.filter((number) => number > 1).reduce((soFar, number) => soFar * number, 1)
     return { operands, minutes: product > 1 ? [...minutes, product] : minutes }
   })
 }
 
-/** The part of a sum that comes to a length. */
+/** The tokens that come to a length: all of a sum "as minutes", or a share of a budget without its last two, such as "/ 43.2". */
 function lengthTokens(tokens: readonly string[], format: string, isOfBudget: boolean): readonly string[] {
   if (isOfBudget) return tokens.slice(0, -2)
   return LENGTHS.includes(format) ? tokens : []
@@ -236,8 +230,8 @@ function lengthTokens(tokens: readonly string[], format: string, isOfBudget: boo
 
 /** The kind of value that the text makes of the sum between `from` and `to`, such as a length in "{= 5 * 9} minutes". */
 function unitAround(text: string, from: number, to: number): string {
-  const [first] = scan(`${text[from - 1] ?? ''}15${text.slice(to, to + 12)}`)
-  return first?.kind ?? ''
+  const withSampleNumber = `${text[from - 1] ?? ''}15${text.slice(to, to + 12)}`
+  return scan(withSampleNumber)[0]?.kind ?? ''
 }
 
 /** Prints a value in a format such as "minutes" or "time in Asia/Tokyo". Throws a RangeError if that doesn't fit it. */
@@ -258,30 +252,29 @@ function print({ amount, times }: Value, wanted: string, calendar: Calendar): st
 const LONGEST_NIGHT = ratio(6 * 60)
 
 /** Reads the difference of two bare times as one across midnight, if that is short. "00:20 - 23:00" is 80 minutes. */
-function acrossMidnight(value: Value, expression: string): Value {
+function adjustAcrossMidnight(value: Value, expression: string): Value {
   const overnight = exact.add(value.amount, UNITS.d as Ratio)
   const hasNoDays = /^\d\d?:\d\d *- *\d\d?:\d\d$/.test(expression)
   return hasNoDays && exact.compare(overnight, LONGEST_NIGHT) <= 0 ? { ...value, amount: overnight } : value
 }
 
-/** An offset or an id is only ever moved, and people paste it into a command. So it stays without commas. */
-const isPosition = (tokens: readonly string[]): boolean =>
+/** Whether a sum only moves an offset or an id, as 1200345 + 10 does. People paste that into a command, so it gets no commas. */
+const movesOffset = (tokens: readonly string[]): boolean =>
   tokens.some((token) => /^\d{5,}$/.test(token)) && !tokens.some((token) => /[*/,]/.test(token))
 
 /** What the text around a sum makes of its result. */
 interface Surroundings {
   /** It goes on with "of the budget". */
   readonly isBeforeBudget: boolean
-  /** As `unitAround` gives it. */
   readonly unit: string
 }
 
 function resultText(value: Value, printed: string, tokens: readonly string[], isOfBudget: boolean): string {
   if (isOfBudget) return aboutShare(value.amount)
-  return isPosition(tokens) ? printed.replaceAll(',', '') : printed
+  return movesOffset(tokens) ? printed.replaceAll(',', '') : printed
 }
 
-/** In a cost, whatever is added up needs a source, and only its factors may be common ones. */
+/** Splits a cost into its terms, and finds its factors, which may need no source. In "2 * 47 + 10", those are 2 and 47. */
 function partsOfCost(tokens: readonly string[], operands: readonly string[]): Pick<Sum, 'factors' | 'costs'> {
   const summands = tokens.filter((_, at) => !isFactor(at, tokens))
   const factors = operands.filter((operand) => !summands.includes(operand))
@@ -300,7 +293,7 @@ function workOut(written: string, calendar: Calendar, isBudget: IsBudget, { isBe
   const isInDays = !expression.includes(':') && !/^(?:time|date) /.test(format)
   const sumCalendar = isInDays ? { ...calendar, zone: 'UTC' } : calendar
   try {
-    const value = acrossMidnight(evaluate(tokens, sumCalendar), expression)
+    const value = adjustAcrossMidnight(evaluate(tokens, sumCalendar), expression)
     const isPercent = format === 'percent'
     const isOfBudget =
       isPercent && tokens.at(-2) === '/' && isBudget(readOperand(operands.at(-1) ?? '', calendar).amount)
@@ -328,7 +321,7 @@ function workOut(written: string, calendar: Calendar, isBudget: IsBudget, { isBe
 /** Marks a sum that can't be worked out, until its sentence goes. */
 const NO_RESULT = '\u{FFFC}'
 
-/** A sentence without its figure says nothing. A table's row keeps its other cells. */
+/** Drops each sentence whose sum has failed, since it says nothing without its figure. A table's cell gets a question mark. */
 function withoutFailedSums(text: string): string {
   const lines = text.split('\n').flatMap((line) => {
     if (!line.includes(NO_RESULT)) return line
@@ -350,7 +343,6 @@ export function withExactOperands(text: string, said: string): string {
   return text.replace(SUM, (sum) => withExactFractions(sum, stated, ({ n, d }) => `(${n} / ${d})`))
 }
 
-/** The text with each sum's result in its place. */
 export function withSums(
   text: string,
   calendar: Calendar,

@@ -30,15 +30,15 @@ const OF_ENTRY: readonly (keyof Entry)[] = [
   ...(['setBy', 'isWorded', 'reading', 'author', 'link', 'expiresAt', 'remindedOf'] as const),
 ]
 
-/** Whether an edit only adds or changes an entry, a title or the fields of an incident. */
+/** Whether an edit only adds a review, adds or changes an entry, or sets an incident's fields, such as its severity. */
 function isHarmless(edit: Edit): boolean {
   if (edit.kind === 'review') return edit.before === null
   if (edit.kind === 'incident') {
     const { before, after } = edit
-    // Whoever changes a reading's incident has made it their own.
-    const changed =
-      before && after && changedFields(before, after).filter((name) => name !== 'toldBy' || before.toldBy !== 'model')
-    return changed?.every((name) => OF_INCIDENT.includes(name)) ?? false
+    if (!before || !after) return false
+    // Whoever changes an incident that the model has read from messages makes it their own.
+    const isTakeover = (name: keyof Incident): boolean => name === 'toldBy' && before.toldBy === 'model'
+    return changedFields(before, after).every((name) => OF_INCIDENT.includes(name) || isTakeover(name))
   }
   if (edit.kind !== 'line' || !edit.after || edit.after.isRemoved || edit.after.kind === 'detected') return false
   return !edit.before || changedFields(edit.before, edit.after).every((name) => OF_ENTRY.includes(name))
@@ -48,7 +48,7 @@ function isHarmless(edit: Edit): boolean {
  * Whether a person's message only moves, closes or reopens an action of their own, as "push it to 12 March" does. Planted text could ask
  * for that too, so a new day needs one in the message, and a question closes nothing.
  */
-function isOwnersWord({ kind, before, after }: Edit, person: string, message: string): boolean {
+function isOwnersUpdate({ kind, before, after }: Edit, person: string, message: string): boolean {
   if (kind !== 'line' || before?.kind !== 'action' || !after || !ownersOf(before).includes(mention(person)))
     return false
   if (after.due !== before.due && !namesDay(message)) return false
@@ -86,35 +86,35 @@ async function allNamesOf(person: string, reader: Reader): Promise<string> {
 }
 
 /** A person counts if they have written in the thread, as with "I'll take it", or if somebody has named them. */
-async function isNamed(who: string, { text, material }: WhatWasSaid): Promise<boolean> {
+async function isPersonNamed(who: string, { text, material }: WhatWasSaid): Promise<boolean> {
   const { asker } = material.reader.context
   const authors = [mention(asker.person), ...material.thread.messages.map(({ author }) => author)]
   if (authors.includes(who) || (personOf(who) && text.includes(who))) return true
   const person = personOf(who)
   const name = person ? await allNamesOf(person, material.reader) : who
-  const said = words(text).filter((word) => !isStop(word) || words(name).length === 1)
-  return words(name).some((word) => said.some((each) => isSameWord(word, each)))
+  const saidWords = words(text).filter((word) => !isStop(word) || words(name).length === 1)
+  return words(name).some((word) => saidWords.some((saidWord) => isSameWord(word, saidWord)))
 }
 
 const LEVELS = ['zero', 'one', 'two', 'three', 'four', 'five']
 
 /** People write SEV2 as "sev 2", "P2" or "a two". */
-function hasSeverity(severity: string, { text }: WhatWasSaid): boolean {
+function isSeveritySaid(severity: string, { text }: WhatWasSaid): boolean {
   const [level] = /\d/.exec(severity) ?? []
   if (level === undefined) return text.toLowerCase().includes(severity.toLowerCase())
   return words(text).some((word) => word.replace(/^\p{L}+/u, '') === level || word === LEVELS[Number(level)])
 }
 
-function hasWords({ before, after }: Edit<'line'>, said: WhatWasSaid): boolean {
+function areWordsSaid({ before, after }: Edit<'line'>, said: WhatWasSaid): boolean {
   if (!after || after.text === before?.text) return true
   if (after.kind === 'repeats') return pointsBack(said.message, Number(after.text.slice(1)))
   const { view, reader } = said.material
-  const kept = [before, ...(view?.entries ?? []), ...(view?.unsorted ?? [])].map((entry) => entry?.text)
-  const names = reader.slos.map(({ name }) => name)
-  return saidIn(compact([said.text, view?.title, ...kept]).join('\n'), names)(after)
+  const existingTexts = [before, ...(view?.entries ?? []), ...(view?.unsorted ?? [])].map((entry) => entry?.text)
+  const sloNames = reader.slos.map(({ name }) => name)
+  return saidIn(compact([said.text, view?.title, ...existingTexts]).join('\n'), sloNames)(after)
 }
 
-function hasEntryValues(edit: Edit<'line'>, { text, material, facts }: WhatWasSaid): boolean {
+function areValuesSaid(edit: Edit<'line'>, { text, material, facts }: WhatWasSaid): boolean {
   const ticket = newValue<Entry, 'ticket'>(edit, 'ticket')
   const time = newValue<Entry, 'happenedAt'>(edit, 'happenedAt')
   if (ticket && !text.toLowerCase().includes(ticket.toLowerCase())) return false
@@ -124,8 +124,8 @@ function hasEntryValues(edit: Edit<'line'>, { text, material, facts }: WhatWasSa
 }
 
 const FIELD_CHECKS: Readonly<Record<FieldKind, (value: string, said: WhatWasSaid) => boolean | Promise<boolean>>> = {
-  person: isNamed,
-  severity: hasSeverity,
+  person: isPersonNamed,
+  severity: isSeveritySaid,
   words: (value, { text }) => hasWhole({ words: text.toLowerCase() }, value),
 }
 
@@ -142,16 +142,17 @@ async function isSaid(edit: Edit, said: WhatWasSaid): Promise<boolean> {
     return allHold(checks)
   }
   if (edit.kind !== 'line') return true
-  if (!hasWords(edit, said) || !hasEntryValues(edit, said)) return false
+  if (!areWordsSaid(edit, said) || !areValuesSaid(edit, said)) return false
   const newOwners = ownersOf(edit.after ?? {}).filter((owner) => !ownersOf(edit.before ?? {}).includes(owner))
-  return allHold(newOwners.map((owner) => isNamed(owner, said)))
+  return allHold(newOwners.map((owner) => isPersonNamed(owner, said)))
 }
 
-/** An owner needs nobody's Yes, whatever else the model has seen. */
+/** Whether the asker has typed the message, and it only moves, closes or reopens their own actions. That never needs a Yes. */
 function isFromOwner(edits: readonly Edit[], { context, dialogue, message }: Work): boolean {
   const { reader } = dialogue.material
   const mayMake = (edit: Edit): boolean =>
-    isOwnersWord(edit, context.asker.person, message) && (reader.viewer.role === 'member' || !needsMember(edit, reader))
+    isOwnersUpdate(edit, context.asker.person, message) &&
+    (reader.viewer.role === 'member' || !needsMember(edit, reader))
   return isAskersOwn(message, context) && edits.every(mayMake)
 }
 

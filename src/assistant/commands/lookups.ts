@@ -43,7 +43,7 @@ const MOST_PAGES = 2
 /** An answer can say all of a shorter reply. */
 const LEAST_LINES = 4
 
-/** A report's message only has its gist. The uptimes and the incidents are in its file. */
+/** The text of a reply for the model. For a report that's its file, since the message only has the gist. */
 export function wholeText({ form }: Pick<Call, 'form'>, reply: Reply): string {
   const file = form === 'report' ? reply.blocks.find((block) => block.kind === 'file') : undefined
   return file?.text ?? unnamedReply(reply)
@@ -70,8 +70,8 @@ function joinResults(first: Result, second: Result | undefined): Result {
 }
 
 /**
- * A review's card leaves out most of its entries, so the model gets them all, with the kept postmortem. That comes last, since a long result
- * loses its end. Undefined for any other call.
+ * For a call that shows a review's card, loads all of its entries, since the card leaves most of them out. Undefined for any other call.
+ * The kept postmortem comes last, since a long result loses its end.
  */
 async function loadWholeReview(call: Call, { thread }: Reply, reader: Turn) {
   const seen = call.form === 'review' && !call.raw.part && thread?.review && (await loadReview(reader, thread.review))
@@ -97,7 +97,7 @@ const isPage = ({ form }: Call, text: string): boolean =>
   form in NOUNS && (form === 'report' || text.split('\n').length >= LEAST_LINES)
 
 /** Adds what a model that writes the answer needs of a lookup: more from the reviews, a page's key, and who the people are. */
-async function forAnswer(plain: Result, call: Call, reply: Reply, work: Work): Promise<Result> {
+async function enrichLookup(plain: Result, call: Call, reply: Reply, work: Work): Promise<Result> {
   const { reader } = work.dialogue.material
   const review = await loadWholeReview(call, reply, reader)
   const recalled = call.form === 'similar' ? await recall(call.raw.text ?? '', reader) : undefined
@@ -111,7 +111,7 @@ async function forAnswer(plain: Result, call: Call, reply: Reply, work: Work): P
   return { ...result, text: compact([hint || '', ...people, result.text]).join('\n') }
 }
 
-/** Runs a command for the model's eyes. Its reply only backs figures if the command had none that the model made up. */
+/** Runs a command that only reads, for the model's eyes. Its reply only backs figures if the command had none that were made up. */
 export async function lookUp({ line, call }: Write, { timeless }: Subcommand, work: Work): Promise<Result> {
   const { material, facts } = work.dialogue
   // A document only reaches the model through the archive, which knows what an answer rests on.
@@ -126,10 +126,10 @@ export async function lookUp({ line, call }: Write, { timeless }: Subcommand, wo
   const result: Result = hasLabels
     ? { text, measured: { values: [], texts: [text] }, isFromOutside: true }
     : { text, facts: isBacked ? text : '', isFromOutside: !timeless }
-  return work.model.mayWrite ? forAnswer(result, call, reply, work) : result
+  return work.model.mayWrite ? enrichLookup(result, call, reply, work) : result
 }
 
-/** A postmortem that isn't published is no document, but the model can't know that when it searches. So it gets the reviews' too. */
+/** Runs a lookup in the documents. A search also covers the reviews, since the model can't know that a postmortem is unpublished. */
 export async function lookUpDocuments(lookup: DocumentLookup, room: number, { dialogue }: Work): Promise<Result> {
   const { documents, reader } = dialogue.material
   const recalled = await recall(['search', 'grep'].includes(lookup.form) ? lookup.words : '', reader)
@@ -151,13 +151,13 @@ export const withoutRepeats = <T>(values: readonly T[]): T[] => [
 
 /** Buttons for the last pages. Two of a kind are told apart by their values. */
 export function pageButtons(pages: readonly Call[], context: Context): Part {
-  const last = withoutRepeats(pages).slice(-MOST_PAGES)
+  const lastPages = withoutRepeats(pages).slice(-MOST_PAGES)
   function labelOf({ form, raw }: Call): string {
-    const hasTwin = last.every((each) => each.form === form) && last.length > 1
-    const which = hasTwin && (raw.period ?? raw.name ?? raw.incident)
-    return `Show ${NOUNS[form]}${which ? ` (${which.slice(0, 30)})` : ''}`
+    const hasTwin = lastPages.every((each) => each.form === form) && lastPages.length > 1
+    const detail = hasTwin && (raw.period ?? raw.name ?? raw.incident)
+    return `Show ${NOUNS[form]}${detail ? ` (${detail.slice(0, 30)})` : ''}`
   }
-  return ranked('usual', ...last.map((call) => context.button(labelOf(call), call)))
+  return ranked('usual', ...lastPages.map((call) => context.button(labelOf(call), call)))
 }
 
 /** Without an answer, people get the replies of the model's last lookups. */

@@ -18,13 +18,13 @@ interface Head {
   readonly rest: string
 }
 
-/** Undefined unless the line begins with a subcommand that the assistant may use. */
-function headOf(line: string, { commands }: Context): Head | undefined {
+/** Splits "/slo edit 3 end=14:55" into its subcommand and the rest. Undefined unless the assistant may use that subcommand. */
+function parseHead(line: string, { commands }: Context): Head | undefined {
   const [, command = '', second = '', rest = ''] = /^\/(\S+)\s*(\S*)\s*(.*)/s.exec(line) ?? []
-  const isUsual = second === 'help' && rest === ''
-  const call = asCall({ command, form: isUsual ? (findCommand(commands, command)?.usual ?? '') : second, raw: {} })
+  const isBareHelp = second === 'help' && rest === ''
+  const call = asCall({ command, form: isBareHelp ? (findCommand(commands, command)?.usual ?? '') : second, raw: {} })
   const subcommand = findSubcommand(commands, call)
-  return subcommand?.assistant && { call, subcommand, rest: isUsual ? second : rest }
+  return subcommand?.assistant && { call, subcommand, rest: isBareHelp ? second : rest }
 }
 
 function optionsText({ about, options, example }: Subcommand): string {
@@ -34,9 +34,9 @@ function optionsText({ about, options, example }: Subcommand): string {
   return compact([about, ...lines, example]).join('\n')
 }
 
-/** Undefined unless the line asks for help. */
+/** The options for a line such as "/slo edit help", and the unlisted subcommands for "/slo help". Otherwise undefined. */
 export function helpFor(line: string, context: Context): string | undefined {
-  const head = headOf(line, context)
+  const head = parseHead(line, context)
   const command = context.commands.find(({ name }) => line === `/${name} help`)
   const unlisted = command ? unlistedForms(command) : []
   const texts = compact([
@@ -48,33 +48,33 @@ export function helpFor(line: string, context: Context): string | undefined {
 
 /** Whether a line would change something, even if its values can't be read. */
 export function isChange(line: string, context: Context): boolean {
-  const kind = headOf(line, context)?.subcommand.assistant?.kind
+  const kind = parseHead(line, context)?.subcommand.assistant?.kind
   return kind === 'edit' || kind === 'ask'
 }
 
-/** A line whose values all have their names is that very call, even if people can't type its subcommand. */
+/** The call for a line whose values all have their names, even if people can't type its subcommand. Otherwise undefined. */
 function namedCall({ call, subcommand, rest }: Head): Call | undefined {
   const labels = labelsIn(rest).filter(({ sign }) => sign === '=')
   const { lead, values } = tokenize(rest, labels)
-  if (lead !== '' || !values.every(({ label, after }) => after === '' && Object.hasOwn(subcommand.options, label.name)))
-    return undefined
+  const areOptions = values.every(({ label, after }) => after === '' && Object.hasOwn(subcommand.options, label.name))
+  if (lead !== '' || !areOptions) return undefined
   return { ...call, raw: Object.fromEntries(values.map(({ label, text }) => [label.name, text])) }
 }
 
 async function typedCall(line: string, context: Context): Promise<Call> {
   const split = splitCommand(line, context.commands, '')
-  const read = split && ((await readAlias(split, context)) ?? (await parseLine(line, context)))
-  if (!read) throw new Refusal('unknown-command', "That isn't one of the commands.")
-  if (read.ask && read.ask.code !== 'confirm') throw read.ask
-  if (read.unread?.length)
-    throw new Refusal('not-understood', `I can't use ${read.unread.join(', ')}. Name each value.`)
-  return read.call
+  const parsed = split && ((await readAlias(split, context)) ?? (await parseLine(line, context)))
+  if (!parsed) throw new Refusal('unknown-command', "That isn't one of the commands.")
+  if (parsed.ask && parsed.ask.code !== 'confirm') throw parsed.ask
+  if (parsed.unread?.length)
+    throw new Refusal('not-understood', `I can't use ${parsed.unread.join(', ')}. Name each value.`)
+  return parsed.call
 }
 
-/** Throws a Refusal if it can't be read. */
+/** Parses one of the model's command lines into a call. Throws a Refusal if it can't. */
 export async function readLine(line: string, context: Context): Promise<Call> {
   if (line.length > LONGEST_TEXT) throw new Refusal('over-limit', "That's too long.")
-  const head = headOf(line, context)
+  const head = parseHead(line, context)
   const call = (head && namedCall(head)) ?? (await typedCall(line, context))
   // A typed line takes the name of a subcommand that it doesn't know for a value of the usual one.
   if (head && call.form !== head.call.form && call.form === findCommand(context.commands, call.command)?.usual)

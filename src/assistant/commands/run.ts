@@ -13,12 +13,12 @@ import { hasSeries } from '../../features/prometheus/series.ts'
 import { clean } from '../../lib/format/text.ts'
 import { Refusal } from '../../lib/refusal.ts'
 import { parseDocumentLookup } from '../documents/archive.ts'
-import { faultOf } from '../drafts/order.ts'
+import { refusalOfOrder } from '../drafts/order.ts'
 import type { Result } from '../prompt.ts'
 import { hasKnownLinks, screenChange } from './at-once.ts'
 import { dispatchReadOnly, lookUp, lookUpDocuments, SHOWN, show } from './lookups.ts'
 import { helpFor, isChange, readLine } from './read.ts'
-import { isCovered, mayFollow, planAfter, type Write } from './waiting.ts'
+import { isCovered, mayNeedEarlier, planAfter, type Write } from './waiting.ts'
 import { askersContext, contextFor, type Work } from './work.ts'
 
 const SHOWN_TO_MEMBER = "That's from another channel, so Nines shows it to the asker alone. You don't get it."
@@ -26,7 +26,7 @@ const NO_LABELS = "Not run. There's no such label, and you don't get their names
 const WAITS =
   "Not done yet. Nines asks people for a Yes below your text, so don't ask for it, and don't say that it's done."
 
-async function keepForLater(write: Write, work: Work): Promise<Result> {
+async function queueForYes(write: Write, work: Work): Promise<Result> {
   if (isCovered(write, work.waiting)) return { text: WAITS }
   const planned = await planAfter(write, work.waiting, contextFor([write], work))
   if (!planned) return { text: "That changes nothing without values. The record has how it's set." }
@@ -35,7 +35,7 @@ async function keepForLater(write: Write, work: Work): Promise<Result> {
 }
 
 /** Saves an edit if it passes the screen, and otherwise keeps it for a Yes. */
-async function tryAtOnce(write: Write, subcommand: Subcommand, work: Work): Promise<Result> {
+async function saveOrQueue(write: Write, subcommand: Subcommand, work: Work): Promise<Result> {
   const { context } = work
   let isScreened = false
   const screen: Context['screen'] = (change) => {
@@ -45,10 +45,10 @@ async function tryAtOnce(write: Write, subcommand: Subcommand, work: Work): Prom
   // No messages are read for this, since whatever needs them waits, and is then planned with them.
   const confirmation = await dispatch(write.call, { ...context, screen, messageReader: undefined }).catch(
     (error: unknown) => {
-      if (!(error instanceof Stopped || mayFollow(write, error, work.waiting))) throw error
+      if (!(error instanceof Stopped || mayNeedEarlier(write, error, work.waiting))) throw error
     },
   )
-  if (!confirmation) return keepForLater(write, work)
+  if (!confirmation) return queueForYes(write, work)
   // Without its values, a command such as /slo policy only tells how things are.
   if (!isScreened) return lookUp(write, subcommand, work)
   work.confirmations.push(confirmation)
@@ -61,12 +61,12 @@ async function runChange(write: Write, subcommand: Subcommand, work: Work): Prom
   if (readOnly) throw new Refusal('not-yours', readOnly)
   if (!hasKnownLinks(write.line, work.dialogue.facts()))
     throw new Refusal('not-known', "It has an address that isn't in the thread or the record.")
-  return subcommand.assistant?.kind === 'edit' ? tryAtOnce(write, subcommand, work) : keepForLater(write, work)
+  return subcommand.assistant?.kind === 'edit' ? saveOrQueue(write, subcommand, work) : queueForYes(write, work)
 }
 
 /** Notes an order for a draft. People never typed it, so a refusal of it goes back to the model. */
 async function orderDraft(call: Call, work: Work): Promise<Result> {
-  const fault = await faultOf(call, work.message, askersContext(work))
+  const fault = await refusalOfOrder(call, work.message, askersContext(work))
   if (!fault) {
     work.drafts.push(call)
     return { text: SHOWN }
@@ -107,12 +107,12 @@ async function runForMember(line: string, work: Work): Promise<Result | undefine
     return { text: SHOWN_TO_MEMBER }
   }
   if (context.asker.readOnly || !hasKnownLinks(line, dialogue.facts())) return undefined
-  const result = await keepForLater({ line, call, isForMember: true }, work)
+  const result = await queueForYes({ line, call, isForMember: true }, work)
   work.failed = work.failed.filter((each) => each.line !== line)
   return result
 }
 
-/** A change that can't be read has failed too, and people have to hear of that. */
+/** Parses a command line. A change that can't be parsed is noted as failed, since people have to hear of that. */
 async function readWrite(line: string, work: Work): Promise<Write> {
   try {
     return { line, call: await readLine(line, work.context) }
@@ -128,7 +128,7 @@ function refusalText({ message, choices, likely }: Refusal): string {
   return compact([`Not run. ${message}`, answers.length > 0 && `(${answers.join(' | ')})`]).join(' ')
 }
 
-/** Only rejects if the store fails, or for a bug. A document's text should fit into `room` tokens. */
+/** Runs one command line, and words its result for the model. A document's text gets `room` tokens. Only a bug or the store rejects. */
 export async function runCommand(written: string, room: number, work: Work): Promise<Result> {
   if (work.mode === 'draft') return { text: 'There are no commands for a draft.' }
   const line = clean(written).trim()
@@ -148,14 +148,14 @@ export async function runCommand(written: string, room: number, work: Work): Pro
   }
 }
 
-/** The writes that wait, planned again, since a change that was made at once may have touched their rows. */
+/** Plans the changes that wait for a Yes again, since one that was saved at once may have touched their rows. */
 export async function replan(work: Work): Promise<void> {
   if (work.confirmations.length === 0) return
   const writes = work.waiting
   work.waiting = []
   for (const write of writes) {
     try {
-      await keepForLater(write, work)
+      await queueForYes(write, work)
     } catch (error) {
       if (!(error instanceof Refusal)) throw error
       work.failed.push({ ...write, refusal: error })

@@ -51,7 +51,7 @@ interface Progress {
   readonly refusal?: Refusal
 }
 
-/** Stops at the first that is refused, since the later ones may rest on it. Throws that Refusal if nothing was made. */
+/** Runs the calls until one is refused, since the later ones may rest on it. Throws that Refusal if nothing was changed yet. */
 async function makeInOrder(calls: readonly Call[], context: Context): Promise<Progress> {
   const confirmations: Reply[] = []
   for (const call of calls) {
@@ -79,14 +79,15 @@ async function makeInOrder(calls: readonly Call[], context: Context): Promise<Pr
 const replyFor = ({ confirmations, refusal }: Progress, context: Context): Reply =>
   withParts(joinConfirmations(confirmations, context), refusal && caveat(`I stopped there. ${refusal.message}`))
 
-/** Takes back what was made before a refusal. Only what can't be taken back stays, and gets its confirmation. */
+/** Runs the calls, and undoes them all if one is refused. Only what can't be undone stays, and gets its confirmation. */
 async function makeAllOrNone(calls: readonly Call[], context: Context): Promise<Reply> {
   const progress = await makeInOrder(calls, context)
   const { refusal } = progress
   if (!refusal) return replyFor(progress, context)
   const confirmations = [...progress.confirmations]
-  for (let undo = confirmations.at(-1)?.thread?.undo; undo; undo = confirmations.at(-1)?.thread?.undo) {
-    if (!(await makeInOrder([undo], context).catch(unlessBug))) break
+  for (const { thread } of progress.confirmations.toReversed()) {
+    const isUndone = thread?.undo && (await makeInOrder([thread.undo], context).catch(unlessBug))
+    if (!isUndone) break
     confirmations.pop()
   }
   if (confirmations.length > 0) return replyFor({ confirmations, refusal }, context)

@@ -33,11 +33,10 @@ export interface Write {
 }
 
 interface Planned extends Write {
-  /** Of a command that changes the record. */
   readonly change?: ScreenedChange
   /** What it would do, to follow "Should I". */
   readonly words: string
-  /** Those stand for all of its values. */
+  /** `words` cover all of the command's values. */
   readonly isWhole?: boolean
   /** Its command's own question, if that says more. */
   readonly question?: string | undefined
@@ -49,16 +48,16 @@ const rowKey = ({ kind, before }: Edit): string => (before ? JSON.stringify([kin
 
 /** Rebases an edit on an earlier one of the same row. Throws a Refusal if both change one field. */
 function rebase(edit: Edit, earlier: readonly Edit[]): Edit {
-  const last = edit.before && earlier.findLast((each) => rowKey(each) === rowKey(edit))
-  if (!last) return edit
+  const previous = edit.before && earlier.findLast((other) => rowKey(other) === rowKey(edit))
+  if (!previous) return edit
   const fields = edit.after ? changedFields<object>(edit.before, edit.after) : []
-  if (!last.after || changedFields<object>(edit.before, last.after).some((name) => fields.includes(name)))
+  if (!previous.after || changedFields<object>(edit.before, previous.after).some((name) => fields.includes(name)))
     throw new Refusal('changed-since', 'An earlier command changes the same values. Give them all in one.')
-  const after = edit.after && { ...last.after, ...Object.fromEntries(fields.map((name) => [name, edit.after?.[name]])) }
-  return { kind: edit.kind, before: last.after, after } as Edit
+  const newValues = Object.fromEntries(fields.map((name) => [name, edit.after?.[name]]))
+  return { kind: edit.kind, before: previous.after, after: edit.after && { ...previous.after, ...newValues } } as Edit
 }
 
-/** Entries and fields in full, since a change's own summary leaves them out. */
+/** Words an edit of an entry or a field in full, as in "set the severity of #3 to SEV2", since a change's summary leaves those out. */
 function detailText(edit: Edit, reader: Reader): string {
   if (edit.kind === 'incident' && edit.before && edit.after) {
     const { before, after } = edit
@@ -73,6 +72,7 @@ function detailText(edit: Edit, reader: Reader): string {
   return `change ${before.kind} ${before.number} to ${quoted(entryText(after, reader), Number.POSITIVE_INFINITY)}`
 }
 
+/** Words a change to follow "Should I". Its summary is left out if the details of its edits say it all. */
 function changeText({ edits, summary }: ScreenedChange, reader: Reader): string {
   const isDetail = ({ kind, before, after }: Edit): boolean =>
     kind === 'line' ||
@@ -82,8 +82,8 @@ function changeText({ edits, summary }: ScreenedChange, reader: Reader): string 
   return (edits.every(isDetail) && details.length > 0 ? details : [summary, ...details]).join(', and ')
 }
 
-/** What a write would do after the earlier ones. It changes nothing, and throws the Refusal that the write would. Undefined if it would do nothing. */
-async function plan(write: Write, earlier: readonly Planned[], context: Context): Promise<Planned | undefined> {
+/** Previews a change after the earlier ones, without saving it. Undefined if it would do nothing. Throws the Refusal that it would. */
+async function planChange(write: Write, earlier: readonly Planned[], context: Context): Promise<Planned | undefined> {
   const { call } = write
   const subcommand = findSubcommand(context.commands, call) as Subcommand
   if (subcommand.assistant?.kind !== 'edit') {
@@ -95,23 +95,23 @@ async function plan(write: Write, earlier: readonly Planned[], context: Context)
   }
   const previewed = await previewChange((screened) => dispatch(call, screened), context)
   if (!previewed) return undefined
-  const before = earlier.flatMap(({ change }) => change?.edits ?? [])
+  const earlierEdits = earlier.flatMap(({ change }) => change?.edits ?? [])
   const reader = await openReader(context)
-  const asked = previewed.edits.map((edit) => rebase(edit, before))
-  const change = { ...previewed, edits: asked.map((edit) => loggedByYes(edit, reader)) }
-  const logsToo = change.edits.some((edit, at) => edit !== asked[at])
+  const rebased = previewed.edits.map((edit) => rebase(edit, earlierEdits))
+  const change = { ...previewed, edits: rebased.map((edit) => loggedByYes(edit, reader)) }
+  const logsToo = change.edits.some((edit, at) => edit !== rebased[at])
   return { ...write, change, words: `${changeText(previewed, reader)}${logsToo ? ', and log it' : ''}` }
 }
 
-/** Its edits of the incident that a later call names. */
-function editsOfSame({ call, change }: Planned, later: Call): Edit<'incident'>[] {
+/** A planned change's edits of incidents, unless a later call names another incident. */
+function editsOfSameIncident({ call, change }: Planned, later: Call): Edit<'incident'>[] {
   const isSame = [undefined, call.raw.incident].includes(later.raw.incident)
   return change && isSame ? editsOf('incident', change) : []
 }
 
-/** Whether a write that waits does that already, as exact times do for the /slo confirm behind them. */
+/** Whether a waiting change does this already: it's the same line, or it logs the outage that this /slo confirm would. */
 export function isCovered({ line, call }: Write, earlier: Waiting): boolean {
-  const logs = (write: Planned): boolean => editsOfSame(write, call).some(({ after }) => after?.isLogged)
+  const logs = (write: Planned): boolean => editsOfSameIncident(write, call).some(({ after }) => after?.isLogged)
   const onlyLogs = call.form === 'confirm' && !call.raw.share
   return earlier.some((write) => write.line === line || (onlyLogs && logs(write)))
 }
@@ -120,7 +120,7 @@ const addsSlo = ({ change }: Planned): boolean =>
   change?.edits.some(({ kind, before }) => kind === 'slo' && !before) ?? false
 
 /** For each refusal that says something is missing, the writes that would add it. */
-const CURES: Readonly<Record<string, (write: Planned, refused: Call) => boolean>> = {
+const ADDS_MISSING: Readonly<Record<string, (write: Planned, refused: Call) => boolean>> = {
   'no-schedule': ({ call }) => call.command === 'quiz',
   'no-slo': addsSlo,
   'which-slo': addsSlo,
@@ -130,23 +130,25 @@ const CURES: Readonly<Record<string, (write: Planned, refused: Call) => boolean>
 /** Like `plan`, but a write that needs an earlier one is listed as its command, and only checked after the Yes. */
 export async function planAfter(write: Write, earlier: Waiting, context: Context): Promise<Planned | undefined> {
   try {
-    return await plan(write, earlier, context)
+    return await planChange(write, earlier, context)
   } catch (error) {
-    if (!mayFollow(write, error, earlier)) throw error
+    if (!mayNeedEarlier(write, error, earlier)) throw error
     // Somebody else's incident may have the guessed number by then. Without one, an entry goes to the incident just logged.
     const call = write.call.form === 'note' ? withArguments(write.call, { incident: undefined }) : write.call
     return { ...write, call, words: planText(call, findSubcommand(context.commands, call) as Subcommand) }
   }
 }
 
-/** Whether it may only have been refused because an earlier write isn't made yet. */
-export function mayFollow(write: Write, error: unknown, earlier: Waiting): boolean {
+/** Whether a change may only have been refused because an earlier one still waits, as a note does on an outage that isn't logged yet. */
+export function mayNeedEarlier(write: Write, error: unknown, earlier: Waiting): boolean {
   const { call } = write
   if (!(error instanceof Refusal)) return false
   // Logging needs the times that an edit gives, and then only lacks a share.
-  const fillsIn = (each: Planned): boolean =>
-    call.form === 'confirm' && 'share' in call.raw && editsOfSame(each, call).some(({ after }) => !after?.isLogged)
-  return isCovered(write, earlier) || earlier.some((each) => fillsIn(each) || CURES[error.code]?.(each, call))
+  const logsWithImpact = call.form === 'confirm' && 'share' in call.raw
+  const givesTimes = (planned: Planned): boolean =>
+    logsWithImpact && editsOfSameIncident(planned, call).some(({ after }) => !after?.isLogged)
+  if (isCovered(write, earlier)) return true
+  return earlier.some((planned) => givesTimes(planned) || ADDS_MISSING[error.code]?.(planned, call))
 }
 
 export interface Question {
@@ -158,8 +160,8 @@ export interface Question {
 /** The words of a change give an outage's figures in their own spelling. */
 const RESPELLED = ['incident', 'when', 'start', 'end', 'length', 'share']
 
-/** The command goes along if its words leave out one of its values. */
-function itemOf({ line, call, words, change, isWhole }: Planned): Text {
+/** Words a planned change for the question, with its command in brackets if the words leave out one of its values. */
+function plannedText({ line, call, words, change, isWhole }: Planned): Text {
   const isOfEntries = change?.edits.every(({ kind }) => kind === 'line' || kind === 'review')
   const isOfOutage = change?.edits.some(({ kind }) => kind === 'incident')
   const isShown = ([name, value]: [string, string]): boolean =>
@@ -171,13 +173,14 @@ function itemOf({ line, call, words, change, isWhole }: Planned): Text {
 
 /** Words the question, and lists the changes below it if there are several. */
 async function wordQuestion(waiting: Waiting, keepsDraft: boolean, exposure: string, { asker }: Context) {
-  const [only, second] = waiting as [Planned, ...Planned[]]
+  const [first, second] = waiting as [Planned, ...Planned[]]
   const isSingle = !second && !keepsDraft
-  const what = isSingle ? itemOf(only) : spans(keepsDraft ? 'keep it, and make these changes' : 'make these changes')
-  const items = isSingle ? [] : [list(waiting.map((each) => itemOf({ ...each, words: capitalized(each.words) })))]
-  const ofMember = isSingle && only.question ? spans(only.question) : spans('Should I ', ...what, '?')
+  const ofSeveral = keepsDraft ? 'keep it, and make these changes' : 'make these changes'
+  const what = isSingle ? plannedText(first) : spans(ofSeveral)
+  const items = isSingle ? [] : [list(waiting.map((each) => plannedText({ ...each, words: capitalized(each.words) })))]
+  const question = isSingle && first.question ? spans(first.question) : spans('Should I ', ...what, '?')
   const request = await guestRequest(asker, 'list', () => what)
-  const blocks = [text(...(request ?? ofMember), exposure && ` ${exposure}`), ...items]
+  const blocks = [text(...(request ?? question), exposure && ` ${exposure}`), ...items]
   return { blocks, isForMembers: request !== undefined }
 }
 

@@ -21,7 +21,6 @@ import type { QuotedDocument } from '../check/origins.ts'
 import { overlap } from '../check/said.ts'
 import { estimateLinesTokens, linesThatFit } from '../size.ts'
 
-/** Shares of the documents' room. */
 const SHARE = { dated: 0.3, titles: 0.25, whole: 0.7, wholeIfLoose: 0.15 }
 const MOST = { excerpted: 4, passagesOfBest: 5, citations: 100 }
 const GREP_LIMITS = { strings: 8, string: 200, around: 120 }
@@ -30,7 +29,7 @@ const LEAST_TITLE = 10
 const KEY = /\bD\d+\b/g
 const KEYS_IN_BRACKETS = / [[(]D\d+(?:, ?D\d+)*[\])]/g
 
-const oneForEach = (hits: readonly DocumentHit[]): DocumentHit[] =>
+const bestHitPerDocument = (hits: readonly DocumentHit[]): DocumentHit[] =>
   hits.filter((hit, at) => hits.findIndex(({ item }) => item.id === hit.item.id) === at)
 
 const isStrong = ({ isClose, coverage }: DocumentHit): boolean => isClose || coverage >= COVERAGE.offered
@@ -40,8 +39,10 @@ const hasMatchingPart = ({ isClose, passageCoverage }: DocumentHit): boolean =>
   isClose || passageCoverage >= COVERAGE.close
 
 /** The hits to quote: the close ones, then those with a matching part, then the rest. A document counts by its best hit. */
-const strongestFirst = (hits: readonly DocumentHit[]): DocumentHit[] =>
-  oneForEach([...hits.filter(({ isClose }) => isClose), ...hits.filter(hasMatchingPart), ...hits.filter(isStrong)])
+function strongestFirst(hits: readonly DocumentHit[]): DocumentHit[] {
+  const close = hits.filter(({ isClose }) => isClose)
+  return bestHitPerDocument([...close, ...hits.filter(hasMatchingPart), ...hits.filter(isStrong)])
+}
 
 /** Indented, so that no line of a document looks like a part of the request. */
 const indented = (text: string): string => text.replace(/^(?=.)/gm, '  ')
@@ -96,25 +97,25 @@ interface GrepMatch {
   readonly lines: readonly string[]
 }
 
+/** The pattern for a string as whole words, with any white space between them, since a document's lines may be wrapped anywhere. */
 function patternOf(string: string): string {
   const before = /^\w/.test(string) ? '(?<![a-z\\d])' : ''
   const after = /\w$/.test(string) ? '(?![a-z\\d])' : ''
-  // A document's lines may be wrapped anywhere.
   return `${before}${string.split(/\s+/).map(RegExp.escape).join('\\s{1,20}')}${after}`
 }
 
-function linesWith(pattern: RegExp, text: string): string[] {
+function matchingLines(pattern: RegExp, text: string): string[] {
   const lines: string[] = []
-  let end = -1
+  let shownUntil = -1
   for (const { index, 0: found } of text.matchAll(pattern)) {
-    if (index < end) continue
+    if (index < shownUntil) continue
     const before = text.slice(Math.max(0, index - GREP_LIMITS.around), index).replace(/^[\s\S]*\n/, '')
     const after = text.slice(index + found.length, index + found.length + GREP_LIMITS.around).replace(/\n[\s\S]*/, '')
     // Half of a figure or an address would be a wrong one.
     const start = before.length === GREP_LIMITS.around ? before.replace(/^\S{0,80}\s/, '… ') : before
-    const rest = after.length === GREP_LIMITS.around ? after.replace(/\s\S*$/, ' …') : after
-    lines.push(`${start}${found}${rest}`.replace(/\s+/g, ' ').trim().toWellFormed())
-    end = index + found.length + after.length
+    const end = after.length === GREP_LIMITS.around ? after.replace(/\s\S*$/, ' …') : after
+    lines.push(`${start}${found}${end}`.replace(/\s+/g, ' ').trim().toWellFormed())
+    shownUntil = index + found.length + after.length
   }
   return lines
 }
@@ -130,7 +131,7 @@ async function grep(documents: readonly Document[], strings: readonly string[]):
   const matches: GrepMatch[] = []
   let searched = 0
   for (const document of documents) {
-    const lines = [frontMatterText(document.frontMatter), document.text].flatMap((text) => linesWith(pattern, text))
+    const lines = [frontMatterText(document.frontMatter), document.text].flatMap((text) => matchingLines(pattern, text))
     if (lines.length > 0) matches.push({ document, lines })
     searched += document.text.length
     if (searched > BATCH) searched = await letOthersRun(0)
@@ -153,7 +154,7 @@ export type Archive = ReturnType<typeof openArchive>
 export function openArchive(corpus: Corpus, isWanted: (document: Document) => boolean) {
   // A text that is both in the folder and uploaded would be counted twice.
   const wanted = documentsIn(corpus).filter(isWanted)
-  const all = [...new Map(wanted.map((document) => [document.text, document])).values()].sort(latestFirst)
+  const distinct = [...new Map(wanted.map((document) => [document.text, document])).values()].sort(latestFirst)
   let isSearched = false
   /** D1 is the first. */
   const keyed: Document[] = []
@@ -188,7 +189,7 @@ export function openArchive(corpus: Corpus, isWanted: (document: Document) => bo
   /** Strong hits get their best passages, and the others only their titles. */
   function printHits(hits: readonly DocumentHit[], room: number): string[] {
     const strong = strongestFirst(hits)
-    const listed = oneForEach([...strong, ...hits]).slice(0, MOST_HITS)
+    const listed = bestHitPerDocument([...strong, ...hits]).slice(0, MOST_HITS)
     if (listed.length === 0) return ['Nothing found.']
     const heads = listed.map((hit) => (strong.includes(hit) ? headLine(hit.item) : titleLine(hit.item)))
     const roomForTwo = Math.min(room, estimateLinesTokens(heads.slice(0, 2)))
@@ -206,12 +207,12 @@ export function openArchive(corpus: Corpus, isWanted: (document: Document) => bo
 
   /** Prints the hits in `room` tokens, and then the list of dated documents. */
   function print(hits: readonly DocumentHit[], room: number): string[] {
-    const dated = all.filter(({ date }) => date)
+    const dated = distinct.filter(({ date }) => date)
     // The hits get the first keys.
-    for (const { item } of oneForEach(hits).slice(0, MOST_HITS)) titleLine(item)
+    for (const { item } of bestHitPerDocument(hits).slice(0, MOST_HITS)) titleLine(item)
     const titles = titlesWithin(dated, room * SHARE.dated - 40)
     const extent = titles.length < dated.length ? `The latest ${titles.length} of` : 'All'
-    const heading = `${extent} ${plural(dated.length, 'dated document')}, of ${all.length} in all. A title's date can be wrong.`
+    const heading = `${extent} ${plural(dated.length, 'dated document')}, of ${distinct.length} in all. A title's date can be wrong.`
     const list = titles.length > 0 ? [heading, ...titles] : []
     return [...printHits(hits, room - estimateLinesTokens(list)), ...list]
   }
@@ -229,7 +230,7 @@ export function openArchive(corpus: Corpus, isWanted: (document: Document) => bo
 
   function list(words: string, room: number): string[] {
     const pieces = words.toLowerCase().split(/\s+/)
-    const fitting = all.filter(({ title, path, date = '' }) =>
+    const fitting = distinct.filter(({ title, path, date = '' }) =>
       pieces.every((piece) => `${title} ${path} ${date}`.toLowerCase().includes(piece)),
     )
     const lines = titlesWithin(fitting, room - 20)
@@ -238,17 +239,17 @@ export function openArchive(corpus: Corpus, isWanted: (document: Document) => bo
 
   /** Every document gets its first line before any gets a second, since the question is often "how many?". */
   async function printMatches(strings: string, room: number): Promise<string[]> {
-    const matches = await grep(all, strings.split(';'))
-    const firsts = matches
+    const matches = await grep(distinct, strings.split(';'))
+    const firstLines = matches
       .slice(0, Math.max(0, room / LEAST_TITLE))
       .map(
         ({ document, lines }) => `${titleLine(document)}, ${plural(lines.length, 'line')}\n${indented(lines[0] ?? '')}`,
       )
-    const shown = linesThatFit(firsts, room - 40)
+    const shown = linesThatFit(firstLines, room - 40)
     const roomForEach = (room - 40 - estimateLinesTokens(shown)) / shown.length
     const cutNote = shown.length < matches.length ? ` The list is cut after ${shown.length}.` : ''
     return [
-      `Found in ${matches.length} of ${plural(all.length, 'document')}.${cutNote}`,
+      `Found in ${matches.length} of ${plural(distinct.length, 'document')}.${cutNote}`,
       ...matches
         .slice(0, shown.length)
         .flatMap(({ document, lines }, at) =>
@@ -263,8 +264,8 @@ export function openArchive(corpus: Corpus, isWanted: (document: Document) => bo
 
   /** Prints the team's template for postmortems, or else the headings of their latest one. */
   function layout(room: number): string[] {
-    const template = all.find(isPostmortemTemplate)
-    const document = template ?? all.find((each) => each.date && isPostmortem(each) && headingsOf(each)[1])
+    const template = distinct.find(isPostmortemTemplate)
+    const document = template ?? distinct.find((each) => each.date && isPostmortem(each) && headingsOf(each)[1])
     if (!document) return []
     const lines = template ? template.text.split('\n').filter(Boolean) : headingsOf(document)
     const whole = [titleLine(document), ...lines.map(indented)]
@@ -284,7 +285,6 @@ export function openArchive(corpus: Corpus, isWanted: (document: Document) => bo
     print,
     layout,
     shown,
-    /** Whether the model has looked for anything. */
     isSearched: (): boolean => isSearched,
     async lookUp(lookup: DocumentLookup, room: number): Promise<{ text: string; facts: string }> {
       isSearched = true

@@ -22,7 +22,7 @@ export async function areReadable(versions: readonly string[], context: Context)
   return others.length === 0 || new Set(others).isSubsetOf(new Set((await readableRows(context)).rows.map(versionOf)))
 }
 
-/** The sentence for the small print. It only counts the documents if there are more than a few. */
+/** Such as "Source: Failover.", for the small print. More than a few documents are only counted. */
 export function sourcesText({ citations, isAdapted }: { citations: readonly Citation[]; isAdapted: boolean }): Text {
   if (citations.length === 0) return []
   const label = citations.length > 1 ? 'Sources: ' : 'Source: '

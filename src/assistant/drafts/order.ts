@@ -36,21 +36,20 @@ const JOINING = new Set(
 const DEPARTMENT = /\b[Cc]ustomer[ -](?:[Ss]upport|[Ss]uccess|[Ss]ervice|[Cc]are)\b|^(?:our|my) [a-z-]+ team$/g
 const OTHER_COMPANY = ['customer', 'client', 'vendor', 'supplier', 'partner', 'their']
 
-/** So is "the managing director", whatever they direct, unless that's another company. A capital or an apostrophe may name one. */
+/** Shortens "the managing director" to "the director", who is inside. A word that may name another company stays, as "Acme's" does. */
 function withPlainDirector(reader: string): string {
-  const directsInside = (word: string): boolean =>
+  const pieces = reader.split(' ')
+  const isDirector = (word = ''): boolean => /^[a-z]+/.exec(word)?.[0] === 'director'
+  const isInternal = (word: string): boolean =>
     /^[a-z-]+$/.test(word) && !OTHER_COMPANY.some((company) => word.startsWith(company))
-  return reader
-    .split(' ')
-    .filter((word, at, all) => !(/^[a-z]+/.exec(all[at + 1] ?? '')?.[0] === 'director' && directsInside(word)))
-    .join(' ')
+  return pieces.filter((word, at) => !(isInternal(word) && isDirector(pieces[at + 1]))).join(' ')
 }
 
 const isForSupport = (reader: string): boolean =>
   ['support', 'service', 'helpdesk'].some((desk) => reader.toLowerCase().includes(`${desk} ticket`))
 
 /** Whether the reader may be outside the company. Anybody who isn't known to be inside is, such as "Acme Corp". */
-function isForCustomers(reader: string): boolean {
+function mayBeOutsider(reader: string): boolean {
   // A name with a capital, as in "our Acme team", may be a customer's.
   const pieces = withPlainDirector(reader.replace(DEPARTMENT, 'team'))
     .toLowerCase()
@@ -77,9 +76,9 @@ function namesOnlyOutsiders(request: string): boolean {
 
 const BLOG = 'blog'
 
-/** A reader outside the company who expects the whole story, and no status notice. */
+/** Whether a reader is outside the company and expects the whole story, as "our blog" does, and no status notice. */
 const wantsStory = (name: string): boolean =>
-  isForCustomers(name) && [BLOG, POSTMORTEM].some((word) => name.toLowerCase().includes(word))
+  mayBeOutsider(name) && [BLOG, POSTMORTEM].some((word) => name.toLowerCase().includes(word))
 
 /** Whether an order for "the postmortem" may mean one for people outside the company. */
 export const mayMeanOutsiders = (request: string): boolean =>
@@ -88,7 +87,7 @@ export const mayMeanOutsiders = (request: string): boolean =>
 export function kindFor(readers: string): DraftKind {
   if (namesPostmortem(readers)) return 'postmortem'
   if (wantsStory(readers)) return 'blog'
-  return isForCustomers(readers) ? 'outsiders' : 'insiders'
+  return mayBeOutsider(readers) ? 'outsiders' : 'insiders'
 }
 
 export const PURPOSES: Readonly<Record<DraftKind, Subject['purpose']>> = {
@@ -100,7 +99,7 @@ export const PURPOSES: Readonly<Record<DraftKind, Subject['purpose']>> = {
 export const isLong = (kind: DraftKind): boolean => kind === 'postmortem' || kind === 'blog'
 
 /** The review that a draft is about. In a conversation, a short text may be about something else than the latest incident. */
-export async function findSubject(raw: Raw, kind: DraftKind, reader: Turn): Promise<View<Turn> | undefined> {
+export async function findReviewFor(raw: Raw, kind: DraftKind, reader: Turn): Promise<View<Turn> | undefined> {
   const { incident, name, period, wish } = raw
   if (period) return undefined
   const mayBeAboutMessages = !incident && !name && !isLong(kind) && wish && reader.context.isInWords
@@ -113,29 +112,29 @@ export async function findSubject(raw: Raw, kind: DraftKind, reader: Turn): Prom
   return seen && viewOf(seen, reader)
 }
 
-/** The assistant has seen internals, so no word of its own goes into a draft for outsiders. The asker's message is the wish. */
+/** The values of /slo write for the model's order. It has seen internals, so no word of its own goes into a draft for outsiders. */
 export function orderOf({ raw: { for: picked = 'team', incident, name, period, act } }: Call, message: string): Raw {
   // Planted text could make the model pick a reader inside, to get internals into a text that goes out.
   const readers = kindFor(picked) === 'insiders' && namesOnlyOutsiders(message) ? CUSTOMERS : picked
   const kind = kindFor(readers)
-  const usual = kind === 'blog' ? 'blog' : CUSTOMERS
   const isInside = PURPOSES[kind] !== 'outsiders'
   // A period's report has its budgets, so only the asker can order that for outsiders.
-  const wanted = isInside ? period : period && periodIn(message)?.period
-  const isKept = isInside || readers === 'vendor' || isCopied(readers, message)
-  const named = isKept ? readers : usual
+  const allowedPeriod = isInside ? period : period && periodIn(message)?.period
+  const isSafeName = isInside || readers === 'vendor' || isCopied(readers, message)
+  const standardName = kind === 'blog' ? BLOG : CUSTOMERS
+  const readerName = isSafeName ? readers : standardName
   const isAfresh = act === 'afresh' && kind === 'postmortem' && !period
-  const which = { incident, name, period: wanted, act: isAfresh ? act : undefined }
-  return sloCall('write', { for: kind === 'postmortem' ? POSTMORTEM : named, ...which, wish: message }).raw
+  const subject = { incident, name, period: allowedPeriod, act: isAfresh ? act : undefined }
+  return sloCall('write', { for: kind === 'postmortem' ? POSTMORTEM : readerName, ...subject, wish: message }).raw
 }
 
 /** Why the assistant's order would fail. Undefined if it wouldn't, or if people would get a question with buttons. */
-export async function faultOf(call: Call, message: string, context: Context): Promise<Refusal | undefined> {
+export async function refusalOfOrder(call: Call, message: string, context: Context): Promise<Refusal | undefined> {
   const raw = orderOf(call, message)
   const reader = await openReader({ ...context, isInWords: true })
   try {
     if (raw.period) await readPeriod(raw.period, context, reader.clock.zone)
-    if (raw.incident || raw.name) await findSubject(raw, kindFor(raw.for ?? ''), reader)
+    if (raw.incident || raw.name) await findReviewFor(raw, kindFor(raw.for ?? ''), reader)
     return undefined
   } catch (error) {
     if (!(error instanceof Refusal)) throw error

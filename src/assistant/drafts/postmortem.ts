@@ -32,12 +32,12 @@ const FILE_MARK = "Drafted by a language model from the team's review."
 const MARK_LINE = new RegExp(`^${RegExp.escape(FILE_MARK)}.*\\n*`, 'm')
 
 export function fileText(blocks: readonly Block[], written: Pick<Written, 'unchecked'>): string {
-  const [title, ...rest] = blocks[0]?.kind === 'heading' ? blocks : [heading('Postmortem'), ...blocks]
+  const [title, ...body] = blocks[0]?.kind === 'heading' ? blocks : [heading('Postmortem'), ...blocks]
   const mark = text(compact([FILE_MARK, uncheckedText(written)]).join(' '))
-  return `${markdownReply({ blocks: [title as Block, mark, ...rest] }).replace(/^#+ /, '# ')}\n`
+  return `${markdownReply({ blocks: [title as Block, mark, ...body] }).replace(/^#+ /, '# ')}\n`
 }
 
-/** What the model gets of the version that it revises. */
+/** The postmortem to revise, and what has changed in the record since, as the model gets them. */
 export function revisionText(old: Postmortem, kept: Kept, { reader }: View): string {
   const changes = changesSince(old, kept, reader)
   const since = changes.length > 0 ? ['\nWHAT HAS CHANGED IN THE RECORD SINCE', ...changes] : []
@@ -50,12 +50,12 @@ export const tooLongToRevise = (view: View): Refusal =>
     "The postmortem is too long for the language model to revise, so I've left it as it is.",
   ).offering([{ label: 'Edit', call: postmortemCall(view, 'edit') }])
 
-/** A figure isn't backed by having stood in the earlier version. */
+/** A revision's unchecked figures, with those that the old version listed as such. Having stood there doesn't back a figure. */
 function stillUnchecked(old: Postmortem | undefined, written: Written): string[] {
   const mark = MARK_LINE.exec(old?.text ?? '')?.[0] ?? ''
   const words = markdownReply({ blocks: written.blocks })
-  const earlier = [...mark.matchAll(/[“"](.+?)[”"]/g)].map(([, figure = '']) => figure)
-  return [...new Set([...written.unchecked, ...earlier.filter((figure) => words.includes(figure))])]
+  const oldUnchecked = [...mark.matchAll(/[“"](.+?)[”"]/g)].map(([, figure = '']) => figure)
+  return [...new Set([...written.unchecked, ...oldUnchecked.filter((figure) => words.includes(figure))])]
 }
 
 export interface Drafted {
@@ -95,16 +95,16 @@ export async function keepDraft(
   return keepVersion(version, kept, view, { isTrusted, isOvertaken, remark: drafted.written.remarks })
 }
 
-/** People may take the outages of one moment for one, and expect the postmortem to cover them all. */
-export async function uncoveredParts({ review, incidents, reader }: View<Turn>): Promise<Maybe<Part>[]> {
+/** A note and **Join them**, if other reviews have outages of the same time. People may expect the postmortem to cover those too. */
+export async function offerToJoin({ review, incidents, reader }: View<Turn>): Promise<Maybe<Part>[]> {
   const [first] = incidents
   if (!first) return []
   const until = Math.max(...incidents.map(({ endsAt }) => endsAt ?? reader.now))
   const near = await incidentsOn(reader, reader.slos, first.startsAt, until)
   const hasTimes = ({ phases }: Incident): boolean => phases.every(({ kind }) => kind === 'timed')
-  const isAtOnce = (other: Incident): boolean => incidents.some((own) => hasTimes(own) && mayOverlap(own, other))
+  const overlapsReview = (other: Incident): boolean => incidents.some((own) => hasTimes(own) && mayOverlap(own, other))
   const others = near.filter(
-    (each) => each.review !== review.id && each.counts === 'yes' && hasTimes(each) && isAtOnce(each),
+    (each) => each.review !== review.id && each.counts === 'yes' && hasTimes(each) && overlapsReview(each),
   )
   if (others.length === 0) return []
   const names = listText(others.map((each) => incidentName(each, reader)))
@@ -126,7 +126,7 @@ export function offerToKeep(
 
 const LEAST_HEADINGS = 3
 
-/** The model is told to order a postmortem, but may write one as its answer. */
+/** **Keep it**, if an answer looks like the postmortem that was asked for. The model is told to order one, but may just write it. */
 export async function offerForAnswer(message: string, drafted: Drafted): Promise<Maybe<Part>[]> {
   const headings = drafted.written.blocks.filter(({ kind }) => kind === 'heading')
   if (headings.length < LEAST_HEADINGS || !mentionsPostmortem(message)) return []

@@ -19,7 +19,7 @@ const ONLY_THIS_ONE = 'The other texts are written separately, so give only this
 
 const isPostmortem = (raw: Raw): boolean => raw.for === POSTMORTEM
 
-/** Without repeats, and the postmortem first, since the reply's buttons are for that. */
+/** The values of /slo write for each order, without repeats. The postmortem comes first, since the reply's buttons are for that. */
 function ordersOf(calls: readonly Call[], message: string): Raw[] {
   const distinct = withoutRepeats(calls.map((call) => orderOf(call, message)))
   if (distinct.length === 1) return distinct
@@ -32,21 +32,21 @@ const labelOf = (raw: Raw): string => (isPostmortem(raw) ? 'The postmortem' : `F
 const buttonsFor = (orders: readonly Raw[], context: Context): Part =>
   ranked('first', ...asChoices(orders.map((raw) => context.button(labelOf(raw), forButton(raw, context)))))
 
-/** A guest or another company may be just whom a draft is for, and mustn't get it before a member has read it. */
+/** Whether only members read here. A guest may be just whom a draft is for, and mustn't get it before a member has read it. */
 async function isAmongMembers(context: Context): Promise<boolean> {
   if (await strangersIn(context)) return false
   const { role, here } = await loadViewer(context)
   return role === 'member' && !here?.answersGuests
 }
 
-/** A text under its reader's name. Its **Shorter** and **Share** wouldn't say which text they mean. */
-function partsOf(raw: Raw, reply: Reply): Part[] {
+/** Puts a draft under its reader's name. It loses its buttons, since **Shorter** and **Share** wouldn't say which text they mean. */
+function labelledParts(raw: Raw, reply: Reply): Part[] {
   const parts = partsOfReply(reply, 'answer', 'usual')
   if (isPostmortem(raw)) return parts
   return [{ role: 'answer', blocks: [text(bold(`${labelOf(raw)}:`))] }, ...parts.filter((part) => 'role' in part)]
 }
 
-/** One reply for the whole thread. */
+/** Writes up to three drafts into one public reply, with a button for each that's left. */
 async function writeTogether(orders: readonly Raw[], context: Context, { isTrusted }: Order): Promise<Reply> {
   const written = new Map<Raw, Reply>()
   for (const raw of orders.slice(0, MOST_AT_ONCE)) {
@@ -63,12 +63,12 @@ async function writeTogether(orders: readonly Raw[], context: Context, { isTrust
   const unwritten = orders.filter((raw) => !written.has(raw))
   return withParts<Reply>(
     { ...first, blocks: [], parts: [], remembered, public: true },
-    ...[...written].flatMap(([raw, reply]) => partsOf(raw, reply)),
+    ...[...written].flatMap(([raw, reply]) => labelledParts(raw, reply)),
     buttonsFor(unwritten, context),
   )
 }
 
-/** All of them in one reply among members. Otherwise the first, with a button for each other one. */
+/** Writes the ordered drafts: together if only members read here, and otherwise the first, with a button for each other one. */
 export async function draftsFor(calls: readonly Call[], message: string, asked: Context, order: Order): Promise<Reply> {
   const context = { ...asked, isInWords: true }
   const [first, ...others] = ordersOf(calls, message) as [Raw, ...Raw[]]

@@ -29,38 +29,36 @@ import { shortened } from '../../lib/format/text.ts'
 import { Refusal } from '../../lib/refusal.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { wholeText } from '../commands/lookups.ts'
-import { startWork } from '../commands/work.ts'
+import { forAllReaders, memberBehind, startWork } from '../commands/work.ts'
 import type { Dialogue, Written } from '../dialogue.ts'
 import { citationButtons, sourcesText } from '../documents/citations.ts'
 import { converse } from '../loop.ts'
 import { loadMaterial } from '../material/material.ts'
-import { forAllReaders, memberBehind } from '../member.ts'
 import { type ModelWords, marked, repeatCall } from '../model-words.ts'
 import { type DraftKind, draftPrompt, type Round } from '../prompt.ts'
 import { FOR_OUTSIDERS } from '../thread/ties.ts'
-import { CUSTOMERS, findSubject, isLong, kindFor, MANAGERS, POSTMORTEM, PURPOSES } from './order.ts'
+import { CUSTOMERS, findReviewFor, isLong, kindFor, MANAGERS, POSTMORTEM, PURPOSES } from './order.ts'
 import {
   type Drafted,
   fileText,
   keepDraft,
+  offerToJoin,
   offerToKeep,
   revisionText,
   tooLongToRevise,
-  uncoveredParts,
 } from './postmortem.ts'
 
 const NO_DRAFT = "I couldn't get a draft from the language model."
 const NOT_FOR_MODEL =
   "These are my own words, because here the language model doesn't get other channels' part of that review."
 const FILE_NOT_READ = 'I didn\'t read your file. To keep it, send it with the words "use this as the postmortem".'
-/** Of a wish that a button carries. */
 const LONGEST_WISH = 300
 
 const draftAnswer = reviewAnswer.extend({ draft: z.string() })
 
 const isPrivate = (kind: DraftKind, { asker }: Context): boolean => PURPOSES[kind] === 'outsiders' && !asker.direct
 
-/** A period that has no report, such as "since 1 May", gets the list of its incidents. */
+/** The report that a draft about a period rests on. A period without one, such as "since 1 May", gets the list of its incidents. */
 async function reportText({ period, name }: Raw, { context }: Turn): Promise<string | undefined> {
   if (!period) return undefined
   const report = await delegateTo(sloCall('report', { period, name }), context).catch((error: unknown) => {
@@ -70,10 +68,7 @@ async function reportText({ period, name }: Raw, { context }: Turn): Promise<str
   return `\nTHE PERIOD'S REPORT\n${wholeText({ form: 'report' }, report)}`
 }
 
-/**
- * Replaces the mentions in a draft with bare names, which no platform treats as a mention. This has to happen before
- * the text is escaped.
- */
+/** Replaces a draft's mentions with bare names, which no platform treats as a mention. It has to happen before any escaping. */
 async function withBareNames(blocks: readonly Block[], { asker }: Context): Promise<Block[]> {
   const whole = JSON.stringify(blocks)
   const names = await namesOf(asker, mentionsIn(whole))
@@ -83,7 +78,7 @@ async function withBareNames(blocks: readonly Block[], { asker }: Context): Prom
 }
 
 /** The words to show, and the draft as the JSON has it. A long one becomes a file. */
-async function wordsOf(written: Written, kind: DraftKind, context: Context): Promise<ModelWords & { draft: string }> {
+async function wordsFor(written: Written, kind: DraftKind, context: Context): Promise<ModelWords & { draft: string }> {
   const blocks = await withBareNames(written.blocks, context)
   const { remarks, versions, hasSeries } = written
   const common = { kind: 'draft' as const, remarks, cites: [...versions], hasSeries }
@@ -95,8 +90,8 @@ async function wordsOf(written: Written, kind: DraftKind, context: Context): Pro
   return { ...common, title, text: draft, draft, file }
 }
 
-/** The fields of the text that Nines writes without a model, and any graph that goes with it. */
-async function ownParts(
+/** The JSON answer that Nines would give for this draft without a model, and any graph that goes with it. */
+async function builtInParts(
   kind: DraftKind,
   view: View<Turn> | undefined,
 ): Promise<Pick<Reply, 'answer' | 'blocks'> | undefined> {
@@ -107,33 +102,34 @@ async function ownParts(
   return { answer, blocks: blocks.filter((block) => block.kind === 'picture') }
 }
 
-/** A wish is followed by its authors' mentions, so that its button goes with their data. */
+/** The /slo write call for a button. Its wish ends in its authors' mentions, so that the button is deleted with their data. */
 export function forButton(raw: Raw, { asker }: Context, changed: Raw = {}): Call {
-  const { wish = '', ...rest } = { ...raw, ...changed }
+  const { wish = '', ...values } = { ...raw, ...changed }
   const words = shortened(withoutMentions(wish).trim(), LONGEST_WISH)
   const authors = new Set([...mentionsIn(wish), asker.person])
   const signed = raw.wish ? `${words}${[...authors].map(mention).join('')}` : words
-  return { ...sloCall('write'), raw: { ...rest, ...(wish && { wish: signed }) } }
+  return { ...sloCall('write'), raw: { ...values, ...(wish && { wish: signed }) } }
 }
 
 const SIGNATURE = new RegExp(`(?<=[^ ])(?:${MENTION.source})+$`)
 
 function nextButtons(raw: Raw, words: string, kind: DraftKind, view: View | undefined, context: Context) {
   const { button } = context
-  const which = view ? pointerTo(view) : {}
+  const pointer = view ? pointerTo(view) : {}
   if (kind !== 'postmortem') {
-    const wish = `In at most ${Math.ceil(words.split(/\s+/).length * 0.6)} words. ${raw.wish?.replace(/^In at most \d+ words\. /, '') ?? ''}`
-    return [button('Shorter', forButton(raw, context, { ...which, wish }))]
+    const mostWords = Math.ceil(words.split(/\s+/).length * 0.6)
+    const wish = `In at most ${mostWords} words. ${raw.wish?.replace(/^In at most \d+ words\. /, '') ?? ''}`
+    return [button('Shorter', forButton(raw, context, { ...pointer, wish }))]
   }
   if (!view?.incidents[0]) return []
-  const others = [MANAGERS, CUSTOMERS].map((each) => button(`For ${each}`, sloCall('write', { ...which, for: each })))
+  const others = [MANAGERS, CUSTOMERS].map((each) => button(`For ${each}`, sloCall('write', { ...pointer, for: each })))
   return [button('In our own words', postmortemCall(view, 'own-words')), ...others]
 }
 
 const MOST_OFFERED = 3
 const RECENT_MS = 14 * DAY_MS
 
-/** A draft about no incident may have been meant for a recent one. */
+/** Buttons for the latest incidents, since a draft about no incident may have been meant for one of those. */
 async function subjectButtons(raw: Raw, reader: Turn) {
   const { slos, viewer, now, context } = reader
   const recent = await incidentsOn(reader, usualSlos(slos, viewer.place), now - RECENT_MS, now)
@@ -161,17 +157,17 @@ interface Task {
   readonly revises?: string | undefined
 }
 
-/** The assistant had all that this draft would get, and no unsorted notes, which mustn't leave their thread. */
-function hasItsMaterial({ material }: Dialogue, raw: Raw, { kind, view }: Task): boolean {
+/** Whether the assistant's own text can be the draft: it had the same material, and no unsorted notes, which mustn't leave the thread. */
+function canReuseAnswer({ material }: Dialogue, raw: Raw, { kind, view }: Task): boolean {
   const isOfThread = !raw.period && view?.review.id === material.view?.review.id
   return kind === 'insiders' && isOfThread && !view?.unsorted[0]
 }
 
-/** Undefined if the model fails, or turns a guess down. */
-async function compose(raw: Raw, task: Task, { early, isGuess = false }: Order, reader: Turn) {
+/** Has the model write a draft, and checks it. Undefined if it fails, or says that Nines has guessed the order wrong. */
+async function composeDraft(raw: Raw, task: Task, { early, isGuess = false }: Order, reader: Turn) {
   const { kind, view, revises } = task
   const model = reader.context.model as Model
-  if (early && hasItsMaterial(early.dialogue, raw, task)) {
+  if (early && canReuseAnswer(early.dialogue, raw, task)) {
     const written = await early.dialogue.finish(early.round, 'text')
     if (written.blocks[0]) return { written, dialogue: early.dialogue }
   }
@@ -197,17 +193,17 @@ async function draftPostmortem(raw: Raw, view: View<Turn>, order: Order): Promis
   if (kept.current && !raw.wish && !raw.act) return currentReply(view)
   const old = raw.act === 'afresh' ? undefined : kept.current
   const task = { kind: 'postmortem', view, revises: old && revisionText(old, kept, view) } as const
-  const composed = await compose(raw, task, order, view.reader)
+  const composed = await composeDraft(raw, task, order, view.reader)
   if (!composed) return undefined
   if (!mayChangeReview(kept.seen, view.reader)) return draftReply(raw, task, composed)
   const reply = await keepDraft({ ...composed, old }, order.isTrusted, kept, view)
-  return withParts(reply, note(...sourcesText(composed.written)), ...(await uncoveredParts(view)))
+  return withParts(reply, note(...sourcesText(composed.written)), ...(await offerToJoin(view)))
 }
 
 /** Nines' own text for the member alone, if the model would only get a part of the review. */
 async function ownWordsIfPartial(raw: Raw, kind: DraftKind, reader: Turn, asked: Context): Promise<Reply | undefined> {
   const member = await memberBehind(reader.context, asked)
-  const whole = member && (await findSubject(raw, kind, await openReader(member.context)))
+  const whole = member && (await findReviewFor(raw, kind, await openReader(member.context)))
   if (!member || !whole) return undefined
   const seen = await loadReview(reader, whole.review.id)
   if (seen?.incidents.length === whole.incidents.length && seen.entries.length >= whole.entries.length) return undefined
@@ -216,15 +212,15 @@ async function ownWordsIfPartial(raw: Raw, kind: DraftKind, reader: Turn, asked:
   return withParts<Reply>({ ...own, again, keptFrom: member.strangers }, note(NOT_FOR_MODEL))
 }
 
-/** Undefined if the model fails, or turns a guess down. */
+/** Writes one draft and its reply. Undefined if the model fails, or says that Nines has guessed the order wrong. */
 export async function draft(raw: Raw, asked: Context, order: Order): Promise<Reply | undefined> {
   const kind = kindFor(raw.for ?? (raw.period ? MANAGERS : POSTMORTEM))
   const reader = await openReader(await forAllReaders(asked))
   const forMember = await ownWordsIfPartial(raw, kind, reader, asked)
   if (forMember) return forMember
-  const view = await findSubject(raw, kind, reader)
+  const view = await findReviewFor(raw, kind, reader)
   if (kind === 'postmortem' && view?.incidents[0]) return draftPostmortem(raw, view, order)
-  const composed = await compose(raw, { kind, view }, order, view?.reader ?? reader)
+  const composed = await composeDraft(raw, { kind, view }, order, view?.reader ?? reader)
   return composed && draftReply(raw, { kind, view }, composed)
 }
 
@@ -232,9 +228,9 @@ export async function draft(raw: Raw, asked: Context, order: Order): Promise<Rep
 async function draftReply(raw: Raw, { kind, view }: Task, { written, dialogue }: Drafted): Promise<Reply> {
   const { reader } = dialogue.material
   const { context } = reader
-  const { draft: whole, ...words } = await wordsOf(written, kind, context)
+  const { draft: whole, ...words } = await wordsFor(written, kind, context)
   const again = repeatCall(words)
-  const [shown, own] = await Promise.all([marked(words), ownParts(kind, view)])
+  const [shown, own] = await Promise.all([marked(words), builtInParts(kind, view)])
   const kept = await dialogue.toKeep(written.blocks.map(plainBlock).join('\n'), written)
   const reply: Reply = {
     ...shown,
@@ -259,7 +255,7 @@ async function draftReply(raw: Raw, { kind, view }: Task, { written, dialogue }:
   )
 }
 
-/** Where a reply can't be for the asker alone, that of a button still is. */
+/** Offers a draft for outsiders behind a button. Where a reply can't be for the asker alone, that of a button still is. */
 function offerPrivately(raw: Raw, context: Context): Reply {
   const offer = `Only you should see a draft for ${raw.for} until you share it.`
   const answer = Object.assign({ type: 'model-words' } as const, { text: '' })
@@ -281,15 +277,15 @@ export async function draftOrOwnWords(raw: Raw, context: Context, order: Order):
 /** Nines' own text in place of a draft that the model has failed on. */
 export async function ownWords(raw: Raw, context: Context): Promise<Reply> {
   context.model?.overrule('silent')
-  const own = await withoutModel.call({ for: POSTMORTEM, ...onlyShowing(raw) }, context)
+  const reply = await withoutModel.call({ for: POSTMORTEM, ...onlyShowing(raw) }, context)
   const isForAsker = raw.for !== undefined && isPrivate(kindFor(raw.for), context)
-  if (!isForAsker) return withParts(own, note(NO_DRAFT))
-  const standard = sloCall('review', { part: 'customers', incident: raw.incident, name: raw.name })
-  const again = raw.period ? sloCall('report', { period: raw.period, name: raw.name }) : standard
-  return withParts<Reply>({ ...own, private: true }, note(NO_DRAFT), ranked('first', context.shareButton(again)))
+  if (!isForAsker) return withParts(reply, note(NO_DRAFT))
+  const notice = sloCall('review', { part: 'customers', incident: raw.incident, name: raw.name })
+  const again = raw.period ? sloCall('report', { period: raw.period, name: raw.name }) : notice
+  return withParts<Reply>({ ...reply, private: true }, note(NO_DRAFT), ranked('first', context.shareButton(again)))
 }
 
-/** Without a model, writing afresh would drop the kept text. */
+/** Drops an order's wish and act, since without a model writing afresh would drop the kept text. */
 export const onlyShowing = ({ wish: _, act: __, ...raw }: Raw): Raw => raw
 
 export const write: Subcommand = {

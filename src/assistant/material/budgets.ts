@@ -30,7 +30,8 @@ import { WORKSPACE } from '../../store/audience.ts'
 import type { Ms } from '../../store/schema.ts'
 import { periodIn } from '../../values/periods/period.ts'
 import { withTitle } from '../size.ts'
-import { amountOf, dayStamp, leftOf, partOf, stamp } from './outage.ts'
+import { dayStamp } from '../thread/text.ts'
+import { amountText, budgetLeftText, costWithShare, stamp } from './outage.ts'
 import { type RelevantSlos, slosOf, type Topic } from './relevant.ts'
 
 const MOST_STEPS = 4
@@ -47,9 +48,10 @@ function loggedSteps(budget: Budget): Step[] {
   return times.sort((a, b) => a - b).map((at) => ({ at, left: balanceAt(budget, at + 1).left }))
 }
 
-/** Everyday errors are replaced by new ones as they leave, so only burns give budget back. With a part of the data, the budget still grows. */
+/** The budget left after each burn has left the window. Everyday errors are replaced by new ones, so only burns give budget back. */
 function measuredSteps(budget: Budget, { counted, secondsEach }: Measured): Step[] {
   const { period, spent } = budget
+  // With only a part of the data, the budget still grows.
   if (coveredText(budget) || troubleOf(budget)) return []
   let left = leftAfter(budget, spent.seen)
   return notableBurns(budget).map((burn) => {
@@ -79,24 +81,24 @@ function comebackLine(budget: Budget, zone: string): string {
 function balanceText(budget: Budget, { clock }: Reader): string {
   const { slo, period, spent } = budget
   const isYoung = savedAt(slo) > period.from
-  const begins =
+  const youngCaveat =
     isYoung && `That assumes no other outage before ${dayStamp(savedAt(slo), clock.zone)}, when the SLO was saved.`
-  if (!isSettled(budget)) return compact([plainText(balanceSpans(budget)), begins]).join(' ')
+  if (!isSettled(budget)) return compact([plainText(balanceSpans(budget)), youngCaveat]).join(' ')
   const uptime = achievedText(uptimeOf(budget, spent.seen), targetAsRatio(budget.target))
   if (budget.sized.length > 0) {
-    const figures = `That's ${leftOf(budget, spent.seen)}, and its uptime is about ${uptime}.`
-    return compact([plainText(balanceSpans(budget)), figures, begins]).join(' ')
+    const figures = `That's ${budgetLeftText(budget, spent.seen)}, and its uptime is about ${uptime}.`
+    return compact([plainText(balanceSpans(budget)), figures, youngCaveat]).join(' ')
   }
-  if (sign(spent.logged) === 0) return compact(['Nothing is spent.', begins]).join(' ')
-  const balance = `${partOf(budget, spent.logged)} spent, ${leftOf(budget, spent.logged)}.`
-  return compact([balance, `Its uptime is ${uptime}.`, begins, outlookText(budget, clock)]).join(' ')
+  if (sign(spent.logged) === 0) return compact(['Nothing is spent.', youngCaveat]).join(' ')
+  const balance = `${costWithShare(budget, spent.logged)} spent, ${budgetLeftText(budget, spent.logged)}.`
+  return compact([balance, `Its uptime is ${uptime}.`, youngCaveat, outlookText(budget, clock)]).join(' ')
 }
 
-/** A bare yes would contradict a balance that is unknown. */
+/** The yes to a deploy, with a reason if the balance isn't certain, which a bare yes would contradict. */
 const yesText = (budget: Budget): string =>
   isSettled(budget) ? 'yes.' : 'yes, since enough is left even if the unconfirmed outages count.'
 
-/** Being back within the SLO doesn't end a freeze under a policy's minimum. */
+/** The no to a deploy for lack of budget. Under a policy's minimum, being back within the SLO isn't enough. */
 function spentText(verdict: Verdict, { clock }: Reader): string {
   const { minimum } = stricter(verdict)
   if (!minimum) return 'no, too little is left.'
@@ -135,11 +137,11 @@ function verdictText(verdict: Verdict, reader: Reader): string {
   }
 }
 
-/** An exclusion bears on any answer about the budget, so it comes before the condition. */
+/** The verdict on a deploy. An exclusion bears on any answer about the budget, so it comes before the "Only if asked". */
 const deployLine = (verdict: Verdict, reader: Reader): string =>
   `${exclusionCaveat(verdict)} Only if asked whether it allows a deploy: ${verdictText(verdict, reader)}`.trimStart()
 
-/** A budget only grows with its data, so a few hours of that make any burn look large. */
+/** Warns that Prometheus only has a part of the window, since a few hours of data make any burn look large. Otherwise empty. */
 function partialDataText(budget: Budget): string {
   const { measured, allowed, spent, period } = budget
   const covered = coveredText(budget)
@@ -153,14 +155,14 @@ function partialDataText(budget: Budget): string {
 }
 
 function measuredText(budget: Budget, { clock }: Reader): string {
-  const what = `${nameWithService(budget.slo)}, ${objectiveText(budget)}, whose failures Prometheus measures:`
-  const more = budget.problem ? [] : [outlookText(budget, clock), partialDataText(budget)]
-  return compact([what, plainText(balanceSpans(budget)), ...more]).join(' ')
+  const head = `${nameWithService(budget.slo)}, ${objectiveText(budget)}, whose failures Prometheus measures:`
+  const outlook = budget.problem ? [] : [outlookText(budget, clock), partialDataText(budget)]
+  return compact([head, plainText(balanceSpans(budget)), ...outlook]).join(' ')
 }
 
 const MOST_BURNS = 6
 
-/** The outage at hand has its own row, and a second share that's nearly the same would look like a mistake. */
+/** A line for each of the latest burns. The thread's own outage has its row, and a second, similar figure would look like a mistake. */
 function burnLines(budget: Budget, { view }: Topic, { clock: { zone } }: Reader): string[] {
   const { measured } = budget
   if (!measured) return []
@@ -168,7 +170,7 @@ function burnLines(budget: Budget, { view }: Topic, { clock: { zone } }: Reader)
   const burns = notableBurns(budget).filter(({ from }) => !ownStarts.includes(from))
   const running = runningBurnOf(budget)?.burn
   const lines = burns.slice(-MOST_BURNS).map(({ from, to, bad, total }) => {
-    const cost = partOf(budget, mul(ratio(Math.round(bad)), measured.secondsEach))
+    const cost = costWithShare(budget, mul(ratio(Math.round(bad)), measured.secondsEach))
     if (from === running?.from) return `- the burn since ${stamp(from, zone)}, so far: ${cost}`
     return `- a burn from ${stamp(from, zone)} to ${stamp(to, zone, from)}, ${percentText(bad / total)} failing: ${cost}`
   })
@@ -178,7 +180,7 @@ function burnLines(budget: Budget, { view }: Topic, { clock: { zone } }: Reader)
 
 const LATELY_MS = 3 * STEP_MS
 
-/** Answers "are we clean now?". It has no count, since the last step lacks what hasn't been scraped yet. */
+/** Such as "In the last 15 minutes: 0.1% failing.". It has no count, since the last step lacks what hasn't been scraped yet. */
 function latelyLine({ measured, now }: Budget): string {
   const since = Math.max(now - LATELY_MS, measured?.burns.at(-1)?.to ?? 0)
   const steps = measured?.steps.filter(({ from }) => from >= since) ?? []
@@ -188,7 +190,7 @@ function latelyLine({ measured, now }: Budget): string {
   return `In the last ${lengthText(now - first.from)}: ${percentText(bad / total)} failing.`
 }
 
-/** What a running burn's forecast rests on. */
+/** Says how many more requests may fail, which a running burn's forecast rests on. Empty if that's unknown or none. */
 function headroomLine(budget: Budget): string {
   const { measured, spent } = budget
   const left = leftAfter(budget, spent.seen)
@@ -203,7 +205,7 @@ function rightNowLine(budget: Budget): string {
 
 function budgetRow(budget: Budget, reader: Reader): string {
   if (budget.slo.indicator) return measuredText(budget, reader)
-  const allows = `${nameWithService(budget.slo)}: ${objectiveText(budget)} allows ${amountOf(budget, budget.allowed)}.`
+  const allows = `${nameWithService(budget.slo)}: ${objectiveText(budget)} allows ${amountText(budget, budget.allowed)}.`
   return `${allows} ${balanceText(budget, reader)}`
 }
 
@@ -219,7 +221,7 @@ function policyLine(policy: Policy | undefined, { viewer }: Reader): string {
   return `The ${place === WORKSPACE ? 'workspace' : 'team'}'s policy: ${parts.join(', and ')}`
 }
 
-/** The rows have today's windows, which a question about a month would be answered from. Empty unless the message names a period. */
+/** Tells the model to look up a period that the message names, which it would otherwise answer from today's windows. */
 export function otherPeriodText({ message, isDraft }: Topic, { slos }: Reader): string {
   const period = isDraft || slos.length === 0 ? undefined : periodIn(message)?.period
   if (!period) return ''
@@ -230,13 +232,13 @@ const MOST_NAMES = 15
 
 /** Names a few of the SLOs that the model doesn't get. Empty if there are none. */
 export function otherSlosText({ focus, troubled, moreTroubled }: RelevantSlos, { slos }: Reader): string {
-  const given = new Set(slosOf([...focus, ...troubled]).map(({ id }) => id))
-  const names = slos.flatMap(({ id, name }) => (given.has(id) ? [] : name))
+  const shownIds = new Set(slosOf([...focus, ...troubled]).map(({ id }) => id))
+  const names = slos.flatMap(({ id, name }) => (shownIds.has(id) ? [] : name))
   if (names.length === 0) return ''
-  const rest = names.length > MOST_NAMES && `${names.length - MOST_NAMES} more`
-  const held = moreTroubled > 0 && `At least ${moreTroubled} of them are in trouble.`
-  const list = listText(compact([...names.slice(0, MOST_NAMES), rest]))
-  return compact([`Other SLOs, whose budgets and outages you have to look up: ${list}.`, held]).join(' ')
+  const moreNames = names.length > MOST_NAMES && `${names.length - MOST_NAMES} more`
+  const troubleNote = moreTroubled > 0 && `At least ${moreTroubled} of them are in trouble.`
+  const list = listText(compact([...names.slice(0, MOST_NAMES), moreNames]))
+  return compact([`Other SLOs, whose budgets and outages you have to look up: ${list}.`, troubleNote]).join(' ')
 }
 
 /** The policies, and a row for each of these SLOs. */

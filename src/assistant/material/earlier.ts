@@ -41,31 +41,29 @@ export const NO_EARLIER: EarlierRows = { rows: [], entries: [], repeated: [], ca
 
 const causeEntryOf = ({ entries, text }: Earlier): Entry | undefined => entries.find((entry) => entry.text === text)
 
-/** A postmortem gets published, so it only goes by causes and decisions that the whole workspace may read. */
+/** Rows on the outages with the same cause, and on exclusions. A postmortem gets published, so it only has what everybody may read. */
 export async function earlierForPostmortem(view: View, reader: Reader): Promise<EarlierRows> {
   const { viewer } = reader
-  const hasOpenCause = (each: Earlier): boolean =>
-    compact([causeEntryOf(each)]).some((cause) => isWorkspaces(viewer, cause))
-  const earlier = (await findRepeated(view)).filter((each) => each.isRecorded || hasOpenCause(each))
+  const hasOpenCause = (outage: Earlier): boolean =>
+    compact([causeEntryOf(outage)]).some((cause) => isWorkspaces(viewer, cause))
+  const earlier = (await findRepeated(view)).filter((outage) => outage.isRecorded || hasOpenCause(outage))
   const repeated = earlier.slice(0, MOST.repeated).map(({ incident }) => incident)
   const incidents = [...view.incidents, ...repeated]
   const exclusions = await loadExclusions(incidents, reader)
-  const decisions = incidents.flatMap((each) => {
-    const entry = exclusions.get(each.id)
+  const decisions = incidents.flatMap((outage) => {
+    const entry = exclusions.get(outage.id)
     const words = entry && isWorkspaces(viewer, { place: entry.madeIn }) && exclusionText(entry)
-    return words ? `${incidentName(each, reader)}: ${oneLine(words)}` : []
+    return words ? `${incidentName(outage, reader)}: ${oneLine(words)}` : []
   })
   const guesses = view.repeated ? [] : repeated
-  const rows = guesses.map((each) => `${incidentName(each, reader)} seems to have had the same cause.`)
+  const rows = guesses.map((outage) => `${incidentName(outage, reader)} seems to have had the same cause.`)
   return { ...NO_EARLIER, rows: [...rows, ...decisions], repeated }
 }
-
-const pickOf = ({ incident }: Earlier): string => `same as #${incident.number}`
 
 const ASKS_TO_PICK =
   'Earlier causes. Only if one clearly failed in the same way as the new cause, in whatever system, so that one safeguard would have prevented both, add "same as #N" to "sources". Nines then tells people, so mention none of these:'
 
-/** Nothing unless this very message has given the first cause, and its words alone find no outage like it. */
+/** Lists earlier causes for the model to compare, if this very message has given the first cause and its words match none closely. */
 export async function earlierForAnswer(view: View, reader: Reader): Promise<EarlierRows> {
   const causes = entriesOf(view, 'cause')
   const isNew = causes.length > 0 && causes.every(({ addedAt, setBy }) => addedAt === reader.now && setBy !== '')
@@ -79,16 +77,17 @@ export async function earlierForAnswer(view: View, reader: Reader): Promise<Earl
   return { ...known, rows: withTitle(ASKS_TO_PICK, rows), entries: compact(candidates.map(causeEntryOf)), candidates }
 }
 
-/** What Nines says of the candidate that the model has picked, if it has. Only a press records that as a repeat. */
+/** The note and button for the earlier outage that the model names as "same as #3". Only a press records that as a repeat. */
 export function pickedParts(
   sources: readonly string[],
   candidates: readonly Earlier[],
   view: View | undefined,
   reader: Turn,
 ): Part[] {
-  const own = view?.incidents.find(isOutage)
-  const picked = candidates.find((each) => sources.some((source) => source.trim().toLowerCase() === pickOf(each)))
-  return own && picked ? earlierParts(own, picked, reader) : []
+  const outage = view?.incidents.find(isOutage)
+  const keys = sources.map((source) => source.trim().toLowerCase())
+  const picked = candidates.find(({ incident }) => keys.includes(`same as #${incident.number}`))
+  return outage && picked ? earlierParts(outage, picked, reader) : []
 }
 
 /** The items whose texts have most of the wanted words first. Any that have none are left out. */
@@ -110,13 +109,13 @@ function bestReviews(
   return { ids, more: fitting.length - ids.length }
 }
 
-const moreText = (count: number): string =>
+const moreReviewsText = (count: number): string =>
   count > 0 ? `(And ${plural(count, 'more review')}, with fewer of the words or older.)` : ''
 
-const nameOf = ({ incidents }: SeenReview, reader: Reader): string =>
+const reviewName = ({ incidents }: SeenReview, reader: Reader): string =>
   incidents.map((each) => incidentName(each, reader)).join(', ') || 'A review without an incident in sight'
 
-/** An objection or a reversal may have none of the words, so the review's latest other notes come along. */
+/** The notes with the wanted words, filled up with the latest others, since an objection or a reversal may have none of the words. */
 function notesToShow(notes: readonly Entry[], wanted: readonly string[]): Entry[] {
   const latest = notes.toReversed()
   const chosen = [...new Set([...bestFirst(latest, ({ text }) => [text], wanted), ...latest])].slice(0, MOST.notes)
@@ -131,22 +130,19 @@ interface Recalled {
 
 export const NOTHING_RECALLED: Recalled = { rows: [], entries: [] }
 
-/**
- * The decisions and notes on a text's subject, with their authors.
- * @param own the id of a review that the model has anyway
- */
-export async function recallNotes(words: string, own: string | undefined, reader: Reader): Promise<Recalled> {
+/** Finds the decisions and notes on a text's subject, with their authors. It skips `ownReview`, which the model has anyway. */
+export async function recallNotes(words: string, ownReview: string | undefined, reader: Reader): Promise<Recalled> {
   const wanted = searchWords(words, reader.slos)
   if (wanted.length === 0) return NOTHING_RECALLED
-  const all = (await findEntries(reader, { kind: NOTES })).filter(({ review }) => review !== own)
-  const latestFirst = all.toSorted((a, b) => b.addedAt - a.addedAt)
+  const otherNotes = (await findEntries(reader, { kind: NOTES })).filter(({ review }) => review !== ownReview)
+  const latestFirst = otherNotes.toSorted((a, b) => b.addedAt - a.addedAt)
   const { ids, more } = bestReviews(latestFirst, wanted)
   const reviews = compact(await Promise.all(ids.map((id) => loadReview(reader, id))))
-  const found = reviews.map((seen) => {
+  const sections = reviews.map((seen) => {
     const notes = seen.entries.filter(({ kind }) => NOTES.includes(kind))
     const entries = notesToShow(notes, wanted)
     const rows = compact([
-      nameOf(seen, reader),
+      reviewName(seen, reader),
       ...entries.map(
         (entry) =>
           `  ${entry.kind} ${entry.number}${authorText(entry, reader)}: ${shortened(oneLine(entry.text), MOST.noteLength)}`,
@@ -156,10 +152,10 @@ export async function recallNotes(words: string, own: string | undefined, reader
     ])
     return { rows, entries }
   })
-  const rows = compact([...found.map((each) => each.rows.join('\n')), moreText(more)])
+  const rows = compact([...sections.map((each) => each.rows.join('\n')), moreReviewsText(more)])
   return {
     rows: withTitle('Decisions and notes that may bear on it:', rows),
-    entries: found.flatMap(({ entries }) => entries),
+    entries: sections.flatMap(({ entries }) => entries),
   }
 }
 
@@ -180,9 +176,9 @@ async function recallPostmortems(words: string, reader: Turn): Promise<{ rows: s
     if (passages.length === 0) continue
     hasSeries ||= current?.sources.hasSeries === true
     const quotes = passages.map((each) => `  ${shortened(each, MOST.noteLength)}`)
-    rows.push(compact([nameOf(seen, reader), ...quotes, linkRow([], seen.review, reader)]).join('\n'))
+    rows.push(compact([reviewName(seen, reader), ...quotes, linkRow([], seen.review, reader)]).join('\n'))
   }
-  return { rows: withTitle('From kept postmortems:', compact([...rows, rows[0] && moreText(more)])), hasSeries }
+  return { rows: withTitle('From kept postmortems:', compact([...rows, rows[0] && moreReviewsText(more)])), hasSeries }
 }
 
 /** A lookup's result from reviews, whose words anybody may have chosen. */

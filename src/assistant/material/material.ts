@@ -73,7 +73,7 @@ export interface Material {
   isFromMembers(): Promise<boolean>
 }
 
-/** A draft is meant to leave the thread, and unsorted notes aren't. The messages that have their words go too. */
+/** Drops the messages that hold the words of unsorted notes, since a draft is meant to leave the thread, and those notes aren't. */
 function withoutNotes(thread: LoadedThread, view: View | undefined): LoadedThread {
   const notes = (view?.unsorted ?? []).map(({ text }) => text.slice(0, QUOTED_LENGTH))
   const hasNote = (words = ''): boolean => notes.some((note) => words.includes(note))
@@ -126,14 +126,14 @@ function fitMaterial(
     room -= estimateLinesTokens(lines)
     return lines
   }
-  const rows = (all: readonly string[]) => (limit: number) => {
+  const fitRows = (all: readonly string[]) => (limit: number) => {
     const lines = linesThatFit(all, limit)
     return compact([...lines, lines.length < all.length && "(More didn't fit here.)"])
   }
   const added = take(SHARE.given, (limit) => compact([given && textWithin(given, limit)]))
-  const budgets = take(SHARE.budgets, rows(record.budgets))
-  const wholeReview = take(SHARE.review, rows(withTitle('The outage at hand:', record.review)))
-  const recalled = take(SHARE.recalled, rows(record.recalled))
+  const budgets = take(SHARE.budgets, fitRows(record.budgets))
+  const wholeReview = take(SHARE.review, fitRows(withTitle('The outage at hand:', record.review)))
+  const recalled = take(SHARE.recalled, fitRows(record.recalled))
   const series = take(SHARE.metrics, (limit) => metrics?.print(limit) ?? [])
   const others = take(SHARE.others, (limit) => otherIncidentLines(record, limit))
   const documents = take(SHARE.documents, printDocuments)
@@ -158,7 +158,7 @@ function fitMaterial(
   }
 }
 
-/** An answer looks up what it needs. A postmortem gets the team's layout, and earlier ones with a like cause. */
+/** Returns what prints the documents' part. An answer is only told how to search. A postmortem gets the layout, and similar ones. */
 async function documentPrinter({ purpose, view }: Subject, documents?: Archive): Promise<Parts['printDocuments']> {
   if (!documents || purpose === 'insiders' || purpose === 'revision') return () => []
   if (purpose === 'answer') return () => [documents.offer]
@@ -176,14 +176,14 @@ async function documentPrinter({ purpose, view }: Subject, documents?: Archive):
   ]
 }
 
-/** An answer may quote other reviews. In a closed place, those mustn't get into a postmortem, which is shared by itself. */
+/** Which of Nines' earlier replies the model gets. They may quote other reviews, so a closed place keeps them from a postmortem. */
 function repliesFor(purpose: Subject['purpose'], { viewer }: Turn): ThreadOptions['replies'] {
   if (purpose === 'answer' || purpose === 'insiders') return 'all'
   if (purpose === 'outsiders') return 'for-outsiders'
   return viewer.open.has(viewer.place) && !viewer.isPrivate ? 'answers' : 'none'
 }
 
-/** Throws if the store fails. */
+/** Loads the record, the thread, the documents and the metrics for an answer or a draft. Throws if the store fails. */
 export async function loadMaterial(subject: Subject, reader: Turn): Promise<Material> {
   const { message, purpose } = subject
   const { context, clock, now } = reader

@@ -23,19 +23,14 @@ import { aboutShare, countText, plural, roughly } from '../../lib/format/numbers
 import { abs, ceil, div, floor, mul, type Ratio, ratio, sign, toFixed } from '../../lib/math/rational.ts'
 import type { Figures, Incident, Phase, TimedPhase } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
-import { DAY_MS, dateTimeText, localOf } from '../../values/time.ts'
-
-const weekdayOf = (at: Ms, zone: string): string =>
-  localOf(at, zone).toPlainDate().toLocaleString('en', { weekday: 'short' })
-
-/** Such as "Thu 2027-05-06". */
-export const dayStamp = (at: Ms, zone: string): string =>
-  `${weekdayOf(at, zone)} ${dateTimeText(at, zone).slice(0, 10)}`
+import { DAY_MS, dateTimeText } from '../../values/time.ts'
+import { dayStamp } from '../thread/text.ts'
 
 /** Such as "Thu 2027-05-06 14:04", or only the time on the day of `after`. */
 export function stamp(at: Ms, zone: string, after?: Ms): string {
+  const day = dayStamp(at, zone)
   const time = dateTimeText(at, zone).slice(11, 16)
-  return after !== undefined && dayStamp(after, zone) === dayStamp(at, zone) ? time : `${dayStamp(at, zone)} ${time}`
+  return after !== undefined && dayStamp(after, zone) === day ? time : `${day} ${time}`
 }
 
 function minutesText(seconds: Ratio): string {
@@ -44,25 +39,22 @@ function minutesText(seconds: Ratio): string {
 }
 
 /** Seconds of budget in the SLO's own unit, without a sign. */
-export const amountOf = ({ traffic }: Pick<Budget, 'traffic'>, seconds: Ratio): string =>
+export const amountText = ({ traffic }: Pick<Budget, 'traffic'>, seconds: Ratio): string =>
   traffic ? `${countText(ceil(mul(abs(seconds), traffic)))} requests` : minutesText(seconds)
 
-/**
- * Such as "14.1 minutes (33% of the budget)".
- * @param shown the amount to print, if that's rounded
- */
-export function partOf(budget: Budget, seconds: Ratio, shown = seconds): string {
+/** Such as "14.1 minutes (33% of the budget)". `shown` is the amount to print, if that is rounded. */
+export function costWithShare(budget: Budget, seconds: Ratio, shown = seconds): string {
   if (budget.measured) return partText(budget, seconds)
   const impact = sign(budget.allowed) > 0 ? ` (${aboutShare(div(abs(seconds), budget.allowed))} of the budget)` : ''
-  return amountOf(budget, shown) + impact
+  return amountText(budget, shown) + impact
 }
 
-export function leftOf(budget: Budget, spent: Ratio): string {
+export function budgetLeftText(budget: Budget, spent: Ratio): string {
   const left = leftAfter(budget, spent)
-  return sign(left) < 0 ? `over budget by ${amountOf(budget, left)}` : `${partOf(budget, left)} left`
+  return sign(left) < 0 ? `over budget by ${amountText(budget, left)}` : `${costWithShare(budget, left)} left`
 }
 
-/** An "at least" has to stay true. From ten minutes on, it needs no part of one. */
+/** Rounds down to whole minutes from ten minutes on, so that an "at least" stays true. */
 function roundedDown(seconds: Ratio): Ratio {
   const minutes = floor(div(seconds, ratio(60)))
   return minutes < 10n ? seconds : ratio(60n * minutes)
@@ -94,7 +86,6 @@ function sizeText(phase: Phase, isLogged: boolean, hasSum: boolean, now: Ms): st
   return `${least}${minutesText(seconds)} × ${phaseImpactText({ value: share.value })} = ${product}${soFar}`
 }
 
-/** One line for each phase. */
 export function phaseLines(outage: Figures & Sized, { clock: { zone }, now }: Reader, hasSums = true): string[] {
   const { phases, failed, isLogged = false } = outage
   const lines = phases.map((phase) => {
@@ -108,11 +99,11 @@ export function phaseLines(outage: Figures & Sized, { clock: { zone }, now }: Re
 
 const isOnSavedSlo = ({ incidents }: Cost): boolean => incidents.some(({ slo }) => slo !== null)
 
-/** @param hasOwnRow the SLO's row says what it allows */
+/** Names the SLO that a cost is measured against, and what it allows, unless the SLO has its own row that says so. */
 function objectiveOf(cost: Cost, hasOwnRow: boolean): string {
   const { budget } = cost
   const whose = budget.slo.name && ` of ${budget.slo.name}`
-  const allows = hasOwnRow ? '' : `, which allows ${amountOf(budget, budget.allowed)}`
+  const allows = hasOwnRow ? '' : `, which allows ${amountText(budget, budget.allowed)}`
   const caveat = isOnSavedSlo(cost) ? '' : ". That SLO isn't saved, so it may have had other outages"
   return `the ${budget.target}% ${budget.period.text}${whose}${allows}${caveat}`
 }
@@ -124,18 +115,19 @@ const hasWholeLength = (incident: Incident, now: Ms): boolean =>
 function spentText({ budget, incidents, spent }: Cost): string {
   const { now, traffic } = budget
   const itCost = incidents.some((each) => isRunning(each, now)) ? 'so far it has cost' : 'it cost'
-  if (incidents.every(({ isLogged }) => isLogged)) return `${itCost} ${partOf(budget, spent)}`
+  if (incidents.every(({ isLogged }) => isLogged)) return `${itCost} ${costWithShare(budget, spent)}`
   const hedge = incidents.every((each) => hasWholeLength(each, now)) ? 'about' : 'at least'
   const rounded = hedge === 'about' ? roughly(spent) : roundedDown(spent)
-  return `${itCost} ${hedge} ${partOf(budget, spent, traffic ? spent : rounded)}`
+  return `${itCost} ${hedge} ${costWithShare(budget, spent, traffic ? spent : rounded)}`
 }
 
 function ledgerCostText(cost: Cost, isRecent: boolean): string {
   const { budget, incidents, spentAtEnd } = cost
   const hasOwnRow = isRecent && isOnSavedSlo(cost)
   const isSettled = incidents.every((each) => each.isLogged && !isRunning(each, budget.now))
-  const after = cost.isBalanceExact && !hasOwnRow && isSettled ? `. After it: ${leftOf(budget, spentAtEnd)}` : ''
-  return `${spentText(cost)} of ${objectiveOf(cost, hasOwnRow)}${after}`
+  const balance =
+    cost.isBalanceExact && !hasOwnRow && isSettled ? `. After it: ${budgetLeftText(budget, spentAtEnd)}` : ''
+  return `${spentText(cost)} of ${objectiveOf(cost, hasOwnRow)}${balance}`
 }
 
 function unknownCostText({ incidents, budget }: Cost): string {
@@ -144,7 +136,7 @@ function unknownCostText({ incidents, budget }: Cost): string {
   return `its cost is unknown${fits ? ', but it fits the budget even if everything failed' : ''}`
 }
 
-/** @param costs of any incidents. One that covers several of a review is given with the last of them. */
+/** Words what an incident has cost, out of any `costs`. One that covers several incidents of a review goes with the last of them. */
 export function costLines(incident: Incident, costs: readonly Cost[], { isBrief = false } = {}): string[] {
   if (incident.counts !== 'yes') return [`it's ${incident.counts}, so it costs no budget`]
   return costs

@@ -36,7 +36,7 @@ const ONLY_OWN =
   "Guests or another company read along, so you only get this channel's own record. Other channels may have more SLOs, outages, causes and actions, so never say that there are none."
 const FOR_MEMBER = 'If a command names one of those, a member gets its reply alone.'
 
-function hiddenText({ viewer }: Reader, { isDraft }: Topic): string {
+function guestsNote({ viewer }: Reader, { isDraft }: Topic): string {
   if (viewer.readsWorkspace) return ''
   return isDraft ? ONLY_OWN : `${ONLY_OWN} ${FOR_MEMBER}`
 }
@@ -45,7 +45,7 @@ export interface RecordRows {
   readonly slos: readonly SloRow[]
   readonly budgets: readonly string[]
   readonly review: readonly string[]
-  /** The line of each of the review's rows that a reading took from messages. */
+  /** The entries that were read from messages, by their rows in `review`. */
   readonly restated?: ReadonlyMap<string, Entry> | undefined
   /** Other reviews' notes that have words of the message. */
   readonly recalled: readonly string[]
@@ -89,6 +89,7 @@ async function actionsApartText(reader: Reader): Promise<string> {
   return `Not shown: ${plural(actions.length, 'open action')} without an incident. /slo actions teams=all has every action, and incident=none names one of those.`
 }
 
+/** Who has written these rows, and whether any words are from a guest, an app or a transcript. */
 function originsOf(
   incidents: readonly Incident[],
   entries: readonly Entry[],
@@ -103,7 +104,7 @@ function originsOf(
   }
 }
 
-/** A text that is kept and published takes no other review's words along, except the workspace's own of an outage that it repeats or is like. */
+/** Strips another incident's words for a postmortem, which gets published. Only a repeated outage keeps those that all may read. */
 function forKeptText(row: Listed, { repeated }: EarlierRows, { viewer }: Reader): Listed {
   const isRepeated = repeated.some(({ review }) => review === row.incident.review)
   const entries = isRepeated ? row.entries.filter((entry) => isWorkspaces(viewer, entry)) : []
@@ -132,7 +133,7 @@ export async function loadRecord(topic: Topic, reader: Reader<Context>): Promise
   const { view, isDraft, isKept, message } = topic
   const recalled = isDraft ? NOTHING_RECALLED : await recallNotes(message, view?.review.id, reader)
   if (needsNoRecord(topic, reader)) {
-    const remarks = compact([NOT_GIVEN, hiddenText(reader, topic)])
+    const remarks = compact([NOT_GIVEN, guestsNote(reader, topic)])
     return { ...NO_ROWS, recalled: recalled.rows, remarks, ...originsOf([], recalled.entries) }
   }
   const [slos, channel] = await Promise.all([loadRelevantSlos(topic, reader), isDraft ? [] : channelRows(reader)])
@@ -151,7 +152,7 @@ export async function loadRecord(topic: Topic, reader: Reader<Context>): Promise
   ])
   const setting = await loadSetting({ incidents, entries, costs: [...(view?.costs ?? []), ...costs] }, reader, isDraft)
   // A review's entries are only given once, however many incidents it has.
-  const once = others.map((row, at) =>
+  const deduplicated = others.map((row, at) =>
     others.findIndex(({ incident }) => incident.review === row.incident.review) === at ? row : { ...row, entries: [] },
   )
   return {
@@ -161,13 +162,13 @@ export async function loadRecord(topic: Topic, reader: Reader<Context>): Promise
     restated: view && restatedRows(view, setting),
     recalled: [...earlier.rows, ...recalled.rows],
     candidates: earlier.candidates,
-    others: once.map((row, at) => otherRow(row, at < MOST_WITH_ENTRIES, setting)),
+    others: deduplicated.map((row, at) => otherRow(row, at < MOST_WITH_ENTRIES, setting)),
     otherEntries,
     otherCount: relevant.count,
     remarks: compact([
       otherSlosText(slos, reader),
       otherPeriodText(topic, reader),
-      hiddenText(reader, topic),
+      guestsNote(reader, topic),
       !isDraft && (await actionsApartText(reader)),
       ...channel,
     ]),

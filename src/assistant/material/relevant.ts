@@ -55,7 +55,7 @@ export interface RelevantSlos {
 const worstFirst = (verdicts: readonly Verdict[]): Verdict[] =>
   verdicts.toSorted((a, b) => WORST_FIRST.indexOf(a.answer) - WORST_FIRST.indexOf(b.answer))
 
-/** An override only hides trouble, and a policy's words are none. */
+/** Whether an SLO is failing, over budget or in doubt. An override only hides that, and a policy's text is no trouble. */
 const isInTrouble = ({ ground }: Verdict): boolean => ground.kind !== 'enough' && ground.kind !== 'words'
 
 /** A general question outside a review needs none of the record, unless an SLO has come up. */
@@ -102,11 +102,11 @@ export async function loadRelevantIncidents(
 ): Promise<{ incidents: Incident[]; count: number }> {
   const { now, viewer, slos } = reader
   const until = now + LOOKS_AHEAD_MS
-  const others = ownSlos(reader).length > 0 ? slosOf(troubled) : slos
+  const otherSlos = ownSlos(reader).length > 0 ? slosOf(troubled) : slos
   const [ofFocus, withoutSlo, recent] = await Promise.all([
     incidentsOn(reader, slosOf(focus), now - LOOKS_BACK_MS.atFocus, until),
     findIncidents(reader, { toldIn: viewer.place, slo: null }),
-    incidentsOn(reader, others, now - LOOKS_BACK_MS.atOthers, until),
+    incidentsOn(reader, otherSlos, now - LOOKS_BACK_MS.atOthers, until),
   ])
   const latest = recent.toReversed()
   const ofTroubled = slosOf(troubled).flatMap(({ id }) =>
@@ -114,8 +114,8 @@ export async function loadRelevantIncidents(
   )
   const distinct = (incidents: readonly Incident[]): Incident[] =>
     distinctRows(incidents.filter(({ review }) => review !== view?.review.id))
-  const first = [...repeated, ...inOrder([...ofFocus, ...withoutSlo]).toReversed(), ...ofTroubled]
-  const ofAny = others === slos ? latest : []
-  const incidents = distinct([...first, ...ofAny.slice(0, MOST.ofAny)]).slice(0, MOST.incidents)
-  return { incidents, count: distinct([...first, ...latest]).length }
+  const foremost = [...repeated, ...inOrder([...ofFocus, ...withoutSlo]).toReversed(), ...ofTroubled]
+  const ofAny = otherSlos === slos ? latest : []
+  const incidents = distinct([...foremost, ...ofAny.slice(0, MOST.ofAny)]).slice(0, MOST.incidents)
+  return { incidents, count: distinct([...foremost, ...latest]).length }
 }

@@ -27,9 +27,10 @@ import { fieldFacts } from '../../store/incident-fields.ts'
 import type { BadNews, Entry, EntryKind, Incident, Review } from '../../store/record.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { estimateLinesTokens, linesThatFit } from '../size.ts'
-import { costLines, dayStamp, phaseLines, stamp } from './outage.ts'
+import { dayStamp } from '../thread/text.ts'
+import { costLines, phaseLines, stamp } from './outage.ts'
 
-/** A transcript's author is a name, which the model doesn't get. Whoever asked while messages were read didn't write the entry. */
+/** Such as "said by @2". Empty for a transcript's author, whose name the model doesn't get, and for whoever only asked for a reading. */
 function whoText(entry: Entry, { viewer }: Reader): string {
   const { author, reading, setBy, place, privateTo } = entry
   if (author) return personOf(author) ? `said by ${author}` : ''
@@ -53,7 +54,7 @@ export function linkRow(entries: readonly Entry[], review: Review | undefined, {
 
 const STATE = ['due', 'owner', 'isDone'] as const
 
-/** It has none of the change's words, since a guest may have chosen those. */
+/** Such as "but closing it was asked for and has had no Yes". It quotes no words, since a guest may have chosen those. */
 function waitingChangeText(before: Entry, after: Entry): string {
   const day = after.due ? dayStamp(Date.parse(after.due), 'UTC') : 'no day'
   const wishes = compact([
@@ -105,7 +106,7 @@ interface Setting {
   readonly waiting: ReadonlyMap<string, string>
 }
 
-/** All that these rows are worded with. A draft gets nothing of Nines' own state. */
+/** Loads what it takes to word the rows of these incidents and entries. A draft gets nothing of Nines' own state. */
 export async function loadSetting(
   { incidents, entries, costs }: Pick<View, 'incidents' | 'entries' | 'costs'>,
   reader: Reader,
@@ -153,7 +154,7 @@ function postmortemMark(state: PostmortemState | undefined, isBrief: boolean): s
   return isBrief ? '' : 'no postmortem here'
 }
 
-/** The model would bring up another outage's old bad news in every answer. */
+/** Says that somebody called an outage worse. A brief row gets no old details, which the model would bring up in every answer. */
 function newsText(news: BadNews, reader: Reader, isBrief: boolean): string {
   if (isBrief && reader.now - news.toldAt > DAY_MS) return 'its figures were once questioned'
   return `somebody says that it was worse, which is unconfirmed: ${phaseLines(news, reader, false).join('; ')}`
@@ -212,16 +213,16 @@ export function otherRow(
   isWhole: boolean,
   setting: Setting,
 ): OtherRow {
-  const telling = entries.filter((entry) => OF_OTHER_INCIDENTS.includes(entry.kind) && !isOpenAction(entry))
-  const shown = isWhole ? telling.slice(0, MOST.linesOfEach) : []
+  const findings = entries.filter((entry) => OF_OTHER_INCIDENTS.includes(entry.kind) && !isOpenAction(entry))
+  const shown = isWhole ? findings.slice(0, MOST.linesOfEach) : []
   const title = titleEntryOf(entries)?.text
-  const unread = entries.length > 0 ? 'Any further lines' : 'Its review'
+  const hiddenNote = isHidden && `  (${entries.length > 0 ? 'Any further lines' : 'Its review'} can't be read here.)`
   const row = (entry: Entry): string => entryRow(entry, setting, MOST.lineLength)
   const head = compact([
     incidentRow(incident, title, setting, true),
     ...shown.map(row),
-    shown.length < telling.length && '  (It has more lines.)',
-    elsewhere.length > 0 ? `  (${elsewhereText(elsewhere)})` : isHidden && `  (${unread} can't be read here.)`,
+    shown.length < findings.length && '  (It has more lines.)',
+    elsewhere.length > 0 ? `  (${elsewhereText(elsewhere)})` : hiddenNote,
   ])
   return { head: head.join('\n'), actions: entries.filter(isOpenAction).map(row) }
 }
@@ -240,10 +241,10 @@ const briefText = ({ head, actions }: OtherRow): string => compact([head, moreAc
 /** Fits the other incidents into `room` tokens: first the outages with their causes, and only then their open actions. */
 export function othersWithin(rows: readonly OtherRow[], room: number): string[] {
   const brief = linesThatFit(rows.map(briefText), room)
-  let left = room - estimateLinesTokens(brief)
+  let spare = room - estimateLinesTokens(brief)
   return rows.slice(0, brief.length).map(({ head, actions }) => {
-    const shown = linesThatFit(actions, left)
-    left -= estimateLinesTokens(shown)
+    const shown = linesThatFit(actions, spare)
+    spare -= estimateLinesTokens(shown)
     return compact([head, ...shown, moreActionsText(actions.length - shown.length)]).join('\n')
   })
 }

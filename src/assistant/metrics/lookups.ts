@@ -44,18 +44,20 @@ import { cycleOf, MOST_SHOWN, printTable, readRange, valueText } from './table.t
 
 const MOST_LISTED = { labels: 8, values: 6, changes: 8 }
 
+/** Such as 'By pod: "a" 12% of 900, "b" 1% of 800'. An outcome, such as a status, gets each value's part of the errors. */
 function labelLine({ label, isOutcome, values, rows }: LabelCounts, errors: number): string {
   const shown = rows.filter(({ bad }) => !isOutcome || bad > 0).slice(0, MOST_LISTED.values)
   const texts = shown.map(({ value, bad, total }) => {
-    const share = total > 0 ? `${percentText(bad / total)} of ${countText(total)}` : countText(bad)
-    return `${JSON.stringify(value)} ${isOutcome ? `${percentText(bad / Math.max(1, errors))} of the errors` : share}`
+    const name = JSON.stringify(value)
+    if (isOutcome) return `${name} ${percentText(bad / Math.max(1, errors))} of the errors`
+    return total > 0 ? `${name} ${percentText(bad / total)} of ${countText(total)}` : `${name} ${countText(bad)}`
   })
-  const more =
-    !isOutcome && values > shown.length && `and ${countText(values - shown.length)} more, none with more errors`
+  const leftOut = isOutcome ? 0 : values - shown.length
+  const more = leftOut > 0 && `and ${countText(leftOut)} more, none with more errors`
   return `By ${label}: ${compact([...texts, more]).join(', ')}`
 }
 
-/** It has no count of errors, since that could differ a little from the record's. */
+/** Words the rate of requests, unless the data has gaps. It has no count of errors, which could differ a little from the record's. */
 function trafficLine({ from, to, total, trafficRatio, gapMs }: SloBreakdown): string {
   const perSecond = (1000 * total) / (to - from)
   const before = trafficRatio ? `, against ${numberText(perSecond / trafficRatio, 2)} at that time the day before` : ''
@@ -86,7 +88,7 @@ function breakdownLines(breakdown: SloBreakdown, zone: string): string[] {
 
 /** Each query takes two requests. */
 const MOST = { slos: 4, queries: 8, warnings: 2, warningLength: 200, waitMs: 4000 }
-/** Of the room for this part. The list of metrics gets the rest. */
+/** The list of metrics gets the rest of the room. */
 const BREAKDOWN_SHARE = 0.7
 
 const OFFER = `
@@ -98,7 +100,7 @@ const NO_VALUES =
 
 const KINDS = { errors: 'errors', good: 'good requests', up: 'up', ratio: 'error ratio' }
 
-/** A selector that matches several buckets would show the model no slow requests, so it gets the problem in its place. */
+/** An SLO's selectors. One that matches several buckets would show the model no slow requests, so it gets the problem instead. */
 async function selectorLine(slo: SloRow, prometheus: Prometheus, { now }: Clock): Promise<string> {
   const indicator = parseIndicator(slo) as Indicator
   const lastDay = { from: now.epochMilliseconds - DAY_MS, to: now.epochMilliseconds }
@@ -114,7 +116,7 @@ const scopeLine = ({ scopes }: Catalogue): string =>
     ? `Each selector needs the labels of ${listText(scopes, 'or')}.`
     : `Every selector is confined to ${scopes[0]}.`
 
-/** What a runtime exports about itself is rarely asked for, so it's the first to be left out. */
+/** Whether a runtime exports this metric about itself. Those are rarely asked for, so they're the first to be left out. */
 const isOfRuntime = (name: string): boolean =>
   ['go', 'jvm', 'nodejs', 'python', 'promhttp', 'scrape'].some((prefix) => name.startsWith(`${prefix}_`))
 
@@ -125,36 +127,36 @@ function metricLines({ metrics }: Catalogue, room: number): string[] {
   const shared = (sorted[0]?.labels ?? []).filter((label) => sorted.every(({ labels }) => labels.includes(label)))
   const list = (labels: readonly string[]): string => labels.map(labelText).join(', ')
   const lines = sorted.map(({ name, labels, buckets }) => {
-    const own = labels.filter((label) => !shared.includes(label))
+    const ownLabels = labels.filter((label) => !shared.includes(label))
     return compact([
       labelText(name),
-      own[0] && `(${list(own)})`,
+      ownLabels[0] && `(${list(ownLabels)})`,
       buckets[0] && `with le ${buckets.map(valueText).join(' ')}`,
     ]).join(' ')
   })
   const head = `Its metrics${shared[0] ? `, which all have the labels ${list(shared)}` : ''}:`
   const more = 'There are more, which count by (__name__) ({__name__=~".*word.*"}) finds.'
-  const [, , ...kept] = linesThatFit([head, more, ...lines], room)
-  return kept[0] ? compact([head, ...kept, kept.length < lines.length && more]) : []
+  const [, , ...fitting] = linesThatFit([head, more, ...lines], room)
+  return fitting[0] ? compact([head, ...fitting, fitting.length < lines.length && more]) : []
 }
 
 function timeText({ from, to, step }: QueryRange, zone: string): string {
   const start = dateTimeText(from, zone).slice(0, 16)
   const end = dateTimeText(to, zone).slice(0, 16)
-  const when = from === to ? `At ${end}` : `From ${start} to ${end}`
-  return `${when} ${zoneLabel(zone)}${from === to ? '' : `, every ${lengthAsTyped(step / 1000)}`}:`
+  if (from === to) return `At ${end} ${zoneLabel(zone)}:`
+  return `From ${start} to ${end} ${zoneLabel(zone)}, every ${lengthAsTyped(step / 1000)}:`
 }
 
 const warningLine = (warning: string): string =>
   `Prometheus remarks: ${JSON.stringify(safeText(warning, MOST.warningLength))}`
 
-/** An answer may say "over the last 5 minutes". */
+/** The lengths of a query's range, windows and offsets, which back words such as "over the last 5 minutes". */
 const lengthsIn = (query: string, { from, to }: QueryRange): string[] => [
   lengthAsTyped((to - from) / 1000),
   ...(query.match(/(?<=\[|offset )\d\w+/g) ?? []),
 ]
 
-/** An address that the model has made up could carry private text to a stranger, if somebody clicks it. */
+/** Whether a query has an address that's no stored label value. A made-up one could carry private text to a stranger. */
 const hasOwnAddress = (query: string, stored: ReadonlySet<string>): boolean =>
   query.split(/["'`]/).some((piece) => piece.match(LINKABLE) && !stored.has(piece))
 
@@ -179,20 +181,23 @@ export async function slosWithSeries(slos: readonly SloRow[], { context, viewer 
   return measured.filter((_, at) => areSeen[at]).slice(0, MOST.slos)
 }
 
-/** The review's outage if it has a cost, since what failed at its time was otherwise something else. A thread may not have its outage yet, so it's then a burn of the last hours. */
+/**
+ * The outage to break down: the review's own if it has a cost, since what failed at its time was otherwise something else.
+ * A thread may not have its outage yet, so it's then a burn of the last hours.
+ */
 async function outageAtHand(view: View | undefined, slos: readonly SloRow[], reader: Turn) {
   const cost = view?.costs.find(({ budget }) => slos.some(({ id }) => id === budget.slo.id))
-  const found = cost && sign(cost.spent) > 0 && findMeasuredOutage(cost.incidents, cost.budget.slo, reader)
-  if (found && typeof found !== 'string') return { slo: found.slo, span: { ...found.outage, isOutage: true } }
+  const outage = cost && sign(cost.spent) > 0 && findMeasuredOutage(cost.incidents, cost.budget.slo, reader)
+  if (outage && typeof outage !== 'string') return { slo: outage.slo, span: { ...outage.outage, isOutage: true } }
   const burn = await findLatestBurn(slos, reader.context).catch(unlessBug)
-  const isOfOther = burn && view?.incidents.some(({ endsAt }) => endsAt !== null && endsAt < burn.span.from)
-  return isOfOther ? undefined : burn
+  const isLaterOutage = burn && view?.incidents.some(({ endsAt }) => endsAt !== null && endsAt < burn.span.from)
+  return isLaterOutage ? undefined : burn
 }
 
 async function whereItFailed(view: View | undefined, slos: readonly SloRow[], reader: Turn): Promise<string[]> {
   const outage = await outageAtHand(view, slos, reader)
-  const found = outage && (await tryBreakdown(outage.slo, outage.span, seriesSource(reader), MOST.waitMs))
-  return found ? breakdownLines(found, reader.clock.zone) : []
+  const breakdown = outage && (await tryBreakdown(outage.slo, outage.span, seriesSource(reader), MOST.waitMs))
+  return breakdown ? breakdownLines(breakdown, reader.clock.zone) : []
 }
 
 export type Metrics = NonNullable<Awaited<ReturnType<typeof openMetrics>>>

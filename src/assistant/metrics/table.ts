@@ -16,6 +16,7 @@ const STEPS_MS = [1, 2, 3, 5, 10, 15, 30, 60, 120, 180, 360, 720, 1440].map((min
 
 type Series = QueryResult['series'][number]
 
+/** Reads "now", "now-1h", an ISO time or "14:00". Throws a RangeError or gives NaN for anything else. */
 function parseTime(written: string, { now, zone }: Clock): Ms {
   const ago = /^(?:now)? ?- ?(\w+)$/.exec(written)?.[1]
   if (written === 'now' || ago) return now.epochMilliseconds - (ago ? (readDuration(ago) ?? Number.NaN) : 0)
@@ -39,7 +40,7 @@ function readTime(written: string, clock: Clock): Ms {
   throw badTime(`${quoted(written)} isn't a time. Write 2026-11-16 19:02, now or now-1h.`)
 }
 
-/** The points end with `to`, which is never later than now. A step is widened until they fit. Throws a Refusal. */
+/** Reads a query's times. They end at `to`, or now at the latest, and the step is widened until the points fit. Throws a Refusal. */
 export function readRange(raw: { from?: string; to?: string; step?: string }, clock: Clock): QueryRange {
   const to = Math.min(readTime(raw.to ?? 'now', clock), clock.now.epochMilliseconds)
   const span = raw.from ? to - readTime(raw.from, clock) : 0
@@ -53,12 +54,12 @@ export function readRange(raw: { from?: string; to?: string; step?: string }, cl
 
 /** Three digits, but more near 1 and 100, where the small rest is what matters: 99.97% isn't 100%. */
 function rounded(value: number): number {
-  const rest = [1, 100].map((whole) => 1 - value / whole).find((each) => each > 0 && each < 0.01)
-  if (rest) return Number(value.toPrecision(Math.min(15, 1 - Math.floor(Math.log10(rest)))))
+  const gap = [1, 100].map((whole) => 1 - value / whole).find((distance) => distance > 0 && distance < 0.01)
+  if (gap) return Number(value.toPrecision(Math.min(15, 1 - Math.floor(Math.log10(gap)))))
   return Math.abs(value) >= 100 ? Math.round(value) : Number(value.toPrecision(3))
 }
 
-/** The quotes keep a value from passing for a row or a message. */
+/** A label's value in quotes, which keep it from passing for a row or a message. */
 export const valueText = (value: string): string => JSON.stringify(labelText(value))
 
 function labelsText(labels: Series['labels'], names: readonly string[]): string {
@@ -80,7 +81,7 @@ interface MetricTable {
   readonly values: readonly number[]
 }
 
-/** Each time has its own row, since a model miscounts along a row of 30 values. */
+/** Prints some of `all` series as a table. Each time has its own row, since a model miscounts along a row of 30 values. */
 function tableOf(
   series: readonly Series[],
   all: readonly Series[],
@@ -88,10 +89,10 @@ function tableOf(
   zone: string,
 ): MetricTable {
   const names = [...new Set(series.flatMap(({ labels }) => Object.keys(labels)))]
-  const first = series[0]?.labels ?? {}
-  const shared = names.filter((name) => all.every(({ labels }) => labels[name] === first[name]))
-  const own = names.filter((name) => !shared.includes(name))
-  const heads = series.map(({ labels }) => labelsText(labels, own) || 'value')
+  const firstLabels = series[0]?.labels ?? {}
+  const shared = names.filter((name) => all.every(({ labels }) => labels[name] === firstLabels[name]))
+  const differing = names.filter((name) => !shared.includes(name))
+  const heads = series.map(({ labels }) => labelsText(labels, differing) || 'value')
   const instants = Array.from({ length: (to - from) / step + 1 }, (_, nth) => from + nth * step)
   const times = timeTexts(instants, step, zone)
   const columns = series.map(({ points }) => new Map(points.map(([at, value]) => [at, rounded(value)])))
@@ -103,7 +104,7 @@ function tableOf(
   const hasBlank = columns.some(({ size }) => size < instants.length)
   const text = compact([
     series.length < all.length && `Cut: these are only the ${series.length} highest of ${all.length} series.`,
-    shared[0] && `All have ${labelsText(first, shared)}.`,
+    shared[0] && `All have ${labelsText(firstLabels, shared)}.`,
     ...rows,
     hasBlank && '"-" is no value, which may be no series or no traffic.',
   ]).join('\n')
@@ -114,15 +115,15 @@ const peakOf = ({ points }: Series): number => Math.max(-1, ...points.map(([, va
 
 const boundOf = ({ labels }: Series): number => Number(labels.le?.replace('Inf', 'Infinity'))
 
-/** A histogram's buckets only make sense by their bounds. */
+/** Sorts a histogram's buckets by their bounds, and leaves any other series as they are. */
 const inBucketOrder = (series: readonly Series[]): readonly Series[] =>
   series.map(boundOf).some(Number.isNaN) ? series : series.toSorted((a, b) => boundOf(a) - boundOf(b) || 0)
 
 /** The highest series, as many as fit into `room` tokens. A row is never cut, since the latest values come last. */
 export function printTable(all: readonly Series[], range: QueryRange, zone: string, room: number): MetricTable {
-  const highest = all.map((each) => ({ each, peak: peakOf(each) })).sort((a, b) => b.peak - a.peak)
+  const highest = all.map((series) => ({ series, peak: peakOf(series) })).sort((a, b) => b.peak - a.peak)
   for (let count = Math.min(all.length, MOST_SHOWN.series); count > 0; count--) {
-    const table = tableOf(inBucketOrder(highest.slice(0, count).map(({ each }) => each)), all, range, zone)
+    const table = tableOf(inBucketOrder(highest.slice(0, count).map(({ series }) => series)), all, range, zone)
     if (estimateLinesTokens([table.text]) <= room) return table
   }
   const text = all[0]
@@ -131,7 +132,7 @@ export function printTable(all: readonly Series[], range: QueryRange, zone: stri
   return { text, series: [], times: [], values: [] }
 }
 
-/** A bump in the lower half of its range is noise. */
+/** The times of a series' peaks. A bump in the lower half of its range is noise. */
 function peakTimes(points: Series['points']): Ms[] {
   const values = points.map(([, value]) => value)
   const middle = (Math.min(...values) + Math.max(...values)) / 2

@@ -22,8 +22,8 @@ export const MOST_KEPT = 400
 
 export const PRIVATE_REPLY = "(A private reply, which isn't kept.)"
 
-/** Undefined outside a conversation, and if no messages are kept. */
-function keyOf({ asker, thread, model }: Context): MessagesKey | undefined {
+/** The key under which this thread's messages are kept. Undefined outside a conversation, and if no messages are kept. */
+function threadKey({ asker, thread, model }: Context): MessagesKey | undefined {
   const { workspace, place: room, channel: place = room, conversation } = asker
   if (!conversation || !model?.keepsMessages) return undefined
   return { workspace, place, room, thread: thread.firstConversation ?? conversation.before ?? conversation.id }
@@ -32,31 +32,31 @@ function keyOf({ asker, thread, model }: Context): MessagesKey | undefined {
 const deletionKey = ({ place }: Pick<Asker, 'place'>, id: string): string => `deleted-message/${place}/${id}`
 
 async function loadAll(context: Context): Promise<KeptMessage[]> {
-  const key = keyOf(context)
+  const key = threadKey(context)
   if (!key) return []
   return (await context.store()).use(storedMessages).latest(key, MOST_KEPT, context.asker.now.epochMilliseconds)
 }
 
-/** Without the message that is being answered. */
+/** The thread's kept messages, without the one that is being answered. */
 export const loadKept = async (context: Context): Promise<KeptMessage[]> =>
   (await loadAll(context)).filter(({ id }) => id !== context.asker.messageId)
 
 const keptText = (said: string): string => cut(maskSecrets(clean(said)).trim(), LONGEST_PASTE)
 
-const markOf = (text: string): string => hash('sha256', text, 'base64url').slice(0, 8)
+const shortHash = (text: string): string => hash('sha256', text, 'base64url').slice(0, 8)
 
-/** Otherwise "delete my data" would be the first thing that is stored again. */
+/** Whether a reply is private and about the asker. Its message isn't kept, or "delete my data" would be the first thing stored again. */
 const isPersonal = ({ outcome: { reply } }: Answered): boolean =>
   reply.private === true && !NOT_PERSONAL.has(reply.answer.type)
 
-/** Stands for this turn's message in a button, which so outlives none of its words. Undefined if the message won't be kept. */
+/** A short hash that stands for this message in a button, so that the button holds none of its words. Undefined if it won't be kept. */
 export function keptMark(answered: Answered, { input, context }: AnswerTurn): string | undefined {
-  return 'say' in input && keyOf(context) && !isPersonal(answered) ? markOf(keptText(input.say)) : undefined
+  return 'say' in input && threadKey(context) && !isPersonal(answered) ? shortHash(keptText(input.say)) : undefined
 }
 
-/** Undefined once it has been edited or deleted, or has expired. */
+/** The message that a button's hash stands for. Undefined once it has been edited or deleted, or has expired. */
 export const findKept = async (mark: string, context: Context): Promise<string | undefined> =>
-  (await loadAll(context)).findLast(({ text }) => markOf(text) === mark)?.text
+  (await loadAll(context)).findLast(({ text }) => shortHash(text) === mark)?.text
 
 /** Whether a text may hold a paste, a quote or an alert. */
 export const mayBePasted = (text: string): boolean => hasForeignText(text) || readAlert(text) !== undefined
@@ -68,8 +68,8 @@ export const isAskersOwn = (text: string, { asker, files }: Context): boolean =>
 export const isMembersOwn = async (text: string, context: Context): Promise<boolean> =>
   isAskersOwn(text, context) && (await isMember(context.asker))
 
-/** A reply on the record isn't kept, since it may name who made a decision, and the model gets the record as it is by then. */
-function wordsOf({ outcome, event, remembered }: Answered, { commands }: Context): string {
+/** What is kept of a reply. One on the record isn't: it may name who made a decision, and the model gets the current record anyway. */
+function replyToKeep({ outcome, event, remembered }: Answered, { commands }: Context): string {
   if (remembered?.startsWith(FOR_OUTSIDERS)) return remembered
   if (outcome.to !== 'place') return remembered === undefined ? '' : PRIVATE_REPLY
   if (remembered !== undefined) return remembered
@@ -84,7 +84,7 @@ function wordsOf({ outcome, event, remembered }: Answered, { commands }: Context
 export async function keepExchange(answered: Answered, { input, context }: AnswerTurn): Promise<Answered['changes']> {
   const { asker, model } = context
   const { workspace, place: room, messageId: id = randomUUID(), person, conversation } = asker
-  const key = keyOf(context)
+  const key = threadKey(context)
   if (!key || model?.isAskerGone()) return undefined
   const store = await context.store()
   const messages = store.use(storedMessages)
@@ -92,9 +92,9 @@ export async function keepExchange(answered: Answered, { input, context }: Answe
   if (event.form === 'start-over' && event.outcome !== 'refusal') return void (await messages.remove(key))
   const changes = conversation?.before === undefined ? undefined : { firstConversation: key.thread }
   const text = 'say' in input ? keptText(input.say) : ''
-  if (answered.remembered === undefined && ((isPersonal(answered) && !('edited' in input)) || !text)) return changes
-
-  const reply = cut(maskSecrets(wordsOf(answered, context)), LONGEST_PASTE)
+  const isWorthKeeping = text !== '' && ('edited' in input || !isPersonal(answered))
+  if (answered.remembered === undefined && !isWorthKeeping) return changes
+  const reply = cut(maskSecrets(replyToKeep(answered, context)), LONGEST_PASTE)
   const words = { text, reply, isTrusted: (await isMembersOwn(text, context)) ? 1 : 0 } as const
   if ('edited' in input) await messages.edit({ workspace, room, id }, words)
   else await messages.keep({ ...key, ...words, id, person, at: asker.now.epochMilliseconds })

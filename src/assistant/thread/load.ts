@@ -29,10 +29,10 @@ const NOT_KEPT = "which isn't kept.)"
 
 const isDraft = ({ text }: Pick<OwnMessage, 'text'>): boolean => text.includes(MARKS.draft)
 
-/** Whether the model gets it as a kept reply already. */
-function isKept({ at }: OwnMessage, kept: readonly KeptMessage[]): boolean {
-  const asked = kept.findLast((each) => each.reply !== '' && each.at <= at)
-  return asked !== undefined && at - asked.at < LONGEST_WAIT_MS && !asked.reply.endsWith(NOT_KEPT)
+/** Whether a post of Nines answers a kept message, so that the model gets it as that one's reply already. */
+function isKeptReply({ at }: OwnMessage, kept: readonly KeptMessage[]): boolean {
+  const question = kept.findLast((message) => message.reply !== '' && message.at <= at)
+  return question !== undefined && at - question.at < LONGEST_WAIT_MS && !question.reply.endsWith(NOT_KEPT)
 }
 
 /**
@@ -41,16 +41,16 @@ function isKept({ at }: OwnMessage, kept: readonly KeptMessage[]): boolean {
  */
 function postsToShow(own: readonly OwnMessage[], kept: readonly KeptMessage[]): OwnMessage[] {
   // The message that is replied to may be among the thread's too.
-  const distinct = new Map(own.map((each) => [`${each.at} ${each.text}`, each]))
-  return [...distinct.values()].filter((each) => {
-    if (each.text === '' || each.text.includes(MARKS.answer)) return false
-    if (each.answers === undefined) return true
-    const isWanted = isDraft(each) || (each.isAbove === true && each.answers === 'control')
-    return isWanted && !isKept(each, kept)
+  const distinct = new Map(own.map((post) => [`${post.at} ${post.text}`, post]))
+  return [...distinct.values()].filter((post) => {
+    if (post.text === '' || post.text.includes(MARKS.answer)) return false
+    if (post.answers === undefined) return true
+    const isWanted = isDraft(post) || (post.isAbove === true && post.answers === 'control')
+    return isWanted && !isKeptReply(post, kept)
   })
 }
 
-/** Every request is masked as a whole, but by then a long message may have been cut in the middle of a secret. */
+/** Masks a message's secrets now. Each request is masked too, but by then a long message may have been cut inside a secret. */
 const withoutSecrets = ({ text, forwarded, ...message }: ThreadMessage): ThreadMessage => ({
   ...message,
   text: maskSecrets(text),
@@ -82,7 +82,7 @@ const NO_ORIGIN: Origin = { kept: [], written: [], wholeConversation: [] }
 const MOST_FROM_ORIGIN = 40
 const READ_MS = 10_000
 
-/** Nobody has asked in that thread, so it's only read if it's watched, and only as its watch would. */
+/** Reads what people said in another thread. Nobody has asked there, so it has to be watched, and is only read as its watch would. */
 async function loadWatched(place: string, thread: string, context: Context): Promise<Omit<Origin, 'kept'>> {
   const watcher = context.messageReader?.watcher
   const scope = watcher?.isOn ? await openScope(context, watcher) : undefined
@@ -167,12 +167,7 @@ function isFromOutside({ author, text, forwarded, isApp, isOutsider, post, hasSe
   return Boolean(isApp || isOutsider || forwarded || hasSeries) || personOf(author) === undefined || mayBePasted(text)
 }
 
-function othersOf({ asker, overhears }: Context, missing: Conversation['others'] | undefined): Conversation['others'] {
-  const isAmongPeople = asker.conversation !== undefined && !asker.direct
-  return isAmongPeople && !overhears ? 'off' : (missing ?? 'all')
-}
-
-/** An incident's channel is read as a whole. */
+/** Whether a review began in another thread than this. An incident's channel counts as one thread. */
 const isElsewhere = (review: Review | undefined, { viewer, context }: Reader<Context>): boolean =>
   Boolean(review?.thread) &&
   (review?.place !== viewer.place || (review.thread !== viewer.thread && !context.asker.incidentChannel))
@@ -185,7 +180,7 @@ export async function loadWords(context: Context): Promise<string> {
   return messages.map(({ text }) => text).join('\n')
 }
 
-/** Throws if the store fails, but a platform that fails only leaves a gap. */
+/** Loads a thread's messages, the oldest first. Throws if the store fails, but a platform that fails only leaves a gap. */
 export async function loadThread(reader: Reader<Context>, options: ThreadOptions): Promise<LoadedThread> {
   const { context } = reader
   const { asker, overhears } = context
@@ -202,7 +197,7 @@ export async function loadThread(reader: Reader<Context>, options: ThreadOptions
   const versions: string[] = []
   const ifUnchanged = ifUnchangedFor(reader)
 
-  /** Only whoever has ordered it can go on from it. */
+  /** A kept draft for outsiders as the model gets it. Only whoever has ordered it can go on from it. */
   function outsidersDraft({ person, reply }: KeptMessage, around: readonly ThreadMessage[]): string {
     if (options.replies === 'answers' || options.replies === 'none') return ''
     if (person !== asker.person) return PRIVATE_REPLY
@@ -242,10 +237,11 @@ export async function loadThread(reader: Reader<Context>, options: ThreadOptions
     ...origin.written,
     ...origin.kept.map((each) => asMessage(each, [...origin.wholeConversation, ...ofOutage])),
   ]
+  const isAmongPeople = asker.conversation !== undefined && !asker.direct
   const hasOrigin = ofOutage.length + origin.written.length + origin.kept.length > 0
   return {
     messages: messages.sort((a, b) => a.at - b.at),
-    others: othersOf(context, recent?.missing),
+    others: isAmongPeople && !overhears ? 'off' : (recent?.missing ?? 'all'),
     isCut: kept.length >= MOST_KEPT,
     lacksOrigin: options.withOrigin && overhears && isElsewhere(options.review, reader) && !hasOrigin,
     written,

@@ -10,7 +10,6 @@ import { withoutMarks, withoutUnbacked } from './ties.ts'
 
 export interface ConversationMessage extends ThreadMessage {
   readonly isToNines?: true
-  /** What Nines answered. */
   readonly reply?: string
   /** Nines has posted `reply` by itself, so there's no `text`. */
   readonly post?: 'draft' | 'other'
@@ -31,13 +30,9 @@ export interface Conversation {
   readonly isCut: boolean
 }
 
-/**
- * Nines' older replies are mostly confirmations and get cut, but the last ones stay whole
- * because a question may be about them.
- */
+/** Nines' older replies are mostly confirmations and get cut. The last ones stay whole, because a question may be about them. */
 const LONGEST_OLD_REPLY = 500
 const WHOLE_REPLIES = 2
-/** Each day's first message is printed with its weekday, so that the model can work out "by Friday". */
 const WEEKDAYS = ['Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat', 'Sun']
 
 /** The most of the room that one message may take. */
@@ -46,7 +41,7 @@ const MESSAGE_SHARE = 0.3
 /** Indents a message's later lines, so that none looks like the start of somebody else's message. */
 export const indentLaterLines = (text: string): string => text.trim().replace(/\n\s*/g, '\n  ')
 
-/** An answer begins with its point and ends with the next step, which a later question often picks up. So its middle goes. */
+/** Shortens an answer in its middle. It begins with its point and ends with the next step, which a later question often picks up. */
 function withoutMiddle(text: string, most: number): string {
   if (text.length <= most) return text
   const half = Math.floor(most / 2)
@@ -58,14 +53,15 @@ function withoutMiddle(text: string, most: number): string {
   return `${start} … ${end}`
 }
 
-const dayOf = ({ at }: ConversationMessage, zone: string): string =>
+/** Such as "Thu 2027-05-06". With the weekday, the model can work out "by Friday". */
+export const dayStamp = (at: number, zone: string): string =>
   `${WEEKDAYS[localOf(at, zone).dayOfWeek - 1]} ${dateTimeText(at, zone).slice(0, 10)}`
 
 /** Such as "[Thu 2027-05-06 14:04] @1 to Nines: why?", with any reply on the next line. */
 function messageText(message: ConversationMessage, zone: string, isWhole: boolean): string {
   const { author, text, forwarded, reply = '' } = message
   const who = [
-    `[${dayOf(message, zone)} ${dateTimeText(message.at, zone).slice(11, 16)}] ${author.replace(/\s+/g, ' ')}`,
+    `[${dayStamp(message.at, zone)} ${dateTimeText(message.at, zone).slice(11, 16)}] ${author.replace(/\s+/g, ' ')}`,
     message.isApp && '(an app)',
     message.isOutsider && '(of another company)',
     message.isToNines && 'to Nines',
@@ -81,10 +77,7 @@ function messageText(message: ConversationMessage, zone: string, isWhole: boolea
 
 const startOf = (text: string, most: number): string => `${cut(text, most)}…`
 
-/**
- * Returns as much of a text as fits into `room` tokens.
- * @param shorten picks the part that stays, which is the start by default
- */
+/** Returns as much of a text as fits into `room` tokens. `shorten` picks the part that stays, which is the start by default. */
 export function textWithin(text: string, room: number, shorten = startOf): string {
   let kept = text
   let length = text.length
@@ -133,14 +126,14 @@ export function conversationWithin({ messages, others, isCut }: Conversation, zo
     texts.set(message, text)
   }
   const seen = messages.filter((message) => texts.has(message))
-  const [first, ...rest] = seen.map((message, at) => {
-    const day = dayOf(message, zone)
+  const [first, ...later] = seen.map((message, at) => {
+    const day = dayStamp(message.at, zone)
     const before = seen[at - 1]
-    return before && dayOf(before, zone) === day ? texts.get(message)?.replace(`${day} `, '') : texts.get(message)
+    return before && dayStamp(before.at, zone) === day ? texts.get(message)?.replace(`${day} `, '') : texts.get(message)
   })
   const uncut = seen.filter((each) => !each.post && texts.get(each)?.includes(indentLaterLines(each.text)))
   const isThreadCut = isCut || texts.size < messages.length
-  const lines = compact([first, isThreadCut && LEFT_OUT, ...rest, UNSEEN[others]])
+  const lines = compact([first, isThreadCut && LEFT_OUT, ...later, UNSEEN[others]])
   // A draft that stands in the thread may have figures that nobody has checked.
   const checked = seen.filter(({ post }) => post !== 'draft')
   const facts = checked.flatMap((each) => (each.hasSeries ? print({ ...each, reply: '' }) : (texts.get(each) ?? [])))

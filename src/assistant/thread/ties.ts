@@ -61,7 +61,7 @@ function untie(reply: string, prefix: string, holds: (tie: string) => boolean, s
   return holds(tie) ? lines.join('\n') : substitute
 }
 
-/** Returns what gives a kept reply's words, unless a message behind them has changed or gone, or a channel has closed since. */
+/** Returns what gives a kept reply's words, unless a message behind them has changed or a channel has closed. A new channel is fine. */
 export function ifUnchangedFor(reader: Reader): (reply: string, messages: readonly ThreadMessage[]) => string {
   // The reply may be from another channel, and rest on this one.
   const readable = new Set(keysBeyond(reader, undefined))
@@ -105,7 +105,7 @@ export function wordsToKeep(
 ): string {
   const kept = unbacked
     .toSorted((a, b) => b.length - a.length)
-    .reduce((rest, figure) => rest.replace(wholeFigure(figure), '(unchecked)'), words)
+    .reduce((text, figure) => text.replace(wholeFigure(figure), '(unchecked)'), words)
   return hasSeries ? markedAsSeries(kept) : kept
 }
 
@@ -118,5 +118,5 @@ export function markUnbacked(words: string, figures: readonly string[]): string 
 
 export const withoutMarks = (text: string): string => text.replace(/[⟦⟧]/g, '')
 
-/** A reply may have been cut inside a figure. */
+/** Puts "…" in place of each figure that is marked as in "⟦10 GB⟧", even if the reply was cut inside it. */
 export const withoutUnbacked = (text: string): string => text.replace(/⟦[^⟦⟧]*⟧|⟦\S*|\S*⟧/g, '…')

@@ -16,7 +16,7 @@ import { scan } from '../../../values/scan/scan.ts'
 import { DAY_MS, dateOf, localOf, MINUTE_MS } from '../../../values/time.ts'
 import { clockText } from '../../../values/time-text.ts'
 import type { Clock } from '../../../values/types.ts'
-import { sharesIn } from '../../check/shares.ts'
+import { sharesIn } from '../../check/common-figures.ts'
 import { type MessageItem, type ReadOutage, sharePhase, type Value } from './items.ts'
 import { percentOf } from './phases.ts'
 
